@@ -8,6 +8,7 @@
 //! says how many are to be held ([`World::remember`](crate::world::World::remember)).
 
 use crate::history::Past;
+use crate::pages::Pages;
 use crate::protocol::{NodeId, Op};
 use crate::time::Time;
 use crate::trace::{Event, EventId, place};
@@ -94,7 +95,7 @@ pub struct Chronicle {
     /// By sequence number, what was executed there first.
     pub decided: LiteMap<u64, Decided>,
     /// The operations behind a digest, as far as a message that was sent brought them.
-    pub values: LiteMap<u64, Rc<[Op]>>,
+    pub(crate) values: Pages<u64, Rc<[Op]>>,
     /// Orders that came to nothing, by their index in the script.
     pub idle: IdleOrders,
 }
@@ -109,6 +110,7 @@ pub(crate) struct Extent {
 }
 
 /// Writes `entry` at `index`, or appends it there.
+#[inline]
 pub(crate) fn note<T>(list: &mut Vec<T>, index: usize, entry: T) {
     match list.get_mut(index) {
         Some(slot) => *slot = entry,
@@ -131,7 +133,7 @@ impl Chronicle {
             worked: Vec::new(),
             history: Vec::new(),
             decided: LiteMap::new(),
-            values: LiteMap::new(),
+            values: Pages::default(),
             idle: LiteMap::new(),
         }
     }
@@ -205,21 +207,21 @@ impl Chronicle {
         }
     }
 
-    /// Writes an event in its place. Where no more can be held, the older half goes.
-    pub(crate) fn write(&mut self, event: Event) {
-        let first = self.events.first().map_or(event.id, |first| first.id);
-        let held = self.events.len();
-        match event.id.wrapping_sub(first) {
-            known if known < held as u64 => {}
-            next if next > held as u64 => self.events.clear(),
-            _ if held >= self.most => self.forget(),
-            _ => {}
+    /// Whether the event of this number is not held yet; then there is room for it at the end.
+    #[inline(always)]
+    pub(crate) fn lacks(&mut self, id: EventId) -> bool {
+        let first = self.events.first().map_or(id, |first| first.id);
+        let (place, held) = (id.wrapping_sub(first), self.events.len() as u64);
+        if place > held {
+            self.events.clear();
+        } else if place == held && self.events.len() >= self.most {
+            self.forget();
         }
-        let place = place(&self.events, event.id);
-        note(&mut self.events, place, event);
+        place >= held
     }
 
     /// Lets the older half of the events go, and what stood for operations of long before them.
+    #[cold]
     fn forget(&mut self) {
         /// So many operations are recent, of all clients together.
         const RECENT: usize = 20_000;
@@ -237,6 +239,12 @@ impl Chronicle {
     #[must_use]
     pub fn room(&self) -> usize {
         self.most.saturating_sub(self.events.len())
+    }
+
+    /// The operations behind a digest, if a message that was recorded brought them.
+    #[must_use]
+    pub fn value(&self, digest: u64) -> Option<&Rc<[Op]>> {
+        self.values.get(digest)
     }
 
     /// The event with this number, if it is held.

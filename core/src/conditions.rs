@@ -9,6 +9,7 @@ use crate::protocol::NodeId;
 use crate::rng::{Rng, Stream, mix};
 use crate::time::{Span, Time};
 use crate::trace::DropReason;
+use std::ops::Range;
 
 mod byzantine;
 mod links;
@@ -68,6 +69,8 @@ pub struct Conditions {
     fault_free: bool,
     buffers: bool,
     rules: Vec<LinkRule>,
+    /// The dice of each rule: those of its order.
+    dice: Vec<Rng>,
     partitions: Vec<Partition>,
     queues: Vec<Queue>,
     /// Who is silenced, by which order.
@@ -111,6 +114,7 @@ impl Conditions {
             fault_free: true,
             buffers: false,
             rules: Vec::new(),
+            dice: Vec::new(),
             partitions: Vec::new(),
             queues: Vec::new(),
             silenced: Vec::new(),
@@ -225,11 +229,23 @@ impl Conditions {
     #[inline]
     #[must_use]
     pub fn reading(&self, node: NodeId, now: Time) -> i64 {
-        if self.clocks.is_empty() {
-            return now.0 as i64;
-        }
         let clock = self.clocks.iter().find(|clock| clock.node == node);
         clock.map_or(now.0 as i64, |clock| clock.reading(now, self.speed(node)))
+    }
+
+    /// That reading, and the one of a clock of the same speed that nobody sets.
+    #[inline(always)]
+    pub(crate) fn readings(&self, node: NodeId, now: Time) -> (i64, i64) {
+        match self.clocks.is_empty() {
+            true => (now.0 as i64, now.0 as i64),
+            false => self.readings_off(node, now),
+        }
+    }
+
+    #[inline(never)]
+    fn readings_off(&self, node: NodeId, now: Time) -> (i64, i64) {
+        let local = self.reading(node, now);
+        (local, local.saturating_sub(self.set_ahead(node)))
     }
 
     /// How far a node's clock was set ahead in all, in microseconds.
@@ -261,6 +277,8 @@ impl Conditions {
 
     /// Keeps what is asked before every message up to date.
     fn settle(&mut self) {
+        let dice = |order| Rng::new(mix(self.seed ^ mix(u64::from(order) + 1)), Stream::Loss);
+        self.dice = self.rules.iter().map(|rule| dice(rule.order)).collect();
         let at = |wanted| move |queue: &Queue| queue.at == wanted;
         self.buffers = self.queues.iter().any(at(QueueAt::Entrance));
         let leaving = self.queues.iter().any(at(QueueAt::Exit));
@@ -298,15 +316,47 @@ impl Conditions {
                 verdict.cut_off(partition.order, partition.hold);
             }
         }
-        for rule in self.rules.iter().filter(|rule| rule.concerns(packet)) {
-            rule.judge(self.dice(rule.order), packet, &mut verdict);
+        for (rule, dice) in self.rules.iter().zip(&self.dice) {
+            rule.judge(*dice, packet, &mut verdict);
         }
         verdict
     }
 
-    /// The dice of one order.
-    const fn dice(&self, order: u32) -> Rng {
-        Rng::new(mix(self.seed ^ mix(order as u64 + 1)), Stream::Loss)
+    /// The first of these recipients whose next packet may get another verdict than a plain passage,
+    /// or their end. The sender is none of them, and not silenced; `count` says how many packets it
+    /// has sent to each.
+    #[inline(never)]
+    pub(crate) fn first_touched(
+        &self,
+        from: NodeId,
+        kind: u8,
+        to: Range<u16>,
+        count: impl Fn(NodeId) -> u32,
+    ) -> u16 {
+        let queued = self
+            .queues
+            .iter()
+            .any(|queue| queue.holds(from, QueueAt::Exit));
+        let touched = |&to: &NodeId| {
+            let packet = Packet {
+                from,
+                to,
+                kind,
+                count: count(to),
+            };
+            queued
+                || self
+                    .partitions
+                    .iter()
+                    .any(|partition| partition.parts(from, to))
+                || self
+                    .rules
+                    .iter()
+                    .zip(&self.dice)
+                    .any(|(rule, dice)| rule.hits(*dice, &packet).is_some())
+        };
+        let mut others = to.clone().map(NodeId).filter(|to| *to != from);
+        others.find(touched).map_or(to.end, |first| first.0)
     }
 
     /// How many messages a node's queue holds at `now`, and how many find room there; of several, the fullest.

@@ -68,6 +68,7 @@ impl Default for Latency {
 
 impl Latency {
     /// The latency that these 64 random bits stand for.
+    #[inline(always)]
     #[must_use]
     pub fn draw(&self, from: NodeId, to: NodeId, bits: u64) -> Span {
         match self {
@@ -114,6 +115,7 @@ fn rounded(micros: f64) -> Span {
 }
 
 /// Box and Muller's transform; a draw below zero is drawn again.
+#[inline(never)]
 fn normal(mean: Span, sd: Span, mut bits: u64) -> Span {
     const TURN: f64 = 2.0 * std::f64::consts::PI;
     for _ in 0..32 {
@@ -129,11 +131,13 @@ fn normal(mean: Span, sd: Span, mut bits: u64) -> Span {
 }
 
 /// A memoryless span.
+#[inline(never)]
 pub(crate) fn exponential(mean: Span, bits: u64) -> Span {
     rounded(mean.0 as f64 * -libm::log(unit(bits)))
 }
 
 /// A span with a heavy tail: `min` over the `shape`-th root of chance.
+#[inline(never)]
 pub(crate) fn pareto(min: Span, shape: u32, bits: u64) -> Span {
     let power = -1000.0 / f64::from(shape.max(1));
     rounded(min.0 as f64 * libm::pow(unit(bits), power))

@@ -7,6 +7,7 @@
 mod ascending;
 mod pages;
 mod rows;
+mod sharing;
 
 pub mod time;
 

@@ -20,6 +20,8 @@ pub(crate) struct Monitor {
     judges: Vec<Box<dyn Judge>>,
     /// By sort of claim, the judges that listen to it.
     listeners: [Vec<u8>; Hears::COUNT],
+    /// The promises that broke by the last claim, and their witnesses' numbers.
+    pub(crate) broken: Vec<(u8, u32)>,
     honest: Vec<bool>,
     cast: Cast,
     last_change: Time,
@@ -44,6 +46,7 @@ impl Monitor {
             judges: promises.map(|promise| (promise.judge)(scenario)).collect(),
             by_claims: vec![0; scenario.spec.promises.len()],
             listeners,
+            broken: Vec::new(),
             honest: vec![true; scenario.total_nodes().into()],
             cast: scenario.cast,
             last_change: Time::ZERO,
@@ -83,12 +86,12 @@ impl Monitor {
 
     /// A node was asked to have this executed.
     pub(crate) fn asked(&mut self, op: Op, now: Time) {
-        for judge in &mut self.judges {
-            judge.asked(op, now);
+        for &index in &self.listeners[Hears::Asked as usize] {
+            self.judges[usize::from(index)].asked(op, now);
         }
     }
 
-    /// Judges a claim of an honest node: which promises broke, and their witnesses' numbers.
+    /// Judges a claim of an honest node; what breaks is left in [`Self::broken`].
     ///
     /// `standing` is what the node executed and has not lost; only a rollback needs it.
     pub(crate) fn judge(
@@ -98,8 +101,7 @@ impl Monitor {
         claim: &Claim,
         standing: &[Executed],
         chronicle: &mut Chronicle,
-    ) -> Vec<(u8, u32)> {
-        let mut broken = Vec::new();
+    ) {
         let mut hearing = Hearing {
             now,
             node,
@@ -112,14 +114,18 @@ impl Monitor {
         for &index in &self.listeners[Hears::of(claim) as usize] {
             self.standings[usize::from(index)].judged = true;
             self.judges[usize::from(index)].claim(claim, &mut hearing);
-            for witness in hearing.breaks.drain(..) {
+            if !hearing.breaks.is_empty() {
                 let place = usize::from(index);
-                let kept = &mut self.by_claims[place];
-                let number = note(&mut self.standings[place], kept, witness);
-                broken.extend(number.map(|number| (index, number)));
+                for witness in std::mem::take(&mut hearing.breaks) {
+                    let number = note(
+                        &mut self.standings[place],
+                        &mut self.by_claims[place],
+                        witness,
+                    );
+                    self.broken.extend(number.map(|number| (index, number)));
+                }
             }
         }
-        broken
     }
 
     /// Holds the promises that do not break by claims against the present.
@@ -154,6 +160,7 @@ impl Monitor {
 }
 
 /// Keeps a witness: its number among those of its promise, if there is room for it.
+#[cold]
 fn note(standing: &mut Standing, kept: &mut usize, witness: Witness) -> Option<u32> {
     if *kept >= MOST_WITNESSES {
         return None;

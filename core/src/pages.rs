@@ -1,6 +1,7 @@
 //! A sorted map whose copies share what none of them has changed since: a kept instant of a long
 //! run takes little more than what happened after the one before it.
 
+use crate::sharing::own;
 use std::rc::Rc;
 
 /// No more things than this stand on a page.
@@ -43,10 +44,11 @@ impl<K: Copy + Ord, T: Clone> Pages<K, T> {
             }
         };
         let things = self.pages.get(page).map_or(&[][..], |(_, things)| things);
-        let place = match things.last() {
-            Some((last, _)) if *last == key => Ok(things.len() - 1),
-            Some((last, _)) if *last > key => things.binary_search_by(|(known, _)| known.cmp(&key)),
-            _ => Err(things.len()),
+        let place = match things {
+            [.., (last, _)] if *last == key => Ok(things.len() - 1),
+            [.., (last, _)] if *last < key => Err(things.len()),
+            [.., (before, _), _] if *before < key => Err(things.len() - 1),
+            _ => things.binary_search_by(|(known, _)| known.cmp(&key)),
         };
         (page, place)
     }
@@ -70,7 +72,7 @@ impl<K: Copy + Ord, T: Clone> Pages<K, T> {
                 (page, place)
             }
         };
-        &mut Rc::make_mut(&mut self.pages[page].1)[place].1
+        &mut own(&mut self.pages[page].1)[place].1
     }
 
     /// Puts a thing under a key, in place of what was there.
@@ -84,10 +86,10 @@ impl<K: Copy + Ord, T: Clone> Pages<K, T> {
     }
 
     /// Lets go all that is not to stay; pages from which nothing goes stay shared.
-    pub(crate) fn retain(&mut self, stays: impl Fn(&K) -> bool) {
+    pub(crate) fn retain(&mut self, stays: impl Fn(&K, &T) -> bool) {
         for (first, things) in &mut self.pages {
-            if !things.iter().all(|(key, _)| stays(key)) {
-                Rc::make_mut(things).retain(|(key, _)| stays(key));
+            if !things.iter().all(|(key, thing)| stays(key, thing)) {
+                Rc::make_mut(things).retain(|(key, thing)| stays(key, thing));
                 *first = things.first().map_or(*first, |(key, _)| *key);
             }
         }

@@ -65,7 +65,7 @@ impl Given {
     }
 }
 
-/// The claims that a judge may listen to.
+/// What a judge may listen to: each sort of claim, and requests.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Hears {
     /// [`Claim::Reached`].
@@ -94,11 +94,13 @@ pub enum Hears {
     Voted,
     /// [`Claim::Erased`].
     Erased,
+    /// No claim: a node is asked for an operation, which [`Judge::asked`] hears.
+    Asked,
 }
 
 impl Hears {
-    /// How many sorts of claim there are.
-    pub(crate) const COUNT: usize = 13;
+    /// How many of these there are.
+    pub(crate) const COUNT: usize = Self::Asked as usize + 1;
 
     /// The sort of a claim.
     #[must_use]
@@ -187,7 +189,7 @@ pub trait Judge {
     /// A copy of it.
     fn boxed(&self) -> Box<dyn Judge>;
 
-    /// A node was asked for an operation.
+    /// A node was asked for an operation, and the promise listens to [`Hears::Asked`].
     fn asked(&mut self, _op: Op, _now: Time) {}
 
     /// An order began or ended, or a machine broke or was repaired.

@@ -21,7 +21,7 @@ use std::rc::Rc;
 
 pub use crate::portrait::{Cell, Facts, Portrait, Sketch, Votes, counted, value_name};
 pub use crate::voters::Voters;
-pub use claim::{Claim, Command};
+pub use claim::{Claim, Command, Results};
 pub use seat::{Seat, Signed, Stamp};
 
 mod claim;

@@ -64,6 +64,10 @@ impl Rng {
 /// Maps 64 random bits onto `0..bound`, evenly; 0 when `bound` is 0.
 #[must_use]
 pub const fn below(bits: u64, bound: u64) -> u64 {
+    // wasm has no wide product, and half of one will do for most bounds.
+    if cfg!(target_family = "wasm") && bound >> 32 == 0 {
+        return ((bits >> 32) * bound + ((bits as u32 as u64 * bound) >> 32)) >> 32;
+    }
     ((bits as u128 * bound as u128) >> 64) as u64
 }
 

@@ -15,6 +15,8 @@ pub(crate) struct Rows<T> {
     books: Vec<Rc<[Page<T>]>>,
     pages: Vec<Page<T>>,
     rest: Vec<T>,
+    /// How many things stand before the rest.
+    paged: usize,
 }
 
 impl<T> Default for Rows<T> {
@@ -23,36 +25,36 @@ impl<T> Default for Rows<T> {
             books: Vec::new(),
             pages: Vec::new(),
             rest: Vec::new(),
+            paged: 0,
         }
     }
 }
 
 impl<T: Clone> Rows<T> {
     pub(crate) fn len(&self) -> usize {
-        self.books.len() * BOOK + self.pages.len() * PAGE + self.rest.len()
+        self.paged + self.rest.len()
     }
 
     pub(crate) fn get(&self, place: usize) -> Option<&T> {
-        let page = match self.books.get(place / BOOK) {
-            Some(book) => book.get(place / PAGE % PAGE),
-            None => self.pages.get(place / PAGE - self.books.len() * PAGE),
-        };
-        match page {
-            Some(page) => page.get(place % PAGE),
-            None => self.rest.get(place - (self.len() - self.rest.len())),
+        if place >= self.paged {
+            return self.rest.get(place - self.paged);
         }
+        let pages = self
+            .books
+            .get(place / BOOK)
+            .map_or(&*self.pages, |book| book);
+        pages.get(place / PAGE % PAGE)?.get(place % PAGE)
     }
 
     pub(crate) fn get_mut(&mut self, place: usize) -> Option<&mut T> {
-        let (books, full) = (self.books.len(), self.len() - self.rest.len());
-        let page = match self.books.get_mut(place / BOOK) {
-            Some(book) => Rc::make_mut(book).get_mut(place / PAGE % PAGE),
-            None => self.pages.get_mut(place / PAGE - books * PAGE),
-        };
-        match page {
-            Some(page) => Rc::make_mut(page).get_mut(place % PAGE),
-            None => self.rest.get_mut(place - full),
+        if place >= self.paged {
+            return self.rest.get_mut(place - self.paged);
         }
+        let pages = self
+            .books
+            .get_mut(place / BOOK)
+            .map_or(&mut *self.pages, Rc::make_mut);
+        Rc::make_mut(pages.get_mut(place / PAGE % PAGE)?).get_mut(place % PAGE)
     }
 
     pub(crate) fn last(&self) -> Option<&T> {
@@ -63,6 +65,7 @@ impl<T: Clone> Rows<T> {
         self.rest.push(thing);
         if self.rest.len() == PAGE {
             self.pages.push(self.rest.drain(..).collect());
+            self.paged += PAGE;
         }
         if self.pages.len() == PAGE {
             self.books.push(self.pages.drain(..).collect());
@@ -84,7 +87,8 @@ impl<T: Clone> Rows<T> {
             self.rest = page.to_vec();
             self.pages.truncate(pages);
         }
-        self.rest.truncate(len - (self.len() - self.rest.len()));
+        self.paged = self.books.len() * BOOK + self.pages.len() * PAGE;
+        self.rest.truncate(len - self.paged);
     }
 
     /// All things from a place on, in order.

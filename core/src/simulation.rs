@@ -10,6 +10,7 @@ mod counters;
 mod deliver;
 mod effects;
 mod envelopes;
+mod item;
 mod links;
 mod machines;
 mod node_state;

@@ -12,7 +12,7 @@ pub struct Voters {
 
 impl Voters {
     /// Counts a vote; false if this replica has voted already.
-    #[inline]
+    #[inline(always)]
     pub fn insert(&mut self, who: Stamp) -> bool {
         let index = who.sender().index();
         let word = self.word_mut(index / 64);
@@ -25,7 +25,7 @@ impl Voters {
         new
     }
 
-    #[inline]
+    #[inline(always)]
     fn word_mut(&mut self, word: usize) -> &mut u64 {
         if word == 0 {
             return &mut self.first;
@@ -71,9 +71,10 @@ impl Voters {
             .chain(&self.rest)
             .enumerate()
             .flat_map(|(word, &bits)| {
-                (0..64)
-                    .filter(move |bit| bits >> bit & 1 == 1)
-                    .map(move |bit| NodeId((word * 64 + bit) as u16))
+                let left =
+                    std::iter::successors(Some(bits), |bits| Some(bits & bits.wrapping_sub(1)));
+                left.take_while(|bits| *bits != 0)
+                    .map(move |bits| NodeId(word as u16 * 64 + bits.trailing_zeros() as u16))
             })
     }
 }

@@ -230,6 +230,7 @@ fn every_kind_rule_and_claim_that_is_named_occurs() {
                     What::Sent { kind, .. } => spec.kinds[usize::from(*kind)].name.to_owned(),
                     What::Because(rule, _) => rule.name.to_owned(),
                     What::Claimed(claim) => format!("{:?}", Hears::of(claim)),
+                    What::Asked { .. } => format!("{:?}", Hears::Asked),
                     _ => continue,
                 };
                 missing.remove(&name);

@@ -107,9 +107,18 @@ impl Tail {
 }
 
 impl LinkRule {
-    /// Whether it looks at a packet at all.
-    pub(super) fn concerns(&self, packet: &Packet) -> bool {
-        self.joins(packet.from, packet.to) && self.kinds >> packet.kind & 1 == 1
+    /// What its dice show for a packet, if it does something to that.
+    #[inline(always)]
+    pub(super) fn hits(&self, dice: Rng, packet: &Packet) -> Option<u64> {
+        if !self.joins(packet.from, packet.to) || self.kinds >> packet.kind & 1 == 0 {
+            return None;
+        }
+        let bits = dice.draw(
+            packet.from.0.into(),
+            packet.to.0.into(),
+            packet.count.into(),
+        );
+        happens(bits, self.per_mille).then_some(bits)
     }
 
     fn joins(&self, from: NodeId, to: NodeId) -> bool {
@@ -152,17 +161,11 @@ impl LinkRule {
         }
     }
 
-    /// Adds to the verdict on a packet that it concerns.
+    /// Adds to the verdict on a packet.
     pub(super) fn judge(&self, dice: Rng, packet: &Packet, verdict: &mut Verdict) {
-        let bits = dice.draw(
-            packet.from.0.into(),
-            packet.to.0.into(),
-            packet.count.into(),
-        );
-        if !happens(bits, self.per_mille) {
+        let Some(bits) = self.hits(dice, packet).map(mix) else {
             return;
-        }
-        let bits = mix(bits);
+        };
         match self.effect {
             LinkEffect::Lose(reason) => verdict.lost = verdict.lost.or(Some(reason)),
             LinkEffect::Cut { hold } => verdict.cut_off(self.order, hold),

@@ -65,6 +65,7 @@ impl Regions {
     }
 
     /// The latency that these random bits stand for.
+    #[inline(never)]
     pub(super) fn draw(&self, from: NodeId, to: NodeId, bits: u64) -> Span {
         Span(self.way(from, to).0 + below(bits, self.jitter.0 + 1))
     }

@@ -4,7 +4,9 @@ use super::always;
 use crate::promise::{Hearing, Hears, Judge, Promise, Witness};
 use crate::protocol::{Claim, NodeId, Op};
 use crate::say::{Fields, say};
+use crate::sharing::own;
 use crate::text;
+use std::rc::Rc;
 
 /// Exactly once.
 pub const EXACTLY_ONCE: Promise = Promise {
@@ -16,7 +18,7 @@ pub const EXACTLY_ONCE: Promise = Promise {
     hears: &[Hears::Applied, Hears::RolledBack],
     judge: |scenario| {
         Box::new(ExactlyOnce {
-            last: vec![Vec::new(); scenario.servers().into()],
+            last: (0..scenario.servers()).map(|_| Rc::default()).collect(),
         })
     },
 };
@@ -24,7 +26,7 @@ pub const EXACTLY_ONCE: Promise = Promise {
 /// At each node, the last number of each client that it executed.
 #[derive(Clone, Debug)]
 struct ExactlyOnce {
-    last: Vec<Vec<(NodeId, u32)>>,
+    last: Vec<Rc<Vec<(NodeId, u32)>>>,
 }
 
 impl Judge for ExactlyOnce {
@@ -34,7 +36,7 @@ impl Judge for ExactlyOnce {
 
     fn claim(&mut self, claim: &Claim, hearing: &mut Hearing<'_>) {
         let node = hearing.node;
-        let Some(last) = self.last.get_mut(node.index()) else {
+        let Some(last) = self.last.get_mut(node.index()).map(own) else {
             return;
         };
         match claim {

@@ -14,7 +14,7 @@ pub const VALIDITY: Promise = Promise {
     source: "Lamport, Shostak & Pease, The Byzantine generals problem, TOPLAS 1982",
     gravity: 8,
     given: always,
-    hears: &[Hears::Applied],
+    hears: &[Hears::Asked, Hears::Applied],
     judge: |scenario| {
         Box::new(Validity {
             asked: vec![0; scenario.total_nodes().into()],

@@ -2,6 +2,7 @@
 
 use super::{Label, NodeId, Op};
 use crate::time::Span;
+use smallvec::SmallVec;
 use std::rc::Rc;
 
 /// A fact about itself that a node asserts; promises judge the honest ones.
@@ -25,7 +26,7 @@ pub enum Claim {
         /// What was executed, in order.
         ops: Rc<[Op]>,
         /// The results, in the same order.
-        results: Vec<u64>,
+        results: Results,
     },
     /// It took over the state at a slot instead of executing up to it.
     TookOver {
@@ -103,6 +104,9 @@ pub enum Claim {
         label: Label,
     },
 }
+
+/// The results of operations that were executed together; a single one takes no memory of its own.
+pub type Results = SmallVec<[u64; 1]>;
 
 /// What those who run a cluster tell its leader to do with it.
 #[derive(Clone, Debug, PartialEq, Eq)]

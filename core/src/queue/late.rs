@@ -1,18 +1,18 @@
 //! What comes for the bucket at hand while it is at hand: it is younger than all that was sorted in.
 
-use super::INSTANTS;
+use super::{Entry, INSTANTS, Word};
 use crate::time::Time;
 use std::collections::VecDeque;
 
 /// What is due in one bucket, first-in first-out for each of its instants.
 #[derive(Clone, Debug)]
-pub(super) struct Late<T> {
-    instants: Vec<VecDeque<(Time, T)>>,
+pub(super) struct Late {
+    instants: Vec<VecDeque<Entry>>,
     occupied: [u64; INSTANTS / 64],
     pub(super) waiting: usize,
 }
 
-impl<T: Copy> Late<T> {
+impl Late {
     pub(super) const fn new() -> Self {
         Self {
             instants: Vec::new(),
@@ -21,21 +21,22 @@ impl<T: Copy> Late<T> {
         }
     }
 
-    pub(super) fn push(&mut self, at: Time, item: T) {
+    pub(super) fn push(&mut self, at: Time, word: Word) {
         let instant = at.0 as usize % INSTANTS;
         if self.instants.is_empty() {
             self.instants.resize_with(INSTANTS, VecDeque::new);
         }
-        self.instants[instant].push_back((at, item));
+        self.instants[instant].push_back((at, word));
         self.occupied[instant / 64] |= 1 << (instant % 64);
         self.waiting += 1;
     }
 
-    pub(super) fn pop(&mut self, limit: Time) -> Option<(Time, T)> {
+    /// Takes the first entry out, if it is `due`.
+    pub(super) fn pop_if(&mut self, due: impl Fn(Time) -> bool) -> Option<Entry> {
         let word = self.occupied.iter().position(|word| *word != 0)?;
         let instant = word * 64 + self.occupied[word].trailing_zeros() as usize;
         let queue = &mut self.instants[instant];
-        let first = *queue.front().filter(|(at, _)| *at <= limit)?;
+        let first = *queue.front().filter(|(at, _)| due(*at))?;
         queue.pop_front();
         if queue.is_empty() {
             self.occupied[word] &= !(1 << (instant % 64));
@@ -44,7 +45,7 @@ impl<T: Copy> Late<T> {
         Some(first)
     }
 
-    pub(super) fn iter(&self) -> impl Iterator<Item = &(Time, T)> {
+    pub(super) fn iter(&self) -> impl Iterator<Item = &Entry> {
         self.instants.iter().flatten()
     }
 }

@@ -64,7 +64,7 @@ impl Counters {
     }
 
     /// Numbers an event and mixes it into the hash.
-    #[inline]
+    #[inline(always)]
     pub(super) fn count(&mut self, tag: Tag, at: Time, node: NodeId, a: u64, b: u64) -> EventId {
         let head = (tag as u64) << 56 | u64::from(node.0) << 40;
         let mixed = (self.hash ^ head ^ at.0).wrapping_mul(K1).rotate_left(29) ^ a;

@@ -1,8 +1,9 @@
 //! What a node's step leaves behind, carried out in order.
 
 use super::counters::{Tag, words};
+use super::item::Item;
 use super::nodes::Speaker;
-use super::run::{Item, Run, State};
+use super::run::{Run, State};
 use super::timers::Timer;
 use crate::chronicle::{Asked, Executed, note};
 use crate::history::{Deed, Past};
@@ -13,6 +14,7 @@ use crate::workload::Arrivals;
 
 impl Run {
     /// Records the rule that made a step: the event that causes what follows.
+    #[inline]
     pub(super) fn because(
         &mut self,
         node: NodeId,
@@ -28,6 +30,7 @@ impl Run {
         event
     }
 
+    #[inline]
     pub(super) fn count(&mut self, tag: Tag, node: NodeId, a: u64, b: u64) -> EventId {
         let State { counters, now, .. } = &mut self.state;
         counters.count(tag, *now, node, a, b)
@@ -87,19 +90,28 @@ impl Run {
         }
         if self.state.nodes[node.index()].byzantine.is_none() {
             let standing = match claim {
-                Claim::RolledBack { .. } => self.standing(node),
-                _ => Vec::new(),
+                Claim::RolledBack { .. } => Some(self.standing(node)),
+                _ => None,
             };
             let now = self.state.now;
             let (monitor, chronicle) = (&mut self.state.monitor, &mut self.chronicle);
-            let broken = monitor.judge(now, node, claim, &standing, chronicle);
-            self.report_breaks(broken, node, event);
+            monitor.judge(
+                now,
+                node,
+                claim,
+                standing.as_deref().unwrap_or_default(),
+                chronicle,
+            );
+            if !monitor.broken.is_empty() {
+                self.report_breaks(node, event);
+            }
         }
     }
 
     /// Records promises that broke just now.
-    pub(super) fn report_breaks(&mut self, broken: Vec<(u8, u32)>, node: NodeId, cause: EventId) {
-        for (promise, witness) in broken {
+    #[cold]
+    fn report_breaks(&mut self, node: NodeId, cause: EventId) {
+        for (promise, witness) in std::mem::take(&mut self.state.monitor.broken) {
             let event = self.count(Tag::Broken, node, promise.into(), witness.into());
             if self.recording {
                 self.write(event, node, cause, What::Broken { promise, witness });
@@ -122,6 +134,7 @@ impl Run {
     }
 
     /// What a node executed and has not lost.
+    #[cold]
     fn standing(&self, node: NodeId) -> Vec<Executed> {
         let extent = self.state.counters.executed[node.index()];
         self.chronicle

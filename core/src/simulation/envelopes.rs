@@ -2,6 +2,7 @@
 //!
 //! An envelope has the number of its body, and is gone with its last copy.
 
+use super::item::Fan;
 use crate::protocol::{Label, NodeId};
 use crate::time::Time;
 use crate::trace::{EventId, MessageId, Transit};
@@ -21,8 +22,6 @@ pub(super) struct Envelope {
     pub(super) cause: EventId,
     /// How many copies are under way.
     pub(super) copies: u32,
-    /// Where copies end that share one entry of the queue: the first node that gets none.
-    pub(super) end: u16,
 }
 
 impl Envelope {
@@ -38,17 +37,6 @@ impl Envelope {
             lie: self.lie,
         }
     }
-
-    /// Who is next after a node, of those whose copies share one entry.
-    #[inline]
-    pub(super) const fn after(&self, to: NodeId) -> Option<NodeId> {
-        let next = to.0 + 1 + (to.0 + 1 == self.from.0) as u16;
-        if next < self.end {
-            Some(NodeId(next))
-        } else {
-            None
-        }
-    }
 }
 
 /// All envelopes under way, by the number of their body.
@@ -59,17 +47,24 @@ pub(super) struct Envelopes {
 }
 
 impl Envelopes {
-    /// Adds an envelope without copies yet; [`Self::copied`] counts them.
+    /// Adds an envelope; [`Self::copied`] counts further copies.
+    #[inline(always)]
     pub(super) fn add(&mut self, body: u32, envelope: Envelope) {
         let slot = body as usize;
         if slot >= self.slots.len() {
-            self.slots.resize(slot + 1, None);
+            self.reach(slot);
         }
+        self.copies += envelope.copies as usize;
         self.slots[slot] = Some(envelope);
     }
 
+    #[cold]
+    fn reach(&mut self, slot: usize) {
+        self.slots.resize(slot + 1, None);
+    }
+
     /// The envelope of a body, while it has copies under way.
-    #[inline]
+    #[inline(always)]
     pub(super) fn get(&self, body: u32) -> Option<&Envelope> {
         self.slots.get(body as usize)?.as_ref()
     }
@@ -91,7 +86,7 @@ impl Envelopes {
     }
 
     /// So many copies have arrived or are lost; true if the last was among them, and the envelope is gone.
-    #[inline]
+    #[inline(always)]
     pub(super) fn done(&mut self, body: u32, copies: u32) -> bool {
         let slot = &mut self.slots[body as usize];
         let Some(envelope) = slot else {
@@ -106,17 +101,10 @@ impl Envelopes {
         last
     }
 
-    /// From here on copies for all nodes before `end` share one entry.
-    pub(super) fn share(&mut self, body: u32, end: u16) {
-        if let Some(Some(envelope)) = self.slots.get_mut(body as usize) {
-            envelope.end = end;
-        }
-    }
-
-    /// The recipients of an entry that copies share, from `to` on.
-    pub(super) fn sharing(&self, body: u32, to: NodeId) -> impl Iterator<Item = NodeId> + '_ {
-        let envelope = self.get(body);
-        std::iter::successors(Some(to), move |to| envelope?.after(*to))
+    /// The recipients of copies that share an entry.
+    pub(super) fn recipients(&self, fan: Fan) -> impl Iterator<Item = NodeId> {
+        let from = self.get(fan.envelope).map(|envelope| envelope.from);
+        fan.recipients(from.unwrap_or_default())
     }
 
     /// Every envelope under way.

@@ -2,6 +2,7 @@
 //! it takes, is named by its sender, its recipient and this count.
 
 use crate::protocol::NodeId;
+use crate::sharing::own;
 use std::ops::Range;
 use std::rc::Rc;
 
@@ -31,15 +32,16 @@ impl Links {
     }
 
     /// How many packets went from one node to another.
+    #[inline(always)]
     pub(super) fn sent(&self, from: NodeId, to: NodeId) -> u32 {
         self.counts[self.piece(from, to.index())][to.index() % TOGETHER]
     }
 
     /// Counts one more: how many went before it.
-    #[inline]
+    #[inline(always)]
     pub(super) fn count(&mut self, from: NodeId, to: NodeId) -> u32 {
         let piece = self.piece(from, to.index());
-        let count = &mut Rc::make_mut(&mut self.counts[piece])[to.index() % TOGETHER];
+        let count = &mut own(&mut self.counts[piece])[to.index() % TOGETHER];
         *count += 1;
         *count - 1
     }
@@ -55,7 +57,7 @@ impl Links {
         let mut next = to.start;
         while next < to.end {
             let piece = self.piece(from, next.into());
-            let counts = &mut Rc::make_mut(&mut self.counts[piece])[usize::from(next) % TOGETHER..];
+            let counts = &mut own(&mut self.counts[piece])[usize::from(next) % TOGETHER..];
             for (count, to) in counts.iter_mut().zip(next..to.end) {
                 if to != from.0 {
                     each(NodeId(to), *count);

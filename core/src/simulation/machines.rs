@@ -4,8 +4,9 @@
 //! is left of a piece then takes longer. A crash loses all that it had to do.
 
 use super::counters::Tag;
+use super::item::Item;
 use super::nodes::{Handed, Nodes, Speaker};
-use super::run::{Item, Run};
+use super::run::Run;
 use crate::protocol::{NodeId, Resource};
 use crate::time::{Span, Time};
 use crate::trace::{EventId, What};

@@ -52,10 +52,9 @@ impl NodeState {
     }
 
     /// Whether it is simply handed what was sent with this event, as nodes are that nothing happened to.
-    #[inline]
+    #[inline(always)]
     pub(super) fn hears_all(&self, sent: EventId) -> bool {
-        let ignores = self.byzantine.as_ref().and_then(|plan| plan.ignores);
-        self.up && self.faces == 1 && sent >= self.crashed && ignores.is_none()
+        self.up && sent >= self.crashed && self.byzantine.is_none()
     }
 
     /// It goes down with this event; one that is down already does with a later one.

@@ -4,6 +4,7 @@
 //! bodies of messages, names of timers) lies behind [`Nodes`] and is known by number.
 
 use super::Run;
+use super::item::Fan;
 use crate::protocol::{Command, Facts, Kept, Label, NodeId, Op, Portrait, Sketch};
 use crate::trace::EventId;
 use serde_json::Value;
@@ -24,11 +25,13 @@ pub(super) struct Body {
     pub(super) lie: bool,
 }
 
-/// What a node is handed beside messages.
+/// What a node is handed.
 #[derive(Clone, Debug)]
 pub(super) enum Handed {
     /// The node begins, or begins again after a restart.
     Start,
+    /// A message from this node arrived, by the number of its body.
+    Message(NodeId, u32),
     /// The timer of this number ran out.
     Timer(u32),
     /// The timer that disturbs the others runs out, though it was not set.
@@ -48,19 +51,12 @@ pub(super) trait Nodes {
     /// The same nodes in the same states.
     fn copied(&self) -> Box<dyn Nodes>;
 
-    /// One twin takes a step on a message, by the number of its body; else as [`Nodes::step`].
-    fn deliver(&mut self, run: &mut Run, who: Speaker, from: NodeId, body: u32, cause: EventId);
+    /// The short way of [`Nodes::step`] for a message to the node itself.
+    fn deliver(&mut self, run: &mut Run, to: NodeId, from: NodeId, body: u32, cause: EventId);
 
-    /// Copies that share an entry are delivered one after the other, from that to one node on and up
-    /// to so many: how many were, and to whom the next goes. It ends early before a node that is not
-    /// simply handed what comes.
-    fn deliver_in_turn(
-        &mut self,
-        run: &mut Run,
-        body: u32,
-        to: NodeId,
-        most: u64,
-    ) -> (u64, Option<NodeId>);
+    /// Copies that share an entry arrive one after the other: how many were simply handed over.
+    /// Those still count as under way; [`Run::receive`] has seen to the others.
+    fn deliver_in_turn(&mut self, run: &mut Run, fan: Fan) -> u32;
 
     /// One twin takes a step; what the step leaves behind is carried out by `run`, caused by event `cause`.
     fn step(&mut self, run: &mut Run, who: Speaker, handed: Handed, cause: EventId);

@@ -1,12 +1,15 @@
 //! The nodes of one protocol: all of the engine that is compiled once for each.
 
 use super::Run;
+use super::item::Fan;
 use super::nodes::{Body, Handed, Nodes, Speaker};
+use crate::chronicle::note;
 use crate::protocol::{
     Effect, Facts, Input, Kept, Message, Moment, NodeId, Op, Out, Portrait, Protocol, Seat, Sketch,
     Stamp, To,
 };
 use crate::scenario::Scenario;
+use crate::sharing::own;
 use crate::trace::EventId;
 use serde_json::Value;
 use std::rc::Rc;
@@ -16,9 +19,9 @@ pub(super) struct NodesOf<P: Protocol> {
     /// The nodes themselves.
     cores: Vec<P>,
     /// What few steps need of each, so that the nodes stand close together.
-    asides: Vec<Aside<P>>,
-    /// Bodies by number.
-    bodies: Vec<Option<P::Msg>>,
+    asides: Vec<Rc<Aside<P>>>,
+    /// Bodies by number; one that was discarded stays until another takes its place.
+    bodies: Vec<P::Msg>,
     free: Vec<u32>,
     /// Names of timers by number.
     timers: Vec<P::Timer>,
@@ -54,10 +57,10 @@ impl<P: Protocol> NodesOf<P> {
     pub(super) fn open(scenario: &Scenario) -> Box<dyn Nodes> {
         let settings = P::settings(&scenario.settings, &scenario.cast);
         let core = |id| P::new(Seat::new(NodeId(id), scenario, settings.clone()));
-        let aside = Aside {
+        let aside = Rc::new(Aside {
             twins: Vec::new(),
             running: Vec::new(),
-        };
+        });
         let total = scenario.total_nodes();
         Box::new(Self {
             cores: (0..total).map(core).collect(),
@@ -84,16 +87,8 @@ impl<P: Protocol> NodesOf<P> {
 
     fn keep(&mut self, msg: P::Msg) -> Body {
         let (kind, label) = (msg.kind() as u8, msg.label());
-        let number = match self.free.pop() {
-            Some(number) => {
-                self.bodies[number as usize] = Some(msg);
-                number
-            }
-            None => {
-                self.bodies.push(Some(msg));
-                (self.bodies.len() - 1) as u32
-            }
-        };
+        let number = self.free.pop().unwrap_or(self.bodies.len() as u32);
+        note(&mut self.bodies, number as usize, msg);
         Body {
             number,
             kind,
@@ -104,7 +99,7 @@ impl<P: Protocol> NodesOf<P> {
 
     /// The body of this number, which nobody has discarded.
     fn body(&self, number: u32) -> Option<&P::Msg> {
-        self.bodies.get(number as usize)?.as_ref()
+        self.bodies.get(number as usize)
     }
 
     /// Carries out what the last step left; apart, for most steps leave nothing.
@@ -114,28 +109,27 @@ impl<P: Protocol> NodesOf<P> {
         for effect in out.drain() {
             match effect {
                 Effect::Because(rule, label) => cause = run.because(who.0, rule, label, cause),
-                Effect::Send(To::One(to), msg) => {
-                    let body = self.keep(msg);
-                    run.send(self, who, to, body, cause);
-                }
                 Effect::Send(to, msg) => {
                     let body = self.keep(msg);
-                    run.multicast(self, who, &to, body, cause);
+                    match &to {
+                        To::One(to) => run.send(self, who, *to, &body, cause),
+                        to => run.multicast(self, who, to, &body, cause),
+                    }
                 }
                 Effect::SetTimer(timer, span) => {
-                    let aside = &self.asides[who.0.index()];
+                    let aside = own(&mut self.asides[who.0.index()]);
                     let found = aside.find(who.1, timer);
                     let ran = found.ok().map(|at| aside.running[at].2);
                     let number = run.set_timer(who, (P::timer_name(timer), span), ran, cause);
-                    name(&mut self.timers, number, timer);
-                    let running = &mut self.asides[who.0.index()].running;
+                    note(&mut self.timers, number as usize, timer);
+                    let running = &mut aside.running;
                     match found {
                         Ok(at) => running[at].2 = number,
                         Err(at) => running.insert(at, (who.1, timer, number)),
                     }
                 }
                 Effect::CancelTimer(timer) => {
-                    let aside = &mut self.asides[who.0.index()];
+                    let aside = own(&mut self.asides[who.0.index()]);
                     if let Ok(at) = aside.find(who.1, timer) {
                         let (_, _, number) = aside.running.remove(at);
                         run.cancel_timer(who.0, number, cause);
@@ -143,21 +137,13 @@ impl<P: Protocol> NodesOf<P> {
                 }
                 Effect::Work(piece, span, on) => {
                     let number = run.work(who, (P::timer_name(piece), span), on, cause);
-                    name(&mut self.pieces, number, piece);
+                    note(&mut self.pieces, number as usize, piece);
                 }
                 Effect::Claim(claim) => run.claim(who, &claim, cause),
                 Effect::Note(deed) => run.note(who, deed),
             }
         }
         self.out = out;
-    }
-}
-
-/// Remembers which timer or piece of work has this number.
-fn name<T: Copy>(names: &mut Vec<T>, number: u32, of: T) {
-    match names.get_mut(number as usize) {
-        Some(slot) => *slot = of,
-        None => names.push(of),
     }
 }
 
@@ -175,61 +161,45 @@ impl<P: Protocol> Nodes for NodesOf<P> {
         })
     }
 
-    fn deliver(&mut self, run: &mut Run, who: Speaker, from: NodeId, body: u32, cause: EventId) {
-        let Some(msg) = &self.bodies[body as usize] else {
-            return;
-        };
+    #[inline(always)]
+    fn deliver(&mut self, run: &mut Run, to: NodeId, from: NodeId, body: u32, cause: EventId) {
+        let moment = run.moment(to);
+        let msg = &self.bodies[body as usize];
         let from = Stamp::new(from);
-        let input = Input::Message { from, msg };
-        let (node, moment) = (who.0.index(), run.moment(who.0));
-        match who.1 {
-            0 => self.cores[node].step(input, &moment, &mut self.out),
-            face => self.asides[node].step(face, input, &moment, &mut self.out),
-        }
+        self.cores[to.index()].step(Input::Message { from, msg }, &moment, &mut self.out);
         if !self.out.is_empty() {
-            self.act(run, who, cause);
+            self.act(run, (to, 0), cause);
         }
     }
 
-    fn deliver_in_turn(
-        &mut self,
-        run: &mut Run,
-        body: u32,
-        to: NodeId,
-        most: u64,
-    ) -> (u64, Option<NodeId>) {
-        let (mut arrived, mut next) = (0, Some(to));
+    fn deliver_in_turn(&mut self, run: &mut Run, fan: Fan) -> u32 {
+        let (body, mut to, mut plain) = (fan.envelope, fan.to, u32::from(fan.copies));
         let Some(&envelope) = run.state.envelopes.get(body) else {
-            return (arrived, None);
+            return 0;
         };
-        // It is out of the way meanwhile, and keeps its number.
-        let Some(msg) = self.bodies[body as usize].take() else {
-            return (arrived, None);
-        };
-        let from = Stamp::new(envelope.from);
-        while let Some(to) = next
-            && arrived < most
-            && run.state.nodes[to.index()].hears_all(envelope.cause)
-        {
-            let event = run.delivered(&envelope, to);
-            let moment = run.moment(to);
-            let input = Input::Message { from, msg: &msg };
-            self.cores[to.index()].step(input, &moment, &mut self.out);
-            if !self.out.is_empty() {
-                self.act(run, (to, 0), event);
+        for _ in 0..fan.copies {
+            to.0 += u16::from(to == envelope.from);
+            if run.is_plain(&envelope, to) {
+                let event = run.delivered(body, &envelope, to);
+                self.deliver(run, to, envelope.from, body, event);
+            } else {
+                run.receive(self, body, to, false);
+                plain -= 1;
             }
-            arrived += 1;
-            next = envelope.after(to);
+            to.0 += 1;
         }
-        self.bodies[body as usize] = Some(msg);
-        (arrived, next)
+        plain
     }
 
     fn step(&mut self, run: &mut Run, who: Speaker, handed: Handed, cause: EventId) {
         let node = who.0.index();
-        let aside = &mut self.asides[node];
+        let aside = own(&mut self.asides[node]);
         let input = match &handed {
             Handed::Start => Input::Start,
+            Handed::Message(from, body) => Input::Message {
+                from: Stamp::new(*from),
+                msg: &self.bodies[*body as usize],
+            },
             Handed::Timer(number) => {
                 let timer = self.timers[*number as usize];
                 if let Ok(at) = aside.find(who.1, timer) {
@@ -257,14 +227,14 @@ impl<P: Protocol> Nodes for NodesOf<P> {
     fn reboot(&mut self, node: NodeId, kept: Kept) {
         let core = &mut self.cores[node.index()];
         *core = core.rebooted(kept);
-        for twin in &mut self.asides[node.index()].twins {
+        for twin in &mut own(&mut self.asides[node.index()]).twins {
             *twin = twin.rebooted(kept);
         }
     }
 
     fn set_faces(&mut self, node: NodeId, faces: u8) {
         let core = &self.cores[node.index()];
-        let aside = &mut self.asides[node.index()];
+        let aside = own(&mut self.asides[node.index()]);
         aside.twins.clear();
         (1..faces).for_each(|_| aside.twins.push(core.clone()));
         aside.running.retain(|&(face, _, _)| face == 0);
@@ -282,15 +252,15 @@ impl<P: Protocol> Nodes for NodesOf<P> {
 
     fn timer_copied(&mut self, (node, face): Speaker, like: u32, number: u32) {
         let timer = self.timers[like as usize];
-        name(&mut self.timers, number, timer);
-        let aside = &mut self.asides[node.index()];
+        note(&mut self.timers, number as usize, timer);
+        let aside = own(&mut self.asides[node.index()]);
         if let Err(at) = aside.find(face, timer) {
             aside.running.insert(at, (face, timer, number));
         }
     }
 
     fn timers_stopped(&mut self, node: NodeId) {
-        self.asides[node.index()].running.clear();
+        own(&mut self.asides[node.index()]).running.clear();
     }
 
     fn copy(&mut self, body: &Body) -> Body {
@@ -304,7 +274,6 @@ impl<P: Protocol> Nodes for NodesOf<P> {
     }
 
     fn discard(&mut self, body: u32) {
-        self.bodies[body as usize] = None;
         self.free.push(body);
     }
 
@@ -394,6 +363,6 @@ impl<P: Protocol> Nodes for NodesOf<P> {
         /// About what a node's state takes beyond its own size, in bytes.
         const LOG: usize = 4096;
         self.cores.len() * (size_of::<P>() + size_of::<Aside<P>>() + LOG)
-            + self.bodies.len() * size_of::<Option<P::Msg>>()
+            + self.bodies.len() * size_of::<P::Msg>()
     }
 }

@@ -5,7 +5,7 @@ use super::run::Run;
 use crate::conditions::Likeness;
 use crate::protocol::NodeId;
 use crate::time::{Span, Time};
-use crate::trace::{DropReason, EventId, MessageId, Transit};
+use crate::trace::{DropReason, EventId, MessageId, Transit, place};
 use crate::world;
 
 /// A message that waits for an order of `dictate`.
@@ -81,6 +81,9 @@ impl Run {
 
     /// Sends a choice in place of the first message that is held back.
     pub(super) fn answer(&mut self, nodes: &mut dyn Nodes, choice: &str) {
+        // No script holds this answer, so what was recorded after another one is no longer so.
+        let events = &mut self.chronicle.events;
+        events.truncate(place(events, self.state.counters.events));
         if let Some(Awaited { id, to, cause, .. }) = self.state.awaited.first().copied() {
             self.dictate(nodes, (id, Likeness::default()), to, choice, cause);
         }

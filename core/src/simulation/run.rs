@@ -2,6 +2,7 @@
 
 use super::counters::Counters;
 use super::envelopes::Envelopes;
+use super::item::{Fan, Item};
 use super::links::Links;
 use super::machines::Machines;
 use super::node_state::NodeState;
@@ -15,7 +16,7 @@ use crate::fault::Order;
 use crate::knob::Among;
 use crate::monitor::Monitor;
 use crate::protocol::{Moment, NodeId};
-use crate::queue::Queue;
+use crate::queue::{Queue, Word};
 use crate::rng::{Rng, Stream};
 use crate::scenario::Scenario;
 use crate::time::{Span, Time};
@@ -44,11 +45,9 @@ pub(super) struct Run {
 #[derive(Clone, Debug)]
 pub(super) struct State {
     pub(super) now: Time,
-    /// The instant of the last thing that happened, if any has.
-    pub(super) last: Option<Time>,
-    pub(super) queue: Queue<Item>,
+    pub(super) queue: Queue,
     /// What is left of an entry that copies share, once the first of them arrived: it is due now.
-    pub(super) rest: Option<(u32, NodeId)>,
+    pub(super) rest: Option<Fan>,
     /// Queue entries that are not stopped timers.
     pub(super) live: usize,
     pub(super) nodes: Vec<NodeState>,
@@ -86,34 +85,6 @@ pub(super) struct Held {
     pub(super) order: u32,
     pub(super) envelope: u32,
     pub(super) to: NodeId,
-}
-
-/// What waits in the queue.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub(super) enum Item {
-    #[default]
-    Nothing,
-    /// A node begins.
-    Start(NodeId),
-    /// A client's next request is due.
-    Ask(NodeId),
-    /// A copy in an envelope arrives.
-    Arrive { envelope: u32, to: NodeId },
-    /// Copies of a multicast arrive, for this node and those after it, at one instant: there is
-    /// nothing between them in the queue.
-    ArriveAll { envelope: u32, to: NodeId },
-    /// A copy that waited in the receive buffer is taken.
-    Take { envelope: u32, to: NodeId },
-    /// A copy is lost where it would have arrived: index of the reason.
-    Lose { envelope: u32, to: NodeId, why: u8 },
-    /// The timer of this number may run out, if it was not stopped since.
-    Expire(u32),
-    /// A traitor disturbs.
-    FireEarly(NodeId),
-    /// A piece of work may be done, if this is the entry that its machine awaits.
-    Finish { node: NodeId, serial: u32 },
-    /// A worn machine breaks or is repaired, by its place among those.
-    Wear(u32),
 }
 
 impl Run {
@@ -159,9 +130,7 @@ impl Run {
         run
     }
 
-    /// Lets what comes next happen if it is due by `limit`: how many things did. There may be up to
-    /// so many if they share one entry of the queue, and else there is one.
-    #[inline]
+    /// Lets up to so many things happen that are due by `limit`: how many did; none if nothing is.
     pub(super) fn advance(&mut self, nodes: &mut dyn Nodes, limit: Time, most: u64) -> u64 {
         let order = self.next_change;
         if let Some(before) = order.0.checked_sub(1) {
@@ -178,47 +147,41 @@ impl Run {
         1
     }
 
-    #[inline]
+    /// The same for what waits in the queue.
     fn pop_and_run(&mut self, nodes: &mut dyn Nodes, limit: Time, most: u64) -> u64 {
-        if self.state.live == 0 {
+        let mut left = most;
+        if self.state.rest.is_some() && self.state.now > limit {
             return 0;
         }
-        if let Some((envelope, to)) = self.state.rest
-            && self.state.now <= limit
+        if let Some(fan) = self.state.rest.take() {
+            left -= self.arrive_in_turn(nodes, fan, left);
+        }
+        while left > 0
+            && let Some(word) = self.state.pop(limit)
         {
-            self.state.live -= 1;
-            return self.arrive_in_turn(nodes, envelope, to, most);
+            left -= match Item::of(word) {
+                Item::Arrive { envelope, to } => {
+                    self.state.live -= 1;
+                    self.arrive(nodes, envelope, to);
+                    1
+                }
+                Item::ArriveAll(fan) => self.arrive_in_turn(nodes, fan, left),
+                _ => {
+                    self.state.live -= 1;
+                    self.run_other(nodes, word);
+                    1
+                }
+            };
         }
-        let State {
-            queue,
-            timers,
-            machines,
-            ..
-        } = &mut self.state;
-        let mut over = |item: &Item| match *item {
-            Item::Expire(timer) => timers.free_stopped(timer),
-            Item::Finish { node, serial } => !machines.awaits(node, serial),
-            _ => false,
-        };
-        let Some((at, item)) = queue.pop(limit, &mut over) else {
-            return 0;
-        };
-        self.state.now = at;
-        self.state.last = Some(at);
-        self.state.live -= 1;
-        self.run_item(nodes, item, most)
+        most - left
     }
 
-    /// What waited happens: how many things that were.
-    #[inline]
-    fn run_item(&mut self, nodes: &mut dyn Nodes, item: Item, most: u64) -> u64 {
-        match item {
-            Item::Nothing => {}
-            Item::ArriveAll { envelope, to } => {
-                return self.arrive_in_turn(nodes, envelope, to, most);
-            }
-            Item::Arrive { envelope, to } => self.arrive(nodes, envelope, to, false),
-            Item::Take { envelope, to } => self.arrive(nodes, envelope, to, true),
+    /// What waited happens, if it is no arrival; apart, so that the common way stays short.
+    #[inline(never)]
+    fn run_other(&mut self, nodes: &mut dyn Nodes, word: Word) {
+        match Item::of(word) {
+            Item::Arrive { .. } | Item::ArriveAll(_) => {}
+            Item::Take { envelope, to } => self.receive(nodes, envelope, to, true),
             Item::Lose { envelope, to, why } => self.lose(nodes, envelope, to, why),
             Item::Expire(timer) => self.expire(nodes, timer),
             Item::Start(node) => self.start(nodes, node),
@@ -227,55 +190,27 @@ impl Run {
             Item::Finish { node, serial } => self.finish_work(nodes, node, serial),
             Item::Wear(place) => self.wear(nodes, place),
         }
-        1
-    }
-
-    /// Copies that share an entry arrive one after the other, up to so many: how many did. What is
-    /// left of them comes before all else.
-    fn arrive_in_turn(
-        &mut self,
-        nodes: &mut dyn Nodes,
-        envelope: u32,
-        to: NodeId,
-        most: u64,
-    ) -> u64 {
-        let (arrived, next) = match self.state.conditions.buffers() {
-            true => (0, None),
-            false => nodes.deliver_in_turn(self, envelope, to, most),
-        };
-        if arrived == 0 {
-            // The first node is not simply handed what comes: it goes the long way.
-            let after = self.state.envelopes.sharing(envelope, to).nth(1);
-            self.state.rest = after.map(|next| (envelope, next));
-            self.arrive(nodes, envelope, to, false);
-            return 1;
-        }
-        self.state.rest = next.map(|next| (envelope, next));
-        self.state.live -= arrived as usize - 1;
-        self.done(nodes, envelope, arrived as u32);
-        arrived
     }
 
     /// What a node is handed with its next step.
-    #[inline]
+    #[inline(always)]
     pub(super) fn moment(&mut self, node: NodeId) -> Moment {
-        let local = self.state.conditions.reading(node, self.state.now);
-        let steady = local.saturating_sub(self.state.conditions.set_ahead(node));
         let steps = &mut self.state.nodes[node.index()].steps;
         *steps += 1;
-        Moment::new((local, steady), self.node_rng, node, *steps - 1)
+        let readings = self.state.conditions.readings(node, self.state.now);
+        Moment::new(readings, self.node_rng, node, *steps - 1)
     }
 
+    #[inline(always)]
     pub(super) fn schedule(&mut self, at: Time, item: Item) {
-        self.state.live += 1;
-        self.state.queue.push(at, item);
+        self.state.push(at, item.packed(), 1);
     }
 
     /// Whether this entry is still to come to something.
-    fn counts(&self, item: &Item) -> bool {
-        match item {
-            Item::Expire(timer) => self.state.timers.get(*timer).running,
-            Item::Finish { node, serial } => self.state.machines.awaits(*node, *serial),
+    fn counts(&self, word: Word) -> bool {
+        match Item::of(word) {
+            Item::Expire(timer) => self.state.timers.get(timer).running,
+            Item::Finish { node, serial } => self.state.machines.awaits(node, serial),
             _ => true,
         }
     }
@@ -295,8 +230,8 @@ impl Run {
     /// next thing does.
     pub(super) fn is_over(&self) -> bool {
         let until = self.scenario.until;
-        let comes = |(at, item): &(Time, Item)| *at <= until && self.counts(item);
-        let comes = || self.state.rest.is_some() || self.state.queue.iter().any(comes);
+        let mut comes = |at, word| at <= until && self.counts(word);
+        let mut comes = || self.state.rest.is_some() || self.state.queue.any(&mut comes);
         self.next_change > until && (self.state.live == 0 || !comes())
     }
 }
@@ -305,24 +240,11 @@ impl State {
     /// The beginning of a run.
     pub(super) fn new(scenario: &Scenario, workload: &Workload) -> Self {
         let (n, total) = (scenario.servers(), scenario.total_nodes());
-        let mut queue = Queue::new();
-        for id in 0..total {
-            queue.push(Time::ZERO, Item::Start(NodeId(id)));
-        }
-        let mut live = usize::from(total);
-        if workload.requests > 0 {
-            for (place, client) in (0..).zip(scenario.cast.those(Among::Asking)) {
-                let at = Time::ZERO + workload.first(client, place);
-                queue.push(at, Item::Ask(client));
-                live += 1;
-            }
-        }
-        Self {
+        let mut state = Self {
             now: Time::ZERO,
-            last: None,
-            queue,
+            queue: Queue::new(),
             rest: None,
-            live,
+            live: 0,
             nodes: vec![NodeState::new(workload.requests); total.into()],
             timers: Timers::default(),
             machines: Machines::default(),
@@ -338,7 +260,42 @@ impl State {
             halved: None,
             counters: Counters::new(scenario.spec.kinds.len(), total),
             monitor: Monitor::new(scenario),
+        };
+        for id in 0..total {
+            state.push(Time::ZERO, Item::Start(NodeId(id)).packed(), 1);
         }
+        if workload.requests > 0 {
+            for (place, client) in (0..).zip(scenario.cast.those(Among::Asking)) {
+                let at = Time::ZERO + workload.first(client, place);
+                state.push(at, Item::Ask(client).packed(), 1);
+            }
+        }
+        state
+    }
+
+    /// Puts an entry into the queue that stands for so many things to come.
+    pub(super) fn push(&mut self, at: Time, word: Word, things: u8) {
+        self.live += usize::from(things);
+        self.queue.push(at, word);
+    }
+
+    /// Takes what comes next out of the queue if it is due by `limit`, and goes to its instant.
+    #[inline(always)]
+    fn pop(&mut self, limit: Time) -> Option<Word> {
+        if self.live == 0 {
+            return None;
+        }
+        let (at, word) = self.queue.pop(
+            limit,
+            #[inline(always)]
+            |word| match Item::of(word) {
+                Item::Expire(timer) => self.timers.free_stopped(timer),
+                Item::Finish { node, serial } => !self.machines.awaits(node, serial),
+                _ => false,
+            },
+        )?;
+        self.now = at;
+        Some(word)
     }
 
     /// About how many bytes a copy takes.

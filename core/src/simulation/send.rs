@@ -2,8 +2,9 @@
 
 use super::counters::{Tag, words};
 use super::envelopes::Envelope;
+use super::item::{Fan, Item};
 use super::nodes::{Body, Nodes, Speaker};
-use super::run::{Held, Item, NO_CAMP, Run, State};
+use super::run::{Held, NO_CAMP, Run, State};
 use crate::conditions::{ByzantineAct, ByzantineRule, Packet, Verdict};
 use crate::protocol::{NodeId, To};
 use crate::rng::{Rng, Stream, happens, mix};
@@ -18,7 +19,7 @@ impl Run {
         nodes: &mut dyn Nodes,
         who: Speaker,
         to: NodeId,
-        body: Body,
+        body: &Body,
         cause: EventId,
     ) {
         if who.0 == to || to.index() >= self.state.nodes.len() {
@@ -29,10 +30,15 @@ impl Run {
                 false => to.0..to.0 + 1,
             };
             let recipients = recipients.map(NodeId).filter(|to| *to != who.0);
-            recipients.for_each(|to| self.send_as_byzantine(nodes, (who, to), &body, cause));
+            recipients.for_each(|to| self.send_as_byzantine(nodes, (who, to), body, cause));
             nodes.discard(body.number);
+        } else if self.state.conditions.is_fault_free() {
+            let envelope = self.wrap(nodes, who, body, (&Recipients::One(to), 1), cause);
+            let count = self.state.links.count(who.0, to);
+            let lands = self.state.now + self.latency(who.0, to, count);
+            self.schedule(lands, Item::Arrive { envelope, to });
         } else {
-            self.post(nodes, (who, to), body, Span::ZERO, cause);
+            self.post(nodes, (who, to), *body, Span::ZERO, cause);
         }
     }
 
@@ -42,7 +48,31 @@ impl Run {
         nodes: &mut dyn Nodes,
         who: Speaker,
         to: &To,
-        body: Body,
+        body: &Body,
+        cause: EventId,
+    ) {
+        let honest = self.state.nodes[who.0.index()].byzantine.is_none();
+        match *to {
+            To::Role(role) if honest && !self.state.conditions.silent(who.0) => {
+                let range = self.scenario.cast.nodes_of(role.into());
+                let copies = others(who.0, &range);
+                let whom = Recipients::Role { role, copies };
+                let envelope = self.wrap(nodes, who, body, (&whom, 0), cause);
+                let sent = self.fan_out(nodes, who.0, body, range);
+                self.copied(nodes, envelope, sent);
+            }
+            _ => self.send_each(nodes, who, to, body, cause),
+        }
+    }
+
+    /// The same copy by copy: to nodes that are listed, or from one that lies or is silenced.
+    #[inline(never)]
+    fn send_each(
+        &mut self,
+        nodes: &mut dyn Nodes,
+        who: Speaker,
+        to: &To,
+        body: &Body,
         cause: EventId,
     ) {
         let (range, listed) = match to {
@@ -52,36 +82,23 @@ impl Run {
         };
         let total = self.state.nodes.len();
         let listed = listed.iter().flat_map(|these| these.iter().copied());
-        let recipients = range.clone().map(NodeId).chain(listed);
+        let recipients = range.map(NodeId).chain(listed);
         let recipients = recipients.filter(|to| *to != who.0 && to.index() < total);
         if self.state.nodes[who.0.index()].byzantine.is_some() {
-            recipients.for_each(|to| self.send_as_byzantine(nodes, (who, to), &body, cause));
+            recipients.for_each(|to| self.send_as_byzantine(nodes, (who, to), body, cause));
             nodes.discard(body.number);
             return;
         }
         if self.state.conditions.silent(who.0) {
-            recipients.for_each(|to| self.suppress(who, to, &body, cause, DropReason::Silent));
+            recipients.for_each(|to| self.suppress(who, to, body, cause, DropReason::Silent));
             nodes.discard(body.number);
             return;
         }
-        let whom = match to {
-            To::Role(role) => Recipients::Role {
-                role: *role,
-                copies: range.len() as u16 - u16::from(range.contains(&who.0.0)),
-            },
-            _ => Recipients::These(recipients.clone().collect()),
-        };
-        let copies = whom.copies();
-        self.keep_value(nodes, &body);
-        let envelope = self.wrap(who, &body, whom, cause);
-        let sent = if self.state.conditions.is_fault_free() && !range.is_empty() {
-            self.fan_out(who.0, envelope, range);
-            copies as u32
-        } else {
-            recipients
-                .map(|to| self.dispatch(nodes, envelope, to, Span::ZERO))
-                .sum()
-        };
+        let whom = Recipients::These(recipients.clone().collect());
+        let envelope = self.wrap(nodes, who, body, (&whom, 0), cause);
+        let sent = recipients
+            .map(|to| self.dispatch(nodes, envelope, to, Span::ZERO))
+            .sum();
         self.copied(nodes, envelope, sent);
     }
 
@@ -92,42 +109,78 @@ impl Run {
         }
     }
 
-    /// The fast path: nothing lies between the nodes.
-    fn fan_out(&mut self, from: NodeId, envelope: u32, to: Range<u16>) {
-        if let Some(latency) = self.scenario.latency.constant() {
-            self.state.links.count_all(from, to.clone(), |_, _| {});
-            return self.share(from, envelope, to, self.state.now + latency);
+    /// Puts a copy on its way to each of these nodes but the sender: how many are under way now.
+    ///
+    /// Those that no fault touches go in stretches, and only the others get a verdict.
+    fn fan_out(
+        &mut self,
+        nodes: &mut dyn Nodes,
+        from: NodeId,
+        body: &Body,
+        mut to: Range<u16>,
+    ) -> u32 {
+        let mut sent = 0;
+        loop {
+            let end = self.first_touched(from, body.kind, to.clone());
+            sent += u32::from(others(from, &(to.start..end)));
+            match self.scenario.latency.constant() {
+                Some(latency) => self.share(from, body.number, to.start..end, latency),
+                None => self.scatter(from, body.number, to.start..end),
+            }
+            if end == to.end {
+                return sent;
+            }
+            sent += self.dispatch(nodes, body.number, NodeId(end), Span::ZERO);
+            to.start = end + 1;
         }
-        let (latency, rng) = (&self.scenario.latency, self.latency_rng);
+    }
+
+    /// The first of these nodes whose next packet from a sender some fault touches, or their end.
+    fn first_touched(&self, from: NodeId, kind: u8, to: Range<u16>) -> u16 {
         let State {
-            links,
-            queue,
-            live,
-            now,
-            ..
-        } = &mut self.state;
-        links.count_all(from, to, |to, count| {
+            conditions, links, ..
+        } = &self.state;
+        match conditions.is_fault_free() {
+            true => to.end,
+            false => conditions.first_touched(from, kind, to, |to| links.sent(from, to)),
+        }
+    }
+
+    /// Copies take a time of their own each.
+    #[inline(never)]
+    fn scatter(&mut self, from: NodeId, envelope: u32, to: Range<u16>) {
+        let (latency, rng, now) = (&self.scenario.latency, self.latency_rng, self.state.now);
+        self.state.live += usize::from(others(from, &to));
+        self.state.links.count_all(from, to, |to, count| {
             let bits = rng.draw(from.0.into(), to.0.into(), count.into());
-            let lands = *now + latency.draw(from, to, bits);
-            queue.push(lands, Item::Arrive { envelope, to });
-            *live += 1;
+            let lands = now + latency.draw(from, to, bits);
+            self.state
+                .queue
+                .push(lands, Item::Arrive { envelope, to }.packed());
         });
     }
 
-    /// Copies that arrive at one instant are one entry of the queue.
-    fn share(&mut self, from: NodeId, envelope: u32, to: Range<u16>, lands: Time) {
-        let copies = to.len() - usize::from(to.contains(&from.0));
-        if copies > 0 {
-            self.state.envelopes.share(envelope, to.end);
-            let to = NodeId(to.start + u16::from(to.start == from.0));
+    /// Copies that arrive at one instant share entries of the queue.
+    fn share(&mut self, from: NodeId, envelope: u32, to: Range<u16>, latency: Span) {
+        self.state.links.count_all(from, to.clone(), |_, _| {});
+        let (lands, mut left) = (self.state.now + latency, others(from, &to));
+        let mut to = NodeId(to.start + u16::from(to.start == from.0));
+        while left > 0 {
+            let copies = left.min(Fan::MOST.into()) as u8;
+            let fan = Fan {
+                envelope,
+                to,
+                copies,
+            };
             self.state
-                .queue
-                .push(lands, Item::ArriveAll { envelope, to });
-            self.state.live += copies;
+                .push(lands, Item::ArriveAll(fan).packed(), copies);
+            to = fan.after(copies, from).to;
+            left -= u16::from(copies);
         }
     }
 
     /// Sends one message as it is.
+    #[inline(never)]
     pub(super) fn post(
         &mut self,
         nodes: &mut dyn Nodes,
@@ -141,29 +194,45 @@ impl Run {
             nodes.discard(body.number);
             return;
         }
-        self.keep_value(nodes, &body);
-        let envelope = self.wrap(who, &body, Recipients::One(to), cause);
+        let envelope = self.wrap(nodes, who, &body, (&Recipients::One(to), 0), cause);
         let copies = self.dispatch(nodes, envelope, to, extra);
         self.copied(nodes, envelope, copies);
     }
 
-    /// Keeps what a digest stands for, for those who tell of the run.
-    fn keep_value(&mut self, nodes: &dyn Nodes, body: &Body) {
-        if self.recording
-            && let Some(ops) = nodes.value(body.number)
-        {
-            let values = &mut self.chronicle.values;
-            values.entry(body.label.digest).or_insert(ops);
+    /// Records a send, and what its digest stands for, for those who tell of the run.
+    #[inline(never)]
+    fn write_sent(&mut self, nodes: &dyn Nodes, body: u32, to: &Recipients, cause: EventId) {
+        let Some(&envelope) = self.state.envelopes.get(body) else {
+            return;
+        };
+        if let Some(ops) = nodes.value(body) {
+            self.chronicle.values.get_or(envelope.label.digest, || ops);
         }
+        let what = What::Sent {
+            message: envelope.id,
+            kind: envelope.kind,
+            label: envelope.label,
+            to: to.clone(),
+        };
+        self.write(envelope.cause, envelope.from, cause, what);
     }
 
-    /// Records a send and puts its body into an envelope: the envelope's number.
-    fn wrap(&mut self, who: Speaker, body: &Body, to: Recipients, cause: EventId) -> u32 {
+    /// Counts a send and puts its body into an envelope, of which so many copies are known to be
+    /// under way: the envelope's number.
+    #[inline(always)]
+    fn wrap(
+        &mut self,
+        nodes: &dyn Nodes,
+        who: Speaker,
+        body: &Body,
+        (to, copies): (&Recipients, u32),
+        cause: EventId,
+    ) -> u32 {
         let (kind, label, now) = (body.kind, body.label, self.state.now);
         let message = self.state.counters.next_message();
         self.state.counters.stats.sent[usize::from(kind)] += to.copies();
         let (a, b) = words(label);
-        let whom = match &to {
+        let whom = match to {
             Recipients::One(node) => u64::from(node.0),
             Recipients::Role { role, .. } => u64::from(u16::MAX - u16::from(*role)),
             Recipients::These(nodes) => {
@@ -173,15 +242,6 @@ impl Run {
         };
         let a = a ^ u64::from(kind) << 56 ^ whom << 24;
         let event = self.state.counters.count(Tag::Sent, now, who.0, a, b);
-        if self.recording {
-            let what = What::Sent {
-                message,
-                kind,
-                label,
-                to,
-            };
-            self.write(event, who.0, cause, what);
-        }
         let envelope = Envelope {
             from: who.0,
             face: who.1,
@@ -191,10 +251,12 @@ impl Run {
             sent: now,
             lie: body.lie,
             cause: event,
-            copies: 0,
-            end: 0,
+            copies,
         };
         self.state.envelopes.add(body.number, envelope);
+        if self.recording {
+            self.write_sent(nodes, body.number, to, cause);
+        }
         body.number
     }
 
@@ -227,6 +289,7 @@ impl Run {
     }
 
     /// How long a packet takes that goes after so many others on its link.
+    #[inline]
     fn latency(&self, from: NodeId, to: NodeId, count: u32) -> Span {
         let model = &self.scenario.latency;
         model.constant().unwrap_or_else(|| {
@@ -321,6 +384,7 @@ impl Run {
     }
 
     /// Sends as a traitor does, to one recipient: copies of the body, or lies.
+    #[inline(never)]
     fn send_as_byzantine(
         &mut self,
         nodes: &mut dyn Nodes,
@@ -402,13 +466,22 @@ impl Run {
     }
 
     /// Writes an event into the chronicle.
+    #[inline(never)]
     pub(super) fn write(&mut self, id: EventId, node: NodeId, cause: EventId, what: What) {
-        self.chronicle.write(Event {
-            id,
-            at: self.state.now,
-            node,
-            cause,
-            what,
-        });
+        if self.chronicle.lacks(id) {
+            let at = self.state.now;
+            self.chronicle.events.push(Event {
+                id,
+                at,
+                node,
+                cause,
+                what,
+            });
+        }
     }
+}
+
+/// How many of these nodes are not the sender.
+const fn others(from: NodeId, nodes: &Range<u16>) -> u16 {
+    nodes.end - nodes.start - (nodes.start <= from.0 && from.0 < nodes.end) as u16
 }

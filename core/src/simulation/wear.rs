@@ -4,8 +4,9 @@
 //! order, the node and the count.
 
 use super::counters::Tag;
+use super::item::Item;
 use super::nodes::Nodes;
-use super::run::{Item, Run};
+use super::run::Run;
 use crate::knob::Among;
 use crate::latency::exponential;
 use crate::protocol::{Kept, NodeId};

@@ -29,6 +29,7 @@ mod view_change;
 use crate::cast::Cast;
 use crate::knob::Args;
 use crate::protocol::{Input, Kept, Moment, NodeId, Out, Portrait, Protocol, Sketch};
+use crate::sharing::own;
 use crate::spec::Spec;
 use crate::systems::System;
 use crate::text;
@@ -92,11 +93,11 @@ impl Protocol for Pbft {
         }
     }
 
-    #[inline]
+    #[inline(always)]
     fn step(&mut self, input: Input<'_, Self>, _: &Moment, out: &mut Out<Self>) {
         match self {
-            Self::Replica(replica) => Rc::make_mut(replica).step(input, out),
-            Self::Client(client) => Rc::make_mut(client).step(input, out),
+            Self::Replica(replica) => own(replica).step(input, out),
+            Self::Client(client) => own(client).step(input, out),
         }
     }
 
@@ -147,7 +148,7 @@ impl Protocol for Pbft {
 
     fn step_as_twin(&mut self, input: Input<'_, Self>, moment: &Moment, out: &mut Out<Self>) {
         if let Self::Replica(replica) = self {
-            lies::tell_another_story(Rc::make_mut(replica), &input, out);
+            lies::tell_another_story(own(replica), &input, out);
         }
         self.step(input, moment, out);
     }

@@ -30,6 +30,7 @@ mod spec;
 use crate::cast::Cast;
 use crate::knob::Args;
 use crate::protocol::{Input, Kept, Label, Moment, NodeId, Op, Out, Portrait, Protocol, Sketch};
+use crate::sharing::own;
 use crate::spec::Spec;
 use crate::systems::System;
 use crate::text;
@@ -94,8 +95,8 @@ impl Protocol for Raft {
     #[inline]
     fn step(&mut self, input: Input<'_, Self>, moment: &Moment, out: &mut Out<Self>) {
         match self {
-            Self::Server(server) => Rc::make_mut(server).step(input, moment, out),
-            Self::Client(client) => Rc::make_mut(client).step(input, out),
+            Self::Server(server) => own(server).step(input, moment, out),
+            Self::Client(client) => own(client).step(input, out),
         }
     }
 

@@ -163,7 +163,7 @@ impl Echo {
                 ..label(op)
             },
             ops: [op].into(),
-            results: vec![echo_of(op)],
+            results: [echo_of(op)].into(),
         });
         out.send(client, Msg::Pong(op, echo_of(op)));
     }

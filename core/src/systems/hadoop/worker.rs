@@ -98,7 +98,7 @@ impl Worker {
         let lost = self.disk.iter().map(|(block, _)| *block).skip(keeps);
         let lost: Vec<Block> = lost.collect();
         let mut disk = self.disk.clone();
-        disk.retain(|block| lost.first().is_none_or(|first| block < first));
+        disk.retain(|block, _| lost.first().is_none_or(|first| block < first));
         Self {
             life: self.life + 1,
             disk,
@@ -212,7 +212,7 @@ impl Worker {
             Msg::Replicate { block, to } => self.copy(*block, *to, out),
             Msg::Delete { block, line } => {
                 if self.lines.hears(from, *line) && self.disk.get(*block).is_some() {
-                    self.disk.retain(|held| held != block);
+                    self.disk.retain(|held, _| held != block);
                     self.told = None;
                     super::master::reached(stages::DELETED, *block, 0, 0, out);
                 }

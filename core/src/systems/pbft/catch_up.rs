@@ -57,23 +57,18 @@ impl Replica {
 
     /// Whether there is evidence that others have what this replica lacks.
     pub(super) fn is_behind(&self) -> bool {
-        let next = self.executed + 1;
         let (quorum, weak) = (self.quorum(), self.seat.quorums.weak());
         self.returning.is_some()
             || self.lacking > self.executed
             || self.checkpoints.vouched_beyond(self.executed, weak)
             || self.others_ahead()
-            || self
-                .log
-                .iter()
-                .skip_while(|(at, _)| *at < next)
-                .any(|(_, slot)| {
-                    slot.committed.is_some()
-                        || slot.commits.all().any(|(digest, voters)| {
-                            let refused = slot.digest().is_some_and(|mine| mine != *digest);
-                            voters.count() >= if refused { weak } else { quorum }
-                        })
-                })
+            || self.log.after(self.executed).iter().any(|slot| {
+                slot.committed.is_some()
+                    || slot.commits.all().any(|(digest, voters)| {
+                        let refused = slot.digest().is_some_and(|mine| mine != *digest);
+                        voters.count() >= if refused { weak } else { quorum }
+                    })
+            })
     }
 
     /// Whether f+1 replicas work in a view above this one's, or beyond its window.

@@ -49,6 +49,7 @@ impl Client {
         }
     }
 
+    #[inline(always)]
     pub(super) fn step(&mut self, input: Input<'_, Pbft>, out: &mut Out<Pbft>) {
         match input {
             Input::Request(op) => {
@@ -112,6 +113,7 @@ impl Client {
         out.set_timer(Timer::Retry, self.seat.settings.client_timeout);
     }
 
+    #[inline(never)]
     fn hear(&mut self, from: Stamp, view: u32, result: u64, tentative: bool, out: &mut Out<Pbft>) {
         if u32::from(from.sender().0) >= self.seat.quorums.n {
             return;

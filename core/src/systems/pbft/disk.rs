@@ -4,6 +4,7 @@ use super::certificate::Prepared;
 use super::log::{Log, Stage};
 use super::replica::{Record, Replica};
 use crate::protocol::{Kept, Voters};
+use smallvec::SmallVec;
 
 /// A write since the last stable checkpoint, with what it takes to undo it.
 #[derive(Clone, Debug)]
@@ -17,7 +18,7 @@ pub(super) enum Write {
     /// It was executed: the state and the clients' records before.
     Executed {
         state: u64,
-        undo: Vec<(usize, Record)>,
+        undo: SmallVec<[(usize, Record); 1]>,
     },
     /// Another view: the one before, and whether this replica took part in it.
     View(u32, bool),

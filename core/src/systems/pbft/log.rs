@@ -3,7 +3,6 @@
 use super::certificate::{Committed, Prepared};
 use super::message::Batch;
 use crate::protocol::{Stamp, Voters};
-use std::collections::VecDeque;
 
 /// Votes by digest: matching ones count together, each voter once for each digest.
 #[derive(Clone, Debug, Default)]
@@ -15,7 +14,7 @@ pub(super) struct Ballots {
 
 impl Ballots {
     /// Counts a vote: how many there are now for its digest, or 0 if it was counted before.
-    #[inline]
+    #[inline(always)]
     pub(super) fn add(&mut self, digest: u64, who: Stamp) -> u32 {
         let voters = match &mut self.first {
             Some((known, voters)) if *known == digest => voters,
@@ -109,7 +108,7 @@ impl Slot {
 pub(super) struct Log {
     low: u64,
     window: u64,
-    slots: VecDeque<Slot>,
+    slots: Vec<Slot>,
 }
 
 impl Log {
@@ -117,7 +116,7 @@ impl Log {
         Self {
             low: 0,
             window,
-            slots: VecDeque::new(),
+            slots: Vec::new(),
         }
     }
 
@@ -138,22 +137,31 @@ impl Log {
     }
 
     /// The record of a sequence number in (h, H]; `None` outside.
-    #[inline]
+    #[inline(always)]
     pub(super) fn slot(&mut self, sequence: u64) -> Option<&mut Slot> {
-        if sequence <= self.low || sequence > self.high() {
-            return None;
+        let index = sequence.wrapping_sub(self.low + 1);
+        match index < self.slots.len() as u64 {
+            true => self.slots.get_mut(index as usize),
+            false => self.reach(index),
         }
-        let index = (sequence - self.low - 1) as usize;
-        if index >= self.slots.len() {
-            self.reach(index);
-        }
-        Some(&mut self.slots[index])
     }
 
-    /// Makes room for a record.
+    /// Makes room for a record, if it is within the window.
     #[cold]
-    fn reach(&mut self, index: usize) {
-        self.slots.resize_with(index + 1, Slot::default);
+    fn reach(&mut self, index: u64) -> Option<&mut Slot> {
+        if index >= self.window {
+            return None;
+        }
+        self.slots.resize_with(index as usize + 1, Slot::default);
+        self.slots.last_mut()
+    }
+
+    /// The records after a sequence number.
+    pub(super) fn after(&self, sequence: u64) -> &[Slot] {
+        let passed = sequence
+            .saturating_sub(self.low)
+            .min(self.slots.len() as u64);
+        &self.slots[passed as usize..]
     }
 
     /// The record of a sequence number, if anything is known of it.

@@ -29,6 +29,7 @@ pub(super) const fn op_digest(op: Op) -> u64 {
 
 /// A message of pBFT.
 #[derive(Clone, Debug)]
+#[repr(u8)] // A tag of its own is read sooner than one that hides in a field.
 pub enum Msg {
     /// A client asks to have an operation ordered and executed.
     Request(Op),

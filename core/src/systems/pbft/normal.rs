@@ -7,8 +7,9 @@ use super::message::{Batch, Msg, digest, op_digest};
 use super::replica::{Record, Replica};
 use super::spec::{COMMITTED, PREPARED};
 use super::{Pbft, flaw, rules};
-use crate::protocol::{Claim, Label, Op, Out, Stamp};
+use crate::protocol::{Claim, Label, Op, Out, Results, Stamp, Voters};
 use crate::rng::mix;
+use smallvec::SmallVec;
 
 impl Replica {
     /// A request, from its client or passed on by a backup.
@@ -68,7 +69,7 @@ impl Replica {
             return;
         }
         let most = self.seat.settings.batch as usize;
-        while self.next <= self.log.high() {
+        while !self.waiting.is_empty() && self.next <= self.log.high() {
             let fresh: Vec<Op> = self
                 .waiting
                 .iter()
@@ -190,7 +191,7 @@ impl Replica {
     }
 
     /// A PREPARE of the present view; the primary's counts for nothing.
-    #[inline]
+    #[inline(always)]
     pub(super) fn on_prepare(&mut self, from: Stamp, label: Label, out: &mut Out<Pbft>) {
         let leads = from.sender() == self.primary() && !self.seat.flawed(flaw::COUNTS_PRIMARY);
         if leads || !self.is_replica(from.sender()) {
@@ -234,15 +235,17 @@ impl Replica {
             return;
         }
         slot.stage = Stage::Prepared;
-        let voters = slot.prepares.of(label.digest).cloned().unwrap_or_default();
+        let voters = slot.prepares.of(label.digest);
+        let nobody = Voters::default();
+        let voters = voters.unwrap_or(&nobody);
         let votes = voters.count() + 1;
         let early = self.seat.settings.without_commit || self.seat.flawed(flaw::EXECUTES_EARLY);
         if early {
-            slot.committed = Some(Committed::new(label, batch.clone(), &voters));
+            slot.committed = Some(Committed::new(label, batch.clone(), voters));
         }
         let before = slot
             .prepared
-            .replace(Prepared::new(label, batch.clone(), &voters));
+            .replace(Prepared::new(label, batch.clone(), voters));
         slot.commits.add(label.digest, stamp);
         self.journal
             .push(Write::Prepared(label.sequence, before.map(Box::new)));
@@ -266,7 +269,7 @@ impl Replica {
         self.try_commit(label, out);
     }
 
-    #[inline]
+    #[inline(always)]
     pub(super) fn on_commit(&mut self, from: Stamp, label: Label, out: &mut Out<Pbft>) {
         if !self.is_replica(from.sender()) {
             return;
@@ -316,12 +319,10 @@ impl Replica {
     /// Executes in sequence order, as far as everything is committed.
     pub(super) fn execute_ready(&mut self, out: &mut Out<Pbft>) {
         let before = self.executed;
-        while let Some(certificate) = self
-            .log
-            .get(self.executed + 1)
-            .and_then(|s| s.committed.clone())
+        while let Some(slot) = self.log.get(self.executed + 1)
+            && let Some(certificate) = &slot.committed
         {
-            self.execute(certificate.label(), certificate.batch(), out);
+            self.execute(certificate.label(), &self.fresh(certificate.batch()), out);
         }
         if self.executed > before {
             self.attempts = 0;
@@ -332,14 +333,13 @@ impl Replica {
         self.watch(out);
     }
 
-    fn execute(&mut self, label: Label, batch: &Batch, out: &mut Out<Pbft>) {
+    fn execute(&mut self, label: Label, ops: &Batch, out: &mut Out<Pbft>) {
         out.because(rules::EXECUTED, label);
-        let mut undo = Vec::new();
+        let mut undo = SmallVec::new();
         let state = self.state;
-        let ops = self.fresh(batch);
         self.executed = label.sequence;
         let silent = self.seat.settings.tentative && self.tentative == Some(label);
-        let mut results = Vec::with_capacity(ops.len());
+        let mut results = Results::new();
         for op in ops.iter() {
             let Some(client) = self.client_index(*op) else {
                 continue;
@@ -355,11 +355,11 @@ impl Replica {
         out.claim(Claim::Applied {
             label,
             ops: ops.clone(),
-            results: results.clone(),
+            results: Results::from_slice(&results),
         });
         if !silent {
-            for (op, result) in ops.iter().zip(results) {
-                self.reply(*op, result, false, out);
+            for (op, result) in ops.iter().zip(&results) {
+                self.reply(*op, *result, false, out);
             }
         }
         self.journal.push(Write::Executed { state, undo });

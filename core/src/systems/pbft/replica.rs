@@ -126,7 +126,7 @@ impl Replica {
         }
     }
 
-    #[inline]
+    #[inline(always)]
     pub(super) fn step(&mut self, input: Input<'_, Pbft>, out: &mut Out<Pbft>) {
         match input {
             Input::Message { from, msg } => self.receive(from, msg, out),
@@ -139,7 +139,7 @@ impl Replica {
         }
     }
 
-    #[inline]
+    #[inline(always)]
     pub(super) fn receive(&mut self, from: Stamp, msg: &Msg, out: &mut Out<Pbft>) {
         match msg {
             Msg::Prepare(label) if self.present(label) => self.on_prepare(from, *label, out),
@@ -175,7 +175,7 @@ impl Replica {
 
     /// Whether a message belongs to the view that this replica takes part in, and to its window
     /// or what is already behind that.
-    #[inline]
+    #[inline(always)]
     fn present(&self, label: &Label) -> bool {
         if label.sequence > self.log.high() {
             return false;
@@ -184,6 +184,7 @@ impl Replica {
         (self.active && label.view == self.view) || (given_up && self.seat.flawed(flaw::VOTES_ON))
     }
 
+    #[inline(never)]
     fn expire(&mut self, timer: Timer, out: &mut Out<Pbft>) {
         match timer {
             Timer::View => self.on_view_timeout(out),
@@ -194,6 +195,7 @@ impl Replica {
         }
     }
 
+    #[inline(never)]
     fn begin(&mut self, out: &mut Out<Pbft>) {
         if let Some(to) = self.lost.take() {
             out.claim(Claim::RolledBack { to });

@@ -4,6 +4,7 @@ use super::message::{Append, Appended, Msg};
 use super::server::{Role, Server};
 use super::{Raft, flaw, rules};
 use crate::protocol::{Claim, Label, Moment, NodeId, Out};
+use crate::sharing::own;
 use std::rc::Rc;
 
 impl Server {
@@ -140,7 +141,7 @@ impl Server {
                 sequence: index,
                 digest: entry.digest,
             };
-            let machine = Rc::make_mut(&mut self.machine);
+            let machine = own(&mut self.machine);
             let (ran, results) = machine.run_new(&ops, again);
             self.commit = index;
             out.claim(Claim::Applied {

@@ -2,7 +2,7 @@
 //! command with the answer, so that none is run twice [31].
 
 use crate::consistency::name_of;
-use crate::protocol::{NodeId, Op};
+use crate::protocol::{NodeId, Op, Results};
 use litemap::LiteMap;
 use std::rc::Rc;
 
@@ -45,11 +45,12 @@ impl Machine {
     }
 
     /// Runs those of these that were not run before: them, and their results.
-    pub(super) fn run_new(&mut self, ops: &Rc<[Op]>, again: bool) -> (Rc<[Op]>, Vec<u64>) {
+    pub(super) fn run_new(&mut self, ops: &Rc<[Op]>, again: bool) -> (Rc<[Op]>, Results) {
         if again || ops.iter().all(|op| !self.knows(*op)) {
-            let results = ops.iter().map(|op| self.run(*op)).collect();
+            let mut results = Results::new();
+            ops.iter().for_each(|op| results.push(self.run(*op)));
             return (Rc::clone(ops), results);
         }
-        (Rc::new([]), Vec::new())
+        (Rc::new([]), Results::new())
     }
 }

@@ -1,5 +1,6 @@
 //! Who takes part, and what counts as a majority of them [38].
 
+use crate::ascending::ascending;
 use crate::protocol::NodeId;
 use crate::rng::mix;
 use std::rc::Rc;
@@ -29,7 +30,9 @@ impl Members {
     }
 
     pub(super) fn contains(&self, node: NodeId) -> bool {
-        self.groups().any(|group| group.contains(&node))
+        // Until members change, each stands at the place of its number.
+        self.now.get(node.index()) == Some(&node)
+            || self.groups().any(|group| group.contains(&node))
     }
 
     /// How many of a group are enough.
@@ -56,9 +59,8 @@ impl Members {
     /// The highest number that enough of each group have reached.
     pub(super) fn reached(&self, number: impl Fn(NodeId) -> u64) -> u64 {
         let of = |group: &Rc<[NodeId]>| {
-            let mut all: Vec<u64> = group.iter().map(|node| number(*node)).collect();
-            let place = all.len().checked_sub(self.needed(group))?;
-            Some(*all.select_nth_unstable(place).1)
+            let all = ascending(group.iter().map(|node| number(*node)));
+            all.get(all.len().checked_sub(self.needed(group))?).copied()
         };
         self.groups().filter_map(of).min().unwrap_or(0)
     }

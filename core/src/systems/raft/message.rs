@@ -65,6 +65,7 @@ pub struct Appended {
 
 /// Messages.
 #[derive(Clone, Debug)]
+#[repr(u8)] // A tag of its own is read sooner than one that hides in a field.
 pub enum Msg {
     /// A client has a request.
     Request(Op),

@@ -31,14 +31,12 @@ impl<T> Debug for Chain<T> {
 }
 
 /// Link by link: a long chain that went at once would need as deep a stack.
-impl<T> Drop for Chain<T> {
+impl<T> Drop for Link<T> {
     fn drop(&mut self) {
-        let mut next = self.0.take();
-        while let Some(link) = next {
-            next = match Rc::try_unwrap(link) {
-                Ok(mut link) => link.before.0.take(),
-                Err(_) => None,
-            };
+        self.far = Chain::new();
+        let mut next = self.before.0.take();
+        while let Some(mut link) = next.and_then(Rc::into_inner) {
+            next = link.before.0.take();
         }
     }
 }

@@ -82,7 +82,7 @@ impl Narrator<'_> {
         if digest == 0 {
             return Some(self.scenario.spec.sentences.null.into());
         }
-        let ops = self.run?.values.get(&digest)?;
+        let ops = self.run?.value(digest)?;
         Some(self.named(ops))
     }
 

@@ -422,7 +422,7 @@ fn value(narrator: &Narrator<'_>, run: &Chronicle, digest: u64) -> Option<String
     }
     let mut all = run.executed.iter().flatten();
     let executed = || Some(&all.find(|entry| entry.digest == digest)?.ops);
-    let ops = run.values.get(&digest).or_else(executed)?;
+    let ops = run.value(digest).or_else(executed)?;
     if ops.is_empty() {
         null()
     } else {

@@ -15,7 +15,7 @@ pub(super) const READS: Promise = Promise {
     source: "Castro & Liskov, OSDI 1999, sections 3 (safety) and 5.1",
     gravity: 7,
     given,
-    hears: &[Hears::Applied, Hears::Answered],
+    hears: &[Hears::Asked, Hears::Applied, Hears::Answered],
     judge: |_| Box::new(Reads::default()),
 };
 

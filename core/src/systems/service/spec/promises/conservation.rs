@@ -17,7 +17,7 @@ pub(super) const CONSERVATION: Promise = Promise {
     source: "Little, A proof for the queuing formula L = λW, Operations Research 1961",
     gravity: 9,
     given: always,
-    hears: &[Hears::Answered, Hears::Failed],
+    hears: &[Hears::Asked, Hears::Answered, Hears::Failed],
     judge: |_| Box::new(Conservation::default()),
 };
 
