@@ -1,7 +1,7 @@
 //! The memory of a run that snapshots need not copy: it only ever grows.
 //!
 //! Entries are written by index. Going back in time leaves the future in place;
-//! coming by again writes the same entries over themselves, because a run is a
+//! coming by again finds the same entries there, because a run is a
 //! pure function of its scenario. A fork leaves the future out.
 //!
 //! Events alone may be forgotten: who keeps instants of a run can compute them again, and

@@ -125,3 +125,36 @@ fn memory_follows_what_is_waiting() {
     }
     assert!(queue.bytes() < 32_000, "{}", queue.bytes());
 }
+
+/// Bursts and lulls, so that instants go from tier to tier in all directions.
+#[test]
+fn order_holds_where_crowds_come_and_go() {
+    let rng = Rng::new(5, Stream::Latency);
+    let (mut queue, mut waiting) = (Queue::new(), std::collections::BTreeSet::new());
+    let (mut now, mut id) = (0, 0);
+    for round in 0..3000 {
+        let up_to = |name, bits| 1 << below(rng.draw(name, 0, round), bits);
+        let (least, spread, grid) = (up_to(0, 19) - 1, up_to(1, 19), up_to(2, 8));
+        for _ in 0..up_to(3, 9) {
+            let at = now + least + below(rng.draw(4, 0, id), spread);
+            let at = Time(at.next_multiple_of(grid));
+            queue.push(at, id);
+            waiting.insert((at, id));
+            id += 1;
+        }
+        assert_eq!(queue.first(|_| true), waiting.first().map(|first| first.0));
+        if round % 100 == 0 {
+            let mut all = queue.entries();
+            all.sort_by_key(|(at, _)| *at);
+            assert!(all.iter().eq(&waiting), "in round {round}");
+        }
+        let limit = Time(now + up_to(5, 22));
+        for _ in 0..up_to(6, 12) {
+            let due = waiting.first().copied().filter(|first| first.0 <= limit);
+            assert_eq!(pop(&mut queue, limit), due, "in round {round}");
+            let Some(due) = due else { break };
+            waiting.remove(&due);
+            now = due.0.0;
+        }
+    }
+}

@@ -148,6 +148,62 @@ fn what_is_under_way_is_told_after_each_copy_and_can_be_gone_on_from() {
     assert!(steps > 150, "{steps}");
 }
 
+/// A run of pBFT with one request.
+fn one_request(nodes: u16, more: &str) -> Simulation {
+    let text = format!(r#"{{"nodes":{nodes},"workload":{{"requests":1}},"until_ms":300{more}}}"#);
+    let scenario = Scenario::parse(&text).expect("a valid scenario");
+    Simulation::new(&scenario, scenario.spec.start.0)
+}
+
+/// More copies than one entry holds, some lost or doubled, some for a node that is down. The hash is
+/// that of an engine that gives each copy a verdict and an entry of its own.
+#[test]
+fn copies_arrive_alike_whatever_faults_and_budgets_part_them() {
+    let more = r#","latency":{"model":"constant","ms":20},"script":[
+        {"at_ms":0,"do":"omit","per_mille":2},{"at_ms":0,"do":"duplicate","per_mille":2},
+        {"at_ms":50,"do":"crash","node":9}]"#;
+    for budget in [u64::MAX, 7, 223] {
+        let mut world = one_request(230, more);
+        while !world.run_until(Time::NEVER, budget) {}
+        assert_eq!(
+            world.trace_hash(),
+            0x3eaf_b46b_b203_4cec,
+            "{budget} at a time"
+        );
+    }
+}
+
+#[test]
+fn the_queue_takes_at_most_32_bytes_for_each_message_under_way() {
+    for nodes in [64, 100, 256] {
+        let mut world = one_request(nodes, "");
+        let (mut bytes, mut under_way) = (0, 0);
+        while !world.run_until(Time::NEVER, 100) {
+            bytes = bytes.max(world.run.state.queue.bytes());
+            under_way = under_way.max(world.in_flight_count());
+        }
+        assert!(bytes <= 32 * under_way, "{bytes} for {under_way}");
+    }
+}
+
+#[test]
+fn what_was_recorded_after_one_answer_of_a_traitor_is_gone_after_another() {
+    let puppet = r#","script":[{"at_ms":0,"do":"corrupt","node":0,"behaviour":"puppet"}]"#;
+    let recorded = |answers: &[&str]| {
+        let mut world = one_request(4, puppet);
+        world.record(true);
+        while world.awaited().is_empty() && world.step() {}
+        let asks = world.save();
+        for answer in answers {
+            world.load(&asks);
+            world.answer(answer);
+            world.run_until(Time::NEVER, u64::MAX);
+        }
+        world.run.chronicle.events
+    };
+    assert_eq!(recorded(&["genuine", "withhold"]), recorded(&["withhold"]));
+}
+
 #[test]
 fn a_kept_instant_keeps_its_timers() {
     let mut world = tickers();
