@@ -6,6 +6,7 @@ use crate::{t, text};
 use serde_json::{Map, Value};
 
 mod closest;
+pub(crate) mod object;
 mod strict;
 
 pub(crate) use closest::closest;

@@ -8,6 +8,8 @@ import binaryen from 'binaryen';
 // What the command line calls -Oz.
 binaryen.setOptimizeLevel(2);
 binaryen.setShrinkLevel(2);
+// The first kilobyte is the far end of the stack, so small offsets can go into loads and stores.
+binaryen.setLowMemoryUnused(true);
 
 for (const line of readFileSync(0, 'utf8').split('\n').filter(Boolean)) {
   const [from, to] = line.split('\t');

@@ -21,20 +21,23 @@ const PLAIN: &str = "WebAssembly.instantiate(await (await src).arrayBuffer(), im
 
 /// Parts of fewer bytes come together, in one file: to ask for one more takes longer than to read it.
 const FEW: usize = 2048;
-/// The files of those that a link needs, of those that the controls need besides, and of the others.
-const SMALL: [&str; 3] = [
-    "small_link.wasm",
-    "small_controls.wasm",
-    "small_others.wasm",
+/// The files in which parts come together, by who needs them: none of [`EVERY`], a link, the
+/// controls, both.
+const BUNDLES: [&str; 4] = [
+    "for_others.wasm",
+    "for_link.wasm",
+    "for_controls.wasm",
+    "for_both.wasm",
 ];
-/// What needs the first two, by its marks in the source.
+/// What reads a link, and the controls, by their marks in the source. What the first shares with other
+/// parts comes together whatever its size: a link waits for all of it, and it packs better so.
 const EVERY: [&str; 2] = ["reading", "controls"];
 /// Gives the script one of them out of that file, as if it had been asked for alone.
 const HELD: &str = r#"
-const small = {};
-const held = (name, from, to) => (small[name] ??= fetch(new URL(`./${name}`, import.meta.url)).then(
+const bundles = {};
+const held = (name, from, to) => (bundles[name] ??= fetch(new URL(`./${name}`, import.meta.url)).then(
     (answer) => answer.ok ? answer.arrayBuffer() : Promise.reject(new Error(`${name}: ${answer.status}`)),
-).catch((error) => { delete small[name]; throw error; })).then((all) => new Response(all.slice(from, to)));
+).catch((error) => { delete bundles[name]; throw error; })).then((all) => new Response(all.slice(from, to)));
 "#;
 
 /// What each part needs: the files that it consists of, by its mark in the source.
@@ -74,10 +77,10 @@ pub(crate) fn split(built: &Path, folder: &Path, care: Care) -> Result<Needs> {
         let files = split.prefetch_map.get(part).into_iter().flatten();
         files.map(|file| format!("{file}.wasm")).collect()
     });
-    let small = gather(folder, &mut text, &every)?;
+    let bundled = gather(folder, &mut text, &every)?;
     fs::write(folder.join(LINK), text + HELD)?;
     let needs = split.prefetch_map.into_iter().map(|(part, files)| {
-        let file = |name: &String| match small.get(name) {
+        let file = |name: &String| match bundled.get(name) {
             Some(gathered) => (*gathered).into(),
             None => name.clone(),
         };
@@ -90,14 +93,14 @@ pub(crate) fn split(built: &Path, folder: &Path, care: Care) -> Result<Needs> {
     Ok(needs)
 }
 
-/// Puts the small parts in `folder` into the files of [`SMALL`], from which the script takes them;
-/// says in which each of them is now. `every` names what the first files are for.
+/// Puts parts in `folder` into the files of [`BUNDLES`], from which the script takes them;
+/// says in which each of them is now. `every` names the files that each of [`EVERY`] needs.
 fn gather(
     folder: &Path,
     script: &mut String,
     every: &[BTreeSet<String>; EVERY.len()],
 ) -> Result<BTreeMap<String, &'static str>> {
-    let (mut all, mut gathered) = (SMALL.map(|_| Vec::new()), BTreeMap::new());
+    let (mut all, mut gathered) = (BUNDLES.map(|_| Vec::new()), BTreeMap::new());
     let entries: Vec<_> = fs::read_dir(folder)?.collect::<Result<_, _>>()?;
     let mut files: Vec<PathBuf> = entries.iter().map(fs::DirEntry::path).collect();
     files.sort();
@@ -105,19 +108,19 @@ fn gather(
         let name = file.file_name().unwrap_or_default().to_string_lossy();
         let asked = format!("fetch(new URL(\"./{name}\", import.meta.url))");
         let bytes = fs::read(&file)?;
-        if bytes.len() < FEW && script.contains(&asked) {
-            let mut groups = every.iter();
-            let group = groups.position(|group| group.contains(name.as_ref()));
-            let group = group.unwrap_or(EVERY.len());
+        let needs = |who: usize| usize::from(every[who].contains(name.as_ref()));
+        let group = needs(0) + 2 * needs(1);
+        let shared = needs(0) == 1 && !name.starts_with("split_");
+        if (shared || bytes.len() < FEW) && script.contains(&asked) {
             let (from, to) = (all[group].len(), all[group].len() + bytes.len());
-            let held = format!("held(\"{}\", {from}, {to})", SMALL[group]);
+            let held = format!("held(\"{}\", {from}, {to})", BUNDLES[group]);
             *script = script.replace(&asked, &held);
             all[group].extend(bytes);
-            gathered.insert(name.into_owned(), SMALL[group]);
+            gathered.insert(name.into_owned(), BUNDLES[group]);
             fs::remove_file(&file)?;
         }
     }
-    for (name, all) in SMALL.iter().zip(all) {
+    for (name, all) in BUNDLES.iter().zip(all) {
         fs::write(folder.join(name), all)?;
     }
     Ok(gathered)
@@ -139,37 +142,37 @@ mod tests {
     use super::*;
 
     #[test]
-    fn small_parts_come_in_one_file_and_large_ones_alone() {
+    fn parts_come_together_unless_they_are_large_and_no_link_needs_them() {
         let folder = std::env::temp_dir().join(format!("small-parts-{}", std::process::id()));
         fs::create_dir_all(&folder).unwrap();
-        let parts = [("a", 3), ("b", FEW), ("c", 5), ("d", 1), ("e", 2)];
+        let parts = [("a", 3), ("b", FEW), ("c", 5), ("d", 1), ("e", FEW)];
         for (name, length) in parts {
             fs::write(folder.join(format!("{name}.wasm")), vec![b'x'; length]).unwrap();
         }
         let ask = |name: &str| format!("fetch(new URL(\"./{name}.wasm\", import.meta.url))\n");
         let mut script = ["a", "b", "c", "e"].map(ask).concat();
-        let small = gather(
+        let bundled = gather(
             &folder,
             &mut script,
-            &[["a.wasm", "e.wasm"], ["a.wasm", "c.wasm"]]
+            &[["a.wasm", "e.wasm"], ["d.wasm", "c.wasm"]]
                 .map(|names| names.map(String::from).into()),
         );
-        let held = SMALL.map(|name| fs::read(folder.join(name)).unwrap().len());
+        let held = BUNDLES.map(|name| fs::read(folder.join(name)).unwrap().len());
         let others = ["a.wasm", "b.wasm", "d.wasm"].map(|name| folder.join(name).exists());
         fs::remove_dir_all(&folder).unwrap();
-        let [link, controls, _] = SMALL;
+        let [_, link, controls, _] = BUNDLES;
         let expected = [("a.wasm", link), ("c.wasm", controls), ("e.wasm", link)];
         let expected = expected.map(|(part, file)| (part.to_owned(), file));
-        assert_eq!(small.unwrap(), BTreeMap::from(expected));
+        assert_eq!(bundled.unwrap(), BTreeMap::from(expected));
         let held_in = |file, from, to| format!("held(\"{file}\", {from}, {to})\n");
         let asked = [
             held_in(link, 0, 3),
             ask("b"),
             held_in(controls, 0, 5),
-            held_in(link, 3, 5),
+            held_in(link, 3, 3 + FEW),
         ];
         assert_eq!(script, asked.concat());
-        assert_eq!(held, [5, 5, 0]);
+        assert_eq!(held, [0, 3 + FEW, 5, 0]);
         assert_eq!(
             others,
             [false, true, true],

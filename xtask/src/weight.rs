@@ -25,43 +25,43 @@ const BUDGETS: [Budget; 8] = [
         when: "before a run plays",
         files: &[FIRST],
         parts: &[],
-        limit: 209_500,
+        limit: 197_500,
     },
     Budget {
         when: "before a link or a frame plays",
         files: &[FIRST],
         parts: &["reading"],
-        limit: 299_000,
+        limit: 277_000,
     },
     Budget {
         when: "before a prepared run plays",
         files: &[FIRST],
         parts: &["reading", "whole_pbft"],
-        limit: 357_000,
+        limit: 335_000,
     },
     Budget {
         when: "before its controls are there",
         files: &[FIRST],
         parts: &["controls"],
-        limit: 364_000,
+        limit: 347_000,
     },
     Budget {
         when: "before all is there",
         files: &[FIRST],
         parts: &["controls", "later", "reading"],
-        limit: 822_000,
+        limit: 792_000,
     },
     Budget {
         when: "when files are wanted",
         files: &["files_bg.wasm"],
         parts: &[],
-        limit: 726_000,
+        limit: 648_000,
     },
     Budget {
         when: "scripts around them",
         files: &["quorumscope-web.js", "parts.js", "files.js"],
         parts: &[],
-        limit: 32_700,
+        limit: 33_400,
     },
     Budget {
         when: "the page around it, and its look",
@@ -72,7 +72,7 @@ const BUDGETS: [Budget; 8] = [
 ];
 
 /// A part that no budget names is a system, fetched when it is wanted, and may weigh so much.
-const SYSTEM: usize = 91_500;
+const SYSTEM: usize = 83_500;
 /// The course, fetched when somebody opens it, and then some chapters of it at a time: 60 kB together.
 const COURSE: usize = 47_500;
 const CHAPTERS: usize = 12_500;

@@ -15,6 +15,7 @@ mod rules;
 mod spec;
 
 use crate::cast::Cast;
+use crate::json::object::object;
 use crate::knob::Args;
 use crate::protocol::{
     Claim, Input, Kept, Label, Message, Moment, NodeId, Out, Portrait, Protocol, Sketch,
@@ -25,7 +26,7 @@ use crate::text;
 use crate::time::Span;
 use asking::Sample;
 pub use average::average;
-use serde_json::{Value, json};
+use serde_json::Value;
 pub use spec::{Mode, SPEC, Settings};
 use std::rc::Rc;
 
@@ -95,14 +96,14 @@ impl Message for Msg {
     fn contents(&self) -> Value {
         let ms = |micros: i64| micros as f64 / 1000.0;
         match *self {
-            Self::Ask { sent } | Self::Poll { sent } => json!({ "own_clock_ms": ms(sent) }),
+            Self::Ask { sent } | Self::Poll { sent } => object!({ "own_clock_ms": ms(sent) }),
             Self::Time { sent, server } => {
-                json!({ "your_clock_ms": ms(sent), "time_ms": ms(server.1) })
+                object!({ "your_clock_ms": ms(sent), "time_ms": ms(server.1) })
             }
             Self::Reading { sent, clock } => {
-                json!({ "your_clock_ms": ms(sent), "own_clock_ms": ms(clock) })
+                object!({ "your_clock_ms": ms(sent), "own_clock_ms": ms(clock) })
             }
-            Self::Adjust { by, .. } => json!({ "by_ms": ms(by) }),
+            Self::Adjust { by, .. } => object!({ "by_ms": ms(by) }),
         }
     }
 }

@@ -17,6 +17,7 @@ mod spec;
 
 use crate::cast::Cast;
 use crate::history::Deed;
+use crate::json::object::object;
 use crate::knob::Args;
 use crate::protocol::{
     Cell, Claim, Input, Kept, Label, Message, Moment, NodeId, Out, Portrait, Protocol, Sketch,
@@ -29,7 +30,7 @@ use beats::Beats;
 pub use beats::threshold;
 pub use gossip::{Gossip, News};
 use probes::Probes;
-use serde_json::{Value, json};
+use serde_json::Value;
 pub use spec::{Mode, SPEC, Settings};
 use std::rc::Rc;
 
@@ -111,10 +112,10 @@ impl Message for Msg {
 
     fn contents(&self) -> Value {
         let fields = match self {
-            Self::Beat(number) => json!({ "beat": number }),
-            Self::Ping { period, by, .. } => json!({ "period": period, "asked_by": by }),
-            Self::Ack { period, whom, .. } => json!({ "period": period, "alive": whom }),
-            Self::Ask { period, whom, .. } => json!({ "period": period, "ask": whom }),
+            Self::Beat(number) => object!({ "beat": number }),
+            Self::Ping { period, by, .. } => object!({ "period": period, "asked_by": by }),
+            Self::Ack { period, whom, .. } => object!({ "period": period, "alive": whom }),
+            Self::Ask { period, whom, .. } => object!({ "period": period, "ask": whom }),
         };
         gossip::written(fields, self.news())
     }

@@ -13,6 +13,7 @@ mod rules;
 mod spec;
 
 use crate::cast::Cast;
+use crate::json::object::object;
 use crate::knob::Args;
 use crate::protocol::{
     Cell, Claim, Input, Kept, Label, Message, Moment, NodeId, Out, Portrait, Protocol, Sketch,
@@ -23,7 +24,7 @@ use crate::spec::Spec;
 use crate::systems::System;
 use crate::time::Span;
 use crate::{t, text};
-use serde_json::{Value, json};
+use serde_json::Value;
 pub use spec::{SPEC, Settings};
 use std::rc::Rc;
 
@@ -67,7 +68,7 @@ impl Message for Msg {
     }
 
     fn contents(&self) -> Value {
-        json!({ "lamport": self.lamport, "vector": &self.vector[..] })
+        object!({ "lamport": self.lamport, "vector": &self.vector[..] })
     }
 }
 

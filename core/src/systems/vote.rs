@@ -13,6 +13,7 @@ mod rules;
 mod spec;
 
 use crate::cast::Cast;
+use crate::json::object::object;
 use crate::knob::Args;
 use crate::protocol::{
     Cell, Claim, Input, Kept, Label, Message, Moment, Out, Portrait, Protocol, Sketch, Stamp,
@@ -22,7 +23,7 @@ use crate::spec::Spec;
 use crate::systems::System;
 use crate::time::Span;
 use crate::{t, text};
-use serde_json::{Value, json};
+use serde_json::Value;
 pub use spec::{SPEC, Settings};
 use std::rc::Rc;
 
@@ -63,7 +64,7 @@ impl Message for Msg {
     }
 
     fn contents(&self) -> Value {
-        json!({ "round": self.round, "value": self.value.map(u8::from) })
+        object!({ "round": self.round, "value": self.value.map(u8::from) })
     }
 }
 

@@ -1,8 +1,9 @@
 //! What clients, edges and the origin say to each other.
 
 use super::{How, Object, about_key, label};
+use crate::json::object::object;
 use crate::protocol::{Label, Message, Op};
-use serde_json::{Value, json};
+use serde_json::Value;
 
 /// A message.
 #[derive(Clone, Debug)]
@@ -94,17 +95,17 @@ impl Message for Msg {
     }
 
     fn contents(&self) -> Value {
-        let of = |op: &Op| json!({ "op": op.to_string(), "key": op.key });
+        let of = |op: &Op| object!({ "op": op.to_string(), "key": op.key });
         match self {
             Self::Get { op }
             | Self::Fetch { op, .. }
             | Self::Put { op, .. }
             | Self::Stored { op } => of(op),
             Self::Fetched { op, object, .. } | Self::Object { op, object, .. } => {
-                json!({ "op": op.to_string(), "key": op.key, "version": object.version })
+                object!({ "op": op.to_string(), "key": op.key, "version": object.version })
             }
             Self::Invalidate { key, object } | Self::Invalidated { key, object } => {
-                json!({ "key": key, "version": object.version })
+                object!({ "key": key, "version": object.version })
             }
         }
     }

@@ -1,7 +1,7 @@
 //! Which edge a client asks for a key: the nearest [1], or the one that has it [8].
 
 use super::{EDGES, ORIGIN};
-use crate::ascending::ascending;
+use crate::ascending::{ascending, by};
 use crate::cast::Cast;
 use crate::protocol::NodeId;
 use crate::rng::mix;
@@ -25,11 +25,11 @@ pub(super) type Points = Rc<[(u64, NodeId)]>;
 /// So many points for each edge.
 pub(super) fn points(edges: impl Iterator<Item = NodeId>, each: u32) -> Points {
     let point = |edge: NodeId, k: u32| mix(u64::from(edge.0) << 32 | u64::from(k + 1));
-    let mut all: Vec<(u64, NodeId)> = edges
+    let all: Vec<(u64, NodeId)> = edges
         .flat_map(|edge| (0..each).map(move |k| (point(edge, k), edge)))
         .collect();
-    all.sort_unstable();
-    all.into()
+    let places = by((0..all.len()).collect(), &|place| [all[place].0, 0]);
+    places.into_iter().map(|place| all[place]).collect()
 }
 
 /// Where a key is on the ring.

@@ -4,8 +4,9 @@
 //! and what is said of a higher one counts more (Das, Gupta & Motivala 2002, section 4).
 
 use super::{Monitor, Way, flaw, rules};
+use crate::json::object::object;
 use crate::protocol::{NodeId, Out};
-use serde_json::{Value, json};
+use serde_json::Value;
 
 /// What is said of a node.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -34,7 +35,7 @@ pub(super) struct Life {
 /// The fields that gossip adds to the contents of a message.
 pub(super) fn written(mut fields: Value, gossip: Gossip) -> Value {
     let told = gossip.into_iter().flatten().map(|news| {
-        json!({ "node": news.node, "suspected": news.suspected, "incarnation": news.incarnation })
+        object!({ "node": news.node, "suspected": news.suspected, "incarnation": news.incarnation })
     });
     let told: Vec<Value> = told.collect();
     if !told.is_empty() {

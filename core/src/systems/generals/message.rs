@@ -1,9 +1,10 @@
 //! What generals say to each other.
 
 use super::path::Path;
+use crate::json::object::object;
 use crate::protocol::{Label, Message, NodeId, Signed};
 use crate::text;
-use serde_json::{Value, json};
+use serde_json::Value;
 use std::fmt;
 use std::rc::Rc;
 
@@ -99,12 +100,12 @@ impl Message for Msg {
     }
 
     fn contents(&self) -> Value {
-        let said = json!({ "order": self.order.to_string(), "path": self.path.to_string() });
+        let said = object!({ "order": self.order.to_string(), "path": self.path.to_string() });
         match &self.seals {
             None => said,
             Some(seals) => {
                 let by: Vec<NodeId> = seals.iter().map(Signed::by).collect();
-                json!({ "order": self.order.to_string(), "sealed_by": by })
+                object!({ "order": self.order.to_string(), "sealed_by": by })
             }
         }
     }

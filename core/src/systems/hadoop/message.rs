@@ -5,6 +5,7 @@ use super::ledger::Entry;
 use super::names::{
     Attempt, Block, Course, File, Job, about_block, about_course, about_task, course,
 };
+use crate::json::object::object;
 use crate::protocol::{Label, Message, NodeId, Op};
 use serde_json::{Value, json};
 use std::rc::Rc;
@@ -355,8 +356,8 @@ impl Message for Msg {
 
     fn contents(&self) -> Value {
         match self {
-            Self::Allocate { place, turn, .. } => json!({ "place": place + 1, "try": turn }),
-            Self::Placed { block, nodes, .. } => json!({ "block": block, "workers": nodes }),
+            Self::Allocate { place, turn, .. } => object!({ "place": place + 1, "try": turn }),
+            Self::Placed { block, nodes, .. } => object!({ "block": block, "workers": nodes }),
             Self::Block {
                 block,
                 nodes,
@@ -365,49 +366,49 @@ impl Message for Msg {
                 ..
             } => {
                 let next = nodes.get(usize::from(*place) + 1..).unwrap_or_default();
-                json!({ "block": block, "then": next, "words": words(&content.counts) })
+                object!({ "block": block, "then": next, "words": words(&content.counts) })
             }
             Self::Data { block, content } => {
-                json!({ "block": block, "words": words(&content.counts) })
+                object!({ "block": block, "words": words(&content.counts) })
             }
             Self::Ack { block }
             | Self::Received { block, .. }
             | Self::Delete { block, .. }
-            | Self::Read { block } => json!({ "block": block }),
-            Self::Replicate { block, to } => json!({ "block": block, "to": to }),
-            Self::BadCopy { block, at } => json!({ "block": block, "at": at }),
-            Self::Register { life, blocks } => json!({ "starts": life, "blocks": blocks }),
+            | Self::Read { block } => object!({ "block": block }),
+            Self::Replicate { block, to } => object!({ "block": block, "to": to }),
+            Self::BadCopy { block, at } => object!({ "block": block, "at": at }),
+            Self::Register { life, blocks } => object!({ "starts": life, "blocks": blocks }),
             Self::Heartbeat { life, beat } => beat.contents(*life),
-            Self::Submit { op, turn } => json!({ "op": op.to_string(), "try": turn }),
+            Self::Submit { op, turn } => object!({ "op": op.to_string(), "try": turn }),
             Self::Assign { attempt, input, .. } => assignment(attempt, input),
             Self::MapDone { attempt } | Self::MapFailed { attempt } | Self::Kill { attempt } => {
                 task(attempt)
             }
             Self::ReduceDone { attempt, block } => {
-                json!({ "task": task(attempt), "block": block })
+                object!({ "task": task(attempt), "block": block })
             }
-            Self::Fetch { attempt, map } => json!({ "for": task(attempt), "map": map + 1 }),
+            Self::Fetch { attempt, map } => object!({ "for": task(attempt), "map": map + 1 }),
             Self::Partition { map, counts, .. } => {
-                json!({ "map": map + 1, "words": words(counts) })
+                object!({ "map": map + 1, "words": words(counts) })
             }
-            Self::FetchFailed { map, asked, .. } => json!({ "map": map + 1, "asked": asked }),
-            Self::Moved { map, to, .. } => json!({ "map": map + 1, "to": to }),
-            Self::Located { blocks, .. } => json!({ "blocks": blocks }),
+            Self::FetchFailed { map, asked, .. } => object!({ "map": map + 1, "asked": asked }),
+            Self::Moved { map, to, .. } => object!({ "map": map + 1, "to": to }),
+            Self::Located { blocks, .. } => object!({ "blocks": blocks }),
             Self::Edit {
                 epoch,
                 after,
                 entries,
             } => {
-                json!({ "epoch": epoch, "after": after, "changes": entries.len() })
+                object!({ "epoch": epoch, "after": after, "changes": entries.len() })
             }
-            Self::Edited { epoch, have } => json!({ "epoch": epoch, "written": have }),
-            Self::Epoch { epoch } => json!({ "epoch": epoch }),
-            Self::Promised { epoch, log } => json!({ "epoch": epoch, "changes": log.len() }),
+            Self::Edited { epoch, have } => object!({ "epoch": epoch, "written": have }),
+            Self::Epoch { epoch } => object!({ "epoch": epoch }),
+            Self::Promised { epoch, log } => object!({ "epoch": epoch, "changes": log.len() }),
             Self::Complete { .. }
             | Self::Completed { .. }
             | Self::Finished { .. }
             | Self::Locate { .. }
-            | Self::RegisterAgain => json!({}),
+            | Self::RegisterAgain => object!({}),
         }
     }
 
@@ -439,14 +440,14 @@ impl Beat {
             said
         });
         let done = self.done.iter().map(|(attempt, _)| task(attempt));
-        json!({ "starts": life, "running": running.collect::<Vec<_>>(),
+        object!({ "starts": life, "running": running.collect::<Vec<_>>(),
             "done": done.collect::<Vec<_>>(), "blocks": self.blocks.len() })
     }
 }
 
 fn task(attempt: &Attempt) -> Value {
     let sort = if attempt.reduce { "reduce" } else { "map" };
-    json!({ sort: attempt.task + 1, "attempt": attempt.number })
+    object!({ sort: attempt.task + 1, "attempt": attempt.number })
 }
 
 fn assignment(attempt: &Attempt, input: &Input) -> Value {

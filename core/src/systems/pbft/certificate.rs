@@ -2,9 +2,10 @@
 
 use super::message::{Batch, digest, hex};
 use super::replica::primary;
+use crate::json::object::object;
 use crate::protocol::{Label, Voters, value_name};
 use crate::quorum::Quorums;
-use serde_json::{Value, json};
+use serde_json::Value;
 
 /// Proof that a proposal was prepared: Q - 1 PREPAREs from backups (section 4.2).
 #[derive(Clone, Debug)]
@@ -115,13 +116,13 @@ impl CheckpointProof {
     }
 
     pub(super) fn describe(&self) -> Value {
-        json!({ "sequence": self.sequence, "state": hex(self.digest),
+        object!({ "sequence": self.sequence, "state": hex(self.digest),
             "voters": self.voters.iter().collect::<Vec<_>>() })
     }
 }
 
 fn describe(label: Label, batch: &Batch, voters: &Voters) -> Value {
-    json!({ "view": label.view, "sequence": label.sequence, "digest": hex(label.digest),
+    object!({ "view": label.view, "sequence": label.sequence, "digest": hex(label.digest),
         "value": value_name(batch), "voters": voters.iter().collect::<Vec<_>>() })
 }
 
@@ -129,6 +130,7 @@ fn describe(label: Label, batch: &Batch, voters: &Voters) -> Value {
 mod tests {
     use super::*;
     use crate::protocol::{NodeId, Op, Stamp};
+    use serde_json::json;
     use std::rc::Rc;
 
     const FOUR: Quorums = Quorums::byzantine(4);

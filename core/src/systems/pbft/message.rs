@@ -2,9 +2,10 @@
 
 use super::certificate::{CheckpointProof, Committed, Prepared};
 use super::kinds::KINDS;
+use crate::json::object::object;
 use crate::protocol::{Label, Message, NodeId, Op, Signed, value_name};
 use crate::rng::mix;
-use serde_json::{Value, json};
+use serde_json::Value;
 use std::rc::Rc;
 
 /// What stands at one sequence number: requests in order, or none for null.
@@ -202,10 +203,9 @@ impl Message for Msg {
 
     fn contents(&self) -> Value {
         let label = self.label();
-        let mut all = json!({ "kind": KINDS[self.kind()].name });
-        let more = match self {
+        let mut all = match self {
             Self::Request(op) | Self::Read(op) | Self::Relay(op) => {
-                json!({ "operation": op.to_string(), "read": op.read })
+                object!({ "operation": op.to_string(), "read": op.read })
             }
             Self::PrePrepare(_, batch) => described(label, Some(value_name(batch))),
             Self::Prepare(_) | Self::Commit(_) => described(label, None),
@@ -214,29 +214,27 @@ impl Message for Msg {
                 op,
                 result,
                 tentative,
-            } => json!({ "view": view, "operation": op.to_string(), "result": hex(*result),
+            } => object!({ "view": view, "operation": op.to_string(), "result": hex(*result),
                 "tentative": tentative }),
             Self::Checkpoint { sequence, digest } => {
-                json!({ "sequence": sequence, "state": hex(*digest) })
+                object!({ "sequence": sequence, "state": hex(*digest) })
             }
             Self::ViewChange(change) => describe_change(change),
-            Self::NewView(new) => json!({ "view": new.body().view,
+            Self::NewView(new) => object!({ "view": new.body().view,
                 "changes": new.body().changes.iter().map(describe_change).collect::<Vec<_>>(),
-                "proposals": new.body().proposals.iter().map(|p| json!({
+                "proposals": new.body().proposals.iter().map(|p| object!({
                     "sequence": p.sequence, "value": value_name(&p.batch), "digest": hex(p.digest),
                 })).collect::<Vec<_>>() }),
             Self::StateRequest(progress) | Self::Status(progress) => {
-                json!({ "executed": progress.executed, "view": progress.view,
+                object!({ "executed": progress.executed, "view": progress.view,
                     "active": progress.active })
             }
-            Self::StateReply(reply) => json!({ "stable": reply.stable.0.describe(),
+            Self::StateReply(reply) => object!({ "stable": reply.stable.0.describe(),
                 "with_state": reply.stable.1.is_some(),
                 "committed": reply.committed.iter().map(Committed::describe).collect::<Vec<_>>(),
                 "new_view": reply.new_view.as_ref().map(|new| new.body().view) }),
         };
-        if let (Value::Object(all), Value::Object(more)) = (&mut all, more) {
-            all.extend(more);
-        }
+        all["kind"] = KINDS[self.kind()].name.into();
         all
     }
 
@@ -291,7 +289,7 @@ pub(super) fn hex(digest: u64) -> String {
 }
 
 fn described(label: Label, value: Option<String>) -> Value {
-    let mut all = json!({ "view": label.view, "sequence": label.sequence,
+    let mut all = object!({ "view": label.view, "sequence": label.sequence,
         "digest": hex(label.digest) });
     if let Some(value) = value {
         all["value"] = value.into();
@@ -301,7 +299,7 @@ fn described(label: Label, value: Option<String>) -> Value {
 
 fn describe_change(change: &Signed<ViewChange>) -> Value {
     let body = change.body();
-    json!({ "from": change.by(), "view": body.view, "stable": body.stable.describe(),
+    object!({ "from": change.by(), "view": body.view, "stable": body.stable.describe(),
         "prepared": body.prepared.iter().map(Prepared::describe).collect::<Vec<_>>() })
 }
 

@@ -11,6 +11,7 @@ use litemap::LiteMap;
 use std::rc::Rc;
 
 /// The primary of a view: replica v mod n (section 4).
+#[inline(always)]
 #[must_use]
 pub(super) const fn primary(view: u32, n: u32) -> NodeId {
     // Asked with every message: in the first n views no division is needed.

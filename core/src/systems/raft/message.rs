@@ -3,8 +3,9 @@
 use super::kinds;
 use super::log::Sent;
 use super::server::Snapshot;
+use crate::json::object::object;
 use crate::protocol::{Label, Message, NodeId, Op, value_name};
-use serde_json::{Value, json};
+use serde_json::Value;
 use std::rc::Rc;
 
 /// A server asks for a vote [2], or whether it would get one [35].
@@ -140,26 +141,28 @@ impl Message for Msg {
 
     fn contents(&self) -> Value {
         match self {
-            Self::Request(op) => json!({ "operation": op.to_string() }),
+            Self::Request(op) => object!({ "operation": op.to_string() }),
             Self::Reply(op, result) => {
-                json!({ "operation": op.to_string(), "result": format!("{result:016x}") })
+                object!({ "operation": op.to_string(), "result": format!("{result:016x}") })
             }
             Self::Elsewhere(op, leader) => {
-                json!({ "operation": op.to_string(), "leader": leader })
+                object!({ "operation": op.to_string(), "leader": leader })
             }
-            Self::Ask(ask) => json!({ "term": ask.term, "last_index": ask.last,
+            Self::Ask(ask) => object!({ "term": ask.term, "last_index": ask.last,
                 "last_term": ask.last_term, "told": ask.told }),
-            Self::Vote(vote) => json!({ "term": vote.term, "granted": vote.granted }),
-            Self::Append(append) => json!({ "term": append.term, "before_index": append.before,
+            Self::Vote(vote) => object!({ "term": vote.term, "granted": vote.granted }),
+            Self::Append(append) => object!({ "term": append.term, "before_index": append.before,
                 "before_term": append.before_term, "entries": entries(append),
                 "commit_index": append.commit, "number": append.number }),
-            Self::Appended(appended) => json!({ "term": appended.term, "has_up_to": appended.upto,
+            Self::Appended(appended) => {
+                object!({ "term": appended.term, "has_up_to": appended.upto,
                 "has_instead": appended.upto.is_none().then_some(appended.instead),
-                "number": appended.number }),
-            Self::Install { term, snapshot, .. } => {
-                json!({ "term": term, "last_index": snapshot.last, "last_term": snapshot.term })
+                "number": appended.number })
             }
-            Self::Stand { term } => json!({ "term": term }),
+            Self::Install { term, snapshot, .. } => {
+                object!({ "term": term, "last_index": snapshot.last, "last_term": snapshot.term })
+            }
+            Self::Stand { term } => object!({ "term": term }),
         }
     }
 
@@ -189,7 +192,7 @@ fn entries(append: &Append) -> Vec<Value> {
     let last = append.log.last().min(append.before + MOST);
     let entry = |index| {
         let entry = append.log.get(index)?;
-        Some(json!({ "index": index, "term": entry.term, "value": value_name(&entry.ops) }))
+        Some(object!({ "index": index, "term": entry.term, "value": value_name(&entry.ops) }))
     };
     (first..=last).filter_map(entry).collect()
 }

@@ -1,6 +1,7 @@
 //! What observers see of a server: its log, how far it is with it, and what it knows of the others.
 
 use super::server::{APPLIED, Role, Server, WRITTEN};
+use crate::ascending::ascending;
 use crate::portrait::Progress;
 use crate::protocol::{Cell, NodeId, Portrait, Sketch, Votes, counted, value_name};
 use crate::{t, text};
@@ -99,10 +100,9 @@ impl Server {
             Role::Leader(lead) => {
                 let others = lead.others.iter();
                 let have = others.filter(|node| lead.peers[node.index()].matched >= index);
-                let mut have: Vec<_> = have.map(|node| (*node, digest)).collect();
-                have.push((self.seat.id(), digest));
-                have.sort_unstable();
-                vec![(HAVE, have)]
+                let have = ascending(have.chain([&self.seat.id()]).map(|node| node.0.into()));
+                let have = have.into_iter().map(|node| (NodeId(node as u16), digest));
+                vec![(HAVE, have.collect())]
             }
             _ => Vec::new(),
         };

@@ -1,9 +1,10 @@
 //! What machines and clients say to each other.
 
 use super::{NOTHING, label};
+use crate::json::object::object;
 use crate::protocol::{Label, Message, Op};
 use crate::time::Span;
-use serde_json::{Value, json};
+use serde_json::Value;
 
 /// A message.
 #[derive(Clone, Debug)]
@@ -132,17 +133,17 @@ impl Message for Msg {
     fn contents(&self) -> Value {
         let named = |op: &Op| op.to_string();
         match self {
-            Self::Request { op, attempt, .. } => json!({ "op": named(op), "attempt": attempt }),
-            Self::Dispatch { op, work, .. } => json!({ "op": named(op), "work_ms": work.ms() }),
+            Self::Request { op, attempt, .. } => object!({ "op": named(op), "attempt": attempt }),
+            Self::Dispatch { op, work, .. } => object!({ "op": named(op), "work_ms": work.ms() }),
             Self::Result { op, degraded, .. } | Self::Answer { op, degraded } => {
-                json!({ "op": named(op), "default": degraded })
+                object!({ "op": named(op), "default": degraded })
             }
             Self::Busy { op, .. } | Self::Call { op, .. } | Self::Returned { op, .. } => {
-                json!({ "op": named(op) })
+                object!({ "op": named(op) })
             }
-            Self::Share { op, own } => json!({ "op": named(op), "first_hand": own }),
-            Self::Probe { beat } | Self::Alive { beat } => json!({ "number": beat }),
-            Self::Start | Self::Ready => json!({}),
+            Self::Share { op, own } => object!({ "op": named(op), "first_hand": own }),
+            Self::Probe { beat } | Self::Alive { beat } => object!({ "number": beat }),
+            Self::Start | Self::Ready => object!({}),
         }
     }
 }

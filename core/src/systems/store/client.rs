@@ -1,6 +1,7 @@
 //! A client: it reads from R replicas and writes to W [20], or asks the primary [24].
 
 use super::{Msg, Seat, Store, Stored, Timer, Version, flaw, label, rules};
+use crate::ascending::by;
 use crate::consistency::name_of;
 use crate::protocol::{Claim, Input, Moment, NodeId, Op, Out, Portrait, Sketch, Votes, counted};
 use crate::rng::mix;
@@ -148,13 +149,15 @@ impl Client {
 
     /// The replicas that an operation turns to: all, or as many as must answer [20].
     fn chosen(&self, op: Op, count: u16, part: u64) -> Rc<[NodeId]> {
-        let mut all: Vec<NodeId> = (0..self.seat.settings.homes).map(NodeId).collect();
+        let mut all: Vec<usize> = (0..self.seat.settings.homes.into()).collect();
         if self.seat.settings.exact {
-            all.sort_by_key(|node| mix(op.ticket ^ mix((part << 16) | (u64::from(node.0) + 1))));
+            all = by(all, &|node| {
+                [mix(op.ticket ^ mix((part << 16) | (node as u64 + 1))), 0]
+            });
             all.truncate(count.into());
-            all.sort_unstable();
+            all = by(all, &|node| [node as u64, 0]);
         }
-        all.into()
+        all.into_iter().map(|node| NodeId(node as u16)).collect()
     }
 
     fn ask(&mut self, op: Op, out: &mut Out<Store>) {

@@ -1,8 +1,9 @@
 //! What replicas and clients say to each other.
 
 use super::{News, Stored, Table, label, of_epoch};
+use crate::json::object::object;
 use crate::protocol::{Label, Message, NodeId, Op};
-use serde_json::{Value, json};
+use serde_json::Value;
 
 /// A message.
 #[derive(Clone, Debug)]
@@ -139,31 +140,31 @@ impl Message for Msg {
     fn contents(&self) -> Value {
         let kept = |stored: &Option<Stored>| stored.as_ref().map_or(Value::Null, said);
         match self {
-            Self::Read { op } => json!({ "op": op.to_string(), "key": op.key }),
+            Self::Read { op } => object!({ "op": op.to_string(), "key": op.key }),
             Self::Value { op, stored } => {
-                json!({ "op": op.to_string(), "key": op.key, "value": kept(stored) })
+                object!({ "op": op.to_string(), "key": op.key, "value": kept(stored) })
             }
             Self::Write { op, stored, .. } => {
-                json!({ "op": op.to_string(), "key": op.key, "value": said(stored) })
+                object!({ "op": op.to_string(), "key": op.key, "value": said(stored) })
             }
-            Self::Ack { op, home } => json!({ "op": op.to_string(), "kept_for": home }),
+            Self::Ack { op, home } => object!({ "op": op.to_string(), "kept_for": home }),
             Self::Hint { op, stored, home } => {
-                json!({ "op": op.to_string(), "key": op.key, "value": said(stored), "keep_for": home })
+                object!({ "op": op.to_string(), "key": op.key, "value": said(stored), "keep_for": home })
             }
-            Self::Repair { news } => json!({ "keys": by_key(news) }),
-            Self::Compare { table } => json!({ "keys": table.len() }),
+            Self::Repair { news } => object!({ "keys": by_key(news) }),
+            Self::Compare { table } => object!({ "keys": table.len() }),
             Self::Elsewhere { op, primary } => {
-                json!({ "op": op.to_string(), "primary": primary })
+                object!({ "op": op.to_string(), "primary": primary })
             }
             Self::Append {
                 epoch,
                 from,
                 upto,
                 news,
-            } => json!({ "epoch": epoch, "from": from, "upto": upto, "keys": by_key(news) }),
-            Self::Appended { epoch, upto } => json!({ "epoch": epoch, "upto": upto }),
-            Self::Beat { epoch } | Self::TakeOver { epoch } => json!({ "epoch": epoch }),
-            Self::State { epoch, has, .. } => json!({ "epoch": epoch, "upto": has.1 }),
+            } => object!({ "epoch": epoch, "from": from, "upto": upto, "keys": by_key(news) }),
+            Self::Appended { epoch, upto } => object!({ "epoch": epoch, "upto": upto }),
+            Self::Beat { epoch } | Self::TakeOver { epoch } => object!({ "epoch": epoch }),
+            Self::State { epoch, has, .. } => object!({ "epoch": epoch, "upto": has.1 }),
         }
     }
 }
@@ -171,10 +172,10 @@ impl Message for Msg {
 /// A version in words: the write that it is, and its number.
 fn said(stored: &Stored) -> Value {
     let (client, number) = stored.write;
-    json!({ "wrote": format!("c{client}#{number}"), "version": stored.version.counter })
+    object!({ "wrote": format!("c{client}#{number}"), "version": stored.version.counter })
 }
 
 fn by_key(news: &News) -> Value {
-    let entry = |(key, stored): &(u32, Stored)| json!({ "key": key, "value": said(stored) });
+    let entry = |(key, stored): &(u32, Stored)| object!({ "key": key, "value": said(stored) });
     news.iter().map(entry).collect()
 }

@@ -6,6 +6,7 @@ use super::super::tests::{
 use super::*;
 use crate::protocol::NodeId;
 use crate::systems::pbft::Settings;
+use serde_json::json;
 use std::collections::BTreeSet;
 
 #[test]
