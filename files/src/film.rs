@@ -12,10 +12,12 @@ use web_sys::{
     MediaStream, Window,
 };
 
-/// Films are no wider than this, in pixels.
+/// A stage in a film is no wider than this, in pixels.
 const WIDEST: f64 = 720.0;
 /// Room for what happens, in words.
 const CAPTION: f64 = 44.0;
+/// Room for titles, where there are several stages.
+const TITLES: f64 = 26.0;
 /// A GIF's pictures a second: as many as hundredths of a second allow without a remainder.
 const GIF_RATE: f64 = 10.0;
 /// A recorded film's pictures a second.
@@ -32,8 +34,9 @@ pub fn records() -> bool {
         && canvas.is_ok_and(|canvas| has(&canvas, "captureStream"))
 }
 
-/// Films the stage between two instants in microseconds, in so many seconds.
+/// Films stages side by side between two instants in microseconds, in so many seconds.
 ///
+/// Each of `stages` is a canvas and its title, which may be empty; all are of one size.
 /// `show` has the page show an instant; it is told how much is done, too, and a film whose
 /// `show` returns false is given up. Returns the file and its ending.
 ///
@@ -41,14 +44,14 @@ pub fn records() -> bool {
 /// Those of the browser; `stopped` if it was given up.
 #[wasm_bindgen]
 pub async fn film(
-    stage: HtmlCanvasElement,
+    stages: Array,
     gif: bool,
     from: f64,
     to: f64,
     seconds: f64,
     show: Function,
 ) -> Result<Array, JsValue> {
-    let sheet = Sheet::new(stage)?;
+    let sheet = Sheet::new(&stages)?;
     let shot = Shot {
         from,
         to,
@@ -99,9 +102,11 @@ fn window() -> Result<Window, JsValue> {
     web_sys::window().ok_or_else(|| "no window".into())
 }
 
-/// What each picture is put together on: the stage, and below it what happens.
+/// What each picture is put together on: the stages, and below them what happens.
 struct Sheet {
-    stage: HtmlCanvasElement,
+    stages: Vec<(HtmlCanvasElement, String)>,
+    /// Where they begin, below their titles.
+    top: f64,
     canvas: HtmlCanvasElement,
     context: CanvasRenderingContext2d,
     ground: String,
@@ -110,16 +115,25 @@ struct Sheet {
 }
 
 impl Sheet {
-    fn new(stage: HtmlCanvasElement) -> Result<Self, JsValue> {
+    fn new(stages: &Array) -> Result<Self, JsValue> {
+        let titled = |pair: JsValue| {
+            let pair = Array::from(&pair);
+            Some((pair.get(0).dyn_into().ok()?, pair.get(1).as_string()?))
+        };
+        let stages: Vec<(HtmlCanvasElement, String)> = stages.iter().filter_map(titled).collect();
+        let (stage, _) = stages.first().ok_or("no stage")?;
         let (width, height) = (
             f64::from(stage.client_width()),
             f64::from(stage.client_height()),
         );
         let scale = (WIDEST / width.max(1.0)).min(1.0);
+        let top = if stages.len() > 1 { TITLES } else { 0.0 };
         // Codecs want even sides.
         let even = |side: f64| (side / 2.0).round() as u32 * 2;
-        let (canvas, context) =
-            picture::canvas(even(width * scale), even(height * scale + CAPTION))?;
+        let (canvas, context) = picture::canvas(
+            even(width * scale) * stages.len() as u32,
+            even(top + height * scale + CAPTION),
+        )?;
         let root = window()?
             .document()
             .and_then(|document| document.document_element());
@@ -128,7 +142,8 @@ impl Sheet {
             .ok_or("no style")?;
         let named = |name: &str| style.get_property_value(name);
         Ok(Self {
-            stage,
+            stages,
+            top,
             canvas,
             context,
             ground: named("--paper")?,
@@ -145,22 +160,24 @@ impl Sheet {
         let ((width, height), context) = (self.size(), &self.context);
         context.set_fill_style_str(&self.ground);
         context.fill_rect(0.0, 0.0, width, height);
-        context.draw_image_with_html_canvas_element_and_dw_and_dh(
-            &self.stage,
-            0.0,
-            0.0,
-            width,
-            height - CAPTION,
-        )?;
         context.set_fill_style_str(&self.ink);
         context.set_text_align("center");
+        context.set_font(&format!("bold 12px {}", self.font));
+        let (w, h) = (
+            width / self.stages.len() as f64,
+            height - self.top - CAPTION,
+        );
+        for (place, (stage, title)) in self.stages.iter().enumerate() {
+            let x = w * place as f64;
+            context.draw_image_with_html_canvas_element_and_dw_and_dh(stage, x, self.top, w, h)?;
+            context.fill_text_with_max_width(title, x + w / 2.0, 18.0, w - 24.0)?;
+        }
         context.set_font(&format!("15px {}", self.font));
-        let says = window()?
-            .document()
-            .and_then(|document| document.query_selector(".caption").ok()?);
-        let says = says
-            .and_then(|says| says.text_content())
-            .unwrap_or_default();
+        let document = window()?.document().ok_or("no document")?;
+        let text = |part| document.query_selector(part).ok()??.text_content();
+        let says = [".caption .when", ".caption .says"]
+            .map(|part| text(part).unwrap_or_default())
+            .join("  ");
         let middle = height - CAPTION / 2.0;
         context.fill_text_with_max_width(says.trim(), width / 2.0, middle, width - 24.0)
     }

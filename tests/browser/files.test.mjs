@@ -101,6 +101,22 @@ test('a stretch holds only what lies in it', async () => {
   assert.equal((await saved(page, dialog, /^Events \(JSON lines\)/)).bytes.length, whole.bytes.length);
 });
 
+test('of two runs side by side, pictures and films show both, and data is of the one that is chosen', async () => {
+  const page = await openPage({ path: '?beside=raft&autoplay=0&speed=200' });
+  const beside = page.getByRole('region', { name: 'The run beside' }).getByRole('img');
+  const { width } = await beside.boundingBox();
+  const dialog = await files(page);
+  const text = async (title) => String((await saved(page, dialog, title)).bytes);
+  assert.match(await text(/^Scenario/), /"protocol": "pbft"/);
+  await dialog.getByLabel('Diagrams and data of').selectOption({ label: 'Raft' });
+  assert.match(await text(/^Scenario/), /"protocol": "raft"/);
+  assert.match(await text(/^Stage \(SVG\)/), />R3<[^]*>S3<[^]*>Raft at /);
+  await dialog.getByRole('textbox', { name: 'Until' }).fill('100');
+  const { bytes } = await saved(page, dialog, /^GIF/);
+  assert.ok(Math.abs(bytes.readUInt16LE(6) - 2 * width) < 4, 'the film is as wide as both stages');
+  await accessible(page);
+});
+
 test('a GIF moves, and shows the stage', async () => {
   const page = await openPage({ path: '?autoplay=0&speed=200', width: 640, height: 800 });
   const there = await stepped(page);

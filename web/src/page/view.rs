@@ -265,6 +265,8 @@ pub struct Neighbour {
     pub left: Rc<[(usize, String)]>,
     /// Its past.
     pub reader: RunReader,
+    /// The trace hash at its end, once that is known.
+    pub end: Option<u64>,
 }
 
 impl PartialEq for View {
@@ -274,6 +276,18 @@ impl PartialEq for View {
 }
 
 impl View {
+    /// The run beside in place of this one, as far as files tell of a run; its end is the scenario's.
+    #[must_use]
+    pub fn other(&self) -> Option<Self> {
+        let mut view = self.clone();
+        let other = view.beside.take()?;
+        (view.present, view.scenario) = (other.present, other.scenario);
+        (view.reader, view.end, view.preset) = (other.reader, other.end, None);
+        (view.ui.selected, view.ui.through) = (None, None);
+        view.clock.complete = false;
+        Some(view)
+    }
+
     /// Whom and what the story of this run is about.
     #[must_use]
     pub fn narrator(&self) -> Narrator<'_> {

@@ -159,9 +159,11 @@ fn compared(room: &Room, other: &Neighbour) -> Html {
                 <thead><tr><th scope="col"><span class="visually-hidden">{ t!("Counted") }</span></th><th scope="col">{ here }</th><th scope="col">{ &other.title }</th></tr></thead>
                 <tbody>{ for difference.rows.iter().map(row) }</tbody>
             </table>
-            { parting(room, &difference) }
-            <a class="button" download="side-by-side.csv" href={table(&[here, &other.title], &difference)}>{ t!("Save the table") }</a>
-            <button type="button" class="button" hidden={view.ui.locked} onclick={alone}>{ t!("Open the other run alone") }</button>
+            <div class="menu">
+                { parting(room, &difference) }
+                <a class="button" download="side-by-side.csv" href={table(&[here, &other.title], &difference)}>{ t!("Save the table") }</a>
+                <button type="button" class="button" hidden={view.ui.locked} onclick={alone}>{ t!("Open the other run alone") }</button>
+            </div>
         </section>
     }
 }

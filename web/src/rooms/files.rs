@@ -8,7 +8,7 @@ mod names;
 
 use super::Room;
 use super::dialog::{copying, mend_first, show};
-use super::widgets::NumberField;
+use super::widgets::{Choice, NumberField};
 use crate::browser::files;
 use crate::page::actions::Look;
 use crate::run::request::meant;
@@ -67,41 +67,68 @@ pub fn Files(room: &Room) -> Html {
         let pack = pack.clone();
         Callback::from(move |_: Event| pack.set(!*pack))
     };
-    let whole = whole(room);
+    let other = use_state(|| false);
+    let saved = &saved(room, *other);
+    let whole = whole(saved);
     let (from, to) = chosen.unwrap_or(whole);
     let stretch = Stretch {
         from: instant(from),
         to: instant(to),
     };
+    let busy = matches!(*job, Job::Making(..));
+    let card = |way: &'static Way| {
+        let refused = job.clone();
+        let refuse = Callback::from(move |why| refused.set(Job::Refused(why)));
+        let of = if way.is_on_screen() { room } else { saved };
+        let make = making(of, way, (stretch, *pack), &job, &stop);
+        let onclick = mend_first(&dialog, refuse, make);
+        html! {
+            <button key={way.name} type="button" class="card" disabled={busy} {onclick}><b>{ t(way.title) }</b><span>{ t(way.says) }</span></button>
+        }
+    };
     let group = |title: &'static str, ways: &'static [Way]| {
-        let busy = matches!(*job, Job::Making(..));
         let charts = !room.view.charts().is_empty();
-        let ways = ways
-            .iter()
-            .filter(|way| charts || !way.name.starts_with("chart"));
-        let ways = ways.map(|way| {
-            let refused = job.clone();
-            let refuse = Callback::from(move |why| refused.set(Job::Refused(why)));
-            let make = making(room, way, (stretch, *pack), &job, &stop);
-            let onclick = mend_first(&dialog, refuse, make);
-            html! {
-                <button key={way.name} type="button" class="card" disabled={busy} {onclick}><b>{ t(way.title) }</b><span>{ t(way.says) }</span></button>
-            }
-        });
-        html! { <section key={title}><h3>{ t(title) }</h3><div class="cards">{ for ways }</div></section> }
+        let fits = |way: &&Way| charts || !way.name.starts_with("chart");
+        html! { <section key={title}><h3>{ t(title) }</h3><div class="cards">{ for ways.iter().filter(fits).map(card) }</div></section> }
     };
     html! {
         <dialog ref={dialog.clone()} class="files" aria-labelledby="files-title" onclose={room.on::<Event>(Look::Show(None))}>
             <h2 id="files-title" tabindex="-1">{ t!("Files") }</h2>
             { incoming(room) }
             <h3>{ t!("Save: which stretch of the run") }</h3>
-            { span(room, (from, to), whole, &chosen) }
+            { which(room, &other) }
+            { span(saved, (from, to), whole, &chosen) }
             <label class="box" hidden={!files::can_pack()}><input type="checkbox" checked={*pack} onchange={tick} />{ t!("Text packed with gzip: this page opens it, too") }</label>
             <div class="offers">{ for WAYS.iter().map(|(title, ways)| group(title, ways)) }</div>
             { outcome(&job, &stop) }
             <p class="end"><button type="button" class="button" onclick={room.on(Look::Show(None))}>{ t!("Close") }</button></p>
         </dialog>
     }
+}
+
+/// The run of which files are made: this one, or the other one beside it.
+fn saved(room: &Room, other: bool) -> Room {
+    let other = other.then(|| room.view.other()).flatten();
+    Room {
+        view: other.map_or_else(|| Rc::clone(&room.view), Rc::new),
+        act: room.act.clone(),
+    }
+}
+
+/// The choice between the two, where there are two.
+fn which(room: &Room, other: &UseStateHandle<bool>) -> Option<Html> {
+    let title = room.view.beside.as_ref()?.title.clone();
+    let options: [(AttrValue, AttrValue); 2] = [
+        ("this".into(), t!("This run").into()),
+        ("other".into(), title.into()),
+    ];
+    let value = options[usize::from(**other)].0.clone();
+    let other = other.clone();
+    let change = Callback::from(move |chosen: String| other.set(chosen == "other"));
+    let hint = t!("Pictures and films of the stage show both runs.");
+    Some(
+        html! { <Choice id="saved-run" label={t!("Diagrams and data of")} options={Rc::from(options.as_slice())} {value} {hint} {change} /> },
+    )
 }
 
 /// From the start to the end, as far as that is known, in milliseconds.

@@ -1,5 +1,6 @@
 //! A scene as SVG: the same marks in a file that needs nothing else.
 
+use super::tally::fitting;
 use super::{Align, Ink, Mark, Scene, Seg};
 use crate::geometry::{Point, sin_cos};
 use quorumscope_core::export::escape;
@@ -42,15 +43,26 @@ pub fn svg(scene: &Scene, style: &Style) -> String {
     for mark in &scene.marks {
         draw(&mut out, mark, colour);
     }
+    let size = fitting(style.caption, w, 15.0).floor();
     let _ = writeln!(
         out,
-        "<text x=\"{}\" y=\"{}\" font-size=\"15\" text-anchor=\"middle\" fill=\"{}\">{}</text>\n</svg>",
+        "<text x=\"{}\" y=\"{}\" font-size=\"{size}\" text-anchor=\"middle\" fill=\"{}\">{}</text>\n</svg>",
         w / 2.0,
         h + FOOT * 0.6,
         colour(Ink::Ink),
         escape(style.caption)
     );
     out
+}
+
+/// Two pictures of one size as one, the second to the right of the first.
+#[must_use]
+pub fn side_by_side([left, right]: [&str; 2], (w, h): (f32, f32)) -> String {
+    let wide = 2.0 * w;
+    format!(
+        "<svg xmlns=\"http://www.w3.org/2000/svg\" width=\"{wide}\" height=\"{h}\" viewBox=\"0 0 {wide} {h}\">\n\
+         {left}<g transform=\"translate({w})\">\n{right}</g>\n</svg>\n"
+    )
 }
 
 /// Writes one mark.

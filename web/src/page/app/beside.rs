@@ -102,6 +102,7 @@ impl Beside {
             scenario: Rc::clone(&self.scenario),
             left: Rc::clone(&self.left),
             reader: self.session.reader(),
+            end: self.session.end(),
         }
     }
 }

@@ -7,6 +7,7 @@ use crate::browser::theme::Theme;
 use crate::browser::window;
 use crate::page::actions::{Action, Travel};
 use crate::page::view::View;
+use crate::run::focus::Focus;
 use crate::scene::chart;
 use crate::scene::ring::ring;
 use crate::scene::ring_view::RingView;
@@ -45,6 +46,16 @@ pub(super) struct Way {
     pub(super) name: &'static str,
     pub(super) title: &'static str,
     pub(super) says: &'static str,
+}
+
+impl Way {
+    /// Whether it shows what the page shows, and so both runs where two stand side by side.
+    pub(super) fn is_on_screen(&self) -> bool {
+        matches!(
+            self.name,
+            "stage-png" | "stage-svg" | "chart-png" | "chart-svg" | "film" | "gif"
+        )
+    }
 }
 
 const fn way(name: &'static str, title: &'static str, says: &'static str) -> Way {
@@ -327,32 +338,43 @@ fn sharpness(w: f64, h: f64) -> f64 {
         .min((MOST_PIXELS / (w * h)).sqrt())
 }
 
-/// The stage as it is now, and its size.
+/// The stage as it is now, with the run beside if there is one, and its size.
 fn picture(view: &View) -> Result<(String, (f32, f32)), String> {
     let theme = Theme::read().ok_or_else(|| t!("the page has no colours yet"))?;
+    let (w, h) = (view.ui.stage.0, view.ui.stage.1 + svg::FOOT);
+    let first = stage(view, &view.title(), view.selection(), &theme);
+    let Some((other, beside)) = view.other().zip(view.beside.as_ref()) else {
+        return Ok((first, (w, h)));
+    };
+    let second = stage(&other, &beside.title, Focus::default(), &theme);
+    Ok((svg::side_by_side([&first, &second], (w, h)), (2.0 * w, h)))
+}
+
+/// The stage of one run, as a text.
+fn stage(view: &View, title: &str, focus: Focus, theme: &Theme) -> String {
     let (present, size) = (&view.present, view.ui.stage);
     let places = view.places();
     let ring_view = RingView {
         now: present.now,
         reduced_motion: view.ui.reduced_motion,
         flash: 1.0,
-        focus: view.selection(),
+        focus,
         through: view.ui.through.zip(view.heard.as_deref()),
         stroke: None,
     };
     let scene = ring(present, &places, &ring_view);
     let name = view.name_of_run().map(|name| format!(" · {name}"));
-    let caption = t!("{run} at {time}", run = view.title(), time = present.now);
+    let caption = t!("{run} at {time}", run = title, time = present.now);
     let caption = caption + &name.unwrap_or_default();
     let colour = |ink| theme.colour(ink).to_owned();
     let style = svg::Style {
         colour: &colour,
         font: &theme.font,
         size,
-        title: &view.title(),
+        title,
         caption: &caption,
     };
-    Ok((svg(&scene, &style), (size.0, size.1 + svg::FOOT)))
+    svg(&scene, &style)
 }
 
 /// The chart that is open, and its size.
@@ -396,7 +418,6 @@ async fn print(view: &View, stretch: Stretch, go_on: &GoOn) -> Result<Made, Stri
     })
 }
 
-/// The diagram in as many rows as it takes to be read on paper.
 /// The diagram as a text.
 async fn diagram(view: &View, stretch: Stretch, go_on: &GoOn) -> Result<String, String> {
     let file = files::write(&view.scenario, "svg", stretch, go_on).await?;
@@ -430,9 +451,7 @@ async fn film(
     stretch: Stretch,
     progress: Progress,
 ) -> Result<Fresh, String> {
-    let stage = web_sys::window()
-        .and_then(|window| window.document()?.query_selector(".stage canvas").ok()?)
-        .ok_or_else(|| t!("there is no stage to film"))?;
+    let stages = stages(&room.view).ok_or_else(|| t!("there is no stage to film"))?;
     if !gif && !files::call("records", &[]).await?.is_truthy() {
         return Err(t!("this browser records no video; take the GIF").into());
     }
@@ -451,7 +470,7 @@ async fn film(
         progress(part)
     });
     let given = [
-        stage.into(),
+        stages.into(),
         gif.into(),
         from.into(),
         to.into(),
@@ -463,6 +482,22 @@ async fn film(
     let filmed = Array::from(&filmed?);
     let ending = filmed.get(1).as_string().unwrap_or_default();
     Ok(Fresh(filmed.get(0), ending, true))
+}
+
+/// The canvas of each stage, with a title where there are two.
+fn stages(view: &View) -> Option<Array> {
+    let stage = |selector: &str, title: &str| {
+        let canvas = window::document()?.query_selector(selector).ok()??;
+        Some(Array::of2(&canvas, &title.into()))
+    };
+    let Some(other) = &view.beside else {
+        return Some(Array::of1(&*stage(".stage canvas", "")?));
+    };
+    let first = stage(".stage canvas", &view.title())?;
+    Some(Array::of2(
+        &first,
+        &*stage(".stage.beside canvas", &other.title)?,
+    ))
 }
 
 /// The way back to where the run stands: to its last event, if that happened just now.
