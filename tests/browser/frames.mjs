@@ -1,9 +1,11 @@
 // How long frames take while a run plays: median, 99th percentile and longest, by cluster size.
 //
-// Run after a build: node tests/browser/frames.mjs. The case of five replicas is as large as
-// RaftScope's; the others are the page's own promises: 60 frames a second with 31 replicas, and
-// none over 50 ms with 100. Beside the time between frames stands what the main thread did in
-// each: program, style, layout and paint, which a busy machine stretches less.
+// Run after a build: node tests/browser/frames.mjs [PART OF A NAME].
+//
+// The case of five replicas is as large as RaftScope's; the others are the page's own promises:
+// 60 frames a second with 31 replicas, alone or side by side, and none over 50 ms with 100. Beside
+// the time between frames stands what the main thread did in each: program, style, layout and
+// paint, which a busy machine stretches less.
 
 import { closeAll, newPage } from './chromium.mjs';
 
@@ -12,13 +14,15 @@ const CASES = [
   ['5 replicas', '?n=5&autoplay=1'],
   ['31 replicas, story and diagram', '?n=31&autoplay=1', 'Story'],
   ['31 replicas, story and ledger', '?n=31&autoplay=1', 'Story', 'Ledger'],
+  ['31 beside Raft', '?n=31&beside=raft&autoplay=1'],
+  ['31 beside 31, comparison', '?n=31&beside=quorum:22&autoplay=1', 'Side by side'],
   ['100 replicas, diagram', '?n=100&autoplay=1'],
   ['100 replicas, story and diagram', '?n=100&autoplay=1', 'Story'],
   ['100 replicas, story and ledger', '?n=100&autoplay=1', 'Story', 'Ledger'],
 ];
 
 try {
-  for (const [name, path, ...open] of CASES) {
+  for (const [name, path, ...open] of CASES.filter(([name]) => name.includes(process.argv[2] ?? ''))) {
     const page = await newPage({ path });
     for (const tab of open) await page.getByRole('tab', { name: tab }).click();
     await page.waitForTimeout(1000);

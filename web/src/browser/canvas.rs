@@ -4,7 +4,7 @@ use crate::browser::theme::{Theme, rgb};
 use crate::geometry::{Point, sin_cos};
 use crate::scene::{Align, Ink, Mark, Scene, Seg};
 use crate::text::hundredths;
-use std::cell::RefCell;
+use std::cell::{Cell, RefCell};
 use wasm_bindgen::{Clamped, JsCast, JsValue};
 use web_sys::{CanvasRenderingContext2d, HtmlCanvasElement, ImageData};
 
@@ -18,6 +18,31 @@ pub struct SceneCanvas {
     /// What dots are set in, and where the browser takes them from.
     pixels: RefCell<Vec<u8>>,
     layer: HtmlCanvasElement,
+    pen: Pen,
+}
+
+/// What the context was told last in this picture: each text that it is told, it has to read anew.
+#[derive(Default)]
+struct Pen {
+    fill: Cell<Option<Ink>>,
+    stroke: Cell<Option<Ink>>,
+    /// Size, and whether it is bold.
+    font: Cell<Option<(f32, bool)>>,
+    align: Cell<Option<Align>>,
+}
+
+impl Pen {
+    fn forget(&self) {
+        self.fill.set(None);
+        self.stroke.set(None);
+        self.font.set(None);
+        self.align.set(None);
+    }
+}
+
+/// Notes a value: whether it is another than the last.
+fn changes<T: Copy + PartialEq>(last: &Cell<Option<T>>, value: T) -> bool {
+    last.replace(Some(value)) != Some(value)
 }
 
 fn context_of(canvas: &HtmlCanvasElement) -> Option<CanvasRenderingContext2d> {
@@ -62,6 +87,7 @@ impl SceneCanvas {
             canvas,
             pixels: RefCell::default(),
             layer,
+            pen: Pen::default(),
         })
     }
 
@@ -86,6 +112,7 @@ impl SceneCanvas {
         let (w, h) = self.size(scale);
         let _: Result<(), JsValue> = self.context.set_transform(sharp, 0.0, 0.0, sharp, 0.0, 0.0);
         self.context.clear_rect(0.0, 0.0, w.into(), h.into());
+        self.pen.forget();
         self.context.set_line_cap("round");
         self.context.set_line_join("round");
         self.context.set_text_baseline("middle");
@@ -131,6 +158,18 @@ impl SceneCanvas {
         sharp
     }
 
+    fn fill_with(&self, ink: Ink, theme: &Theme) {
+        if changes(&self.pen.fill, ink) {
+            self.context.set_fill_style_str(theme.colour(ink));
+        }
+    }
+
+    fn stroke_with(&self, ink: Ink, theme: &Theme) {
+        if changes(&self.pen.stroke, ink) {
+            self.context.set_stroke_style_str(theme.colour(ink));
+        }
+    }
+
     fn finish(&self, line: Option<Line>, theme: &Theme) {
         if let Some(line) = line {
             self.context.set_global_alpha(f64::from(line.alpha));
@@ -139,7 +178,7 @@ impl SceneCanvas {
     }
 
     fn stroke(&self, line: Line, theme: &Theme) {
-        self.context.set_stroke_style_str(theme.colour(line.ink));
+        self.stroke_with(line.ink, theme);
         self.context.set_line_width(f64::from(line.width));
         if line.dash {
             self.dash(true);
@@ -166,7 +205,7 @@ impl SceneCanvas {
         self.context.begin_path();
         self.trace(segs);
         if let Some(ink) = fill {
-            self.context.set_fill_style_str(theme.colour(*ink));
+            self.fill_with(*ink, theme);
             self.context.fill();
         }
         if let Some((ink, width)) = *stroke {
@@ -212,8 +251,10 @@ impl SceneCanvas {
             return;
         }
         let (w, h) = (self.canvas.width(), self.canvas.height());
-        self.layer.set_width(w);
-        self.layer.set_height(h);
+        if (self.layer.width(), self.layer.height()) != (w, h) {
+            self.layer.set_width(w);
+            self.layer.set_height(h);
+        }
         let image = ImageData::new_with_u8_clamped_array_and_sh(Clamped(&pixels), w, h);
         let layer = context_of(&self.layer);
         if let (Ok(image), Some(layer)) = (image, layer) {
@@ -287,20 +328,24 @@ impl SceneCanvas {
         };
         let weight = if *bold { 650 } else { 450 };
         self.context.set_global_alpha(1.0);
-        self.context
-            .set_font(&format!("{weight} {}px {}", hundredths(*size), theme.font));
-        self.context.set_text_align(match align {
-            Align::Start => "left",
-            Align::Middle => "center",
-            Align::End => "right",
-        });
+        if changes(&self.pen.font, (*size, *bold)) {
+            self.context
+                .set_font(&format!("{weight} {}px {}", hundredths(*size), theme.font));
+        }
+        if changes(&self.pen.align, *align) {
+            self.context.set_text_align(match align {
+                Align::Start => "left",
+                Align::Middle => "center",
+                Align::End => "right",
+            });
+        }
         let (x, y) = (f64::from(at.x), f64::from(at.y));
         if *halo {
-            self.context.set_stroke_style_str(theme.colour(Ink::Paper));
+            self.stroke_with(Ink::Paper, theme);
             self.context.set_line_width(4.0);
             let _: Result<(), JsValue> = self.context.stroke_text(text, x, y);
         }
-        self.context.set_fill_style_str(theme.colour(*ink));
+        self.fill_with(*ink, theme);
         let _: Result<(), JsValue> = self.context.fill_text(text, x, y);
     }
 }

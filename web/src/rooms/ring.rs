@@ -6,7 +6,7 @@ use super::Room;
 use crate::browser::icons::icon;
 use crate::page::actions::{Action, Look, Pointer};
 use crate::page::view::View;
-use crate::run::present::{Actor, DENSE};
+use crate::run::present::Actor;
 use crate::scene::layout::shape;
 use crate::ui::Target;
 use crate::words::stage::describe;
@@ -69,8 +69,8 @@ fn corner(view: &View) -> String {
         return sizes;
     }
     let count: usize = view.present.under_way.iter().sum();
-    let dense = match (view.present.flights.len(), view.present.each) {
-        (0..=DENSE, _) => None,
+    let dense = match (view.present.is_dense(), view.present.each) {
+        (false, _) => None,
         (_, 1) => Some(t!("one dot for each").into()),
         (_, each) => Some(t!("one dot for every {each}", each)),
     };

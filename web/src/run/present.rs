@@ -19,6 +19,8 @@ use std::rc::Rc;
 
 /// More messages under way than this are drawn as dots without letters or trails, and left in no order.
 pub const DENSE: usize = 260;
+/// More nodes than this are many.
+const MANY: usize = 24;
 
 /// Where there are more messages under way than this, some stand for all.
 const MOST_FLIGHTS: usize = 12_000;
@@ -120,6 +122,14 @@ pub struct Present {
 }
 
 impl Present {
+    /// Whether messages are drawn as dots. Among many nodes a glyph is as large as a node, and more
+    /// than two for each would hide them.
+    #[must_use]
+    pub fn is_dense(&self) -> bool {
+        let (nodes, flights) = (self.actors.len(), self.flights.len());
+        flights > DENSE || nodes > MANY && flights > 2 * nodes
+    }
+
     /// The votes that a node counts for its next step, and the index of their kind; none while it
     /// waits for nothing.
     #[must_use]

@@ -18,6 +18,8 @@ use std::f32::consts::TAU;
 
 /// More votes than this are an arc without gaps.
 const MOST_SEGMENTS: u32 = 24;
+/// So are votes that would have fewer pixels than this each: no gap could be seen.
+const SHORTEST_SEGMENT: f32 = 7.0;
 
 /// What others think of a node.
 #[derive(Clone, Copy, Debug, Default)]
@@ -118,7 +120,7 @@ fn server(
     let condition = actor.condition;
     // Nobody is told whether it is a traitor.
     let traitor = !condition.honest && view.through.is_none();
-    let line = if r > NAMED { 2.0 } else { 1.25 };
+    let line = if r > NAMED { 2.0 } else { 1.0 };
     if !condition.up {
         scene
             .disc(middle, r, Some(Ink::Paper), Some((Ink::Muted, line)))
@@ -229,18 +231,17 @@ fn votes(scene: &mut Scene, present: &Present, actor: &Actor, place: NodePlace) 
     let held = held.min(needed);
     let ink = Ink::Kind(colour(kind));
     let start = -TAU / 4.0;
-    if needed > MOST_SEGMENTS {
+    if needed > MOST_SEGMENTS || TAU * radius < SHORTEST_SEGMENT * needed as f32 {
         let end = start + TAU * held as f32 / needed as f32;
-        scene.path(
-            vec![Seg::Arc(place.at, radius, 0.0, TAU)],
-            None,
-            Some((Ink::Line, width)),
-        );
-        scene.path(
-            vec![Seg::Arc(place.at, radius, start, end)],
-            None,
-            Some((ink, width)),
-        );
+        for (from, to, ink) in [(end, start + TAU, Ink::Line), (start, end, ink)] {
+            if from < to {
+                scene.path(
+                    vec![Seg::Arc(place.at, radius, from, to)],
+                    None,
+                    Some((ink, width)),
+                );
+            }
+        }
         return;
     }
     let part = TAU / needed as f32;

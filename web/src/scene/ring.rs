@@ -4,7 +4,7 @@ use super::layout::{Layout, NodePlace};
 use super::ring_view::RingView;
 use super::{Align, Ink, Scene, cut, label, links, node, traffic};
 use crate::geometry::{Point, Stroke};
-use crate::run::present::{DENSE, Present};
+use crate::run::present::Present;
 use node::Repute;
 use quorumscope_core::cast::Place;
 
@@ -24,7 +24,7 @@ pub fn ring(present: &Present, layout: &Layout, view: &RingView<'_>) -> Scene {
     traffic::elsewhere(&mut scene, present, layout, view);
     let mut messages = Scene::default();
     traffic::messages(&mut messages, present, layout, view);
-    if present.flights.len() > DENSE {
+    if present.is_dense() {
         // So many dots would hide the names.
         scene.add(&mut messages);
     }

@@ -1,10 +1,10 @@
 //! Messages under way, and what became of those that were.
 
-use super::layout::Layout;
+use super::layout::{Layout, NAMED};
 use super::ring_view::RingView;
 use super::{Ink, Scene, Seg};
 use crate::geometry::Point;
-use crate::run::present::{DENSE, Present, Spark};
+use crate::run::present::{Present, Spark};
 use crate::scene::shapes::{COLOURS, colour, letter_drop, letter_size, shape, star};
 use crate::ui::Target;
 use quorumscope_core::protocol::NodeId;
@@ -93,7 +93,7 @@ fn shown(flight: &InFlight, view: &RingView<'_>) -> bool {
 
 /// The ways that messages have come, under the nodes.
 pub(super) fn trails(scene: &mut Scene, present: &Present, layout: &Layout, view: &RingView<'_>) {
-    if present.flights.len() > DENSE {
+    if present.is_dense() {
         return;
     }
     for flight in present.flights.iter().filter(|flight| shown(flight, view)) {
@@ -133,7 +133,7 @@ pub(super) fn ghosts(scene: &mut Scene, present: &Present, layout: &Layout, view
 
 /// The messages themselves, over the nodes.
 pub(super) fn messages(scene: &mut Scene, present: &Present, layout: &Layout, view: &RingView<'_>) {
-    if present.flights.len() > DENSE {
+    if present.is_dense() {
         density(scene, present, layout, view);
         return;
     }
@@ -263,7 +263,9 @@ fn density(scene: &mut Scene, present: &Present, layout: &Layout, view: &RingVie
 
 /// What happened a moment ago: a ring where a message landed, a cross where one was lost.
 pub(super) fn flashes(scene: &mut Scene, present: &Present, layout: &Layout, view: &RingView<'_>) {
-    let dense = present.flights.len() > DENSE;
+    let dense = present.is_dense();
+    // Around a small node there is room for one ring: that of the newest message.
+    let mut ringed = vec![false; layout.nodes.len()];
     for flash in &present.flashes {
         let age = (view.now.since(flash.at).0 as f64 / view.flash.max(1.0)) as f32;
         if age > 1.0 {
@@ -282,11 +284,16 @@ pub(super) fn flashes(scene: &mut Scene, present: &Present, layout: &Layout, vie
         match flash.what {
             Spark::Landed(transit) => {
                 let place = layout.nodes[transit.to.index()];
+                let small = place.radius <= NAMED;
+                if std::mem::replace(&mut ringed[transit.to.index()], small) {
+                    continue;
+                }
+                let width = if small { 1.0 } else { 1.5 };
                 let radius =
                     place.radius + 4.0 + 10.0 * if view.reduced_motion { 0.0 } else { age };
                 let ink = Ink::Kind(colour(transit.kind));
                 scene
-                    .disc(place.at, radius, None, Some((ink, 1.5)))
+                    .disc(place.at, radius, None, Some((ink, width)))
                     .faded(fade * 0.5);
             }
             Spark::Lost(transit, reason) => {

@@ -32,6 +32,8 @@ pub(super) struct Painter {
     diagram: Option<SceneCanvas>,
     theme: Option<Theme>,
     diagram_scene: Scene,
+    /// For so many more frames the diagram is painted in every second one only.
+    sparing: u8,
     chart: Option<SceneCanvas>,
     chart_scene: Scene,
     charted: Option<Charted>,
@@ -57,12 +59,23 @@ impl Painter {
         self.charted = None;
     }
 
+    /// A frame has come, so many milliseconds after the last. Where frames come late while a run
+    /// plays, the diagram gives way for a second: it moves by a pixel, and the messages by many.
+    pub(super) fn pace(&mut self, elapsed: f64) {
+        const LATE_MS: f64 = 25.0;
+        self.sparing = match elapsed > LATE_MS {
+            true => 61 - self.sparing % 2,
+            false => self.sparing.saturating_sub(1),
+        };
+    }
+
     pub(super) fn paint(&mut self, track: &Track, playback: &Playback, ui: &Ui) {
         if self.theme.is_none() {
             self.theme = Theme::read();
         }
         self.paint_ring(track, playback, ui);
-        if ui.deck.has(Deck::SpaceTime) {
+        let spared = playback.playing && self.sparing % 2 == 1;
+        if ui.deck.has(Deck::SpaceTime) && !spared {
             self.paint_diagram(track, ui);
         }
         if let Some(plot) = &track.plot {

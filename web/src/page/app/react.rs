@@ -324,6 +324,7 @@ impl App {
         if let (true, Some(part)) = (self.stands_beside(), later::here()) {
             part.accompany(self);
         }
+        self.painter.pace(elapsed);
         self.paint();
         if let (true, Some(part)) = (self.playback.playing, later::here()) {
             part.explain(self);

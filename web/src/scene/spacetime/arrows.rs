@@ -11,6 +11,8 @@ use quorumscope_core::trace::DropReason;
 
 /// With fewer arrows than this, each has a head.
 const HEADS: usize = 260;
+/// Lanes lower than this have no room for heads where only some arrows are drawn.
+const LOW: f32 = 7.0;
 /// The most arrows that are drawn at full strength.
 const PLAIN: f32 = 500.0;
 /// How far from an arrow a pointer still means it.
@@ -19,9 +21,10 @@ const REACH: f32 = 5.0;
 const KNOWN: f32 = 0.4;
 
 pub(super) fn draw(scene: &mut Scene, figure: &Figure<'_>) {
-    let many = figure.arrows.len() > HEADS;
+    let many = figure.arrows.len() > HEADS || figure.every > 1 && figure.grid.row() < LOW;
     // Many lines over one another are a haze, in which the denser places can be told.
-    let haze = (PLAIN / figure.arrows.len() as f32).clamp(0.3, 1.0);
+    let strongest = if figure.every > 1 { 0.6 } else { 1.0 };
+    let haze = (PLAIN / figure.arrows.len() as f32).clamp(0.3, strongest);
     // Lines alike that follow one another cost the stage little.
     let turns = if many { COLOURS as u8 } else { 1 };
     for hue in 0..turns {

@@ -14,6 +14,8 @@ use std::ops::Range;
 
 /// No more events than this are looked at for one picture.
 const MOST: usize = 1_400;
+/// Of more than that, so many do: they make a haze anyway.
+const HAZE: usize = 500;
 /// No more events of the other way are looked at.
 const MOST_OTHER: usize = 500;
 /// No more signs of a kind than this are drawn.
@@ -143,8 +145,9 @@ impl<'a> Figure<'a> {
     fn messages(&mut self) {
         let chronicle = self.sources.chronicle;
         let window = self.window(chronicle);
-        self.every = stride(window.len(), MOST);
-        for event in some(&chronicle.events, window, MOST) {
+        let most = if window.len() > MOST { HAZE } else { MOST };
+        self.every = stride(window.len(), most);
+        for event in some(&chronicle.events, window, most) {
             if let (What::Delivered(transit), Some(alpha)) = (&event.what, self.alpha(event)) {
                 self.arrow(*transit, event.at, (None, true), alpha);
             }
@@ -190,7 +193,12 @@ impl<'a> Figure<'a> {
     /// Messages under way: some of them, where there are many.
     fn under_way(&mut self) {
         let flights = &self.sources.present.flights;
-        for flight in some(flights, 0..flights.len(), MOST) {
+        // By what they are and not by their place, so that the same ones are drawn in the next frame.
+        let most = if self.every > 1 { HAZE / 2 } else { MOST };
+        let every = stride(flights.len(), most) as u64;
+        let chosen =
+            |transit: &Transit| (transit.message.0 + u64::from(transit.to.0)).is_multiple_of(every);
+        for flight in flights.iter().filter(|flight| chosen(&flight.transit)) {
             self.arrow(flight.transit, flight.lands, (None, false), 1.0);
         }
     }

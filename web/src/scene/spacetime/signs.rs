@@ -51,7 +51,7 @@ pub(super) fn draw(scene: &mut Scene, figure: &Figure<'_>, drawn: &Drawn) {
 /// The shape, the size and the colour of a sign.
 pub(in crate::scene) fn look(kind: Kind) -> (Vec<(f32, f32)>, f32, Ink) {
     match kind {
-        Kind::Reached(_) | Kind::Firm(_) | Kind::Noted => (polygon(12, 0.0, 1.0), 3.0, Ink::Ink),
+        Kind::Reached(_) | Kind::Firm(_) | Kind::Noted => (polygon(8, 0.0, 1.0), 3.0, Ink::Ink),
         Kind::Executed(_) | Kind::Answered => (polygon(4, 0.125, 1.0), 6.5, Ink::Good),
         Kind::Timeout => (polygon(12, 0.0, 1.0), 5.0, Ink::Warn),
         Kind::Order => (polygon(4, 0.0, 1.0), 7.0, Ink::Warn),
