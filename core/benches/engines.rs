@@ -16,7 +16,7 @@ fn both<P: Protocol>(c: &mut Criterion, name: &str, document: &str) {
     group.bench_function("engine", |b| {
         b.iter(|| {
             let mut world = open(&scenario);
-            while world.step() {}
+            world.run_until(scenario.until, u64::MAX);
             world.stats().total_sent()
         });
     });

@@ -9,24 +9,33 @@ use quorumscope_core::world::{World, open};
 
 const CONSTANT: &str = r#"{"model":"constant","ms":20}"#;
 const UNIFORM: &str = r#"{"model":"uniform","min_ms":20,"max_ms":60}"#;
+const LOSS: &str = r#"{"at_ms":0,"do":"omit","per_mille":10}"#;
 
-fn scenario(nodes: u32, latency: &str, requests: u32) -> Scenario {
+fn scenario(nodes: u32, latency: &str, requests: u32, script: &str) -> Scenario {
     let text = format!(
-        r#"{{"nodes":{nodes},"latency":{latency},"until_ms":1000000000,
+        r#"{{"nodes":{nodes},"latency":{latency},"until_ms":1000000000,"script":[{script}],
             "workload":{{"requests":{requests},"gap_ms":0}}}}"#
     );
     Scenario::parse(&text).expect("a valid scenario")
 }
 
-fn run(scenario: &Scenario) -> Box<dyn World> {
+fn run(scenario: &Scenario, recorded: bool) -> Box<dyn World> {
     let mut world = open(scenario);
+    world.record(recorded);
     while !world.run_until(Time::NEVER, u64::MAX) {}
     world
 }
 
-/// Messages a second, by cluster size and latency model.
+/// Messages a second, by cluster size and latency model; with events recorded; with loss on all links.
 fn messages(c: &mut Criterion) {
-    for (name, latency) in [("constant", CONSTANT), ("uniform", UNIFORM)] {
+    for (name, latency, recorded, script) in [
+        ("constant", CONSTANT, false, ""),
+        ("constant, recorded", CONSTANT, true, ""),
+        ("constant, lossy", CONSTANT, false, LOSS),
+        ("uniform", UNIFORM, false, ""),
+        ("uniform, recorded", UNIFORM, true, ""),
+        ("uniform, lossy", UNIFORM, false, LOSS),
+    ] {
         let mut group = c.benchmark_group(format!("messages/{name}"));
         group.sample_size(10);
         for (nodes, requests) in [
@@ -37,10 +46,12 @@ fn messages(c: &mut Criterion) {
             (256, 8),
             (1000, 1),
         ] {
-            let scenario = scenario(nodes, latency, requests);
-            group.throughput(Throughput::Elements(run(&scenario).stats().total_sent()));
+            let scenario = scenario(nodes, latency, requests, script);
+            group.throughput(Throughput::Elements(
+                run(&scenario, recorded).stats().total_sent(),
+            ));
             group.bench_with_input(BenchmarkId::from_parameter(nodes), &scenario, |b, s| {
-                b.iter(|| run(s));
+                b.iter(|| run(s, recorded));
             });
         }
         group.finish();

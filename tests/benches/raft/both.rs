@@ -1,6 +1,5 @@
 //! Our servers and the crate's do the same work.
 
-use criterion::{Criterion, Throughput, criterion_group};
 use quorumscope_core::protocol::NodeId;
 use quorumscope_core::scenario::Scenario;
 use quorumscope_core::time::Time;
@@ -10,9 +9,11 @@ use raft::storage::MemStorage;
 use raft::{Config, RawNode};
 use slog::{Discard, Logger, o};
 use std::collections::VecDeque;
+use std::time::Instant;
 
 const SERVERS: u64 = 5;
 const REQUESTS: u64 = 10_000;
+const ROUNDS: usize = 61;
 
 /// One request after another is answered: how many messages that takes.
 fn ours() -> u64 {
@@ -70,14 +71,28 @@ fn theirs() -> u64 {
     sent
 }
 
-fn both(c: &mut Criterion) {
-    let mut group = c.benchmark_group("raft, 5 servers");
-    group.sample_size(10);
-    for (name, run) in [("ours", ours as fn() -> u64), ("the crate", theirs)] {
-        group.throughput(Throughput::Elements(run()));
-        group.bench_function(name, |b| b.iter(run));
-    }
-    group.finish();
+/// Million messages a second.
+fn rate(run: fn() -> u64) -> f64 {
+    let began = Instant::now();
+    run() as f64 / began.elapsed().as_secs_f64() / 1e6
 }
 
-criterion_group!(benches, both);
+/// The two take turns, so that a machine whose speed changes is as fast for one as for the other.
+pub(crate) fn compare() {
+    let rounds = [(); ROUNDS].map(|()| (rate(ours), rate(theirs)));
+    for (name, mut all) in [
+        (
+            "ours, million messages a second",
+            rounds.map(|round| round.0),
+        ),
+        ("the crate's", rounds.map(|round| round.1)),
+        (
+            "ours in parts of the crate's",
+            rounds.map(|round| round.0 / round.1),
+        ),
+    ] {
+        all.sort_by(f64::total_cmp);
+        let [low, median, high] = [1, 2, 3].map(|quarter| all[ROUNDS * quarter / 4]);
+        println!("{name:<32} median {median:.2}, quartiles {low:.2} and {high:.2}");
+    }
+}
