@@ -31,6 +31,7 @@ fn both<P: Protocol>(c: &mut Criterion, name: &str, document: &str) {
 }
 
 fn engines(c: &mut Criterion) {
+    const CONSTANT: &str = r#""latency":{"model":"constant","ms":20},"#;
     const UNIFORM: &str = r#""latency":{"model":"uniform","min_ms":20,"max_ms":60},"#;
     let pbft = |nodes, requests, latency| {
         format!(
@@ -38,7 +39,7 @@ fn engines(c: &mut Criterion) {
         )
     };
     both::<pbft::Pbft>(c, "pbft, 4 replicas", &pbft(4, 2000, ""));
-    both::<pbft::Pbft>(c, "pbft, 64 replicas", &pbft(64, 50, ""));
+    both::<pbft::Pbft>(c, "pbft, 64 replicas, constant", &pbft(64, 50, CONSTANT));
     both::<pbft::Pbft>(c, "pbft, 64 replicas, uniform", &pbft(64, 50, UNIFORM));
     let clients = r#""clients":4,"until_ms":200000,"workload":{"requests":1000,"gap_ms":0}"#;
     both::<raft::Raft>(
