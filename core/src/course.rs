@@ -232,8 +232,5 @@ fn not_here(preset: &str) -> Problem {
 }
 
 fn missing(what: &str, absent: Option<Absent>) -> Problem {
-    Problem {
-        absent,
-        ..Problem::new("", t!("{what} is not here", what))
-    }
+    Problem::new("", t!("{what} is not here", what)).lacking(absent)
 }

@@ -2,10 +2,17 @@
 
 use crate::systems::Absent;
 use std::fmt;
+use std::ops::{Deref, DerefMut};
 
 /// A refusal: the field's path and what would be right.
+///
+/// It is one word wide, since every `?` of a reader moves it, in code that a link waits for.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Problem {
+pub struct Problem(Box<Details>);
+
+/// What a [`Problem`] says.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Details {
     /// The field, such as `script[2].groups[0]`; empty for the whole document.
     pub path: String,
     /// What is wrong and what would be right, in words.
@@ -17,11 +24,32 @@ pub struct Problem {
 impl Problem {
     /// A problem with the field at `path`.
     pub fn new(path: impl Into<String>, message: impl Into<String>) -> Self {
-        Self {
+        Self(Box::new(Details {
             path: path.into(),
             message: message.into(),
             absent: None,
-        }
+        }))
+    }
+
+    /// The same, which may go away once this is fetched.
+    #[must_use]
+    pub fn lacking(mut self, absent: Option<Absent>) -> Self {
+        self.absent = absent;
+        self
+    }
+}
+
+impl Deref for Problem {
+    type Target = Details;
+
+    fn deref(&self) -> &Details {
+        &self.0
+    }
+}
+
+impl DerefMut for Problem {
+    fn deref_mut(&mut self) -> &mut Details {
+        &mut self.0
     }
 }
 

@@ -111,7 +111,7 @@ fn scenario_of(document: &Value) -> Result<Scenario, Problem> {
 fn inside(own: &Value) -> Result<Scenario, Problem> {
     Scenario::from_value(own).map_err(|problem| {
         let path = format!("scenario.{}", problem.path);
-        Problem::new(path.trim_end_matches('.'), problem.message)
+        Problem::new(path.trim_end_matches('.'), &problem.message)
     })
 }
 

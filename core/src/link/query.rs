@@ -97,10 +97,9 @@ impl Reading<'_> {
         };
         match edited(&self.document, edit, text) {
             Ok(changed) => (self.document, self.scenario) = changed,
-            Err(message) => self.notices.push(Problem {
-                absent: absent(name, text),
-                ..Problem::new(name, message)
-            }),
+            Err(message) => self
+                .notices
+                .push(Problem::new(name, message).lacking(absent(name, text))),
         }
     }
 }
@@ -147,7 +146,7 @@ fn edited(document: &Value, edit: &Edit<'_>, text: &str) -> Result<(Value, Scena
 }
 
 fn read(document: &Value) -> Result<Scenario, String> {
-    Scenario::from_value(document).map_err(|problem| problem.message)
+    Scenario::from_value(document).map_err(|problem| problem.message.clone())
 }
 
 fn set(document: &mut Value, pointer: &str, value: Value) -> Result<(), String> {
@@ -214,7 +213,7 @@ fn preset_names() -> Vec<&'static str> {
 fn preset(document: &mut Value, text: &str) -> Result<(), String> {
     let preset =
         presets::find(text).ok_or_else(|| unknown(text!("preset"), text, &preset_names()))?;
-    *document = json::parse(preset.document).map_err(|problem| problem.message)?;
+    *document = json::parse(preset.document).map_err(|problem| problem.message.clone())?;
     Ok(())
 }
 

@@ -62,9 +62,10 @@ pub(super) fn scenario(document: &Value) -> Result<Scenario, Problem> {
 fn system(field: &Field<'_>) -> Result<&'static Spec, Problem> {
     let names = systems::names();
     let name = field.name(text!("protocol"), names.iter().copied())?;
-    systems::find(name).ok_or_else(|| Problem {
-        absent: systems::absent(name),
-        ..field.refuse(t!("is a system that is not here yet"))
+    systems::find(name).ok_or_else(|| {
+        field
+            .refuse(t!("is a system that is not here yet"))
+            .lacking(systems::absent(name))
     })
 }
 

@@ -13,7 +13,7 @@ fn refused(fields: &Value) -> (String, String) {
     }
     match Scenario::from_value(&document) {
         Ok(_) => panic!("{document} is taken"),
-        Err(problem) => (problem.path, problem.message),
+        Err(problem) => (problem.path.clone(), problem.message.clone()),
     }
 }
 

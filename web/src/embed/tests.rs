@@ -21,7 +21,7 @@ fn call(method: &str, params: &Value) -> Result<Call, Refusal> {
 
 fn refusal(method: &str, params: &Value) -> (&'static str, String) {
     let refusal = call(method, params).unwrap_err();
-    (refusal.code, refusal.problem.path)
+    (refusal.code, refusal.problem.path.clone())
 }
 
 fn played(method: &str, value: &Value) -> player::Letter {

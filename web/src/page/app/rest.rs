@@ -454,15 +454,14 @@ impl App {
 
     fn follow_address(&mut self) {
         match address::read(&window::address()) {
-            Err(Problem {
-                absent: Some(absent),
-                ..
-            }) => self.fetch_first(absent, Outside::Address.into()),
             Ok(asked) => match asked.absent() {
                 Some(absent) => self.fetch_first(absent, Outside::Address.into()),
                 None => self.follow(&asked),
             },
-            Err(problem) => self.refuse(&problem),
+            Err(problem) => match problem.absent {
+                Some(absent) => self.fetch_first(absent, Outside::Address.into()),
+                None => self.refuse(&problem),
+            },
         }
     }
 
