@@ -60,7 +60,8 @@ pub(in super::super) struct Copies {
     /// By block.
     of: Rows<Holders>,
     /// Blocks with fewer copies than wanted: how many they have, and which.
-    short: BTreeSet<(u8, Block)>,
+    /// Each is a count of copies above a block: all ordered sets here are of `u64`, and compiled once.
+    short: BTreeSet<u64>,
     /// Copies that are on their way.
     pub(in super::super) mends: Vec<Mend>,
     /// Copies that a reader found to be bad; they go when good ones have taken their place [8].
@@ -126,17 +127,18 @@ impl Copies {
             return;
         }
         self.change(block, |known| known.short = short);
+        let ranked = |count: u8| u64::from(count) << Block::BITS | u64::from(block);
         if let Some(count) = was {
-            self.short.remove(&(count, block));
+            self.short.remove(&ranked(count));
         }
         if let Some(count) = short {
-            self.short.insert((count, block));
+            self.short.insert(ranked(count));
         }
     }
 
     /// Blocks that are short of copies: fewest first, then by number [5].
     pub(in super::super) fn short(&self) -> Vec<Block> {
-        self.short.iter().map(|(_, block)| *block).collect()
+        self.short.iter().map(|ranked| *ranked as Block).collect()
     }
 
     pub(in super::super) fn any_short(&self) -> bool {

@@ -59,7 +59,7 @@ pub(in super::super) struct Team {
     /// Those that live.
     living: Crew,
     /// Those with room for one more map, and for one more reduce.
-    free: [BTreeSet<NodeId>; 2],
+    free: [BTreeSet<u64>; 2],
 }
 
 impl Team {
@@ -297,8 +297,8 @@ impl Team {
         self.living.set(node, self.live(node));
         for reduce in [false, true] {
             match self.room(node, reduce) {
-                true => self.free[usize::from(reduce)].insert(node),
-                false => self.free[usize::from(reduce)].remove(&node),
+                true => self.free[usize::from(reduce)].insert(node.0.into()),
+                false => self.free[usize::from(reduce)].remove(&node.0.into()),
             };
         }
     }
@@ -313,11 +313,12 @@ impl Team {
 
     /// The next worker from a number on with room for such a task [20].
     pub(in super::super) fn next_free(&self, from: NodeId, reduce: bool) -> Option<NodeId> {
-        self.free[usize::from(reduce)].range(from..).next().copied()
+        let mut free = self.free[usize::from(reduce)].range(u64::from(from.0)..);
+        free.next().map(|node| NodeId(*node as u16))
     }
 
     pub(in super::super) fn is_free(&self, node: NodeId, reduce: bool) -> bool {
-        self.free[usize::from(reduce)].contains(&node)
+        self.free[usize::from(reduce)].contains(&node.0.into())
     }
 }
 

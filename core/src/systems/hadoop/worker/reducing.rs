@@ -22,7 +22,7 @@ pub(super) struct Reducing {
     master: NodeId,
     /// By map, who has its output.
     sources: Vec<NodeId>,
-    missing: BTreeSet<u32>,
+    missing: BTreeSet<u64>,
     sums: Counts,
     silences: u32,
     pub(super) tenths: u8,
@@ -45,12 +45,15 @@ impl Worker {
     ) {
         // The output of a map that is not done is at the master's, which has none.
         let there =
-            |map: &u32| !self.seat.flawed(flaw::REDUCES_EARLY) || sources[*map as usize] != master;
+            |map: &u64| !self.seat.flawed(flaw::REDUCES_EARLY) || sources[*map as usize] != master;
+        // Not `collect`, which brings a sort of its own.
+        let mut missing = BTreeSet::new();
+        missing.extend((0..sources.len() as u64).filter(there));
         self.reduces.push(Reducing {
             attempt,
             master,
             sources: sources.to_vec(),
-            missing: (0..sources.len() as u32).filter(there).collect(),
+            missing,
             sums: [0; WORDS.len()],
             silences: 0,
             tenths: 0,
@@ -69,14 +72,14 @@ impl Worker {
     fn fetch(&mut self, place: usize, out: &mut Out<Hadoop>) {
         let reduce = &mut self.reduces[place];
         let attempt = reduce.attempt;
-        for map in reduce.missing.clone() {
+        for map in reduce.missing.clone().iter().map(|map| *map as u32) {
             let source = reduce.sources[map as usize];
             if source != self.seat.id() {
                 out.send(source, Msg::Fetch { attempt, map });
             } else if let Some(output) = self.outputs.get(&(attempt.job, map)) {
                 let own = content::part(&output.counts, attempt.task, self.seat.settings.reduces);
                 content::add(&mut reduce.sums, &own);
-                reduce.missing.remove(&map);
+                reduce.missing.remove(&map.into());
                 out.note(Deed::Took(attempt.told(), map));
             }
         }
@@ -110,7 +113,7 @@ impl Worker {
             return;
         };
         let reduce = &mut self.reduces[place];
-        if reduce.missing.remove(&map) {
+        if reduce.missing.remove(&map.into()) {
             content::add(&mut reduce.sums, counts);
             out.note(Deed::Took(attempt.told(), map));
             self.add_up(place, now, out);
@@ -160,7 +163,7 @@ impl Worker {
         reduce.silences += 1;
         if reduce.silences.is_multiple_of(SILENCES) {
             for map in &reduce.missing {
-                let (map, asked) = (*map, reduce.sources[*map as usize]);
+                let (map, asked) = (*map as u32, reduce.sources[*map as usize]);
                 out.because(rules::SILENT_SOURCE, about_task(map));
                 out.send(
                     reduce.master,
@@ -192,7 +195,7 @@ impl Worker {
                 continue;
             }
             reduce.sources[map as usize] = to;
-            if !reduce.missing.contains(&map) {
+            if !reduce.missing.contains(&map.into()) {
                 continue;
             }
             match own {

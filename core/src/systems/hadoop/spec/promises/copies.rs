@@ -127,7 +127,10 @@ impl Judge for Copies {
         self.down = change.down.to_vec();
         let blocks = (0..).zip(self.blocks.iter());
         let gone = blocks.filter(|(_, holders)| self.is_gone(holders));
-        self.gone = gone.map(|(block, _)| block).collect();
+        // Not `collect`, which brings a sort of its own.
+        let mut all = BTreeSet::new();
+        all.extend(gone.map(|(block, _)| block));
+        self.gone = all;
     }
 
     fn claim(&mut self, claim: &Claim, hearing: &mut Hearing<'_>) {

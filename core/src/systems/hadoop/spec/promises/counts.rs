@@ -3,11 +3,11 @@
 use super::super::super::{content, stages};
 use super::super::settings;
 use super::believed;
+use crate::pages::Pages;
 use crate::promise::{Hearing, Hears, Judge, Promise, Witness};
 use crate::protocol::Claim;
 use crate::say::{Fields, say};
 use crate::text;
-use std::collections::BTreeSet;
 
 pub(super) const COUNTS: Promise = Promise {
     name: text!("counts"),
@@ -68,7 +68,7 @@ impl Judge for Counts {
 /// The reduces that counted, by job and task.
 #[derive(Clone, Debug, Default)]
 struct Once {
-    counted: BTreeSet<(u64, u32)>,
+    counted: Pages<(u64, u32), ()>,
 }
 
 impl Judge for Once {
@@ -85,7 +85,9 @@ impl Judge for Once {
         else {
             return;
         };
-        if !self.counted.insert((label.digest, label.view)) {
+        let before = self.counted.len();
+        self.counted.get_or((label.digest, label.view), || ());
+        if self.counted.len() == before {
             let fields = Fields::new(&hearing.cast)
                 .node("who", hearing.node)
                 .number("round", label.view);
