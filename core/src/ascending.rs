@@ -3,6 +3,8 @@
 //! Sorting is compiled anew for each type, at 4 kB for every visitor of the page.
 //! What can be sorted as plain numbers is sorted here, once for all.
 
+use std::collections::BinaryHeap;
+
 /// The numbers in ascending order.
 pub(crate) fn ascending(numbers: impl Iterator<Item = u64>) -> Vec<u64> {
     let mut all: Vec<u64> = numbers.collect();
@@ -11,14 +13,24 @@ pub(crate) fn ascending(numbers: impl Iterator<Item = u64>) -> Vec<u64> {
 }
 
 /// Places by what `key` says of each; those of which it says the same stay as they are.
-pub(crate) fn by(mut places: Vec<usize>, key: &dyn Fn(usize) -> [u64; 2]) -> Vec<usize> {
-    places.sort_by_key(|place| key(*place));
-    places
+pub(crate) fn by(places: Vec<usize>, key: &dyn Fn(usize) -> [u64; 2]) -> Vec<usize> {
+    // Heapsort takes a tenth of the code of the usual sort.
+    let keyed = places
+        .into_iter()
+        .enumerate()
+        .map(|(turn, place)| (key(place), turn, place));
+    let sorted = BinaryHeap::from_iter(keyed).into_sorted_vec();
+    sorted.iter().map(|(.., place)| *place).collect()
+}
+
+/// The numbers in ascending order, by heapsort too: for what the first picture waits for.
+pub(crate) fn few_ascending(numbers: impl Iterator<Item = u64>) -> Vec<u64> {
+    BinaryHeap::from_iter(numbers).into_sorted_vec()
 }
 
 /// How many different numbers there are.
 pub(crate) fn distinct(numbers: impl Iterator<Item = u64>) -> usize {
-    let mut all = ascending(numbers);
+    let mut all = few_ascending(numbers);
     all.dedup();
     all.len()
 }

@@ -10,6 +10,7 @@ use crate::promises::MOST_WITNESSES;
 use crate::protocol::{Claim, NodeId, Op};
 use crate::scenario::Scenario;
 use crate::time::{Span, Time};
+use std::ops::Range;
 
 /// All promises of one run, and what they are judged by.
 #[derive(Clone, Debug)]
@@ -94,6 +95,7 @@ impl Monitor {
     /// Judges a claim of an honest node; what breaks is left in [`Self::broken`].
     ///
     /// `standing` is what the node executed and has not lost; only a rollback needs it.
+    #[inline(always)]
     pub(crate) fn judge(
         &mut self,
         now: Time,
@@ -111,19 +113,19 @@ impl Monitor {
             chronicle,
             breaks: Vec::new(),
         };
+        let judges = self.judges.as_mut_slice();
+        let standings = &mut self.standings[..judges.len()];
         for &index in &self.listeners[Hears::of(claim) as usize] {
-            self.standings[usize::from(index)].judged = true;
-            self.judges[usize::from(index)].claim(claim, &mut hearing);
+            let place = usize::from(index);
+            standings[place].judged = true;
+            judges[place].claim(claim, &mut hearing);
             if !hearing.breaks.is_empty() {
-                let place = usize::from(index);
-                for witness in std::mem::take(&mut hearing.breaks) {
-                    let number = note(
-                        &mut self.standings[place],
-                        &mut self.by_claims[place],
-                        witness,
-                    );
-                    self.broken.extend(number.map(|number| (index, number)));
-                }
+                let new = note(
+                    &mut standings[place],
+                    &mut self.by_claims[place],
+                    &mut hearing.breaks,
+                );
+                new.for_each(|number| self.broken.push((index, number as u32)));
             }
         }
     }
@@ -159,14 +161,17 @@ impl Monitor {
     }
 }
 
-/// Keeps a witness: its number among those of its promise, if there is room for it.
+/// Takes witnesses, as far as there is room for them: their numbers among those of their promise.
 #[cold]
-fn note(standing: &mut Standing, kept: &mut usize, witness: Witness) -> Option<u32> {
-    if *kept >= MOST_WITNESSES {
-        return None;
+#[inline(never)]
+fn note(standing: &mut Standing, kept: &mut usize, witnesses: &mut Vec<Witness>) -> Range<usize> {
+    let first = *kept;
+    for witness in std::mem::take(witnesses) {
+        if *kept < MOST_WITNESSES {
+            standing.witnesses.truncate(*kept);
+            standing.witnesses.push(witness);
+            *kept += 1;
+        }
     }
-    standing.witnesses.truncate(*kept);
-    standing.witnesses.push(witness);
-    *kept += 1;
-    Some(*kept as u32 - 1)
+    first..*kept
 }

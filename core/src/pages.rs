@@ -32,9 +32,22 @@ impl<K: Copy + Ord, T: Clone> Pages<K, T> {
     }
 
     /// The page on which a key stands or would stand, and its place there.
+    #[inline]
     fn find(&self, key: K) -> (usize, Result<usize, usize>) {
+        // Most of what is looked for was put there last.
+        if let [before @ .., (_, things)] = &self.pages[..]
+            && let [older @ .., (last, _)] = &things[..]
+            && *last == key
+        {
+            return (before.len(), Ok(older.len()));
+        }
+        self.search(key)
+    }
+
+    #[inline(never)]
+    fn search(&self, key: K) -> (usize, Result<usize, usize>) {
         let page = match self.pages.last() {
-            // Most of what is looked for is new, or was put there last.
+            // Most of the rest is new.
             Some((first, _)) if *first <= key => self.pages.len() - 1,
             _ => {
                 self.pages
@@ -45,9 +58,8 @@ impl<K: Copy + Ord, T: Clone> Pages<K, T> {
         };
         let things = self.pages.get(page).map_or(&[][..], |(_, things)| things);
         let place = match things {
-            [.., (last, _)] if *last == key => Ok(things.len() - 1),
             [.., (last, _)] if *last < key => Err(things.len()),
-            [.., (before, _), _] if *before < key => Err(things.len() - 1),
+            [.., (before, _), (last, _)] if *before < key && key < *last => Err(things.len() - 1),
             _ => things.binary_search_by(|(known, _)| known.cmp(&key)),
         };
         (page, place)

@@ -99,6 +99,12 @@ pub fn counted(name: &'static str, count: u64) -> (&'static str, String) {
     (name, count.to_string())
 }
 
+/// The names of operations that wait; compiled once, however they are found.
+#[must_use]
+pub fn op_names(ops: &mut dyn Iterator<Item = Op>) -> Vec<String> {
+    ops.map(|op| op.to_string()).collect()
+}
+
 /// One slot at one node.
 #[derive(Clone, Debug, Default, PartialEq, Serialize)]
 pub struct Cell {

@@ -10,7 +10,6 @@
 //! forged, only left out, whoever writes the protocol.
 
 use crate::cast::Cast;
-use crate::history::Deed;
 use crate::knob::Args;
 use crate::rng::{Rng, below};
 use crate::spec::Spec;
@@ -19,12 +18,14 @@ use serde::Serialize;
 use std::fmt::{self, Debug};
 use std::rc::Rc;
 
-pub use crate::portrait::{Cell, Facts, Portrait, Sketch, Votes, counted, value_name};
+pub use crate::portrait::{Cell, Facts, Portrait, Sketch, Votes, counted, op_names, value_name};
 pub use crate::voters::Voters;
 pub use claim::{Claim, Command, Results};
+pub use effects::{Effect, Effects, Out};
 pub use seat::{Seat, Signed, Stamp};
 
 mod claim;
+mod effects;
 mod seat;
 
 /// A node of the run: replicas are 0..n, clients come after them.
@@ -234,7 +235,7 @@ pub enum Input<'a, P: Protocol> {
     Timer(P::Timer),
     /// A client is asked to have this executed.
     Request(Op),
-    /// A piece of work that was left with [`Out::work`] is done.
+    /// A piece of work that was left with [`Effects::work`] is done.
     Done(P::Timer),
     /// Something happens at the node by order: it sends to `to`, or to nobody.
     Event {
@@ -329,99 +330,6 @@ impl<P: Protocol> Clone for Input<'_, P> {
 
 impl<P: Protocol> Copy for Input<'_, P> {}
 
-/// What a node leaves behind after a step, in order.
-#[derive(Clone, Debug)]
-pub enum Effect<P: Protocol> {
-    /// One message, in one copy for each recipient.
-    Send(To, P::Msg),
-    /// Start, or start again, this timer.
-    SetTimer(P::Timer, Span),
-    /// Stop this timer, if it runs.
-    CancelTimer(P::Timer),
-    /// A piece of work that keeps a resource of usual speed busy so long.
-    Work(P::Timer, Span, Resource),
-    /// Something that promises are held against.
-    Claim(Claim),
-    /// The rule that made the step, and what it was applied to.
-    Because(&'static Rule, Label),
-    /// Something for pictures of the whole run; nothing follows from it.
-    Note(Deed),
-}
-
-/// Where a protocol's effects are collected; one is used again and again.
-#[derive(Clone, Debug)]
-pub struct Out<P: Protocol>(Vec<Effect<P>>);
-
-impl<P: Protocol> Default for Out<P> {
-    fn default() -> Self {
-        Self(Vec::new())
-    }
-}
-
-impl<P: Protocol> Out<P> {
-    /// Sends `msg` to one node.
-    pub fn send(&mut self, to: NodeId, msg: P::Msg) {
-        self.0.push(Effect::Send(To::One(to), msg));
-    }
-
-    /// Sends `msg` to each node of the first role but the sender.
-    pub fn multicast(&mut self, msg: P::Msg) {
-        self.0.push(Effect::Send(To::Role(0), msg));
-    }
-
-    /// Sends `msg` to whom `to` names.
-    pub fn send_to(&mut self, to: To, msg: P::Msg) {
-        self.0.push(Effect::Send(to, msg));
-    }
-
-    /// Leaves a piece of work to the machine; [`Input::Done`] says that it is done.
-    pub fn work(&mut self, piece: P::Timer, span: Span, on: Resource) {
-        self.0.push(Effect::Work(piece, span, on));
-    }
-
-    /// Starts `timer`, again if it runs.
-    pub fn set_timer(&mut self, timer: P::Timer, span: Span) {
-        self.0.push(Effect::SetTimer(timer, span));
-    }
-
-    /// Stops `timer`.
-    pub fn cancel_timer(&mut self, timer: P::Timer) {
-        self.0.push(Effect::CancelTimer(timer));
-    }
-
-    /// Asserts a fact about the node itself.
-    pub fn claim(&mut self, claim: Claim) {
-        self.0.push(Effect::Claim(claim));
-    }
-
-    /// Names the rule that made this step.
-    pub fn because(&mut self, rule: &'static Rule, label: Label) {
-        self.0.push(Effect::Because(rule, label));
-    }
-
-    /// Notes something for pictures of the whole run. It is no event, and changes nothing.
-    pub fn note(&mut self, deed: Deed) {
-        self.0.push(Effect::Note(deed));
-    }
-
-    /// The effects so far.
-    #[must_use]
-    pub fn effects(&self) -> &[Effect<P>] {
-        &self.0
-    }
-
-    /// Whether the step left nothing behind, as most do.
-    #[must_use]
-    pub fn is_empty(&self) -> bool {
-        self.0.is_empty()
-    }
-
-    /// Takes the effects out, in order.
-    pub fn drain(&mut self) -> std::vec::Drain<'_, Effect<P>> {
-        self.0.drain(..)
-    }
-}
-
 /// What a restarted node finds on its disk.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Kept {
@@ -476,6 +384,12 @@ pub trait Protocol: Clone + Debug + 'static {
     /// The facts of its portrait alone: who asks this of a thousand nodes waits for no log.
     fn facts(&self) -> Facts {
         self.portrait().facts
+    }
+
+    /// About how many bytes its state takes beyond its own size: what a kept instant holds of it once
+    /// it has gone on.
+    fn bytes(&self) -> usize {
+        4096
     }
 
     /// How a timer, or a piece of work, is called on screen.

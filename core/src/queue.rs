@@ -150,8 +150,8 @@ impl Queue {
     #[inline(always)]
     pub(crate) fn pop(&mut self, limit: Time, mut over: impl FnMut(Word) -> bool) -> Option<Entry> {
         loop {
-            let (at, word) = match self.list.get(self.next) {
-                Some(&first) if self.late.waiting == 0 && first.0 <= limit => {
+            let (at, word) = match self.at_hand(limit) {
+                Some(first) => {
                     self.next += 1;
                     first
                 }
@@ -165,6 +165,29 @@ impl Queue {
                 return Some((at, word));
             }
         }
+    }
+
+    /// The first entry, if it is due by `limit` and need not be looked for.
+    #[inline(always)]
+    pub(crate) fn at_hand(&self, limit: Time) -> Option<Entry> {
+        match self.list.get(self.next) {
+            Some(&first) if self.late.waiting == 0 && first.0 <= limit => Some(first),
+            _ => None,
+        }
+    }
+
+    /// Takes out the entry that is at hand, and due at this instant: by [`Self::page_end`].
+    #[inline(always)]
+    pub(crate) fn take(&mut self, at: Time) {
+        debug_assert!(at <= self.page_end());
+        self.next += 1;
+        self.bucket = bucket_of(at);
+    }
+
+    /// The last instant of the present page.
+    #[inline(always)]
+    pub(crate) const fn page_end(&self) -> Time {
+        Time(self.bucket << WIDTH | ((1 << (WIDTH + PAGE)) - 1))
     }
 
     /// The first entry where the list is empty, or something came late.

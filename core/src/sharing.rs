@@ -16,3 +16,11 @@ pub(crate) fn own<T: Clone>(shared: &mut Rc<T>) -> &mut T {
 fn copied<T: Clone>(shared: &mut Rc<T>) -> &mut T {
     Rc::make_mut(shared)
 }
+
+/// Makes room for one more in a list that kept instants hold, spare room and all: by an eighth, where
+/// it would double.
+pub(crate) fn grow_gently<T>(list: &mut Vec<T>) {
+    if list.len() == list.capacity() {
+        list.reserve_exact(list.len() / 8 + 1);
+    }
+}

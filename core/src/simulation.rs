@@ -4,7 +4,7 @@
 //! end, orders that begin (both in script order), and then queue entries in the
 //! order in which they were scheduled. Traces, hashes and links depend on it.
 //!
-//! All of it is compiled once; only [`nodes_of`] is compiled for each protocol.
+//! All of it is compiled once; only [`nodes_of`] and [`outlet`] are compiled for each protocol.
 
 mod counters;
 mod deliver;
@@ -18,11 +18,13 @@ mod nodes;
 mod nodes_of;
 mod observe;
 mod orders;
+mod outlet;
 pub mod plain;
 mod puppets;
 mod run;
 mod send;
 mod timers;
+mod traitors;
 mod wear;
 
 use crate::protocol::Protocol;

@@ -2,15 +2,36 @@
 
 use crate::protocol::{NodeId, Stamp};
 
-/// Who voted. One word holds the first 64 replicas; more are kept aside.
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
+/// Who voted.
+#[derive(Clone, Debug, Default)]
 pub struct Voters {
-    first: u64,
-    rest: Vec<u64>,
+    bits: Bits,
     count: u32,
 }
 
+/// A bit for each replica: the first 128 take no memory of their own.
+#[derive(Clone, Debug)]
+enum Bits {
+    Few([u64; 2]),
+    Many(Box<[u64]>),
+}
+
+impl Default for Bits {
+    fn default() -> Self {
+        Self::Few([0; 2])
+    }
+}
+
 impl Voters {
+    /// How many bytes a set takes beyond its own size, among so many replicas.
+    pub(crate) const fn bytes_among(n: u32) -> usize {
+        if n > 128 {
+            n.next_power_of_two() as usize / 8
+        } else {
+            0
+        }
+    }
+
     /// Counts a vote; false if this replica has voted already.
     #[inline(always)]
     pub fn insert(&mut self, who: Stamp) -> bool {
@@ -27,18 +48,28 @@ impl Voters {
 
     #[inline(always)]
     fn word_mut(&mut self, word: usize) -> &mut u64 {
-        if word == 0 {
-            return &mut self.first;
-        }
-        if self.rest.len() < word {
+        if word >= self.words().len() {
             self.reach(word);
         }
-        &mut self.rest[word - 1]
+        match &mut self.bits {
+            Bits::Few(words) => &mut words[word % 2],
+            Bits::Many(words) => &mut words[word],
+        }
+    }
+
+    #[inline(always)]
+    fn words(&self) -> &[u64] {
+        match &self.bits {
+            Bits::Few(words) => words,
+            Bits::Many(words) => words,
+        }
     }
 
     #[cold]
     fn reach(&mut self, word: usize) {
-        self.rest.resize(word, 0);
+        let mut words = vec![0; (word + 1).next_power_of_two()];
+        words[..self.words().len()].copy_from_slice(self.words());
+        self.bits = Bits::Many(words.into());
     }
 
     /// How many different replicas voted.
@@ -51,31 +82,21 @@ impl Voters {
     #[must_use]
     pub fn contains(&self, who: NodeId) -> bool {
         let (word, bit) = (who.index() / 64, 1u64 << (who.index() % 64));
-        let bits = match word {
-            0 => self.first,
-            _ => self.rest.get(word - 1).copied().unwrap_or(0),
-        };
-        bits & bit != 0
+        self.words().get(word).is_some_and(|bits| bits & bit != 0)
     }
 
-    /// Forgets all votes and keeps the room.
+    /// Forgets all votes.
     pub fn clear(&mut self) {
-        self.first = 0;
-        self.count = 0;
-        self.rest.fill(0);
+        *self = Self::default();
     }
 
     /// The voters, lowest first.
     pub fn iter(&self) -> impl Iterator<Item = NodeId> + '_ {
-        std::iter::once(&self.first)
-            .chain(&self.rest)
-            .enumerate()
-            .flat_map(|(word, &bits)| {
-                let left =
-                    std::iter::successors(Some(bits), |bits| Some(bits & bits.wrapping_sub(1)));
-                left.take_while(|bits| *bits != 0)
-                    .map(move |bits| NodeId(word as u16 * 64 + bits.trailing_zeros() as u16))
-            })
+        self.words().iter().enumerate().flat_map(|(word, &bits)| {
+            let left = std::iter::successors(Some(bits), |bits| Some(bits & bits.wrapping_sub(1)));
+            left.take_while(|bits| *bits != 0)
+                .map(move |bits| NodeId(word as u16 * 64 + bits.trailing_zeros() as u16))
+        })
     }
 }
 
@@ -86,7 +107,7 @@ mod tests {
     #[test]
     fn a_replica_counts_once() {
         let mut voters = Voters::default();
-        for id in [3, 64, 3, 999, 64] {
+        for id in [3, 64, 3, 999, 64, 3] {
             voters.insert(Stamp::new(NodeId(id)));
         }
         assert_eq!(voters.count(), 3);

@@ -5,7 +5,6 @@
 
 use crate::chronicle::{Chronicle, Executed};
 use crate::conditions::Impairment;
-use crate::fault::Order;
 use crate::history::Past;
 use crate::promise::Standing;
 use crate::protocol::{Facts, Kind, NodeId, Portrait, Sketch};
@@ -96,7 +95,7 @@ pub fn open(scenario: &Scenario) -> Box<dyn World> {
 }
 
 /// A running simulation.
-pub trait World {
+pub trait World: Any {
     /// The scenario, with all that was ordered so far in its script.
     fn scenario(&self) -> &Scenario;
 
@@ -118,13 +117,6 @@ pub trait World {
     fn ended(&self) -> bool {
         self.due().is_none()
     }
-
-    /// Another run, at the same instant: it shares its past with this one, and has these orders
-    /// at the end of its script.
-    ///
-    /// It is the run that [`open`] makes of its scenario. `None` if one of the orders does not lie
-    /// between the present and the end: then the past would be another.
-    fn fork(&self, orders: Vec<Order>) -> Option<Box<dyn World>>;
 
     /// The protocol's kinds of message.
     fn kinds(&self) -> &'static [Kind];

@@ -5,6 +5,7 @@ use crate::ascending::ascending;
 use crate::protocol::NodeId;
 use crate::rng::{Rng, Stream};
 use crate::time::Span;
+use std::collections::BinaryHeap;
 
 const DRAWS: u64 = 8192;
 
@@ -15,7 +16,7 @@ impl Latency {
     /// that knows but one latency has but one point.
     #[must_use]
     pub fn sketch(&self, points: usize) -> Vec<(Span, f64)> {
-        let drawn = self.drawn();
+        let drawn = ascending(self.drawn().into_iter());
         let least = drawn.first().copied().unwrap_or_default();
         let most = drawn
             .get(drawn.len() * 99 / 100)
@@ -39,12 +40,13 @@ impl Latency {
     /// A latency that all but a thousandth of the messages stay below.
     #[must_use]
     pub fn typical_most(&self) -> Span {
-        let drawn = self.drawn();
-        let most = drawn.get(drawn.len() * 999 / 1000);
-        Span(most.copied().unwrap_or_default())
+        let mut drawn = BinaryHeap::from(self.drawn());
+        let slower = DRAWS - 1 - DRAWS * 999 / 1000;
+        let most = std::iter::from_fn(|| drawn.pop()).nth(slower as usize);
+        Span(most.unwrap_or_default())
     }
 
-    /// Many draws in microseconds and in ascending order, over all pairs of nodes that differ.
+    /// Many draws in microseconds, over all pairs of nodes that differ.
     fn drawn(&self) -> Vec<u64> {
         let rng = Rng::new(0, Stream::Latency);
         let draw = |k: u64| {
@@ -52,7 +54,7 @@ impl Latency {
             let bits = rng.draw(from.0.into(), to.0.into(), k);
             self.draw(from, to, bits).0
         };
-        ascending((0..DRAWS).map(draw))
+        (0..DRAWS).map(draw).collect()
     }
 
     /// Two nodes that differ: with `k` from 0 on all pairs take turns between which latencies may differ.

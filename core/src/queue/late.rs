@@ -5,11 +5,24 @@ use crate::time::Time;
 use std::collections::VecDeque;
 
 /// What is due in one bucket, first-in first-out for each of its instants.
-#[derive(Clone, Debug)]
+#[derive(Debug)]
 pub(super) struct Late {
     instants: Vec<VecDeque<Entry>>,
     occupied: [u64; INSTANTS / 64],
     pub(super) waiting: usize,
+}
+
+impl Clone for Late {
+    /// Mostly nothing waits here, and a copy needs no room.
+    fn clone(&self) -> Self {
+        match self.waiting {
+            0 => Self::new(),
+            _ => Self {
+                instants: self.instants.clone(),
+                ..*self
+            },
+        }
+    }
 }
 
 impl Late {

@@ -4,40 +4,30 @@
 
 use super::{Entry, FEW, INSTANTS, PAGE, WIDTH, Word, bucket_of, insert};
 use crate::time::Time;
-use std::iter::successors;
 use std::ops::Range;
 
 /// The buckets of two pages.
 const SLOTS: usize = 2 << PAGE;
 /// So many entries make a block of 256 bytes.
-const BLOCK: usize = 31;
+const BLOCK: u32 = 32;
 /// A bucket of up to so many entries is sorted by insertion.
-const SHORT: u32 = 8;
+const SHORT: usize = 8;
 const NIL: u32 = u32::MAX;
 
-/// The first and the last block of a bucket.
+/// A bucket: its first block, and the place after its last entry. To put one in, nothing else is read.
 #[derive(Clone, Copy, Debug)]
 struct Slot {
     head: u32,
-    tail: u32,
+    end: u32,
 }
 
-const EMPTY: Slot = Slot {
-    head: NIL,
-    tail: NIL,
-};
+const EMPTY: Slot = Slot { head: NIL, end: 0 };
 
-#[derive(Clone, Copy, Debug)]
-struct Block {
-    /// Each is a word, above the instant within its bucket.
-    entries: [u64; BLOCK],
-    len: u32,
-    next: u32,
-}
-
-impl Block {
-    fn filled(&self) -> &[u64] {
-        &self.entries[..self.len as usize]
+impl Slot {
+    /// The last block of a bucket that is not empty.
+    #[inline(always)]
+    const fn tail(self) -> usize {
+        ((self.end - 1) / BLOCK) as usize
     }
 }
 
@@ -46,7 +36,10 @@ impl Block {
 pub(super) struct Ring {
     occupied: [u64; SLOTS / 64],
     slots: Box<[Slot; SLOTS]>,
-    blocks: Vec<Block>,
+    /// Block after block. Each entry is a word, above the instant within its bucket.
+    arena: Vec<u64>,
+    /// By block, the one that follows it.
+    next: Vec<u32>,
     /// The first of a chain of blocks that no bucket has.
     free: u32,
 }
@@ -56,59 +49,67 @@ impl Ring {
         Self {
             occupied: [0; SLOTS / 64],
             slots: Box::new([EMPTY; SLOTS]),
-            blocks: Vec::new(),
+            arena: Vec::new(),
+            next: Vec::new(),
             free: NIL,
         }
     }
 
     /// How many bytes a copy takes.
     pub(super) fn bytes(&self) -> usize {
-        size_of_val(&*self.blocks) + size_of_val(&*self.slots)
+        size_of_val(&*self.arena) + size_of_val(&*self.next) + size_of_val(&*self.slots)
     }
 
     #[inline(always)]
     pub(super) fn push(&mut self, at: Time, word: Word) {
-        let (slot, packed) = (slot(bucket_of(at)), word << WIDTH | instant(at.0) as u64);
-        if let Some(block) = self.blocks.get_mut(self.slots[slot].tail as usize)
-            && let Some(place) = block.entries.get_mut(block.len as usize)
-        {
-            *place = packed;
-            block.len += 1;
-        } else {
-            self.grow(slot, packed);
+        let slot = slot(bucket_of(at));
+        let mut place = self.slots[slot].end;
+        if place.is_multiple_of(BLOCK) {
+            place = self.grow(slot);
         }
+        self.slots[slot].end = place + 1;
+        self.arena.as_mut_slice()[place as usize] = word << WIDTH | instant(at.0) as u64;
     }
 
-    /// Places an entry in a block of its own; apart, so that the common way stays short.
+    /// Gives a bucket one more block: its first place. Apart, so that the common way stays short.
     #[inline(never)]
-    fn grow(&mut self, slot: usize, packed: u64) {
+    fn grow(&mut self, slot: usize) -> u32 {
         if self.free == NIL {
             self.add_block();
         }
-        let index = self.free;
-        let block = &mut self.blocks[index as usize];
-        self.free = block.next;
-        (block.entries[0], block.len, block.next) = (packed, 1, NIL);
+        let (block, next) = (self.free, self.next.as_mut_slice());
+        self.free = std::mem::replace(&mut next[block as usize], NIL);
         self.occupied[slot / 64] |= 1 << (slot % 64);
-        let tail = std::mem::replace(&mut self.slots[slot].tail, index);
-        match self.blocks.get_mut(tail as usize) {
-            Some(last) => last.next = index,
-            None => self.slots[slot].head = index,
+        let slot = &mut self.slots[slot];
+        match slot.head {
+            NIL => slot.head = block,
+            _ => next[slot.tail()] = block,
         }
+        block * BLOCK
     }
 
     #[cold]
     fn add_block(&mut self) {
-        if self.blocks.len() == self.blocks.capacity() {
+        if self.arena.len() == self.arena.capacity() {
             // By a quarter and not by half: while a large queue moves, both places are taken.
-            self.blocks.reserve_exact((self.blocks.len() / 4).max(16));
+            let blocks = (self.next.len() / 4).max(16);
+            self.arena.reserve_exact(blocks * BLOCK as usize);
         }
-        self.free = self.blocks.len() as u32;
-        self.blocks.push(Block {
-            entries: [0; BLOCK],
-            len: 0,
-            next: NIL,
-        });
+        self.free = self.next.len() as u32;
+        self.next.push(NIL);
+        self.arena.extend_from_slice(&[0; BLOCK as usize]);
+    }
+
+    /// What a bucket has in one of its blocks.
+    #[inline(always)]
+    fn filled(&self, slot: Slot, block: u32) -> &[u64] {
+        let first = block * BLOCK;
+        let end = if block as usize == slot.tail() {
+            slot.end
+        } else {
+            first + BLOCK
+        };
+        &self.arena.as_slice()[first as usize..end as usize]
     }
 
     /// Empties the first of these buckets into an empty list, in order: one that is long, or several
@@ -116,10 +117,10 @@ impl Ring {
     pub(super) fn take(&mut self, mut buckets: Range<u64>, list: &mut Vec<Entry>) -> u64 {
         while let Some(bucket) = self.next_occupied(&mut buckets) {
             let slot = slot(bucket);
-            let Slot { head, tail } = self.slots[slot];
-            let block = &self.blocks[head as usize];
-            if block.len <= SHORT && list.len() < FEW {
-                for packed in block.filled() {
+            let taken = self.slots[slot];
+            let block = self.filled(taken, taken.head);
+            if block.len() <= SHORT && list.len() < FEW {
+                for packed in block {
                     insert(list, 0, unpacked(bucket, *packed));
                 }
             } else if list.is_empty() {
@@ -127,7 +128,7 @@ impl Ring {
             } else {
                 return bucket;
             }
-            self.blocks[tail as usize].next = std::mem::replace(&mut self.free, head);
+            self.next[taken.tail()] = std::mem::replace(&mut self.free, taken.head);
             self.slots[slot] = EMPTY;
             self.occupied[slot / 64] &= !(1 << (slot % 64));
         }
@@ -138,7 +139,7 @@ impl Ring {
     fn sort_by_counting(&self, bucket: u64, list: &mut Vec<Entry>) {
         let (mut starts, mut seen) = ([0u32; INSTANTS], [0u64; INSTANTS / 64]);
         for block in self.chain(bucket) {
-            for &packed in block.filled() {
+            for &packed in block {
                 starts[instant(packed)] += 1;
                 seen[instant(packed) / 64] |= 1 << (packed % 64);
             }
@@ -152,7 +153,7 @@ impl Ring {
         }
         list.resize(sum as usize, (Time::ZERO, 0));
         for block in self.chain(bucket) {
-            for &packed in block.filled() {
+            for &packed in block {
                 let start = &mut starts[instant(packed)];
                 list[*start as usize] = unpacked(bucket, packed);
                 *start += 1;
@@ -182,14 +183,16 @@ impl Ring {
 
     /// What a bucket holds, oldest first.
     pub(super) fn entries(&self, bucket: u64) -> impl Iterator<Item = Entry> {
-        let all = self.chain(bucket).flat_map(Block::filled);
+        let all = self.chain(bucket).flatten();
         all.map(move |packed| unpacked(bucket, *packed))
     }
 
-    fn chain(&self, bucket: u64) -> impl Iterator<Item = &Block> {
-        let block = |index: u32| self.blocks.get(index as usize);
-        successors(block(self.slots[slot(bucket)].head), move |last| {
-            block(last.next)
+    fn chain(&self, bucket: u64) -> impl Iterator<Item = &[u64]> {
+        let slot = self.slots[slot(bucket)];
+        let mut block = slot.head;
+        std::iter::from_fn(move || {
+            let next = *self.next.get(block as usize)?;
+            Some(self.filled(slot, std::mem::replace(&mut block, next)))
         })
     }
 }

@@ -30,25 +30,21 @@ impl Run {
         event
     }
 
-    #[inline]
+    #[inline(always)]
     pub(super) fn count(&mut self, tag: Tag, node: NodeId, a: u64, b: u64) -> EventId {
         let State { counters, now, .. } = &mut self.state;
         counters.count(tag, *now, node, a, b)
     }
 
-    /// Starts a timer, in place of the one of number `ran` if that runs: its number.
+    /// Starts a timer: its number.
     pub(super) fn set_timer(
         &mut self,
         (node, face): Speaker,
-        (name, span): (&'static str, Span),
-        ran: Option<u32>,
+        name: &'static str,
+        span: Span,
         cause: EventId,
     ) -> u32 {
         let until = self.state.now + self.state.conditions.by_clock_of(node, span);
-        if let Some(ran) = ran {
-            self.state.timers.stop(ran);
-            self.state.live -= 1;
-        }
         let event = self.count(Tag::TimerSet, node, until.0, 0);
         let number = self.state.timers.add(Timer {
             node,
@@ -67,10 +63,15 @@ impl Run {
         number
     }
 
-    /// Stops a timer that runs.
-    pub(super) fn cancel_timer(&mut self, node: NodeId, number: u32, cause: EventId) {
+    /// Stops a timer that runs, without an event.
+    pub(super) fn stop_timer(&mut self, number: u32) {
         self.state.timers.stop(number);
         self.state.live -= 1;
+    }
+
+    /// A node stops a timer that runs.
+    pub(super) fn cancel_timer(&mut self, node: NodeId, number: u32, cause: EventId) {
+        self.stop_timer(number);
         let event = self.count(Tag::TimerCancelled, node, 0, 0);
         if self.recording {
             let timer = self.state.timers.get(number).name;
@@ -79,33 +80,30 @@ impl Run {
     }
 
     /// Records what a node asserts, and holds the promises against it.
-    pub(super) fn claim(&mut self, (node, face): Speaker, claim: &Claim, cause: EventId) {
-        let (a, b) = words(about(claim));
+    pub(super) fn claim(&mut self, (node, face): Speaker, claim: Claim, cause: EventId) {
+        let (a, b) = words(about(&claim));
         let event = self.count(Tag::Claimed, node, a, b);
         if face == 0 {
-            self.keep(node, claim);
-        }
-        if self.recording {
-            self.write(event, node, cause, What::Claimed(claim.clone()));
+            self.keep(node, &claim);
         }
         if self.state.nodes[node.index()].byzantine.is_none() {
-            let standing = match claim {
-                Claim::RolledBack { .. } => Some(self.standing(node)),
-                _ => None,
-            };
-            let now = self.state.now;
-            let (monitor, chronicle) = (&mut self.state.monitor, &mut self.chronicle);
-            monitor.judge(
-                now,
-                node,
-                claim,
-                standing.as_deref().unwrap_or_default(),
-                chronicle,
-            );
-            if !monitor.broken.is_empty() {
-                self.report_breaks(node, event);
+            match claim {
+                Claim::RolledBack { .. } => self.judge_rollback(node, &claim),
+                _ => self.judge(node, &claim, &[]),
             }
         }
+        if self.recording {
+            self.write(event, node, cause, What::Claimed(claim));
+        }
+        if !self.state.monitor.broken.is_empty() {
+            self.report_breaks(node, event);
+        }
+    }
+
+    #[inline(always)]
+    fn judge(&mut self, node: NodeId, claim: &Claim, standing: &[Executed]) {
+        let State { monitor, now, .. } = &mut self.state;
+        monitor.judge(*now, node, claim, standing, &mut self.chronicle);
     }
 
     /// Records promises that broke just now.
@@ -133,15 +131,13 @@ impl Run {
         *place += 1;
     }
 
-    /// What a node executed and has not lost.
+    /// Judges of a rollback are shown what the node executed and has not lost.
     #[cold]
-    fn standing(&self, node: NodeId) -> Vec<Executed> {
+    fn judge_rollback(&mut self, node: NodeId, claim: &Claim) {
         let extent = self.state.counters.executed[node.index()];
-        self.chronicle
-            .standing(node, extent)
-            .into_iter()
-            .cloned()
-            .collect()
+        let standing = self.chronicle.standing(node, extent);
+        let standing: Vec<Executed> = standing.into_iter().cloned().collect();
+        self.judge(node, claim, &standing);
     }
 
     /// Keeps executions and answers in the chronicle.

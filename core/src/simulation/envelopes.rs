@@ -8,7 +8,7 @@ use crate::time::Time;
 use crate::trace::{EventId, MessageId, Transit};
 
 /// What the engine knows of a message under way.
-#[derive(Clone, Copy, Debug)]
+#[derive(Clone, Copy, Debug, Default)]
 pub(super) struct Envelope {
     pub(super) from: NodeId,
     /// Which twin of the sender speaks.
@@ -20,7 +20,7 @@ pub(super) struct Envelope {
     pub(super) lie: bool,
     /// The event of its sending.
     pub(super) cause: EventId,
-    /// How many copies are under way.
+    /// How many copies are under way: none before the first has left, and after the last has come.
     pub(super) copies: u32,
 }
 
@@ -42,7 +42,7 @@ impl Envelope {
 /// All envelopes under way, by the number of their body.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Envelopes {
-    slots: Vec<Option<Envelope>>,
+    slots: Vec<Envelope>,
     copies: usize,
 }
 
@@ -55,61 +55,46 @@ impl Envelopes {
             self.reach(slot);
         }
         self.copies += envelope.copies as usize;
-        self.slots[slot] = Some(envelope);
+        self.slots[slot] = envelope;
     }
 
     #[cold]
     fn reach(&mut self, slot: usize) {
-        self.slots.resize(slot + 1, None);
+        self.slots.resize(slot + 1, Envelope::default());
     }
 
-    /// The envelope of a body, while it has copies under way.
+    /// The envelope of a body that nobody has discarded.
     #[inline(always)]
-    pub(super) fn get(&self, body: u32) -> Option<&Envelope> {
-        self.slots.get(body as usize)?.as_ref()
+    pub(super) fn at(&self, body: u32) -> &Envelope {
+        &self.slots[body as usize]
     }
 
     /// Counts more copies under way; true if there are none at all, and the envelope is gone.
-    #[inline]
+    #[inline(always)]
     pub(super) fn copied(&mut self, body: u32, copies: u32) -> bool {
-        let slot = &mut self.slots[body as usize];
-        let Some(envelope) = slot else {
-            return false;
-        };
+        let envelope = &mut self.slots[body as usize];
         envelope.copies += copies;
         self.copies += copies as usize;
-        let none = envelope.copies == 0;
-        if none {
-            *slot = None;
-        }
-        none
+        envelope.copies == 0
     }
 
     /// So many copies have arrived or are lost; true if the last was among them, and the envelope is gone.
     #[inline(always)]
     pub(super) fn done(&mut self, body: u32, copies: u32) -> bool {
-        let slot = &mut self.slots[body as usize];
-        let Some(envelope) = slot else {
-            return false;
-        };
+        let envelope = &mut self.slots[body as usize];
         envelope.copies -= copies;
         self.copies -= copies as usize;
-        let last = envelope.copies == 0;
-        if last {
-            *slot = None;
-        }
-        last
+        envelope.copies == 0
     }
 
     /// The recipients of copies that share an entry.
-    pub(super) fn recipients(&self, fan: Fan) -> impl Iterator<Item = NodeId> {
-        let from = self.get(fan.envelope).map(|envelope| envelope.from);
-        fan.recipients(from.unwrap_or_default())
+    pub(super) fn recipients(&self, fan: Fan) -> impl Iterator<Item = NodeId> + use<> {
+        fan.recipients(self.at(fan.envelope).from)
     }
 
     /// Every envelope under way.
     pub(super) fn iter(&self) -> impl Iterator<Item = &Envelope> {
-        self.slots.iter().flatten()
+        self.slots.iter().filter(|envelope| envelope.copies > 0)
     }
 
     /// How many copies are under way.
@@ -119,12 +104,12 @@ impl Envelopes {
 
     /// The number of the body of this message.
     pub(super) fn find(&self, id: MessageId) -> Option<u32> {
-        let named = |slot: &Option<Envelope>| slot.is_some_and(|envelope| envelope.id == id);
+        let named = |envelope: &Envelope| envelope.id == id && envelope.copies > 0;
         Some(self.slots.iter().position(named)? as u32)
     }
 
     /// How many bytes the envelopes take.
     pub(super) fn bytes(&self) -> usize {
-        self.slots.len() * size_of::<Option<Envelope>>()
+        self.slots.len() * size_of::<Envelope>()
     }
 }

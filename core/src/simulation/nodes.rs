@@ -6,6 +6,7 @@
 use super::Run;
 use super::item::Fan;
 use crate::protocol::{Command, Facts, Kept, Label, NodeId, Op, Portrait, Sketch};
+use crate::time::Time;
 use crate::trace::EventId;
 use serde_json::Value;
 use std::rc::Rc;
@@ -15,7 +16,7 @@ pub(super) type Speaker = (NodeId, u8);
 
 /// The body of a message: its number, and what the engine reads of it.
 ///
-/// A number is good until [`Nodes::discard`], and may be given to another body then.
+/// A number is good until [`Bodies::discard`], and may be given to another body then.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Body {
     pub(super) number: u32,
@@ -46,17 +47,29 @@ pub(super) enum Handed {
     Command(Rc<Command>),
 }
 
+/// The bodies of messages under way.
+pub(super) trait Bodies {
+    /// Forgets a body.
+    fn discard(&mut self, body: u32);
+
+    /// What a line without a checksum makes of a body; `None` if nothing that could pass for one.
+    fn garbled(&mut self, body: u32, bits: u64) -> Option<Body>;
+
+    /// The operations behind the digest of a body's label, if it brings them.
+    fn value(&self, body: u32) -> Option<&Rc<[Op]>>;
+}
+
 /// The nodes of one run, and the bodies of their messages under way.
 pub(super) trait Nodes {
     /// The same nodes in the same states.
     fn copied(&self) -> Box<dyn Nodes>;
 
-    /// The short way of [`Nodes::step`] for a message to the node itself.
-    fn deliver(&mut self, run: &mut Run, to: NodeId, from: NodeId, body: u32, cause: EventId);
+    /// A copy arrives, and after it those that [`Run::next_arrival`] gives by `limit`, up to so many in
+    /// all: how many did. No node may have a receive buffer.
+    fn deliver(&mut self, run: &mut Run, first: (u32, NodeId), limit: Time, most: u64) -> u64;
 
-    /// Copies that share an entry arrive one after the other: how many were simply handed over.
-    /// Those still count as under way; [`Run::receive`] has seen to the others.
-    fn deliver_in_turn(&mut self, run: &mut Run, fan: Fan) -> u32;
+    /// Copies that share an entry arrive one after the other. No node may have a receive buffer.
+    fn deliver_in_turn(&mut self, run: &mut Run, fan: Fan);
 
     /// One twin takes a step; what the step leaves behind is carried out by `run`, caused by event `cause`.
     fn step(&mut self, run: &mut Run, who: Speaker, handed: Handed, cause: EventId);
@@ -79,11 +92,8 @@ pub(super) trait Nodes {
     /// Another body that says the same.
     fn copy(&mut self, body: &Body) -> Body;
 
-    /// Forgets a body.
-    fn discard(&mut self, body: u32);
-
-    /// What a line without a checksum makes of a body; `None` if nothing that could pass for one.
-    fn garbled(&mut self, body: u32, bits: u64) -> Option<Body>;
+    /// The bodies of their messages.
+    fn bodies(&mut self) -> &mut dyn Bodies;
 
     /// What a traitor sends in place of a body, by the name of the lie and chance; its fellows help.
     fn lies(
@@ -112,9 +122,6 @@ pub(super) trait Nodes {
 
     /// Who asks for the operation that a body passes on, if it does.
     fn asker(&self, body: u32) -> Option<NodeId>;
-
-    /// The operations behind the digest of a body's label, if it brings them.
-    fn value(&self, body: u32) -> Option<Rc<[Op]>>;
 
     /// What a body says, for those who read it.
     fn contents(&self, body: u32) -> Option<Value>;

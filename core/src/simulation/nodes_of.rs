@@ -1,55 +1,26 @@
-//! The nodes of one protocol: all of the engine that is compiled once for each.
+//! The nodes of one protocol, and the loops that hand them their messages.
 
 use super::Run;
 use super::item::Fan;
-use super::nodes::{Body, Handed, Nodes, Speaker};
-use crate::chronicle::note;
+use super::nodes::{Bodies, Body, Handed, Nodes, Speaker};
+use super::outlet::Pending;
 use crate::protocol::{
-    Effect, Facts, Input, Kept, Message, Moment, NodeId, Op, Out, Portrait, Protocol, Seat, Sketch,
-    Stamp, To,
+    Effect, Facts, Input, Kept, Message, NodeId, Out, Portrait, Protocol, Seat, Sketch, Stamp,
 };
 use crate::scenario::Scenario;
 use crate::sharing::own;
+use crate::time::Time;
 use crate::trace::EventId;
 use serde_json::Value;
-use std::rc::Rc;
 
 /// Every node of a run under protocol `P`, and what they have under way.
+#[derive(Clone)]
 pub(super) struct NodesOf<P: Protocol> {
     /// The nodes themselves.
     cores: Vec<P>,
-    /// What few steps need of each, so that the nodes stand close together.
-    asides: Vec<Rc<Aside<P>>>,
-    /// Bodies by number; one that was discarded stays until another takes its place.
-    bodies: Vec<P::Msg>,
-    free: Vec<u32>,
-    /// Names of timers by number.
-    timers: Vec<P::Timer>,
-    /// Names of pieces of work by number.
-    pieces: Vec<P::Timer>,
-    /// What the step at hand leaves behind.
-    out: Out<P>,
-}
-
-#[derive(Clone)]
-struct Aside<P: Protocol> {
-    /// Further copies of a traitor, one for each further camp.
-    twins: Vec<P>,
-    /// The timers that run: twin, name and number, in this order.
-    running: Vec<(u8, P::Timer, u32)>,
-}
-
-impl<P: Protocol> Aside<P> {
-    /// A twin takes a step.
-    fn step(&mut self, face: u8, input: Input<'_, P>, moment: &Moment, out: &mut Out<P>) {
-        self.twins[usize::from(face) - 1].step_as_twin(input, moment, out);
-    }
-
-    /// Where a timer stands among those that run, or would stand.
-    fn find(&self, face: u8, timer: P::Timer) -> Result<usize, usize> {
-        self.running
-            .binary_search_by(|&(by, name, _)| (by, name).cmp(&(face, timer)))
-    }
+    /// The further copies of traitors, one for each further camp.
+    twins: Vec<(Speaker, P)>,
+    pending: Pending<P>,
 }
 
 impl<P: Protocol> NodesOf<P> {
@@ -57,27 +28,27 @@ impl<P: Protocol> NodesOf<P> {
     pub(super) fn open(scenario: &Scenario) -> Box<dyn Nodes> {
         let settings = P::settings(&scenario.settings, &scenario.cast);
         let core = |id| P::new(Seat::new(NodeId(id), scenario, settings.clone()));
-        let aside = Rc::new(Aside {
-            twins: Vec::new(),
-            running: Vec::new(),
-        });
         let total = scenario.total_nodes();
         Box::new(Self {
             cores: (0..total).map(core).collect(),
-            asides: vec![aside; total.into()],
-            bodies: Vec::new(),
-            free: Vec::new(),
-            timers: Vec::new(),
-            pieces: Vec::new(),
-            out: Out::default(),
+            twins: Vec::new(),
+            pending: Pending::new(total.into()),
         })
     }
 
     /// One twin of a node.
-    fn face(&self, (node, face): Speaker) -> &P {
-        match face {
-            0 => &self.cores[node.index()],
-            _ => &self.asides[node.index()].twins[usize::from(face) - 1],
+    fn face(&self, who: Speaker) -> &P {
+        match self.twin(who) {
+            None => &self.cores[who.0.index()],
+            Some(twin) => &self.twins[twin].1,
+        }
+    }
+
+    /// Where a twin stands among them; `None` of the node itself.
+    fn twin(&self, who: Speaker) -> Option<usize> {
+        match who.1 {
+            0 => None,
+            _ => self.twins.iter().position(|(known, _)| *known == who),
         }
     }
 
@@ -85,126 +56,95 @@ impl<P: Protocol> NodesOf<P> {
         nodes.iter().map(|node| &self.cores[node.index()]).collect()
     }
 
-    fn keep(&mut self, msg: P::Msg) -> Body {
-        let (kind, label) = (msg.kind() as u8, msg.label());
-        let number = self.free.pop().unwrap_or(self.bodies.len() as u32);
-        note(&mut self.bodies, number as usize, msg);
-        Body {
-            number,
-            kind,
-            label,
-            lie: false,
-        }
-    }
-
     /// The body of this number, which nobody has discarded.
     fn body(&self, number: u32) -> Option<&P::Msg> {
-        self.bodies.get(number as usize)
+        self.pending.bodies.get(number as usize).map(|msg| &**msg)
     }
 
-    /// Carries out what the last step left; apart, for most steps leave nothing.
-    #[inline(never)]
-    fn act(&mut self, run: &mut Run, who: Speaker, mut cause: EventId) {
-        let mut out = std::mem::take(&mut self.out);
-        for effect in out.drain() {
-            match effect {
-                Effect::Because(rule, label) => cause = run.because(who.0, rule, label, cause),
-                Effect::Send(to, msg) => {
-                    let body = self.keep(msg);
-                    match &to {
-                        To::One(to) => run.send(self, who, *to, &body, cause),
-                        to => run.multicast(self, who, to, &body, cause),
-                    }
-                }
-                Effect::SetTimer(timer, span) => {
-                    let aside = own(&mut self.asides[who.0.index()]);
-                    let found = aside.find(who.1, timer);
-                    let ran = found.ok().map(|at| aside.running[at].2);
-                    let number = run.set_timer(who, (P::timer_name(timer), span), ran, cause);
-                    note(&mut self.timers, number as usize, timer);
-                    let running = &mut aside.running;
-                    match found {
-                        Ok(at) => running[at].2 = number,
-                        Err(at) => running.insert(at, (who.1, timer, number)),
-                    }
-                }
-                Effect::CancelTimer(timer) => {
-                    let aside = own(&mut self.asides[who.0.index()]);
-                    if let Ok(at) = aside.find(who.1, timer) {
-                        let (_, _, number) = aside.running.remove(at);
-                        run.cancel_timer(who.0, number, cause);
-                    }
-                }
-                Effect::Work(piece, span, on) => {
-                    let number = run.work(who, (P::timer_name(piece), span), on, cause);
-                    note(&mut self.pieces, number as usize, piece);
-                }
-                Effect::Claim(claim) => run.claim(who, &claim, cause),
-                Effect::Note(deed) => run.note(who, deed),
+    /// An honest node is handed a message.
+    #[inline(always)]
+    fn hand(&mut self, run: &mut Run, to: NodeId, from: NodeId, msg: &P::Msg, cause: EventId) {
+        let (moment, from) = (run.moment(to), Stamp::new(from));
+        let mut out = self.pending.outlet(run, (to, 0), cause);
+        self.cores[to.index()].step(Input::Message { from, msg }, &moment, &mut out);
+    }
+
+    /// Carries out what a traitor's step left. That waits for the end of the step, since lies are made
+    /// from the state after it.
+    fn betray(&mut self, run: &mut Run, who: Speaker, kept: Vec<Effect<P>>, mut cause: EventId) {
+        for effect in kept {
+            if let Effect::Send(to, msg) = effect {
+                let body = self.pending.keep(msg);
+                run.send_as_traitor(self, who, &to, &body, cause);
+            } else {
+                let mut out = self.pending.outlet(run, who, cause);
+                effect.leave(&mut out);
+                cause = out.cause;
             }
         }
-        self.out = out;
     }
 }
 
 impl<P: Protocol> Nodes for NodesOf<P> {
     fn copied(&self) -> Box<dyn Nodes> {
-        Box::new(Self {
-            cores: self.cores.clone(),
-            asides: self.asides.clone(),
-            bodies: self.bodies.clone(),
-            free: self.free.clone(),
-            timers: self.timers.clone(),
-            pieces: self.pieces.clone(),
-            // Empty between two steps.
-            out: Out::default(),
-        })
+        Box::new(self.clone())
     }
 
-    #[inline(always)]
-    fn deliver(&mut self, run: &mut Run, to: NodeId, from: NodeId, body: u32, cause: EventId) {
-        let moment = run.moment(to);
-        let msg = &self.bodies[body as usize];
-        let from = Stamp::new(from);
-        self.cores[to.index()].step(Input::Message { from, msg }, &moment, &mut self.out);
-        if !self.out.is_empty() {
-            self.act(run, (to, 0), cause);
+    fn deliver(&mut self, run: &mut Run, first: (u32, NodeId), limit: Time, most: u64) -> u64 {
+        let ((mut body, mut to), mut left) = (first, most);
+        loop {
+            let envelope = *run.state.envelopes.at(body);
+            if run.is_plain(&envelope, to) {
+                let event = run.delivered(body, &envelope, to);
+                let msg = self.pending.bodies[body as usize].clone();
+                self.hand(run, to, envelope.from, &msg, event);
+                run.done(&mut self.pending, body, 1);
+            } else {
+                run.receive(self, body, to, false);
+            }
+            left -= 1;
+            if left > 0
+                && let Some(next) = run.next_arrival(limit)
+            {
+                (body, to) = next;
+            } else {
+                return most - left;
+            }
         }
     }
 
-    fn deliver_in_turn(&mut self, run: &mut Run, fan: Fan) -> u32 {
+    fn deliver_in_turn(&mut self, run: &mut Run, fan: Fan) {
         let (body, mut to, mut plain) = (fan.envelope, fan.to, u32::from(fan.copies));
-        let Some(&envelope) = run.state.envelopes.get(body) else {
-            return 0;
-        };
+        let envelope = *run.state.envelopes.at(body);
+        let msg = self.pending.bodies[body as usize].clone();
         for _ in 0..fan.copies {
             to.0 += u16::from(to == envelope.from);
             if run.is_plain(&envelope, to) {
                 let event = run.delivered(body, &envelope, to);
-                self.deliver(run, to, envelope.from, body, event);
+                self.hand(run, to, envelope.from, &msg, event);
             } else {
                 run.receive(self, body, to, false);
                 plain -= 1;
             }
             to.0 += 1;
         }
-        plain
+        if plain > 0 {
+            run.done(&mut self.pending, body, plain);
+        }
     }
 
     fn step(&mut self, run: &mut Run, who: Speaker, handed: Handed, cause: EventId) {
-        let node = who.0.index();
-        let aside = own(&mut self.asides[node]);
+        let msg;
         let input = match &handed {
             Handed::Start => Input::Start,
-            Handed::Message(from, body) => Input::Message {
-                from: Stamp::new(*from),
-                msg: &self.bodies[*body as usize],
-            },
+            Handed::Message(from, body) => {
+                msg = self.pending.bodies[*body as usize].clone();
+                let from = Stamp::new(*from);
+                Input::Message { from, msg: &*msg }
+            }
             Handed::Timer(number) => {
-                let timer = self.timers[*number as usize];
-                if let Ok(at) = aside.find(who.1, timer) {
-                    aside.running.remove(at);
-                }
+                let timer = self.pending.timers[*number as usize];
+                self.pending.stop(who, timer);
                 Input::Timer(timer)
             }
             Handed::EarlyTimer => match P::provocation() {
@@ -212,37 +152,42 @@ impl<P: Protocol> Nodes for NodesOf<P> {
                 None => return,
             },
             Handed::Request(op) => Input::Request(*op),
-            Handed::Done(number) => Input::Done(self.pieces[*number as usize]),
+            Handed::Done(number) => Input::Done(self.pending.pieces[*number as usize]),
             Handed::Event(to) => Input::Event { to: *to },
             Handed::Command(command) => Input::Command(command),
         };
-        let moment = run.moment(who.0);
-        match who.1 {
-            0 => self.cores[node].step(input, &moment, &mut self.out),
-            face => aside.step(face, input, &moment, &mut self.out),
+        let (node, moment) = (who.0.index(), run.moment(who.0));
+        let twin = self.twin(who);
+        let traitor = run.state.nodes[node].byzantine.is_some();
+        let (mut kept, mut outlet) = (Vec::new(), self.pending.outlet(run, who, cause));
+        let out: &mut Out<P> = if traitor { &mut kept } else { &mut outlet };
+        match twin {
+            None => self.cores[node].step(input, &moment, out),
+            Some(twin) => self.twins[twin].1.step_as_twin(input, &moment, out),
         }
-        self.act(run, who, cause);
+        if traitor {
+            self.betray(run, who, kept, cause);
+        }
     }
 
     fn reboot(&mut self, node: NodeId, kept: Kept) {
         let core = &mut self.cores[node.index()];
         *core = core.rebooted(kept);
-        for twin in &mut own(&mut self.asides[node.index()]).twins {
+        for (_, twin) in self.twins.iter_mut().filter(|(who, _)| who.0 == node) {
             *twin = twin.rebooted(kept);
         }
     }
 
     fn set_faces(&mut self, node: NodeId, faces: u8) {
         let core = &self.cores[node.index()];
-        let aside = own(&mut self.asides[node.index()]);
-        aside.twins.clear();
-        (1..faces).for_each(|_| aside.twins.push(core.clone()));
-        aside.running.retain(|&(face, _, _)| face == 0);
+        self.twins.retain(|((of, _), _)| *of != node);
+        (1..faces).for_each(|face| self.twins.push(((node, face), core.clone())));
+        own(&mut self.pending.running[node.index()]).retain(|&(face, _, _)| face == 0);
     }
 
     fn running(&self, node: NodeId) -> Vec<u32> {
         let mut numbers = Vec::new();
-        for &(face, _, number) in &self.asides[node.index()].running {
+        for &(face, _, number) in self.pending.running[node.index()].iter() {
             if face == 0 {
                 numbers.push(number);
             }
@@ -250,36 +195,21 @@ impl<P: Protocol> Nodes for NodesOf<P> {
         numbers
     }
 
-    fn timer_copied(&mut self, (node, face): Speaker, like: u32, number: u32) {
-        let timer = self.timers[like as usize];
-        note(&mut self.timers, number as usize, timer);
-        let aside = own(&mut self.asides[node.index()]);
-        if let Err(at) = aside.find(face, timer) {
-            aside.running.insert(at, (face, timer, number));
-        }
+    fn timer_copied(&mut self, who: Speaker, like: u32, number: u32) {
+        let timer = self.pending.timers[like as usize];
+        self.pending.start(who, timer, number);
     }
 
     fn timers_stopped(&mut self, node: NodeId) {
-        own(&mut self.asides[node.index()]).running.clear();
+        own(&mut self.pending.running[node.index()]).clear();
     }
 
     fn copy(&mut self, body: &Body) -> Body {
-        match self.body(body.number).cloned() {
-            Some(msg) => Body {
-                lie: body.lie,
-                ..self.keep(msg)
-            },
-            None => *body,
-        }
+        self.pending.copy(body)
     }
 
-    fn discard(&mut self, body: u32) {
-        self.free.push(body);
-    }
-
-    fn garbled(&mut self, body: u32, bits: u64) -> Option<Body> {
-        let damaged = self.body(body)?.garbled(bits)?;
-        Some(self.keep(damaged))
+    fn bodies(&mut self) -> &mut dyn Bodies {
+        &mut self.pending
     }
 
     fn lies(
@@ -293,15 +223,10 @@ impl<P: Protocol> Nodes for NodesOf<P> {
         let Some(msg) = self.body(body) else {
             return Vec::new();
         };
-        let genuine = (msg.kind(), msg.contents());
         let mut bodies = Vec::new();
         let fellows = self.cores_of(fellows);
         for said in self.face(who).lie(lie, msg, to, bits, &fellows) {
-            let lie = (said.kind(), said.contents()) != genuine;
-            bodies.push(Body {
-                lie,
-                ..self.keep(said)
-            });
+            bodies.push(self.pending.keep(said));
         }
         bodies
     }
@@ -319,7 +244,7 @@ impl<P: Protocol> Nodes for NodesOf<P> {
             .alternative(choice, self.body(body)?, &fellows)?;
         Some(Body {
             lie: true,
-            ..self.keep(other)
+            ..self.pending.keep(other)
         })
     }
 
@@ -339,10 +264,6 @@ impl<P: Protocol> Nodes for NodesOf<P> {
         self.body(body)?.asker()
     }
 
-    fn value(&self, body: u32) -> Option<Rc<[Op]>> {
-        self.body(body)?.value().cloned()
-    }
-
     fn contents(&self, body: u32) -> Option<Value> {
         Some(self.body(body)?.contents())
     }
@@ -360,9 +281,10 @@ impl<P: Protocol> Nodes for NodesOf<P> {
     }
 
     fn bytes(&self) -> usize {
-        /// About what a node's state takes beyond its own size, in bytes.
-        const LOG: usize = 4096;
-        self.cores.len() * (size_of::<P>() + size_of::<Aside<P>>() + LOG)
-            + self.bodies.len() * size_of::<P::Msg>()
+        let nodes = self.cores.iter();
+        nodes
+            .map(|node| size_of::<P>() + node.bytes())
+            .sum::<usize>()
+            + self.pending.bodies.len() * size_of::<P::Msg>()
     }
 }

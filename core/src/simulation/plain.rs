@@ -5,7 +5,7 @@
 
 use crate::knob::Among;
 use crate::protocol::{
-    Claim, Effect, Input, Moment, NodeId, Op, Out, Protocol, Resource, Seat, Stamp, To,
+    Claim, Effect, Input, Moment, NodeId, Op, Protocol, Resource, Seat, Stamp, To,
 };
 use crate::rng::{Rng, Stream};
 use crate::scenario::Scenario;
@@ -29,7 +29,7 @@ pub struct Plain<P: Protocol> {
     items: VecDeque<Option<Item<P>>>,
     first: u64,
     places: Vec<Place<P>>,
-    out: Out<P>,
+    out: Vec<Effect<P>>,
     sent: u64,
 }
 
@@ -103,7 +103,7 @@ impl<P: Protocol> Plain<P> {
             heap: BinaryHeap::new(),
             items: VecDeque::new(),
             first: 0,
-            out: Out::default(),
+            out: Vec::new(),
             sent: 0,
             scenario: scenario.clone(),
             workload: workload.clone(),
@@ -188,7 +188,7 @@ impl<P: Protocol> Plain<P> {
         let moment = Moment::new(read, self.chance, node, place.steps);
         place.steps += 1;
         place.node.step(input, &moment, &mut out);
-        out.drain().for_each(|effect| self.act(node, effect));
+        out.drain(..).for_each(|effect| self.act(node, effect));
         self.out = out;
     }
 

@@ -68,14 +68,14 @@ impl Run {
         let mut body = held.body;
         if choice == "withhold" {
             self.suppress(held.who, to, &body, cause, DropReason::Withheld);
-            nodes.discard(body.number);
+            nodes.bodies().discard(body.number);
             return true;
         }
         if let Some(other) = nodes.alternative(held.who, choice, body.number, &self.traitors()) {
-            nodes.discard(body.number);
+            nodes.bodies().discard(body.number);
             body = other;
         }
-        self.post(nodes, (held.who, to), body, Span::ZERO, held.cause);
+        self.post(nodes.bodies(), (held.who, to), body, Span::ZERO, held.cause);
         true
     }
 

@@ -89,6 +89,7 @@ pub(super) struct Held {
 
 impl Run {
     /// A run that has not begun.
+    #[inline(never)]
     pub(super) fn new(scenario: &Scenario) -> Self {
         let (args, verbs) = (&scenario.workload, scenario.spec.verbs);
         let clients = scenario.cast.those(Among::Asking).count() as u32;
@@ -160,11 +161,7 @@ impl Run {
             && let Some(word) = self.state.pop(limit)
         {
             left -= match Item::of(word) {
-                Item::Arrive { envelope, to } => {
-                    self.state.live -= 1;
-                    self.arrive(nodes, envelope, to);
-                    1
-                }
+                Item::Arrive { envelope, to } => self.arrive(nodes, (envelope, to), limit, left),
                 Item::ArriveAll(fan) => self.arrive_in_turn(nodes, fan, left),
                 _ => {
                     self.state.live -= 1;

@@ -122,6 +122,13 @@ impl Protocol for Pbft {
         }
     }
 
+    fn bytes(&self) -> usize {
+        match self {
+            Self::Replica(replica) => replica.bytes(),
+            Self::Client(_) => size_of::<Client>(),
+        }
+    }
+
     fn timer_name(timer: Timer) -> &'static str {
         match timer {
             Timer::View => text!("view"),

@@ -3,7 +3,7 @@
 use super::route::{by_distance, owner};
 use super::{Cache, How, Msg, ORIGIN, Seat, Timer, label, rules};
 use crate::consistency::name_of;
-use crate::protocol::{Claim, Input, Moment, NodeId, Op, Out, Portrait, Sketch, counted};
+use crate::protocol::{Claim, Input, Moment, NodeId, Op, Out, Portrait, Sketch, counted, op_names};
 use crate::systems::shared::deadlines::Deadlines;
 use crate::systems::shared::line::Lines;
 use crate::systems::shared::table::Table;
@@ -101,20 +101,11 @@ impl Client {
         self.silent.retain(|(_, until)| *until > now);
         let settings = &self.seat.settings;
         let there = |edge: NodeId| !self.silent.iter().any(|(silent, _)| *silent == edge);
-        let own = |there: &dyn Fn(NodeId) -> bool| {
-            owner(
-                settings.routing,
-                &settings.points,
-                &self.near,
-                op.key,
-                there,
-            )
-        };
-        match settings.to_origin {
-            true => Some(own(&|_| true))
-                .filter(|edge| there(*edge))
-                .unwrap_or(ORIGIN),
-            false => own(&there),
+        let may = |edge| settings.to_origin || there(edge);
+        let own = owner(settings.routing, &settings.points, &self.near, op.key, may);
+        match settings.to_origin && !there(own) {
+            true => ORIGIN,
+            false => own,
         }
     }
 
@@ -186,7 +177,7 @@ impl Client {
         let nearest = self.near.first().copied().unwrap_or(ORIGIN);
         Portrait {
             sketch: self.sketch(),
-            waiting: self.open.values().map(|open| open.op.to_string()).collect(),
+            waiting: op_names(&mut self.open.values().map(|open| open.op)),
             facts: vec![
                 counted(text!("answered"), self.books.answered),
                 counted(text!("failed"), self.books.failed),

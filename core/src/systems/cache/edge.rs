@@ -5,7 +5,7 @@ use super::{
     Cache, How, Msg, ORIGIN, Object, Seat, Timer, about_key, flaw, label, reached, rules, stages,
 };
 use crate::protocol::{
-    Cell, Input, Moment, NodeId, Op, Out, Portrait, Sketch, counted, value_name,
+    Cell, Input, Moment, NodeId, Op, Out, Portrait, Sketch, counted, op_names, value_name,
 };
 use crate::systems::shared::deadlines::Deadlines;
 use crate::systems::shared::table::Table;
@@ -303,7 +303,7 @@ impl Edge {
         Portrait {
             sketch: self.sketch(),
             log: self.copies.iter().map(cell).collect(),
-            waiting: waiting.map(|(_, op)| op.to_string()).collect(),
+            waiting: op_names(&mut waiting.map(|(_, op)| *op)),
             facts: vec![
                 counted(text!("copies"), self.copies.len() as u64),
                 counted("given from copies", self.books.hits),

@@ -3,7 +3,8 @@
 use super::spec::Coherence;
 use super::{Cache, How, Msg, Object, Seat, Timer, about_key, flaw, label, rules};
 use crate::protocol::{
-    Cell, Claim, Input, Kept, Moment, NodeId, Op, Out, Portrait, Sketch, counted, value_name,
+    Cell, Claim, Input, Kept, Moment, NodeId, Op, Out, Portrait, Sketch, counted, op_names,
+    value_name,
 };
 use crate::systems::shared::deadlines::Deadlines;
 use crate::systems::shared::disk::Disk;
@@ -243,7 +244,7 @@ impl Origin {
         Portrait {
             sketch: self.sketch(),
             log: self.disk.table.iter().map(cell).collect(),
-            waiting: self.puts.iter().map(|put| put.op.to_string()).collect(),
+            waiting: op_names(&mut self.puts.iter().map(|put| put.op)),
             facts: vec![
                 counted(text!("served"), self.served),
                 counted(text!("changes"), self.disk.written),

@@ -4,7 +4,7 @@ use super::message::Msg;
 use super::normal::request_label;
 use super::replica::primary;
 use super::{Pbft, Seat, Timer, flaw, rules};
-use crate::ascending::ascending;
+use crate::ascending::few_ascending;
 use crate::protocol::Voters;
 use crate::protocol::{Claim, Input, Kept, NodeId, Op, Out, Portrait, Sketch, Stamp, Votes};
 use crate::{t, text};
@@ -184,7 +184,10 @@ impl Client {
 
     /// The highest view that f+1 replicas say they have reached.
     fn learn_view(&mut self) {
-        let views = ascending(self.views.iter().map(|(_, view)| (*view).into()));
+        if self.views.iter().all(|(_, view)| *view <= self.view) {
+            return;
+        }
+        let views = few_ascending(self.views.iter().map(|(_, view)| (*view).into()));
         let vouched = views.iter().rev().nth(self.seat.quorums.f as usize);
         self.view = self.view.max(vouched.map_or(0, |view| *view as u32));
     }

@@ -4,6 +4,7 @@ use super::certificate::Prepared;
 use super::log::{Log, Stage};
 use super::replica::{Record, Replica};
 use crate::protocol::{Kept, Voters};
+use crate::sharing::grow_gently;
 use smallvec::SmallVec;
 
 /// A write since the last stable checkpoint, with what it takes to undo it.
@@ -22,6 +23,15 @@ pub(super) enum Write {
     },
     /// Another view: the one before, and whether this replica took part in it.
     View(u32, bool),
+}
+
+impl Replica {
+    /// Notes a write in the journal.
+    #[inline]
+    pub(super) fn write(&mut self, write: Write) {
+        grow_gently(&mut self.journal);
+        self.journal.push(write);
+    }
 }
 
 /// The replica as its disk brings it back; what was only in memory is gone.

@@ -68,8 +68,7 @@ impl Replica {
         };
         if self.follows(body) {
             out.because(rules::ENTER, label);
-            self.journal
-                .push(super::disk::Write::View(self.view, self.active));
+            self.write(super::disk::Write::View(self.view, self.active));
             self.enter(new, out);
         } else {
             out.because(rules::REJECT_VIEW, label);

@@ -3,6 +3,7 @@
 use super::certificate::{Committed, Prepared};
 use super::message::Batch;
 use crate::protocol::{Stamp, Voters};
+use crate::sharing::grow_gently;
 
 /// Votes by digest: matching ones count together, each voter once for each digest.
 #[derive(Clone, Debug, Default)]
@@ -120,6 +121,11 @@ impl Log {
         }
     }
 
+    /// About how many bytes the records take among so many replicas; each has four sets of voters.
+    pub(super) const fn bytes(&self, n: u32) -> usize {
+        self.slots.capacity() * size_of::<Slot>() + self.slots.len() * 4 * Voters::bytes_among(n)
+    }
+
     /// The low watermark h: the last stable checkpoint.
     pub(super) const fn low(&self) -> u64 {
         self.low
@@ -152,6 +158,7 @@ impl Log {
         if index >= self.window {
             return None;
         }
+        grow_gently(&mut self.slots);
         self.slots.resize_with(index as usize + 1, Slot::default);
         self.slots.last_mut()
     }

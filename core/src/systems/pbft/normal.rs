@@ -70,7 +70,7 @@ impl Replica {
         }
         let most = self.seat.settings.batch as usize;
         while !self.waiting.is_empty() && self.next <= self.log.high() {
-            let fresh: Vec<Op> = self
+            let fresh: SmallVec<[Op; 1]> = self
                 .waiting
                 .iter()
                 .filter(|op| {
@@ -84,7 +84,7 @@ impl Replica {
             if fresh.is_empty() || (fresh.len() < most && busy) {
                 return;
             }
-            self.propose(fresh.into(), out);
+            self.propose(fresh[..].into(), out);
         }
     }
 
@@ -136,7 +136,7 @@ impl Replica {
 
     /// Takes a proposal into the log of the present view.
     pub(super) fn accept(&mut self, label: Label, batch: Batch) {
-        self.journal.push(Write::Accepted(label.sequence));
+        self.write(Write::Accepted(label.sequence));
         if let Some(slot) = self.log.slot(label.sequence) {
             slot.accepted = Some((label.digest, batch));
             slot.stage = Stage::PrePrepared;
@@ -247,8 +247,7 @@ impl Replica {
             .prepared
             .replace(Prepared::new(label, batch.clone(), voters));
         slot.commits.add(label.digest, stamp);
-        self.journal
-            .push(Write::Prepared(label.sequence, before.map(Box::new)));
+        self.write(Write::Prepared(label.sequence, before.map(Box::new)));
         out.because(rules::PREPARED, label);
         out.claim(Claim::Reached {
             stage: PREPARED,
@@ -305,7 +304,7 @@ impl Replica {
                 (&slot.accepted, slot.commits.of(label.digest))
         {
             slot.committed = Some(Committed::new(label, batch.clone(), voters));
-            self.journal.push(Write::Committed(label.sequence));
+            self.write(Write::Committed(label.sequence));
         }
         out.because(rules::COMMITTED, label);
         out.claim(Claim::Reached {
@@ -362,7 +361,7 @@ impl Replica {
                 self.reply(*op, *result, false, out);
             }
         }
-        self.journal.push(Write::Executed { state, undo });
+        self.write(Write::Executed { state, undo });
         let (records, n) = (&self.records, self.seat.quorums.n);
         self.waiting.retain(|op| {
             let client = (u32::from(op.client.0) - n) as usize;

@@ -207,6 +207,15 @@ impl Replica {
         self.time_status(out);
     }
 
+    /// About how many bytes it takes.
+    pub(super) fn bytes(&self) -> usize {
+        size_of::<Self>()
+            + self.log.bytes(self.seat.quorums.n)
+            + self.journal.capacity() * size_of::<Write>()
+            + size_of_val(&*self.records)
+            + size_of_val(&*self.early)
+    }
+
     pub(super) const fn id(&self) -> NodeId {
         self.seat.id()
     }
@@ -216,6 +225,7 @@ impl Replica {
     }
 
     /// The primary of the present view.
+    #[inline(always)]
     pub(super) const fn primary(&self) -> NodeId {
         primary(self.view, self.seat.quorums.n)
     }

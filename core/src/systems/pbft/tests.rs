@@ -6,7 +6,7 @@ use super::checkpoint::Image;
 use super::message::{Batch, Msg, NewView, Proposal, StateReply, ViewChange, digest};
 use super::replica::Replica;
 use super::{Pbft, Timer};
-use crate::protocol::{Effect, Input, Label, NodeId, Op, Out, Signed, Stamp, Voters};
+use crate::protocol::{Effect, Input, Label, NodeId, Op, Signed, Stamp, Voters};
 use crate::systems::pbft::{Seat, Settings};
 use crate::time::Span;
 use std::rc::Rc;
@@ -121,16 +121,16 @@ impl After {
 }
 
 pub(super) fn hand(replica: &mut Replica, input: Input<'_, Pbft>) -> After {
-    let mut out = Out::default();
+    let mut out = Vec::new();
     replica.step(input, &mut out);
-    After(out.drain().collect())
+    After(out)
 }
 
 /// What a client leaves behind.
 pub(super) fn hand_client(client: &mut super::Client, input: Input<'_, Pbft>) -> After {
-    let mut out = Out::default();
+    let mut out = Vec::new();
     client.step(input, &mut out);
-    After(out.drain().collect())
+    After(out)
 }
 
 /// A replica hears a message.

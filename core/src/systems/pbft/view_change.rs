@@ -48,8 +48,7 @@ impl Replica {
 
     /// Stops taking part and asks for `view`: `alone`, or because others did.
     pub(super) fn give_up_for(&mut self, view: u32, alone: bool, out: &mut Out<Pbft>) {
-        self.journal
-            .push(super::disk::Write::View(self.view, self.active));
+        self.write(super::disk::Write::View(self.view, self.active));
         self.stop_time(out);
         self.view = view;
         self.active = false;

@@ -7,7 +7,7 @@ mod probes;
 mod scale;
 
 use super::{Msg, SERVERS, Seat, Service, Timer, bits, label, rules};
-use crate::protocol::{Input, Moment, NodeId, Op, Out, Portrait, Rule, Sketch, counted};
+use crate::protocol::{Input, Moment, NodeId, Op, Out, Portrait, Rule, Sketch, counted, op_names};
 use crate::systems::shared::deadlines::Deadlines;
 use crate::systems::shared::line::Lines;
 use crate::systems::shared::table::Table;
@@ -421,7 +421,7 @@ impl Balancer {
         facts.extend(self.scale.facts());
         Portrait {
             sketch: self.sketch(),
-            waiting: self.asks.values().map(|ask| ask.op.to_string()).collect(),
+            waiting: op_names(&mut self.asks.values().map(|ask| ask.op)),
             facts,
             ..Portrait::default()
         }

@@ -1,7 +1,7 @@
 //! A client: it asks, waits, asks again, and gives up [10, 12, 13].
 
 use super::{BALANCERS, Msg, SERVERS, Seat, Service, Timer, flaw, label, result_of, rules};
-use crate::protocol::{Claim, Input, Moment, NodeId, Op, Out, Portrait, Sketch, counted};
+use crate::protocol::{Claim, Input, Moment, NodeId, Op, Out, Portrait, Sketch, counted, op_names};
 use crate::systems::shared::deadlines::Deadlines;
 use crate::systems::shared::line::Lines;
 use crate::systems::shared::table::Table;
@@ -248,7 +248,7 @@ impl Client {
         } = self.books;
         Portrait {
             sketch: self.sketch(),
-            waiting: self.open.values().map(|open| open.op.to_string()).collect(),
+            waiting: op_names(&mut self.open.values().map(|open| open.op)),
             facts: vec![
                 (text!("asks"), self.seat.cast.name(self.asks)),
                 counted(text!("answered"), answered),

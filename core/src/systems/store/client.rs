@@ -3,7 +3,9 @@
 use super::{Msg, Seat, Store, Stored, Timer, Version, flaw, label, rules};
 use crate::ascending::by;
 use crate::consistency::name_of;
-use crate::protocol::{Claim, Input, Moment, NodeId, Op, Out, Portrait, Sketch, Votes, counted};
+use crate::protocol::{
+    Claim, Input, Moment, NodeId, Op, Out, Portrait, Sketch, Votes, counted, op_names,
+};
 use crate::rng::mix;
 use crate::systems::shared::deadlines::Deadlines;
 use crate::systems::shared::line::Lines;
@@ -451,7 +453,7 @@ impl Client {
         }
         Portrait {
             sketch: self.sketch(),
-            waiting: self.open.values().map(|open| open.op.to_string()).collect(),
+            waiting: op_names(&mut self.open.values().map(|open| open.op)),
             facts,
             ..Portrait::default()
         }

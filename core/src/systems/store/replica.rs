@@ -4,7 +4,7 @@ use super::primary::Order;
 use super::{Msg, News, Seat, Store, Stored, Table, Timer, flaw, label, of_epoch, rules};
 use crate::consistency::name_of;
 use crate::protocol::{
-    Cell, Claim, Input, Kept, NodeId, Op, Out, Portrait, Sketch, counted, value_name,
+    Cell, Claim, Input, Kept, NodeId, Op, Out, Portrait, Sketch, counted, op_names, value_name,
 };
 use crate::rng::mix;
 use crate::systems::shared::disk::Disk;
@@ -270,7 +270,7 @@ impl Replica {
         Portrait {
             sketch: self.sketch(),
             log: self.disk.table.iter().map(cell).collect(),
-            waiting: self.held.iter().map(|held| held.op.to_string()).collect(),
+            waiting: op_names(&mut self.held.iter().map(|held| held.op)),
             facts,
             ..Portrait::default()
         }

@@ -135,9 +135,9 @@ fn a_stable_checkpoint_moves_the_window_and_leaves_the_later_ones() {
     state(&mut replica, 2, 2, first);
     state(&mut replica, 3, 2, first);
     assert_eq!(replica.log.low(), 2);
-    let mut out = Out::default();
+    let mut out = Vec::new();
     replica.restate_checkpoints(&mut out);
-    let restated = out.effects().len();
+    let restated = out.len();
     assert_eq!(restated, 2, "a rule and a message: for 4 alone");
     assert!(state(&mut replica, 3, 8, 7), "the vote for 8 still counts");
     state(&mut replica, 3, 4, second);

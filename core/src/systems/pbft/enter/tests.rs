@@ -136,11 +136,9 @@ fn a_checkpoint_that_a_view_change_proves_is_stable_here_if_its_state_is_here() 
     for sequence in 1..=2 {
         execute(&mut backup, sequence, &batch(sequence as u32));
     }
-    let mut out = Out::default();
+    let mut out = Vec::new();
     backup.restate_checkpoints(&mut out);
-    let Some(crate::protocol::Effect::Send(_, Msg::Checkpoint { digest, .. })) =
-        out.effects().last()
-    else {
+    let Some(crate::protocol::Effect::Send(_, Msg::Checkpoint { digest, .. })) = out.last() else {
         panic!("it has a checkpoint at 2");
     };
     let quorum = voters(&others(&backup));

@@ -131,7 +131,7 @@ fn a_lying_new_view_has_null_where_requests_must_carry_over() {
 
 /// Whether a second face proposes null first, when it hears this.
 fn tells(replica: &mut Replica, from: Stamp, msg: &Msg) -> bool {
-    let mut out = Out::default();
+    let mut out = Vec::new();
     tell_another_story(replica, &Input::Message { from, msg }, &mut out);
     !out.is_empty()
 }

@@ -54,7 +54,7 @@ const PREPARED_UNIQUENESS: Promise = Promise {
     gravity: 5,
     given: Outlook::agreement,
     hears: &[Hears::Reached],
-    judge: |_| Box::new(Unique(Prepared::default())),
+    judge: |_| Box::new(Unique::default()),
 };
 
 const COMMITTED_LOCAL: Promise = Promise {
@@ -89,8 +89,8 @@ struct Prepared {
 }
 
 impl Prepared {
-    /// Notes a certificate.
-    fn note(&mut self, label: Label, stamp: Stamp) {
+    /// Notes a certificate: whether nobody else holds it.
+    fn note(&mut self, label: Label, stamp: Stamp) -> bool {
         if self.ballots.len() > MEMORY
             && let Some((middle, ..)) = self.ballots.middle()
         {
@@ -98,7 +98,9 @@ impl Prepared {
             self.ballots.forget_before((middle + 1, 0, 0));
         }
         let name = (label.sequence, label.view, label.digest);
-        self.ballots.get_or(name, Voters::default).insert(stamp);
+        let holders = self.ballots.get_or(name, Voters::default);
+        holders.insert(stamp);
+        holders.count() == 1
     }
 
     /// Another digest for which somebody holds one at the same place, and who does.
@@ -112,8 +114,12 @@ impl Prepared {
 }
 
 /// Judges that certificates are unique.
-#[derive(Clone, Debug)]
-struct Unique(Prepared);
+#[derive(Clone, Debug, Default)]
+struct Unique {
+    prepared: Prepared,
+    /// Whether two digests ever had a certificate at one place.
+    contested: bool,
+}
 
 impl Judge for Unique {
     fn boxed(&self) -> Box<dyn Judge> {
@@ -129,12 +135,17 @@ impl Judge for Unique {
         else {
             return;
         };
-        if label.sequence <= self.0.floor {
+        if label.sequence <= self.prepared.floor {
             return;
         }
         let node = hearing.node;
-        self.0.note(*label, hearing.stamp());
-        let rival = self.0.other(*label).and_then(|(digest, voters)| {
+        let first = self.prepared.note(*label, hearing.stamp());
+        if !first && !self.contested {
+            return;
+        }
+        let other = self.prepared.other(*label);
+        self.contested |= other.is_some();
+        let rival = other.and_then(|(digest, voters)| {
             let rival = voters.iter().find(|&rival| rival != node)?;
             Some((rival, digest))
         });
@@ -178,7 +189,7 @@ impl Judge for Kept {
             return;
         }
         match *stage {
-            PREPARED => self.prepared.note(*label, hearing.stamp()),
+            PREPARED => _ = self.prepared.note(*label, hearing.stamp()),
             COMMITTED => self.committed(*label, hearing),
             _ => {}
         }
