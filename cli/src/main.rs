@@ -5,12 +5,12 @@ mod commands;
 use cap::Cap;
 use clap::Parser;
 use clap::error::ErrorKind;
-use std::alloc::System;
+use mimalloc::MiMalloc;
 use std::process::ExitCode;
 
 /// Counts what is taken, for those who hold runs to a budget.
 #[global_allocator]
-static MEMORY: Cap<System> = Cap::new(System, usize::MAX);
+static MEMORY: Cap<MiMalloc> = Cap::new(MiMalloc, usize::MAX);
 
 fn main() -> ExitCode {
     let outcome = match commands::Cli::try_parse() {

@@ -2,6 +2,8 @@
 //!
 //! Quote ratios between rows of one run, not seconds: machines differ.
 
+mod allocator;
+
 use criterion::{Criterion, Throughput, criterion_group, criterion_main};
 use quorumscope_core::chart::Source;
 use quorumscope_core::scenario::Scenario;

@@ -2,6 +2,8 @@
 //!
 //! What it costs to see all that happens is the ratio between the two rows of a system.
 
+mod allocator;
+
 use criterion::{Criterion, criterion_group, criterion_main};
 use quorumscope_core::protocol::Protocol;
 use quorumscope_core::scenario::Scenario;

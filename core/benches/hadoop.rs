@@ -3,6 +3,8 @@
 //!
 //! Quote ratios between rows of one run, not seconds: machines differ.
 
+mod allocator;
+
 use criterion::measurement::{Measurement, WallTime};
 use criterion::{Criterion, criterion_group, criterion_main};
 use quorumscope_core::chart::Source;

@@ -2,6 +2,8 @@
 //!
 //! Quote ratios between rows of one run, not seconds: machines differ.
 
+mod allocator;
+
 use criterion::{BenchmarkId, Criterion, Throughput, criterion_group, criterion_main};
 use quorumscope_core::scenario::Scenario;
 use quorumscope_core::time::Time;

@@ -1,5 +1,7 @@
 //! Time travel: what a snapshot costs, and going back to it.
 
+mod allocator;
+
 use criterion::{Criterion, criterion_group, criterion_main};
 use quorumscope_core::scenario::Scenario;
 use quorumscope_core::time::Time;

@@ -1,8 +1,8 @@
-// pBFT messages a second in wasm, every promise held: rows of one run, to be compared with each
-// other and with `cargo xtask bench` on the same machine.
+// pBFT messages a second in Chromium, compiled as for the page, every promise held: rows of one run,
+// to be compared with each other and with `cargo xtask bench` on the same machine.
 
 import { readFile } from 'node:fs/promises';
-import { initSync, messages } from '../wasm/pkg/quorumscope_in_wasm.js';
+import { closeAll, theBrowser } from './chromium.mjs';
 
 const MODELS = [
   { model: 'constant', ms: 20 },
@@ -10,23 +10,36 @@ const MODELS = [
 ];
 const SIZES = [[4, 20_000], [16, 2000], [64, 100], [128, 30], [256, 8], [1000, 1]];
 
-const module = await readFile(new URL('../wasm/pkg/quorumscope_in_wasm_bg.wasm', import.meta.url));
-initSync({ module });
+const read = (name) => readFile(new URL(`../wasm/pkg/quorumscope_in_wasm${name}`, import.meta.url), 'base64');
 
-function measure(nodes, requests, latency) {
-  const document = JSON.stringify({
-    nodes, latency, until_ms: 1e9, workload: { requests, gap_ms: 0 },
-  });
-  const rates = [];
-  for (let round = 0; round < 7; round += 1) {
+async function load([script, wasm]) {
+  globalThis.core = await import(`data:text/javascript;base64,${script}`);
+  await globalThis.core.default({ module_or_path: `data:application/wasm;base64,${wasm}` });
+}
+
+function measure([document, recorded]) {
+  const rates = Array.from({ length: 7 }, () => {
     const start = performance.now();
-    const sent = messages(document);
-    rates.push(sent / (performance.now() - start) / 1000);
-  }
+    const sent = globalThis.core.messages(document, recorded);
+    return sent / (performance.now() - start) / 1000;
+  });
   return rates.sort((a, b) => a - b)[3];
 }
 
-for (const latency of MODELS) {
-  const row = SIZES.map(([n, requests]) => `n=${n} ${measure(n, requests, latency).toFixed(1)}`);
-  console.log(`${latency.model.padEnd(10)}${row.join('   ')}   million messages a second, median of 7`);
+try {
+  const page = await (await theBrowser()).newPage();
+  await page.evaluate(load, [await read('.js'), await read('_bg.wasm')]);
+  console.log('million messages a second, median of 7');
+  for (const latency of MODELS) {
+    for (const recorded of [false, true]) {
+      const row = [`${latency.model}${recorded ? ', recorded' : ''}`.padEnd(18)];
+      for (const [nodes, requests] of SIZES) {
+        const document = JSON.stringify({ nodes, latency, until_ms: 1e9, workload: { requests, gap_ms: 0 } });
+        row.push(`n=${nodes} ${(await page.evaluate(measure, [document, recorded])).toFixed(1)}`);
+      }
+      console.log(row.join('   '));
+    }
+  }
+} finally {
+  await closeAll();
 }

@@ -103,6 +103,7 @@ pub(crate) fn bench(rest: &[String]) -> Result<()> {
     let shell = project::shell()?;
     cmd!(shell, "cargo bench --package quorumscope-core {rest...}").run()?;
     page::core_for_node(Care::Full)?;
+    CHROMIUM.get()?;
     node(&shell).arg("tests/browser/speed.mjs").run()?;
     Ok(())
 }

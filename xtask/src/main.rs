@@ -11,6 +11,7 @@ mod site;
 mod split;
 mod steps;
 mod tools;
+mod trim;
 mod weight;
 mod words;
 

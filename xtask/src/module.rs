@@ -1,6 +1,6 @@
 //! Wasm modules for the page: from what cargo builds to what a browser loads.
 
-use crate::{project, tools};
+use crate::{project, tools, trim};
 use anyhow::Result;
 use rayon::prelude::*;
 use std::fs;
@@ -73,15 +73,11 @@ pub(crate) fn files(care: Care) -> Result<PathBuf> {
     )
 }
 
-/// The core for Node, as cargo leaves it; with care it is made for speed.
+/// The core alone, as cargo leaves it: compiled as it is for the page.
 pub(crate) fn core(care: Care) -> Result<PathBuf> {
-    let profile = match care {
-        Care::Draft | Care::Plain => care.profile(),
-        Care::Full => "release",
-    };
     cargo(
         "quorumscope-in-wasm",
-        profile,
+        care.profile(),
         "quorumscope_in_wasm.wasm",
         &[],
     )
@@ -116,7 +112,15 @@ pub(crate) fn bind(
         .keep_debug(true)
         .typescript(false);
     bindgen.omit_default_module_path(false);
-    bindgen.input_path(wasm).out_name(name).generate(folder)?;
+    let mut output = bindgen.input_path(wasm).out_name(name).generate_output()?;
+    trim::null_elements(output.wasm_mut());
+    let names = trim::import_names(output.wasm_mut());
+    output.emit(folder)?;
+    let script = folder.join(format!("{name}.js"));
+    fs::write(
+        &script,
+        trim::renamed(fs::read_to_string(&script)?, &names)?,
+    )?;
     let bound = folder.join(format!("{name}_bg.wasm"));
     shrink(&[(bound.clone(), bound)], care)
 }

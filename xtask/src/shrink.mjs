@@ -10,12 +10,23 @@ binaryen.setOptimizeLevel(2);
 binaryen.setShrinkLevel(2);
 // The first kilobyte is the far end of the stack, so small offsets can go into loads and stores.
 binaryen.setLowMemoryUnused(true);
+// Functions that are alike pack better than one that stands for all of them.
+binaryen.addPassToSkip('merge-similar-functions');
+
+// No first picture waits for a module of more bytes, and further rounds would take a minute.
+const LARGE = 500_000;
 
 for (const line of readFileSync(0, 'utf8').split('\n').filter(Boolean)) {
   const [from, to] = line.split('\t');
   const module = binaryen.readBinary(readFileSync(from));
   module.optimize();
-  module.runPasses(['reorder-functions-by-name', 'strip-debug']);
+  if (module.emitBinary().length < LARGE) {
+    // With the flow of control laid out anew, further rounds find a per cent more.
+    module.runPasses(['flatten', 'rereloop']);
+    module.optimize();
+    module.optimize();
+  }
+  module.runPasses(['reorder-functions-by-name', 'strip-debug', 'strip-producers', 'strip-target-features']);
   writeFileSync(to, module.emitBinary());
   module.dispose();
 }

@@ -25,31 +25,31 @@ const BUDGETS: [Budget; 8] = [
         when: "before a run plays",
         files: &[FIRST],
         parts: &[],
-        limit: 197_500,
+        limit: 187_000,
     },
     Budget {
         when: "before a link or a frame plays",
         files: &[FIRST],
         parts: &["reading"],
-        limit: 277_000,
+        limit: 260_000,
     },
     Budget {
         when: "before a prepared run plays",
         files: &[FIRST],
         parts: &["reading", "whole_pbft"],
-        limit: 335_000,
+        limit: 320_000,
     },
     Budget {
         when: "before its controls are there",
         files: &[FIRST],
         parts: &["controls"],
-        limit: 347_000,
+        limit: 335_000,
     },
     Budget {
         when: "before all is there",
         files: &[FIRST],
         parts: &["controls", "later", "reading"],
-        limit: 792_000,
+        limit: 782_000,
     },
     Budget {
         when: "when files are wanted",
@@ -61,7 +61,7 @@ const BUDGETS: [Budget; 8] = [
         when: "scripts around them",
         files: &["quorumscope-web.js", "parts.js", "files.js"],
         parts: &[],
-        limit: 33_400,
+        limit: 28_500,
     },
     Budget {
         when: "the page around it, and its look",
@@ -72,7 +72,15 @@ const BUDGETS: [Budget; 8] = [
 ];
 
 /// A part that no budget names is a system, fetched when it is wanted, and may weigh so much.
-const SYSTEM: usize = 83_500;
+const SYSTEM: usize = 25_000;
+/// The systems that weigh more than they should, each held to what it has.
+const HEAVY: [(&str, usize); 5] = [
+    ("cache", 26_500),
+    ("store", 34_000),
+    ("service", 37_000),
+    ("raft", 39_000),
+    ("hadoop", 74_500),
+];
 /// The course, fetched when somebody opens it, and then some chapters of it at a time: 60 kB together.
 const COURSE: usize = 47_500;
 const CHAPTERS: usize = 12_500;
@@ -132,7 +140,11 @@ fn rows(sizes: &Sizes, needs: &Needs) -> Vec<Row> {
                 let before = files_of("course").collect();
                 (part.replace('_', " "), CHAPTERS, before)
             }
-            None => (format!("the system {part}"), SYSTEM, BTreeSet::new()),
+            None => {
+                let heavy = HEAVY.iter().find(|(name, _)| name == part);
+                let limit = heavy.map_or(SYSTEM, |(_, limit)| *limit);
+                (format!("the system {part}"), limit, BTreeSet::new())
+            }
             Some(name) => (format!("all of {name}"), TO_SEE, files_of(name).collect()),
         };
         let own = files_of(part).filter(|file| !usual.contains(file) && !before.contains(file));
@@ -193,7 +205,7 @@ mod tests {
 
     #[test]
     fn what_is_too_heavy_or_missing_is_named() {
-        let needs: Needs = ["reading", "controls", "later", "whole_pbft", "raft"]
+        let needs: Needs = ["reading", "controls", "later", "whole_pbft", "vote"]
             .map(|part| (part.to_owned(), vec![format!("split_{part}.wasm")]))
             .into();
         let mut sizes = Sizes::new();
@@ -203,13 +215,13 @@ mod tests {
         for file in needs.values().flatten() {
             sizes.insert(file.clone(), 1);
         }
-        sizes.insert("split_raft.wasm".into(), SYSTEM);
+        sizes.insert("split_vote.wasm".into(), SYSTEM);
         assert!(check(&rows(&sizes, &needs)).is_ok());
-        sizes.insert("split_raft.wasm".into(), SYSTEM + 1);
+        sizes.insert("split_vote.wasm".into(), SYSTEM + 1);
         let refused = check(&rows(&sizes, &needs)).unwrap_err().to_string();
-        assert!(refused.ends_with(": the system raft"), "{refused}");
-        sizes.insert("split_raft.wasm".into(), SYSTEM);
-        let gone = Needs::from([("raft".into(), needs["raft"].clone())]);
+        assert!(refused.ends_with(": the system vote"), "{refused}");
+        sizes.insert("split_vote.wasm".into(), SYSTEM);
+        let gone = Needs::from([("vote".into(), needs["vote"].clone())]);
         assert!(check(&rows(&sizes, &gone)).is_err());
         sizes.remove(FIRST);
         assert!(check(&rows(&sizes, &needs)).is_err());
@@ -219,8 +231,8 @@ mod tests {
     fn what_there_is_to_see_is_weighed_without_what_runs() {
         let files = |names: &[&str]| names.iter().map(|name| (*name).to_owned()).collect();
         let needs = Needs::from([
-            ("raft".into(), files(&["chunk_1.wasm"])),
-            ("whole_raft".into(), files(&["chunk_1.wasm", "runs.wasm"])),
+            ("vote".into(), files(&["chunk_1.wasm"])),
+            ("whole_vote".into(), files(&["chunk_1.wasm", "runs.wasm"])),
         ]);
         let sizes = Sizes::from([("chunk_1.wasm".into(), 5), ("runs.wasm".into(), 7)]);
         let rows = rows(&sizes, &needs);
@@ -233,15 +245,15 @@ mod tests {
         let needs = Needs::from([
             ("later".into(), vec!["chunk_1.wasm".into()]),
             (
-                "raft".into(),
-                vec!["chunk_1.wasm".into(), "split_raft.wasm".into()],
+                "vote".into(),
+                vec!["chunk_1.wasm".into(), "split_vote.wasm".into()],
             ),
         ]);
-        let sizes = Sizes::from([("chunk_1.wasm".into(), 5), ("split_raft.wasm".into(), 7)]);
+        let sizes = Sizes::from([("chunk_1.wasm".into(), 5), ("split_vote.wasm".into(), 7)]);
         let rows = rows(&sizes, &needs);
         assert_eq!(
             rows.last(),
-            Some(&("the system raft".to_owned(), 7, SYSTEM))
+            Some(&("the system vote".to_owned(), 7, SYSTEM))
         );
     }
 }

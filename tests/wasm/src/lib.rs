@@ -59,9 +59,11 @@ pub fn faults(system: &str) -> Vec<String> {
 /// # Errors
 /// The document is refused.
 #[wasm_bindgen]
-pub fn messages(document: &str) -> Result<f64, String> {
+pub fn messages(document: &str, recorded: bool) -> Result<f64, String> {
     let scenario = Scenario::parse(document).map_err(|problem| problem.to_string())?;
     let mut world = world::open(&scenario);
-    while !world.run_until(Time::NEVER, u64::MAX) {}
+    world.record(recorded);
+    // In pieces, as the page does: a browser takes its faster code only with the next call.
+    while !world.run_until(Time::NEVER, 4096) {}
     Ok(world.stats().total_sent() as f64)
 }

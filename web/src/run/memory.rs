@@ -2,9 +2,17 @@
 
 use cap::Cap;
 use quorumscope_core::budget::Budget;
+#[cfg(not(target_family = "wasm"))]
 use std::alloc::System;
+#[cfg(target_family = "wasm")]
+use talc::wasm::{WasmDynamicTalc, new_wasm_dynamic_allocator};
 
 /// Counts what is taken, so that a run can stop before nothing is left.
+#[cfg(target_family = "wasm")]
+#[global_allocator]
+static MEMORY: Cap<WasmDynamicTalc> = Cap::new(new_wasm_dynamic_allocator(), usize::MAX);
+
+#[cfg(not(target_family = "wasm"))]
 #[global_allocator]
 static MEMORY: Cap<System> = Cap::new(System, usize::MAX);
 
