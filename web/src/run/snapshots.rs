@@ -48,6 +48,11 @@ impl<T> SnapshotCache<T> {
         self.spacing
     }
 
+    /// From now on at least so many events lie between two instants.
+    pub fn widen(&mut self, spacing: u64) {
+        self.spacing = self.spacing.max(spacing);
+    }
+
     /// Keeps an instant later than all others.
     pub fn put(&mut self, events: u64, at: Time, bytes: usize, what: T) {
         self.kept.push(Kept {

@@ -17,6 +17,10 @@ const FOR_SNAPSHOTS: usize = 4;
 const WHEN_LEFT: usize = 8 << 20;
 /// How many events lie between two kept instants at first.
 const SPACING: u64 = 1000;
+/// Kept instants take no more bytes than this for each event: large ones lie further apart,
+const BYTES_FOR_EACH_EVENT: u64 = 48;
+/// but no further than is gone in a frame, as long as there is memory for them.
+const WIDEST: u64 = 16_000;
 /// How many steps lie between two looks at the wall's clock, at the most and at the least.
 const CHUNK: u64 = 200;
 const LEAST: u64 = 10;
@@ -157,6 +161,8 @@ impl Branch {
         }
         if self.snapshots.wants(world.events()) && self.budget.has(under_way(world.as_ref()) * 2) {
             let snapshot = world.save();
+            let spacing = snapshot.bytes as u64 / BYTES_FOR_EACH_EVENT;
+            self.snapshots.widen(spacing.min(WIDEST));
             self.snapshots
                 .put(snapshot.events, snapshot.at, snapshot.bytes, snapshot);
         }
