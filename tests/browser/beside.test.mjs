@@ -40,3 +40,12 @@ test('a frame has both, and what cannot be is said', async () => {
   await wrong.getByText(/beside=paxos is not a system/).waitFor();
   assert.equal(await other(wrong).isVisible(), false);
 });
+
+test('another system beside has a legend of its own, and the same system needs none', async () => {
+  const page = await openPage({ path: '?beside=raft&autoplay=0&t=0.7' });
+  const legend = page.getByRole('region', { name: /^Raft: Kinds of message/ });
+  assert.match(await legend.innerText(), /append/i);
+  const same = await openPage({ path: '?beside=quorum:4&autoplay=0' });
+  await same.getByRole('region', { name: 'The run beside' }).waitFor();
+  assert.equal(await same.getByRole('region', { name: /Kinds of message/ }).count(), 1);
+});

@@ -108,8 +108,11 @@ test('of two runs side by side, pictures and films show both, and data is of the
   const dialog = await files(page);
   const text = async (title) => String((await saved(page, dialog, title)).bytes);
   assert.match(await text(/^Scenario/), /"protocol": "pbft"/);
+  const chart = dialog.getByRole('button', { name: /^Chart \(SVG/ });
+  await chart.waitFor();
   await dialog.getByLabel('Diagrams and data of').selectOption({ label: 'Raft' });
   assert.match(await text(/^Scenario/), /"protocol": "raft"/);
+  assert.equal(await chart.count(), 0, 'the chart that is open is not of that run');
   assert.match(await text(/^Stage \(SVG\)/), />R3<[^]*>S3<[^]*>Raft at /);
   await dialog.getByRole('textbox', { name: 'Until' }).fill('100');
   const { bytes } = await saved(page, dialog, /^GIF/);

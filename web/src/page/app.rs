@@ -278,6 +278,7 @@ impl Component for App {
                         { ring::ring(room, &self.painter.ring_canvas, (later::ways(room), later::menu(room))) }
                         { later::beside(room, &self.painter.beside_canvas) }
                     </div>
+                    { phases::beside(room) }
                     { later::foot(room) }
                     { caption::caption(room) }
                     { later::next(room) }

@@ -87,8 +87,11 @@ pub fn Files(room: &Room) -> Html {
         }
     };
     let group = |title: &'static str, ways: &'static [Way]| {
-        let charts = !room.view.charts().is_empty();
-        let fits = |way: &&Way| charts || !way.name.starts_with("chart");
+        let charts = !saved.view.charts().is_empty();
+        // The chart that is open is this run's.
+        let open = Rc::ptr_eq(&saved.view, &room.view);
+        let fits =
+            |way: &&Way| !way.name.starts_with("chart") || charts && (open || !way.is_on_screen());
         html! { <section key={title}><h3>{ t(title) }</h3><div class="cards">{ for ways.iter().filter(fits).map(card) }</div></section> }
     };
     html! {

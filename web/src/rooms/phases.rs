@@ -4,6 +4,7 @@ use super::Room;
 use super::widgets::defined;
 use crate::browser::icons::{icon, kind_sign};
 use crate::run::knowledge::kinds_seen;
+use crate::run::present::Present;
 use quorumscope_core::protocol::Kind;
 use quorumscope_core::t;
 use yew::prelude::*;
@@ -15,9 +16,20 @@ const CROWD: usize = 16;
 
 /// The strip above the stage.
 pub fn phases(room: &Room) -> Html {
-    let present = &room.view.present;
+    strip(room, &room.view.present, None)
+}
+
+/// The strip below the run beside, where that is of another system.
+pub fn beside(room: &Room) -> Option<Html> {
+    let other = room.view.beside.as_ref()?;
+    (other.present.spec != room.view.present.spec)
+        .then(|| strip(room, &other.present, Some(&other.title)))
+}
+
+/// The strip of one run; that of the run beside has its title.
+fn strip(room: &Room, present: &Present, title: Option<&str>) -> Html {
     // Seen through one node, nobody counts what is under way.
-    let through = room.view.ui.through;
+    let through = room.view.ui.through.filter(|_| title.is_none());
     let known = through.is_none();
     let reader = &room.view.reader;
     let seen = through.map(|node| reader.chronicle(|run| kinds_seen(run, present, node)));
@@ -50,14 +62,18 @@ pub fn phases(room: &Room) -> Html {
                 <span class="count">{ if count > 0 { count.to_string() } else { String::new() } }</span>
             </>
         };
+        let id = format!("{name}{}", title.map_or("", |_| " beside"));
         html! {
-            <li key={name} class={classes!("phase", (count > 0).then_some("lit"))} hidden={!shown}>{ defined(name, what, says) }</li>
+            <li key={name} class={classes!("phase", (count > 0).then_some("lit"))} hidden={!shown}>{ defined(&id, what, says) }</li>
         }
     };
+    let label = t!("Kinds of message, in the order in which an operation meets them");
+    let label = title.map_or(label.into(), |title| format!("{title}: {label}"));
     let many = (count > NAMED).then_some("many");
     let crowd = (present.kinds.len() > CROWD).then_some("crowd");
     html! {
-        <div class={classes!("phases", many, crowd)} tabindex="0" role="region" aria-label={t!("Kinds of message, in the order in which an operation meets them")}>
+        <div class={classes!("phases", many, crowd, title.map(|_| "other"))} tabindex="0" role="region" aria-label={label}>
+            { title.map(|title| html! { <b>{ title }</b> }) }
             <ul style="display: contents">{ for present.kinds.iter().enumerate().map(item) }</ul>
             <span class="visually-hidden">{ icon("step") }</span>
         </div>

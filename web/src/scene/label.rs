@@ -11,6 +11,7 @@ use crate::run::present::{Actor, Present};
 use quorumscope_core::protocol::{NodeId, Votes};
 use quorumscope_core::time::Time;
 use quorumscope_core::{t, text};
+use std::f32::consts::SQRT_2;
 
 /// From this many nodes that serve on, only those are labelled that differ from most.
 const MANY: usize = 13;
@@ -198,8 +199,13 @@ fn behind(
         };
         let actor = &present.actors[node.index()];
         let says = t!("{node}, {lag} behind", node = actor.short(), lag);
-        let plate = outside(actor, layout, &says);
-        if !taken.iter().any(|other| plate.meets(*other)) {
+        let clients = &layout.nodes[present.servers()..];
+        let free = |(plate, _): &(Plate, String)| {
+            let hides = |client: &NodePlace| plate.meets_disc(client.at, client.radius * SQRT_2);
+            !clients.iter().any(hides) && !taken.iter().any(|other| plate.meets(*other))
+        };
+        let placed = |says: String| Some((outside(actor, layout, &says), says)).filter(free);
+        if let Some((plate, says)) = placed(says).or_else(|| placed(actor.short())) {
             taken.push(plate);
             named.push(node);
             scene.text(plate.middle, says, SMALL, Ink::Warn, Align::Middle);

@@ -69,12 +69,16 @@ impl Painter {
         };
     }
 
+    const fn spares(&self) -> bool {
+        self.sparing % 2 == 1
+    }
+
     pub(super) fn paint(&mut self, track: &Track, playback: &Playback, ui: &Ui) {
         if self.theme.is_none() {
             self.theme = Theme::read();
         }
         self.paint_ring(track, playback, ui);
-        let spared = playback.playing && self.sparing % 2 == 1;
+        let spared = playback.playing && self.spares();
         if ui.deck.has(Deck::SpaceTime) && !spared {
             self.paint_diagram(track, ui);
         }
@@ -218,4 +222,23 @@ pub(super) fn next(all: &[Target], last: Option<Target>) -> Option<Target> {
     let after = last.and_then(|last| all.iter().position(|target| *target == last));
     let next = after.map_or(0, |place| (place + 1) % all.len());
     all.get(next).copied()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn the_diagram_gives_way_in_every_second_frame_until_frames_are_on_time_again() {
+        let mut painter = Painter::default();
+        let mut spared = |ms: f64| {
+            (0..100)
+                .filter(|_| {
+                    painter.pace(ms);
+                    painter.spares()
+                })
+                .count()
+        };
+        assert_eq!([16.7, 40.0, 16.7, 16.7].map(&mut spared), [0, 50, 30, 0]);
+    }
 }

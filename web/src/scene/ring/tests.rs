@@ -164,3 +164,31 @@ fn who_lacks_one_is_behind_only_where_hardly_anybody_does() {
         [(NodeId(7), 4)]
     );
 }
+
+#[test]
+fn who_lags_next_to_the_client_is_named_without_hiding_it() {
+    let scenario = Scenario::parse(r#"{ "nodes": 31 }"#).unwrap();
+    let mut present = Session::open(&scenario).present(Span::ZERO);
+    for actor in &mut present.actors[..31] {
+        actor.sketch.done = if actor.id == NodeId(23) { 0 } else { 3 };
+    }
+    let half = drawn(&present, &layout((SIZE.0 / 2.0, SIZE.1), &present.cast));
+    assert!(says(&half, "R23") && !says(&half, "R23, 3 behind"));
+}
+
+#[test]
+fn among_many_nodes_messages_become_dots_sooner() {
+    let dense = |nodes: u16, flights: usize| {
+        let scenario = Scenario::parse(&format!(r#"{{ "nodes": {nodes} }}"#)).unwrap();
+        let mut session = Session::open(&scenario);
+        session.seek(quorumscope_core::time::Time(70_000));
+        session.pursue(&mut || true);
+        let mut present = session.present(Span::ZERO);
+        present.flights = vec![present.flights[0]; flights];
+        present.is_dense()
+    };
+    assert_eq!(
+        [dense(7, 70), dense(31, 60), dense(31, 70)],
+        [false, false, true]
+    );
+}

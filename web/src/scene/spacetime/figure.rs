@@ -195,7 +195,9 @@ impl<'a> Figure<'a> {
         let flights = &self.sources.present.flights;
         // By what they are and not by their place, so that the same ones are drawn in the next frame.
         let most = if self.every > 1 { HAZE / 2 } else { MOST };
-        let every = stride(flights.len(), most) as u64;
+        // No denser than those that arrived.
+        let alike = self.every / self.sources.present.each.max(1);
+        let every = stride(flights.len(), most).max(alike) as u64;
         let chosen =
             |transit: &Transit| (transit.message.0 + u64::from(transit.to.0)).is_multiple_of(every);
         for flight in flights.iter().filter(|flight| chosen(&flight.transit)) {
