@@ -4,7 +4,8 @@ import { spawnSync } from 'node:child_process';
 import { fileURLToPath } from 'node:url';
 
 const ROOT = fileURLToPath(new URL('../..', import.meta.url));
-const BUILD = ['build', '--workspace', '--profile', 'test', '--message-format', 'json'];
+// The packages of the tests, and an example among the targets: else cargo picks other features, and builds anew.
+const BUILD = 'build --workspace --exclude xtask --example report --profile test --message-format json'.split(' ');
 
 /** Runs a program to its end: its status and what it says. */
 const run = (program, args, input) => spawnSync(program, args, { cwd: ROOT, input, encoding: 'utf8', maxBuffer: 1 << 28 });
@@ -14,6 +15,6 @@ export function native(kind, name) {
   const { status, stdout, stderr } = run('cargo', [...BUILD, kind, name]);
   if (status !== 0) throw new Error(stderr);
   const messages = stdout.trim().split('\n').map((line) => JSON.parse(line));
-  const { executable } = messages.find((message) => message.executable);
+  const { executable } = messages.find((message) => message.executable && message.target.name === name);
   return (args, input) => run(executable, args, input);
 }
