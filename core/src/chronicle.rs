@@ -149,7 +149,9 @@ impl Chronicle {
         asked: &[u32],
         begun: &[u32],
     ) -> Self {
-        let events = place(&self.events, events);
+        let past = &self.events[..place(&self.events, events)];
+        let mut events = Vec::with_capacity(self.room_for(past.len()));
+        events.extend_from_slice(past);
         let executed = self.executed.iter().zip(executed);
         let asked = self.asked.iter().zip(asked);
         let known = |entry: &Asked| Asked {
@@ -166,7 +168,7 @@ impl Chronicle {
             idle.insert(order, why);
         }
         Self {
-            events: self.events[..events].to_vec(),
+            events,
             most: self.most,
             executed: executed
                 .map(|(list, extent)| list[..extent.written as usize].to_vec())
@@ -197,14 +199,12 @@ impl Chronicle {
         standing
     }
 
-    /// Holds no more events than this from now on.
+    /// Holds no more events than this from now on, and gives back the room that is not used.
     pub(crate) fn hold(&mut self, most: usize) {
         self.most = most.max(1);
         let surplus = self.events.len().saturating_sub(self.most);
-        if surplus > 0 {
-            self.events.drain(..surplus);
-            self.events.shrink_to_fit();
-        }
+        self.events.drain(..surplus);
+        self.events.shrink_to_fit();
     }
 
     /// Whether the event of this number is not held yet; then there is room for it at the end.
@@ -212,12 +212,38 @@ impl Chronicle {
     pub(crate) fn lacks(&mut self, id: EventId) -> bool {
         let first = self.events.first().map_or(id, |first| first.id);
         let (place, held) = (id.wrapping_sub(first), self.events.len() as u64);
-        if place > held {
-            self.events.clear();
-        } else if place == held && self.events.len() >= self.most {
-            self.forget();
+        if place < held {
+            return false;
         }
-        place >= held
+        if place > held || self.events.len() == self.events.capacity() {
+            self.make_room(place > held);
+        }
+        true
+    }
+
+    /// Makes room for the next event, or for one that lies apart from all that are held.
+    #[cold]
+    #[inline(never)]
+    fn make_room(&mut self, apart: bool) {
+        let held = self.events.len();
+        if apart {
+            self.events.clear();
+        } else if held >= self.most {
+            self.forget();
+        } else {
+            self.events.reserve_exact(self.room_for(held) - held);
+        }
+    }
+
+    /// For how many events there is to be room once so many are held. To grow is to copy them all, so
+    /// where there is a limit it goes by quarters of that: a third of them is copied at most.
+    fn room_for(&self, held: usize) -> usize {
+        let step = if self.most == usize::MAX { 2 } else { 4 };
+        let mut room = self.most;
+        while room / step > held.max(64) {
+            room /= step;
+        }
+        room
     }
 
     /// Lets the older half of the events go, and what stood for operations of long before them.

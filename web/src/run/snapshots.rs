@@ -166,4 +166,13 @@ mod tests {
         assert_eq!(cache.by_events(999), Some((500, &500)));
         assert_eq!(cache.by_events(499), Some((490, &490)));
     }
+
+    #[test]
+    fn instants_that_lie_further_apart_never_come_closer_again() {
+        let mut cache = SnapshotCache::new(10, usize::MAX);
+        cache.put(0, Time::ZERO, 1, ());
+        cache.widen(50);
+        cache.widen(20);
+        assert!(!cache.wants(49) && cache.wants(50));
+    }
 }

@@ -18,7 +18,7 @@ const WHEN_LEFT: usize = 8 << 20;
 /// How many events lie between two kept instants at first.
 const SPACING: u64 = 1000;
 /// Kept instants take no more bytes than this for each event: large ones lie further apart,
-const BYTES_FOR_EACH_EVENT: u64 = 48;
+const KEPT_FOR_EACH_EVENT: u64 = 48;
 /// but no further than is gone in a frame, as long as there is memory for them.
 const WIDEST: u64 = 16_000;
 /// How many steps lie between two looks at the wall's clock, at the most and at the least.
@@ -100,9 +100,12 @@ impl Branch {
         branch
     }
 
-    /// Keeps fewer instants, since another run takes its place.
+    /// Keeps fewer instants and no spare room, since another run takes its place.
     pub(super) fn rest(&mut self) {
         self.snapshots.thin_to(WHEN_LEFT);
+        if !self.bare {
+            self.world.borrow_mut().remember(self.budget.events());
+        }
     }
 
     /// Until when it is known: as long as it may last, once its end was seen.
@@ -161,7 +164,7 @@ impl Branch {
         }
         if self.snapshots.wants(world.events()) && self.budget.has(under_way(world.as_ref()) * 2) {
             let snapshot = world.save();
-            let spacing = snapshot.bytes as u64 / BYTES_FOR_EACH_EVENT;
+            let spacing = snapshot.bytes as u64 / KEPT_FOR_EACH_EVENT;
             self.snapshots.widen(spacing.min(WIDEST));
             self.snapshots
                 .put(snapshot.events, snapshot.at, snapshot.bytes, snapshot);
