@@ -66,6 +66,12 @@ impl Default for Latency {
     }
 }
 
+/// Evenly from one span to another, both included.
+#[inline(always)]
+pub(crate) const fn uniform(min: Span, max: Span, bits: u64) -> Span {
+    Span(min.0 + below(bits, max.0 - min.0 + 1))
+}
+
 impl Latency {
     /// The latency that these 64 random bits stand for.
     #[inline(always)]
@@ -73,7 +79,7 @@ impl Latency {
     pub fn draw(&self, from: NodeId, to: NodeId, bits: u64) -> Span {
         match self {
             Self::Constant(span) => *span,
-            Self::Uniform { min, max } => Span(min.0 + below(bits, max.0 - min.0 + 1)),
+            Self::Uniform { min, max } => uniform(*min, *max, bits),
             Self::Normal { mean, sd } => normal(*mean, *sd, bits),
             Self::Exponential { min, mean } => *min + exponential(*mean, bits),
             Self::Pareto { min, shape, max } => pareto(*min, *shape, bits).min(*max),

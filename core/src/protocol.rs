@@ -343,6 +343,10 @@ pub enum Kept {
     Nothing,
 }
 
+/// Offers a node a message: whether it took it in. It may only where [`Protocol::step`] would leave no
+/// effect, and must then change as by that; otherwise it stays as it was, and takes the step.
+pub type Absorb<P> = fn(&mut P, Stamp, &<P as Protocol>::Msg) -> bool;
+
 /// A protocol: one state machine for replicas and clients alike.
 ///
 /// Kept instants hold clones of all nodes. One whose state stands behind an `Rc` costs nothing there
@@ -356,6 +360,9 @@ pub trait Protocol: Clone + Debug + 'static {
     type Settings: Clone + Debug + 'static;
     /// All that readers, menus, pictures and tests need of it.
     const SPEC: &'static Spec;
+
+    /// A short cut for what comes in masses and mostly decides nothing, as votes do. No system needs one.
+    const ABSORB: Option<Absorb<Self>> = None;
 
     /// The settings of a scenario, whose defaults are filled in.
     fn settings(args: &Args, cast: &Cast) -> Self::Settings;

@@ -2,7 +2,7 @@
 //! a sorted list of what comes soon, a ring of short buckets after it, and pages of what is far.
 //!
 //! Where little waits, or all comes in order, the list reaches as far as the ring would, and nothing
-//! is ever sorted. Where much waits, the list is one bucket.
+//! is ever sorted. Where much waits, the list is one slot of the ring.
 //!
 //! Order is part of the contract: entries come out by time, and those of one instant in the order in
 //! which they were put in. It holds because an instant belongs to one tier at a time, and goes from
@@ -14,7 +14,7 @@ mod ring;
 use crate::time::Time;
 use late::Late;
 use litemap::LiteMap;
-use ring::Ring;
+use ring::{COARSE, Ring};
 
 /// A bucket is 2^8 microseconds wide.
 const WIDTH: u32 = 8;
@@ -25,7 +25,7 @@ const PAGE: u32 = 8;
 /// No more entries than this move aside in the list for one that comes before them.
 const FEW: usize = 24;
 
-/// What waits, packed into the lower 56 bits.
+/// What waits, packed into the lower 52 bits.
 pub(crate) type Word = u64;
 /// What waits, and until when.
 pub(crate) type Entry = (Time, Word);
@@ -53,17 +53,17 @@ pub(crate) struct Queue {
 
 impl Queue {
     pub(crate) fn new() -> Self {
-        Self::starting(0)
+        Self::starting(0, COARSE)
     }
 
-    fn starting(bucket: u64) -> Self {
+    fn starting(bucket: u64, grain: u64) -> Self {
         Self {
             bucket,
             list: Vec::new(),
             next: 0,
             late: Late::new(),
             horizon: end_from(bucket),
-            ring: Ring::new(),
+            ring: Ring::new(grain),
             end: end_from(bucket),
             far: LiteMap::new(),
             spare: Vec::new(),
@@ -113,13 +113,18 @@ impl Queue {
     #[inline(never)]
     fn push_aside(&mut self, at: Time, word: Word) {
         let bucket = bucket_of(at);
-        if bucket < self.bucket {
+        let being_taken = self.next > 0 && self.ring.first_with(bucket) <= self.bucket;
+        if bucket == self.bucket {
+            self.late.push(at, word);
+        } else if bucket < self.bucket || being_taken {
             let mut all = self.entries();
             all.push((at, word));
-            self.bucket = bucket;
+            match bucket < self.bucket {
+                true => self.bucket = bucket,
+                // Where things come this soon, a slot would be sorted anew for each of its buckets.
+                false => self.ring.grain = 1,
+            }
             self.replace(&all);
-        } else if bucket == self.bucket {
-            self.late.push(at, word);
         } else {
             // Too much waits for a list: the ring takes over from here on.
             self.horizon = bucket;
@@ -176,11 +181,20 @@ impl Queue {
         }
     }
 
-    /// Takes out the entry that is at hand, and due at this instant: by [`Self::page_end`].
+    /// The first entries, in order, as far as they need not be looked for.
     #[inline(always)]
-    pub(crate) fn take(&mut self, at: Time) {
+    pub(crate) fn all_at_hand(&self) -> &[Entry] {
+        match self.late.waiting {
+            0 => self.listed(),
+            _ => &[],
+        }
+    }
+
+    /// Takes out so many entries that are at hand, the last one due at this instant: by [`Self::page_end`].
+    #[inline(always)]
+    pub(crate) fn take(&mut self, entries: usize, at: Time) {
         debug_assert!(at <= self.page_end());
-        self.next += 1;
+        self.next += entries;
         self.bucket = bucket_of(at);
     }
 
@@ -304,7 +318,7 @@ impl Queue {
 
     /// Puts these in place of all that is there; those of one instant are in order.
     pub(crate) fn replace(&mut self, entries: &[Entry]) {
-        *self = Self::starting(self.bucket);
+        *self = Self::starting(self.bucket, self.ring.grain);
         for &(at, word) in entries {
             self.push(at, word);
         }
@@ -324,9 +338,14 @@ const fn end_from(bucket: u64) -> u64 {
 /// Puts an entry into a list that is in order from `first` on, behind those of its instant.
 #[inline(always)]
 fn insert(list: &mut Vec<Entry>, first: usize, entry: Entry) {
-    let mut place = list.len();
+    let place = list.len();
     list.push(entry);
-    let list = list.as_mut_slice();
+    sink(list, first, place, entry);
+}
+
+/// The same for the entry at a place of a list that is in order up to there.
+#[inline(always)]
+fn sink(list: &mut [Entry], first: usize, mut place: usize, entry: Entry) {
     while place > first && list[place - 1].0 > entry.0 {
         list[place] = list[place - 1];
         place -= 1;

@@ -4,8 +4,9 @@
 //! end, orders that begin (both in script order), and then queue entries in the
 //! order in which they were scheduled. Traces, hashes and links depend on it.
 //!
-//! All of it is compiled once; only [`nodes_of`] and [`outlet`] are compiled for each protocol.
+//! All of it is compiled once; only [`nodes_of`], [`outlet`] and half of [`absorb`] are for each protocol.
 
+mod absorb;
 mod counters;
 mod deliver;
 mod effects;

@@ -36,7 +36,11 @@ impl Voters {
     #[inline(always)]
     pub fn insert(&mut self, who: Stamp) -> bool {
         let index = who.sender().index();
-        let word = self.word_mut(index / 64);
+        let word = match &mut self.bits {
+            Bits::Few(words) if index < 128 => &mut words[index / 64],
+            Bits::Many(words) if index / 64 < words.len() => &mut words[index / 64],
+            _ => return self.insert_beyond(who),
+        };
         let before = *word;
         *word |= 1u64 << (index % 64);
         // Not `before & bit == 0`: rustc 1.95 loses a comparison with a constant that is counted and
@@ -44,17 +48,6 @@ impl Voters {
         let new = *word != before;
         self.count += u32::from(new);
         new
-    }
-
-    #[inline(always)]
-    fn word_mut(&mut self, word: usize) -> &mut u64 {
-        if word >= self.words().len() {
-            self.reach(word);
-        }
-        match &mut self.bits {
-            Bits::Few(words) => &mut words[word % 2],
-            Bits::Many(words) => &mut words[word],
-        }
     }
 
     #[inline(always)]
@@ -66,10 +59,12 @@ impl Voters {
     }
 
     #[cold]
-    fn reach(&mut self, word: usize) {
-        let mut words = vec![0; (word + 1).next_power_of_two()];
+    #[inline(never)]
+    fn insert_beyond(&mut self, who: Stamp) -> bool {
+        let mut words = vec![0; (who.sender().index() / 64 + 1).next_power_of_two()];
         words[..self.words().len()].copy_from_slice(self.words());
         self.bits = Bits::Many(words.into());
+        self.insert(who)
     }
 
     /// How many different replicas voted.

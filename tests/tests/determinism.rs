@@ -88,6 +88,33 @@ fn moves() -> impl Strategy<Value = Vec<(Time, usize)>> {
     })
 }
 
+/// Among many nodes votes are absorbed, many at once, unless the run goes step by step.
+#[test]
+fn what_is_absorbed_leaves_the_events_and_the_nodes_that_steps_leave() {
+    let large = (0..)
+        .map(|seed| (seed, scenario(seed)))
+        .filter(|(_, of)| of.servers() >= 12);
+    for (seed, scenario) in large.take(150) {
+        let [mut fast, mut slow] = [(); 2].map(|()| open(&scenario));
+        fast.record(true);
+        slow.record(true);
+        for steps in (2..300).step_by(7) {
+            fast.run_until(Time::NEVER, steps);
+            (0..steps).for_each(|_| _ = slow.step());
+            let stands =
+                |world: &dyn World| (world.now(), world.trace_hash(), world.in_flight_count());
+            assert_eq!(stands(&*fast), stands(&*slow), "scenario {seed}");
+            for node in replicas(&*fast) {
+                assert_eq!(fast.portrait(node), slow.portrait(node), "scenario {seed}");
+            }
+        }
+        assert!(
+            fast.chronicle().events == slow.chronicle().events,
+            "scenario {seed}"
+        );
+    }
+}
+
 proptest! {
     #![proptest_config(ProptestConfig { failure_persistence: None, ..ProptestConfig::default() })]
 

@@ -32,6 +32,7 @@ fn latencies_of_any_model_and_requests_one_after_another() {
             r#""latency":{latency},"clients":3,"until_ms":20000,"workload":{{"requests":40}}"#
         );
         hold::<pbft::Pbft>(&format!("{{{rest}}}"));
+        hold::<pbft::Pbft>(&format!(r#"{{"nodes":19,{rest}}}"#));
         hold::<raft::Raft>(&format!(r#"{{"protocol":"raft","nodes":5,{rest}}}"#));
         hold::<store::Store>(&format!(r#"{{"protocol":"store",{rest}}}"#));
         hold::<cache::Cache>(&format!(r#"{{"protocol":"cache",{rest}}}"#));

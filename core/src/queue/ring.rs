@@ -1,8 +1,11 @@
 //! A ring of short buckets, each first-in first-out, and sorted stably when it is taken.
 //!
-//! A bucket is a chain of blocks in one arena, so a copy of the ring is a copy of plain memory.
+//! Buckets that follow each other may share a slot, and are then taken and sorted as one: fewer and
+//! longer sorts take less time, and fewer places are written to in turns.
+//!
+//! A slot is a chain of blocks in one arena, so a copy of the ring is a copy of plain memory.
 
-use super::{Entry, FEW, INSTANTS, PAGE, WIDTH, Word, bucket_of, insert};
+use super::{Entry, FEW, PAGE, WIDTH, Word, bucket_of, insert, sink};
 use crate::time::Time;
 use std::ops::Range;
 
@@ -10,11 +13,16 @@ use std::ops::Range;
 const SLOTS: usize = 2 << PAGE;
 /// So many entries make a block of 256 bytes.
 const BLOCK: u32 = 32;
-/// A bucket of up to so many entries is sorted by insertion.
+/// A slot of up to so many entries is sorted by insertion.
 const SHORT: usize = 8;
+const _: () = assert!(SHORT < BLOCK as usize, "a short block is the only one");
+/// An entry keeps so many bits of its time.
+const KEPT: u32 = 12;
+/// So many buckets can share a slot.
+pub(super) const COARSE: u64 = 1 << (KEPT - WIDTH);
 const NIL: u32 = u32::MAX;
 
-/// A bucket: its first block, and the place after its last entry. To put one in, nothing else is read.
+/// A slot: its first block, and the place after its last entry. To put one in, nothing else is read.
 #[derive(Clone, Copy, Debug)]
 struct Slot {
     head: u32,
@@ -24,7 +32,7 @@ struct Slot {
 const EMPTY: Slot = Slot { head: NIL, end: 0 };
 
 impl Slot {
-    /// The last block of a bucket that is not empty.
+    /// The last block of a slot that is not empty.
     #[inline(always)]
     const fn tail(self) -> usize {
         ((self.end - 1) / BLOCK) as usize
@@ -34,24 +42,30 @@ impl Slot {
 /// Entries of buckets that lie less than two pages apart.
 #[derive(Clone, Debug)]
 pub(super) struct Ring {
+    /// How many buckets share a slot: one, or [`COARSE`].
+    pub(super) grain: u64,
     occupied: [u64; SLOTS / 64],
     slots: Box<[Slot; SLOTS]>,
-    /// Block after block. Each entry is a word, above the instant within its bucket.
+    /// Block after block. Each entry is a word, above the last bits of its time.
     arena: Vec<u64>,
     /// By block, the one that follows it.
     next: Vec<u32>,
-    /// The first of a chain of blocks that no bucket has.
+    /// The first of a chain of blocks that no slot has.
     free: u32,
+    /// Room for sorting; empty at other times.
+    starts: Vec<u32>,
 }
 
 impl Ring {
-    pub(super) fn new() -> Self {
+    pub(super) fn new(grain: u64) -> Self {
         Self {
+            grain,
             occupied: [0; SLOTS / 64],
             slots: Box::new([EMPTY; SLOTS]),
             arena: Vec::new(),
             next: Vec::new(),
             free: NIL,
+            starts: Vec::new(),
         }
     }
 
@@ -60,18 +74,24 @@ impl Ring {
         size_of_val(&*self.arena) + size_of_val(&*self.next) + size_of_val(&*self.slots)
     }
 
+    /// The first of the buckets that share a slot with this one.
+    #[inline(always)]
+    pub(super) const fn first_with(&self, bucket: u64) -> u64 {
+        bucket & self.grain.wrapping_neg()
+    }
+
     #[inline(always)]
     pub(super) fn push(&mut self, at: Time, word: Word) {
-        let slot = slot(bucket_of(at));
+        let slot = slot(self.first_with(bucket_of(at)));
         let mut place = self.slots[slot].end;
         if place.is_multiple_of(BLOCK) {
             place = self.grow(slot);
         }
         self.slots[slot].end = place + 1;
-        self.arena.as_mut_slice()[place as usize] = word << WIDTH | instant(at.0) as u64;
+        self.arena.as_mut_slice()[place as usize] = word << KEPT | kept(at.0);
     }
 
-    /// Gives a bucket one more block: its first place. Apart, so that the common way stays short.
+    /// Gives a slot one more block: its first place. Apart, so that the common way stays short.
     #[inline(never)]
     fn grow(&mut self, slot: usize) -> u32 {
         if self.free == NIL {
@@ -100,7 +120,7 @@ impl Ring {
         self.arena.extend_from_slice(&[0; BLOCK as usize]);
     }
 
-    /// What a bucket has in one of its blocks.
+    /// What a slot has in one of its blocks.
     #[inline(always)]
     fn filled(&self, slot: Slot, block: u32) -> &[u64] {
         let first = block * BLOCK;
@@ -112,7 +132,7 @@ impl Ring {
         &self.arena.as_slice()[first as usize..end as usize]
     }
 
-    /// Empties the first of these buckets into an empty list, in order: one that is long, or several
+    /// Empties the first slots of these buckets into an empty list, in order: one that is long, or several
     /// short ones. Returns the first bucket that stays.
     pub(super) fn take(&mut self, mut buckets: Range<u64>, list: &mut Vec<Entry>) -> u64 {
         while let Some(bucket) = self.next_occupied(&mut buckets) {
@@ -135,53 +155,82 @@ impl Ring {
         buckets.end
     }
 
-    /// Copies a bucket into an empty list: how many are due at each instant says where they go.
-    fn sort_by_counting(&self, bucket: u64, list: &mut Vec<Entry>) {
-        let (mut starts, mut seen) = ([0u32; INSTANTS], [0u64; INSTANTS / 64]);
+    /// Copies a slot into an empty list: how many are due in each part of its time says where they go.
+    /// There are more parts than entries, or one for each instant, so few are left to change places.
+    #[inline(never)]
+    fn sort_by_counting(&mut self, bucket: u64, list: &mut Vec<Entry>) {
+        let (len, first, last) = self.extent(bucket);
+        let shift = ((last - first) / (4 * len as u64) + 1)
+            .next_power_of_two()
+            .trailing_zeros();
+        let part = |packed| ((kept(packed) - first) >> shift) as usize;
+        let parts = part(last) + 1;
+        let mut room = std::mem::take(&mut self.starts);
+        room.resize(parts, 0);
+        list.resize(len, (Time::ZERO, 0));
+        let (starts, list) = (&mut room[..parts], list.as_mut_slice());
         for block in self.chain(bucket) {
             for &packed in block {
-                starts[instant(packed)] += 1;
-                seen[instant(packed) / 64] |= 1 << (packed % 64);
+                starts[part(packed)] += 1;
             }
         }
         let mut sum = 0;
-        for (starts, mut seen) in starts.chunks_exact_mut(64).zip(seen) {
-            while seen != 0 {
-                sum += std::mem::replace(&mut starts[seen.trailing_zeros() as usize], sum);
-                seen &= seen - 1;
-            }
+        for start in &mut *starts {
+            sum += std::mem::replace(start, sum);
         }
-        list.resize(sum as usize, (Time::ZERO, 0));
         for block in self.chain(bucket) {
             for &packed in block {
-                let start = &mut starts[instant(packed)];
+                let start = &mut starts[part(packed)];
                 list[*start as usize] = unpacked(bucket, packed);
                 *start += 1;
             }
         }
+        if shift > 0 {
+            for place in 1..list.len() {
+                if list[place - 1].0 > list[place].0 {
+                    sink(list, 0, place, list[place]);
+                }
+            }
+        }
+        room.clear();
+        self.starts = room;
     }
 
-    /// The first of these buckets that holds anything; they end with a page, and go on after it.
+    /// How many entries a slot has, and what the first and the last of them keep of their time.
+    fn extent(&self, bucket: u64) -> (usize, u64, u64) {
+        let (mut len, mut first, mut last) = (0, u16::MAX, 0);
+        for block in self.chain(bucket) {
+            len += block.len();
+            for &packed in block {
+                let at = kept(packed) as u16;
+                (first, last) = (first.min(at), last.max(at));
+            }
+        }
+        (len, first.into(), last.into())
+    }
+
+    /// Where the first slot of these buckets begins that holds anything; they end with a page, and go on after it.
     #[inline(always)]
     fn next_occupied(&self, buckets: &mut Range<u64>) -> Option<u64> {
+        buckets.start = self.first_with(buckets.start);
         while buckets.start < buckets.end {
             let slot = slot(buckets.start);
             let bits = self.occupied[slot / 64] >> (slot % 64);
             if bits != 0 {
-                buckets.start += u64::from(bits.trailing_zeros()) + 1;
-                return Some(buckets.start - 1);
+                buckets.start += u64::from(bits.trailing_zeros()) + self.grain;
+                return Some(buckets.start - self.grain);
             }
             buckets.start = (buckets.start | 63) + 1;
         }
         None
     }
 
-    /// Those of these buckets that hold anything.
+    /// The same of all such slots.
     pub(super) fn occupied(&self, mut buckets: Range<u64>) -> impl Iterator<Item = u64> {
         std::iter::from_fn(move || self.next_occupied(&mut buckets))
     }
 
-    /// What a bucket holds, oldest first.
+    /// What the slot holds that begins with a bucket, oldest first.
     pub(super) fn entries(&self, bucket: u64) -> impl Iterator<Item = Entry> {
         let all = self.chain(bucket).flatten();
         all.map(move |packed| unpacked(bucket, *packed))
@@ -202,14 +251,11 @@ const fn slot(bucket: u64) -> usize {
     bucket as usize % SLOTS
 }
 
-/// The instant within its bucket, of a time or of a packed entry.
-const fn instant(bits: u64) -> usize {
-    bits as usize % INSTANTS
+/// The last bits of a time, or of that of a packed entry.
+const fn kept(bits: u64) -> u64 {
+    bits % (1 << KEPT)
 }
 
 const fn unpacked(bucket: u64, packed: u64) -> Entry {
-    (
-        Time(bucket << WIDTH | instant(packed) as u64),
-        packed >> WIDTH,
-    )
+    (Time(bucket << WIDTH | kept(packed)), packed >> KEPT)
 }

@@ -129,6 +129,22 @@ fn memory_follows_what_is_waiting() {
 /// Bursts and lulls, so that instants go from tier to tier in all directions.
 #[test]
 fn order_holds_where_crowds_come_and_go() {
+    assert_eq!(crowds(|_| 0).ring.grain, 1);
+}
+
+#[test]
+fn buckets_share_slots_as_long_as_nothing_comes_sooner_than_one_lasts() {
+    assert_eq!(crowds(|_| COARSE << WIDTH).ring.grain, COARSE);
+    assert_eq!(
+        crowds(|round| (COARSE << WIDTH) * u64::from(round < 1500))
+            .ring
+            .grain,
+        1
+    );
+}
+
+/// Holds a queue against a sorted set; `soonest` says how long all of a round waits at least.
+fn crowds(soonest: fn(u64) -> u64) -> Queue {
     let rng = Rng::new(5, Stream::Latency);
     let (mut queue, mut waiting) = (Queue::new(), std::collections::BTreeSet::new());
     let (mut now, mut id) = (0, 0);
@@ -136,7 +152,7 @@ fn order_holds_where_crowds_come_and_go() {
         let up_to = |name, bits| 1 << below(rng.draw(name, 0, round), bits);
         let (least, spread, grid) = (up_to(0, 19) - 1, up_to(1, 19), up_to(2, 8));
         for _ in 0..up_to(3, 9) {
-            let at = now + least + below(rng.draw(4, 0, id), spread);
+            let at = now + soonest(round) + least + below(rng.draw(4, 0, id), spread);
             let at = Time(at.next_multiple_of(grid));
             queue.push(at, id);
             waiting.insert((at, id));
@@ -152,9 +168,14 @@ fn order_holds_where_crowds_come_and_go() {
         for _ in 0..up_to(6, 12) {
             let due = waiting.first().copied().filter(|first| first.0 <= limit);
             assert_eq!(pop(&mut queue, limit), due, "in round {round}");
-            let Some(due) = due else { break };
+            let Some(due) = due else {
+                // Time goes to the limit, as in a run; or not, so that something comes before the base.
+                now = if soonest(round) > 0 { limit.0 } else { now };
+                break;
+            };
             waiting.remove(&due);
             now = due.0.0;
         }
     }
+    queue
 }

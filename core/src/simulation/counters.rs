@@ -1,5 +1,6 @@
 //! Numbers that the run keeps about itself: event numbers, the hash, counts.
 
+use super::envelopes::Envelope;
 use crate::chronicle::Extent;
 use crate::protocol::{Label, NodeId};
 use crate::stats::Stats;
@@ -72,6 +73,14 @@ impl Counters {
         let id = self.events;
         self.events += 1;
         id
+    }
+
+    /// Counts that a copy reached its recipient.
+    #[inline(always)]
+    pub(super) fn delivered(&mut self, at: Time, envelope: &Envelope, to: NodeId) -> EventId {
+        self.stats.delivered.as_mut_slice()[usize::from(envelope.kind)] += 1;
+        let link = u64::from(envelope.from.0) << 16 | u64::from(envelope.kind);
+        self.count(Tag::Delivered, at, to, link, envelope.id.0)
     }
 
     pub(super) fn next_message(&mut self) -> MessageId {

@@ -5,7 +5,7 @@
 use super::item::Fan;
 use crate::protocol::{Label, NodeId};
 use crate::time::Time;
-use crate::trace::{EventId, MessageId, Transit};
+use crate::trace::{Event, EventId, MessageId, Transit, What};
 
 /// What the engine knows of a message under way.
 #[derive(Clone, Copy, Debug, Default)]
@@ -25,6 +25,18 @@ pub(super) struct Envelope {
 }
 
 impl Envelope {
+    /// The event of a copy's reaching its recipient.
+    #[inline(always)]
+    pub(super) const fn delivery(&self, id: EventId, at: Time, to: NodeId) -> Event {
+        Event {
+            id,
+            at,
+            node: to,
+            cause: self.cause,
+            what: What::Delivered(self.transit(to)),
+        }
+    }
+
     /// The copy of it that goes to one node.
     pub(super) const fn transit(&self, to: NodeId) -> Transit {
         Transit {
@@ -66,13 +78,13 @@ impl Envelopes {
     /// The envelope of a body that nobody has discarded.
     #[inline(always)]
     pub(super) fn at(&self, body: u32) -> &Envelope {
-        &self.slots[body as usize]
+        &self.slots.as_slice()[body as usize]
     }
 
     /// Counts more copies under way; true if there are none at all, and the envelope is gone.
     #[inline(always)]
     pub(super) fn copied(&mut self, body: u32, copies: u32) -> bool {
-        let envelope = &mut self.slots[body as usize];
+        let envelope = &mut self.slots.as_mut_slice()[body as usize];
         envelope.copies += copies;
         self.copies += copies as usize;
         envelope.copies == 0
@@ -81,7 +93,7 @@ impl Envelopes {
     /// So many copies have arrived or are lost; true if the last was among them, and the envelope is gone.
     #[inline(always)]
     pub(super) fn done(&mut self, body: u32, copies: u32) -> bool {
-        let envelope = &mut self.slots[body as usize];
+        let envelope = &mut self.slots.as_mut_slice()[body as usize];
         envelope.copies -= copies;
         self.copies -= copies as usize;
         envelope.copies == 0

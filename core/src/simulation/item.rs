@@ -64,7 +64,10 @@ const LOSSES: u8 = 8;
 const FANS: u8 = 32;
 
 impl Item {
-    /// A number, a node and a tag: 32, 16 and 8 bits.
+    /// Numbers of envelopes, timers and pieces of work stay below this.
+    pub(super) const NUMBERS: u32 = 1 << 28;
+
+    /// A number, a node and a tag: 28, 16 and 8 bits.
     #[inline(always)]
     pub(super) const fn packed(self) -> Word {
         let (tag, node, number) = match self {
@@ -82,10 +85,16 @@ impl Item {
         (number as Word) << 24 | (node as Word) << 8 | tag as Word
     }
 
+    /// Number and node of a packed item.
+    #[inline(always)]
+    pub(super) const fn parts(word: Word) -> (u32, NodeId) {
+        ((word >> 24) as u32, NodeId((word >> 8) as u16))
+    }
+
     /// The item that was packed into a word.
     #[inline(always)]
     pub(super) const fn of(word: Word) -> Self {
-        let (node, number) = (NodeId((word >> 8) as u16), (word >> 24) as u32);
+        let (number, node) = Self::parts(word);
         let (to, envelope, serial) = (node, number, number);
         match word as u8 {
             0 => Self::Arrive { envelope, to },
@@ -116,8 +125,8 @@ mod tests {
     use crate::trace::DropReason;
 
     #[test]
-    fn the_largest_item_of_each_sort_comes_back_from_56_bits() {
-        let (to, envelope) = (NodeId(u16::MAX - 1), u32::MAX - 2);
+    fn the_largest_item_of_each_sort_comes_back_from_52_bits() {
+        let (to, envelope) = (NodeId(u16::MAX - 1), Item::NUMBERS - 1);
         let (why, copies) = (DropReason::ALL.len() as u8 - 1, Fan::MOST);
         for item in [
             Item::Start(to),
@@ -138,7 +147,7 @@ mod tests {
             },
             Item::Wear(envelope),
         ] {
-            assert_eq!(Item::of(item.packed() << 8 >> 8), item);
+            assert_eq!(Item::of(item.packed() << 12 >> 12), item);
         }
     }
 }

@@ -13,16 +13,22 @@ const TOGETHER: usize = 128;
 #[derive(Clone, Debug)]
 pub(super) struct Links {
     counts: Vec<Rc<[u32; TOGETHER]>>,
+    /// By sender, how often it sent to all of [`Self::all`] at once; that is not among the counts.
+    rounds: Box<[u32]>,
+    /// How many nodes play the first role.
+    all: u16,
     /// How many pieces each sender has.
     pieces: usize,
 }
 
 impl Links {
-    pub(super) fn new(nodes: usize) -> Self {
+    pub(super) fn new(nodes: usize, all: u16) -> Self {
         let pieces = nodes.div_ceil(TOGETHER);
         let none = Rc::new([0; TOGETHER]);
         Self {
             counts: vec![none; nodes * pieces],
+            rounds: vec![0; nodes].into(),
+            all,
             pieces,
         }
     }
@@ -34,7 +40,16 @@ impl Links {
     /// How many packets went from one node to another.
     #[inline(always)]
     pub(super) fn sent(&self, from: NodeId, to: NodeId) -> u32 {
-        self.counts[self.piece(from, to.index())][to.index() % TOGETHER]
+        self.counts[self.piece(from, to.index())][to.index() % TOGETHER] + self.rounds_to(from, to)
+    }
+
+    #[inline(always)]
+    fn rounds_to(&self, from: NodeId, to: NodeId) -> u32 {
+        if to.0 < self.all {
+            self.rounds[from.index()]
+        } else {
+            0
+        }
     }
 
     /// Counts one more: how many went before it.
@@ -43,28 +58,34 @@ impl Links {
         let piece = self.piece(from, to.index());
         let count = &mut own(&mut self.counts[piece])[to.index() % TOGETHER];
         *count += 1;
-        *count - 1
+        *count - 1 + self.rounds_to(from, to)
     }
 
-    /// Counts one more to each of these nodes but the sender; `each` hears how many went before it.
-    #[inline]
-    pub(super) fn count_all(
-        &mut self,
-        from: NodeId,
-        to: Range<u16>,
-        mut each: impl FnMut(NodeId, u32),
-    ) {
-        let mut next = to.start;
+    /// Shows how many went to each of these nodes of one role but the sender.
+    #[inline(always)]
+    pub(super) fn each(&self, from: NodeId, to: Range<u16>, mut each: impl FnMut(NodeId, u32)) {
+        let (mut next, rounds) = (to.start, self.rounds_to(from, NodeId(to.start)));
         while next < to.end {
-            let piece = self.piece(from, next.into());
-            let counts = &mut own(&mut self.counts[piece])[usize::from(next) % TOGETHER..];
-            for (count, to) in counts.iter_mut().zip(next..to.end) {
+            let counts =
+                &self.counts[self.piece(from, next.into())][usize::from(next) % TOGETHER..];
+            for (count, to) in counts.iter().zip(next..to.end) {
                 if to != from.0 {
-                    each(NodeId(to), *count);
-                    *count += 1;
+                    each(NodeId(to), count + rounds);
                 }
             }
             next += counts.len() as u16;
+        }
+    }
+
+    /// Counts one more to each node of a role; what a node has sent to itself means nothing.
+    #[inline(always)]
+    pub(super) fn count_all(&mut self, from: NodeId, to: Range<u16>) {
+        if to == (0..self.all) {
+            self.rounds[from.index()] += 1;
+        } else {
+            for to in to {
+                self.count(from, NodeId(to));
+            }
         }
     }
 
@@ -82,20 +103,18 @@ mod tests {
 
     #[test]
     fn each_packet_counts_once_whether_it_goes_alone_or_with_others() {
-        let mut links = Links::new(150);
+        let mut links = Links::new(150, 140);
         let from = NodeId(70);
-        links.count_all(from, 3..150, |_, before| assert_eq!(before, 0));
-        assert_eq!(links.count(from, NodeId(149)), 1);
+        for role in [0..140, 0..140, 140..145] {
+            links.count_all(from, role);
+        }
+        assert_eq!([139, 140].map(|to| links.count(from, NodeId(to))), [2, 1]);
         let mut heard = Vec::new();
-        links.count_all(from, 60..150, |to, before| heard.push((to.0, before)));
-        let others = (60..150).filter(|to| *to != 70);
-        assert!(
-            heard
-                .into_iter()
-                .eq(others.map(|to| (to, 1 + u32::from(to == 149))))
-        );
+        links.each(from, 60..140, |to, before| heard.push((to.0, before)));
+        let others = (60..140).filter(|to| *to != 70);
+        assert!(others.map(|to| (to, 2 + u32::from(to == 139))).eq(heard));
         let sent = |to| links.sent(from, NodeId(to));
-        assert_eq!([2, 3, 59, 60, 70, 149].map(sent), [0, 1, 1, 2, 0, 3]);
-        assert_eq!(links.sent(NodeId(69), NodeId(149)), 0);
+        assert_eq!([0, 139, 140, 144, 145].map(sent), [2, 3, 2, 1, 0]);
+        assert_eq!(links.sent(NodeId(69), NodeId(139)), 0);
     }
 }

@@ -185,7 +185,7 @@ impl Run {
 
     fn run_piece(&mut self, node: NodeId, on: Resource, piece: Piece, speed: u64, until: Time) {
         let machines = &mut self.state.machines;
-        machines.serial += 1;
+        machines.serial = (machines.serial + 1) % Item::NUMBERS;
         let serial = machines.serial;
         if let Some(lanes) = machines.lanes_mut(node) {
             lanes.lane(on).running.push(Running {

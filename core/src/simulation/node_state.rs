@@ -6,6 +6,15 @@ use crate::time::{Span, Time};
 use crate::trace::EventId;
 use std::rc::Rc;
 
+/// What each message asks of its recipient, apart from the rest so that that of many nodes lies close.
+#[derive(Clone, Copy, Debug, Default)]
+pub(super) struct Gate {
+    /// [`NodeState::plain_from`], as of the last change to the node.
+    pub(super) plain_from: EventId,
+    /// How many steps it has taken: the name of what it draws.
+    pub(super) steps: u64,
+}
+
 /// What the world has done to one node.
 #[derive(Clone, Debug)]
 pub(super) struct NodeState {
@@ -23,8 +32,6 @@ pub(super) struct NodeState {
     pub(super) crashed: EventId,
     /// What it does as a traitor, if it is one.
     pub(super) byzantine: Option<Rc<ByzantinePlan>>,
-    /// How many steps it has taken: the name of what it draws.
-    pub(super) steps: u64,
     /// For a client: requests of the workload still to be made.
     pub(super) to_ask: u32,
     /// For a client: whether a request of a closed workload was due while it was down.
@@ -44,17 +51,18 @@ impl NodeState {
             was_down: Span::ZERO,
             crashed: 0,
             byzantine: None,
-            steps: 0,
             to_ask,
             missed: false,
             awaited: 0,
         }
     }
 
-    /// Whether it is simply handed what was sent with this event, as nodes are that nothing happened to.
-    #[inline(always)]
-    pub(super) fn hears_all(&self, sent: EventId) -> bool {
-        self.up && sent >= self.crashed && self.byzantine.is_none()
+    /// From which event on it is simply handed what is sent to it.
+    pub(super) fn plain_from(&self) -> EventId {
+        match self.up && self.byzantine.is_none() {
+            true => self.crashed,
+            false => EventId::MAX,
+        }
     }
 
     /// It goes down with this event; one that is down already does with a later one.

@@ -1,6 +1,7 @@
 //! The nodes of one protocol, and the loops that hand them their messages.
 
 use super::Run;
+use super::absorb::MANY;
 use super::item::Fan;
 use super::nodes::{Bodies, Body, Handed, Nodes, Speaker};
 use super::outlet::Pending;
@@ -17,8 +18,8 @@ use serde_json::Value;
 #[derive(Clone)]
 pub(super) struct NodesOf<P: Protocol> {
     /// The nodes themselves.
-    cores: Vec<P>,
-    /// The further copies of traitors, one for each further camp.
+    cores: Box<[P]>,
+    /// The further copies of traitors, one for each further camp; in order.
     twins: Vec<(Speaker, P)>,
     pending: Pending<P>,
 }
@@ -48,7 +49,7 @@ impl<P: Protocol> NodesOf<P> {
     fn twin(&self, who: Speaker) -> Option<usize> {
         match who.1 {
             0 => None,
-            _ => self.twins.iter().position(|(known, _)| *known == who),
+            _ => self.twins.binary_search_by_key(&who, |twin| twin.0).ok(),
         }
     }
 
@@ -103,6 +104,15 @@ impl<P: Protocol> Nodes for NodesOf<P> {
                 run.receive(self, body, to, false);
             }
             left -= 1;
+            if P::ABSORB.is_some() && self.cores.len() >= MANY {
+                let count = run
+                    .state
+                    .offer(&mut self.cores, &self.pending.bodies, limit, left);
+                if count > 0 {
+                    run.absorbed(&mut self.pending, count);
+                    left -= count as u64;
+                }
+            }
             if left > 0
                 && let Some(next) = run.next_arrival(limit)
             {
@@ -181,7 +191,12 @@ impl<P: Protocol> Nodes for NodesOf<P> {
     fn set_faces(&mut self, node: NodeId, faces: u8) {
         let core = &self.cores[node.index()];
         self.twins.retain(|((of, _), _)| *of != node);
-        (1..faces).for_each(|face| self.twins.push(((node, face), core.clone())));
+        for who in (1..faces).map(|face| (node, face)) {
+            self.twins.insert(
+                self.twins.partition_point(|(known, _)| *known < who),
+                (who, core.clone()),
+            );
+        }
         own(&mut self.pending.running[node.index()]).retain(|&(face, _, _)| face == 0);
     }
 

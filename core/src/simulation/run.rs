@@ -5,7 +5,7 @@ use super::envelopes::Envelopes;
 use super::item::{Fan, Item};
 use super::links::Links;
 use super::machines::Machines;
-use super::node_state::NodeState;
+use super::node_state::{Gate, NodeState};
 use super::nodes::Nodes;
 use super::puppets::Awaited;
 use super::timers::Timers;
@@ -51,6 +51,7 @@ pub(super) struct State {
     /// Queue entries that are not stopped timers.
     pub(super) live: usize,
     pub(super) nodes: Vec<NodeState>,
+    pub(super) gates: Box<[Gate]>,
     pub(super) timers: Timers,
     pub(super) machines: Machines,
     /// Machines that break and are repaired.
@@ -192,7 +193,7 @@ impl Run {
     /// What a node is handed with its next step.
     #[inline(always)]
     pub(super) fn moment(&mut self, node: NodeId) -> Moment {
-        let steps = &mut self.state.nodes[node.index()].steps;
+        let steps = &mut self.state.gates[node.index()].steps;
         *steps += 1;
         let readings = self.state.conditions.readings(node, self.state.now);
         Moment::new(readings, self.node_rng, node, *steps - 1)
@@ -243,11 +244,12 @@ impl State {
             rest: None,
             live: 0,
             nodes: vec![NodeState::new(workload.requests); total.into()],
+            gates: vec![Gate::default(); total.into()].into(),
             timers: Timers::default(),
             machines: Machines::default(),
             worn: Vec::new(),
             envelopes: Envelopes::default(),
-            links: Links::new(total.into()),
+            links: Links::new(total.into(), scenario.cast.count(0)),
             conditions: Conditions::new(scenario.seed, n, total),
             held: Vec::new(),
             awaited: Vec::new(),
@@ -268,6 +270,13 @@ impl State {
             }
         }
         state
+    }
+
+    /// Changes whether a node is up or honest.
+    pub(super) fn change(&mut self, node: NodeId, change: impl FnOnce(&mut NodeState)) {
+        let state = &mut self.nodes[node.index()];
+        change(state);
+        self.gates[node.index()].plain_from = state.plain_from();
     }
 
     /// Puts an entry into the queue that stands for so many things to come.
@@ -297,7 +306,7 @@ impl State {
 
     /// About how many bytes a copy takes.
     pub(super) fn bytes(&self) -> usize {
-        self.nodes.len() * size_of::<NodeState>()
+        self.nodes.len() * size_of::<(NodeState, Gate)>()
             + self.queue.bytes()
             + self.envelopes.bytes()
             + self.timers.bytes()

@@ -6,8 +6,9 @@ use super::item::{Fan, Item};
 use super::nodes::{Bodies, Body, Speaker};
 use super::run::{Held, Run, State};
 use crate::conditions::{Packet, Verdict};
+use crate::latency::{Latency, uniform};
 use crate::protocol::{NodeId, To};
-use crate::rng::mix;
+use crate::rng::{Rng, mix};
 use crate::time::{Span, Time};
 use crate::trace::{DropReason, Event, EventId, Recipients, Transit, What};
 use std::ops::Range;
@@ -52,9 +53,10 @@ impl Run {
         let whom = Recipients::Role { role, copies };
         let envelope = self.wrap(bodies, who, body, (&whom, 0), cause);
         let sent = match calm {
-            true => self.spread(who.0, envelope, range),
-            false => self.fan_out(bodies, who.0, body, range),
+            true => self.spread(who.0, envelope, range.clone()),
+            false => self.fan_out(bodies, who.0, body, range.clone()),
         };
+        self.state.links.count_all(who.0, range);
         self.copied(bodies, envelope, sent);
     }
 
@@ -144,7 +146,8 @@ impl Run {
             if end == to.end {
                 return sent;
             }
-            sent += self.dispatch(bodies, body.number, NodeId(end), Span::ZERO);
+            let count = self.state.links.sent(from, NodeId(end));
+            sent += self.transmit(bodies, (body.number, NodeId(end)), count, Span::ZERO);
             to.start = end + 1;
         }
     }
@@ -161,23 +164,23 @@ impl Run {
     }
 
     /// Copies take a time of their own each.
-    #[inline(never)]
+    #[inline(always)]
     fn scatter(&mut self, from: NodeId, envelope: u32, to: Range<u16>) {
-        let (latency, rng, now) = (&self.scenario.latency, self.latency_rng, self.state.now);
-        self.state.live += usize::from(others(from, &to));
-        self.state.links.count_all(from, to, |to, count| {
-            let bits = rng.draw(from.0.into(), to.0.into(), count.into());
-            let lands = now + latency.draw(from, to, bits);
-            self.state
-                .queue
-                .push(lands, Item::Arrive { envelope, to }.packed());
-        });
+        let (state, rng) = (&mut self.state, self.latency_rng);
+        match self.scenario.latency {
+            // The usual model has a loop of its own, which need not ask for it.
+            Latency::Uniform { min, max } => {
+                state.scatter(from, envelope, to, rng, |_, bits| uniform(min, max, bits));
+            }
+            ref model => state.scatter(from, envelope, to, rng, |to, bits| {
+                model.draw(from, to, bits)
+            }),
+        }
     }
 
     /// Copies that arrive at one instant share entries of the queue.
     #[inline(always)]
     fn share(&mut self, from: NodeId, envelope: u32, to: Range<u16>, latency: Span) {
-        self.state.links.count_all(from, to.clone(), |_, _| {});
         let (lands, mut left) = (self.state.now + latency, others(from, &to));
         let mut to = NodeId(to.start + u16::from(to.start == from.0));
         while left > 0 {
@@ -283,8 +286,20 @@ impl Run {
         to: NodeId,
         extra: Span,
     ) -> u32 {
-        let Envelope { from, kind, .. } = *self.state.envelopes.at(envelope);
+        let from = self.state.envelopes.at(envelope).from;
         let count = self.state.links.count(from, to);
+        self.transmit(bodies, (envelope, to), count, extra)
+    }
+
+    /// The same for a copy that goes after so many others on its link, and is counted elsewhere.
+    fn transmit(
+        &mut self,
+        bodies: &mut dyn Bodies,
+        (envelope, to): (u32, NodeId),
+        count: u32,
+        extra: Span,
+    ) -> u32 {
+        let Envelope { from, kind, .. } = *self.state.envelopes.at(envelope);
         let latency = self.latency(from, to, count) + extra;
         if self.state.conditions.is_fault_free() {
             self.schedule(self.state.now + latency, Item::Arrive { envelope, to });
@@ -406,6 +421,28 @@ impl Run {
                 what,
             });
         }
+    }
+}
+
+impl State {
+    /// Puts in a copy for each of these nodes but the sender; `latency` says what its draw stands for.
+    #[inline(never)]
+    fn scatter(
+        &mut self,
+        from: NodeId,
+        envelope: u32,
+        to: Range<u16>,
+        rng: Rng,
+        latency: impl Fn(NodeId, u64) -> Span,
+    ) {
+        self.live += usize::from(others(from, &to));
+        self.links.each(from, to, |to, count| {
+            let bits = rng.draw(from.0.into(), to.0.into(), count.into());
+            self.queue.push(
+                self.now + latency(to, bits),
+                Item::Arrive { envelope, to }.packed(),
+            );
+        });
     }
 }
 

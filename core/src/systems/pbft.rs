@@ -28,7 +28,9 @@ mod view_change;
 
 use crate::cast::Cast;
 use crate::knob::Args;
-use crate::protocol::{Input, Kept, Moment, NodeId, Out, Portrait, Protocol, Sketch};
+use crate::protocol::{
+    Absorb, Input, Kept, Moment, NodeId, Out, Portrait, Protocol, Sketch, Stamp,
+};
 use crate::sharing::own;
 use crate::spec::Spec;
 use crate::systems::System;
@@ -75,11 +77,23 @@ pub enum Timer {
     Status,
 }
 
+/// Replicas absorb votes, unless a kept instant shares their state.
+#[inline(always)]
+fn absorb(node: &mut Pbft, from: Stamp, msg: &Msg) -> bool {
+    if let Pbft::Replica(replica) = node
+        && let Some(replica) = Rc::get_mut(replica)
+    {
+        return replica.absorb(from, msg);
+    }
+    false
+}
+
 impl Protocol for Pbft {
     type Msg = Msg;
     type Timer = Timer;
     type Settings = Settings;
     const SPEC: &'static Spec = SPEC;
+    const ABSORB: Option<Absorb<Self>> = Some(absorb);
 
     fn settings(args: &Args, _: &Cast) -> Settings {
         spec::settings(args)

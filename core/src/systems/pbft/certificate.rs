@@ -6,79 +6,86 @@ use crate::json::object::object;
 use crate::protocol::{Label, Voters, value_name};
 use crate::quorum::Quorums;
 use serde_json::Value;
+use std::rc::Rc;
 
-/// Proof that a proposal was prepared: Q - 1 PREPAREs from backups (section 4.2).
-#[derive(Clone, Debug)]
-pub struct Prepared {
+/// A proposal and those who voted for it. It never changes, so logs, messages and kept instants share it.
+#[derive(Debug)]
+struct Votes {
     label: Label,
     batch: Batch,
     voters: Voters,
 }
 
+impl Votes {
+    fn new(label: Label, batch: Batch, voters: &Voters) -> Rc<Self> {
+        let voters = voters.clone();
+        Rc::new(Self {
+            label,
+            batch,
+            voters,
+        })
+    }
+}
+
+/// Proof that a proposal was prepared: Q - 1 PREPAREs from backups (section 4.2).
+#[derive(Clone, Debug)]
+pub struct Prepared(Rc<Votes>);
+
 impl Prepared {
     /// The certificate of a replica's own log.
     pub(super) fn new(label: Label, batch: Batch, voters: &Voters) -> Self {
-        Self {
-            label,
-            batch,
-            voters: voters.clone(),
-        }
+        Self(Votes::new(label, batch, voters))
     }
 
     /// View, sequence number and digest.
-    pub(super) const fn label(&self) -> Label {
-        self.label
+    pub(super) fn label(&self) -> Label {
+        self.0.label
     }
 
     /// What was prepared.
     pub(super) fn batch(&self) -> &Batch {
-        &self.batch
+        &self.0.batch
     }
 
     /// Whether it proves what it says: enough backups, none of them the primary.
     pub(super) fn valid(&self, quorums: Quorums) -> bool {
-        self.voters.count() >= quorums.prepares()
-            && !self.voters.contains(primary(self.label.view, quorums.n))
-            && digest(&self.batch) == self.label.digest
+        self.0.voters.count() >= quorums.prepares()
+            && !self
+                .0
+                .voters
+                .contains(primary(self.0.label.view, quorums.n))
+            && digest(&self.0.batch) == self.0.label.digest
     }
 
     pub(super) fn describe(&self) -> Value {
-        describe(self.label, &self.batch, &self.voters)
+        describe(&self.0)
     }
 }
 
 /// Proof that a proposal was committed: Q COMMITs.
 #[derive(Clone, Debug)]
-pub struct Committed {
-    label: Label,
-    batch: Batch,
-    voters: Voters,
-}
+pub struct Committed(Rc<Votes>);
 
 impl Committed {
     pub(super) fn new(label: Label, batch: Batch, voters: &Voters) -> Self {
-        Self {
-            label,
-            batch,
-            voters: voters.clone(),
-        }
+        Self(Votes::new(label, batch, voters))
     }
 
-    pub(super) const fn label(&self) -> Label {
-        self.label
+    pub(super) fn label(&self) -> Label {
+        self.0.label
     }
 
     pub(super) fn batch(&self) -> &Batch {
-        &self.batch
+        &self.0.batch
     }
 
     /// Whether it proves what it says.
     pub(super) fn valid(&self, quorums: Quorums) -> bool {
-        self.voters.count() >= quorums.quorum && digest(&self.batch) == self.label.digest
+        self.0.voters.count() >= quorums.quorum && digest(&self.0.batch) == self.0.label.digest
     }
 
     pub(super) fn describe(&self) -> Value {
-        describe(self.label, &self.batch, &self.voters)
+        describe(&self.0)
     }
 }
 
@@ -121,7 +128,12 @@ impl CheckpointProof {
     }
 }
 
-fn describe(label: Label, batch: &Batch, voters: &Voters) -> Value {
+fn describe(votes: &Votes) -> Value {
+    let Votes {
+        label,
+        batch,
+        voters,
+    } = votes;
     object!({ "view": label.view, "sequence": label.sequence, "digest": hex(label.digest),
         "value": value_name(batch), "voters": voters.iter().collect::<Vec<_>>() })
 }

@@ -5,7 +5,6 @@ use super::log::{Log, Stage};
 use super::replica::{Record, Replica};
 use crate::protocol::{Kept, Voters};
 use crate::sharing::grow_gently;
-use smallvec::SmallVec;
 
 /// A write since the last stable checkpoint, with what it takes to undo it.
 #[derive(Clone, Debug)]
@@ -13,14 +12,13 @@ pub(super) enum Write {
     /// A proposal was accepted at this sequence number.
     Accepted(u64),
     /// It was prepared; the certificate that this replaced.
-    Prepared(u64, Option<Box<Prepared>>),
+    Prepared(u64, Option<Prepared>),
     /// It was committed.
     Committed(u64),
-    /// It was executed: the state and the clients' records before.
-    Executed {
-        state: u64,
-        undo: SmallVec<[(usize, Record); 1]>,
-    },
+    /// A client's record before the execution that follows, with which it is one write.
+    Record(u16, Record),
+    /// It was executed: the state before.
+    Executed(u64),
     /// Another view: the one before, and whether this replica took part in it.
     View(u32, bool),
 }
@@ -86,7 +84,7 @@ fn undo(replica: &mut Replica, lost: u32) {
             Write::Prepared(sequence, earlier) => {
                 if let Some(slot) = replica.log.slot(sequence) {
                     slot.stage = slot.stage.min(Stage::PrePrepared);
-                    slot.prepared = earlier.map(|certificate| *certificate);
+                    slot.prepared = earlier;
                 }
             }
             Write::Committed(sequence) => {
@@ -95,11 +93,13 @@ fn undo(replica: &mut Replica, lost: u32) {
                     slot.committed = None;
                 }
             }
-            Write::Executed { state, undo } => {
+            Write::Record(..) => {}
+            Write::Executed(state) => {
                 replica.executed -= 1;
                 replica.state = state;
-                for (client, record) in undo.into_iter().rev() {
-                    replica.records[client] = record;
+                while let Some(&Write::Record(client, record)) = replica.journal.last() {
+                    replica.records[usize::from(client)] = record;
+                    replica.journal.pop();
                 }
             }
             Write::View(view, active) => {

@@ -29,6 +29,15 @@ impl Ballots {
         }
     }
 
+    /// The voters for a digest, if the first vote was for it.
+    #[inline(always)]
+    pub(super) fn first_for(&mut self, digest: u64) -> Option<&mut Voters> {
+        match &mut self.first {
+            Some((known, voters)) if *known == digest => Some(voters),
+            _ => None,
+        }
+    }
+
     /// The voters for a digest.
     pub(super) fn of(&self, digest: u64) -> Option<&Voters> {
         self.all()
@@ -121,9 +130,9 @@ impl Log {
         }
     }
 
-    /// About how many bytes the records take among so many replicas; each has four sets of voters.
+    /// About how many bytes the records take among so many replicas; each has two sets of voters.
     pub(super) const fn bytes(&self, n: u32) -> usize {
-        self.slots.capacity() * size_of::<Slot>() + self.slots.len() * 4 * Voters::bytes_among(n)
+        self.slots.capacity() * size_of::<Slot>() + self.slots.len() * 2 * Voters::bytes_among(n)
     }
 
     /// The low watermark h: the last stable checkpoint.
@@ -150,6 +159,13 @@ impl Log {
             true => self.slots.get_mut(index as usize),
             false => self.reach(index),
         }
+    }
+
+    /// The same if anything is known of it.
+    #[inline(always)]
+    pub(super) fn known(&mut self, sequence: u64) -> Option<&mut Slot> {
+        let index = sequence.wrapping_sub(self.low + 1);
+        self.slots.get_mut(usize::try_from(index).ok()?)
     }
 
     /// Makes room for a record, if it is within the window.

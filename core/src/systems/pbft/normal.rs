@@ -190,6 +190,39 @@ impl Replica {
         self.try_prepare(label, out);
     }
 
+    /// Counts a vote that agrees with all that is known here and completes no quorum: whether the
+    /// message was one.
+    #[inline(always)]
+    pub(super) fn absorb(&mut self, from: Stamp, msg: &Msg) -> bool {
+        let (label, commit) = match msg {
+            Msg::Prepare(label) if from.sender() != self.primary() => (label, false),
+            Msg::Commit(label) => (label, true),
+            _ => return false,
+        };
+        if !self.active || label.view != self.view || !self.is_replica(from.sender()) {
+            return false;
+        }
+        let quorum = self.quorum();
+        let Some(slot) = self.log.known(label.sequence) else {
+            return false;
+        };
+        if matches!(slot.accepted, Some((mine, _)) if mine != label.digest) {
+            return false;
+        }
+        // The proposal stands for the primary's PREPARE.
+        let (ballots, stage, more) = match commit {
+            true => (&mut slot.commits, Stage::Committed, 1),
+            false => (&mut slot.prepares, Stage::Prepared, 2),
+        };
+        match ballots.first_for(label.digest) {
+            Some(voters) if voters.count() + more < quorum || slot.stage >= stage => {
+                voters.insert(from);
+                true
+            }
+            _ => false,
+        }
+    }
+
     /// A PREPARE of the present view; the primary's counts for nothing.
     #[inline(always)]
     pub(super) fn on_prepare(&mut self, from: Stamp, label: Label, out: &mut Out<Pbft>) {
@@ -247,7 +280,7 @@ impl Replica {
             .prepared
             .replace(Prepared::new(label, batch.clone(), voters));
         slot.commits.add(label.digest, stamp);
-        self.write(Write::Prepared(label.sequence, before.map(Box::new)));
+        self.write(Write::Prepared(label.sequence, before));
         out.because(rules::PREPARED, label);
         out.claim(Claim::Reached {
             stage: PREPARED,
@@ -334,7 +367,6 @@ impl Replica {
 
     fn execute(&mut self, label: Label, ops: &Batch, out: &mut Out<Pbft>) {
         out.because(rules::EXECUTED, label);
-        let mut undo = SmallVec::new();
         let state = self.state;
         self.executed = label.sequence;
         let silent = self.seat.settings.tentative && self.tentative == Some(label);
@@ -343,7 +375,7 @@ impl Replica {
             let Some(client) = self.client_index(*op) else {
                 continue;
             };
-            undo.push((client, self.records[client]));
+            self.write(Write::Record(client as u16, self.records[client]));
             self.state = after(self.state, *op);
             results.push(self.state);
             self.records[client] = Record {
@@ -361,7 +393,7 @@ impl Replica {
                 self.reply(*op, *result, false, out);
             }
         }
-        self.write(Write::Executed { state, undo });
+        self.write(Write::Executed(state));
         let (records, n) = (&self.records, self.seat.quorums.n);
         self.waiting.retain(|op| {
             let client = (u32::from(op.client.0) - n) as usize;

@@ -3,11 +3,12 @@
 use super::super::portrait::portrait;
 use super::super::tests::{
     batch, execute, expire, hear, hear_new_view, label, op, others, propose, replica, replica_with,
-    view_one,
+    stamp, view_one,
 };
 use super::super::{Timer, replica::Replica};
 use super::*;
 use crate::protocol::{Effect, NodeId};
+use crate::rng::{Rng, Stream, below};
 use crate::systems::pbft::Settings;
 use std::collections::BTreeSet;
 use std::rc::Rc;
@@ -258,4 +259,37 @@ fn a_backup_whose_client_asks_again_asks_whether_it_missed_anything() {
     expire(&mut backup, Timer::View);
     let between = hear(&mut backup, 4, &Msg::Request(op(1)));
     assert!(between.kinds().is_empty(), "it asks by itself until then");
+}
+
+/// Votes of anybody, for two digests, in two views, before and after the proposal and a timeout.
+#[test]
+fn a_vote_is_absorbed_as_a_step_without_effects_would_take_it_or_not_at_all() {
+    let (rng, mut absorbed) = (Rng::new(1, Stream::Nodes), 0);
+    for run in 0..400 {
+        let mut backup = replica(1);
+        for turn in 0..24 {
+            let one_of = |name, count| below(rng.draw(run, name, turn), count);
+            let batch = batch(1 + u32::from(one_of(0, 3) == 0));
+            let label = label((one_of(1, 6) == 0).into(), 1, &batch);
+            let (from, msg) = match one_of(2, 20) {
+                0 => {
+                    expire(&mut backup, Timer::View);
+                    continue;
+                }
+                1..4 => (0, Msg::PrePrepare(label, batch)),
+                4..12 => (one_of(3, 5) as u16, Msg::Prepare(label)),
+                _ => (one_of(3, 5) as u16, Msg::Commit(label)),
+            };
+            let (before, mut offered) = (backup.clone(), backup.clone());
+            let took = offered.absorb(stamp(from), &msg);
+            assert!(
+                hear(&mut backup, from, &msg).is_nothing() || !took,
+                "{msg:?} in run {run}"
+            );
+            let right = if took { &backup } else { &before };
+            assert_eq!(format!("{offered:?}"), format!("{right:?}"));
+            absorbed += u32::from(took);
+        }
+    }
+    assert!(absorbed > 300, "{absorbed}");
 }
