@@ -227,7 +227,9 @@ impl SceneCanvas {
         let sharp = sharp as f32;
         let mut pixels = self.pixels.take();
         let (w, h) = (self.canvas.width() as usize, self.canvas.height() as usize);
-        pixels.resize(w * h * 4, 0);
+        if pixels.is_empty() {
+            pixels = vec![0; w * h * 4];
+        }
         let side = (size * sharp).round().max(1.0) as usize;
         let [red, green, blue] = colour;
         for point in points {
@@ -246,7 +248,7 @@ impl SceneCanvas {
 
     /// Lays the dots that were set over the picture.
     fn lay_dots(&self, sharp: f64) {
-        let mut pixels = self.pixels.take();
+        let pixels = self.pixels.take();
         if pixels.is_empty() {
             return;
         }
@@ -267,8 +269,6 @@ impl SceneCanvas {
             let _: Result<(), JsValue> =
                 self.context.set_transform(sharp, 0.0, 0.0, sharp, 0.0, 0.0);
         }
-        pixels.clear();
-        self.pixels.replace(pixels);
     }
 
     fn dash(&self, on: bool) {

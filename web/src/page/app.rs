@@ -326,6 +326,10 @@ fn blank_ui(options: &Options, scenario: &Scenario, reduced_motion: bool) -> Ui 
         level: Level::First,
         theme: theme::worn(),
         embed: options.embed,
+        sideless: options.embed
+            && !Panel::ALL
+                .iter()
+                .any(|(name, _)| options.views.contains(name)),
         reduced_motion,
         hidden: options.hidden.as_slice().into(),
         locked: options.locked,

@@ -48,6 +48,8 @@ pub struct Ui {
     pub theme: Theme,
     /// Whether the page is a frame in another.
     pub embed: bool,
+    /// Whether it is a frame that asked for no panel.
+    pub sideless: bool,
     /// Whether movement is to be avoided.
     pub reduced_motion: bool,
     /// Parts of the page that are not shown, by the names of `hide`.

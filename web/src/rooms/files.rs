@@ -102,7 +102,7 @@ pub fn Files(room: &Room) -> Html {
             { which(room, &other) }
             { span(saved, (from, to), whole, &chosen) }
             <label class="box" hidden={!files::can_pack()}><input type="checkbox" checked={*pack} onchange={tick} />{ t!("Text packed with gzip: this page opens it, too") }</label>
-            <div class="offers">{ for WAYS.iter().map(|(title, ways)| group(title, ways)) }</div>
+            <div class="offers">{ for WAYS.iter().filter(|_| open).map(|(title, ways)| group(title, ways)) }</div>
             { outcome(&job, &stop) }
             <p class="end"><button type="button" class="button" onclick={room.on(Look::Show(None))}>{ t!("Close") }</button></p>
         </dialog>

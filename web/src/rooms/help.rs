@@ -60,7 +60,7 @@ pub fn Help(room: &Room) -> Html {
             <h2 id="help-title" tabindex="-1">{ t!("Help") }</h2>
             { (*pages).clone() }
             <h3>{ t!("Keyboard") }</h3>
-            <dl class="keys">{ for KEYS.iter().map(|(key, says)| html! { <><dt><kbd>{ t(key) }</kbd></dt><dd>{ t(says) }</dd></> }) }</dl>
+            <dl class="keys">{ for KEYS.iter().filter(|_| open).map(|(key, says)| html! { <><dt><kbd>{ t(key) }</kbd></dt><dd>{ t(says) }</dd></> }) }</dl>
             <div class="field check" style="margin-top: var(--s3)">
                 <input id="letters" type="checkbox" checked={letters} onchange={room.on::<Event>(Look::Letters(!letters))} />
                 <label for="letters">{ t!("Use single-key shortcuts") }</label>

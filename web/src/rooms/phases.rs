@@ -43,8 +43,10 @@ fn strip(room: &Room, present: &Present, title: Option<&str>) -> Html {
     let item = |(index, kind): (usize, &Kind)| {
         let count = if known { present.under_way[index] } else { 0 };
         let sent = sent(index);
-        let shown = shown(index, kind);
         let (name, story) = (kind.name, kind.story);
+        if !shown(index, kind) {
+            return html! { <li key={name} hidden=true></li> };
+        }
         let says = match known {
             true => t!(
                 "{name}: {story}. In flight: {count}; sent so far: {sent}.",
@@ -64,7 +66,7 @@ fn strip(room: &Room, present: &Present, title: Option<&str>) -> Html {
         };
         let id = format!("{name}{}", title.map_or("", |_| " beside"));
         html! {
-            <li key={name} class={classes!("phase", (count > 0).then_some("lit"))} hidden={!shown}>{ defined(&id, what, says) }</li>
+            <li key={name} class={classes!("phase", (count > 0).then_some("lit"))}>{ defined(&id, what, says) }</li>
         }
     };
     let label = t!("Kinds of message, in the order in which an operation meets them");

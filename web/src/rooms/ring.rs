@@ -8,6 +8,7 @@ use crate::page::actions::{Action, Look, Pointer};
 use crate::page::view::View;
 use crate::run::present::Actor;
 use crate::scene::layout::shape;
+use crate::text::hundredths;
 use crate::ui::Target;
 use crate::words::stage::describe;
 use quorumscope_core::conditions::{Ill, Impairment};
@@ -162,15 +163,13 @@ fn buttons(room: &Room) -> Html {
     if present.actors.len() > MOST_BUTTONS {
         return html! { <div hidden=true></div> };
     }
-    let (places, scale) = (view.places(), view.ui.scale);
+    let (places, scale, lags) = (view.places(), view.ui.scale, present.lags());
     let button = |actor: &Actor| {
         let place = places.nodes[actor.id.index()];
         let size = ((place.radius * 2.0 + 4.0) * scale).max(24.0);
-        let style = format!(
-            "left:{:.1}px;top:{:.1}px;width:{size:.1}px;height:{size:.1}px",
-            place.at.x * scale,
-            place.at.y * scale
-        );
+        let [left, top, size] = [place.at.x * scale, place.at.y * scale, size].map(hundredths);
+        let style = format!("left:{left}px;top:{top}px;width:{size}px;height:{size}px");
+        let lag = lags.get(actor.id.index()).copied().unwrap_or(0);
         let target = Target::Node(actor.id);
         let act = room.act.clone();
         let node = actor.id;
@@ -183,7 +182,7 @@ fn buttons(room: &Room) -> Html {
         let point = |at| room.on::<FocusEvent>(Look::Point(at));
         html! {
             <button key={actor.id.0.to_string()} type="button" class={classes!("actor", actor.client.then_some("client"))} {style}
-                data-node={node.to_string()} aria-label={node_says(view, actor)} aria-pressed={(view.ui.selected == Some(target)).to_string()}
+                data-node={node.to_string()} aria-label={node_says(view, actor, lag)} aria-pressed={(view.ui.selected == Some(target)).to_string()}
                 {onclick} onfocus={point(Some(target))} onblur={point(None)}></button>
         }
     };
@@ -191,7 +190,7 @@ fn buttons(room: &Room) -> Html {
 }
 
 /// A node in words, for those who do not see the stage.
-fn node_says(view: &View, actor: &Actor) -> String {
+fn node_says(view: &View, actor: &Actor, lag: u64) -> String {
     let (sketch, node) = (actor.sketch, view.name(actor.id));
     if actor.client {
         return t!(
@@ -208,7 +207,7 @@ fn node_says(view: &View, actor: &Actor) -> String {
     let mut says = vec![node];
     let leader = words.leads.filter(|_| sketch.leads);
     says.extend(leader.map(|leader| t(leader).to_owned()));
-    says.extend(states(view, actor));
+    says.extend(states(view, actor, lag));
     let round = words.round.map(t);
     says.extend(round.map(|round| format!("{round} {}", sketch.round)));
     says.push(t(sketch.phase).into());
@@ -218,23 +217,22 @@ fn node_says(view: &View, actor: &Actor) -> String {
 }
 
 /// What sets a node apart from others, a few words each.
-fn states(view: &View, actor: &Actor) -> Vec<String> {
+fn states(view: &View, actor: &Actor, lag: u64) -> Vec<String> {
     let (condition, all_seen) = (actor.condition, view.ui.through.is_none());
     let doubts = present_doubts(view, actor);
-    let lag = view.present.lags().get(actor.id.index()).copied();
-    let lag = lag.filter(|_| all_seen).unwrap_or(0);
-    let by = t!("{lag} behind", lag);
-    let suspected = t!("suspected by {doubts}", doubts);
+    let lag = if all_seen { lag } else { 0 };
+    let by = (lag > 0).then(|| t!("{lag} behind", lag));
+    let suspected = (doubts > 0).then(|| t!("suspected by {doubts}", doubts));
     let all = [
         (!condition.up, t!("crashed")),
         (!condition.honest && all_seen, t!("traitor")),
         (condition.faces > 1 && all_seen, t!("two-faced")),
         (condition.slow > 0, t!("slowed")),
-        (doubts > 0, suspected.as_str()),
+        (doubts > 0, suspected.as_deref().unwrap_or_default()),
         (condition.silent, t!("silent")),
         (condition.stale, t!("restarted with old state")),
         (actor.sketch.behind && lag == 0, t!("behind")),
-        (lag > 0, by.as_str()),
+        (lag > 0, by.as_deref().unwrap_or_default()),
     ];
     let said = all.iter().filter(|(on, _)| *on);
     said.map(|(_, says)| (*says).to_owned()).collect()

@@ -54,7 +54,7 @@ pub fn side(room: &Room, lesson: Option<Html>) -> Html {
     let (panels, titles): (Vec<Panel>, Vec<&str>) = all.unzip();
     let open = panels.iter().position(|panel| *panel == ui.panel);
     let open = open.unwrap_or(0);
-    let Some(panel) = panels.get(open).copied() else {
+    let Some(panel) = panels.get(open).copied().filter(|_| !ui.sideless) else {
         return html! { <aside class="side" hidden=true></aside> };
     };
     let pane = match panel {

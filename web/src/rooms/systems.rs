@@ -27,7 +27,7 @@ pub fn Systems(room: &Room) -> Html {
     html! {
         <dialog ref={dialog} class="systems" aria-labelledby="systems-title" onclose={room.on::<Event>(Look::Show(None))}>
             <h2 id="systems-title" tabindex="-1">{ t!("Choose a system") }</h2>
-            <div class="cards">{ for LISTED.iter().map(|listed| card(room, listed)) }</div>
+            <div class="cards">{ for LISTED.iter().filter(|_| open).map(|listed| card(room, listed)) }</div>
             <p class="end">
                 <button type="button" class="button" onclick={take_the_course(room)}>{ t!("Take the course") }</button>{ " " }
                 <button type="button" class="button" onclick={room.on(Look::Show(None))}>{ t!("Close") }</button>

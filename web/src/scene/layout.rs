@@ -79,10 +79,13 @@ const CORNERS: (f32, f32) = (34.0, 26.0);
 /// How much larger than usual the picture is on a stage of this size; many nodes leave it no room to grow.
 #[must_use]
 pub fn zoom(size: (f32, f32), cast: &Cast) -> f32 {
+    let stage = (size.0 / USUAL.0).min(size.1 / USUAL.1);
+    if stage <= 1.0 {
+        return 1.0;
+    }
     let many = standing(cast);
     let (rx, ry) = reach(size, many, beside(size.0, 1));
     let nodes = radius(even_turns(rx, ry, many).1, many) / LARGEST;
-    let stage = (size.0 / USUAL.0).min(size.1 / USUAL.1);
     stage.min(nodes).clamp(1.0, GROWN)
 }
 
@@ -268,9 +271,11 @@ fn even_turns(rx: f32, ry: f32, count: usize) -> (Vec<f32>, f32) {
         let (x, y) = on_circle(piece as f32 / PIECES as f32, 1.0);
         at(x * rx, y * ry)
     };
-    let mut along = vec![0.0; PIECES + 1];
+    let (mut along, mut last) = (vec![0.0; PIECES + 1], point(0));
     for piece in 1..=PIECES {
-        along[piece] = along[piece - 1] + point(piece - 1).distance(point(piece));
+        let next = point(piece);
+        along[piece] = along[piece - 1] + last.distance(next);
+        last = next;
     }
     let length = along[PIECES];
     let turns = (0..count).map(|index| {

@@ -7,11 +7,14 @@ use crate::page::view::View;
 use crate::run::marks::Tick;
 use quorumscope_core::t;
 use quorumscope_core::time::Time;
+use std::rc::Rc;
 use web_sys::{HtmlInputElement, PointerEvent};
 use yew::prelude::*;
 
 /// How many places it has.
 const PLACES: f64 = 10_000.0;
+/// Among more marks than this, answers stand below the track: they would hide it.
+const CROWD: usize = 80;
 /// Half the thumb, in pixels: it stays within the slider, and so does the track.
 pub(super) const THUMB: f64 = 8.0;
 
@@ -43,10 +46,6 @@ pub(super) fn scrubber(room: &Room, orders: Html) -> Html {
         let style = format!("x:{};width:calc({:.5} * (100% - 16px))", x(from), to - from);
         html! { <rect {class} {style} y="16" height="4" rx="2" /> }
     };
-    let tick = |(index, (at, class)): (usize, Tick)| {
-        let style = format!("transform:translateX({})", x(part(at)));
-        html! { <path key={index.to_string()} class={classes!("tick", class)} {style} d={tick_shape(class)} /> }
-    };
     let (from, to) = view.ui.round;
     let (from, to, off) = (
         from.map_or(0.0, part),
@@ -58,13 +57,45 @@ pub(super) fn scrubber(room: &Room, orders: Html) -> Html {
             <svg aria-hidden="true">
                 { span("track", 0.0, 1.0) }
                 { span("gone", 0.0, now) }
-                <g>{ for view.ticks.iter().filter(|_| view.ui.through.is_none()).copied().enumerate().map(tick) }</g>
                 <rect class="round" hidden={off} style={format!("x:{};width:calc({:.5} * (100% - 16px))", x(from), to - from)} y="5" height="26" rx="3" />
             </svg>
+            if view.ui.through.is_none() { <Ticks ticks={view.ticks.clone()} {whole} /> }
             <input type="range" min="0" max={PLACES.to_string()} step="1" aria-label={t!("Instant")} aria-valuetext={view.present.now.to_string()}
                 value={(now * PLACES).round().to_string()} {oninput} {onpointermove} onpointerleave={leave} />
             { orders }
         </div>
+    }
+}
+
+#[derive(Properties, PartialEq)]
+struct Marked {
+    ticks: Rc<[Tick]>,
+    whole: f64,
+}
+
+/// The marks stay as they are while the instant moves. Answers come in hundreds, and are one path.
+#[component]
+fn Ticks(Marked { ticks, whole }: &Marked) -> Html {
+    let (mut answers, mut others) = (String::new(), Vec::new());
+    let stroke = if ticks.len() > CROWD { "24v3" } else { "10v16" };
+    for &(at, class) in ticks.iter() {
+        let part = (at.0 as f64 / whole).min(1.0);
+        if class == "answer" {
+            answers += &format!("M{} {stroke}", (part * PLACES).round() as u32);
+        } else {
+            let style = format!("transform:translateX({})", x(part));
+            others.push(
+                html! { <path class={classes!("tick", class)} {style} d={tick_shape(class)} /> },
+            );
+        }
+    }
+    html! {
+        <>
+            <svg class="stretched" aria-hidden="true" viewBox={format!("0 0 {PLACES} 36")} preserveAspectRatio="none">
+                if !answers.is_empty() { <path class="tick answer" d={answers} /> }
+            </svg>
+            <svg aria-hidden="true">{ for others }</svg>
+        </>
     }
 }
 

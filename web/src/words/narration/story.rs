@@ -109,6 +109,10 @@ impl<'a> Story<'a> {
         let mut groups: Vec<Group<'a>> = Vec::new();
         let mut open: BTreeMap<Key, usize> = BTreeMap::new();
         for event in events.take(self.depth) {
+            // Among many nodes nearly all events are arrivals.
+            if matches!(event.what, What::Delivered(_)) && self.level != Level::Paper {
+                continue;
+            }
             let goes_on = |group: &Group<'_>| self.near(group, event) || self.beside(group, event);
             if groups.len() >= most && !groups.last().is_some_and(goes_on) {
                 break;
