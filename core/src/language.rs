@@ -4,6 +4,9 @@
 //! [`t`] is the text in the language that is spoken. A program that speaks English has no
 //! catalogue, and says what stands in its code. The macro [`t!`](crate::t!) does the same with values.
 
+mod encode;
+
+pub use encode::{catalogue, digest};
 use std::cell::RefCell;
 
 /// The bytes of a number in a catalogue.
@@ -98,34 +101,6 @@ impl Catalogue {
 fn number(bytes: &[u8], place: usize) -> Option<u32> {
     let bytes = bytes.get(place * WIDTH..)?.first_chunk()?;
     Some(u32::from_le_bytes(*bytes))
-}
-
-/// By what a catalogue knows an English text: FNV-1a, 32 bits.
-#[must_use]
-pub fn digest(english: &str) -> u32 {
-    let mix = |digest: u32, byte: u8| (digest ^ u32::from(byte)).wrapping_mul(0x0100_0193);
-    english.bytes().fold(0x811c_9dc5, mix)
-}
-
-/// A catalogue as [`speak`] takes it, of pairs of English and what it is in another language.
-///
-/// # Errors
-/// Names two English texts that cannot be told apart.
-pub fn catalogue(pairs: &[(&str, &str)]) -> Result<Vec<u8>, String> {
-    let mut sorted: Vec<_> = pairs.iter().map(|pair| (digest(pair.0), pair)).collect();
-    sorted.sort_unstable_by_key(|(key, _)| *key);
-    let twice = sorted.windows(2).find(|two| two[0].0 == two[1].0);
-    if let Some([(_, (one, _)), (_, (other, _))]) = twice {
-        return Err(format!("{one:?} and {other:?} have one digest"));
-    }
-    let (mut keys, mut ends, mut texts) = (Vec::new(), Vec::new(), String::new());
-    for (key, (_, text)) in sorted {
-        texts.push_str(text);
-        keys.extend(key.to_le_bytes());
-        ends.extend((texts.len() as u32).to_le_bytes());
-    }
-    let count = (pairs.len() as u32).to_le_bytes();
-    Ok([&count, keys.as_slice(), &ends, texts.as_bytes()].concat())
 }
 
 /// From now on a language is spoken on this thread, as far as this catalogue knows it; one of the

@@ -93,8 +93,8 @@ macro_rules! list {
             presets: &names_of::<{ $system::SYSTEM.presets.len() }>($system::SYSTEM.presets),
         }),*];
 
-        #[cfg(feature = "every-system")]
-        const BUILT_IN: &[System] = &[$($system::SYSTEM),*];
+        /// Every system of the core. Using this constant links all of them into the program.
+        pub const ALL: &[System] = &[$($system::SYSTEM),*];
     };
 }
 
@@ -114,6 +114,9 @@ list! {
 
 /// The system of a scenario that names none, with its prepared runs.
 pub const FIRST: System = pbft::SYSTEM;
+
+#[cfg(feature = "every-system")]
+const BUILT_IN: &[System] = ALL;
 
 /// The first alone, and its prepared runs are added when they are wanted.
 #[cfg(not(feature = "every-system"))]

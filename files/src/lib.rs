@@ -15,8 +15,15 @@ pub mod text;
 use qrcodegen::{QrCode, QrCodeEcc};
 use quorumscope_core::recorded;
 use quorumscope_core::scenario::Scenario;
+use quorumscope_core::systems;
 use std::fmt::Write;
 use wasm_bindgen::prelude::wasm_bindgen;
+
+/// Registers every system when the module loads: a file can hold a run of any of them.
+#[wasm_bindgen(start)]
+fn register_systems() {
+    systems::ALL.iter().copied().for_each(systems::add);
+}
 
 /// Reads a scenario or a recorded run, which it holds against its replay.
 ///

@@ -80,7 +80,8 @@ pub enum Learn {
     Word(Rc<str>),
     /// Takes up what a code says was done.
     Bring(Rc<str>),
-    /// Fetches all chapters: codes may hold runs of any.
+    /// Does nothing.
+    #[deprecated(note = "all chapters load with the course")]
     Gather,
     /// Forgets all that was done.
     Forget,

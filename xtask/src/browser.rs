@@ -1,12 +1,12 @@
 //! The real browsers: finds or gets a Chromium and a Firefox, and runs what lives in `tests/browser/`.
 
-use crate::module::Care;
+use crate::module::Profile;
 use crate::{page, project, release, tools};
 use anyhow::{Result, ensure};
 use xshell::{Cmd, Shell, cmd};
 
 /// A browser, and how it is had.
-struct Browser {
+pub(crate) struct Browser {
     name: &'static str,
     /// Starts it and ends it again; a fetched one may lack the system's libraries.
     starts: &'static str,
@@ -17,7 +17,7 @@ struct Browser {
     missing: &'static str,
 }
 
-const CHROMIUM: Browser = Browser {
+pub(crate) const CHROMIUM: Browser = Browser {
     name: "Chromium",
     starts: "import('./tests/browser/chromium.mjs').then((own) => own.theBrowser().then(() => own.closeAll()))",
     fetch: &["node_modules/playwright-core/cli.js", "install", "chromium"],
@@ -30,7 +30,7 @@ const CHROMIUM: Browser = Browser {
         or `winget install Google.Chrome`",
 };
 
-const FIREFOX: Browser = Browser {
+pub(crate) const FIREFOX: Browser = Browser {
     name: "Firefox",
     starts: "import('./tests/browser/firefox.mjs').then((own) => own.theFirefox().then(() => own.close()))",
     fetch: &[
@@ -49,26 +49,43 @@ const FIREFOX: Browser = Browser {
 /// Where fetched browsers are.
 const BROWSERS: &str = ".tools/browsers";
 
-/// Runs every test of `tests/browser/`.
-pub(crate) fn tests() -> Result<()> {
-    ready()?;
+/// The test files of the quick tier.
+const QUICK: [&str; 3] = ["core.test.mjs", "course.test.mjs", "smoke.test.mjs"];
+/// The test file that `trunk::test` runs.
+pub(crate) const TRUNK: &str = "trunk.test.mjs";
+
+/// Runs the browser tests of the quick tier, on the page that is shipped.
+pub(crate) fn quick_tests() -> Result<()> {
+    CHROMIUM.get()?;
+    page::fresh()?;
+    run(&QUICK)
+}
+
+/// Runs every other test file, so that a new one belongs to a tier without being listed.
+pub(crate) fn slow_tests() -> Result<()> {
+    CHROMIUM.get()?;
+    FIREFOX.get()?;
     page::fresh()?;
     release::for_tests()?;
-    page::core_for_node(Care::Plain)?;
-    let shell = project::shell()?;
-    let mut files = shell.read_dir("tests/browser")?;
-    files.retain(|file| file.to_string_lossy().ends_with(".test.mjs"));
+    page::core_for_node(Profile::Draft)?;
+    let files = project::shell()?.read_dir("tests/browser")?;
+    let names = files.iter().filter_map(|file| file.file_name()?.to_str());
+    let slow = |name: &&str| name.ends_with(".test.mjs") && !QUICK.contains(name) && *name != TRUNK;
+    run(&names.filter(slow).collect::<Vec<_>>())
+}
+
+/// Runs these files of `tests/browser/`.
+pub(crate) fn run(files: &[&str]) -> Result<()> {
     // Two files at a time: a browser mostly waits, and one alone would leave a core idle.
-    node(&shell)
+    node(&project::shell()?)
         .args(["--test", "--test-concurrency=2", "--test-reporter=spec"])
-        .args(files)
+        .args(files.iter().map(|file| format!("tests/browser/{file}")))
         .run()?;
     Ok(())
 }
 
 /// Takes the screenshots.
 pub(crate) fn gallery() -> Result<()> {
-    tools::npm_packages()?;
     CHROMIUM.get()?;
     page::fresh()?;
     node(&project::shell()?)
@@ -101,18 +118,11 @@ pub(crate) fn released() -> Result<()> {
 /// Measures the core, native and then in wasm.
 pub(crate) fn bench(rest: &[String]) -> Result<()> {
     let shell = project::shell()?;
-    cmd!(shell, "cargo bench --package quorumscope-core {rest...}").run()?;
-    page::core_for_node(Care::Full)?;
+    cmd!(shell, "cargo bench --package quorumscope-benches {rest...}").run()?;
+    page::core_for_node(Profile::Release)?;
     CHROMIUM.get()?;
     node(&shell).arg("tests/browser/speed.mjs").run()?;
     Ok(())
-}
-
-/// Makes sure that there are browsers to drive.
-pub(crate) fn ready() -> Result<()> {
-    tools::npm_packages()?;
-    CHROMIUM.get()?;
-    FIREFOX.get()
 }
 
 impl Browser {
@@ -123,7 +133,8 @@ impl Browser {
     }
 
     /// Makes sure that it is here.
-    fn get(&self) -> Result<()> {
+    pub(crate) fn get(&self) -> Result<()> {
+        tools::npm_packages()?;
         let shell = project::shell()?;
         if self.there(&shell) {
             return Ok(());
@@ -140,17 +151,15 @@ impl Browser {
     }
 }
 
-/// Debian's way, as root or where sudo asks nothing.
+/// Installs Debian packages, but only for root: these tools never raise their own privileges.
 fn by_package_manager(shell: &Shell, packages: &[&str]) -> Result<()> {
     let root = cmd!(shell, "id -u").quiet().read()? == "0";
-    let sudo: &[&str] = if root { &[] } else { &["sudo", "-n"] };
+    ensure!(root, "only root can install packages");
     let install = [&["install", "-y"][..], packages].concat();
     for words in [&["update"][..], &install] {
-        cmd!(
-            shell,
-            "env DEBIAN_FRONTEND=noninteractive {sudo...} apt-get --quiet {words...}"
-        )
-        .run()?;
+        cmd!(shell, "apt-get --quiet {words...}")
+            .env("DEBIAN_FRONTEND", "noninteractive")
+            .run()?;
     }
     Ok(())
 }

@@ -1,6 +1,8 @@
 //! What the README's commands call: `cargo xtask serve | build | test | setup | …`.
 
 mod browser;
+mod compatibility;
+mod imports;
 mod module;
 mod page;
 mod policy;
@@ -11,14 +13,15 @@ mod site;
 mod split;
 mod steps;
 mod tools;
-mod trim;
+mod trunk;
+mod watch;
 mod weight;
 mod words;
 
 use anyhow::{Result, ensure};
 use clap::builder::PossibleValuesParser;
 use clap::{Parser, Subcommand};
-use module::Care;
+use module::Profile;
 use std::process::ExitCode;
 use xshell::cmd;
 
@@ -44,15 +47,21 @@ enum Task {
         /// The port; the first free one from 8080 on if left out
         #[arg(long)]
         port: Option<u16>,
+        /// Serve a draft build; rebuild it and reload the browser when a source changes
+        #[arg(long)]
+        watch: bool,
     },
     /// Build the page into dist/, ready for any static host
     Build {
         /// Only the one file target/echo.html, a draft with the second system of the tests
         #[arg(long)]
         echo: bool,
-        /// In seconds and not made small, for a look at what was changed
+        /// Build incrementally, without optimizing for size
         #[arg(long, conflicts_with = "echo")]
         draft: bool,
+        /// Where the site will be: adds a preview page with a picture for each preset
+        #[arg(long, value_parser = url, conflicts_with_all = ["echo", "draft"])]
+        url: Option<String>,
     },
     /// Put what people download into release/: a site, one file, sums
     Release {
@@ -60,11 +69,17 @@ enum Task {
         #[arg(long, value_parser = url)]
         url: Option<String>,
     },
-    /// Run all checks, or one
+    /// Run the quick tier of checks, the slow tier, or one step
     Test {
         #[arg(value_parser = PossibleValuesParser::new(steps::names()))]
         step: Option<String>,
+        /// Run the slow tier instead of the quick one
+        #[arg(long, conflicts_with = "step")]
+        slow: bool,
     },
+    /// Complete a page that Trunk has built; Trunk.toml runs this
+    #[command(hide = true)]
+    TrunkHook,
     /// Get the tools that the others need, into this folder only
     Setup,
     /// Bring the files of other languages up to what the page says
@@ -99,12 +114,14 @@ fn main() -> ExitCode {
 
 fn perform(task: Task) -> Result<()> {
     match task {
-        Task::Serve { port } => page::fresh().and_then(|()| serve::serve(port)),
+        Task::Serve { port, watch } => serve::serve(port, watch),
         Task::Build { echo: true, .. } => release::with_echo(),
-        Task::Build { draft: true, .. } => page::build(Care::Draft),
-        Task::Build { .. } => page::build(Care::Full),
+        Task::Build { draft: true, .. } => page::build(Profile::Draft),
+        Task::Build { url: Some(url), .. } => release::site_with_previews(Some(&url)).map(drop),
+        Task::Build { .. } => page::build(Profile::Release),
         Task::Release { url } => release::release(url.as_deref()),
-        Task::Test { step } => steps::test(step.as_deref()),
+        Task::Test { step, slow } => steps::test(step.as_deref(), slow),
+        Task::TrunkHook => page::complete_for_trunk(),
         Task::Setup => tools::all(),
         Task::Words => words::update(),
         Task::Gallery => browser::gallery(),
@@ -152,8 +169,20 @@ mod tests {
 
     #[test]
     fn a_step_is_known_by_name() {
-        assert!(matches!(read("test"), Some(Task::Test { step: None })));
-        assert!(matches!(read("test fmt"), Some(Task::Test { step: Some(step) }) if step == "fmt"));
+        assert!(matches!(
+            read("test"),
+            Some(Task::Test {
+                step: None,
+                slow: false
+            })
+        ));
+        assert!(
+            matches!(read("test fmt"), Some(Task::Test { step: Some(step), .. }) if step == "fmt")
+        );
+        assert!(matches!(
+            read("test --slow"),
+            Some(Task::Test { slow: true, .. })
+        ));
         assert!(read("test nonsense").is_none());
     }
 

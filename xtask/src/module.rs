@@ -1,12 +1,14 @@
 //! Wasm modules for the page: from what cargo builds to what a browser loads.
 
-use crate::{project, tools, trim};
-use anyhow::Result;
+use crate::{imports, project, tools};
+use anyhow::{Result, ensure};
 use rayon::prelude::*;
 use std::fs;
 use std::path::{Path, PathBuf};
 use wasm_bindgen_cli_support::Bindgen;
 use xshell::cmd;
+
+const PAGE_PACKAGES: &str = "-p quorumscope-web -p quorumscope-files";
 
 /// How scripts reach a module.
 #[derive(Clone, Copy)]
@@ -17,80 +19,84 @@ pub(crate) enum Glue<'a> {
     Global(&'a str),
 }
 
-/// How much work a build puts into making modules small.
+/// How a module is compiled.
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub(crate) enum Care {
-    /// None: it is there in seconds, for a look at what was changed.
+pub(crate) enum Profile {
+    /// Incremental, without LTO or binaryen: for development, and for wasm that only tests load.
     Draft,
-    /// Compiled with the profile of the release, and not made small: tests that have built the
-    /// release need not compile everything once more.
-    Plain,
-    /// All there is, for those who load it.
-    Full,
+    /// Optimized for size: what visitors load.
+    Release,
 }
 
-impl Care {
-    /// The profile of `Cargo.toml`.
-    fn profile(self) -> &'static str {
+impl Profile {
+    /// Its name in `Cargo.toml`.
+    fn name(self) -> &'static str {
         match self {
             Self::Draft => "draft",
-            Self::Plain | Self::Full => "page",
+            Self::Release => "page",
         }
+    }
+
+    /// The path of a module that cargo built with this profile.
+    fn output(self, file: &str) -> PathBuf {
+        let folder = project::target().join(tools::WASM).join(self.name());
+        folder.join(file)
     }
 }
 
-/// The page's own module in one piece, as cargo leaves it, with these features besides.
-pub(crate) fn page(features: &[&str], care: Care) -> Result<PathBuf> {
-    let asked: Vec<&str> = features
-        .iter()
-        .flat_map(|name| ["--features", *name])
-        .collect();
-    cargo(
-        "quorumscope-web",
-        care.profile(),
-        "quorumscope-web.wasm",
-        &asked,
-    )
+/// Which variant of the page is compiled.
+#[derive(Clone, Copy)]
+pub(crate) enum Variant {
+    /// With split points, so that its parts load on demand.
+    Split,
+    /// One module with every system.
+    Whole,
+    /// As `Whole`, plus the Echo system of the tests.
+    WithEcho,
 }
 
-/// The page's own module with marks where it is to be split.
-pub(crate) fn parted(care: Care) -> Result<PathBuf> {
-    cargo(
-        "quorumscope-web",
-        care.profile(),
-        "quorumscope-web.wasm",
-        &["--no-default-features", "--features", "split"],
-    )
+/// The page's two modules as cargo leaves them.
+pub(crate) struct Modules {
+    pub(crate) page: PathBuf,
+    /// Exports and imports.
+    pub(crate) files: PathBuf,
 }
 
-/// The module that writes files, as cargo leaves it.
-pub(crate) fn files(care: Care) -> Result<PathBuf> {
-    cargo(
-        "quorumscope-files",
-        care.profile(),
-        "quorumscope_files.wasm",
-        &[],
-    )
+/// Compiles both modules in one call, so that they share one build of the core.
+pub(crate) fn page(variant: Variant, profile: Profile) -> Result<Modules> {
+    let features = match variant {
+        Variant::Split => "--no-default-features --features quorumscope-web/split",
+        Variant::Whole => "",
+        Variant::WithEcho => "--features quorumscope-web/echo",
+    };
+    cargo(&format!("{PAGE_PACKAGES} {features}"), profile)?;
+    Ok(Modules {
+        page: profile.output("quorumscope-web.wasm"),
+        files: profile.output("quorumscope_files.wasm"),
+    })
 }
 
-/// The core alone, as cargo leaves it: compiled as it is for the page.
-pub(crate) fn core(care: Care) -> Result<PathBuf> {
-    cargo(
-        "quorumscope-in-wasm",
-        care.profile(),
-        "quorumscope_in_wasm.wasm",
-        &[],
-    )
+/// Compiles the core alone, for Node.
+pub(crate) fn core(profile: Profile) -> Result<PathBuf> {
+    // Naming the draft page's packages selects its features, so its build of the core is reused.
+    let beside = match profile {
+        Profile::Draft => format!("{PAGE_PACKAGES} --lib --features quorumscope-web/echo"),
+        Profile::Release => String::new(),
+    };
+    cargo(&format!("-p quorumscope-in-wasm {beside}"), profile)?;
+    Ok(profile.output("quorumscope_in_wasm.wasm"))
 }
 
-fn cargo(package: &str, profile: &str, file: &str, features: &[&str]) -> Result<PathBuf> {
-    let (shell, wasm) = (project::shell()?, tools::WASM);
+fn cargo(selection: &str, profile: Profile) -> Result<()> {
+    tools::wasm_target()?;
+    let (shell, wasm, profile) = (project::shell()?, tools::WASM, profile.name());
+    let selection = selection.split_whitespace();
     cmd!(
         shell,
-        "cargo build --locked --target {wasm} --package {package} --profile {profile} {features...}"
+        "cargo build --locked --target {wasm} --profile {profile} {selection...}"
     )
     .run()?;
-    Ok(project::target().join(wasm).join(profile).join(file))
+    Ok(())
 }
 
 /// Makes `name.js` and a small `name_bg.wasm` in `folder`.
@@ -99,7 +105,7 @@ pub(crate) fn bind(
     glue: Glue<'_>,
     name: &str,
     folder: &Path,
-    care: Care,
+    profile: Profile,
 ) -> Result<()> {
     let mut bindgen = Bindgen::new();
     match glue {
@@ -113,21 +119,18 @@ pub(crate) fn bind(
         .typescript(false);
     bindgen.omit_default_module_path(false);
     let mut output = bindgen.input_path(wasm).out_name(name).generate_output()?;
-    trim::null_elements(output.wasm_mut());
-    let names = trim::import_names(output.wasm_mut());
+    let names = imports::shorten(output.wasm_mut());
     output.emit(folder)?;
     let script = folder.join(format!("{name}.js"));
-    fs::write(
-        &script,
-        trim::renamed(fs::read_to_string(&script)?, &names)?,
-    )?;
+    let renamed = imports::renamed(fs::read_to_string(&script)?, &names)?;
+    fs::write(&script, renamed)?;
     let bound = folder.join(format!("{name}_bg.wasm"));
-    shrink(&[(bound.clone(), bound)], care)
+    shrink(&[(bound.clone(), bound)], profile)
 }
 
-/// Makes modules small, if that much care is taken: each from one file into another.
-pub(crate) fn shrink(files: &[(PathBuf, PathBuf)], care: Care) -> Result<()> {
-    if care != Care::Full {
+/// Runs binaryen on each module, from one file into another; a draft is only copied.
+pub(crate) fn shrink(files: &[(PathBuf, PathBuf)], profile: Profile) -> Result<()> {
+    if profile != Profile::Release {
         for (from, to) in files.iter().filter(|(from, to)| from != to) {
             fs::copy(from, to)?;
         }
@@ -142,7 +145,11 @@ pub(crate) fn shrink(files: &[(PathBuf, PathBuf)], care: Care) -> Result<()> {
         let own = files.iter().skip(hand).step_by(hands);
         let own = own.map(|(from, to)| format!("{}\t{}\n", from.display(), to.display()));
         let (shell, own) = (project::shell()?, own.collect::<String>());
-        cmd!(shell, "node xtask/src/shrink.mjs").stdin(own).run()?;
+        // Binaryen warns hundreds of times about debug names, which it then strips.
+        let binaryen = cmd!(shell, "node xtask/src/shrink.mjs").stdin(own);
+        let done = binaryen.ignore_status().output()?;
+        let said = String::from_utf8_lossy(&done.stderr);
+        ensure!(done.status.success(), "binaryen failed: {said}");
         Ok(())
     })
 }

@@ -17,11 +17,21 @@ pub(crate) fn shell() -> Result<Shell> {
     Ok(shell)
 }
 
-/// What our own command line says, as `cargo test` builds it.
+/// The packages of the quick tier. Cargo unifies features over the packages that a call names, so
+/// every call that should reuse the tests' build names these. `tests/browser/native.mjs` does too.
+pub(crate) const QUICK: [&str; 4] = [
+    "--workspace",
+    "--exclude=xtask",
+    "--exclude=quorumscope-benches",
+    "--exclude=quorumscope-differential",
+];
+
+/// The output of our command line, as `cargo test` builds it.
 pub(crate) fn quorumscope(words: &[&str]) -> Result<String> {
     let shell = shell()?;
-    let profile = "--workspace --exclude xtask --profile test".split(' ');
-    cmd!(shell, "cargo build --quiet {profile...} --bin quorumscope").run()?;
+    // An example among the targets enables the features of dev-dependencies, as a test does.
+    let targets = ["--bin=quorumscope", "--example=report"];
+    cmd!(shell, "cargo build --profile test {QUICK...} {targets...}").run()?;
     let program = target().join("debug/quorumscope");
     Ok(cmd!(shell, "{program} {words...}").read()?)
 }

@@ -12,8 +12,8 @@ mod previews;
 mod scorm;
 mod single;
 
-use crate::module::Care;
-use crate::{browser, page, project};
+use crate::module::{Profile, Variant};
+use crate::{browser, page, project, site, words};
 use anyhow::{Context, Result};
 use sha2::{Digest, Sha256};
 use std::fs;
@@ -23,10 +23,16 @@ const FEW: usize = 2;
 
 /// Builds everything that is released, and tries it where there is a browser.
 pub(crate) fn release(url: Option<&str>) -> Result<()> {
-    page::build(Care::Full)?;
-    let seen = previews::write(url, usize::MAX)?;
+    words::check_complete()?;
+    let seen = site_with_previews(url)?;
     pack(url)?;
     if seen { browser::released() } else { Ok(()) }
+}
+
+/// Builds the page with a preview page for each preset; false if there is no browser for pictures.
+pub(crate) fn site_with_previews(url: Option<&str>) -> Result<bool> {
+    page::fresh()?;
+    previews::write(url, usize::MAX)
 }
 
 /// What the tests of the page look at beside it: the one file, and a few previews.
@@ -37,31 +43,31 @@ pub(crate) fn for_tests() -> Result<()> {
 
 /// Packs the built page, which is also at `url`.
 fn pack(url: Option<&str>) -> Result<()> {
-    let folder = project::release();
-    fs::create_dir_all(&folder)?;
-    let page = single::page(&[], url, Care::Full)?;
+    let page = single::page(Variant::Whole, url, Profile::Release)?;
     let mut files = scorm::packages(&page)?;
-    files.push(("site.zip", archive::zip(&project::dist())?));
-    files.push(("quorumscope.html", page.into_bytes()));
+    files.push(("site.zip".into(), archive::zip(&project::dist())?));
+    files.push(("quorumscope.html".into(), page.into_bytes()));
     let mut sums = String::new();
     for (name, bytes) in &files {
-        write(name, bytes)?;
         sums.push_str(&line(name, bytes));
         println!("release/{name}: {} kB", bytes.len() / 1000);
     }
-    write("SHA256SUMS", sums.as_bytes())
+    files.push(("SHA256SUMS".into(), sums.into_bytes()));
+    // Everything in the folder is published, so nothing may be left from an earlier build.
+    let folder = project::release();
+    let _ = fs::remove_dir_all(&folder);
+    fs::create_dir_all(&folder)?;
+    site::save(&files, &folder)
 }
 
 /// The page as one file, with the tests' second system in it.
 pub(crate) fn with_echo() -> Result<()> {
     let file = project::target().join("echo.html");
-    fs::write(&file, single::page(&["echo"], None, Care::Plain)?)
-        .with_context(|| file.display().to_string())
-}
-
-fn write(name: &str, bytes: &[u8]) -> Result<()> {
-    let file = project::release().join(name);
-    fs::write(&file, bytes).with_context(|| file.display().to_string())
+    fs::write(
+        &file,
+        single::page(Variant::WithEcho, None, Profile::Draft)?,
+    )
+    .with_context(|| file.display().to_string())
 }
 
 /// A line as `sha256sum` writes and checks it.

@@ -1,9 +1,10 @@
 //! A small server of static files, for looking at `dist/` on this machine.
 
-use crate::project;
+use crate::watch::Watch;
+use crate::{page, project};
 use anyhow::{Result, anyhow};
 use percent_encoding::percent_decode_str;
-use std::fs::File;
+use std::fs;
 use std::net::Ipv4Addr;
 use std::path::{Component, Path, PathBuf};
 use std::thread;
@@ -14,9 +15,14 @@ const TRIES: u16 = 50;
 /// Visitors who are served at the same time.
 const THREADS: usize = 4;
 
-/// Serves `dist/` until stopped.
-pub(crate) fn serve(port: Option<u16>) -> Result<()> {
+/// Builds the page and serves `dist/` until stopped; with `watch`, rebuilds it after each change.
+pub(crate) fn serve(port: Option<u16>, watch: bool) -> Result<()> {
+    // A port that is taken is reported before the build, not minutes later.
     let server = listen(port)?;
+    let watch = match watch {
+        true => Some(Watch::start()?),
+        false => page::fresh().map(|()| None)?,
+    };
     let port = server
         .server_addr()
         .to_ip()
@@ -27,9 +33,12 @@ pub(crate) fn serve(port: Option<u16>) -> Result<()> {
             scope.spawn(|| {
                 for request in server.incoming_requests() {
                     // A visitor who hangs up early is no matter of ours.
-                    let _ = answer(request);
+                    let _ = answer(request, watch.as_ref());
                 }
             });
+        }
+        if let Some(watch) = &watch {
+            watch.rebuild_on_change();
         }
     });
     Ok(())
@@ -48,16 +57,19 @@ fn listen(port: Option<u16>) -> Result<Server> {
     free.ok_or_else(|| anyhow!("no free port from {USUAL_PORT} on; name one with --port"))
 }
 
-fn answer(request: Request) -> std::io::Result<()> {
+fn answer(request: Request, watch: Option<&Watch>) -> std::io::Result<()> {
     if !matches!(request.method(), Method::Get | Method::Head) {
         return request.respond(Response::empty(StatusCode(405)));
     }
-    let path = file(request.url()).map(|path| project::dist().join(path));
-    let opened = path.and_then(|path| Some((File::open(&path).ok()?, mime(&path))));
-    let Some((file, mime)) = opened else {
+    let found = file(request.url()).and_then(|path| {
+        let stored = || fs::read(project::dist().join(&path)).ok();
+        let body = watch.map_or_else(stored, |watch| watch.body(&path, stored))?;
+        Some((body, mime(&path)))
+    });
+    let Some((body, mime)) = found else {
         return request.respond(Response::from_string("no such file").with_status_code(404));
     };
-    let mut response = Response::from_file(file);
+    let mut response = Response::from_data(body);
     for header in [
         ["Content-Type", mime],
         ["Cache-Control", "no-cache"],

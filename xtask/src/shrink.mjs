@@ -4,7 +4,6 @@
 
 import { readFileSync, writeFileSync } from 'node:fs';
 import binaryen from 'binaryen';
-import { namedByLikeness } from './likeness.mjs';
 
 // What the command line calls -Oz.
 binaryen.setOptimizeLevel(2);
@@ -14,23 +13,11 @@ binaryen.setLowMemoryUnused(true);
 // Functions that are alike pack better than one that stands for all of them.
 binaryen.addPassToSkip('merge-similar-functions');
 
-// No first picture waits for a module of more bytes, and further rounds would take a minute.
-const LARGE = 500_000;
-
 for (const line of readFileSync(0, 'utf8').split('\n').filter(Boolean)) {
   const [from, to] = line.split('\t');
-  let module = binaryen.readBinary(readFileSync(from));
+  const module = binaryen.readBinary(readFileSync(from));
   module.optimize();
-  if (module.emitBinary().length < LARGE) {
-    // With the flow of control laid out anew, further rounds find a per cent more.
-    module.runPasses(['flatten', 'rereloop']);
-    module.optimize();
-    module.optimize();
-    const named = namedByLikeness(module.emitBinary(), module.getNumFunctions());
-    module.dispose();
-    module = binaryen.readBinary(named);
-  }
-  module.runPasses(['reorder-functions-by-name', 'strip-debug', 'strip-producers', 'strip-target-features']);
+  module.runPasses(['strip-debug', 'strip-producers', 'strip-target-features']);
   writeFileSync(to, module.emitBinary());
   module.dispose();
 }

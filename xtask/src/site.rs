@@ -74,10 +74,7 @@ pub(crate) fn write(parts: &Path, needs: &Needs) -> Result<()> {
     let dist = project::dist();
     let _ = fs::remove_dir_all(&dist);
     fs::create_dir_all(dist.join(folder))?;
-    for (name, bytes) in files {
-        fs::write(dist.join(name), bytes)?;
-    }
-    Ok(())
+    save(&files, &dist)
 }
 
 /// `index.html` as it stands in the project.
@@ -105,6 +102,15 @@ pub(crate) fn style(path: &str) -> Result<String> {
         "the style would end where it should not"
     );
     Ok(format!("<style>{style}</style>"))
+}
+
+/// Writes files into `folder`.
+pub(crate) fn save(files: &[File], folder: &Path) -> Result<()> {
+    for (name, bytes) in files {
+        let path = folder.join(name);
+        fs::write(&path, bytes).with_context(|| path.display().to_string())?;
+    }
+    Ok(())
 }
 
 /// Reads a file, which is known by its name from then on.

@@ -1,7 +1,7 @@
 //! Splits the page's module: what the first picture needs, and further parts,
 //! which the browser loads while the run already plays, or when one is wanted.
 
-use crate::module::{self, Care, Glue, shrink};
+use crate::module::{self, Glue, Profile, shrink};
 use crate::project;
 use anyhow::{Context, Result, anyhow, ensure};
 use std::collections::{BTreeMap, BTreeSet};
@@ -45,7 +45,7 @@ pub(crate) type Needs = BTreeMap<String, Vec<String>>;
 
 /// Puts the scripts and all parts of a page that cargo built into `folder`;
 /// a part is called after its mark in the source: `split_NAME.wasm`.
-pub(crate) fn split(built: &Path, folder: &Path, care: Care) -> Result<Needs> {
+pub(crate) fn split(built: &Path, folder: &Path, profile: Profile) -> Result<Needs> {
     let whole = fs::read(built)?;
     let scratch = project::target().join("split");
     let main = scratch.join("main.wasm");
@@ -62,8 +62,8 @@ pub(crate) fn split(built: &Path, folder: &Path, care: Care) -> Result<Needs> {
     };
     let parts: Vec<_> = split.split_modules.iter().map(into).collect();
     let (first, others) = rayon::join(
-        || module::bind(&main, Glue::Module, PAGE, folder, care),
-        || shrink(&parts, care),
+        || module::bind(&main, Glue::Module, PAGE, folder, profile),
+        || shrink(&parts, profile),
     );
     first.and(others)?;
     let text = fs::read_to_string(scratch.join(LINK))?;

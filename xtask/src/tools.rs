@@ -1,6 +1,6 @@
 //! Gets the tools that a build needs, into folders of the project's own.
 
-use crate::{browser, project};
+use crate::{browser, project, trunk};
 use anyhow::{Context, Result};
 use std::fs;
 use xshell::cmd;
@@ -9,18 +9,19 @@ use xshell::cmd;
 pub(crate) const WASM: &str = "wasm32-unknown-unknown";
 
 /// npm by the name that the system starts it by.
-const NPM: &str = if cfg!(windows) { "npm.cmd" } else { "npm" };
+pub(crate) const NPM: &str = if cfg!(windows) { "npm.cmd" } else { "npm" };
 
-/// Everything, for building and for testing.
-pub(crate) fn all() -> Result<()> {
-    for_build()?;
-    browser::ready()
+/// What the quick tier needs.
+pub(crate) fn quick() -> Result<()> {
+    wasm_target()?;
+    browser::CHROMIUM.get()
 }
 
-/// What building the page needs.
-pub(crate) fn for_build() -> Result<()> {
-    wasm_target()?;
-    npm_packages()
+/// What both tiers need.
+pub(crate) fn all() -> Result<()> {
+    quick()?;
+    browser::FIREFOX.get()?;
+    trunk::install()
 }
 
 /// The standard library for wasm, by rustup.
@@ -35,7 +36,7 @@ pub(crate) fn wasm_target() -> Result<()> {
     added.with_context(|| format!("Rust's {WASM} is missing, and getting it needs the network"))
 }
 
-/// wasm-opt, the browser's driver and the accessibility checker, as `package-lock.json` names them.
+/// Binaryen, the linters, the browser drivers and the accessibility checker, as `package-lock.json` names them.
 pub(crate) fn npm_packages() -> Result<()> {
     let shell = project::shell()?;
     let age = |file: &str| {

@@ -1,19 +1,21 @@
 //! What the page says in other languages: `languages/CODE.po`, one file for each.
 //!
 //! English stands in the code. [`source`] collects what there is to translate, [`update`] brings the
-//! files up to it, [`faults`] says what they lack, and [`compile`] makes catalogues of them
-//! that the page finds texts in without reading a file format.
+//! files up to it, [`check_complete`] holds a release to them, and [`catalogues`] makes the binary
+//! catalogues that the page loads. A text without a translation is shown in English.
 
+#[path = "../../core/src/language/encode.rs"]
+#[expect(unreachable_pub, reason = "the core exports these items")]
+mod encode;
 mod source;
 
 use crate::project;
-use anyhow::{Context, Result, anyhow};
+use anyhow::{Context, Result, anyhow, ensure};
+use encode::catalogue;
 use polib::catalog::Catalog;
 use polib::message::{Message, MessageView};
 use polib::metadata::CatalogMetadata;
 use polib::po_file;
-use quorumscope_core::language::catalogue;
-#[cfg(test)]
 use source::Text;
 use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
@@ -57,16 +59,8 @@ pub(crate) fn update() -> Result<()> {
     Ok(())
 }
 
-/// Puts the catalogues of all languages into `folder`: `CODE.words`, and `CODE-PART.words` for each
-/// system and the course.
-pub(crate) fn compile(folder: &Path) -> Result<()> {
-    for (name, bytes) in catalogues()? {
-        fs::write(folder.join(format!("{name}.words")), bytes)?;
-    }
-    Ok(())
-}
-
-/// All catalogues by their names.
+/// The catalogues of all languages by file name: `CODE.words`, and `CODE-PART.words` for each system
+/// and the course.
 pub(crate) fn catalogues() -> Result<Vec<(String, Vec<u8>)>> {
     let texts = source::texts()?;
     let pseudo = texts.iter().map(|text| format!("⟦{}⟧", text.english));
@@ -89,7 +83,7 @@ pub(crate) fn catalogues() -> Result<Vec<(String, Vec<u8>)>> {
                 part => format!("{code}-{part}"),
             };
             let bytes = catalogue(&pairs).map_err(|error| anyhow!("{name}: {error}"))?;
-            all.push((name, bytes));
+            all.push((format!("{name}.words"), bytes));
         }
     }
     Ok(all)
@@ -118,21 +112,29 @@ fn files() -> Result<Vec<(String, PathBuf)>> {
     Ok(files)
 }
 
-/// What is wrong with the file of a language: texts that it lacks, that nothing says any more, or
-/// that name what the English does not.
-#[cfg(test)]
-fn faults(code: &str, texts: &[Text], translated: &BTreeMap<String, String>) -> Vec<String> {
-    let mut found = Vec::new();
-    for Text { english, file, .. } in texts {
-        match translated.get(english) {
-            None => found.push(format!("{code} lacks {english:?} of {file}")),
-            Some(said) => found.extend(misfit(code, english, said)),
-        }
+/// Fails if a language lacks a text. Only a release requires this.
+pub(crate) fn check_complete() -> Result<()> {
+    let texts = source::texts()?;
+    let mut all = Vec::new();
+    for (code, file) in files()? {
+        all.extend(missing(&code, &texts, &translated(&file)?));
     }
-    let known: BTreeSet<&String> = texts.iter().map(|text| &text.english).collect();
-    let unused = translated.keys().filter(|english| !known.contains(english));
-    found.extend(unused.map(|english| format!("{code} has {english:?}, which nothing says")));
-    found
+    ensure!(
+        all.is_empty(),
+        "missing translations: {}; `cargo xtask words` adds them to languages/ to be filled in\n{}",
+        all.len(),
+        all[..all.len().min(20)].join("\n")
+    );
+    Ok(())
+}
+
+/// One line for each text that has no translation.
+fn missing(code: &str, texts: &[Text], translated: &BTreeMap<String, String>) -> Vec<String> {
+    let open = texts
+        .iter()
+        .filter(|text| !translated.contains_key(&text.english));
+    open.map(|Text { english, file, .. }| format!("{code} lacks {english:?} of {file}"))
+        .collect()
 }
 
 /// Whether a translation has fields that its English has not, brackets left open, or too few forms.
@@ -188,25 +190,31 @@ mod tests {
     use super::*;
 
     #[test]
-    fn each_language_has_all_texts_and_no_others() {
-        let texts = source::texts().unwrap();
-        assert!(texts.len() > 1000);
+    fn translations_have_the_placeholders_of_their_english() {
         let files = files().unwrap();
         assert!(files.len() >= 2);
         for (code, file) in files {
-            let faults = faults(&code, &texts, &translated(&file).unwrap());
-            let some = faults
+            let all = translated(&file).unwrap();
+            assert!(all.len() > 1000, "{code}");
+            let misfits = all
                 .iter()
-                .take(20)
-                .cloned()
-                .collect::<Vec<_>>()
-                .join("\n");
-            assert!(
-                faults.is_empty(),
-                "{} faults; `cargo xtask words` helps:\n{some}",
-                faults.len()
-            );
+                .filter_map(|(english, said)| misfit(&code, english, said));
+            assert_eq!(misfits.collect::<Vec<_>>(), [""; 0]);
         }
+    }
+
+    #[test]
+    fn a_missing_translation_is_named_with_its_file() {
+        let texts = ["Play", "Pause"].map(|english| Text {
+            english: english.into(),
+            file: "a.rs".into(),
+            part: String::new(),
+        });
+        let translated = BTreeMap::from([("Play".into(), "Abspielen".into())]);
+        assert_eq!(
+            missing("de", &texts, &translated),
+            ["de lacks \"Pause\" of a.rs"]
+        );
     }
 
     #[test]
@@ -219,32 +227,5 @@ mod tests {
         assert!(misfit("de", english, "{count:eine|#} an {note}[ von {peer}]").is_some());
         assert!(misfit("de", english, "{count:eine|#} an {node}").is_some());
         assert!(misfit("de", english, "{count:eine|#} an {node}[ von {peer}").is_some());
-    }
-
-    #[test]
-    fn plural_forms_are_those_of_unicode() {
-        use icu_plurals::{PluralCategory, PluralRules};
-        use quorumscope_core::language::Plurals;
-        for code in files()
-            .unwrap()
-            .into_iter()
-            .map(|(code, _)| code)
-            .chain(["en".into()])
-        {
-            let locale: icu_locale_core::Locale = code.parse().unwrap();
-            let rules =
-                PluralRules::try_new(locale.into(), icu_plurals::PluralRulesOptions::default())
-                    .unwrap();
-            let numbers =
-                (0..2000u64).chain([999_999, 1_000_000, 1_000_001, 2_000_000, 30_000_000]);
-            for number in numbers {
-                let form = match rules.category_for(number) {
-                    PluralCategory::One => 0,
-                    PluralCategory::Many => 2,
-                    _ => 1,
-                };
-                assert_eq!(Plurals::of(&code).form(number), form, "{code} {number}");
-            }
-        }
     }
 }

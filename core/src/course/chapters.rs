@@ -1,7 +1,7 @@
 //! The chapters, in the order of the course: one file and one line each.
 //!
-//! They are compiled in with the feature `every-system`; a page that fetches a chapter when it is opened
-//! adds it with [`add`], and until then knows of it what [`LISTED`] says.
+//! They are compiled in with the feature `every-system`; a page that loads the course on demand
+//! registers them with [`add`], and until then has only [`LISTED`].
 
 pub mod availability;
 pub mod broken;
@@ -22,7 +22,8 @@ pub mod team;
 use super::{Chapter, Step, Task};
 use std::sync::{PoisonError, RwLock};
 
-/// So many chapters, in their order, are fetched together.
+/// The number of chapters in a group, for programs that load the course in groups.
+#[deprecated(note = "the page loads all chapters at once")]
 pub const TOGETHER: usize = 3;
 
 /// What is known of a chapter that is not here.
@@ -55,7 +56,6 @@ macro_rules! list {
         }),*];
 
         /// All chapters, whole.
-        #[cfg(feature = "every-system")]
         pub const ALL: &[&Chapter] = &[$(&$chapter::CHAPTER),*];
     };
 }
@@ -78,8 +78,10 @@ list! {
     challenges,
 }
 
+#[cfg(feature = "every-system")]
+const BUILT_IN: &[&Chapter] = ALL;
 #[cfg(not(feature = "every-system"))]
-const ALL: &[&Chapter] = &[];
+const BUILT_IN: &[&Chapter] = &[];
 
 static ADDED: RwLock<Vec<&Chapter>> = RwLock::new(Vec::new());
 
@@ -94,7 +96,7 @@ pub fn add(chapter: &'static Chapter) {
 pub fn whole(place: usize) -> Option<&'static Chapter> {
     let name = LISTED.get(place)?.name;
     let added = ADDED.read().unwrap_or_else(PoisonError::into_inner);
-    let mut all = ALL.iter().chain(added.iter());
+    let mut all = BUILT_IN.iter().chain(added.iter());
     all.find(|chapter| chapter.name == name).copied()
 }
 

@@ -4,8 +4,6 @@
 //! What runs the first system is always here.
 
 use crate::browser::language;
-#[cfg(feature = "split")]
-use quorumscope_core::course::chapters;
 use quorumscope_core::problem::Problem;
 use quorumscope_core::systems::{self, Absent, System};
 
@@ -63,53 +61,6 @@ systems! {
     detector whole_detector,
     clocks whole_clocks,
     logical whole_logical,
-}
-
-/// Declares parts for some chapters of the course each: one for each chapter would cost every visitor
-/// a line in the script that loads them.
-#[cfg(feature = "split")]
-macro_rules! chapters {
-    ($($part:ident: $($chapter:ident)*;)*) => {
-        $(
-            #[wasm_split_helpers::wasm_split($part, fallible)]
-            fn $part() -> Result<(), wasm_split_helpers::SplitLoaderError> {
-                $(chapters::add(&chapters::$chapter::CHAPTER);)*
-                Ok(())
-            }
-        )*
-
-        /// Fetches the chapter at a place of the course; false if it does not come.
-        pub(crate) async fn fetch_chapter(place: usize) -> bool {
-            language::learn(&format!("-chapters-{}", place / chapters::TOGETHER + 1)).await;
-            let wanted = chapters::LISTED.get(place).map_or("", |chapter| chapter.name);
-            $(
-                if [$(chapters::$chapter::CHAPTER.name),*].contains(&wanted) {
-                    return $part().await.is_ok();
-                }
-            )*
-            false
-        }
-    };
-}
-
-#[cfg(feature = "split")]
-chapters! {
-    chapters_1: service clocks scale;
-    chapters_2: broken near cloud;
-    chapters_3: image stops links;
-    chapters_4: guesses generals byzantine;
-    chapters_5: availability team;
-    chapters_6: challenges;
-}
-
-/// In a page of one piece all are here.
-#[cfg(not(feature = "split"))]
-#[expect(
-    clippy::unused_async,
-    reason = "it is fetched where the page has parts"
-)]
-pub(crate) async fn fetch_chapter(_: usize) -> bool {
-    false
 }
 
 /// Reads something that may name what is not here, and fetches it then.

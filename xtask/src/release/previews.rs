@@ -93,7 +93,10 @@ fn page(preset: &Value, url: Option<&str>) -> String {
 }
 
 fn index(presets: &[Value], url: Option<&str>) -> String {
-    let story = "Forty ways in which a distributed system can go right or wrong, each a run to watch, to step through and to change.";
+    let story = &format!(
+        "{} scenarios of distributed systems, each a simulation to watch, step through and change.",
+        presets.len()
+    );
     let first = presets.first().map_or("", |preset| text(preset, "name"));
     let mut html = head(
         "Scenarios",

@@ -4,7 +4,7 @@
 //! the chapters.
 
 use super::archive;
-use crate::project;
+use crate::{project, site};
 use anyhow::{Context, Result};
 use serde_json::Value;
 use std::fs;
@@ -45,7 +45,7 @@ const VERSIONS: [Version; 2] = [
 const SCRIPT: &str = "<script src=\"lms.js\"></script>";
 
 /// Packs the page as one file for each version; gives names and bytes.
-pub(super) fn packages(page: &str) -> Result<Vec<(&'static str, Vec<u8>)>> {
+pub(super) fn packages(page: &str) -> Result<Vec<site::File>> {
     let list = project::quorumscope(&["chapters", "--json"])?;
     let chapters = list.lines().map(serde_json::from_str);
     let chapters: Vec<Value> = chapters.collect::<Result<_, _>>()?;
@@ -58,7 +58,7 @@ pub(super) fn packages(page: &str) -> Result<Vec<(&'static str, Vec<u8>)>> {
         fs::write(folder.join("index.html"), &page)?;
         fs::copy(project::root().join("static/lms.js"), folder.join("lms.js"))?;
         fs::write(folder.join("imsmanifest.xml"), manifest(version, &chapters))?;
-        Ok((version.name, archive::zip(&folder)?))
+        Ok((version.name.into(), archive::zip(&folder)?))
     });
     packed.collect()
 }

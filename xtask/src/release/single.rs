@@ -3,7 +3,7 @@
 //! Browsers refuse modules and fetches from `file:`, so the glue is a plain
 //! script here and the wasm is text: deflated, then base64.
 
-use crate::module::{self, Care, Glue};
+use crate::module::{self, Glue, Profile, Variant};
 use crate::site::{self, Asset};
 use crate::{policy, project, words};
 use anyhow::{Context, Result, ensure};
@@ -21,7 +21,7 @@ const inflate = (name) => {
 };
 globalThis.quorumscopeFiles = () =>
   inflate("files-wasm").then((bytes) => files_module({ module_or_path: bytes })).then(() => files_module);
-globalThis.quorumscopeWords = (name) => inflate(`words-${name}`);
+globalThis.quorumscopeWords = (name) => inflate(`${name}.words`);
 Promise.resolve(globalThis.quorumscopeAsked)
   .then(() => inflate("page-wasm"))
   .then((bytes) => page_module({ module_or_path: bytes }))
@@ -29,14 +29,14 @@ Promise.resolve(globalThis.quorumscopeAsked)
   .catch(quorumscopeFailed);
 "#;
 
-/// Builds the file, of a page with these features besides the usual ones; `home` is where the same
-/// page is on the web, for the links that it hands out.
-pub(super) fn page(features: &[&str], home: Option<&str>, care: Care) -> Result<String> {
+/// Builds the file; `home` is where the same page is on the web, for the links that it hands out.
+pub(super) fn page(variant: Variant, home: Option<&str>, profile: Profile) -> Result<String> {
+    let built = module::page(variant, profile)?;
     let parts = Parts {
         home: home.map(str::to_owned),
         icon: read(&project::root().join("static/icon.svg"))?,
-        page: Part::bind(&module::page(features, care)?, "page", care)?,
-        files: Part::bind(&module::files(care)?, "files", care)?,
+        page: Part::bind(&built.page, "page", profile)?,
+        files: Part::bind(&built.files, "files", profile)?,
         words: words::catalogues()?,
     };
     policy::seal(&assemble(&site::source()?, &parts)?)
@@ -62,12 +62,12 @@ struct Part {
 
 impl Part {
     /// Its script puts everything under `NAME_module`.
-    fn bind(built: &Path, name: &str, care: Care) -> Result<Self> {
+    fn bind(built: &Path, name: &str, profile: Profile) -> Result<Self> {
         let (scratch, global) = (project::target().join("single"), format!("{name}_module"));
-        module::bind(built, Glue::Global(&global), name, &scratch, care)?;
+        module::bind(built, Glue::Global(&global), name, &scratch, profile)?;
         let wasm = scratch.join(format!("{name}_bg.wasm"));
         let wasm = fs::read(&wasm).with_context(|| wasm.display().to_string())?;
-        let level = if care == Care::Full { 10 } else { 1 };
+        let level = if profile == Profile::Release { 10 } else { 1 };
         Ok(Self {
             glue: read(&scratch.join(format!("{name}.js")))?,
             wasm,
@@ -117,7 +117,7 @@ fn assemble(source: &str, parts: &Parts) -> Result<String> {
     let words = parts
         .words
         .iter()
-        .map(|(name, bytes)| packed(&format!("words-{name}"), bytes, 10));
+        .map(|(name, bytes)| packed(name, bytes, 10));
     let words: String = words.collect();
     let scripts = format!(
         "{words}{}{}<script>globalThis.quorumscopeHome = {home};{START}</script>\n",
@@ -155,7 +155,7 @@ mod tests {
             icon: "<svg/>".into(),
             page: part(),
             files: part(),
-            words: vec![("de".into(), Vec::new())],
+            words: vec![("de.words".into(), Vec::new())],
         };
         let page = assemble(&site::source().unwrap(), &parts).unwrap();
         let others = page

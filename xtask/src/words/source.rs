@@ -7,7 +7,6 @@
 use crate::project;
 use anyhow::{Result, anyhow};
 use proc_macro2::{TokenStream, TokenTree};
-use quorumscope_core::course::chapters::{LISTED, Listed, TOGETHER};
 use std::collections::BTreeMap;
 use std::fs;
 use std::path::Path;
@@ -70,10 +69,10 @@ pub(super) fn texts() -> Result<Vec<Text>> {
             let place = *known.entry(english.clone()).or_insert(texts.len());
             match texts.get_mut(place) {
                 // What two parts share, neither can bring alone.
-                Some(text) if text.part != part(&file, &english) => text.part.clear(),
+                Some(text) if text.part != part(&file) => text.part.clear(),
                 Some(_) => {}
                 None => texts.push(Text {
-                    part: part(&file, &english),
+                    part: part(&file),
                     english,
                     file: file.clone(),
                 }),
@@ -85,7 +84,7 @@ pub(super) fn texts() -> Result<Vec<Text>> {
 
 /// The part of the page that a text of a file belongs to. What a system says of itself is in the list
 /// of systems, and the first system is always there.
-fn part(file: &str, english: &str) -> String {
+fn part(file: &str) -> String {
     let inner = file.strip_prefix("core/src/").unwrap_or_default();
     let system = inner
         .strip_prefix("systems/")
@@ -93,20 +92,10 @@ fn part(file: &str, english: &str) -> String {
     match system {
         Some(("pbft" | "shared", _) | (_, "spec.rs")) => "",
         Some((system, _)) => system,
-        None if inner.starts_with("course") => return of_course(inner, english),
+        None if inner.starts_with("course") => "course",
         None => "",
     }
     .into()
-}
-
-/// Chapters come some at a time; what the list of them says is there before.
-fn of_course(file: &str, english: &str) -> String {
-    let listed = |chapter: &Listed| [chapter.title, chapter.story].contains(&english);
-    let own = |chapter: &Listed| file.ends_with(&format!("chapters/{}.rs", chapter.file));
-    match LISTED.iter().position(own) {
-        Some(place) if !LISTED.iter().any(listed) => format!("chapters-{}", place / TOGETHER + 1),
-        _ => "course".into(),
-    }
 }
 
 /// The sources below a folder, but for tests.

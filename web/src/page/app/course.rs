@@ -21,6 +21,8 @@ pub(super) trait Course: Sync {
 #[cfg(feature = "split")]
 #[wasm_split_helpers::wasm_split(course, fallible)]
 fn course() -> Result<&'static dyn Course, wasm_split_helpers::SplitLoaderError> {
+    use quorumscope_core::course::chapters;
+    chapters::ALL.iter().copied().for_each(chapters::add);
     Ok(&super::teaching::Teaching)
 }
 

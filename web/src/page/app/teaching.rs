@@ -5,9 +5,8 @@ use super::course::Course;
 use super::track::Track;
 use crate::browser::window::{self, deadline};
 use crate::edit::setup::typical;
-use crate::page::actions::{Action, Change, Look, Travel};
+use crate::page::actions::{Change, Travel};
 use crate::page::opening::fitting_speed;
-use crate::page::parts;
 use crate::rooms::Room;
 use crate::rooms::lesson::lesson;
 use crate::run::memory;
@@ -68,14 +67,8 @@ impl Course for Teaching {
             Learn::Name(who) => app.note(|progress| progress.who = who.to_string()),
             Learn::Word(word) => app.note(|progress| progress.course = word.to_string()),
             Learn::Bring(text) => app.bring_progress(text),
-            Learn::Gather => {
-                let missing: Vec<usize> = (0..LISTED.len())
-                    .filter(|place| whole(*place).is_none())
-                    .collect();
-                if !missing.is_empty() {
-                    app.fetch_chapters(missing, Learn::Gather);
-                }
-            }
+            #[expect(deprecated, reason = "the match must be exhaustive")]
+            Learn::Gather => {}
             Learn::Forget => app.note(|progress| *progress = Progress::default()),
             Learn::Leave => {
                 app.leave_course();
@@ -155,11 +148,6 @@ impl App {
     }
 
     fn open_lesson(&mut self, spot: Spot) {
-        if let Spot::Step(chapter, _) | Spot::Recap(chapter) = spot
-            && whole(chapter).is_none()
-        {
-            return self.fetch_chapters(vec![chapter], Learn::Open(spot));
-        }
         let spot = match spot {
             Spot::Step(chapter, step) if step_at(chapter, step).is_none() => Spot::Recap(chapter),
             spot => spot,
@@ -190,26 +178,6 @@ impl App {
             progress,
         });
         self.ui.panel = Panel::Lesson;
-    }
-
-    /// Fetches chapters, and does something when they are here.
-    fn fetch_chapters(&mut self, chapters: Vec<usize>, then: Learn) {
-        let link = self.browser.link();
-        wasm_bindgen_futures::spawn_local(async move {
-            let mut came = true;
-            for chapter in chapters {
-                came &= whole(chapter).is_some() || parts::fetch_chapter(chapter).await;
-            }
-            link.send_message::<Action>(match came {
-                true => Change::Study(then).into(),
-                false => Look::Tell(Some(Notice {
-                    bad: true,
-                    text: t!("The chapter could not be loaded. The run below is unchanged.").into(),
-                    offer_default: false,
-                }))
-                .into(),
-            });
-        });
     }
 
     /// What was done so far.

@@ -6,7 +6,6 @@ use crate::page::actions::Change;
 use crate::rooms::Room;
 use crate::rooms::dialog::copying;
 use crate::study::Learn;
-use quorumscope_core::course::chapters::{LISTED, whole};
 use quorumscope_core::course::code::{MARK, encode};
 use quorumscope_core::course::progress::Progress;
 use quorumscope_core::course::xapi::statements;
@@ -44,9 +43,7 @@ pub(super) fn Code(props: &CodeProps) -> Html {
         .as_ref()
         .map(|study| Rc::clone(&study.progress));
     // Both are made when something was done, and not whenever the page is drawn.
-    let here = (0..LISTED.len()).filter(|place| whole(*place).is_some());
-    let done = (progress.unwrap_or_default(), here.count());
-    let written = use_memo(done, |(progress, _)| {
+    let written = use_memo(progress.unwrap_or_default(), |progress| {
         (format!("{MARK}{}", encode(progress)), xapi(progress))
     });
     let Some(study) = &room.view.ui.study else {
@@ -81,7 +78,7 @@ pub(super) fn Code(props: &CodeProps) -> Html {
     let (code, file) = &*written;
     let nothing = study.progress.steps.is_empty();
     html! {
-        <details class="code" ontoggle={learn(room, Learn::Gather)}>
+        <details class="code">
             <summary>{ t!("Hand in, or go on elsewhere") }</summary>
             <label>{ t!("Your name") }<input type="text" maxlength="80" autocomplete="name" value={study.progress.who.clone()} onchange={name} /></label>
             <label>{ t!("The word of your course, if your teacher gave you one") }<input type="text" maxlength="80" autocomplete="off" value={study.progress.course.clone()} onchange={word} /></label>

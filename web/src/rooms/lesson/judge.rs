@@ -1,19 +1,12 @@
 //! For teachers: many result codes, each run again, and what came of it.
 
-use crate::page::actions::Change;
-use crate::rooms::Room;
-use crate::study::Learn;
 use gloo_timers::callback::Timeout;
-use quorumscope_core::course::chapters::{LISTED, whole};
 use quorumscope_core::course::code::{check, decode};
 use quorumscope_core::course::progress::{Progress, Record};
 use quorumscope_core::t;
 use std::rc::Rc;
 use web_sys::HtmlTextAreaElement;
 use yew::prelude::*;
-
-/// So many milliseconds pass between two looks at whether all chapters are here.
-const WAIT: u32 = 100;
 
 /// One step of one learner, and what came of it once it was run again.
 #[derive(Clone, PartialEq)]
@@ -27,23 +20,17 @@ struct Row {
 
 /// A field for codes, and a table of what they hold.
 #[component]
-pub(super) fn Judge(room: &Room) -> Html {
+pub(super) fn Judge() -> Html {
     let field = use_node_ref();
     let rows = use_state(Vec::<Row>::new);
-    let looks = use_state(|| 0u32);
     // One run after another, so that the page stays alive meanwhile.
-    use_effect_with(((*rows).clone(), *looks), {
+    use_effect_with((*rows).clone(), {
         let rows = rows.clone();
-        move |(known, seen)| {
-            let seen = *seen;
+        move |known| {
             let next = known.iter().position(|row| row.found.is_none());
-            let here = (0..LISTED.len()).all(|place| whole(place).is_some());
             let timer = next.map(|next| {
                 let mut all = known.clone();
-                Timeout::new(if here { 0 } else { WAIT }, move || {
-                    if !here {
-                        return looks.set(seen + 1);
-                    }
+                Timeout::new(0, move || {
                     let row = &mut all[next];
                     let finding = check(&row.whose, &row.step, &row.record, &row.engine);
                     row.found = Some(t(finding.name()).into());
@@ -54,9 +41,8 @@ pub(super) fn Judge(room: &Room) -> Html {
         }
     });
     let onclick = {
-        let (field, rows, act) = (field.clone(), rows.clone(), room.act.clone());
+        let (field, rows) = (field.clone(), rows.clone());
         Callback::from(move |_: MouseEvent| {
-            act.emit(Change::Study(Learn::Gather).into());
             let text = field
                 .cast::<HtmlTextAreaElement>()
                 .map(|field| field.value());

@@ -35,7 +35,7 @@ pub(super) fn map(room: &Room, study: &Study) -> Html {
             <p>{ t!("In each chapter you say what will happen, then the run shows it. Nothing is locked, no clock runs, and a wrong answer costs nothing.") }</p>
             <ol class="chapters">{ for LISTED.iter().enumerate().map(chapter) }</ol>
             <code::Code room={room.clone()} />
-            <judge::Judge ..room.clone() />
+            <judge::Judge />
             <p class="onward"><button type="button" class="button" onclick={learn(room, Learn::Leave)}>{ t!("Leave the course") }</button></p>
         </>
     }

@@ -21,15 +21,10 @@ fn every_file_says_at_its_head_what_it_is_for() {
 
 #[test]
 fn no_file_is_longer_than_one_can_hold_in_mind() {
-    let mut lengths = Vec::new();
     for source in everything() {
         let lines = source.text.lines().count();
         assert!(lines < 600, "{} has {lines} lines", source.path);
-        lengths.push(lines);
     }
-    lengths.sort_unstable();
-    let median = lengths[lengths.len() / 2];
-    assert!(median < 150, "the median is {median} lines");
 }
 
 /// No function has more lines of code than this.

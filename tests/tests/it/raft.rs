@@ -1,7 +1,5 @@
-//! Raft: its numbers, its figures, its promises, its mistakes and its presets, and another Raft beside it.
+//! Raft: its numbers, its figures, its promises, its mistakes and its presets.
 
-#[cfg(not(all(target_os = "macos", target_arch = "aarch64")))]
-mod differential;
 mod figures;
 mod flaws;
 mod lessons;

@@ -1,6 +1,6 @@
 //! The main stories, word for word, in `tests/goldens`: read them beside the paper.
 //!
-//! After a change that is meant, `UPDATE_GOLDENS=1 cargo test --test goldens` writes them anew.
+//! After a change that is meant, `UPDATE_GOLDENS=1 cargo test --test it goldens::` writes them anew.
 
 use quorumscope_core::link::ENGINE;
 use quorumscope_core::presets;

@@ -126,6 +126,7 @@ fn every_xtask_is_there() {
             line.split_whitespace().collect::<Vec<_>>()
         });
         let known = |words: &Vec<&str>| match words.as_slice() {
+            ["test", "--slow"] => tasks.contains("slow: bool"),
             ["test", step] => steps.contains(&format!("name: \"{step}\"")),
             [name, ..] => tasks.contains(&format!("task::{name}")),
             [] => true,

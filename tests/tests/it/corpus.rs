@@ -1,7 +1,7 @@
 //! Links that were shared once open for ever: `tests/corpus/links.txt` has some of every version.
 //!
 //! A line is never changed or taken out. Before a release,
-//! `KEEP_LINKS=1 cargo test --test corpus` adds those of the version that is released, as far as
+//! `KEEP_LINKS=1 cargo test --test it corpus::` adds those of the version that is released, as far as
 //! they are not there yet.
 
 use quorumscope_core::link::{self, ENGINE};

@@ -7,11 +7,12 @@
 //!
 //! Neither asks before a vote or checks its quorum here, and both begin a term with an empty entry.
 //!
-//! `PROPTEST_CASES=10000 cargo test -p quorumscope-tests --test raft differential` tries more schedules.
+//! `PROPTEST_CASES=10000 cargo test -p quorumscope-differential` tries more schedules.
+
+#![cfg(not(all(target_os = "macos", target_arch = "aarch64")))]
 
 mod reference;
 
-use super::scenario;
 use proptest::collection::vec;
 use proptest::prelude::*;
 use proptest::test_runner::{Config, RngAlgorithm, TestError, TestRng, TestRunner};
@@ -20,7 +21,7 @@ use quorumscope_core::scenario::Scenario;
 use quorumscope_core::systems::raft::flaw;
 use quorumscope_core::trace::{Event, MessageId, Recipients, What};
 use quorumscope_core::world::{World, open};
-use quorumscope_tests::replicas;
+use quorumscope_tests::{read, replicas};
 use raft::eraftpb::Message;
 use reference::{Reference, State};
 use serde_json::{Value, json};
@@ -181,8 +182,8 @@ fn schedules() -> impl Strategy<Value = Scenario> {
     let orders = servers.prop_flat_map(|servers| (Just(servers), vec(order(servers), 0..12)));
     let parts = (any::<u32>(), any::<bool>(), any::<bool>(), orders);
     parts.prop_map(|(seed, by_term, tell_commits, (servers, orders))| {
-        scenario(
-            &json!({ "nodes": servers, "clients": 2, "seed": seed, "until_ms": 3000,
+        read(
+            &json!({ "protocol": "raft", "nodes": servers, "clients": 2, "seed": seed, "until_ms": 3000,
             "latency": { "model": "uniform", "min_ms": 2, "max_ms": 30 },
             "workload": { "requests": 8, "gap_ms": 100 },
             "settings": { "election_min_ms": 100, "election_max_ms": 200, "heartbeat_ms": 50,

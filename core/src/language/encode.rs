@@ -1,0 +1,32 @@
+//! Encodes a message catalogue.
+//!
+//! `xtask` includes this file by its path, so that it need not compile the core. It must therefore
+//! use nothing but the standard library.
+
+/// By what a catalogue knows an English text: FNV-1a, 32 bits.
+#[must_use]
+pub fn digest(english: &str) -> u32 {
+    let mix = |digest: u32, byte: u8| (digest ^ u32::from(byte)).wrapping_mul(0x0100_0193);
+    english.bytes().fold(0x811c_9dc5, mix)
+}
+
+/// A catalogue as `speak` takes it, of pairs of English and what it is in another language.
+///
+/// # Errors
+/// Names two English texts that cannot be told apart.
+pub fn catalogue(pairs: &[(&str, &str)]) -> Result<Vec<u8>, String> {
+    let mut sorted: Vec<_> = pairs.iter().map(|pair| (digest(pair.0), pair)).collect();
+    sorted.sort_unstable_by_key(|(key, _)| *key);
+    let twice = sorted.windows(2).find(|two| two[0].0 == two[1].0);
+    if let Some([(_, (one, _)), (_, (other, _))]) = twice {
+        return Err(format!("{one:?} and {other:?} have one digest"));
+    }
+    let (mut keys, mut ends, mut texts) = (Vec::new(), Vec::new(), String::new());
+    for (key, (_, text)) in sorted {
+        texts.push_str(text);
+        keys.extend(key.to_le_bytes());
+        ends.extend((texts.len() as u32).to_le_bytes());
+    }
+    let count = (pairs.len() as u32).to_le_bytes();
+    Ok([&count, keys.as_slice(), &ends, texts.as_bytes()].concat())
+}

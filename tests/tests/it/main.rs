@@ -1,0 +1,33 @@
+//! The integration tests, linked as one binary. Select a module by name: `cargo test --test it raft::`.
+//!
+//! `budget.rs` is a separate binary because it counts every allocation of its process.
+
+mod architecture;
+mod cache;
+mod cases;
+mod citations;
+mod clocks;
+mod corpus;
+mod counts;
+mod course;
+mod decisions;
+mod detector;
+mod determinism;
+mod docs;
+mod flaws;
+mod generals;
+mod goldens;
+mod hadoop;
+mod logical;
+mod orders;
+mod plain;
+mod plurals;
+mod presets;
+mod promises;
+mod puppets;
+mod raft;
+mod scenarios;
+mod service;
+mod store;
+mod systems;
+mod vote;

@@ -1,0 +1,31 @@
+//! Shortens the names of the functions that a module imports from its script.
+//!
+//! Each ends in a hash, which does not compress: they are about 3 % of the first download.
+
+use anyhow::{Result, ensure};
+use walrus::Module;
+
+/// Names as they were, and as they are now.
+type Names = Vec<(String, String)>;
+
+/// Replaces each hashed name by a number.
+pub(crate) fn shorten(module: &mut Module) -> Names {
+    let hashed = module
+        .imports
+        .iter_mut()
+        .filter(|import| import.name.starts_with("__wbg_"));
+    let numbered = hashed.enumerate().map(|(number, import)| {
+        let short = format!("_{number}");
+        (std::mem::replace(&mut import.name, short.clone()), short)
+    });
+    numbered.collect()
+}
+
+/// The script with the same names; fails if it does not offer one of them.
+pub(crate) fn renamed(mut script: String, names: &Names) -> Result<String> {
+    for (long, short) in names {
+        ensure!(script.contains(long), "the script does not offer {long}");
+        script = script.replace(long, short);
+    }
+    Ok(script)
+}

@@ -1,0 +1,71 @@
+//! Installs Trunk into the project's folder, and tests the page that `trunk build` makes.
+
+use crate::{browser, project, tools};
+use anyhow::{Context, Result};
+use std::env;
+use std::ffi::OsString;
+use xshell::{Shell, cmd};
+
+const TRUNK: &str = "0.21.14";
+/// Where programs are installed; they land in its `bin/`.
+const TOOLS: &str = ".tools/programs";
+
+/// Builds the page with Trunk, beside `dist/`, and runs its smoke test.
+pub(crate) fn test() -> Result<()> {
+    tools::quick()?;
+    install()?;
+    let shell = shell()?;
+    cmd!(shell, "trunk build --locked --dist target/trunk").run()?;
+    browser::run(&[browser::TRUNK])
+}
+
+/// Installs Trunk and the matching `wasm-bindgen`, unless they are on the path.
+pub(crate) fn install() -> Result<()> {
+    let shell = shell()?;
+    let version = |program: &str| {
+        let asked = cmd!(shell, "{program} --version").quiet().ignore_stderr();
+        asked.read().ok()
+    };
+    if version("trunk").is_none() {
+        // conda-forge has a build; compiling it takes minutes.
+        let prebuilt = cmd!(
+            shell,
+            "micromamba create --yes --prefix {TOOLS}/conda --channel conda-forge trunk={TRUNK}"
+        );
+        if version("micromamba").is_none() || prebuilt.run().is_err() {
+            cargo_install(&shell, "trunk", TRUNK, "--locked")?;
+        }
+    }
+    // Trunk would download it into the user's cache, from a host that not every machine reaches.
+    let id = cmd!(shell, "cargo pkgid wasm-bindgen").quiet().read()?;
+    let (_, wanted) = id.rsplit_once('@').context("wasm-bindgen has no version")?;
+    if !version("wasm-bindgen").is_some_and(|found| found.ends_with(wanted)) {
+        cargo_install(&shell, "wasm-bindgen-cli", wanted, "--bin=wasm-bindgen")?;
+    }
+    Ok(())
+}
+
+/// Installs an unoptimized build: it compiles several times as fast, and runs only briefly.
+fn cargo_install(shell: &Shell, package: &str, version: &str, flag: &str) -> Result<()> {
+    cmd!(
+        shell,
+        "cargo install {package} --version {version} {flag} --debug --root {TOOLS}"
+    )
+    .env("CARGO_PROFILE_DEV_DEBUG", "false")
+    .run()
+    .with_context(|| format!("install {package} {version}, and put it on the PATH"))
+}
+
+/// A shell that finds the project's own programs first.
+fn shell() -> Result<Shell> {
+    let shell = project::shell()?;
+    shell.set_var("PATH", path()?);
+    Ok(shell)
+}
+
+fn path() -> Result<OsString> {
+    let own = ["bin", "conda/bin"].map(|bin| project::root().join(TOOLS).join(bin));
+    let inherited = env::var_os("PATH").unwrap_or_default();
+    let all = own.into_iter().chain(env::split_paths(&inherited));
+    Ok(env::join_paths(all)?)
+}
