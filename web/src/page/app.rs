@@ -12,6 +12,7 @@ mod edit;
 
 mod hand;
 
+mod host_line;
 mod host_page;
 
 mod keys;

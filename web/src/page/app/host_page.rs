@@ -4,9 +4,10 @@
 //! address names, if it names one.
 
 use super::App;
+use super::host_line::{Line, Posted, to_js};
 use crate::address::options::Options;
 use crate::browser::files;
-use crate::browser::window::{self, parent};
+use crate::browser::window;
 use crate::embed::calls::{self, Call, Refusal};
 use crate::embed::news::News;
 use crate::embed::{self, Letter, height, player, state};
@@ -26,7 +27,7 @@ use serde_json::{Value, json};
 use std::rc::Rc;
 use wasm_bindgen::closure::Closure;
 use wasm_bindgen::{JsCast, JsValue};
-use web_sys::{Element, HtmlCanvasElement, MessageEvent, ResizeObserver, Window};
+use web_sys::{Element, HtmlCanvasElement, MessageEvent, ResizeObserver};
 use yew::html::Scope;
 
 /// The line to the host page.
@@ -60,65 +61,6 @@ fn take_in(link: &Scope<App>, text: String, origin: String) {
     });
 }
 
-/// To whom the page speaks.
-#[derive(Clone)]
-struct Line {
-    parent: Window,
-    /// The only origin that may hear and be heard; `*` for any.
-    origin: Rc<str>,
-    /// What the host page calls this frame.
-    instance: Option<Rc<str>>,
-}
-
-impl Line {
-    fn open(options: &Options) -> Option<Self> {
-        Some(Self {
-            parent: parent()?,
-            origin: options.origin.as_deref().unwrap_or("*").into(),
-            instance: options.instance.as_deref().map(Rc::from),
-        })
-    }
-
-    /// What an event says and where it comes from, if the host page sent it.
-    fn text(&self, event: &MessageEvent) -> Option<(String, String)> {
-        let from_parent = JsValue::from(event.source()) == JsValue::from(&self.parent);
-        let origin = event.origin();
-        if !from_parent || !matches!(&*self.origin, "*") && *self.origin != *origin {
-            return None;
-        }
-        let data = event.data();
-        let text = data
-            .as_string()
-            .or_else(|| js_sys::JSON::stringify(&data).ok()?.as_string())?;
-        Some((text, origin))
-    }
-
-    /// Posts text as text, and anything else as an object.
-    fn post(&self, message: &Value, origin: &str) {
-        let message = match message {
-            Value::String(text) => Ok(JsValue::from_str(text)),
-            other => js_sys::JSON::parse(&other.to_string()),
-        };
-        if let Ok(message) = message {
-            self.send(&message, origin);
-        }
-    }
-
-    fn send(&self, message: &JsValue, origin: &str) {
-        if let Some(instance) = &self.instance {
-            // Texts stay as they are: their dialects have no such field.
-            drop(Reflect::set(
-                message,
-                &"instance".into(),
-                &(&**instance).into(),
-            ));
-        }
-        // A sandboxed host is called "null", and that is no address.
-        let origin = if origin == "null" { "*" } else { origin };
-        let _: Result<(), JsValue> = self.parent.post_message(message, origin);
-    }
-}
-
 impl HostPage {
     /// The line to the host page, if there is one.
     pub(super) fn new(link: &Scope<App>, options: &Options) -> Option<Self> {
@@ -127,8 +69,10 @@ impl HostPage {
             let (link, line, window) = (link.clone(), line.clone(), web_sys::window()?);
             EventListener::new(&window, "message", move |event| {
                 let event = event.dyn_ref::<MessageEvent>();
-                if let Some((text, origin)) = event.and_then(|event| line.text(event)) {
-                    take_in(&link, text, origin);
+                match event.and_then(|event| line.receive(event)) {
+                    Some((Posted::Text(text), origin)) => take_in(&link, text, origin),
+                    Some((Posted::Refused(answer), origin)) => line.post(&answer, &origin),
+                    None => {}
                 }
             })
         };
@@ -297,8 +241,9 @@ impl App {
                 Ok((result, text)) => (Ok(result), text),
                 Err(problem) => (Err(refused(problem)), None),
             };
-            let answer = js_sys::JSON::parse(&calls::answer(&id, result).to_string());
-            let Ok(answer) = answer else { return };
+            let Some(answer) = to_js(&calls::answer(&id, result)) else {
+                return;
+            };
             if let (Some(text), Ok(result)) = (text, Reflect::get(&answer, &"result".into())) {
                 let _: Result<bool, JsValue> = Reflect::set(&result, &"text".into(), &text);
             }
