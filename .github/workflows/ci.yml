@@ -1,9 +1,10 @@
-# All checks, the same as `cargo xtask test` runs on any machine.
+# Both tiers of checks, as `.ci/run` runs them on any machine.
 name: checks
 on:
   push:
     branches: [main]
   pull_request:
+  workflow_call:
 permissions:
   contents: read
 concurrency:
@@ -12,22 +13,13 @@ concurrency:
 jobs:
   checks:
     runs-on: ubuntu-latest
-    timeout-minutes: 60
+    timeout-minutes: 90
     steps:
       - uses: actions/checkout@v4
-      - uses: actions/setup-node@v4
         with:
-          node-version: 22
-          cache: npm
-      - uses: actions/cache@v4
-        with:
-          path: |
-            ~/.cargo/registry
-            target
-            .tools
-          key: rust-${{ runner.os }}-${{ hashFiles('Cargo.lock', 'package-lock.json') }}
-          restore-keys: rust-${{ runner.os }}-
-      - run: rustup update stable && rustup default stable && rustup component add clippy rustfmt
+          # The compatibility check compiles programs from an earlier commit.
+          fetch-depth: 0
+      - uses: ./.github/actions/setup
       - run: .ci/run
       - if: failure()
         uses: actions/upload-artifact@v4

@@ -1,68 +1,65 @@
-# A tag vX.Y.Z becomes a release with its files, and the site is laid out anew
-# from all releases: the newest at the top, every one of them under /v/X.Y.Z/
-# for ever, so that a course page which names a version keeps its page.
-name: release
+# Deploys main to GitHub Pages, with every release under /v/X.Y.Z/. See docs/hosting.md.
+name: pages
 on:
   push:
-    tags: ['v*.*.*']
+    branches: [main]
   workflow_dispatch:
+permissions:
+  contents: read
 concurrency:
-  group: release
+  group: pages
 jobs:
-  release:
-    if: github.ref_type == 'tag'
+  build:
     runs-on: ubuntu-latest
-    timeout-minutes: 60
-    permissions:
-      contents: write
-    steps:
-      - uses: actions/checkout@v4
-      - uses: actions/setup-node@v4
-        with:
-          node-version: 22
-          cache: npm
-      - run: rustup update stable && rustup default stable && rustup component add clippy rustfmt
-      - name: The tag names the version that is built
-        run: |
-          grep -qx "version = \"${GITHUB_REF_NAME#v}\"" Cargo.toml
-          grep -qx "version: ${GITHUB_REF_NAME#v}" CITATION.cff
-      - run: .ci/run
-      # Previews of links want whole addresses of their pictures.
-      - run: cargo xtask release --url "https://${GITHUB_REPOSITORY_OWNER}.github.io/${GITHUB_REPOSITORY#*/}/"
-      - name: Publish the files
-        run: gh release create "$GITHUB_REF_NAME" --verify-tag --generate-notes release/site.zip release/quorumscope.html release/SHA256SUMS
-        env:
-          GH_TOKEN: ${{ github.token }}
-  site:
-    needs: release
-    # Run by hand, it lays the site out again without a new release.
-    if: ${{ !cancelled() && needs.release.result != 'failure' }}
-    runs-on: ubuntu-latest
+    timeout-minutes: 30
     permissions:
       contents: read
+      pages: read
+    steps:
+      - uses: actions/checkout@v4
+      - id: pages
+        uses: actions/configure-pages@v5
+      - uses: ./.github/actions/setup
+      - name: Build the page
+        run: cargo xtask build --url "$SITE"
+        env:
+          SITE: ${{ steps.pages.outputs.base_url }}
+      - name: Add the releases
+        shell: bash
+        run: |
+          # Oldest first, so that the newest single file ends up at the top. A fork has no releases.
+          tags=$(gh release list --limit 1000 --exclude-drafts --order asc --json tagName --jq '.[].tagName')
+          for tag in $tags; do
+            [[ $tag == v*.*.* ]] || continue
+            assets=$(gh release view "$tag" --json assets --jq '.assets[].name')
+            if ! grep -Fqx site.zip <<< "$assets"; then
+              echo "::warning::Release $tag has no site.zip and gets no page."
+              continue
+            fi
+            files="$RUNNER_TEMP/releases/$tag"
+            gh release download "$tag" --dir "$files" --pattern site.zip --pattern quorumscope.html --pattern SHA256SUMS
+            (cd "$files" && sha256sum --check --ignore-missing SHA256SUMS)
+            mkdir -p "dist/v/${tag#v}"
+            unzip -q "$files/site.zip" -d "dist/v/${tag#v}"
+            cp "$files/quorumscope.html" "dist/v/${tag#v}/"
+            cp "$files/quorumscope.html" dist/
+          done
+        env:
+          GH_TOKEN: ${{ github.token }}
+          GH_REPO: ${{ github.repository }}
+      - uses: actions/upload-pages-artifact@v3
+        with:
+          path: dist
+  deploy:
+    needs: build
+    runs-on: ubuntu-latest
+    timeout-minutes: 15
+    permissions:
       pages: write
       id-token: write
     environment:
       name: github-pages
       url: ${{ steps.deploy.outputs.page_url }}
     steps:
-      - name: Lay out all releases
-        run: |
-          set -euo pipefail
-          newest=$(gh release view --json tagName --jq .tagName)
-          for tag in $(gh release list --limit 1000 --exclude-drafts --json tagName --jq '.[].tagName'); do
-            mkdir -p "download/$tag" "site/v/${tag#v}"
-            gh release download "$tag" --dir "download/$tag"
-            (cd "download/$tag" && sha256sum --check SHA256SUMS)
-            unzip -q "download/$tag/site.zip" -d "site/v/${tag#v}"
-            cp "download/$tag/quorumscope.html" "site/v/${tag#v}/"
-          done
-          cp -r "site/v/${newest#v}/." site/
-        env:
-          GH_TOKEN: ${{ github.token }}
-          GH_REPO: ${{ github.repository }}
-      - uses: actions/upload-pages-artifact@v3
-        with:
-          path: site
       - id: deploy
         uses: actions/deploy-pages@v4
