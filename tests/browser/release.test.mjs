@@ -48,8 +48,16 @@ test('the one file asks for nothing but itself', async () => {
 test('the one file writes files, too', async () => {
   const page = await openPage({ url: pathToFileURL(file).href });
   await page.getByRole('button', { name: 'Share', exact: true }).click();
-  await page.getByRole('dialog').getByText('This page is a file on your disk').waitFor();
-  await page.getByRole('button', { name: 'Save as a file…' }).click();
+  // A release that was built with --url hands out links to that site.
+  const home = await page.evaluate(() => globalThis.quorumscopeHome);
+  if (home) {
+    assert.ok((await page.getByRole('dialog').getByRole('textbox').first().inputValue()).startsWith(home));
+    await page.keyboard.press('Escape');
+    await page.locator('.head [data-does="files"]').click();
+  } else {
+    await page.getByRole('dialog').getByText('This page is a file on your disk').waitFor();
+    await page.getByRole('button', { name: 'Save as a file…' }).click();
+  }
   const [download] = await Promise.all([
     page.waitForEvent('download'),
     page.getByRole('dialog', { name: 'Files' }).getByRole('button', { name: /^Scenario/ }).click(),

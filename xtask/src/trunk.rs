@@ -33,23 +33,25 @@ pub(crate) fn install() -> Result<()> {
             "micromamba create --yes --prefix {TOOLS}/conda --channel conda-forge trunk={TRUNK}"
         );
         if version("micromamba").is_none() || prebuilt.run().is_err() {
-            cargo_install(&shell, "trunk", TRUNK, "--locked")?;
+            cargo_install(&shell, "trunk", TRUNK, &["--locked"])?;
         }
     }
     // Trunk would download it into the user's cache, from a host that not every machine reaches.
     let id = cmd!(shell, "cargo pkgid wasm-bindgen").quiet().read()?;
     let (_, wanted) = id.rsplit_once('@').context("wasm-bindgen has no version")?;
     if !version("wasm-bindgen").is_some_and(|found| found.ends_with(wanted)) {
-        cargo_install(&shell, "wasm-bindgen-cli", wanted, "--bin=wasm-bindgen")?;
+        // The default features add TLS for the package's test runner.
+        let flags = ["--bin=wasm-bindgen", "--no-default-features"];
+        cargo_install(&shell, "wasm-bindgen-cli", wanted, &flags)?;
     }
     Ok(())
 }
 
 /// Installs an unoptimized build: it compiles several times as fast, and runs only briefly.
-fn cargo_install(shell: &Shell, package: &str, version: &str, flag: &str) -> Result<()> {
+fn cargo_install(shell: &Shell, package: &str, version: &str, flags: &[&str]) -> Result<()> {
     cmd!(
         shell,
-        "cargo install {package} --version {version} {flag} --debug --root {TOOLS}"
+        "cargo install {package} --version {version} {flags...} --debug --root {TOOLS}"
     )
     .env("CARGO_PROFILE_DEV_DEBUG", "false")
     .run()
