@@ -11,13 +11,13 @@ pub const MOST_ROLES: usize = 6;
 /// One part that nodes can play.
 #[derive(Clone, Copy, Debug)]
 pub struct Role {
-    /// What one is called, such as `replica`.
+    /// Its identifier, such as `replica`; people see [`Role::noun`].
     pub name: &'static str,
     /// What several are called on screen, such as `Replicas`.
     pub title: &'static str,
-    /// What several are called; also the field of the scenario that counts them.
+    /// The field of the scenario that counts them; people see [`Role::nouns`].
     pub plural: &'static str,
-    /// The letter before its number on screen.
+    /// The letter before its number, unless a display name gives another [`Role::prefix`].
     pub letter: char,
     /// Where pictures put it.
     pub place: Place,
@@ -77,8 +77,8 @@ impl Role {
     #[must_use]
     pub fn counted(&self, count: u16) -> String {
         match count {
-            1 => format!("1 {}", t(self.name)),
-            many => format!("{many} {}", t(self.plural)),
+            1 => format!("1 {}", t(self.noun())),
+            many => format!("{many} {}", t(self.nouns())),
         }
     }
 }
@@ -259,7 +259,7 @@ impl Cast {
     pub fn serving(&self) -> (&'static str, &'static str) {
         let mut serving = self.roles.iter().filter(|role| role.serves);
         match (serving.next(), serving.next()) {
-            (Some(role), None) => (role.name, role.plural),
+            (Some(role), None) => (role.noun(), role.nouns()),
             _ => (text!("node"), text!("nodes")),
         }
     }
@@ -267,12 +267,12 @@ impl Cast {
     /// What a node is called in a sentence: `replica 2`.
     #[must_use]
     pub fn name(&self, node: NodeId) -> String {
-        format!("{} {node}", t(self.role(node).name))
+        format!("{} {node}", t(self.role(node).noun()))
     }
 
     /// What a node is called where there is little room: `R2`.
     #[must_use]
     pub fn short(&self, node: NodeId) -> String {
-        format!("{}{node}", self.role(node).letter)
+        format!("{}{node}", self.role(node).prefix())
     }
 }

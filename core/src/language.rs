@@ -121,8 +121,15 @@ pub fn t(english: &str) -> &str {
     SPOKEN.with_borrow(|spoken| {
         let mut all = spoken.catalogues.iter();
         all.find_map(|catalogue| catalogue.find(english))
-            .unwrap_or(english)
+            .unwrap_or_else(|| without_context(english))
     })
+}
+
+/// The text itself, without the context that [`text!`](crate::text!) may have put before it.
+fn without_context(english: &str) -> &str {
+    english
+        .split_once('\u{4}')
+        .map_or(english, |(_, text)| text)
 }
 
 /// A number in the language that is spoken: each has a sign of its own before the decimals.
@@ -162,8 +169,14 @@ macro_rules! t {
 }
 
 /// A text that is looked up only where it is said: a mark for those who collect what there is to translate.
+///
+/// Where one English word has two meanings, a message context (gettext's `msgctxt`) keeps their
+/// translations apart: `text!("verb" | "Crash")`. Such a text must be shown through [`t`].
 #[macro_export]
 macro_rules! text {
+    ($context:literal | $text:literal) => {
+        concat!($context, "\u{4}", $text)
+    };
     ($text:literal) => {
         $text
     };
@@ -193,6 +206,16 @@ mod tests {
         assert_eq!(
             t!("{count:one node|# nodes} of {all}", count, all = 4),
             "3 Knoten von 4"
+        );
+    }
+
+    #[test]
+    fn a_context_selects_a_translation_and_is_never_shown() {
+        let (verb, noun) = (text!("verb" | "Crash"), text!("noun" | "Crash"));
+        assert!(speak("de", catalogue(&[(verb, "Abstürzen")]).unwrap()));
+        assert_eq!(
+            [verb, noun, "Crash"].map(t),
+            ["Abstürzen", "Crash", "Crash"]
         );
     }
 

@@ -36,6 +36,8 @@ pub mod knob;
 pub mod say;
 pub mod spec;
 
+pub mod display;
+
 pub mod faults;
 
 pub mod behaviours;

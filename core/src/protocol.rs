@@ -176,6 +176,12 @@ impl Kind {
             news: "",
         }
     }
+
+    /// The same with a display name, where its name in reports is not the standard term.
+    #[must_use]
+    pub const fn titled(self, title: &'static str) -> Self {
+        Self { title, ..self }
+    }
 }
 
 /// A message of a protocol.

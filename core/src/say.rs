@@ -271,7 +271,7 @@ pub fn names(nodes: &[NodeId], cast: &Cast) -> String {
     let named: Vec<String> = groups
         .map(|group| match group {
             [one] => cast.name(*one),
-            some => format!("{} {}", t(cast.role(some[0]).plural), numbers(some)),
+            some => format!("{} {}", t(cast.role(some[0]).nouns()), numbers(some)),
         })
         .collect();
     list(&named)

@@ -19,6 +19,7 @@ pub mod vote;
 
 use crate::cast::{Place, Role};
 use crate::chart::Chart;
+use crate::display::DisplayNames;
 use crate::lesson::{Lesson, Reason};
 use crate::metric::{self, Metric};
 use crate::presets::Preset;
@@ -92,6 +93,10 @@ macro_rules! list {
             roles: &roles_of::<{ $system::SYSTEM.spec.roles.len() }>($system::SYSTEM.spec.roles),
             presets: &names_of::<{ $system::SYSTEM.presets.len() }>($system::SYSTEM.presets),
         }),*];
+
+        /// The display names of each system, here or not.
+        pub(crate) const DISPLAY_NAMES: &[(&str, &DisplayNames)] =
+            &[$(($system::SYSTEM.spec.name, &$system::display::NAMES)),*];
 
         /// Every system of the core. Using this constant links all of them into the program.
         pub const ALL: &[System] = &[$($system::SYSTEM),*];

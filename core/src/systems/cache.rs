@@ -8,6 +8,7 @@
 mod charts;
 mod client;
 mod copies;
+pub(super) mod display;
 mod edge;
 pub mod flaw;
 mod kinds;

@@ -7,6 +7,7 @@
 mod asking;
 mod average;
 mod charts;
+pub(super) mod display;
 pub mod flaw;
 mod kinds;
 mod presets;

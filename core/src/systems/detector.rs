@@ -6,6 +6,7 @@
 
 mod beats;
 mod charts;
+pub(super) mod display;
 pub mod flaw;
 mod gossip;
 mod kinds;

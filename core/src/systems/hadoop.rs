@@ -7,6 +7,7 @@
 mod charts;
 mod client;
 pub mod content;
+pub(super) mod display;
 pub mod flaw;
 mod kinds;
 pub mod ledger;

@@ -5,6 +5,7 @@
 //! numbers beside the code name the rules; where they come from is said in `logical/rules.rs`.
 
 mod charts;
+pub(super) mod display;
 pub mod flaw;
 mod kinds;
 mod presets;

@@ -9,6 +9,7 @@ mod certificate;
 mod checkpoint;
 mod client;
 mod disk;
+pub(super) mod display;
 mod enter;
 pub mod flaw;
 mod kinds;

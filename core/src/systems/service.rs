@@ -7,6 +7,7 @@
 mod balancer;
 mod charts;
 mod client;
+pub(super) mod display;
 pub mod flaw;
 mod kinds;
 mod message;

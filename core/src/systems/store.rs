@@ -8,6 +8,7 @@
 
 mod charts;
 mod client;
+pub(super) mod display;
 pub mod flaw;
 mod kinds;
 mod message;

@@ -5,6 +5,7 @@
 //! beside the code; where they come from is said in `vote/rules.rs`.
 
 mod charts;
+pub(super) mod display;
 pub mod flaw;
 mod kinds;
 mod presets;
