@@ -160,7 +160,7 @@ impl Protocol for Stamper {
             stage: Some(stamp.sort as u8),
             value: Some(written(&stamp.vector)),
             votes: vec![(
-                text!("knows"),
+                text!("vector clock"),
                 (0..)
                     .map(NodeId)
                     .zip(stamp.vector.iter().map(|count| u64::from(*count)))

@@ -11,8 +11,8 @@ pub(super) const ALL: &[&Chart] = &[&STAMPS];
 
 const STAMPS: Chart = Chart {
     name: "stamps",
-    title: "Stamps",
-    asks: "What happened before what?",
+    title: "Timestamps",
+    asks: "Which events are ordered by happened-before?",
     plot: Source::Run(plot),
 };
 
@@ -25,10 +25,10 @@ const BEFORE: u8 = 1;
 const AFTER: u8 = 2;
 const NEITHER: u8 = 3;
 const STATES: &[Key] = &[
-    key(text!("itself"), Look::Second),
+    key(text!("same event"), Look::Second),
     key(text!("before"), Look::Main),
     key(text!("after"), Look::Warn),
-    key(text!("neither"), Look::Faint),
+    key(text!("concurrent"), Look::Faint),
 ];
 
 /// So many events have a row and a column: the last.
@@ -72,8 +72,8 @@ fn plot(world: &dyn World) -> Plot {
         says: match events {
             0 | 1 => t!("Nothing to compare yet.").into(),
             _ => t!(
-                "Of {events} events {ordered} pairs have an order and {apart} have none; {misled} of those have \
-                 different numbers all the same.",
+                "Among {events} events, {ordered} pairs are causally ordered and {apart} are concurrent; \
+                    {misled} of the concurrent pairs have different Lamport timestamps.",
                 events,
                 ordered,
                 apart,
@@ -81,7 +81,7 @@ fn plot(world: &dyn World) -> Plot {
             ),
         },
         shape: Shape::Matrix(Matrix {
-            of: (text!("event"), text!("than")),
+            of: (text!("event"), text!("compared with")),
             states: STATES,
             rows: rows.collect(),
             columns: all

@@ -1,7 +1,16 @@
 //! The standard terms that are shown for this system's identifiers.
 
 use crate::display::DisplayNames;
+use crate::text;
 
 pub(in crate::systems) const NAMES: DisplayNames = DisplayNames {
+    properties: &[
+        ("clock-condition", text!("Clock condition")),
+        ("vector-exact", text!("Exact causal history")),
+    ],
+    words: &[
+        ("own event", text!("local event")),
+        ("next", text!("next event")),
+    ],
     ..DisplayNames::NONE
 };

@@ -14,5 +14,5 @@ pub(super) const KINDS: &[Kind] = &[kind(
     'M',
     View,
     "a message",
-    "brings the stamp of its sending",
+    "carries the Lamport timestamp and vector clock of its send event",
 )];

@@ -14,11 +14,12 @@ const HOLDS: Expect = Expect {
 
 const TELLS: Preset = Preset {
     name: "vector-tells",
-    title: "Who can have known what",
+    title: "Happened-before and vector clocks",
     chapter: Chapter::Normal,
-    story: "Three nodes, five messages, fifteen events. Select one in the story: the diagram shows what \
-            happened before it, and what after. Of 105 pairs 35 have no order, and nobody can ever give them one.",
-    watch: "The thick lines as you select one event after another.",
+    story: "Three nodes, five messages, 15 events. A vector clock captures the happened-before relation \
+        exactly: of 105 pairs, 70 are ordered and 35 are concurrent events. Select an event in the \
+        event log to see its causal past and future.",
+    watch: "The thick lines in the space-time diagram: the causal past of the selected event.",
     document: r#"
 {
   "protocol": "logical",
@@ -43,11 +44,12 @@ const TELLS: Preset = Preset {
 
 const MISLEADS: Preset = Preset {
     name: "lamport-misleads",
-    title: "A lower number is no cause",
+    title: "Lamport timestamps do not prove causality",
     chapter: Chapter::Normal,
-    story: "Two nodes that never speak, and each counts to twenty. What one of them does early has a lower \
-            number than what the other does late, and has caused nothing.",
-    watch: "Numbers that differ, and mean nothing.",
+    story: "Two nodes have 20 events each and never communicate. An early event a at one has a lower \
+        Lamport timestamp than a late event b at the other, yet they are concurrent. L(a) < L(b) \
+        does not imply that a happened before b.",
+    watch: "Concurrent events with different Lamport timestamps.",
     document: r#"
 {
   "protocol": "logical",

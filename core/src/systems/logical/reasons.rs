@@ -8,8 +8,8 @@ pub(super) const REASONS: &[Reason] = &[Reason {
     kind: "message",
     says: |_| {
         t!(
-            "Whoever receives it counts on from the higher number: so an effect always has a higher number than \
-             its cause, without any clock."
+            "The receiver sets its Lamport clock to max(own, received) + 1. So an effect always has a \
+                higher timestamp than its cause, without any physical clock."
         )
         .into()
     },

@@ -18,9 +18,9 @@ pub(super) use settings::read as settings;
 
 /// Logical time.
 pub const SPEC: &Spec = &Spec {
-    title: "Before and after",
-    says: "Nodes without a common clock number what happens, so that nothing comes before its cause.",
-    asks: "What happened first, if there is no common clock?",
+    title: "Logical clocks",
+    says: "Lamport timestamps and vector clocks order events by causality, without a shared physical clock.",
+    asks: "Which event happened first, if there is no shared clock?",
     source: "Lamport, Time, clocks, and the ordering of events in a distributed system, CACM 1978",
     roles: ROLES,
     kinds: kinds::KINDS,
@@ -28,19 +28,19 @@ pub const SPEC: &Spec = &Spec {
     rules: rules::ALL,
     stages: STAGES,
     words: Words {
-        round: Some(text!("number")),
+        round: Some(text!("clock")),
         done: "events",
         ..Words::NONE
     },
     sentences: Sentences {
-        round: "number {round}",
-        slot: "number {round}",
+        round: "Lamport time {round}",
+        slot: "Lamport time {round}",
         ..Sentences::PLAIN
     },
     knobs: settings::KNOBS,
     check: settings::check,
     behaviours: &[&SILENT, &WITHHOLD, &DELAY],
-    no_lies: "nodes believe each other's stamps, so one lie would be believed, and nothing is promised then",
+    no_lies: "nodes trust each other's timestamps, so nothing is guaranteed with a Byzantine node",
     promises: promises::ALL,
     workload: &[],
     uses: Uses {
@@ -71,14 +71,14 @@ const fn stage(name: &'static str, says: &'static str) -> Stage {
 const STAGES: &[Stage] = &[
     stage(
         "own event",
-        "{Who} {who:does|do} something: number {round}.",
+        "{Who} {who:has|have} a local event at Lamport time {round}.",
     ),
     stage(
         text!("sent"),
-        "{Who} {who:sends|send} something: number {round}.",
+        "{Who} {who:sends|send} a message at Lamport time {round}.",
     ),
     stage(
         text!("received"),
-        "{Who} {who:receives|receive} something: number {round}.",
+        "{Who} {who:receives|receive} a message at Lamport time {round}.",
     ),
 ];

@@ -86,7 +86,7 @@ pub(super) const KINDS: &[Kind] = &[
         'V',
         View,
         ("VIEW-CHANGE", "a VIEW-CHANGE"),
-        "gives up on the primary and says what it had prepared",
+        "asks for a new view and carries the sender's prepared certificates",
         "{Who} {who:gives|give} up on the primary and {who:calls|call} for the next one, in view \
          {round}: VIEW-CHANGE.",
     ),
@@ -104,7 +104,7 @@ pub(super) const KINDS: &[Kind] = &[
         'S',
         State,
         ("STATE-REQUEST", "a STATE-REQUEST"),
-        "asks for what it may lack",
+        "asks for the state and log entries that it missed",
         "{Who} {who:asks|ask} {to|all others} whether {who:it|they} missed anything[ after number \
          {slot}]: STATE-REQUEST.",
     ),
@@ -113,7 +113,7 @@ pub(super) const KINDS: &[Kind] = &[
         's',
         State,
         ("STATE-REPLY", "a STATE-REPLY"),
-        "proves what the other lacks",
+        "carries the missing state or log entries, with certificates",
         "",
     ),
     kind(
@@ -121,7 +121,7 @@ pub(super) const KINDS: &[Kind] = &[
         'r',
         Request,
         ("RELAY", "a RELAY"),
-        "passes a client's request on to the primary",
+        "forwards a client's request to the primary",
         "",
     ),
     kind(
@@ -129,7 +129,7 @@ pub(super) const KINDS: &[Kind] = &[
         'T',
         State,
         ("STATUS", "a STATUS"),
-        "says how far it is",
+        "reports the sender's progress",
         "",
     ),
 ];

@@ -9,8 +9,8 @@ pub(super) const REASONS: &[Reason] = &[
         kind: "pre-prepare",
         says: |_| {
             t!(
-                "The primary gives the request a number and proposes it to all others. Why does nobody \
-                 execute it yet? The primary may lie, and tell each of them something else."
+                "The primary assigns the request a sequence number and proposes it to all backups. Why does \
+                    nobody execute it yet? A Byzantine primary could send each backup a different proposal."
             )
             .into()
         },
@@ -20,9 +20,9 @@ pub(super) const REASONS: &[Reason] = &[
         says: |run| {
             let votes = run.votes();
             t!(
-                "First round of votes: each replica tells the others which proposal it got; the \
-                 proposal is the primary's own vote. Once {some} of {all} name the same one, no other \
-                 request can get this number.",
+                "First round of votes: each backup tells the others which proposal it got; the proposal is \
+                    the primary's own vote. Once {some} of {all} match, no other request can get this sequence \
+                    number in this view.",
                 some = votes.quorum,
                 all = votes.n
             )
@@ -32,8 +32,8 @@ pub(super) const REASONS: &[Reason] = &[
         kind: "commit",
         says: |run| {
             t!(
-                "Why a second round? A replica knows that enough agree, but do enough of them know \
-                 that too? Only when {quorum} say so is it safe, even if the primary is replaced now.",
+                "Why a second round? A prepared replica does not know whether the others are prepared too. \
+                    Only after {quorum} COMMITs is the request sure to survive a view change.",
                 quorum = run.votes().quorum
             )
         },
@@ -42,8 +42,8 @@ pub(super) const REASONS: &[Reason] = &[
         kind: "reply",
         says: |run| {
             t!(
-                "Each replica executes the request and answers. The client believes what {some} of them \
-                 say: one of those is honest.",
+                "Each replica executes the request and replies. The client accepts a result once {some} of \
+                    them report it: at least one of those is honest.",
                 some = run.votes().weak()
             )
         },

@@ -31,9 +31,10 @@ pub(super) const STABLE: &str = "stable checkpoint";
 /// Practical Byzantine fault tolerance.
 pub const SPEC: &Spec = &Spec {
     name: "pbft",
-    title: "Practical Byzantine Fault Tolerance",
-    says: "Replicas agree on the order of requests although some of them may lie.",
-    asks: "How can they agree if one of them lies?",
+    title: "Practical Byzantine Fault Tolerance (pBFT)",
+    says: "Consensus with f Byzantine replicas among 3f + 1: all honest replicas execute the same \
+        requests in the same order.",
+    asks: "How can replicas agree if some of them are Byzantine?",
     source: "Castro & Liskov, Practical Byzantine fault tolerance, OSDI 1999",
     roles: &[
         Role {
@@ -60,7 +61,7 @@ pub const SPEC: &Spec = &Spec {
     stages: STAGES,
     words: Words {
         round: Some(text!("view")),
-        slot: Some(text!("number")),
+        slot: Some(text!("sequence number")),
         leads: Some(text!("primary")),
         follows: Some(text!("backup")),
         done: "executed",
@@ -81,7 +82,7 @@ pub const SPEC: &Spec = &Spec {
     choices: CHOICES,
     disks: &[Choice {
         name: "checkpoint",
-        title: "What its last checkpoint had",
+        title: "Its last checkpoint",
     }],
     tries: |_, _| &[],
     meant: |_, _, _| None,
@@ -131,42 +132,42 @@ const STAGES: &[Stage] = &[
 ];
 
 const SENTENCES: Sentences = Sentences {
-    asked: "{Who} wants its request {op} executed.",
+    asked: "{Who} submits {op}.",
     applied: "{Who} {who:executes|execute} {value} as number {slot}.",
     took_over: "{Who} {who:takes|take} over the state up to number {slot}.",
     rolled_back: "{Who} {who:has|have} lost everything {who:it|they} executed[ after number {slot}].",
-    gave_up: "{Who} {who:has|have} waited too long and {who:asks|ask} for view {round}.",
+    gave_up: "{Who} {who:times|time} out and {who:asks|ask} for view {round}.",
     joined: "{Who} {who:joins|join} the others in asking for view {round}.",
     entered: "{Who} {who:works|work} in view {round} now[, led by {leader}].",
-    answered: "{Who} accepts the answer to {op}: {by:one replica gives|# replicas agree on} it.",
+    answered: "{Who} accepts the result of {op}: {by:one replica reports|# replicas agree on} it.",
     suspects: "{Who} {who:suspects|suspect} {node}.",
     trusts: "{Who} no longer {who:suspects|suspect} {node}.",
     request: "[{op}][request {number}][, digest {digest}]",
     slot: "[{value} as ]number {slot} in view {round}[, digest {digest}]",
     state: "[up to number {slot}][, digest {digest}]",
     round: "view {round}",
-    null: "an empty request",
+    null: "a null request",
     ..Sentences::PLAIN
 };
 
 const CHOICES: &[Choice] = &[
     choice("genuine", "the truth"),
     choice("withhold", text!("nothing")),
-    choice("null-proposal", "an empty request"),
+    choice("null-proposal", "a null request"),
     choice("other-request", "another request"),
     choice("unverifiable", "a request that half of them cannot verify"),
-    choice("other-digest", "a vote for something else"),
+    choice("other-digest", "a vote for another digest"),
     choice("false-result", "a false result"),
-    choice("empty-view", "an empty new view"),
+    choice("empty-view", "an empty NEW-VIEW"),
     choice(
         "hidden-prepared",
-        "a view change that hides what it had prepared",
+        "a VIEW-CHANGE without its prepared certificates",
     ),
-    choice("far-view", "a view change for a view far ahead"),
-    choice("far-number", "the request at a number far ahead"),
+    choice("far-view", "a VIEW-CHANGE for a view far ahead"),
+    choice("far-number", "the request at a sequence number far ahead"),
     choice("other-state", "the digest of another state"),
     choice("wrong-state", "a wrong state"),
-    choice("old-state", "the state before the first request"),
+    choice("old-state", "the initial state"),
 ];
 
 const fn choice(name: &'static str, title: &'static str) -> Choice {

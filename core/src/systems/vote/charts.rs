@@ -10,8 +10,8 @@ pub(super) const ALL: &[&Chart] = &[&ROUNDS];
 
 const ROUNDS: Chart = Chart {
     name: "rounds",
-    title: "Rounds",
-    asks: "What can still win?",
+    title: "Bivalence",
+    asks: "Bivalence: which values can still be decided?",
     plot: Source::Run(plot),
 };
 
@@ -22,7 +22,7 @@ const fn key(name: &'static str, look: Look) -> Key {
 const STATES: &[Key] = &[
     key("0", Look::Warn),
     key("1", Look::Main),
-    key(text!("both"), Look::Faint),
+    key(text!("bivalent"), Look::Faint),
 ];
 const BOTH: u8 = 2;
 
@@ -72,7 +72,7 @@ fn plot(world: &dyn World) -> Plot {
     let decided = decided.count();
     rows.push((
         Head {
-            name: t!("can win").into(),
+            name: t!("valence").into(),
             group: 1,
             ..Head::default()
         },
@@ -84,16 +84,19 @@ fn plot(world: &dyn World) -> Plot {
     };
     Plot {
         says: match (decided, now) {
-            (0, Some(BOTH)) => t!("After {last} rounds both values can still win.", last),
+            (0, Some(BOTH)) => t!(
+                "In round {last} the configuration is still bivalent: either value can be decided.",
+                last
+            ),
             (0, Some(value)) => t!(
-                "Only {value} can win now, whichever message comes first.",
+                "The configuration is univalent: only {value} can be decided, whatever the message order.",
                 value
             ),
             (0, None) => t!("The first round has begun.").into(),
             (some, _) => t!("{some} of {all} have decided.", some, all = votes.len()),
         },
         shape: Shape::Matrix(Matrix {
-            of: (text!("voter"), text!("round")),
+            of: (text!("process"), text!("round")),
             states: STATES,
             rows,
             columns: (first..last).map(column).collect(),

@@ -14,35 +14,40 @@ pub(super) const KINDS: &[Kind] = &[
         text!("report-0"),
         '0',
         View,
-        "a report for 0",
-        "says that it is for 0",
-    ),
+        "a REPORT(0)",
+        "says that the sender's current value is 0",
+    )
+    .titled(text!("REPORT(0)")),
     kind(
         text!("report-1"),
         '1',
         View,
-        "a report for 1",
-        "says that it is for 1",
-    ),
+        "a REPORT(1)",
+        "says that the sender's current value is 1",
+    )
+    .titled(text!("REPORT(1)")),
     kind(
         text!("propose-0"),
         'O',
         View,
-        "a proposal of 0",
-        "says that more than half are for 0",
-    ),
+        "a PROPOSE(0)",
+        "says that a majority reported 0",
+    )
+    .titled(text!("PROPOSE(0)")),
     kind(
         text!("propose-1"),
         'I',
         View,
-        "a proposal of 1",
-        "says that more than half are for 1",
-    ),
+        "a PROPOSE(1)",
+        "says that a majority reported 1",
+    )
+    .titled(text!("PROPOSE(1)")),
     kind(
         text!("propose-none"),
         '?',
         View,
-        "a proposal of nothing",
+        "a PROPOSE(?)",
         "says that it saw no majority",
-    ),
+    )
+    .titled(text!("PROPOSE(?)")),
 ];

@@ -14,11 +14,12 @@ const DECIDED: Expect = Expect {
 
 const USUAL: Preset = Preset {
     name: "a-vote",
-    title: "A vote",
+    title: "Binary consensus",
     chapter: Chapter::Normal,
-    story: "Two of three voters are for 1. Each waits for one other only, because one may be down, and \
-            so it depends on which message comes first what they decide.",
-    watch: "Which value wins. Draw another seed, and it may be the other.",
+    story: "Binary consensus among three processes: two start with 1, one with 0. Each waits for only \
+        one other, because the third may have crashed. So the order of messages determines the \
+        decision.",
+    watch: "Which value is decided. Another random seed may give the other.",
     document: r#"
 {
   "protocol": "vote" }"#,
@@ -28,11 +29,12 @@ const USUAL: Preset = Preset {
 
 const SLOW: Preset = Preset {
     name: "four-slow-links",
-    title: "Four slow links",
+    title: "FLP: a run that never decides",
     chapter: Chapter::Timing,
-    story: "Nobody crashes and nothing is lost. Four messages of each round come twenty milliseconds \
-            later than others, and the vote goes on for ever: after each round all is as it was.",
-    watch: "Two for 1, one for 0, round after round.",
+    story: "No process crashes and no message is lost, but four messages per round arrive 20 ms late. \
+        This schedule preserves bivalence: after every round, both 0 and 1 can still be decided. It \
+        illustrates the FLP impossibility result.",
+    watch: "Two processes hold 1 and one holds 0, round after round.",
     document: r#"
 {
   "protocol": "vote",
@@ -49,10 +51,10 @@ const SLOW: Preset = Preset {
 
 const HEALED: Preset = Preset {
     name: "four-slow-links-healed",
-    title: "The links are as fast as others again",
+    title: "Termination once the delays end",
     chapter: Chapter::Timing,
-    story: "The same four links, but only for half a second. As soon as they are like the others, the \
-            vote ends: most orders of messages decide it.",
+    story: "The same four links are slow, but only for 500 ms. Then the algorithm terminates. FLP says \
+        that a run without a decision exists, not that it is likely.",
     watch: "The rounds after 500 ms.",
     document: r#"
 {
@@ -70,11 +72,12 @@ const HEALED: Preset = Preset {
 
 const COIN: Preset = Preset {
     name: "a-coin-ends-it",
-    title: "A coin ends it",
+    title: "Ben-Or's algorithm: randomized consensus",
     chapter: Chapter::Timing,
-    story: "The same four links are slow all the time, but where a voter hears of no majority it tosses a \
-            coin. No order of messages can foresee that, so the vote ends sooner or later.",
-    watch: "The coins, and how many rounds they need.",
+    story: "The same four links stay slow. In Ben-Or's algorithm, a process that receives only \
+        PROPOSE(?) tosses a coin for its next value. FLP covers only deterministic algorithms: this \
+        one terminates with probability 1.",
+    watch: "The coin tosses, and how many rounds a decision takes.",
     document: r#"
 {
   "protocol": "vote",

@@ -11,8 +11,9 @@ pub(super) const REASONS: &[Reason] = &[Reason {
         let settings = spec::settings(&scenario.settings, &scenario.cast);
         let n = u32::from(scenario.cast.total());
         t!(
-            "Each waits for {some} of {all} only, for one may be down. So they hear different things, and ask \
-             a second time whether anybody saw a majority.",
+            "Each process waits for only {some} of {all} reports, because the rest may have crashed. \
+                Processes can therefore see different reports, so a second phase asks whether any saw a \
+                majority.",
             some = n - settings.f,
             all = n
         )

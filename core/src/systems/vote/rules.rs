@@ -10,5 +10,5 @@ use crate::text;
 const COIN: &str = "Ben-Or, Another advantage of free choice, PODC 1983";
 
 rules! {
-    TOSS = text!("toss"), "{Who} {who:hears|hear} no proposal, and {who:tosses|toss} a coin.", COIN, View, told;
+    TOSS = text!("toss"), "{Who} {who:receives|receive} no proposed value and {who:tosses|toss} a coin.", COIN, View, told;
 }

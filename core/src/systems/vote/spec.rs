@@ -18,9 +18,9 @@ pub(super) use settings::read as settings;
 
 /// A vote that may never end.
 pub const SPEC: &Spec = &Spec {
-    title: "A vote without end",
-    says: "Voters agree on 0 or 1 although one of them may crash, and nobody knows how long a message takes.",
-    asks: "Can a vote go on for ever, with nobody down and nothing lost?",
+    title: "Asynchronous consensus (FLP)",
+    says: "Processes must agree on 0 or 1, although a minority may crash and message delays have no bound.",
+    asks: "Why may voting never terminate, even with no crash and no loss?",
     source: "Fischer, Lynch & Paterson, Impossibility of distributed consensus with one faulty process, JACM 1985",
     roles: ROLES,
     kinds: kinds::KINDS,
@@ -40,7 +40,7 @@ pub const SPEC: &Spec = &Spec {
     knobs: settings::KNOBS,
     check: settings::check,
     behaviours: &[&SILENT, &WITHHOLD, &DELAY],
-    no_lies: "voters believe each other, so one lie would be believed, and nothing is promised then",
+    no_lies: "this algorithm tolerates only crash faults, so nothing is guaranteed with a Byzantine process",
     promises: promises::ALL,
     workload: &[],
     uses: Uses {
@@ -53,7 +53,7 @@ pub const SPEC: &Spec = &Spec {
 const ROLES: &[Role] = &[Role {
     name: "voter",
     plural: "voters",
-    title: "Voters",
+    title: "Processes",
     letter: 'V',
     bounds: (3, 31),
     usual: 3,
@@ -65,8 +65,16 @@ const fn stage(name: &'static str, says: &'static str, firm: bool) -> Stage {
 }
 
 const STAGES: &[Stage] = &[
-    stage("begins for 0", "{Who} {who:is|are} for 0.", false),
-    stage("begins for 1", "{Who} {who:is|are} for 1.", false),
-    stage(text!("decides 0"), "{Who} {who:decides|decide}: 0.", true),
-    stage(text!("decides 1"), "{Who} {who:decides|decide}: 1.", true),
+    stage(
+        "begins for 0",
+        "{Who} {who:starts|start} with value 0.",
+        false,
+    ),
+    stage(
+        "begins for 1",
+        "{Who} {who:starts|start} with value 1.",
+        false,
+    ),
+    stage(text!("decides 0"), "{Who} {who:decides|decide} 0.", true),
+    stage(text!("decides 1"), "{Who} {who:decides|decide} 1.", true),
 ];

@@ -12,28 +12,29 @@ pub(in crate::systems::logical) const LADDER: &[Lesson] = &[
         button: "Start over",
         script: |_| Vec::new(),
         watch: |_| {
-            t!("Watch the numbers: a message always arrives with a higher one than it left with.")
+            t!("Watch the Lamport timestamps: a receive event always has a higher one than its send event.")
                 .into()
         },
         shown: |world| pairs(world)[0] > 5,
         taught: |_| {
-            t!("Select a moment in the story: the diagram shows what came before it, and what after.").into()
+            t!("Select an event in the event log: the space-time diagram shows what happened before it and after it.").into()
         },
     },
     Lesson {
-        asks: "What if nobody says anything?",
-        button: "Cut all links",
+        asks: "What if the nodes cannot communicate?",
+        button: "Silence all nodes",
         script: |bare| {
             let all = 0..bare.cast.total();
             all.map(|node| json!({ "do": "silence", "node": node }))
                 .collect()
         },
         watch: |_| {
-            t!("Nothing that is sent leaves its node. Which number is higher at the end?").into()
+            t!("No message leaves its node. What does a higher Lamport timestamp tell you now?")
+                .into()
         },
         shown: |world| pairs(world)[2] > 5,
         taught: |_| {
-            t!("The numbers still differ, and mean nothing: no event can have caused one at another node.").into()
+            t!("Without messages, events at different nodes are concurrent, even if their Lamport timestamps differ.").into()
         },
     },
 ];

@@ -56,24 +56,24 @@ const fn metric(
 const EVENTS: Metric = metric(
     "events",
     "Events",
-    "What happened at nodes: things of their own, and what they sent and received.",
+    "Local, send and receive events at all nodes.",
     |world| Some(pairs(world)[0] as f64),
 );
 const ORDERED: Metric = metric(
     "ordered",
-    "Pairs in order",
+    "Causally ordered pairs",
     "Pairs of events one of which happened before the other.",
     |world| Some(pairs(world)[1] as f64),
 );
 const CONCURRENT: Metric = metric(
     "concurrent",
-    "Pairs without order",
-    "Pairs of events neither of which can have caused the other.",
+    "Concurrent pairs",
+    "Pairs of events neither of which happened before the other.",
     |world| Some(pairs(world)[2] as f64),
 );
 const MISLED: Metric = metric(
     "misleading",
-    "Seemingly in order",
-    "Pairs without order whose numbers differ: a number alone does not tell.",
+    "Falsely ordered pairs",
+    "Concurrent pairs with different Lamport timestamps: these timestamps cannot detect concurrency.",
     |world| Some(pairs(world)[3] as f64),
 );

@@ -12,7 +12,7 @@ pub(super) const ALL: &[&Promise] = &[&CONDITION, &EXACT];
 
 const CONDITION: Promise = Promise {
     name: text!("clock-condition"),
-    says: "What happened before something else has a lower number.",
+    says: "If event a happened before event b, then a has the lower Lamport timestamp.",
     source: "Lamport, Time, clocks, and the ordering of events in a distributed system, CACM 1978",
     gravity: 7,
     given: honest,
@@ -22,7 +22,7 @@ const CONDITION: Promise = Promise {
 
 const EXACT: Promise = Promise {
     name: text!("vector-exact"),
-    says: "A vector has exactly what can have come to the node by then.",
+    says: "An event's vector clock counts exactly that event and those that happened before it.",
     source: "Mattern, Virtual time and global states of distributed systems, 1989",
     gravity: 6,
     given: honest,
@@ -33,7 +33,7 @@ const EXACT: Promise = Promise {
 fn honest(outlook: &Outlook) -> Given {
     match outlook.traitors {
         0 => Given::Promised,
-        _ => Given::NotNow(t!("What a traitor stamps is not looked at.").into()),
+        _ => Given::NotNow(t!("The timestamps of a Byzantine node are not checked.").into()),
     }
 }
 
@@ -89,8 +89,10 @@ impl Judge for Truth {
         self.known[own].push((label.view, vector));
         if wrong {
             let says = match self.vectors {
-                true => "{who} knows of other events than those that came to it",
-                false => "{who} gives number {number} to what happened after number {least}",
+                true => "the vector clock of {who} does not match its causal history",
+                false => {
+                    "{who} gives timestamp {number} to an event that happened after one with timestamp {least}"
+                }
             };
             let fields = Fields::new(&hearing.cast)
                 .node("who", hearing.node)

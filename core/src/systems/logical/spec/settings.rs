@@ -17,15 +17,15 @@ pub struct Settings {
 pub(super) const KNOBS: &[Knob] = &[
     Knob::setting(
         "events",
-        "Events each",
-        "How many things happen at each node by themselves; others can be ordered.",
+        "Events per node",
+        "How many local or send events each node generates. Actions can add more.",
         Takes::Number { min: 0, max: 1000 },
         Usual::Number(5),
     ),
     Knob::setting(
         "gap_ms",
-        "Between them",
-        "How far they are apart, on average.",
+        "Event interval",
+        "The mean time between the events that a node generates.",
         Takes::Period,
         Usual::Ms(60),
     ),

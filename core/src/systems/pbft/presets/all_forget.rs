@@ -4,11 +4,11 @@ use super::{Chapter, Expect, Preset};
 
 pub(super) const ALL_FORGET: Preset = Preset {
     name: "all-forget",
-    title: "All disks are lost",
+    title: "All replicas lose their stable storage",
     chapter: Chapter::BeyondTheBound,
-    story: "All replicas restart at once with empty disks. Nobody lies, but what was decided is \
-            forgotten, and sequence numbers begin again with other requests.",
-    watch: "The same sequence number, decided once before the restart and once after it.",
+    story: "All four replicas restart with empty disks. None is Byzantine, but every committed request \
+        is lost. Sequence numbers are reused for other requests, which violates agreement.",
+    watch: "The same sequence number commits twice: before the restart and after it.",
     document: r#"{ "script": [
     { "at_ms": 1200, "do": "restart", "node": 0, "keeps": "nothing" },
     { "at_ms": 1200, "do": "restart", "node": 1, "keeps": "nothing" },

@@ -4,11 +4,11 @@ use super::{Chapter, DropReason, Expect, Preset};
 
 pub(super) const CORRUPTED_LINE: Preset = Preset {
     name: "corrupted-line",
-    title: "Messages damaged on the way",
+    title: "Message corruption, detected by checksum",
     chapter: Chapter::Omissions,
-    story: "Every tenth message is damaged on its way. The recipient sees it by the \
-            checksum and throws the message away: to the protocol, damage is loss.",
-    watch: "Damaged messages are thrown away on arrival; no wrong value is ever counted.",
+    story: "The network corrupts 10 % of all messages. The receiver detects this by the checksum and \
+        discards the message, so corruption becomes an omission failure.",
+    watch: "Corrupted messages are discarded on arrival; no wrong value is ever counted.",
     document: r#"{ "script": [{ "do": "omit", "cause": "corruption", "per_mille": 100 }] }"#,
     counterpart: None,
     expects: Expect {

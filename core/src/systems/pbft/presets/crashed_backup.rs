@@ -6,7 +6,8 @@ pub(super) const CRASHED_BACKUP: Preset = Preset {
     name: "crashed-backup",
     title: "A backup crashes",
     chapter: Chapter::Crashes,
-    story: "One backup stops. The other three are a quorum, and nobody waits for the fourth.",
+    story: "One backup crashes (fail-stop). The other three replicas still form a quorum, so nobody \
+        waits for the fourth.",
     watch: "Latency hardly changes; messages to the crashed replica are lost.",
     document: r#"{ "script": [{ "at_ms": 500, "do": "crash", "node": 3 }] }"#,
     counterpart: None,

@@ -6,9 +6,9 @@ pub(super) const CRASHED_PRIMARY: Preset = Preset {
     name: "crashed-primary",
     title: "The primary crashes",
     chapter: Chapter::Crashes,
-    story: "The primary stops. The client gives up waiting and asks everyone; the backups time \
-            out, and three VIEW-CHANGE messages make the next replica primary.",
-    watch: "How long the others wait, and who leads next.",
+    story: "The primary crashes. The client times out and broadcasts its request. The backups time out \
+        too and start a view change: three VIEW-CHANGE messages make the next replica primary.",
+    watch: "How long the timeouts take, and which replica becomes primary.",
     document: r#"{ "script": [{ "at_ms": 500, "do": "crash", "node": 0 }] }"#,
     counterpart: None,
     expects: Expect {

@@ -4,10 +4,10 @@ use super::{Chapter, DropReason, Expect, Preset};
 
 pub(super) const CUT_OFF_MINORITY: Preset = Preset {
     name: "cut-off-minority",
-    title: "One is cut off",
+    title: "A partition isolates one backup",
     chapter: Chapter::Partitions,
-    story: "One backup is cut off while the others go on. When the partition heals it has \
-            missed whole checkpoints, and fetches the state instead of the messages.",
+    story: "A network partition isolates one backup while the other three continue. When it heals, the \
+        backup has missed whole checkpoints and catches up by state transfer.",
     watch: "How far it falls behind, and how it catches up.",
     document: r#"
 { "workload": { "requests": 12, "gap_ms": 300 }, "settings": { "checkpoint_interval": 4 },

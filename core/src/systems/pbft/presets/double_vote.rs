@@ -4,11 +4,11 @@ use super::{Chapter, Expect, Preset};
 
 pub(super) const DOUBLE_VOTE: Preset = Preset {
     name: "double-vote",
-    title: "The double voter",
+    title: "A Byzantine backup votes twice",
     chapter: Chapter::Traitors,
-    story: "One backup votes twice at every sequence number, for the proposal and for something \
-            nobody proposed. Votes count only with their digest, so the second never finds \
-            a quorum.",
+    story: "A Byzantine backup votes twice at every sequence number: for the proposed request and for a \
+        digest that nobody proposed. Votes are counted per digest, so the second never reaches a \
+        quorum.",
     watch: "A vote for an unknown digest beside every quorum.",
     document: r#"{ "script": [{ "do": "corrupt", "node": 2, "behaviour": "double-vote" }] }"#,
     counterpart: None,

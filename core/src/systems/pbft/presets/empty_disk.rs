@@ -4,11 +4,11 @@ use super::{Chapter, DropReason, Expect, Preset};
 
 pub(super) const EMPTY_DISK: Preset = Preset {
     name: "empty-disk",
-    title: "Back with an empty disk",
+    title: "State transfer after disk loss",
     chapter: Chapter::Crashes,
-    story: "A backup comes back with an empty disk. It fetches the state of the last stable \
-            checkpoint from a replica that certified it, and verifies its digest.",
-    watch: "How it takes over the state, and never executes the requests in it.",
+    story: "A backup restarts with an empty disk and recovers by state transfer. It fetches the last \
+        stable checkpoint from a replica that certified it, and verifies the digest.",
+    watch: "The backup installs the checkpoint without executing the requests that it covers.",
     document: r#"
 { "workload": { "requests": 12, "gap_ms": 200 }, "settings": { "checkpoint_interval": 4 },
   "script": [

@@ -4,10 +4,10 @@ use super::{Chapter, Expect, Preset};
 
 pub(super) const FALSE_ALARMS: Preset = Preset {
     name: "false-alarms",
-    title: "False alarms",
+    title: "Spurious VIEW-CHANGE messages",
     chapter: Chapter::Traitors,
-    story: "One backup calls for a view change every 400 ms though nothing is wrong. It takes \
-            f+1 to move anyone, so the others stay where they are.",
+    story: "A Byzantine backup demands a view change every 400 ms although the primary works. A replica \
+        joins only when f + 1 others ask, so the view stays the same.",
     watch: "VIEW-CHANGE messages that no other replica joins.",
     document: r#"{ "script": [{ "do": "corrupt", "node": 3, "behaviour": "false-view-change",
                "every_ms": 400 }] }"#,

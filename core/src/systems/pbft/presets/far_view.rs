@@ -4,11 +4,11 @@ use super::{Chapter, Expect, Preset};
 
 pub(super) const FAR_VIEW: Preset = Preset {
     name: "far-view",
-    title: "A view far ahead",
+    title: "A VIEW-CHANGE 1000 views ahead",
     chapter: Chapter::Traitors,
-    story: "A traitor asks for a view a thousand ahead, again and again. One replica alone moves \
-            nobody: it takes f+1, of whom one is honest, and then the smallest view that they \
-            ask for counts.",
+    story: "A Byzantine backup repeatedly demands a view 1000 ahead. One replica cannot force a view \
+        change. It takes f + 1, at least one of them honest, and the others then join the smallest \
+        of their views.",
     watch: "VIEW-CHANGEs for views that no replica enters.",
     document: r#"{ "script": [
     { "do": "corrupt", "node": 3, "behaviour": "false-view-change", "ahead": 1000 }] }"#,

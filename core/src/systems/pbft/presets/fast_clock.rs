@@ -4,11 +4,11 @@ use super::{Chapter, Expect, Preset};
 
 pub(super) const FAST_CLOCK: Preset = Preset {
     name: "fast-clock",
-    title: "A clock ten times too fast",
+    title: "Clock drift: ten times too fast",
     chapter: Chapter::Timing,
-    story: "The timers of one backup run out ten times too early. It calls for a view change \
-            again and again; but f of them alone never move anyone.",
-    watch: "One replica asks for view after view, and the other three stay.",
+    story: "Clock drift makes one backup's timers expire ten times too early: a timing failure. It \
+        repeatedly asks for a view change, but f replicas alone cannot force one.",
+    watch: "One replica asks for a view change; the other three stay in their view.",
     document: r#"{ "script": [{ "do": "drift", "node": 3, "ppm": 9000000 }] }"#,
     counterpart: None,
     expects: Expect {

@@ -4,11 +4,11 @@ use super::{Chapter, Expect, Preset};
 
 pub(super) const FIVE_RIGHT: Preset = Preset {
     name: "five-right",
-    title: "Five with a quorum of four",
+    title: "Five replicas, quorum of four: safe",
     chapter: Chapter::Traitors,
-    story: "A two-faced primary among five replicas. The quorum for five is four, not three: neither \
-            story gets four votes, so neither is decided and the view changes.",
-    watch: "Neither story gets four votes. With a quorum of 2f+1 = 3, both would.",
+    story: "The primary of five replicas equivocates. With a quorum of four, any two quorums share an \
+        honest replica. Neither conflicting proposal gets four votes, and a view change follows.",
+    watch: "Neither proposal gets four votes. With a quorum of 2f + 1 = 3, both would commit.",
     document: r#"{ "nodes": 5,
   "script": [
     { "do": "corrupt", "node": 0, "behaviour": "two-faced", "camps": [[1, 2], [3, 4]] }] }"#,

@@ -4,11 +4,12 @@ use super::{Chapter, Expect, Preset};
 
 pub(super) const FIVE_WRONG: Preset = Preset {
     name: "five-wrong",
-    title: "Five with a quorum of three",
+    title: "Five replicas, quorum of three: unsafe",
     chapter: Chapter::BeyondTheBound,
-    story: "Somebody took 2f+1 for the quorum of five replicas. Two quorums of three may share \
-            just one replica, and that one lies.",
-    watch: "Two honest replicas execute different requests, though only one of five lies.",
+    story: "Safety rests on quorum intersection: any two quorums must share an honest replica. 2f + 1 \
+        is enough only when n = 3f + 1. Among five replicas, two quorums of three may share just \
+        the Byzantine primary.",
+    watch: "Two honest replicas execute different requests, although only one of five is Byzantine.",
     document: r#"{ "nodes": 5, "quorum": 3,
   "script": [
     { "do": "corrupt", "node": 0, "behaviour": "two-faced", "camps": [[1, 2], [3, 4]] }] }"#,

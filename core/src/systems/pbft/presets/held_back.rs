@@ -4,12 +4,11 @@ use super::{Chapter, Expect, Preset};
 
 pub(super) const HELD_BACK: Preset = Preset {
     name: "held-back",
-    title: "Messages held back",
+    title: "A partition that delays messages",
     chapter: Chapter::Partitions,
-    story: "The network splits, but keeps what it cannot deliver. When it heals, all of it \
-            arrives at once: old votes, and the calls for another view that both sides made \
-            meanwhile.",
-    watch: "Messages that wait at the cut, and all arrive when it heals.",
+    story: "This network partition buffers messages instead of dropping them. When it heals, they all \
+        arrive at once: stale votes, and the VIEW-CHANGE messages sent in the meantime.",
+    watch: "Messages wait at the partition, and all arrive when it heals.",
     document: r#"{ "script": [
     { "at_ms": 500, "do": "partition", "groups": [[0, 1], [2, 3]], "hold": true,
       "until_ms": 3000 }] }"#,

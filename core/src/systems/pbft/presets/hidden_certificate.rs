@@ -4,13 +4,12 @@ use super::{Chapter, DropReason, Expect, Preset};
 
 pub(super) const HIDDEN_CERTIFICATE: Preset = Preset {
     name: "hidden-certificate",
-    title: "A traitor hides what was prepared",
+    title: "A prepared certificate is hidden",
     chapter: Chapter::Traitors,
-    story: "Replica 1 never got the proposal. The primary crashes, and a traitor leaves out of \
-            its VIEW-CHANGE that it was prepared. Three VIEW-CHANGEs make a new view, and \
-            whatever was committed is prepared at two honest replicas: one of the three tells of \
-            it.",
-    watch: "A NEW-VIEW that carries over number 1, which only one of its VIEW-CHANGEs mentions.",
+    story: "Replica 1 misses the PRE-PREPARE. The primary crashes, and a Byzantine backup omits its \
+        prepared certificate from its VIEW-CHANGE. A committed request is prepared at two honest \
+        replicas, so at least one of any three VIEW-CHANGEs carries it.",
+    watch: "The NEW-VIEW carries over sequence number 1, which only one of its VIEW-CHANGEs mentions.",
     document: r#"{ "latency": { "model": "constant", "ms": 10 },
   "workload": { "requests": 2, "gap_ms": 400 },
   "script": [

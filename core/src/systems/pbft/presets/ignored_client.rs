@@ -4,12 +4,11 @@ use super::{Chapter, Expect, Preset};
 
 pub(super) const IGNORED_CLIENT: Preset = Preset {
     name: "ignored-client",
-    title: "One client is left out",
+    title: "Censorship: the primary ignores a client",
     chapter: Chapter::Traitors,
-    story: "The primary is a traitor that serves one client and acts as if the other had asked \
-            for nothing. The ignored client asks all replicas; they pass its request on in vain, \
-            and the timer that they started for that very request runs out, however busy the \
-            primary is.",
+    story: "A Byzantine primary serves one client and censors the other. That client broadcasts its \
+        request, and the backups forward it and start a timer for it. The timer expires however \
+        busy the primary is, and a view change follows.",
     watch: "Requests of one client executed while the other waits, and then view 1.",
     document: r#"{ "clients": 2, "workload": { "requests": 6, "gap_ms": 100 },
   "script": [{ "do": "corrupt", "node": 0, "behaviour": "ignored-client", "client": 5 }] }"#,

@@ -4,11 +4,12 @@ use super::{Chapter, DropReason, Expect, Preset};
 
 pub(super) const LOSSY_NETWORK: Preset = Preset {
     name: "lossy-network",
-    title: "A lossy network",
+    title: "Omission failures: 15 % message loss",
     chapter: Chapter::Omissions,
-    story: "Every seventh message is lost, anywhere. Whoever waits in vain asks again: the \
-            client, the replicas that fell behind, and those that want another view.",
-    watch: "Requests sent again, and view changes caused by loss alone.",
+    story: "The network drops 15 % of all messages. Timeouts and retransmission mask these omission \
+        failures: clients resend requests, lagging replicas fetch what they missed, and \
+        VIEW-CHANGEs are repeated.",
+    watch: "Retransmitted requests, and view changes caused by message loss alone.",
     document: r#"{ "script": [{ "do": "omit", "per_mille": 150 }] }"#,
     counterpart: None,
     expects: Expect {

@@ -4,11 +4,12 @@ use super::{Chapter, DropReason, Expect, Preset};
 
 pub(super) const LOST_PRIMARY: Preset = Preset {
     name: "lost-primary",
-    title: "The primary is cut off",
+    title: "A partition isolates the primary",
     chapter: Chapter::Partitions,
-    story: "The primary is alone on its side. The majority moves to view 1; the old primary \
-            hears of it only after the partition heals, and follows.",
-    watch: "Two replicas that both believe they lead, and why only one of them can decide.",
+    story: "A network partition isolates the primary, and the three backups change to view 1. Without a \
+        quorum the old primary commits nothing, so there is no split brain. It joins the new view \
+        after the partition heals.",
+    watch: "Two replicas act as primary, but only one has a quorum.",
     document: r#"{ "workload": { "requests": 12 }, "settings": { "checkpoint_interval": 4 },
   "script": [
     { "at_ms": 500, "do": "partition", "groups": [[0], [1, 2, 3]] },

@@ -4,12 +4,12 @@ use super::{Chapter, DropReason, Expect, Preset};
 
 pub(super) const LYING_NEW_VIEW: Preset = Preset {
     name: "lying-new-view",
-    title: "The new primary lies",
+    title: "An invalid NEW-VIEW is rejected",
     chapter: Chapter::Traitors,
-    story: "The primary crashes, and the next one is a traitor: its NEW-VIEW leaves out what \
-            was prepared before. The others compute the same list from the certificates, see \
-            the lie, and move on to view 2.",
-    watch: "Every honest replica refuses the NEW-VIEW.",
+    story: "The primary crashes, and its successor is Byzantine: its NEW-VIEW omits prepared requests. \
+        The backups recompute the list from the VIEW-CHANGE certificates, reject the NEW-VIEW and \
+        move to view 2.",
+    watch: "Every honest replica rejects the NEW-VIEW.",
     document: r#"{ "nodes": 7,
   "script": [
     { "do": "corrupt", "node": 1, "behaviour": "lying-new-view" },

@@ -4,10 +4,10 @@ use super::{Chapter, Expect, Preset};
 
 pub(super) const NO_CHECKSUM: Preset = Preset {
     name: "no-checksum",
-    title: "Noise without a checksum",
+    title: "Message corruption without a checksum",
     chapter: Chapter::Omissions,
-    story: "All messages of one backup are damaged, and there is no checksum. It is as if it lied: \
-            within the bound, its votes find no quorum.",
+    story: "All messages of one backup are corrupted, and no checksum detects it. Undetected corruption \
+        is a Byzantine failure. pBFT tolerates one: the corrupted votes never reach a quorum.",
     watch: "Votes for digests that nobody proposed: they never reach a quorum.",
     document: r#"
 { "script": [{ "do": "omit", "node": 3, "cause": "corruption", "checksum": false }] }"#,

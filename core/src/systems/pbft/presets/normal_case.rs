@@ -6,9 +6,10 @@ pub(super) const NORMAL_CASE: Preset = Preset {
     name: "normal-case",
     title: "The normal case",
     chapter: Chapter::Normal,
-    story: "Four replicas, of which one could lie. None does: each request passes through \
-            pre-prepare, prepare and commit, and the client believes two equal answers.",
-    watch: "Five message delays from request to answer, and how each phase fills its quorum.",
+    story: "pBFT is state machine replication: all replicas execute the same requests in the same \
+        order. Four replicas tolerate f = 1 Byzantine fault. Each request passes PRE-PREPARE, \
+        PREPARE and COMMIT, and the client accepts f + 1 = 2 matching replies.",
+    watch: "Five message delays from request to reply, and how each phase collects its quorum.",
     document: r#"{ "seed": 7 }"#,
     counterpart: None,
     expects: Expect {

@@ -4,10 +4,10 @@ use super::{Chapter, DropReason, Expect, Preset};
 
 pub(super) const ONE_WAY: Preset = Preset {
     name: "one-way",
-    title: "Heard by nobody",
+    title: "An asymmetric partition",
     chapter: Chapter::Partitions,
-    story: "The primary hears the others, but they do not hear it. It sees the votes against it \
-            and joins the view that replaces it.",
+    story: "In this asymmetric network partition the primary receives from the backups, but cannot \
+        reach them. It receives their VIEW-CHANGE messages and joins the view that replaces it.",
     watch: "Messages reach replica 0, and none from it reach another replica.",
     document: r#"{ "workload": { "requests": 12 }, "settings": { "checkpoint_interval": 4 },
   "script": [

@@ -4,10 +4,10 @@ use super::{Chapter, DropReason, Expect, Preset};
 
 pub(super) const OVERLAPPING: Preset = Preset {
     name: "overlapping",
-    title: "Two partitions at a time",
+    title: "Two overlapping partitions",
     chapter: Chapter::Partitions,
-    story: "A second partition falls across the first. For three seconds no replica reaches \
-            another one; then one ends after the other.",
+    story: "A second network partition cuts across the first. For 3 s every replica is isolated from \
+        all others; then the partitions heal one after the other.",
     watch: "No quorum until the second partition ends too.",
     document: r#"{ "script": [
     { "at_ms": 500, "do": "partition", "groups": [[0, 1], [2, 3]], "until_ms": 5000 },

@@ -4,10 +4,11 @@ use super::{Chapter, DropReason, Expect, Preset};
 
 pub(super) const RECEIVE_BUFFER: Preset = Preset {
     name: "receive-buffer",
-    title: "The receive buffer overflows",
+    title: "Receive buffer overflow",
     chapter: Chapter::Omissions,
-    story: "The primary takes 8 ms for each message and has room for four. Votes that come \
-            while its buffer is full are lost; three other replicas are enough.",
+    story: "The primary needs 8 ms per message, and its receive buffer holds four. Messages that arrive \
+        at a full buffer are dropped: a receive omission. The other three replicas still form a \
+        quorum.",
     watch: "Bursts of votes overflow the buffer; in the pauses it empties.",
     document: r#"{ "clients": 4, "workload": { "requests": 6, "gap_ms": 50 },
   "script": [{ "do": "omit", "node": 0, "direction": "receive",

@@ -4,11 +4,11 @@ use super::{Chapter, Expect, Preset};
 
 pub(super) const REPLAYED: Preset = Preset {
     name: "replayed",
-    title: "Old messages, sent again",
+    title: "A replay attack",
     chapter: Chapter::Traitors,
-    story: "The primary sends each of its messages a second time, long after it mattered. Nothing \
-            is accepted twice: not a pre-prepare, not a vote, not a request.",
-    watch: "Old messages that change nothing.",
+    story: "A Byzantine primary replays each of its messages 700 ms later. The replay attack has no \
+        effect: no PRE-PREPARE, vote or request is accepted twice.",
+    watch: "Replayed messages that change nothing.",
     document: r#"
 { "script": [{ "do": "corrupt", "node": 0, "behaviour": "replay", "after_ms": 700 }] }"#,
     counterpart: None,

@@ -4,10 +4,10 @@ use super::{Chapter, Expect, Preset};
 
 pub(super) const ROUND_THE_WORLD: Preset = Preset {
     name: "round-the-world",
-    title: "Round the world",
+    title: "Geo-replication across four continents",
     chapter: Chapter::Normal,
-    story: "Seven replicas on four continents. A quorum is five of them, so the nearest five \
-            set the pace and the farthest two only follow.",
+    story: "Geo-replication with seven replicas on four continents. A quorum is five, so the five \
+        nearest replicas determine the latency and nobody waits for the farthest two.",
     watch: "Which votes complete the quorum, and which come too late to matter.",
     document: r#"{ "nodes": 7,
   "latency": { "model": "regions", "jitter_ms": 4, "places": ["virginia", "oregon", "ireland",

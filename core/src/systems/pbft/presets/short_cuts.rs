@@ -4,10 +4,11 @@ use super::{Chapter, Expect, Preset};
 
 pub(super) const SHORT_CUTS: Preset = Preset {
     name: "short-cuts",
-    title: "Quick reads and tentative execution",
+    title: "Read-only requests and tentative execution",
     chapter: Chapter::Normal,
-    story: "Reads are answered at once, from the state at hand, and writes are executed when \
-            prepared: the client waits for a quorum of equal answers instead of f+1.",
+    story: "Two optimizations. Read-only requests skip ordering. With tentative execution, replicas \
+        execute a write as soon as it is prepared. In return, the client waits for a quorum of \
+        matching replies instead of f + 1.",
     watch: "Two message delays for a read and four for a write, instead of five.",
     document: r#"{ "latency": { "model": "constant", "ms": 40 },
   "workload": { "requests": 10, "reads_per_mille": 500 },

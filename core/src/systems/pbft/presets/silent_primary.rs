@@ -4,10 +4,10 @@ use super::{Chapter, DropReason, Expect, Preset};
 
 pub(super) const SILENT_PRIMARY: Preset = Preset {
     name: "silent-primary",
-    title: "The primary falls silent",
+    title: "A fail-silent primary",
     chapter: Chapter::Crashes,
-    story: "The primary hears everything and says nothing. To the others it is as good as \
-            crashed: they replace it in the same way.",
+    story: "The primary is fail-silent: it keeps running and receiving, but sends nothing. The backups \
+        cannot distinguish this from a crash, and replace it by a view change.",
     watch: "The same view change as after a crash, though the old primary still runs.",
     document: r#"{ "script": [{ "at_ms": 500, "do": "silence", "node": 0 }] }"#,
     counterpart: None,

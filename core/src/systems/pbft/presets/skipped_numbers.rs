@@ -4,12 +4,12 @@ use super::{Chapter, Expect, Preset};
 
 pub(super) const SKIPPED_NUMBERS: Preset = Preset {
     name: "skipped-numbers",
-    title: "A number far too large",
+    title: "A sequence number above the high watermark",
     chapter: Chapter::Traitors,
-    story: "The primary is a traitor that proposes at numbers a million ahead, to use them up. No \
-            replica accepts a number beyond its window, so the request waits until the backups \
-            replace the primary, and the next one goes on at the first number.",
-    watch: "Proposals that no replica agrees to, and number 1 in view 1.",
+    story: "A Byzantine primary skips a million sequence numbers to exhaust them. Backups reject any \
+        number above the high watermark, so the request waits for a view change. The new primary \
+        starts at sequence number 1.",
+    watch: "PRE-PREPAREs that no backup accepts, then sequence number 1 in view 1.",
     document: r#"{ "workload": { "requests": 2, "gap_ms": 100 },
   "script": [{ "do": "corrupt", "node": 0, "behaviour": "skipped-numbers", "ahead": 1000000 }] }"#,
     counterpart: None,

@@ -6,8 +6,8 @@ pub(super) const SLOW_LINK: Preset = Preset {
     name: "slow-link",
     title: "One slow link",
     chapter: Chapter::Timing,
-    story: "Only the link from the primary to one backup is slow. That backup gathers the votes \
-            of the others long before it learns what they are for.",
+    story: "The link from the primary to one backup adds 900 ms of latency. That backup receives the \
+        others' PREPAREs and COMMITs long before the PRE-PREPARE.",
     watch: "One replica gets the votes before the proposal; the other three do not wait for it.",
     document: r#"{ "script": [{ "do": "slow", "from": 0, "to": 3, "extra_ms": 900 }] }"#,
     counterpart: None,

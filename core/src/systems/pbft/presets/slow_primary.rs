@@ -4,11 +4,11 @@ use super::{Chapter, Expect, Preset};
 
 pub(super) const SLOW_PRIMARY: Preset = Preset {
     name: "slow-primary",
-    title: "The slow primary",
+    title: "Performance attack by a slow primary",
     chapter: Chapter::Traitors,
-    story: "The primary proposes 300 ms late, just under the timeout. It breaks no rule that \
-            anyone could prove, and every client waits.",
-    watch: "Answers take far longer than usual, and the view never changes.",
+    story: "A Byzantine primary delays each PRE-PREPARE by 300 ms, too little to trigger a timeout. \
+        This performance attack violates neither safety nor liveness, but slows every request.",
+    watch: "Response times rise sharply, and the view never changes.",
     document: r#"
 { "script": [{ "do": "corrupt", "node": 0, "behaviour": "slow-primary", "delay_ms": 300 }] }"#,
     counterpart: None,

@@ -4,11 +4,11 @@ use super::{Chapter, DropReason, Expect, Preset};
 
 pub(super) const STALE_RESTART: Preset = Preset {
     name: "stale-restart",
-    title: "Back with an old state",
+    title: "Restart with stale state",
     chapter: Chapter::Crashes,
-    story: "A backup crashes and comes back without its last eight writes: it has forgotten two \
-            decisions and the votes it gave for them.",
-    watch: "What it has forgotten, and how the others bring it up to date.",
+    story: "A backup crashes and restarts with stale state (fail-restart). Its last eight disk writes \
+        are lost: two committed requests and its votes for them.",
+    watch: "What the backup lost, and how the others bring it up to date.",
     document: r#"{ "workload": { "requests": 8 },
   "script": [
     { "at_ms": 1500, "do": "crash", "node": 2 },

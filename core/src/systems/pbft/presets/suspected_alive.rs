@@ -4,11 +4,12 @@ use super::{Chapter, Expect, Preset};
 
 pub(super) const SUSPECTED_ALIVE: Preset = Preset {
     name: "suspected-alive",
-    title: "Suspected, but alive",
+    title: "False positive: a live primary is suspected",
     chapter: Chapter::Timing,
-    story: "Whatever the primary sends takes two and a half seconds longer. It works and is \
-            honest, and is replaced all the same: nobody can tell slow from dead.",
-    watch: "A view change, though no replica failed.",
+    story: "Every message from the primary is delayed by 2.5 s: a timing failure. The primary is honest \
+        and alive, but is replaced anyway. A timeout cannot distinguish a slow node from a crashed \
+        one.",
+    watch: "A view change, although no replica crashed.",
     document: r#"
 { "script": [{ "at_ms": 500, "do": "slow", "from": 0, "extra_ms": 2500, "until_ms": 8000 }] }"#,
     counterpart: None,

@@ -4,11 +4,11 @@ use super::{Chapter, Expect, Preset};
 
 pub(super) const THREE_OF_SEVEN: Preset = Preset {
     name: "three-of-seven",
-    title: "Three traitors of seven",
+    title: "Three Byzantine replicas of seven: unsafe",
     chapter: Chapter::BeyondTheBound,
-    story: "Seven replicas tolerate two traitors. A third lets each camp of two honest replicas \
-            find five voters for its own story.",
-    watch: "The attack that fails with two traitors succeeds with three.",
+    story: "Seven replicas tolerate f = 2. Three Byzantine replicas exceed this fault threshold: they \
+        give each pair of honest replicas a quorum of five for a different proposal.",
+    watch: "The attack that fails with two Byzantine replicas succeeds with three.",
     document: r#"{ "nodes": 7,
   "script": [
     { "do": "corrupt", "node": 0, "behaviour": "two-faced", "camps": [[3, 4], [5, 6]] },

@@ -4,10 +4,10 @@ use super::{Chapter, Expect, Preset};
 
 pub(super) const THREE_REPLICAS: Preset = Preset {
     name: "three-replicas",
-    title: "Three replicas, one traitor",
+    title: "Three replicas: below the 3f + 1 bound",
     chapter: Chapter::BeyondTheBound,
-    story: "Three replicas tolerate no traitor: with a quorum of two, the two-faced primary is \
-            in every quorum. Each backup follows its own story, by the rules.",
+    story: "One Byzantine fault needs 3f + 1 = 4 replicas. With three and a quorum of two, the \
+        equivocating primary forms a quorum with each backup, and they commit conflicting proposals.",
     watch: "Two honest replicas execute different requests at one sequence number.",
     document: r#"{ "nodes": 3,
   "script": [

@@ -4,11 +4,11 @@ use super::{Chapter, DropReason, Expect, Preset};
 
 pub(super) const TOO_MANY_CRASHES: Preset = Preset {
     name: "too-many-crashes",
-    title: "Two of four crash",
+    title: "Two of four crash: safe, but not live",
     chapter: Chapter::Crashes,
-    story: "Two replicas are no quorum. Nothing is decided any more, and nothing wrong is \
-            decided either. At six seconds one of them restarts, and the run goes on.",
-    watch: "Nothing is decided until a third replica is back.",
+    story: "Two replicas crash, and the remaining two are not a quorum. Safety holds but liveness is \
+        lost: nothing commits. At 6 s one replica restarts, and the service resumes.",
+    watch: "Nothing commits until a third replica is back.",
     document: r#"{ "script": [
     { "at_ms": 500, "do": "crash", "node": 2 },
     { "at_ms": 500, "do": "crash", "node": 3 },

@@ -4,10 +4,10 @@ use super::{Chapter, Expect, Preset};
 
 pub(super) const TWICE_AND_LATE: Preset = Preset {
     name: "twice-and-late",
-    title: "Twice, and out of order",
+    title: "Message duplication and reordering",
     chapter: Chapter::Omissions,
-    story: "Half of all messages come twice, and all of them overtake one another. Votes count \
-            once for each sender, and requests execute in the order of their numbers.",
+    story: "The network duplicates half of all messages and reorders them by up to 300 ms. Each \
+        sender's vote counts once, and requests execute in sequence number order.",
     watch: "COMMITs arrive before PREPAREs, and no request is executed twice.",
     document: r#"{ "script": [
     { "do": "duplicate", "per_mille": 500, "within_ms": 400 },

@@ -4,12 +4,12 @@ use super::{Chapter, Expect, Preset};
 
 pub(super) const TWO_FACED_HELD: Preset = Preset {
     name: "two-faced-held",
-    title: "The two-faced primary",
+    title: "Equivocation by the primary",
     chapter: Chapter::Traitors,
-    story: "The primary tells two backups one story and the third another. Each story is \
-            genuine, yet a quorum is three of four, and two quorums share an honest replica: \
-            only one story can win.",
-    watch: "Two contradictory PRE-PREPAREs for one number, and the story that finds no quorum.",
+    story: "This is equivocation: a Byzantine primary sends conflicting PRE-PREPAREs for one sequence \
+        number, one to two backups and another to the third. Any two quorums of three share an \
+        honest replica, so at most one proposal commits.",
+    watch: "Two conflicting PRE-PREPAREs for one sequence number; only one reaches a quorum.",
     document: r#"{ "nodes": 4,
   "script": [
     { "do": "corrupt", "node": 0, "behaviour": "two-faced", "camps": [[1, 2], [3]] }] }"#,

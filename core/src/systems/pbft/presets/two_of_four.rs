@@ -4,10 +4,11 @@ use super::{Chapter, Expect, Preset};
 
 pub(super) const TWO_OF_FOUR: Preset = Preset {
     name: "two-of-four",
-    title: "Two traitors of four",
+    title: "Two Byzantine replicas of four: unsafe",
     chapter: Chapter::BeyondTheBound,
-    story: "The primary and a backup collude, and vote for both stories. Two quorums of three \
-            share two replicas of four, and here both of those lie.",
+    story: "The primary and a backup collude and vote for two conflicting proposals. Two quorums of \
+        three intersect in two replicas, and here both are Byzantine. With more than f faults, \
+        safety is not guaranteed.",
     watch: "Each honest replica has a full quorum, but for a different value.",
     document: r#"{ "nodes": 4,
   "script": [

@@ -4,13 +4,12 @@ use super::{Chapter, Expect, Preset};
 
 pub(super) const UNVERIFIABLE: Preset = Preset {
     name: "unverifiable",
-    title: "A request that half cannot verify",
+    title: "A Byzantine client forces view changes",
     chapter: Chapter::Traitors,
-    story: "One client is honest, the other signs its requests so that replicas 1 and 2 cannot \
-            verify them. They refuse what the honest primary proposes, and all that comes after \
-            it has to wait: a view change for each try. The honest client is answered, slowly, \
-            and nothing wrong is executed.",
-    watch: "Refused proposals, and primaries replaced that did nothing wrong.",
+    story: "A Byzantine client authenticates its requests so that replicas 1 and 2 cannot verify them. \
+        They reject the honest primary's PRE-PREPARE, and later requests wait for a view change \
+        each time. Safety holds, but the honest client is served slowly.",
+    watch: "Rejected PRE-PREPAREs, and honest primaries that are replaced.",
     document: r#"{ "clients": 2, "workload": { "requests": 3, "gap_ms": 100 },
   "script": [{ "do": "corrupt", "node": 4, "behaviour": "unverifiable" }], "until_ms": 10000 }"#,
     counterpart: None,

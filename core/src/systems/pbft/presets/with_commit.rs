@@ -4,11 +4,11 @@ use super::{Chapter, Expect, Preset};
 
 pub(super) const WITH_COMMIT: Preset = Preset {
     name: "with-commit",
-    title: "What COMMIT is for",
+    title: "Why the COMMIT phase is needed",
     chapter: Chapter::Partitions,
-    story: "Replica 3 alone is prepared for a request when the view changes, and the others do not \
-            hear of it. It has not executed anything: it waits for a quorum that is prepared too, \
-            and such a quorum no view change can miss.",
+    story: "Only replica 3 has prepared a request when the view changes, and the new view omits it. \
+        That is safe, because replica 3 has not executed it. The COMMIT phase waits until a quorum \
+        is prepared, and every view change intersects that quorum.",
     watch: "Replica 3 is prepared in view 0, and executes what all execute in view 1.",
     document: r#"{ "clients": 2,
   "latency": { "model": "constant", "ms": 20 },

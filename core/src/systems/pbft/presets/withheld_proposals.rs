@@ -6,8 +6,8 @@ pub(super) const WITHHELD_PROPOSALS: Preset = Preset {
     name: "withheld-proposals",
     title: "The primary ignores one backup",
     chapter: Chapter::Traitors,
-    story: "The primary never speaks to one backup. The others carry on without it; checkpoints \
-            and state transfer keep it from falling behind for ever.",
+    story: "A Byzantine primary withholds all messages from one backup. The other three replicas form a \
+        quorum without it. Checkpoints and state transfer let it catch up.",
     watch: "One replica learns of decisions only through checkpoints.",
     document: r#"
 { "workload": { "requests": 12, "gap_ms": 200 }, "settings": { "checkpoint_interval": 4 },

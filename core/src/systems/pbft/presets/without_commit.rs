@@ -4,11 +4,11 @@ use super::{Chapter, Expect, Preset};
 
 pub(super) const WITHOUT_COMMIT: Preset = Preset {
     name: "without-commit",
-    title: "Without COMMIT",
+    title: "Without the COMMIT phase",
     chapter: Chapter::BeyondTheBound,
-    story: "Not pBFT: replicas execute what is prepared. Replica 3 alone prepares one request and \
-            executes it, and the view changes without hearing of that: the others give the same \
-            number to another request. Nobody lies.",
+    story: "A broken variant: replicas execute a request as soon as it is prepared. Only replica 3 \
+        prepares and executes one, and the view change misses it. The others reuse its sequence \
+        number, which violates agreement with no Byzantine replica.",
     watch: "Replica 3 executes one request in view 0, the others another one in view 1.",
     document: r#"{ "clients": 2,
   "latency": { "model": "constant", "ms": 20 },

@@ -4,12 +4,12 @@ use super::{Chapter, Expect, Preset};
 
 pub(super) const WITHOUT_PRE_PREPARE: Preset = Preset {
     name: "without-pre-prepare",
-    title: "Without PRE-PREPARE",
+    title: "Without the PRE-PREPARE phase",
     chapter: Chapter::BeyondTheBound,
-    story: "Not pBFT: clients send to all replicas, and each numbers the requests in the order in \
-            which it hears them. Four clients ask at once and the orders differ, so that no number \
-            finds a quorum: all wait for another view, again and again.",
-    watch: "PREPAREs for different requests at one number, and view changes though nobody fails.",
+    story: "A broken variant with no primary to impose a total order: each replica numbers requests as \
+        they arrive. Four concurrent clients produce different orders, so no request reaches a \
+        quorum and view changes repeat.",
+    watch: "PREPAREs for different requests at one sequence number, and view changes without any fault.",
     document: r#"{ "clients": 4,
   "workload": { "requests": 3, "gap_ms": 0 },
   "settings": { "without_pre_prepare": true } }"#,

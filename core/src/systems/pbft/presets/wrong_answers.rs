@@ -4,11 +4,11 @@ use super::{Chapter, Expect, Preset};
 
 pub(super) const WRONG_ANSWERS: Preset = Preset {
     name: "wrong-answers",
-    title: "Wrong answers",
+    title: "A Byzantine replica sends wrong replies",
     chapter: Chapter::Traitors,
-    story: "One replica answers every request with a wrong result. The client believes a result \
-            only when f+1 replicas give the same one.",
-    watch: "One wrong answer to every request, which the client ignores.",
+    story: "A Byzantine replica replies to every request with a wrong result. The client accepts a \
+        result only with f + 1 matching replies, so at least one is from an honest replica.",
+    watch: "One wrong reply to every request, which the client ignores.",
     document: r#"{ "script": [{ "do": "corrupt", "node": 2, "behaviour": "corrupt-reply" }] }"#,
     counterpart: None,
     expects: Expect {

@@ -4,12 +4,12 @@ use super::{Chapter, Expect, Preset};
 
 pub(super) const WRONG_CHECKPOINTS: Preset = Preset {
     name: "wrong-checkpoints",
-    title: "Two traitors lie about their state",
+    title: "No stable checkpoint: the service stalls",
     chapter: Chapter::BeyondTheBound,
-    story: "Two of four replicas state the digest of another state in each CHECKPOINT. No three \
-            ever agree on one, so no checkpoint becomes stable and the window never moves: after \
-            as many requests as it holds, the service stops.",
-    watch: "Exactly four answers, and then none.",
+    story: "Two Byzantine replicas of four send a wrong digest in every CHECKPOINT. No digest gets \
+        three votes, so no checkpoint becomes stable and the watermarks never advance. The service \
+        stalls when its window of four sequence numbers is full.",
+    watch: "Exactly four requests complete, and then none.",
     document: r#"{ "workload": { "requests": 10, "gap_ms": 100 },
   "settings": { "checkpoint_interval": 2, "window": 4 },
   "script": [

@@ -4,12 +4,12 @@ use super::{Chapter, DropReason, Expect, Preset};
 
 pub(super) const WRONG_STATE: Preset = Preset {
     name: "wrong-state",
-    title: "A wrong state is refused",
+    title: "State transfer from a Byzantine replica",
     chapter: Chapter::Traitors,
-    story: "Replica 3 was cut off and has to take over the state of the last stable checkpoint. \
-            The first that it asks is a traitor, which sends a wrong state with the true proof. \
-            The digest gives it away, and the next replica is asked.",
-    watch: "The wrong state is refused, and another replica is asked.",
+    story: "After a partition, replica 3 needs a state transfer. The first replica that it asks is \
+        Byzantine and sends a wrong state with a valid checkpoint certificate. The digest does not \
+        match, so replica 3 asks the next one.",
+    watch: "The wrong state is rejected, and another replica is asked.",
     document: r#"{ "latency": { "model": "constant", "ms": 10 },
   "workload": { "requests": 20, "gap_ms": 100 },
   "settings": { "checkpoint_interval": 2 },

@@ -29,7 +29,7 @@ pub(in crate::systems::pbft) const LADDER: &[Lesson] = &[
         taught: |bare| {
             let votes = bare.votes();
             t!(
-                "Answered: {quorum} of {n} replicas agreed at each step.",
+                "The request completed: each phase reached its quorum of {quorum} out of {n} replicas.",
                 quorum = votes.quorum,
                 n = votes.n
             )
@@ -40,20 +40,20 @@ pub(in crate::systems::pbft) const LADDER: &[Lesson] = &[
         button: "Crash the primary",
         script: |_| vec![json!({ "at_ms": WRONG_MS, "do": "crash", "node": 0 })],
         watch: |_| {
-            t!("The primary crashes. How long do the others wait, and who leads next?").into()
+            t!("The primary crashes. When do the backups time out, and which replica becomes primary?").into()
         },
         shown: decided_in_another_view,
         taught: |_| {
-            t!("The others chose the next primary, and requests are executed again.").into()
+            t!("A view change passed the primary role to the next replica, and requests execute again.").into()
         },
     },
     Lesson {
-        asks: "What if one replica says nothing?",
+        asks: "What if one replica is silent?",
         button: "Silence a replica",
         script: |bare| vec![traitor(bare.servers() - 1, "silent")],
         watch: |bare| {
             t!(
-                "One of {n} replicas says nothing. Do the others still find a quorum?",
+                "One of {n} replicas sends nothing. Do the others still form a quorum?",
                 n = bare.servers()
             )
         },
@@ -61,30 +61,31 @@ pub(in crate::systems::pbft) const LADDER: &[Lesson] = &[
         taught: |bare| {
             let votes = bare.votes();
             t!(
-                "Answered without it: a quorum is {quorum} of {n}.",
+                "The request completed without it: a quorum is {quorum} of {n}.",
                 quorum = votes.quorum,
                 n = votes.n
             )
         },
     },
     Lesson {
-        asks: "What if the primary lies?",
-        button: "Make the primary lie",
+        asks: "What if the primary is Byzantine?",
+        button: "Make the primary Byzantine",
         script: |_| vec![traitor(0, "two-faced")],
         watch: |_| {
-            t!("The primary tells some replicas one thing and the others another. Does either story find a quorum?").into()
+            t!("The primary equivocates: it sends conflicting proposals to different backups. Does either \
+                reach a quorum?").into()
         },
         shown: answered_and_unbroken,
         taught: |bare| {
             t!(
-                "Agreement held: the two stories did not both get {quorum} votes.",
+                "Agreement held: at most one of the conflicting proposals got {quorum} votes.",
                 quorum = bare.votes().quorum
             )
         },
     },
     Lesson {
-        asks: "What if too many replicas lie?",
-        button: "One too many",
+        asks: "What if too many replicas are Byzantine?",
+        button: "Exceed the fault threshold",
         script: |bare| {
             (0..too_many(bare))
                 .map(|node| traitor(node, "two-faced"))
@@ -93,7 +94,8 @@ pub(in crate::systems::pbft) const LADDER: &[Lesson] = &[
         watch: |bare| {
             let votes = bare.votes();
             t!(
-                "{count} of {n} replicas lie, and {n} tolerate only {f}. What do the honest ones execute?",
+                "{count} of {n} replicas {count:is|are} Byzantine, but {n} tolerate only f = {f}. What do \
+                    the honest ones execute?",
                 count = too_many(bare),
                 n = votes.n,
                 f = votes.f
@@ -102,15 +104,16 @@ pub(in crate::systems::pbft) const LADDER: &[Lesson] = &[
         shown: disagreed,
         taught: |bare| {
             t!(
-                "Honest replicas executed different requests: {count} traitors are too many for {n} replicas.",
+                "Agreement is violated: honest replicas executed different requests. {n} replicas cannot \
+                    tolerate {count} Byzantine {count:fault|faults}.",
                 count = too_many(bare),
                 n = bare.servers()
             )
         },
     },
     Lesson {
-        asks: "What if nobody lies, but the network splits?",
-        button: "Split the network",
+        asks: "What if all are honest, but the network partitions?",
+        button: "Partition the network",
         script: |bare| {
             let all: Vec<u16> = (0..bare.servers()).collect();
             let (left, right) = all.split_at(all.len() / 2);
@@ -120,8 +123,7 @@ pub(in crate::systems::pbft) const LADDER: &[Lesson] = &[
             ]
         },
         watch: |_| {
-            t!("The network splits at 500 ms and heals at 3 s. Does either half decide alone?")
-                .into()
+            t!("A network partition separates the replicas. Can either side commit alone?").into()
         },
         shown: |world| {
             let (asked, answered) = asked_and_answered(world);
@@ -129,7 +131,7 @@ pub(in crate::systems::pbft) const LADDER: &[Lesson] = &[
             over && unbroken(world) && asked > 0 && answered == asked
         },
         taught: |_| {
-            t!("Agreement held while it was split, and once it healed every request was answered.")
+            t!("Agreement held during the partition, and every request completed in the end.")
                 .into()
         },
     },

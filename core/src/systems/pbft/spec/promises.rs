@@ -59,14 +59,16 @@ const PREPARED_UNIQUENESS: Promise = Promise {
 
 const COMMITTED_LOCAL: Promise = Promise {
     name: text!("committed-local"),
-    says: "What is committed at one honest replica is prepared at f+1 honest ones.",
+    says: "A request that is committed at one honest replica is prepared at f + 1 honest replicas.",
     source: "Castro & Liskov, OSDI 1999, section 4.2",
     gravity: 5,
-    given: |outlook| match outlook.quorums.keeps_with(outlook.unreliable()) {
+    given: |outlook| {
+        match outlook.quorums.keeps_with(outlook.unreliable()) {
         true => Given::Promised,
         false => Given::NotNow(
-            t!("A quorum may hold fewer than f+1 replicas that keep their word.").into(),
+            t!("A quorum may contain fewer than f + 1 replicas that are honest and have kept their state.").into(),
         ),
+    }
     },
     hears: &[Hears::Reached],
     judge: |scenario| {

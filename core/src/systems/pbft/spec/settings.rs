@@ -52,42 +52,44 @@ pub(super) const KNOBS: &[Knob] = &[
     Knob::setting(
         "quorum",
         "Quorum",
-        "How many votes decide. Default: as many as theory asks for.",
+        "Matching votes needed to prepare and to commit. Default: the smallest safe quorum, 2f + 1 \
+            when n = 3f + 1.",
         Takes::Votes,
         Usual::Nothing,
     ),
     Knob::setting(
         "view_timeout_ms",
-        "View timeout",
-        "How long a backup waits for a request to execute before it asks for another primary.",
+        "View-change timeout",
+        "How long a backup waits for a request to execute before it starts a view change.",
         Takes::Period,
         Usual::Ms(500),
     ),
     Knob::setting(
         "client_timeout_ms",
         "Client timeout",
-        "How long a client waits for an answer before it sends its request to all replicas.",
+        "How long a client waits for a result before it broadcasts its request to all replicas.",
         Takes::Period,
         Usual::Ms(1000),
     ),
     Knob::setting(
         "checkpoint_interval",
         "Checkpoint interval (K)",
-        "Replicas compare their states every K sequence numbers.",
+        "Replicas take a checkpoint every K sequence numbers. A stable checkpoint lets them truncate the log.",
         COUNT,
         Usual::Number(10),
     ),
     Knob::setting(
         "window",
-        "Window (L)",
-        "How far sequence numbers may run ahead of the last stable checkpoint: at least K. Default: 2K.",
+        "Watermark window (L)",
+        "The distance from the low watermark (the last stable checkpoint) to the high watermark: at \
+            least K. Default: 2K.",
         COUNT,
         Usual::Of(twice_the_interval),
     ),
     Knob::setting(
         "batch",
-        "Batch",
-        "How many requests the primary may put under one sequence number.",
+        "Batch size",
+        "The most requests that the primary orders under one sequence number.",
         COUNT,
         Usual::Number(1),
     ),
@@ -107,32 +109,36 @@ pub(super) const KNOBS: &[Knob] = &[
     ),
     Knob::setting(
         "reply_quorum",
-        "Quorum of replies",
-        "Clients wait for Q equal replies to every request, not f+1: a read of a quorum then sees \
-         each write that was answered before it. It costs waiting for slower replicas. Default: on \
-         with read-only requests.",
+        "Reply quorum",
+        "Clients wait for a quorum of matching replies instead of f + 1, so a read-only request sees \
+            every completed write. The cost is waiting for slower replicas. Default: on with read-only \
+            requests.",
         Takes::Flag,
         Usual::Of(as_reads),
     ),
     Knob::setting(
         "status_ms",
-        "Status period",
-        "How often replicas say how far they are, so that one that was cut off learns what it \
-         missed (TOCS 2002). 0: never.",
+        "STATUS interval",
+        "How often replicas report their progress, so that a lagging replica learns what it missed \
+            (TOCS 2002). 0: never.",
         Takes::Span,
         Usual::Ms(0),
     ),
     Knob::breaking(
         "without_commit",
         "Leave out COMMIT",
-        "Replicas execute what is prepared. Not pBFT any more: a lesson in what the second round of votes is for.",
-        "Without its COMMIT phase the protocol promises nothing: what one replica executed, the others may not carry into the next view.",
+        "Replicas execute a request as soon as it is prepared. This broken variant shows why pBFT \
+            needs the COMMIT phase.",
+        "Without the COMMIT phase nothing is guaranteed: a view change may lose a request that one \
+            replica has executed.",
     ),
     Knob::breaking(
         "without_pre_prepare",
         "Leave out PRE-PREPARE",
-        "Clients send to all, and each replica numbers requests as they come. Not pBFT any more: a lesson in what the primary is for.",
-        "Without its PRE-PREPARE phase the protocol promises nothing: replicas that hear requests in different orders agree on a number by luck alone.",
+        "Clients broadcast, and each replica numbers requests as they arrive. This broken variant \
+            shows why pBFT needs a primary.",
+        "Without the PRE-PREPARE phase nothing is guaranteed: replicas that receive requests in \
+            different orders agree on a sequence number only by chance.",
     ),
 ];
 

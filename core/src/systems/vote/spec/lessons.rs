@@ -33,33 +33,38 @@ pub(in crate::systems::vote) const LADDER: &[Lesson] = &[
         button: "Start over",
         script: |_| Vec::new(),
         watch: |_| {
-            t!("Watch a round: what each is for, then whether anybody saw a majority.").into()
+            t!("Watch the two phases of a round: each process reports its value, then proposes the majority \
+                value if it saw one.").into()
         },
         shown: decided,
-        taught: |_| t!("Decided. Another draw of chance may decide for the other value.").into(),
+        taught: |_| {
+            t!("All processes decided. With mixed initial values, another random seed may give the other decision.").into()
+        },
     },
     Lesson {
-        asks: "What if one crashes?",
-        button: "Crash a voter",
+        asks: "What if a process crashes?",
+        button: "Crash a process",
         script: |bare| vec![json!({ "do": "crash", "node": bare.cast.total() - 1 })],
-        watch: |_| {
-            t!("The last voter is down from the start. Can the others decide without it?").into()
-        },
+        watch: |_| t!("One process crashes. Can the others decide without it?").into(),
         shown: decided,
-        taught: |_| t!("They never waited for all, so they did not notice.").into(),
+        taught: |_| {
+            t!("Each phase waits for only a majority, so one crash does not block the decision.")
+                .into()
+        },
     },
     Lesson {
         asks: "What if four links are slow?",
         button: "Slow four links",
         script: |_| slow(),
         watch: |_| {
-            t!("Nobody crashes, nothing is lost: a few messages only come a little later.").into()
+            t!("No process crashes and no message is lost. A few messages are only delayed.").into()
         },
         shown: |world| world.now() > Time(2_000_000) && !decided(world),
         taught: |_| {
             t!(
-                "It goes on. Every rule that survives a crash has such an order of messages (Fischer, Lynch \
-                 and Paterson): they did not say that it is likely."
+                "Still no decision. FLP (Fischer, Lynch and Paterson): every deterministic asynchronous \
+                    consensus algorithm that tolerates one crash has a run that never terminates. Such a run \
+                    need not be likely."
             )
             .into()
         },

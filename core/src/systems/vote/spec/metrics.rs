@@ -9,7 +9,7 @@ pub(in crate::systems::vote) const ALL: &[&Metric] = &[&ROUNDS, &DECIDED, &MESSA
 const ROUNDS: Metric = Metric {
     name: "rounds",
     title: "Rounds",
-    says: "The most rounds that any voter has begun.",
+    says: "The highest round that any process has started.",
     unit: Unit::Count,
     measure: |world| {
         let nodes = (0..world.scenario().cast.total()).map(NodeId);
@@ -21,7 +21,7 @@ const ROUNDS: Metric = Metric {
 const DECIDED: Metric = Metric {
     name: "decided",
     title: "Decided",
-    says: "Voters that have decided.",
+    says: "Processes that have decided.",
     unit: Unit::Count,
     measure: |world| {
         let nodes = (0..world.scenario().cast.total()).map(NodeId);

@@ -16,7 +16,7 @@ pub(super) const ALL: &[&Promise] = &[&AGREEMENT, &VALIDITY, &TERMINATION];
 
 const AGREEMENT: Promise = Promise {
     name: text!("agreement"),
-    says: "No two voters decide for different values.",
+    says: "No two processes decide different values.",
     source: FLP,
     gravity: 9,
     given: sober,
@@ -31,29 +31,29 @@ const AGREEMENT: Promise = Promise {
 
 const VALIDITY: Promise = Promise {
     name: text!("validity"),
-    says: "If all begin for one value, they decide for it.",
+    says: "If all processes start with the same value, no other value is decided.",
     source: FLP,
     gravity: 8,
     given: sober,
     hears: &[Hears::Reached],
     judge: |_| {
-        let says = "all began for {wanted}, and {who} decided {other}";
+        let says = "all started with {wanted}, but {who} decided {other}";
         Box::new(Unanimity::new(VALUES, says))
     },
 };
 
 const TERMINATION: Promise = Promise {
     name: text!("termination"),
-    says: "Every voter that stays up decides in the end.",
+    says: "Every process that does not crash eventually decides.",
     source: FLP,
     gravity: 1,
     given: |outlook| {
         let settings = settings::read(&outlook.settings, &outlook.cast);
         Given::Never(match settings.coin {
-            true => t!("A coin ends it sooner or later, but nobody can say by when.").into(),
+            true => t!("With coin tosses the algorithm terminates with probability 1, but within no fixed time.").into(),
             false => t!(
-                "No rule that survives one crash can promise it: there is always an order of messages \
-                 in which it goes on."
+                "FLP: in an asynchronous system, no deterministic algorithm that tolerates one crash can \
+                    guarantee termination."
             )
             .into(),
         })
@@ -71,8 +71,8 @@ const TERMINATION: Promise = Promise {
 fn sober(outlook: &Outlook) -> Given {
     match (outlook.liars, outlook.forgetful) {
         (0, 0) => Given::Promised,
-        (_, 0) => Given::NotNow(t!("Voters believe what a traitor says.").into()),
-        _ => Given::NotNow(t!("A voter has forgotten what it said.").into()),
+        (_, 0) => Given::NotNow(t!("The algorithm does not tolerate Byzantine processes.").into()),
+        _ => Given::NotNow(t!("A process has lost its state in a restart.").into()),
     }
 }
 

@@ -29,17 +29,18 @@ impl Settings {
 pub(super) const KNOBS: &[Knob] = &[
     Knob::setting(
         "coin",
-        "A coin",
-        "Where a voter hears of no majority, a coin says what it is for; else it is for 0.",
+        "Coin toss",
+        "Ben-Or's algorithm: a process that receives no proposed value picks its next value at \
+            random. Off: it picks 0.",
         Takes::Flag,
         Usual::Flag(false),
     ),
     Knob::optional(
         "starts",
         Takes::Nodes,
-        "Who is for 1 as it begins; all others are for 0. Default: all but the first.",
+        "The processes that start with 1; all others start with 0. Default: all but the first.",
     )
-    .titled("Who is for 1"),
+    .titled("Initial values"),
 ];
 
 /// The settings of a scenario, whose defaults are filled in.

@@ -8,7 +8,7 @@ use crate::knob::Among;
 pub(super) const CORRUPT_REPLY: Behaviour = Behaviour {
     name: "corrupt-reply",
     title: "Corrupt reply",
-    says: "Answers clients with a result that is wrong.",
+    says: "Replies to clients with a wrong result.",
     by: Among::Serving,
     knobs: &[TO, PER_MILLE],
     plan: |scope| rule(scope, ByzantineAct::Lie("corrupt-reply")),

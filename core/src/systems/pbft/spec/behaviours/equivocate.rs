@@ -7,8 +7,8 @@ use crate::knob::Among;
 
 pub(super) const EQUIVOCATE: Behaviour = Behaviour {
     name: "equivocate",
-    title: "Two proposals",
-    says: "Proposes two different requests for one sequence number when it is primary, to each recipient.",
+    title: "Double proposal",
+    says: "As primary, sends every recipient two conflicting PRE-PREPAREs for one sequence number.",
     by: Among::Serving,
     knobs: &[TO, PER_MILLE],
     plan: |scope| rule(scope, ByzantineAct::Lie("equivocate")),

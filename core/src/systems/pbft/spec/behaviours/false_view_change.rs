@@ -7,8 +7,8 @@ use crate::time::Span;
 
 pub(super) const FALSE_VIEW_CHANGE: Behaviour = Behaviour {
     name: "false-view-change",
-    title: "False view change",
-    says: "Accuses primaries that work, again and again, to disturb the others.",
+    title: "Spurious view change",
+    says: "Repeatedly sends VIEW-CHANGE messages although the primary works.",
     by: Among::Serving,
     knobs: &[
         Knob::optional(

@@ -8,7 +8,7 @@ use crate::knob::Among;
 pub(super) const HIDING_VIEW_CHANGE: Behaviour = Behaviour {
     name: "hiding-view-change",
     title: "Hidden certificates",
-    says: "Leaves out of its VIEW-CHANGE what it had prepared.",
+    says: "Omits its prepared certificates from its VIEW-CHANGE.",
     by: Among::Serving,
     knobs: &[TO, PER_MILLE],
     plan: |scope| rule(scope, ByzantineAct::Lie("hidden-prepared")),

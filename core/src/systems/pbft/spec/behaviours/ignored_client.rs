@@ -6,7 +6,7 @@ use crate::knob::{Among, Knob, Takes};
 
 pub(super) const IGNORED_CLIENT: Behaviour = Behaviour {
     name: "ignored-client",
-    title: "One client ignored",
+    title: "Censor a client",
     says: "Ignores one client and serves the others.",
     by: Among::Serving,
     knobs: &[Knob::optional(

@@ -7,8 +7,8 @@ use crate::knob::Among;
 
 pub(super) const LYING_NEW_VIEW: Behaviour = Behaviour {
     name: "lying-new-view",
-    title: "Lying new view",
-    says: "Leaves out of its NEW-VIEW what was prepared before.",
+    title: "Invalid NEW-VIEW",
+    says: "Omits prepared requests from its NEW-VIEW.",
     by: Among::Serving,
     knobs: &[TO, PER_MILLE],
     plan: |scope| rule(scope, ByzantineAct::Lie("lying-new-view")),

@@ -8,14 +8,13 @@ use crate::knob::{Among, Knob, Takes};
 pub(super) const LYING_STATE: Behaviour = Behaviour {
     name: "lying-state",
     title: "Wrong state",
-    says: "Sends a wrong or an outdated state to replicas that ask for what they missed.",
+    says: "Sends a wrong or stale state during state transfer.",
     by: Among::Serving,
     knobs: &[
         Knob::optional(
             "state",
             Takes::Choice(&["wrong-state", "old-state"]),
-            "A wrong state with the true proof, or the state before the first request. \
-             Default: a wrong state.",
+            "A wrong state with a valid certificate, or the initial state. Default: a wrong state.",
         ),
         TO,
         PER_MILLE,

@@ -7,7 +7,7 @@ use crate::knob::{Among, Knob, Takes};
 
 pub(super) const SKIPPED_NUMBERS: Behaviour = Behaviour {
     name: "skipped-numbers",
-    title: "Skipped numbers",
+    title: "Skipped sequence numbers",
     says: "Skips sequence numbers as primary. Nothing after a gap can be executed, and with large \
            steps all numbers would soon be used up.",
     by: Among::Serving,

@@ -7,9 +7,8 @@ use crate::knob::{Among, Knob, Takes};
 
 pub(super) const TWO_REQUESTS: Behaviour = Behaviour {
     name: "two-requests",
-    title: "Two requests",
-    says: "Gives two different requests one timestamp. It asks all replicas at once: some get the \
-           one, the rest the other.",
+    title: "Conflicting requests",
+    says: "Sends two different requests with the same timestamp: one to some replicas, the other to the rest.",
     by: Among::Asking,
     knobs: &[
         Knob::optional(

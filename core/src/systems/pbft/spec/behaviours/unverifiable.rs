@@ -8,9 +8,9 @@ use crate::systems::pbft::lies::half;
 
 pub(in crate::systems::pbft::spec) const UNVERIFIABLE: Behaviour = Behaviour {
     name: "unverifiable",
-    title: "Unverifiable for some",
-    says: "Signs its requests so that only some replicas can verify them. The others refuse to \
-           agree to them: message authenticators allow that (Clement et al., NSDI 2009).",
+    title: "Unverifiable requests",
+    says: "Authenticates its requests so that only some replicas can verify them; the others reject \
+        them. MAC authenticators allow this attack (Clement et al., NSDI 2009).",
     by: Among::Asking,
     knobs: &[
         Knob::optional(

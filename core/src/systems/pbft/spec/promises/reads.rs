@@ -11,7 +11,7 @@ use std::collections::VecDeque;
 
 pub(super) const READS: Promise = Promise {
     name: text!("reads"),
-    says: "A read returns no state from before a request that was answered when it was asked.",
+    says: "A read reflects every request that completed before the read began.",
     source: "Castro & Liskov, OSDI 1999, sections 3 (safety) and 5.1",
     gravity: 7,
     given,
@@ -32,8 +32,8 @@ fn given(outlook: &Outlook) -> Given {
         return Given::Promised;
     }
     let why = t!(
-        "A client believes {replies} equal replies to a write, and a quorum that answers a read later \
-         may share none of them but traitors: with a quorum of replies it would not.",
+        "A client accepts a write after {replies} matching replies. A later read quorum may \
+            intersect those only in Byzantine replicas. Waiting for a quorum of replies prevents this.",
         replies
     );
     match shared {
@@ -212,7 +212,7 @@ fn stale(read: Answer, before: Answer, (place, now): (Place, Time), cast: &Cast)
         .node("other", before.op.client)
         .text("at", before.at.to_string());
     let says = say(
-        "{who} read a state from before {op}, which {other} had its answer to at {at}",
+        "{who} read a state from before {op}, which {other} had completed at {at}",
         &fields,
     );
     Witness {

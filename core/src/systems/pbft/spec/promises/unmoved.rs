@@ -8,7 +8,7 @@ use crate::{t, text};
 
 pub(super) const UNMOVED: Promise = Promise {
     name: text!("unmoved"),
-    says: "No f replicas alone move an honest one to another view.",
+    says: "No group of f replicas can force an honest replica into a view change.",
     source: "Castro & Liskov, OSDI 1999, section 4.5.2",
     gravity: 4,
     given,
@@ -23,7 +23,7 @@ fn given(outlook: &Outlook) -> Given {
         return Given::Promised;
     }
     Given::NotNow(t!(
-        "It takes {enough} replicas to move another one to a new view, and the traitors are as many.",
+        "It takes {enough} replicas to force a view change, and at least that many are Byzantine.",
         enough
     ))
 }
@@ -63,7 +63,7 @@ impl Judge for Unmoved {
             sequence: 0,
             values: vec![format!("view {}", self.vouched), format!("view {round}")],
             says: say(
-                "{who} moved to view {round}, which no honest replica had asked for by its own clock",
+                "{who} moved to view {round}, although no honest replica had timed out and asked for it",
                 &fields,
             )
             .text,
