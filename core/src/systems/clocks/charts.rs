@@ -14,7 +14,7 @@ pub(super) const ALL: &[&Chart] = &[&CLOCKS];
 const CLOCKS: Chart = Chart {
     name: "clocks",
     title: "Clocks",
-    asks: "How far off is each clock?",
+    asks: "How far is each clock from true time?",
     plot: Source::Run(plot),
 };
 
@@ -34,7 +34,7 @@ fn plot(world: &dyn World) -> Plot {
                     name: cast.short(node),
                     node: Some(node),
                     note: match off {
-                        0 => t!("right").into(),
+                        0 => t!("on time").into(),
                         ..0 => t!("{by} behind", by),
                         1.. => t!("{by} ahead", by),
                     },
@@ -52,7 +52,8 @@ fn plot(world: &dyn World) -> Plot {
     });
     Plot {
         says: t!(
-            "The clocks are up to {apart} ms apart, and up to {worst} ms off. No node can see that.",
+            "The clock skew is up to {apart} ms, and the largest offset from true time is {worst} ms. No \
+                node can observe this directly.",
             apart = decimal(high - low, 1),
             worst = decimal(worst, 1)
         ),

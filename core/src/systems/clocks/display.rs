@@ -1,7 +1,33 @@
 //! The standard terms that are shown for this system's identifiers.
 
-use crate::display::DisplayNames;
+use crate::display::{DisplayNames, RoleName};
+use crate::text;
 
 pub(in crate::systems) const NAMES: DisplayNames = DisplayNames {
-    ..DisplayNames::NONE
+    roles: &[RoleName::new(
+        &super::SPEC.roles[0],
+        text!("time server"),
+        text!("time servers"),
+        "S",
+    )],
+    properties: &[
+        ("bound", text!("Error bound")),
+        ("monotonic", text!("Monotonicity")),
+        ("close", text!("Bounded clock skew")),
+    ],
+    choices: &[
+        ("mode", "none", text!("No synchronization")),
+        ("mode", "cristian", text!("Cristian's algorithm")),
+        ("mode", "ntp", text!("NTP")),
+        ("mode", "berkeley", text!("Berkeley algorithm")),
+    ],
+    words: &[
+        ("period", text!("synchronization")),
+        ("slew", text!("slewing")),
+        ("answer", text!("reply")),
+        ("close", text!("poll deadline")),
+        ("set", text!("adjustments")),
+        ("added to its clock, µs", text!("clock correction, µs")),
+        ("off at most, µs", text!("error bound, µs")),
+    ],
 };

@@ -39,10 +39,11 @@ const fn preset(
 }
 
 const APART: Preset = preset(
-    ("drifting-apart", "Drifting apart"),
-    "All clocks are right as it begins, and nobody sets them. One gains a little, one loses a little: after a \
-     minute they disagree on what came first.",
-    "Two hands that move away from noon, one on each side.",
+    ("drifting-apart", "Clock drift causes clock skew"),
+    "All clocks start on time and are never synchronized. With clock drift, one gains 1 ms per \
+        second and another loses as much. After a minute their difference, the clock skew, is 120 \
+        ms.",
+    "Two clocks drift away from true time in opposite directions.",
     r#"
 {
   "protocol": "clocks",
@@ -55,9 +56,10 @@ const APART: Preset = preset(
 );
 
 const FAIR: Preset = preset(
-    ("cristian-fair", "As long there as back"),
-    "Both ways take as long, so half of both is right, and so is the clock.",
-    "Clocks that are half a second behind, and right after one answer.",
+    ("cristian-fair", "Cristian's algorithm with symmetric delay"),
+    "In Cristian's algorithm, a node sets its clock to the server's timestamp plus half the \
+        round-trip time (RTT). Request and reply each take 30 ms here, so the estimate is exact.",
+    "Clocks start up to 500 ms behind, and are on time after one reply.",
     r#"
 {
   "protocol": "clocks",
@@ -66,10 +68,14 @@ const FAIR: Preset = preset(
 );
 
 const LOPSIDED: Preset = preset(
-    ("cristian-lopsided", "Longer back than there"),
-    "A question takes 10 ms and the answer 50. The node sees 60, takes half, and is 20 ms behind. It cannot \
-     notice: nobody can measure how the two ways differ.",
-    "All clocks agree, and all are wrong.",
+    (
+        "cristian-lopsided",
+        "Cristian's algorithm with asymmetric delay",
+    ),
+    "The request takes 10 ms and the reply 50 ms. Cristian's algorithm assumes RTT/2 = 30 ms, so \
+        the clock ends up 20 ms behind. A node measures only the round trip, so it cannot detect \
+        asymmetric delay.",
+    "The nodes agree with each other, but all are 20 ms behind the time server.",
     r#"
 {
   "protocol": "clocks",
@@ -79,10 +85,10 @@ const LOPSIDED: Preset = preset(
 );
 
 const FILTER: Preset = preset(
-    ("ntp-filter", "The fastest answer counts"),
-    "Now and then a message takes very long. Of the last eight answers the one counts that was fastest: the \
-     less time there was, the less can be wrong.",
-    "A clock that is not thrown off by slow answers.",
+    ("ntp-filter", "NTP filters out network jitter"),
+    "Message delays vary (jitter), and a few are very long. NTP keeps the last 8 samples and \
+        uses the one with the shortest round-trip delay, because it has the smallest error bound.",
+    "Slow replies do not disturb the clocks.",
     r#"
 {
   "protocol": "clocks",
@@ -94,10 +100,11 @@ const FILTER: Preset = preset(
 const AVERAGE: Preset = Preset {
     expects: BACK_IN_TIME,
     ..preset(
-        ("nobody-knows-the-time", "Nobody knows the time"),
-        "There is no clock that is right. One node asks all, and tells each how far it is from the average: they \
-     agree with one another, not with the truth.",
-        "Clocks that come together somewhere.",
+        ("nobody-knows-the-time", "The Berkeley algorithm"),
+        "No node has an accurate clock. In the Berkeley algorithm, a coordinator polls all clocks, \
+            averages them and sends each node its adjustment. This is internal synchronization: the \
+            clocks agree with each other, not with true time.",
+        "The clocks converge on their average.",
         r#"
 {
   "protocol": "clocks",
@@ -110,9 +117,10 @@ const AVERAGE: Preset = Preset {
 const FALSE: Preset = Preset {
     expects: BACK_IN_TIME,
     ..preset(
-        ("one-false-clock", "One false clock"),
-        "One clock is five seconds ahead. Only clocks that are near one another count, so it spoils nothing.",
-        "Four that agree, and one that is brought back.",
+        ("one-false-clock", "Berkeley: a fault-tolerant average"),
+        "One clock is set 5 s ahead. The Berkeley algorithm takes a fault-tolerant average: it uses \
+            only clocks within 1 s of each other, so the outlier is ignored.",
+        "Four clocks agree, and the outlier is corrected.",
         r#"
 {
   "protocol": "clocks",
@@ -127,10 +135,10 @@ const BACK: Preset = Preset {
     counterpart: Some("slowed-down"),
     expects: BACK_IN_TIME,
     ..preset(
-        ("step-back", "Back in time"),
-        "A clock is ahead, and is set back at once: some milliseconds happen twice, and whatever it stamps next \
-         seems older than what it stamped before.",
-        "A clock that goes back.",
+        ("step-back", "Stepping a clock back violates monotonicity"),
+        "A clock is 300 ms ahead and is stepped back at once. This violates monotonicity: the same \
+            times occur twice, so a later event can get an earlier timestamp.",
+        "One clock jumps backwards.",
         r#"
 {
   "protocol": "clocks",
@@ -144,10 +152,10 @@ const BACK: Preset = Preset {
 const SLOWED: Preset = Preset {
     counterpart: Some("step-back"),
     ..preset(
-        ("slowed-down", "Slower for a while"),
-        "The same clock, which may not go back: it runs a two thousandth part slower until it is right. For 300 ms \
-         that takes ten minutes.",
-        "A clock that is still ahead, and comes back slowly.",
+        ("slowed-down", "Slewing keeps a clock monotonic"),
+        "A clock is 300 ms ahead. With slewing it never steps back: it runs 0.05 % (500 ppm) slower \
+            until it is on time. Correcting 300 ms takes 10 minutes.",
+        "The clock stays ahead, and its offset shrinks slowly.",
         r#"
 {
   "protocol": "clocks",

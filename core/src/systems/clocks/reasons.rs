@@ -8,8 +8,8 @@ pub(super) const REASONS: &[Reason] = &[Reason {
     kind: "time",
     says: |_| {
         t!(
-            "The answer is old when it comes. How old, nobody can tell: the node takes half of the time there \
-             and back, as if both ways were as long."
+            "The timestamp is already out of date when it arrives. The node cannot measure the one-way \
+                delay, so it assumes half the round-trip time (RTT/2)."
         )
         .into()
     },

@@ -10,5 +10,5 @@ use crate::text;
 const NTP: &str = "Mills et al., Network time protocol version 4, RFC 5905, section 11.3";
 
 rules! {
-    SLEW = text!("slew"), "{Who} {who:is|are} ahead, and {who:slows|slow} down rather than go back.", NTP, View, told;
+    SLEW = text!("slew"), "{Who} {who:is|are} ahead and {who:slews its clock|slew their clocks} instead of stepping back.", NTP, View, told;
 }

@@ -24,16 +24,17 @@ pub(super) const WITHIN: &str = "off at most, µs";
 
 /// Clocks that are set by messages.
 pub const SPEC: &Spec = &Spec {
-    title: "No common clock",
-    says: "Each node has a clock of its own. They ask each other for the time, and the answer is old when it comes.",
-    asks: "What time is it, if nobody knows how long a message takes?",
+    title: "Clock synchronization",
+    says: "Nodes synchronize their physical clocks over a network with unknown delays, using \
+        Cristian's algorithm, NTP or the Berkeley algorithm.",
+    asks: "How accurate are Cristian's algorithm, NTP and Berkeley?",
     source: "Cristian, Probabilistic clock synchronization, Distributed Computing 1989",
     roles: ROLES,
     kinds: kinds::KINDS,
     path: kinds::PATH,
     rules: rules::ALL,
     words: Words {
-        leads: Some(text!("server")),
+        leads: Some(text!("time server")),
         done: "set",
         ..Words::NONE
     },
@@ -41,7 +42,7 @@ pub const SPEC: &Spec = &Spec {
     knobs: settings::KNOBS,
     check: settings::check,
     behaviours: &[&SILENT, &WITHHOLD, &behaviours::DELAY],
-    no_lies: "nodes believe what a server says, so one lie would be believed, and nothing is promised then",
+    no_lies: "nodes trust the time server's messages, so nothing is guaranteed if one is falsified",
     promises: promises::ALL,
     workload: &[],
     uses: Uses {
@@ -55,7 +56,7 @@ const ROLES: &[Role] = &[
     Role {
         name: "server",
         plural: "servers",
-        title: "Servers",
+        title: "Time servers",
         letter: 'S',
         place: Place::Centre,
         bounds: (1, 5),

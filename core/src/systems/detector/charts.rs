@@ -18,7 +18,7 @@ const fn key(name: &'static str, look: Look) -> Key {
 
 const WHOM: Chart = Chart {
     name: "whom",
-    title: "Who suspects whom",
+    title: "Suspicion matrix",
     asks: "Who suspects whom?",
     plot: Source::Run(whom),
 };
@@ -29,9 +29,9 @@ const RIGHTLY: u8 = 2;
 const WRONGLY: u8 = 3;
 const STATES: &[Key] = &[
     key(text!("trusts"), Look::Faint),
-    key("has not noticed", Look::Warn),
-    key("suspects, rightly", Look::Main),
-    key("suspects, wrongly", Look::Bad),
+    key("crash not yet detected", Look::Warn),
+    key("crash detected", Look::Main),
+    key("false positive", Look::Bad),
 ];
 
 /// So many nodes have a row and a column at most.
@@ -71,17 +71,23 @@ fn whom(world: &dyn World) -> Plot {
     let rows = rows.collect();
     Plot {
         says: match (right, wrong) {
-            (0, 0) => t!("Nobody suspects anybody.").into(),
-            (right, 0) => t!("{right} suspicions, and all are right.", right),
-            (0, wrong) => t!("{wrong} suspicions, and all are wrong.", wrong),
+            (0, 0) => t!("No node is suspected.").into(),
+            (right, 0) => t!(
+                "{right:# suspicion|# suspicions}, and no false positives.",
+                right
+            ),
+            (0, wrong) => t!(
+                "{wrong:# suspicion, a false positive|# suspicions, all false positives}.",
+                wrong
+            ),
             (right, wrong) => t!(
-                "{right} suspicions are right, and {wrong} are wrong.",
+                "{right:# correct suspicion|# correct suspicions} and {wrong:# false positive|# false positives}.",
                 right,
                 wrong
             ),
         },
         shape: Shape::Matrix(Matrix {
-            of: (text!("monitor"), text!("of")),
+            of: (text!("observer"), text!("of")),
             states: STATES,
             rows,
             columns: nodes.iter().map(head).collect(),
@@ -91,8 +97,8 @@ fn whom(world: &dyn World) -> Plot {
 
 const WHEN: Chart = Chart {
     name: "when",
-    title: "When",
-    asks: "Who was suspected, and was it down?",
+    title: "Suspicions",
+    asks: "Which nodes were suspected, and had they crashed?",
     plot: Source::Run(when),
 };
 
@@ -102,8 +108,8 @@ fn when(world: &dyn World) -> Plot {
     const RIGHT: u8 = 0;
     const WRONG: u8 = 1;
     const STATES: &[Key] = &[
-        key(text!("rightly"), Look::Main),
-        key(text!("wrongly"), Look::Bad),
+        key("crash detected", Look::Main),
+        key("false positive", Look::Bad),
     ];
     let cast = &world.scenario().cast;
     let all = suspicions(world);
@@ -135,9 +141,9 @@ fn when(world: &dyn World) -> Plot {
     rows.truncate(LANES);
     Plot {
         says: match all.len() {
-            0 => t!("Nobody was suspected so far.").into(),
+            0 => t!("No node has been suspected so far.").into(),
             some => t!(
-                "{some} suspicions so far, {wrong} of them of nodes that were up.",
+                "{some:# suspicion|# suspicions} so far, including {wrong:# false positive|# false positives}.",
                 some,
                 wrong
             ),

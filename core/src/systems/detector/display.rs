@@ -1,7 +1,29 @@
 //! The standard terms that are shown for this system's identifiers.
 
-use crate::display::DisplayNames;
+use crate::display::{DisplayNames, RoleName};
+use crate::text;
 
 pub(in crate::systems) const NAMES: DisplayNames = DisplayNames {
-    ..DisplayNames::NONE
+    roles: &[RoleName::new(
+        &super::SPEC.roles[0],
+        text!("node"),
+        text!("nodes"),
+        "N",
+    )],
+    properties: &[
+        ("completeness", text!("Strong completeness")),
+        ("accuracy", text!("Strong accuracy")),
+        ("eventual-accuracy", text!("Eventual strong accuracy")),
+    ],
+    choices: &[
+        ("mode", "fixed", text!("Fixed timeout")),
+        ("mode", "adaptive", text!("Adaptive timeout")),
+        ("mode", "phi", text!("Phi accrual")),
+        ("mode", "swim", text!("SWIM")),
+    ],
+    words: &[
+        ("beat", text!("heartbeat")),
+        ("beats", text!("heartbeats")),
+        ("silence", text!("suspicion")),
+    ],
 };

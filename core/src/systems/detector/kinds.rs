@@ -10,20 +10,34 @@ pub(super) const PATH: &[&str] = &["beat"];
 
 /// In the order of the messages' own numbers.
 pub(super) const KINDS: &[Kind] = &[
-    kind(text!("beat"), 'B', View, "a beat", "says that it is there"),
+    kind(
+        text!("beat"),
+        'B',
+        View,
+        "a heartbeat",
+        "shows that its sender is alive",
+    )
+    .titled(text!("heartbeat")),
     kind(
         text!("ping"),
         'P',
         View,
         "a ping",
-        "asks whether the other one is there",
+        "tests whether its recipient is alive",
     ),
-    kind(text!("ack"), 'A', View, "an ack", "says who is there"),
+    kind(
+        text!("ack"),
+        'A',
+        View,
+        "an ack",
+        "confirms that the probed node is alive",
+    ),
     kind(
         text!("ping-request"),
         'R',
         View,
-        "a ping request",
-        "asks another one to try",
-    ),
+        "a ping-req",
+        "asks another node to ping the target (an indirect probe)",
+    )
+    .titled(text!("ping-req")),
 ];

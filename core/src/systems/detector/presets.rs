@@ -20,11 +20,12 @@ const WRONG: Expect = Expect {
 
 const NOTICED: Preset = Preset {
     name: "silence-is-noticed",
-    title: "Silence is noticed",
+    title: "A heartbeat failure detector",
     chapter: Chapter::Crashes,
-    story: "Four nodes say ten times a second that they are there. One crashes, and the others wait a \
-            quarter of a second before they suspect it: it might have been slow.",
-    watch: "How long it takes from the crash to the suspicion.",
+    story: "Four nodes send a heartbeat every 100 ms, and one crashes. Each failure detector suspects \
+        it after 250 ms without a heartbeat. The delay from the crash to the suspicion is the \
+        detection time.",
+    watch: "The detection time, from the crash to the suspicion.",
     document: r#"
 {
   "protocol": "detector",
@@ -39,11 +40,11 @@ const NOTICED: Preset = Preset {
 
 const NERVOUS: Preset = Preset {
     name: "too-nervous",
-    title: "Too nervous",
+    title: "A short timeout: false positives",
     chapter: Chapter::Timing,
-    story: "One message in ten is lost, and after a single beat that is missing a node is suspected. Crashes \
-            are noticed at once, and the living are accused all the time.",
-    watch: "Nodes that are up, and suspected.",
+    story: "The network loses 10 % of messages. With a 150 ms timeout, one lost heartbeat causes a \
+        false positive: a live node is suspected. In return, a real crash is detected quickly.",
+    watch: "Live nodes are suspected again and again.",
     document: r#"
 {
   "protocol": "detector",
@@ -56,11 +57,11 @@ const NERVOUS: Preset = Preset {
 
 const PATIENT: Preset = Preset {
     name: "too-patient",
-    title: "Too patient",
+    title: "A long timeout: slow detection",
     chapter: Chapter::Timing,
-    story: "The same lost messages, and two seconds of patience: nobody is accused in vain, and a crash goes \
-            unnoticed for as long.",
-    watch: "Two seconds in which all count on a node that is down.",
+    story: "The network loses 10 % of messages. With a 2 s timeout there are no false positives, but \
+        the detection time grows to about 2 s.",
+    watch: "For 2 s, the other nodes still trust a crashed node.",
     document: r#"
 {
   "protocol": "detector",
@@ -73,10 +74,11 @@ const PATIENT: Preset = Preset {
 
 const SLOW: Preset = Preset {
     name: "slow-not-dead",
-    title: "Slow, not dead",
+    title: "A timing failure looks like a crash",
     chapter: Chapter::Timing,
-    story: "Nobody crashes. The messages of one node are late for two seconds, and all others take it for dead.",
-    watch: "A node that is up all the time.",
+    story: "No node crashes. For 2 s, one node's heartbeats arrive 600 ms late: a timing failure. The \
+        others cannot tell it from a crash, and suspect the node.",
+    watch: "The suspected node is alive all the time.",
     document: r#"
 {
   "protocol": "detector",
@@ -88,11 +90,12 @@ const SLOW: Preset = Preset {
 
 const ADAPTIVE: Preset = Preset {
     name: "patience-that-grows",
-    title: "Patience that grows",
+    title: "An eventually perfect failure detector",
     chapter: Chapter::Timing,
-    story: "Beats may come later than the timeout allows. Each mistake makes it longer, until it is long \
-            enough: from some time on nobody is accused in vain.",
-    watch: "Mistakes at first, and none later.",
+    story: "Network jitter (variation in delay) makes some heartbeats miss the 110 ms timeout. Each \
+        false positive adds 10 ms to the timeout, until it is long enough. The detector is \
+        eventually perfect: from some time on, it suspects exactly the crashed nodes.",
+    watch: "False positives at first, and none later.",
     document: r#"
 {
   "protocol": "detector",
@@ -104,11 +107,12 @@ const ADAPTIVE: Preset = Preset {
 
 const LEARNS: Preset = Preset {
     name: "phi-learns",
-    title: "It learns what is usual",
+    title: "The phi accrual failure detector",
     chapter: Chapter::Timing,
-    story: "Each node learns from the gaps between beats how long is long, and suspects what would be usual \
-            once in a hundred million times. A crash is noticed sooner than by a timeout that somebody guessed.",
-    watch: "How soon the crash is noticed.",
+    story: "A phi accrual detector estimates the mean and jitter of heartbeat inter-arrival times. With \
+        threshold 8, it suspects a node once a gap that long has a probability of 1 in 100 million. \
+        It detects this crash in under 200 ms, with no hand-tuned timeout.",
+    watch: "How soon the crash is detected.",
     document: r#"
 {
   "protocol": "detector",
@@ -122,11 +126,12 @@ const LEARNS: Preset = Preset {
 
 const POISONED: Preset = Preset {
     name: "phi-poisoned",
-    title: "One pause spoils it",
+    title: "One outlier slows phi accrual down",
     chapter: Chapter::Timing,
-    story: "The same detector after one pause of three seconds: it has learned that pauses happen, and waits \
-            ten times as long for a node that crashed.",
-    watch: "The same crash, noticed much later.",
+    story: "A node falls silent for 3 s, recovers, and later crashes. That one outlier inflates the \
+        variance that the phi accrual detector estimates, so the detection time is about ten times \
+        as long.",
+    watch: "The crash is detected only after more than 1 s.",
     document: r#"
 {
   "protocol": "detector",
@@ -142,10 +147,11 @@ const POISONED: Preset = Preset {
 
 const SECOND: Preset = Preset {
     name: "second-opinion",
-    title: "A second opinion",
+    title: "SWIM: indirect probes",
     chapter: Chapter::Partitions,
-    story: "Node 0 cannot reach node 1. Before it accuses it, it asks three others to try, and they reach it.",
-    watch: "A ping that takes the long way round.",
+    story: "The link from node 0 to node 1 fails. With SWIM, node 0 asks three other nodes to ping node \
+        1 before it suspects it. These indirect probes succeed, so there is no false positive.",
+    watch: "A ping-req routes the probe around the failed link.",
     document: r#"
 {
   "protocol": "detector",
@@ -159,11 +165,12 @@ const SECOND: Preset = Preset {
 
 const FIRST: Preset = Preset {
     name: "no-second-opinion",
-    title: "Nobody else is asked",
+    title: "SWIM: gossip spreads a false positive",
     chapter: Chapter::Partitions,
-    story: "The same link is cut, and node 0 goes by what it sees itself: it accuses a node that all others reach. \
-            The accusation goes round with the probes, until the accused hears of it and denies it.",
-    watch: "How far an accusation spreads before it is denied, again and again.",
+    story: "The link from node 0 to node 1 fails. Without indirect probes, node 0 suspects a node that \
+        all others can reach. The suspicion spreads by gossip, piggybacked on pings and acks, until \
+        the suspect refutes it with a higher incarnation number.",
+    watch: "How far each suspicion spreads before it is refuted.",
     document: r#"
 {
   "protocol": "detector",
@@ -177,10 +184,11 @@ const FIRST: Preset = Preset {
 
 const BURIED: Preset = Preset {
     name: "each-buries-the-other",
-    title: "Each buries the other",
+    title: "A network partition looks like crashes",
     chapter: Chapter::Partitions,
-    story: "The network falls into two halves. Everybody is up, and each half takes the other for dead.",
-    watch: "Two groups that suspect each other, and nobody is down.",
+    story: "A network partition splits four nodes into two halves for 2 s. Every node is alive, but \
+        each half suspects the other.",
+    watch: "Two groups suspect each other, although no node has crashed.",
     document: r#"
 {
   "protocol": "detector",

@@ -11,12 +11,13 @@ pub(super) const REASONS: &[Reason] = &[Reason {
         let settings = spec::settings(&scenario.settings);
         match settings.mode {
             Mode::Swim => t!(
-                "Each asks one other in each period, so it costs the same however many there are."
+                "In SWIM each node pings one other node per protocol period, so its load does not grow with \
+                    the cluster size."
             )
             .into(),
             _ => t!(
-                "Who is down cannot say so. So each says that it is there, every {beat}, and silence means \
-                 that something is wrong, or slow.",
+                "A crashed node cannot report its crash. So every node sends a heartbeat every {beat}. A \
+                    missing heartbeat may mean a crash, a lost message or only a delay.",
                 beat = settings.beat
             ),
         }

@@ -12,7 +12,9 @@ const DETECTORS: &str =
 const SWIM: &str = "Das, Gupta & Motivala, SWIM: scalable weakly-consistent infection-style process group membership protocol, DSN 2002";
 
 rules! {
-    MISTAKE = text!("mistake"), "{Who} {who:learns|learn} of a mistake: the other one is there.", DETECTORS, View, told;
-    DENIES = text!("denies"), "{Who} {who:hears|hear} that it is suspected, and {who:denies|deny} it.", SWIM, View, told;
-    SECOND_OPINION = text!("second-opinion"), "{Who} {who:hears|hear} nothing, and {who:asks|ask} others to try.", SWIM, View, told;
+    MISTAKE = text!("mistake"), "{Who} {who:receives|receive} a heartbeat from a suspected node and {who:withdraws|withdraw} \
+        the suspicion.", DETECTORS, View, told;
+    DENIES = text!("denies"), "{Who} {who:learns that it is|learn that they are} suspected, and {who:refutes|refute} this \
+        with a higher incarnation number.", SWIM, View, told;
+    SECOND_OPINION = text!("second-opinion"), "{Who} {who:gets|get} no ack in time and {who:asks|ask} other nodes to probe indirectly.", SWIM, View, told;
 }

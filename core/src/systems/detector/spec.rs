@@ -17,9 +17,10 @@ pub use settings::{Mode, Settings};
 
 /// Failure detectors.
 pub const SPEC: &Spec = &Spec {
-    title: "Who is down?",
-    says: "Nodes watch each other. Who is silent for too long is suspected, whether it crashed or is only slow.",
-    asks: "Is it dead, or only slow?",
+    title: "Failure detection",
+    says: "A failure detector suspects a node whose heartbeats or acks time out, whether it has \
+        crashed or is only slow.",
+    asks: "Crashed, or only slow?",
     source: "Chandra & Toueg, Unreliable failure detectors for reliable distributed systems, JACM 1996",
     roles: ROLES,
     kinds: kinds::KINDS,
@@ -30,14 +31,14 @@ pub const SPEC: &Spec = &Spec {
         ..Words::NONE
     },
     sentences: Sentences {
-        trusts: "{Who} {who:hears|hear} from {node}.",
-        round: "beat {round}",
+        trusts: "{Who} {who:considers|consider} {node} alive.",
+        round: "period {round}",
         ..Sentences::PLAIN
     },
     knobs: settings::KNOBS,
     check: settings::check,
     behaviours: &[&SILENT, &WITHHOLD, &DELAY],
-    no_lies: "monitors believe each other, so one lie would be believed, and nothing is promised then",
+    no_lies: "failure detectors trust every message, so nothing is guaranteed if one is falsified",
     promises: promises::ALL,
     workload: &[],
     uses: Uses {
@@ -50,7 +51,7 @@ pub const SPEC: &Spec = &Spec {
 const ROLES: &[Role] = &[Role {
     name: "monitor",
     plural: "monitors",
-    title: "Monitors",
+    title: "Nodes",
     letter: 'M',
     bounds: (2, 200),
     usual: 4,

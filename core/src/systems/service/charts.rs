@@ -29,7 +29,7 @@ const QUEUES: Chart = Chart {
 
 const KEYS: [Key; 2] = [
     Key {
-        name: "at work",
+        name: "in service",
         look: Look::Main,
     },
     Key {
@@ -76,12 +76,12 @@ fn says(rows: &[(Head, Vec<f64>)]) -> String {
         .max_by(|(_, one), (_, other)| one[1].total_cmp(&other[1]));
     match longest {
         Some((head, values)) if waiting > 0.0 => t!(
-            "{waiting:# request waits|# requests wait} in queues; the longest, at {node}, holds {most}.",
+            "{waiting:# request is|# requests are} queued; the longest queue, at {node}, holds {most}.",
             waiting,
             node = head.name,
             most = values[1]
         ),
-        _ => t!("Nothing waits.").into(),
+        _ => t!("All queues are empty.").into(),
     }
 }
 

@@ -9,8 +9,8 @@ pub(super) const REASONS: &[Reason] = &[
         kind: "dispatch",
         says: |_| {
             t!(
-                "The client knows one door, and not the servers behind it: the balancer there picks one \
-                 for each request, so that servers can come, go and fail."
+                "The client knows only the load balancer, which picks a server for each request. So servers \
+                    can be added, removed or crash without clients changing the address they use."
             )
             .into()
         },
@@ -19,8 +19,8 @@ pub(super) const REASONS: &[Reason] = &[
         kind: "answer",
         says: |_| {
             t!(
-                "The answer took as long as the work and the waiting before it. Watch what happens to \
-                 the waiting when more is asked than the servers can do."
+                "Response time is network delay plus queueing delay plus service time. Watch the queueing \
+                    delay grow when the load exceeds the servers' capacity."
             )
             .into()
         },

@@ -21,9 +21,10 @@ pub(super) use settings::read as settings;
 
 /// A service that scales.
 pub const SPEC: &Spec = &Spec {
-    title: "A service that scales",
-    says: "Clients ask, servers answer: what more machines bring, what they cost, and what happens when one fails.",
-    asks: "What do more machines bring, and where do requests wait?",
+    title: "Load balancing and scaling",
+    says: "A load balancer spreads client requests over servers; horizontal scaling adds servers, and \
+        vertical scaling makes them faster.",
+    asks: "What causes queues, retries and tail latency?",
     source: "Beyer et al., Site Reliability Engineering, 2016; Dean & Barroso, The tail at scale, CACM 2013",
     roles: ROLES,
     kinds: kinds::KINDS,
@@ -37,7 +38,7 @@ pub const SPEC: &Spec = &Spec {
     knobs: settings::KNOBS,
     check: settings::check,
     behaviours: behaviours::ALL,
-    no_lies: "machines of a service believe each other, so one lie would be believed, and nothing is promised then",
+    no_lies: "the nodes of this service trust every message, so nothing is guaranteed if one is falsified",
     promises: promises::ALL,
     workload: workload::WORKING,
     uses: Uses {
@@ -52,7 +53,7 @@ const ROLES: &[Role] = &[
     Role {
         name: "balancer",
         plural: "balancers",
-        title: "Balancers",
+        title: "Load balancers",
         letter: 'B',
         place: Place::Tier(1),
         bounds: (0, 2),
@@ -72,7 +73,7 @@ const ROLES: &[Role] = &[
     Role {
         name: "provider",
         plural: "providers",
-        title: "Providers",
+        title: "External providers",
         letter: 'P',
         place: Place::Tier(3),
         bounds: (0, 2),
@@ -87,14 +88,14 @@ const ROLES: &[Role] = &[
 ];
 
 const SENTENCES: Sentences = Sentences {
-    asked: "{Who} asks for {op}.",
-    answered: "{Who} has the answer to {op}.",
+    asked: "{Who} sends {op}.",
+    answered: "{Who} receives the response to {op}.",
     failed: "{Who} gives up on {op}.",
-    degraded: "{Who} gets a default answer to {op}.",
-    worked: "{Who} has done the work of {op}.",
-    suspects: "{Who} {who:takes|take} {node} out: it does not answer probes.",
-    trusts: "{Who} {who:takes|take} {node} in again.",
-    round: "probe {round}",
+    degraded: "{Who} receives a fallback response to {op}.",
+    worked: "{Who} has processed {op}.",
+    suspects: "{Who} {who:takes|take} {node} out of rotation: it fails its health checks.",
+    trusts: "{Who} {who:puts|put} {node} back into rotation.",
+    round: "health check {round}",
     ..Sentences::PLAIN
 };
 

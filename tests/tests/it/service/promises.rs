@@ -74,7 +74,10 @@ fn theory_says_why_requests_may_be_done_twice() {
         "done-once",
         &[
             (json!({}), None),
-            (settings(&json!({ "attempts": 2 })), Some("asks again")),
+            (
+                settings(&json!({ "attempts": 2 })),
+                Some("retries after a timeout"),
+            ),
             (settings(&json!({ "hedge_ms": 50 })), Some("second server")),
             (settings(&json!({ "policy": "fan-out" })), None),
         ],
@@ -89,7 +92,7 @@ fn theory_says_why_answers_may_never_come_in_time_again() {
     };
     let cases = [
         (open(100, json!({})), None),
-        (open(500, json!({})), Some("as the servers can do")),
+        (open(500, json!({})), Some("80 % of capacity")),
         (open(200, json!({ "attempts": 4 })), Some("retries alone")),
         (open(200, json!({ "attempts": 4, "queue": 8 })), None),
         (
@@ -112,14 +115,14 @@ fn theory_says_which_machine_is_the_one_that_all_depend_on() {
     crowded["workload"] = json!({ "requests": 10, "arrivals": "even", "rate_per_s": 350 });
     let cases = [
         (probed(doors()), None),
-        (probed(json!({ "balancers": 1 })), Some("one balancer")),
+        (probed(json!({ "balancers": 1 })), Some("one load balancer")),
         (
             probed(json!({ "balancers": 2, "servers": 1 })),
             Some("one server"),
         ),
         (probed(provider()), Some("one provider")),
         (fallback, None),
-        (json!({ "cast": doors() }), Some("probes")),
+        (json!({ "cast": doors() }), Some("health checks")),
         (crowded, Some("one machine fewer")),
         (json!({ "cast": { "balancers": 0 } }), None),
         (
@@ -148,7 +151,7 @@ fn one_machine_is_a_single_point_and_two_are_not() {
     let probed = || json!({ "probe_ms": 100, "attempts": 2, "timeout_ms": 300 });
     let (broke, says) = breaks(json!({ "balancers": 1 }), probed(), 0);
     assert!(broke);
-    assert!(says.is_some_and(|says| says.contains("balancer 0 stopped at 1000")));
+    assert!(says.is_some_and(|says| says.contains("load balancer 0 crashed at 1000")));
     assert!(!breaks(json!({ "balancers": 2 }), probed(), 0).0);
     assert!(!breaks(json!({ "balancers": 1 }), probed(), 2).0);
     let one = json!({ "balancers": 2, "providers": 1 });

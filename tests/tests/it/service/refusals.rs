@@ -98,7 +98,7 @@ fn settings_that_would_do_nothing_are_refused_with_what_they_go_with() {
         (
             json!({ "cast": { "balancers": 2 }, "settings": { "scale_every_ms": 1000 } }),
             "settings.scale_every_ms",
-            "one balancer",
+            "one load balancer",
         ),
         (
             json!({ "settings": { "speeds_per_mille": [] } }),
@@ -122,5 +122,5 @@ fn behaviours_that_need_a_lie_are_refused_with_the_reason() {
     let (field, why) = refused(&json!({ "script": [
         { "do": "corrupt", "node": 1, "behaviour": "two-faced" }] }));
     assert_eq!(field, "script[0].behaviour");
-    assert!(why.contains("a lie"), "{why}");
+    assert!(why.contains("trust every message"), "{why}");
 }

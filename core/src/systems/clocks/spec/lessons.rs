@@ -11,34 +11,39 @@ pub(in crate::systems::clocks) const LADDER: &[Lesson] = &[
         asks: "",
         button: "Start over",
         script: |_| Vec::new(),
-        watch: |_| t!("Watch the first answer come: how old is it by then?").into(),
+        watch: |_| t!("Watch the first reply arrive: how old is its timestamp by then?").into(),
         shown: |world| world.now() > Time(500_000),
         taught: |_| {
-            t!("All are nearly right. By how much each is wrong, none of them can know.").into()
+            t!("Synchronization leaves a small error. A node can bound it by RTT/2, but cannot measure it.").into()
         },
     },
     Lesson {
-        asks: "What if a clock runs too fast?",
-        button: "Let one run fast",
+        asks: "What if a clock drifts?",
+        button: "Add clock drift",
         script: |bare| {
             let last = bare.cast.total() - 1;
             vec![json!({ "do": "drift", "node": last, "ppm": 20_000 })]
         },
-        watch: |_| t!("The last clock gains 20 ms in each second. What becomes of it?").into(),
+        watch: |_| t!("One clock runs fast. Can synchronization keep up with its drift?").into(),
         shown: |world| world.now() > Time(5_000_000),
         taught: |_| {
-            t!("It is slowed, but not enough: a clock that may not go back cannot lose that much.")
+            t!("Slewing corrects at most 0.5 ms per second. A clock that drifts faster keeps gaining unless \
+                it is stepped back.")
                 .into()
         },
     },
     Lesson {
-        asks: "What if one way is longer?",
-        button: "Slow one way",
+        asks: "What if the delay is asymmetric?",
+        button: "Delay one direction",
         script: |_| vec![json!({ "do": "slow", "from": 0, "extra_ms": 200 })],
-        watch: |_| t!("Answers take 200 ms longer than questions. Who notices?").into(),
+        watch: |_| {
+            t!("Messages from the time server take longer than messages to it. Can any node tell?")
+                .into()
+        },
         shown: |world| world.now() > Time(3_000_000),
         taught: |_| {
-            t!("All are 100 ms behind, and all agree: nobody can measure how the two ways differ.")
+            t!("Each estimate is wrong by half the extra delay. No node can tell, because only the round \
+                trip can be measured.")
                 .into()
         },
     },

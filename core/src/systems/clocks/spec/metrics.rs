@@ -24,8 +24,8 @@ fn errors(world: &dyn World) -> Vec<i64> {
 
 const WORST: Metric = Metric {
     name: "worst_error_ms",
-    title: "Furthest off",
-    says: "How far the clock is from true time that is furthest from it.",
+    title: "Maximum offset",
+    says: "The largest difference between any clock and true time (accuracy).",
     unit: Unit::Ms,
     measure: |world| {
         let worst = errors(world).into_iter().map(i64::unsigned_abs).max()?;
@@ -35,8 +35,8 @@ const WORST: Metric = Metric {
 
 const APART: Metric = Metric {
     name: "apart_ms",
-    title: "Apart",
-    says: "How far the two clocks are from each other that are furthest apart.",
+    title: "Clock skew",
+    says: "The largest difference between any two clocks (precision).",
     unit: Unit::Ms,
     measure: |world| {
         let errors = errors(world);

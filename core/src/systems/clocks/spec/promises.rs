@@ -12,7 +12,7 @@ pub(super) const ALL: &[&Promise] = &[&BOUND, &MONOTONIC, &CLOSE];
 
 const BOUND: Promise = Promise {
     name: text!("bound"),
-    says: "A clock that was just set is off by half of the time there and back at most.",
+    says: "Right after synchronization, a clock's error is at most half the round-trip time.",
     source: "Cristian, Probabilistic clock synchronization, Distributed Computing 1989",
     gravity: 6,
     given: |outlook| {
@@ -22,10 +22,11 @@ const BOUND: Promise = Promise {
                 Given::Promised
             }
             Mode::Cristian | Mode::Ntp => Given::NotNow(
-                t!("A clock was set by hand or runs at another speed: perhaps the server's.")
-                    .into(),
+                t!("A clock drifts or was set by hand, possibly the time server's.").into(),
             ),
-            _ => Given::Never(t!("Nobody knows the true time.").into()),
+            _ => Given::Never(
+                t!("The clocks are not synchronized with an external time source.").into(),
+            ),
         }
     },
     hears: &[Hears::SetClock],
@@ -37,12 +38,12 @@ const BOUND: Promise = Promise {
 
 const MONOTONIC: Promise = Promise {
     name: text!("monotonic"),
-    says: "No clock is ever set back.",
+    says: "Synchronization never sets a clock back.",
     source: "Mills et al., Network time protocol version 4, RFC 5905, section 11.3",
     gravity: 5,
     given: |outlook| match settings::read(&outlook.settings).slew {
         true => Given::Promised,
-        false => Given::Never(t!("A clock that is ahead is set back at once.").into()),
+        false => Given::Never(t!("Without slewing, a clock that is ahead is stepped back.").into()),
     },
     hears: &[Hears::SetClock],
     judge: |_| Box::new(Monotonic),
@@ -50,25 +51,24 @@ const MONOTONIC: Promise = Promise {
 
 const CLOSE: Promise = Promise {
     name: text!("close"),
-    says: "Clocks that were set in the same round are no further apart than messages are slow.",
+    says: "The skew between clocks synchronized in the same round stays within a bound that follows \
+        from the maximum message delay.",
     source: "Gusella & Zatti, The accuracy of the clock synchronization achieved by TEMPO in Berkeley UNIX 4.3BSD, IEEE TSE 1989",
     gravity: 5,
     given: |outlook| {
         let settings = settings::read(&outlook.settings);
         if settings.mode == Mode::None || apart(&settings, outlook.slowest).is_none() {
             return Given::Never(
-                t!("Nobody sets the clocks, or nobody knows how slow a message may be.").into(),
+                t!("The clocks are not synchronized, or message delay is unbounded.").into(),
             );
         }
         if settings.slew {
             return Given::Never(
-                t!("A clock that is ahead is slowed, and that takes a while.").into(),
+                t!("Slewing corrects a clock that is ahead only gradually.").into(),
             );
         }
         match outlook.disturbed || outlook.traitors > 0 || outlook.adrift > 0 {
-            true => {
-                Given::NotNow(t!("Messages were late, or clocks were changed meanwhile.").into())
-            }
+            true => Given::NotNow(t!("A fault has disturbed the messages or the clocks.").into()),
             false => Given::Promised,
         }
     },
@@ -135,7 +135,7 @@ impl Judge for Close {
             sequence: 0,
             values: Vec::new(),
             says: say(
-                "{who} and {other} were just set, and are {apart} apart",
+                "{who} and {other} have just synchronized, but their clock skew is {apart}",
                 &fields,
             )
             .text,
@@ -175,7 +175,7 @@ impl Judge for Bound {
             sequence: 0,
             values: Vec::new(),
             says: say(
-                "{who} is off by {off} and believes that it is {within} at most",
+                "{who} has a clock error of {off}, above its error bound of {within}",
                 &fields,
             )
             .text,
@@ -206,7 +206,11 @@ impl Judge for Monotonic {
             nodes: vec![hearing.node],
             sequence: 0,
             values: Vec::new(),
-            says: say("the clock of {who} goes back by {by}: what happens next seems to have happened before", &fields).text,
+            says: say(
+                "the clock of {who} steps back by {by}, so later events can get earlier timestamps",
+                &fields,
+            )
+            .text,
         });
     }
 }

@@ -41,50 +41,56 @@ pub struct Settings {
 pub(super) const KNOBS: &[Knob] = &[
     Knob::setting(
         "mode",
-        "How they are set",
-        "Cristian: by a server that knows the time. Ntp: by several of them. Berkeley: by the average of all, for nobody knows the time. None: not at all.",
+        "Algorithm",
+        "Cristian's algorithm: query one time server. NTP: query all time servers and filter the \
+            samples. Berkeley: average all clocks, with no external time source. None: no \
+            synchronization.",
         Takes::Choice(&[text!("none"), "cristian", "ntp", "berkeley"]),
         Usual::Name("cristian"),
     ),
     Knob::setting(
         "period_ms",
-        "Set every",
-        "How often a clock is set.",
+        "Sync interval",
+        "How often the clocks are synchronized.",
         Takes::Period,
         Usual::Ms(1000),
     ),
     Knob::setting(
         "tries",
-        "Tries",
-        "How many questions a node asks each time, in mode cristian; the fastest answer counts.",
+        "Samples",
+        "Cristian's algorithm: how many time requests a node sends per synchronization. It uses the \
+            reply with the shortest round-trip time.",
         Takes::Number { min: 1, max: 20 },
         Usual::Number(1),
     ),
     Knob::setting(
         "gamma_ms",
-        "Clocks that count",
-        "In mode berkeley: clocks further apart than this do not count in the average; 0 for all.",
+        "Outlier threshold",
+        "Berkeley algorithm: only the largest group of clocks within this distance of each other is \
+            averaged; 0 averages all.",
         Takes::Span,
         Usual::Ms(0),
     ),
     Knob::setting(
         "slew",
-        "Never back",
-        "A clock that is ahead runs a little slower until it is right; else it is set back at once.",
+        "Slewing",
+        "A clock that is ahead runs 0.05 % slower until it is on time. Without slewing, it is \
+            stepped back at once.",
         Takes::Flag,
         Usual::Flag(true),
     ),
     Knob::setting(
         "process_ms",
-        "Answer takes",
-        "How long a server needs to answer.",
+        "Server processing time",
+        "How long a time server takes to reply. NTP subtracts this from the round-trip time.",
         Takes::Span,
         Usual::Ms(0),
     ),
     Knob::setting(
         "spread_ms",
-        "Behind at first",
-        "How far clocks are behind as it begins: this much, or down to half of it. A server that knows the time is right.",
+        "Initial offset",
+        "Each clock starts behind by between half of this and all of it. Time servers start on time, \
+            except with the Berkeley algorithm.",
         Takes::Span,
         Usual::Ms(500),
     ),

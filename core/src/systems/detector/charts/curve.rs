@@ -13,8 +13,8 @@ use serde_json::json;
 
 pub(super) const CURVE: Chart = Chart {
     name: "curve",
-    title: "The curve",
-    asks: "What does patience cost?",
+    title: "Detection trade-off",
+    asks: "How does the timeout trade detection time against false positives?",
     plot: Source::Sweep(Sweep {
         turn: Some(Turn {
             knob: "timeout_ms",
@@ -95,26 +95,27 @@ fn plot(scenario: &Scenario, runs: &[Scenario], taken: &[f64]) -> Plot {
     Plot {
         says: match taken.len() == runs.len() {
             true => t!(
-                "Each beat more of patience costs a beat's time, and makes mistakes ten times as rare \
-                 where one message in ten is lost. A part of a beat costs time and brings nothing."
+                "With 10 % message loss, each heartbeat interval added to the timeout delays detection by \
+                    that interval and makes false positives ten times rarer. A fraction of an interval helps \
+                    little."
             )
             .into(),
-            false => t!("Timeouts are being tried: {tried} of {all} runs.", tried = taken.len(), all = runs.len()),
+            false => t!("Testing timeouts: {tried} of {all} runs.", tried = taken.len(), all = runs.len()),
         },
         shape: Shape::Curves(Curves {
             tenfold: true,
             x: Axis {
-                title: "noticed after",
+                title: "detection time",
                 unit: Unit::Ms,
             },
             y: Axis {
-                title: "mistakes an hour",
+                title: "false positives per hour",
                 unit: Unit::Count,
             },
             curves: vec![
-                curve(text!("counted"), Look::Main, Stroke::Joined, counted.collect()),
+                curve(text!("measured"), Look::Main, Stroke::Joined, counted.collect()),
                 curve(
-                    "by theory",
+                    "in theory",
                     Look::Second,
                     Stroke::Theory,
                     first.iter().map(|run| (noticed(run), theory(run))).collect(),

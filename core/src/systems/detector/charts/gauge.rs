@@ -13,7 +13,7 @@ use crate::world::World;
 pub(super) const GAUGE: Chart = Chart {
     name: "phi",
     title: "Phi",
-    asks: "How sure is each that another one is down?",
+    asks: "How strongly does each node suspect the others?",
     plot: Source::Run(plot),
 };
 
@@ -51,14 +51,15 @@ fn plot(world: &dyn World) -> Plot {
     rows.truncate(MOST);
     Plot {
         says: match (settings.mode, rows.is_empty()) {
-            (Mode::Phi, true) => t!("Nobody has heard two beats of anybody yet.").into(),
+            (Mode::Phi, true) => t!("No node has received two heartbeats from another yet.").into(),
             (Mode::Phi, false) => t!(
-                "Phi rises while a node is silent: each 1 more makes it ten times less likely that it is only \
-                 late. At {limit} it is suspected: {suspected} are now.",
+                "The suspicion level phi rises while a heartbeat is overdue: each step of 1 means that a gap \
+                    this long is ten times less likely. The threshold is {limit}. Current suspicions: \
+                    {suspected}.",
                 limit,
                 suspected
             ),
-            _ => t!("Only mode phi learns what silence is usual.").into(),
+            _ => t!("Only the phi accrual detector computes phi.").into(),
         },
         shape: Shape::Bars(Bars {
             axis: Axis {
@@ -66,8 +67,8 @@ fn plot(world: &dyn World) -> Plot {
                 unit: Unit::Count,
             },
             keys: vec![
-                key("phi now", Look::Main),
-                key("left until it is suspected", Look::Faint),
+                key("current phi", Look::Main),
+                key("margin to the threshold", Look::Faint),
             ],
             stacked: true,
             rows,

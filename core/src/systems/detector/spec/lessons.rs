@@ -22,38 +22,38 @@ pub(in crate::systems::detector) const LADDER: &[Lesson] = &[
         asks: "",
         button: "Start over",
         script: |_| Vec::new(),
-        watch: |_| t!("Watch them say that they are there, again and again.").into(),
+        watch: |_| t!("Watch the nodes show each other periodically that they are alive.").into(),
         shown: |world| world.now() > Time(500_000),
         taught: |_| {
-            t!("All are there, and all know it. That is what silence is held against.").into()
+            t!("A node is trusted while its heartbeats or acks arrive in time. Missing ones lead to suspicion.").into()
         },
     },
     Lesson {
-        asks: "What if one crashes?",
-        button: "Crash a monitor",
+        asks: "What if a node crashes?",
+        button: "Crash a node",
         script: |bare| {
             vec![json!({ "at_ms": WRONG_MS, "do": "crash", "node": bare.cast.total() - 1 })]
         },
-        watch: |_| t!("The last one crashes after a second. How soon do the others notice?").into(),
+        watch: |_| t!("A node crashes. How long do the others take to detect it?").into(),
         shown: suspected,
         taught: |_| {
-            t!("They noticed once its time was over: not before, for it might have been slow.")
+            t!("The crash was detected only when a timeout expired: until then, the node might just have been slow.")
                 .into()
         },
     },
     Lesson {
-        asks: "What if it is only slow?",
-        button: "Slow it down",
+        asks: "What if a node is only slow?",
+        button: "Delay its messages",
         script: |bare| {
             let last = bare.cast.total() - 1;
             vec![
                 json!({ "at_ms": WRONG_MS, "do": "slow", "from": last, "extra_ms": 500, "until_ms": 3000 }),
             ]
         },
-        watch: |_| t!("The last one is up all the time, and its messages are late.").into(),
+        watch: |_| t!("The node stays alive, but its messages arrive late.").into(),
         shown: suspected,
         taught: |_| {
-            t!("They suspect it all the same: from outside, slow and down look alike.").into()
+            t!("A false positive: a timeout cannot tell a slow node from a crashed one.").into()
         },
     },
 ];

@@ -78,8 +78,8 @@ fn mistakes(world: &dyn World) -> f64 {
 
 const DETECTION_MEAN: Metric = Metric {
     name: "detection_mean_ms",
-    title: "Noticed after",
-    says: "From a crash to the moment at which another node suspects it, on average.",
+    title: "Mean detection time",
+    says: "The mean time from a crash until another node suspects the crashed one.",
     unit: Unit::Ms,
     measure: |world| {
         let all = detections(world);
@@ -90,24 +90,24 @@ const DETECTION_MEAN: Metric = Metric {
 
 const DETECTION_P95: Metric = Metric {
     name: "detection_p95_ms",
-    title: "Noticed after, 95 %",
-    says: "95 of a hundred crashes were noticed as soon as that.",
+    title: "Detection time, p95",
+    says: "The 95th percentile: 95 % of detections took at most this long.",
     unit: Unit::Ms,
     measure: |world| rank(&detections(world), 95).map(Span::ms),
 };
 
 const MISTAKES: Metric = Metric {
     name: "mistakes",
-    title: "Mistakes",
-    says: "How often a node was suspected that was up.",
+    title: "False positives",
+    says: "How often a live node was suspected.",
     unit: Unit::Count,
     measure: |world| Some(mistakes(world)),
 };
 
 const MISTAKES_PER_HOUR: Metric = Metric {
     name: "mistakes_per_hour",
-    title: "Mistakes an hour",
-    says: "The same for each node that watches another, in an hour of simulated time.",
+    title: "False positives per hour",
+    says: "False positives per hour of simulated time, for each pair of observer and observed node.",
     unit: Unit::Count,
     measure: mistakes_per_hour,
 };

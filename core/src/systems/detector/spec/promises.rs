@@ -17,14 +17,14 @@ pub(super) const ALL: &[&Promise] = &[&COMPLETENESS, &ACCURACY, &EVENTUAL];
 
 const COMPLETENESS: Promise = Promise {
     name: text!("completeness"),
-    says: "Who crashed is suspected by all others in the end.",
+    says: "Every crashed node is eventually suspected by every live node.",
     source: SOURCE,
     gravity: 7,
     given: |outlook| match outlook.disturbed || outlook.traitors > 0 {
         false => Given::Promised,
-        true => {
-            Given::NotNow(t!("It takes longer where beats were late, or clocks run slow.").into())
-        }
+        true => Given::NotNow(
+            t!("Detection may take longer after late heartbeats, or with slow clocks.").into(),
+        ),
     },
     hears: &[Hears::Suspects],
     judge: |scenario| Box::new(Complete(Watch::new(scenario))),
@@ -32,7 +32,7 @@ const COMPLETENESS: Promise = Promise {
 
 const ACCURACY: Promise = Promise {
     name: text!("accuracy"),
-    says: "Nobody is suspected who is up.",
+    says: "No live node is ever suspected.",
     source: SOURCE,
     gravity: 5,
     given: accurate,
@@ -42,7 +42,7 @@ const ACCURACY: Promise = Promise {
 
 const EVENTUAL: Promise = Promise {
     name: text!("eventual-accuracy"),
-    says: "From some time on nobody is suspected who is up.",
+    says: "From some time on, no live node is suspected.",
     source: SOURCE,
     gravity: 6,
     given: eventually,
@@ -53,38 +53,44 @@ const EVENTUAL: Promise = Promise {
 fn eventually(outlook: &Outlook) -> Given {
     let settings = settings::read(&outlook.settings);
     let Some(longest) = outlook.slowest else {
-        return Given::Never(t!("No silence is ever long enough to prove anything.").into());
+        return Given::Never(
+            t!("Message delay is unbounded, so no timeout is ever long enough.").into(),
+        );
     };
     let suffices = match settings.mode {
         Mode::Fixed => settings.timeout > settings.beat + longest,
         Mode::Adaptive => true,
         Mode::Swim => settings.beat > longest + longest,
         Mode::Phi => {
-            let why = "What is rare still happens now and then, however well it was learned.";
+            let why = "Phi accrual makes false positives improbable, not impossible.";
             return Given::Never(t(why).into());
         }
     };
     match (suffices, outlook.traitors) {
-        (false, _) => Given::Never(t!("The same mistake is made again and again.").into()),
+        (false, _) => Given::Never(
+            t!("The timeout is too short and never grows, so false positives can recur.").into(),
+        ),
         (true, 0) if outlook.adrift == 0 => Given::Promised,
         (true, 0) => {
-            Given::NotNow(t!("What a slow clock has timed takes longer, even later.").into())
+            Given::NotNow(t!("Clock drift distorts heartbeat intervals and timeouts.").into())
         }
-        (true, _) => Given::NotNow(t!("A traitor may be silent as long as it likes.").into()),
+        (true, _) => {
+            Given::NotNow(t!("A Byzantine node may stay silent for any length of time.").into())
+        }
     }
 }
 
 fn accurate(outlook: &Outlook) -> Given {
     let settings = settings::read(&outlook.settings);
     let Some(longest) = outlook.slowest else {
-        let why = "Nobody knows how long a message may take, so silence proves nothing.";
+        let why = "Message delay is unbounded (an asynchronous network), so a timeout does not prove a crash.";
         return Given::Never(t(why).into());
     };
     let patience = match settings.mode {
         Mode::Fixed => settings.timeout,
         Mode::Swim => settings.beat,
         _ => {
-            let why = "It learns how long to wait from mistakes, or from what was usual so far.";
+            let why = "This detector learns its timeout from false positives or past heartbeats, so it may be too short.";
             return Given::Never(t(why).into());
         }
     };
@@ -94,13 +100,13 @@ fn accurate(outlook: &Outlook) -> Given {
     };
     if patience <= needs {
         return Given::Never(t!(
-            "A beat may come {needs} after the one before, and only {patience} is waited for.",
+            "A live node may take {needs} to be heard from, but the detector waits only {patience}.",
             needs,
             patience
         ));
     }
     match outlook.disturbed || outlook.traitors > 0 {
-        true => Given::NotNow(t!("A beat that is lost or late looks like a crash.").into()),
+        true => Given::NotNow(t!("A lost or late heartbeat looks like a crash.").into()),
         false => Given::Promised,
     }
 }
@@ -232,7 +238,7 @@ impl Judge for Complete {
             let fields = Fields::new(&present.cast)
                 .node("node", node)
                 .node("who", who);
-            let says = say("{node} is down, and {who} has not noticed", &fields);
+            let says = say("{node} has crashed, and {who} has not detected it", &fields);
             breaks.push(Witness {
                 at: present.now,
                 nodes: vec![node, who],
@@ -289,7 +295,7 @@ impl Judge for Settles {
                 nodes: vec![who, node],
                 sequence: 0,
                 values: Vec::new(),
-                says: say("{who} goes on suspecting {node}, which is up", &fields).text,
+                says: say("{who} still suspects {node}, which is alive", &fields).text,
             });
         }
         Some(Settled {
@@ -327,7 +333,7 @@ impl Judge for Accurate {
             nodes: vec![who, *node],
             sequence: 0,
             values: Vec::new(),
-            says: say("{who} suspects {node}, which is up", &fields).text,
+            says: say("{who} suspects {node}, which is alive", &fields).text,
         });
     }
 }

@@ -45,64 +45,68 @@ pub struct Settings {
 pub(super) const KNOBS: &[Knob] = &[
     Knob::setting(
         "mode",
-        "How they guess",
-        "Fixed: by a timeout. Adaptive: by one that grows with each mistake. Phi: by what gaps between beats were like. Swim: by probes, and by asking others.",
+        "Detector",
+        "Fixed: a constant heartbeat timeout. Adaptive: the timeout grows with each false positive. \
+            Phi accrual: it is estimated from past heartbeats. SWIM: pings, indirect probes and gossip.",
         Takes::Choice(&[text!("fixed"), text!("adaptive"), "phi", "swim"]),
         Usual::Name("fixed"),
     ),
     Knob::setting(
         "beat_ms",
-        "Beat",
-        "How often each says that it is there; with probes, the length of a period.",
+        "Heartbeat interval",
+        "How often each node sends a heartbeat; in SWIM, the length of a protocol period.",
         Takes::Period,
         Usual::Ms(100),
     ),
     Knob::setting(
         "timeout_ms",
         "Timeout",
-        "How long a silence may last before a node is suspected.",
+        "How long a node may go without a heartbeat before it is suspected. For the adaptive and phi \
+            accrual detectors, the initial value.",
         Takes::Period,
         Usual::Ms(250),
     ),
     Knob::setting(
         "adapt_ms",
-        "More after a mistake",
-        "How much longer the timeout is after each mistake, in mode adaptive.",
+        "Timeout step",
+        "Adaptive detector: how much each false positive adds to the timeout.",
         Takes::Span,
         Usual::Ms(50),
     ),
     Knob::setting(
         "phi",
-        "Phi",
-        "In mode phi: it wants to be wrong once in 10 to the power of this many beats.",
+        "Phi threshold",
+        "Phi accrual: the suspicion level at which a node is suspected. A threshold of 3 aims at one \
+            false positive in 1,000 heartbeats.",
         Takes::Number { min: 1, max: 16 },
         Usual::Number(8),
     ),
     Knob::setting(
         "window",
-        "Learns from",
-        "From how many gaps it learns, in mode phi.",
+        "Window size",
+        "Phi accrual: how many recent heartbeat inter-arrival times the estimate uses.",
         Takes::Number { min: 1, max: 1000 },
         Usual::Number(100),
     ),
     Knob::setting(
         "min_sigma_ms",
-        "Least deviation",
-        "With how much variation it reckons at least, in mode phi.",
+        "Minimum deviation",
+        "Phi accrual: the lower limit for the estimated jitter, the standard deviation of \
+            inter-arrival times.",
         Takes::Period,
         Usual::Ms(10),
     ),
     Knob::setting(
         "ack_ms",
-        "Answer within",
-        "How long it waits for the answer to a ping before it asks others, in mode swim.",
+        "Ping timeout",
+        "SWIM: how long a node waits for an ack before it starts indirect probes.",
         Takes::Period,
         Usual::Ms(50),
     ),
     Knob::setting(
         "k",
-        "Others to ask",
-        "How many others are asked to try, in mode swim.",
+        "Indirect probes",
+        "SWIM: how many other nodes receive a ping-req (k).",
         Takes::Number { min: 0, max: 10 },
         Usual::Number(3),
     ),
@@ -141,7 +145,7 @@ pub(super) fn check(args: &Args, _: &Cast) -> Result<(), Misfit> {
     }
     if settings.mode == Mode::Swim && settings.ack >= settings.beat {
         let message =
-            "must be less than beat_ms, the length of a period, or nobody else can be asked";
+            "must be less than beat_ms, the protocol period, to leave time for indirect probes";
         return Err(Misfit::new("ack_ms", t(message)));
     }
     Ok(())

@@ -11,8 +11,8 @@ use crate::{t, text};
 
 pub(super) const SCALING: Chart = Chart {
     name: "scaling",
-    title: "More servers",
-    asks: "What does one more server bring?",
+    title: "Scalability",
+    asks: "Does horizontal scaling raise throughput?",
     plot: Source::Sweep(Sweep {
         turn: None,
         runs,
@@ -67,7 +67,7 @@ fn plot(scenario: &Scenario, runs: &[Scenario], answers: &[f64]) -> Plot {
                 unit: Unit::Count,
             },
             y: Axis {
-                title: "answers a second",
+                title: "throughput",
                 unit: Unit::PerSecond,
             },
             curves: vec![Curve {
@@ -92,20 +92,20 @@ fn says(points: &[(f64, f64)], all: usize) -> String {
     };
     if points.len() < all {
         return t!(
-            "{tried} of {all} sizes were tried.",
+            "{tried} of {all} cluster sizes measured.",
             tried = points.len(),
             all
         );
     }
     let says = t!(
-        "The most answers, {most} a second, come with {servers:# server|# servers}.",
+        "Throughput peaks at {most} requests per second, with {servers:# server|# servers}.",
         most = format!("{most:.0}"),
         servers
     );
     let after = match last.1 < 0.9 * most {
         _ if *servers == last.0 => return says,
-        true => t!("Each one more makes it slower."),
-        false => t!("More bring nothing: there is not more to do."),
+        true => t!("Beyond that, more servers lower it."),
+        false => t!("Beyond that, more servers add no throughput."),
     };
     format!("{says} {after}")
 }

@@ -4,12 +4,12 @@ use crate::presets::{Chapter, DropReason, Expect, Preset};
 
 pub(super) const ALWAYS: Preset = Preset {
     name: "always-broken",
-    title: "Something is always broken",
+    title: "High availability from unreliable machines",
     chapter: Chapter::Crashes,
-    story: "Thirty machines run for 30 s on average until they break, and are repaired in 3 s. \
-            One breaks each second, and all of them are up one twentieth of the time. Probes and \
-            further attempts make a service of them that answers.",
-    watch: "Machines that come and go, and answers all the time.",
+    story: "Each of 30 machines has a mean time to failure (MTTF) of 30 s and a mean time to repair \
+        (MTTR) of 3 s. About one crashes per second, and all are up only 5 % of the time. \
+        Redundancy, health checks and retries still give the service high availability.",
+    watch: "Machines crash and restart, while responses keep arriving.",
     document: r#"
 {
   "protocol": "service",
@@ -30,11 +30,11 @@ pub(super) const ALWAYS: Preset = Preset {
 
 pub(super) const OFTEN: Preset = Preset {
     name: "often-and-short",
-    title: "99.9 %: short failures, often",
+    title: "99.9 % availability: frequent short outages",
     chapter: Chapter::Crashes,
-    story: "This server breaks every 2 s and is back after 2 ms: it is up for 99.9 % of the \
-            time. No minute passes without a fault.",
-    watch: "Some thirty faults, each too short to matter much.",
+    story: "This server crashes every 2 s on average (MTTF) and is repaired in 2 ms (MTTR). Its \
+        availability is 99.9 %, but its reliability is low: it practically never survives a minute.",
+    watch: "About 30 crashes, each too short to lose many requests.",
     document: r#"
 {
   "protocol": "service",
@@ -55,12 +55,12 @@ pub(super) const OFTEN: Preset = Preset {
 
 pub(super) const SELDOM: Preset = Preset {
     name: "seldom-and-long",
-    title: "99.9 %: long failures, rarely",
+    title: "99.9 % availability: rare long outages",
     chapter: Chapter::Crashes,
-    story: "This server breaks every 200 s and is back after 200 ms: it is up for 99.9 % of the \
-            time, too. Three minutes of four pass without a fault, and one that has one has ten \
-            requests without an answer.",
-    watch: "Most runs of a minute without any fault: available is not reliable.",
+    story: "This server crashes every 200 s on average (MTTF) and is repaired in 200 ms (MTTR). Its \
+        availability is also 99.9 %, but its reliability is higher: three minutes in four pass \
+        without a crash. Each outage loses about 10 requests.",
+    watch: "Most one-minute runs have no crash: same availability, different reliability.",
     document: r#"
 {
   "protocol": "service",

@@ -4,12 +4,12 @@ use crate::presets::{Chapter, DropReason, Expect, Preset};
 
 pub(super) const FOUR_TILLS: Preset = Preset {
     name: "four-tills",
-    title: "Each client knows one server",
+    title: "No load balancer: a partial failure",
     chapter: Chapter::Crashes,
-    story: "Each client knows one server by its name, as in a network operating system. One \
-            server stops: everything that its client asks for fails, and the others notice \
-            nothing.",
-    watch: "One client that fails again and again, and three that do not.",
+    story: "Each client addresses one server by name, as in a network operating system. One server \
+        crashes, a partial failure: every further request of its client fails, and the other \
+        clients notice nothing.",
+    watch: "One client times out repeatedly; the other three are unaffected.",
     document: r#"
 {
   "protocol": "service",
@@ -28,12 +28,11 @@ pub(super) const FOUR_TILLS: Preset = Preset {
 
 pub(super) const ONE_DOOR: Preset = Preset {
     name: "one-door",
-    title: "Behind a balancer",
+    title: "A load balancer with health checks",
     chapter: Chapter::Crashes,
-    story: "Clients know a balancer, and the servers behind it are one thing to them. One server \
-            stops: the balancer notices by its probes, and a second attempt finds another \
-            server.",
-    watch: "Requests that are late, and none that fails.",
+    story: "Clients address a load balancer and see one system. One server crashes: it misses three \
+        health checks and is taken out of rotation, and a retry reaches another server.",
+    watch: "Some responses are late, but no request fails.",
     document: r#"
 {
   "protocol": "service",
@@ -51,11 +50,11 @@ pub(super) const ONE_DOOR: Preset = Preset {
 
 pub(super) const DOOR_FALLS: Preset = Preset {
     name: "door-falls",
-    title: "The balancer crashes",
+    title: "Single point of failure: the load balancer",
     chapter: Chapter::BeyondTheBound,
-    story: "The balancer itself stops. All servers run, and nobody is answered: one machine was \
-            enough to stop everything.",
-    watch: "Four servers with nothing to do, and clients that give up.",
+    story: "The only load balancer crashes. All servers are up, yet no client gets a response. It is a \
+        single point of failure: one component whose crash stops the whole service.",
+    watch: "Four idle servers, and clients that time out and give up.",
     document: r#"
 {
   "protocol": "service",
@@ -73,11 +72,11 @@ pub(super) const DOOR_FALLS: Preset = Preset {
 
 pub(super) const TWO_DOORS: Preset = Preset {
     name: "two-doors",
-    title: "Two balancers",
+    title: "Failover to a second load balancer",
     chapter: Chapter::Crashes,
-    story: "With two balancers a client whose attempt times out turns to the other one. One \
-            balancer stops, and every request is answered.",
-    watch: "Clients of the first balancer that wait once, and then ask the second.",
+    story: "A second load balancer removes the single point of failure. One of the two crashes; its \
+        clients time out and switch to the other (failover), and every request succeeds.",
+    watch: "Clients of the first load balancer time out once, then use the second.",
     document: r#"
 {
   "protocol": "service",

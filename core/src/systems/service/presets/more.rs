@@ -4,12 +4,12 @@ use crate::presets::{Chapter, Expect, Preset};
 
 pub(super) const WORSE: Preset = Preset {
     name: "more-makes-it-worse",
-    title: "More servers do less",
+    title: "The universal scalability law",
     chapter: Chapter::Timing,
-    story: "Each of eight servers tells all others what it did, and they tell all others, too. \
-            With n servers that is n(n-1) notices for each request: eight get no more done than \
-            two would, about 111 requests a second.",
-    watch: "Servers that are busy all the time, and mostly with being told.",
+    story: "Each request causes an all-to-all exchange of n(n-1) state updates among n servers. As the \
+        universal scalability law predicts, this coordination overhead outgrows the added capacity: \
+        8 servers have the throughput of 2, about 111 requests per second.",
+    watch: "The servers are always busy, mostly with state updates.",
     document: r#"
 {
   "protocol": "service",
@@ -29,12 +29,12 @@ pub(super) const WORSE: Preset = Preset {
 
 pub(super) const FOUR: Preset = Preset {
     name: "four-are-best",
-    title: "Four servers do most",
+    title: "Peak throughput at four servers",
     chapter: Chapter::Timing,
-    story: "The same with half of the servers: 143 requests a second, which is the most that any \
-            number of them can do here. A notice costs a sixteenth of the work, and the best \
-            number is the root of sixteen.",
-    watch: "Four servers that do more than eight.",
+    story: "With all-to-all state updates, 4 servers reach the peak throughput of 143 requests per \
+        second. An update costs 1/16 of a request's work, so horizontal scaling pays only up to √16 \
+        = 4 servers.",
+    watch: "Four servers have a higher throughput than eight.",
     document: r#"
 {
   "protocol": "service",

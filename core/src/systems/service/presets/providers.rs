@@ -4,11 +4,12 @@ use crate::presets::{Chapter, DropReason, Expect, Preset};
 
 pub(super) const NOT_MINE: Preset = Preset {
     name: "not-my-machine",
-    title: "The provider fails",
+    title: "An external dependency fails",
     chapter: Chapter::BeyondTheBound,
-    story: "Each request needs a call to a provider, which is down for four seconds. The servers \
-            wait for it and then refuse: the service is as available as what it rests on.",
-    watch: "Servers that are well, and requests that fail all the same.",
+    story: "Every request depends on an external provider, which is down for 4 s. The servers time out \
+        and reject the requests. The dependency is a single point of failure: it limits the \
+        availability of the whole service.",
+    watch: "All servers are healthy, yet requests fail.",
     document: r#"
 {
   "protocol": "service",
@@ -29,11 +30,12 @@ pub(super) const NOT_MINE: Preset = Preset {
 
 pub(super) const DEFAULT: Preset = Preset {
     name: "with-a-default",
-    title: "With a default answer",
+    title: "Graceful degradation with a fallback",
     chapter: Chapter::Crashes,
-    story: "Where the provider does not answer, the servers give a default: yesterday's price, \
-            an empty list. Nobody is turned away, but each waits for the timeout first.",
-    watch: "Defaults, each of them 200 ms late.",
+    story: "When the provider times out, the servers send a fallback response, such as yesterday's \
+        price or an empty list. This is graceful degradation: no request is rejected, but each \
+        waits for the timeout first.",
+    watch: "Fallback responses, each 200 ms late.",
     document: r#"
 {
   "protocol": "service",
@@ -54,11 +56,12 @@ pub(super) const DEFAULT: Preset = Preset {
 
 pub(super) const BREAKER: Preset = Preset {
     name: "with-a-breaker",
-    title: "With a circuit breaker",
+    title: "A circuit breaker fails fast",
     chapter: Chapter::Crashes,
-    story: "After five calls without an answer a server makes none for a second, and gives the \
-            default at once; then it tries one.",
-    watch: "Defaults that come as fast as answers, but for the first ones and a try each second.",
+    story: "After 5 consecutive timeouts a server's circuit breaker opens: for 1 s it skips the \
+        provider and sends the fallback at once. Then the breaker is half open, and lets one trial \
+        call through.",
+    watch: "Fallbacks are as fast as normal responses, except for the first ones and the trial calls.",
     document: r#"
 {
   "protocol": "service",
@@ -79,11 +82,11 @@ pub(super) const BREAKER: Preset = Preset {
 
 pub(super) const SECOND: Preset = Preset {
     name: "second-provider",
-    title: "A second provider",
+    title: "Failover to a second provider",
     chapter: Chapter::Crashes,
-    story: "Where the first provider is silent, the servers call a second one. All requests are \
-            answered, some of them late.",
-    watch: "Answers of the second provider while the first is down.",
+    story: "When the first provider times out, the servers call a second one (failover). Every request \
+        succeeds, some of them late.",
+    watch: "The second provider replies while the first is down.",
     document: r#"
 {
   "protocol": "service",

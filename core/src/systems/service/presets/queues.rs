@@ -4,12 +4,12 @@ use crate::presets::{Chapter, Expect, Preset};
 
 pub(super) const UP: Preset = Preset {
     name: "one-fast-machine",
-    title: "Scale up: one machine, four times as fast",
+    title: "Vertical scaling: one server at 80 % utilization",
     chapter: Chapter::Normal,
-    story: "Eighty per cent of what one fast machine can do is asked of it. A request waits, and \
-            then has the whole machine: 12.5 ms of both, on average. Nothing is faster, and \
-            nothing else is there when it stops.",
-    watch: "The mean near 12.5 ms, and a tail that is five times as long.",
+    story: "Vertical scaling (scaling up) makes one server four times as fast. At 80 % utilization, the \
+        mean response time is 12.5 ms, queueing included. That beats four normal servers, but the \
+        one server is a single point of failure.",
+    watch: "The mean latency is near 12.5 ms; the 99th percentile is almost five times that.",
     document: r#"
 {
   "protocol": "service",
@@ -29,12 +29,13 @@ pub(super) const UP: Preset = Preset {
 
 pub(super) const OUT: Preset = Preset {
     name: "four-machines-one-queue",
-    title: "Scale out: four machines, one queue",
+    title: "Horizontal scaling: four servers, one queue",
     chapter: Chapter::Normal,
-    story: "The same work at four machines of usual speed. Requests wait in one queue at the \
-            balancer, for whichever server is idle first: 17.5 ms on average, by Erlang's \
-            formula. And three machines are left when one stops.",
-    watch: "The mean near 17.5 ms, 10 of which are work.",
+    story: "Horizontal scaling (scaling out) spreads the load over four normal servers, at 80 % \
+        utilization. Requests wait in one queue at the load balancer for the first idle server \
+        (M/M/4). The Erlang C formula gives a mean response time of 17.5 ms. If one server crashes, \
+        three remain.",
+    watch: "The mean latency is near 17.5 ms, of which 10 ms is service time.",
     document: r#"
 {
   "protocol": "service",
@@ -54,11 +55,12 @@ pub(super) const OUT: Preset = Preset {
 
 pub(super) const FOUR_QUEUES: Preset = Preset {
     name: "four-queues",
-    title: "One queue or four",
+    title: "Random load balancing: four queues",
     chapter: Chapter::Normal,
-    story: "The balancer draws a server for each request, and requests wait there. While some \
-            wait at one server, others are idle: 50 ms on average, where one queue takes 17.5.",
-    watch: "Queues at some servers while others have nothing to do.",
+    story: "With random load balancing, each request joins the queue of a random server. Requests wait \
+        at one server while others are idle: the mean response time is 50 ms, against 17.5 ms with \
+        one central queue.",
+    watch: "Queues build up at some servers while others are idle.",
     document: r#"
 {
   "protocol": "service",
@@ -78,12 +80,12 @@ pub(super) const FOUR_QUEUES: Preset = Preset {
 
 pub(super) const TWO_LOOKS: Preset = Preset {
     name: "two-looks",
-    title: "The better of two random servers",
+    title: "The power of two choices",
     chapter: Chapter::Normal,
-    story: "The balancer draws two servers for each request and takes the one with fewer under \
-            way. That is almost as good as looking at all of them: about 20 ms where one draw \
-            takes 50.",
-    watch: "Forty queues, and hardly one that is longer than two or three.",
+    story: "The load balancer samples two random servers and picks the one with fewer outstanding \
+        requests. This is the power of two choices: the mean response time drops from 50 ms, with \
+        one random choice, to about 20 ms.",
+    watch: "Of 40 queues, hardly any holds more than two or three requests.",
     document: r#"
 {
   "protocol": "service",
@@ -103,12 +105,12 @@ pub(super) const TWO_LOOKS: Preset = Preset {
 
 pub(super) const OLD_AND_NEW: Preset = Preset {
     name: "old-and-new",
-    title: "Old and new machines",
+    title: "Round robin on heterogeneous servers",
     chapter: Chapter::Timing,
-    story: "Two servers are three times as fast as the other two, and each gets as many \
-            requests. The slow ones get more than they can do and drown, while the fast ones are \
-            idle half of the time.",
-    watch: "Two queues that grow as long as requests come.",
+    story: "Two servers are three times as fast as the other two, but round robin gives each the same \
+        share of requests. The slow servers are overloaded, while the fast ones are idle half of \
+        the time.",
+    watch: "Two queues grow for as long as requests arrive.",
     document: r#"
 {
   "protocol": "service",
@@ -128,11 +130,11 @@ pub(super) const OLD_AND_NEW: Preset = Preset {
 
 pub(super) const BY_SPEED: Preset = Preset {
     name: "by-speed",
-    title: "Shares by speed",
+    title: "Load balancing weighted by speed",
     chapter: Chapter::Timing,
-    story: "The same machines, and the balancer gives each request to the server that will be \
-            done with it first. The same work is done with time to spare.",
-    watch: "The fast servers get three requests of four, and no queue grows.",
+    story: "Two servers are three times as fast as the other two. Load balancing is weighted by speed: \
+        each request goes to the server with the shortest expected delay, so none is overloaded.",
+    watch: "The fast servers get most of the requests, and no queue keeps growing.",
     document: r#"
 {
   "protocol": "service",

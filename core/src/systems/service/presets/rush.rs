@@ -4,12 +4,12 @@ use crate::presets::{Chapter, Expect, Preset};
 
 pub(super) const RUSH_HOUR: Preset = Preset {
     name: "rush-hour",
-    title: "Rush hour",
+    title: "Autoscaling during a load spike",
     chapter: Chapter::Timing,
-    story: "For twenty seconds four times as many requests come. The balancer rents more \
-            servers, but they take three seconds to boot; when the rush is over it gives them \
-            back, after a while.",
-    watch: "Latency that rises at once, and servers that come three seconds late.",
+    story: "The request rate quadruples for 20 s. With autoscaling (automatic horizontal scaling) the \
+        load balancer adds servers, but they take 3 s to boot. After the spike and a 5 s cooldown, \
+        it releases them.",
+    watch: "Latency rises at once; new servers need 3 s before they help.",
     document: r#"
 {
   "protocol": "service",

@@ -4,13 +4,13 @@ use crate::presets::{Chapter, Expect, Preset};
 
 pub(super) const STORM: Preset = Preset {
     name: "retry-storm",
-    title: "Retry storm",
+    title: "Retry storm: a metastable failure",
     chapter: Chapter::BeyondTheBound,
-    story: "Four servers can do 400 requests a second, and 200 come. For two seconds they are \
-            slow, requests time out, and clients try up to four times. From then on 800 attempts \
-            a second keep the servers busy with work that nobody waits for any more: slow for \
-            two seconds, down for ever.",
-    watch: "After 4 s the servers are as fast as before, and nothing is answered in time.",
+    story: "Four servers can handle 400 requests per second, and 200 arrive. They slow down for 2 s, so \
+        clients time out and make up to 4 attempts, without exponential backoff or jitter. This \
+        retry storm of 800 attempts per second sustains the overload after its cause is gone: a \
+        metastable failure.",
+    watch: "From 4 s on the servers are back at full speed, yet requests still time out.",
     document: r#"
 {
   "protocol": "service",
@@ -33,11 +33,11 @@ pub(super) const STORM: Preset = Preset {
 
 pub(super) const ONE_ATTEMPT: Preset = Preset {
     name: "one-attempt",
-    title: "One attempt",
+    title: "No retries, no retry storm",
     chapter: Chapter::Timing,
-    story: "The same two seconds, and clients try once. What waits is done, and two seconds \
-            later all is as before.",
-    watch: "Requests that fail while the queue is long, and none after it.",
+    story: "The servers slow down for 2 s, but clients make no retries, so there is no retry storm. The \
+        backlog drains, and 2 s later the service has recovered.",
+    watch: "Requests time out while the queues are long, and none afterwards.",
     document: r#"
 {
   "protocol": "service",
@@ -60,11 +60,12 @@ pub(super) const ONE_ATTEMPT: Preset = Preset {
 
 pub(super) const SHORT_QUEUE: Preset = Preset {
     name: "short-queue",
-    title: "A queue of eight",
+    title: "Load shedding with a bounded queue",
     chapter: Chapter::Timing,
-    story: "Clients try four times, and a server refuses what its queue has no room for. What \
-            waits is never more than can be done in time.",
-    watch: "Refusals while the servers are slow, and answers right after.",
+    story: "The servers slow down for 2 s, and clients make up to 4 attempts. Each server queues at \
+        most 8 requests and rejects the rest. This load shedding keeps the backlog small enough to \
+        clear within the timeout.",
+    watch: "Rejections while the servers are slow, and responses right afterwards.",
     document: r#"
 {
   "protocol": "service",
@@ -87,11 +88,12 @@ pub(super) const SHORT_QUEUE: Preset = Preset {
 
 pub(super) const BUDGET: Preset = Preset {
     name: "retry-budget",
-    title: "A budget of retries",
+    title: "A retry budget of 10 %",
     chapter: Chapter::Timing,
-    story: "Clients try up to four times, but each request earns only a tenth of a retry. \
-            However much times out, no more than 220 attempts a second come.",
-    watch: "Few retries, and a queue that is worked off.",
+    story: "The servers slow down for 2 s, and clients may make up to 4 attempts. A retry budget limits \
+        retries to 10 % of requests, so 200 requests per second cause at most 220 attempts on \
+        average.",
+    watch: "Few retries, and the queues drain.",
     document: r#"
 {
   "protocol": "service",

@@ -4,11 +4,12 @@ use crate::presets::{Chapter, Expect, Preset};
 
 pub(super) const SLOWEST: Preset = Preset {
     name: "slowest-of-a-hundred",
-    title: "The slowest of a hundred",
+    title: "Tail latency: fan-out to 100 servers",
     chapter: Chapter::Timing,
-    story: "Each request needs an answer of all hundred servers, and one in a hundred answers is \
-            slow. Then 63 requests of a hundred are slow: as slow as the slowest.",
-    watch: "A median of 100 ms, though 99 of a hundred answers take 1 ms.",
+    story: "Each request fans out to 100 servers and waits for all of them. Only 1 % of replies are \
+        slow, but 63 % of requests wait for at least one: the servers' tail latency becomes the \
+        typical latency.",
+    watch: "The median latency is 100 ms, although 99 % of replies take 1 ms.",
     document: r#"
 {
   "protocol": "service",
@@ -28,11 +29,12 @@ pub(super) const SLOWEST: Preset = Preset {
 
 pub(super) const HEDGED: Preset = Preset {
     name: "hedged",
-    title: "Hedged",
+    title: "Hedged requests cut tail latency",
     chapter: Chapter::Timing,
-    story: "The same, but after 10 ms the balancer asks another server for each part that is \
-            missing, and takes what comes first. Two requests in a hundred are slow.",
-    watch: "About one message in a hundred more, and hardly a slow request.",
+    story: "Each request fans out to 100 servers. For every reply still missing after 10 ms, the load \
+        balancer sends a hedged request, a duplicate, to another server. The first result wins, and \
+        only 2 % of requests are slow instead of 63 %.",
+    watch: "About 1 % more messages, and hardly any slow requests.",
     document: r#"
 {
   "protocol": "service",

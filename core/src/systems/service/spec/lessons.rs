@@ -20,13 +20,17 @@ pub(in crate::systems::service) const LADDER: &[Lesson] = &[
         button: "Start over",
         script: |_| Vec::new(),
         watch: |bare| match through_a_door(bare) {
-            true => t!("Watch one request: to the balancer, to a server, and back.").into(),
-            false => t!("Watch one request: to the server that its client knows, and back.").into(),
+            true => t!("Watch one request: to the load balancer, to a server, and back.").into(),
+            false => t!("Watch one request: directly to the client's own server, and back.").into(),
         },
         shown: |world| asked_and_answered(world).1 > 0 && unbroken(world),
         taught: |bare| match through_a_door(bare) {
-            true => t!("Answered: four messages, whichever server did the work.").into(),
-            false => t!("Answered: two messages, and the client knew its server.").into(),
+            true => {
+                t!("The client got its response without knowing which server did the work.").into()
+            }
+            false => {
+                t!("One request and one response: the client addressed its server by name.").into()
+            }
         },
     },
     Lesson {
@@ -36,30 +40,31 @@ pub(in crate::systems::service) const LADDER: &[Lesson] = &[
             let server = bare.cast.nodes_of(super::SERVERS).start;
             vec![json!({ "at_ms": WRONG_MS, "do": "crash", "node": server })]
         },
-        watch: |_| t!("A server crashes at 500 ms. Which requests fail, and for how long?").into(),
+        watch: |_| t!("A server crashes. Which requests fail, and for how long?").into(),
         shown: |world| world.now() > Time(OVER_MS * 1000) && answered_since(world, WRONG_MS),
-        taught: |bare| match super::settings(&bare.settings, &bare.cast).probe {
+        taught: |bare| {
+            match super::settings(&bare.settings, &bare.cast).probe {
             Some(_) => {
-                t!("The balancer noticed by its probes: requests go to the other servers.").into()
+                t!("Health checks detected the crash: the load balancer now uses only the other servers.").into()
             }
             None => t!(
-                "The other clients were answered. Nobody probes: the crashed server is still asked."
+                "The other servers still respond. Without health checks, requests keep going to the crashed one."
             )
             .into(),
+        }
         },
     },
     Lesson {
-        asks: "What if the balancer crashes?",
-        button: "Crash the balancer",
+        asks: "What if the load balancer crashes?",
+        button: "Crash the load balancer",
         script: |_| vec![json!({ "at_ms": WRONG_MS, "do": "crash", "node": 0 })],
         watch: |bare| match bare.cast.count(BALANCERS) {
-            2 => {
-                t!("One of two balancers crashes at 500 ms. How do its clients find the other one?")
-                    .into()
-            }
-            1 => t!("The balancer crashes at 500 ms. All servers still run: is anybody answered?")
-                .into(),
-            _ => t!("There is no balancer here: a server crashes instead.").into(),
+            2 => t!("One of two load balancers crashes. How do its clients fail over?").into(),
+            1 => t!(
+                "The load balancer crashes, but all servers are up. Does any client get a response?"
+            )
+            .into(),
+            _ => t!("There is no load balancer here: a server crashes instead.").into(),
         },
         shown: |world| {
             let down = !world.condition(NodeId(0)).up;
@@ -68,16 +73,16 @@ pub(in crate::systems::service) const LADDER: &[Lesson] = &[
         taught: |bare| {
             match bare.cast.count(BALANCERS) {
             1 => {
-                t!("All servers run, and nobody is answered: the balancer was a single point of failure.").into()
+                t!("All servers are up, yet no client gets a response: the load balancer is a single point of failure.").into()
             }
-            2 => t!("Clients found the other balancer: neither is a single point of failure.").into(),
-            _ => t!("Only the clients of that server got no answer.").into(),
+            2 => t!("After a timeout, clients fail over to the other load balancer: neither is a single point of failure.").into(),
+            _ => t!("Only the clients of that server got no response.").into(),
         }
         },
     },
     Lesson {
-        asks: "What if all servers are slow for two seconds?",
-        button: "Slow for two seconds",
+        asks: "What if all servers slow down for a while?",
+        button: "Slow down all servers",
         script: |bare| {
             let servers = bare.cast.nodes_of(super::SERVERS);
             servers
@@ -88,12 +93,14 @@ pub(in crate::systems::service) const LADDER: &[Lesson] = &[
                 .collect()
         },
         watch: |_| {
-            t!("The servers run at 2 % of their speed from 500 ms to 2.5 s. How long until answers come in time again?").into()
+            t!("The servers slow down for a while, and their queues grow. How long does the service take to recover?").into()
         },
         shown: |world| {
             world.now() > Time(OVER_MS * 1000) && unbroken(world) && answered_since(world, OVER_MS)
         },
-        taught: |_| t!("The queues were worked off, and answers come in time again.").into(),
+        taught: |_| {
+            t!("The queues have drained, and responses arrive within the timeout again.").into()
+        },
     },
 ];
 

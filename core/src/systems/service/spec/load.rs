@@ -115,13 +115,13 @@ impl Load {
             // Clients that wait fill queues with no more than all of their attempts.
             let wait = self.clients * self.times() * self.demand / self.capacity;
             return (wait > self.settings.timeout.0 as f64 / 2e6).then(|| {
-                t!("All clients at once can fill the queues for longer than they wait.").into()
+                t!("Together, the clients can queue more work than the servers can safely finish within the timeout.").into()
             });
         }
         (self.used(self.times()) >= 1.0).then(|| {
             t!(
-                "If every attempt times out, the retries alone are more than the servers can do, and \
-                 nothing sheds them."
+                "If every attempt times out, the retries alone can keep the servers overloaded, and there is \
+                    no load shedding."
             )
             .into()
         })

@@ -35,8 +35,8 @@ pub(in crate::systems::service) const ALL: &[&Metric] = &[
 
 const DEGRADED: Metric = Metric {
     name: "degraded",
-    title: "Defaults",
-    says: "Requests whose clients took a default in place of an answer.",
+    title: "Fallbacks",
+    says: "Requests that received a fallback instead of the real response.",
     unit: Unit::Count,
     measure: |world| Some(ended_badly(world, true)),
 };
@@ -51,8 +51,8 @@ const FAILED: Metric = Metric {
 
 const OPEN: Metric = Metric {
     name: "open",
-    title: "Still open",
-    says: "Open requests: asked, and neither answered nor failed yet.",
+    title: "Outstanding",
+    says: "Requests that were sent and have neither received a response nor failed yet.",
     unit: Unit::Count,
     measure: |world| {
         let open = asked(world).filter(|asked| {
@@ -66,8 +66,8 @@ const OPEN: Metric = Metric {
 
 const WASTED: Metric = Metric {
     name: "wasted",
-    title: "Wasted",
-    says: "Answers and results that came after the first, or after the client gave up.",
+    title: "Wasted responses",
+    says: "Responses and results that were duplicates, or arrived after the client gave up.",
     unit: Unit::Count,
     measure: |world| Some(sum_of(world, "wasted")),
 };
@@ -75,32 +75,32 @@ const WASTED: Metric = Metric {
 const RETRIES: Metric = Metric {
     name: "retries",
     title: "Retries",
-    says: "Attempts of clients beyond the first of each request.",
+    says: "Attempts after the first, summed over all requests.",
     unit: Unit::Count,
     measure: |world| Some(sum_of(world, "retries")),
 };
 
 const HEDGES: Metric = Metric {
     name: "hedges",
-    title: "Hedges",
-    says: "How often a balancer asked another server, too.",
+    title: "Hedged requests",
+    says: "Duplicate requests that a load balancer sent to a second server.",
     unit: Unit::Count,
     measure: |world| Some(sum_of(world, "hedges")),
 };
 
 const REFUSED: Metric = Metric {
     name: "refused",
-    title: "Refused",
-    says: "Requests that a server or a balancer refused, or threw away.",
+    title: "Rejected",
+    says: "Attempts that a server or a load balancer rejected, including queue timeouts.",
     unit: Unit::Count,
     measure: |world| Some(sum_of(world, "refused") + sum_of(world, "too old")),
 };
 
 const IN_SYSTEM: Metric = Metric {
     name: "in_system",
-    title: "In the system",
-    says: "Open requests, averaged over the run so far: by Little's law, how many come per second, \
-           times how many seconds each stays.",
+    title: "Requests in the system",
+    says: "The mean number of outstanding requests so far. By Little's law, it is the arrival rate \
+        times the mean time in the system.",
     unit: Unit::Count,
     measure: |world| {
         let (now, all) = (world.now(), world.now().0);
@@ -118,8 +118,8 @@ const IN_SYSTEM: Metric = Metric {
 
 const RENTED: Metric = Metric {
     name: "rented_ms",
-    title: "Rented",
-    says: "For how long servers were rented, all together: the bill.",
+    title: "Billed server time",
+    says: "The total time for which servers were provisioned: the cost.",
     unit: Unit::Ms,
     measure: |world| {
         let scenario = world.scenario();
@@ -139,7 +139,7 @@ const RENTED: Metric = Metric {
 const CRASHES: Metric = Metric {
     name: "crashes",
     title: "Crashes",
-    says: "How often a machine of the service went down.",
+    says: "How often a machine of the service crashed.",
     unit: Unit::Count,
     measure: |world| {
         let serving = (0..world.scenario().servers()).map(NodeId);
@@ -150,8 +150,8 @@ const CRASHES: Metric = Metric {
 
 const AVAILABILITY: Metric = Metric {
     name: "availability",
-    title: "Availability of a server",
-    says: "The share of time that a server was up, on average.",
+    title: "Server availability",
+    says: "The fraction of time that a server was up, averaged over all servers.",
     unit: Unit::Share,
     measure: |world| {
         let servers = world.scenario().cast.nodes_of(SERVERS);

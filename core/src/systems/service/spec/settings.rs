@@ -93,29 +93,31 @@ const fn count(min: i64, max: i64) -> Takes {
 pub(super) const KNOBS: &[Knob] = &[
     Knob::setting(
         "policy",
-        "Policy",
-        "Which server gets a request. By name: each client knows one server, and no balancer. \
-         Central: requests wait at the balancer for an idle server. Fan-out: all are asked.",
+        "Load balancing policy",
+        "Which server gets a request. Direct: each client addresses one server by name. Central \
+            queue: requests wait at the load balancer for an idle server. Fan-out: each request goes to \
+            all servers.",
         Takes::Choice(Policy::NAMES),
         Usual::Name("round-robin"),
     ),
     Knob::optional(
         "wait_for",
         count(1, 900),
-        "How many servers must have answered, where all are asked. Default: all of them.",
+        "How many servers must reply to a fan-out request. Default: all of them.",
     )
-    .titled("Must have answered"),
+    .titled("Replies needed"),
     Knob::setting(
         "cores",
         "Cores",
-        "How many requests each server works on at once.",
+        "How many requests each server processes in parallel. Adding cores is vertical scaling.",
         count(1, 64),
         Usual::Number(1),
     ),
     Knob::setting(
         "speeds_per_mille",
-        "Speeds",
-        "The speed of each server in turn, in thousandths of the usual speed. The list repeats.",
+        "Server speeds",
+        "The speed of each server, in thousandths of normal speed; the list repeats. Raising it is \
+            vertical scaling.",
         Takes::Numbers {
             min: 1,
             max: 100_000,
@@ -125,21 +127,22 @@ pub(super) const KNOBS: &[Knob] = &[
     Knob::setting(
         "timeout_ms",
         "Timeout",
-        "How long a client waits for an answer to one attempt.",
+        "How long a client waits for the response to one attempt.",
         Takes::Period,
         Usual::Ms(1000),
     ),
     Knob::setting(
         "attempts",
         "Attempts",
-        "How many times a client tries before it gives up on a request.",
+        "How many times a client sends a request before it gives up; 1 means no retries.",
         count(1, 20),
         Usual::Number(1),
     ),
     Knob::setting(
         "backoff_ms",
-        "Backoff",
-        "The pause before the second attempt; it doubles with each further one.",
+        "Exponential backoff",
+        "The delay before the first retry; it doubles with each further retry. No jitter (random \
+            variation) is added.",
         Takes::Span,
         Usual::Ms(0),
     ),
@@ -152,124 +155,131 @@ pub(super) const KNOBS: &[Knob] = &[
     Knob::optional(
         "queue",
         count(0, 100_000),
-        "How many requests may wait at a server, or at a balancer that keeps them. Default: no limit.",
+        "How many requests may wait at a server or in the central queue; the rest are rejected (load \
+            shedding). Default: no limit.",
     )
-    .titled("Room for waiting"),
+    .titled("Queue capacity"),
     Knob::optional(
         "drop_after_ms",
         Takes::Span,
-        "Requests that waited longer are refused when their turn comes. Default: none.",
+        "A request that has waited longer is rejected when it reaches the head of the queue. \
+            Default: no limit.",
     )
-    .titled("Drops after"),
+    .titled("Queue timeout"),
     Knob::setting(
         "probe_ms",
-        "Probe period",
-        "How often a balancer asks each server whether it is there; 0 for never.",
+        "Health check interval",
+        "How often a load balancer checks that each server is alive; 0 turns health checks off.",
         Takes::Span,
         Usual::Ms(0),
     ),
     Knob::setting(
         "fall",
-        "Misses until out",
-        "A server is out after so many probes in a row without an answer.",
+        "Fall threshold",
+        "A server is taken out of rotation after this many consecutive missed health checks.",
         count(1, 100),
         Usual::Number(3),
     ),
     Knob::setting(
         "rise",
-        "Answers until in",
-        "A server that was out is in again after so many answers in a row.",
+        "Rise threshold",
+        "A server returns to rotation after this many consecutive successful health checks.",
         count(1, 100),
         Usual::Number(2),
     ),
     Knob::setting(
         "hedge_ms",
-        "Hedge after",
-        "After so long without a result a balancer asks another server, too; 0 for never.",
+        "Hedging delay",
+        "After this long without a result, the load balancer sends a hedged request to another \
+            server; 0 turns hedging off.",
         Takes::Span,
         Usual::Ms(0),
     ),
     Knob::setting(
         "share",
-        "Servers tell",
-        "Tell: a server that worked tells each other one. Tell-all: each that was told tells all others, too.",
+        "Coordination",
+        "One-to-all: after each request, the server sends a state update to all others. All-to-all: \
+            each of them also relays it to all others.",
         Takes::Choice(&[text!("none"), text!("tell"), text!("tell-all")]),
         Usual::Name("none"),
     ),
     Knob::setting(
         "share_ms",
-        "Cost of being told",
-        "How long being told keeps a server busy.",
+        "Coordination cost",
+        "How long a server takes to process one state update.",
         Takes::Span,
         Usual::Ms(1),
     ),
     Knob::setting(
         "scale_every_ms",
-        "Scale every",
-        "How often a balancer compares the rate of requests with what its servers are for; 0 for never: all servers run.",
+        "Autoscaling interval",
+        "How often the load balancer adjusts the number of servers to the request rate (horizontal \
+            scaling); 0 keeps all servers running.",
         Takes::Span,
         Usual::Ms(0),
     ),
     Knob::setting(
         "target",
         "Target rate per server",
-        "How many requests per second each server should get, where the number of servers changes.",
+        "How many requests per second autoscaling aims to give each server.",
         count(1, 100_000),
         Usual::Number(50),
     ),
     Knob::setting(
         "boot_ms",
         "Boot time",
-        "How long a rented server works until it is up.",
+        "How long a newly added server takes to become ready.",
         Takes::Span,
         Usual::Ms(2000),
     ),
     Knob::setting(
         "cool_ms",
-        "Cool down",
-        "Servers go only down to the largest number that was wanted in so long.",
+        "Scale-in cooldown",
+        "Autoscaling keeps the largest number of servers that it needed within this time.",
         Takes::Span,
         Usual::Ms(10_000),
     ),
     Knob::setting(
         "start_servers",
-        "Servers at the start",
-        "How many servers run at the start, where their number changes.",
+        "Initial servers",
+        "How many servers run when autoscaling starts.",
         count(1, 900),
         Usual::Number(1),
     ),
     Knob::setting(
         "provider_ms",
-        "Work of a call",
-        "How long a call keeps a provider busy.",
+        "Provider service time",
+        "How long an external provider takes to process one call.",
         Takes::Span,
         Usual::Ms(1),
     ),
     Knob::setting(
         "call_timeout_ms",
-        "Call timeout",
+        "Provider timeout",
         "How long a server waits for a provider.",
         Takes::Period,
         Usual::Ms(200),
     ),
     Knob::setting(
         "fallback",
-        "Default answer",
-        "Where no provider answers, clients get a default in place of a refusal.",
+        "Fallback",
+        "If no provider replies, clients get a fallback response instead of a rejection (graceful \
+            degradation).",
         Takes::Flag,
         Usual::Flag(false),
     ),
     Knob::setting(
         "breaker",
-        "Breaker",
-        "After so many calls in a row without an answer a server calls the provider no more for a while; 0 for never.",
+        "Circuit breaker threshold",
+        "After this many consecutive timeouts the circuit breaker opens, and the server stops \
+            calling that provider for a while; 0 turns it off.",
         count(0, 1000),
         Usual::Number(5),
     ),
     Knob::setting(
         "open_ms",
-        "Breaker open",
-        "How long a server makes no call then; after that it tries one.",
+        "Breaker open time",
+        "How long the circuit breaker stays open before it lets one trial call through.",
         Takes::Period,
         Usual::Ms(1000),
     ),
@@ -329,25 +339,23 @@ type Needs = (&'static [&'static str], fn(&Args, &Cast) -> Option<String>);
 const NEEDS: &[Needs] = &[
     (&["wait_for"], |args, _| match args.name("policy") {
         Some("fan-out") => None,
-        _ => Some(t!("goes with policy \"fan-out\" only").into()),
+        _ => Some(t!("applies only to fan-out: set policy to \"fan-out\"").into()),
     }),
-    (
-        &["probe_ms", "hedge_ms", "scale_every_ms"],
-        |args, cast| {
-            match read(args, cast).by_name {
+    (&["probe_ms", "hedge_ms", "scale_every_ms"], |args, cast| {
+        match read(args, cast).by_name {
             true => Some(
                 t!(
-                    "is what a balancer does: set cast.balancers to 1 or 2, and policy to another than \
-                     \"by-name\""
+                    "needs a load balancer: set cast.balancers to 1 or 2, and policy to anything but \"by-name\""
                 )
                 .into(),
             ),
             false => None,
         }
-        },
-    ),
+    }),
     (&["share_ms"], |args, _| match args.name("share") {
-        Some("none") => Some(t!("goes with share \"tell\" or \"tell-all\" only").into()),
+        Some("none") => {
+            Some(t!("applies only to coordination: set share to \"tell\" or \"tell-all\"").into())
+        }
         _ => None,
     }),
     (
@@ -359,19 +367,23 @@ const NEEDS: &[Needs] = &[
             "provider_ms",
         ],
         |_, cast| match cast.count(PROVIDERS) {
-            0 => Some(t!("goes with providers only: set cast.providers to 1 or 2").into()),
+            0 => {
+                Some(t!("applies only to external providers: set cast.providers to 1 or 2").into())
+            }
             _ => None,
         },
     ),
     (
         &["target", "boot_ms", "cool_ms", "start_servers"],
         |args, _| match args.span("scale_every_ms") {
-            Some(Span(0)) => Some(t!("goes with scale_every_ms only, which is 0").into()),
+            Some(Span(0)) => {
+                Some(t!("applies only to autoscaling: set scale_every_ms above 0").into())
+            }
             _ => None,
         },
     ),
     (&["fall", "rise"], |args, _| match args.span("probe_ms") {
-        Some(Span(0)) => Some(t!("goes with probe_ms only, which is 0").into()),
+        Some(Span(0)) => Some(t!("applies only to health checks: set probe_ms above 0").into()),
         _ => None,
     }),
 ];
@@ -421,7 +433,7 @@ pub(super) fn check(args: &Args, cast: &Cast) -> Result<(), Misfit> {
     if args.span("scale_every_ms").is_some_and(|every| every.0 > 0) && cast.count(BALANCERS) > 1 {
         return Err(Misfit::new(
             "scale_every_ms",
-            t!("goes with one balancer: of two, neither sees the whole rate"),
+            t!("needs exactly one load balancer: with two, neither sees the whole request rate"),
         ));
     }
     Ok(())

@@ -12,8 +12,8 @@ use crate::{t, text};
 
 pub(super) const CONSERVATION: Promise = Promise {
     name: text!("conservation"),
-    says: "What was asked is answered, answered by default, failed, or still open; and as many are \
-           open on average as come in a second, times the seconds that each stays.",
+    says: "Every request has succeeded, received a fallback, failed or is outstanding. The mean number \
+        outstanding equals the arrival rate times the mean time in the system (L = λW).",
     source: "Little, A proof for the queuing formula L = λW, Operations Research 1961",
     gravity: 9,
     given: always,
@@ -69,8 +69,8 @@ impl Conservation {
         } = self;
         if answered + degraded + failed + open != *asked {
             return Some(t!(
-                "{asked} were asked, but {answered} answered, {degraded} answered by default, \
-                 {failed} failed and {open} open",
+                "{asked} requests were sent, but {answered} succeeded, {degraded} received a fallback, \
+                    {failed} failed and {open} are outstanding",
                 asked,
                 answered,
                 degraded,
@@ -79,7 +79,8 @@ impl Conservation {
             ));
         }
         (self.area_at(now) != self.stays_at(now))
-            .then(|| t!("the number open over time is not the time that all stayed").into())
+            .then(|| t!("the mean number of outstanding requests differs from the arrival rate times the mean time \
+                in the system").into())
     }
 }
 

@@ -14,7 +14,7 @@ use litemap::LiteMap;
 
 pub(super) const DONE_ONCE: Promise = Promise {
     name: text!("done-once"),
-    says: "No request is worked on twice.",
+    says: "No request is processed twice.",
     source: "Birrell & Nelson, Implementing remote procedure calls, TOCS 1984",
     gravity: 2,
     given,
@@ -26,9 +26,9 @@ fn given(outlook: &Outlook) -> Given {
     let settings = settings::read(&outlook.settings, &outlook.cast);
     let retries = settings.attempts > 1 && settings.budget != Some(0);
     let why = if retries {
-        "A client that hears nothing asks again: what it asked first may be done all the same."
+        "A client retries after a timeout, but its first attempt may still be processed."
     } else if settings.hedge.is_some() {
-        "A balancer that waits long asks a second server, and both may do the work."
+        "A hedged request goes to a second server, and both servers may process it."
     } else {
         return Given::Promised;
     };
@@ -95,7 +95,11 @@ impl Judge for DoneOnce {
             nodes: vec![hearing.node],
             sequence: 0,
             values: vec![op.to_string()],
-            says: say("{who} worked on {op}, which was done before", &fields).text,
+            says: say(
+                "{who} processed {op}, which had already been processed",
+                &fields,
+            )
+            .text,
         });
     }
 }

@@ -13,8 +13,8 @@ use crate::{t, text};
 
 pub(super) const NO_SINGLE_POINT: Promise = Promise {
     name: text!("no-single-point"),
-    says: "No single machine's crash keeps all clients from an answer for longer than it takes to \
-           notice it.",
+    says: "No single crash makes the service unavailable to all clients for longer than it takes to \
+        detect the crash.",
     source: "Beyer et al., Site Reliability Engineering, 2016, chapter 20",
     gravity: 6,
     given,
@@ -29,32 +29,34 @@ fn given(outlook: &Outlook) -> Given {
     let settings = &fewer.settings;
     let never = |why: &str| Given::Never(t(why).into());
     if servers == 1 {
-        return never("There is one server: when it stops, nobody is answered.");
+        return never("There is only one server: it is a single point of failure.");
     }
     if fewer.single_image() && cast.count(BALANCERS) == 1 {
-        return never("All requests go through one balancer: when it stops, nobody is answered.");
+        return never(
+            "All requests go through one load balancer: it is a single point of failure.",
+        );
     }
     if cast.count(PROVIDERS) == 1 && !settings.fallback {
-        return never("All servers need one provider, and have no default for it.");
+        return never("All servers depend on one provider and have no fallback.");
     }
     if !fewer.single_image() && cast.clients() < 2 {
-        return never("There are not two clients that ask different servers.");
+        return never("No two clients use different servers.");
     }
     if fewer.single_image() && settings.probe.is_none() {
-        return never("Nobody probes the servers: one that stopped is asked as before.");
+        return never("Without health checks, a crashed server keeps receiving requests.");
     }
     if settings.policy == Policy::FanOut && settings.wait_for == Some(servers) {
-        return never("Every server must answer: when one stops, nobody is answered.");
+        return never("Every server must reply, so each is a single point of failure.");
     }
     if settings.scale_every.is_some() {
-        return never("At times a single server runs.");
+        return never("Autoscaling may leave only a single server running.");
     }
     let calls = settings.call_timeout.times(cast.count(PROVIDERS).into());
     if cast.count(PROVIDERS) > 0 && settings.timeout <= calls + calls {
-        return never("Servers wait for providers as long as clients wait for servers.");
+        return never("The client timeout is too short compared with the provider timeout.");
     }
     if !fewer.light() {
-        return never("With one machine fewer the others cannot keep up with the requests.");
+        return never("With one machine fewer, utilization would exceed 80 %.");
     }
     fewer.storm().map_or(Given::Promised, Given::Never)
 }
@@ -151,7 +153,7 @@ impl Judge for SinglePoint {
             sequence: 0,
             values: vec![op.to_string()],
             says: say(
-                "no client gets an answer, and the only fault is that {node} stopped at {since}",
+                "no client gets a response, and the only fault is that {node} crashed at {since}",
                 &fields,
             )
             .text,

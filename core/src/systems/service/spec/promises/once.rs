@@ -9,7 +9,7 @@ use crate::text;
 
 pub(super) const ONCE: Promise = Promise {
     name: text!("once"),
-    says: "A request is counted once, whatever was sent twice.",
+    says: "A client completes each request at most once, even if messages are duplicated.",
     source: "Birrell & Nelson, Implementing remote procedure calls, TOCS 1984",
     gravity: 7,
     given: always,
@@ -46,7 +46,7 @@ impl Judge for Once {
             nodes: vec![op.client],
             sequence: 0,
             values: vec![op.to_string()],
-            says: say("{who} counted {op} a second time", &fields).text,
+            says: say("{who} completed {op} a second time", &fields).text,
         });
     }
 }

@@ -11,8 +11,8 @@ use crate::{t, text};
 
 pub(super) const RECOVERY: Promise = Promise {
     name: text!("recovery"),
-    says: "Once faults are over and fewer requests come than the servers can do, answers come in \
-           time again as soon as what waits then can be done.",
+    says: "Once all faults are over and the load is below capacity, the service recovers within the \
+        time needed to drain its backlog.",
     source: "Bronson et al., Metastable failures in distributed systems, HotOS 2021",
     gravity: 5,
     given,
@@ -23,8 +23,7 @@ pub(super) const RECOVERY: Promise = Promise {
 fn given(outlook: &Outlook) -> Given {
     let load = Load::new(&outlook.settings, &outlook.workload, &outlook.cast);
     if !load.light() {
-        let why =
-            "About as many requests come as the servers can do, or more: what waits is never done.";
+        let why = "The load exceeds 80 % of capacity, so a backlog may drain slowly or never.";
         return Given::Never(t(why).into());
     }
     load.storm().map_or(Given::Promised, Given::Never)
@@ -104,8 +103,8 @@ impl Judge for Recovery {
             sequence: 0,
             values: vec![op.to_string()],
             says: t!(
-                "of the requests since {from}, when all that waited could be done, {failed} failed \
-                 and {answered} were answered",
+                "of the requests since {from}, when the backlog should have drained, {failed} failed and \
+                    {answered} got a response",
                 from,
                 failed,
                 answered
