@@ -11,23 +11,23 @@ pub(super) const KINDS: &[Kind] = &[
     Kind {
         title: text!("ATTACK"),
         one: text!("ATTACK"),
-        news: "{Who} {who:says|say}: ATTACK.",
+        news: "{Who} {who:sends|send} ATTACK.",
         ..Kind::new(
             text!("attack"),
             'A',
             About::Number,
-            "says that the order is to attack",
+            "gives or relays the order to attack",
         )
     },
     Kind {
         title: text!("RETREAT"),
         one: text!("RETREAT"),
-        news: "{Who} {who:says|say}: RETREAT.",
+        news: "{Who} {who:sends|send} RETREAT.",
         ..Kind::new(
             text!("retreat"),
             'R',
             About::Number,
-            "says that the order is to retreat",
+            "gives or relays the order to retreat",
         )
     },
 ];

@@ -107,7 +107,7 @@ fn seen(orders: &Orders) -> Vec<Cell> {
             name: Some(format!("{}:{path}", t(order.name()))),
             stage: Some(order.index() as u8),
             value: Some(order.to_string()),
-            votes: vec![(text!("seals"), by)],
+            votes: vec![(text!("signatures"), by)],
             ..Cell::default()
         })
     };

@@ -11,18 +11,18 @@ pub(super) const REASONS: &[Reason] = &[Reason {
         let settings = spec::settings(&scenario.settings, &scenario.cast);
         match settings.algorithm {
             Algorithm::Om => t!(
-                "Nobody can see what others were told, so each says it to all others, \
-                 and then what he was told of that."
+                "A traitorous commander can send conflicting orders. So each lieutenant relays what he \
+                    received to the others, round by round, and takes the majority."
             )
             .into(),
             Algorithm::Sm => t!(
-                "Nobody can forge a seal: who holds two orders under the commander's \
-                 seal knows that he lies."
+                "A loyal general's signature cannot be forged. Two different orders signed by the commander \
+                    prove that he is a traitor."
             )
             .into(),
             _ => t!(
-                "Who heard {some} say the same is sure of it. All others take the king's word, and one of \
-                 {kings} kings is loyal.",
+                "A general with a strong majority, such as {some} matching values, keeps his value. The \
+                    others adopt the king's. Among {kings:# king|# kings}, at least one must be loyal.",
                 some = scenario.cast.total().saturating_sub(settings.m as u16),
                 kings = settings.m + 1
             ),

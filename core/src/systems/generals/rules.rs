@@ -15,8 +15,8 @@ const TIMING: &str =
 const KINGS: &str = "Berman, Garay & Perry, Towards optimal distributed consensus, FOCS 1989";
 
 rules! {
-    LATE = text!("late"), "{Who} {who:hears|hear} something too late for it to count.", TIMING, View, told;
-    EXPOSE = text!("expose"), "{Who} {who:holds|hold} two orders under the commander's seal: he is a traitor.", GENERALS, View, told;
-    PROPOSE = text!("propose"), "{Who} {who:has|have} heard enough agree, and {who:says|say} so.", KINGS, View, told;
-    OBEY_KING = text!("obey-king"), "{Who} {who:is|are} not sure, and {who:takes|take} the king's word.", KINGS, View, told;
+    LATE = text!("late"), "{Who} {who:ignores|ignore} a message that arrived after its round ended.", TIMING, View, told;
+    EXPOSE = text!("expose"), "{Who} {who:holds|hold} two conflicting orders signed by the commander: the commander is a traitor.", GENERALS, View, told;
+    PROPOSE = text!("propose"), "{Who} {who:has|have} received at least n − m matching values and {who:proposes|propose} that value.", KINGS, View, told;
+    OBEY_KING = text!("obey-king"), "{Who} {who:has|have} no strong majority and {who:adopts|adopt} the king's value.", KINGS, View, told;
 }

@@ -21,8 +21,9 @@ pub use settings::{Algorithm, Settings, Tie, messages};
 /// The Byzantine generals.
 pub const SPEC: &Spec = &Spec {
     title: "Byzantine generals",
-    says: "Generals around a city agree on one order by messengers alone, although some of them are traitors.",
-    asks: "How can the loyal agree when anybody may lie?",
+    says: "Byzantine agreement in synchronous rounds: all loyal lieutenants must obey the same order, \
+        although some generals, even the commander, may be traitors.",
+    asks: "Can loyal generals agree by oral or signed messages?",
     source: "Lamport, Shostak & Pease, The Byzantine generals problem, TOPLAS 1982",
     roles: ROLES,
     kinds: kinds::KINDS,
@@ -72,7 +73,7 @@ const DECISION: Decision = Decision {
         })
     },
     messages: |nodes| messages(Algorithm::Om, nodes, u32::from(nodes - 1) / 3) as f64,
-    formula: "(n − 1)(n − 2)… as often as there may be traitors, and once more",
+    formula: "(n − 1) + (n − 1)(n − 2) + …, with m + 1 summands for m traitors",
 };
 
 const ROLES: &[Role] = &[Role {
@@ -92,16 +93,24 @@ const fn stage(name: &'static str, says: &'static str, firm: bool) -> Stage {
 const STAGES: &[Stage] = &[
     stage(
         "begins with ATTACK",
-        "{Who} {who:begins|begin} with ATTACK.",
+        "{Who} {who:starts|start} with the value ATTACK.",
         false,
     ),
     stage(
         "begins with RETREAT",
-        "{Who} {who:begins|begin} with RETREAT.",
+        "{Who} {who:starts|start} with the value RETREAT.",
         false,
     ),
-    stage("obeys ATTACK", "{Who} {who:obeys|obey}: ATTACK.", true),
-    stage("obeys RETREAT", "{Who} {who:obeys|obey}: RETREAT.", true),
+    stage(
+        "obeys ATTACK",
+        "{Who} {who:decides|decide} to obey ATTACK.",
+        true,
+    ),
+    stage(
+        "obeys RETREAT",
+        "{Who} {who:decides|decide} to obey RETREAT.",
+        true,
+    ),
 ];
 
 const SENTENCES: Sentences = Sentences {

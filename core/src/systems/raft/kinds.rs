@@ -28,40 +28,41 @@ pub(super) const KINDS: &[Kind] = &[
         'R',
         Request,
         "a request",
-        "asks the leader to run a command",
+        "asks the leader to execute a command",
     ),
     Kind {
         title: "AppendEntries",
-        news: "{Who}, the leader, {who:writes|write} {value|an entry} at index {slot} and {who:sends|send} \
-               it to {to|all others}.",
+        news: "{Who}, the leader, {who:appends|append} {value|an entry} at index {slot} and \
+            {who:replicates|replicate} it to {to|all followers}.",
         ..kind(
             text!("append"),
             'E',
             Number,
             "an AppendEntries",
-            "brings what is new in the leader's log",
+            "replicates the leader's log entries to a follower",
         )
     },
     kind(
         text!("appended"),
         'a',
         Number,
-        "an answer to AppendEntries",
-        "says how much of the leader's log it has",
-    ),
+        "an AppendEntries reply",
+        "reports how far the follower's log matches the leader's, or rejects the entries",
+    )
+    .titled(text!("AppendEntries reply")),
     kind(
         text!("reply"),
         'A',
         Request,
         "a reply",
-        "tells the client the result",
+        "returns the result to the client",
     ),
     kind(
         text!("heartbeat"),
         'H',
         View,
         "a heartbeat",
-        "says that the leader is there: an AppendEntries without entries",
+        "is an AppendEntries without entries: it resets the follower's election timer",
     ),
     Kind {
         title: "RequestVote",
@@ -70,37 +71,41 @@ pub(super) const KINDS: &[Kind] = &[
             'V',
             View,
             "a RequestVote",
-            "asks for a vote",
+            "asks a server to vote for the candidate in its term",
         )
     },
     kind(
         text!("vote"),
         'v',
         View,
-        "a vote",
-        "says whether it votes for the one that asked",
-    ),
+        "a RequestVote reply",
+        "grants or denies the vote",
+    )
+    .titled(text!("RequestVote reply")),
     kind(
         text!("elsewhere"),
         'W',
         Request,
-        "a referral",
-        "names the leader to a client that asked another server",
-    ),
+        "a redirect",
+        "refers the client to the leader, if one is known",
+    )
+    .titled(text!("redirect")),
     kind(
         text!("ask-first"),
         'P',
         View,
-        "a question before a vote",
-        "asks whether it would get a vote",
-    ),
+        "a PreVote",
+        "asks whether the sender would get a vote, without starting a new term",
+    )
+    .titled(text!("PreVote")),
     kind(
         text!("would-vote"),
         'p',
         View,
-        "an answer before a vote",
-        "says whether it would vote for the one that asked",
-    ),
+        "a PreVote reply",
+        "says whether the server would grant its vote",
+    )
+    .titled(text!("PreVote reply")),
     Kind {
         title: "InstallSnapshot",
         ..kind(
@@ -108,7 +113,7 @@ pub(super) const KINDS: &[Kind] = &[
             'S',
             Number,
             "an InstallSnapshot",
-            "brings the leader's state to one that needs entries which are gone",
+            "sends the leader's snapshot to a follower that needs entries already compacted",
         )
     },
     Kind {
@@ -118,7 +123,7 @@ pub(super) const KINDS: &[Kind] = &[
             'T',
             View,
             "a TimeoutNow",
-            "tells one server to stand for election at once",
+            "tells the target of a leadership transfer to start an election at once",
         )
     },
 ];

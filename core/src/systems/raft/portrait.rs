@@ -10,7 +10,7 @@ use crate::{t, text};
 const SHOWN: u64 = 64;
 
 /// The row of a cell that says who has its entry.
-const HAVE: &str = "has it";
+const HAVE: &str = "stored on";
 
 impl Server {
     pub(super) fn sketch(&self) -> Sketch {

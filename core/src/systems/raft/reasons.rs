@@ -9,8 +9,8 @@ pub(super) const REASONS: &[Reason] = &[
         kind: "append",
         says: |_| {
             t!(
-                "The leader alone says what comes next, so all logs are the same. It sends an entry before \
-                 it counts: if the leader stops, others have it."
+                "Only the leader orders commands, so all logs get the same order. It replicates an entry \
+                    before committing it, so the entry survives if the leader crashes."
             )
             .into()
         },
@@ -20,8 +20,9 @@ pub(super) const REASONS: &[Reason] = &[
         says: |scenario| {
             let votes = scenario.votes();
             t!(
-                "The entry counts once {some} of {all} servers have it, the leader included. Any later leader \
-                 needs as many votes, so one of its voters has the entry.",
+                "The entry is committed once {some} of {all} servers store it, including the leader. A later \
+                    leader needs as many votes, and any two majorities overlap, so one of its voters has the \
+                    entry.",
                 some = votes.quorum,
                 all = votes.n
             )
@@ -30,7 +31,7 @@ pub(super) const REASONS: &[Reason] = &[
     Reason {
         kind: "reply",
         says: |_| {
-            t!("The client believes this one server: among servers that never lie that is enough.")
+            t!("The client trusts a single reply, because Raft assumes that servers fail only by crashing.")
                 .into()
         },
     },

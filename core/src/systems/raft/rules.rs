@@ -11,32 +11,42 @@ use crate::systems::shared::rules::rules;
 use crate::text;
 
 rules! {
-    ASK = text!("ask"), "{Who} sends its request to whom it takes for the leader.", "Raft §8", Request;
-    ASK_NEXT = text!("ask-next"), "{Who} has no answer in time, and asks another server.", "Raft §8", Request;
-    REFER = text!("refer"), "{Who} {who:does|do} not lead, and {who:names|name} the leader if {who:it knows|they know} one.", "Raft §8", Request;
-    KNOWN = text!("known"), "{Who} ran this command before, and gives its answer once more.", "Raft §8", Request;
-    NEWER = text!("newer-term"), "{Who} {who:hears|hear} of term {round}, and {who:follows|follow} in it.", "Raft §5.1", View;
-    STAND = text!("stand"), "{Who} {who:has|have} heard no leader in time, and {who:asks|ask} for votes.", "Raft §5.2", View;
-    VOTE = text!("vote"), "{Who} {who:has|have} not voted in this term, and the other log is as good as {who:its|their} own: {who:it votes|they vote} for it.", "Raft §5.2, §5.4.1", View;
-    OLD_TERM = text!("old-term"), "{Who} {who:refuses|refuse} a vote in a term that is over.", "Raft §5.1", View, told;
-    VOTED = text!("voted"), "{Who} {who:refuses|refuse} a second vote in term {round}: {who:it has|they have} voted for another.", "Raft §5.2", View, told;
-    WORSE_LOG = text!("worse-log"), "{Who} {who:refuses|refuse} {who:its vote|their votes} in term {round}: the log of the one that asks ends earlier than {who:its|their} own.", "Raft §5.4.1", View, told;
-    LED = text!("led"), "{Who} {who:refuses|refuse} {who:its vote|their votes}: {who:it heard|they heard} a leader a moment ago.", "Raft §6", View, told;
-    WOULD_VOTE = text!("would-vote"), "{Who} {who:asks|ask} first whether {who:it|they} would get votes, and {who:changes|change} nothing.", "Raft thesis §9.6", View;
-    LEAD = text!("lead"), "{Who} {who:has|have} a majority of votes, and {who:leads|lead} term {round}.", "Raft §5.2", View;
-    MARK = text!("mark"), "{Who} {who:begins|begin} the term with an empty entry, so that older ones can be committed with it.", "Raft §8", Number;
-    WRITE = text!("write"), "{Who}, as leader, writes a request into its log.", "Raft §5.3", Number;
-    GAP = text!("gap"), "{Who} {who:refuses|refuse} entries: {who:its log has|their logs have} nothing like the one before them.", "Raft §5.3", Number, told;
-    OVERWRITE = text!("overwrite"), "{Who} {who:has|have} other entries than the leader, and {who:deletes|delete} them from index {slot} on.", "Raft §5.3", Number;
-    BACK = text!("back"), "{Who} tries again with earlier entries.", "Raft §5.3", Number;
-    COMMIT = text!("commit"), "{Who} knows an entry of its own term at a majority of servers: it and all before it are committed.", "Raft §5.3, §5.4.2", Number;
-    COMPACT = text!("compact"), "{Who} {who:keeps its|keep their} state up to index {slot}, and {who:drops|drop} the log up to there.", "Raft §7", Number;
-    CATCH_UP = text!("catch-up"), "{Who} sends its state: entries that another server needs are gone.", "Raft §7", Number;
-    CONFIRM = text!("confirm"), "{Who} asks whether it still leads before it answers a read.", "Raft §8", Request;
-    ALONE = text!("alone"), "{Who} {who:hears|hear} no majority any more, and no longer {who:leads|lead}.", "Raft thesis §6.2", View, told;
-    HAND_OVER = text!("hand-over"), "{Who} tells another server to stand for election at once.", "Raft thesis §3.10", View;
-    CHANGE = text!("change"), "{Who} {who:changes|change} who takes part.", "Raft §6", Number, told;
-    NO_CHANGE = text!("no-change"), "{Who} {who:refuses|refuse} to change who takes part: what came before is not committed yet.", "Raft thesis §4.1", View, told;
-    ONE_BY_ONE = text!("one-by-one"), "{Who} {who:refuses|refuse} to change who takes part: only one may come or go at a time.", "Raft thesis §4.1", View, told;
-    LEAVE = text!("leave"), "{Who} {who:takes|take} part no longer, and {who:steps|step} down.", "Raft §6", View, told;
+    ASK = text!("ask"), "{Who} sends its request to the presumed leader.", "Raft §8", Request;
+    ASK_NEXT = text!("ask-next"), "{Who} has no reply yet and retries with the next server.", "Raft §8", Request;
+    REFER = text!("refer"), "{Who} {who:does|do} not accept the request and {who:redirects|redirect} the client to the \
+        leader, if one is known.", "Raft §8", Request;
+    KNOWN = text!("known"), "{Who} detects a duplicate request and resends the stored reply.", "Raft §8", Request;
+    NEWER = text!("newer-term"), "{Who} {who:sees|see} the higher term {round} and {who:adopts|adopt} it as {who:a \
+        follower|followers}.", "Raft §5.1", View;
+    STAND = text!("stand"), "{Who} {who:becomes a candidate|become candidates} and {who:sends|send} RequestVote.", "Raft §5.2", View;
+    VOTE = text!("vote"), "{Who} {who:grants its vote|grant their votes}: {who:it has|they have} voted for no other \
+        candidate in this term, and the candidate's log is at least as up to date.", "Raft §5.2, §5.4.1", View;
+    OLD_TERM = text!("old-term"), "{Who} {who:denies its vote|deny their votes}: the candidate's term is stale.", "Raft §5.1", View, told;
+    VOTED = text!("voted"), "{Who} {who:denies|deny} a second vote in term {round}: {who:it has|they have} already voted \
+        for another candidate.", "Raft §5.2", View, told;
+    WORSE_LOG = text!("worse-log"), "{Who} {who:denies its vote|deny their votes} in term {round}: the candidate's log is less \
+        up to date (election restriction).", "Raft §5.4.1", View, told;
+    LED = text!("led"), "{Who} {who:ignores|ignore} the RequestVote: the current leader was alive within the minimum \
+        election timeout.", "Raft §6", View, told;
+    WOULD_VOTE = text!("would-vote"), "{Who} {who:sends|send} PreVote without incrementing {who:its term|their terms}.", "Raft thesis §9.6", View;
+    LEAD = text!("lead"), "{Who} {who:wins|win} a majority of votes and {who:becomes|become} leader of term {round}.", "Raft §5.2", View;
+    MARK = text!("mark"), "{Who} {who:appends|append} a no-op entry, so that entries of earlier terms commit with it.", "Raft §8", Number;
+    WRITE = text!("write"), "{Who}, the leader, appends the command to its log.", "Raft §5.3", Number;
+    GAP = text!("gap"), "{Who} {who:rejects|reject} AppendEntries: the consistency check finds no match for the \
+        preceding entry.", "Raft §5.3", Number, told;
+    OVERWRITE = text!("overwrite"), "{Who} {who:has|have} entries that conflict with the leader's, and {who:deletes|delete} them \
+        from index {slot} on.", "Raft §5.3", Number;
+    BACK = text!("back"), "{Who} lowers the follower's nextIndex and retries AppendEntries.", "Raft §5.3", Number;
+    COMMIT = text!("commit"), "{Who} advances its commit index: a majority stores an entry of its current term, which also \
+        commits all earlier entries.", "Raft §5.3, §5.4.2", Number;
+    COMPACT = text!("compact"), "{Who} {who:takes|take} a snapshot at index {slot} and {who:discards|discard} the log up to it.", "Raft §7", Number;
+    CATCH_UP = text!("catch-up"), "{Who} sends its snapshot: the entries that a follower needs are already compacted.", "Raft §7", Number;
+    CONFIRM = text!("confirm"), "{Who} asks a majority to confirm its leadership before serving a read (ReadIndex).", "Raft §8", Request;
+    ALONE = text!("alone"), "{Who} {who:has|have} lost contact with a majority and {who:steps|step} down (CheckQuorum).", "Raft thesis §6.2", View, told;
+    HAND_OVER = text!("hand-over"), "{Who} sends TimeoutNow to transfer leadership.", "Raft thesis §3.10", View;
+    CHANGE = text!("change"), "{Who} {who:appends|append} a new cluster configuration.", "Raft §6", Number, told;
+    NO_CHANGE = text!("no-change"), "{Who} {who:rejects|reject} the membership change: the previous change, or an entry of the \
+        current term, must commit first.", "Raft thesis §4.1", View, told;
+    ONE_BY_ONE = text!("one-by-one"), "{Who} {who:rejects|reject} the membership change: it must add or remove exactly one server.", "Raft thesis §4.1", View, told;
+    LEAVE = text!("leave"), "{Who} {who:is|are} not in the new configuration and {who:steps|step} down.", "Raft §6", View, told;
 }

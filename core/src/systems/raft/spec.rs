@@ -21,9 +21,10 @@ pub(super) use settings::read as settings;
 
 /// Raft.
 pub const SPEC: &Spec = &Spec {
-    title: "Raft",
-    says: "Servers elect a leader, who puts all commands in order. Some may stop, but none may lie.",
-    asks: "How do servers that may crash, but never lie, agree on one log?",
+    title: "Raft consensus",
+    says: "A consensus algorithm in which an elected leader replicates a log of commands, tolerating \
+        crashes but not Byzantine faults.",
+    asks: "How do leader election and log replication survive crashes?",
     source: "Ongaro & Ousterhout, In search of an understandable consensus algorithm, USENIX ATC 2014",
     roles: ROLES,
     kinds: kinds::KINDS,
@@ -54,7 +55,7 @@ pub const SPEC: &Spec = &Spec {
     choices: CHOICES,
     disks: &[Choice {
         name: snapshot::NO_VOTE,
-        title: "Everything but its vote",
+        title: "Everything except its vote",
     }],
     ..Spec::bare::<Raft>("raft")
 };
@@ -93,45 +94,45 @@ const DECISION: Decision = Decision {
 const STAGES: &[Stage] = &[
     Stage {
         name: "written",
-        says: "{Who} {who:has|have} written index {slot}.",
+        says: "{Who} {who:has|have} appended the entry at index {slot}.",
         firm: false,
     },
     Stage {
         name: "applied",
-        says: "{Who} {who:has|have} applied index {slot}.",
+        says: "{Who} {who:has|have} applied the entry at index {slot}.",
         firm: true,
     },
 ];
 
 const SENTENCES: Sentences = Sentences {
-    asked: "{Who} wants its command {op} run.",
-    applied: "{Who} {who:applies|apply} {value} at index {slot}: it is committed.",
-    took_over: "{Who} {who:takes|take} over the state up to index {slot}.",
-    rolled_back: "{Who} {who:starts|start} again, and will apply {who:its|their} log anew[ after index {slot}].",
-    gave_up: "{Who} {who:has|have} heard no leader in time and {who:stands|stand} for election in term {round}.",
-    joined: "{Who} {who:is|are} told to stand for election in term {round}.",
-    entered: "{Who} {who:works|work} in term {round} now[, led by {leader}].",
-    answered: "{Who} has the answer to {op}.",
+    asked: "{Who} submits {op}.",
+    applied: "{Who} {who:applies|apply} {value}, committed at index {slot}.",
+    took_over: "{Who} {who:installs|install} a snapshot up to index {slot}.",
+    rolled_back: "{Who} {who:has|have} restarted and will reapply {who:its log|their logs}[ after index {slot}].",
+    gave_up: "{Who} {who:times|time} out and {who:starts|start} an election for term {round}.",
+    joined: "{Who} {who:receives|receive} TimeoutNow and {who:starts|start} an election for term {round}.",
+    entered: "{Who} {who:is|are} now in term {round}[, with {leader} as leader].",
+    answered: "{Who} receives the reply to {op}.",
     voted: "{Who} {who:votes|vote} for {node} in term {round}.",
-    erased: "{Who} {who:deletes|delete} what {who:it has|they have} from index {slot} on.",
+    erased: "{Who} {who:truncates its log|truncate their logs} from index {slot} on.",
     request: "[{op}][request {number}]",
     slot: "[{value} at ]index {slot} in term {round}",
     state: "[up to index {slot}]",
     round: "term {round}",
-    null: "an empty entry",
+    null: "a no-op entry",
     ..Sentences::PLAIN
 };
 
 const CHOICES: &[Choice] = &[
-    choice("genuine", "the truth"),
+    choice("genuine", "the correct message"),
     choice("withhold", text!("nothing")),
-    choice("usurp", "that it leads already"),
-    choice("false-log", "a better log than it has"),
-    choice("two-stories", "another entry"),
+    choice("usurp", "a false claim to be leader"),
+    choice("false-log", "a false last log index and term"),
+    choice("two-stories", "a conflicting entry"),
     choice("beats-only", "no entries"),
-    choice("yes-to-all", text!("yes")),
-    choice("huge-terms", "a term far ahead"),
-    choice("false-answer", "a false result"),
+    choice("yes-to-all", "a positive reply"),
+    choice("huge-terms", "an inflated term"),
+    choice("false-answer", "a wrong result"),
 ];
 
 const fn choice(name: &'static str, title: &'static str) -> Choice {

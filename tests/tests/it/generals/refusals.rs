@@ -9,7 +9,11 @@ fn what_no_browser_holds_is_refused_with_its_number() {
     let _ = systems();
     for (settings, field, says) in [
         (json!({ "m": 5 }), "settings.m", "3999675 messages"),
-        (json!({ "starts": [1] }), "settings.starts", "with kings"),
+        (
+            json!({ "starts": [1] }),
+            "settings.starts",
+            "only to phase king",
+        ),
         (
             json!({ "algorithm": "sm", "tie": "own" }),
             "settings.tie",

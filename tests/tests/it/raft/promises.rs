@@ -21,11 +21,11 @@ fn theory_says_why_it_promises_less() {
     ] });
     let local = json!({ "settings": { "reads": "local" } });
     for (promise, fields, says) in [
-        ("election-safety", &liar, "a single traitor is enough"),
-        ("answer", &liar, "a single traitor is enough"),
+        ("election-safety", &liar, "a single Byzantine server"),
+        ("answer", &liar, "a single Byzantine server"),
         ("leader-completeness", &forgets, "forgot"),
-        ("terms-rise", &then_lies, "lost what it had on its disk"),
-        ("linearizable", &local, "cut off"),
+        ("terms-rise", &then_lies, "lost persistent state"),
+        ("linearizable", &local, "partitioned leader"),
     ] {
         match given(&*run(fields), promise) {
             Given::Never(why) | Given::NotNow(why) => {

@@ -18,16 +18,20 @@ fn what_cannot_be_is_refused_with_the_field_that_is_wrong() {
             "settings.heartbeat_ms",
             "at least 1 ms",
         ),
-        (json!({ "logs": [12, 21] }), "settings.logs", "never fall"),
+        (
+            json!({ "logs": [12, 21] }),
+            "settings.logs",
+            "never decrease",
+        ),
         (
             json!({ "logs": [12, 22] }),
             "settings.logs",
-            "the same up to there",
+            "identical up to that index",
         ),
         (
             json!({ "logs": [102] }),
             "settings.logs",
-            "digits from 1 on",
+            "digits from 1 to 9",
         ),
         (
             json!({ "logs": [1, 1, 1, 1, 1, 1] }),
@@ -37,7 +41,7 @@ fn what_cannot_be_is_refused_with_the_field_that_is_wrong() {
         (
             json!({ "logs": [3], "terms": [2] }),
             "settings.terms",
-            "earlier term than its log",
+            "earlier term than its last log entry",
         ),
         (
             json!({ "logs": [3], "terms": [3, 1, 1, 1, 1] }),

@@ -12,8 +12,8 @@ use crate::{t, text};
 
 pub(super) const GROWTH: Chart = Chart {
     name: "growth",
-    title: "Messages",
-    asks: "What does each traitor more cost?",
+    title: "Message complexity",
+    asks: "How many messages does each additional traitor cost?",
     plot: Source::Sweep(Sweep {
         turn: None,
         runs,
@@ -28,7 +28,7 @@ const MOST: u16 = 3;
 const WAYS: [(Algorithm, &str, &str, Look); 3] = [
     (Algorithm::Om, "om", "OM", Look::Bad),
     (Algorithm::Sm, "sm", "SM", Look::Main),
-    (Algorithm::King3, "king3", text!("kings"), Look::Second),
+    (Algorithm::King3, "king3", text!("phase king"), Look::Second),
 ];
 
 /// As few generals as cope with so many traitors by word of mouth, and all loyal.
@@ -73,18 +73,19 @@ fn plot(_: &Scenario, runs: &[Scenario], taken: &[f64]) -> Plot {
     Plot {
         says: match (last(0), last(1), last(2)) {
             (Some(mouth), Some(seals), Some(kings)) => t!(
-                "To cope with {traitors} traitors takes {mouth} messages by word of mouth (OM), {kings} with kings and {seals} under seals (SM), as the formulas say.",
+                "Tolerating {traitors} traitors takes {mouth} oral messages (OM), {kings} messages with \
+                    phase king and {seals} signed messages (SM), as the formulas predict.",
                 traitors = MOST,
                 mouth,
                 kings,
                 seals
             ),
-            _ => t!("Runs of loyal generals are being counted.").into(),
+            _ => t!("Counting messages in runs without traitors.").into(),
         },
         shape: Shape::Curves(Curves {
             tenfold: false,
             x: Axis {
-                title: "traitors to cope with",
+                title: "traitors tolerated",
                 unit: Unit::Count,
             },
             y: Axis {

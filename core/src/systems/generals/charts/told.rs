@@ -14,8 +14,8 @@ use serde_json::json;
 
 pub(super) const TOLD: Chart = Chart {
     name: "told",
-    title: "What each hears",
-    asks: "What was each told?",
+    title: "Orders received",
+    asks: "Which orders did each general receive?",
     plot: Source::Run(plot),
 };
 
@@ -77,13 +77,14 @@ fn by_mouth(world: &dyn World) -> Plot {
         let his = heard(other.as_ref(), NodeId(1), &all);
         let same = rows.first().is_some_and(|(_, heard)| *heard == his);
         let name = if world.condition(NodeId(0)).honest {
-            t!("if G0 lied")
+            t!("if G0 is the traitor")
         } else {
-            t!("if G2 lied")
+            t!("if G2 is the traitor")
         };
         if same && world.ended() {
             says = t!(
-                "{summary} General 1 hears the same whoever of the others lies, so he cannot tell.",
+                "{summary} General 1 receives the same messages whichever of the others is the traitor: the \
+                    two runs are indistinguishable to him.",
                 summary = says
             );
         }
@@ -98,7 +99,7 @@ fn by_mouth(world: &dyn World) -> Plot {
     Plot {
         says,
         shape: Shape::Matrix(Matrix {
-            of: (text!("general"), text!("says")),
+            of: (text!("general"), text!("sender")),
             states: STATES,
             rows,
             columns: all.iter().map(|node| head(*node, "")).collect(),
@@ -114,11 +115,11 @@ fn summary(world: &dyn World) -> String {
     let attack = orders.iter().filter(|order| **order == "ATTACK").count();
     match (attack, orders.len() - attack) {
         (0, 0) => t!("Nobody has decided yet.").into(),
-        (_, 0) => t!("All loyal generals who decide obey ATTACK.").into(),
-        (0, _) => t!("All loyal generals who decide obey RETREAT.").into(),
+        (_, 0) => t!("All loyal generals who have decided obey ATTACK.").into(),
+        (0, _) => t!("All loyal generals who have decided obey RETREAT.").into(),
         (attack, retreat) => {
             t!(
-                "Of the loyal generals {attack} obey ATTACK and {retreat} RETREAT.",
+                "Of the loyal generals, {attack:# obeys|# obey} ATTACK and {retreat} RETREAT.",
                 attack,
                 retreat
             )

@@ -11,8 +11,8 @@ use crate::{t, text};
 
 pub(super) const TREE: Chart = Chart {
     name: "tree",
-    title: "Why he obeys",
-    asks: "What does he make of what he was told?",
+    title: "Message tree",
+    asks: "How does a general decide from the messages he received?",
     plot: Source::Picked(plot),
 };
 
@@ -21,9 +21,9 @@ const TRAITOR: u8 = 4;
 const STATES: &[Key] = &[
     key(text!("ATTACK"), Look::Main),
     key(text!("RETREAT"), Look::Warn),
-    key("nothing came", Look::Faint),
+    key("no message", Look::Faint),
     key("a tie", Look::Second),
-    key("a traitor says", Look::Bad),
+    key("sent by a traitor", Look::Bad),
 ];
 
 fn plot(world: &dyn World, pick: Pick) -> Plot {
@@ -67,7 +67,7 @@ fn plot(world: &dyn World, pick: Pick) -> Plot {
 fn says(world: &dyn World, node: NodeId, log: &[Cell], algorithm: Algorithm) -> String {
     let name = world.scenario().cast.name(node);
     let Some(order) = obeys(world, node) else {
-        return t!("What {name} was told so far.", name);
+        return t!("The messages that {name} has received so far.", name);
     };
     let (votes, of) = log.first().map_or((0, 0), |cell| {
         (cell.digest.unwrap_or(0), u64::from(cell.round))
@@ -75,7 +75,7 @@ fn says(world: &dyn World, node: NodeId, log: &[Cell], algorithm: Algorithm) -> 
     match algorithm {
         Algorithm::Om if 2 * votes == of => {
             t!(
-                "{votes} of {of} say so and {votes} do not: on a tie {name} obeys {order}.",
+                "The {of} values are tied {votes} to {votes}: by the tie-break, {name} obeys {order}.",
                 votes,
                 of,
                 name,
@@ -83,27 +83,31 @@ fn says(world: &dyn World, node: NodeId, log: &[Cell], algorithm: Algorithm) -> 
             )
         }
         Algorithm::Om => t!(
-            "{votes} of {of} say {order}, so {name} obeys that.",
+            "The majority is {order}, {votes} of {of}, so {name} obeys it.",
             votes,
             of,
             order,
             name
         ),
         Algorithm::Sm => match log.len() {
-            0 => t!("No order came, so {name} obeys {order}.", name, order),
+            0 => t!(
+                "No order arrived, so {name} obeys the default, {order}.",
+                name,
+                order
+            ),
             1 => t!(
-                "One order came under the commander's seal: {name} obeys {order}.",
+                "Only one order carries the commander's signature: {name} obeys {order}.",
                 name,
                 order
             ),
             _ => t!(
-                "Two orders under one seal: the commander is a traitor, and {name} obeys {order}.",
+                "The commander signed both orders, so he is a traitor: {name} obeys the default, {order}.",
                 name,
                 order
             ),
         },
         _ => t!(
-            "After {kings} kings {name} obeys {order}.",
+            "After {kings:# phase|# phases}, {name} obeys {order}.",
             kings = log.len(),
             name,
             order
@@ -155,9 +159,9 @@ fn by_mouth(world: &dyn World, log: &[Cell], reveal: bool) -> Vec<Vec<Branch>> {
                 name: (format!("{last}: {name}"), letter),
                 says: match weighed {
                     None => t!("path {path}: {came}", path, came),
-                    Some(_) if of == 1 => t!("path {path}: {came} came", path, came),
+                    Some(_) if of == 1 => t!("path {path}: received {came}", path, came),
                     Some(order) => t!(
-                        "path {path}: {came} came, and with what others say of it {order}, by {votes} of {of}",
+                        "path {path}: received {came}; with the relayed values the result is {order}, {votes} of {of}",
                         path,
                         came,
                         order,
@@ -184,7 +188,7 @@ fn under_seals(world: &dyn World, log: &[Cell]) -> Vec<Vec<Branch>> {
             at: place(at),
             state: state(Some(&order)),
             says: t!(
-                "{order}, as sealed by {path}",
+                "{order}, signed by {path}",
                 order,
                 path = Path::from_number(cell.slot)
             ),
@@ -203,11 +207,11 @@ fn under_seals(world: &dyn World, log: &[Cell]) -> Vec<Vec<Branch>> {
                 at: place(at),
                 state: NOTHING,
                 name: (
-                    t!("seal of {general}", general = cast.short(by)),
+                    t!("signed by {general}", general = cast.short(by)),
                     cast.short(by),
                 ),
                 says: t!(
-                    "seal {number} is that of {general}",
+                    "signature {number} is by {general}",
                     number = depth + 1,
                     general = cast.name(by)
                 ),
@@ -224,15 +228,15 @@ fn by_phase(log: &[Cell]) -> Vec<Vec<Branch>> {
         let order = cell.value.clone().unwrap_or_default();
         let (king, count) = (cell.slot - 1, cell.digest.unwrap_or(0));
         let firm = if cell.age.is_some() {
-            text!("firm")
+            "keeps his value"
         } else {
-            "takes the king's word"
+            "adopts the king's value"
         };
         vec![Branch {
             at: (0.0, 1.0),
             state: if order == "ATTACK" { ATTACK } else { RETREAT },
             says: t!(
-                "phase {phase}, king {king}: {order}, {count} said so: {firm}",
+                "phase {phase}, king {king}: {order}, {count:# vote|# votes}: {firm}",
                 phase = cell.slot,
                 king,
                 order,
@@ -241,7 +245,7 @@ fn by_phase(log: &[Cell]) -> Vec<Vec<Branch>> {
             ),
             name: (
                 t!(
-                    "king G{king}: {order}, {count} say so, {firm}",
+                    "king G{king}: {order}, {count:# vote|# votes}, {firm}",
                     king,
                     order,
                     count,

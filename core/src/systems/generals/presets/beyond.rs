@@ -5,10 +5,11 @@ use crate::presets::{Chapter, Expect, Preset};
 
 pub(super) const TIE_HELPS: Preset = Preset {
     name: "tie-for-the-commander",
-    title: "Three generals who trust the commander",
+    title: "Tie-break for the commander: he is loyal",
     chapter: Chapter::Traitors,
-    story: "Where one word stands against another, each goes by what the commander told him. So the lieutenant who lies fools nobody.",
-    watch: "A tie that comes out for the loyal commander.",
+    story: "Three generals use another tie-break: each lieutenant follows the order that the commander \
+        sent him. The commander is loyal, so the traitorous lieutenant fools nobody.",
+    watch: "The tie is broken in favour of the loyal commander.",
     document: r#"
 {
   "protocol": "generals",
@@ -25,10 +26,12 @@ pub(super) const TIE_HELPS: Preset = Preset {
 
 pub(super) const TIE_HARMS: Preset = Preset {
     name: "tie-for-a-traitor",
-    title: "Three generals who trust a traitor",
+    title: "Tie-break for the commander: he is a traitor",
     chapter: Chapter::BeyondTheBound,
-    story: "Each goes by what the commander told him, and he told them different things: one attacks alone. There is no rule for ties that is right in both stories.",
-    watch: "One attacks, and the other retreats.",
+    story: "The same tie-break, but the commander is a traitor and sends conflicting orders. Each \
+        lieutenant follows the order he received, which violates agreement (IC1). With three \
+        generals, no tie-break is right in both runs.",
+    watch: "One lieutenant attacks, and the other retreats.",
     document: r#"
 {
   "protocol": "generals",
@@ -45,10 +48,12 @@ pub(super) const TIE_HARMS: Preset = Preset {
 
 pub(super) const SEVEN: Preset = Preset {
     name: "seven-generals",
-    title: "Seven generals, two traitors",
+    title: "OM(2): seven generals, two traitors",
     chapter: Chapter::Traitors,
-    story: "The commander and a lieutenant lie together. Three rounds are enough: everybody asks what everybody was told, and what was told of that.",
-    watch: "A tree with twenty leaves at each lieutenant, and one order for all.",
+    story: "The commander and one lieutenant are traitors. With seven generals, the oral messages \
+        algorithm OM(2) tolerates both in three rounds: lieutenants relay the order, then relay \
+        what was relayed.",
+    watch: "Each lieutenant's message tree has twenty leaves, and all loyal lieutenants obey the same order.",
     document: r#"
 {
   "protocol": "generals",
@@ -66,10 +71,12 @@ pub(super) const SEVEN: Preset = Preset {
 
 pub(super) const SURPRISE: Preset = Preset {
     name: "last-round-surprise",
-    title: "A surprise in the last round",
+    title: "SM(1): too few rounds for two traitors",
     chapter: Chapter::BeyondTheBound,
-    story: "Two traitors, and only two rounds. Lieutenant 3 shows one loyal general a second order under the seal of the commander, his fellow, when nobody has time to pass it on.",
-    watch: "General 1 holds two orders, and general 2 only one.",
+    story: "Even with signed messages, f traitors need f + 1 rounds, and SM(1) has only two. The \
+        commander and lieutenant 3 collude: in the last round, lieutenant 3 sends one loyal \
+        lieutenant a second signed order, too late to be relayed.",
+    watch: "Lieutenant 1 holds two signed orders, and lieutenant 2 only one.",
     document: r#"
 {
   "protocol": "generals",
@@ -87,10 +94,11 @@ pub(super) const SURPRISE: Preset = Preset {
 
 pub(super) const NO_SURPRISE: Preset = Preset {
     name: "no-surprise",
-    title: "One round more, and no surprise",
+    title: "SM(2): f + 1 rounds for f traitors",
     chapter: Chapter::Traitors,
-    story: "The same two traitors, and three rounds: whoever is shown a second order has time to show it to the others.",
-    watch: "General 1 passes on what only he was shown.",
+    story: "The same two traitors, but SM(2) runs f + 1 rounds, here three. A lieutenant who receives a \
+        second signed order has time to relay it, so the loyal lieutenants agree.",
+    watch: "Lieutenant 1 relays the order that only he received.",
     document: r#"
 {
   "protocol": "generals",

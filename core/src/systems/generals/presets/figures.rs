@@ -11,11 +11,12 @@ pub(super) const HOLDS: Expect = Expect {
 
 pub(super) const ONE: Preset = Preset {
     name: "three-generals-liar",
-    title: "Three generals, a lieutenant lies",
+    title: "3f + 1 bound: three generals, a lieutenant lies",
     chapter: Chapter::BeyondTheBound,
-    story: "The commander orders ATTACK. Lieutenant 2 says that he was told to retreat. Lieutenant 1 has \
-            one word against another and retreats: a loyal commander is not obeyed.",
-    watch: "What general 1 hears. In the other story he hears the same.",
+    story: "Three generals are one short of the 3f + 1 bound for one traitor. The commander orders \
+        ATTACK, but lieutenant 2 relays RETREAT. Lieutenant 1 sees a tie and retreats: he disobeys \
+        a loyal commander, which violates validity (IC2).",
+    watch: "Lieutenant 1 receives the same messages as in the run where the commander is the traitor.",
     document: r#"
 {
   "protocol": "generals",
@@ -30,11 +31,12 @@ pub(super) const ONE: Preset = Preset {
 
 pub(super) const TWO: Preset = Preset {
     name: "three-generals-traitor",
-    title: "Three generals, the commander lies",
+    title: "Indistinguishable runs: the commander lies",
     chapter: Chapter::Traitors,
-    story: "The commander tells lieutenant 1 to attack and lieutenant 2 to retreat. Both compare, have \
-            one word against another, and retreat.",
-    watch: "What general 1 hears: the same as where lieutenant 2 lies. He cannot tell.",
+    story: "Of three generals, the commander is the traitor: he sends ATTACK to lieutenant 1 and \
+        RETREAT to lieutenant 2. Both relay their order, see a tie and retreat. To lieutenant 1, \
+        this run is indistinguishable from the one where lieutenant 2 lies.",
+    watch: "Lieutenant 1 receives ATTACK and RETREAT, and cannot tell who the traitor is.",
     document: r#"
 {
   "protocol": "generals",
@@ -46,11 +48,12 @@ pub(super) const TWO: Preset = Preset {
 
 pub(super) const THREE: Preset = Preset {
     name: "four-generals-liar",
-    title: "Four generals, a lieutenant lies",
+    title: "Oral messages: four generals, a lieutenant lies",
     chapter: Chapter::Traitors,
-    story: "The commander orders ATTACK, and lieutenant 3 tells the others that he said RETREAT. Each of \
-            them has two words for ATTACK against one.",
-    watch: "Two words against one: the lie is outvoted.",
+    story: "With four generals, the oral messages algorithm OM(1) tolerates one traitor. The commander \
+        orders ATTACK, and lieutenant 3 relays RETREAT. Each loyal lieutenant takes the majority: \
+        ATTACK, two to one.",
+    watch: "The traitor's value is outvoted two to one.",
     document: r#"
 {
   "protocol": "generals",
@@ -61,11 +64,12 @@ pub(super) const THREE: Preset = Preset {
 
 pub(super) const FOUR: Preset = Preset {
     name: "four-generals-traitor",
-    title: "Four generals, the commander lies",
+    title: "Oral messages: four generals, the commander lies",
     chapter: Chapter::Traitors,
-    story: "The commander tells two to attack and one to retreat. They tell each other what he said, so \
-            all three weigh the same three words and obey the same order.",
-    watch: "Three lieutenants with the same three words.",
+    story: "The commander sends ATTACK to two lieutenants and RETREAT to the third. They relay his \
+        orders as oral messages, so all three take the majority of the same three values: agreement \
+        (IC1) holds.",
+    watch: "All three lieutenants hold the same three values.",
     document: r#"
 {
   "protocol": "generals",
@@ -76,11 +80,12 @@ pub(super) const FOUR: Preset = Preset {
 
 pub(super) const FIVE: Preset = Preset {
     name: "sealed-orders",
-    title: "Three generals with seals",
+    title: "Signed messages: three generals suffice",
     chapter: Chapter::Traitors,
-    story: "The commander signs both orders. His lieutenants show each other what they have, and both \
-            hold two orders under his seal: they know that he is a traitor, and retreat.",
-    watch: "Two seals of one commander under two orders.",
+    story: "With signed messages, three generals tolerate one traitor. The commander signs conflicting \
+        orders, and the lieutenants relay them. Both then hold two orders with his signature, which \
+        proves him a traitor, and both retreat.",
+    watch: "The commander's signature on both ATTACK and RETREAT.",
     document: r#"
 {
   "protocol": "generals",

@@ -5,10 +5,12 @@ use crate::presets::{Chapter, Expect, Preset};
 
 pub(super) const FOUR: Preset = Preset {
     name: "a-loyal-king",
-    title: "Two kings, and one is loyal",
+    title: "Phase king: one loyal king suffices",
     chapter: Chapter::Traitors,
-    story: "The commander is a traitor and the first king, too. He leaves the generals at odds; the second king is loyal, and all who are not sure take his word.",
-    watch: "The second king makes them one.",
+    story: "The phase king algorithm runs f + 1 phases, each with a different king. The first king, the \
+        commander, is a traitor and leaves the generals divided. The second is loyal, and every \
+        general without a strong majority adopts his value.",
+    watch: "The loyal generals agree after the second phase.",
     document: r#"
 {
   "protocol": "generals",
@@ -24,10 +26,11 @@ pub(super) const FOUR: Preset = Preset {
 
 pub(super) const TOO_FEW: Preset = Preset {
     name: "a-king-too-few",
-    title: "The only king lies",
+    title: "Phase king: one phase too few",
     chapter: Chapter::BeyondTheBound,
-    story: "The same traitor, and nobody is king after him: what he left at odds stays so.",
-    watch: "All take the word of a king who tells them different things.",
+    story: "The same traitor, but the phase king algorithm stops after one phase. No loyal king follows \
+        him, so the generals stay divided: agreement (IC1) is violated.",
+    watch: "The king sends conflicting values, and the loyal generals end with different orders.",
     document: r#"
 {
   "protocol": "generals",
@@ -43,10 +46,12 @@ pub(super) const TOO_FEW: Preset = Preset {
 
 pub(super) const EACH: Preset = Preset {
     name: "each-commands-in-turn",
-    title: "Each commands in turn",
+    title: "Interactive consistency",
     chapter: Chapter::Traitors,
-    story: "Every general has a wish of his own and commands once. In the end all who are loyal know the same list of wishes, although general 3 lies to each.",
-    watch: "The crown that goes round.",
+    story: "For interactive consistency, each general in turn is the commander and sends his own \
+        initial value. All loyal generals end with the same vector of values, although general 3 is \
+        a traitor.",
+    watch: "The commander's role passes from general to general.",
     document: r#"
 {
   "protocol": "generals",
@@ -62,10 +67,12 @@ pub(super) const EACH: Preset = Preset {
 
 pub(super) const YOURS: Preset = Preset {
     name: "you-are-the-traitor",
-    title: "You are the traitor",
+    title: "You are the traitor: beyond the 3f + 1 bound",
     chapter: Chapter::BeyondTheBound,
-    story: "Two lieutenants of four are yours. Each time one speaks, you say what each recipient hears. Make the loyal one disobey.",
-    watch: "How many of the ways that are left win.",
+    story: "You control two of the four generals, one traitor more than the 3f + 1 bound allows. Choose \
+        each message that they send. Make the loyal lieutenant disobey the loyal commander, which \
+        violates validity (IC2).",
+    watch: "How many of your remaining strategies violate a property.",
     document: r#"
 {
   "protocol": "generals",

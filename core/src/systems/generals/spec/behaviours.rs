@@ -31,44 +31,44 @@ const fn says(
 
 const FLIP: Behaviour = says(
     "flip",
-    "The opposite",
-    "Says the opposite of what a loyal general would say.",
+    "Opposite order",
+    "Sends the opposite of what a loyal general would send.",
     |scope| rule(scope, ByzantineAct::Lie("flip")),
 );
 const ATTACK: Behaviour = says(
     "always-attack",
     "Always ATTACK",
-    "Says ATTACK, whatever it was told.",
+    "Sends ATTACK, whatever he received.",
     |scope| rule(scope, ByzantineAct::Lie("attack")),
 );
 const RETREAT: Behaviour = says(
     "always-retreat",
     "Always RETREAT",
-    "Says RETREAT, whatever it was told.",
+    "Sends RETREAT, whatever he received.",
     |scope| rule(scope, ByzantineAct::Lie("retreat")),
 );
 const BOTH: Behaviour = says(
     "both",
     "Both orders",
-    "Says both ATTACK and RETREAT to each.",
+    "Sends both ATTACK and RETREAT to each recipient.",
     |scope| rule(scope, ByzantineAct::Lie("both")),
 );
 const RANDOM: Behaviour = says(
     "random",
-    "At random",
-    "Says to each what chance has it say.",
+    "Random orders",
+    "Sends each recipient a random order.",
     |scope| rule(scope, ByzantineAct::Lie("random")),
 );
 
 const SPLIT: Behaviour = Behaviour {
     name: "split",
-    title: "Two stories",
-    says: "Says ATTACK to some and RETREAT to all others.",
+    title: "Conflicting orders",
+    says: "Equivocates: sends ATTACK to some generals and RETREAT to the others.",
     by: Among::Corruptible,
     knobs: &[Knob::optional(
         "attack",
         Takes::Nodes,
-        "Who hears ATTACK. Default: those with odd numbers.",
+        "The generals who receive ATTACK. Default: those with odd numbers.",
     )],
     plan: |scope| {
         let to = scope.args.nodes("attack");
@@ -86,13 +86,13 @@ const SPLIT: Behaviour = Behaviour {
 const SLEEPER: Behaviour = Behaviour {
     name: "sleeper",
     title: "Loyal at first",
-    says: "Is loyal at first, and then says the opposite.",
+    says: "Acts loyally at first, then sends the opposite order.",
     by: Among::Corruptible,
     knobs: &[
         Knob::optional(
             "from_round",
             Takes::Number { min: 1, max: 100 },
-            "The round in which it begins to lie. Default: 3.",
+            "The first round in which he lies. Default: 3.",
         ),
         KINDS,
         TO,
@@ -105,19 +105,20 @@ const SLEEPER: Behaviour = Behaviour {
 
 const TABLE: Behaviour = Behaviour {
     name: "table",
-    title: "By a table",
-    says: "Says what a table has for each path and recipient, and nothing where it has nothing.",
+    title: "Strategy table",
+    says: "Sends the order that a table lists for each path and recipient, and nothing otherwise.",
     by: Among::Corruptible,
     knobs: &[
         Knob::optional(
             "attack",
             Takes::Paths,
-            "The paths on which it says ATTACK: the commander first, itself, and the recipient last.",
+            "The paths on which he sends ATTACK. Each starts with the commander and ends with the \
+                traitor and the recipient.",
         ),
         Knob::optional(
             "retreat",
             Takes::Paths,
-            "The paths on which it says RETREAT. What is in both lists gets both.",
+            "The paths on which he sends RETREAT. A path in both lists gets both orders.",
         ),
     ],
     plan: |scope| {

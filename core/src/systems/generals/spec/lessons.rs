@@ -27,10 +27,11 @@ pub(in crate::systems::generals) const LADDER: &[Lesson] = &[
         asks: "",
         button: "Start over",
         script: |_| Vec::new(),
-        watch: |_| t!("Watch one order: who passes on what to whom?").into(),
+        watch: |_| t!("Follow one order: who relays it to whom?").into(),
         shown: decided,
         taught: |_| {
-            t!("Done: all obey. Nobody lied, so whatever came later told nobody anything new.")
+            t!("Done: all lieutenants have decided. Without a traitor, relayed messages only repeat what \
+                was first sent.")
                 .into()
         },
     },
@@ -42,18 +43,22 @@ pub(in crate::systems::generals) const LADDER: &[Lesson] = &[
             vec![json!({ "do": "corrupt", "node": last, "behaviour": "flip" })]
         },
         watch: |_| {
-            t!("The last general passes on the opposite of what he hears. Whom does it fool?")
+            t!("A traitorous lieutenant tries to relay the opposite of what he receives. Does he mislead a \
+                loyal one?")
                 .into()
         },
         shown: decided,
-        taught: |bare| match (copes(bare), bare.cast.total()) {
-            ((_, 0), _) => t!("Nobody asked him: each obeys what he was told himself.").into(),
-            ((Algorithm::Sm, _), _) => t!("He cannot: the order has the commander's seal.").into(),
+        taught: |bare| {
+            match (copes(bare), bare.cast.total()) {
+            ((_, 0), _) => t!("With m = 0 nothing is relayed: each lieutenant obeys the order he received.").into(),
+            ((Algorithm::Sm, _), _) => t!("He cannot change the order: it carries the commander's unforgeable signature.").into(),
             ((Algorithm::Om, _), 3) => {
-                t!("One word against another: nobody can tell who lies.").into()
+                t!("One value against another: with three generals and oral messages, the loyal lieutenant \
+                    cannot tell who the traitor is.").into()
             }
-            _ => t!("Each heard what all others were told: one lie stands against all of that.")
+            _ => t!("Each lieutenant compares the values of all the others, so one traitor's value is in the minority.")
                 .into(),
+        }
         },
     },
     Lesson {
@@ -61,13 +66,15 @@ pub(in crate::systems::generals) const LADDER: &[Lesson] = &[
         button: "Make the commander lie",
         script: |_| vec![json!({ "do": "corrupt", "node": 0, "behaviour": "split" })],
         watch: |_| {
-            t!("The commander tells some to attack and others to retreat. What do they obey?")
+            t!("The commander sends ATTACK to some lieutenants and RETREAT to others. Do they still agree?")
                 .into()
         },
         shown: decided,
-        taught: |bare| match copes(bare) {
-            (_, 0) => t!("There was no round to compare what each was told.").into(),
-            _ => t!("They compared what they were told. Look whether they obey one order.").into(),
+        taught: |bare| {
+            match copes(bare) {
+            (_, 0) => t!("With m = 0 there is no round in which the lieutenants compare their orders.").into(),
+            _ => t!("The lieutenants compared the orders they received. Check whether agreement (IC1) holds.").into(),
+        }
         },
     },
 ];

@@ -14,15 +14,16 @@ pub(in crate::systems::generals) const ALL: &[&Metric] =
 const MESSAGES: Metric = Metric {
     name: "messages",
     title: "Messages",
-    says: "Messages that were sent.",
+    says: "Total number of messages sent.",
     unit: Unit::Count,
     measure: |world| Some(world.stats().total_sent() as f64),
 };
 
 const FORMULA: Metric = Metric {
     name: "messages_by_formula",
-    title: "Messages by the formula",
-    says: "Messages that so many loyal generals send in all; with kings, at most.",
+    title: "Predicted messages",
+    says: "The message count by the algorithm's formula if all generals are loyal; an upper bound for \
+        phase king.",
     unit: Unit::Count,
     measure: |world| {
         let scenario = world.scenario();
@@ -40,8 +41,8 @@ const FORMULA: Metric = Metric {
 
 const FOOLED: Metric = Metric {
     name: "fooled",
-    title: "Fooled",
-    says: "Loyal generals that do not obey a loyal commander, or obey otherwise than most.",
+    title: "Misled generals",
+    says: "Loyal generals who disobey a loyal commander or, if there is none, differ from the loyal majority.",
     unit: Unit::Count,
     measure: |world| {
         let scenario = world.scenario();
@@ -59,7 +60,7 @@ const FOOLED: Metric = Metric {
 const ATTACK: Metric = Metric {
     name: "attack",
     title: "Obey ATTACK",
-    says: "Loyal generals that obey ATTACK at present.",
+    says: "Loyal generals whose latest decision is ATTACK.",
     unit: Unit::Count,
     measure: |world| Some(obeying(world, "ATTACK")),
 };
@@ -67,7 +68,7 @@ const ATTACK: Metric = Metric {
 const RETREAT: Metric = Metric {
     name: "retreat",
     title: "Obey RETREAT",
-    says: "Loyal generals that obey RETREAT at present.",
+    says: "Loyal generals whose latest decision is RETREAT.",
     unit: Unit::Count,
     measure: |world| Some(obeying(world, "RETREAT")),
 };

@@ -22,11 +22,13 @@ fn traitors(outlook: &Outlook) -> Result<(Settings, u32), Given> {
         .slowest
         .is_none_or(|slowest| slowest > settings.round)
     {
-        let why = "A message may take longer than a round, and counts as missing then.";
+        let why = "The algorithm assumes synchronous rounds, but here a message can take longer than a round \
+            and is then treated as missing.";
         return Err(Given::Never(t(why).into()));
     }
     if outlook.disturbed {
-        let why = "A message that is lost or late makes one of its ends a traitor, and nobody can tell which.";
+        let why = "The algorithm assumes reliable links: a lost or late message is indistinguishable from a \
+            traitor at one end.";
         return Err(Given::NotNow(t(why).into()));
     }
     Ok((settings, outlook.traitors + outlook.gone))
@@ -37,8 +39,8 @@ fn outnumbered(n: u32, m: u32, traitors: u32) -> Option<Given> {
     let enough = traitors == 0 || n > 2 * traitors + m;
     (!enough).then(|| {
         Given::NotNow(t!(
-            "{n} generals with {traitors} of them traitors are too few for {rounds} rounds of word of mouth: \
-             it takes more than {most}.",
+            "With {traitors:# traitor|# traitors} and {rounds:# round|# rounds}, oral messages need more \
+                than {most} generals, but there are {n}.",
             n,
             traitors,
             rounds = m + 1,
@@ -51,7 +53,7 @@ fn outnumbered(n: u32, m: u32, traitors: u32) -> Option<Given> {
 fn too_short(traitors: u32, m: u32) -> Option<Given> {
     (traitors > m).then(|| {
         Given::NotNow(t!(
-            "{traitors:# traitor|# traitors} take at least {rounds} rounds.",
+            "Tolerating {traitors:# traitor|# traitors} takes at least {rounds} rounds.",
             traitors,
             rounds = traitors + 1
         ))
@@ -63,14 +65,14 @@ fn kings(settings: &Settings, n: u32, traitors: u32) -> Option<Given> {
     let (f, of) = (settings.m, settings.algorithm.of());
     if n <= of * f {
         return Some(Given::Never(t!(
-            "Kings cope with {f} among more than {n} generals only.",
+            "This phase king algorithm needs more than {n} generals to tolerate {f:# traitor|# traitors}.",
             f,
             n = of * f
         )));
     }
     (traitors > f).then(|| {
         Given::NotNow(t!(
-            "This is made for {f} traitors, not {traitors}.",
+            "The algorithm is configured for {f:# traitor|# traitors}, not {traitors}.",
             f,
             traitors
         ))

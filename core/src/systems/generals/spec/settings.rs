@@ -90,8 +90,11 @@ const ORDERS: &[&str] = &[text!("attack"), text!("retreat")];
 pub(super) const KNOBS: &[Knob] = &[
     Knob::setting(
         "algorithm",
-        "How they agree",
-        "OM: by word of mouth. SM: under seals that nobody can forge. King3, king2: all say what they think, and a king decides for the unsure, in three or two rounds.",
+        "Algorithm",
+        "Oral messages (OM): lieutenants relay orders and take the majority. Signed messages (SM): \
+            orders carry unforgeable signatures. Phase king: generals exchange values, and a rotating \
+            king decides for those without a strong majority. It needs n > 3m with three rounds per \
+            phase, n > 4m with two.",
         Takes::Choice(&["om", "sm", "king3", "king2"]),
         Usual::Name("om"),
     ),
@@ -101,27 +104,30 @@ pub(super) const KNOBS: &[Knob] = &[
                 min: 0,
                 max: MOST_NAMES as i64 - 1,
             },
-            "For how many traitors it is made. Default: as many as so many generals cope with, fewer where that takes thousands of messages.",
+            "The number of traitors that the algorithm is configured for. Default: the largest m with n \
+                > 3m (n > 4m for two-round phase king), lowered if it would take thousands of messages, and \
+                at least 1.",
     )
-    .titled("Traitors to cope with, m"),
+    .titled("Traitors tolerated, m"),
     Knob::setting(
         "order",
-        "The order",
-        "What the commander orders.",
+        "Commander's order",
+        "The order that the commander sends if he is loyal.",
         Takes::Choice(ORDERS),
         Usual::Name("attack"),
     ),
     Knob::setting(
         "tie",
-        "On a tie",
-        "What a general does where as many say ATTACK as RETREAT: retreat, or go by what he was told himself.",
+        "Tie-break",
+        "What a lieutenant decides when ATTACK and RETREAT are tied: the default, RETREAT, or the \
+            order that he received directly.",
         Takes::Choice(&[text!("retreat"), text!("own")]),
         Usual::Name("retreat"),
     ),
     Knob::setting(
         "round_ms",
-        "A round",
-        "How long a round lasts. What comes later counts as missing.",
+        "Round length",
+        "The length of one synchronous round. A message that arrives later is treated as missing.",
         Takes::Period,
         Usual::Ms(100),
     ),
@@ -131,22 +137,24 @@ pub(super) const KNOBS: &[Knob] = &[
                 min: 1,
                 max: MOST_NAMES as i64,
             },
-            "How many rounds are made; with kings, how many kings there are. Default: one more than traitors to cope with.",
+            "The number of rounds, or of phases for phase king. Default: m + 1.",
     )
     .titled("Rounds"),
     Knob::setting(
         "commanders",
-        "Who commands",
-        "First: general 0. Each: all in turn, so that everybody learns what everybody wants.",
+        "Commander",
+        "General 0 alone, or each general in turn, so that all agree on a vector of everyone's \
+            values (interactive consistency).",
         Takes::Choice(&[text!("first"), text!("each")]),
         Usual::Name("first"),
     ),
     Knob::optional(
             "starts",
             Takes::Nodes,
-            "Those who want ATTACK, where each has a wish of his own: each commander in turn, or all at once with kings. Default: all have the same order.",
+            "The generals whose initial value is ATTACK; the others start with RETREAT. Applies to phase \
+                king, or when each commands in turn. Default: the commander's order is used.",
     )
-    .titled("Who wants ATTACK"),
+    .titled("Initial value ATTACK"),
 ];
 
 /// How many messages an order takes if all are loyal, and at most so many where nobody is [10, 20, 30].
@@ -252,8 +260,8 @@ pub(super) fn check(args: &Args, cast: &Cast) -> Result<(), Misfit> {
             "commanders"
         };
         let message = t!(
-            "would take {sent} messages among {n} generals, more than a browser holds ({most}): \
-             each round has about {n} times as many as the one before. That is what seals are for, and kings",
+            "would take {sent} messages among {n} generals, above the limit of {most}: oral messages \
+                multiply by about {n} each round. Signed messages and phase king need far fewer",
             sent,
             n,
             most = MOST_MESSAGES
@@ -261,19 +269,23 @@ pub(super) fn check(args: &Args, cast: &Cast) -> Result<(), Misfit> {
         return Err(Misfit::new(name, message));
     }
     if kings && settings.each {
-        let message = "must be \"first\" with kings: all say what they want at once";
+        let message =
+            "must be \"first\" for phase king, where all generals send their values at once";
         return Err(Misfit::new("commanders", t(message)));
     }
     if settings.starts.is_some() && !kings && !settings.each {
-        let message = "goes with kings, or with commanders \"each\"";
+        let message = "applies only to phase king, or with commanders set to \"each\"";
         return Err(Misfit::new("starts", t(message)));
     }
     if settings.tie == Tie::Own && settings.algorithm != Algorithm::Om {
-        return Err(Misfit::new("tie", t!("goes with algorithm \"om\" only")));
+        return Err(Misfit::new(
+            "tie",
+            t!("applies only to oral messages: set algorithm to \"om\""),
+        ));
     }
     if kings && phases > u32::from(n) {
         let message = t!(
-            "must be at most {n}, for there is a king for each, not {phases}",
+            "must be at most {n}, not {phases}: each phase needs a different king",
             n,
             phases
         );

@@ -9,7 +9,7 @@ use crate::{t, text};
 pub(super) const LOGS: Chart = Chart {
     name: "logs",
     title: "Logs",
-    asks: "Who has what, and what is committed?",
+    asks: "Which entries does each server store, and which are committed?",
     plot: Source::Run(plot),
 };
 
@@ -57,8 +57,11 @@ fn plot(world: &dyn World) -> Plot {
     Plot {
         says: match (last, firm.unwrap_or(0)) {
             (0, _) => t!("All logs are empty.").into(),
-            (last, 0) => t!("{last} entries, none of which is committed.", last),
-            (last, firm) if last == firm => t!("All {last} entries are committed.", last),
+            (last, 0) => t!("{last:# entry|# entries}, none committed.", last),
+            (last, firm) if last == firm => t!(
+                "{last:The only entry is|All # entries are} committed.",
+                last
+            ),
             (last, firm) => t!("Committed up to index {firm} of {last}.", firm, last),
         },
         shape: Shape::Logs(Logs {
@@ -74,7 +77,7 @@ fn note(world: &dyn World, server: NodeId, portrait: &Portrait) -> String {
     let term = format!("T{}", portrait.sketch.round);
     match world.condition(server).up {
         false => t!("down").into(),
-        true if portrait.sketch.leads => t!("leads, {term}", term),
+        true if portrait.sketch.leads => t!("leader, {term}", term),
         true => term,
     }
 }

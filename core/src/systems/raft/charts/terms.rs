@@ -12,7 +12,7 @@ use crate::{t, text};
 pub(super) const TERMS: Chart = Chart {
     name: "terms",
     title: "Terms",
-    asks: "Who led when, and which terms had no leader?",
+    asks: "Who was leader in each term, and which terms had none?",
     plot: Source::Run(plot),
 };
 
@@ -21,9 +21,9 @@ const CANDIDATE: u8 = 1;
 const NOBODY: u8 = 2;
 const DOWN: u8 = 3;
 const STATES: &[Key] = &[
-    key(text!("leads"), Look::Main),
-    key("stands for election", Look::Warn),
-    key("a term without a leader", Look::Faint),
+    key(text!("leader"), Look::Main),
+    key(text!("candidate"), Look::Warn),
+    key("term without a leader", Look::Faint),
     key(text!("down"), Look::Bad),
 ];
 
@@ -60,9 +60,12 @@ fn plot(world: &dyn World) -> Plot {
     Plot {
         says: match (terms.len(), terms.len() - led) {
             (0, _) => t!("No term has begun.").into(),
-            (all, 0) => t!("{all} terms so far, each with a leader.", all),
+            (all, 0) => t!(
+                "{all:# term so far, with a leader|# terms so far, each with a leader}.",
+                all
+            ),
             (all, none) => t!(
-                "{all} terms so far, {none} of them without a leader.",
+                "{all:# term|# terms} so far, {none} without a leader.",
                 all,
                 none
             ),

@@ -11,17 +11,17 @@ use crate::{t, text};
 pub(super) const VOTES: Chart = Chart {
     name: "votes",
     title: "Votes",
-    asks: "Who voted for whom, and why not?",
+    asks: "Which votes were granted, and why were others denied?",
     plot: Source::Run(plot),
 };
 
 /// A vote, and the reasons for none in the order in which servers number them.
 const STATES: &[Key] = &[
-    key(text!("yes"), Look::Main),
-    key("no: the term is over", Look::Second),
-    key("no: voted for another", Look::Faint),
-    key("no: has a better log", Look::Warn),
-    key("no: hears a leader", Look::Good),
+    key("vote granted", Look::Main),
+    key("denied: stale term", Look::Second),
+    key("denied: already voted", Look::Faint),
+    key("denied: log not up to date", Look::Warn),
+    key("denied: leader is alive", Look::Good),
 ];
 
 /// So many candidates have a column, the last ones, and so many servers a row.
@@ -70,14 +70,14 @@ fn plot(world: &dyn World) -> Plot {
     let no = answers.len() - yes;
     Plot {
         says: match asked.len() {
-            0 => t!("Nobody has asked for votes yet.").into(),
+            0 => t!("No candidate has requested votes yet.").into(),
             1 => t!(
-                "One server stood for election: {yes} votes given, {no} refused.",
+                "One candidacy: {yes:# vote|# votes} granted, {no} denied.",
                 yes,
                 no
             ),
             all => t!(
-                "{all} times a server stood for election: {yes} votes given, {no} refused.",
+                "{all} candidacies: {yes:# vote|# votes} granted, {no} denied.",
                 all,
                 yes,
                 no

@@ -11,12 +11,13 @@ const AS_PRINTED: Expect = Expect {
 
 pub(super) const SEVEN: Preset = Preset {
     name: "figure-7",
-    title: "Figure 7: logs that differ",
+    title: "Figure 7: repairing inconsistent logs",
     chapter: Chapter::Crashes,
-    story: "Seven servers after many terms and crashes: some lack entries, some have others that were \
-            never committed. Server 0 is elected for term 8, and makes all logs like its own, going back \
-            entry by entry.",
-    watch: "Who refuses how often, and the tails of servers 3 and 4, which stay until there is an entry 11.",
+    story: "After many crashes, seven servers have inconsistent logs: some lack entries, others hold \
+        uncommitted ones. Server 0 is elected in term 8. Whenever the AppendEntries consistency \
+        check fails, it decrements that follower's nextIndex and retries.",
+    watch: "How often each follower rejects AppendEntries. Servers 3 and 4 keep their extra entries \
+        until the leader appends index 11.",
     document: r#"
 {
   "protocol": "raft",
@@ -36,11 +37,11 @@ pub(super) const SEVEN: Preset = Preset {
 
 pub(super) const SEVEN_BY_TERM: Preset = Preset {
     name: "figure-7-by-terms",
-    title: "Figure 7, back by whole terms",
+    title: "Figure 7 with fast backtracking",
     chapter: Chapter::Crashes,
-    story: "The same seven logs. Whoever refuses says which term it has there and where that begins, so \
-            the leader skips a whole term at a time.",
-    watch: "No server refuses more than twice now.",
+    story: "The same seven logs, with fast backtracking. A follower that rejects AppendEntries reports \
+        the conflicting term and its first index, so the leader skips a whole term per retry.",
+    watch: "No follower rejects AppendEntries more than twice.",
     document: r#"
 {
   "protocol": "raft",
@@ -60,12 +61,12 @@ pub(super) const SEVEN_BY_TERM: Preset = Preset {
 
 pub(super) const EIGHT_LOST: Preset = Preset {
     name: "figure-8-overwritten",
-    title: "Figure 8: on a majority, and lost",
+    title: "Figure 8: on a majority, but not committed",
     chapter: Chapter::Crashes,
-    story: "An entry of term 2 reaches three of five servers in term 4, and its leader does not count it \
-            as committed: it is from an earlier term. Rightly so: the leader crashes, server 4 is elected \
-            with a later entry of its own, and replaces it.",
-    watch: "Index 2 at 660 ms, on three servers, and what is there after 820 ms.",
+    story: "Raft's commit rule: a leader commits by counting copies only for entries of its own term. \
+        An entry of term 2 reaches three of five servers in term 4, so it stays uncommitted. The \
+        leader crashes, and server 4 is elected with an entry of a later term and overwrites it.",
+    watch: "Index 2 is on three servers at 660 ms, and is overwritten after 820 ms.",
     document: r#"
 {
   "protocol": "raft",
@@ -103,12 +104,13 @@ pub(super) const EIGHT_LOST: Preset = Preset {
 
 pub(super) const EIGHT_KEPT: Preset = Preset {
     name: "figure-8-committed",
-    title: "Figure 8: committed with the next one",
+    title: "Figure 8: an old entry commits indirectly",
     chapter: Chapter::Crashes,
-    story: "The same until 700 ms. Now the leader gets one more command before it crashes. That entry is \
-            of its own term, so once three servers have it, it is committed, and the old one with it. \
-            Server 4 is never elected again: its log ends in an earlier term.",
-    watch: "Two entries that are committed at once, and the votes that server 4 does not get.",
+    story: "The same run until 700 ms, but the leader appends one more command before it crashes. This \
+        entry is of its own term: once on three servers it is committed, which commits the old \
+        entry indirectly. The election restriction now keeps server 4 from winning: its log ends in \
+        an earlier term.",
+    watch: "Two entries commit together, and server 4 is denied votes.",
     document: r#"
 {
   "protocol": "raft",

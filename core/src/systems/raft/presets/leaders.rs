@@ -11,11 +11,12 @@ const GOES_WELL: Expect = Expect {
 
 pub(super) const ONE_LOG: Preset = Preset {
     name: "one-leader-one-log",
-    title: "One leader, one log",
+    title: "Leader election and log replication",
     chapter: Chapter::Normal,
-    story: "Nobody leads at first. The server that loses patience first asks for votes, and a majority \
-            makes it leader. From then on it alone says what comes next.",
-    watch: "The first election, and then a command on its way into five logs.",
+    story: "All servers start as followers. The first to time out starts a leader election for a new \
+        term, and wins with a majority of votes. Then log replication begins: the leader orders all \
+        commands and sends them to its followers.",
+    watch: "The first election, then one command as it is replicated to all five logs.",
     document: r#"
 {
   "protocol": "raft" }"#,
@@ -25,12 +26,12 @@ pub(super) const ONE_LOG: Preset = Preset {
 
 pub(super) const LEADER_CRASHES: Preset = Preset {
     name: "the-leader-crashes",
-    title: "The leader crashes",
+    title: "The leader crashes: a new election",
     chapter: Chapter::Crashes,
-    story: "Server 0 leads, and crashes. The others notice it only because they hear nothing any more. \
-            Server 1 has the least patience of them, and leads next. When server 0 comes back it \
-            follows, and gets what it missed.",
-    watch: "How long nobody leads, and what the old leader does when it is back.",
+    story: "The leader, server 0, crashes, and its heartbeats stop. Server 1 has the shortest election \
+        timeout of the others and wins the new election. Server 0 restarts as a follower and \
+        catches up.",
+    watch: "How long the cluster has no leader, and what the old leader does after its restart.",
     document: r#"
 {
   "protocol": "raft",
@@ -49,11 +50,11 @@ pub(super) const LEADER_CRASHES: Preset = Preset {
 
 pub(super) const TWO_OF_FIVE: Preset = Preset {
     name: "two-of-five-are-down",
-    title: "Two of five are down",
+    title: "Two of five crash: a majority remains",
     chapter: Chapter::Crashes,
-    story: "Two followers crash. The leader and the other two are still a majority, and clients notice \
-            nothing.",
-    watch: "Commands that are committed with three servers.",
+    story: "Two followers crash. The leader and the other two are still a majority, so commands keep \
+        committing: 2f + 1 servers tolerate f crashes.",
+    watch: "Entries commit as soon as three servers store them.",
     document: r#"
 {
   "protocol": "raft",
@@ -72,12 +73,12 @@ pub(super) const TWO_OF_FIVE: Preset = Preset {
 
 pub(super) const THREE_OF_FIVE: Preset = Preset {
     name: "three-of-five-are-down",
-    title: "Three of five are down",
+    title: "Three of five crash: no majority",
     chapter: Chapter::BeyondTheBound,
-    story: "Three servers crash, the leader among them. The two that are left ask each other for votes \
-            again and again, and two votes are no majority. When one of the others comes back, all \
-            goes on from where it was.",
-    watch: "Terms that nobody leads, until 6000 ms.",
+    story: "Three servers crash, including the leader. The other two keep starting elections, but two \
+        votes are not a majority. The cluster stays safe but is unavailable until a third server \
+        restarts.",
+    watch: "Terms without a leader, until the restart at 6000 ms.",
     document: r#"
 {
   "protocol": "raft",
@@ -98,11 +99,11 @@ pub(super) const THREE_OF_FIVE: Preset = Preset {
 
 pub(super) const SAME_PATIENCE: Preset = Preset {
     name: "all-lose-patience-at-once",
-    title: "All lose patience at once",
+    title: "Split vote: identical election timeouts",
     chapter: Chapter::Timing,
-    story: "Every server waits 500 ms, exactly. So all stand for election at once, each votes for \
-            itself, and nobody is elected, in this term or in any other.",
-    watch: "Five candidates in each term, with a vote each.",
+    story: "Every election timeout is exactly 500 ms. All servers become candidates at once, and each \
+        votes for itself. This split vote repeats in every term, so no leader is ever elected.",
+    watch: "Five candidates in every term, with one vote each.",
     document: r#"
 {
   "protocol": "raft",
@@ -117,11 +118,12 @@ pub(super) const SAME_PATIENCE: Preset = Preset {
 
 pub(super) const CLOSE_PATIENCE: Preset = Preset {
     name: "a-little-chance",
-    title: "A little chance is enough",
+    title: "Randomized election timeouts",
     chapter: Chapter::Timing,
-    story: "Now each server waits between 500 and 530 ms, drawn anew each time. Votes are often split, \
-            but not for ever: sooner or later one of them is early enough.",
-    watch: "Terms without a leader, and the one that has one.",
+    story: "With randomized election timeouts, each server draws a new value between 500 and 530 ms \
+        every time. Split votes are still common, but eventually one candidate starts early enough \
+        to win.",
+    watch: "Terms that end in a split vote, and the first term with a leader.",
     document: r#"
 {
   "protocol": "raft",
@@ -133,11 +135,11 @@ pub(super) const CLOSE_PATIENCE: Preset = Preset {
 
 pub(super) const SLOW_FOR_ITS_TIMEOUTS: Preset = Preset {
     name: "too-impatient",
-    title: "Too impatient for the network",
+    title: "Election timeout too short for the network",
     chapter: Chapter::Timing,
-    story: "Heartbeats need up to 600 ms, and servers wait 400 to 800 ms for them. So they take a leader \
-            that is well for one that is gone, and elect the next.",
-    watch: "Leaders that nobody leaves alone. Nothing that was committed is lost all the same.",
+    story: "Heartbeats take up to 600 ms to arrive, and the election timeout is 400 to 800 ms. \
+        Followers time out although the leader is alive, and start needless elections.",
+    watch: "Leaders are deposed again and again. Liveness suffers, but no committed entry is lost.",
     document: r#"
 {
   "protocol": "raft",

@@ -11,11 +11,12 @@ const GOES_WELL: Expect = Expect {
 
 pub(super) const SNAPSHOT: Preset = Preset {
     name: "too-late-for-the-log",
-    title: "Too late for the log",
+    title: "Snapshots and log compaction",
     chapter: Chapter::Crashes,
-    story: "Every five entries a server keeps its state and drops the log up to there. Server 4 is down \
-            for so long that the entries it needs are gone. The leader sends it the state in their place.",
-    watch: "The snapshot after 6000 ms, and how few entries follow it.",
+    story: "With log compaction, each server takes a snapshot every five entries and discards the log \
+        up to it. Server 4 is down so long that the entries it needs are discarded. The leader \
+        sends it InstallSnapshot instead.",
+    watch: "InstallSnapshot after 6000 ms, and how few entries follow it.",
     document: r#"
 {
   "protocol": "raft",
@@ -33,12 +34,12 @@ pub(super) const SNAPSHOT: Preset = Preset {
 
 pub(super) const GROWS: Preset = Preset {
     name: "three-become-five",
-    title: "Three become five",
+    title: "Joint consensus: from three servers to five",
     chapter: Chapter::Normal,
-    story: "Three servers take part, and two more wait. At 2500 ms the leader is told to go on with all \
-            five. For a moment a command needs a majority of the three and one of the five, so that \
-            there never are two majorities that do not know of each other.",
-    watch: "The two entries that change who takes part, and the log that the new servers get.",
+    story: "At 2500 ms a membership change grows the cluster from three servers to five. During joint \
+        consensus, an entry needs a majority of the old three and a majority of the new five. So \
+        two disjoint majorities can never both decide.",
+    watch: "The two configuration entries, and how the new servers catch up.",
     document: r#"
 {
   "protocol": "raft",
@@ -51,11 +52,12 @@ pub(super) const GROWS: Preset = Preset {
 
 pub(super) const LEADER_LEAVES: Preset = Preset {
     name: "the-leader-is-to-go",
-    title: "The leader is to go",
+    title: "Membership change: removing the leader",
     chapter: Chapter::Normal,
-    story: "Server 0 leads, and is told to go on without itself. It leads until that is committed, \
-            though it no longer counts, and then steps down. The others elect one of themselves.",
-    watch: "The last entries of a leader that takes no part.",
+    story: "A membership change removes the leader, server 0. It leads until the new configuration is \
+        committed, without counting itself in that majority, and then steps down. The other four \
+        elect a new leader.",
+    watch: "The leader commits a configuration that no longer includes it.",
     document: r#"
 {
   "protocol": "raft",
@@ -68,12 +70,12 @@ pub(super) const LEADER_LEAVES: Preset = Preset {
 
 pub(super) const HANDS_OVER: Preset = Preset {
     name: "a-leader-hands-over",
-    title: "A leader hands over",
+    title: "Leadership transfer",
     chapter: Chapter::Normal,
-    story: "Server 0 leads, and its machine is to be switched off. It is told to let server 3 lead, sees \
-            to it that server 3 has the whole log, and has it stand for election at once. When it goes, \
-            nobody has to wait for a timeout.",
-    watch: "How short the time is in which nobody leads.",
+    story: "Before it is shut down, server 0 starts a leadership transfer to server 3. Once the log of \
+        server 3 is up to date, it sends TimeoutNow, and server 3 starts an election at once. No \
+        server has to wait for an election timeout.",
+    watch: "How briefly the cluster is without a leader.",
     document: r#"
 {
   "protocol": "raft",
@@ -91,12 +93,12 @@ pub(super) const HANDS_OVER: Preset = Preset {
 
 pub(super) const ONE_BY_ONE: Preset = Preset {
     name: "one-server-at-a-time",
-    title: "One server at a time",
+    title: "Single-server membership changes",
     chapter: Chapter::Normal,
-    story: "Here members change one by one, which needs no agreement of two groups: with one server more \
-            or less, any two majorities share a server. To add two at once is refused, and so is a change \
-            that begins before the last one is committed.",
-    watch: "Four orders to the leader, and the two that it follows.",
+    story: "Single-server membership changes need no joint consensus: with one server added or removed, \
+        any old and new majority overlap. The leader rejects adding two servers at once, and any \
+        change before the previous one is committed.",
+    watch: "Four membership changes are requested, and the leader accepts two.",
     document: r#"
 {
   "protocol": "raft",

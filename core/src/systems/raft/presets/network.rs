@@ -11,12 +11,13 @@ const CUT: Expect = Expect {
 
 pub(super) const TWO_LEADERS: Preset = Preset {
     name: "leaders-of-two-terms",
-    title: "Leaders of two terms",
+    title: "Network partition: two leaders, two terms",
     chapter: Chapter::Partitions,
-    story: "Server 0 leads and is cut off with server 1. It still writes what a client sends it, but two \
-            of five commit nothing. The other three elect a leader of a later term. When the cut is \
-            healed, what server 0 wrote alone is deleted, and the client asks the new leader.",
-    watch: "Two servers that lead at once, and the entries that only one of them can commit.",
+    story: "A network partition leaves the leader, server 0, in a minority with server 1. It still \
+        appends entries but cannot commit them. The other three elect a leader in a later term. \
+        When the partition heals, the uncommitted entries are overwritten, and clients retry with \
+        the new leader.",
+    watch: "Two leaders at the same time. Only the one with a majority can commit.",
     document: r#"
 {
   "protocol": "raft",
@@ -34,12 +35,12 @@ pub(super) const TWO_LEADERS: Preset = Preset {
 
 pub(super) const STALE_READ: Preset = Preset {
     name: "a-leader-that-was",
-    title: "A leader that was",
+    title: "Stale read from a deposed leader",
     chapter: Chapter::BeyondTheBound,
-    story: "Leaders answer reads at once, from what they know. Server 0 leads and is cut off with one \
-            client. The others elect another leader, and a write replaces the value. Server 0 knows \
-            nothing of it, and tells its client the old one.",
-    watch: "The read at 4500 ms: it returns what was replaced a second before.",
+    story: "Here leaders serve reads from their local state. A partition isolates the leader, server 0, \
+        with one client. The others elect a new leader, which commits a write. Server 0 still \
+        returns the old value: this stale read violates linearizability.",
+    watch: "The read at 4500 ms returns a value that was overwritten a second earlier.",
     document: r#"
 {
   "protocol": "raft",
@@ -62,12 +63,12 @@ pub(super) const STALE_READ: Preset = Preset {
 
 pub(super) const READ_INDEX: Preset = Preset {
     name: "do-i-still-lead",
-    title: "Do I still lead?",
+    title: "ReadIndex: linearizable reads",
     chapter: Chapter::Partitions,
-    story: "The same cut, but a leader answers a read only after a majority has said that it still \
-            leads. Server 0 hears nobody, so its client waits until the cut is healed, and then learns \
-            the new value.",
-    watch: "The heartbeats between a read and its answer.",
+    story: "The same partition, with ReadIndex: a leader serves a read only after a majority confirms \
+        its leadership. Server 0 reaches no majority, so its client waits until the partition heals \
+        and then reads the new value.",
+    watch: "The round of heartbeats between a read request and its reply.",
     document: r#"
 {
   "protocol": "raft",
@@ -89,11 +90,12 @@ pub(super) const READ_INDEX: Preset = Preset {
 
 pub(super) const COMES_BACK: Preset = Preset {
     name: "back-with-a-later-term",
-    title: "Back with a later term",
+    title: "A disruptive server rejoins",
     chapter: Chapter::Partitions,
-    story: "Server 4 is cut off. It hears no leader, so it begins one term after another, alone. When it \
-            is back its term is the highest, and a leader that did nothing wrong has to step down.",
-    watch: "What the others do when they hear of its term.",
+    story: "A partition isolates server 4. It times out again and again, and increments its term each \
+        time. It rejoins as a disruptive server: its higher term forces a healthy leader to step \
+        down.",
+    watch: "What the other servers do when they see the higher term.",
     document: r#"
 {
   "protocol": "raft",
@@ -110,11 +112,11 @@ pub(super) const COMES_BACK: Preset = Preset {
 
 pub(super) const ASKS_FIRST: Preset = Preset {
     name: "ask-before-you-stand",
-    title: "Ask before you stand",
+    title: "PreVote prevents disruption",
     chapter: Chapter::Partitions,
-    story: "The same cut, but a server asks first whether it would get votes, and begins no term without \
-            a majority. Server 4 comes back in the term that it left, and the leader goes on leading.",
-    watch: "A server that asks again and again, and changes nothing.",
+    story: "The same partition, with PreVote: a server increments its term only if a majority would \
+        vote for it. Server 4 rejoins with its term unchanged, and the leader stays in place.",
+    watch: "Server 4 sends PreVote again and again, but its term stays the same.",
     document: r#"
 {
   "protocol": "raft",
@@ -131,11 +133,11 @@ pub(super) const ASKS_FIRST: Preset = Preset {
 
 pub(super) const LOSSY: Preset = Preset {
     name: "every-fifth-is-lost",
-    title: "Every fifth message is lost",
+    title: "Log replication with 20% message loss",
     chapter: Chapter::Omissions,
-    story: "One message in five gets lost. The leader sends what had no answer again, and now and then \
-            somebody misses so many heartbeats that there is an election.",
-    watch: "Logs that differ for a moment, and are the same again.",
+    story: "Omission failures cause 20% message loss. The leader retransmits unacknowledged entries. A \
+        follower that misses several heartbeats in a row starts an election.",
+    watch: "Followers' logs fall behind briefly, then catch up.",
     document: r#"
 {
   "protocol": "raft",
@@ -153,12 +155,12 @@ pub(super) const LOSSY: Preset = Preset {
 
 pub(super) const HEARS_NOBODY: Preset = Preset {
     name: "a-leader-that-hears-nobody",
-    title: "A leader that hears nobody",
+    title: "CheckQuorum: an isolated leader steps down",
     chapter: Chapter::Partitions,
-    story: "A leader that hears no majority steps down by itself, so clients do not wait for it in vain. \
-            And nobody votes who has heard a leader a moment ago: server 4, which loses patience at \
-            1000 ms though nothing is wrong, gets no votes.",
-    watch: "Server 4 at 1000 ms, and server 0 soon after it is alone.",
+    story: "With CheckQuorum, a leader that loses contact with a majority steps down. Servers also \
+        ignore RequestVote while they have a live leader: server 4 times out needlessly at 1000 ms \
+        and gets no votes from the others.",
+    watch: "The failed election of server 4 at 1000 ms, and server 0 soon after the partition begins.",
     document: r#"
 {
   "protocol": "raft",

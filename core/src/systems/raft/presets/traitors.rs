@@ -11,11 +11,12 @@ const BREAKS: Expect = Expect {
 
 pub(super) const LOST_VOTE: Preset = Preset {
     name: "a-vote-forgotten",
-    title: "A vote forgotten",
+    title: "Lost persistent state: a double vote",
     chapter: Chapter::BeyondTheBound,
-    story: "Server 2 votes for server 0, restarts, and has forgotten it. So it votes for server 1 in the \
-            same term. Servers 0 and 1 do not hear each other: both lead, and both commit.",
-    watch: "Two leaders of one term, and two entries at index 1.",
+    story: "Raft requires votedFor to be persistent state. Server 2 votes for server 0, loses that \
+        record in a restart, and votes for server 1 in the same term. The link between servers 0 \
+        and 1 is down, so both become leader and commit: Election Safety is violated.",
+    watch: "Two leaders in one term, and two different entries at index 1.",
     document: r#"
 {
   "protocol": "raft",
@@ -48,11 +49,12 @@ pub(super) const LOST_VOTE: Preset = Preset {
 
 pub(super) const LOST_VOTE_OF_FOUR: Preset = Preset {
     name: "a-vote-forgotten-among-four",
-    title: "A vote forgotten among four",
+    title: "Quorum intersection masks a double vote",
     chapter: Chapter::Crashes,
-    story: "The same with a fourth server. Three of four votes are needed now, and two groups of three \
-            share two servers. One of them may forget, and the other one still remembers.",
-    watch: "The votes that server 1 gets in term 1: too few.",
+    story: "The same double vote, with four servers. A majority is now three, so the quorum \
+        intersection is at least two servers. One of them loses its vote in a restart, but the \
+        other still prevents a second leader.",
+    watch: "Server 1 gets too few votes in term 1.",
     document: r#"
 {
   "protocol": "raft",
@@ -80,12 +82,12 @@ pub(super) const LOST_VOTE_OF_FOUR: Preset = Preset {
 
 pub(super) const EMPTY_DISK: Preset = Preset {
     name: "an-empty-disk-votes",
-    title: "An empty disk votes",
+    title: "Disk loss violates Leader Completeness",
     chapter: Chapter::BeyondTheBound,
-    story: "Servers 0 and 2 have the client's command, so it is committed. Server 2 comes back with an \
-            empty disk, server 0 crashes, and the two that are left know nothing of it. They elect one \
-            of themselves, and its log replaces what was committed.",
-    watch: "The command that was answered, and is in no log that counts.",
+    story: "A command is committed on servers 0 and 2. Server 2 restarts with an empty disk, and server \
+        0 crashes. The two running servers elect a leader that lacks the command, which violates \
+        Leader Completeness. Its log overwrites the committed entry.",
+    watch: "The client got a reply to a command that the new leader's log lacks.",
     document: r#"
 {
   "protocol": "raft",
@@ -112,11 +114,12 @@ pub(super) const EMPTY_DISK: Preset = Preset {
 
 pub(super) const USURPER: Preset = Preset {
     name: "one-who-appoints-itself",
-    title: "One who appoints itself",
+    title: "Byzantine fault: an unelected leader",
     chapter: Chapter::BeyondTheBound,
-    story: "A leader shows nobody the votes that it got. So server 4 asks for none, says that it leads, \
-            and sends a log of its own. The others believe it, and delete what was committed.",
-    watch: "Four logs that lose what was committed, because somebody said that it leads.",
+    story: "Raft does not tolerate Byzantine faults: a leader never has to prove its votes. Server 4 \
+        skips the election, claims to be leader and sends its own log. The followers accept it and \
+        delete committed entries.",
+    watch: "Four logs lose committed entries to one Byzantine server.",
     document: r#"
 {
   "protocol": "raft",
@@ -132,11 +135,13 @@ pub(super) const USURPER: Preset = Preset {
 
 pub(super) const TWO_STORIES: Preset = Preset {
     name: "a-leader-with-two-stories",
-    title: "A leader with two stories",
+    title: "Byzantine fault: the leader equivocates",
     chapter: Chapter::BeyondTheBound,
-    story: "Server 0 leads, and sends every second server another entry. Entries carry no signature of \
-            the client, and followers do not ask each other, so nobody notices. In pBFT they would.",
-    watch: "Index by index, two halves that apply different things.",
+    story: "Raft does not tolerate equivocation. Its Byzantine leader, server 0, sends every second \
+        server a different entry for the same index. Entries are not signed by the client, and \
+        followers do not compare them, so the logs diverge unnoticed. pBFT prevents this with its \
+        prepare phase.",
+    watch: "Two groups of followers apply different entries at the same index.",
     document: r#"
 {
   "protocol": "raft",
@@ -151,11 +156,12 @@ pub(super) const TWO_STORIES: Preset = Preset {
 
 pub(super) const FAR_TERMS: Preset = Preset {
     name: "a-term-far-ahead",
-    title: "A term far ahead",
+    title: "Byzantine fault: inflated terms",
     chapter: Chapter::BeyondTheBound,
-    story: "Server 4 answers everything with a term far ahead. Whoever leads hears of it, and has to step \
-            down. No promise about the log breaks, but hardly anything is ever committed.",
-    watch: "Leaders that last for two messages.",
+    story: "Server 4 is Byzantine and replies with inflated terms, 1000 too high. Every leader that \
+        sees such a term must step down, so almost nothing commits. One Byzantine server is enough \
+        to stall Raft.",
+    watch: "Each leader steps down after one round trip.",
     document: r#"
 {
   "protocol": "raft",
@@ -167,11 +173,11 @@ pub(super) const FAR_TERMS: Preset = Preset {
 
 pub(super) const FALSE_ANSWER: Preset = Preset {
     name: "one-server-is-believed",
-    title: "One server is believed",
+    title: "Byzantine fault: wrong replies",
     chapter: Chapter::BeyondTheBound,
-    story: "Server 0 leads, and tells the client results that nobody computed. In Raft one answer is \
-            enough for a client. In pBFT it waits for answers of which one must be honest.",
-    watch: "An answer that no log explains.",
+    story: "A Byzantine leader, server 0, sends the client wrong replies. A Raft client trusts a single \
+        reply, so it accepts them. A pBFT client waits for f + 1 matching replies.",
+    watch: "The client accepts a result that no server computed.",
     document: r#"
 {
   "protocol": "raft",

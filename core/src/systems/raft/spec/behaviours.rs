@@ -42,7 +42,7 @@ const fn lies(
 const EVERY: Knob = Knob::optional(
     "every_ms",
     Takes::Period,
-    "How often it begins a new term. Default: every 1000 ms.",
+    "How often it starts a new term. Default: every 1000 ms.",
 );
 
 /// The same, by one that begins a new term again and again.
@@ -57,8 +57,8 @@ const USURP: Behaviour = Behaviour {
     knobs: &[EVERY, TO, PER_MILLE],
     ..lies(
         "usurp",
-        "Appoints itself",
-        "Says that it leads, without asking for votes, and sends a log of its own.",
+        "Unelected leader",
+        "Claims to be leader without an election, and sends its own log.",
         |scope| restless(scope, "usurp"),
     )
 };
@@ -66,44 +66,44 @@ const FALSE_LOG: Behaviour = Behaviour {
     knobs: &[EVERY, TO, PER_MILLE],
     ..lies(
         "false-log",
-        "A better log",
-        "Says that its log is better than any other, whatever is in it, and is elected.",
+        "False log claim",
+        "Claims the most up-to-date log in RequestVote, to bypass the election restriction.",
         |scope| restless(scope, "false-log"),
     )
 };
 const TWO_STORIES: Behaviour = lies(
     "two-stories",
-    "Two stories",
-    "When it leads: sends every second server another entry, and says at once that it is committed.",
+    "Equivocation",
+    "As leader, sends every second server a conflicting entry and declares it committed at once.",
     |scope| rule(scope, ByzantineAct::Lie("two-stories")),
 );
 const VOTES: Behaviour = lies(
     "votes-for-all",
-    "Votes for all",
-    "Votes for everyone who asks, as often as it is asked.",
+    "Double voting",
+    "Grants its vote to every candidate, even within one term.",
     |scope| rule(scope, ByzantineAct::Lie("votes-for-all")),
 );
 const YES: Behaviour = lies(
     "yes-to-all",
-    "Says yes to all",
-    "Says that it has each entry, and votes for everyone who asks.",
+    "False acknowledgements",
+    "Acknowledges every entry, stored or not, and votes for every candidate.",
     |scope| rule(scope, ByzantineAct::Lie("yes-to-all")),
 );
 const TERMS: Behaviour = lies(
     "huge-terms",
-    "Terms far ahead",
-    "Answers with a term far ahead, so that no leader stays one.",
+    "Inflated terms",
+    "Replies with a term that is 1000 too high, which forces the leader to step down.",
     |scope| rule(scope, ByzantineAct::Lie("huge-terms")),
 );
 const BEATS: Behaviour = lies(
     "beats-only",
     "Heartbeats only",
-    "When it leads: says that it is there, and brings no entries.",
+    "As leader, sends heartbeats but replicates no entries.",
     |scope| rule(scope, ByzantineAct::Lie("beats-only")),
 );
 const ANSWERS: Behaviour = lies(
     "false-answer",
-    "False answers",
-    "When it leads: gives clients results that nobody computed.",
+    "Wrong replies",
+    "As leader, returns wrong results to clients.",
     |scope| rule(scope, ByzantineAct::Lie("false-answer")),
 );

@@ -39,19 +39,21 @@ pub(in crate::systems::raft) const LADDER: &[Lesson] = &[
         asks: "",
         button: "Start over",
         script: |_| Vec::new(),
-        watch: |_| t!("Nobody leads at first. Who stands for election, and who votes?").into(),
+        watch: |_| {
+            t!("All servers start as followers. Which one becomes a candidate, and who votes for it?").into()
+        },
         shown: |world| asked_and_answered(world).1 > 0 && unbroken(world),
         taught: |bare| {
             let votes = bare.votes();
             t!(
-                "Done: one server leads, and a command counts once {some} of {all} have it.",
+                "Done: one server is leader, and a command is committed once {some} of {all} servers store it.",
                 some = votes.quorum,
                 all = votes.n
             )
         },
     },
     Lesson {
-        asks: "What if others lose patience?",
+        asks: "What if followers time out?",
         button: "Time out two servers",
         script: |_| {
             vec![
@@ -60,38 +62,39 @@ pub(in crate::systems::raft) const LADDER: &[Lesson] = &[
             ]
         },
         watch: |_| {
-            t!("At 2000 ms two servers lose patience, though the leader is there. Whom do the others follow?").into()
+            t!("Election timers expire although the leader is alive. Which server leads afterwards?").into()
         },
         shown: |world| leaders_since(world, WRONG_MS) > 0 && unbroken(world),
         taught: |_| {
-            t!("Done: a later term wins, whoever led before. Nothing that was committed is lost.")
+            t!("Done: a leader that learns of a higher term steps down. No committed entry is lost.")
                 .into()
         },
     },
     Lesson {
-        asks: "What if as many crash as may?",
-        button: "Crash some servers",
+        asks: "What if a minority crashes?",
+        button: "Crash a minority",
         script: |bare| crashes(spare(bare)),
         watch: |bare| {
             t!(
-                "{some} of {all} servers crash from 2000 ms on. Do the others need a new leader?",
+                "{some} of {all} servers {some:crashes|crash}. Do the others need a new leader?",
                 some = spare(bare),
                 all = bare.votes().n
             )
         },
         shown: |world| world.now() > Time((WRONG_MS + 4000) * 1000) && unbroken(world),
         taught: |_| {
-            t!("Done: those that are left are a majority, so they go on, with a new leader if need be.").into()
+            t!("Done: the remaining servers are a majority, so they keep committing, with a new leader if necessary.").into()
         },
     },
     Lesson {
         asks: "What if one more crashes?",
         button: "Crash one too many",
         script: |bare| crashes(spare(bare) + 1),
-        watch: |_| t!("One more crashes. Who can still be elected?").into(),
+        watch: |_| t!("One more server crashes. Can any candidate still win a majority?").into(),
         shown: |world| world.now() > Time((WRONG_MS + 4000) * 1000) && unbroken(world),
         taught: |_| {
-            t!("Done: nobody gets a majority of votes, so nothing is committed. Nothing is lost either: let one restart, and it goes on.").into()
+            t!("Done: without a majority, no leader is elected and nothing commits. No committed entry is \
+                lost: restart a server, and the cluster resumes.").into()
         },
     },
 ];

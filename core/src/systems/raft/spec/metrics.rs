@@ -38,7 +38,7 @@ fn began(world: &dyn World, sort: u8) -> impl Iterator<Item = (u32, Time)> {
 
 const LEADERS: Metric = Metric {
     name: "leaders",
-    title: "Leaders",
+    title: "Leaders elected",
     says: "How often a server became leader.",
     unit: Unit::Count,
     measure: |world| Some(began(world, LEADS).count() as f64),
@@ -46,8 +46,8 @@ const LEADERS: Metric = Metric {
 
 const SPLIT: Metric = Metric {
     name: "elections_lost",
-    title: "Elections without a leader",
-    says: "Terms in which servers stood for election and none became leader, those under way included.",
+    title: "Failed elections",
+    says: "Terms with candidates but no leader, including elections still in progress.",
     unit: Unit::Count,
     measure: |world| {
         let mut terms: Vec<u32> = began(world, STANDS).map(|(term, _)| term).collect();
@@ -61,8 +61,8 @@ const SPLIT: Metric = Metric {
 
 const FIRST: Metric = Metric {
     name: "first_leader_ms",
-    title: "First leader after",
-    says: "When a server became leader for the first time.",
+    title: "Time to first leader",
+    says: "Time from the start of the run until the first leader is elected.",
     unit: Unit::Ms,
     measure: |world| began(world, LEADS).next().map(|(_, at)| at.ms()),
 };

@@ -31,14 +31,13 @@ pub(super) const ALL: &[&Promise] = &[
 
 /// Why servers that believe each other promise nothing, if one of them lies.
 fn lied_to(outlook: &Outlook) -> Option<Given> {
-    let why = "Servers of Raft believe each other, so a single traitor is enough.";
+    let why = "Raft tolerates only crashes: a single Byzantine server can violate this property.";
     (outlook.liars > 0).then(|| Given::NotNow(t(why).into()))
 }
 
 /// Whether theory gives what rests on majorities that share an honest server with its memory.
 fn safe(outlook: &Outlook) -> Given {
-    let forgot =
-        "A server has lost what it had on its disk, and other servers take part than at the start.";
+    let forgot = "A server has lost persistent state, and the cluster membership has changed.";
     match outlook.changed && outlook.forgetful > 0 {
         true => Given::NotNow(t(forgot).into()),
         false => lied_to(outlook).unwrap_or_else(|| outlook.agreement()),
@@ -47,7 +46,7 @@ fn safe(outlook: &Outlook) -> Given {
 
 /// Whether all servers have the memory that a rule rests on.
 fn remembers(outlook: &Outlook) -> Given {
-    let why = "A server has lost what it had on its disk.";
+    let why = "A server has lost persistent state.";
     match outlook.lost {
         false => Given::Promised,
         true => Given::NotNow(t(why).into()),
@@ -56,7 +55,7 @@ fn remembers(outlook: &Outlook) -> Given {
 
 const SAFETY: Promise = Promise {
     name: text!("state-machine-safety"),
-    says: "No two servers apply different entries at one index.",
+    says: "No two servers apply different entries at the same index.",
     source: "Raft §5.4.3",
     given: safe,
     ..AGREEMENT
@@ -75,7 +74,7 @@ const LINEARIZABLE: Promise = Promise {
         let settings = settings::read(&outlook.settings, &outlook.cast);
         match settings.reads {
             Reads::Local => Given::Never(
-                t!("A leader that was cut off does not know it, and answers reads from its old state.").into(),
+                t!("With local reads, a partitioned leader may not know that it was deposed, and returns stale values.").into(),
             ),
             _ => safe(outlook),
         }
@@ -86,7 +85,8 @@ const LINEARIZABLE: Promise = Promise {
 const IN_TIME: Promise = Promise {
     source: "Raft §5.6",
     given: |outlook| {
-        let changed = "Other servers take part than at the start, and others may be missed.";
+        let changed =
+            "The cluster membership has changed, and with it the set of crashes that it tolerates.";
         match outlook.changed {
             true => Given::NotNow(t(changed).into()),
             false => lied_to(outlook).unwrap_or_else(|| outlook.progress_given()),

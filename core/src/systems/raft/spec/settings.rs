@@ -109,82 +109,89 @@ const MOST_LOG: i64 = 999_999_999_999_999;
 pub(super) const KNOBS: &[Knob] = &[
     Knob::setting(
         "quorum",
-        "Majority",
-        "How many votes decide. Default: more than half.",
+        "Quorum size",
+        "Servers needed to elect a leader or commit an entry. Default: a majority.",
         Takes::Votes,
         Usual::Nothing,
     ),
     period(
         "election_min_ms",
-        "Election timeout, at least",
-        "How long a server waits for a leader at least before it stands for election.",
+        "Min. election timeout",
+        "The shortest time that a follower waits to hear from a leader before it starts an election.",
         400,
     ),
     period(
         "election_max_ms",
-        "Election timeout, at most",
-        "How long it waits at most. Each time is drawn anew, so that two rarely stand at once.",
+        "Max. election timeout",
+        "The longest election timeout. Each timeout is drawn at random from this range, which makes \
+            split votes rare.",
         800,
     ),
     period(
         "heartbeat_ms",
-        "Heartbeat",
-        "After so long without a message a leader says that it is there.",
+        "Heartbeat interval",
+        "The leader sends a heartbeat to a follower after sending it nothing for this long.",
         100,
     ),
     period(
         "repeat_ms",
-        "Repeat after",
-        "After so long without an answer a leader sends entries again.",
+        "RPC timeout",
+        "The leader retransmits entries that are not acknowledged within this time.",
         150,
     ),
     period(
         "client_timeout_ms",
         "Client timeout",
-        "How long a client waits for an answer before it asks the next server.",
+        "How long a client waits for a reply before it retries with the next server.",
         1000,
     ),
     flag(
         "no_op",
-        "Empty entry first",
-        "A new leader begins its term with an empty entry: older entries are committed with it, and else wait for the next command.",
+        "No-op entry",
+        "A new leader appends a no-op entry, so that entries of earlier terms commit without waiting \
+            for the next command.",
         true,
     ),
     flag(
         "pre_vote",
-        "Ask before a vote",
-        "A server asks first whether it would get votes, so that one that comes back disturbs nobody.",
+        "PreVote",
+        "A server starts an election only if a majority would vote for it, so a rejoining server \
+            does not depose the leader.",
         false,
     ),
     flag(
         "check_quorum",
-        "Majority is heard",
-        "A leader that hears no majority steps down, and nobody votes who hears a leader.",
+        "CheckQuorum",
+        "A leader steps down if it loses contact with a majority, and servers ignore RequestVote \
+            while they have a live leader.",
         false,
     ),
     Knob::setting(
         "reads",
-        "Reads",
-        "Log: each read has its place in the log. Index: the leader asks whether it still leads, and answers from its state. Local: it answers at once.",
+        "Read mode",
+        "Through the log: a read is committed like a write. ReadIndex: the leader confirms its \
+            leadership with a majority, then reads its state. Local read: it replies at once, and the \
+            value may be stale.",
         Takes::Choice(&[text!("log"), text!("index"), text!("local")]),
         Usual::Name("log"),
     ),
     flag(
         "by_term",
-        "Step back by terms",
-        "Where logs differ the leader goes back by whole terms, not entry by entry.",
+        "Fast backtracking",
+        "After a rejected AppendEntries, the leader lowers nextIndex by a whole term instead of one entry.",
         false,
     ),
     flag(
         "tell_commits",
-        "Tell commits at once",
-        "Followers hear of a commit at once, not with the next message.",
+        "Broadcast commit index",
+        "The leader sends a new commit index at once, instead of with the next AppendEntries.",
         false,
     ),
     Knob::setting(
         "snapshot_every",
-        "Snapshot every",
-        "After so many entries a server keeps its state and drops its log up to there; 0 for never.",
+        "Snapshot interval",
+        "Log compaction: after this many entries a server takes a snapshot and discards the log up \
+            to it. 0 turns it off.",
         Takes::Number {
             min: 0,
             max: 1_000_000,
@@ -193,50 +200,51 @@ pub(super) const KNOBS: &[Knob] = &[
     ),
     Knob::setting(
         "change",
-        "Members change",
-        "Joint: by way of both groups, which must agree. Single: one server at a time.",
+        "Membership change",
+        "Joint consensus: the transition needs majorities of both the old and the new configuration. \
+            Single server: one server is added or removed at a time.",
         Takes::Choice(&[text!("joint"), text!("single")]),
         Usual::Name("joint"),
     ),
     Knob::optional(
         "voters",
         Takes::Votes,
-        "How many of the servers take part at the start; the others wait to be added. Default: all.",
+        "How many servers are in the initial configuration; the others can be added later. Default: all.",
     )
-    .titled("Members at the start"),
+    .titled("Initial members"),
     Knob::optional(
         "timeouts_ms",
         Takes::Numbers {
             min: 1,
             max: 100_000_000,
         },
-        "The election timeout of each server in milliseconds, in place of one that is drawn. Default: all are drawn.",
+        "A fixed election timeout for each server, in milliseconds. Default: all are randomized.",
     )
-    .titled("Own election timeouts"),
+    .titled("Fixed election timeouts"),
     Knob::optional(
         "logs",
         Takes::Numbers {
             min: 0,
             max: MOST_LOG,
         },
-        "The log that each server begins with: a digit for each entry, its term. Default: all are empty.",
+        "The initial log of each server: one digit per entry, giving its term. Default: all are empty.",
     )
-    .titled("Logs at the start"),
+    .titled("Initial logs"),
     Knob::optional(
         "terms",
         Takes::Numbers {
             min: 0,
             max: 1_000_000,
         },
-        "The term that each server begins in. Default: the highest of any log.",
+        "The initial term of each server. Default: the highest term in any log.",
     )
-    .titled("Terms at the start"),
+    .titled("Initial terms"),
     Knob::optional(
         "votes",
         Takes::Numbers { min: -1, max: 1023 },
-        "For which server each has voted in that term, -1 for none. Default: none.",
+        "Each server's votedFor in its initial term: a server number, or -1 for none. Default: none.",
     )
-    .titled("Votes at the start"),
+    .titled("Initial votes"),
 ];
 
 /// The digits of a number, the first one first.
@@ -344,7 +352,7 @@ fn check_logs(settings: &Settings, cast: &Cast) -> Result<(), Misfit> {
         if log.contains(&0) || !log.is_sorted() {
             return misfit(
                 "logs",
-                "terms are digits from 1 on, and never fall within a log",
+                "terms must be digits from 1 to 9 that never decrease within a log",
             );
         }
         for other in &settings.logs {
@@ -352,8 +360,7 @@ fn check_logs(settings: &Settings, cast: &Cast) -> Result<(), Misfit> {
             let same = both.clone().rposition(|(one, other)| one == other);
             let upto = same.map_or(0, |last| last + 1);
             if log[..upto] != other[..upto] {
-                let message =
-                    "two logs with the same term at one index must be the same up to there";
+                let message = "two logs with the same term at an index must be identical up to that index (Log Matching)";
                 return misfit("logs", message);
             }
         }
@@ -361,14 +368,17 @@ fn check_logs(settings: &Settings, cast: &Cast) -> Result<(), Misfit> {
     let nodes = || (0..cast.servers()).map(NodeId);
     let last = |node| settings.log_of(node).last().copied().unwrap_or(0);
     if nodes().any(|node| settings.term_of(node) < last(node)) {
-        return misfit("terms", "no server can be in an earlier term than its log");
+        return misfit(
+            "terms",
+            "a server cannot be in an earlier term than its last log entry",
+        );
     }
     let highest = nodes().map(last).max().unwrap_or(0);
     if !settings
         .members
         .agree(|node| settings.term_of(node) >= highest)
     {
-        let message = "a majority must be in the last term of any log: it voted there";
+        let message = "a majority must have reached the highest term in any log, since it elected that term's leader";
         return misfit("terms", message);
     }
     Ok(())

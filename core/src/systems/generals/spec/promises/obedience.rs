@@ -38,7 +38,7 @@ fn given(outlook: &Outlook) -> Given {
         // Nobody can show another order under his seal.
         Algorithm::Sm => None,
         _ if settings.starts.is_some() => {
-            let why = "Nobody commands: all begin with what they want.";
+            let why = "There is no commander: each general starts with his own initial value.";
             Some(Given::Never(t(why).into()))
         }
         _ => kings(&settings, n, traitors),

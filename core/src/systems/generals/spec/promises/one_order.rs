@@ -16,7 +16,7 @@ pub(in super::super) const IC1: Promise = Promise {
     judge: |_| {
         Box::new(OneValue::new(
             ORDERS,
-            "{first} obeys {one}, {second} {other}",
+            "{first} obeys {one}, but {second} obeys {other}",
         ))
     },
 };

@@ -8,13 +8,13 @@ use crate::{t, text};
 
 pub(in super::super) const UNANIMITY: Promise = Promise {
     name: text!("unanimity"),
-    says: "If all loyal generals want the same as kings begin, they obey that.",
+    says: "If all loyal generals start the first phase with the same value, they decide on that value.",
     source: "Berman, Garay & Perry, Towards optimal distributed consensus, FOCS 1989",
     gravity: 7,
     given,
     hears: &[Hears::Reached],
     judge: |_| {
-        let says = "all who are loyal wanted {wanted}, and {who} obeys {other}";
+        let says = "all loyal generals started with {wanted}, but {who} obeys {other}";
         Box::new(Unanimity::new(ORDERS, says))
     },
 };
@@ -25,7 +25,9 @@ fn given(outlook: &Outlook) -> Given {
         Err(why) => return why,
     };
     if settings.algorithm.phase() == 1 {
-        return Given::Never(t!("Only with kings do all begin with what they want.").into());
+        return Given::Never(
+            t!("This applies only to phase king, where every general has an initial value.").into(),
+        );
     }
     let n = u32::from(outlook.cast.total());
     kings(&settings, n, traitors).unwrap_or(Given::Promised)

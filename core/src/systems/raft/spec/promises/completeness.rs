@@ -9,7 +9,7 @@ use crate::text;
 
 pub(super) const COMPLETENESS: Promise = Promise {
     name: text!("leader-completeness"),
-    says: "What was committed in one term is in the log of each leader of a later term.",
+    says: "An entry committed in one term is in the log of every leader of a later term.",
     source: "Raft §5.4",
     gravity: 8,
     given: safe,
@@ -103,7 +103,7 @@ impl Completeness {
             .number("round", term)
             .number("slot", label.sequence)
             .number("before", in_term);
-        let template = "{who} leads term {round} without what was committed in term {before} up to index {slot}";
+        let template = "{who} is leader of term {round} but lacks entries committed in term {before} up to index {slot}";
         hearing.breaks.push(Witness {
             at: hearing.now,
             nodes: vec![node],

@@ -9,7 +9,7 @@ use litemap::LiteMap;
 
 pub(super) const ONE_LEADER: Promise = Promise {
     name: text!("election-safety"),
-    says: "There is at most one leader in a term.",
+    says: "At most one leader is elected in a term.",
     source: "Raft §5.2",
     gravity: 7,
     given: safe,
@@ -39,7 +39,7 @@ impl Judge for OneLeader {
             return;
         };
         if first != node {
-            let template = "{first} and {second} both lead term {round}";
+            let template = "{first} and {second} are both leader of term {round}";
             breaks(template, (*round, first, node), hearing);
         }
     }
@@ -67,7 +67,7 @@ fn breaks(
 
 pub(super) const ONE_VOTE: Promise = Promise {
     name: text!("one-vote"),
-    says: "No honest server votes for two in one term.",
+    says: "A correct server votes for at most one candidate per term.",
     source: "Raft §5.2",
     gravity: 6,
     given: remembers,
@@ -101,7 +101,7 @@ impl Judge for OneVote {
 
 pub(super) const FORWARD: Promise = Promise {
     name: text!("terms-rise"),
-    says: "No honest server goes back to an earlier term.",
+    says: "The current term of a correct server never decreases.",
     source: "Raft §5.1",
     gravity: 5,
     given: remembers,

@@ -9,7 +9,8 @@ use crate::text;
 
 pub(super) const MATCHING: Promise = Promise {
     name: text!("log-matching"),
-    says: "Two logs with the same term at one index are the same up to there, and terms never fall within a log.",
+    says: "If two logs have an entry with the same index and term, they are identical up to that \
+        index. Terms never decrease within a log.",
     source: "Raft §5.3",
     gravity: 7,
     given: safe,
@@ -53,7 +54,8 @@ impl Matching {
                 "{who} has an entry of term {round} at index {slot}, after one of term {before}"
             }
             false => {
-                "{who} has an entry of term {round} at index {slot} that is not the one that others have there"
+                "{who} has an entry of term {round} at index {slot}, but its log up to there differs from \
+                    another log with that index and term"
             }
         };
         hearing.breaks.push(Witness {

@@ -9,7 +9,7 @@ use crate::text;
 
 pub(super) const APPENDS_ONLY: Promise = Promise {
     name: text!("leader-append-only"),
-    says: "A leader never deletes or replaces an entry of its log.",
+    says: "A leader never overwrites or deletes entries in its own log.",
     source: "Raft §5.3",
     gravity: 5,
     given: by_all,
@@ -48,7 +48,7 @@ impl Judge for AppendsOnly {
             Claim::GaveUp { .. } => *leads = false,
             Claim::Erased { label } if *leads => {
                 broken(
-                    "{who} deletes entries from index {slot} on, and leads",
+                    "{who} deletes entries from index {slot} on while it is leader",
                     *label,
                     hearing,
                 );
@@ -73,7 +73,7 @@ fn broken(template: &'static str, label: Label, hearing: &mut Hearing<'_>) {
 
 pub(super) const COMMITTED_STAYS: Promise = Promise {
     name: text!("committed-stays"),
-    says: "No server deletes what was committed.",
+    says: "No server deletes a committed entry.",
     source: "Raft §5.4",
     gravity: 8,
     given: |outlook| match remembers(outlook) {
@@ -102,7 +102,7 @@ impl Judge for CommittedStays {
             decided.is_some_and(|first| first.digest == label.digest && first.at <= hearing.now);
         if same {
             broken(
-                "{who} deletes what was committed from index {slot} on",
+                "{who} deletes committed entries from index {slot} on",
                 *label,
                 hearing,
             );
