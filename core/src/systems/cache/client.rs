@@ -163,8 +163,8 @@ impl Client {
         Sketch {
             phase: match (self.open.is_empty(), writes) {
                 (true, _) => text!("idle"),
-                (false, true) => text!("putting"),
-                (false, false) => text!("getting"),
+                (false, true) => text!("PUT pending"),
+                (false, false) => text!("GET pending"),
             },
             done: self.books.answered,
             waiting: self.open.len() as u32,

@@ -292,7 +292,7 @@ impl Edge {
                 stage: Some(stages::KEPT),
                 digest: Some(copy.object.version.into()),
                 value: Some(match number {
-                    0 => t!("as at the start").into(),
+                    0 => t!("initial value").into(),
                     _ => value_name(&[Op::plain(client, number, false)]),
                 }),
                 age: whole.map(|whole| (over / whole * 1000.0) as u16),

@@ -10,48 +10,67 @@ pub(super) const PATH: &[&str] = &["get", "fetch", "fetched", "object"];
 
 /// All kinds, in the order of the messages' own numbers.
 pub(super) const KINDS: &[Kind] = &[
-    kind(text!("get"), 'G', Request, "a get", "wants a key"),
+    kind(
+        text!("get"),
+        'G',
+        Request,
+        "a GET",
+        "requests the value of a key",
+    )
+    .titled(text!("GET")),
     kind(
         text!("fetch"),
         'F',
         Request,
-        "a fetch",
-        "wants what the origin has",
-    ),
+        "an origin fetch",
+        "requests a key from the origin after a cache miss",
+    )
+    .titled(text!("origin fetch")),
     kind(
         text!("fetched"),
         'B',
         Request,
-        "a fetched object",
-        "says what the origin has",
-    ),
+        "an origin reply",
+        "carries the origin's current version of a key to an edge cache",
+    )
+    .titled(text!("origin reply")),
     kind(
         text!("object"),
         'O',
         Request,
-        "an object",
-        "answers with a version",
-    ),
-    kind(text!("put"), 'P', Request, "a put", "brings a new version"),
+        "a response",
+        "returns a version of the key to the client",
+    )
+    .titled(text!("response")),
+    kind(
+        text!("put"),
+        'P',
+        Request,
+        "a PUT",
+        "writes a new version of a key at the origin",
+    )
+    .titled(text!("PUT")),
     kind(
         text!("stored"),
         'S',
         Request,
-        "a confirmation",
-        "says that the new version counts",
-    ),
+        "a PUT ack",
+        "confirms that the write is complete",
+    )
+    .titled(text!("PUT ack")),
     kind(
         text!("invalidate"),
         'I',
         Number,
         "an invalidation",
-        "says that a key has changed",
+        "tells an edge cache to drop its entry for a key that has changed",
     ),
     kind(
         text!("invalidated"),
         'D',
         Number,
-        "a confirmation of that",
-        "says that no older copy is given any more",
-    ),
+        "an invalidation ack",
+        "confirms that the edge cache no longer serves an older version",
+    )
+    .titled(text!("invalidation ack")),
 ];

@@ -9,8 +9,7 @@ pub(super) const REASONS: &[Reason] = &[
         kind: "fetch",
         says: |_| {
             t!(
-                "No copy near the client counts any more, so the edge goes the long way for it, once for all \
-                 who want it then."
+                "Cache miss: the edge cache has no valid entry for the key, so it fetches it from the origin."
             )
             .into()
         },
@@ -21,13 +20,13 @@ pub(super) const REASONS: &[Reason] = &[
             let settings = super::spec::settings(&scenario.settings, &scenario.cast);
             match settings.counts() {
                 Some(span) => t!(
-                    "The edge keeps a copy for {span}: whoever asks until then is answered from nearby, \
-                     and does not hear of changes.",
+                    "The cache entry is valid for up to {span}. While it is, GETs for this key are cache hits \
+                        and do not reach the origin.",
                     span
                 ),
                 None => t!(
-                    "The edge keeps a copy until it is told of a change: whoever asks until then is \
-                     answered from nearby."
+                    "The cache entry is valid until the origin invalidates it. Until then, GETs for this key are \
+                        cache hits."
                 )
                 .into(),
             }

@@ -18,19 +18,20 @@ const CALLBACKS: &str =
 const HASHING: &str = "Karger et al., Consistent hashing and random trees, STOC 1997";
 
 rules! {
-    ASK = text!("ask"), "{Who} asks for a key.", HTTP, Request;
-    HIT = text!("hit"), "{Who} has a copy that still counts.", HTTP, Request;
-    JOIN = text!("join"), "{Who} {who:asks|ask} for that already: one more waits for the same answer.", HERDS, Request, told;
-    MISS = text!("miss"), "{Who} has no copy that counts, and asks the origin.", HTTP, Request;
-    SERVE = text!("serve"), "{Who} says which version is the newest.", HTTP, Request;
-    LATE = text!("late"), "{Who} asks anew for those who joined: the answer took longer than it counts.", LEASES, Request;
-    OVERTAKEN = text!("overtaken"), "{Who} {who:was|were} told of a change while {who:it|they} asked: the answer is passed on, and not kept.", LEASES, Number, told;
-    OLD = text!("old-copy"), "{Who} {who:gets|get} no answer from the origin, and {who:gives|give} the old copy.", STALE, Request, told;
-    NOTHING = text!("nothing"), "{Who} {who:gets|get} no answer from the origin, and {who:has|have} nothing to give.", STALE, Request, told;
-    CHANGE = text!("change"), "{Who} {who:counts|count} the version up.", HTTP, Request;
-    TELL = text!("tell"), "{Who} {who:tells|tell} those that may have a copy.", CALLBACKS, Number;
-    FORGET = text!("forget"), "{Who} no longer {who:gives|give} an older copy.", CALLBACKS, Number;
-    WAIT = text!("wait"), "{Who} {who:waits|wait} until no older copy counts any more.", LEASES, Request, told;
-    NEXT = text!("next"), "{Who} {who:hears|hear} nothing, and {who:turns|turn} elsewhere.", HASHING, Request, told;
-    GIVE_UP = text!("give-up"), "{Who} {who:waits|wait} no longer.", HTTP, Request;
+    ASK = text!("ask"), "{Who} sends a request for a key.", HTTP, Request;
+    HIT = text!("hit"), "{Who} has a cache hit.", HTTP, Request;
+    JOIN = text!("join"), "{Who} {who:is|are} already fetching this key and {who:coalesces|coalesce} the GET with that fetch.", HERDS, Request, told;
+    MISS = text!("miss"), "{Who} has a cache miss and fetches from the origin.", HTTP, Request;
+    SERVE = text!("serve"), "{Who} returns the latest version.", HTTP, Request;
+    LATE = text!("late"), "{Who} fetches again for the coalesced GETs: the reply had expired before it arrived.", LEASES, Request;
+    OVERTAKEN = text!("overtaken"), "{Who} received an invalidation during the fetch, so {who:it forwards|they forward} the \
+        reply without caching it.", LEASES, Number, told;
+    OLD = text!("old-copy"), "{Who} {who:times|time} out on the origin and {who:serves|serve} the expired entry (stale-if-error).", STALE, Request, told;
+    NOTHING = text!("nothing"), "{Who} {who:times|time} out on the origin and {who:has|have} no entry to serve.", STALE, Request, told;
+    CHANGE = text!("change"), "{Who} {who:writes|write} a new version of the key.", HTTP, Request;
+    TELL = text!("tell"), "{Who} {who:sends|send} an invalidation to each edge cache that may hold the key.", CALLBACKS, Number;
+    FORGET = text!("forget"), "{Who} {who:invalidates|invalidate} any older entry for the key.", CALLBACKS, Number;
+    WAIT = text!("wait"), "{Who} {who:delays|delay} the PUT ack until every lease on an older version is released or expires.", LEASES, Request, told;
+    NEXT = text!("next"), "{Who} {who:times|time} out and {who:fails|fail} over to another server.", HASHING, Request, told;
+    GIVE_UP = text!("give-up"), "{Who} {who:times|time} out on the origin and {who:gives|give} up.", HTTP, Request;
 }

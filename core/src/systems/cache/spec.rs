@@ -19,9 +19,10 @@ pub(super) use settings::read as settings;
 
 /// Caches near their users.
 pub const SPEC: &Spec = &Spec {
-    title: "Caches near the users",
-    says: "Edges keep copies of what one origin has, near those who ask. It is fast, and may be a little out of date.",
-    asks: "How old may an answer be, if it is to come fast?",
+    title: "Caching and CDNs",
+    says: "Edge caches near the clients store an origin server's data, which cuts latency and origin \
+        load at the risk of stale reads.",
+    asks: "TTLs, invalidation or leases: how stale may a read be?",
     source: "Nishtala et al., Scaling Memcache at Facebook, NSDI 2013; RFC 9111, HTTP caching",
     roles: ROLES,
     kinds: kinds::KINDS,
@@ -37,7 +38,8 @@ pub const SPEC: &Spec = &Spec {
     meant: settings::meant,
     check: settings::check,
     behaviours: &[&SILENT, &WITHHOLD, &DELAY, &REPLAY],
-    no_lies: "clients believe every edge, and edges the origin, so one lie would be believed, and nothing is promised then",
+    no_lies: "clients trust the edge caches, and edge caches trust the origin, so nothing is guaranteed \
+        if one sends false messages",
     promises: promises::ALL,
     workload: settings::WORKLOAD,
     ..Spec::bare::<Cache>("cache")
@@ -47,7 +49,7 @@ const ROLES: &[Role] = &[
     Role {
         name: "origin",
         plural: "origins",
-        title: "Origin",
+        title: "Origin servers",
         letter: 'O',
         place: Place::Tier(2),
         bounds: (1, 1),
@@ -57,7 +59,7 @@ const ROLES: &[Role] = &[
     Role {
         name: "edge",
         plural: "edges",
-        title: "Edges",
+        title: "Edge caches",
         letter: 'E',
         place: Place::Tier(1),
         bounds: (0, 512),
@@ -82,13 +84,10 @@ const fn stage(name: &'static str, says: &'static str) -> Stage {
 /// In the order of `stages`.
 const STAGES: &[Stage] = &[
     stage("asked for", "{Who} {who:fetches|fetch} key {slot}."),
-    stage(
-        text!("kept"),
-        "{Who} {who:keeps|keep} a copy of key {slot}.",
-    ),
+    stage(text!("kept"), "{Who} {who:caches|cache} key {slot}."),
     stage(
         text!("given"),
-        "{Who} {who:answers|answer} from {who:its|their} copy of key {slot}.",
+        "{Who} {who:serves|serve} key {slot} from {who:its cache|their caches}.",
     ),
     stage(
         "not kept",
@@ -97,11 +96,11 @@ const STAGES: &[Stage] = &[
 ];
 
 const SENTENCES: Sentences = Sentences {
-    asked: "{Who} wants {op}.",
-    answered: "{Who} has its answer to {op}.",
+    asked: "{Who} issues {op}.",
+    answered: "{Who} receives the response to {op}.",
     failed: "{Who} gives up on {op}.",
     worked: "{Who} {who:serves|serve} {op}.",
-    rolled_back: "{Who} {who:has|have} lost changes.",
+    rolled_back: "{Who} {who:has|have} lost writes.",
     slot: "key {slot}",
     ..Sentences::PLAIN
 };

@@ -23,7 +23,7 @@ pub(super) const ALL: &[&Chart] = &[&BLOCKS, &TASKS, &SHUFFLE, &COUNTED, &backup
 const BLOCKS: Chart = Chart {
     name: "blocks",
     title: "Blocks",
-    asks: "Where is my block?",
+    asks: "Where are the replicas of each block?",
     plot: Source::Run(blocks),
 };
 
@@ -31,8 +31,8 @@ const ON_ITS_WAY: u8 = 1;
 const DAMAGED: u8 = 2;
 const COPIES: &[Key] = &[
     key(text!("stored"), Look::Main),
-    key("on its way", Look::Faint),
-    key(text!("damaged"), Look::Bad),
+    key("in transit", Look::Faint),
+    key(text!("corrupted"), Look::Bad),
 ];
 
 const fn key(name: &'static str, look: Look) -> Key {
@@ -72,7 +72,7 @@ fn blocks(world: &dyn World) -> Plot {
         let log = portrait.log.iter().map(|cell| {
             let state = match (cell.stage, cell.value.as_deref()) {
                 (Some(stages::PLACED), _) => ON_ITS_WAY,
-                (_, Some("damaged")) => DAMAGED,
+                (_, Some("corrupted")) => DAMAGED,
                 _ => 0,
             };
             (cell.slot, state)
@@ -112,7 +112,7 @@ fn blocks(world: &dyn World) -> Plot {
     Plot {
         says: copied(known.len(), short, wanted),
         shape: Shape::Matrix(Matrix {
-            of: (text!("worker"), text!("block")),
+            of: (text!("DataNode"), text!("block")),
             states: COPIES,
             rows,
             columns,
@@ -123,14 +123,14 @@ fn blocks(world: &dyn World) -> Plot {
 /// How many blocks lack copies, in a sentence.
 fn copied(all: usize, short: usize, wanted: usize) -> String {
     match (all, short) {
-        (0, _) => t!("No block is written yet.").into(),
+        (0, _) => t!("No block has been written yet.").into(),
         (all, 0) => t!(
-            "{all} blocks, each with {wanted} copies on machines that are up.",
+            "{all:# block|# blocks}, each with {wanted:# live replica|# live replicas}.",
             all,
             wanted
         ),
         (all, short) => t!(
-            "{short} of {all} blocks have fewer than {wanted} copies on machines that are up.",
+            "{short} of {all} blocks {short:is|are} under-replicated: the replication factor is {wanted}.",
             short,
             all,
             wanted
@@ -141,7 +141,7 @@ fn copied(all: usize, short: usize, wanted: usize) -> String {
 const TASKS: Chart = Chart {
     name: "tasks",
     title: "Tasks",
-    asks: "Who works on what?",
+    asks: "Which DataNode runs which task?",
     plot: Source::Run(tasks),
 };
 
@@ -150,7 +150,7 @@ const DOWN: u8 = 3;
 const WORK: &[Key] = &[
     key(text!("map"), Look::Main),
     key(text!("reduce"), Look::Good),
-    key(text!("dropped"), Look::Faint),
+    key(text!("killed or lost"), Look::Faint),
     key(text!("down"), Look::Bad),
 ];
 
@@ -206,8 +206,7 @@ fn tasks(world: &dyn World) -> Plot {
     let dropped = pieces.filter(|piece| piece.state == DROPPED).count();
     Plot {
         says: t!(
-            "{running:# task runs|# tasks run} now. {dropped:# attempt was|# attempts were} dropped, or lost \
-             with a machine.",
+            "{running:# task is|# tasks are} running. {dropped:# attempt was|# attempts were} killed or lost.",
             running,
             dropped
         ),
@@ -248,7 +247,7 @@ fn piece(task: Option<Task>, (from, to): (Time, Time), kept: bool) -> Piece {
 const SHUFFLE: Chart = Chart {
     name: "shuffle",
     title: "Shuffle",
-    asks: "Why does every reduce wait for every map?",
+    asks: "Why does every reduce task wait for every map task?",
     plot: Source::Run(shuffle),
 };
 
@@ -306,7 +305,8 @@ fn shuffle(world: &dyn World) -> Plot {
     };
     Plot {
         says: t!(
-            "{fetched} of {all} parts are fetched: one of each map for each reduce.",
+            "{fetched} of {all} map output partitions have been fetched: each reduce task needs one from \
+                each map task.",
             fetched,
             all = maps * reduces
         ),
@@ -324,8 +324,8 @@ fn shuffle(world: &dyn World) -> Plot {
 
 const COUNTED: Chart = Chart {
     name: "words",
-    title: "Words",
-    asks: "Is the answer right?",
+    title: "Word counts",
+    asks: "Is the job's output correct?",
     plot: Source::Run(words),
 };
 
@@ -367,18 +367,18 @@ fn words(world: &dyn World) -> Plot {
         });
     Plot {
         says: match counts {
-            None => t!("No client has its words counted yet.").into(),
-            Some(_) if counted == true_ones => t!("Every count is true.").into(),
+            None => t!("No client has read its job's output yet.").into(),
+            Some(_) if counted == true_ones => t!("All counts are correct.").into(),
             Some(_) => t!("Some counts are wrong.").into(),
         },
         shape: Shape::Bars(Bars {
             axis: Axis {
-                title: text!("times"),
+                title: text!("occurrences"),
                 unit: Unit::Count,
             },
             keys: vec![
                 key(text!("counted"), Look::Main),
-                key("in the text", Look::Faint),
+                key("in the input", Look::Faint),
             ],
             stacked: false,
             rows: rows.collect(),
@@ -413,7 +413,11 @@ mod tests {
                 .into_iter()
                 .any(|piece| piece.name == format!("{}, attempt 2", first[0].name))
         );
-        assert_eq!(words(world.as_ref()).says, "Every count is true.");
-        assert!(shuffle(world.as_ref()).says.starts_with("16 of 16 parts"));
+        assert_eq!(words(world.as_ref()).says, "All counts are correct.");
+        assert!(
+            shuffle(world.as_ref())
+                .says
+                .starts_with("16 of 16 map output partitions")
+        );
     }
 }

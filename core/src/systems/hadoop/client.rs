@@ -441,8 +441,8 @@ impl Client {
     pub(super) fn sketch(&self) -> Sketch {
         let step = self.courses.first().map(|known| match known.step {
             Step::Placing { .. } | Step::Storing { .. } | Step::Closing => text!("writing"),
-            Step::Counting => "waiting for counts",
-            Step::Locating | Step::Reading { .. } => "reading data",
+            Step::Counting => "waiting for job",
+            Step::Locating | Step::Reading { .. } => "reading output",
         });
         Sketch {
             phase: step.unwrap_or(text!("idle")),

@@ -9,43 +9,76 @@ use crate::text;
 pub(super) const PATH: &[&str] = &["block", "assign", "partition", "data"];
 
 macro_rules! kinds {
-    ($($name:expr, $letter:literal $about:ident, $one:literal, $story:literal;)*) => {
+    ($($name:expr $(=> $title:expr)?, $letter:literal $about:ident, $one:literal, $story:literal;)*) => {
         /// All kinds, in the order of the messages' own numbers.
-        pub(super) const KINDS: &[Kind] = &[$(kind($name, $letter, $about, $one, $story)),*];
+        pub(super) const KINDS: &[Kind] =
+            &[$(kind($name, $letter, $about, $one, $story)$(.titled($title))?),*];
     };
 }
 
 kinds! {
-    text!("allocate"), 'A' Request, "a request to place a block", "asks the master where its next block goes";
-    text!("placed"), 'P' Number, "a list of workers", "says which workers are to store a block";
-    text!("block"), 'B' Number, "a block", "sends a block to the next worker that is to store it";
-    text!("ack"), 'K' Number, "an acknowledgement", "says that a block is stored there and at the workers after it";
-    text!("received"), 'V' Number, "a receipt", "tells the master that it has a block";
-    text!("complete"), 'C' Request, "a notice of completion", "says that its text is written";
-    text!("completed"), 'D' Request, "a confirmation", "knows that a text is written";
-    text!("submit"), 'S' Request, "a job", "wants its words counted";
-    text!("assign"), 'T' View, "a task", "gives a worker a task";
-    text!("map-done"), 'M' View, "a finished map", "says that a map is done and its output lies there";
-    text!("map-failed"), 'f' View, "a failed map", "found the block of a map nowhere";
-    text!("fetch"), 'F' View, "a fetch", "asks for its partition of a map";
-    text!("partition"), 'p' View, "a partition", "hands a reduce its partition of a map";
-    text!("fetch-failed"), 'x' View, "a complaint", "gets no answer from where the output of a map should be";
-    text!("moved"), 'm' View, "a new place", "says where the output of a map is now";
-    text!("reduce-done"), 'R' View, "a finished reduce", "says that a reduce is done and its output stored";
-    text!("kill"), 'k' View, "an order to stop", "does not want an attempt any more";
-    text!("finished"), 'E' Request, "the end of a job", "says that the words are counted";
-    text!("locate"), 'L' Request, "a question about the counts", "asks where the counts are";
-    text!("located"), 'l' Request, "a list of places", "says who has the counts";
-    text!("read"), 'r' Number, "a request for a block", "wants to read a block";
-    text!("data"), 'd' Number, "a block that is read", "hands over a block";
-    text!("register"), 'G' State, "a registration", "tells a master which blocks it holds";
-    text!("register-again"), 'g' State, "a request to register", "does not know a worker, and wants it to register";
-    text!("heartbeat"), 'H' State, "a heartbeat", "says that it is there, and what it does";
-    text!("replicate"), 'Y' Number, "an order to copy", "wants a block copied to another worker";
-    text!("delete"), 'X' Number, "an order to delete", "wants a copy deleted";
-    text!("bad-copy"), 'b' Number, "a word of damage", "found a copy whose checksum does not fit";
-    text!("edit"), 'e' View, "a change", "hands on what it has written";
-    text!("edited"), 'w' View, "a written change", "says how much of that it has written";
-    text!("epoch"), 'O' View, "a claim to lead", "wants to be the master from now on";
-    text!("promised"), 'o' View, "a promise", "will hear no older master, and says what it has written";
+    text!("allocate") => text!("addBlock"), 'A' Request, "an addBlock request",
+        "asks the NameNode to allocate the next block of a file";
+    text!("placed") => text!("addBlock reply"), 'P' Number, "an addBlock reply",
+        "lists the DataNodes of a block's write pipeline";
+    text!("block") => text!("writeBlock"), 'B' Number, "a writeBlock request",
+        "carries a block to the next DataNode in the write pipeline";
+    text!("ack"), 'K' Number, "an acknowledgement",
+        "confirms that the sender and the DataNodes after it in the pipeline have stored a block";
+    text!("received") => text!("blockReceived"), 'V' Number, "a blockReceived message",
+        "tells the NameNode that a DataNode has stored a replica";
+    text!("complete"), 'C' Request, "a request to complete a file",
+        "asks the NameNode to close a fully written file";
+    text!("completed") => text!("complete reply"), 'D' Request, "a file completion reply",
+        "confirms that a file is closed";
+    text!("submit") => text!("submit job"), 'S' Request, "a job submission",
+        "requests a word count job on the client's file";
+    text!("assign") => text!("launch task"), 'T' View, "a task assignment",
+        "launches a map or reduce task on a DataNode";
+    text!("map-done") => text!("map done"), 'M' View, "a map completion report",
+        "says that a map task has finished and its output is on the sender's local disk";
+    text!("map-failed") => text!("map failed"), 'f' View, "a map failure report",
+        "says that a map task could not read any replica of its input block";
+    text!("fetch") => text!("shuffle fetch"), 'F' View, "a shuffle fetch",
+        "requests a reduce task's partition of one map output";
+    text!("partition") => text!("map output"), 'p' View, "a map output",
+        "carries one partition of a map task's intermediate results to its reduce task";
+    text!("fetch-failed") => text!("fetch failed"), 'x' View, "a fetch failure report",
+        "says that a reduce task could not fetch a map output";
+    text!("moved") => text!("output location"), 'm' View, "an output location",
+        "tells a reduce task which DataNode now holds a map output";
+    text!("reduce-done") => text!("reduce done"), 'R' View, "a reduce completion report",
+        "says that a reduce task has finished and its output is stored in HDFS";
+    text!("kill") => text!("kill task"), 'k' View, "a kill command",
+        "stops a task attempt that is no longer needed";
+    text!("finished") => text!("job done"), 'E' Request, "a job completion notice",
+        "tells the client that its job has finished";
+    text!("locate") => text!("getBlockLocations"), 'L' Request, "a getBlockLocations request",
+        "asks the NameNode where the job's output blocks are";
+    text!("located") => text!("locations reply"), 'l' Request, "a getBlockLocations reply",
+        "lists the DataNodes that hold each output block";
+    text!("read") => text!("readBlock"), 'r' Number, "a readBlock request",
+        "asks a DataNode for a block";
+    text!("data") => text!("readBlock reply"), 'd' Number, "a readBlock reply",
+        "carries the contents of a block";
+    text!("register") => text!("block report"), 'G' State, "a block report",
+        "registers a DataNode with a NameNode and lists the blocks it holds";
+    text!("register-again") => text!("re-register"), 'g' State, "a re-register command",
+        "asks a DataNode that the NameNode does not know for a block report";
+    text!("heartbeat"), 'H' State, "a heartbeat",
+        "shows that a DataNode is alive and reports the progress of its tasks";
+    text!("replicate"), 'Y' Number, "a replicate command",
+        "tells a DataNode to copy a block to another DataNode";
+    text!("delete"), 'X' Number, "a delete command",
+        "tells a DataNode to delete a replica";
+    text!("bad-copy") => text!("reportBadBlocks"), 'b' Number, "a reportBadBlocks message",
+        "reports a replica whose checksum does not match";
+    text!("edit") => text!("edit log"), 'e' State, "an edit log message",
+        "carries the active NameNode's metadata changes to the standby or a JournalNode";
+    text!("edited") => text!("edit log ack"), 'w' State, "an edit log ack",
+        "says how many edit log entries the sender has stored";
+    text!("epoch") => text!("newEpoch"), 'O' State, "a newEpoch request",
+        "asks a JournalNode to accept the sender as the active NameNode in a new epoch";
+    text!("promised") => text!("newEpoch reply"), 'o' State, "a newEpoch reply",
+        "promises to reject older epochs (fencing) and returns the sender's edit log";
 }

@@ -349,7 +349,7 @@ impl Master {
                 (false, ..) => "standing by",
                 (_, true, _) => "safe mode",
                 (.., true) => text!("idle"),
-                _ => text!("counting"),
+                _ => text!("running a job"),
             },
             round: self.journal.epoch(),
             done: self.books.tasks,

@@ -17,34 +17,37 @@ const BACKUPS: &str = "Dean & Ghemawat, MapReduce, OSDI 2004, section 3.6";
 const QJM: &str = "Apache Hadoop, HDFS high availability using the quorum journal manager";
 
 rules! {
-    WRITE = text!("write"), "{Who} {who:begins|begin} to write {who:its text|their texts}.", HDFS, Request, told;
-    PLACE = text!("place"), "{Who} says which workers are to store a block.", HDFS, Number;
-    STORE = text!("store"), "{Who} {who:has|have} a block on disk.", GFS, Number;
-    ALONE = text!("alone"), "{Who} {who:hears|hear} nothing from the next worker, and {who:answers|answer} alone.", HDFS, Number;
-    ELSEWHERE = text!("elsewhere"), "{Who} hears nothing from the first worker of a block, and asks for others.", HDFS, Request;
-    ANEW = text!("anew"), "{Who} gets no answer for the rest of its text, and starts it over.", HDFS, Request;
-    SUBMIT = text!("submit"), "{Who} {who:has|have} written {who:its text|their texts}, and {who:wants|want} the words counted.", MAP_REDUCE, Request, told;
-    SUBMIT_AGAIN = text!("submit-again"), "{Who} has waited too long for the counts, and asks again.", MAP_REDUCE, Request;
-    SPLIT = text!("split"), "{Who} {who:makes|make} a map of each block, and reduces that add up.", MAP_REDUCE, Request, told;
-    MAP = text!("map"), "{Who} gives a map to a worker, near its block if it can.", MAP_REDUCE, View;
-    NO_BLOCK = text!("no-block"), "{Who} finds the block of a map nowhere.", MAP_REDUCE, View;
-    MAPPED = text!("mapped"), "{Who} {who:has|have} counted the words of a block.", MAP_REDUCE, View;
-    REDUCE = text!("reduce"), "{Who} gives a reduce to a worker.", MAP_REDUCE, View;
-    SHUFFLED = text!("shuffled"), "{Who} {who:has|have} {who:its|their} partition of every map.", MAP_REDUCE, View;
-    SILENT_SOURCE = text!("silent-source"), "{Who} {who:gets|get} no answer from where the output of a map should be.", MAP_REDUCE, View;
-    UNREACHABLE = text!("unreachable"), "{Who} {who:has|have} heard three complaints about the output of a map, and {who:runs|run} the map again elsewhere.", MAP_REDUCE, View, told;
-    REDUCED = text!("reduced"), "{Who} {who:has|have} added up {who:its|their} words, and stored the sums.", MAP_REDUCE, View;
-    FINISH = text!("finish"), "{Who} {who:has|have} all sums: the job is over.", MAP_REDUCE, Request, told;
-    SHOW = text!("show"), "{Who} {who:draws|draw} the chart of words.", MAP_REDUCE, Request;
-    BACK_UP = text!("back-up"), "{Who} {who:runs|run} a task that lags a second time, on another worker.", BACKUPS, View, told;
-    FIRST_COUNTS = text!("first-counts"), "{Who} takes the first attempt that is done, and stops the other.", MAP_REDUCE, View;
-    AGAIN = text!("again"), "{Who} has a task run again.", MAP_REDUCE, View;
-    DEAD = text!("dead"), "{Who} has heard nothing from a worker for too long.", HDFS, State;
-    REGISTER = text!("registered"), "{Who} hears from a worker what it holds.", HDFS, State;
-    MEND = text!("mend"), "{Who} has a block copied that has too few copies.", GFS, Number;
-    TOO_MANY = text!("too-many"), "{Who} has a copy deleted that nobody needs.", HDFS, Number;
-    BAD = text!("bad"), "{Who} hears of a copy that is damaged.", HDFS, Number;
-    SAFE = text!("out-of-safe-mode"), "{Who} {who:knows|know} where the blocks are, and {who:leaves|leave} safe mode.", HDFS, State, told;
-    TAKE_OVER = text!("take-over"), "{Who} {who:has|have} heard nothing from the master for too long, and {who:wants|want} to take over.", QJM, View, told;
-    STEP_DOWN = text!("step-down"), "{Who} {who:hears|hear} of a newer master, and {who:stops|stop}.", QJM, View, told;
+    WRITE = text!("write"), "{Who} {who:starts|start} writing {who:its input file|their input files} to HDFS.", HDFS, Request, told;
+    PLACE = text!("place"), "{Who} chooses the DataNodes for a block's replicas.", HDFS, Number;
+    STORE = text!("store"), "{Who} {who:has|have} written a replica to disk.", GFS, Number;
+    ALONE = text!("alone"), "{Who} {who:times|time} out on the next DataNode in the pipeline and \
+        {who:acknowledges|acknowledge} without it.", HDFS, Number;
+    ELSEWHERE = text!("elsewhere"), "{Who} times out on the first DataNode in the pipeline and requests a new pipeline.", HDFS, Request;
+    ANEW = text!("anew"), "{Who} gets no response for the rest of its file and writes it again from the start.", HDFS, Request;
+    SUBMIT = text!("submit"), "{Who} {who:has|have} written the input and {who:submits a word count job|submit word count jobs}.", MAP_REDUCE, Request, told;
+    SUBMIT_AGAIN = text!("submit-again"), "{Who} times out and resubmits the job.", MAP_REDUCE, Request;
+    SPLIT = text!("split"), "{Who} {who:creates|create} one map task per block, plus the reduce tasks.", MAP_REDUCE, Request, told;
+    MAP = text!("map"), "{Who} assigns a map task, near its block if possible (data locality).", MAP_REDUCE, View;
+    NO_BLOCK = text!("no-block"), "{Who} cannot read any replica of a map task's input block.", MAP_REDUCE, View;
+    MAPPED = text!("mapped"), "{Who} {who:finishes|finish} a map task: the words of one block are counted.", MAP_REDUCE, View;
+    REDUCE = text!("reduce"), "{Who} assigns a reduce task to a DataNode.", MAP_REDUCE, View;
+    SHUFFLED = text!("shuffled"), "{Who} {who:finishes|finish} the shuffle: {who:it has its|they have their} partition of \
+        every map output.", MAP_REDUCE, View;
+    SILENT_SOURCE = text!("silent-source"), "{Who} {who:times|time} out while fetching a map output.", MAP_REDUCE, View;
+    UNREACHABLE = text!("unreachable"), "{Who} {who:has|have} received three fetch failures for a map output and \
+        {who:reschedules|reschedule} the map task.", MAP_REDUCE, View, told;
+    REDUCED = text!("reduced"), "{Who} {who:finishes|finish} a reduce task: the summed counts are stored in HDFS.", MAP_REDUCE, View;
+    FINISH = text!("finish"), "{Who} {who:marks|mark} the job as complete: all reduce tasks have finished.", MAP_REDUCE, Request, told;
+    SHOW = text!("show"), "{Who} {who:visualizes|visualize} the word counts.", MAP_REDUCE, Request;
+    BACK_UP = text!("back-up"), "{Who} {who:launches|launch} a speculative attempt of a slow task on another DataNode.", BACKUPS, View, told;
+    FIRST_COUNTS = text!("first-counts"), "{Who} accepts the first attempt to finish and kills the other.", MAP_REDUCE, View;
+    AGAIN = text!("again"), "{Who} schedules a task for re-execution.", MAP_REDUCE, View;
+    DEAD = text!("dead"), "{Who} has received no heartbeat from a DataNode within the timeout.", HDFS, State;
+    REGISTER = text!("registered"), "{Who} receives a DataNode's block report.", HDFS, State;
+    MEND = text!("mend"), "{Who} schedules a new replica of an under-replicated block.", GFS, Number;
+    TOO_MANY = text!("too-many"), "{Who} schedules the deletion of a replica that is no longer needed.", HDFS, Number;
+    BAD = text!("bad"), "{Who} marks a replica as corrupted.", HDFS, Number;
+    SAFE = text!("out-of-safe-mode"), "{Who} {who:has|have} learned the block locations and {who:leaves|leave} safe mode.", HDFS, State, told;
+    TAKE_OVER = text!("take-over"), "{Who} {who:times|time} out on the active NameNode and {who:starts|start} a failover.", QJM, State, told;
+    STEP_DOWN = text!("step-down"), "{Who} {who:learns|learn} of a newer epoch and {who:steps|step} down.", QJM, State, told;
 }

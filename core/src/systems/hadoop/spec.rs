@@ -21,9 +21,10 @@ pub(super) use settings::{Backups, Placement, Standby};
 
 /// Hadoop.
 pub const SPEC: &Spec = &Spec {
-    title: "Hadoop, a team of computers",
-    says: "Workers store a text and count its words; a master knows what is where, and notices who is gone.",
-    asks: "Where is my block, and who counts for whom?",
+    title: "Hadoop: HDFS and MapReduce",
+    says: "MapReduce counts the words of a file that HDFS stores as replicated blocks; here the \
+        NameNode also schedules tasks, and the DataNodes also run them.",
+    asks: "How does word count run over replicated blocks?",
     source: "Dean & Ghemawat, MapReduce, OSDI 2004; Ghemawat, Gobioff & Leung, The Google file system, SOSP 2003",
     roles: ROLES,
     kinds: kinds::KINDS,
@@ -33,7 +34,7 @@ pub const SPEC: &Spec = &Spec {
     words: Words {
         round: Some(text!("task")),
         slot: Some(text!("block")),
-        leads: Some(text!("master")),
+        leads: Some(text!("active NameNode")),
         follows: None,
         done: "done",
     },
@@ -41,7 +42,7 @@ pub const SPEC: &Spec = &Spec {
     knobs: settings::KNOBS,
     check: settings::check,
     behaviours: &[&SILENT, &WITHHOLD, &DELAY, &REPLAY],
-    no_lies: "machines of a team believe each other, so one lie would be believed, and nothing is promised then",
+    no_lies: "Hadoop nodes trust each other, so nothing is guaranteed if one sends false messages",
     promises: promises::ALL,
     workload: settings::WORKLOAD,
     uses: Uses {
@@ -56,7 +57,7 @@ const ROLES: &[Role] = &[
     Role {
         name: "master",
         plural: "masters",
-        title: "Masters",
+        title: "NameNodes",
         letter: 'M',
         place: Place::Tier(1),
         bounds: (1, 1),
@@ -66,7 +67,7 @@ const ROLES: &[Role] = &[
     Role {
         name: "standby",
         plural: "standbys",
-        title: "Standbys",
+        title: "Standby NameNodes",
         letter: 'Y',
         place: Place::Tier(1),
         bounds: (0, 1),
@@ -76,7 +77,7 @@ const ROLES: &[Role] = &[
     Role {
         name: "worker",
         plural: "workers",
-        title: "Workers",
+        title: "DataNodes",
         letter: 'W',
         place: Place::Tier(2),
         bounds: (1, 1000),
@@ -97,7 +98,7 @@ const fn stage(name: &'static str, says: &'static str, firm: bool) -> Stage {
 const STAGES: &[Stage] = &[
     stage(
         text!("placed"),
-        "{Who} {who:records|record} that there is block {slot}.",
+        "{Who} {who:allocates|allocate} block {slot}.",
         false,
     ),
     stage(
@@ -107,12 +108,12 @@ const STAGES: &[Stage] = &[
     ),
     stage(
         text!("acknowledged"),
-        "{Who} {who:hears|hear} that block {slot} is stored.",
+        "{Who} {who:receives|receive} the acknowledgement for block {slot}.",
         true,
     ),
     stage(
         text!("counted"),
-        "{Who} counts the sums in block {slot} once.",
+        "{Who} commits block {slot} as the output of a reduce task.",
         true,
     ),
     stage(
@@ -123,11 +124,11 @@ const STAGES: &[Stage] = &[
 ];
 
 const SENTENCES: Sentences = Sentences {
-    asked: "{Who} wants {op}: a text written, its words counted, and the counts shown.",
-    answered: "{Who} has its chart of words: {op} is over.",
+    asked: "{Who} starts {op}: write a file, run word count on it and read the output.",
+    answered: "{Who} has read the word counts: {op} is complete.",
     suspects: "{Who} declares {node} dead.",
-    trusts: "{Who} hears from {node} again.",
-    entered: "{Who} is the master from now on, in epoch {round}.",
+    trusts: "{Who} marks {node} as alive again.",
+    entered: "{Who} becomes active in epoch {round}.",
     slot: "block {slot}",
     round: "task {round}",
     state: "",

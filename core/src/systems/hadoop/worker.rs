@@ -392,7 +392,7 @@ impl Worker {
                 if content.good() {
                     text!("stored")
                 } else {
-                    text!("damaged")
+                    text!("corrupted")
                 }
                 .into(),
             ),

@@ -14,21 +14,21 @@ fn no_promise_breaks_that_theory_gives() {
 #[test]
 fn theory_says_why_it_promises_less() {
     let cases: [(&str, Value, &str); 5] = [
-        ("fresh", json!({}), "still give older copies"),
+        ("fresh", json!({}), "still serve older versions"),
         (
             "bounded-stale",
             json!({ "settings": { "coherence": "invalidate" } }),
-            "for ever",
+            "forever",
         ),
         (
             "converges",
             json!({ "settings": { "coherence": "invalidate" } }),
-            "tells of a change once",
+            "each invalidation only once",
         ),
         (
             "one-fetch",
             json!({ "settings": { "coalesce": false } }),
-            "fetches for itself",
+            "its own origin fetch",
         ),
         (
             "bounded-stale",

@@ -22,7 +22,7 @@ fn what_cannot_be_is_refused_with_the_field_that_is_wrong() {
         (
             json!({ "coherence": "lease", "stale_if_error_ms": 5 }),
             "settings.stale_if_error_ms",
-            "no old copy",
+            "no stale reads",
         ),
         (
             json!({ "coherence": "invalidate", "stale_if_error_ms": 5 }),

@@ -95,9 +95,13 @@ fn once_faults_are_over_every_job_ends_with_the_true_counts() {
 fn theory_says_what_it_does_not_give() {
     let crash = |node| json!({ "at_ms": 9000, "do": "crash", "node": node });
     let down = recorded(&json!({ "script": [crash(1), crash(2), crash(3)] }));
-    assert!(matches!(given(&*down, "readable"), Given::NotNow(why) if why.contains("3 copies")));
+    assert!(
+        matches!(given(&*down, "readable"), Given::NotNow(why) if why.contains("replication factor is 3"))
+    );
     let pair = recorded(&json!({ "cast": { "standbys": 1 }, "settings": { "standby": "pair" } }));
-    assert!(matches!(given(&*pair, "one-master"), Given::Never(why) if why.contains("silence")));
+    assert!(
+        matches!(given(&*pair, "one-master"), Given::Never(why) if why.contains("timeout alone"))
+    );
 }
 
 /// A master takes over while the answer of the one before it is on its way: both name one block, so

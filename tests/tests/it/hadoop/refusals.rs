@@ -58,7 +58,7 @@ fn impossible_teams_are_refused_with_what_would_be_right() {
         (
             json!({ "script": [{ "do": "corrupt", "node": 1, "behaviour": "corrupt-reply" }] }),
             "script[0].behaviour",
-            "believe each other",
+            "trust each other",
         ),
     ] {
         let (field, why) = refused(&fields);

@@ -14,7 +14,7 @@ use crate::{t, text};
 pub(super) const MAP: Chart = Chart {
     name: "map",
     title: "Map",
-    asks: "How far is the nearest copy?",
+    asks: "How far away is the nearest cache?",
     plot: Source::Run(plot),
 };
 
@@ -22,7 +22,7 @@ const HERE: u8 = 0;
 const NONE: u8 = 1;
 const DOWN: u8 = 2;
 const KEYS: &[crate::chart::Key] = &[
-    key(text!("serves"), Look::Main),
+    key(text!("cache or origin"), Look::Main),
     key("clients only", Look::Faint),
     key(text!("down"), Look::Bad),
 ];
@@ -74,7 +74,7 @@ fn spot(world: &dyn World, regions: &Regions, place: usize, at: (f64, f64)) -> S
     let here = |node: NodeId| regions.place(node) == place;
     let serves = || (0..cast.servers()).map(NodeId).filter(|node| here(*node));
     let names: Vec<String> = serves().map(|node| cast.short(node)).collect();
-    let mean = latency(world, &here).map(|mean| t!("waits {mean}", mean));
+    let mean = latency(world, &here).map(|mean| t!("latency {mean}", mean));
     let up = serves().any(|node| world.condition(node).up);
     Spot {
         at,
@@ -115,7 +115,7 @@ fn everywhere_alike(world: &dyn World) -> Plot {
     });
     Plot {
         says: t!(
-            "{says} No place is nearer than another: latency by regions makes distances.",
+            "{says} All sites are equally far apart. Set the latency by region to model distance.",
             says = says(world)
         ),
         shape: Shape::Map(Map {
@@ -140,18 +140,15 @@ fn says(world: &dyn World) -> String {
         (count > 0).then(|| Span(sum / count).about())
     };
     let parts = [
-        ("{mean} from a copy", mean(&[How::Hit])),
-        (
-            "{mean} by way of the origin",
-            mean(&[How::Miss, How::Origin]),
-        ),
+        ("{mean} on a cache hit", mean(&[How::Hit])),
+        ("{mean} from the origin", mean(&[How::Miss, How::Origin])),
     ];
     let parts = parts
         .into_iter()
         .filter_map(|(how, mean)| Some(filled(how, &[("mean", &mean?)])));
     let parts: Vec<String> = parts.collect();
     match parts.is_empty() {
-        true => t!("No answer yet.").into(),
-        false => t!("An answer takes {parts}.", parts = list(&parts)),
+        true => t!("No response yet.").into(),
+        false => t!("Mean response time: {parts}.", parts = list(&parts)),
     }
 }

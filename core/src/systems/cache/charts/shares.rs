@@ -15,8 +15,8 @@ use std::iter;
 
 pub(super) const SHARES: Chart = Chart {
     name: "shares",
-    title: "Hits",
-    asks: "How often is a copy enough?",
+    title: "Hit ratio",
+    asks: "What share of GETs are cache hits?",
     plot: Source::Run(plot),
 };
 
@@ -26,9 +26,9 @@ const STEPS: u64 = 40;
 /// The ways that have a line of their own.
 const WAYS: [(How, &str, Look); 4] = [
     (How::Hit, text!("hit"), Look::Main),
-    (How::Waited, text!("waited"), Look::Second),
+    (How::Waited, text!("coalesced"), Look::Second),
     (How::Miss, text!("miss"), Look::Warn),
-    (How::Old, "old copy", Look::Good),
+    (How::Old, "expired entry", Look::Good),
 ];
 
 /// When gets ended, and with what answer, if any.
@@ -70,7 +70,7 @@ fn plot(world: &dyn World) -> Plot {
                 unit: Unit::Ms,
             },
             y: Axis {
-                title: "of gets",
+                title: "of GETs",
                 unit: Unit::Share,
             },
             curves,
@@ -98,9 +98,13 @@ fn counted(world: &dyn World, old: &[Time]) -> Vec<Curve> {
         curves.push(curve(name, look, &mut such.map(|(at, _)| at)));
     }
     let none = ended(world).filter(|(_, answer)| answer.is_none());
-    curves.push(curve("no answer", Look::Faint, &mut none.map(|(at, _)| at)));
+    curves.push(curve(
+        "no response",
+        Look::Faint,
+        &mut none.map(|(at, _)| at),
+    ));
     // Where there is an outage these two matter, else they are lines at nothing.
-    curves.retain(|one| !matches!(one.key.name, "old copy" | "no answer") || seen(one));
+    curves.retain(|one| !matches!(one.key.name, "expired entry" | "no response") || seen(one));
     curves.push(curve(text!("stale"), Look::Bad, &mut old.iter().copied()));
     curves
 }
@@ -113,8 +117,8 @@ fn seen(curve: &Curve) -> bool {
 /// What theory says, the same all the time.
 fn dashed(theory: Theory, now: Time) -> impl Iterator<Item = Curve> {
     let lines = [
-        (theory.hit, "hit, by theory", Look::Main),
-        (theory.stale, "stale, by theory", Look::Bad),
+        (theory.hit, "hit, predicted", Look::Main),
+        (theory.stale, "stale, predicted", Look::Bad),
     ];
     lines.into_iter().filter_map(move |(share, name, look)| {
         Some(Curve {
@@ -133,20 +137,24 @@ fn says(world: &dyn World, old: usize, theory: bool) -> String {
     let rest = [
         (
             count(&|answer| made(How::Old, answer)),
-            "an old copy had to do for {share}",
+            "{share} were served an expired entry",
         ),
-        (count(&|answer| answer.is_none()), "nobody answered {share}"),
-        (old, "what had been replaced was given to {share}"),
+        (count(&|answer| answer.is_none()), "{share} got no response"),
+        (old, "{share} were stale reads"),
     ];
     let rest = rest.iter().filter(|(count, _)| *count > 0);
     let rest = rest.map(|(count, says)| filled(says, &[("share", &share(*count))]));
-    let parts: Vec<String> = iter::once(t!("a copy answered {share}", share = hits))
+    let parts: Vec<String> = iter::once(t!("{share} were cache hits", share = hits))
         .chain(rest)
         .collect();
     let parts = list(&parts);
     match (all, theory) {
-        (0, _) => t!("No answer yet.").into(),
-        (_, true) => t!("Of {all} gets {parts}. Dashed: by theory.", all, parts),
-        (_, false) => t!("Of {all} gets {parts}.", all, parts),
+        (0, _) => t!("No response yet.").into(),
+        (_, true) => t!(
+            "Of {all} GETs, {parts}. Dashed lines: theoretical prediction.",
+            all,
+            parts
+        ),
+        (_, false) => t!("Of {all} GETs, {parts}.", all, parts),
     }
 }

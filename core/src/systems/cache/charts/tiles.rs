@@ -11,8 +11,8 @@ use crate::{t, text};
 
 pub(super) const TILES: Chart = Chart {
     name: "tiles",
-    title: "Copies",
-    asks: "Who has a copy of what, and how old is it?",
+    title: "Cache contents",
+    asks: "Which keys does each cache hold, and how old are the entries?",
     plot: Source::Run(plot),
 };
 
@@ -24,10 +24,10 @@ const AGING: u8 = 1;
 const OVER: u8 = 2;
 const REPLACED: u8 = 3;
 const AGES: &[crate::chart::Key] = &[
-    key(text!("young"), Look::Main),
-    key("half over", Look::Warn),
-    key(text!("over"), Look::Faint),
-    key(text!("replaced"), Look::Bad),
+    key(text!("fresh entry"), Look::Main),
+    key("past half its lifetime", Look::Warn),
+    key(text!("expired entry"), Look::Faint),
+    key(text!("stale entry"), Look::Bad),
 ];
 
 fn plot(world: &dyn World) -> Plot {
@@ -81,18 +81,18 @@ fn plot(world: &dyn World) -> Plot {
     };
     Plot {
         says: match (copies, old) {
-            (0, _) => t!("No edge has a copy.").into(),
-            (_, 0) => t!("No copy that counts was replaced.").into(),
+            (0, _) => t!("All edge caches are empty.").into(),
+            (_, 0) => t!("No unexpired cache entry is stale.").into(),
             (all, old) => {
                 t!(
-                    "{old} of {all} copies were replaced since, and may still be given.",
+                    "{old} of {all} cache entries {old:is|are} stale and may still be served.",
                     old,
                     all
                 )
             }
         },
         shape: Shape::Matrix(Matrix {
-            of: (text!("edge"), text!("key")),
+            of: (text!("edge cache"), text!("key")),
             states: AGES,
             rows,
             columns: keys.iter().map(column).collect(),

@@ -13,8 +13,8 @@ use crate::{t, text};
 
 pub(super) const WHO: Chart = Chart {
     name: "ring",
-    title: "Who has what",
-    asks: "Which keys move when an edge goes?",
+    title: "Key placement",
+    asks: "Which keys move when an edge cache fails?",
     plot: Source::Run(plot),
 };
 
@@ -25,7 +25,7 @@ const EDGE: u8 = 0;
 const STAYS: u8 = 1;
 const MOVES: u8 = 2;
 const KEYS: &[crate::chart::Key] = &[
-    key(text!("edge"), Look::Second),
+    key(text!("edge cache"), Look::Second),
     key("key that stays", Look::Faint),
     key("key that moves", Look::Warn),
 ];
@@ -106,15 +106,18 @@ fn plot(world: &dyn World) -> Plot {
     let moved = || (0..count).filter(|key| owners.moves(*key)).count();
     Plot {
         says: match (shared, all_up) {
-            (false, _) => t!("Edges share no keys: each has what its own clients want.").into(),
+            (false, _) => {
+                t!("Keys are not sharded: each edge cache holds what its own clients request.")
+                    .into()
+            }
             (_, true) => t!(
-                "If {names} went, {moved} of {count} keys would move.",
+                "If {names} failed, {moved} of {count} keys would move.",
                 names,
                 moved = moved(),
                 count
             ),
             (_, false) => t!(
-                "Without {names}, {moved} of {count} keys are elsewhere.",
+                "Without {names}, {moved} of {count} keys map to another cache.",
                 names,
                 moved = moved(),
                 count

@@ -4,10 +4,11 @@ use crate::presets::{Chapter, Expect, Preset};
 
 pub(super) const HERD: Preset = Preset {
     name: "thundering-herd",
-    title: "The herd",
+    title: "Thundering herd (cache stampede)",
     chapter: Chapter::BeyondTheBound,
-    story: "One key is wanted two hundred times a second. Each time its copy is over, everybody who asks before the new one is there sends a question of his own to the origin.",
-    watch: "The load of the origin: a peak every two seconds.",
+    story: "One key gets 200 requests per second. Whenever its entry expires, every GET misses and goes \
+        to the origin until the first reply arrives: a thundering herd.",
+    watch: "The origin load spikes every 2 s.",
     document: r#"
 {
   "protocol": "cache",
@@ -26,10 +27,11 @@ pub(super) const HERD: Preset = Preset {
 
 pub(super) const ONE_LINE: Preset = Preset {
     name: "one-line",
-    title: "One asks for all",
+    title: "Request coalescing",
     chapter: Chapter::Normal,
-    story: "The same key and as many who want it, but whoever comes while the edge is asking waits with the first. The origin is asked once every two seconds.",
-    watch: "The load of the origin, and how many waited together.",
+    story: "One key gets 200 requests per second. With request coalescing, GETs that miss during an \
+        origin fetch wait for its reply. The origin sees one fetch every 2 s.",
+    watch: "The origin load, and the share of coalesced GETs.",
     document: r#"
 {
   "protocol": "cache",

@@ -4,10 +4,11 @@ use crate::presets::{Chapter, DropReason, Expect, Preset};
 
 pub(super) const YESTERDAY: Preset = Preset {
     name: "yesterdays-news",
-    title: "Yesterday's news",
+    title: "Stale reads until the TTL expires",
     chapter: Chapter::BeyondTheBound,
-    story: "Copies count for ten seconds, and nobody tells an edge of a change. What was replaced is given on until its time is over.",
-    watch: "A get that is answered with what had been replaced.",
+    story: "Without invalidation, an edge cache serves a stale entry for the rest of its 10 s TTL (time \
+        to live).",
+    watch: "A stale read: a GET returns a value that has already been overwritten.",
     document: r#"
 {
   "protocol": "cache",
@@ -25,10 +26,11 @@ pub(super) const YESTERDAY: Preset = Preset {
 
 pub(super) const TOLD: Preset = Preset {
     name: "told-of-changes",
-    title: "Told of changes",
+    title: "Cache invalidation",
     chapter: Chapter::Normal,
-    story: "The origin knows who has copies and tells them of each change. Copies count until then, and what clients read is new.",
-    watch: "An invalidation on its way to each edge that has a copy.",
+    story: "The origin tracks which edge caches hold a key and sends them an invalidation on every \
+        write. Entries stay valid until then. In this run, no read is stale.",
+    watch: "An invalidation goes to each edge cache that holds the key.",
     document: r#"
 {
   "protocol": "cache",
@@ -47,10 +49,11 @@ pub(super) const TOLD: Preset = Preset {
 
 pub(super) const LOST: Preset = Preset {
     name: "lost-invalidation",
-    title: "The message that was lost",
+    title: "A lost invalidation",
     chapter: Chapter::BeyondTheBound,
-    story: "The origin tells edges of changes, once. What it says to the first edge is lost for a while; that edge gives its old copies for ever.",
-    watch: "One edge that still gives what was replaced long ago.",
+    story: "The origin sends each invalidation only once, and the one for edge cache 1 is lost. Without \
+        a TTL, that cache serves its stale entry forever.",
+    watch: "Edge cache 1 still serves a value that was overwritten long ago.",
     document: r#"
 {
   "protocol": "cache",
@@ -72,10 +75,11 @@ pub(super) const LOST: Preset = Preset {
 
 pub(super) const LEASED: Preset = Preset {
     name: "a-lease-runs-out",
-    title: "A lease runs out",
+    title: "A lease expires",
     chapter: Chapter::Omissions,
-    story: "The same message is lost, but copies count for three seconds only, and the put is not acknowledged before that time is over. Nobody reads what had been replaced; the writer waits.",
-    watch: "How long the put takes.",
+    story: "An invalidation is lost, but each entry has a 3 s lease. The origin acknowledges the PUT \
+        only when that lease has expired. No read is stale, but the writer waits.",
+    watch: "The latency of the PUT.",
     document: r#"
 {
   "protocol": "cache",
@@ -97,10 +101,11 @@ pub(super) const LEASED: Preset = Preset {
 
 pub(super) const OVERTAKEN: Preset = Preset {
     name: "overtaken-answer",
-    title: "Overtaken",
+    title: "A race between fetch and invalidation",
     chapter: Chapter::Timing,
-    story: "An answer of the origin takes long, and the word that it has changed overtakes it. The edge passes the answer on and does not keep it: the copy would have been old from the start.",
-    watch: "The invalidation that arrives first, and the next get, which asks again.",
+    story: "A race condition: an invalidation overtakes a slow reply from the origin. The edge cache \
+        forwards the reply to the client but does not cache it, because it is already stale.",
+    watch: "The invalidation arrives first, and the next GET is a cache miss.",
     document: r#"
 {
   "protocol": "cache",
@@ -125,10 +130,11 @@ pub(super) const OVERTAKEN: Preset = Preset {
 
 pub(super) const SLOW_CLOCK: Preset = Preset {
     name: "slow-clock-at-the-edge",
-    title: "A slow clock",
+    title: "Clock drift stretches the TTL",
     chapter: Chapter::BeyondTheBound,
-    story: "Copies count for two seconds. The clock of one edge runs at half its speed, so two of its seconds are four, and it gives copies for twice as long as it should.",
-    watch: "A copy that was replaced more than two seconds before.",
+    story: "The TTL is 2 s, but one edge cache has extreme clock drift: its clock runs at half speed. \
+        It serves each entry for 4 s, which violates bounded staleness.",
+    watch: "A GET returns a value that was overwritten more than 2 s earlier.",
     document: r#"
 {
   "protocol": "cache",

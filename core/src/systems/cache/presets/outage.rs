@@ -4,10 +4,12 @@ use crate::presets::{Chapter, DropReason, Expect, Preset};
 
 pub(super) const DARK: Preset = Preset {
     name: "tokyo-goes-dark",
-    title: "Tokyo goes dark",
+    title: "A cold cache after a crash",
     chapter: Chapter::Crashes,
-    story: "The cache in Tokyo crashes. Its users wait for it once and turn to the next nearest, which has no copies for them yet; when Tokyo comes back it is cold, and asks the origin for everything anew.",
-    watch: "The load of the origin when the edge goes, and again when it comes back.",
+    story: "The edge cache in Tokyo crashes. Its clients time out once and fail over to the next \
+        nearest one. Tokyo restarts as a cold cache: it is empty and must fetch every key from the \
+        origin again.",
+    watch: "The origin load when the edge cache crashes, and again when it restarts.",
     document: r#"
 {
   "protocol": "cache",
@@ -31,10 +33,13 @@ pub(super) const DARK: Preset = Preset {
 
 pub(super) const OLD_NEWS: Preset = Preset {
     name: "old-is-better-than-none",
-    title: "Old is better than none",
+    title: "Stale-if-error: availability over freshness",
     chapter: Chapter::Crashes,
-    story: "Edge 1 is cut off from the origin, and copies count for two seconds only. It may give old ones while the origin is silent: its users are answered all the same, but others write, and they are told what was replaced long ago.",
-    watch: "Users of edge 1: all of their gets are answered, after half a second, and many with old news.",
+    story: "The link between edge cache 1 and the origin fails, and the TTL is 2 s. With \
+        stale-if-error, the cache serves expired entries when a fetch times out. It stays \
+        available, but its clients read stale values.",
+    watch: "The clients of edge cache 1: every GET gets a response after the 500 ms origin timeout, and \
+        many are stale.",
     document: r#"
 {
   "protocol": "cache",
@@ -54,10 +59,11 @@ pub(super) const OLD_NEWS: Preset = Preset {
 
 pub(super) const NO_NEWS: Preset = Preset {
     name: "no-answer-without-origin",
-    title: "The origin is down",
+    title: "Origin outage without stale-if-error",
     chapter: Chapter::Crashes,
-    story: "The origin crashes, and edges give only copies that count. After two seconds the caches are of no use to anybody.",
-    watch: "Gets that fail, one after the other.",
+    story: "The origin crashes. Without stale-if-error, edge caches serve only unexpired entries, so \
+        every GET fails once the 2 s TTL has run out.",
+    watch: "GETs start to fail as the entries expire.",
     document: r#"
 {
   "protocol": "cache",
@@ -77,10 +83,11 @@ pub(super) const NO_NEWS: Preset = Preset {
 
 pub(super) const DEALT: Preset = Preset {
     name: "one-cache-less",
-    title: "One cache less",
+    title: "Modulo hashing: one cache fails",
     chapter: Chapter::Crashes,
-    story: "Five edges share a thousand keys, dealt out in turn. One crashes, the keys are dealt anew, and nearly all of them are now looked for where they are not.",
-    watch: "The share of hits when one edge goes.",
+    story: "Modulo hashing spreads 1000 keys over five edge caches. When one crashes, key mod 5 becomes \
+        key mod 4, and about 80 % of the keys map to a cache that does not hold them.",
+    watch: "The hit ratio when one edge cache crashes.",
     document: r#"
 {
   "protocol": "cache",
@@ -100,10 +107,11 @@ pub(super) const DEALT: Preset = Preset {
 
 pub(super) const RING: Preset = Preset {
     name: "one-cache-less-on-a-ring",
-    title: "One cache less, on a ring",
+    title: "Consistent hashing: one cache fails",
     chapter: Chapter::Crashes,
-    story: "The same five edges, but keys and edges have their places on a ring of hashes, and a key is at the next edge. One crashes: only its own keys move.",
-    watch: "The share of hits when one edge goes, beside that of keys dealt in turn.",
+    story: "With consistent hashing, keys and five edge caches are placed on a hash ring, and each key \
+        belongs to the next cache on it. When one cache crashes, only its own keys move.",
+    watch: "The hit ratio when one edge cache crashes, compared with modulo hashing.",
     document: r#"
 {
   "protocol": "cache",

@@ -4,10 +4,12 @@ use crate::presets::{Chapter, Expect, Preset};
 
 pub(super) const AROUND: Preset = Preset {
     name: "around-the-world",
-    title: "Around the world",
+    title: "A CDN with eight sites",
     chapter: Chapter::Normal,
-    story: "One origin in Virginia, users in eight places, and a cache in each of them. The first who asks for something waits for an ocean to be crossed; all others do not.",
-    watch: "How fast answers come once copies are there.",
+    story: "A content delivery network (CDN) has its origin in Virginia and an edge cache at each of \
+        eight sites. At each site, the first GET for a key is a cache miss and travels to Virginia. \
+        Later GETs are local cache hits.",
+    watch: "The response time once the caches are warm.",
     document: r#"
 {
   "protocol": "cache",
@@ -27,10 +29,11 @@ pub(super) const AROUND: Preset = Preset {
 
 pub(super) const WITHOUT: Preset = Preset {
     name: "without-edges",
-    title: "One place for all",
+    title: "Latency without a CDN",
     chapter: Chapter::Timing,
-    story: "The same users and the same origin, without caches. Everybody asks in Virginia, and in Sydney everybody waits.",
-    watch: "How long an answer takes, place by place, on the map.",
+    story: "Clients at eight sites use the origin directly, without a CDN. Every request travels to \
+        Virginia, so latency grows with distance.",
+    watch: "The response time of each site on the map.",
     document: r#"
 {
   "protocol": "cache",
@@ -49,10 +52,12 @@ pub(super) const WITHOUT: Preset = Preset {
 
 pub(super) const FEW: Preset = Preset {
     name: "popular-few",
-    title: "The popular few",
+    title: "LRU hit ratio with Zipf popularity",
     chapter: Chapter::Normal,
-    story: "A thousand keys, and room for copies of a hundred. Some keys are asked for far more often than others, so a tenth of them answers more than a third of all gets.",
-    watch: "The share of hits, and the dashed line that theory draws.",
+    story: "An LRU (least recently used) cache holds 100 of 1000 keys. Popularity follows a Zipf \
+        distribution: a few keys get many of the requests. A tenth of the keys gives a hit ratio \
+        above one third.",
+    watch: "The hit ratio, and the dashed line of its theoretical prediction.",
     document: r#"
 {
   "protocol": "cache",
@@ -72,10 +77,11 @@ pub(super) const FEW: Preset = Preset {
 
 pub(super) const ALIKE: Preset = Preset {
     name: "all-keys-alike",
-    title: "All keys alike",
+    title: "LRU hit ratio with uniform popularity",
     chapter: Chapter::Normal,
-    story: "The same room for a hundred copies, but all thousand keys are asked for equally often. Now a tenth of them answers a tenth of all gets.",
-    watch: "The share of hits, beside that of the popular few.",
+    story: "An LRU cache holds 100 of 1000 keys, but popularity is uniform: all keys are requested \
+        equally often. The hit ratio is only 10 %.",
+    watch: "The hit ratio, compared with Zipf popularity.",
     document: r#"
 {
   "protocol": "cache",

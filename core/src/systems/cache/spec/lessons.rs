@@ -16,32 +16,36 @@ pub(in crate::systems::cache) const LADDER: &[Lesson] = &[
         button: "Start over",
         script: |_| Vec::new(),
         watch: |_| {
-            t!("Watch one get that goes all the way, and the next one for the same key.").into()
+            t!("Follow one GET that goes all the way to the origin, then the next GET for the same key.").into()
         },
         shown: |world| asked_and_answered(world).1 > 3,
-        taught: |bare| match settings::read(&bare.settings, &bare.cast).counts() {
+        taught: |bare| {
+            match settings::read(&bare.settings, &bare.cast).counts() {
             Some(span) => {
                 t!(
-                    "Done: the first asks the origin, and for {span} all others need not.",
+                    "The first GET for a key is a cache miss. For up to {span}, later GETs at that edge cache \
+                        are cache hits.",
                     span
                 )
             }
-            None => t!("Done: the first asks the origin, and all others need not.").into(),
+            None => t!("The first GET for a key is a cache miss. Later GETs at that edge cache are cache hits until \
+                the entry is invalidated.").into(),
+        }
         },
     },
     Lesson {
-        asks: "What if an edge crashes?",
-        button: "Crash an edge",
+        asks: "What if an edge cache crashes?",
+        button: "Crash an edge cache",
         script: |bare| match bare.servers() {
             1 => Vec::new(),
             _ => vec![json!({ "at_ms": WRONG_MS, "do": "crash", "node": 1 })],
         },
-        watch: |_| t!("The first edge crashes at 1.5 s. Where do its clients turn?").into(),
+        watch: |_| t!("An edge cache crashes. Where do its clients send their GETs now?").into(),
         shown: |world| world.now() > Time((WRONG_MS + 1500) * 1000),
         taught: |_| {
             t!(
-                "Its clients waited for it once, and turned elsewhere: farther away, and that one had no \
-                 copies for them yet."
+                "Its clients time out once and fail over to another server, which may be farther away and \
+                    may not have their keys cached."
             )
             .into()
         },
@@ -50,12 +54,12 @@ pub(in crate::systems::cache) const LADDER: &[Lesson] = &[
         asks: "What if the origin crashes?",
         button: "Crash the origin",
         script: |_| vec![json!({ "at_ms": WRONG_MS, "do": "crash", "node": 0 })],
-        watch: |_| t!("The origin crashes at 1.5 s. For how long does nobody notice?").into(),
+        watch: |_| t!("The origin crashes. How long do the edge caches mask the failure?").into(),
         shown: |world| world.now() > Time((WRONG_MS + 1500) * 1000),
         taught: |_| {
             t!(
-                "Copies that count are given as before. Whatever needs the origin fails: changes, and keys \
-                 that no edge has."
+                "Cache hits are served as before. Whatever needs the origin fails: PUTs, and GETs for keys \
+                    that are not cached."
             )
             .into()
         },

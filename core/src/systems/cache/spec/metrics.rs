@@ -40,32 +40,32 @@ fn share(world: &dyn World, ways: &[How]) -> Option<f64> {
 
 const HIT: Metric = Metric {
     name: "hit",
-    title: "Hits",
-    says: "Share of answered gets for which an edge had a copy that counted.",
+    title: "Hit ratio",
+    says: "Share of completed GETs that an edge cache served from a valid entry.",
     unit: Unit::Share,
     measure: |world| share(world, &[How::Hit]),
 };
 
 const WAITED: Metric = Metric {
     name: "waited",
-    title: "Waited",
-    says: "Share of answered gets that waited for what an edge was fetching already.",
+    title: "Coalesced GETs",
+    says: "Share of completed GETs that waited for an origin fetch already in progress.",
     unit: Unit::Share,
     measure: |world| share(world, &[How::Waited]),
 };
 
 const MISS: Metric = Metric {
     name: "miss",
-    title: "Misses",
-    says: "Share of answered gets for which the origin was asked.",
+    title: "Miss ratio",
+    says: "Share of completed GETs that went to the origin.",
     unit: Unit::Share,
     measure: |world| share(world, &[How::Miss, How::Origin]),
 };
 
 const ORIGIN: Metric = Metric {
     name: "origin_per_s",
-    title: "Load of the origin",
-    says: "Gets, fetches and puts that the origin has looked after, per second of simulated time.",
+    title: "Origin load",
+    says: "GETs, fetches and PUTs handled by the origin per second of simulated time.",
     unit: Unit::PerSecond,
     measure: |world| {
         let seconds = world.now().ms() / 1000.0;

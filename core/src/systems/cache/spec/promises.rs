@@ -29,7 +29,7 @@ const FRESH: Promise = Promise {
         match alone || settings.coherence == Coherence::Lease {
             true => believed(outlook),
             false => Given::Never(
-                t!("A put is acknowledged while edges still give older copies.").into(),
+                t!("Without leases, a PUT is acknowledged while edge caches may still serve older versions.").into(),
             ),
         }
     },
@@ -44,11 +44,11 @@ const FRESH: Promise = Promise {
 /// What holds among machines that believe each other, and each its own clock.
 fn believed(outlook: &Outlook) -> Given {
     let why = if outlook.liars > 0 {
-        "Edges and the origin believe each other, and a traitor holds messages back."
+        "Edge caches and the origin trust each other: Byzantine faults are not tolerated."
     } else if outlook.forgot.contains(&ORIGIN) {
-        "The origin has forgotten changes."
+        "The origin has lost writes."
     } else if outlook.adrift > 0 {
-        "A clock is wrong: copies are taken to be younger or older than they are."
+        "A clock is wrong, so cache entries expire too early or too late."
     } else {
         return Given::Promised;
     };

@@ -115,83 +115,90 @@ pub(super) const WORKLOAD: &[Knob] = &[
 pub(super) const KNOBS: &[Knob] = &[
     Knob::setting(
         "coherence",
-        "Changes",
-        "Ttl: nobody is told, copies count for a time. Invalidate: the origin tells edges that may have a copy. Lease: and a put counts only when no older copy does.",
+        "Coherence",
+        "How caches learn of writes. TTL only: entries simply expire. Invalidation: the origin \
+            notifies the edge caches that may hold the key. Leases: it also delays the PUT ack until no \
+            older entry is valid.",
         Takes::Choice(&["ttl", text!("invalidate"), text!("lease")]),
         Usual::Name("ttl"),
     ),
     Knob::optional(
         "ttl_ms",
         Takes::Period,
-        "How long a copy counts, from when it was asked for. Default: 10 s where nobody is told of changes, else for ever.",
+        "Time to live: how long a cache entry is valid, from the start of its fetch. Default: 10 s \
+            with TTL only, otherwise unlimited.",
     )
-    .titled("Copies count for"),
+    .titled(text!("TTL")),
     Knob::optional(
         "capacity",
         count(1, 10_000),
-        "How many copies an edge has room for; the one of no use for longest goes. Default: room for all.",
+        "How many entries an edge cache holds. When it is full, the least recently used (LRU) entry \
+            is evicted. Default: unlimited.",
     )
-    .titled("Room for copies"),
+    .titled("Capacity (LRU)"),
     Knob::setting(
         "coalesce",
-        "Wait together",
-        "Whoever wants what an edge is fetching already waits for the same answer. Else each get fetches for itself.",
+        "Request coalescing",
+        "Concurrent cache misses for the same key share one origin fetch. Otherwise, each causes its own.",
         Takes::Flag,
         Usual::Flag(true),
     ),
     Knob::setting(
         "lease_ms",
-        "Lease",
-        "How long an edge may give a copy before it asks again, with leases.",
+        "Lease duration",
+        "With leases: how long an edge cache may serve an entry before it must fetch it again.",
         Takes::Period,
         Usual::Ms(10_000),
     ),
     Knob::setting(
         "stale_if_error_ms",
-        "Old if silent",
-        "When the origin is silent, an edge gives old copies for so much longer than they count.",
+        "Stale-if-error",
+        "How long after expiry an edge cache may still serve an entry if the origin does not respond.",
         Takes::Span,
         Usual::Ms(0),
     ),
     Knob::setting(
         "fetch_timeout_ms",
-        "Edges wait",
-        "How long an edge waits for the origin.",
+        "Origin timeout",
+        "How long an edge cache waits for the origin's reply.",
         Takes::Period,
         Usual::Ms(500),
     ),
     Knob::setting(
         "timeout_ms",
-        "Clients wait",
-        "How long a client waits before it turns elsewhere.",
+        "Client timeout",
+        "How long a client waits for a response before it fails over or gives up.",
         Takes::Period,
         Usual::Ms(1000),
     ),
     Knob::setting(
         "fallback",
-        "Then asks",
-        "Whom a client asks when its edge is silent: the next edge, or the origin.",
+        "Fallback",
+        "Where a client sends a GET when its edge cache times out: to the next edge cache, or to the origin.",
         Takes::Choice(&[text!("edge"), text!("origin")]),
         Usual::Name("edge"),
     ),
     Knob::setting(
         "retry_ms",
-        "Tries again after",
-        "How long a client does without an edge that was silent.",
+        "Retry cache after",
+        "How long a client avoids an edge cache after a timeout.",
         Takes::Period,
         Usual::Ms(10_000),
     ),
     Knob::setting(
         "routing",
-        "Who has a key",
-        "Near: each edge has what its own clients want. Mod or ring: edges share the keys, dealt out in turn or by a ring of hashes.",
+        "Routing",
+        "Which edge cache a GET goes to. Nearest cache: the one closest to the client. Modulo \
+            hashing: the key modulo the number of caches. Consistent hashing: the next cache on a hash \
+            ring.",
         Takes::Choice(&[text!("near"), "mod", text!("ring")]),
         Usual::Name("near"),
     ),
     Knob::setting(
         "points",
-        "Points",
-        "How many points each edge has on the ring of hashes: the more, the fairer the shares.",
+        "Virtual nodes",
+        "How many positions each edge cache has on the hash ring. More virtual nodes spread the keys \
+            more evenly.",
         count(1, 1000),
         Usual::Number(100),
     ),
@@ -249,20 +256,22 @@ pub(super) fn check(args: &Args, _: &Cast) -> Result<(), Misfit> {
     if set("lease_ms") && !is("coherence", "lease") {
         return Err(Misfit::new(
             "lease_ms",
-            t!("goes with coherence \"lease\" only"),
+            t!("applies only to leases: set coherence to \"lease\""),
         ));
     }
     if set("points") && !is("routing", "ring") {
-        return Err(Misfit::new("points", t!("goes with routing \"ring\" only")));
+        return Err(Misfit::new(
+            "points",
+            t!("applies only to consistent hashing: set routing to \"ring\""),
+        ));
     }
     if set("stale_if_error_ms") {
         if is("coherence", "lease") {
-            let message =
-                "must be 0 with coherence \"lease\", which promises that no old copy is given";
+            let message = "must be 0 with coherence \"lease\", which guarantees no stale reads";
             return Err(Misfit::new("stale_if_error_ms", t(message)));
         }
         if is("coherence", "invalidate") && args.span("ttl_ms").is_none() {
-            let message = "needs a ttl_ms: without one copies are never too old";
+            let message = "needs a ttl_ms: without a TTL, entries never expire";
             return Err(Misfit::new("stale_if_error_ms", t(message)));
         }
     }

@@ -12,8 +12,8 @@ use crate::{t, text};
 
 pub(super) const BACKUPS: Chart = Chart {
     name: "backups",
-    title: "Backups",
-    asks: "What do second attempts bring, over a hundred seeds?",
+    title: "Speculation",
+    asks: "How much time does speculative execution save, over 100 random seeds?",
     plot: Source::Sweep(Sweep {
         turn: None,
         runs,
@@ -69,7 +69,7 @@ fn plot(_: &Scenario, _: &[Scenario], taken: &[f64]) -> Plot {
         shape: Shape::Curves(Curves {
             tenfold: false,
             x: Axis {
-                title: "counted after",
+                title: "job completion time",
                 unit: Unit::Ms,
             },
             y: Axis {
@@ -77,8 +77,8 @@ fn plot(_: &Scenario, _: &[Scenario], taken: &[f64]) -> Plot {
                 unit: Unit::Share,
             },
             curves: vec![
-                curve("no backups", Look::Warn, &without),
-                curve(text!("backups"), Look::Main, &with),
+                curve("without speculation", Look::Warn, &without),
+                curve("with speculation", Look::Main, &with),
             ],
             marks: Vec::new(),
         }),
@@ -108,7 +108,8 @@ fn says(without: &[f64], with: &[f64]) -> String {
         _ => t!("no gain").into(),
     };
     t!(
-        "Over {seeds} seeds a job takes {slow} s without backups and {fast} s with them: {gain}.",
+        "Over {seeds} random seeds, a job takes {slow} s on average without speculative execution \
+            and {fast} s with it: {gain}.",
         seeds,
         slow = decimal(slow, 1),
         fast = decimal(fast, 1),

@@ -4,11 +4,11 @@ use crate::presets::{Chapter, DropReason, Expect, Preset};
 
 pub(super) const TWO_OF_THREE: Preset = Preset {
     name: "two-of-three",
-    title: "Two of three copies",
+    title: "Replication factor 3: two disks fail",
     chapter: Chapter::Crashes,
-    story: "Each block is on three of six workers. Two of them lose their disks at once: every \
-            block is still somewhere, and is copied again.",
-    watch: "Blocks with a single copy, and the master that has them copied first.",
+    story: "With a replication factor of 3, each block is on three of six DataNodes. Two DataNodes lose \
+        their disks at once. Every block still has a replica and is re-replicated.",
+    watch: "Blocks with only one replica left: the NameNode re-replicates them first.",
     document: r#"
 {
   "protocol": "hadoop",
@@ -26,11 +26,11 @@ pub(super) const TWO_OF_THREE: Preset = Preset {
 
 pub(super) const THREE_OF_THREE: Preset = Preset {
     name: "three-of-three",
-    title: "Three of three copies",
+    title: "Data loss: all three replicas fail",
     chapter: Chapter::BeyondTheBound,
-    story: "The same, and a third worker loses its disk at the same moment. Some blocks were \
-            on just these three.",
-    watch: "Which blocks are gone, and which are not.",
+    story: "Three of six DataNodes lose their disks at once. Some blocks had all three replicas on \
+        them, so the result is data loss.",
+    watch: "Which blocks are lost, and which survive.",
     document: r#"
 {
   "protocol": "hadoop",
@@ -48,11 +48,11 @@ pub(super) const THREE_OF_THREE: Preset = Preset {
 
 pub(super) const RACK: Preset = Preset {
     name: "rack-goes-dark",
-    title: "A rack goes dark",
+    title: "Rack failure with rack awareness",
     chapter: Chapter::Crashes,
-    story: "Five of ten workers stop at once: they stood in one rack. The master had put a \
-            copy of each block into the other one.",
-    watch: "A hundred blocks, and none that cannot be read.",
+    story: "A rack fails, and five of ten DataNodes crash with it. Thanks to rack awareness, every \
+        block has a replica in the other rack.",
+    watch: "All 100 blocks stay available.",
     document: r#"
 {
   "protocol": "hadoop",
@@ -72,11 +72,11 @@ pub(super) const RACK: Preset = Preset {
 
 pub(super) const RACK_RANDOM: Preset = Preset {
     name: "rack-goes-dark-random",
-    title: "A rack goes dark, and nobody had thought of it",
+    title: "Rack failure with random placement",
     chapter: Chapter::BeyondTheBound,
-    story: "The same, but copies were put anywhere. One block in twelve has all three in one \
-            rack or the other.",
-    watch: "Blocks that nobody can read until the rack is back.",
+    story: "A rack with five of ten DataNodes fails. With random placement, on average one block in \
+        twelve has all three replicas in that rack.",
+    watch: "Blocks that are unavailable while the rack is down.",
     document: r#"
 {
   "protocol": "hadoop",
@@ -96,11 +96,11 @@ pub(super) const RACK_RANDOM: Preset = Preset {
 
 pub(super) const TEN: Preset = Preset {
     name: "ten-at-once",
-    title: "Ten at once, copies anywhere",
+    title: "Correlated failure with random placement",
     chapter: Chapter::BeyondTheBound,
-    story: "Ten of forty workers lose their disks at once. With 800 blocks, each on \
-            any three workers, some have all their copies among those ten.",
-    watch: "A few blocks of many: enough to end the job.",
+    story: "A correlated failure wipes the disks of 10 of 40 DataNodes. With random placement of 800 \
+        blocks, some blocks have all three replicas on those ten.",
+    watch: "Only a few blocks are lost, but the job cannot finish without them.",
     document: r#"
 {
   "protocol": "hadoop",
@@ -120,11 +120,12 @@ pub(super) const TEN: Preset = Preset {
 
 pub(super) const TEN_IN_TURN: Preset = Preset {
     name: "ten-at-once-in-turn",
-    title: "Ten at once, copies in turn",
+    title: "Correlated failure with round-robin placement",
     chapter: Chapter::Crashes,
-    story: "The same ten, but each block is on three neighbours. There are only forty such \
-            threes, and none of them is among the ten.",
-    watch: "The same loss of disks, and no loss of data.",
+    story: "The same correlated failure of 10 of 40 DataNodes. Round-robin placement puts each block on \
+        three neighbours, so there are only 40 replica sets (copysets). None lies entirely within \
+        the ten.",
+    watch: "The same disks fail, but no data is lost.",
     document: r#"
 {
   "protocol": "hadoop",
@@ -144,12 +145,12 @@ pub(super) const TEN_IN_TURN: Preset = Preset {
 
 pub(super) const BAD_BLOCK: Preset = Preset {
     name: "bad-block",
-    title: "A bad block",
+    title: "A corrupted replica",
     chapter: Chapter::Omissions,
-    story: "A block is damaged on its way to the last of its workers, and no checksum of the \
-            line tells. It is stored as it is; the checksum in the file tells whoever reads \
-            it.",
-    watch: "A copy that is there, and is not the block.",
+    story: "A block is corrupted on its way to the last DataNode of its pipeline, and the network does \
+        not detect it. The corrupted replica is stored. The block's checksum reveals the error when \
+        it is read.",
+    watch: "The corrupted replica in the Blocks chart.",
     document: r#"
 {
   "protocol": "hadoop",

@@ -4,11 +4,12 @@ use crate::presets::{Chapter, DropReason, Expect, Preset};
 
 pub(super) const CUT_OFF: Preset = Preset {
     name: "cut-off-but-alive",
-    title: "Cut off, but alive",
+    title: "A network partition isolates a DataNode",
     chapter: Chapter::Partitions,
-    story: "One worker reaches nobody for 3.4 s. It works on, is declared dead, and its tasks \
-            are run elsewhere. When it is back, what it did is not wanted any more.",
-    watch: "A worker that does not know that it is dead.",
+    story: "A network partition isolates one DataNode for 3.4 s. It keeps working, but is declared \
+        dead, and its tasks are re-executed elsewhere. When it reconnects, its results are \
+        discarded.",
+    watch: "A false positive: a live DataNode is declared dead.",
     document: r#"
 {
   "protocol": "hadoop",
@@ -24,12 +25,12 @@ pub(super) const CUT_OFF: Preset = Preset {
 
 pub(super) const CANNOT_TALK: Preset = Preset {
     name: "two-cannot-talk",
-    title: "These two cannot talk",
+    title: "A link failure during the shuffle",
     chapter: Chapter::Partitions,
-    story: "Two workers do not reach each other, and the master reaches both. A reduce on one \
-            gets nothing from a map on the other; after three complaints the map is run again \
-            elsewhere, though both workers live.",
-    watch: "Complaints about a worker that nobody else complains about.",
+    story: "A link failure separates two DataNodes, but both still reach the NameNode. In the shuffle, \
+        a reduce task on one cannot fetch a map output from the other. After three fetch failures, \
+        the map task is re-executed elsewhere.",
+    watch: "Fetch failures for a DataNode whose heartbeats still arrive.",
     document: r#"
 {
   "protocol": "hadoop",
@@ -46,11 +47,11 @@ pub(super) const CANNOT_TALK: Preset = Preset {
 
 pub(super) const LONG_SILENCE: Preset = Preset {
     name: "six-hundred-and-thirty-seconds",
-    title: "630 seconds",
+    title: "A heartbeat timeout of 630 seconds",
     chapter: Chapter::Timing,
-    story: "A worker dies, and HDFS as it comes waits for ten minutes and a half until it \
-            believes it. Too patient costs time; too nervous buries the living.",
-    watch: "Ten minutes in which three workers say that they are there, and wait.",
+    story: "A DataNode crashes. With the default heartbeat timeout of HDFS, the NameNode declares it \
+        dead after 10.5 minutes. A long timeout delays recovery; a short one risks false positives.",
+    watch: "For ten minutes, three DataNodes only send heartbeats.",
     document: r#"
 {
   "protocol": "hadoop",

@@ -4,11 +4,11 @@ use crate::presets::{Chapter, DropReason, Expect, Preset};
 
 pub(super) const FALLS: Preset = Preset {
     name: "master-falls",
-    title: "The master falls",
+    title: "The NameNode is a single point of failure",
     chapter: Chapter::BeyondTheBound,
-    story: "The master stops while words are counted. All workers run, and all blocks are on \
-            their disks, but nobody knows where: one machine was enough to stop everything.",
-    watch: "Workers that finish their tasks and get no others.",
+    story: "The NameNode crashes during the job. All DataNodes are up and all blocks are intact, but \
+        only the NameNode knew their locations: it is a single point of failure.",
+    watch: "DataNodes finish their tasks and get no new ones.",
     document: r#"
 {
   "protocol": "hadoop",
@@ -24,11 +24,12 @@ pub(super) const FALLS: Preset = Preset {
 
 pub(super) const COMES_BACK: Preset = Preset {
     name: "master-comes-back",
-    title: "The master comes back",
+    title: "The NameNode restarts in safe mode",
     chapter: Chapter::Crashes,
-    story: "It has names on its disk, but not where copies are: workers tell it. Until then it \
-            changes nothing. Its job is lost, and the client asks for it again.",
-    watch: "Safe mode, and a job that starts over.",
+    story: "The NameNode's disk holds the namespace, but no block locations. After a restart it stays \
+        in safe mode, changing nothing, until block reports supply them. The running job is lost, \
+        so the client resubmits it.",
+    watch: "Block reports during safe mode, then the job starts again.",
     document: r#"
 {
   "protocol": "hadoop",
@@ -44,11 +45,11 @@ pub(super) const COMES_BACK: Preset = Preset {
 
 pub(super) const LOSES_DISK: Preset = Preset {
     name: "master-loses-its-disk",
-    title: "The master, and its disk",
+    title: "The NameNode loses its metadata",
     chapter: Chapter::BeyondTheBound,
-    story: "The master comes back with an empty disk. Every block is still there, and none of \
-            them has a name.",
-    watch: "Data that lives, and that nobody finds.",
+    story: "The NameNode restarts with an empty disk. The DataNodes still hold every block, but the \
+        metadata that maps files to blocks is lost.",
+    watch: "Intact blocks that belong to no file.",
     document: r#"
 {
   "protocol": "hadoop",
@@ -64,12 +65,12 @@ pub(super) const LOSES_DISK: Preset = Preset {
 
 pub(super) const STANDBY: Preset = Preset {
     name: "standby-takes-over",
-    title: "A standby takes over",
+    title: "Failover to the standby NameNode",
     chapter: Chapter::Crashes,
-    story: "A second master reads what the first one writes to three journals. The first one \
-            stops; after 1.5 s of silence the second asks the journals to hear no older \
-            master, and works.",
-    watch: "Who promises what to whom before there is a new master.",
+    story: "The active NameNode writes its edit log to three JournalNodes, then crashes. After a 1.5 s \
+        timeout, the standby starts a failover: it has the JournalNodes accept a new epoch and \
+        becomes active.",
+    watch: "The newEpoch requests and replies before the standby becomes active.",
     document: r#"
 {
   "protocol": "hadoop",
@@ -87,11 +88,11 @@ pub(super) const STANDBY: Preset = Preset {
 
 pub(super) const TWO: Preset = Preset {
     name: "two-masters",
-    title: "Two masters",
+    title: "Split brain: two active NameNodes",
     chapter: Chapter::BeyondTheBound,
-    story: "The standby goes by silence alone. The network is cut between the two masters: \
-            each side has one that works, and both give out the same block numbers.",
-    watch: "Two masters at once, each sure of itself.",
+    story: "A network partition separates the two NameNodes, and the standby takes over on a timeout \
+        alone. The result is split brain: both are active and allocate the same block IDs.",
+    watch: "Two NameNodes are active at the same time.",
     document: r#"
 {
   "protocol": "hadoop",
@@ -109,11 +110,12 @@ pub(super) const TWO: Preset = Preset {
 
 pub(super) const JOURNALS: Preset = Preset {
     name: "two-masters-and-journals",
-    title: "Two masters, and three journals",
+    title: "Fencing with a quorum of JournalNodes",
     chapter: Chapter::Partitions,
-    story: "The same cut, but each change must be written by two of three journals. They are \
-            all on one side, and on the other nobody can become the master.",
-    watch: "A master that cannot get its promises.",
+    story: "The same network partition, but with fencing: every edit needs two of three JournalNodes, \
+        which accept only the newest epoch. All three are on the active NameNode's side, so the \
+        standby cannot take over.",
+    watch: "The standby's newEpoch requests never reach a quorum.",
     document: r#"
 {
   "protocol": "hadoop",

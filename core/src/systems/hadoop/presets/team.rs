@@ -4,12 +4,12 @@ use crate::presets::{Chapter, Expect, Preset};
 
 pub(super) const OF_FOUR: Preset = Preset {
     name: "team-of-four",
-    title: "A team of four",
+    title: "Word count: map, shuffle, reduce",
     chapter: Chapter::Normal,
-    story: "A client writes a text in eight blocks, each on three of four workers. Then each \
-            worker counts the words of blocks that it has, two of them add up, and the client \
-            reads the sums.",
-    watch: "Blocks that pass from worker to worker, then words counted where they are.",
+    story: "A client writes a file of eight blocks, each replicated on three of four DataNodes. Map \
+        tasks count words where the blocks are stored: data locality. The shuffle moves their \
+        output to two reduce tasks, which sum the counts.",
+    watch: "Blocks pass along the write pipeline, then map tasks run where the blocks are.",
     document: r#"
 {
   "protocol": "hadoop" }"#,
@@ -24,11 +24,11 @@ pub(super) const OF_FOUR: Preset = Preset {
 
 pub(super) const FOUR: Preset = Preset {
     name: "four-machines",
-    title: "Four machines",
+    title: "Amdahl's law: four DataNodes",
     chapter: Chapter::Normal,
-    story: "Sixteen maps of a second on four workers, and one reduce of four seconds: eight \
-            seconds in all.",
-    watch: "How long each half takes.",
+    story: "The baseline for Amdahl's law. Sixteen map tasks of 1 s run in parallel on four DataNodes, \
+        then one serial reduce task takes 4 s: 8 s in total.",
+    watch: "How long the map phase and the reduce phase take.",
     document: r#"
 {
   "protocol": "hadoop",
@@ -47,11 +47,11 @@ pub(super) const FOUR: Preset = Preset {
 
 pub(super) const EIGHT: Preset = Preset {
     name: "eight-machines",
-    title: "Twice the machines, half the time?",
+    title: "Amdahl's law: eight DataNodes",
     chapter: Chapter::Normal,
-    story: "The same job on eight workers. The maps take half the time, the one reduce as long \
-            as before: six seconds, not four. This is Amdahl's law.",
-    watch: "Seven workers with nothing to do while one adds up.",
+    story: "The same job on eight DataNodes. The map phase halves to 2 s, but the serial reduce task \
+        still takes 4 s: 6 s in total, not 4 s. This is Amdahl's law.",
+    watch: "Seven DataNodes are idle while one runs the reduce task.",
     document: r#"
 {
   "protocol": "hadoop",

@@ -4,12 +4,11 @@ use crate::presets::{Chapter, Expect, Preset};
 
 pub(super) const DIES_MAPPING: Preset = Preset {
     name: "worker-dies-mapping",
-    title: "A worker dies while it maps",
+    title: "A DataNode crashes in the map phase",
     chapter: Chapter::Crashes,
-    story: "One of four workers stops while it counts. For two seconds nobody knows; then its \
-            task is run again, from another copy of the block, and blocks that lost a copy get \
-            another one.",
-    watch: "The silence until the master declares the worker dead.",
+    story: "One of four DataNodes crashes in the map phase. After the 2 s heartbeat timeout, its task \
+        is re-executed on another replica of the block, and its blocks are re-replicated.",
+    watch: "The missing heartbeats, until the NameNode declares the DataNode dead.",
     document: r#"
 {
   "protocol": "hadoop",
@@ -25,11 +24,11 @@ pub(super) const DIES_MAPPING: Preset = Preset {
 
 pub(super) const DIES_REDUCING: Preset = Preset {
     name: "worker-dies-reducing",
-    title: "A worker dies while it reduces",
+    title: "A DataNode crashes in the reduce phase",
     chapter: Chapter::Crashes,
-    story: "The worker stops when all maps are done. What it had mapped lay on its own disk, \
-            and a reduce needs it: these maps are run again, though they were done.",
-    watch: "Done maps that begin again, and done reduces that do not.",
+    story: "A DataNode crashes in the reduce phase. Its map outputs were only on its local disk, and a \
+        reduce task still needs them, so its completed map tasks are re-executed.",
+    watch: "Completed map tasks are re-executed; completed reduce tasks are not.",
     document: r#"
 {
   "protocol": "hadoop",
@@ -45,11 +44,11 @@ pub(super) const DIES_REDUCING: Preset = Preset {
 
 pub(super) const BLINKS: Preset = Preset {
     name: "worker-blinks",
-    title: "A worker blinks",
+    title: "A DataNode restarts before the timeout",
     chapter: Chapter::Crashes,
-    story: "A worker is down for 400 ms, too short for anybody to miss it. It says itself that \
-            it started anew, and has no tasks any more.",
-    watch: "A restart that no timeout would have noticed.",
+    story: "A DataNode crashes and restarts 400 ms later, well within the heartbeat timeout. It \
+        registers again, which tells the NameNode that its tasks are lost.",
+    watch: "A restart that no timeout would have detected.",
     document: r#"
 {
   "protocol": "hadoop",
@@ -65,11 +64,11 @@ pub(super) const BLINKS: Preset = Preset {
 
 pub(super) const STRAGGLER: Preset = Preset {
     name: "straggler",
-    title: "The straggler",
+    title: "A straggler delays the job",
     chapter: Chapter::Timing,
-    story: "One worker works at a fifth of its speed. It is not dead, so nobody does its work \
-            for it, and all others wait.",
-    watch: "Three workers with nothing to do.",
+    story: "One DataNode is a straggler: it runs at a fifth of normal speed. It still sends heartbeats, \
+        so its tasks are not reassigned, and the whole job waits for it.",
+    watch: "Three DataNodes are idle while the straggler works.",
     document: r#"
 {
   "protocol": "hadoop",
@@ -85,11 +84,11 @@ pub(super) const STRAGGLER: Preset = Preset {
 
 pub(super) const BACKED_UP: Preset = Preset {
     name: "straggler-backed-up",
-    title: "The straggler, with backups",
+    title: "Speculative execution",
     chapter: Chapter::Timing,
-    story: "The same slow worker. Once no task waits, those that still run are run a second \
-            time elsewhere, and the first result counts.",
-    watch: "Tasks that run twice, and attempts that are stopped.",
+    story: "Once no task is waiting, speculative execution reruns the straggler's tasks on idle \
+        DataNodes. The first result wins.",
+    watch: "Tasks that run twice, and the slower attempts being killed.",
     document: r#"
 {
   "protocol": "hadoop",
@@ -106,11 +105,12 @@ pub(super) const BACKED_UP: Preset = Preset {
 
 pub(super) const OLD_AND_NEW: Preset = Preset {
     name: "old-and-new-workers",
-    title: "Old and new machines",
+    title: "LATE scheduling in a heterogeneous cluster",
     chapter: Chapter::Timing,
-    story: "Two workers are new, one is half and one a quarter as fast. The tasks with the \
-            most time left are run a second time, on fast workers only.",
-    watch: "Which tasks get a second attempt, and where.",
+    story: "In this heterogeneous cluster, two DataNodes run at full speed, one at half and one at a \
+        quarter. The LATE scheduler speculatively reruns the tasks with the longest estimated time \
+        left, on fast DataNodes only.",
+    watch: "Which tasks get a speculative attempt, and where.",
     document: r#"
 {
   "protocol": "hadoop",

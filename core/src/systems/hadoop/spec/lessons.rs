@@ -18,54 +18,60 @@ pub(in crate::systems::hadoop) const LADDER: &[Lesson] = &[
         button: "Start over",
         script: |_| Vec::new(),
         watch: |_| {
-            t!("Watch one text: it is stored block by block, its words are counted where the blocks are, and the sums come back.").into()
+            t!("Follow one file: HDFS stores it block by block, map tasks count the words of each block, \
+                and reduce tasks sum the counts.").into()
         },
         shown: answered,
         taught: |_| {
-            t!("Counted: the work went to the data, and only sums crossed the network.").into()
+            t!("The job is done. Data locality brings the work to the data: map tasks run near their \
+                blocks, and the shuffle moves only counts.").into()
         },
     },
     Lesson {
-        asks: "What if a worker dies while it counts?",
-        button: "Crash a worker",
+        asks: "What if a DataNode crashes during the job?",
+        button: "Crash a DataNode",
         script: |bare| {
             let worker = bare.cast.nodes_of(WORKERS).start;
             vec![json!({ "at_ms": WRONG_MS, "do": "crash", "node": worker })]
         },
         watch: |_| {
-            t!("A worker stops at 3.5 s. Watch how long nobody notices, and what is done again.")
+            t!("A DataNode crashes. Watch how long failure detection takes, and which tasks are re-executed.")
                 .into()
         },
         shown: answered,
         taught: |_| {
-            t!("The same counts: what the dead worker had mapped was mapped again, from other copies.").into()
+            t!("The output is the same: any tasks lost in the crash were re-executed, using other replicas.").into()
         },
     },
     Lesson {
-        asks: "What if one worker is slow?",
-        button: "Slow one down",
+        asks: "What if one DataNode is slow?",
+        button: "Slow down a DataNode",
         script: |bare| {
             let worker = bare.cast.nodes_of(WORKERS).start;
             vec![json!({ "at_ms": 0, "do": "weaken", "node": worker, "per_mille": 200 })]
         },
         watch: |_| {
-            t!("One worker works at a fifth of its speed. Watch how long all others wait for it.")
+            t!("One DataNode is a straggler: alive, but slow. Watch how long the job waits for it.")
                 .into()
         },
         shown: answered,
-        taught: |_| t!("All waited for one. With second attempts they would not have to.").into(),
+        taught: |_| {
+            t!("A job waits for its slowest task. Speculative execution shortens the wait by rerunning that \
+            task elsewhere.").into()
+        },
     },
     Lesson {
-        asks: "What if the master stops?",
-        button: "Crash the master",
+        asks: "What if the NameNode crashes?",
+        button: "Crash the NameNode",
         script: |_| vec![json!({ "at_ms": WRONG_MS, "do": "crash", "node": 0 })],
         watch: |_| {
-            t!("The master stops at 3.5 s. Watch how many workers are up, and what that is worth.")
+            t!("The NameNode crashes. Watch whether the DataNodes can finish the job without it.")
                 .into()
         },
         shown: |world| !world.condition(NodeId(0)).up && world.now() > Time(12_000_000),
         taught: |_| {
-            t!("All blocks are there, and nobody finds them: one machine was enough to stop it.")
+            t!("The blocks are intact, but only a NameNode can locate them. Without a standby, it is a \
+                single point of failure.")
                 .into()
         },
     },

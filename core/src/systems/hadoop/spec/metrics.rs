@@ -29,22 +29,22 @@ macro_rules! course {
 course!(
     WRITTEN,
     "written_ms",
-    "Written after",
-    "From the moment a client asks to the moment its text is written, on average.",
+    "Input write time",
+    "Mean time from a client's request until its input file is written.",
     "written after, µs"
 );
 course!(
     FINISHED,
     "finished_ms",
-    "Counted after",
-    "From the moment a client asks to the moment it hears that its words are counted, on average.",
+    "Job completion time",
+    "Mean time from a client's request until it learns that its job has finished.",
     "counted after, µs"
 );
 course!(
     SHOWN,
     "shown_ms",
-    "Shown after",
-    "From the moment a client asks to the moment it draws its chart, on average.",
+    "End-to-end time",
+    "Mean time from a client's request until it has read the job's output.",
     "shown after, µs"
 );
 
@@ -64,50 +64,50 @@ macro_rules! counted {
 counted!(
     TASKS,
     "tasks",
-    "Tasks done",
-    "Maps and reduces whose output counted, those that were done again with them.",
+    "Completed tasks",
+    "Map and reduce tasks whose output was accepted, including re-executions.",
     "tasks that count"
 );
 counted!(
     AGAIN,
     "attempts_again",
-    "Further attempts",
-    "Attempts at tasks beyond the first of each.",
+    "Extra task attempts",
+    "Task attempts beyond the first of each task.",
     "tasks run again"
 );
 counted!(
     BACKUPS,
     "backups",
-    "Backups",
-    "Tasks that were run a second time because they lagged.",
+    "Speculative attempts",
+    "Second attempts launched for slow tasks by speculative execution.",
     "backups"
 );
 counted!(
     REMOTE,
     "remote_maps",
-    "Maps away from their block",
-    "Maps that had to fetch their block from another worker.",
+    "Non-local map tasks",
+    "Map tasks without data locality: they read their block from another DataNode.",
     "maps away from their block"
 );
 counted!(
     DEAD,
     "taken_for_dead",
     "Declared dead",
-    "How often a master declared a worker dead.",
+    "How often a NameNode declared a DataNode dead.",
     "taken for dead"
 );
 counted!(
     SHORT,
     "short_blocks",
-    "Blocks short of copies",
-    "Blocks that have fewer copies than they should, as far as masters know.",
+    "Under-replicated blocks",
+    "Blocks with fewer replicas than the replication factor, as far as the NameNodes know.",
     "blocks short of copies"
 );
 
 const COPIES: Metric = Metric {
     name: "copies",
-    title: "Copies on disk",
-    says: "Copies of blocks on the disks of workers, those that are down with them.",
+    title: "Replicas on disk",
+    says: "Block replicas on the disks of all DataNodes, including crashed ones.",
     unit: Unit::Count,
     measure: |world| {
         let workers = world.scenario().cast.nodes_of(WORKERS);

@@ -17,20 +17,20 @@ fn believed(outlook: &Outlook) -> Given {
     if settings::read(&outlook.settings, &outlook.cast).standby == settings::Standby::Pair {
         return Given::Never(
             t!(
-                "The standby goes by silence alone: where only the line between two masters is cut, both \
-                 work."
+                "The standby takes over on a timeout alone, without fencing: a link failure between the \
+                    NameNodes makes both active."
             )
             .into(),
         );
     }
     let lost = |node: &NodeId| outlook.cast.role_index(*node) != WORKERS;
     if outlook.forgot.iter().any(lost) {
-        return Given::NotNow(t!("A master goes on without what it had written last.").into());
+        return Given::NotNow(t!("A NameNode has restarted without its latest edits.").into());
     }
     match outlook.liars {
         0 => Given::Promised,
         _ => Given::NotNow(
-            t!("Machines of a team believe each other, and a traitor says what is not so.").into(),
+            t!("Hadoop nodes trust each other: Byzantine faults are not tolerated.").into(),
         ),
     }
 }

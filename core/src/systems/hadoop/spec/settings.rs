@@ -115,56 +115,59 @@ pub(super) const KNOBS: &[Knob] = &[
     Knob::setting(
         "blocks",
         "Blocks",
-        "How many blocks a text has; each is a map of its job.",
+        "The number of blocks in the input file. Each block gets one map task.",
         count(1, 100_000),
         Usual::Number(8),
     ),
     Knob::setting(
         "reduces",
-        "Reduces",
-        "How many reduces add up the words.",
+        "Reduce tasks",
+        "The number of reduce tasks. Each sums the counts for one partition of the words.",
         count(1, 1000),
         Usual::Number(2),
     ),
     Knob::setting(
         "words",
-        "Words of a block",
-        "How many words a block has.",
+        "Words per block",
+        "The number of words in each input block.",
         count(1, 10_000),
         Usual::Number(100),
     ),
     Knob::optional(
         "replication",
         count(1, 8),
-        "How many copies of each block there should be. Default: 3, or as many as there are workers.",
+        "The target number of replicas of each block. Default: 3, or the number of DataNodes if that \
+            is smaller.",
     )
-    .titled("Copies of each block"),
+    .titled("Replication factor"),
     Knob::setting(
         "placement",
-        "Placement",
-        "Rack-aware: the second copy in another rack, the third in the same one as the second. In \
-         turn: one worker after the other.",
+        "Replica placement",
+        "Rack-aware: the second replica goes to another rack, the third to the same rack as the \
+            second. Random: any DataNodes. Round robin: consecutive DataNodes.",
         Takes::Choice(&[text!("rack-aware"), text!("random"), text!("in-turn")]),
         Usual::Name("rack-aware"),
     ),
     Knob::setting(
         "racks",
         "Racks",
-        "How many racks the workers stand in.",
+        "The number of racks over which the DataNodes are spread.",
         count(1, 1000),
         Usual::Number(2),
     ),
     Knob::setting(
         "slots",
-        "Slots",
-        "How many maps a worker runs at once, and as many reduces; each has a core.",
+        "Task slots",
+        "Each DataNode runs up to this many map tasks and this many reduce tasks at once, each on \
+            its own core.",
         count(1, 16),
         Usual::Number(1),
     ),
     Knob::setting(
         "speeds_per_mille",
-        "Speeds, in thousandths",
-        "The speed of each worker in turn, in thousandths of the usual; the list repeats.",
+        "DataNode speeds (‰)",
+        "The speed of each DataNode, where 1000 is normal speed. The list repeats if there are more \
+            DataNodes.",
         Takes::Numbers {
             min: 1,
             max: 100_000,
@@ -173,94 +176,98 @@ pub(super) const KNOBS: &[Knob] = &[
     ),
     Knob::setting(
         "map_ms",
-        "Work of a map",
-        "How long a map keeps a core of usual speed busy.",
+        "Map task time",
+        "The CPU time of one map task at normal speed.",
         Takes::Span,
         Usual::Ms(1000),
     ),
     Knob::setting(
         "reduce_ms",
-        "Work of a reduce",
-        "How long a reduce keeps a core of usual speed busy.",
+        "Reduce task time",
+        "The CPU time of one reduce task at normal speed.",
         Takes::Span,
         Usual::Ms(1000),
     ),
     Knob::setting(
         "store_ms",
-        "Time to store",
-        "How long a block keeps a disk busy.",
+        "Block write time",
+        "The time to write one block to disk.",
         Takes::Span,
         Usual::Ms(10),
     ),
     Knob::setting(
         "ack_ms",
-        "Answer timeout",
-        "How long a node waits for an answer; for a block as long for each worker that is to store it.",
+        "Ack timeout",
+        "How long a node waits for a response. For a block write, it waits this long per DataNode in \
+            the pipeline.",
         Takes::Period,
         Usual::Ms(500),
     ),
     Knob::setting(
         "fetch_ms",
         "Read timeout",
-        "How long a reader waits for a block or a partition before it asks again, or another.",
+        "How long a reader waits for a block or a map output before it retries or tries another replica.",
         Takes::Period,
         Usual::Ms(500),
     ),
     Knob::setting(
         "heartbeat_ms",
-        "Heartbeat",
-        "How often a worker says that it is there. HDFS: 3000.",
+        "Heartbeat interval",
+        "The time between a DataNode's heartbeats. HDFS default: 3000 ms.",
         Takes::Period,
         Usual::Ms(500),
     ),
     Knob::setting(
         "dead_after_ms",
-        "Dead after",
-        "A worker is declared dead after so much silence. HDFS: 630000.",
+        "Heartbeat timeout",
+        "A DataNode is declared dead after this long without a heartbeat. HDFS default: 630000 ms.",
         Takes::Period,
         Usual::Ms(2000),
     ),
     Knob::setting(
         "streams",
-        "Copies at once",
-        "How many copies a worker makes at once for others that lack them.",
+        "Replication streams",
+        "How many blocks a DataNode sends at once during re-replication.",
         count(1, 100),
         Usual::Number(2),
     ),
     Knob::setting(
         "safe_extension_ms",
-        "Safe mode",
-        "How long a master that has started changes nothing after it knows where the blocks are. HDFS: 30000.",
+        "Safe mode extension",
+        "How long a starting NameNode stays in safe mode after it has learned the block locations. \
+            HDFS default: 30000 ms.",
         Takes::Span,
         Usual::Ms(1000),
     ),
     Knob::setting(
         "job_timeout_ms",
         "Job timeout",
-        "How long a client waits for its counts before it asks again.",
+        "How long a client waits for its job to finish before it resubmits it.",
         Takes::Period,
         Usual::Ms(6000),
     ),
     Knob::setting(
         "backups",
-        "Second attempts",
-        "Near the end: the task that runs longest is run a second time. Gap: one that lags behind the \
-         mean. Late: the one with the most time left.",
+        "Speculative execution",
+        "Which running task gets a second attempt once no task is waiting. Backup tasks: the one \
+            that started first. Progress gap: one that is over 20 percentage points behind the mean. \
+            LATE: the one with the longest estimated time left.",
         Takes::Choice(&[text!("none"), text!("near-end"), text!("gap"), text!("late")]),
         Usual::Name("none"),
     ),
     Knob::optional(
         "standby",
         Takes::Choice(&[text!("none"), text!("pair"), text!("quorum")]),
-        "Who takes over from the master. Pair: a second one that is told of each change. Quorum: a \
-         second one, and three journals that hear only one of them. Default: a quorum where there \
-         is a standby, or a pair for want of workers.",
+        "High availability (HA) for the NameNode. Standby pair: the standby receives every edit, \
+            without fencing. Quorum journal: the first three DataNodes also act as JournalNodes and \
+            accept edits from one NameNode only. Default with a standby: quorum journal, or standby \
+            pair with fewer than three DataNodes.",
     )
-    .titled("Who takes over"),
+    .titled("HA mode"),
     Knob::setting(
         "failover_ms",
-        "Failover after",
-        "After so much silence of the master its standby takes over.",
+        "Failover timeout",
+        "The standby takes over after this long without a message from the active NameNode.",
         Takes::Period,
         Usual::Ms(1500),
     ),
@@ -340,7 +347,7 @@ pub(super) fn check(args: &Args, cast: &Cast) -> Result<(), Misfit> {
     let misfit = |name, why: String| Err(Misfit::new(name, why));
     if settings.replication > workers {
         let why = t!(
-            "must be at most {workers}, for there are so many workers",
+            "must be at most {workers}, the number of DataNodes",
             workers
         );
         return misfit("replication", why);
@@ -351,8 +358,8 @@ pub(super) fn check(args: &Args, cast: &Cast) -> Result<(), Misfit> {
         return misfit(
             "reduces",
             t!(
-                "must be at most {most}: each of {blocks} blocks has a partition for each reduce, and no \
-                 more than {all} can be held",
+                "must be at most {most}: each of the {blocks} map outputs has one partition per reduce task, \
+                    and the limit is {all} partitions",
                 most,
                 blocks = settings.blocks,
                 all = MOST_PARTITIONS
@@ -365,7 +372,7 @@ pub(super) fn check(args: &Args, cast: &Cast) -> Result<(), Misfit> {
         }
     }
     if settings.dead_after <= settings.heartbeat {
-        let why = "must be longer than heartbeat_ms, or workers that live are declared dead";
+        let why = "must be longer than heartbeat_ms, or live DataNodes are declared dead";
         return misfit("dead_after_ms", t(why).into());
     }
     match (settings.standby, cast.count(STANDBYS)) {
@@ -375,11 +382,13 @@ pub(super) fn check(args: &Args, cast: &Cast) -> Result<(), Misfit> {
         ),
         (Standby::Pair | Standby::Quorum, 0) => misfit(
             "standby",
-            t!("needs somebody to take over: set cast.standbys to 1").into(),
+            t!("needs a standby NameNode: set cast.standbys to 1").into(),
         ),
-        (Standby::Quorum, _) if workers < JOURNALS => {
-            misfit("standby", t!("needs three workers as journals").into())
-        }
+        (Standby::Quorum, _) if workers < JOURNALS => misfit(
+            "standby",
+            t!("needs three DataNodes to act as JournalNodes: set cast.workers to 3 or more")
+                .into(),
+        ),
         _ => Ok(()),
     }
 }

@@ -13,7 +13,8 @@ use crate::{t, text};
 
 pub(super) const BOUNDED: Promise = Promise {
     name: text!("bounded-stale"),
-    says: "No edge gives a copy that was replaced longer ago than copies count, or than old ones may be given while the origin is silent.",
+    says: "No edge cache serves a value that has been stale for longer than the TTL or lease, plus the \
+        stale-if-error period.",
     source: "RFC 9111, HTTP caching, section 4.2; RFC 5861, section 4",
     gravity: 6,
     given,
@@ -32,8 +33,7 @@ fn given(outlook: &Outlook) -> Given {
         Some(_) => believed(outlook),
         None => Given::Never(
             t!(
-                "Copies count until their edge is told of a change, and one that is not told gives them \
-                 for ever."
+                "Entries have no TTL: an edge cache that misses an invalidation serves the stale entry forever."
             )
             .into(),
         ),
@@ -85,7 +85,7 @@ impl Judge for Bounded {
             sequence: key.into(),
             values: Vec::new(),
             says: say(
-                "{who} gave a copy of key {key} that had been replaced {ago} before",
+                "{who} served a value of key {key} that had been stale for {ago}",
                 &fields,
             )
             .text,

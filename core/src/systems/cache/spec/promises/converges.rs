@@ -13,7 +13,8 @@ use crate::{t, text};
 
 pub(super) const CONVERGES: Promise = Promise {
     name: text!("converges"),
-    says: "Once faults are over and a key changes no more, every edge comes to give its newest version.",
+    says: "Once faults have ended and a key is no longer written, every edge cache eventually serves \
+        its latest version.",
     source: "Vogels, Eventually consistent, CACM 2009",
     gravity: 7,
     given,
@@ -26,7 +27,7 @@ fn given(outlook: &Outlook) -> Given {
     match settings.counts() {
         Some(_) => believed(outlook),
         None => Given::Never(
-            t!("The origin tells of a change once: where that is lost, an old copy is given for ever.").into(),
+            t!("The origin sends each invalidation only once: if it is lost, the stale entry is served forever.").into(),
         ),
     }
 }
@@ -88,7 +89,7 @@ impl Judge for Converges {
             nodes: vec![hearing.node],
             sequence: key.into(),
             values: Vec::new(),
-            says: say("{who} still gives an old copy of key {key}", &fields).text,
+            says: say("{who} still serves a stale value of key {key}", &fields).text,
         });
     }
 }

@@ -9,12 +9,14 @@ use crate::{t, text};
 
 pub(super) const ONE_FETCH: Promise = Promise {
     name: text!("one-fetch"),
-    says: "An edge asks the origin for one key once at a time, however many want it.",
+    says: "An edge cache has at most one origin fetch in progress per key, however many GETs are waiting.",
     source: "Nishtala et al., Scaling Memcache at Facebook, NSDI 2013, section 3.2.1",
     gravity: 3,
     given: |outlook| match settings::read(&outlook.settings, &outlook.cast).coalesce {
         true => Given::Promised,
-        false => Given::Never(t!("Each get fetches for itself.").into()),
+        false => Given::Never(
+            t!("Request coalescing is off: every cache miss causes its own origin fetch.").into(),
+        ),
     },
     hears: &[Hears::Reached],
     judge: |_| Box::new(OneFetch::default()),
@@ -50,7 +52,7 @@ impl Judge for OneFetch {
                     sequence: label.sequence,
                     values: Vec::new(),
                     says: say(
-                        "{who} asked for key {key}, though it was waiting for it already",
+                        "{who} fetched key {key} while another fetch for it was in progress",
                         &fields,
                     )
                     .text,

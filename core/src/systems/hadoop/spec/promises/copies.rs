@@ -17,8 +17,8 @@ use std::collections::BTreeSet;
 
 pub(super) const DURABLE: Promise = Promise {
     name: text!("durable"),
-    says: "A block that a client knows to be stored is on some disk, while fewer disks are lost at \
-           once than it has copies.",
+    says: "An acknowledged block stays on at least one disk, as long as fewer disks fail at once than \
+        it has replicas.",
     source: "Ghemawat, Gobioff & Leung, The Google file system, SOSP 2003, section 5.1.2",
     gravity: 9,
     given,
@@ -28,8 +28,8 @@ pub(super) const DURABLE: Promise = Promise {
 
 pub(super) const READABLE: Promise = Promise {
     name: text!("readable"),
-    says: "A block that a client knows to be stored is on the disk of some worker that is up, while \
-           fewer are down at once than it has copies.",
+    says: "An acknowledged block has a replica on a live DataNode, as long as fewer DataNodes are down \
+        at once than it has replicas.",
     source: "Ghemawat, Gobioff & Leung, The Google file system, SOSP 2003, section 5.1",
     gravity: 7,
     given,
@@ -44,7 +44,8 @@ fn given(outlook: &Outlook) -> Given {
     match gone < copies {
         true => believed(outlook),
         false => Given::NotNow(t!(
-            "{gone} machines are down or lost what they had, and a block has {copies} copies.",
+            "{gone:# node is down or has lost data|# nodes are down or have lost data}, and the \
+                replication factor is {copies}.",
             gone,
             copies
         )),
@@ -105,8 +106,8 @@ impl Copies {
         let holders = self.blocks.get(block as usize);
         let fields = Fields::new(&self.cast).number("slot", block);
         let says = match self.up {
-            true => "no worker that is up has block {slot}",
-            false => "block {slot} is on no disk any more",
+            true => "no live DataNode has a replica of block {slot}",
+            false => "all replicas of block {slot} are lost",
         };
         Witness {
             at: now,

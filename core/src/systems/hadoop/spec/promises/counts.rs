@@ -11,7 +11,7 @@ use crate::text;
 
 pub(super) const COUNTS: Promise = Promise {
     name: text!("counts"),
-    says: "The words that a client sees are those of its text, whatever crashed.",
+    says: "The word counts that a client reads match its input file, despite any crashes.",
     source: "Dean & Ghemawat, MapReduce, OSDI 2004, section 3.3",
     gravity: 10,
     given: believed,
@@ -27,7 +27,7 @@ pub(super) const COUNTS: Promise = Promise {
 
 pub(super) const COUNTED_ONCE: Promise = Promise {
     name: text!("counted-once"),
-    says: "The output of each task counts once, however often it was run.",
+    says: "The output of each task is committed only once, however many attempts ran.",
     source: "Dean & Ghemawat, MapReduce, OSDI 2004, section 3.3",
     gravity: 8,
     given: believed,
@@ -59,7 +59,11 @@ impl Judge for Counts {
                 nodes: vec![hearing.node],
                 sequence: 0,
                 values: vec![op.to_string()],
-                says: say("{who} sees other counts than its text has", &fields).text,
+                says: say(
+                    "{who} reads word counts that do not match its input file",
+                    &fields,
+                )
+                .text,
             });
         }
     }
@@ -96,7 +100,11 @@ impl Judge for Once {
                 nodes: vec![hearing.node],
                 sequence: label.sequence,
                 values: Vec::new(),
-                says: say("{who} counts the output of reduce {round} twice", &fields).text,
+                says: say(
+                    "{who} commits the output of reduce task {round} twice",
+                    &fields,
+                )
+                .text,
             });
         }
     }

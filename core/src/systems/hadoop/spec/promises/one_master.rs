@@ -10,7 +10,7 @@ use crate::text;
 
 pub(super) const ONE_MASTER: Promise = Promise {
     name: text!("one-master"),
-    says: "One master works at a time: no two of them give out the same block.",
+    says: "Only one NameNode is active at a time: no two allocate the same block ID.",
     source: "Apache Hadoop, HDFS high availability using the quorum journal manager",
     gravity: 9,
     given: believed,
@@ -53,7 +53,7 @@ impl Judge for OneMaster {
                 nodes: vec![first.0, own.0],
                 sequence: label.sequence,
                 values: Vec::new(),
-                says: say("{who} and {node} both gave out block {slot}", &fields).text,
+                says: say("{who} and {node} both allocated block {slot}", &fields).text,
             });
         }
     }

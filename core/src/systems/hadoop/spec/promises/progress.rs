@@ -16,8 +16,8 @@ use crate::{t, text};
 
 pub(super) const PROGRESS: Promise = Promise {
     name: text!("progress"),
-    says: "Once faults are over, a master is up and each block has a copy on a worker that is, the job \
-           ends.",
+    says: "Once faults have ended, the job finishes, provided a NameNode is up and every block has a \
+        replica on a live DataNode.",
     source: "Dean & Ghemawat, MapReduce, OSDI 2004, section 3.3",
     gravity: 4,
     given,
@@ -27,7 +27,7 @@ pub(super) const PROGRESS: Promise = Promise {
 
 fn given(outlook: &Outlook) -> Given {
     match outlook.left {
-        0 => Given::NotNow(t!("No machine is up.").into()),
+        0 => Given::NotNow(t!("No node is up.").into()),
         _ => believed(outlook),
     }
 }
@@ -133,7 +133,7 @@ impl Judge for Progress {
                     sequence: 0,
                     values: vec![open.op.to_string()],
                     says: say(
-                        "{who} has no counts for {op}, though nothing is in the way",
+                        "{who} still has no output for {op}, although all faults have ended",
                         &fields,
                     )
                     .text,
