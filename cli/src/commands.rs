@@ -21,11 +21,11 @@ use std::process::ExitCode;
 pub(crate) type Outcome = Result<ExitCode, String>;
 
 const STATUS: &str = "Exit status:
-  0  the run ended, and every promise held
-  1  a promise broke (`run`, `soak` and `fuzz` only), or a run that was handed in misses its goal (`check`)
-  2  the input was refused; the reason is one line on standard error";
+  0  the run ended, and no property was violated
+  1  a property was violated (`run`, `soak` and `fuzz` only), or a submitted run misses its goal (`check`)
+  2  the input was rejected; the reason is one line on standard error";
 
-/// Runs distributed systems in simulation, and says what held.
+/// Simulates distributed systems and checks their properties.
 #[derive(Parser)]
 #[command(name = "quorumscope", version, after_help = STATUS)]
 #[command(arg_required_else_help = true, subcommand_required = true)]
@@ -36,27 +36,27 @@ pub(crate) struct Cli {
 
 #[derive(Subcommand)]
 pub(crate) enum Command {
-    /// Run a scenario and print one JSON object about it
+    /// Run a scenario and print its report as JSON
     Run(run::Args),
-    /// List the scenarios that have a name
+    /// List the presets: the named scenarios
     Presets(presets::Args),
     /// List the chapters of the course
     Chapters(chapters::Args),
-    /// Run again what learners of the course hand in, and say what of it is reproduced
+    /// Verify students' result codes by replaying their runs
     Check(check::Args),
-    /// Say what a system is made of: roles, settings, rules, promises
+    /// Describe a system: roles, message kinds, settings, rules and properties
     Describe(describe::Args),
-    /// Say what a decision costs each system that decides, by how many take part
+    /// Compare the consensus systems: messages and message delays per decision, by cluster size
     Compare(compare::Args),
-    /// Print a run, or a stretch of it, as a file
+    /// Export a run, or a time range of it, to standard output
     Export(export::Args),
-    /// Print the link that holds a scenario and the first digits of its trace
+    /// Print a link that contains a scenario and the first digits of its trace hash
     Link(link::Args),
     /// Run random scenarios and print the first that fails
     Soak(soak::Args),
-    /// Read hostile links and print the first for which a promise of the readers breaks
+    /// Fuzz the link and scenario parsers, and print the first input that fails
     Fuzz(fuzz::Args),
-    /// Print a script with which a shell completes this program's words
+    /// Print a shell completion script
     Completions(manual::Completions),
     /// Print the manual page of this program, or of one of its commands
     Man(manual::Man),

@@ -144,10 +144,13 @@ fn refusal(problem: &Problem, tally: &mut Tally) -> Result<(), String> {
     let said = problem.to_string();
     tally.longest_refusal = tally.longest_refusal.max(said.len());
     if problem.message.trim().is_empty() {
-        return Err("a refusal says nothing".into());
+        return Err("the error message is empty".into());
     }
     if said.len() > LONGEST_REFUSAL {
-        return Err(format!("a refusal of {} bytes: {said:.200}", said.len()));
+        return Err(format!(
+            "an error message of {} bytes: {said:.200}",
+            said.len()
+        ));
     }
     Ok(())
 }
@@ -156,20 +159,23 @@ fn refusal(problem: &Problem, tally: &mut Tally) -> Result<(), String> {
 fn accepted(scenario: &Scenario, extras: &LinkExtras) -> Result<(), String> {
     let document = scenario.canonical().to_string();
     if document.len() > LONGEST_DOCUMENT {
-        return Err(format!("it was read as {} bytes", document.len()));
+        return Err(format!(
+            "the input expands to a scenario of {} bytes",
+            document.len()
+        ));
     }
     let code = link::encode(scenario, extras);
     if code.len() > link::MAX_CODE {
         // Such a link could be read once and never handed on.
         return Err(format!(
-            "it was read, but fills a link of {} letters",
+            "the input was accepted, but its link has {} characters",
             code.len()
         ));
     }
     match link::decode(&code) {
         Ok((again, others)) if again == *scenario && others == *extras => Ok(()),
-        Ok(_) => Err("it is read as another scenario from its own link".into()),
-        Err(problem) => Err(format!("its own link is refused: {problem}")),
+        Ok(_) => Err("the scenario's own link decodes to a different scenario".into()),
+        Err(problem) => Err(format!("the scenario's own link is rejected: {problem}")),
     }
 }
 

@@ -2,7 +2,7 @@
 //!
 //! With one version of the program a plan and a number name one scenario, so that a failure found over
 //! night is found again in the morning. A failing scenario is cut down to the
-//! orders that it needs before anyone has to read it.
+//! actions that it needs before anyone has to read it.
 
 mod any_system;
 mod faults;
@@ -24,13 +24,13 @@ pub use shrink::shrink;
 /// What kind of scenario is drawn, and what must hold in it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, clap::ValueEnum)]
 pub enum Plan {
-    /// Anything goes, with at most f nodes that lie or forget: no promise breaks.
+    /// Any faults, with at most f nodes that are Byzantine or lose state: no property may be violated.
     Safety,
-    /// The same, but faults end, and at most f nodes stay faulty: every request is answered.
+    /// The same, but faults end and at most f nodes stay faulty: every request must get a response.
     Liveness,
-    /// Anything goes, in any system: no promise breaks that theory gives.
+    /// Any faults, in any system: no guaranteed property may be violated.
     Given,
-    /// So many two-faced traitors that two quorums may share nobody else: agreement should break.
+    /// Enough equivocating nodes to fill the intersection of two quorums: agreement should be violated.
     Beyond,
 }
 
@@ -103,10 +103,10 @@ fn unanswered(world: &dyn World) -> Option<String> {
         let asked = &asked[..world.asked(NodeId(id))];
         let open = asked.iter().find(|request| request.answered.is_none());
         if let Some(request) = open {
-            return Some(format!("no answer: {} at {}", request.op, world.now()));
+            return Some(format!("no response: {} at {}", request.op, world.now()));
         }
         let fewer = (asked.len() as i64) < scenario.workload.number("requests").unwrap_or(0);
-        fewer.then(|| format!("client {id} made {} requests only", asked.len()))
+        fewer.then(|| format!("client {id} sent only {} requests", asked.len()))
     })
 }
 

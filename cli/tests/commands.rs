@@ -39,7 +39,7 @@ fn a_document_and_its_links_give_the_same_report() {
 }
 
 #[test]
-fn a_broken_promise_ends_with_1() {
+fn a_violated_property_ends_with_1() {
     let output = quorumscope(&["run", "?preset=two-of-four"], "");
     assert_eq!(output.status.code(), Some(1));
     let report: serde_json::Value = serde_json::from_slice(&output.stdout).unwrap();
@@ -296,11 +296,36 @@ fn a_system_is_described_as_it_runs() {
     for promise in promises {
         assert!(plain.contains(promise["says"].as_str().unwrap()), "{plain}");
     }
-    let follows = "window (1 to 1000000; 20 if left out, which follows from checkpoint_interval)";
+    let follows = "(1 to 1000000; default 20, derived from checkpoint_interval)";
     assert!(plain.contains(follows), "{plain}");
     let unknown = quorumscope(&["describe", "pbfd"], "");
     assert_eq!(unknown.status.code(), Some(2));
-    assert!(text(&unknown.stderr).contains("known are pbft"));
+    assert!(text(&unknown.stderr).contains("choose from pbft"));
+}
+
+#[test]
+fn display_names_are_described_beside_identifiers() {
+    let plain = |system| text(&quorumscope(&["describe", system], "").stdout);
+    for (system, line) in [
+        ("pbft", "\nproperties\n"),
+        ("pbft", "\n  progress \"Liveness\": "),
+        ("pbft", "\n  checkpoint_interval \""),
+        ("raft", "\n  append \"AppendEntries\": "),
+        ("service", "\n  balancer \"Load balancer\" ("),
+        ("service", "\n    poisson \"Poisson process\"\n"),
+    ] {
+        assert!(plain(system).contains(line), "{system}: {line}");
+    }
+    let all = text(&quorumscope(&["describe", "--json"], "").stdout);
+    assert!(!all.contains("\\u0004"), "a message context is shown");
+    for line in all.lines() {
+        let system: serde_json::Value = serde_json::from_str(line).unwrap();
+        for part in ["roles", "kinds", "promises", "behaviours"] {
+            for entry in system[part].as_array().unwrap() {
+                assert!(entry["title"].is_string(), "{entry}");
+            }
+        }
+    }
 }
 
 #[test]
@@ -412,7 +437,7 @@ fn an_export_that_cannot_be_is_refused_in_one_line() {
         ),
         (
             &["export", "svg", "?n=4", "--to", "noon"],
-            "invalid value 'noon' for '--to <MS>': takes a number of milliseconds",
+            "invalid value 'noon' for '--to <MS>': must be a number of milliseconds",
         ),
         (
             &["export", "svg", "?n=4", "--from", "-1"],
@@ -470,7 +495,7 @@ fn what_learners_hand_in_is_run_again() {
     let said = text(&plain.stdout);
     assert_eq!(said.matches(" reproduced").count(), 2, "{said}");
     assert!(
-        said.contains("the same run for one-service.5: Ada, =Bob"),
+        said.contains("identical runs for one-service.5: Ada, =Bob"),
         "{said}"
     );
     assert_eq!(plain.status.code(), Some(0));

@@ -7,7 +7,7 @@ use std::process::ExitCode;
 
 #[derive(clap::Args)]
 pub(crate) struct Args {
-    /// Print all about each, as a line of JSON
+    /// Print each chapter's details as one line of JSON
     #[arg(long)]
     json: bool,
 }

@@ -14,10 +14,10 @@ const MOST: u64 = 16 << 20;
 
 #[derive(clap::Args)]
 pub(crate) struct Args {
-    /// Files with result codes, one a line, or - for standard input
+    /// Files with result codes, one per line, or - for standard input
     #[arg(required = true, value_name = "FILE")]
     files: Vec<String>,
-    /// Print a table for spreadsheets
+    /// Print CSV
     #[arg(long)]
     csv: bool,
 }
@@ -61,7 +61,7 @@ impl Args {
                 }
             }
             for (step, people) in alike(&rows).iter().filter(|_| !self.csv) {
-                writeln!(out, "the same run for {step}: {}", people.join(", "))?;
+                writeln!(out, "identical runs for {step}: {}", people.join(", "))?;
             }
             Ok(())
         })?;

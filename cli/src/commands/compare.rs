@@ -6,10 +6,10 @@ use std::process::ExitCode;
 
 #[derive(clap::Args)]
 pub(crate) struct Args {
-    /// How many take part, one size after another
+    /// Cluster sizes, separated by commas
     #[arg(long, value_delimiter = ',', default_values_t = [4, 7, 10, 13, 31])]
     nodes: Vec<u16>,
-    /// Print a table for spreadsheets
+    /// Print CSV
     #[arg(long)]
     csv: bool,
 }

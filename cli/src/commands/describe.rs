@@ -2,6 +2,8 @@
 
 use super::{Outcome, print};
 use quorumscope_core::knob::{self, Knob, Takes, filled};
+use quorumscope_core::language::t;
+use quorumscope_core::say::capital;
 use quorumscope_core::scenario::write_value;
 use quorumscope_core::spec::Spec;
 use quorumscope_core::systems;
@@ -11,7 +13,7 @@ use std::process::ExitCode;
 
 #[derive(clap::Args)]
 pub(crate) struct Args {
-    /// The system; all are listed if left out
+    /// The system to describe; omit it to list all systems
     #[arg(value_name = "SYSTEM")]
     system: Option<String>,
     /// Print JSON: one object for each system
@@ -26,13 +28,18 @@ impl Args {
             print(|out| {
                 known.iter().try_for_each(|spec| match self.json {
                     true => writeln!(out, "{}", as_json(spec)),
-                    false => writeln!(out, "{}  {}", spec.name, spec.title),
+                    false => writeln!(out, "{}  {}", spec.name, t(spec.title)),
                 })
             })?;
             return Ok(ExitCode::SUCCESS);
         };
         let names: Vec<&str> = known.iter().map(|spec| spec.name).collect();
-        let unknown = || format!("no system \"{name}\"; known are {}", names.join(", "));
+        let unknown = || {
+            format!(
+                "unknown system \"{name}\"; choose from {}",
+                names.join(", ")
+            )
+        };
         let spec = systems::find(name).ok_or_else(unknown)?;
         print(|out| match self.json {
             true => writeln!(out, "{:#}", as_json(spec)),
@@ -42,49 +49,68 @@ impl Args {
     }
 }
 
-/// Everything by its name, with what is said of it.
+/// Everything by its identifier, with its display name and description.
 fn as_json(spec: &'static Spec) -> Value {
     let roles = spec.roles.iter().map(|role| {
-        json!({ "name": role.name, "plural": role.plural, "least": role.bounds.0,
-            "most": role.bounds.1, "usual": role.usual, "asks": role.asks, "serves": role.serves,
-            "corruptible": role.corruptible })
+        json!({ "name": role.name, "title": capital(t(role.noun())), "plural": role.plural,
+            "least": role.bounds.0, "most": role.bounds.1, "usual": role.usual, "asks": role.asks,
+            "serves": role.serves, "corruptible": role.corruptible })
     });
     let behaviours = spec.behaviours.iter().map(|one| {
         let by = spec.roles.iter().filter(|role| role.allows(one.by));
-        json!({ "name": one.name, "says": one.says, "knobs": knobs(spec, one.knobs),
-                "by": by.map(|role| role.name).collect::<Value>() })
+        json!({ "name": one.name, "title": t(one.title), "says": t(one.says),
+            "knobs": knobs(spec, one.knobs), "by": by.map(|role| role.name).collect::<Value>() })
     });
-    let stages = spec.stages.iter();
-    let promises = spec.promises.iter();
-    let metrics = systems::metrics_of(spec.name).iter();
+    let kinds = spec
+        .kinds
+        .iter()
+        .map(|kind| json!({ "name": kind.name, "title": t(kind.title), "says": t(kind.story) }));
+    let rules = spec.rules.iter().map(|rule| {
+        let mut entry = json!(rule);
+        entry["says"] = t(rule.says).into();
+        entry
+    });
+    let stages = spec.stages.iter().map(|one| {
+        json!({ "name": one.name, "title": capital(t(spec.word(one.name))), "says": t(one.says),
+            "firm": one.firm })
+    });
+    let promises = spec.promises.iter().map(|one| {
+        json!({ "name": one.name, "title": spec.property_title(one.name), "says": t(one.says),
+            "source": one.source })
+    });
+    let metrics = systems::metrics_of(spec.name)
+        .iter()
+        .map(|one| json!({ "name": one.name, "title": t(one.title), "says": t(one.says) }));
     json!({
-        "name": spec.name, "title": spec.title, "says": spec.says, "source": spec.source,
+        "name": spec.name, "title": t(spec.title), "says": t(spec.says), "source": spec.source,
         "roles": roles.collect::<Value>(),
         "settings": knobs(spec, spec.knobs),
         "workload": knobs(spec, spec.workload),
-        "kinds": spec.kinds.iter().map(|kind| json!({ "name": kind.name, "says": kind.story }))
-            .collect::<Value>(),
-        "rules": spec.rules.iter().map(|rule| json!(rule)).collect::<Value>(),
-        "stages": stages.map(|one| json!({ "name": one.name, "says": one.says, "firm": one.firm }))
-            .collect::<Value>(),
-        "promises": promises
-            .map(|one| json!({ "name": one.name, "says": one.says, "source": one.source }))
-            .collect::<Value>(),
+        "kinds": kinds.collect::<Value>(),
+        "rules": rules.collect::<Value>(),
+        "stages": stages.collect::<Value>(),
+        "promises": promises.collect::<Value>(),
         "behaviours": behaviours.collect::<Value>(),
         "disks": spec.disk_names().collect::<Value>(),
-        "metrics": metrics.map(|one| json!({ "name": one.name, "says": one.says }))
-            .collect::<Value>(),
+        "metrics": metrics.collect::<Value>(),
     })
 }
 
 fn knobs(spec: &'static Spec, knobs: &[Knob]) -> Value {
     let entry = |knob: &Knob| {
-        let mut entry = json!({ "name": knob.name, "says": knob.says, "takes": takes(spec, knob) });
+        let mut entry =
+            json!({ "name": knob.name, "says": t(knob.says), "takes": takes(spec, knob) });
+        if !knob.title.is_empty() {
+            entry["title"] = t(knob.title).into();
+        }
+        if let Some(choices) = choices(spec, knob) {
+            entry["choices"] = choices;
+        }
         if let Some(usual) = usual(knob, knobs) {
             entry["usual"] = usual;
         }
         if !knob.breaks.is_empty() {
-            entry["breaks"] = knob.breaks.into();
+            entry["breaks"] = t(knob.breaks).into();
         }
         let from = follows(knob, knobs);
         if !from.is_empty() {
@@ -95,20 +121,33 @@ fn knobs(spec: &'static Spec, knobs: &[Knob]) -> Value {
     knobs.iter().map(entry).collect()
 }
 
+/// The values of a knob that is a choice, each with its display name.
+fn choices(spec: &Spec, knob: &Knob) -> Option<Value> {
+    let entry = |name: &str| {
+        let title = match (knob.takes, spec.title_of(name)) {
+            (Takes::Answer | Takes::Disk, Some(title)) => t(title).to_owned(),
+            _ => spec.choice_label(knob.name, name),
+        };
+        json!({ "name": name, "title": title })
+    };
+    let is_choice = matches!(knob.takes, Takes::Choice(_) | Takes::Answer | Takes::Disk);
+    is_choice.then(|| spec.names(knob.takes).into_iter().map(entry).collect())
+}
+
 /// What a knob takes, in words.
 fn takes(spec: &Spec, knob: &Knob) -> String {
     match knob.takes {
         Takes::Node(_) => "a node".into(),
         Takes::NodeOrAll => "a node, or null for all".into(),
         Takes::Nodes => "a list of nodes".into(),
-        Takes::Members => "a list of nodes that serve".into(),
+        Takes::Members => "a list of server nodes".into(),
         Takes::Groups => "lists of nodes".into(),
         Takes::Span => "milliseconds".into(),
         Takes::Period => "milliseconds, more than 0".into(),
         Takes::Number { min, max } => format!("{min} to {max}"),
-        Takes::Numbers { min, max } => format!("{min} to {max}, or a list of such"),
-        Takes::Votes => "1 to the number of nodes that serve".into(),
-        Takes::Kinds => "a list of kinds of message".into(),
+        Takes::Numbers { min, max } => format!("{min} to {max}, or a list of such numbers"),
+        Takes::Votes => "1 to the number of server nodes".into(),
+        Takes::Kinds => "a list of message kinds".into(),
         Takes::Flag => "true or false".into(),
         takes => spec.names(takes).join(", "),
     }
@@ -146,19 +185,30 @@ fn another(value: &knob::Value) -> Option<knob::Value> {
 /// The same for people: a line for each name.
 fn as_text(spec: &'static Spec) -> String {
     let described = as_json(spec);
-    let mut text = format!("{}: {}\n{}\n", spec.title, spec.says, spec.source);
+    let mut text = format!("{}: {}\n{}\n", t(spec.title), t(spec.says), spec.source);
     for (part, entries) in described.as_object().into_iter().flatten() {
         let entries = entries.as_array().filter(|entries| !entries.is_empty());
         let Some(entries) = entries else {
             continue;
         };
-        text += &format!("\n{part}\n");
+        text += &format!("\n{}\n", heading(part));
         text.extend(entries.iter().map(|entry| format!("  {}\n", line(entry))));
     }
     text
 }
 
-/// A name, and what can be said of it in a line.
+/// The heading for a field of the JSON form.
+fn heading(field: &str) -> &str {
+    match field {
+        "behaviours" => "Byzantine behaviours",
+        "disks" => "disk states after a restart",
+        "kinds" => "message kinds",
+        "promises" => "properties",
+        other => other,
+    }
+}
+
+/// An identifier with its display name and description, then a line for each of its choices.
 fn line(entry: &Value) -> String {
     let text = |field: &str| entry[field].as_str();
     let Some(name) = text("name") else {
@@ -166,20 +216,22 @@ fn line(entry: &Value) -> String {
     };
     let from = entry["follows"].as_array().map(|from| {
         let from = from.iter().filter_map(Value::as_str);
-        format!(
-            ", which follows from {}",
-            from.collect::<Vec<_>>().join(", ")
-        )
+        format!(", derived from {}", from.collect::<Vec<_>>().join(", "))
     });
     let from = from.unwrap_or_default();
     let given = match (text("takes"), &entry["usual"], &entry["least"]) {
         (Some(takes), Value::Null, _) => format!(" ({takes})"),
-        (Some(takes), usual, _) => format!(" ({takes}; {usual} if left out{from})"),
+        (Some(takes), usual, _) => format!(" ({takes}; default {usual}{from})"),
         (None, usual, Value::Number(least)) => {
-            format!(" ({least} to {}; {usual} if left out)", entry["most"])
+            format!(" ({least} to {}; default {usual})", entry["most"])
         }
         _ => String::new(),
     };
     let says = text("says").map(|says| format!(": {says}"));
-    format!("{name}{given}{}", says.unwrap_or_default())
+    let title = text("title").map(|title| format!(" \"{title}\""));
+    let (title, says) = (title.unwrap_or_default(), says.unwrap_or_default());
+    let choices = entry["choices"].as_array().into_iter().flatten();
+    let mut lines = vec![format!("{name}{title}{given}{says}")];
+    lines.extend(choices.map(line));
+    lines.join("\n    ")
 }

@@ -1,4 +1,4 @@
-//! `quorumscope export`: a run, or a stretch of it, as a file.
+//! `quorumscope export`: a run, or a time range of it, as a file.
 
 use super::input::Input;
 use super::{Outcome, print};
@@ -11,25 +11,28 @@ use std::process::ExitCode;
 #[derive(clap::Args)]
 #[command(override_usage = "quorumscope export [OPTIONS] <FORMAT> <SCENARIO|--preset <NAME>>")]
 pub(crate) struct Args {
+    /// The file format
     #[arg(value_parser = named())]
     format: &'static Format,
     #[command(flatten)]
     input: Input,
-    /// Where the stretch begins, in milliseconds of simulated time
+    /// Start of the time range, in milliseconds of simulated time
     #[arg(long, value_name = "MS", value_parser = instant, allow_negative_numbers = true)]
     from: Option<Time>,
-    /// Where it ends
+    /// End of the time range, in milliseconds of simulated time
     #[arg(long, value_name = "MS", value_parser = instant, allow_negative_numbers = true)]
     to: Option<Time>,
 }
 
 fn named() -> impl TypedValueParser<Value = &'static Format> {
     let names = export::ALL.iter().map(|format| format.name);
-    PossibleValuesParser::new(names).try_map(|name| export::find(&name).ok_or("is no format"))
+    PossibleValuesParser::new(names).try_map(|name| export::find(&name).ok_or("unknown format"))
 }
 
 fn instant(text: &str) -> Result<Time, String> {
-    let ms = text.parse().map_err(|_| "takes a number of milliseconds")?;
+    let ms = text
+        .parse()
+        .map_err(|_| "must be a number of milliseconds")?;
     Ok(Time::ZERO + Span::try_from_ms(ms)?)
 }
 

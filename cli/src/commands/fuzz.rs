@@ -11,19 +11,19 @@ use std::time::{Duration, Instant};
 
 #[derive(clap::Args)]
 pub(crate) struct Args {
-    /// So many links
+    /// Number of inputs to generate
     #[arg(long, value_name = "N", default_value_t = 100_000)]
     inputs: u64,
-    /// The number of the first
+    /// Seed of the first input
     #[arg(long, value_name = "SEED", default_value_t = 0)]
     from: u64,
-    /// A file of links to start from, one a line
+    /// A file of links to mutate, one per line
     #[arg(long, value_name = "FILE")]
     corpus: Option<String>,
-    /// Print the links instead of reading them
+    /// Print the inputs instead of testing them
     #[arg(long)]
     show: bool,
-    /// Draw scenarios that are valid and heavy, and play each as a page does, within its memory
+    /// Generate valid, resource-heavy scenarios, and run each within the page's memory budget
     #[arg(long)]
     heavy: bool,
 }
@@ -84,8 +84,8 @@ fn play(from: u64, count: u64, show: bool) -> Outcome {
     print(|out| {
         writeln!(
             out,
-            "{} heavy scenarios from number {from} on: {} ended, {} stopped for want of memory, {} were left after \
-             {STEPS} steps; scenario {} took longest, {:.1} s; the longest turn was one of scenario {}, {} ms",
+            "{} heavy scenarios from seed {from}: {} finished, {} reached the memory budget, {} were interrupted after \
+             {STEPS} steps; scenario {} took longest, {:.1} s; the longest time slice was in scenario {}, {} ms",
             outcomes.len(),
             came(heavy::Outcome::Ended),
             came(heavy::Outcome::Outgrew),
@@ -99,11 +99,11 @@ fn play(from: u64, count: u64, show: bool) -> Outcome {
     Ok(ExitCode::SUCCESS)
 }
 
-/// Reads hostile links until a promise breaks or all were read.
+/// Reads hostile links until a check fails or all were read.
 fn search(seeds: &Seeds, from: u64, count: u64) -> Outcome {
     let usual = std::panic::take_hook();
     std::panic::set_hook(Box::new(move |panic| {
-        eprintln!("input {}: a panic", read_now());
+        eprintln!("input {}: panic", read_now());
         usual(panic);
     }));
     let threads = available_parallelism().map_or(1, |count| count.get() as u64);
@@ -115,8 +115,8 @@ fn search(seeds: &Seeds, from: u64, count: u64) -> Outcome {
             print(|out| {
                 writeln!(
                     out,
-                    "{count} inputs from number {from} on, {:.0} a second: {} read (of which {} run), {} refused; \
-                     the longest refusal has {} bytes; input {number} took longest, {:.1} ms",
+                    "{count} inputs from seed {from}, {:.0} per second: {} accepted ({} of them run), {} rejected; \
+                     the longest error message has {} bytes; input {number} took longest, {:.1} ms",
                     count as f64 / took,
                     tally.accepted,
                     tally.run,

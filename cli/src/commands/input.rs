@@ -14,14 +14,14 @@ use std::path::Path;
 pub(crate) struct Input {
     /// A file, a link, or - for standard input
     scenario: Option<String>,
-    /// A scenario by its name; `quorumscope presets` lists them
+    /// A preset by its name; `quorumscope presets` lists them
     #[arg(long, value_name = "NAME", value_parser = named(), hide_possible_values = true)]
     preset: Option<&'static Preset>,
 }
 
 fn named() -> impl TypedValueParser<Value = &'static Preset> {
     let names = presets::known().into_iter().map(|preset| preset.name);
-    PossibleValuesParser::new(names).try_map(|name| presets::find(&name).ok_or("is no preset"))
+    PossibleValuesParser::new(names).try_map(|name| presets::find(&name).ok_or("unknown preset"))
 }
 
 impl Input {

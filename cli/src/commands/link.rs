@@ -14,7 +14,7 @@ const STEPS: u64 = 1 << 24;
 pub(crate) struct Args {
     #[command(flatten)]
     input: Input,
-    /// The address of a Quorumscope page, to stand before the link
+    /// The URL of a Quorumscope page, used as the link's prefix
     #[arg(
         long,
         value_name = "ADDRESS",

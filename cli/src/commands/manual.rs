@@ -7,6 +7,7 @@ use std::process::ExitCode;
 
 #[derive(clap::Args)]
 pub(crate) struct Completions {
+    /// The shell to generate the script for
     shell: Shell,
 }
 
@@ -21,7 +22,7 @@ impl Completions {
 
 #[derive(clap::Args)]
 pub(crate) struct Man {
-    /// The command; the program itself if left out
+    /// The command to document; omit it for the program's own page
     command: Option<String>,
 }
 

@@ -1,4 +1,4 @@
-//! `quorumscope presets`: the gallery, one line each, for people or for programs.
+//! `quorumscope presets`: the presets, one line each, for people or for programs.
 
 use super::{Outcome, print};
 use quorumscope_core::presets::{self, Preset};
@@ -7,7 +7,7 @@ use std::process::ExitCode;
 
 #[derive(clap::Args)]
 pub(crate) struct Args {
-    /// Print all about each, as a line of JSON
+    /// Print each preset's details as one line of JSON
     #[arg(long)]
     json: bool,
 }

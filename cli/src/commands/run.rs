@@ -14,10 +14,10 @@ use std::process::ExitCode;
 pub(crate) struct Args {
     #[command(flatten)]
     input: Input,
-    /// Draw with this seed in place of the scenario's: a number, or "random" for one that the report names
+    /// Override the scenario's random seed: a number, or "random" (the report gives the seed used)
     #[arg(long, value_name = "SEED", value_parser = seed)]
     seed: Option<u64>,
-    /// Print the events as lines of JSON instead
+    /// Print the events as JSON Lines instead of the report
     #[arg(long)]
     trace: bool,
 }
@@ -49,7 +49,7 @@ fn seed(text: &str) -> Result<u64, String> {
         },
         _ => match text.parse() {
             Ok(seed) if seed <= MOST_SEED => Ok(seed),
-            _ => Err(format!("is not random, nor a number from 0 to {MOST_SEED}")),
+            _ => Err(format!("must be random or a number from 0 to {MOST_SEED}")),
         },
     }
 }

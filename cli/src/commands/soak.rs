@@ -10,23 +10,23 @@ use std::thread::available_parallelism;
 
 #[derive(clap::Args)]
 pub(crate) struct Args {
-    /// What is drawn, and what must hold
+    /// Which scenarios to generate, and which properties to check
     #[arg(value_enum, default_value = "safety")]
     plan: Plan,
-    /// The system, for `given`; each in turn if left out
+    /// The system to test with `given`; omit it to test each in turn
     #[arg(long, value_name = "SYSTEM", value_parser = system())]
     system: Option<&'static Spec>,
-    /// So many scenarios
+    /// Number of scenarios to generate
     #[arg(long, value_name = "N", default_value_t = 1000)]
     seeds: u64,
-    /// The number of the first
+    /// Seed of the first scenario
     #[arg(long, value_name = "SEED", default_value_t = 0)]
     from: u64,
 }
 
 fn system() -> impl TypedValueParser<Value = &'static Spec> {
     let names = PossibleValuesParser::new(systems::names());
-    names.try_map(|name| systems::find(&name).ok_or("is no system"))
+    names.try_map(|name| systems::find(&name).ok_or("unknown system"))
 }
 
 impl Args {
@@ -39,7 +39,7 @@ impl Args {
         } = self;
         if plan != Plan::Given && system.is_some_and(|spec| spec.name != systems::first().name) {
             return Err(format!(
-                "only `soak given` draws another system than {}",
+                "only `soak given` supports systems other than {}",
                 systems::first().name
             ));
         }
@@ -53,7 +53,7 @@ impl Args {
         print(|out| {
             writeln!(
                 out,
-                "{seeds} scenarios from number {from} on: nothing broke"
+                "{seeds} scenarios from seed {from}: no violation found"
             )
         })?;
         Ok(ExitCode::SUCCESS)

@@ -117,7 +117,7 @@ pub fn play(
         }
         if !budget.has_room_for(world.as_ref()) {
             return match budget.of(budget.bytes() + BETWEEN_LOOKS).is_spent() {
-                true => Err("it takes far more than its budget at once".into()),
+                true => Err("memory use jumped far beyond the budget".into()),
                 false => Ok((Outcome::Outgrew, longest)),
             };
         }
