@@ -152,9 +152,9 @@ pub const CHAPTER: Chapter = Chapter {
         },
         Step {
             runs: &[Written(r#"{"nodes": 5, "quorum": 2, "clients": 2}"#)],
-            asks: "Nobody lies. Find the smallest cluster that answers with any one replica stopped, \
-                   and never contradicts itself, wherever the network is cut. Set the replicas and \
-                   the quorum, then have it tried.",
+            asks: "Nobody lies. Find the smallest cluster that answers with any one replica stopped, and never \
+                contradicts itself, wherever the network is cut. Set the replicas and the quorum, then \
+                press \"Test it\".",
             why: "Three with a quorum of two. For a liar it takes four.",
             task: Task::Build {
                 trials: stops_and_cuts,

@@ -262,8 +262,8 @@ pub const CHAPTER: Chapter = Chapter {
             runs: &[Written(
                 r#"{"protocol": "store", "nodes": 5, "settings": {"r": 1, "w": 1, "ask": "exact"}}"#,
             )],
-            asks: "Five copies. Choose how many must answer a read and a write, so that any two may \
-                   crash and no read is old. Then have it tried.",
+            asks: "Five copies. Choose how many must answer a read and a write, so that any two may crash and \
+                no read is old. Then press \"Test it\".",
             why: "Three and three: they always have one in common, and three are left.",
             task: Task::Build {
                 trials: each_pair,

@@ -110,8 +110,7 @@ pub const CHAPTER: Chapter = Chapter {
         },
         Step {
             runs: &[Named("not-my-machine")],
-            asks: "Change the set-up so that no request fails, although the provider is down for \
-                   as long as before.",
+            asks: "Change the settings so that no request fails, although the provider is down for as long as before.",
             why: "With a default answer nothing fails, and some get less. With a second provider \
                   all get all, and you get a bill.",
             task: Task::Do {

@@ -113,18 +113,16 @@ pub const CHAPTER: Chapter = Chapter {
         Step {
             runs: &[Named("second-opinion"), Named("no-second-opinion")],
             from_ms: 2000,
-            asks: "Only the line from monitor 0 to monitor 1 is cut now. Monitor 1 asks two others \
-                   before it suspects monitor 0.",
-            why: "The others reach monitor 0 and pass its answer on. Without them monitor 1 accuses \
-                  the living.",
+            asks: "Only the line from node 0 to node 1 is cut now. Node 1 asks two others before it suspects node 0.",
+            why: "The others reach node 0 and pass its answer on. Without them node 1 accuses the living.",
             task: Task::Predict {
                 answers: [
                     (
-                        "monitor 1 is suspected: it complains alone",
+                        "node 1 is suspected: it complains alone",
                         "the complainer is ill",
                     ),
                     ("nobody is suspected", ""),
-                    ("monitor 0 is suspected: it is silent", "silence is death"),
+                    ("node 0 is suspected: it is silent", "silence is death"),
                 ],
                 right: |runs| match find::first(runs[0], &find::suspects).map(|one| &one.what) {
                     None => Some(1),

@@ -132,8 +132,8 @@ pub const CHAPTER: Chapter = Chapter {
         },
         Step {
             runs: &[Named("door-falls")],
-            asks: "Change the set-up so that no single machine's death makes a request fail. Then \
-                   have it tried: each machine is stopped in turn.",
+            asks: "Change the settings so that no single machine's death makes a request fail. Then press \
+                \"Test it\": each machine is stopped in turn.",
             why: "A second balancer. Doors need copies, too.",
             task: Task::Build {
                 trials: each_in_turn,

@@ -48,8 +48,8 @@ pub const CHAPTER: Chapter = Chapter {
                     "script": [{"at_ms": 6900, "do": "crash", "node": 1}]}"#,
             )],
             from_ms: 6900,
-            asks: "Worker 1 dies now. All maps (they count words) are done, and a first half of the \
-                   reduces (they add up the counts), too. What is run again of what it had finished?",
+            asks: "DataNode 1 dies now. All maps (they count words) are done, and a first half of the reduces \
+                (they add up the counts), too. What is run again of what it had finished?",
             why: "The results of maps lie on its own disk only. Those of reduces are files with \
                   three copies.",
             task: Task::Predict {
