@@ -158,7 +158,7 @@ fn at_most(most: usize, what: &str, instants: &[Time], stretch: Stretch) -> Resu
         return Ok(());
     };
     let message = format!(
-        "from {} to {} holds {} {what}, and at most {most} can be written: end it before {}",
+        "from {} to {} contains {} {what}, and at most {most} can be exported: end it before {}",
         stretch.from,
         stretch.to,
         instants.len(),

@@ -11,7 +11,7 @@ use serde_json::Value;
 pub(super) const CHARTS_CSV: Format = Format {
     name: "charts-csv",
     title: "Charts (CSV)",
-    says: "What the system's charts show at the end of the stretch, as tables for spreadsheets.",
+    says: "The system's chart data at the end of the time range, for spreadsheets.",
     mime: "text/csv",
     extension: "csv",
     write: Way::Whole(write),

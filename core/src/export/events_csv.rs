@@ -9,7 +9,7 @@ use serde_json::Value;
 pub(super) const EVENTS_CSV: Format = Format {
     name: "events-csv",
     title: "Events (CSV)",
-    says: "Everything that happened, for spreadsheets and notebooks.",
+    says: "Every event, for spreadsheets and notebooks.",
     mime: "text/csv",
     extension: "csv",
     write: Way::Lines(|_| COLUMNS.join(",") + "\r\n", line),

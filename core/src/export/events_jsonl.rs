@@ -8,7 +8,7 @@ use crate::trace_json;
 pub(super) const EVENTS_JSONL: Format = Format {
     name: "events-jsonl",
     title: "Events (JSON lines)",
-    says: "Everything that happened, for programs.",
+    says: "Every event, for programs.",
     mime: "application/jsonl",
     extension: "jsonl",
     write: Way::Lines(|_| String::new(), line),

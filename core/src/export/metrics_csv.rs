@@ -9,7 +9,7 @@ use serde_json::Value;
 pub(super) const METRICS_CSV: Format = Format {
     name: "metrics-csv",
     title: "Metrics (CSV)",
-    says: "Counts of messages, and how long each answer took, for spreadsheets.",
+    says: "Message counts and response latencies, for spreadsheets.",
     mime: "text/csv",
     extension: "csv",
     write: Way::Whole(write),

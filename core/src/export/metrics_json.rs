@@ -8,7 +8,7 @@ use serde_json::{Map, Value, json};
 pub(super) const METRICS_JSON: Format = Format {
     name: "metrics-json",
     title: "Metrics (JSON)",
-    says: "Counts of messages, and how long each answer took, for programs.",
+    says: "Message counts and response latencies, for programs.",
     mime: "application/json",
     extension: "json",
     write: Way::Whole(write),

@@ -7,7 +7,7 @@ use crate::world::World;
 pub(super) const SCENARIO: Format = Format {
     name: "scenario",
     title: "Scenario (JSON)",
-    says: "The whole run as a document that Quorumscope opens again.",
+    says: "The scenario document, from which Quorumscope reproduces the run.",
     mime: "application/json",
     extension: "json",
     write: Way::Whole(write),

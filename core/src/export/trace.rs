@@ -11,7 +11,7 @@ use serde_json::json;
 pub(super) const TRACE: Format = Format {
     name: "trace",
     title: "Recorded trace (JSON lines)",
-    says: "The scenario and everything that happened; opened again, it is held against a replay.",
+    says: "The scenario and every event; when opened, it is compared with a replay.",
     mime: "application/jsonl",
     extension: "jsonl",
     write: Way::Lines(head, events_jsonl::line),
