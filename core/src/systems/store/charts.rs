@@ -14,8 +14,8 @@ pub(super) const ALL: &[&Chart] = &[&COPIES, &HISTORY, &ANSWERS, &LATENCIES, &RA
 
 const COPIES: Chart = Chart {
     name: "copies",
-    title: "Copies",
-    asks: "Which replica keeps what?",
+    title: "Replica contents",
+    asks: "Which replica stores which version?",
     plot: Source::Run(copies),
 };
 
@@ -27,8 +27,8 @@ const NEWEST: u8 = 0;
 const BEHIND: u8 = 1;
 const OLD: u8 = 2;
 const AGES: &[Key] = &[
-    key("newest version", Look::Main),
-    key("one behind", Look::Warn),
+    key("latest version", Look::Main),
+    key("one version behind", Look::Warn),
     key(text!("older"), Look::Bad),
 ];
 
@@ -79,10 +79,10 @@ fn copies(world: &dyn World) -> Plot {
     };
     Plot {
         says: match (keys.len(), behind) {
-            (0, _) => t!("Nothing was written yet.").into(),
-            (_, 0) => t!("All replicas keep the same.").into(),
-            (_, 1) => t!("One replica lacks something that another one has.").into(),
-            (_, some) => t!("{some} replicas lack something that another one has.", some),
+            (0, _) => t!("Nothing has been written yet.").into(),
+            (_, 0) => t!("All replicas store the same versions.").into(),
+            (_, 1) => t!("One replica lacks the latest version of a key.").into(),
+            (_, some) => t!("{some} replicas lack the latest version of a key.", some),
         },
         shape: Shape::Matrix(Matrix {
             of: (text!("replica"), text!("key")),
@@ -95,8 +95,8 @@ fn copies(world: &dyn World) -> Plot {
 
 const ANSWERS: Chart = Chart {
     name: "answers",
-    title: "Answers",
-    asks: "Fresh, stale, or none?",
+    title: "Responses",
+    asks: "Up to date, stale or timed out?",
     plot: Source::Run(answers),
 };
 
@@ -139,9 +139,9 @@ fn answers(world: &dyn World) -> Plot {
     let [fresh, stale, refused] = sums;
     Plot {
         says: match fresh + stale + refused {
-            0.0 => t!("No answer yet.").into(),
+            0.0 => t!("No response yet.").into(),
             _ => t!(
-                "{fresh} answered, {stale} with what had been replaced, {refused} not at all.",
+                "Up to date: {fresh}. Stale reads: {stale}. Timed out: {refused}.",
                 fresh,
                 stale,
                 refused

@@ -11,12 +11,10 @@ pub(super) const REASONS: &[Reason] = &[
         says: |scenario| {
             let settings = spec::settings(&scenario.settings, &scenario.cast);
             match settings.primary {
-                true => {
-                    t!("One replica orders all writes, so it alone knows what is newest.").into()
-                }
+                true => t!("The primary orders all writes, so it also serves the reads.").into(),
                 false => t!(
-                    "Replicas may differ, so a client takes the newest of {r} answers. It does not wait \
-                     for all: one that is down would hold it up.",
+                    "Replicas may differ, so the client waits for a read quorum (R = {r}) and takes the highest \
+                        version. The smaller R is, the more crashes a read tolerates.",
                     r = settings.r
                 ),
             }
@@ -27,12 +25,11 @@ pub(super) const REASONS: &[Reason] = &[
         says: |scenario| {
             let settings = spec::settings(&scenario.settings, &scenario.cast);
             match settings.primary {
-                true => {
-                    t!("The write has its place in the order, and the others are sent it.").into()
-                }
+                true => t!("The primary has ordered the write, and replicates it to the backups.")
+                    .into(),
                 false => t!(
-                    "The write counts once {w} of {all} replicas keep it. Any read has to meet one of them: \
-                     that is why R + W should be more than the number of replicas.",
+                    "A write succeeds once a write quorum stores it: {w} of {all} replicas. If R + W > N, every \
+                        read quorum includes one of them.",
                     w = settings.w,
                     all = settings.homes
                 ),

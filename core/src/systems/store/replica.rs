@@ -241,7 +241,7 @@ impl Replica {
             phase: if self.held.is_empty() {
                 text!("idle")
             } else {
-                "standing in"
+                "holding hints"
             },
             round: self.order.epoch,
             done: self.disk.written,

@@ -18,20 +18,21 @@ const PRIMARY: &str =
 const VIEWS: &str = "Oki & Liskov, Viewstamped replication, PODC 1988";
 
 rules! {
-    ASK = text!("ask"), "{Who} asks replicas what they keep.", VOTING, Request;
-    NEWEST = text!("newest"), "{Who} has enough answers, and takes the newest.", VOTING, Request;
-    REPAIR = text!("repair"), "{Who} brings replicas up to date that were behind.", DYNAMO, Request;
-    HAND_ON = text!("write-back"), "{Who} sees to it that enough replicas keep what it read, before it answers.", SHARING, Request;
-    WRITE = text!("write"), "{Who} gives the write a version, and sends it.", VOTING, Request;
-    STORE = text!("store"), "{Who} keeps it, for it is newer than what was there.", VOTING, Request;
-    OLDER = text!("older"), "{Who} {who:has|have} something newer already, and {who:drops|drop} a write.", VOTING, Request, told;
-    STAND_IN = text!("stand-in"), "{Who} {who:hears|hear} nothing from a replica, and {who:asks|ask} a stand-in to keep the write for it.", DYNAMO, Request, told;
-    ENOUGH = text!("enough"), "{Who} knows that enough replicas keep it.", VOTING, Request;
-    GIVE_UP = text!("give-up"), "{Who} waits no longer. What it wrote may be kept all the same.", VOTING, Request;
-    HAND_OVER = text!("hand-over"), "{Who} hands over what it kept for another.", DYNAMO, Request;
-    COMPARE = text!("compare"), "{Who} compares what it keeps with another replica.", EPIDEMIC, View;
-    ORDER = text!("order"), "{Who} gives the write its place in the order.", PRIMARY, Request;
-    ELSEWHERE = text!("elsewhere"), "{Who} is not the primary, and names it.", PRIMARY, Request;
-    TAKE_OVER = text!("take-over"), "{Who} {who:hears|hear} nothing from the primary, and {who:wants|want} to take its place.", VIEWS, View, told;
-    STEP_BACK = text!("step-back"), "{Who} {who:learns|learn} of a newer primary, and {who:drops|drop} what {who:it|they} alone had.", VIEWS, View, told;
+    ASK = text!("ask"), "{Who} requests the key's current version.", VOTING, Request;
+    NEWEST = text!("newest"), "{Who} has a read quorum and takes the highest version.", VOTING, Request;
+    REPAIR = text!("repair"), "{Who} updates the stale replicas: read repair.", DYNAMO, Request;
+    HAND_ON = text!("write-back"), "{Who} writes the value back to a write quorum before the read returns.", SHARING, Request;
+    WRITE = text!("write"), "{Who} sends the new value.", VOTING, Request;
+    STORE = text!("store"), "{Who} stores the write, because its version is higher.", VOTING, Request;
+    OLDER = text!("older"), "{Who} already {who:has|have} a higher version and {who:discards|discard} a write.", VOTING, Request, told;
+    STAND_IN = text!("stand-in"), "{Who} {who:gets|get} no ack from a replica and {who:sends|send} a hinted write to a \
+        fallback replica.", DYNAMO, Request, told;
+    ENOUGH = text!("enough"), "{Who} has received enough acks.", VOTING, Request;
+    GIVE_UP = text!("give-up"), "{Who} times out. A write that times out may still take effect.", VOTING, Request;
+    HAND_OVER = text!("hand-over"), "{Who} forwards the writes held for another replica: hinted handoff.", DYNAMO, Request;
+    COMPARE = text!("compare"), "{Who} compares versions with another replica: anti-entropy.", EPIDEMIC, View;
+    ORDER = text!("order"), "{Who} assigns the write the next sequence number.", PRIMARY, Request;
+    ELSEWHERE = text!("elsewhere"), "{Who} is not the primary and redirects the client.", PRIMARY, Request;
+    TAKE_OVER = text!("take-over"), "{Who} {who:gets|get} no heartbeat from the primary and {who:starts|start} a failover.", VIEWS, View, told;
+    STEP_BACK = text!("step-back"), "{Who} {who:adopts|adopt} the state of the new epoch and {who:discards|discard} unreplicated writes.", VIEWS, View, told;
 }

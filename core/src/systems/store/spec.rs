@@ -19,9 +19,10 @@ pub(super) use settings::read as settings;
 
 /// A store with several copies.
 pub const SPEC: &Spec = &Spec {
-    title: "Copies that disagree",
-    says: "Each key is kept at several replicas. Clients write to some of them and read from some, and may read what was replaced.",
-    asks: "How many copies must answer, so that nobody reads old data?",
+    title: "Replicated key-value store",
+    says: "Each key is stored on N replicas, which are kept consistent by read and write quorums or by \
+        primary-backup replication.",
+    asks: "How large must quorums be to prevent stale reads?",
     source: "Gifford, Weighted voting for replicated data, SOSP 1979",
     roles: ROLES,
     kinds: kinds::KINDS,
@@ -38,7 +39,7 @@ pub const SPEC: &Spec = &Spec {
     meant: settings::meant,
     check: settings::check,
     behaviours: behaviours::ALL,
-    no_lies: "replicas of a store believe each other, so one lie would be believed, and nothing is promised then",
+    no_lies: "the store's replicas trust each other, so one false message would void every guarantee",
     promises: promises::ALL,
     workload: settings::WORKLOAD,
     ..Spec::bare::<Store>("store")
@@ -61,9 +62,9 @@ const ROLES: &[Role] = &[
 ];
 
 const SENTENCES: Sentences = Sentences {
-    asked: "{Who} begins {op}.",
-    answered: "{Who} is done with {op}.",
-    failed: "{Who} gives up on {op}.",
+    asked: "{Who} issues {op}.",
+    answered: "{Who} completes {op}.",
+    failed: "{Who} times out on {op}.",
     worked: "{Who} {who:stores|store} {op}.",
     rolled_back: "{Who} {who:has|have} lost writes that {who:it|they} had stored.",
     entered: "{Who} {who:follows|follow} a new primary[: {leader}].",

@@ -17,34 +17,34 @@ fn theory_says_why_it_promises_less() {
         (
             "fresh",
             json!({ "settings": { "r": 1 } }),
-            "need not have one in common",
+            "need not overlap: R + W = 1 + 2",
         ),
         (
             "fresh",
             json!({ "nodes": 5, "settings": { "sloppy": 2 } }),
-            "stand-in",
+            "fallback replica",
         ),
         (
             "fresh",
             json!({ "settings": { "stamp": "own" } }),
-            "counts versions for itself",
+            "its own version counter",
         ),
         (
             "fresh",
             json!({ "settings": { "mode": "primary", "failover": "timeout" } }),
-            "cut off",
+            "partitioned old primary",
         ),
-        ("atomic", json!({}), "a later one not yet"),
+        ("atomic", json!({}), "a later read the old value"),
         (
             "kept",
             json!({ "settings": { "mode": "primary", "failover": "timeout", "ack": "one" } }),
-            "nobody else has yet",
+            "asynchronous replication",
         ),
-        ("converges", json!({}), "Nobody compares"),
+        ("converges", json!({}), "Without anti-entropy"),
         (
             "available",
             json!({ "settings": { "ask": "exact" } }),
-            "one that is silent",
+            "one unresponsive replica",
         ),
     ];
     for (promise, fields, says) in cases {

@@ -4,11 +4,11 @@ use crate::presets::{Chapter, DropReason, Expect, Preset};
 
 pub(super) const TWO_OF_THREE: Preset = Preset {
     name: "majority-answers",
-    title: "Two of three copies",
+    title: "Majority quorums: R + W > N",
     chapter: Chapter::Crashes,
-    story: "Each write waits for two of three replicas, and each read for two: they always have one \
-            in common. One replica crashes, and nobody notices.",
-    watch: "Reads that are right though one replica is silent.",
+    story: "With N = 3 replicas and R = W = 2, R + W > N: every read quorum overlaps every write \
+        quorum. One replica crashes, and all operations still succeed.",
+    watch: "Reads stay up to date although one replica is down.",
     document: r#"
 {
   "protocol": "store",
@@ -26,11 +26,12 @@ pub(super) const TWO_OF_THREE: Preset = Preset {
 
 pub(super) const ONE_IS_ENOUGH: Preset = Preset {
     name: "one-copy-is-enough",
-    title: "One copy is enough",
+    title: "Stale reads with R = W = 1",
     chapter: Chapter::BeyondTheBound,
-    story: "Each write goes to one replica, and each read asks one. It is fast, and most readers \
-            are told what had been replaced long before.",
-    watch: "A read that goes back in time.",
+    story: "Each write goes to one of three replicas, and each read queries one. That is fast, but the \
+        quorums need not overlap. The result is often a stale read: a value that was already \
+        overwritten.",
+    watch: "A read that returns an overwritten value.",
     document: r#"
 {
   "protocol": "store",
@@ -48,11 +49,11 @@ pub(super) const ONE_IS_ENOUGH: Preset = Preset {
 
 pub(super) const EVERY: Preset = Preset {
     name: "every-copy-must-have-it",
-    title: "Every copy must have it",
+    title: "Read one, write all (ROWA)",
     chapter: Chapter::BeyondTheBound,
-    story: "Each write waits for all three replicas, so that a read may ask any one. It sounds safest. \
-            Then one replica crashes: reads go on, and nobody can write any more.",
-    watch: "Writes that fail, all of them, because of one replica.",
+    story: "Read one, write all: each write waits for all three replicas (W = 3), so a read needs only \
+        one (R = 1). Then one replica crashes. Reads continue, but every write times out.",
+    watch: "One crashed replica makes every write fail.",
     document: r#"
 {
   "protocol": "store",
@@ -71,12 +72,12 @@ pub(super) const EVERY: Preset = Preset {
 
 pub(super) const SOON: Preset = Preset {
     name: "it-will-be-there-soon",
-    title: "It will be there soon",
+    title: "Eventual consistency by anti-entropy",
     chapter: Chapter::BeyondTheBound,
-    story: "Each write goes to one replica only, but the replicas compare what they keep. For a while \
-            readers are told old values; once nobody writes, all copies come to be the same: \
-            eventual consistency.",
-    watch: "Copies that differ while clients write, and are the same at the end.",
+    story: "Each write goes to one replica only. Every 500 ms, anti-entropy reconciles each replica \
+        with another. Reads can be stale, but once the writes stop, all replicas converge: eventual \
+        consistency.",
+    watch: "Replicas diverge while clients write, and converge at the end.",
     document: r#"
 {
   "protocol": "store",
@@ -94,11 +95,11 @@ pub(super) const SOON: Preset = Preset {
 
 pub(super) const PAST: Preset = Preset {
     name: "back-from-the-past",
-    title: "Back from the past",
+    title: "Data loss in a read quorum",
     chapter: Chapter::BeyondTheBound,
-    story: "Two replicas restart, one after the other, each with an empty disk. Both answer as \
-            before, and what only they had kept is gone.",
-    watch: "A reader who is told that nothing was ever written.",
+    story: "Two of three replicas restart with empty disks, one after the other. After this data loss \
+        they still form a read quorum, which misses an acknowledged write.",
+    watch: "A read that finds no value after an acknowledged write.",
     document: r#"
 {
   "protocol": "store",

@@ -4,11 +4,12 @@ use crate::presets::{Chapter, DropReason, Expect, Preset};
 
 pub(super) const THREE_OF_FIVE: Preset = Preset {
     name: "cut-three-of-five",
-    title: "Cut in two: three of five must answer",
+    title: "CAP: consistency during a partition",
     chapter: Chapter::Partitions,
-    story: "Five replicas are cut into three and two, with a client on each side. The larger side \
-            goes on as before; the smaller one refuses, and so nobody is told anything old.",
-    watch: "One client that is answered, and one that is not until the cut heals.",
+    story: "A network partition splits five replicas three and two, with a client on each side. With R \
+        = W = 3, only the majority side has a quorum. No read is stale, but the minority side is \
+        unavailable: the CAP theorem's trade-off.",
+    watch: "One client gets responses; the other times out until the partition heals.",
     document: r#"
 {
   "protocol": "store",
@@ -28,11 +29,12 @@ pub(super) const THREE_OF_FIVE: Preset = Preset {
 
 pub(super) const ONE_OF_FIVE: Preset = Preset {
     name: "cut-one-of-five",
-    title: "Cut in two: one of five is enough",
+    title: "CAP: availability during a partition",
     chapter: Chapter::BeyondTheBound,
-    story: "The same cut, and one answer is enough. Both sides go on, each with its own writes: \
-            everybody is answered, and some with what had been replaced on the other side.",
-    watch: "Two sides that both answer, and do not agree.",
+    story: "A network partition splits five replicas three and two. With R = W = 1, both sides stay \
+        available, but each misses the other's writes and returns stale values. During a partition \
+        you must give up availability or consistency: the CAP theorem.",
+    watch: "Both sides respond, with different values.",
     document: r#"
 {
   "protocol": "store",
@@ -52,11 +54,11 @@ pub(super) const ONE_OF_FIVE: Preset = Preset {
 
 pub(super) const THREE_OF_FOUR: Preset = Preset {
     name: "cut-three-of-four",
-    title: "Cut in the middle",
+    title: "A partition with no majority quorum",
     chapter: Chapter::Partitions,
-    story: "Four replicas are cut into two and two. A majority of four is three: neither side has \
-            one, and nobody is answered. An even number of copies is no better than one fewer.",
-    watch: "Four replicas that run, and two clients that get nothing.",
+    story: "A network partition splits four replicas two and two. A majority quorum is three, so both \
+        sides are unavailable. Four replicas tolerate no more failures than three.",
+    watch: "All four replicas are up, yet both clients time out.",
     document: r#"
 {
   "protocol": "store",
@@ -76,11 +78,12 @@ pub(super) const THREE_OF_FOUR: Preset = Preset {
 
 pub(super) const STAND_INS: Preset = Preset {
     name: "stand-ins",
-    title: "Stand-ins",
+    title: "Sloppy quorum and hinted handoff",
     chapter: Chapter::Crashes,
-    story: "Two of three replicas are down for a while. Stand-ins take the writes for them and hand \
-            them over later: a client can always write. But reads do not ask stand-ins.",
-    watch: "Replicas 3 and 4, which keep writes for others.",
+    story: "Two of a key's three replicas are down for 2.5 s. In a sloppy quorum, fallback replicas \
+        accept their writes and deliver them later: hinted handoff. Writes stay available, but \
+        reads do not query the fallback replicas.",
+    watch: "Replicas 3 and 4 hold hinted writes for the crashed replicas.",
     document: r#"
 {
   "protocol": "store",
@@ -104,11 +107,12 @@ pub(super) const STAND_INS: Preset = Preset {
 
 pub(super) const NEAR_AND_FAR: Preset = Preset {
     name: "near-and-far",
-    title: "Near and far copies",
+    title: "Geo-replication and quorum latency",
     chapter: Chapter::Timing,
-    story: "Three replicas stand in Frankfurt, Virginia and Tokyo, and a client in Frankfurt. One \
-            answer is near; two have to cross an ocean. To be sure costs a round trip.",
-    watch: "How long a read takes, and what it would take with R = 1.",
+    story: "Geo-replication places three replicas in Frankfurt, Virginia and Tokyo. The client is in \
+        Frankfurt. A quorum of two needs a reply from overseas, so consistency costs a wide-area \
+        round trip.",
+    watch: "The read latency, and what it would be with R = 1.",
     document: r#"
 {
   "protocol": "store",

@@ -4,11 +4,11 @@ use crate::presets::{Chapter, Expect, Preset};
 
 pub(super) const INVERSION: Preset = Preset {
     name: "now-you-see-it",
-    title: "Now you see it",
+    title: "Quorums without linearizability",
     chapter: Chapter::Timing,
-    story: "A write has reached one of three replicas, and is on its way to the others. One reader \
-            meets that replica and sees the new value. The next one asks later, meets the other two, \
-            and is told the old value.",
+    story: "A write in progress has reached one of three replicas. One read includes that replica and \
+        returns the new value. A later read hears from the other two and returns the old one. This \
+        violates linearizability, although R + W > N.",
     watch: "A later read that returns the older value.",
     document: r#"
 {
@@ -37,10 +37,11 @@ pub(super) const INVERSION: Preset = Preset {
 
 pub(super) const HANDED_ON: Preset = Preset {
     name: "written-back",
-    title: "Written back",
+    title: "ABD: linearizable reads by write-back",
     chapter: Chapter::Timing,
-    story: "The same store, but a reader sees to it that two replicas keep what it read before it \
-            answers. Nobody reads the old value after that; each read takes twice as long.",
+    story: "In the ABD algorithm (Attiya, Bar-Noy and Dolev), a read writes its value back to a write \
+        quorum before it returns. No later read can return an older value, but each read takes two \
+        round trips.",
     watch: "Reads with two phases, like writes.",
     document: r#"
 {
@@ -70,12 +71,12 @@ pub(super) const HANDED_ON: Preset = Preset {
 
 pub(super) const BURIED: Preset = Preset {
     name: "buried-write",
-    title: "The buried write",
+    title: "Last write wins loses a write",
     chapter: Chapter::BeyondTheBound,
-    story: "Each client counts versions for itself. One has written five times when another one \
-            writes for the first time: its version 1 counts as older, and the replicas drop it, \
-            though they acknowledge it.",
-    watch: "Replicas that have something newer already, and acknowledge all the same.",
+    story: "Under last write wins, replicas keep the highest version, and here each client uses its own \
+        counter. One client has written five times when another writes its version 1. The replicas \
+        acknowledge this later write, but discard it as older.",
+    watch: "Replicas acknowledge a write that they discard.",
     document: r#"
 {
   "protocol": "store",
@@ -101,11 +102,12 @@ pub(super) const BURIED: Preset = Preset {
 
 pub(super) const NEITHER: Preset = Preset {
     name: "neither-written-nor-not",
-    title: "Neither written nor not",
+    title: "A partial write is not rolled back",
     chapter: Chapter::Crashes,
-    story: "Two of three replicas are down when a client writes. It gives up, and one replica keeps \
-            the write all the same. Later readers may find it: a failed write is not undone.",
-    watch: "A value that a client gave up on, and another one reads.",
+    story: "Two of three replicas are down, so writes miss their quorum and time out. A write that has \
+        already reached a replica stays there. Such a partial write is not rolled back, and later \
+        reads may return it.",
+    watch: "A write that times out may still be stored on one replica.",
     document: r#"
 {
   "protocol": "store",

@@ -4,12 +4,12 @@ use crate::presets::{Chapter, DropReason, Expect, Preset};
 
 pub(super) const DIES_WITH_IT: Preset = Preset {
     name: "dies-with-the-primary",
-    title: "What dies with the primary",
+    title: "Asynchronous replication loses writes",
     chapter: Chapter::BeyondTheBound,
-    story: "The primary acknowledges writes at once and ships them every 300 ms. It crashes, the \
-            next replica takes its place, and what was not shipped yet is gone, though it was \
-            acknowledged.",
-    watch: "Acknowledged writes that the new primary has never heard of.",
+    story: "A primary-backup store with asynchronous replication: the primary acknowledges writes at \
+        once and replicates them every 300 ms. It crashes and a backup takes over. Acknowledged \
+        writes that were not yet replicated are lost.",
+    watch: "Acknowledged writes that the new primary never received.",
     document: r#"
 {
   "protocol": "store",
@@ -28,12 +28,12 @@ pub(super) const DIES_WITH_IT: Preset = Preset {
 
 pub(super) const DIES_ALONE: Preset = Preset {
     name: "outlives-the-primary",
-    title: "What outlives the primary",
+    title: "Synchronous replication survives failover",
     chapter: Chapter::Crashes,
-    story: "The same crash, but the primary acknowledges a write only when a majority keeps it, and \
-            whoever takes its place asks a majority first. Nothing that was acknowledged is lost; \
-            each write takes a round trip more.",
-    watch: "A new primary that asks the others what they have.",
+    story: "With synchronous replication, the primary acknowledges a write only once a majority stores \
+        it. It crashes, and the new primary first collects the state of a majority. No acknowledged \
+        write is lost, but each takes one more round trip.",
+    watch: "The new primary collects the other replicas' state.",
     document: r#"
 {
   "protocol": "store",
@@ -52,12 +52,12 @@ pub(super) const DIES_ALONE: Preset = Preset {
 
 pub(super) const TWO: Preset = Preset {
     name: "two-primaries",
-    title: "Two primaries",
+    title: "Split brain: two primaries",
     chapter: Chapter::BeyondTheBound,
-    story: "The primary is cut off with a client, and another replica takes its place on the other \
-            side. Both acknowledge writes. When the cut heals the old one learns of the new one, \
-            and drops what it alone had.",
-    watch: "Two crowns, and what becomes of the writes of one side.",
+    story: "A network partition isolates the primary with one client, and a backup takes over on the \
+        other side. Both acknowledge writes: split brain. When the partition heals, the old primary \
+        steps down and discards its unreplicated writes.",
+    watch: "Two primaries at once, and what happens to the old primary's writes.",
     document: r#"
 {
   "protocol": "store",

@@ -1,6 +1,6 @@
 //! What to try with a store, from one that works to one that has to choose.
 
-use super::settings;
+use super::{Acks, settings};
 use crate::lesson::{Lesson, asked_and_answered, unbroken};
 use crate::scenario::Scenario;
 use crate::t;
@@ -17,19 +17,20 @@ pub(in crate::systems::store) const LADDER: &[Lesson] = &[
         button: "Start over",
         script: |_| Vec::new(),
         watch: |bare| match settings::read(&bare.settings, &bare.cast).primary {
-            true => t!("Watch one write: to the primary, and from there to the others.").into(),
-            false => t!("Watch one write: which answers does its client wait for?").into(),
+            true => t!("Follow one write: to the primary, then to the backups.").into(),
+            false => t!("Follow one write: how many acks does the client wait for?").into(),
         },
         shown: |world| asked_and_answered(world).1 > 1 && unbroken(world),
         taught: |bare| {
             let settings = settings::read(&bare.settings, &bare.cast);
             match settings.primary {
-                true => t!("Done: one replica gave each write its place.").into(),
+                true => t!("Done: the primary ordered every write.").into(),
                 false if settings.w == settings.homes => {
-                    t!("Done: a write had to wait for all replicas, the slowest included.").into()
+                    t!("Done: with W = N, a write waits for all replicas, including the slowest.")
+                        .into()
                 }
                 false => t!(
-                    "Done: {w} of {all} replicas were enough for a write, and {r} for a read.",
+                    "Done: the write quorum was {w} of {all} replicas, and the read quorum {r}.",
                     w = settings.w,
                     all = settings.homes,
                     r = settings.r
@@ -41,19 +42,21 @@ pub(in crate::systems::store) const LADDER: &[Lesson] = &[
         asks: "What if a replica crashes?",
         button: "Crash a replica",
         script: |bare| vec![json!({ "at_ms": WRONG_MS, "do": "crash", "node": last(bare, 1) })],
-        watch: |_| t!("The last replica crashes at 600 ms. Do its clients notice?").into(),
+        watch: |_| t!("A replica crashes. Do the clients notice?").into(),
         shown: |world| world.now() > Time((WRONG_MS + 1000) * 1000),
-        taught: |bare| match needed(bare) {
-            (0, 0) => t!("Every replica was needed: nobody is answered until it is back.").into(),
+        taught: |bare| {
+            match needed(bare) {
+            (0, 0) => t!("Reads and writes need every replica: the store is unavailable until it restarts.").into(),
             (0, _) => {
-                t!("Every read needs all replicas: one crash, and nobody reads. Writes go on.")
+                t!("With R = N, one crash blocks every read, and every write that first reads the version.")
                     .into()
             }
             (_, 0) => {
-                t!("Every write needs all replicas: one crash, and nobody writes. Reads go on.")
+                t!("Writes need every replica, so one crash blocks them. Reads continue.")
                     .into()
             }
-            _ => t!("Enough others answered: nobody had to wait for the one that crashed.").into(),
+            _ => t!("Enough replicas remain for reads and writes: replication masks the crash.").into(),
+        }
         },
     },
     Lesson {
@@ -65,13 +68,13 @@ pub(in crate::systems::store) const LADDER: &[Lesson] = &[
                 .map(|node| json!({ "at_ms": WRONG_MS, "do": "crash", "node": node }))
                 .collect()
         },
-        watch: |_| t!("One replica is left from 600 ms on. Does it answer alone?").into(),
+        watch: |_| t!("Only one replica is left. Is the store still available?").into(),
         shown: |world| world.now() > Time((WRONG_MS + 1000) * 1000),
         taught: |bare| {
             match spare(bare) + 1 >= bare.servers() {
-            true => t!("One replica is enough here, and nobody can tell whether what it says is old.").into(),
+            true => t!("One replica is enough with these settings. The store stays available, but reads may be stale.").into(),
             false => {
-                t!("It still answers, but its clients need more than one answer, so they give up: one could be old.").into()
+                t!("The last replica still runs, but operations that need a larger quorum time out.").into()
             }
         }
         },
@@ -85,17 +88,17 @@ fn last(bare: &Scenario, back: u16) -> u16 {
 /// How many replicas a read and a write can do without.
 fn needed(bare: &Scenario) -> (u16, u16) {
     let settings = settings::read(&bare.settings, &bare.cast);
-    match settings.primary {
-        true => (settings.homes - 1, settings.homes - 1),
-        false => (settings.homes - settings.r, settings.homes - settings.w),
-    }
+    let (r, w) = match (settings.primary, settings.acks) {
+        (true, Acks::One) => (1, 1),
+        (true, Acks::Majority) => (1, settings.homes / 2 + 1),
+        (true, Acks::All) => (1, settings.homes),
+        (false, _) => (settings.r, settings.w),
+    };
+    (settings.homes - r, settings.homes - w)
 }
 
 /// How many replicas may be silent without anybody noticing.
 fn spare(bare: &Scenario) -> u16 {
-    let settings = settings::read(&bare.settings, &bare.cast);
-    match settings.primary {
-        true => settings.homes - 1,
-        false => settings.homes - settings.r.max(settings.w),
-    }
+    let (read, write) = needed(bare);
+    read.min(write)
 }

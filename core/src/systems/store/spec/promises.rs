@@ -23,7 +23,7 @@ pub(super) const ALL: &[&Promise] = &[
 
 /// Why it is not known what all replicas keep, if it is not.
 fn hidden(outlook: &Outlook) -> Option<Given> {
-    let why = "Nobody can tell what a traitor keeps.";
+    let why = "The contents of a Byzantine replica cannot be checked.";
     (outlook.traitors > 0).then(|| Given::NotNow(t(why).into()))
 }
 
@@ -40,24 +40,28 @@ fn misses(outlook: &Outlook) -> Option<Given> {
         return Some(Given::NotNow(t(why).into()));
     }
     if settings.primary {
-        let why = "A primary that was cut off still answers while another one has taken its place.";
+        let why = "After a failover, a partitioned old primary may still serve reads.";
         return settings.failover.and_then(|_| never(t(why).into()));
     }
     if r + w <= homes {
         return never(t!(
-            "{r} replicas that answer a read and {w} that keep a write need not have one in common: \
-             there are {homes}.",
+            "Read and write quorums need not overlap: R + W = {r} + {w} does not exceed N = {homes}.",
             r,
             w,
             homes
         ));
     }
     if settings.stand_ins > 0 {
-        return never(t!("A stand-in counts for a write, and no reader asks it.").into());
+        return never(
+            t!(
+                "In a sloppy quorum, a fallback replica counts towards W, but reads never query it."
+            )
+            .into(),
+        );
     }
     if !settings.read_first && outlook.cast.clients() > 1 {
         return never(
-            t!("Each writer counts versions for itself: a later write may count as older.").into(),
+            t!("Each client uses its own version counter, so a later write may get a lower version.").into(),
         );
     }
     None

@@ -79,111 +79,117 @@ pub(super) const WORKLOAD: &[Knob] = &[
 pub(super) const KNOBS: &[Knob] = &[
     Knob::setting(
         "mode",
-        "Who orders writes",
-        "Quorum: clients write to some replicas and read from some. Primary: one replica orders all writes and ships them.",
+        "Replication mode",
+        "Quorum: clients write to W replicas and read from R. Primary-backup: the primary orders all \
+            writes and replicates them to the backups.",
         Takes::Choice(&[text!("quorum"), text!("primary")]),
         Usual::Name("quorum"),
     ),
     Knob::optional(
         "r",
         count(1, 64),
-        "R: how many replicas must answer a read. Default: a majority.",
+        "R: how many replicas must reply to a read. Default: a majority.",
     )
     .titled("Read quorum, R"),
     Knob::optional(
         "w",
         count(1, 64),
-        "W: how many replicas must keep a write before it counts. Default: a majority.",
+        "W: how many replicas must acknowledge a write. Default: a majority.",
     )
     .titled("Write quorum, W"),
     Knob::setting(
         "ask",
-        "Asks",
-        "All: every replica is asked, and the first answers count. Exact: only as many as must answer, drawn for each operation.",
+        "Fan-out",
+        "All replicas: a request goes to all, and the first R or W replies count. Exact quorum: it \
+            goes to only R or W replicas, chosen at random.",
         Takes::Choice(&[text!("all"), text!("exact")]),
         Usual::Name("all"),
     ),
     Knob::setting(
         "timeout_ms",
         "Timeout",
-        "How long a client waits before it gives up on an operation.",
+        "How long a client waits before an operation fails.",
         Takes::Period,
         Usual::Ms(1000),
     ),
     Knob::setting(
         "stamp",
-        "Versions",
-        "Read-first: a writer asks R replicas for the newest version. Own: it counts on from the newest that it has seen itself.",
+        "Versioning",
+        "Read before write: the client gets the highest version from a read quorum and increments \
+            it. Client counter: it increments the highest version it has seen itself.",
         Takes::Choice(&[text!("read-first"), text!("own")]),
         Usual::Name("read-first"),
     ),
     Knob::setting(
         "repair",
-        "Repair on read",
-        "A reader sends the newest version to those that answered with an older one.",
+        "Read repair",
+        "After a read, the client sends the latest version to the replicas that returned a stale one.",
         Takes::Flag,
         Usual::Flag(false),
     ),
     Knob::setting(
         "write_back",
-        "Write back",
-        "A reader sees to it that W replicas keep what it read, before it answers.",
+        "Write-back (ABD)",
+        "Before a read returns, the client writes its value back to W replicas.",
         Takes::Flag,
         Usual::Flag(false),
     ),
     Knob::setting(
         "anti_entropy_ms",
-        "Compare every",
-        "How often each replica compares all that it keeps with another one; 0 for never.",
+        "Anti-entropy interval",
+        "How often each replica reconciles all its keys with another replica; 0 for never.",
         Takes::Span,
         Usual::Ms(0),
     ),
     Knob::setting(
         "sloppy",
-        "Stand-ins",
-        "How many of the replicas keep nothing of their own, but take writes for those that are silent.",
+        "Fallback replicas",
+        "Sloppy quorum: how many of the replicas store no keys of their own, but accept writes for \
+            unresponsive replicas.",
         count(0, 63),
         Usual::Number(0),
     ),
     Knob::setting(
         "hint_ms",
-        "Stand-in after",
-        "After so long a writer asks stand-ins in place of silent replicas. As often they try to hand over what they keep.",
+        "Hint timeout",
+        "How long a client waits for a replica's ack before it writes to a fallback replica. Hinted \
+            handoff is retried at the same interval.",
         Takes::Period,
         Usual::Ms(200),
     ),
     Knob::setting(
         "ack",
-        "Acknowledges",
-        "When a primary acknowledges a write: at once, or when a majority keeps it, or all.",
+        "Write acks",
+        "When the primary acknowledges a write: at once (asynchronous replication), or once a \
+            majority or all replicas store it (synchronous).",
         Takes::Choice(&[text!("one"), text!("majority"), text!("all")]),
         Usual::Name("majority"),
     ),
     Knob::setting(
         "ship_ms",
-        "Ships every",
-        "How often a primary ships what is new; 0 for at once.",
+        "Replication interval",
+        "How often the primary sends new writes to the backups; 0 for at once.",
         Takes::Span,
         Usual::Ms(0),
     ),
     Knob::setting(
         "failover",
         "Failover",
-        "Timeout: when the primary is silent, the next replica takes its place.",
+        "On timeout: when the primary's heartbeats stop, the next backup becomes the primary.",
         Takes::Choice(&[text!("none"), text!("timeout")]),
         Usual::Name("none"),
     ),
     Knob::setting(
         "failover_ms",
-        "Failover after",
-        "After so much silence of the primary the next replica takes its place.",
+        "Failover timeout",
+        "How long the next backup waits without a heartbeat before it takes over.",
         Takes::Period,
         Usual::Ms(500),
     ),
     Knob::setting(
         "beat_ms",
-        "Beat",
-        "How often a primary says that it is there.",
+        "Heartbeat interval",
+        "How often the primary sends a heartbeat.",
         Takes::Period,
         Usual::Ms(100),
     ),
@@ -262,14 +268,14 @@ pub(super) fn check(args: &Args, cast: &Cast) -> Result<(), Misfit> {
         false => (OF_PRIMARY, "primary"),
     };
     if let Some(name) = idle.iter().find(set) {
-        let message = t!("goes with mode {mode} only", mode = format!("{mode:?}"));
+        let message = t!("applies only to mode {mode}", mode = format!("{mode:?}"));
         return Err(Misfit::new(name, message));
     }
     let (homes, nodes) = (i64::from(settings.homes), i64::from(cast.servers()));
     let stand_ins = args.number("sloppy").unwrap_or(0);
     if stand_ins >= nodes {
         let message = t!(
-            "must be at most {most}, for one replica has to keep keys, not {stand_ins}",
+            "must be at most {most}, not {stand_ins}: one replica has to store the keys",
             most = nodes - 1,
             stand_ins
         );
@@ -278,7 +284,7 @@ pub(super) fn check(args: &Args, cast: &Cast) -> Result<(), Misfit> {
     for name in ["r", "w"] {
         if let Some(count) = args.number(name).filter(|count| *count > homes) {
             let message = t!(
-                "must be at most {homes}, the number of replicas that keep keys, not {count}",
+                "must be at most {homes}, the number of replicas that store keys, not {count}",
                 homes,
                 count
             );
@@ -288,21 +294,20 @@ pub(super) fn check(args: &Args, cast: &Cast) -> Result<(), Misfit> {
     if stand_ins == 0 && set(&&"hint_ms") {
         return Err(Misfit::new(
             "hint_ms",
-            t!("goes with stand-ins only: set sloppy to 1 or more"),
+            t!("applies only to a sloppy quorum: set sloppy to 1 or more"),
         ));
     }
     if settings.failover.is_none() && set(&&"failover_ms") {
         return Err(Misfit::new(
             "failover_ms",
-            t!("goes with failover \"timeout\" only"),
+            t!("applies only to failover \"timeout\""),
         ));
     }
     if settings
         .failover
         .is_some_and(|silence| settings.beat.times(2) > silence)
     {
-        let message =
-            "must be at most half of failover_ms, or a primary that is there seems silent";
+        let message = "must be at most half of failover_ms, or a live primary will be suspected";
         return Err(Misfit::new("beat_ms", t(message)));
     }
     for name in [

@@ -15,7 +15,7 @@ pub(super) const ATOMIC: Promise = Promise {
 fn given(outlook: &Outlook) -> Given {
     let settings = settings::read(&outlook.settings, &outlook.cast);
     if !settings.primary && !settings.write_back {
-        let why = "While a write is under way one reader may see it, and a later one not yet.";
+        let why = "Without write-back, one read may return a write in progress, and a later read the old value.";
         return Given::Never(t(why).into());
     }
     misses(outlook).unwrap_or(Given::Promised)

@@ -13,7 +13,7 @@ use crate::{t, text};
 
 pub(super) const AVAILABLE: Promise = Promise {
     name: text!("available"),
-    says: "While R replicas can be reached reads are answered, and while W can be reached writes are.",
+    says: "Reads and writes succeed as long as enough replicas are reachable for both quorums, R and W.",
     source: "Gilbert & Lynch, Brewer's conjecture and the feasibility of consistent, available, partition-tolerant web services, SIGACT News 2002",
     gravity: 3,
     given,
@@ -25,12 +25,13 @@ fn given(outlook: &Outlook) -> Given {
     let settings = settings::read(&outlook.settings, &outlook.cast);
     if settings.exact {
         let why =
-            "No more replicas are asked than must answer: one that is silent holds up its readers.";
+            "Requests go to exactly a quorum, so one unresponsive replica blocks the operation.";
         return Given::Never(t(why).into());
     }
     if settings.primary && settings.acks != Acks::One && settings.ship.times(2) >= settings.timeout
     {
-        let why = "The primary ships what is new less often than clients are ready to wait.";
+        let why =
+            "The replication interval is at least half the client timeout, so writes may time out.";
         return Given::Never(t(why).into());
     }
     let needed = match settings.primary {
@@ -40,13 +41,10 @@ fn given(outlook: &Outlook) -> Given {
     let left = outlook.together;
     if left < needed {
         let why = match settings.primary {
-            true => t!(
-                "Not all replicas can be reached, and perhaps it is the primary that is missing."
-            )
-            .into(),
+            true => t!("Some replica is unreachable, and it may be the primary.").into(),
             false => {
                 t!(
-                    "Only {left} replicas reach one another: a read needs {r}, and a write {w}.",
+                    "Too few replicas can reach each other: {left}, with R = {r} and W = {w}.",
                     left,
                     r = settings.r,
                     w = settings.w
@@ -119,7 +117,7 @@ impl Judge for Available {
             sequence: 0,
             values: vec![op.to_string()],
             says: say(
-                "{who} got no answer to {op}, though enough replicas could be reached",
+                "{who} got no response to {op}, although enough replicas were reachable",
                 &fields,
             )
             .text,

@@ -13,7 +13,7 @@ use std::rc::Rc;
 
 pub(super) const CONVERGES: Promise = Promise {
     name: text!("converges"),
-    says: "Once faults are over and nobody writes, all replicas come to keep the same.",
+    says: "Once faults end and writes stop, all replicas converge to the same values.",
     source: "Demers et al., Epidemic algorithms for replicated database maintenance, PODC 1987",
     gravity: 4,
     given,
@@ -27,12 +27,13 @@ fn given(outlook: &Outlook) -> Given {
         return hidden;
     }
     if settings.primary && outlook.forgetful > 0 {
-        let why = "A primary that lost its disk does not ask the others what they have.";
+        let why = "A primary that lost its disk does not recover its data from the backups.";
         return Given::NotNow(t(why).into());
     }
     match settings.primary || settings.compare.is_some() || settings.homes == 1 {
         true => Given::Promised,
-        false => Given::Never(t!("Nobody compares what replicas keep: one that missed a write is behind until somebody writes or reads that key.").into()),
+        false => Given::Never(t!("Without anti-entropy, a replica that missed a write stays stale until a later write or read \
+            repair reaches it.").into()),
     }
 }
 
@@ -130,7 +131,7 @@ impl Judge for Converges {
                 nodes: nodes.into(),
                 sequence: 0,
                 values: Vec::new(),
-                says: say("{who} still keep different writes", &fields).text,
+                says: say("{who} have not converged", &fields).text,
             }
         });
         Some(Settled {

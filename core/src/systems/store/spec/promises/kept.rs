@@ -14,8 +14,8 @@ use std::rc::Rc;
 
 pub(super) const KEPT: Promise = Promise {
     name: text!("kept"),
-    says: "Of each key the newest write that was acknowledged, or a later one, is kept by a replica \
-           that counts.",
+    says: "No acknowledged write is lost: a replica of the current epoch stores each key's latest \
+        acknowledged write, or a later one.",
     source: "Alsberg & Day, A principle for resilient sharing of distributed resources, ICSE 1976",
     gravity: 9,
     given,
@@ -40,27 +40,23 @@ fn given(outlook: &Outlook) -> Given {
         (false, _) => settings.w.into(),
     };
     if outlook.forgetful >= needed {
-        let why =
-            "As many replicas lost their writes as had to keep one before it was acknowledged.";
+        let why = "A whole write quorum of replicas has lost data.";
         return Given::NotNow(t(why).into());
     }
     if settings.primary && outlook.forgetful > 0 {
-        let why =
-            "A primary that lost its disk gives out places anew, and others take them for old.";
+        let why = "A primary that lost its disk reuses sequence numbers, so backups discard its new writes as old.";
         return Given::NotNow(t(why).into());
     }
     if settings.stand_ins > 0 {
-        let why = "A stand-in may be the only one that keeps a write, until the others are back.";
+        let why = "Until the hinted handoff, a write may exist only on a fallback replica.";
         return Given::Never(t(why).into());
     }
     if settings.primary && settings.failover.is_some() && settings.acks == Acks::One {
-        let why =
-            "A primary acknowledges what nobody else has yet, and another may take its place.";
+        let why = "With asynchronous replication, a failover can lose acknowledged writes.";
         return Given::Never(t(why).into());
     }
     if !settings.primary && !settings.read_first && outlook.cast.clients() > 1 {
-        let why =
-            "Each writer counts versions for itself: replicas may drop a later write as older.";
+        let why = "Each client uses its own version counter, so replicas may discard a later write as older.";
         return Given::Never(t(why).into());
     }
     Given::Promised
@@ -150,7 +146,7 @@ impl Judge for Kept {
             sequence: 0,
             values: vec![told(Some(*write))],
             says: t!(
-                "{write} was acknowledged, and no replica that counts keeps key {key} as it left it",
+                "{write} was acknowledged, but no current replica stores it or a later write to key {key}",
                 write = told(Some(*write)),
                 key
             ),
