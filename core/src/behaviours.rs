@@ -24,19 +24,19 @@ pub use withhold::WITHHOLD;
 pub const TO: Knob = Knob::optional(
     "to",
     Takes::Nodes,
-    "Only towards these recipients. Default: all.",
+    "Affects only these recipients. Default: all.",
 );
 /// The kinds of message that a rule concerns.
 pub const KINDS: Knob = Knob::optional(
     "kinds",
     Takes::Kinds,
-    "Kinds of message affected. Default: all.",
+    "Message types affected. Default: all.",
 );
 /// The share of messages that a rule concerns.
 pub const PER_MILLE: Knob = Knob::optional(
     "per_mille",
     Takes::Number { min: 0, max: 1000 },
-    "Share of messages affected. Default: all.",
+    "Fraction of messages affected. Default: all.",
 );
 
 /// One rule for the packets that [`TO`], [`KINDS`] and [`PER_MILLE`] name.

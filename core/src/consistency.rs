@@ -75,7 +75,7 @@ impl Model {
     #[must_use]
     pub const fn name(self) -> &'static str {
         match self {
-            Self::Atomic => text!("atomic"),
+            Self::Atomic => text!("linearizable"),
             Self::Sequential => text!("sequential"),
             Self::Regular => text!("regular"),
             Self::Eventual => text!("eventual"),

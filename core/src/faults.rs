@@ -67,45 +67,41 @@ pub fn find(name: &str) -> Option<&'static Fault> {
 const LEADER: Knob = Knob::optional(
     "node",
     Takes::Node(Among::Serving),
-    "Who is told. Default: the one that leads.",
+    "The node that receives the command. Default: the leader.",
 );
 
-const FROM: Knob = Knob::optional(
-    "from",
-    Takes::NodeOrAll,
-    "Who sends them. Default: everyone.",
-);
+const FROM: Knob = Knob::optional("from", Takes::NodeOrAll, "The sender. Default: every node.");
 const TO: Knob = Knob::optional(
     "to",
     Takes::NodeOrAll,
-    "Who should receive them. Default: everyone.",
+    "The recipient. Default: every node.",
 );
-const BOTH: Knob = Knob::optional("both", Takes::Flag, "The other direction too.");
+const BOTH: Knob = Knob::optional("both", Takes::Flag, "Affects both directions.");
 const KINDS: Knob = Knob::optional(
     "kinds",
     Takes::Kinds,
-    "Kinds of message affected. Default: all.",
+    "Message types affected. Default: all.",
 );
 const PER_MILLE: Knob = Knob::optional(
     "per_mille",
     Takes::Number { min: 0, max: 1000 },
-    "Share of messages affected. Default: all.",
+    "Fraction of messages affected. Default: all.",
 );
 
 /// Knobs that say of one message what it looks like, so that it is known when its number has changed.
 const SENDER: Knob = Knob::optional(
     "from",
     Takes::Node(Among::Any),
-    "Who sends the message: by this it is found again if its number has changed. Default: anyone.",
+    "The message's sender, used to find it again if its number changes. Default: any.",
 );
-const KIND: Knob = Knob::optional("kinds", Takes::Kinds, "Its kind. Default: any.");
+const KIND: Knob = Knob::optional("kinds", Takes::Kinds, "The message type. Default: any.");
 const VIEW: Knob = Knob::optional(
     "view",
     Takes::Number {
         min: 0,
         max: u32::MAX as i64,
     },
-    "The view that it is about. Default: any.",
+    "The message's round number (view, term or epoch). Default: any.",
 );
 const SEQUENCE: Knob = Knob::optional(
     "sequence",
@@ -113,7 +109,7 @@ const SEQUENCE: Knob = Knob::optional(
         min: 0,
         max: MAX_WHOLE,
     },
-    "The sequence number that it is about. Default: any.",
+    "The message's sequence number or index. Default: any.",
 );
 
 /// What [`SENDER`], [`KIND`], [`VIEW`] and [`SEQUENCE`] say.

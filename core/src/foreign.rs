@@ -12,15 +12,15 @@ pub(crate) const JSON: &str = "JSON without a scenario";
 ///
 /// Bytes that are no text stand here as the replacement character that a reader makes of them.
 const BEGINNINGS: [(&str, &str); 20] = [
-    ("<svg", "an SVG picture"),
+    ("<svg", "an SVG image"),
     ("<!doctype html", "a web page"),
     ("<html", "a web page"),
     ("<", "XML or HTML"),
     ("%pdf", "a PDF file"),
     ("pk\u{3}\u{4}", "a zip archive"),
-    ("\u{fffd}png", "a PNG picture"),
-    ("gif8", "a GIF picture"),
-    ("\u{fffd}\u{fffd}\u{fffd}\u{fffd}", "a JPEG picture"),
+    ("\u{fffd}png", "a PNG image"),
+    ("gif8", "a GIF image"),
+    ("\u{fffd}\u{fffd}\u{fffd}\u{fffd}", "a JPEG image"),
     ("\u{fffd}\u{fffd}", "a text in UTF-16"),
     ("\u{1a}e\u{7e3}", "a video"),
     ("\0asm", "a WebAssembly module"),
@@ -69,7 +69,7 @@ fn kind(text: &str) -> &'static str {
     let text: String = text.trim_start().chars().take(LOOKED_AT).collect();
     let start = text.to_lowercase();
     if start.starts_with("<?xml") && start.contains("<svg") {
-        return "an SVG picture";
+        return "an SVG image";
     }
     let mut beginnings = BEGINNINGS.iter();
     if let Some((_, kind)) = beginnings.find(|(begins, _)| start.starts_with(begins)) {
@@ -136,13 +136,13 @@ mod tests {
         let table = [
             (
                 "<?xml version=\"1.0\"?>\n<svg xmlns=\"a\">".into(),
-                "an SVG picture",
+                "an SVG image",
             ),
-            ("  <svg viewBox=\"0 0 1 1\"/>".into(), "an SVG picture"),
+            ("  <svg viewBox=\"0 0 1 1\"/>".into(), "an SVG image"),
             ("<!DOCTYPE html><html>".into(), "a web page"),
             ("<feed/>".into(), "XML or HTML"),
-            (lossy(b"\x89PNG\r\n\x1a\n"), "a PNG picture"),
-            (lossy(b"\xff\xd8\xff\xe0\0\x10JFIF"), "a JPEG picture"),
+            (lossy(b"\x89PNG\r\n\x1a\n"), "a PNG image"),
+            (lossy(b"\xff\xd8\xff\xe0\0\x10JFIF"), "a JPEG image"),
             (lossy(b"PK\x03\x04\x14\0"), "a zip archive"),
             (lossy(b"\x1aE\xdf\xa3\x01"), "a video"),
             (lossy(b"\xff\xfe{\0\"\0"), "a text in UTF-16"),
@@ -187,7 +187,7 @@ mod tests {
     #[test]
     fn a_refusal_says_what_can_be_opened() {
         let says = refusal("<svg/>").to_string();
-        let wanted = "it seems to be an SVG picture; what can be opened is a scenario or a report \
+        let wanted = "it seems to be an SVG image; what can be opened is a scenario or a report \
                       (JSON), a recorded trace (JSON lines), or a link";
         assert_eq!(says, wanted);
     }

@@ -89,7 +89,7 @@ pub fn fragment(scenario: &Scenario, extras: &LinkExtras) -> Result<String, Prob
         return Ok(format!("#s={code}"));
     }
     let message = t!(
-        "would have {letters} letters, and at most {most} are read: hand out the scenario as a file",
+        "would have {letters} characters, and the limit is {most}: share the scenario as a file",
         letters = code.len(),
         most = MAX_CODE
     );
@@ -156,7 +156,8 @@ pub fn open(text: &str) -> Result<(Scenario, LinkExtras), Problem> {
     }
     let query = query_of(text);
     if !query.iter().any(|(name, _)| is_parameter(name)) {
-        let message = t!("is no link to a run: it has neither a code nor a parameter of one");
+        let message =
+            t!("is not a link to a run: it has neither a scenario code nor a scenario parameter");
         return Err(Problem::new("link", message));
     }
     let (scenario, notices) = read_query(&query);

@@ -74,8 +74,8 @@ impl Unit {
 /// How many operations were asked for.
 pub const ASKED: Metric = Metric {
     name: "asked",
-    title: "Asked",
-    says: "Operations that clients have asked for.",
+    title: "Requests",
+    says: "Requests that clients have issued.",
     unit: Unit::Count,
     measure: |world| Some(asked(world).count() as f64),
 };
@@ -83,8 +83,8 @@ pub const ASKED: Metric = Metric {
 /// How many operations were answered.
 pub const ANSWERED: Metric = Metric {
     name: "answered",
-    title: "Answered",
-    says: "Operations whose answer a client has accepted.",
+    title: "Responses",
+    says: "Requests for which the client has accepted a response.",
     unit: Unit::Count,
     measure: |world| Some(took(world).count() as f64),
 };
@@ -93,7 +93,7 @@ pub const ANSWERED: Metric = Metric {
 pub const FAILED: Metric = Metric {
     name: "failed",
     title: "Failed",
-    says: "Operations that clients gave up on.",
+    says: "Requests that clients gave up on.",
     unit: Unit::Count,
     measure: |world| {
         let by_now = |(at, _): &(_, bool)| *at <= world.now();
@@ -105,8 +105,8 @@ pub const FAILED: Metric = Metric {
 /// How many reads were answered with old data, where results name the write that was read.
 pub const STALE: Metric = Metric {
     name: "stale",
-    title: "Stale",
-    says: "Share of answered reads that returned what had been replaced before they were asked for.",
+    title: "Stale reads",
+    says: "The fraction of completed reads that returned a value overwritten before the read began.",
     unit: Unit::Share,
     measure: |world| {
         let history = of_run(world);
@@ -120,8 +120,8 @@ pub const STALE: Metric = Metric {
 /// How many answers a second.
 pub const THROUGHPUT: Metric = Metric {
     name: "answered_per_s",
-    title: "Answered per second",
-    says: "Answers accepted per second of simulated time, over the run so far.",
+    title: "Throughput",
+    says: "Responses accepted per second of simulated time, over the run so far.",
     unit: Unit::PerSecond,
     measure: |world| {
         let seconds = world.now().ms() / 1000.0;
@@ -133,7 +133,7 @@ pub const THROUGHPUT: Metric = Metric {
 pub const LATENCY_MEAN: Metric = Metric {
     name: "latency_mean_ms",
     title: "Mean latency",
-    says: "From the moment a client asks to the moment it accepts the answer, on average.",
+    says: "The mean time from a client's request until it accepts the response.",
     unit: Unit::Ms,
     measure: |world| {
         let (count, sum) =
@@ -145,8 +145,8 @@ pub const LATENCY_MEAN: Metric = Metric {
 /// Half of the answers took no longer.
 pub const LATENCY_P50: Metric = Metric {
     name: "latency_p50_ms",
-    title: "Latency, median",
-    says: "Half of the answers took no longer.",
+    title: "Median latency",
+    says: "The 50th percentile: half of the responses took at most this long.",
     unit: Unit::Ms,
     measure: |world| percentile(world, 50),
 };
@@ -154,8 +154,8 @@ pub const LATENCY_P50: Metric = Metric {
 /// Nine of ten answers took no longer.
 pub const LATENCY_P90: Metric = Metric {
     name: "latency_p90_ms",
-    title: "Latency, 90 %",
-    says: "Nine of ten answers took no longer.",
+    title: "p90 latency",
+    says: "The 90th percentile: 90 % of the responses took at most this long.",
     unit: Unit::Ms,
     measure: |world| percentile(world, 90),
 };
@@ -163,8 +163,8 @@ pub const LATENCY_P90: Metric = Metric {
 /// 99 of a hundred answers took no longer.
 pub const LATENCY_P99: Metric = Metric {
     name: "latency_p99_ms",
-    title: "Latency, 99 %",
-    says: "99 of a hundred answers took no longer.",
+    title: "p99 latency",
+    says: "Tail latency, the 99th percentile: 99 % of the responses took at most this long.",
     unit: Unit::Ms,
     measure: |world| percentile(world, 99),
 };
@@ -172,8 +172,8 @@ pub const LATENCY_P99: Metric = Metric {
 /// How many messages were sent for each answer.
 pub const MESSAGES_PER_ANSWER: Metric = Metric {
     name: "messages_per_answer",
-    title: "Messages for an answer",
-    says: "All messages sent so far, for each answer that was accepted.",
+    title: "Messages per response",
+    says: "All messages sent so far, divided by the number of accepted responses.",
     unit: Unit::Count,
     measure: |world| {
         let answers = took(world).count();
@@ -185,7 +185,7 @@ pub const MESSAGES_PER_ANSWER: Metric = Metric {
 pub const DROPPED: Metric = Metric {
     name: "dropped",
     title: "Messages lost",
-    says: "Messages that did not arrive, or were not taken.",
+    says: "Messages that were lost in transit or discarded on arrival.",
     unit: Unit::Count,
     measure: |world| Some(world.stats().dropped.iter().sum::<u64>() as f64),
 };

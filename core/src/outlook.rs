@@ -20,7 +20,7 @@ const MOST_PAIRS: usize = 128;
 
 /// Why theory gives nothing where messages of any node may be damaged and pass for true.
 const SPOILT: &str =
-    "Messages are damaged on their way, and no checksum shows it: any node may seem to lie.";
+    "Messages are corrupted in transit, and no checksum detects it: any node may appear Byzantine.";
 
 /// What may be hoped for of progress.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -243,8 +243,8 @@ impl Outlook {
         let by_theory = Quorums::byzantine(self.quorums.n);
         let template = match by_theory.safe_with(self.unreliable()) {
             _ if apart => {
-                "Two quorums of {quorum} among {n} need not share a single {one}: honest {many} may \
-                 execute different requests."
+                "Two quorums of {quorum} out of {n} need not intersect: correct {many} may execute different \
+                    requests."
             }
             true => self.may_share(),
             false => self.have_in_common(),
@@ -254,8 +254,8 @@ impl Outlook {
 
     /// Why a client may believe what no honest node computed.
     fn bought(&self) -> Option<String> {
-        let template = "A client believes {answers:# answer|# equal answers}, and the traitors alone \
-                        can give as many.";
+        let template = "A client accepts {answers:# reply|# matching replies}, and the Byzantine nodes alone can \
+            send that many.";
         (self.by_votes && !self.quorums.vouches_with(self.liars)).then(|| self.told(template))
     }
 
@@ -264,34 +264,34 @@ impl Outlook {
     const fn may_share(&self) -> &'static str {
         match (self.quorums.overlap(), self.liars, self.forgetful) {
             (1, 1, 0) => {
-                "Two quorums of {quorum} out of {n} may share a single {one}, and that one may be the \
-                 traitor: honest {many} may execute different requests."
+                "Two quorums of {quorum} out of {n} may overlap in a single {one}, which may be the \
+                    Byzantine one: correct {many} may execute different requests."
             }
             (1, _, 0) => {
-                "Two quorums of {quorum} out of {n} may share a single {one}, and that one may be a \
-                 traitor: honest {many} may execute different requests."
+                "Two quorums of {quorum} out of {n} may overlap in a single {one}, which may be Byzantine: \
+                    correct {many} may execute different requests."
             }
             (1, 0, _) => {
-                "Two quorums of {quorum} out of {n} may share a single {one}, and that one may have \
-                 forgotten what it said: honest {many} may execute different requests."
+                "Two quorums of {quorum} out of {n} may overlap in a single {one}, which may have lost \
+                    persistent state: correct {many} may execute different requests."
             }
             (1, ..) => {
-                "Two quorums of {quorum} out of {n} may share a single {one}, and that one may \
-                 contradict itself: honest {many} may execute different requests."
+                "Two quorums of {quorum} out of {n} may overlap in a single {one}, which may be Byzantine or \
+                    have lost persistent state: correct {many} may execute different requests."
             }
             (_, _, 0) => {
-                "Two quorums of {quorum} out of {n} may share only {shared} {many}, and all of them may \
-                 be among the {liars:# traitor|# traitors}: honest {many} may execute different requests."
+                "Two quorums of {quorum} out of {n} may overlap in only {shared} {many}, all among the \
+                    {liars:# Byzantine node|# Byzantine nodes}: correct {many} may execute different requests."
             }
             (_, 0, _) => {
-                "Two quorums of {quorum} out of {n} may share only {shared} {many}, and all of them may \
-                 be among the {forgetful} {forgot} that forgot what {forgetful:it|they} said: honest \
-                 {many} may execute different requests."
+                "Two quorums of {quorum} out of {n} may overlap in only {shared} {many}, all among the \
+                    {forgetful} {forgot} that lost persistent state: correct {many} may execute different \
+                    requests."
             }
             _ => {
-                "Two quorums of {quorum} out of {n} may share only {shared} {many}, and all of them may \
-                 be among the {liars:# traitor|# traitors} and {forgetful} {forgot} that forgot what \
-                 {forgetful:it|they} said: honest {many} may execute different requests."
+                "Two quorums of {quorum} out of {n} may overlap in only {shared} {many}, all among the \
+                    {liars:# Byzantine node|# Byzantine nodes} and {forgetful} {forgot} that lost persistent \
+                    state: correct {many} may execute different requests."
             }
         }
     }
@@ -300,17 +300,17 @@ impl Outlook {
     const fn have_in_common(&self) -> &'static str {
         match (self.liars, self.forgetful) {
             (_, 0) => {
-                "With {liars:# traitor|# traitors} among {n}, two quorums may have only traitors in \
-                 common: honest {many} may execute different requests."
+                "With {liars:# Byzantine node|# Byzantine nodes} among {n}, two quorums may overlap only in \
+                    Byzantine nodes: correct {many} may execute different requests."
             }
             (0, _) => {
-                "With {forgetful} {forgot} that forgot what {forgetful:it|they} said among {n}, two \
-                 quorums may have only those in common: honest {many} may execute different requests."
+                "With {forgetful} {forgot} out of {n} having lost persistent state, two quorums may overlap \
+                    only there: correct {many} may execute different requests."
             }
             _ => {
-                "With {liars:# traitor|# traitors} and {forgetful} {forgot} that forgot what \
-                 {forgetful:it|they} said among {n}, two quorums may have only those in common: honest \
-                 {many} may execute different requests."
+                "With {liars:# Byzantine node|# Byzantine nodes} and {forgetful} {forgot} that lost \
+                    persistent state among {n}, two quorums may overlap only in those: correct {many} may \
+                    execute different requests."
             }
         }
     }
@@ -320,15 +320,15 @@ impl Outlook {
         let template = match self.progress() {
             Hope::Promised => return None,
             Hope::NotWhileCut => {
-                "The network is cut: at most {together} of {n} {many} reach one another, and a quorum \
-                 needs {quorum}. Until it heals, perhaps nothing is decided."
+                "The network is partitioned: at most {together} of {n} {many} reach one another, and a \
+                    quorum needs {quorum}. Liveness is not guaranteed until it heals."
             }
             Hope::None if self.left == 0 => {
-                "No honest {one} is left to vote, and a quorum needs {quorum}: nothing can be decided."
+                "No correct {one} is available, and a quorum needs {quorum}: nothing can be committed."
             }
             Hope::None => {
-                "Only {left} of {n} {many} {left:is|are} left to vote, and a quorum needs {quorum}: \
-                 perhaps nothing is decided."
+                "Only {left} of {n} {many} {left:is|are} correct and available, and a quorum needs {quorum}: \
+                    liveness is not guaranteed."
             }
         };
         Some(self.told(template))
@@ -377,7 +377,7 @@ fn disturbs(order: &Order) -> bool {
 fn names(scenario: &Scenario) -> (&'static str, &'static str) {
     let serving = scenario.spec.roles.iter().find(|role| role.serves);
     let nodes = (text!("node"), text!("nodes"));
-    serving.map_or(nodes, |role| (role.name, role.plural))
+    serving.map_or(nodes, |role| (role.noun(), role.nouns()))
 }
 
 /// The most of these nodes that all reach one another, as far as a look from each of them finds.

@@ -61,13 +61,13 @@ impl Chapter {
     #[must_use]
     pub const fn title(self) -> &'static str {
         match self {
-            Self::Normal => "Nothing goes wrong",
-            Self::Crashes => "Nodes stop",
-            Self::Omissions => "Messages are lost",
-            Self::Timing => "Things take too long",
-            Self::Partitions => "The network splits",
-            Self::Traitors => "Traitors, withstood",
-            Self::BeyondTheBound => "Beyond the bound",
+            Self::Normal => "Normal operation",
+            Self::Crashes => "Crash failures",
+            Self::Omissions => "Omission failures",
+            Self::Timing => "Timing and delays",
+            Self::Partitions => "Network partitions",
+            Self::Traitors => "Byzantine faults, tolerated",
+            Self::BeyondTheBound => "Beyond the guarantees",
         }
     }
 }

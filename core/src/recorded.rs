@@ -53,7 +53,7 @@ pub fn read(text: &str, present: &Scenario) -> Result<Recorded, Problem> {
     if text.len() > MOST_BYTES {
         return Err(Problem::new(
             "",
-            t!("is longer than 64 MB: record a shorter stretch"),
+            t!("is longer than 64 MB: record a shorter time range"),
         ));
     }
     match head(text) {
@@ -63,7 +63,7 @@ pub fn read(text: &str, present: &Scenario) -> Result<Recorded, Problem> {
         }
         _ if text.len() > MOST_DOCUMENT => {
             let message =
-                t!("is longer than 1 MB and no recorded trace; scenarios are shorter than that");
+                t!("is longer than 1 MB and not a recorded trace; scenarios are shorter than that");
             Err(Problem::new("", message))
         }
         _ if foreign::may_be_document(text) => document(&json::parse(text)?),

@@ -5,7 +5,7 @@
 //! to an order of the script. The trace hash is drawn over all of them, recorded
 //! or not.
 
-use crate::cast::Cast;
+use crate::cast::{Cast, Role};
 use crate::protocol::{Claim, Label, NodeId, Rule};
 use crate::time::Time;
 use serde::Serialize;
@@ -172,7 +172,7 @@ impl Recipients {
         match self {
             Self::Role { role, .. } => {
                 let role = cast.roles().get(usize::from(*role));
-                role.map_or("nodes", |role| role.plural)
+                role.map_or("nodes", Role::nouns)
             }
             Self::One(_) | Self::These(_) => "nodes",
         }

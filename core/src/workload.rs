@@ -23,8 +23,8 @@ const PER_MILLE: Takes = Takes::Number { min: 0, max: 1000 };
 /// How many operations each client asks for.
 pub const REQUESTS: Knob = Knob::setting(
     "requests",
-    "Requests each",
-    "How many operations each client asks for.",
+    "Requests per client",
+    "How many requests each client issues.",
     Takes::Number {
         min: 0,
         max: MOST_REQUESTS,
@@ -35,8 +35,8 @@ pub const REQUESTS: Knob = Knob::setting(
 /// The pause of a closed loop.
 pub const GAP: Knob = Knob::setting(
     "gap_ms",
-    "Pause between",
-    "The pause between an answer and the next request, where clients wait for answers.",
+    "Think time",
+    "In a closed loop: the pause between a response and the client's next request.",
     Takes::Span,
     Usual::Ms(400),
 );
@@ -45,7 +45,7 @@ pub const GAP: Knob = Knob::setting(
 pub const READS: Knob = Knob::setting(
     "reads_per_mille",
     "Reads",
-    "Share of operations that only read.",
+    "The fraction of requests that are reads.",
     PER_MILLE,
     Usual::Number(0),
 );
@@ -54,8 +54,8 @@ pub const READS: Knob = Knob::setting(
 pub const ARRIVALS: Knob = Knob::setting(
     "arrivals",
     "Arrivals",
-    "Closed: each client waits for its answer before it asks again. Even or Poisson: operations \
-     come at a rate, whether or not those before were answered.",
+    "Closed loop: each client waits for a response before its next request. Constant rate or \
+        Poisson process (open loop): requests arrive at a set rate, regardless of responses.",
     Takes::Choice(&["closed", "even", "poisson"]),
     Usual::Name("closed"),
 );
@@ -63,8 +63,8 @@ pub const ARRIVALS: Knob = Knob::setting(
 /// The rate of an open workload.
 pub const RATE: Knob = Knob::setting(
     "rate_per_s",
-    "Rate per second",
-    "How many operations all clients together ask for in a second, where arrivals are even or Poisson.",
+    "Arrival rate",
+    "Requests per second from all clients together, for constant-rate or Poisson arrivals.",
     Takes::Number {
         min: 1,
         max: 1_000_000,
@@ -76,7 +76,7 @@ pub const RATE: Knob = Knob::setting(
 pub const KEYS: Knob = Knob::setting(
     "keys",
     "Keys",
-    "How many different keys operations are about.",
+    "How many distinct keys the requests access.",
     Takes::Number {
         min: 1,
         max: MOST_KEYS,
@@ -87,8 +87,8 @@ pub const KEYS: Knob = Knob::setting(
 /// How much more popular the first keys are.
 pub const ZIPF: Knob = Knob::setting(
     "zipf_per_mille",
-    "Skew",
-    "How uneven keys are asked for: key k has the weight 1/k to this power (Zipf). 0: all alike.",
+    "Key skew (Zipf)",
+    "The Zipf exponent of key popularity: key k has weight 1/k to this power. 0 is uniform.",
     Takes::Number { min: 0, max: 4000 },
     Usual::Number(0),
 );
@@ -96,8 +96,8 @@ pub const ZIPF: Knob = Knob::setting(
 /// How the work of operations is spread.
 pub const WORK: Knob = Knob::setting(
     "work",
-    "Work",
-    "How much work operations take: all the same, exponentially distributed, or one of two amounts.",
+    "Service distribution",
+    "The distribution of service times: constant, exponential, or bimodal (fast and slow requests).",
     Takes::Choice(&["constant", "exponential", "two-point"]),
     Usual::Name("constant"),
 );
@@ -105,8 +105,8 @@ pub const WORK: Knob = Knob::setting(
 /// The work of one operation.
 pub const WORK_MS: Knob = Knob::setting(
     "work_ms",
-    "Work of one",
-    "How long an operation keeps a machine of usual speed busy; the mean if it varies.",
+    "Service time",
+    "How long a request occupies a machine of normal speed; the mean, if it varies.",
     Takes::Span,
     Usual::Ms(10),
 );
@@ -114,8 +114,8 @@ pub const WORK_MS: Knob = Knob::setting(
 /// The work of a slow operation.
 pub const SLOW_MS: Knob = Knob::setting(
     "slow_ms",
-    "Work of a slow operation",
-    "How long a slow operation keeps a machine busy, where work is one of two.",
+    "Slow service time",
+    "The service time of a slow request, in a bimodal distribution.",
     Takes::Span,
     Usual::Ms(100),
 );
@@ -123,8 +123,8 @@ pub const SLOW_MS: Knob = Knob::setting(
 /// The share of slow operations.
 pub const SLOW_PER_MILLE: Knob = Knob::setting(
     "slow_per_mille",
-    "Slow operations",
-    "Share of operations that are slow, where work is one of two.",
+    "Slow requests",
+    "The fraction of requests that are slow, in a bimodal distribution.",
     PER_MILLE,
     Usual::Number(10),
 );
@@ -162,13 +162,13 @@ pub fn check(args: &Args) -> Result<(), Misfit> {
     if args.name(ARRIVALS.name) == Some("closed") && idle(&RATE) {
         return Err(Misfit::new(
             RATE.name,
-            t!("goes with arrivals \"even\" or \"poisson\" only"),
+            t!("applies only to arrivals \"even\" or \"poisson\""),
         ));
     }
     if args.name(WORK.name).is_some_and(|work| work != "two-point")
         && let Some(knob) = [SLOW_MS, SLOW_PER_MILLE].iter().find(|knob| idle(knob))
     {
-        let message = t!("goes with work \"two-point\" only");
+        let message = t!("applies only to work \"two-point\"");
         return Err(Misfit::new(knob.name, message));
     }
     Ok(())

@@ -16,7 +16,7 @@ pub const DELAY: Behaviour = Behaviour {
         KINDS,
         TO,
         PER_MILLE,
-        Knob::optional("delay_ms", Takes::Span, "How much later. Default: 300 ms."),
+        Knob::optional("delay_ms", Takes::Span, "The added delay. Default: 300 ms."),
     ],
     plan: |scope| {
         let delay = scope.args.span("delay_ms").unwrap_or(Span::from_ms(300));

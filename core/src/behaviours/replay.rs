@@ -10,7 +10,7 @@ use crate::time::Span;
 pub const REPLAY: Behaviour = Behaviour {
     name: "replay",
     title: "Replay",
-    says: "Sends its messages a second time, long after they mattered.",
+    says: "Sends its old messages a second time.",
     by: Among::Corruptible,
     knobs: &[
         KINDS,
@@ -19,7 +19,7 @@ pub const REPLAY: Behaviour = Behaviour {
         Knob::optional(
             "after_ms",
             Takes::Span,
-            "How long after the first time. Default: 1000 ms.",
+            "The delay before a message is replayed. Default: 1000 ms.",
         ),
     ],
     plan: |scope| {

@@ -8,13 +8,13 @@ use crate::knob::{Among, Knob, Takes};
 pub const TWO_FACED: Behaviour = Behaviour {
     name: "two-faced",
     title: "Two-faced",
-    says: "Tells each group of honest nodes a different, consistent story. Several two-faced \
-           traitors tell the same stories.",
+    says: "Equivocates, showing each group of correct nodes a different but self-consistent behaviour. \
+        Several two-faced nodes collude.",
     by: Among::Serving,
     knobs: &[Knob::optional(
         "camps",
         Takes::Groups,
-        "Who hears which story. Default: half and half.",
+        "The groups that receive conflicting messages. Default: two halves.",
     )],
     plan: |scope| ByzantinePlan {
         camps: Some(scope.args.groups("camps").to_vec()),

@@ -9,7 +9,7 @@ use crate::knob::Among;
 pub const WITHHOLD: Behaviour = Behaviour {
     name: "withhold",
     title: "Withhold",
-    says: "Keeps some of its messages to itself.",
+    says: "Omits some of the messages it should send.",
     by: Among::Corruptible,
     knobs: &[KINDS, TO, PER_MILLE],
     plan: |scope| rule(scope, ByzantineAct::Withhold),

@@ -11,8 +11,8 @@ use crate::{t, text};
 /// For systems that say what a decision is.
 pub const COST: Chart = Chart {
     name: "cost",
-    title: "Cost",
-    asks: "What does a decision cost as the cluster grows?",
+    title: "Message complexity",
+    asks: "How many messages does one decision take as the cluster grows?",
     plot: Source::Sweep(Sweep {
         turn: None,
         runs,
@@ -72,10 +72,10 @@ fn plot(scenario: &Scenario, runs: &[Scenario], taken: &[f64]) -> Plot {
     Plot {
         says: match taken.len() == runs.len() {
             true => t!(
-                "Messages for one decision among n. {formulas}.",
+                "Messages per decision with n nodes. {formulas}.",
                 formulas = formulas.join(". ")
             ),
-            false => t!("Calm runs with one decision are being counted.").into(),
+            false => t!("Counting the messages of fault-free runs with one decision.").into(),
         },
         shape: Shape::Curves(Curves {
             tenfold: true,

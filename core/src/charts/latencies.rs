@@ -14,7 +14,7 @@ const STEPS: u64 = 40;
 pub const LATENCIES: Chart = Chart {
     name: "latencies",
     title: "Latency",
-    asks: "How long does an answer take?",
+    asks: "How long does a response take?",
     plot: Source::Run(|world| latencies(world, None)),
 };
 
@@ -44,7 +44,10 @@ pub fn latencies(world: &dyn World, theory: Option<Theory<'_>>) -> Plot {
             let (from, to) = (middle(place), middle(place + 1));
             ((from + to) / 2.0, longer(from) - longer(to))
         };
-        says = format!("{says} {}", t!("Dashed: {name}, by theory.", name));
+        says = format!(
+            "{says} {}",
+            t!("Dashed: the theoretical prediction, {name}.", name)
+        );
         curves.push(Curve {
             key: Key {
                 name: text!("theory"),
@@ -54,7 +57,7 @@ pub fn latencies(world: &dyn World, theory: Option<Theory<'_>>) -> Plot {
             points: (0..shares.len()).map(share).collect(),
         });
     }
-    let marks = [(50, t!("half")), (90, "90 %"), (99, "99 %")];
+    let marks = [(50, t!("median")), (90, "90 %"), (99, "99 %")];
     let marks = marks.into_iter().filter_map(|(share, name)| {
         let span = rank(&all, share)?;
         Some((span.ms(), name.to_owned()))
@@ -68,7 +71,7 @@ pub fn latencies(world: &dyn World, theory: Option<Theory<'_>>) -> Plot {
                 unit: Unit::Ms,
             },
             y: Axis {
-                title: "of answers",
+                title: "of responses",
                 unit: Unit::Share,
             },
             curves,
@@ -89,10 +92,10 @@ fn shares(sorted: &[Span], width: u64, most: Span) -> Vec<f64> {
 
 fn says(all: &[Span]) -> String {
     let (Some(half), Some(most)) = (rank(all, 50), rank(all, 99)) else {
-        return t!("No answer yet.").into();
+        return t!("No response yet.").into();
     };
     t!(
-        "Of {count} answers, half took at most {half} ms, and 99 of 100 at most {most} ms.",
+        "Responses: {count}. Median latency: {half} ms. 99th percentile: {most} ms.",
         count = all.len(),
         half = decimal(half.ms(), 1),
         most = decimal(most.ms(), 1)

@@ -15,7 +15,7 @@ const IN_A_STEP: u64 = 4;
 pub const RATES: Chart = Chart {
     name: "rates",
     title: "Load",
-    asks: "Does it keep up?",
+    asks: "Does throughput keep up with the load?",
     plot: Source::Run(plot),
 };
 
@@ -56,7 +56,7 @@ fn plot(world: &dyn World) -> Plot {
                 unit: Unit::Ms,
             },
             y: Axis {
-                title: "a second",
+                title: "per second",
                 unit: Unit::PerSecond,
             },
             curves,
@@ -73,9 +73,9 @@ fn says(curves: &[Curve]) -> String {
     });
     let newest: Vec<String> = newest.collect();
     match newest.is_empty() {
-        true => t!("Nothing was asked yet.").into(),
+        true => t!("No requests yet.").into(),
         false => t!(
-            "A second, most recently: {values}.",
+            "Latest rates per second: {values}.",
             values = newest.join(", ")
         ),
     }

@@ -13,7 +13,7 @@ use crate::{t, text};
 pub const UPTIME: Chart = Chart {
     name: "uptime",
     title: "Uptime",
-    asks: "Who was up, and for how long?",
+    asks: "Which nodes were up, and for how long?",
     plot: Source::Run(plot),
 };
 

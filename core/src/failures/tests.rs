@@ -22,7 +22,9 @@ fn every_class_is_an_order_that_the_system_takes() {
 fn nobody_can_fail_apart_alone() {
     let alone = Scenario::default().cast.with(0, 1);
     let spec = systems::first();
-    let split = ALL.iter().find(|failure| failure.title == "Partition");
+    let split = ALL
+        .iter()
+        .find(|failure| failure.title == "Network partition");
     let order = split.expect("a partition").order;
     assert_eq!(order(NodeId(0), &alone, spec), None);
 }

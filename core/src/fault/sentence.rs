@@ -10,8 +10,9 @@ use super::{Behaviour, Order};
 use crate::knob::Value;
 use crate::language::numeral;
 use crate::protocol::{About, Kind, Label, NodeId};
-use crate::say::{Arg, Fields, Said, list, say};
+use crate::say::{Arg, Fields, Said, capital, list, say};
 use crate::scenario::Scenario;
+use crate::spec::Spec;
 use crate::{t, text};
 
 /// A message that was sent, as far as sentences tell of it.
@@ -64,6 +65,7 @@ fn fields<'a>(order: &Order, scenario: &'a Scenario, sending: Option<Sending>) -
     let settings = Some(list(&settings)).filter(|all| !all.is_empty());
     let fields = fields.maybe("about", about).maybe("settings", settings);
     match kind {
+        Some(kind) if kind.one == kind.name => fields.without("message").text("kind", kind.title),
         Some(kind) => fields.without("message").text("kind", kind.one),
         None => fields,
     }
@@ -120,7 +122,8 @@ fn arg(knob: &str, value: &Value, scenario: &Scenario) -> Option<Arg> {
             "keeps" => spec
                 .title_of(name)
                 .map_or_else(|| plain(name), |title| lower(t(title))),
-            _ => plain(name),
+            "cause" => plain(name),
+            _ => choice(spec, knob, name),
         }),
         Value::Names(names) => {
             let titles: Vec<String> = names.iter().map(|name| title(name)).collect();
@@ -129,6 +132,15 @@ fn arg(knob: &str, value: &Value, scenario: &Scenario) -> Option<Arg> {
         Value::Flag(true) => Arg::Text(text!("yes").into()),
         Value::Flag(false) => return None,
     })
+}
+
+/// The label of a setting's value, or its identifier in plain words if it has no label.
+fn choice(spec: &Spec, knob: &str, name: &str) -> String {
+    let label = spec.choice_label(knob, name);
+    match label == capital(t(name)) {
+        true => plain(name),
+        false => label,
+    }
 }
 
 /// What is set of a behaviour, with its name, unless it says by itself what it is: `client 5`, and
@@ -145,8 +157,8 @@ fn set(name: &str, arg: &Arg, scenario: &Scenario) -> String {
     match name {
         _ if says_it => value,
         "to" => t!("to {value}", value),
-        "kinds" => t!("kinds {value}", value),
-        "per_mille" => t!("share {value}", value),
+        "kinds" => t!("types {value}", value),
+        "per_mille" => t!("fraction {value}", value),
         "delay_ms" => t!("delay {value}", value),
         "after_ms" => t!("after {value}", value),
         "every_ms" => t!("every {value}", value),

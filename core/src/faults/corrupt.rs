@@ -8,23 +8,23 @@ use crate::t;
 
 pub(super) const CORRUPT: Fault = Fault {
     name: "corrupt",
-    title: "Turn traitor",
-    noun: "the traitor",
-    says: "From now on the node is a traitor. Traitors know and help one another, but cannot \
-           forge the signature of an honest node.",
-    tells: |_| "{Node} becomes a traitor: it {behaviour}[ ({settings})].",
+    title: "Make Byzantine",
+    noun: "the Byzantine fault",
+    says: "From now on the node deviates from the protocol. Byzantine nodes may collude, but cannot \
+        forge a correct node's signature.",
+    tells: |_| "{Node} becomes Byzantine: it {behaviour}[ ({settings})].",
     ends: |_| "",
     family: Family::Byzantine,
     knobs: &[
         Knob::required(
             "node",
             Takes::Node(Among::Corruptible),
-            "The node that turns traitor.",
+            "The node that becomes Byzantine.",
         ),
         Knob::required(
             "behaviour",
             Takes::Behaviour,
-            "What it does. Its settings are below.",
+            "Its behaviour. The settings for it are below.",
         ),
     ],
     lasts: false,
@@ -46,7 +46,7 @@ fn check(args: &Args) -> Result<(), Misfit> {
     let camps = args.groups("camps").len();
     if camps > MOST_CAMPS {
         let message = t!(
-            "must be at most {most} camps, not {camps}",
+            "must be at most {most} groups, not {camps}",
             most = MOST_CAMPS,
             camps
         );

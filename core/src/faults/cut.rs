@@ -7,14 +7,18 @@ use crate::knob::{Knob, Takes};
 
 pub(super) const CUT: Fault = Fault {
     name: "cut",
-    title: "Cut a link",
-    noun: "the cut",
-    says: "Messages from one node to another are cut off, in one direction or both.",
+    title: "Link failure",
+    noun: "the link failure",
+    says: "The link between two nodes delivers no messages, in one direction or both.",
     tells: |args| match args.flag("hold") {
-        true => "{Kinds|All} messages[ from {from}][ to {to}][{?both} and back] wait.",
-        false => "{Kinds|All} messages[ from {from}][ to {to}][{?both} and back] are cut off.",
+        true => {
+            "Link failure: {kinds|all} messages[ from {from}][ to {to}][{?both} and back] are held back."
+        }
+        false => {
+            "Link failure: {kinds|all} messages[ from {from}][ to {to}][{?both} and back] are lost."
+        }
     },
-    ends: |_| "The cut of {kinds|all} messages[ from {from}][ to {to}][{?both} and back] ends.",
+    ends: |_| "The link failure for {kinds|all} messages[ from {from}][ to {to}][{?both} and back] ends.",
     family: Family::Partition,
     knobs: &[
         FROM,
@@ -24,7 +28,7 @@ pub(super) const CUT: Fault = Fault {
         Knob::optional(
             "hold",
             Takes::Flag,
-            "Messages wait until the cut ends, instead of being lost.",
+            "Messages are held back until the link recovers, instead of being lost.",
         ),
     ],
     lasts: true,

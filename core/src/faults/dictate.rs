@@ -8,18 +8,18 @@ use crate::knob::{Among, Knob, Takes};
 
 pub(super) const DICTATE: Fault = Fault {
     name: "dictate",
-    title: "Dictate",
+    title: "Choose a message",
     noun: "your choice",
-    says: "A traitor whose messages you choose sends this to one recipient.",
+    says: "A Byzantine node that you control sends this to one recipient.",
     tells: |args| match args.name("choice") {
         Some("genuine") => {
-            "{From|The traitor} sends {to} {kind|message}[ {message}][ ({about})] unchanged."
+            "{From|The Byzantine node} sends {to} {kind|message}[ {message}][ ({about})] unchanged."
         }
         Some("withhold") => {
-            "{From|The traitor} keeps {kind|message}[ {message}][ ({about})] from {to}."
+            "{From|The Byzantine node} withholds {kind|message}[ {message}][ ({about})] from {to}."
         }
         _ => {
-            "{From|The traitor} sends {to} {choice} in place of {kind|message}[ {message}][ ({about})]."
+            "{From|The Byzantine node} sends {to} {choice} in place of {kind|message}[ {message}][ ({about})]."
         }
     },
     ends: |_| "",
@@ -37,7 +37,7 @@ pub(super) const DICTATE: Fault = Fault {
         Knob::required(
             "choice",
             Takes::Answer,
-            "What the recipient gets. What the traitor cannot say is sent unchanged.",
+            "What the recipient gets. If the node cannot forge that, the message is sent unchanged.",
         ),
         SENDER,
         KIND,

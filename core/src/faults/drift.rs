@@ -8,7 +8,7 @@ pub(super) const DRIFT: Fault = Fault {
     name: "drift",
     title: "Clock drift",
     noun: "the clock drift",
-    says: "The node's clock runs too fast or too slow: its timers run out early or late.",
+    says: "The node's clock runs too fast or too slow, so its timers expire early or late.",
     tells: |args| match args.number("ppm") {
         Some(..0) => "The clock of {node} runs too slow, by {ppm}.",
         _ => "The clock of {node} runs too fast, by {ppm}.",
@@ -27,7 +27,7 @@ pub(super) const DRIFT: Fault = Fault {
                 min: -999_000,
                 max: 1_000_000_000,
             },
-            "How much too fast its clock runs; negative: too slow.",
+            "The drift rate: positive runs fast, negative runs slow.",
         ),
     ],
     lasts: true,

@@ -8,14 +8,14 @@ use crate::time::Span;
 
 pub(super) const DUPLICATE: Fault = Fault {
     name: "duplicate",
-    title: "Duplicate",
+    title: "Duplicate messages",
     noun: "the duplicates",
     says: "Messages on these links arrive twice.",
     tells: |_| {
         "{Per_mille|All}[{?per_mille} of the][ {kinds}] messages[ from {from}][ to {to}][{?both} and back] \
          arrive twice[, within {within_ms}]."
     },
-    ends: |_| "The doubling of {kinds|all} messages[ from {from}][ to {to}][{?both} and back] ends.",
+    ends: |_| "The duplication of {kinds|all} messages[ from {from}][ to {to}][{?both} and back] ends.",
     family: Family::Omission,
     knobs: &[
         FROM,
@@ -26,7 +26,7 @@ pub(super) const DUPLICATE: Fault = Fault {
         Knob::optional(
             "within_ms",
             Takes::Span,
-            "The second copy comes at most this long after the first. Default: 50 ms.",
+            "The duplicate arrives at most this long after the original. Default: 50 ms.",
         ),
     ],
     lasts: true,

@@ -8,14 +8,14 @@ use crate::protocol::Command;
 
 pub(super) const HAND_OVER: Fault = Fault {
     name: "hand-over",
-    title: "Hand over",
-    noun: "the change of leader",
-    says: "The leader is told to let another node lead in its place.",
-    tells: |_| "{Node|The leader} is told to let {to} lead.",
+    title: "Leadership transfer",
+    noun: "the leadership transfer",
+    says: "The leader is asked to transfer leadership to another node.",
+    tells: |_| "{Node|The leader} is asked to transfer leadership to {to}.",
     ends: |_| "",
     family: Family::Control,
     knobs: &[
-        Knob::required("to", Takes::Node(Among::Serving), "Who is to lead."),
+        Knob::required("to", Takes::Node(Among::Serving), "The new leader."),
         LEADER,
     ],
     lasts: false,

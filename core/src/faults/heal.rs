@@ -8,9 +8,9 @@ pub(super) const HEAL: Fault = Fault {
     name: "heal",
     title: "Heal",
     noun: "the healing",
-    says: "Ends all lasting faults: partitions, cuts, omissions, delays, silence, drift. Crashed nodes \
-           stay down, and traitors stay traitors.",
-    tells: |_| "All lasting faults end; crashed nodes and traitors stay as they are.",
+    says: "Ends all ongoing faults: partitions, link failures, omissions, delays, silence and clock \
+        drift. Crashed nodes stay down, and Byzantine nodes stay Byzantine.",
+    tells: |_| "All ongoing faults end; crashed and Byzantine nodes stay as they are.",
     ends: |_| "",
     family: Family::Control,
     knobs: &[],

@@ -8,14 +8,18 @@ use crate::protocol::Command;
 
 pub(super) const MEMBERS: Fault = Fault {
     name: "members",
-    title: "Change members",
-    noun: "the change of members",
-    says: "The leader is told which nodes are to take part from now on.",
-    tells: |_| "{Node|The leader} is told to go on with {members}.",
+    title: "Change membership",
+    noun: "the membership change",
+    says: "The leader is asked to change which nodes are members of the cluster.",
+    tells: |_| "{Node|The leader} is asked to change the membership to {members}.",
     ends: |_| "",
     family: Family::Control,
     knobs: &[
-        Knob::required("members", Takes::Members, "All who are to take part."),
+        Knob::required(
+            "members",
+            Takes::Members,
+            "All members of the new configuration.",
+        ),
         LEADER,
     ],
     lasts: false,

@@ -20,8 +20,8 @@ const DAMAGE: &str = "corruption";
 pub(super) const OMIT: Fault = Fault {
     name: "omit",
     title: "Omission",
-    noun: "the losses",
-    says: "Messages are lost on their way out of a node or into it, by chance or by overload.",
+    noun: "the message loss",
+    says: "A node's outgoing or incoming messages are lost, at random or through queue overflow.",
     tells,
     ends,
     family: Family::Omission,
@@ -34,12 +34,12 @@ pub(super) const OMIT: Fault = Fault {
         Knob::optional(
             "direction",
             Takes::Choice(&["send", "receive"]),
-            "Which messages it loses: those it sends, or those it should receive. Default: those it sends.",
+            "Send omission loses outgoing messages, receive omission incoming ones. Default: send.",
         ),
         Knob::optional(
             "cause",
             Takes::Choice(&[ROUTER, DAMAGE, BUFFER]),
-            "Cause. By default the router's queue when sending, the receive buffer when receiving.",
+            "The cause. Default: router queue overflow when sending, receive buffer overflow when receiving.",
         ),
         PER_MILLE,
         Knob::optional(
@@ -51,7 +51,7 @@ pub(super) const OMIT: Fault = Fault {
         Knob::optional(
             "checksum",
             Takes::Flag,
-            "For damage: with a checksum damaged messages are thrown away; without one they arrive damaged.",
+            "For corruption: with a checksum, corrupted messages are discarded; without one, they are delivered.",
         ),
         Knob::optional(
             "capacity",
@@ -59,12 +59,12 @@ pub(super) const OMIT: Fault = Fault {
                 min: 1,
                 max: 1_000_000,
             },
-            "Instead of a share: how many messages the queue or buffer holds.",
+            "Instead of a loss rate: the capacity of the queue or buffer, in messages.",
         ),
         Knob::optional(
             "service_ms",
             Takes::Period,
-            "Instead of a share: how long the queue or buffer takes for each message.",
+            "Instead of a loss rate: the service time of the queue or buffer, per message.",
         ),
     ],
     lasts: true,
@@ -90,12 +90,12 @@ fn tells(args: &Args) -> &'static str {
              takes {service_ms} for each; messages that arrive when it is full are lost."
         }
         (false, _) if unchecked(args) => {
-            "{Per_mille|All}[{?per_mille} of the][ {kinds}] messages from {node|any node}[ to {peer}] are \
-             damaged, and no checksum shows it."
+            "{Per_mille|All}[{?per_mille} of the][ {kinds}] messages from {node|any node}[ to {peer}] \
+                are corrupted, and no checksum detects it."
         }
         (true, _) if unchecked(args) => {
-            "{Per_mille|All}[{?per_mille} of the][ {kinds}] messages to {node|any node}[ from {peer}] are \
-             damaged, and no checksum shows it."
+            "{Per_mille|All}[{?per_mille} of the][ {kinds}] messages to {node|any node}[ from {peer}] \
+                are corrupted, and no checksum detects it."
         }
         (false, _) => {
             "{Per_mille|All}[{?per_mille} of the][ {kinds}] messages from {node|any node}[ to {peer}] are lost\
@@ -171,23 +171,23 @@ fn check(args: &Args) -> Result<(), Misfit> {
     if given("checksum") && cause(args) != DAMAGE {
         return Err(Misfit::new(
             "checksum",
-            t!("goes with cause \"corruption\" only"),
+            t!("applies only to cause \"corruption\""),
         ));
     }
     if !given("capacity") && !given("service_ms") {
         return Ok(());
     }
     if !given("capacity") {
-        let message = t!("is missing: service_ms needs it beside it");
+        let message = t!("is missing: service_ms requires it");
         return Err(Misfit::new("capacity", message));
     }
     if !given("service_ms") {
-        let message = t!("is missing: capacity needs it beside it");
+        let message = t!("is missing: capacity requires it");
         return Err(Misfit::new("service_ms", message));
     }
     for name in ["per_mille", "peer", "kinds"] {
         if given(name) {
-            let message = t!("does not go with a finite queue, where load decides");
+            let message = t!("does not apply to a finite queue, where loss depends on load");
             return Err(Misfit::new(name, message));
         }
     }

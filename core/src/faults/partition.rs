@@ -7,12 +7,13 @@ use crate::knob::{Knob, Takes};
 
 pub(super) const PARTITION: Fault = Fault {
     name: "partition",
-    title: "Partition",
+    title: "Network partition",
     noun: "the partition",
-    says: "Messages between groups of nodes are cut off. A node in no group reaches everyone.",
+    says: "The network splits into groups of nodes that cannot communicate. A node in no group still \
+        reaches every node.",
     tells: |_| {
-        "The network splits: {groups}[{?one_way}; messages still pass from left to right]\
-         [{?hold}; messages between them wait]."
+        "The network is partitioned: {groups}[{?one_way}; messages still pass from left to \
+            right][{?hold}; messages between them are held back]."
     },
     ends: |_| "The partition ends: {groups}.",
     family: Family::Partition,
@@ -30,7 +31,7 @@ pub(super) const PARTITION: Fault = Fault {
         Knob::optional(
             "hold",
             Takes::Flag,
-            "Messages between groups wait until the partition ends, instead of being lost.",
+            "Messages between groups are held back until the partition ends, instead of being lost.",
         ),
     ],
     lasts: true,

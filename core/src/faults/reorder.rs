@@ -8,12 +8,12 @@ use crate::time::Span;
 
 pub(super) const REORDER: Fault = Fault {
     name: "reorder",
-    title: "Reorder",
+    title: "Reorder messages",
     noun: "the reordering",
-    says: "Messages on these links overtake one another.",
+    says: "Messages on these links may arrive out of order.",
     tells: |_| {
-        "{Per_mille|All}[{?per_mille} of the][ {kinds}] messages[ from {from}][ to {to}][{?both} and back] \
-         overtake one another[, up to {spread_ms} late]."
+        "{Per_mille|All}[{?per_mille} of the][ {kinds}] messages[ from {from}][ to {to}][{?both} and \
+            back] may arrive out of order[, up to {spread_ms} late]."
     },
     ends: |_| "The reordering of {kinds|all} messages[ from {from}][ to {to}][{?both} and back] ends.",
     family: Family::Omission,
@@ -26,7 +26,7 @@ pub(super) const REORDER: Fault = Fault {
         Knob::optional(
             "spread_ms",
             Takes::Span,
-            "Each message comes up to this much later, evenly drawn. Default: 200 ms.",
+            "Each message gets a uniformly random delay of up to this much. Default: 200 ms.",
         ),
     ],
     lasts: true,

@@ -10,7 +10,10 @@ pub(super) const REQUEST: Fault = Fault {
     title: "Send a request",
     noun: "the extra request",
     says: "A client sends one more request, besides its workload.",
-    tells: |_| "{Client|The first client} sends one more request[{?read}, which only reads][, about key {key}][, of {work_ms} of work].",
+    tells: |_| {
+        "{Client|The first client} sends one more request[{?read}, a read][, for key {key}][, with a \
+        service time of {work_ms}]."
+    },
     ends: |_| "",
     family: Family::Control,
     knobs: &[
@@ -19,19 +22,19 @@ pub(super) const REQUEST: Fault = Fault {
             Takes::Node(Among::Asking),
             "Which client. Default: the first.",
         ),
-        Knob::optional("read", Takes::Flag, "It only reads."),
+        Knob::optional("read", Takes::Flag, "The request is a read."),
         Knob::optional(
             "key",
             Takes::Number {
                 min: 0,
                 max: u32::MAX as i64,
             },
-            "The key it is about. Default: drawn at random.",
+            "The key to read or write. Default: chosen at random.",
         ),
         Knob::optional(
             "work_ms",
             Takes::Span,
-            "How long it keeps a machine busy. Default: as in the workload.",
+            "The request's service time. Default: as in the workload.",
         ),
     ],
     lasts: false,

@@ -13,7 +13,7 @@ pub(super) const RESTART: Fault = Fault {
     name: "restart",
     title: "Restart",
     noun: "the restart",
-    says: "The node starts again with what its disk kept, and has to catch up.",
+    says: "The node restarts from the state on its disk, which may be stale.",
     tells,
     ends: |_| "",
     family: Family::Node,
@@ -21,12 +21,12 @@ pub(super) const RESTART: Fault = Fault {
         Knob::required(
             "node",
             Takes::Node(Among::Any),
-            "The node that starts again; one that runs stops first.",
+            "The node that restarts. If it is running, it crashes first.",
         ),
         Knob::optional(
             "keeps",
             Takes::Disk,
-            "What its disk kept. Default: everything.",
+            "The state that survives on its disk. Default: everything.",
         ),
         Knob::optional(
             "lost_writes",
@@ -62,7 +62,7 @@ fn tells(args: &Args) -> &'static str {
         }
         (Some("stale"), None) => "{Node} restarts without its last 8 writes.",
         (Some("nothing"), _) => "{Node} restarts with an empty disk.",
-        (Some("everything") | None, _) => "{Node} restarts with all that its disk kept.",
+        (Some("everything") | None, _) => "{Node} restarts with its disk intact.",
         _ => "{Node} restarts with {keeps}.",
     }
 }
@@ -71,7 +71,7 @@ fn check(args: &Args) -> Result<(), Misfit> {
     if args.number("lost_writes").is_some() && args.name("keeps") != Some("stale") {
         return Err(Misfit::new(
             "lost_writes",
-            t!("goes with keeps \"stale\" only"),
+            t!("applies only to keeps \"stale\""),
         ));
     }
     Ok(())

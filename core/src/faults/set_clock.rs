@@ -8,7 +8,7 @@ pub(super) const SET_CLOCK: Fault = Fault {
     name: "set-clock",
     title: "Set the clock",
     noun: "the clock change",
-    says: "The node's clock is set ahead or back. Its timers run on as they were.",
+    says: "The node's clock jumps forward or back. Its running timers are not affected.",
     tells: |args| match args.number("offset_ms") {
         Some(..0) => "The clock of {node} is set back, by {offset_ms} ms.",
         _ => "The clock of {node} is set ahead, by {offset_ms} ms.",
@@ -27,7 +27,7 @@ pub(super) const SET_CLOCK: Fault = Fault {
                 min: -1_000_000_000,
                 max: 1_000_000_000,
             },
-            "How far ahead it is set, in whole milliseconds; back if negative.",
+            "The offset in whole milliseconds: positive sets it ahead, negative back.",
         ),
     ],
     lasts: false,

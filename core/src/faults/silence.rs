@@ -8,7 +8,8 @@ pub(super) const SILENCE: Fault = Fault {
     name: "silence",
     title: "Silence",
     noun: "the silence",
-    says: "The node receives and computes, but sends nothing. Nobody can tell it from a crash.",
+    says: "Fail-silent: the node receives and computes, but sends nothing. To other nodes it looks \
+        like a crash.",
     tells: |_| "{Node} falls silent.",
     ends: |_| "The silence of {node} ends.",
     family: Family::Node,

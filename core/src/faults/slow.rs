@@ -9,9 +9,9 @@ use crate::time::Span;
 
 pub(super) const SLOW: Fault = Fault {
     name: "slow",
-    title: "Slow",
+    title: "Delay messages",
     noun: "the delay",
-    says: "Messages take longer: all that a node sends, those on a link, or everything.",
+    says: "Adds latency to a node's outgoing messages, to one link, or to the whole network.",
     tells: |args| match args.name("tail") {
         Some("exponential") => {
             "{Per_mille|All}[{?per_mille} of the][ {kinds}] messages[ from {from}][ to {to}][{?both} and back] \
@@ -37,17 +37,17 @@ pub(super) const SLOW: Fault = Fault {
         Knob::required(
             "extra_ms",
             Takes::Span,
-            "How much later each message comes, at least.",
+            "The fixed delay added to each message.",
         ),
         Knob::optional(
             "spread_ms",
             Takes::Span,
-            "Random delay on top, drawn for each message. Default: none.",
+            "Jitter: a further random delay for each message. Default: none.",
         ),
         Knob::optional(
             "tail",
             Takes::Choice(&["even", "exponential", "pareto"]),
-            "How the random delay is drawn. Default: evenly, up to the spread.",
+            "The distribution of the random delay. Default: uniform.",
         ),
     ],
     lasts: true,

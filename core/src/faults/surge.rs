@@ -6,11 +6,11 @@ use crate::knob::{Knob, Takes};
 
 pub(super) const SURGE: Fault = Fault {
     name: "surge",
-    title: "Surge",
-    noun: "the surge",
-    says: "Operations come faster, or slower: the distance between two of them shrinks or grows.",
-    tells: |_| "Operations come at {per_mille} of their usual rate.",
-    ends: |_| "The surge ends.",
+    title: "Load spike",
+    noun: "the load spike",
+    says: "The arrival rate of requests rises or falls.",
+    tells: |_| "Requests arrive at {per_mille} of their normal rate.",
+    ends: |_| "The load spike ends.",
     family: Family::Control,
     knobs: &[Knob::required(
         "per_mille",
@@ -18,7 +18,7 @@ pub(super) const SURGE: Fault = Fault {
             min: 1,
             max: 1_000_000,
         },
-        "Their rate, as a share of the usual one.",
+        "The arrival rate, relative to the normal rate.",
     )],
     lasts: true,
     fits: |spec| spec.roles.iter().any(|role| role.asks),

@@ -11,14 +11,14 @@ pub(super) const TAMPER: Fault = Fault {
     name: "tamper",
     title: "One message",
     noun: "the change to one message",
-    says: "One message in flight is lost, comes later, or comes twice.",
+    says: "One message in flight is dropped, delayed or duplicated.",
     tells: |args| match args.name("how") {
         Some("drop") => "{Kind|Message}[ {message}][ ({about})][ from {from}] to {to} is dropped.",
         Some("duplicate") => {
-            "{Kind|Message}[ {message}][ ({about})][ from {from}] to {to} comes twice."
+            "{Kind|Message}[ {message}][ ({about})][ from {from}] to {to} is duplicated."
         }
         _ => {
-            "{Kind|Message}[ {message}][ ({about})][ from {from}] to {to} comes[ {extra_ms}] later."
+            "{Kind|Message}[ {message}][ ({about})][ from {from}] to {to} is delayed[ by {extra_ms}]."
         }
     },
     ends: |_| "",
@@ -35,7 +35,7 @@ pub(super) const TAMPER: Fault = Fault {
         Knob::required(
             "to",
             Takes::Node(Among::Any),
-            "Which copy of it: the one for this node.",
+            "The recipient whose copy is affected.",
         ),
         Knob::required(
             "how",
@@ -45,7 +45,7 @@ pub(super) const TAMPER: Fault = Fault {
         Knob::optional(
             "extra_ms",
             Takes::Span,
-            "For a delay: how much later it comes.",
+            "For a delay: how much later it arrives.",
         ),
         SENDER,
         KIND,
@@ -78,7 +78,7 @@ fn check(args: &Args) -> Result<(), Misfit> {
             "extra_ms",
             t!("is missing: how \"delay\" needs it"),
         )),
-        Some(_) if !delays => Err(Misfit::new("extra_ms", t!("goes with how \"delay\" only"))),
+        Some(_) if !delays => Err(Misfit::new("extra_ms", t!("applies only to how \"delay\""))),
         _ => Ok(()),
     }
 }

@@ -7,16 +7,16 @@ use crate::knob::{Among, Knob, Takes};
 
 pub(super) const TIME_OUT: Fault = Fault {
     name: "time-out",
-    title: "Time out",
+    title: "Force a timeout",
     noun: "the timeout",
-    says: "The node has waited long enough: the timer runs out now by which it notices that something did not come.",
-    tells: |_| "{Node} loses patience now.",
+    says: "The node's timeout expires now, as if an expected message had not arrived.",
+    tells: |_| "{Node} times out.",
     ends: |_| "",
     family: Family::Timing,
     knobs: &[Knob::required(
         "node",
         Takes::Node(Among::Serving),
-        "Whose time runs out.",
+        "The node that times out.",
     )],
     lasts: false,
     fits: |spec| spec.uses.commands,

@@ -6,22 +6,22 @@ use crate::knob::{Among, Knob, Takes};
 
 pub(super) const WEAKEN: Fault = Fault {
     name: "weaken",
-    title: "Weaken",
-    noun: "the slow machine",
-    says: "The node's machine works slower; its messages travel as before.",
-    tells: |_| "The machine of {node} runs at {per_mille} of its speed.",
-    ends: |_| "The machine of {node} runs at its own speed again.",
+    title: "Slow CPU",
+    noun: "the slow CPU",
+    says: "The node processes work more slowly. Network latency is unchanged.",
+    tells: |_| "The CPU of {node} runs at {per_mille} of its speed.",
+    ends: |_| "The CPU of {node} runs at normal speed again.",
     family: Family::Timing,
     knobs: &[
         Knob::required(
             "node",
             Takes::Node(Among::Any),
-            "The node whose machine is slow.",
+            "The node whose CPU is slow.",
         ),
         Knob::required(
             "per_mille",
             Takes::Number { min: 1, max: 1000 },
-            "Its speed, as a share of the usual one.",
+            "Its speed, relative to its normal speed.",
         ),
     ],
     lasts: true,

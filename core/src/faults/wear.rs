@@ -7,27 +7,31 @@ use crate::knob::{Knob, Takes};
 
 pub(super) const WEAR: Fault = Fault {
     name: "wear",
-    title: "Wear",
-    noun: "the wear",
-    says: "Nodes crash and restart again and again, at random (exponential) intervals.",
-    tells: |_| "{Node|Every node that serves} runs {mttf_ms} on average until it crashes, and is back after {mttr_ms}.",
-    ends: |_| "The wear of {node|every node that serves} ends.",
+    title: "Random crashes",
+    noun: "the random crashes",
+    says: "Nodes crash and restart repeatedly. The times to failure and to repair are exponentially \
+        distributed.",
+    tells: |_| {
+        "{Node|Every node but the clients} crashes at random, with an MTTF of {mttf_ms} and an MTTR \
+        of {mttr_ms}."
+    },
+    ends: |_| "The random crashes[ of {node}] end.",
     family: Family::Node,
     knobs: &[
         Knob::optional(
             "node",
             Takes::NodeOrAll,
-            "The node. Default: every node that serves.",
+            "The node. Default: every node but the clients.",
         ),
         Knob::required(
             "mttf_ms",
             Takes::Period,
-            "The mean time to failure: how long one runs until it crashes.",
+            "Mean time to failure (MTTF): how long a node runs, on average, before it crashes.",
         ),
         Knob::required(
             "mttr_ms",
             Takes::Period,
-            "The mean time to repair: how long it stays down.",
+            "Mean time to repair (MTTR): how long it stays down, on average.",
         ),
     ],
     lasts: true,

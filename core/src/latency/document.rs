@@ -110,7 +110,7 @@ fn read_regions(from: &Object<'_>, nodes: u16) -> Result<Latency, Problem> {
         Some(table) => read_table(table, places.len())?,
         None => known_round_trips(&places).ok_or_else(|| {
             let known = PLACES.join(", ");
-            let message = t!("is missing: needed for places other than {known}", known);
+            let message = t!("is missing: needed for regions other than {known}", known);
             Problem::new(from.path_to("round_trip_ms"), message)
         })?,
     };
@@ -130,7 +130,7 @@ fn read_places(from: &Object<'_>) -> Result<Vec<String>, Problem> {
     for entry in field.list(MOST_PLACES)? {
         let name = entry.text()?;
         if name.is_empty() || name.len() > 64 {
-            return Err(entry.refuse(t!("must be a name of 1 to 64 letters")));
+            return Err(entry.refuse(t!("must be a name of 1 to 64 characters")));
         }
         if places.iter().any(|place| place == name) {
             return Err(entry.refuse(t!("{name} is named twice", name = quoted(name))));
@@ -138,7 +138,7 @@ fn read_places(from: &Object<'_>) -> Result<Vec<String>, Problem> {
         places.push(name.into());
     }
     if places.is_empty() {
-        return Err(Problem::new(path, t!("must name at least one place")));
+        return Err(Problem::new(path, t!("must name at least one region")));
     }
     Ok(places)
 }
@@ -156,7 +156,7 @@ fn read_of(field: Field<'_>, places: &[String], nodes: u16) -> Result<Vec<u16>, 
         at.map(|at| at as u16).ok_or_else(|| {
             let names = places.join(", ");
             entry.refuse(t!(
-                "must be a place or its index; places are {names}",
+                "must be a region or its index; regions are {names}",
                 names
             ))
         })
@@ -176,7 +176,10 @@ fn entries(field: Field<'_>, places: usize) -> Result<Vec<Field<'_>>, Problem> {
     if entries.len() == places {
         return Ok(entries);
     }
-    let message = t!("must have an entry for each of the {places} places", places);
+    let message = t!(
+        "must have an entry for each of the {places} regions",
+        places
+    );
     Err(Problem::new(path, message))
 }
 

@@ -119,11 +119,11 @@ fn impossible_models_are_refused() {
         ),
         (
             json!({ "model": "regions", "places": ["tokyo"], "of": [1] }),
-            "latency.of[0]: must be a place or its index",
+            "latency.of[0]: must be a region or its index",
         ),
         (
             json!({ "model": "regions", "places": ["tokyo"], "round_trip_ms": [[1, 2]] }),
-            "latency.round_trip_ms[0]: must have an entry for each of the 1 places",
+            "latency.round_trip_ms[0]: must have an entry for each of the 1 regions",
         ),
         (json!(20), "latency: must be an object, not 20"),
     ];

@@ -185,7 +185,7 @@ fn timeout(document: &mut Value, value: Value) -> Result<(), String> {
     let mut knobs = read(document)?.spec.knobs.iter();
     match knobs.find(|knob| knob.name.ends_with("timeout_ms")) {
         Some(knob) => set(document, &format!("/settings/{}", knob.name), value),
-        None => Err(t!("means nothing to this system, which has no timeout").into()),
+        None => Err(t!("does not apply to this system, which has no timeout").into()),
     }
 }
 
@@ -232,7 +232,7 @@ fn loss(document: &mut Value, text: &str) -> Result<(), String> {
     let text = text.trim_end_matches('%');
     let refuse = || {
         t!(
-            "must be per cent from 0 to 100, with one decimal at most, not {value}",
+            "must be a percentage from 0 to 100, with one decimal at most, not {value}",
             value = given(text)
         )
     };
@@ -254,7 +254,7 @@ fn corruptible(document: &Value) -> Result<(Vec<NodeId>, &'static str), String> 
         .behaviour("silent")
         .or(spec.behaviours.first().copied());
     let name = first
-        .ok_or_else(|| t!("means nothing to this system, which has no traitors"))?
+        .ok_or_else(|| t!("does not apply to this system, which has no Byzantine nodes"))?
         .name;
     Ok((nodes, name))
 }
@@ -265,7 +265,7 @@ fn traitors(document: &mut Value, text: &str) -> Result<(), String> {
     let traitors = text.parse::<usize>().ok().filter(|count| *count <= most);
     let refuse = || {
         t!(
-            "must be a number of traitors from 0 to {most}, not {value}",
+            "must be a number of Byzantine nodes from 0 to {most}, not {value}",
             most,
             value = given(text)
         )

@@ -263,7 +263,7 @@ fn what_would_not_be_read_is_not_handed_out() {
     assert_eq!(decode(&link[3..]).unwrap().0, with(10));
     let refused = fragment(&with(9_900), &extras).unwrap_err().to_string();
     assert!(
-        refused.contains("hand out the scenario as a file"),
+        refused.contains("share the scenario as a file"),
         "{refused}"
     );
 }

@@ -55,34 +55,33 @@ fn silent_traitors_endanger_progress_and_nothing_else() {
     let script = traitors("silent", &[2, 3]);
     let theory = outlook(&json!({ "script": script }), 100);
     assert!(theory.safe());
-    assert!(says(&theory).starts_with("Only 2 of 4 replicas are left to vote"));
+    assert!(says(&theory).starts_with("Only 2 of 4 replicas are correct and available"));
     assert!(!says(&theory).contains("different"));
     let nobody = outlook(&json!({ "script": traitors("silent", &[0, 1, 2, 3]) }), 100);
-    assert!(says(&nobody).ends_with("a quorum needs 3: nothing can be decided."));
+    assert!(says(&nobody).ends_with("a quorum needs 3: nothing can be committed."));
 }
 
 #[test]
 fn a_small_quorum_treason_and_amnesia_are_told_apart() {
     let small = outlook(&json!({ "nodes": 6, "quorum": 3 }), 100);
-    let apart = "Two quorums of 3 among 6 need not share a single replica: honest replicas may execute different requests.";
+    let apart = "Two quorums of 3 out of 6 need not intersect: correct replicas may execute different requests.";
     assert_eq!(says(&small), apart);
     let script = traitors("double-vote", &[3]);
     let one = outlook(&json!({ "nodes": 5, "quorum": 3, "script": script }), 100);
     assert!(says(&one).contains(
-        "of 3 out of 5 may share a single replica, and that one may be the traitor: honest"
+        "of 3 out of 5 may overlap in a single replica, which may be the Byzantine one: correct"
     ));
     let script = traitors("two-faced", &[0, 1]);
     let two = outlook(&json!({ "script": script }), 100);
-    assert!(
-        says(&two)
-            .starts_with("With 2 traitors among 4, two quorums may have only traitors in common")
-    );
+    assert!(says(&two).starts_with(
+        "With 2 Byzantine nodes among 4, two quorums may overlap only in Byzantine nodes"
+    ));
     let forget =
         |node: u16| json!({ "at_ms": 50, "do": "restart", "node": node, "keeps": "nothing" });
     let script: Vec<Value> = (0..4).map(forget).collect();
     let all = outlook(&json!({ "script": script }), 100);
     assert_eq!((all.liars, all.forgetful), (0, 4));
-    assert!(says(&all).starts_with("With 4 replicas that forgot what they said among 4"));
+    assert!(says(&all).starts_with("With 4 replicas out of 4 having lost persistent state"));
 }
 
 #[test]
@@ -111,7 +110,7 @@ fn nothing_is_promised_where_any_message_may_be_damaged_and_nobody_can_tell() {
         matches!(spoilt.gives(answer), Given::Never(_)),
         "{spoilt:?}"
     );
-    assert!(says(&spoilt).contains("no checksum shows it"));
+    assert!(says(&spoilt).contains("no checksum detects it"));
     for harmless in [
         json!({}),
         json!({ "checksum": true }),

@@ -11,7 +11,7 @@ use std::rc::Rc;
 /// Agreement, the heart of safety.
 pub const AGREEMENT: Promise = Promise {
     name: text!("agreement"),
-    says: "No two honest nodes execute different values at one place in the order.",
+    says: "No two correct nodes execute different values at the same log position.",
     source: "Lamport, Time, clocks, and the ordering of events, CACM 1978 (state machines)",
     gravity: 9,
     given: Outlook::agreement,
@@ -75,7 +75,7 @@ fn hold(label: Label, ops: &Rc<[Op]>, hearing: &mut Hearing<'_>) {
         .node("second", node)
         .text("other", told(ops));
     let says = say(
-        "{first} executed {one} at sequence {slot}, {second} executed {other}",
+        "{first} executed {one} at position {slot}, {second} executed {other}",
         &fields,
     );
     hearing.breaks.push(Witness {
@@ -90,7 +90,7 @@ fn hold(label: Label, ops: &Rc<[Op]>, hearing: &mut Hearing<'_>) {
 /// A value as sentences have it.
 fn told(ops: &[Op]) -> String {
     match ops {
-        [] => "an empty value".into(),
+        [] => "a no-op".into(),
         some => value_name(some),
     }
 }

@@ -9,7 +9,7 @@ use crate::text;
 /// A true answer, where an answer rests on results that were computed before it is accepted.
 pub const ANSWER: Promise = Promise {
     name: text!("answer"),
-    says: "Whoever asks accepts only a result that an honest node computed.",
+    says: "A client accepts only a result that a correct node computed.",
     source: "Schneider, Implementing fault-tolerant services using the state machine approach, Computing Surveys 1990",
     gravity: 8,
     given: Outlook::answer,
@@ -80,8 +80,8 @@ impl Answer {
             .text("result", hex(result))
             .maybe("honest", honest.clone());
         let template = match honest {
-            Some(_) => "{who} accepted {result} for {op}; the honest result is {honest}",
-            None => "{who} accepted {result} for {op}, which no honest node had executed",
+            Some(_) => "{who} accepted {result} for {op}; the correct result is {honest}",
+            None => "{who} accepted {result} for {op}, which no correct node had executed",
         };
         let values = vec![honest.unwrap_or_else(|| "none".into()), hex(result)];
         hearing.breaks.push(Witness {

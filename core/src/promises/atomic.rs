@@ -13,8 +13,8 @@ use litemap::LiteMap;
 /// says when theory gives it.
 pub const ATOMIC: Promise = Promise {
     name: text!("atomic"),
-    says: "Each read and write seems to happen at one instant between its beginning and its end: once \
-           a new value was read, nobody reads the old one.",
+    says: "Each read and write appears to take effect at one instant between its invocation and its \
+        response: once a read returns a new value, no later read returns the old one.",
     source: "Herlihy & Wing, Linearizability: a correctness condition for concurrent objects, TOPLAS 1990",
     gravity: 6,
     given: always,
@@ -99,7 +99,7 @@ impl Judge for Atomic {
                 sequence: 0,
                 values: vec![told(write), told(other.write)],
                 says: say(
-                    "{value} was there after {other}, and {other} after {value}, as {op} of {who} shows",
+                    "{op} of {who} requires {value} to come both before and after {other}",
                     &fields,
                 )
                 .text,

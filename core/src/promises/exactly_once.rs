@@ -11,7 +11,7 @@ use std::rc::Rc;
 /// Exactly once.
 pub const EXACTLY_ONCE: Promise = Promise {
     name: text!("exactly-once"),
-    says: "No honest node executes one operation twice.",
+    says: "No correct node executes the same operation twice.",
     source: "Birrell & Nelson, Implementing remote procedure calls, TOCS 1984",
     gravity: 7,
     given: always,

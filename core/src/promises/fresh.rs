@@ -14,7 +14,7 @@ use litemap::LiteMap;
 /// when theory gives it, and how long its reads take at most.
 pub const FRESH: Promise = Promise {
     name: text!("fresh"),
-    says: "No read returns what another acknowledged write had replaced before the read began.",
+    says: "No read returns a value that an acknowledged write had overwritten before the read began.",
     source: "Lamport, On interprocess communication, Distributed Computing 1986 (regular registers)",
     gravity: 8,
     given: always,
@@ -139,7 +139,7 @@ impl Judge for Fresh {
             sequence: 0,
             values: vec![told(read), told(Some(newer.write))],
             says: say(
-                "{who} read {old} with {op}, though {new} had replaced it before",
+                "{who} read {old} with {op}, although {new} had already overwritten it",
                 &fields,
             )
             .text,

@@ -9,7 +9,7 @@ use crate::text;
 /// Order.
 pub const ORDER: Promise = Promise {
     name: text!("order"),
-    says: "Honest nodes execute in order and without gaps.",
+    says: "Correct nodes execute operations in log order, without gaps.",
     source: "Schneider, Implementing fault-tolerant services using the state machine approach, Computing Surveys 1990",
     gravity: 6,
     given: always,
@@ -61,7 +61,7 @@ impl Judge for Order {
                 sequence: label.sequence,
                 values: vec![value_name(ops)],
                 says: say(
-                    "{who} executed sequence {slot} right after {before}",
+                    "{who} executed position {slot} right after {before}",
                     &fields,
                 )
                 .text,

@@ -11,7 +11,8 @@ use crate::time::Span;
 /// Progress; the system's [`Spec::answers_within`](crate::spec::Spec) says how long it may take.
 pub const PROGRESS: Promise = Promise {
     name: text!("progress"),
-    says: "Once faults are over and enough honest nodes can talk, whoever asks is answered in time.",
+    says: "Once faults end and a quorum of correct nodes can communicate, every request gets a \
+        response within a bounded time.",
     source: "Dwork, Lynch & Stockmeyer, Consensus in the presence of partial synchrony, JACM 1988",
     gravity: 3,
     given: Outlook::progress_given,
@@ -25,7 +26,7 @@ fn waited(node: NodeId, op: Op, waited: Span, present: &Settling<'_>) -> String 
         .text("waited", waited.to_string())
         .text("op", op.to_string());
     say(
-        "{who} has waited {waited} for {op} though enough honest nodes can talk",
+        "{who} has waited {waited} for {op}, although a quorum of correct nodes can communicate",
         &fields,
     )
     .text

@@ -10,7 +10,7 @@ use crate::time::Time;
 /// Validity.
 pub const VALIDITY: Promise = Promise {
     name: text!("validity"),
-    says: "Only what somebody asked for, or an empty value, is executed.",
+    says: "Only operations that a client requested, or no-ops, are executed.",
     source: "Lamport, Shostak & Pease, The Byzantine generals problem, TOPLAS 1982",
     gravity: 8,
     given: always,
@@ -49,7 +49,7 @@ impl Judge for Validity {
                 let node = hearing.node;
                 let fields = Fields::new(&hearing.cast).node("who", node);
                 let fields = fields.text("op", op.to_string());
-                let says = say("{who} executed {op}, which nobody asked for", &fields);
+                let says = say("{who} executed {op}, which no client requested", &fields);
                 hearing.breaks.push(Witness {
                     at: hearing.now,
                     nodes: vec![node],

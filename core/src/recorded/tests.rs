@@ -202,7 +202,7 @@ fn what_other_programs_wrote_is_refused_as_what_it_is() {
         );
     }
     for (format, seems) in [
-        ("svg", "an SVG picture"),
+        ("svg", "an SVG image"),
         ("events-csv", "a table"),
         ("mermaid", "a Mermaid diagram"),
     ] {

@@ -62,7 +62,11 @@ fn refuse_lies(field: &Field<'_>, spec: &Spec) -> Result<(), Problem> {
         return Ok(());
     }
     let (name, why) = (quoted(name), spec.no_lies);
-    Err(field.refuse(t!("is {name}, which takes a lie: {why}", name, why)))
+    Err(field.refuse(t!(
+        "is {name}, which requires false messages: {why}",
+        name,
+        why
+    )))
 }
 
 /// A node out of those that may be named.
@@ -81,8 +85,13 @@ fn node(field: &Field<'_>, setting: &Setting, among: Among) -> Result<NodeId, Pr
         (Among::Asking, []) => Err(field.refuse(t!("names a client, but there are no clients"))),
         (Among::Any, _) => Err(field.must_be(&t!("a node: {nodes}", nodes = listed(&parts)))),
         (_, [(role, nodes)]) => {
-            let (role, first, last) = (role.name, nodes.start, nodes.end - 1);
-            Err(field.must_be(&t!("a {role}, from {first} to {last}", role, first, last)))
+            let (roles, first, last) = (role.nouns(), nodes.start, nodes.end - 1);
+            Err(field.must_be(&t!(
+                "one of the {roles}, from {first} to {last}",
+                roles,
+                first,
+                last
+            )))
         }
         _ => Err(field.must_be(&t!("one of these: {nodes}", nodes = listed(&parts)))),
     }
@@ -91,9 +100,13 @@ fn node(field: &Field<'_>, setting: &Setting, among: Among) -> Result<NodeId, Pr
 /// The roles with the numbers of their nodes: `replicas are 0 to 3; 4 is the client`.
 fn listed(parts: &[(&'static Role, Range<u16>)]) -> String {
     let part = |(role, nodes): &(&'static Role, Range<u16>)| match nodes.len() {
-        1 => t!("{node} is the {role}", node = nodes.start, role = role.name),
+        1 => t!(
+            "{node} is the {role}",
+            node = nodes.start,
+            role = role.noun()
+        ),
         _ => {
-            let (roles, first, last) = (role.plural, nodes.start, nodes.end - 1);
+            let (roles, first, last) = (role.nouns(), nodes.start, nodes.end - 1);
             t!("{roles} are {first} to {last}", roles, first, last)
         }
     };
@@ -168,10 +181,10 @@ fn groups(field: Field<'_>, setting: &Setting, paths: bool) -> Result<Vec<Vec<No
 
 fn kinds(field: Field<'_>, setting: &Setting) -> Result<Vec<&'static str>, Problem> {
     let known: Vec<&'static str> = setting.spec.kinds.iter().map(|kind| kind.name).collect();
-    let empty = field.refuse(t!("is empty: leave it out for all kinds"));
+    let empty = field.refuse(t!("is empty: leave it out for all message types"));
     let mut kinds = Vec::new();
     for entry in field.list(known.len())? {
-        kinds.push(entry.name("kind of message", known.iter().copied())?);
+        kinds.push(entry.name("message type", known.iter().copied())?);
     }
     if kinds.is_empty() {
         return Err(empty);

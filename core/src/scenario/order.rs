@@ -34,12 +34,12 @@ pub fn order_from_value(value: &Value, of: &Scenario, path: &str) -> Result<Orde
 
 pub(super) fn read_order(field: Field<'_>, setting: &Setting) -> Result<Order, Problem> {
     let from = field.object()?;
-    let what = from.need("do", "what is done, such as \"crash\"")?;
-    let fault = what.name(text!("order"), faults::ALL.iter().map(|fault| fault.name))?;
+    let what = from.need("do", "the action, such as \"crash\"")?;
+    let fault = what.name(text!("action"), faults::ALL.iter().map(|fault| fault.name))?;
     let fault = faults::find(fault).ok_or_else(|| what.refuse(t!("is not known")))?;
     if !(fault.fits)(setting.spec) {
         let (order, system) = (quoted(fault.name), setting.spec.name);
-        return Err(what.refuse(t!("{order} does nothing in {system}", order, system)));
+        return Err(what.refuse(t!("{order} has no effect in {system}", order, system)));
     }
     let mut reading = Reading {
         from: &from,
@@ -75,8 +75,8 @@ fn refuse_who_cannot(from: &Object<'_>, args: &Args, setting: &Setting) -> Resul
     if setting.cast.allows(node, behaviour.by) {
         return Ok(());
     }
-    let (name, role) = (quoted(behaviour.name), setting.cast.role(node).name);
-    let says = t!("{name} is nothing that a {role} can do", name, role);
+    let (name, roles) = (quoted(behaviour.name), setting.cast.role(node).nouns());
+    let says = t!("{name} is not a behaviour of {roles}", name, roles);
     Err(Problem::new(from.path_to("behaviour"), says))
 }
 
@@ -89,7 +89,7 @@ fn refuse_strangers(
         && !fault.lasts
     {
         let order = quoted(fault.name);
-        let message = t!("does not go with {order}, which does not last", order);
+        let message = t!("does not apply to {order}, which has no duration", order);
         return Err(until.refuse(message));
     }
     from.only(known)

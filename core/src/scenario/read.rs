@@ -64,7 +64,7 @@ fn system(field: &Field<'_>) -> Result<&'static Spec, Problem> {
     let name = field.name(text!("protocol"), names.iter().copied())?;
     systems::find(name).ok_or_else(|| {
         field
-            .refuse(t!("is a system that is not here yet"))
+            .refuse(t!("is a system that is not loaded yet"))
             .lacking(systems::absent(name))
     })
 }
@@ -81,7 +81,7 @@ fn cast(from: &Object<'_>, spec: &'static Spec) -> Result<Cast, Problem> {
         let long = counts.as_ref().and_then(|counts| counts.get(role.plural));
         let short = short_form(spec, index).and_then(|name| from.get(name));
         let field = match (long, short) {
-            (Some(_), Some(short)) => return Err(short.refuse(t!("is said in cast already"))),
+            (Some(_), Some(short)) => return Err(short.refuse(t!("is already given in cast"))),
             (long, short) => long.or(short),
         };
         if let Some(field) = field {
@@ -97,7 +97,7 @@ fn cast(from: &Object<'_>, spec: &'static Spec) -> Result<Cast, Problem> {
     {
         Some(field) => {
             let system = quoted(spec.name);
-            Err(field.refuse(t!("does not go with {system}: say it in cast", system)))
+            Err(field.refuse(t!("does not apply to {system}: set it in cast", system)))
         }
         None => Ok(cast),
     }
@@ -185,7 +185,7 @@ fn settings(from: &Object<'_>, setting: &Setting) -> Result<Args, Problem> {
         && !spec.knobs.iter().any(|knob| knob.name == AT_TOP)
     {
         let system = quoted(spec.name);
-        return Err(field.refuse(t!("does not go with {system}", system)));
+        return Err(field.refuse(t!("does not apply to {system}", system)));
     }
     let args = knobs(
         given.as_ref(),

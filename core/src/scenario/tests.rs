@@ -170,11 +170,11 @@ const ORDERS: &[(&str, &str)] = &[
     (r#"{}"#, "do: is missing"),
     (
         r#"{ "do": "chrash" }"#,
-        "do: unknown order \"chrash\"; did you mean \"crash\"?",
+        "do: unknown action \"chrash\"; did you mean \"crash\"?",
     ),
     (
         r#"{ "do": "crash" }"#,
-        "node: is missing: The node that stops.",
+        "node: is missing: The node that crashes.",
     ),
     (
         r#"{ "do": "crash", "node": 6 }"#,
@@ -186,7 +186,7 @@ const ORDERS: &[(&str, &str)] = &[
     ),
     (
         r#"{ "do": "crash", "node": 1, "until_ms": 5 }"#,
-        "until_ms: does not go with \"crash\", which does not last",
+        "until_ms: does not apply to \"crash\", which has no duration",
     ),
     (
         r#"{ "do": "silence", "node": 1, "at_ms": 5, "until_ms": 5 }"#,
@@ -194,11 +194,11 @@ const ORDERS: &[(&str, &str)] = &[
     ),
     (
         r#"{ "do": "corrupt", "node": 4, "behaviour": "two-faced" }"#,
-        "behaviour: \"two-faced\" is nothing that a client can do",
+        "behaviour: \"two-faced\" is not a behaviour of clients",
     ),
     (
         r#"{ "do": "corrupt", "node": 0, "behaviour": "two-requests" }"#,
-        "behaviour: \"two-requests\" is nothing that a replica can do",
+        "behaviour: \"two-requests\" is not a behaviour of replicas",
     ),
     (
         r#"{ "do": "corrupt", "node": 0, "behaviour": "slient" }"#,
@@ -214,7 +214,7 @@ const ORDERS: &[(&str, &str)] = &[
     ),
     (
         r#"{ "do": "corrupt", "node": 0, "behaviour": "withhold", "kinds": ["comit"] }"#,
-        "kinds[0]: unknown kind of message \"comit\"; did you mean \"commit\"?",
+        "kinds[0]: unknown message type \"comit\"; did you mean \"commit\"?",
     ),
     (
         r#"{ "do": "partition", "groups": [[0, 9], [1]] }"#,
@@ -227,7 +227,7 @@ const ORDERS: &[(&str, &str)] = &[
     ),
     (
         r#"{ "do": "restart", "node": 0, "lost_writes": 3 }"#,
-        "lost_writes: goes with keeps \"stale\" only",
+        "lost_writes: applies only to keeps \"stale\"",
     ),
     (
         r#"{ "do": "omit", "capacity": 3 }"#,
@@ -235,7 +235,7 @@ const ORDERS: &[(&str, &str)] = &[
     ),
     (
         r#"{ "do": "omit", "capacity": 3, "service_ms": 1, "per_mille": 5 }"#,
-        "per_mille: does not go with a finite queue",
+        "per_mille: does not apply to a finite queue",
     ),
     (
         r#"{ "do": "omit", "capacity": 3, "service_ms": 1, "cause": "corruption" }"#,
@@ -243,7 +243,7 @@ const ORDERS: &[(&str, &str)] = &[
     ),
     (
         r#"{ "do": "omit", "checksum": false }"#,
-        "checksum: goes with cause \"corruption\" only",
+        "checksum: applies only to cause \"corruption\"",
     ),
     (
         r#"{ "do": "tamper", "message": 3, "to": 1, "how": "delay" }"#,
@@ -251,7 +251,7 @@ const ORDERS: &[(&str, &str)] = &[
     ),
     (
         r#"{ "do": "request", "client": 3 }"#,
-        "client: must be a client, from 4 to 5, not 3",
+        "client: must be one of the clients, from 4 to 5, not 3",
     ),
     (r#"{ "do": "heal", "node": 3 }"#, "node: unknown field"),
 ];

@@ -33,11 +33,11 @@ fn each_fault_says_what_was_ordered() {
         (
             json!({ "do": "tamper", "message": 4, "to": 0, "how": "delay", "extra_ms": 20,
                 "from": 1, "kinds": ["prepare"], "view": 0, "sequence": 3 }),
-            "A PREPARE (number 3 in view 0) from replica 1 to replica 0 comes 20 ms later.",
+            "A PREPARE (number 3 in view 0) from replica 1 to replica 0 is delayed by 20 ms.",
         ),
         (
             json!({ "do": "corrupt", "node": 3, "behaviour": "two-faced" }),
-            "Replica 3 becomes a traitor: it tells each group of honest nodes a different, consistent story.",
+            "Replica 3 becomes Byzantine: it equivocates, showing each group of correct nodes a different but self-consistent behaviour.",
         ),
         (
             json!({ "do": "slow", "from": 3, "both": true, "extra_ms": 200 }),
@@ -53,7 +53,7 @@ fn each_fault_says_what_was_ordered() {
         ),
         (
             json!({ "do": "partition", "groups": [[0, 1], [2, 4]], "hold": true }),
-            "The network splits: replicas 0 and 1 | replica 2 and client 4; messages between them wait.",
+            "The network is partitioned: replicas 0 and 1 | replica 2 and client 4; messages between them are held back.",
         ),
         (
             json!({ "do": "request" }),
@@ -105,8 +105,8 @@ fn the_settings_of_a_behaviour_follow_in_brackets() {
         "camps": [[0], [1]] });
     assert_eq!(
         told(&camps),
-        "Replica 3 becomes a traitor: it tells each group of honest nodes a different, consistent \
-         story (replica 0 | replica 1)."
+        "Replica 3 becomes Byzantine: it equivocates, showing each group of correct nodes a \
+         different but self-consistent behaviour (replica 0 | replica 1)."
     );
 }
 
