@@ -204,8 +204,8 @@ fn claimed(claim: &Claim, scenario: &Scenario) -> Option<Kind> {
         Claim::Reached { stage, .. } => {
             let stage = spec.stages.get(usize::from(*stage))?;
             match stage.firm {
-                true => Kind::Firm(stage.name),
-                false => Kind::Reached(stage.name),
+                true => Kind::Firm(spec.word(stage.name)),
+                false => Kind::Reached(spec.word(stage.name)),
             }
         }
         Claim::Applied { .. } => Kind::Executed(spec.words.done),
@@ -227,6 +227,8 @@ fn claimed(claim: &Claim, scenario: &Scenario) -> Option<Kind> {
 }
 
 /// What is written at the sign of an event, and what it says in a few words.
+///
+/// Operations keep their identifiers, as only the run knows what they are.
 #[must_use]
 pub fn words(
     event: &Event,
@@ -244,12 +246,16 @@ pub fn words(
     let twice = |words: String| (words.clone(), words);
     Some(match &event.what {
         What::Claimed(claim) => told(claim, scenario)?,
-        What::TimerFired { timer } => (t(timer).to_owned(), t!("{timer} timer ran out", timer)),
+        What::TimerFired { timer } => {
+            let timer = scenario.spec.word(timer);
+            (t(timer).to_owned(), t!("{timer} timer ran out", timer))
+        }
         What::Ordered(index) => twice(title(*index)?),
         What::Lifted(index) => twice(t!("end: {order}", order = title(*index)?)),
         What::Broken { promise, .. } => {
             let name = promises.get(usize::from(*promise))?.promise.name;
-            (t(name).to_owned(), t!("{name} no longer holds", name))
+            let name = scenario.spec.property_title(name);
+            (name.clone(), t!("{name} no longer holds", name))
         }
         _ => return None,
     })

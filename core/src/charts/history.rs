@@ -3,6 +3,7 @@
 
 use crate::chart::{Chart, Head, Key, Lanes, Look, Piece, Plot, Shape, Source};
 use crate::consistency::{Model, Operation, Verdict, judge, of_run};
+use crate::display::operations::Operations;
 use crate::protocol::{About, Op};
 use crate::say::capital;
 use crate::time::Time;
@@ -54,7 +55,7 @@ fn plot(world: &dyn World) -> Plot {
             from: one.called,
             to: one.returned.unwrap_or(world.now()),
             state: if one.writes { WRITES } else { READS },
-            name: named(&history, one),
+            name: named(Operations::of(world), &history, one),
             ticks: answers(world, one),
         });
     }
@@ -80,15 +81,15 @@ fn shown(verdicts: &[(Model, Verdict)]) -> Option<Vec<usize>> {
 }
 
 /// What an operation wrote or read, in few words.
-fn named(history: &[Operation], one: &Operation) -> String {
-    let op = |one: &Operation| Op::plain(one.client, one.number, false).to_string();
+fn named(names: Operations<'_>, history: &[Operation], one: &Operation) -> String {
+    let op = names.name(Op::plain(one.client, one.number, !one.writes));
     if one.writes {
-        return t!("writes {op}", op = op(one));
+        return op;
     }
     let wrote = |other: &&Operation| other.writes && other.value == one.value;
     match (one.value, history.iter().find(wrote)) {
-        (_, Some(write)) => t!("reads {op}", op = op(write)),
-        (0, None) => t!("reads nothing").into(),
+        (_, Some(write)) => format!("{op} → {}", names.value(write.client, write.number)),
+        (0, None) => format!("{op} → {}", t!("nothing")),
         _ => t!("reads what nobody wrote").into(),
     }
 }

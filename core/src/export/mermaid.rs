@@ -5,6 +5,7 @@
 
 use super::signs::{self, Sign};
 use super::{Format, Stretch, Way, arrows, at_most, names};
+use crate::language::t;
 use crate::problem::Problem;
 use crate::trace::{Event, What};
 use crate::world::World;
@@ -51,7 +52,7 @@ fn line(world: &dyn World, event: &Event) -> Option<String> {
         names::short(world, transit.from),
         names::short(world, transit.to),
     );
-    let kind = world.kinds()[usize::from(transit.kind)].name;
+    let kind = t(world.kinds()[usize::from(transit.kind)].title);
     Some(format!(
         "{from}{arrow}{to}: {}",
         escape(&format!("{kind} {}{why}", transit.label.sequence))

@@ -69,7 +69,7 @@ fn counted(world: &dyn World, stretch: Stretch, rows: &mut Vec<Row>) {
     let servers = (0..world.scenario().servers()).map(crate::protocol::NodeId);
     rows.extend(servers.map(|id| {
         let count = counts.executed[id.index()];
-        ("executed", names::long(world, id), json!(count))
+        ("executed", names::key(world, id), json!(count))
     }));
 }
 

@@ -1,5 +1,6 @@
 //! What nodes are called in files, and in which order they stand.
 
+use crate::language::t;
 use crate::protocol::NodeId;
 use crate::world::World;
 
@@ -13,9 +14,14 @@ pub(super) fn place(world: &dyn World, node: NodeId) -> usize {
     world.scenario().cast.lane(node).into()
 }
 
-/// A name of one word, such as `r0` or `c4`; requests are named after their client's.
+/// An identifier of one word, such as `r0` or `c4`; it never follows a display name.
 pub(super) fn short(world: &dyn World, node: NodeId) -> String {
-    world.scenario().cast.short(node).to_ascii_lowercase()
+    format!("{}{node}", world.scenario().cast.role(node).letter).to_ascii_lowercase()
+}
+
+/// The key of a node in data files, such as `balancer 0`.
+pub(super) fn key(world: &dyn World, node: NodeId) -> String {
+    format!("{} {node}", t(world.scenario().cast.role(node).name))
 }
 
 /// A name for reading, such as `replica 0`.
@@ -32,7 +38,7 @@ pub(super) fn title(world: &dyn World) -> String {
         .collect();
     format!(
         "{}, {}, seed {}",
-        scenario.spec.name,
+        t(scenario.spec.title),
         parts.join(", "),
         scenario.seed
     )

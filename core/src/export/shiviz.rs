@@ -4,11 +4,12 @@
 //! from each message what its sender knew when it sent it. What was sent before
 //! the stretch carries nothing into it.
 
-use super::{Format, Stretch, Way, arrows, at_most, names, signs};
+use super::{Format, Stretch, Way, arrows, at_most, names};
 use crate::problem::Problem;
-use crate::protocol::{Kind, NodeId};
+use crate::protocol::{Claim, Kind, NodeId};
 use crate::trace::{Event, MessageId, Recipients, What};
 use crate::world::World;
+use crate::{space_time, t};
 use std::collections::BTreeMap;
 use std::fmt::Write;
 
@@ -86,10 +87,15 @@ fn tell(world: &dyn World, event: &Event) -> Option<String> {
             format!("receives {kind} {} from {from}", transit.label.sequence)
         }
         What::Broken { .. } | What::Lifted(_) => return None,
+        // The log is data: stages, timers and operations keep their identifiers.
+        What::Claimed(Claim::Reached { stage, label, .. }) => {
+            let stage = world.scenario().spec.stages.get(usize::from(*stage))?;
+            format!("{} {}", t(stage.name), label.sequence)
+        }
+        What::TimerFired { timer } => t!("{timer} timer ran out", timer),
         _ => {
-            let sign = signs::sign(world, event)?;
-            sign.node?;
-            sign.says
+            space_time::Sign::of(event, world.scenario())?.node?;
+            space_time::words(event, world.scenario(), world.promises())?.1
         }
     };
     Some(format!("{what} at {} ms", event.at.ms()))

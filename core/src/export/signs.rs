@@ -1,6 +1,7 @@
 //! The signs of a stretch in words, for pictures and texts.
 
 use super::{Stretch, arrows};
+use crate::display::operations::Operations;
 use crate::protocol::NodeId;
 use crate::space_time::{self, Kind};
 use crate::time::Time;
@@ -31,11 +32,12 @@ pub(super) fn sign(world: &dyn World, event: &Event) -> Option<Sign> {
     let scenario = world.scenario();
     let sign = space_time::Sign::of(event, scenario)?;
     let (word, says) = space_time::words(event, scenario, world.promises())?;
+    let names = Operations::of(world);
     Some(Sign {
         at: sign.at,
         node: sign.node,
         kind: sign.kind,
-        word,
-        says,
+        word: names.compact(&word),
+        says: names.resolve(&says),
     })
 }

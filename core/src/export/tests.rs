@@ -57,14 +57,14 @@ fn mermaid_of_the_normal_case() {
             "participant r1 as replica 1",
             "participant r2 as replica 2",
             "participant r3 as replica 3",
-            "c4->>r0: request 1",
-            "r0->>r1: pre-prepare 1",
+            "c4->>r0: REQUEST 1",
+            "r0->>r1: PRE-PREPARE 1",
         ]
     );
     let arrows = lines.iter().filter(|line| line.contains("->>")).count();
     assert_eq!(arrows, 1 + 3 + 9 + 12 + 4);
-    assert!(lines.contains(&"Note over r0: executed 1: c4#35;1"));
-    assert!(lines.contains(&"Note over c4: accepted the answer to c4#35;1"));
+    assert!(lines.contains(&"Note over r0: executed 1: request 1 of C4"));
+    assert!(lines.contains(&"Note over c4: accepted the answer to request 1 of C4"));
 }
 
 #[test]
@@ -75,7 +75,7 @@ fn tikz_of_the_normal_case() {
     let arrows = text.lines().filter(|line| line.contains("\\draw[message]"));
     assert_eq!(arrows.count(), 1 + 3 + 9 + 12 + 4);
     assert!(text.contains("\\draw[message] (0.00,-0.30) -- node[letter] {R} (2.60,-0.60);"));
-    assert!(text.contains("{executed 1: c4\\#1}"));
+    assert!(text.contains("{executed 1: request 1 of C4}"));
     let open = text.matches('{').count() - text.matches("\\{").count();
     assert_eq!(
         open,
@@ -111,9 +111,9 @@ fn the_picture_of_the_normal_case_has_a_line_for_each_node_and_an_arrow_for_each
         "client 4",
         "replica 0",
         "replica 3",
-        "pre-prepare",
-        "commit",
-        "reply",
+        "PRE-PREPARE",
+        "COMMIT",
+        "REPLY",
     ] {
         assert!(svg.contains(&format!(">{name}</text>")), "{name}");
     }
@@ -127,7 +127,7 @@ fn what_is_lost_is_marked_in_every_picture() {
     let svg = written("svg", world.as_ref());
     assert!(svg.contains("href=\"#lost\"") && svg.contains("<title>crashed</title>"));
     let mermaid = written("mermaid", world.as_ref());
-    assert!(mermaid.contains("r0-xr2: pre-prepare 1 (crashed)"));
+    assert!(mermaid.contains("r0-xr2: PRE-PREPARE 1 (crashed)"));
     assert!(mermaid.contains("Note over r2: crash"));
     assert!(written("tikz", world.as_ref()).contains("message,lost"));
 }

@@ -7,6 +7,7 @@
 use super::arrows::Arrow;
 use super::signs::Sign;
 use super::{Format, Stretch, Way, arrows, at_most, names, signs};
+use crate::language::t;
 use crate::problem::Problem;
 use crate::time::Time;
 use crate::world::World;
@@ -151,7 +152,7 @@ impl<'a> Sheet<'a> {
         let kinds: BTreeSet<u8> = arrows.iter().map(|arrow| arrow.transit.kind).collect();
         let line = |kind: &u8| {
             let kind = self.world.kinds()[usize::from(*kind)];
-            escape(&format!("{}: {}", kind.letter, kind.name))
+            escape(&format!("{}: {}", kind.letter, t(kind.title)))
         };
         let lines: Vec<String> = kinds.iter().map(line).collect();
         let _ = writeln!(

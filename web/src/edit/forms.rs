@@ -226,14 +226,14 @@ fn nodes(text: &str) -> Result<Vec<Value>, String> {
         .collect()
 }
 
-/// A node: by its number, or as the pictures name it.
+/// A node: by its number, with or without a prefix of one or two letters.
 fn node(text: &str) -> Result<Value, String> {
     let text = text.trim();
     let digits = text.trim_start_matches(|letter: char| letter.is_ascii_alphabetic());
     let number: Option<u16> = digits
         .parse()
         .ok()
-        .filter(|_| text.len() <= digits.len() + 1);
+        .filter(|_| text.len() <= digits.len() + 2);
     number.map(Value::from).ok_or_else(|| {
         t!(
             "\u{201c}{text}\u{201d} is no node: type its number, or its name in the pictures.",

@@ -239,7 +239,7 @@ pub fn title(first: &Scenario, variation: &Variation) -> String {
             let value = match value {
                 Json::Bool(true) => t!("on").into(),
                 Json::Bool(false) => t!("off").into(),
-                Json::String(value) => t(value).to_owned(),
+                Json::String(value) => first.spec.choice_label(name, value),
                 value => value.to_string(),
             };
             t!("{setting}: {value}", setting, value)

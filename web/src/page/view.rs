@@ -17,6 +17,7 @@ use crate::ui::{Deck, Dialog, Level, Notice, Panel, Target, Theme, Tour, Unit};
 use crate::words::narration::caption::Broken;
 use crate::words::narration::{Line, Narrator};
 use quorumscope_core::chart::{Chart, Pick, Plot};
+use quorumscope_core::display::operations::Operations;
 use quorumscope_core::forecast::Forecast;
 use quorumscope_core::language::decimal;
 use quorumscope_core::latency::Latency;
@@ -160,7 +161,7 @@ impl Ui {
     /// Whether a dialog opens here: links and files hold what an exercise keeps to itself.
     #[must_use]
     pub fn may_open(&self, dialog: Dialog) -> bool {
-        !self.secret || dialog == Dialog::Help
+        !self.secret || matches!(dialog, Dialog::Help | Dialog::Search)
     }
 }
 
@@ -302,6 +303,18 @@ impl View {
         }
     }
 
+    /// A text with what each operation is in place of its identifier: `put x = 7` for `c4#7`.
+    #[must_use]
+    pub fn with_operations(&self, text: &str) -> String {
+        self.operations(|names| names.resolve(text))
+    }
+
+    /// Gives access to the names of this run's operations.
+    pub fn operations<R>(&self, read: impl FnOnce(Operations<'_>) -> R) -> R {
+        self.reader
+            .chronicle(|run| read(Operations::new(&self.scenario, Some(run))))
+    }
+
     /// Whether the diagram has the numbers of logical time.
     #[must_use]
     pub fn stamps(&self) -> bool {
@@ -429,7 +442,7 @@ impl View {
                 .reader
                 .chronicle(|chronicle| {
                     let event = chronicle.event(event)?;
-                    let line = self.narrator().tell(event, Level::Paper)?;
+                    let line = self.narrator().among(chronicle).tell(event, Level::Paper)?;
                     Some(format!("{} ms: {}", decimal(event.at.ms(), 1), line.text))
                 })
                 .unwrap_or_default(),
@@ -440,7 +453,7 @@ impl View {
     #[must_use]
     pub fn letter(&self, transit: &Transit) -> String {
         let kind = self.present.kinds.get(usize::from(transit.kind));
-        let kind = kind.map_or(text!("message"), |kind| kind.name);
+        let kind = kind.map_or(text!("message"), |kind| kind.title);
         let number = match transit.label.sequence {
             0 => String::new(),
             sequence => format!(" {sequence}"),

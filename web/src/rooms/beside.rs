@@ -86,9 +86,11 @@ fn summary(present: &Present) -> String {
     all.join(" · ")
 }
 
-fn broken(present: &Present) -> Vec<&'static str> {
+fn broken(present: &Present) -> Vec<String> {
     let broken = present.promises.iter().filter(|promise| !promise.holds());
-    broken.map(|promise| t(promise.promise.name)).collect()
+    broken
+        .map(|promise| present.spec.property_title(promise.promise.name))
+        .collect()
 }
 
 /// The panel: what is to be different, and what comes of it.

@@ -41,7 +41,7 @@ fn opening(view: &View) -> String {
         |role| {
             t!(
                 "Press play: a {role} is about to ask for something.",
-                role = role.name
+                role = role.noun()
             )
         },
     )

@@ -10,6 +10,7 @@ use crate::page::actions::{Action, Look};
 use crate::run::present::Actor;
 use crate::text::capital;
 use crate::ui::{Panel, Target};
+use crate::words::narration::cells::Terms;
 use page::{COLUMNS, Column, Page, Place, Strife, last_column, newest};
 use quorumscope_core::protocol::NodeId;
 use quorumscope_core::spec::Stage;
@@ -81,7 +82,7 @@ fn head(room: &Room, column: &Column) -> Html {
     let lit = room.view.focus.sequence == Some(column.slot);
     let (class, says) = match column.strife {
         Strife::None => ("", ""),
-        Strife::Proposals => ("differs", t!("two proposals")),
+        Strife::Proposals => ("differs", Terms::of(room.view.present.spec).difference()),
         Strife::Conflict => ("clash", t!("CONFLICT")),
     };
     let name = column.name.as_deref();
@@ -132,15 +133,16 @@ fn one(room: &Room, actor: &Actor, column: &Column, place: &Place) -> Html {
         Strife::Proposals if honest => Some("differs"),
         _ => None,
     };
-    let stage = place.stage.map_or(t!("votes"), |stage| t(stage.name));
+    let terms = Terms::of(view.present.spec);
+    let stage = terms.stage(place.stage, &place.value).unwrap_or_default();
     let kind = kind_of(place, view.present.spec.stages);
     let chosen = view.ui.selected == Some(target);
     let lit = touched(room, actor.id, column.slot).then_some("lit");
     html! {
-        <button type="button" class={classes!("cell", kind, strife, lit)} aria-pressed={chosen.to_string()} title={says(place)} {onclick}>
-            <span class="value">{ votes::sign(column, place.digest) }{ t(&place.value) }<small>{ stage }</small></span>
-            { for place.votes.iter().map(|(name, votes)| votes::row(name, votes, column)) }
-            <span class="visually-hidden">{ format!(" {}", says(place)) }</span>
+        <button type="button" class={classes!("cell", kind, strife, lit)} aria-pressed={chosen.to_string()} title={says(place, terms)} {onclick}>
+            <span class="value">{ votes::sign(column, place.digest) }{ &place.value }<small>{ stage }</small></span>
+            { for place.votes.iter().map(|(name, votes)| votes::row(terms, name, votes, column)) }
+            <span class="visually-hidden">{ format!(" {}", says(place, terms)) }</span>
         </button>
     }
 }
@@ -165,13 +167,14 @@ fn touched(room: &Room, node: NodeId, slot: u64) -> bool {
 }
 
 /// Its votes in words: how many of each kind, and how many of those for something else.
-fn says(place: &Place) -> String {
+fn says(place: &Place, terms: Terms) -> String {
     let row = |(name, votes): &(&'static str, page::Votes)| {
         let against = votes
             .iter()
             .filter(|(_, digest)| Some(*digest) != place.digest);
-        let count = votes.len();
+        let (count, name) = (votes.len(), terms.kind(name));
         match against.count() {
+            _ if !terms.has_votes() => format!("{}: {count}", t(name)),
             against if against == 0 || place.digest.is_none() => {
                 t!("{count} {kind} {count:vote|votes}", count, kind = name)
             }

@@ -175,7 +175,7 @@ fn example(view: &View) -> String {
     let kind = view.present.kinds.iter().rfind(told);
     let node = view.short(node);
     match kind {
-        Some(kind) => t!("Search: {node} {kind}", node, kind = kind.name),
+        Some(kind) => t!("Search: {node} {kind}", node, kind = kind.title),
         None => t!("Search: {node}", node),
     }
 }

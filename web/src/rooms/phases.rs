@@ -43,9 +43,9 @@ fn strip(room: &Room, present: &Present, title: Option<&str>) -> Html {
     let item = |(index, kind): (usize, &Kind)| {
         let count = if known { present.under_way[index] } else { 0 };
         let sent = sent(index);
-        let (name, story) = (kind.name, kind.story);
+        let (name, story) = (kind.title, kind.story);
         if !shown(index, kind) {
-            return html! { <li key={name} hidden=true></li> };
+            return html! { <li key={kind.name} hidden=true></li> };
         }
         let says = match known {
             true => t!(
@@ -64,9 +64,9 @@ fn strip(room: &Room, present: &Present, title: Option<&str>) -> Html {
                 <span class="count">{ if count > 0 { count.to_string() } else { String::new() } }</span>
             </>
         };
-        let id = format!("{name}{}", title.map_or("", |_| " beside"));
+        let id = format!("{}{}", kind.name, title.map_or("", |_| " beside"));
         html! {
-            <li key={name} class={classes!("phase", (count > 0).then_some("lit"))}>{ defined(&id, what, says) }</li>
+            <li key={kind.name} class={classes!("phase", (count > 0).then_some("lit"))}>{ defined(&id, what, says) }</li>
         }
     };
     let label = t!("Kinds of message, in the order in which an operation meets them");

@@ -49,7 +49,7 @@ pub struct Actor {
 }
 
 impl Actor {
-    /// Its name in pictures, such as `R2`.
+    /// Its role's letter and its number, such as `R2`; pictures use [`Present::short`].
     #[must_use]
     pub fn short(&self) -> String {
         format!("{}{}", self.letter, self.id)
@@ -122,6 +122,16 @@ pub struct Present {
 }
 
 impl Present {
+    /// A node's display name in pictures, such as `LB0`.
+    #[must_use]
+    pub fn short(&self, actor: &Actor) -> String {
+        // The legend draws nodes in roles that they do not have in the run.
+        match self.cast.role(actor.id).letter == actor.letter {
+            true => self.cast.short(actor.id),
+            false => actor.short(),
+        }
+    }
+
     /// Whether messages are drawn as dots. Among many nodes a glyph is as large as a node, and more
     /// than two for each would hide them.
     #[must_use]
@@ -153,12 +163,12 @@ impl Present {
         self.cast.servers().into()
     }
 
-    /// By how many slots each node that serves is behind the one that is furthest; nothing where there are no slots.
+    /// By how many slots each node that serves is behind the one that is furthest; nothing without a replicated log.
     #[must_use]
     pub fn lags(&self) -> Vec<u64> {
         let servers = &self.actors[..self.servers()];
         let done = || servers.iter().map(|actor| actor.sketch.done);
-        let most = done().max().filter(|_| self.spec.words.slot.is_some());
+        let most = done().max().filter(|_| self.spec.quorums.is_some());
         most.map_or_else(Vec::new, |most| done().map(|done| most - done).collect())
     }
 

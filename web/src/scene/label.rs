@@ -116,7 +116,7 @@ pub(super) fn draw(
             if named.contains(&actor.id) {
                 continue;
             }
-            name(scene, actor, layout, chosen, &mut taken);
+            name(scene, present, actor, layout, chosen, &mut taken);
             continue;
         }
         let local = view.through.is_some();
@@ -198,14 +198,14 @@ fn behind(
             break;
         };
         let actor = &present.actors[node.index()];
-        let says = t!("{node}, {lag} behind", node = actor.short(), lag);
+        let says = t!("{node}, {lag} behind", node = present.short(actor), lag);
         let clients = &layout.nodes[present.servers()..];
         let free = |(plate, _): &(Plate, String)| {
             let hides = |client: &NodePlace| plate.meets_disc(client.at, client.radius * SQRT_2);
             !clients.iter().any(hides) && !taken.iter().any(|other| plate.meets(*other))
         };
         let placed = |says: String| Some((outside(actor, layout, &says), says)).filter(free);
-        if let Some((plate, says)) = placed(says).or_else(|| placed(actor.short())) {
+        if let Some((plate, says)) = placed(says).or_else(|| placed(present.short(actor))) {
             taken.push(plate);
             named.push(node);
             scene.text(plate.middle, says, SMALL, Ink::Warn, Align::Middle);
@@ -215,7 +215,14 @@ fn behind(
 }
 
 /// Where names have no room in nodes, some stand outside: those that lead, the chosen, and round numbers.
-fn name(scene: &mut Scene, actor: &Actor, layout: &Layout, chosen: bool, taken: &mut Vec<Plate>) {
+fn name(
+    scene: &mut Scene,
+    present: &Present,
+    actor: &Actor,
+    layout: &Layout,
+    chosen: bool,
+    taken: &mut Vec<Plate>,
+) {
     let every = match layout.nodes.len() {
         0..=60 => 5,
         61..=250 => 10,
@@ -225,7 +232,7 @@ fn name(scene: &mut Scene, actor: &Actor, layout: &Layout, chosen: bool, taken: 
     if !chosen && !leads && !actor.id.index().is_multiple_of(every) {
         return;
     }
-    let says = actor.short();
+    let says = present.short(actor);
     let plate = outside(actor, layout, &says);
     // Who leads and what is chosen have a name in any case.
     if leads || chosen || !taken.iter().any(|other| plate.meets(*other)) {
@@ -349,7 +356,7 @@ fn last_heard(
         return vec![t!("nothing heard").into()];
     };
     let kind = present.kinds.get(usize::from(heard.kind));
-    let kind = kind.map_or(text!("message"), |kind| kind.name);
+    let kind = kind.map_or(text!("message"), |kind| kind.title);
     let ago = now.since(heard.at);
     vec![
         t!("{kind}, {ago} ms ago", kind, ago = ago.ms().round() as u64),

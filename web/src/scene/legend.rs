@@ -68,8 +68,10 @@ pub fn nodes(present: &Present) -> Vec<Entry> {
 fn own(spec: &Spec, one: &str) -> Vec<(String, Change)> {
     let words = spec.words;
     let mut all: Vec<(String, Change)> = Vec::new();
+    // Only where a quorum elects it is a round the period of one leader.
+    let term = words.round.filter(|_| spec.quorums.is_some());
     if let Some(leader) = words.leads {
-        let says = match words.round {
+        let says = match term {
             Some(round) => t!("the {leader} of the {round}", leader, round),
             None => t!("the {leader}", leader),
         };
@@ -94,14 +96,21 @@ fn own(spec: &Spec, one: &str) -> Vec<(String, Change)> {
             actor.condition.waits = Some((Time::ZERO, Time::ZERO));
         }));
     }
-    let suspects = match words.round {
+    let suspects = match term {
         Some(round) => t!("has left its {round} for the next one", round),
         None => t!("suspects another node").into(),
     };
     all.push((suspects, |actor, _| {
         actor.sketch.suspects = Some(NodeId(0));
     }));
-    if !spec.behaviours.is_empty() {
+    if !spec.behaviours.is_empty() && !spec.no_lies.is_empty() {
+        all.push((
+            t!("a faulty {one}: it misbehaves, but forges nothing", one),
+            |actor, _| {
+                actor.condition.honest = false;
+            },
+        ));
+    } else if !spec.behaviours.is_empty() {
         all.push((t!("a {one} that lies: a traitor", one), |actor, _| {
             actor.condition.honest = false;
         }));

@@ -43,9 +43,9 @@ pub(super) fn draw(
     let place = layout.nodes[actor.id.index()];
     halo(scene, actor, place, view);
     match (actor.client, view.knows(actor.id)) {
-        (true, known) => client(scene, actor, place, known),
+        (true, known) => client(scene, present, actor, place, known),
         (false, true) => server(scene, present, actor, place, view, repute),
-        (false, false) => stranger(scene, actor, place, repute.leads),
+        (false, false) => stranger(scene, present, actor, place, repute.leads),
     }
     scene.spot(place.at, place.radius.max(12.0), Target::Node(actor.id));
 }
@@ -66,7 +66,7 @@ fn halo(scene: &mut Scene, actor: &Actor, place: NodePlace, view: &RingView<'_>)
 }
 
 /// Another node as the one sees it that the stage is seen through: a name, and whom it follows.
-fn stranger(scene: &mut Scene, actor: &Actor, place: NodePlace, leads: bool) {
+fn stranger(scene: &mut Scene, present: &Present, actor: &Actor, place: NodePlace, leads: bool) {
     let line = if place.radius > NAMED { 1.5 } else { 1.0 };
     scene.disc(
         place.at,
@@ -79,11 +79,11 @@ fn stranger(scene: &mut Scene, actor: &Actor, place: NodePlace, leads: bool) {
     }
     if place.radius > NAMED {
         let size = (place.radius * 0.56).min(15.0);
-        scene.bold(place.at, actor.short(), size, Ink::Muted);
+        scene.bold(place.at, present.short(actor), size, Ink::Muted);
     }
 }
 
-fn client(scene: &mut Scene, actor: &Actor, place: NodePlace, known: bool) {
+fn client(scene: &mut Scene, present: &Present, actor: &Actor, place: NodePlace, known: bool) {
     let (x, y, r) = (place.at.x, place.at.y, place.radius);
     let corner = r * 0.35;
     let segs = vec![
@@ -102,7 +102,7 @@ fn client(scene: &mut Scene, actor: &Actor, place: NodePlace, known: bool) {
     let edge = if waiting { Ink::Accent } else { Ink::Edge };
     scene.path(segs, Some(Ink::Client), Some((edge, 2.0)));
     if r > NAMED {
-        let name = actor.short();
+        let name = present.short(actor);
         let size = fitting(&name, r * 1.4, 14.0);
         scene.bold(place.at, name, size, Ink::Ink);
     }
@@ -125,7 +125,7 @@ fn server(
         scene
             .disc(middle, r, Some(Ink::Paper), Some((Ink::Muted, line)))
             .dashed();
-        cross(scene, actor, place);
+        cross(scene, present, actor, place);
         return;
     }
     if traitor {
@@ -158,7 +158,7 @@ fn server(
         patience(scene, present.now, condition.waits, place);
         scene.bold(
             middle.plus(0.0, if r > TALLIED { -9.0 } else { 0.0 }),
-            actor.short(),
+            present.short(actor),
             (r * 0.56).min(14.0),
             Ink::Ink,
         );
@@ -181,14 +181,14 @@ fn patience(scene: &mut Scene, now: Time, waits: Option<(Time, Time)>, place: No
     scene.path(vec![arc], None, Some((ink, 2.5))).faded(0.8);
 }
 
-fn cross(scene: &mut Scene, actor: &Actor, place: NodePlace) {
+fn cross(scene: &mut Scene, present: &Present, actor: &Actor, place: NodePlace) {
     let (middle, d) = (place.at, place.radius * 0.5);
     let width = (place.radius * 0.12).max(1.2);
     scene.line(middle.plus(-d, -d), middle.plus(d, d), Ink::Muted, width);
     scene.line(middle.plus(-d, d), middle.plus(d, -d), Ink::Muted, width);
     if place.radius > NAMED {
         let name = middle.plus(0.0, -place.radius - 9.0);
-        scene.text(name, actor.short(), 12.0, Ink::Muted, Align::Middle);
+        scene.text(name, present.short(actor), 12.0, Ink::Muted, Align::Middle);
     }
 }
 

@@ -266,7 +266,7 @@ fn lines(scene: &mut Scene, sources: &Sources<'_>, grid: &Grid) {
                 written = y;
             }
             let spot = at(GUTTER - 8.0, y);
-            let name = actor.short();
+            let name = sources.present.short(actor);
             let size = if name.len() > 4 { 10.5 } else { 12.0 };
             scene.text(spot, name, size, Ink::Ink, Align::End);
         }

@@ -3,6 +3,7 @@
 use crate::edit::setup::typical;
 use crate::text::capital;
 use quorumscope_core::chronicle::{Asked, Chronicle};
+use quorumscope_core::display::operations::Operations;
 use quorumscope_core::fault::Order;
 use quorumscope_core::language::decimal;
 use quorumscope_core::protocol::{Claim, Op};
@@ -145,7 +146,10 @@ fn shown(scenario: &Scenario, name: &str) -> String {
     };
     let span = args.span(name).map(|span| span.to_string());
     let number = || args.number(name).map(|number| number.to_string());
-    let word = || args.name(name).map(String::from);
+    let word = || {
+        args.name(name)
+            .map(|value| scenario.spec.choice_label(name, value))
+    };
     let flag = || match args.flag(name) {
         true => text!("on").into(),
         false => text!("off").into(),
@@ -259,7 +263,9 @@ fn answers(older: Way<'_>, newer: Way<'_>, until: Time) -> String {
     let ours = newer.run.asked.iter().flatten();
     let mut pairs =
         ours.filter_map(|op| Some((op.op, [answer(same(op.op)?, until), answer(op, until)])));
-    match pairs.find(|(_, [before, after])| before != after) {
+    let names = Operations::new(newer.scenario, Some(newer.run));
+    let first = pairs.find(|(_, [before, after])| before != after);
+    match first.map(|(op, answers)| (names.name(op), answers)) {
         Some((op, [Some(before), Some(after)])) if after > before => {
             t!(
                 "{op} is answered {time} later",

@@ -2,6 +2,7 @@
 
 mod about;
 pub mod caption;
+pub mod cells;
 mod claims;
 mod crowd;
 pub mod filter;
@@ -12,7 +13,7 @@ use crate::text::ms;
 use crate::ui::Level;
 use crowd::Crowd;
 use quorumscope_core::chronicle::{Chronicle, IdleOrders};
-use quorumscope_core::protocol::{Claim, Label, NodeId, Rule};
+use quorumscope_core::protocol::{Claim, Label, NodeId, Op, Rule};
 use quorumscope_core::say::{Arg, Said, say};
 use quorumscope_core::scenario::Scenario;
 use quorumscope_core::time::Time;
@@ -161,7 +162,7 @@ impl<'a> Narrator<'a> {
         let mut told = said.told;
         let why = why.map(|mut why| {
             told.append(&mut why.told);
-            why.text
+            self.operations().with_keys(why.text)
         });
         let member = |event: &&Event| Member {
             id: event.id,
@@ -176,7 +177,7 @@ impl<'a> Narrator<'a> {
             members: events.iter().map(member).collect(),
             nodes: crowd.nodes,
             tone,
-            text: said.text,
+            text: self.operations().with_keys(said.text),
             why: why.filter(|why| !why.is_empty()),
             told,
         })
@@ -200,7 +201,7 @@ impl<'a> Narrator<'a> {
                 (Tone::Kind(*kind), with(say(REPEATS, &fields), about), None)
             }
             What::TimerFired { timer } => {
-                let fields = fields.text("timer", *timer);
+                let fields = fields.text("timer", self.word(timer));
                 (Tone::Timer, say(FIRES_AGAIN, &fields), None)
             }
             _ => return None,
@@ -211,7 +212,9 @@ impl<'a> Narrator<'a> {
         let paper = level == Level::Paper;
         Some(match &event.what {
             What::Asked { number } => {
-                let op = format!("c{}#{number}", event.node);
+                let op = self
+                    .operations()
+                    .name(Op::plain(event.node, *number, false));
                 let fields = self.who(crowd).text("op", op);
                 let said = say(self.scenario.spec.sentences.asked, &fields);
                 (Tone::Step, said, None)
@@ -235,16 +238,16 @@ impl<'a> Narrator<'a> {
                 (Tone::Lost, self.lost(transit, crowd), Some(why))
             }
             What::TimerSet { timer, until } => {
-                let fields = self.who(crowd).text("timer", *timer);
+                let fields = self.who(crowd).text("timer", self.word(timer));
                 let said = say(SETS, &fields.text("until", ms(*until)));
                 (Tone::Timer, said, None)
             }
             What::TimerCancelled { timer } => {
-                let said = say(STOPS, &self.who(crowd).text("timer", *timer));
+                let said = say(STOPS, &self.who(crowd).text("timer", self.word(timer)));
                 (Tone::Timer, said, None)
             }
             What::TimerFired { timer } => {
-                let said = say(FIRES, &self.who(crowd).text("timer", *timer));
+                let said = say(FIRES, &self.who(crowd).text("timer", self.word(timer)));
                 (Tone::Timer, said, None)
             }
             What::WorkBegun { .. }
@@ -271,12 +274,14 @@ impl<'a> Narrator<'a> {
     fn machine(&self, what: &What, crowd: &Crowd) -> Option<Words> {
         let fields = self.who(crowd);
         Some(match what {
-            What::WorkBegun { piece, .. } => {
-                (Tone::Step, say(BEGINS, &fields.text("piece", *piece)), None)
-            }
+            What::WorkBegun { piece, .. } => (
+                Tone::Step,
+                say(BEGINS, &fields.text("piece", self.word(piece))),
+                None,
+            ),
             What::WorkDone { piece } => (
                 Tone::Step,
-                say(IS_DONE, &fields.text("piece", *piece)),
+                say(IS_DONE, &fields.text("piece", self.word(piece))),
                 None,
             ),
             What::Happened => (Tone::Step, say(HAPPENS, &fields), None),
@@ -309,8 +314,9 @@ impl<'a> Narrator<'a> {
         let fields = self.message(self.fields().node("who", event.node), kind);
         let (template, fields, ends) = match to {
             Recipients::One(to) => (SENDS, fields.node("to", *to), vec![event.node, *to]),
-            Recipients::Role { .. } => {
-                let all = to.plural(&self.scenario.cast);
+            Recipients::Role { role, .. } => {
+                let role = self.scenario.cast.roles().get(usize::from(*role));
+                let all = role.map_or(text!("nodes"), |role| role.nouns());
                 (SENDS_ALL, fields.text("servers", all), vec![event.node])
             }
             Recipients::These(nodes) => (SENDS, fields.nodes("to", nodes), vec![event.node]),
@@ -392,10 +398,13 @@ impl<'a> Narrator<'a> {
         let promise = self.promises.get(usize::from(promise))?;
         let witness = promise.witnesses.get(witness as usize);
         let why = witness.map(|witness| {
-            let fields = self.fields().text("witness", &*witness.says);
+            let fields = self
+                .fields()
+                .text("witness", self.operations().witness(witness));
             say(WITNESSES, &fields)
         });
-        let fields = self.fields().text("promise", promise.promise.name);
+        let title = self.scenario.spec.property_title(promise.promise.name);
+        let fields = self.fields().text("promise", title);
         Some((Tone::Broken, say(BREAKS, &fields), why))
     }
 }
@@ -434,6 +443,8 @@ pub fn drop_reason(reason: DropReason) -> &'static str {
     }
 }
 
+#[cfg(test)]
+mod systems;
 #[cfg(test)]
 mod tests;
 #[cfg(test)]

@@ -23,7 +23,7 @@ pub fn describe(present: &Present, through: Option<NodeId>) -> String {
     let under_way = present.kinds.iter().zip(&present.under_way);
     let kinds: Vec<String> = under_way
         .filter(|(_, count)| **count > 0)
-        .map(|(kind, count)| format!("{count} {}", t(kind.name)))
+        .map(|(kind, count)| format!("{count} {}", t(kind.title)))
         .collect();
     let traffic =
         (!kinds.is_empty()).then(|| t!("in flight: {messages}", messages = kinds.join(", ")));

@@ -4,6 +4,7 @@ use super::super::arrows::Arrow;
 use super::super::signs::Sign;
 use super::paper::Paper;
 use super::{escape, glyph, marks};
+use crate::language::t;
 use crate::space_time::Kind;
 use std::collections::BTreeSet;
 use std::fmt::Write;
@@ -21,7 +22,7 @@ pub(super) struct Legend {
 pub(super) fn legend(paper: &Paper<'_>, arrows: &[Arrow], signs: &[Sign]) -> Legend {
     let mut entries: Vec<(String, String)> = Vec::new();
     for kind in glyph::kinds(arrows) {
-        let name = paper.world.kinds()[usize::from(kind)].name;
+        let name = t(paper.world.kinds()[usize::from(kind)].title);
         entries.push((format!("<use href=\"#kind{kind}\"/>"), name.into()));
     }
     if arrows.iter().any(|arrow| arrow.lost.is_some()) {

@@ -3,12 +3,13 @@
 use super::super::arrows;
 use super::escape;
 use super::paper::Paper;
+use crate::language::t;
 use crate::trace::What;
 use std::collections::BTreeSet;
 use std::fmt::Write;
 
 /// About the width of a letter.
-const LETTER: f64 = 5.0;
+const LETTER: f64 = 6.0;
 
 /// Names the phases above the lines, as far as there is room.
 pub(super) fn draw(svg: &mut String, paper: &Paper<'_>) {
@@ -24,7 +25,7 @@ pub(super) fn draw(svg: &mut String, paper: &Paper<'_>) {
         }
         let (x, name) = (
             paper.x(event.at),
-            paper.world.kinds()[usize::from(*kind)].name,
+            t(paper.world.kinds()[usize::from(*kind)].title),
         );
         let _ = writeln!(
             svg,

@@ -155,6 +155,16 @@ pub fn usual(knob: &Knob, spec: &Spec) -> String {
     }
 }
 
+/// The prefix of node names in examples: none where several roles serve, as plain numbers fit them all.
+#[must_use]
+pub fn prefix(spec: &Spec) -> String {
+    let serving = spec.roles.iter().filter(|role| role.serves);
+    match (serving.count(), spec.roles.first()) {
+        (1, Some(role)) => role.prefix(),
+        _ => String::new(),
+    }
+}
+
 /// What is said of a field that has to be filled in and is not.
 #[must_use]
 pub fn needs(knob: &Knob, spec: &Spec) -> String {
@@ -165,14 +175,14 @@ pub fn needs(knob: &Knob, spec: &Spec) -> String {
             let only = roles.next().filter(|_| roles.next().is_none());
             t!(
                 "Choose a {node}.",
-                node = only.map_or(text!("node"), |role| role.name)
+                node = only.map_or(text!("node"), |role| role.noun())
             )
         }
         (Takes::Node(_) | Takes::NodeOrAll, _) => t!("Choose a node.").into(),
         (Takes::Span | Takes::Period, _) => t!("Type a number of milliseconds.").into(),
         (Takes::Number { .. }, _) => t!("Type a whole number.").into(),
         (Takes::Groups, _) => {
-            let letter = spec.roles.first().map_or('N', |role| role.letter);
+            let letter = prefix(spec);
             let [a, b, c, d] = [0, 1, 2, 3].map(|node| format!("{letter}{node}"));
             t!(
                 "Name at least two groups, with a bar between them: {a}, {b} | {c}, {d}.",
@@ -204,7 +214,11 @@ mod tests {
         let more = spec.behaviours.iter().flat_map(|behaviour| behaviour.knobs);
         for knob in knobs.chain(more) {
             for (name, title) in choices(knob, spec) {
-                assert!(!title.contains('-') && title != name, "{name}: {title}");
+                // Only the name of a message has a hyphen.
+                let words = spec.kinds.iter().fold(title.to_string(), |words, kind| {
+                    words.replace(kind.title, "")
+                });
+                assert!(!words.contains('-') && title != name, "{name}: {title}");
             }
             assert!(!usual(knob, spec).starts_with(' '), "{}", knob.name);
             assert!(!label(knob).contains('_'));

@@ -11,7 +11,7 @@ use crate::run::message_details::MessageDetails;
 use crate::run::present::Present;
 use crate::run::session::Session;
 use crate::ui::{Level, Target};
-use crate::words::narration::caption::{Broken, Teller, broken};
+use crate::words::narration::caption::{Broken, Teller, broken, fallback};
 use crate::words::narration::story::Story;
 use crate::words::narration::{Line, Narrator, Tone};
 use quorumscope_core::chart::{Pick, Plot};
@@ -249,7 +249,12 @@ impl Track {
                 let at = |level| Story::new(narrator, level, &shown).step(so_far);
                 weightiest(at(level)).or_else(|| weightiest(at(Level::Paper)))
             });
-            let recent = Story::new(narrator, level, &shown).newest(so_far, RECENT);
+            let mut recent = Story::new(narrator, level, &shown).newest(so_far, RECENT);
+            // While time runs, a line of the chosen level has its turn before details replace it.
+            let waits = |line: &Line| telling.playing && !self.teller.is_past(line);
+            if !recent.last().is_some_and(waits) {
+                recent.extend(fallback(narrator, level, &shown, so_far, recent.last()));
+            }
             (recent, step.flatten(), broken(&narrator))
         });
         if through.is_some() {

@@ -100,7 +100,7 @@ fn names(
         }
         Takes::Kinds => {
             let all = view.present.kinds.iter();
-            all.map(|kind| own((kind.name, t(kind.name)))).collect()
+            all.map(|kind| own((kind.name, t(kind.title)))).collect()
         }
         Takes::Flag => words::flag(knob).map(own).into(),
         _ => return None,

@@ -205,7 +205,7 @@ fn list(
 
 /// How something typed looks like.
 fn example(knob: &Knob, spec: &Spec) -> String {
-    let letter = spec.roles.first().map_or('N', |role| role.letter);
+    let letter = words::prefix(spec);
     let nodes = match knob.takes {
         Takes::Groups if !knob.must() => format!("{letter}0, {letter}1 | {letter}2"),
         Takes::Paths => {

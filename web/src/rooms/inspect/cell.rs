@@ -4,6 +4,7 @@ use super::super::Room;
 use super::target_button;
 use crate::text::digest;
 use crate::ui::Target;
+use crate::words::narration::cells::{self, Terms};
 use quorumscope_core::protocol::{Cell, NodeId};
 use quorumscope_core::t;
 use yew::prelude::*;
@@ -12,14 +13,21 @@ pub(super) fn cell(room: &Room, node: NodeId, slot: u64) -> Html {
     let view = &room.view;
     let portrait = view.reader.portrait(node);
     let found = portrait.log.iter().find(|cell| cell.slot == slot);
+    let log = Terms::of(view.present.spec).has_log();
     let gone = t!("No longer, or not yet, in its log.");
+    let gone = if log {
+        gone
+    } else {
+        t!("The node holds nothing here at present.")
+    };
+    let name = found.and_then(|cell| cells::name(view.present.spec, cell));
     let rows = found.map_or_else(
         || html! { <p class="lead">{ gone }</p> },
         |cell| rows(room, cell),
     );
     let title = t!(
         "{Slot} at {node}",
-        slot = view.slot(slot),
+        slot = name.unwrap_or_else(|| view.slot(slot)),
         node = view.present.cast.name(node)
     );
     html! {
@@ -32,6 +40,7 @@ pub(super) fn cell(room: &Room, node: NodeId, slot: u64) -> Html {
 }
 
 fn rows(room: &Room, cell: &Cell) -> Html {
+    let terms = Terms::of(room.view.present.spec);
     let row = |(name, votes): &(&'static str, Vec<(NodeId, u64)>)| {
         let each = votes.iter().map(|(who, which)| {
             let against = cell.digest.is_some_and(|accepted| accepted != *which);
@@ -43,22 +52,29 @@ fn rows(room: &Room, cell: &Cell) -> Html {
             );
             html! { <li key={format!("{who} {which}")} {class}>{ says }</li> }
         });
-        html! { <><dt>{ format!("{}, {}", t(name), votes.len()) }</dt><dd><ul class="votes">{ for each }</ul></dd></> }
+        html! { <><dt>{ format!("{}, {}", t(terms.kind(name)), votes.len()) }</dt><dd><ul class="votes">{ for each }</ul></dd></> }
     };
     let spec = room.view.present.spec;
-    let stage = spec.stage(cell);
-    let stage = stage.map_or(t!("only votes"), |stage| t(stage.name));
+    let stage = terms.stage(spec.stage(cell), "");
+    let stage = stage.map(|stage| html! { <><dt>{ t!("stage") }</dt><dd>{ stage }</dd></> });
     let value = cell.value.as_deref();
-    let value = value.map_or(t!("nothing accepted yet"), t);
-    let round = spec
-        .words
-        .round
+    let none = match terms.has_votes() {
+        true => t!("nothing accepted yet"),
+        false => t!("nothing"),
+    };
+    let value = room.view.with_operations(value.map_or(none, t));
+    let hash = cell.digest.map_or_else(|| t!("nothing").into(), digest);
+    let hash = terms
+        .has_log()
+        .then(|| html! { <><dt>{ t!("digest") }</dt><dd>{ hash }</dd></> });
+    let round = terms
+        .round()
         .map(|round| html! { <><dt>{ t(round) }</dt><dd>{ cell.round }</dd></> });
     html! {
         <dl class="facts">
-            <dt>{ t!("stage") }</dt><dd>{ stage }</dd>
+            { for stage }
             <dt>{ t!("value") }</dt><dd>{ value }</dd>
-            <dt>{ t!("digest") }</dt><dd>{ cell.digest.map_or_else(|| t!("nothing").into(), digest) }</dd>
+            { for hash }
             { for round }
             { for cell.votes.iter().map(row) }
         </dl>

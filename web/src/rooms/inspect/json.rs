@@ -1,5 +1,6 @@
 //! A value as people read it: names and values, lists of parts; and raw for those who want that.
 
+use crate::page::view::View;
 use quorumscope_core::t;
 use serde_json::Value;
 use yew::prelude::*;
@@ -8,17 +9,17 @@ use yew::prelude::*;
 const MOST_PARTS: usize = 40;
 
 /// A value by its structure.
-pub(super) fn readable(value: &Value) -> Html {
+pub(super) fn readable(view: &View, value: &Value) -> Html {
     match value {
         Value::Object(fields) => {
             let field = |(name, value): (&String, &Value)| {
                 let name = name.replace('_', " ");
-                html! { <><dt>{ t(&name) }</dt><dd>{ readable(value) }</dd></> }
+                html! { <><dt>{ t(&name) }</dt><dd>{ readable(view, value) }</dd></> }
             };
             html! { <dl class="facts">{ for fields.iter().map(field) }</dl> }
         }
         Value::Array(parts) if parts.iter().any(Value::is_object) => {
-            let part = |part: &Value| html! { <li>{ readable(part) }</li> };
+            let part = |part: &Value| html! { <li>{ readable(view, part) }</li> };
             let more = parts.len().saturating_sub(MOST_PARTS);
             html! {
                 <ol class="parts">
@@ -30,9 +31,9 @@ pub(super) fn readable(value: &Value) -> Html {
         Value::Array(parts) if parts.is_empty() => html! { t!("nothing") },
         Value::Array(parts) => {
             let all: Vec<String> = parts.iter().map(plain).collect();
-            html! { all.join(", ") }
+            html! { view.with_operations(&all.join(", ")) }
         }
-        other => html! { plain(other) },
+        other => html! { view.with_operations(&plain(other)) },
     }
 }
 

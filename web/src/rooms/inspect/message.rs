@@ -6,6 +6,7 @@ use crate::page::actions::{Action, Look, Travel};
 use crate::run::message_details::MessageDetails;
 use crate::text::ms;
 use crate::ui::Target;
+use crate::words::narration::cells::Terms;
 use crate::words::narration::drop_reason;
 use quorumscope_core::language::decimal;
 use quorumscope_core::protocol::{Label, NodeId};
@@ -28,7 +29,7 @@ pub(super) fn message(room: &Room, details: &MessageDetails) -> Html {
     }
     let contents = details.contents.as_ref();
     let says = match (contents, details.lost) {
-        (Some(contents), _) => json::readable(contents),
+        (Some(contents), _) => json::readable(view, contents),
         (None, Some(DropReason::Silent | DropReason::Withheld)) => unsent(room, transit.label),
         (None, _) => {
             html! { <p class="lead">{ t!("It left too long ago for its contents to be looked up.") }</p> }
@@ -62,13 +63,17 @@ pub(super) fn message(room: &Room, details: &MessageDetails) -> Html {
 /// What is known of a message that never left its sender: what it was to be about.
 fn unsent(room: &Room, label: Label) -> Html {
     let words = room.view.present.spec.words;
+    let log = Terms::of(room.view.present.spec).has_log();
     let about = [
         (
             words.slot.filter(|_| label.sequence > 0),
             label.sequence.to_string(),
         ),
         (words.round, label.view.to_string()),
-        (Some(text!("digest")), format!("{:016x}", label.digest)),
+        (
+            log.then_some(text!("digest")),
+            format!("{:016x}", label.digest),
+        ),
     ];
     let facts = about
         .into_iter()
@@ -149,8 +154,12 @@ fn moment(room: &Room, title: &'static str, event: Option<EventId>) -> Html {
 
 /// The rules that it fed.
 fn led(room: &Room, details: &MessageDetails) -> Html {
+    let votes = Terms::of(room.view.present.spec).has_votes();
     match details.came {
         Some(_) if details.lost.is_some() => html! {},
+        Some(_) if details.fed.is_empty() && !votes => html! {
+            <p class="lead">{ t!("It had no immediate visible effect.") }</p>
+        },
         Some(_) if details.fed.is_empty() => html! {
             <p class="lead">{ t!("Nothing followed at once: it was one more vote, or brought nothing new.") }</p>
         },

@@ -18,7 +18,7 @@ pub(super) fn moment(room: &Room, event: EventId) -> Html {
             return None;
         }
         let raw = format!("{:#}", trace_json::event(event, view.scenario.spec));
-        let line = view.narrator().tell(event, Level::Paper);
+        let line = view.narrator().among(chronicle).tell(event, Level::Paper);
         Some((raw, event.node, line))
     });
     let Some((raw, node, line)) = found else {

@@ -5,6 +5,7 @@ use super::{json, target_button};
 use crate::page::actions::{Action, Look};
 use crate::text::ms;
 use crate::ui::Target;
+use crate::words::narration::cells::{self, Terms};
 use quorumscope_core::language::numeral;
 use quorumscope_core::protocol::{Cell, NodeId, Portrait};
 use quorumscope_core::say::{Fields, say};
@@ -70,6 +71,10 @@ fn as_it_is(room: &Room, node: NodeId) -> Html {
     let seen = Action::Look(Look::Through((!through).then_some(node)));
     let watched = view.ui.embed || view.ui.locked;
     let slots = view.present.spec.words.slot.is_some();
+    let heading = match Terms::of(view.present.spec).has_log() {
+        true => t!("Its log"),
+        false => t!("What it stores"),
+    };
     html! {
         <>
             <h2 key="title">{ view.name(node) }</h2>
@@ -79,7 +84,7 @@ fn as_it_is(room: &Room, node: NodeId) -> Html {
             </div>
             <dl key="facts" class="facts">{ for facts(room, node, &portrait).into_iter().map(|(name, value)| html! { <><dt>{ t(name) }</dt><dd>{ value }</dd></> }) }</dl>
             <p key="means" class="hint">{ counted(room, &portrait) }</p>
-            <h2 key="log" hidden={!slots}>{ t!("Its log") }</h2>
+            <h2 key="log" hidden={!slots}>{ heading }</h2>
             <div key="cells">{ for portrait.log.iter().rev().map(|cell| cell_line(room, node, cell)) }</div>
             <p key="none" class="lead" hidden={!slots || !portrait.log.is_empty()}>{ t!("Empty.") }</p>
             <div key="raw">{ json::raw(raw) }</div>
@@ -91,6 +96,7 @@ fn facts(room: &Room, node: NodeId, portrait: &Portrait) -> Vec<(&'static str, S
     let view = &room.view;
     let sketch = portrait.sketch;
     let words = view.present.spec.words;
+    let log = Terms::of(view.present.spec).has_log();
     let votes = view
         .present
         .votes_say(&sketch)
@@ -109,7 +115,14 @@ fn facts(room: &Room, node: NodeId, portrait: &Portrait) -> Vec<(&'static str, S
             words.round.map(|_| sketch.round.to_string()),
         ),
         (text!("phase"), Some(t(sketch.phase).into())),
-        (text!("votes"), votes),
+        (
+            if log {
+                text!("votes")
+            } else {
+                text!("collected")
+            },
+            votes,
+        ),
         (done(room, node, words), Some(sketch.done.to_string())),
     ];
     let told = all
@@ -122,16 +135,16 @@ fn facts(room: &Room, node: NodeId, portrait: &Portrait) -> Vec<(&'static str, S
     let own = portrait.facts.iter();
     let fresh: Vec<_> = own
         .filter(|(name, _)| !facts.iter().any(|(known, _)| known == name))
-        .map(|(name, value)| (*name, t(value).to_owned()))
+        .map(|(name, value)| (view.present.spec.word(name), view.with_operations(t(value))))
         .collect();
     facts.extend(fresh);
-    let waiting = match view.present.cast.role(node).serves && words.slot.is_some() {
+    let waiting = match view.present.cast.role(node).serves && log {
         true => text!("waiting to execute"),
         false => text!("waiting for"),
     };
     let waits = match portrait.waiting.as_slice() {
         [] => t!("nothing").into(),
-        waiting => waiting.join(", "),
+        waiting => view.with_operations(&waiting.join(", ")),
     };
     facts.push((waiting, waits));
     facts
@@ -171,7 +184,7 @@ fn part(room: &Room, node: NodeId, leads: bool) -> String {
         true => words.leads,
         false => words.follows,
     };
-    t(word.unwrap_or(role.name)).into()
+    t(word.unwrap_or_else(|| role.noun())).into()
 }
 
 /// What the count of a node counts: for one that only asks, its answers.
@@ -210,12 +223,12 @@ fn condition(room: &Room, node: NodeId) -> String {
 fn cell_line(room: &Room, node: NodeId, cell: &Cell) -> Html {
     let then = Action::Look(Look::Select(Some(Target::Cell(node, cell.slot))));
     let value = cell.value.as_deref().map_or("—", t);
-    let stage = room.view.present.spec.stage(cell);
-    let stage = stage.map_or(t!("only votes"), |stage| t(stage.name));
-    let number = cell.slot.to_string();
-    let name = cell.name.as_deref().map_or(number.as_str(), t);
+    let (spec, value) = (room.view.present.spec, room.view.with_operations(value));
+    let stage = Terms::of(spec).stage(spec.stage(cell), &value);
+    let stage = stage.map(|stage| format!(", {stage}")).unwrap_or_default();
+    let name = cells::name(spec, cell).unwrap_or_else(|| cell.slot.to_string());
     html! {
-        <button key={cell.slot.to_string()} type="button" class="button bare" onclick={room.on(then)}>{ format!("{name}: {value}, {stage}") }</button>
+        <button key={cell.slot.to_string()} type="button" class="button bare" onclick={room.on(then)}>{ format!("{name}: {value}{stage}") }</button>
     }
 }
 

@@ -2,8 +2,9 @@
 
 use crate::page::view::View;
 use crate::run::present::Actor;
+use crate::words::narration::cells::{self, Terms};
 use quorumscope_core::protocol::{Cell, NodeId, value_name};
-use quorumscope_core::spec::{Spec, Stage};
+use quorumscope_core::spec::Stage;
 use quorumscope_core::t;
 
 /// How many slots are shown at once.
@@ -97,7 +98,7 @@ impl<'a> Page<'a> {
         let broken = broken(view, first, last);
         let conflict = |slot| broken.iter().any(|(at, _)| *at == slot);
         let columns = (first..=last).map(|slot| {
-            let mut column = column(&rows, slot);
+            let mut column = column(&rows, slot, Terms::of(view.present.spec));
             if conflict(slot) {
                 column.strife = Strife::Conflict;
             }
@@ -146,7 +147,12 @@ fn broken(view: &View, first: u64, last: u64) -> Vec<(u64, String)> {
     let between = witnesses.filter(|witness| witness.nodes.len() > 1);
     let mut found: Vec<(u64, String)> = between
         .filter(|witness| (first..=last).contains(&witness.sequence))
-        .map(|witness| (witness.sequence, witness.says.clone()))
+        .map(|witness| {
+            (
+                witness.sequence,
+                view.operations(|names| names.witness(witness)),
+            )
+        })
         .collect();
     found.sort();
     found
@@ -194,7 +200,7 @@ fn row<'a>(view: &View, actor: &'a Actor, lag: u64, (first, last): (u64, u64)) -
                 let place = Place {
                     stage: spec.stages.last(),
                     name: None,
-                    value: value_name(&entry.ops),
+                    value: view.operations(|names| cells::value(names, &value_name(&entry.ops))),
                     digest: Some(entry.digest),
                     votes: Vec::new(),
                 };
@@ -204,7 +210,7 @@ fn row<'a>(view: &View, actor: &'a Actor, lag: u64, (first, last): (u64, u64)) -
     });
     for cell in view.reader.portrait(actor.id).log {
         if (first..=last).contains(&cell.slot) {
-            row.set(cell.slot, place(spec, cell));
+            row.set(cell.slot, place(view, cell));
         }
     }
     row
@@ -221,7 +227,7 @@ fn state(view: &View, actor: &Actor, lag: u64) -> String {
         () if actor.sketch.behind && lag == 0 => t!("behind"),
         () => "",
     };
-    let round = view.present.spec.words.round;
+    let round = Terms::of(view.present.spec).round();
     let at = round.map(|round| format!("{} {}", t(round), actor.sketch.round));
     let at = at.unwrap_or_default();
     let lag = match lag {
@@ -230,22 +236,26 @@ fn state(view: &View, actor: &Actor, lag: u64) -> String {
     };
     let said = [at.as_str(), apart, lag.as_str()];
     let said: Vec<&str> = said.into_iter().filter(|word| !word.is_empty()).collect();
-    said.join(" ")
+    said.join(" · ")
 }
 
-fn place(spec: &Spec, cell: Cell) -> Place {
-    let stage = spec.stage(&cell);
+fn place(view: &View, cell: Cell) -> Place {
+    let spec = view.present.spec;
+    let (stage, name) = (spec.stage(&cell), cells::name(spec, &cell));
+    let digest = Terms::of(spec).identity(&cell);
+    let value = cell.value.as_deref();
+    let value = value.map(|value| view.operations(|names| cells::value(names, value)));
     let votes = cell.votes.into_iter();
     Place {
         stage,
-        name: cell.name,
-        value: cell.value.unwrap_or_else(|| "…".into()),
-        digest: cell.digest,
+        name,
+        value: value.unwrap_or_else(|| "…".into()),
+        digest,
         votes: votes.filter(|(_, votes)| !votes.is_empty()).collect(),
     }
 }
 
-fn column(rows: &[Row<'_>], slot: u64) -> Column {
+fn column(rows: &[Row<'_>], slot: u64, terms: Terms) -> Column {
     let mut digests: Vec<u64> = Vec::new();
     let mut note = |digest: u64| {
         if !digests.contains(&digest) {
@@ -269,7 +279,7 @@ fn column(rows: &[Row<'_>], slot: u64) -> Column {
     }
     let differ = |digests: &[u64]| digests.iter().any(|digest| *digest != digests[0]);
     let strife = match () {
-        () if differ(&settled) => Strife::Conflict,
+        () if terms.has_log() && differ(&settled) => Strife::Conflict,
         () if differ(&accepted) => Strife::Proposals,
         () => Strife::None,
     };

@@ -2,6 +2,7 @@
 
 use super::page::{Column, Votes};
 use crate::text::digest as name;
+use crate::words::narration::cells::Terms;
 use quorumscope_core::t;
 use yew::prelude::*;
 
@@ -25,7 +26,7 @@ pub(super) fn sign(column: &Column, digest: Option<u64>) -> Html {
 }
 
 /// One row of votes.
-pub(super) fn row(kind: &'static str, votes: &Votes, column: &Column) -> Html {
+pub(super) fn row(terms: Terms, kind: &'static str, votes: &Votes, column: &Column) -> Html {
     let each: Html = if votes.len() <= MOST_MARKS {
         let mark = |(who, digest): &(quorumscope_core::protocol::NodeId, u64)| {
             html! { <i class={classes!("mark", class(column, *digest))}>{ who.to_string() }</i> }
@@ -44,11 +45,17 @@ pub(super) fn row(kind: &'static str, votes: &Votes, column: &Column) -> Html {
     };
     let told = column.digests.iter().map(|digest| name(*digest));
     let told = told.reduce(|some, last| t!("{some} or {last}", some, last));
+    let kind = terms.kind(kind);
     let title = t!(
         "{kind} votes, for {values}",
         kind,
         values = told.unwrap_or_default()
     );
+    let title = if terms.has_votes() {
+        title
+    } else {
+        t(kind).into()
+    };
     html! { <span class="votes" {title} aria-hidden="true"><b>{ kind.get(..1).unwrap_or_default().to_ascii_uppercase() }</b>{ each }</span> }
 }
 

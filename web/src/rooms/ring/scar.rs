@@ -13,7 +13,10 @@ pub fn scar(room: &Room) -> Html {
     let view = &room.view;
     let found = gravest(&view.broken).and_then(|broken| {
         let standing = view.present.promises.get(usize::from(broken.promise))?;
-        Some((&broken.line, standing.promise.name))
+        Some((
+            &broken.line,
+            view.present.spec.property_title(standing.promise.name),
+        ))
     });
     let Some((line, promise)) = found else {
         return html! { <p class="scar" hidden=true></p> };

@@ -49,7 +49,7 @@ fn around(view: &View, at: Time) -> (String, String) {
                 .present
                 .kinds
                 .get(usize::from(transit.kind))
-                .map_or("", |kind| t(kind.name));
+                .map_or("", |kind| t(kind.title));
             let round = view.present.spec.words.round;
             let round = round.map(|round| format!(" · {} {}", t(round), transit.label.view));
             format!(" {kind}{}", round.unwrap_or_default())

@@ -50,7 +50,9 @@ pub(super) fn draw(scene: &mut Scene, figure: &Figure<'_>) -> Vec<Name> {
         let bar = top - LANE * (lane + 1) as f32;
         rect(scene, (left, bar), (right, bar + LANE), ink, 0.95);
         let kinds = figure.sources.present.kinds;
-        let text = kinds.get(usize::from(kind)).map_or("", |kind| t(kind.name));
+        let text = kinds
+            .get(usize::from(kind))
+            .map_or("", |kind| t(kind.title));
         // A name gives way to the one before it, as long as it stays near its bar.
         let free = left.max(written);
         if free - left <= ASIDE && right - left > 18.0 {

@@ -46,7 +46,7 @@ fn two_ways_are_called_after_what_was_changed() {
     assert_eq!(names(&plain, &more)[1], "With the faults");
     assert_eq!(names(&one, &more)[1], "With the silence");
     let patient = with(&json!({ "settings": { "view_timeout_ms": 800 } }));
-    let timeouts = ["View timeout 500 ms", "View timeout 800 ms"];
+    let timeouts = ["View-change timeout 500 ms", "View-change timeout 800 ms"];
     assert_eq!(names(&plain, &patient), timeouts);
     let seed = with(&json!({ "seed": 5 }));
     assert_eq!(names(&plain, &seed)[1], "After the change");

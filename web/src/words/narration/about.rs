@@ -3,6 +3,7 @@
 use super::Narrator;
 use super::crowd::Crowd;
 use crate::text::digest;
+use quorumscope_core::display::operations::Operations;
 use quorumscope_core::protocol::{About, Kind, Label, NodeId, Op, value_name};
 use quorumscope_core::say::{Fields, Said, say};
 use quorumscope_core::trace::Event;
@@ -22,6 +23,16 @@ impl Narrator<'_> {
     pub(super) fn news_of(&self, kind: u8) -> Option<&'static str> {
         let news = self.kind(kind)?.news;
         (!news.is_empty()).then_some(news)
+    }
+
+    /// The display names of the run's operations.
+    pub(super) const fn operations(&self) -> Operations<'_> {
+        Operations::new(self.scenario, self.run)
+    }
+
+    /// The display name of a timer or a kind of work.
+    pub(super) fn word(&self, name: &'static str) -> &'static str {
+        self.scenario.spec.word(name)
     }
 
     /// No fields yet.
@@ -50,7 +61,7 @@ impl Narrator<'_> {
             .map(|client| Op::plain(*client, label.sequence as u32, false));
         let value = (about == About::Number).then(|| self.value(label.digest));
         let fields = fields
-            .maybe("op", op.map(|op| op.to_string()))
+            .maybe("op", op.map(|op| self.operations().name(op)))
             .maybe("value", value.flatten());
         self.scenario.spec.labelled(fields, about, label)
     }
@@ -90,7 +101,7 @@ impl Narrator<'_> {
     pub(super) fn named(&self, ops: &[Op]) -> String {
         match ops {
             [] => self.scenario.spec.sentences.null.into(),
-            some => value_name(some),
+            some => self.operations().resolve(&value_name(some)),
         }
     }
 

@@ -1,10 +1,12 @@
 //! Which line is the caption, and for how long: a reader needs time, and a broken promise more of it.
 
+use super::story::Story;
 use super::{Line, Narrator, Tone};
+use crate::edit::setup::typical;
 use crate::ui::Level;
 use quorumscope_core::promise::Standing;
-use quorumscope_core::time::Time;
-use quorumscope_core::trace::What;
+use quorumscope_core::time::{Span, Time};
+use quorumscope_core::trace::{Event, EventId, What, place};
 
 /// The least milliseconds of wall time for which a line stays while time runs.
 const READ_MS: f64 = 1_200.0;
@@ -13,6 +15,45 @@ const ORDER_MS: f64 = 3_500.0;
 /// The milliseconds for which a broken promise stays before the next one, and before anything else.
 const NEXT_BREAK_MS: f64 = 2_200.0;
 const BREAK_MS: f64 = 6_000.0;
+
+/// A line is stale once the run has gone on without it for this long, and for this many message delays.
+const STALE: Span = Span(500_000);
+const STALE_HOPS: u64 = 10;
+
+/// How far the newest event may be ahead of the caption.
+#[must_use]
+pub fn stale_after(narrator: &Narrator<'_>) -> Span {
+    Span(
+        STALE
+            .0
+            .max(STALE_HOPS * typical(&narrator.scenario.latency).0),
+    )
+}
+
+/// What replaces the `newest` line of a level if that is stale after `happened` events: the newest
+/// line of the first more detailed level that is not.
+#[must_use]
+pub fn fallback(
+    narrator: Narrator<'_>,
+    level: Level,
+    wanted: &dyn Fn(&Event) -> bool,
+    happened: usize,
+    newest: Option<&Line>,
+) -> Option<Line> {
+    let story = |level| Story::new(narrator, level, wanted);
+    let events = narrator.events();
+    let past = events[..place(events, happened as EventId)].iter().rev();
+    let mut past = past.take(story(Level::Paper).depth());
+    let last = past.find(|event| wanted(event))?.at;
+    let fresh = |at: Time| last.since(at) <= stale_after(&narrator);
+    if fresh(newest.map_or(Time::ZERO, |line| line.last.1)) {
+        return None;
+    }
+    let finer = [Level::Steps, Level::Paper].into_iter();
+    let lines = finer.filter(|finer| *finer > level);
+    let mut lines = lines.filter_map(|finer| story(finer).newest(happened, 1).pop());
+    lines.find(|line| fresh(line.last.1))
+}
 
 /// The caption as it goes on.
 #[derive(Clone, Debug, Default)]
@@ -40,6 +81,12 @@ impl Teller {
     pub fn ordered(&self) -> Option<Time> {
         let line = self.line.as_ref()?;
         (line.tone == Tone::Order).then_some(line.at)
+    }
+
+    /// Whether a line has had its turn, or was passed over for a later one.
+    #[must_use]
+    pub fn is_past(&self, line: &Line) -> bool {
+        Some(line.id) <= self.told
     }
 
     /// Time goes on by itself: takes up another line if the present one was to be read.

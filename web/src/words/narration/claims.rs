@@ -8,6 +8,8 @@ use quorumscope_core::spec::Sentences;
 use quorumscope_core::text;
 use quorumscope_core::time::Span;
 
+const RETURNS: &str = text!("The read returns {result}.");
+
 /// What was done, if not all of it was done before, under another number.
 fn done(narrator: &Narrator<'_>, label: &Label, ops: &[Op]) -> String {
     match ops.is_empty() && label.digest != 0 {
@@ -69,13 +71,7 @@ pub(super) fn words(narrator: &Narrator<'_>, crowd: &Crowd, claim: &Claim, paper
             (Tone::Step, say(sentences.entered, &fields), None)
         }
         Claim::Answered { op, .. } | Claim::Failed { op, .. } | Claim::Worked { op } => {
-            let (tone, template) = of_operation(sentences, claim);
-            let fields = who.text("op", op.to_string());
-            let fields = match claim {
-                Claim::Answered { by, .. } => fields.number("by", *by),
-                _ => fields,
-            };
-            (tone, say(template, &fields), None)
+            operation(narrator, who, *op, claim)
         }
         Claim::Erased { label } => (Tone::Lost, say(sentences.erased, &at(label)), None),
         Claim::SetClock { .. } | Claim::Suspects { .. } | Claim::Voted { .. } => {
@@ -83,6 +79,19 @@ pub(super) fn words(narrator: &Narrator<'_>, crowd: &Crowd, claim: &Claim, paper
         }
     };
     (tone, said, why)
+}
+
+/// What became of an operation; for a read, also what it returned.
+fn operation(narrator: &Narrator<'_>, who: Fields<'_>, op: Op, claim: &Claim) -> Words {
+    let (tone, template) = of_operation(&narrator.scenario.spec.sentences, claim);
+    let names = narrator.operations();
+    let fields = who.text("op", names.name(op));
+    let Claim::Answered { by, result, .. } = *claim else {
+        return (tone, say(template, &fields), None);
+    };
+    let read = names.result(op, result);
+    let why = read.map(|read| say(RETURNS, &narrator.fields().text("result", read)));
+    (tone, say(template, &fields.number("by", by)), why)
 }
 
 /// How it is told that a node sets its clock, or what it thinks of another.

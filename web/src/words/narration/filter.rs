@@ -92,6 +92,11 @@ impl Search {
     pub fn new(text: &str, cast: Cast) -> Self {
         let (mut wanted, names) = read(text, &cast);
         wanted.extend(names);
+        for word in &mut wanted {
+            if let Some(node) = by_letter(word, &cast) {
+                *word = cast.short(node).to_lowercase();
+            }
+        }
         Self { cast, wanted }
     }
 
@@ -141,28 +146,44 @@ impl Search {
 
     /// Whether a word is a number or a node's name, which no part of a longer one stands for.
     fn whole(&self, word: &str) -> bool {
-        let roles = self.cast.roles().iter();
-        let letters: Vec<char> = roles.flat_map(|role| role.letter.to_lowercase()).collect();
-        let digits = word.strip_prefix(letters.as_slice()).unwrap_or(word);
-        !digits.is_empty() && digits.bytes().all(|byte| byte.is_ascii_digit())
+        let prefix = word.trim_end_matches(|letter: char| letter.is_ascii_digit());
+        let mut roles = self.cast.roles().iter();
+        prefix.len() < word.len()
+            && (prefix.is_empty() || roles.any(|role| role.prefix().eq_ignore_ascii_case(prefix)))
     }
+}
+
+/// The node that a word names by its role's one letter, as data files do: `b0` for `LB0`.
+fn by_letter(word: &str, cast: &Cast) -> Option<NodeId> {
+    let mut letters = word.chars();
+    let letter = letters.next()?;
+    let node = NodeId(letters.as_str().parse().ok()?);
+    (node.0 < cast.total() && cast.role(node).letter.eq_ignore_ascii_case(&letter)).then_some(node)
 }
 
 /// The words of a text, and its nodes by their short names; what is a node's number is no word.
 fn read(text: &str, cast: &Cast) -> (Vec<String>, Vec<String>) {
     let (mut words, mut names) = (Vec::new(), Vec::new());
     let mut letter = None;
-    let text = text.to_lowercase();
+    let mut text = text.to_lowercase();
     let ends = |c: char| !(c.is_alphanumeric() || c == '#' || c == '-');
-    let spoken = |name| t(name).to_lowercase();
+    // A role's name of several words, such as `load balancer`, becomes one word.
+    let mut spoken = |name| {
+        let name = t(name).to_lowercase();
+        let joined = name.replace(' ', "-");
+        if joined != name {
+            text = text.replace(&name, &joined);
+        }
+        joined
+    };
     let roles = cast.roles().iter();
-    let roles = roles.map(|role| (role.letter, [role.name, role.plural].map(spoken)));
-    let roles: Vec<(char, [String; 2])> = roles.collect();
+    let roles = roles.map(|role| (role.prefix(), [role.noun(), role.nouns()].map(&mut spoken)));
+    let roles: Vec<(String, [String; 2])> = roles.collect();
     let role = |word: &str| {
         let found = roles
             .iter()
             .find(|(_, names)| names.iter().any(|name| name == word));
-        found.map(|(letter, _)| *letter)
+        found.map(|(prefix, _)| prefix.as_str())
     };
     // What stands between the numbers of a list of nodes.
     let lists = ["{some} and {last}", "{first} to {last}"].map(t);
@@ -237,6 +258,28 @@ mod tests {
         }
         for missed in ["R3", "replica 3", "prepare", "R1 reply", "number 13", "c2"] {
             assert!(!search(missed).fits(&line), "{missed}");
+        }
+    }
+
+    #[test]
+    fn every_node_is_found_by_its_name_its_short_name_and_its_letter() {
+        for preset in quorumscope_core::presets::known() {
+            let cast = preset.scenario().cast;
+            for (role, nodes) in cast.parts().filter(|(_, nodes)| !nodes.is_empty()) {
+                let node = NodeId(nodes.start);
+                let told = line(&format!("A message for {} is lost.", cast.name(node)));
+                for name in [
+                    cast.name(node),
+                    cast.short(node),
+                    format!("{}{node}", role.letter),
+                ] {
+                    assert!(
+                        Search::new(&name, cast).fits(&told),
+                        "{}: {name}",
+                        preset.name
+                    );
+                }
+            }
         }
     }
 

@@ -37,15 +37,17 @@ fn what_a_label_means_depends_on_the_kind_of_message() {
     let lines = told(&preset("crashed-primary"), Level::Paper);
     let starts = |text: &str| lines.iter().any(|line| line.starts_with(text));
     assert!(starts(
-        "Client 4 sends a REQUEST to replica 0: c4#1, digest "
+        "Client 4 sends a REQUEST to replica 0: request 1 of C4, digest "
     ));
     assert!(starts(
         "Replica 1 sends a VIEW-CHANGE to all replicas: view 1."
     ));
     assert!(starts(
-        "Replica 1 sends a PREPARE to all replicas: c4#1 as number 1 in view 0, digest "
+        "Replica 1 sends a PREPARE to all replicas: request 1 of C4 as number 1 in view 0, digest "
     ));
-    assert!(starts("Replica 0 sends a REPLY to client 4: c4#1, digest "));
+    assert!(starts(
+        "Replica 0 sends a REPLY to client 4: request 1 of C4, digest "
+    ));
     assert!(lines.iter().any(|line| line.contains("§4.4 (view 1)")));
     assert!(!lines.iter().any(|line| line.contains("number 0")));
 }
@@ -54,8 +56,8 @@ fn what_a_label_means_depends_on_the_kind_of_message() {
 fn a_newcomer_is_told_what_each_message_means() {
     let lines = told(&Scenario::default(), Level::First);
     for says in [
-        "Replica 0, the primary, proposes c4#1 as number 1 and tells all others: PRE-PREPARE. ",
-        "Replica 1 accepts c4#1 as number 1 and tells all others: PREPARE. ",
+        "Replica 0, the primary, proposes request 1 of C4 as number 1 and tells all others: PRE-PREPARE. ",
+        "Replica 1 accepts request 1 of C4 as number 1 and tells all others: PREPARE. ",
         "Replica 2 tells all others that it is prepared for number 1: COMMIT. ",
     ] {
         assert!(lines.iter().any(|line| line == says), "{says}");
@@ -73,7 +75,9 @@ fn of_a_traitor_only_what_it_sends_is_told_and_both_of_its_stories_by_name() {
     let sent = "Replica 0, a traitor, sends a PRE-PREPARE to replica";
     assert!(proposals.clone().all(|line| line.starts_with(sent)));
     let named = |value: &str| proposals.clone().any(|line| line.contains(value));
-    assert!(named(": c4#1 as number 1 in view 0.") && named(": an empty request as number 1"));
+    assert!(
+        named(": request 1 of C4 as number 1 in view 0.") && named(": a null request as number 1")
+    );
     assert!(proposals.next().is_some());
 }
 

@@ -153,7 +153,7 @@ fn hold(narrator: &Narrator<'_>, line: &Line, preset: &str) {
         );
     }
     for role in narrator.scenario.cast.roles() {
-        let one = format!(" 1 {} ", role.plural);
+        let one = format!(" 1 {} ", role.nouns());
         assert!(!format!(" {} ", line.text).contains(&one), "{at}");
     }
     if let What::Broken { promise, witness } = first.what {
@@ -182,12 +182,18 @@ fn hold(narrator: &Narrator<'_>, line: &Line, preset: &str) {
 fn show(narrator: &Narrator<'_>, line: &Line, promise: u8, witness: u32, at: &str) {
     let witness = &narrator.promises[usize::from(promise)].witnesses[witness as usize];
     let says = line.why.as_deref().unwrap_or_default().to_lowercase();
-    let all = names(&witness.nodes, &narrator.scenario.cast);
-    let one = |node: &NodeId| says.contains(&narrator.scenario.cast.name(*node));
+    let all = names(&witness.nodes, &narrator.scenario.cast).to_lowercase();
+    let one = |node: &NodeId| says.contains(&narrator.scenario.cast.name(*node).to_lowercase());
     assert!(says.contains(&all) || witness.nodes.iter().all(one), "{at}");
     let slot = narrator.scenario.spec.words.slot.unwrap_or_default();
-    let mut slots = ["sequence", slot].into_iter();
-    let named = slots.any(|slot| says.contains(&format!("{slot} {}", witness.sequence)));
+    let mut slots = ["sequence", "position", slot].into_iter();
+    let named = slots.any(|slot| {
+        says.contains(
+            &narrator
+                .operations()
+                .with_keys(format!("{slot} {}", witness.sequence)),
+        )
+    });
     assert!(witness.sequence == 0 || named, "{at}");
 }
 
@@ -332,7 +338,7 @@ fn fact(narrator: &Narrator<'_>, event: &Event, name: &str) -> Option<Arg> {
         ("digest", _) => text(&digest(labelled?.1.digest)),
         ("number", _) => number(labelled?.1.sequence),
         ("value", What::Claimed(Claim::Applied { ops, .. })) if !ops.is_empty() => {
-            text(&value_name(ops))
+            text(&narrator.operations().resolve(&value_name(ops)))
         }
         ("value", _) => text(&value(narrator, narrator.run?, labelled?.1.digest)?),
         ("votes", What::Claimed(Claim::Reached { votes, .. })) => {
@@ -346,7 +352,14 @@ fn fact(narrator: &Narrator<'_>, event: &Event, name: &str) -> Option<Arg> {
             assert_eq!(*by, answering(narrator, event), "{event:?}");
             number((*by).into())
         }
-        ("op", _) => text(&operation(narrator, event, labelled)?),
+        ("op", _) => text(
+            &narrator
+                .operations()
+                .resolve(&operation(narrator, event, labelled)?),
+        ),
+        ("result", What::Claimed(Claim::Answered { op, result, .. })) => {
+            text(&narrator.operations().result(*op, *result)?)
+        }
         ("from", What::Delivered(transit) | What::Dropped(transit, _)) => one(transit.from),
         ("message", What::Sent { kind: index, .. }) => text(kind(*index)),
         ("kind", What::Sent { kind, .. }) => {
@@ -361,7 +374,7 @@ fn fact(narrator: &Narrator<'_>, event: &Event, name: &str) -> Option<Arg> {
                 to: Recipients::Role { role, .. },
                 ..
             },
-        ) => text(narrator.scenario.cast.roles()[usize::from(*role)].plural),
+        ) => text(narrator.scenario.cast.roles()[usize::from(*role)].nouns()),
         ("rule", What::Because(rule, _)) => text(rule.name),
         ("source", What::Because(rule, _)) => text(rule.source),
         (
@@ -369,17 +382,24 @@ fn fact(narrator: &Narrator<'_>, event: &Event, name: &str) -> Option<Arg> {
             What::TimerSet { timer, .. }
             | What::TimerCancelled { timer }
             | What::TimerFired { timer },
-        ) => text(timer),
-        ("piece", What::WorkBegun { piece, .. } | What::WorkDone { piece }) => text(piece),
+        ) => text(narrator.word(timer)),
+        ("piece", What::WorkBegun { piece, .. } | What::WorkDone { piece }) => {
+            text(narrator.word(piece))
+        }
         ("until", What::TimerSet { until, .. } | What::WorkBegun { until, .. }) => {
             text(&ms(*until))
         }
         ("witness", What::Broken { promise, witness }) => {
             let promise = &narrator.promises[usize::from(*promise)];
-            text(&promise.witnesses[*witness as usize].says)
+            text(
+                &narrator
+                    .operations()
+                    .witness(&promise.witnesses[*witness as usize]),
+            )
         }
         ("promise", What::Broken { promise, .. }) => {
-            text(narrator.promises[usize::from(*promise)].promise.name)
+            let name = narrator.promises[usize::from(*promise)].promise.name;
+            text(&narrator.scenario.spec.property_title(name))
         }
         _ => None,
     }
@@ -426,7 +446,7 @@ fn value(narrator: &Narrator<'_>, run: &Chronicle, digest: u64) -> Option<String
     if ops.is_empty() {
         null()
     } else {
-        Some(value_name(ops))
+        Some(narrator.operations().resolve(&value_name(ops)))
     }
 }
 
@@ -566,7 +586,8 @@ fn what_several_do_at_once_is_said_of_several() {
         .map(|preset| preset.scenario().spec);
     for rule in specs.flat_map(|spec| spec.rules).filter(|rule| rule.news) {
         let (_, verb) = rule.says.split_once("{Who} ").expect("who does it");
-        let verb = verb.trim_start_matches("no longer ");
-        assert!(verb.starts_with("{who:"), "{}", rule.says);
+        let verb = verb.replace("no longer ", "").replace("already ", "");
+        let past = verb.split(' ').next().is_some_and(|v| v.ends_with("ed"));
+        assert!(past || verb.starts_with("{who:"), "{}", rule.says);
     }
 }
