@@ -30,7 +30,7 @@ fn write(world: &dyn World, stretch: Stretch) -> Result<String, Problem> {
         .filter_map(|event| Some((event, line(world, event)?)))
         .collect();
     let instants: Vec<_> = lines.iter().map(|(event, _)| event.at).collect();
-    at_most(MOST, "messages and marks", &instants, stretch)?;
+    at_most(MOST, "messages and notes", &instants, stretch)?;
     let mut text = String::from("sequenceDiagram\n");
     for node in names::order(world) {
         let (short, long) = (names::short(world, node), names::long(world, node));

@@ -16,7 +16,7 @@ use std::fmt::Write;
 pub(super) const SHIVIZ: Format = Format {
     name: "shiviz",
     title: "Log with vector clocks (ShiViz)",
-    says: "For ShiViz and other tools that read happens-before out of logs.",
+    says: "For ShiViz and other tools that derive the happened-before relation from logs.",
     mime: "text/plain",
     extension: "log",
     write: Way::Whole(write),

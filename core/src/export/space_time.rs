@@ -24,7 +24,7 @@ use paper::Paper;
 pub(super) const SVG: Format = Format {
     name: "svg",
     title: "Space-time diagram (SVG)",
-    says: "A picture for papers, slides and print.",
+    says: "An image for papers, slides and print.",
     mime: "image/svg+xml",
     extension: "svg",
     write: Way::Whole(write),
@@ -32,8 +32,8 @@ pub(super) const SVG: Format = Format {
 
 pub(super) const STAMPS: Format = Format {
     name: "svg-stamps",
-    title: "Space-time diagram with logical time (SVG)",
-    says: "The same picture with Lamport's number and the vector clock of everything that nodes do.",
+    title: "Space-time diagram with logical clocks (SVG)",
+    says: "The same diagram with each event's Lamport timestamp and vector clock.",
     mime: "image/svg+xml",
     extension: "svg",
     write: Way::Whole(write_with_stamps),

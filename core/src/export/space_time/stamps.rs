@@ -31,7 +31,7 @@ pub(super) fn of(world: &dyn World, stretch: Stretch) -> Result<Vec<Written>, Pr
     stamps.look(events, nodes);
     if !stamps.whole() {
         let message =
-            "logical time counts from the beginning of a run, and that is no longer at hand";
+            "logical clocks count from the start of the run, which is no longer in memory";
         return Err(Problem::new("span", message));
     }
     let all = (0..nodes as u16).map(NodeId).flat_map(|node| {
@@ -41,7 +41,7 @@ pub(super) fn of(world: &dyn World, stretch: Stretch) -> Result<Vec<Written>, Pr
     let all: Vec<_> = all.collect();
     let mut instants: Vec<Time> = all.iter().map(|(_, stamp)| stamp.at).collect();
     instants.sort_unstable();
-    at_most(MOST, "things that nodes did", &instants, stretch)?;
+    at_most(MOST, "node events", &instants, stretch)?;
     let vector = |event| {
         let cone = cone(events, event, nodes).filter(|_| nodes <= MOST_NODES)?;
         Some(written(&stamps.vector(&cone)))
