@@ -40,7 +40,7 @@
 
     disconnectedCallback() {
       removeEventListener('message', this.#onMessage);
-      this.#forget('the run was taken out of the page');
+      this.#forget('the element was removed from the page');
     }
 
     attributeChangedCallback() {
@@ -57,7 +57,7 @@
     }
 
     #show() {
-      this.#forget('another run takes its place');
+      this.#forget('the run was replaced by another');
       const ready = {};
       ready.promise = new Promise((resolve) => (ready.resolve = resolve));
       this.#ready = ready;
