@@ -129,8 +129,8 @@ const POISONED: Preset = Preset {
     title: "One outlier slows phi accrual down",
     chapter: Chapter::Timing,
     story: "A node falls silent for 3 s, recovers, and later crashes. That one outlier inflates the \
-        variance that the phi accrual detector estimates, so the detection time is about ten times \
-        as long.",
+        variance that the phi accrual detector estimates, so the detection time is more than ten \
+        times as long.",
     watch: "The crash is detected only after more than 1 s.",
     document: r#"
 {

@@ -27,6 +27,7 @@ pub(super) const ALL: &[&Preset] = &[
     &more::FOUR,
     &storm::STORM,
     &storm::ONE_ATTEMPT,
+    &storm::BACKOFF,
     &storm::SHORT_QUEUE,
     &storm::BUDGET,
     &rush::RUSH_HOUR,

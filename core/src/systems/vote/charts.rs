@@ -29,6 +29,15 @@ const BOTH: u8 = 2;
 /// So many rounds have a column: the last.
 const MOST: usize = 40;
 
+/// A process's phase, once that is its decision.
+fn note(phase: &str) -> &str {
+    if phase.starts_with("decided") {
+        t(phase)
+    } else {
+        ""
+    }
+}
+
 fn plot(world: &dyn World) -> Plot {
     let cast = &world.scenario().cast;
     let nodes = (0..cast.total()).map(NodeId);
@@ -48,12 +57,7 @@ fn plot(world: &dyn World) -> Plot {
             let head = Head {
                 name: cast.short(*node),
                 node: Some(*node),
-                note: if phase.starts_with("decided") {
-                    t(phase)
-                } else {
-                    ""
-                }
-                .into(),
+                note: note(phase).into(),
                 ..Head::default()
             };
             (head, (first..last).map(|round| of(was, round)).collect())

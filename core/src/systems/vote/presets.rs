@@ -51,7 +51,7 @@ const SLOW: Preset = Preset {
 
 const HEALED: Preset = Preset {
     name: "four-slow-links-healed",
-    title: "Termination once the delays end",
+    title: "Partial synchrony: termination once delays end",
     chapter: Chapter::Timing,
     story: "The same four links are slow, but only for 500 ms. Then the algorithm terminates. FLP says \
         that a run without a decision exists, not that it is likely.",

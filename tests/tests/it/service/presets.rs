@@ -61,7 +61,7 @@ fn shows(name: &str, world: &dyn World) -> bool {
         "more-makes-it-worse" => within("answered_per_s", 107.0, 113.0),
         "four-are-best" => within("answered_per_s", 139.0, 144.0),
         "retry-storm" => answered(world, 8.0, 19.0) < 0.02,
-        "one-attempt" | "retry-budget" => answered(world, 8.0, 19.0) > 0.97,
+        "one-attempt" | "retry-budget" | "exponential-backoff" => answered(world, 8.0, 19.0) > 0.97,
         "short-queue" => answered(world, 5.0, 19.0) > 0.99,
         "rush-hour" => {
             let (before, in_it, after) = (

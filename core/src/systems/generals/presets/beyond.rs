@@ -5,7 +5,7 @@ use crate::presets::{Chapter, Expect, Preset};
 
 pub(super) const TIE_HELPS: Preset = Preset {
     name: "tie-for-the-commander",
-    title: "Tie-break for the commander: he is loyal",
+    title: "Tie-break rule with a loyal commander",
     chapter: Chapter::Traitors,
     story: "Three generals use another tie-break: each lieutenant follows the order that the commander \
         sent him. The commander is loyal, so the traitorous lieutenant fools nobody.",
@@ -26,7 +26,7 @@ pub(super) const TIE_HELPS: Preset = Preset {
 
 pub(super) const TIE_HARMS: Preset = Preset {
     name: "tie-for-a-traitor",
-    title: "Tie-break for the commander: he is a traitor",
+    title: "Tie-break rule with a traitorous commander",
     chapter: Chapter::BeyondTheBound,
     story: "The same tie-break, but the commander is a traitor and sends conflicting orders. Each \
         lieutenant follows the order he received, which violates agreement (IC1). With three \

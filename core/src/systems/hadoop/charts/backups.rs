@@ -7,8 +7,8 @@ use crate::language::decimal;
 use crate::metric::{Unit, asked};
 use crate::scenario::Scenario;
 use crate::sweep::{Sweep, valid};
+use crate::t;
 use crate::world::World;
-use crate::{t, text};
 
 pub(super) const BACKUPS: Chart = Chart {
     name: "backups",

@@ -4,7 +4,7 @@ use super::{Chapter, Expect, Preset};
 
 pub(super) const DOUBLE_VOTE: Preset = Preset {
     name: "double-vote",
-    title: "A Byzantine backup votes twice",
+    title: "Equivocation by a backup: a double vote",
     chapter: Chapter::Traitors,
     story: "A Byzantine backup votes twice at every sequence number: for the proposed request and for a \
         digest that nobody proposed. Votes are counted per digest, so the second never reaches a \

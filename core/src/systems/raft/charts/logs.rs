@@ -1,6 +1,7 @@
 //! The logs of all servers side by side.
 
 use crate::chart::{Chart, Head, Log, Logs, Plot, Record, Shape, Source};
+use crate::display::operations::Operations;
 use crate::portrait::{Cell, Portrait};
 use crate::protocol::NodeId;
 use crate::world::World;
@@ -43,7 +44,7 @@ fn plot(world: &dyn World) -> Plot {
         let log = Log {
             records: (first..)
                 .take(count)
-                .map(|index| record(portrait, index))
+                .map(|index| record(&Operations::of(world), portrait, index))
                 .collect(),
             known: known.map(|progress| (progress.has, progress.next)),
         };
@@ -82,7 +83,7 @@ fn note(world: &dyn World, server: NodeId, portrait: &Portrait) -> String {
     }
 }
 
-fn record(portrait: &Portrait, index: u64) -> Option<Record> {
+fn record(names: &Operations<'_>, portrait: &Portrait, index: u64) -> Option<Record> {
     let place = portrait
         .log
         .binary_search_by_key(&index, |cell: &Cell| cell.slot);
@@ -90,7 +91,11 @@ fn record(portrait: &Portrait, index: u64) -> Option<Record> {
     let name = cell.value.clone().unwrap_or_default();
     Some(Record {
         round: cell.round,
-        name: if name == "null" { "–".into() } else { name },
+        name: if name == "null" {
+            "–".into()
+        } else {
+            names.compact(&name)
+        },
         firm: cell.stage == Some(super::super::server::APPLIED),
     })
 }

@@ -73,8 +73,8 @@ pub(super) const HANDS_OVER: Preset = Preset {
     title: "Leadership transfer",
     chapter: Chapter::Normal,
     story: "Before it is shut down, server 0 starts a leadership transfer to server 3. Once the log of \
-        server 3 is up to date, it sends TimeoutNow, and server 3 starts an election at once. No \
-        server has to wait for an election timeout.",
+        server 3 is up to date, server 0 sends it TimeoutNow, and server 3 starts an election at \
+        once. No server has to wait for an election timeout.",
     watch: "How briefly the cluster is without a leader.",
     document: r#"
 {

@@ -7,7 +7,7 @@ pub(super) const ALWAYS: Preset = Preset {
     title: "High availability from unreliable machines",
     chapter: Chapter::Crashes,
     story: "Each of 30 machines has a mean time to failure (MTTF) of 30 s and a mean time to repair \
-        (MTTR) of 3 s. About one crashes per second, and all are up only 5 % of the time. \
+        (MTTR) of 3 s. About one crashes per second, and all are up only about 6 % of the time. \
         Redundancy, health checks and retries still give the service high availability.",
     watch: "Machines crash and restart, while responses keep arriving.",
     document: r#"

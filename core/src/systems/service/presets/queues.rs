@@ -9,7 +9,7 @@ pub(super) const UP: Preset = Preset {
     story: "Vertical scaling (scaling up) makes one server four times as fast. At 80 % utilization, the \
         mean response time is 12.5 ms, queueing included. That beats four normal servers, but the \
         one server is a single point of failure.",
-    watch: "The mean latency is near 12.5 ms; the 99th percentile is almost five times that.",
+    watch: "The mean latency is near 12.5 ms; the 99th percentile is several times that.",
     document: r#"
 {
   "protocol": "service",

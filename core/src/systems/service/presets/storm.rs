@@ -58,6 +58,34 @@ pub(super) const ONE_ATTEMPT: Preset = Preset {
     },
 };
 
+pub(super) const BACKOFF: Preset = Preset {
+    name: "exponential-backoff",
+    title: "Exponential backoff ends the retry storm",
+    chapter: Chapter::Timing,
+    story: "The servers slow down for 2 s, and clients still make up to 4 attempts, but with \
+        exponential backoff: they wait 2 s before the first retry, then 4 s, then 8 s. The queues \
+        drain meanwhile, so the retries succeed.",
+    watch: "The retries arrive after the servers have recovered, and the overload ends.",
+    document: r#"
+{
+  "protocol": "service",
+  "cast": {"clients": 8},
+  "latency": {"model": "constant", "ms": 1},
+  "workload": {"requests": 500, "arrivals": "poisson", "rate_per_s": 200},
+  "settings": {"timeout_ms": 100, "attempts": 4, "backoff_ms": 2000},
+  "script": [{"at_ms": 2000, "until_ms": 4000, "do": "weaken", "node": 1, "per_mille": 20},
+    {"at_ms": 2000, "until_ms": 4000, "do": "weaken", "node": 2, "per_mille": 20},
+    {"at_ms": 2000, "until_ms": 4000, "do": "weaken", "node": 3, "per_mille": 20},
+    {"at_ms": 2000, "until_ms": 4000, "do": "weaken", "node": 4, "per_mille": 20}] }"#,
+    counterpart: Some("retry-storm"),
+    expects: Expect {
+        breaks: &[],
+        answered: (3600, 4000),
+        view: (0, 0),
+        drops: &[],
+    },
+};
+
 pub(super) const SHORT_QUEUE: Preset = Preset {
     name: "short-queue",
     title: "Load shedding with a bounded queue",

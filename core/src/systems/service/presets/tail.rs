@@ -33,7 +33,7 @@ pub(super) const HEDGED: Preset = Preset {
     chapter: Chapter::Timing,
     story: "Each request fans out to 100 servers. For every reply still missing after 10 ms, the load \
         balancer sends a hedged request, a duplicate, to another server. The first result wins, and \
-        only 2 % of requests are slow instead of 63 %.",
+        only about 3 % of requests are slow instead of 63 %.",
     watch: "About 1 % more messages, and hardly any slow requests.",
     document: r#"
 {
