@@ -112,7 +112,7 @@ fn files_of_other_programs_are_refused_by_what_they_seem_to_be() {
         ("-", "", "empty"),
         ("../package.json", "", "JSON without a scenario"),
         ("../Cargo.toml", "", "settings of another program"),
-        ("../static/icon-192.png", "", "a PNG picture"),
+        ("../static/icon-192.png", "", "a PNG image"),
     ];
     for (file, input, seems) in table {
         let refusal = refused(&["run", file], input);
@@ -143,7 +143,7 @@ fn any_bytes_are_refused_by_what_they_seem_to_be() {
         .output()
         .expect("it ends by itself");
     assert_eq!(output.status.code(), Some(2));
-    assert!(text(&output.stderr).starts_with("it seems to be a PNG picture"));
+    assert!(text(&output.stderr).starts_with("it seems to be a PNG image"));
 }
 
 /// A byte order mark is what some editors put before any text.

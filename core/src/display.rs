@@ -4,6 +4,8 @@
 //! it here. Each system has a [`DisplayNames`] table; what it leaves out is shown by its identifier.
 //! All names are English, and are translated where they are shown.
 
+pub mod operations;
+
 use crate::cast::Role;
 use crate::language::t;
 use crate::say::capital;
@@ -52,6 +54,9 @@ const SHARED: DisplayNames = DisplayNames {
         ("arrivals", "closed", text!("Closed loop")),
         ("arrivals", "even", text!("Constant rate")),
         ("arrivals", "poisson", text!("Poisson process")),
+        ("work", "constant", text!("Constant")),
+        ("work", "exponential", text!("Exponential")),
+        ("work", "two-point", text!("Bimodal")),
     ],
     ..DisplayNames::NONE
 };

@@ -89,6 +89,9 @@ pub mod workload;
 
 pub mod course;
 
+pub mod glossary;
+pub mod search;
+
 pub mod trace_json;
 
 pub mod space_time;

@@ -142,11 +142,11 @@ impl Kind {
     pub fn name(self) -> String {
         match self {
             Self::Reached(stage) | Self::Firm(stage) | Self::Executed(stage) => t(stage).into(),
-            Self::Answered => t!("answer accepted").into(),
+            Self::Answered => t!("response accepted").into(),
             Self::Entered(round) => t!("new {round}", round),
-            Self::Timeout => t!("timer ran out").into(),
-            Self::Order => t!("fault or order").into(),
-            Self::Broken => t!("promise broken").into(),
+            Self::Timeout => t!("timer expired").into(),
+            Self::Order => t!("fault or action").into(),
+            Self::Broken => t!("property violated").into(),
             Self::Noted => t!("other").into(),
         }
     }
@@ -239,7 +239,10 @@ pub fn words(
         let title = scenario.script.get(index as usize)?.fault.title;
         // Other languages write some words with a capital wherever they stand.
         Some(match t(title) {
-            english if english == title => title.to_lowercase(),
+            english if english == title => {
+                let (first, rest) = title.split_at_checked(1)?;
+                first.to_ascii_lowercase() + rest
+            }
             other => other.to_owned(),
         })
     };
@@ -248,14 +251,14 @@ pub fn words(
         What::Claimed(claim) => told(claim, scenario)?,
         What::TimerFired { timer } => {
             let timer = scenario.spec.word(timer);
-            (t(timer).to_owned(), t!("{timer} timer ran out", timer))
+            (t(timer).to_owned(), t!("{timer} timer expired", timer))
         }
         What::Ordered(index) => twice(title(*index)?),
         What::Lifted(index) => twice(t!("end: {order}", order = title(*index)?)),
         What::Broken { promise, .. } => {
             let name = promises.get(usize::from(*promise))?.promise.name;
             let name = scenario.spec.property_title(name);
-            (name.clone(), t!("{name} no longer holds", name))
+            (name.clone(), t!("{name} is violated", name))
         }
         _ => return None,
     })
@@ -272,7 +275,9 @@ fn told(claim: &Claim, scenario: &Scenario) -> Option<(String, String)> {
             label.sequence.to_string(),
             format!("{} {}: {}", t(done), label.sequence, value_name(ops)),
         ),
-        (Claim::Answered { op, .. }, _) => (op.to_string(), t!("accepted the answer to {op}", op)),
+        (Claim::Answered { op, .. }, _) => {
+            (op.to_string(), t!("accepted the response to {op}", op))
+        }
         (Claim::Entered { round, .. }, Kind::Entered(word)) => (
             format!("{} {round}", t(word)),
             t!("entered {word} {round}", word, round),

@@ -57,7 +57,7 @@ pub fn read(text: &str, present: &str) -> Result<Vec<String>, String> {
 pub fn qr(text: &str) -> Result<Vec<String>, String> {
     let code = QrCode::encode_text(text, QrCodeEcc::Low).map_err(|_| {
         format!(
-            "{} letters are too many: a QR code holds at most 2,953",
+            "{} characters are too many: a QR code holds at most 2,953",
             text.len()
         )
     })?;

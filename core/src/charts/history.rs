@@ -15,7 +15,7 @@ use crate::{t, text};
 pub const HISTORY: Chart = Chart {
     name: "history",
     title: "Consistency",
-    asks: "Does any order explain what clients saw?",
+    asks: "Which consistency models does the history satisfy?",
     plot: Source::Run(plot),
 };
 
@@ -90,7 +90,7 @@ fn named(names: Operations<'_>, history: &[Operation], one: &Operation) -> Strin
     match (one.value, history.iter().find(wrote)) {
         (_, Some(write)) => format!("{op} → {}", names.value(write.client, write.number)),
         (0, None) => format!("{op} → {}", t!("nothing")),
-        _ => t!("reads what nobody wrote").into(),
+        _ => t!("reads a value never written").into(),
     }
 }
 
@@ -120,7 +120,7 @@ fn answers(world: &dyn World, one: &Operation) -> Vec<Time> {
 /// Which models hold, and why the strongest that does not hold does not.
 fn says(history: &[Operation], verdicts: &[(Model, Verdict)], shown: Option<&[usize]>) -> String {
     if history.iter().all(|one| one.returned.is_none()) {
-        return t!("No answer yet.").into();
+        return t!("No response yet.").into();
     }
     let word = |(model, verdict): &(Model, Verdict)| {
         let word = match verdict {
@@ -141,11 +141,13 @@ fn says(history: &[Operation], verdicts: &[(Model, Verdict)], shown: Option<&[us
     let count = shown.len();
     let why = match regular {
         true => t!(
-            "Somebody read what had been replaced before he asked: these {count} operations show it.",
+            "A stale read returned a value that had been replaced before the read began: these {count} \
+                operations show it.",
             count
         ),
         false => t!(
-            "One reader saw the new value, and a later one the old: these {count} operations show it.",
+            "One read returned the new value, and a later read the old one: these {count} operations \
+                violate linearizability.",
             count
         ),
     };

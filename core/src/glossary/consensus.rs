@@ -29,7 +29,7 @@ pub(super) const TERMS: &[Term] = &[
         synonyms: "",
         definition: "The decided value was proposed by some node. For the Byzantine generals: if \
                      the commander is loyal, every loyal lieutenant obeys that order.",
-        source: "Coulouris et al., Distributed Systems: Concepts and Design, 2011",
+        source: "Cachin, Guerraoui & Rodrigues, Reliable and Secure Distributed Programming, 2011",
         preset: Some("three-generals-liar"),
         chapter: Some("generals"),
     },
@@ -93,6 +93,16 @@ pub(super) const TERMS: &[Term] = &[
         chapter: Some("always-breaking"),
     },
     Term {
+        id: "majority",
+        name: text!("Majority"),
+        synonyms: "",
+        definition: "More than half of the nodes. Any two majorities intersect, so 2f + 1 nodes \
+                     can tolerate f crashes.",
+        source: "Thomas, A majority consensus approach to concurrency control, TODS, 1979",
+        preset: Some("two-of-five-are-down"),
+        chapter: None,
+    },
+    Term {
         id: "quorum-intersection",
         name: text!("Quorum intersection"),
         synonyms: "",
@@ -113,6 +123,16 @@ pub(super) const TERMS: &[Term] = &[
         source: "Lamport, Shostak & Pease, The Byzantine Generals Problem, TOPLAS, 1982",
         preset: Some("four-generals-traitor"),
         chapter: Some("generals"),
+    },
+    Term {
+        id: "traitor",
+        name: text!("Traitor"),
+        synonyms: "",
+        definition: "In the Byzantine generals problem, a general who may send any message or \
+                     none. The other generals are loyal.",
+        source: "Lamport, Shostak & Pease, The Byzantine generals problem, TOPLAS, 1982",
+        preset: Some("three-generals-traitor"),
+        chapter: None,
     },
     Term {
         id: "three-f-plus-one",
@@ -234,9 +254,9 @@ pub(super) const TERMS: &[Term] = &[
         id: "tentative-execution",
         name: text!("Tentative execution"),
         synonyms: "",
-        definition: "A pBFT replica executes a request once it is prepared, before it is \
-                     committed. This saves one message delay, but the client needs 2f + 1 \
-                     matching replies.",
+        definition: "A pBFT replica executes a request before its commit, once it is prepared and all earlier \
+            ones are committed. This saves one message delay, but the client needs 2f + 1 matching \
+            replies.",
         source: "Castro & Liskov, Practical Byzantine Fault Tolerance, OSDI, 1999",
         preset: Some("short-cuts"),
         chapter: None,
@@ -343,7 +363,7 @@ pub(super) const TERMS: &[Term] = &[
     Term {
         id: "prevote",
         name: text!("PreVote"),
-        synonyms: text!("pre-vote"),
+        synonyms: "",
         definition: "Before it starts a new term, a server asks whether a majority would vote for \
                      it. A server that was partitioned away then does not depose a healthy \
                      leader.",
@@ -355,9 +375,9 @@ pub(super) const TERMS: &[Term] = &[
         id: "readindex",
         name: text!("ReadIndex"),
         synonyms: "",
-        definition: "A leader notes its commit index, confirms with a majority that it still \
-                     leads, and serves a read once that index is applied. Reads are then \
-                     linearizable without a log entry.",
+        definition: "A leader that has committed an entry of its term notes its commit index, confirms with a \
+            majority that it still leads, and serves a read once that index is applied. Reads are then \
+            linearizable without a log entry.",
         source: "Ongaro, Consensus: Bridging Theory and Practice, 2014",
         preset: Some("do-i-still-lead"),
         chapter: None,
@@ -393,6 +413,16 @@ pub(super) const TERMS: &[Term] = &[
         chapter: None,
     },
     Term {
+        id: "membership-change",
+        name: text!("Membership change"),
+        synonyms: "",
+        definition: "Adding servers to a running cluster or removing them, in a way that never \
+                     lets two disjoint majorities decide.",
+        source: "Ongaro, Consensus: Bridging Theory and Practice, 2014",
+        preset: Some("the-leader-is-to-go"),
+        chapter: None,
+    },
+    Term {
         id: "joint-consensus",
         name: text!("Joint consensus"),
         synonyms: "",
@@ -406,9 +436,9 @@ pub(super) const TERMS: &[Term] = &[
         id: "paxos",
         name: text!("Paxos"),
         synonyms: "",
-        definition: "A consensus algorithm for crash failures with two phases. A proposer \
-                     collects promises from a majority of acceptors, then asks them to accept the \
-                     highest-numbered value they reported, or its own if there is none.",
+        definition: "A consensus algorithm for crash failures with two phases. A proposer collects promises from \
+            a majority of acceptors, then asks them to accept the value of the highest-numbered \
+            proposal they reported, or its own if there is none.",
         source: "Lamport, The Part-Time Parliament, TOCS, 1998",
         preset: None,
         chapter: None,
@@ -427,9 +457,8 @@ pub(super) const TERMS: &[Term] = &[
         id: "ring-election",
         name: text!("Ring election"),
         synonyms: text!("Chang-Roberts algorithm"),
-        definition: "An election in which identifiers travel around a logical ring and each node \
-                     forwards only the larger ones. The node whose identifier returns to it is \
-                     the leader.",
+        definition: "An election in which identifiers travel around a logical ring and each node forwards only \
+            those larger than its own. The node whose identifier returns to it is the leader.",
         source: "Chang & Roberts, CACM, 1979",
         preset: None,
         chapter: None,

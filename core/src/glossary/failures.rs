@@ -165,6 +165,17 @@ pub(super) const TERMS: &[Term] = &[
         chapter: Some("lost-late-cut"),
     },
     Term {
+        id: "message-duplication",
+        name: text!("Message duplication"),
+        synonyms: "",
+        definition: "The network delivers one message more than once, often because the sender \
+                     retransmitted it. The receiver must detect the duplicate, or the operation \
+                     must be idempotent.",
+        source: "van Steen & Tanenbaum, Distributed Systems, 2017",
+        preset: Some("twice-and-late"),
+        chapter: None,
+    },
+    Term {
         id: "network-partition",
         name: text!("Network partition"),
         synonyms: text!("netsplit"),
@@ -177,7 +188,7 @@ pub(super) const TERMS: &[Term] = &[
     Term {
         id: "split-brain",
         name: text!("Split brain"),
-        synonyms: text!("split-brain"),
+        synonyms: "",
         definition: "Two nodes act as the leader at the same time, typically during a network \
                      partition, and accept conflicting updates.",
         source: "Kleppmann, Designing Data-Intensive Applications, 2017",
@@ -206,12 +217,24 @@ pub(super) const TERMS: &[Term] = &[
     Term {
         id: "byzantine-failure",
         name: text!("Byzantine failure"),
-        synonyms: text!("Byzantine fault, arbitrary failure"),
+        synonyms: text!(
+            "Byzantine fault, arbitrary failure, Byzantine node, Byzantine replica, Byzantine client"
+        ),
         definition: "A node behaves arbitrarily, through a bug or maliciously. It may stay \
                      silent, send wrong values, or contradict itself.",
         source: "Lamport, Shostak & Pease, The Byzantine Generals Problem, TOPLAS, 1982",
         preset: Some("wrong-answers"),
         chapter: Some("generals"),
+    },
+    Term {
+        id: "replay-attack",
+        name: text!("Replay attack"),
+        synonyms: "",
+        definition: "An attacker resends a valid earlier message to have it take effect again. \
+                     Sequence numbers or timestamps let the receiver reject it.",
+        source: "Coulouris et al., Distributed Systems: Concepts and Design, 2011",
+        preset: Some("replayed"),
+        chapter: None,
     },
     Term {
         id: "timeout",

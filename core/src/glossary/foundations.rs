@@ -216,7 +216,7 @@ pub(super) const TERMS: &[Term] = &[
     Term {
         id: "single-system-image",
         name: text!("Single system image"),
-        synonyms: text!("single-system image"),
+        synonyms: "",
         definition: "Many machines appear to users and programs as one machine.",
         source: "Buyya, Cortes & Jin, Single System Image, 2001",
         preset: Some("one-door"),

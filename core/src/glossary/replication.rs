@@ -75,6 +75,16 @@ pub(super) const TERMS: &[Term] = &[
         chapter: None,
     },
     Term {
+        id: "read-one-write-all",
+        name: text!("Read one write all"),
+        synonyms: text!("ROWA"),
+        definition: "The quorum choice R = 1 and W = N. Reads are cheap, but one crashed replica \
+                     blocks every write.",
+        source: "van Steen & Tanenbaum, Distributed Systems, 2017",
+        preset: Some("every-copy-must-have-it"),
+        chapter: None,
+    },
+    Term {
         id: "consistency",
         name: text!("Consistency"),
         synonyms: text!("consistency model"),
@@ -234,8 +244,8 @@ pub(super) const TERMS: &[Term] = &[
         id: "idempotence",
         name: text!("Idempotence"),
         synonyms: text!("idempotent, idempotency"),
-        definition: "An operation is idempotent if doing it twice has the same effect as doing it \
-                     once. Retries and duplicated messages are then harmless.",
+        definition: "An operation is idempotent if doing it twice has the same effect as doing it once. A retry \
+            is then harmless, unless another write came in between.",
         source: "Coulouris et al., Distributed Systems: Concepts and Design, 2011",
         preset: Some("twice-and-late"),
         chapter: None,
@@ -267,7 +277,7 @@ pub(super) const TERMS: &[Term] = &[
         definition: "A session guarantee: the reads of a client always reflect its own earlier \
                      writes.",
         source: "Terry et al., Session Guarantees, PDIS, 1994",
-        preset: None,
+        preset: Some("one-copy-is-enough"),
         chapter: None,
     },
     Term {
@@ -277,7 +287,7 @@ pub(super) const TERMS: &[Term] = &[
         definition: "A session guarantee: once a client has read a value, its later reads never \
                      return an older one.",
         source: "Terry et al., Session Guarantees, PDIS, 1994",
-        preset: None,
+        preset: Some("one-copy-is-enough"),
         chapter: None,
     },
     Term {

@@ -106,7 +106,7 @@ pub(super) const TERMS: &[Term] = &[
     Term {
         id: "load-balancer",
         name: text!("Load balancer"),
-        synonyms: "",
+        synonyms: text!("load balancing"),
         definition: "A node that receives the requests of clients and distributes them over \
                      several servers.",
         source: "Beyer et al., Site Reliability Engineering, 2016",
@@ -116,7 +116,7 @@ pub(super) const TERMS: &[Term] = &[
     Term {
         id: "round-robin",
         name: text!("Round robin"),
-        synonyms: text!("round-robin"),
+        synonyms: "",
         definition: "Sending requests to the servers in turn, regardless of their speed or load.",
         source: "Beyer et al., Site Reliability Engineering, 2016",
         preset: Some("old-and-new"),
@@ -145,7 +145,7 @@ pub(super) const TERMS: &[Term] = &[
     Term {
         id: "autoscaling",
         name: text!("Autoscaling"),
-        synonyms: text!("auto-scaling"),
+        synonyms: "",
         definition: "Adding and removing servers automatically as the load changes. New servers \
                      take time to start, so capacity lags behind demand.",
         source: "Lorido-Botran et al., Journal of Grid Computing, 2014",
@@ -207,10 +207,9 @@ pub(super) const TERMS: &[Term] = &[
         name: text!("Exponential backoff"),
         synonyms: text!("backoff"),
         definition: "The pause before a retry is multiplied, usually doubled, after each failed \
-                     attempt. The scenario starts with no pause: raise the Backoff setting to \
-                     compare.",
+                     attempt. This gives an overloaded service time to recover.",
         source: "Beyer et al., Site Reliability Engineering, 2016",
-        preset: Some("retry-storm"),
+        preset: Some("exponential-backoff"),
         chapter: None,
     },
     Term {

@@ -468,10 +468,13 @@ fn swept(preset: &str) -> String {
 fn charts_of_many_runs_say_what_more_machines_and_backups_bring() {
     let _ = systems();
     let worse = swept("more-makes-it-worse");
-    assert!(worse.contains("Each one more makes it slower"), "{worse}");
+    assert!(worse.contains("more servers lower it"), "{worse}");
     let enough = swept("one-door");
-    assert!(enough.contains("More bring nothing"), "{enough}");
+    assert!(
+        enough.contains("more servers add no throughput"),
+        "{enough}"
+    );
     let backed_up = swept("straggler");
-    assert!(backed_up.contains("Over 100 seeds"), "{backed_up}");
+    assert!(backed_up.contains("Over 100 random seeds"), "{backed_up}");
     assert!(backed_up.contains("% sooner"), "{backed_up}");
 }

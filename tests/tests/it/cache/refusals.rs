@@ -11,12 +11,12 @@ fn what_cannot_be_is_refused_with_the_field_that_is_wrong() {
         (
             json!({ "lease_ms": 5 }),
             "settings.lease_ms",
-            "coherence \"lease\"",
+            "coherence to \"lease\"",
         ),
         (
             json!({ "points": 5 }),
             "settings.points",
-            "routing \"ring\"",
+            "routing to \"ring\"",
         ),
         (json!({ "capacity": 0 }), "settings.capacity", "1"),
         (

@@ -23,7 +23,7 @@ fn theory_says_why_it_promises_less() {
     for (promise, fields, says) in [
         ("election-safety", &liar, "a single Byzantine server"),
         ("answer", &liar, "a single Byzantine server"),
-        ("leader-completeness", &forgets, "forgot"),
+        ("leader-completeness", &forgets, "lost persistent state"),
         ("terms-rise", &then_lies, "lost persistent state"),
         ("linearizable", &local, "partitioned leader"),
     ] {

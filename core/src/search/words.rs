@@ -1,0 +1,60 @@
+//! Splits a text into words that compare equal across letter case, accents and plurals.
+
+use std::ops::Range;
+
+/// The words of a text in their normal form, each with its place in the text.
+pub(crate) fn placed(text: &str) -> Vec<(Range<usize>, String)> {
+    let mut words = Vec::new();
+    let mut start = 0;
+    for piece in text.split_inclusive(|letter: char| !letter.is_alphanumeric()) {
+        let word = piece.trim_end_matches(|letter: char| !letter.is_alphanumeric());
+        if !word.is_empty() {
+            words.push((start..start + word.len(), normal(word)));
+        }
+        start += piece.len();
+    }
+    words
+}
+
+/// The words of a text in their normal form.
+pub(crate) fn of(text: &str) -> Vec<String> {
+    placed(text).into_iter().map(|(_, word)| word).collect()
+}
+
+/// Lower case without accents, American spelling, and without a regular plural ending.
+fn normal(word: &str) -> String {
+    let letters = word.chars().flat_map(char::to_lowercase);
+    let plain = letters.map(|letter| match letter {
+        'á' | 'ä' => 'a',
+        'é' => 'e',
+        'í' => 'i',
+        'ó' | 'ö' => 'o',
+        'ú' | 'ü' => 'u',
+        'ñ' => 'n',
+        other => other,
+    });
+    let word = plain.collect::<String>().replace("isa", "iza");
+    let singular = [
+        ("ies", "y"),
+        ("sses", "ss"),
+        ("shes", "sh"),
+        ("ss", "ss"),
+        ("s", ""),
+    ]
+    .iter()
+    .find_map(|(plural, singular)| Some(word.strip_suffix(plural)?.to_owned() + singular));
+    singular.filter(|stem| stem.len() > 2).unwrap_or(word)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn case_accents_plurals_and_punctuation_do_not_count() {
+        assert_eq!(of("Retries, CRASHES; réplicas"), of("retry crash replica"));
+        assert_eq!(of("2f+1 synchronisation"), of("2f + 1 synchronization"));
+        assert_eq!(of("loss OS"), ["loss", "os"]);
+        assert_eq!(placed("¿Qué es?")[0], (2..6, "que".into()));
+    }
+}

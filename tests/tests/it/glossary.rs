@@ -1,0 +1,86 @@
+//! The glossary is complete and leads to real runs and chapters, and `docs/glossary.md` is current.
+//!
+//! `UPDATE_GOLDENS=1 cargo test --test it glossary::` writes that page anew.
+
+use quorumscope_core::course::chapters;
+use quorumscope_core::glossary::{TOPICS, Term, terms};
+use quorumscope_core::presets;
+use quorumscope_tests::files::{read, root};
+use std::collections::BTreeMap;
+use std::fmt::Write;
+
+#[test]
+fn every_term_is_defined_and_leads_to_what_exists() {
+    assert!(terms().filter(|term| term.preset.is_some()).count() >= 150);
+    for term in terms() {
+        let Term { id, .. } = term;
+        assert!(
+            id.bytes()
+                .all(|byte| matches!(byte, b'a'..=b'z' | b'0'..=b'9' | b'-')),
+            "{id}"
+        );
+        assert!(
+            term.definition.ends_with('.') && term.definition.len() < 400,
+            "{id}"
+        );
+        assert!(!term.source.is_empty(), "{id}");
+        assert!(
+            term.preset.is_none_or(|name| presets::find(name).is_some()),
+            "{id}"
+        );
+        assert!(
+            term.chapter
+                .is_none_or(|name| chapters::find(name).is_some()),
+            "{id}"
+        );
+    }
+}
+
+#[test]
+fn no_name_belongs_to_two_terms() {
+    let mut owners = BTreeMap::new();
+    for (index, term) in terms().enumerate() {
+        for name in term.names().chain([term.id]) {
+            let owner = *owners.entry(name.to_lowercase()).or_insert(index);
+            assert_eq!(owner, index, "{name}");
+        }
+    }
+}
+
+fn page() -> Result<String, std::fmt::Error> {
+    let mut page = String::from(
+        "# Glossary\n\nGenerated from `core/src/glossary/`. Add a link's parameters to the page's \
+         address: `?term=ID` opens a definition, `?preset=NAME` a run, `?chapter=NAME` a chapter.\n",
+    );
+    for (topic, terms) in TOPICS {
+        write!(page, "\n## {topic}\n")?;
+        for term in *terms {
+            write!(page, "\n### {}\n\n{}\n\n", term.name, term.definition)?;
+            if !term.synonyms.is_empty() {
+                writeln!(page, "- Also called: {}", term.synonyms)?;
+            }
+            writeln!(page, "- Source: {}", term.source)?;
+            let run = term.preset.map(|name| format!("`?preset={name}`"));
+            let chapter = term.chapter.map(|name| format!(", `?chapter={name}`"));
+            let (run, chapter) = (
+                run.unwrap_or("not simulated".into()),
+                chapter.unwrap_or_default(),
+            );
+            writeln!(page, "- Links: `?term={}`, {run}{chapter}", term.id)?;
+        }
+    }
+    Ok(page)
+}
+
+#[test]
+fn the_generated_page_is_current() {
+    const FILE: &str = "docs/glossary.md";
+    let page = page().unwrap();
+    if std::env::var_os("UPDATE_GOLDENS").is_some() {
+        std::fs::write(root().join(FILE), &page).unwrap();
+    }
+    assert!(
+        read(FILE) == page,
+        "{FILE} is out of date: see the top of this file"
+    );
+}

@@ -1,0 +1,91 @@
+//! The search, as a student would use it.
+
+use quorumscope_core::glossary::{Term, terms};
+use quorumscope_core::language::{catalogue, speak};
+use quorumscope_core::search::{Entry, Match, find};
+use quorumscope_core::{presets, systems};
+
+fn best_term(query: &str) -> &'static Term {
+    match find(query).first() {
+        Some((Entry::Term(term), _)) => term,
+        other => panic!("{query}: {:?}", other.map(|(entry, _)| entry.texts())),
+    }
+}
+
+#[test]
+fn every_name_of_a_term_finds_that_term_first() {
+    for term in terms() {
+        for name in term.names() {
+            assert_eq!(best_term(name).id, term.id, "{name}");
+        }
+    }
+}
+
+#[test]
+fn exam_terms_lead_to_a_run_of_the_right_system_in_any_spelling() {
+    for (query, system) in [
+        ("split brain", "hadoop"),
+        ("CAP", "store"),
+        ("what is the cap theorem?", "store"),
+        ("backoff", "service"),
+        ("back-off", "service"),
+        ("load balancers", "service"),
+        ("map reduce", "hadoop"),
+        ("vector clocks", "logical"),
+        ("vectr clock", "logical"),
+        ("linearisability", "store"),
+        ("linearizable", "store"),
+        ("cache stampede", "cache"),
+        ("leader elcetion", "raft"),
+    ] {
+        let preset = best_term(query)
+            .preset
+            .and_then(presets::find)
+            .expect(query);
+        assert_eq!(preset.scenario().spec.name, system, "{query}");
+    }
+}
+
+#[test]
+fn what_is_not_simulated_is_found_without_a_run_and_nonsense_is_not_found() {
+    for query in ["2PC", "two phase commit", "Paxos", "CRDTs"] {
+        assert_eq!(best_term(query).preset, None, "{query}");
+    }
+    for query in ["", " ?! ", "xyzzy", "photosynthesis", &"é".repeat(100_000)] {
+        assert!(find(query).is_empty());
+    }
+}
+
+#[test]
+fn systems_presets_chapters_and_settings_are_found_by_their_titles() {
+    let finds = |title: &str, is: fn(&Entry) -> bool| {
+        let found = find(title);
+        let mut exact = found.iter().filter(|(_, grade)| *grade == Match::Exact);
+        assert!(
+            exact.any(|(entry, _)| is(entry) && entry.texts().0 == title),
+            "{title}"
+        );
+    };
+    for system in systems::ALL {
+        finds(system.spec.title, |entry| matches!(entry, Entry::System(_)));
+        finds(system.presets[0].title, |entry| {
+            matches!(entry, Entry::Preset(..))
+        });
+    }
+    finds("Challenges", |entry| matches!(entry, Entry::Chapter(_)));
+    finds("Replication factor", |entry| {
+        matches!(entry, Entry::Setting(..))
+    });
+}
+
+#[test]
+fn a_term_is_found_in_the_spoken_language_and_in_english() {
+    assert!(find("Vektoruhr").is_empty());
+    assert!(speak(
+        "de",
+        catalogue(&[("Vector clock", "Vektoruhr")]).unwrap()
+    ));
+    for query in ["Vektoruhr", "vektoruhren", "vector clock"] {
+        assert_eq!(best_term(query).name, "Vector clock");
+    }
+}

@@ -1,0 +1,156 @@
+//! Every system describes itself in the field's terms, and in its own.
+
+use quorumscope_core::cast::Role;
+use quorumscope_core::glossary::terms;
+use quorumscope_core::knob::Takes;
+use quorumscope_core::scenario::Scenario;
+use quorumscope_core::systems::{self, System};
+
+/// All that a system says about itself, each text with its words in lower case between spaces.
+fn texts(system: &System) -> Vec<String> {
+    let spec = system.spec;
+    let usual = Scenario::of(spec);
+    let mut all: Vec<String> = Vec::new();
+    let mut add = |texts: &[&str]| all.extend(texts.iter().map(|text| plain(text)));
+    add(&[spec.title, spec.says, spec.asks, spec.no_lies]);
+    for role in spec.roles {
+        add(&[role.title, role.noun(), role.nouns()]);
+    }
+    for kind in spec.kinds {
+        add(&[kind.title, kind.one, kind.story, kind.news]);
+    }
+    for knob in spec.knobs.iter().chain(spec.workload) {
+        add(&[knob.title, knob.says, knob.breaks]);
+    }
+    for property in spec.promises {
+        add(&[&spec.property_title(property.name), property.says]);
+    }
+    for behaviour in spec.behaviours {
+        add(&[behaviour.title, behaviour.says]);
+    }
+    for preset in system.presets {
+        add(&[preset.title, preset.story, preset.watch]);
+    }
+    for lesson in system.lessons {
+        add(&[
+            lesson.asks,
+            lesson.button,
+            &(lesson.watch)(&usual),
+            &(lesson.taught)(&usual),
+        ]);
+    }
+    system
+        .reasons
+        .iter()
+        .for_each(|reason| add(&[&(reason.says)(&usual)]));
+    system
+        .metrics
+        .iter()
+        .for_each(|metric| add(&[metric.title, metric.says]));
+    spec.rules.iter().for_each(|rule| add(&[rule.says]));
+    all
+}
+
+fn plain(text: &str) -> String {
+    let words = text.split(|letter: char| !letter.is_alphanumeric());
+    let words: Vec<&str> = words.filter(|word| !word.is_empty()).collect();
+    format!(" {} ", words.join(" ").to_lowercase())
+}
+
+/// The texts of all systems but `except` that have one of `words`.
+fn uses(words: &[&str], except: &[&str]) -> Vec<String> {
+    let systems = systems::ALL.iter();
+    let systems = systems.filter(|system| !except.contains(&system.spec.name));
+    let has = |text: &String| words.iter().any(|word| text.contains(&format!(" {word} ")));
+    let found = systems.flat_map(|system| {
+        let texts = texts(system).into_iter().filter(has);
+        texts.map(|text| format!("{}:{text}", system.spec.name))
+    });
+    found.collect()
+}
+
+#[test]
+fn no_system_paraphrases_a_standard_term() {
+    let paraphrases = [
+        "door", "doors", "beat", "seal", "seals", "sealed", "patience", "stand in",
+    ];
+    assert_eq!(uses(&paraphrases, &[]), [""; 0]);
+    assert_eq!(
+        uses(&["traitor", "traitors", "liar", "liars"], &["generals"]),
+        [""; 0]
+    );
+}
+
+#[test]
+fn no_other_system_uses_the_words_of_pbft() {
+    let words = [
+        "pre prepare",
+        "view change",
+        "new view",
+        "checkpoint certificate",
+    ];
+    assert!(!uses(&words, &[]).is_empty());
+    assert_eq!(uses(&words, &["pbft"]), [""; 0]);
+    assert_eq!(uses(&["3f 1"], &["pbft", "generals"]), [""; 0]);
+}
+
+#[test]
+fn every_preset_names_a_term_of_the_glossary() {
+    let names: Vec<String> = terms()
+        .filter(|term| !["node", "client", "server", "replica"].contains(&term.id))
+        .flat_map(|term| term.names().map(|name| plain(name).trim_end().to_owned()))
+        .collect();
+    let presets = systems::ALL.iter().flat_map(|system| system.presets);
+    let unnamed = presets.filter(|preset| {
+        let text = plain(&format!("{} {}", preset.title, preset.story));
+        !names.iter().any(|name| text.contains(name))
+    });
+    let unnamed: Vec<String> = unnamed
+        .map(|one| format!("{}: {}", one.name, one.title))
+        .collect();
+    assert!(unnamed.is_empty(), "{unnamed:#?}");
+}
+
+#[test]
+fn no_two_properties_or_values_of_a_system_share_a_display_name() {
+    let distinct = |mut labels: Vec<String>| {
+        labels.sort();
+        assert!(labels.windows(2).all(|two| two[0] != two[1]), "{labels:?}");
+    };
+    for spec in systems::ALL.iter().map(|system| system.spec) {
+        distinct(
+            spec.promises
+                .iter()
+                .map(|one| spec.property_title(one.name))
+                .collect(),
+        );
+        distinct(spec.roles.iter().map(Role::prefix).collect());
+        for knob in spec.knobs {
+            if let Takes::Choice(values) = knob.takes {
+                distinct(
+                    values
+                        .iter()
+                        .map(|value| spec.choice_label(knob.name, value))
+                        .collect(),
+                );
+            }
+        }
+    }
+}
+
+#[test]
+fn display_names_leave_identifiers_alone() {
+    let scenario =
+        Scenario::parse(r#"{ "protocol": "hadoop", "cast": { "workers": 3 } }"#).unwrap();
+    let (cast, master) = (&scenario.cast, quorumscope_core::protocol::NodeId(0));
+    assert_eq!(
+        [cast.name(master), cast.short(master)],
+        ["NameNode 0", "NN0"]
+    );
+    assert_eq!(cast.role(master).name, "master");
+    assert_eq!(scenario.spec.property_title("one-master"), "No split brain");
+    // The same identifier in another system keeps its own name.
+    let [clocks, raft] = ["clocks", "raft"].map(|name| systems::find(name).unwrap().roles[0]);
+    assert_eq!([clocks.name, raft.name], ["server"; 2]);
+    assert_eq!([clocks.noun(), raft.noun()], ["time server", "server"]);
+}
