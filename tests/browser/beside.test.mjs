@@ -4,7 +4,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { openPage } from './harness.mjs';
 
-const other = (page) => page.getByRole('region', { name: 'The run beside' });
+const other = (page) => page.getByRole('region', { name: 'The second run' });
 const table = (page) => page.getByRole('region', { name: 'How the two runs compare so far' });
 
 test('what is done to one run happens in the other, too, at the same instant', async () => {
@@ -21,7 +21,7 @@ test('what is done to one run happens in the other, too, at the same instant', a
 test('another system is chosen, compared, and comes back with the link', async () => {
   const page = await openPage({ path: '?traitors=1&behaviour=lying-state&autoplay=0' });
   await page.getByRole('button', { name: 'Side by side' }).click();
-  await page.getByLabel('Beside this run').selectOption({ label: 'Raft' });
+  await page.getByLabel('Compare with').selectOption({ label: 'Raft consensus' });
   await table(page).getByText('Left out:').waitFor();
   await page.getByRole('button', { name: 'To the end' }).click();
   await table(page).getByRole('row', { name: /^Answered 5 of 5 5 of 5/ }).waitFor();
@@ -29,7 +29,7 @@ test('another system is chosen, compared, and comes back with the link', async (
   await page.reload();
   await other(page).getByText('Raft').waitFor();
   await page.getByRole('button', { name: 'Side by side' }).click();
-  await page.getByLabel('Beside this run').selectOption('');
+  await page.getByLabel('Compare with').selectOption('');
   await other(page).waitFor({ state: 'hidden' });
 });
 
@@ -43,9 +43,9 @@ test('a frame has both, and what cannot be is said', async () => {
 
 test('another system beside has a legend of its own, and the same system needs none', async () => {
   const page = await openPage({ path: '?beside=raft&autoplay=0&t=0.7' });
-  const legend = page.getByRole('region', { name: /^Raft: Kinds of message/ });
+  const legend = page.getByRole('region', { name: /^Raft consensus: Message types/ });
   assert.match(await legend.innerText(), /append/i);
   const same = await openPage({ path: '?beside=quorum:4&autoplay=0' });
-  await same.getByRole('region', { name: 'The run beside' }).waitFor();
-  assert.equal(await same.getByRole('region', { name: /Kinds of message/ }).count(), 1);
+  await same.getByRole('region', { name: 'The second run' }).waitFor();
+  assert.equal(await same.getByRole('region', { name: /Message types/ }).count(), 1);
 });

@@ -9,7 +9,7 @@ test('a newcomer chooses a system and reads its charts by keyboard', async () =>
   await page.getByRole('button', { name: 'PBFT' }).click();
   const systems = page.getByRole('dialog', { name: 'Choose a system' });
   await accessible(page);
-  await systems.getByRole('button', { name: /^A service that scales/ }).click();
+  await systems.getByRole('button', { name: /^Load balancing and scaling/ }).click();
   await page.getByRole('tab', { name: 'Load', exact: true }).click();
   await page.keyboard.press('End');
   const chart = page.locator('.chart canvas');
@@ -26,15 +26,15 @@ test('every chart of Hadoop fits a phone and says what it shows', async () => {
   const page = await openPage({ path: '?protocol=hadoop&autoplay=0', width: 390, height: 844, touch: true, dark: true });
   await page.keyboard.press('End');
   for (const [name, says] of [
-    ['Blocks', /\d+ blocks, each with 3 copies/],
-    ['Tasks', /^0 tasks run now/],
-    ['Shuffle', /16 of 16 parts are fetched/],
-    ['Words', /Every count is true/],
+    ['Blocks', /\d+ blocks, each with 3 live replicas/],
+    ['Tasks', /^0 tasks are running/],
+    ['Shuffle', /16 of 16 map output partitions have been fetched/],
+    ['Word counts', /All counts are correct/],
   ]) {
     await page.getByRole('tab', { name, exact: true }).click();
     await page.locator('.chart .asks').getByText(says).waitFor();
     await fitsSideways(page);
   }
   await accessible(page);
-  assert.match(await page.locator('.chart canvas').getAttribute('aria-label'), /Every count/);
+  assert.match(await page.locator('.chart canvas').getAttribute('aria-label'), /All counts/);
 });

@@ -24,11 +24,11 @@ test('who comes by the bare address takes the course, and a wrong answer is answ
   // What is asked for is not to be seen before.
   assert.equal(await page.locator('.scrub .tick').count(), 0);
   await page.getByRole('radio', { name: /^5/ }).check();
-  await page.getByRole('button', { name: 'That is my answer' }).click();
+  await page.getByRole('button', { name: 'Submit answer' }).click();
   const reply = page.getByRole('status').filter({ hasText: 'a service is one server with copies' });
   await reply.waitFor();
   assert.match(await page.locator('.answer.right').innerText(), /^29/);
-  await page.getByRole('button', { name: 'Go on', exact: true }).click();
+  await page.getByRole('button', { name: 'Continue', exact: true }).click();
   await asks(page, 'How many equal answers');
   await page.waitForFunction(() => location.search === '?chapter=one-service&step=3');
 });
@@ -49,7 +49,7 @@ test('a question is answered by keyboard alone', async () => {
 test('a goal is reached by breaking the run, and its event is named', async () => {
   const page = await lesson('?chapter=1&step=5');
   await page.getByRole('button', { name: /^Replica 2/ }).click({ button: 'right' });
-  await page.getByRole('dialog', { name: 'What can be done: Replica 2' }).getByRole('button', { name: 'Crash', exact: true }).click();
+  await page.getByRole('dialog', { name: 'Actions: Replica 2' }).getByRole('button', { name: 'Crash', exact: true }).click();
   await page.getByRole('button', { name: 'To the end' }).click();
   await page.getByRole('tab', { name: 'Lesson' }).click();
   await page.locator('.reply.good .decided').waitFor();
@@ -57,36 +57,36 @@ test('a goal is reached by breaking the run, and its event is named', async () =
 
 test('a set-up is tried in many runs, and what breaks it is said', async () => {
   const page = await lesson('?chapter=available-or-reliable&step=5');
-  await page.getByRole('button', { name: 'Have it tried' }).click();
+  await page.getByRole('button', { name: 'Test it' }).click();
   await page.locator('.reply.bad').waitFor();
-  await page.getByRole('tab', { name: 'Set-up' }).click();
+  await page.getByRole('tab', { name: 'Settings' }).click();
   await page.getByLabel('Replicas, n').first().fill('3');
   await page.keyboard.press('Enter');
   await page.getByRole('button', { name: 'Back to the lesson' }).click();
-  await page.getByRole('button', { name: 'Have it tried' }).click();
+  await page.getByRole('button', { name: 'Test it' }).click();
   await page.getByText('with three stars').waitFor();
 });
 
 test('what was done is kept, and handed in as a code that another page takes up', async () => {
   const page = await lesson('?chapter=one-service&step=3&motion=0');
   await page.getByRole('radio', { name: /^2:/ }).check();
-  await page.getByRole('button', { name: 'That is my answer' }).click();
+  await page.getByRole('button', { name: 'Submit answer' }).click();
   await page.locator('.reply.good').waitFor();
   await page.getByRole('button', { name: 'All chapters' }).click();
   await page.getByText('1 of 5').waitFor();
-  await page.getByText('Hand in, or go on elsewhere').click();
-  const code = await page.getByLabel('Your result code').inputValue();
+  await page.getByText('Hand in, or continue on another device').click();
+  const code = await page.getByRole('textbox', { name: 'Your result code', exact: true }).inputValue();
   assert.match(code, /^#r=1\.[\w-]+$/);
   await page.reload();
   await page.getByText('1 of 5').waitFor();
   const other = await lesson('?course');
-  await other.getByText('Hand in, or go on elsewhere').click();
-  await other.getByLabel('A code of yours from elsewhere').fill(code);
-  await other.getByRole('button', { name: 'Take it up' }).click();
+  await other.getByText('Hand in, or continue on another device').click();
+  await other.getByLabel('Your result code from another device').fill(code);
+  await other.getByRole('button', { name: 'Restore progress' }).click();
   await other.getByText('1 of 5').waitFor();
   await other.getByText('For teachers: check codes').click();
-  await other.getByLabel('Result codes, one a line').fill(code);
-  await other.getByRole('button', { name: 'Run them again' }).click();
+  await other.getByLabel('Result codes, one per line').fill(code);
+  await other.getByRole('button', { name: 'Check codes' }).click();
   await other.getByRole('cell', { name: 'claimed' }).waitFor();
 });
 

@@ -45,7 +45,7 @@ for (const [what, file] of Object.entries({ 'the glue': '**/quorumscope-web.js',
 
 test('a later part does not come: the run plays on, and the page says so', async () => {
   const page = await broken(/split_(controls|later)/, HTML, '?n=7');
-  await told(page, 'The controls of the page could not be loaded. The run plays on.');
+  await told(page, 'The controls could not be loaded. The run keeps playing.');
   await accessible(page);
   await leaves(page);
 });
@@ -80,7 +80,7 @@ test('a fault of the program is told with what to report', async () => {
     };
     location.hash = `s=1.${code}`;
   }, deflateRawSync('{"nodes":7}').toString('base64url'));
-  await told(page, 'Quorumscope met a fault of its own and has stopped.');
+  await told(page, 'Quorumscope stopped because of an internal error.');
   await accessible(page);
   await leaves(page);
 });

@@ -25,21 +25,21 @@ test('another system has its set-up, ring, diagram, story and promises, in its o
   await page.keyboard.press('End');
   await page.locator('main[data-ended="true"]').waitFor();
   await page.getByRole('row', { name: /True-echo.*holds/ }).waitFor();
-  for (const panel of ['Set-up', 'Break it', 'Story', 'Inspect', 'Gallery']) {
+  for (const panel of ['Settings', 'Faults', 'Event log', 'Inspect', 'Scenarios']) {
     await page.getByRole('tab', { name: panel }).click();
     assert.doesNotMatch(await said(page), OTHERS, panel);
     await fitsSideways(page);
     await accessible(page);
   }
-  await page.getByRole('tab', { name: 'Story' }).click();
-  await page.getByText(/accepts the answer/).first().waitFor();
+  await page.getByRole('tab', { name: 'Event log' }).click();
+  await page.getByText(/accepts the response/).first().waitFor();
 });
 
 test('a server that lies breaks what Echo promises, and the page says so', async () => {
   const page = await openPage({ url: `${FILE}?protocol=echo&f=1&behaviour=wrong-echo&autoplay=0` });
   await page.keyboard.press('End');
   await page.locator('main[data-ended="true"]').waitFor();
-  await page.getByRole('row', { name: /True-echo.*broken/ }).waitFor();
+  await page.getByRole('row', { name: /True-echo.*violated/ }).waitFor();
   assert.doesNotMatch(await said(page), OTHERS);
 });
 

@@ -103,17 +103,17 @@ test('a stretch holds only what lies in it', async () => {
 
 test('of two runs side by side, pictures and films show both, and data is of the one that is chosen', async () => {
   const page = await openPage({ path: '?beside=raft&autoplay=0&speed=200' });
-  const beside = page.getByRole('region', { name: 'The run beside' }).getByRole('img');
+  const beside = page.getByRole('region', { name: 'The second run' }).getByRole('img');
   const { width } = await beside.boundingBox();
   const dialog = await files(page);
   const text = async (title) => String((await saved(page, dialog, title)).bytes);
   assert.match(await text(/^Scenario/), /"protocol": "pbft"/);
   const chart = dialog.getByRole('button', { name: /^Chart \(SVG/ });
   await chart.waitFor();
-  await dialog.getByLabel('Diagrams and data of').selectOption({ label: 'Raft' });
+  await dialog.getByLabel('Diagrams and data of').selectOption({ label: 'Raft consensus' });
   assert.match(await text(/^Scenario/), /"protocol": "raft"/);
   assert.equal(await chart.count(), 0, 'the chart that is open is not of that run');
-  assert.match(await text(/^Stage \(SVG\)/), />R3<[^]*>S3<[^]*>Raft at /);
+  assert.match(await text(/^Stage \(SVG\)/), />R3<[^]*>S3<[^]*>Raft consensus at /);
   await dialog.getByRole('textbox', { name: 'Until' }).fill('100');
   const { bytes } = await saved(page, dialog, /^GIF/);
   assert.ok(Math.abs(bytes.readUInt16LE(6) - 2 * width) < 4, 'the film is as wide as both stages');
@@ -123,6 +123,7 @@ test('of two runs side by side, pictures and films show both, and data is of the
 test('a GIF moves, and shows the stage', async () => {
   const page = await openPage({ path: '?autoplay=0&speed=200', width: 640, height: 800 });
   const there = await stepped(page);
+  await page.locator('[data-does="menu"]').click();
   const dialog = await files(page);
   await dialog.getByRole('textbox', { name: 'Until' }).fill('400');
   const { name, bytes } = await saved(page, dialog, /^GIF/);
@@ -153,6 +154,7 @@ test('a GIF moves, and shows the stage', async () => {
 test('a video is recorded, and a film can be given up', async () => {
   const page = await openPage({ path: '?autoplay=0&speed=200', width: 640, height: 800 });
   const there = await stepped(page);
+  await page.locator('[data-does="menu"]').click();
   const dialog = await files(page);
   await dialog.getByRole('textbox', { name: 'Until' }).fill('300');
   const { name, bytes } = await saved(page, dialog, /^Video/);
@@ -162,7 +164,7 @@ test('a video is recorded, and a film can be given up', async () => {
   await dialog.getByRole('textbox', { name: 'Until' }).fill('4000');
   await dialog.getByRole('button', { name: /^Video/ }).click();
   await dialog.getByRole('status').getByText(/^Video: \d+ %/).waitFor();
-  await dialog.getByRole('button', { name: 'Give up' }).click();
+  await dialog.getByRole('button', { name: 'Cancel' }).click();
   await dialog.getByRole('button', { name: /^Video/, disabled: false }).waitFor();
   await page.waitForFunction((hash) => document.querySelector('main').dataset.traceHash === hash, there);
 });
@@ -182,7 +184,7 @@ test('print has the diagram with caption, legend and link, and nothing else', as
   const figure = page.locator('#figure-to-print');
   assert.ok(await figure.locator('svg').isVisible());
   const told = await figure.innerText();
-  for (const words of ['4 replicas', 'pre-prepare', 'commit', '#s=1.']) assert.ok(told.includes(words), words);
+  for (const words of ['4 replicas', 'PRE-PREPARE', 'COMMIT', '#s=1.']) assert.ok(told.includes(words), words);
   assert.equal(await page.locator('#page').isVisible(), false);
   const pdf = await page.pdf({ format: 'A4', landscape: true });
   assert.equal(pdf.subarray(0, 5).toString(), '%PDF-');
@@ -199,7 +201,7 @@ test('in a sandbox the file itself is shown, with a sentence', async () => {
   await hasStarted(frame);
   const dialog = await files(frame);
   await dialog.getByRole('button', { name: /^Mermaid/ }).click();
-  await dialog.getByText('may refuse downloads; here is the file itself').waitFor();
+  await dialog.getByText('may block downloads, so here is the file itself').waitFor();
   assert.match(await dialog.getByRole('textbox', { name: /\.mmd$/ }).inputValue(), /^sequenceDiagram/);
   await dialog.getByRole('button', { name: /^Stage \(PNG\)/ }).click();
   await frame.waitForFunction(() => document.querySelector('.inline img')?.naturalWidth > 100);
@@ -270,7 +272,7 @@ test('a run that is only to be watched takes no other in', async () => {
   const dialog = await files(page);
   assert.equal(await dialog.getByText('Choose a file').isVisible(), false);
   await picked(page, 'crash.json', CRASH);
-  await page.getByRole('alert').getByText('crash.json cannot be opened: this run is only to be watched').waitFor();
+  await page.getByRole('alert').getByText('crash.json cannot be opened: this run is read-only').waitFor();
   assert.match(await page.locator('.head .title').innerText(), /4 replicas/);
 });
 
@@ -287,7 +289,7 @@ test('what cannot be opened is said with its place, and the run stays', async ()
     ['[INFO] started https://example.org/?n=7\n[INFO] stopped', 'it seems to be a log'],
     ['\u0000\u0001', 'it seems to be a binary file'],
     ['Why is 2f+1 wrong? See https://example.org/?n=7 for more.', 'it seems to be a text; what can be opened is'],
-    ['<svg xmlns="http://www.w3.org/2000/svg"><a href="https://x.org/#s=1.abc"/></svg>', 'an SVG picture'],
+    ['<svg xmlns="http://www.w3.org/2000/svg"><a href="https://x.org/#s=1.abc"/></svg>', 'an SVG image'],
     ['{"event":"commit","node":"p0"}\n{"event":"prepare","node":"p1"}', 'JSON lines of another program'],
     ['['.repeat(200_000), 'not valid JSON'],
     [`{ "seed": 1, "x": "${'y'.repeat(1_100_000)}" }`, 'longer than 1 MB'],
@@ -321,7 +323,7 @@ test('a recorded trace is held against its replay, and the first difference is n
   // A step is several events: the page stands right after the one in which it is.
   const stands = Number(await attribute(other, 'data-events'));
   assert.ok(stands > 20 && stands < 30, `after ${stands} events`);
-  await other.getByText('Why this happened').waitFor();
+  await other.getByText('Causal chain: why this happened').waitFor();
   await accessible(other);
 });
 
@@ -334,7 +336,7 @@ test('a long trace is written between frames, can be given up, and opens again t
   });
   await dialog.getByRole('button', { name: /^Recorded trace/ }).click();
   await dialog.getByRole('status').getByText(/^Recorded trace: \d+ %/).waitFor();
-  await dialog.getByRole('button', { name: 'Give up' }).click();
+  await dialog.getByRole('button', { name: 'Cancel' }).click();
   await dialog.getByRole('textbox', { name: 'Until' }).fill('300');
   await dialog.getByRole('checkbox', { name: /gzip/ }).check();
   const { name, bytes } = await saved(page, dialog, /^Recorded trace/);
@@ -352,6 +354,7 @@ for (const [name, options] of Object.entries({
 })) {
   test(`the dialog is accessible and fits ${name}`, async () => {
     const page = await openPage({ ...options, ...still });
+    await page.locator('[data-does="menu"]').click();
     await page.getByRole('button', { name: 'Files: save, open' }).click();
     await page.getByRole('dialog', { name: 'Files' }).waitFor();
     await accessible(page);

@@ -10,7 +10,7 @@ const field = (page, name) => page.getByRole('textbox', { name, exact: true });
 
 /** Opens the form of a fault. */
 async function form(page, fault) {
-  await page.getByRole('tab', { name: 'Break it' }).click();
+  await page.getByRole('tab', { name: 'Faults' }).click();
   await page.getByRole('button', { name: fault, exact: true }).click();
 }
 
@@ -33,29 +33,29 @@ test('a number typed digit by digit is one change, made from what was there befo
 
 test('the least latency stays while the most is typed, and another model comes back as it was', async () => {
   const page = await openPage(still);
-  await field(page, 'At most').click();
+  await field(page, 'Maximum').click();
   await page.keyboard.press('Control+a');
   await page.keyboard.type('80', { delay: 30 });
   await page.keyboard.press('Tab');
-  await becomes(() => field(page, 'At least').inputValue(), '20');
+  await becomes(() => field(page, 'Minimum').inputValue(), '20');
   await page.getByLabel('Latency').selectOption('Exponential');
-  await field(page, 'On top, mean').waitFor();
+  await field(page, 'Mean extra delay').waitFor();
   await page.getByLabel('Latency').blur();
-  await page.getByLabel('Latency').selectOption('Evenly spread');
-  await becomes(() => field(page, 'At most').inputValue(), '80');
+  await page.getByLabel('Latency').selectOption('Uniform');
+  await becomes(() => field(page, 'Maximum').inputValue(), '80');
 });
 
 test('what was unfolded is so when one comes back to it', async () => {
   const page = await openPage(still);
-  const folds = ['Workload, timeouts, seed', 'Why 3 votes?'].map((name) => page.getByText(name));
+  const folds = ['Workload, timeouts, seed', 'Why a quorum of 3?'].map((name) => page.getByText(name));
   for (const fold of folds) await fold.click();
-  await field(page, 'Seed').waitFor();
-  await page.getByRole('tab', { name: 'Story' }).click();
-  await page.getByRole('tab', { name: 'Set-up' }).click();
-  await field(page, 'Seed').waitFor();
+  await field(page, 'Random seed').waitFor();
+  await page.getByRole('tab', { name: 'Event log' }).click();
+  await page.getByRole('tab', { name: 'Settings' }).click();
+  await field(page, 'Random seed').waitFor();
   await folds[0].focus();
   await page.keyboard.press('Enter');
-  await field(page, 'Seed').waitFor({ state: 'hidden' });
+  await field(page, 'Random seed').waitFor({ state: 'hidden' });
   await page.locator('.overlap figure').waitFor();
 });
 
@@ -63,8 +63,8 @@ test('what a smaller cluster leaves out of the script is said, and undo brings i
   const page = await openPage({ path: '?autoplay=0&n=7' });
   await form(page, 'Crash');
   await page.getByLabel('Node', { exact: true }).selectOption('Replica 6');
-  await page.getByRole('button', { name: /^Do it now/ }).click();
-  await page.getByRole('tab', { name: 'Set-up' }).click();
+  await page.getByRole('button', { name: /^Apply now/ }).click();
+  await page.getByRole('tab', { name: 'Settings' }).click();
   await field(page, 'Replicas, n').fill('4');
   await page.getByText(/were removed: Replica 6 crashes/).waitFor();
   await accessible(page);
@@ -79,25 +79,25 @@ test('an order is taken out at the instant that it is, and the keyboard stays in
   for (const replica of [1, 2]) {
     await form(page, replica === 1 ? 'Crash' : 'Silence');
     await page.getByLabel('Node', { exact: true }).selectOption(`Replica ${replica}`);
-    await page.getByRole('button', { name: /^Do it now/ }).click();
+    await page.getByRole('button', { name: /^Apply now/ }).click();
   }
   const list = page.locator('.script');
   const instant = async () => (await page.locator('.clock').first().innerText()).split(' of ')[0];
   const now = await instant();
-  await list.getByRole('button', { name: /^Take out: Replica 1 crashes/ }).click();
-  await list.getByRole('button', { name: /^Take out: Replica 1 crashes/ }).waitFor({ state: 'detached' });
+  await list.getByRole('button', { name: /^Remove: Replica 1 crashes/ }).click();
+  await list.getByRole('button', { name: /^Remove: Replica 1 crashes/ }).waitFor({ state: 'detached' });
   assert.equal(await instant(), now);
-  assert.match(await page.evaluate(() => document.activeElement.ariaLabel), /^Take out: Replica 2/);
+  assert.match(await page.evaluate(() => document.activeElement.ariaLabel), /^Remove: Replica 2/);
   await accessible(page);
 });
 
 test('a form keeps what is typed, and a click on the stage does it there as it stands', async () => {
   const page = await openPage(still);
-  await form(page, 'Slow');
-  await field(page, 'Extra, ms').fill('1,5');
-  await page.getByRole('tab', { name: 'Story' }).click();
-  await page.getByRole('tab', { name: 'Break it' }).click();
-  await becomes(() => field(page, 'Extra, ms').inputValue(), '1,5');
+  await form(page, 'Delay messages');
+  await field(page, 'Extra delay, ms').fill('1,5');
+  await page.getByRole('tab', { name: 'Event log' }).click();
+  await page.getByRole('tab', { name: 'Faults' }).click();
+  await becomes(() => field(page, 'Extra delay, ms').inputValue(), '1,5');
   await page.getByRole('button', { name: /^Replica 2/ }).first().click();
   const { script } = await scenarioOf(page, (run) => run.script?.length === 1);
   assert.deepEqual([script[0].from, script[0].extra_ms], [2, 1.5]);
@@ -106,17 +106,17 @@ test('a form keeps what is typed, and a click on the stage does it there as it s
 test('what makes no sense is refused beside its field, in words', async () => {
   const page = await openPage(still);
   await form(page, 'Crash');
-  await page.getByRole('button', { name: /^Do it now/ }).click();
+  await page.getByRole('button', { name: /^Apply now/ }).click();
   const node = page.getByLabel('Node', { exact: true });
   await page.getByText('Choose a node.').waitFor();
   assert.equal(await node.getAttribute('aria-invalid'), 'true');
   assert.match(await node.getAttribute('aria-describedby'), /error/);
   await accessible(page);
-  await page.getByRole('button', { name: 'Partition', exact: true }).click();
+  await page.getByRole('button', { name: 'Network partition', exact: true }).click();
   const groups = field(page, 'Groups');
   assert.equal(await groups.inputValue(), 'R0, R1 | R2, R3');
   await groups.fill('');
-  await page.getByRole('button', { name: /^Do it now/ }).click();
+  await page.getByRole('button', { name: /^Apply now/ }).click();
   await page.getByText('Name at least two groups').waitFor();
   assert.ok(await undo(page).isDisabled());
 });
@@ -127,9 +127,9 @@ test('a message is chosen by its name, and the order knows what it looks like', 
   await form(page, 'One message');
   const message = page.locator('#knob-message');
   const names = await message.locator('option').allInnerTexts();
-  assert.match(names[1], /^[A-Z][a-z-]+ \d+, [RC]\d → [RC]\d, arrives [\d.]+ ms$/);
+  assert.match(names[1], /^[A-Z][A-Z-]+ \d+, [RC]\d → [RC]\d, arrives [\d.]+ ms$/);
   await message.selectOption({ index: 1 });
-  await page.getByRole('button', { name: /^Do it now/ }).click();
+  await page.getByRole('button', { name: /^Apply now/ }).click();
   const { script } = await scenarioOf(page, (run) => run.script?.length === 1);
   assert.deepEqual(Object.keys(script[0]).sort(), ['at_ms', 'do', 'from', 'how', 'kinds', 'message', 'sequence', 'to', 'view']);
   assert.equal(await page.evaluate(() => document.activeElement.dataset.fault), 'tamper', 'the form closed');
@@ -137,8 +137,8 @@ test('a message is chosen by its name, and the order knows what it looks like', 
 
 test('loss is a field of the set-up, read from the address and written to the script', async () => {
   const page = await openPage({ path: '?autoplay=0&loss=5' });
-  assert.equal(await field(page, 'Loss').inputValue(), '5');
-  await field(page, 'Loss').fill('2.5');
+  assert.equal(await field(page, 'Message loss').inputValue(), '5');
+  await field(page, 'Message loss').fill('2.5');
   await page.keyboard.press('Enter');
   const { script } = await scenarioOf(page, (run) => run.script?.[0]?.per_mille !== 50);
   assert.deepEqual(script, [{ do: 'omit', per_mille: 25 }]);

@@ -12,13 +12,13 @@ import { closeAll, newPage } from './chromium.mjs';
 const SECONDS = 6;
 const CASES = [
   ['5 replicas', '?n=5&autoplay=1'],
-  ['31 replicas, story and diagram', '?n=31&autoplay=1', 'Story'],
-  ['31 replicas, story and ledger', '?n=31&autoplay=1', 'Story', 'Ledger'],
+  ['31 replicas, story and diagram', '?n=31&autoplay=1', 'Event log'],
+  ['31 replicas, story and ledger', '?n=31&autoplay=1', 'Event log', 'Replica logs'],
   ['31 beside Raft', '?n=31&beside=raft&autoplay=1'],
   ['31 beside 31, comparison', '?n=31&beside=quorum:22&autoplay=1', 'Side by side'],
   ['100 replicas, diagram', '?n=100&autoplay=1'],
-  ['100 replicas, story and diagram', '?n=100&autoplay=1', 'Story'],
-  ['100 replicas, story and ledger', '?n=100&autoplay=1', 'Story', 'Ledger'],
+  ['100 replicas, story and diagram', '?n=100&autoplay=1', 'Event log'],
+  ['100 replicas, story and ledger', '?n=100&autoplay=1', 'Event log', 'Replica logs'],
 ];
 
 try {

@@ -26,13 +26,13 @@ const STATES = {
   partition: { path: '?preset=cut-off-minority&autoplay=0&t=0.9' },
   'one-way': { path: '?preset=one-way&autoplay=0&t=0.7' },
   menu: { path: `${MID}&autoplay=0`, see: (page) => node(page, 1, { button: 'right' }) },
-  message: { path: '?preset=crashed-primary&autoplay=0&t=2.16', see: (page) => inspectMessage(page, /^View-change, R3/) },
+  message: { path: '?preset=crashed-primary&autoplay=0&t=2.16', see: (page) => inspectMessage(page, /^VIEW-CHANGE, R3/) },
   through: { path: '?preset=two-of-four&autoplay=0&t=0.19', see: through },
-  broken: { path: '?preset=two-of-four&autoplay=0&t=1.2997', see: (page) => tab(page, 'Ledger') },
+  broken: { path: '?preset=two-of-four&autoplay=0&t=1.2997', see: (page) => tab(page, 'Replica logs') },
   ghost: { path: '?autoplay=0&t=0.1', see: crash },
   form: { path: `${MID}&autoplay=0`, see: form },
-  story: { path: '?autoplay=0&t=0.3', see: (page) => tab(page, 'Story') },
-  gallery: { path: '?autoplay=0', see: (page) => tab(page, 'Gallery') },
+  story: { path: '?autoplay=0&t=0.3', see: (page) => tab(page, 'Event log') },
+  gallery: { path: '?autoplay=0', see: (page) => tab(page, 'Scenarios') },
   'traitor-asks': { path: '?f=1&behaviour=puppet&autoplay=1&speed=400', see: (page) => page.locator('.puppet').waitFor() },
   'seven-traitors': { path: '?n=7&f=2&behaviour=two-faced&autoplay=0&t=0.15' },
   'n-31': { path: '?n=31&f=11&behaviour=two-faced&autoplay=0&t=0.136' },
@@ -97,8 +97,8 @@ async function inspectMessage(page, name) {
 
 async function through(page) {
   await node(page, 3);
-  await page.getByRole('button', { name: 'See only what it saw' }).click();
-  await page.getByText('Only what replica 3 has seen').waitFor();
+  await page.getByRole('button', { name: 'Show only what it knows' }).click();
+  await page.getByText('Local knowledge of replica 3').waitFor();
 }
 
 async function crash(page) {
@@ -108,6 +108,6 @@ async function crash(page) {
 }
 
 async function form(page) {
-  await tab(page, 'Break it');
+  await tab(page, 'Faults');
   await page.locator('[data-fault="slow"]').click();
 }

@@ -8,7 +8,7 @@ import { closeAll, newPage } from './chromium.mjs';
 
 const ROUNDS = Number(process.argv[2] ?? 200);
 const WARM = 20;
-const PANELS = ['Story', 'Inspect', 'Gallery', 'Break it', 'Set-up'];
+const PANELS = ['Event log', 'Inspect', 'Scenarios', 'Faults', 'Settings'];
 
 try {
   const page = await newPage({ path: '?autoplay=1&loop=1&speed=2000' });
@@ -33,7 +33,7 @@ async function use(page, round) {
   await page.keyboard.press('ArrowLeft');
   await page.keyboard.press('ArrowRight');
   if (round % 4 === 0) {
-    await page.getByRole('tab', { name: 'Set-up' }).click();
+    await page.getByRole('tab', { name: 'Settings' }).click();
     await page.getByRole('textbox', { name: 'Replicas, n' }).fill(String(5 + (round % 7)));
     await page.keyboard.press('Escape');
     await page.getByRole('button', { name: /^Undo/ }).click();

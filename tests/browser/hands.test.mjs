@@ -13,11 +13,11 @@ const undo = (page) => page.getByRole('button', { name: 'Undo the last change of
 
 test('a fault that is taken up is done by a click on its target, once, with a way back beside the news', async () => {
   const page = await openPage(still);
-  await tab(page, 'Break it').click();
+  await tab(page, 'Faults').click();
   await page.locator('[data-fault="crash"]').click();
-  await tab(page, 'Story').click();
+  await tab(page, 'Event log').click();
   await page.locator('.log .entry').first().click();
-  await tab(page, 'Break it').click();
+  await tab(page, 'Faults').click();
   await becomes(() => page.locator('#knob-node').inputValue(), '', 'an event is no target');
   const before = await now(page);
   await node(page, 2).click();
@@ -30,7 +30,7 @@ test('a fault that is taken up is done by a click on its target, once, with a wa
   await page.waitForFunction(() => /^Undone: Replica 2 crashes/.test(document.querySelector('p[role="status"][aria-live]').textContent));
   assert.equal(await now(page), before, 'undo goes back to where it was done');
   await node(page, 2).focus();
-  await tab(page, 'Break it').click();
+  await tab(page, 'Faults').click();
   await page.locator('[data-fault="crash"]').click();
   await node(page, 3).press('Enter');
   await page.locator('.caption').getByRole('button', { name: 'Undo' }).click();
@@ -40,7 +40,7 @@ test('a fault that is taken up is done by a click on its target, once, with a wa
 test('the space bar plays whatever was clicked last, and presses what the keyboard came to', async () => {
   const page = await openPage(still);
   const pause = page.getByRole('button', { name: 'Pause', exact: true });
-  for (const clicked of [tab(page, 'Gallery'), page.getByRole('button', { name: 'Cut', exact: true }), tab(page, 'Ledger')]) {
+  for (const clicked of [tab(page, 'Scenarios'), page.getByRole('button', { name: 'Partition', exact: true }), tab(page, 'Replica logs')]) {
     await clicked.click();
     await page.keyboard.press(' ');
     await pause.waitFor();
@@ -60,7 +60,7 @@ test('M asks about the node that has the keyboard, and gives it back', async () 
   await node(page, 3).focus();
   await page.locator('.chip').getByText('Replica 3').waitFor();
   await page.keyboard.press('m');
-  await page.getByRole('dialog', { name: 'What can be done: Replica 3' }).getByRole('button', { name: 'Crash', exact: true }).press('Enter');
+  await page.getByRole('dialog', { name: 'Actions: Replica 3' }).getByRole('button', { name: 'Crash', exact: true }).press('Enter');
   await page.getByRole('button', { name: /^Replica 3, crashed/ }).waitFor();
   await page.waitForFunction(() => document.activeElement.dataset.node === '3');
 });
@@ -84,12 +84,12 @@ test('a number that is tapped is replaced by what is typed, and who lies is chos
   await page.keyboard.type('7');
   await page.keyboard.press('Enter');
   await page.getByText('n = 7 tolerates f = 2').first().waitFor();
-  const who = page.getByRole('group', { name: 'Who they are' });
+  const who = page.getByRole('group', { name: 'Which nodes are Byzantine' });
   await who.getByRole('button', { name: 'R2' }).click();
   const { script } = await scenarioOf(page, ({ script }) => script?.length === 1);
   assert.equal(script[0].node, 2);
   const groups = await page.locator('#behaviour optgroup').evaluateAll((all) => all.map(({ label }) => label));
-  assert.ok(groups.includes('Lies') && groups.includes('Stays silent'), groups.join());
+  assert.ok(groups.includes('Sends false messages') && groups.includes('Stays silent'), groups.join());
   await accessible(page);
 });
 
@@ -138,7 +138,7 @@ for (const [name, options] of Object.entries(sizes)) {
     await coversNothing(page, '.bubble');
     await page.mouse.move(x + width / 2, y - 150);
     if (!options.path) {
-      await page.getByRole('button', { name: 'Cut', exact: true }).click();
+      await page.getByRole('button', { name: 'Partition', exact: true }).click();
       await coversNothing(page, '.foot .hint');
     }
     await fitsSideways(page);

@@ -5,7 +5,7 @@ import { test } from 'node:test';
 import { openPage } from './harness.mjs';
 
 /** Names in other languages, too. */
-const NAMES = /Quorumscope|PBFT|GIF|Mermaid|TikZ|Markdown|Jupyter|LaTeX/g;
+const NAMES = /REQUEST|PRE-PREPARE|PREPARE|COMMIT|REPLY|Quorumscope|PBFT|pBFT|GIF|Mermaid|TikZ|Markdown|Jupyter|LaTeX/g;
 
 /** What stands on the page in plain English while all that is looked up stands in brackets. */
 const forgotten = (page) => page.evaluate((names) => {
@@ -19,7 +19,10 @@ const forgotten = (page) => page.evaluate((names) => {
     return left.replace(new RegExp(names, 'g'), '');
   };
   const found = [];
-  const walk = document.createTreeWalker(document.body, NodeFilter.SHOW_TEXT);
+  const copy = document.body.cloneNode(true);
+  for (const term of copy.querySelectorAll('a.term')) term.parentElement.replaceWith(term.textContent);
+  copy.normalize();
+  const walk = document.createTreeWalker(copy, NodeFilter.SHOW_TEXT);
   while (walk.nextNode()) {
     const { parentElement: place, data } = walk.currentNode;
     if (!place.closest('script, style, noscript, kbd, code, pre, textarea, svg, #language')) found.push(data);
@@ -46,12 +49,10 @@ test('the browser’s wish is followed, and another choice is kept', async () =>
   await page.getByRole('button', { name: 'Teilen' }).waitFor();
   const words = () => page.evaluate(() => performance.getEntriesByType('resource')
     .map(({ name }) => name.split('/').pop()).filter((name) => name.endsWith('.words')));
-  assert.deepEqual([...new Set(await words())], ['de.words']);
-  await page.locator('[data-does="help"]').click();
+  assert.deepEqual([...new Set(await words())], ['de.words', 'de-glossary.words']);
   await page.locator('#language').selectOption('es');
   await page.getByRole('button', { name: 'Compartir' }).waitFor();
   assert.equal(await page.locator('html').getAttribute('lang'), 'es');
-  await page.locator('[data-does="help"]').click();
   await page.locator('#language').selectOption('en');
   await page.getByRole('button', { name: 'Share', exact: true }).waitFor();
   assert.deepEqual(await words(), []);
@@ -60,6 +61,6 @@ test('the browser’s wish is followed, and another choice is kept', async () =>
 test('the address says the language, and a system brings its own words', async () => {
   const page = await openPage({ path: '?lang=de&protocol=service&autoplay=0' });
   await page.getByLabel('Server', { exact: true }).first().waitFor();
-  await page.getByRole('tab', { name: 'Galerie' }).click();
+  await page.getByRole('tab', { name: 'Szenarien' }).click();
   await page.locator('.card.run', { hasText: 'Warteschlange' }).first().waitFor();
 });

@@ -12,7 +12,7 @@ test('a run stops where its memory is spent, says so, and can be gone back in', 
   await page.reload();
   await hasStarted(page);
   await page.getByRole('button', { name: 'To the end' }).click();
-  const says = page.getByText(/^The run stops at .*: the page has no memory for more of it/);
+  const says = page.getByText(/^The run stops at .*: the page is out of memory/);
   await says.waitFor();
   const main = page.locator('main');
   const stopped = Number(await main.getAttribute('data-events'));

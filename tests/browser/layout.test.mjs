@@ -143,16 +143,16 @@ test('a tap on a node of a phone leads to what is known about it', async () => {
 
 test('with the knife in hand a finger may begin at the top of the stage', async () => {
   const page = await openPage({ path: still, ...SIZES.phone });
-  await page.getByRole('button', { name: 'Cut', exact: true }).click();
+  await page.getByRole('button', { name: 'Partition', exact: true }).click();
   await page.getByText('Draw a line between the replicas').waitFor();
   const { x, y } = await page.locator('.stages').boundingBox();
   const driver = await page.context().newCDPSession(page);
   const send = (type, touchPoints) => driver.send('Input.dispatchTouchEvent', { type, touchPoints });
   await send('touchStart', [{ x: x + 130, y: y + 20 }]);
   for (let step = 1; step <= 10; step += 1) await send('touchMove', [{ x: x + 130 + step * 16, y: y + 20 + step * 30 }]);
-  await page.getByText(/Release to separate them/).waitFor();
+  await page.getByText(/Release to create the partition/).waitFor();
   await send('touchEnd', []);
-  await page.getByRole('tab', { name: 'Break it' }).click();
+  await page.getByRole('tab', { name: 'Faults' }).click();
   await page.locator('.script').getByText(/\|/).waitFor();
 });
 
@@ -198,7 +198,7 @@ test('diagram and ledger stand side by side on a wide page, and one below the ot
   [diagram, ledger] = await sides();
   assert.ok(diagram.bottom <= ledger.top + 1, JSON.stringify([diagram, ledger]));
   await fitsSideways(page);
-  await page.getByRole('tab', { name: 'Ledger', exact: true }).click();
+  await page.getByRole('tab', { name: 'Replica logs', exact: true }).click();
   await becomes(() => page.getByRole('tab', { name: 'Both' }).count(), 0);
 });
 

@@ -47,7 +47,7 @@ for (const [name, words, keys] of [
   test(`a system with ${name} hears of each answer, with a score, and of the end once`, async () => {
     const [around, frame] = await opened(host(name, words));
     await frame.getByRole('radio', { name: /^2:/ }).check();
-    await frame.getByRole('button', { name: 'That is my answer' }).click();
+    await frame.getByRole('button', { name: 'Submit answer' }).click();
     await frame.locator('.reply.good').waitFor();
     const data = await around.evaluate(() => data);
     assert.equal(data[keys.status], 'incomplete');
@@ -66,7 +66,7 @@ for (const [name, words, keys] of [
 test('what a system has kept is there again, and without one the course goes on alone', async () => {
   const [around, frame] = await opened(host('API', OLD));
   await frame.getByRole('radio', { name: /^2:/ }).check();
-  await frame.getByRole('button', { name: 'That is my answer' }).click();
+  await frame.getByRole('button', { name: 'Submit answer' }).click();
   await frame.locator('.reply.good').waitFor();
   const kept = await around.evaluate(() => data['cmi.suspend_data']);
   const [, again] = await opened(host('API', OLD, kept));

@@ -93,7 +93,7 @@ async function alive(page) {
     const atStart = () => document.querySelector('.clock b').textContent === '0.0 ms';
     if (!(await soon(atStart, () => button('Back to the start').click()))) return 'the run does not go back to its start';
     const { events } = main.dataset;
-    document.querySelector('.transport button[aria-label$=" on"]').click();
+    document.querySelector('.transport button[aria-label$=" forward"]').click();
     if (!(await soon(() => main.dataset.events !== events || main.dataset.ended === 'true'))) return 'the run does not go on';
     return null;
   }, [MOST_ELEMENTS, MOST_BYTES, PATIENCE]);
@@ -134,7 +134,7 @@ async function press(page, chance) {
 }
 
 async function type(page, chance) {
-  const found = await find(page, 'input:not([type=checkbox], [type=file]), select, textarea', chance);
+  const found = await find(page, 'input:not([type=checkbox], [type=file]), select:not(#language), textarea', chance);
   if (!found) return 'nowhere';
   const text = one(TEXTS, chance);
   await page.evaluate(([left, top, value]) => {
@@ -163,7 +163,7 @@ async function drag(page, chance) {
 /** Opens a run of the gallery, wherever that is. */
 async function prepared(page, chance) {
   return page.evaluate(async (part) => {
-    [...document.querySelectorAll('[role=tab]')].find((tab) => tab.textContent.trim() === 'Gallery')?.click();
+    [...document.querySelectorAll('[role=tab]')].find((tab) => tab.textContent.trim() === 'Scenarios')?.click();
     await new Promise((painted) => requestAnimationFrame(() => requestAnimationFrame(painted)));
     // Those of a closed dialog are out of reach.
     const cards = [...document.querySelectorAll('button.card')].filter((card) => card.checkVisibility());

@@ -27,7 +27,7 @@ test('hide= hides parts by name, and the rest takes their place', async () => {
 test('hidden panels have no tab, and keys do not lead to them', async () => {
   const page = await openPage({ path: '?autoplay=0&hide=setup,log,gallery' });
   const tabs = page.getByRole('tablist', { name: 'Side panel' }).getByRole('tab');
-  assert.deepEqual(await tabs.allTextContents(), ['Break it', 'Inspect']);
+  assert.deepEqual(await tabs.allTextContents(), ['Faults', 'Inspect']);
   await tabs.first().focus();
   await page.keyboard.press('ArrowRight');
   await becomes(() => tabs.nth(1).getAttribute('aria-selected'), 'true');
@@ -47,11 +47,11 @@ test('controls=0 takes the transport away, and the run still plays', async () =>
 test('editable=0 leaves a run to be watched: no set-up, no faults, no undo', async () => {
   const page = await openPage({ path: '?autoplay=0&editable=0&preset=crashed-primary' });
   const tabs = await page.getByRole('tablist', { name: 'Side panel' }).getByRole('tab').allTextContents();
-  assert.deepEqual(tabs, ['Story', 'Inspect']);
+  assert.deepEqual(tabs, ['Event log', 'Inspect']);
   assert.equal(await page.getByRole('button', { name: /Undo/ }).count(), 0);
   const address = page.url();
   await page.getByRole('button', { name: /^Replica 2/ }).click();
-  await becomes(() => page.getByRole('button', { name: 'Act on it' }).count(), 0);
+  await becomes(() => page.getByRole('button', { name: 'Actions' }).count(), 0);
   await page.keyboard.press('z');
   await page.getByRole('button', { name: 'Play', exact: true }).click();
   await page.waitForFunction(() => Number(document.querySelector('main').dataset.events) > 3);
@@ -70,13 +70,13 @@ test('editable=0 plays on where a traitor would ask what to send, and asks nobod
 test('view= names what is in front, on the page and in a frame', async () => {
   const page = await openPage({ path: '?autoplay=0&view=ledger,story' });
   const open = page.locator('[role="tab"][aria-selected="true"]');
-  assert.deepEqual((await open.allTextContents()).sort(), ['Ledger', 'Story']);
+  assert.deepEqual((await open.allTextContents()).sort(), ['Event log', 'Replica logs']);
   const frame = await openPage({ path: '?embed=1&view=spacetime', width: 320, height: 400 });
   assert.equal(await shown(frame, '.stages'), false);
   assert.ok((await frame.locator('.spacetime canvas').boundingBox()).height > 100);
-  assert.deepEqual(await frame.getByRole('tab').allTextContents(), ['Space and time', 'Hide']);
+  assert.deepEqual(await frame.getByRole('tab').allTextContents(), ['Space-time diagram', 'Hide']);
   const both = await openPage({ path: '?embed=1&view=ring,story', width: 640, height: 400 });
-  assert.deepEqual(await both.locator('.side').getByRole('tab').allTextContents(), ['Story']);
+  assert.deepEqual(await both.locator('.side').getByRole('tab').allTextContents(), ['Event log']);
   assert.ok((await shown(both, '.stages')) && (await shown(both, '.log')));
   for (const small of [frame, both]) {
     await fitsSideways(small);
@@ -95,7 +95,7 @@ test('reveal=0 keeps its secret: nothing in the page tells what was done, and no
       const said = names.flatMap((one) => ['aria-label', 'title', 'href'].map((name) => one.getAttribute(name) ?? ''));
       return `${document.querySelector('#page').textContent} ${said.join(' ')}`;
     });
-    assert.doesNotMatch(told, /traitor|two-faced|\bliar|\bbroke|\blies\b|Two of four|#s=/i);
+    assert.doesNotMatch(told, /traitor|Byzantine|two-faced|equivocat|\bliar|\bbroke|\bviolat|\blies\b|Two of four|#s=/i);
     assert.equal(await page.locator('.scrub .tick').count(), 0);
     assert.ok((await page.locator('.caption').innerText()).length > 10, 'what happens is told');
     await accessible(page);

@@ -20,7 +20,7 @@ async function toTheEnd(page) {
 
 /** The text of the log at its end. */
 async function story(page) {
-  await page.getByRole('tab', { name: 'Story' }).click();
+  await page.getByRole('tab', { name: 'Event log' }).click();
   return page.locator('.log').innerText();
 }
 
@@ -29,8 +29,8 @@ test('play shows a request executed by all replicas, and the answer', async () =
   await page.getByRole('button', { name: 'Play', exact: true }).click();
   await page.locator('main[data-ended="true"]').waitFor({ timeout: 20_000 });
   const told = await story(page);
-  assert.match(told, /Replicas 0, 1, 2 and 3 execute c4#1 as number 1/);
-  assert.match(told, /Client 4 accepts the answer to c4#1/);
+  assert.match(told, /Replicas 0, 1, 2 and 3 execute request 1 of C4 as number 1/);
+  assert.match(told, /Client 4 accepts the result of request 1 of C4/);
 });
 
 test('the address brings the same run back', async () => {
@@ -61,22 +61,22 @@ test('a half-typed number breaks nothing and is answered in words', async () => 
 
 test('beyond the bound the page warns, and lets you', async () => {
   const page = await openPage(still);
-  await page.getByRole('textbox', { name: 'Traitors' }).fill('2');
+  await page.getByRole('textbox', { name: 'Byzantine nodes' }).fill('2');
   await page.locator('.warning').waitFor();
   await toTheEnd(page);
   assert.equal(await page.locator('.log').count(), 0);
-  assert.doesNotMatch(await story(page), /executes? c4/);
+  assert.doesNotMatch(await story(page), /executes? request \d+ of C4/);
 });
 
 test('what the system measures stands beside its promises, at the instant that is shown', async () => {
   const page = await openPage(still);
-  const table = page.getByRole('region', { name: 'What is measured of this run' }).getByRole('table');
+  const table = page.getByRole('region', { name: 'Metrics of this run' }).getByRole('table');
   const row = (name) => table.getByRole('row').filter({ has: page.getByRole('rowheader', { name }) }).getByRole('cell');
-  assert.equal(await row(/^Answered Operations/).innerText(), '0');
+  assert.equal(await row(/^Responses Requests/).innerText(), '0');
   assert.equal(await row(/^Mean latency/).innerText(), 'nothing yet');
   await toTheEnd(page);
-  await row(/^Answered Operations/).getByText('5').waitFor();
-  assert.equal(await row(/^Messages for an answer/).innerText(), '29');
+  await row(/^Responses Requests/).getByText('5').waitFor();
+  assert.equal(await row(/^Messages per response/).innerText(), '29');
   assert.match(await row(/^Mean latency/).innerText(), /^[\d.]+\s?ms$/);
 });
 
@@ -121,15 +121,15 @@ const announced = (page) => page.locator('.floor > p[role="status"]').innerText(
 test('a broken promise is held, announced at once, and leaves a button that goes there', async () => {
   const page = await openPage({ path: '?preset=two-of-four' });
   await page.locator('.caption.bad').waitFor();
-  await page.waitForFunction(() => /is broken/.test(document.querySelector('.floor > p[role="status"]').textContent));
+  await page.waitForFunction(() => /Property violated/.test(document.querySelector('.floor > p[role="status"]').textContent));
   const events = Number(await attribute(page, 'data-events'));
   await page.waitForFunction((before) => Number(document.querySelector('main').dataset.events) > before + 3, events);
   assert.equal(await page.locator('.caption.bad').count(), 1);
-  const sign = page.getByRole('button', { name: /^Agreement broke at \d+ ms/ });
+  const sign = page.getByRole('button', { name: /^Agreement violated at \d+ ms/ });
   await sign.waitFor();
   await sign.click();
   await page.getByRole('button', { name: 'Play', exact: true }).waitFor();
-  await page.locator('.caption.bad').getByText('Agreement is broken.').waitFor();
+  await page.locator('.caption.bad').getByText('Property violated: Agreement.').waitFor();
   await accessible(page);
   await page.getByRole('button', { name: 'Back to the start' }).click();
   await sign.waitFor({ state: 'hidden' });
@@ -147,12 +147,12 @@ test('each step is announced, and says what it led to', async () => {
     told.add(await announced(page));
   }
   assert.equal(told.size, 12);
-  assert.ok([...told].some((text) => /proposes c4#1 as number 1/.test(text)), [...told].join('\n'));
+  assert.ok([...told].some((text) => /proposes request 1 of C4 as number 1/.test(text)), [...told].join('\n'));
 });
 
 test('the log finds words in any order, filters, and keeps what is known to come', async () => {
   const page = await openPage(still);
-  await page.getByRole('tab', { name: 'Story' }).click();
+  await page.getByRole('tab', { name: 'Event log' }).click();
   assert.ok((await page.locator('.log .ahead').count()) > 10);
   await toTheEnd(page);
   const search = page.getByRole('searchbox', { name: 'Search the log' });
@@ -163,7 +163,7 @@ test('the log finds words in any order, filters, and keeps what is known to come
   await search.fill('zebra');
   await page.getByText('No event matches.').waitFor();
   await search.fill('');
-  await page.getByLabel('What it is about').selectOption('Decisions');
+  await page.getByLabel('Event type').selectOption('Decisions');
   await page.waitForFunction(() => [...document.querySelectorAll('.log .entry')].every((e) => /execute|accepts/.test(e.textContent)));
   await page.getByLabel('Which node').selectOption('Client 4');
   const lines = page.locator('.log .entry');
@@ -177,9 +177,9 @@ test('a replica is crashed by hand, and undo brings it back', async () => {
   const page = await openPage(still);
   for (let step = 0; step < 6; step += 1) await page.locator('body').press('ArrowRight');
   await page.getByRole('button', { name: /^Replica 2/ }).click();
-  await page.getByRole('button', { name: 'Act on it' }).click();
+  await page.getByRole('button', { name: 'Actions', exact: true }).click();
   await accessible(page);
-  await page.getByRole('dialog', { name: 'What can be done' }).getByRole('button', { name: 'Crash', exact: true }).click();
+  await page.getByRole('dialog', { name: 'Actions: ' }).getByRole('button', { name: 'Crash', exact: true }).click();
   await page.getByRole('button', { name: /^Replica 2, crashed/ }).waitFor();
   await page.getByRole('button', { name: 'Undo the last change of the run' }).click();
   await page.getByRole('button', { name: /^Replica 2, (?!crashed)/ }).waitFor();
@@ -187,8 +187,8 @@ test('a replica is crashed by hand, and undo brings it back', async () => {
 
 test('between places, each node says where it is, and is moved', async () => {
   const page = await openPage(still);
-  await page.getByLabel('Latency').selectOption('Between places');
-  await page.getByText('Where each node is').click();
+  await page.getByLabel('Latency').selectOption('By region');
+  await page.getByText('Region of each node').click();
   const place = page.getByLabel('Replica 1', { exact: true });
   await page.getByText('33 ms from replica 0').waitFor();
   assert.equal(await place.locator('option:checked').innerText(), 'oregon');
@@ -200,15 +200,15 @@ test('between places, each node says where it is, and is moved', async () => {
 
 test('a form shows what it will do, whatever is left out', async () => {
   const page = await openPage(still);
-  await page.getByRole('tab', { name: 'Break it' }).click();
-  await page.getByRole('button', { name: 'Partition', exact: true }).click();
+  await page.getByRole('tab', { name: 'Faults' }).click();
+  await page.getByRole('button', { name: 'Network partition', exact: true }).click();
   for (const flag of ['One way', 'Hold']) {
     assert.equal(await page.getByLabel(flag).locator('option:checked').innerText(), 'No (default)');
   }
   await page.getByLabel('Hold').selectOption('Yes');
   await page.waitForFunction(() => location.hash.startsWith('#s=1.'));
   const before = await page.evaluate(() => location.hash);
-  await page.getByRole('button', { name: /^Do it now/ }).click();
+  await page.getByRole('button', { name: /^Apply now/ }).click();
   await page.waitForFunction((old) => location.hash !== old, before);
   const code = page.url().split('#s=1.')[1];
   const { script } = JSON.parse(inflateRawSync(Buffer.from(code, 'base64url')).toString());
@@ -218,39 +218,39 @@ test('a form shows what it will do, whatever is left out', async () => {
 test('every panel is accessible', async () => {
   const page = await openPage(still);
   for (let step = 0; step < 30; step += 1) await page.locator('body').press('ArrowRight');
-  for (const name of ['Break it', 'Story', 'Inspect', 'Gallery', 'Ledger']) {
+  for (const name of ['Faults', 'Event log', 'Inspect', 'Scenarios', 'Replica logs']) {
     await page.getByRole('tab', { name }).click();
     await accessible(page);
   }
   await page.getByRole('button', { name: /^Replica 1/ }).first().click();
-  await page.getByRole('button', { name: 'See only what it saw' }).click();
+  await page.getByRole('button', { name: 'Show only what it knows' }).click();
   await accessible(page);
 });
 
 test('a preset from the gallery runs, and a broken promise is shouted', async () => {
   const page = await openPage(still);
-  await page.getByRole('tab', { name: 'Gallery' }).click();
-  await page.locator('.card').filter({ hasText: 'Two traitors of four' }).click();
+  await page.getByRole('tab', { name: 'Scenarios' }).click();
+  await page.locator('.card').filter({ hasText: 'Two Byzantine replicas of four: unsafe' }).click();
   await toTheEnd(page);
-  await page.getByRole('tab', { name: 'Set-up' }).click();
-  await page.getByText('broken').filter({ visible: true }).first().waitFor();
+  await page.getByRole('tab', { name: 'Settings' }).click();
+  await page.getByText('violated').filter({ visible: true }).first().waitFor();
 });
 
 test('which message made replica 2 prepared for number 3: a search, a click, and why', async () => {
   const page = await openPage(still);
-  await page.getByRole('tab', { name: 'Story' }).click();
+  await page.getByRole('tab', { name: 'Event log' }).click();
   await page.getByLabel('Search the log').fill('R2 prepared 3');
   await page.locator('.log .entry').first().getByText('are prepared for number 3').click();
   await page.getByRole('button', { name: 'Why?' }).click();
-  await page.locator('.chain').getByText(/^Replica 2 receives a PREPARE from replica \d: c4#3 as number 3/).first().waitFor();
+  await page.locator('.chain').getByText(/^Replica 2 receives a PREPARE from replica \d: request 3 of C4 as number 3/).first().waitFor();
   await page.waitForFunction(() => document.activeElement?.textContent === 'Inspect');
 });
 
 test('the first screen offers to be the traitor, and time goes on until it is asked what to send', async () => {
   const page = await openPage({});
-  await page.getByRole('button', { name: 'Be the traitor' }).click();
-  await page.getByRole('region', { name: /^Your traitor, replica 3, is about to send a PREPARE/ }).waitFor();
-  await page.getByText('You are the traitor, replica 3.').waitFor();
+  await page.getByRole('button', { name: 'Play a Byzantine node' }).click();
+  await page.getByRole('region', { name: /^Your Byzantine node, replica 3, is about to send a PREPARE/ }).waitFor();
+  await page.getByText('You control the Byzantine node, replica 3.').waitFor();
 });
 
 test('the dialogs open by key, are accessible, and letters can be switched off', async () => {
@@ -272,7 +272,7 @@ test('a traitor asks what to send, and the keyboard alone answers', async () => 
   const page = await openPage({ path: '?autoplay=0&speed=2000' });
   await page.getByRole('combobox', { name: 'Behaviour' }).selectOption('puppet');
   await page.getByRole('button', { name: 'Play', exact: true }).click();
-  const question = page.getByRole('region', { name: /^Your traitor, replica 3, is about to send a PREPARE/ });
+  const question = page.getByRole('region', { name: /^Your Byzantine node, replica 3, is about to send a PREPARE/ });
   await question.waitFor();
   await page.getByRole('button', { name: 'Play', exact: true }).waitFor();
   await accessible(page);

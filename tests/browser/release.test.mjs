@@ -55,7 +55,7 @@ test('the one file writes files, too', async () => {
     await page.keyboard.press('Escape');
     await page.locator('.head [data-does="files"]').click();
   } else {
-    await page.getByRole('dialog').getByText('This page is a file on your disk').waitFor();
+    await page.getByRole('dialog').getByText('This page is a local file').waitFor();
     await page.getByRole('button', { name: 'Save as a file…' }).click();
   }
   const [download] = await Promise.all([

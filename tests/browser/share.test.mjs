@@ -25,8 +25,8 @@ test('a link brings back the moment, what is open and what is selected', async (
   const page = await openPage({ path: '?autoplay=0' });
   const body = page.locator('body');
   for (let step = 0; step < 9; step += 1) await body.press('ArrowRight');
-  await page.getByRole('tab', { name: 'Ledger' }).click();
-  await page.getByRole('tab', { name: 'Story' }).click();
+  await page.getByRole('tab', { name: 'Replica logs' }).click();
+  await page.getByRole('tab', { name: 'Event log' }).click();
   await page.getByRole('button', { name: 'Paper', exact: true }).click();
   await page.getByRole('button', { name: /^Replica 2/ }).first().click();
   const there = [await attribute(page, 'data-trace-hash'), await attribute(page, 'data-events')];
@@ -37,18 +37,18 @@ test('a link brings back the moment, what is open and what is selected', async (
   const again = await openPage({ url: link });
   assert.deepEqual([await attribute(again, 'data-trace-hash'), await attribute(again, 'data-events')], there);
   const chosen = (name) => again.getByRole('tab', { name }).getAttribute('aria-selected');
-  assert.equal(await chosen('Ledger'), 'true');
+  assert.equal(await chosen('Replica logs'), 'true');
   assert.equal(await chosen('Inspect'), 'true');
   await again.getByRole('heading', { name: 'Replica 2', exact: true }).waitFor();
-  await again.getByRole('tab', { name: 'Story' }).click();
+  await again.getByRole('tab', { name: 'Event log' }).click();
   await becomes(() => again.getByRole('button', { name: 'Paper', exact: true }).getAttribute('aria-pressed'), 'true');
 
-  for (const box of ['This moment', 'What is open', 'What is selected']) await dialog.getByLabel(box).uncheck();
+  for (const box of ['This moment', 'Open tabs', 'Current selection']) await dialog.getByLabel(box).uncheck();
   const bare = await handed(dialog, 'Link');
   assert.ok(bare.length < link.length);
   const plain = await openPage({ url: bare.replace('#', '?autoplay=0#') });
   assert.equal(await attribute(plain, 'data-events'), '0');
-  await becomes(() => plain.getByRole('tab', { name: 'Set-up' }).getAttribute('aria-selected'), 'true');
+  await becomes(() => plain.getByRole('tab', { name: 'Settings' }).getAttribute('aria-selected'), 'true');
 });
 
 test('a moment stands in the address, survives a reload, and the run is known to be the same', async () => {
@@ -83,7 +83,7 @@ test('a frame is handed out of a size, without controls, paused at its moment, a
   await accessible(page);
   const markup = await handed(dialog, 'Web page');
   assert.match(markup, /width="500" height="400"/);
-  assert.doesNotMatch(markup, /traitor|lie|two-of-four/i);
+  assert.doesNotMatch(markup, /traitor|Byzantine(?! Fault Tolerance)|lie|two-of-four/i);
   const url = await page.evaluate((text) => new DOMParser().parseFromString(text, 'text/html').querySelector('iframe').src, markup);
   const frame = await openPage({ url, width: 500, height: 400 });
   assert.equal(await attribute(frame, 'data-events'), await attribute(page, 'data-events'));
@@ -100,7 +100,7 @@ test('a link with a nonsensical view opens, and shows what makes sense of it', a
     return '#s=1.' + btoa(String.fromCharCode(...bytes)).replaceAll('+', '-').replaceAll('/', '_').replaceAll('=', '');
   });
   const again = await openPage({ path: `?autoplay=0${link}` });
-  await becomes(() => again.getByRole('tab', { name: 'Ledger' }).getAttribute('aria-selected'), 'true');
+  await becomes(() => again.getByRole('tab', { name: 'Replica logs' }).getAttribute('aria-selected'), 'true');
   assert.equal(await again.getByRole('alert').count(), 0);
 });
 
@@ -118,7 +118,7 @@ test('each form is what its place wants', async () => {
   assert.match(await handed(dialog, 'Markdown'), /^\[.*\]\(http.*#s=1\..*\)$/);
   assert.match(await handed(dialog, 'Jupyter'), /^from IPython\.display import IFrame\nIFrame\("http.*\?embed=1#s=1\.[^"]*", /);
   assert.match(await handed(dialog, 'LaTeX'), /^\\href\{http[^#]*\\#s=1\.[^}]*\}\{.*\}$/);
-  await dialog.getByLabel('The run alone, as in a frame').check();
+  await dialog.getByLabel('Only the run, as when embedded').check();
   assert.ok((await handed(dialog, 'Link')).includes('?embed=1#'));
 });
 
@@ -156,7 +156,7 @@ test('the browser’s own way to share is offered where there is one', async () 
   });
   const dialog = await share(page);
   await dialog.getByRole('button', { name: 'Send with…' }).click();
-  await dialog.getByRole('status').getByText('Sent on.').waitFor();
+  await dialog.getByRole('status').getByText('Shared.').waitFor();
   const sent = await page.evaluate(() => globalThis.sent);
   assert.equal(sent.url, await handed(dialog, 'Link'));
   assert.ok(sent.title && sent.text);
@@ -201,17 +201,17 @@ test('a link that no QR code holds is said, with what can be left out', async ()
     data.setData('text', JSON.stringify(document));
     globalThis.document.body.dispatchEvent(new ClipboardEvent('paste', { clipboardData: data, bubbles: true }));
   });
-  await page.getByRole('status').getByText('What was pasted is open.').waitFor();
+  await page.getByRole('status').getByText('The pasted text is open.').waitFor();
   for (let step = 0; step < 6; step += 1) await page.locator('body').press('ArrowRight');
   const dialog = await share(page);
   await dialog.getByRole('button', { name: 'QR code' }).click();
   const alert = dialog.getByRole('alert');
-  await alert.getByText('letters are too many: a QR code holds at most 2,953').waitFor();
+  await alert.getByText('characters are too many: a QR code holds at most 2,953').waitFor();
   await accessible(page);
-  await alert.getByRole('button', { name: 'Leave out moment and view' }).click();
+  await alert.getByRole('button', { name: 'Leave out time and layout' }).click();
   await becomes(() => dialog.getByLabel('This moment').isChecked(), false);
   await dialog.getByRole('button', { name: 'QR code' }).click();
-  await alert.getByText('Nothing more can be left out').waitFor();
+  await alert.getByText('The link cannot be shortened further').waitFor();
 });
 
 test('a run that goes another way than the link’s maker saw is said, once', async () => {
@@ -232,7 +232,7 @@ test('a run that goes another way than the link’s maker saw is said, once', as
       await other.keyboard.press('End');
       await other.locator('main[data-ended="true"]').waitFor({ timeout: 90_000 });
     }
-    await other.getByRole('status').getByText(/This link was made with version 0\.0\.1\. With this version, \d+\.\d+\.\d+, the run comes out differently\./).waitFor();
+    await other.getByRole('status').getByText(/This link was made with version 0\.0\.1\. In this version, \d+\.\d+\.\d+, the run turns out differently\./).waitFor();
     await accessible(other);
     await other.getByRole('button', { name: 'Close' }).first().click();
     await becomes(() => other.getByText('This link was made').isVisible(), false);
@@ -262,7 +262,7 @@ test('a run that is too long for a link is handed out as a file', async () => {
   await page.setInputFiles('#file-in', { name: 'long.json', mimeType: 'application/json', buffer: Buffer.from(long) });
   await page.waitForFunction(() => !location.hash);
   const dialog = await share(page);
-  await dialog.getByText('This run is too long for a link').waitFor();
+  await dialog.getByText('this run is too long for a link').waitFor();
   await accessible(page);
   await dialog.getByRole('button', { name: 'Save as a file…' }).click();
   await page.getByRole('dialog', { name: 'Files' }).waitFor();

@@ -59,20 +59,20 @@ async function shows(page, so) {
 
 /** Fails unless nothing was done to the run. */
 async function untouched(page) {
-  await page.getByRole('tab', { name: 'Break it' }).click();
+  await page.getByRole('tab', { name: 'Faults' }).click();
   await page.getByText('None yet.').waitFor();
 }
 
 async function parted(page) {
-  await page.getByRole('tab', { name: 'Break it' }).click();
-  await page.locator('.script').getByText(/network splits/).waitFor();
+  await page.getByRole('tab', { name: 'Faults' }).click();
+  await page.locator('.script').getByText(/network is partitioned/).waitFor();
   return page.locator('.script').innerText();
 }
 
 test('a line drawn across the ring parts it, as the form would', async () => {
   const page = await openPage(still);
   await stroke(page, [0.25, 0.4], [0.95, 0.4], false);
-  await page.getByText('A: R0 | B: R1, R2, R3. Release to separate them.').waitFor();
+  await page.getByText('A: R0 | B: R1, R2, R3. Release to create the partition.').waitFor();
   await page.mouse.up();
   const told = await parted(page);
   assert.match(told, /0.*\|.*1, 2 and 3/);
@@ -83,9 +83,9 @@ test('a line drawn across the ring parts it, as the form would', async () => {
 test('Escape puts the knife away, and a line beside the ring cuts nothing', async () => {
   const page = await openPage(still);
   await stroke(page, [0.25, 0.4], [0.95, 0.4], false);
-  await page.getByText('Release to separate them.').waitFor();
+  await page.getByText('Release to create the partition.').waitFor();
   await page.keyboard.press('Escape');
-  await page.getByText('Release to separate them.').waitFor({ state: 'hidden' });
+  await page.getByText('Release to create the partition.').waitFor({ state: 'hidden' });
   await page.mouse.up();
   await stroke(page, [0.25, 0.02], [0.6, 0.02]);
   await untouched(page);
@@ -93,14 +93,14 @@ test('Escape puts the knife away, and a line beside the ring cuts nothing', asyn
 
 test('the keyboard takes up the knife and gets the form with it', async () => {
   const page = await openPage(still);
-  await page.getByRole('button', { name: 'Cut', exact: true }).focus();
+  await page.getByRole('button', { name: 'Partition', exact: true }).focus();
   await page.keyboard.press('Enter');
   await page.getByText('Draw a line between the replicas').waitFor();
   await accessible(page);
   await page.getByLabel('Groups').fill('0, 1 | 2, 3');
   await page.keyboard.press('Enter');
   assert.match(await parted(page), /0 and 1.*\|.*2 and 3/);
-  await page.getByRole('button', { name: 'Cut', exact: true, pressed: false }).waitFor();
+  await page.getByRole('button', { name: 'Partition', exact: true, pressed: false }).waitFor();
 });
 
 test('a finger cuts with the knife, and scrolls without it', async () => {
@@ -108,7 +108,7 @@ test('a finger cuts with the knife, and scrolls without it', async () => {
   await fingers(page, '.stages', way([0.6, 0.7], [0.6, 0.2]));
   await page.waitForFunction(() => scrollY > 50);
   await untouched(page);
-  await page.getByRole('button', { name: 'Cut', exact: true }).click();
+  await page.getByRole('button', { name: 'Partition', exact: true }).click();
   await accessible(page);
   await fingers(page, '.stages', way([0.2, 0.42], [0.98, 0.42]));
   assert.match(await parted(page), /0.*\|.*1, 2 and 3/);
@@ -165,10 +165,10 @@ test('the scrubber says what happens under the pointer', async () => {
   const { x, y, width, height } = await slider.boundingBox();
   await page.mouse.move(x + 8, y + height / 2);
   const bubble = page.locator('.bubble');
-  await bubble.getByText('Client 4 wants its request c4#1 executed').waitFor();
+  await bubble.getByText('Client 4 submits request 1 of C4').waitFor();
   await page.mouse.move(x + width * 0.998, y + height / 2);
   await bubble.getByText(/view 0/).waitFor();
-  await bubble.getByText('Client 4 accepts the answer').waitFor();
+  await bubble.getByText('Client 4 accepts the result').waitFor();
   await page.mouse.move(x, y - 200);
   await bubble.waitFor({ state: 'hidden' });
   assert.equal(await now(page), '100.0 ms');
@@ -238,7 +238,7 @@ test('before and after a change are a click apart, at the same instant', async (
   await ways.getByRole('button', { name: 'Without the partition', disabled: false }).waitFor();
   assert.deepEqual([await now(page), await hash()], [at, after]);
   await ways.getByRole('button', { name: 'Compare' }).click();
-  const table = page.getByRole('region', { name: 'What the last change made of the run' });
+  const table = page.getByRole('region', { name: 'Effect of the last change' });
   await table.getByRole('row', { name: /^Answered 5 of 5/ }).waitFor();
   await page.waitForFunction(() => document.activeElement?.matches('.futures'));
 });

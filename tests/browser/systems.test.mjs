@@ -13,7 +13,7 @@ const fetched = (page) => page.evaluate(() => {
 
 /** The prepared runs that the gallery offers, once there are any. */
 async function gallery(page) {
-  await page.getByRole('tab', { name: 'Gallery' }).click();
+  await page.getByRole('tab', { name: 'Scenarios' }).click();
   await page.locator('.card.run').first().waitFor();
   return page.locator('.card.run');
 }
@@ -37,7 +37,7 @@ test('another system is fetched when it is chosen, and measures what it is about
   const page = await openPage({ path: '?autoplay=0' });
   await page.getByRole('combobox', { name: 'System' }).selectOption('service');
   await page.getByLabel('Servers', { exact: true }).waitFor();
-  await page.getByRole('row', { name: /^Availability of a server/ }).waitFor();
+  await page.getByRole('row', { name: /^Server availability/ }).waitFor();
 });
 
 test('a prepared run of another system opens by its name', async () => {

@@ -21,6 +21,7 @@ pub mod phases;
 pub mod presets;
 pub mod puppet;
 pub mod ring;
+pub mod search;
 pub mod setup;
 pub mod share;
 pub mod side;

@@ -118,6 +118,8 @@ pub enum Dialog {
     Help,
     /// The systems that there are.
     Systems,
+    /// The search and the glossary.
+    Search,
 }
 
 /// The languages that the page speaks: code, and what each is called in itself.

@@ -7,3 +7,4 @@ pub mod lessons;
 pub mod narration;
 pub mod puppet;
 pub mod stage;
+pub mod tolerance;

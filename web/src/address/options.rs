@@ -176,7 +176,8 @@ fn read(options: &mut Options, name: &str, value: &str) -> Result<(), String> {
             region_less(value),
         )?),
         "runonclick" => drop(yes(value)?),
-        "controls" | "s" => {}
+        // The search dialog reads `term`.
+        "controls" | "s" | "term" => {}
         other if is_parameter(other) => {}
         other => options.strange.push(other.into()),
     }
@@ -215,7 +216,7 @@ fn round(from: &str, to: &str) -> Result<(f64, f64), String> {
     let second = |text| number((0.0, LONGEST), text).ok();
     let both = second(from).zip(second(to));
     both.filter(|(from, to)| from < to)
-        .ok_or_else(|| t!("two seconds of a run, the earlier one first").into())
+        .ok_or_else(|| t!("two times of a run in seconds, the earlier one first").into())
 }
 
 fn one_of(known: &[&'static str], value: &str) -> Result<&'static str, String> {

@@ -53,14 +53,14 @@ async fn finish(writing: &JsValue, go_on: &dyn Fn(f64) -> bool) -> Result<File, 
     let ask = |name: &str, given: &[JsValue]| method(writing, name, given).map_err(|e| words(&e));
     while !ask("go_on", &[WHILE.into()])?.is_truthy() {
         if !go_on(ask("part", &[])?.as_f64().unwrap_or(0.0)) {
-            return Err(t!("given up").into());
+            return Err(t!("export cancelled").into());
         }
         pause().await;
     }
     let blob = ask("file", &[])?.dyn_into();
     Ok(File {
         extension: ask("extension", &[])?.as_string().unwrap_or_default(),
-        blob: blob.map_err(|_| t!("no file came of it"))?,
+        blob: blob.map_err(|_| t!("no file was produced"))?,
         opens: ask("opens", &[])?.is_truthy(),
     })
 }
@@ -72,7 +72,7 @@ impl File {
     /// Refuses what is too long for that.
     pub async fn text(&self) -> Result<JsValue, String> {
         if self.blob.size() > MOST_TEXT {
-            return Err(t!("is longer than 64 MB: ask for a shorter stretch").into());
+            return Err(t!("is larger than 64 MB: choose a shorter time range").into());
         }
         let text = JsFuture::from(self.blob.text()).await;
         text.map_err(|error| words(&error))
@@ -128,9 +128,9 @@ fn words(error: &JsValue) -> String {
     said.unwrap_or_else(|| match error.dyn_ref::<js_sys::Error>() {
         // Nothing in the module ends like this but for want of memory.
         Some(error) if error.name() == "RuntimeError" => {
-            t!("there is not enough memory for it: take a shorter stretch").into()
+            t!("there is not enough memory: choose a shorter time range").into()
         }
         Some(error) if error.name() != "TypeError" => String::from(error.message()),
-        _ => t!("the module for files could not be loaded").into(),
+        _ => t!("the file module could not be loaded").into(),
     })
 }

@@ -118,7 +118,7 @@ fn wall() -> f64 {
 pub fn tell_panic(panic: &PanicHookInfo<'_>) {
     let quote = panic.to_string();
     web_sys::console::error_1(&quote.as_str().into());
-    let words = t!("Quorumscope met a fault of its own and has stopped. Please report this:");
+    let words = t!("Quorumscope stopped because of an internal error. Please report this:");
     call(&[words.into(), quote.into(), true.into()]);
 }
 
@@ -148,4 +148,17 @@ fn call(given: &[JsValue]) {
     if let Some(tell) = tell.ok().and_then(|tell| tell.dyn_into::<Function>().ok()) {
         let _: Result<JsValue, JsValue> = tell.apply(&JsValue::NULL, &given.iter().collect());
     }
+}
+
+/// Removes a parameter from the address and returns its value: it asks for something once.
+#[must_use]
+pub fn take_parameter(name: &str) -> Option<String> {
+    let url = web_sys::Url::new(&address()).ok()?;
+    let value = url.search_params().get(name)?;
+    url.search_params().delete(name);
+    if let Some(history) = web_sys::window().and_then(|window| window.history().ok()) {
+        let _: Result<(), JsValue> =
+            history.replace_state_with_url(&JsValue::NULL, "", Some(&url.href()));
+    }
+    Some(value)
 }

@@ -177,12 +177,14 @@ pub fn entry(
 fn until(lasts: &str, now: Time) -> Result<f64, String> {
     let ms = span(lasts)?;
     if ms <= 0.0 {
-        return Err(t!("Type more than 0 ms, or leave it empty: it lasts to the end.").into());
+        return Err(
+            t!("Type more than 0 ms, or leave it empty to last until the end of the run.").into(),
+        );
     }
     // The order takes effect a microsecond after the present: see the session.
     let until = ((now.0 as f64 / 1000.0 + ms + 0.001) * 1000.0).round() / 1000.0;
     if until > MAX_MS {
-        return Err(t!("No run is longer than {most} ms.", most = MAX_MS));
+        return Err(t!("A run lasts at most {most} ms.", most = MAX_MS));
     }
     Ok(until)
 }
@@ -236,7 +238,7 @@ fn node(text: &str) -> Result<Value, String> {
         .filter(|_| text.len() <= digits.len() + 2);
     number.map(Value::from).ok_or_else(|| {
         t!(
-            "\u{201c}{text}\u{201d} is no node: type its number, or its name in the pictures.",
+            "“{text}” is not a node: type a node's number or its short name.",
             text
         )
     })

@@ -51,7 +51,7 @@ impl FromStr for Variation {
     type Err = String;
 
     fn from_str(text: &str) -> Result<Self, String> {
-        let wanted = || t!("a system such as raft, or what differs, such as nodes:7").to_owned();
+        let wanted = || t!("a system such as raft, or a change such as nodes:7").to_owned();
         let Some((name, value)) = text.split_once(':') else {
             let known = systems::names().into_iter().find(|name| *name == text);
             return known
@@ -102,7 +102,7 @@ pub fn varied(first: &Scenario, variation: &Variation) -> Result<Varied, Problem
         Variation::Nodes(count) => of_size(first, *count),
         Variation::Without(place) => {
             if *place >= first.script.len() {
-                return Err(Problem::new("script", t!("has no such order")));
+                return Err(Problem::new("script", t!("has no such action")));
             }
             let mut scenario = first.clone();
             scenario.script.remove(*place);
@@ -123,8 +123,11 @@ pub fn varied(first: &Scenario, variation: &Variation) -> Result<Varied, Problem
 fn of_size(first: &Scenario, count: u16) -> Varied {
     let lost = losses(first, first.cast.with(0, count)).into_iter();
     let why = |loss| match loss {
-        Loss::Whole(place) => (place, t!("its nodes are not there").into()),
-        Loss::Part(place) => (place, t!("some of its nodes are not there").into()),
+        Loss::Whole(place) => (place, t!("its nodes do not exist in the other run").into()),
+        Loss::Part(place) => (
+            place,
+            t!("some of its nodes do not exist in the other run").into(),
+        ),
     };
     Varied {
         scenario: with_count(first, 0, count),
@@ -168,7 +171,10 @@ fn of_system(first: &Scenario, name: &str) -> Result<Varied, Problem> {
             Ok(same) if plays_alike(order, &first.cast, &scenario.cast) => {
                 scenario.script.push(same);
             }
-            Ok(_) => left.push((place, t!("its nodes are others there").into())),
+            Ok(_) => left.push((
+                place,
+                t!("its node numbers mean different nodes in the other run").into(),
+            )),
             Err(problem) => left.push((place, problem.to_string())),
         }
     }
@@ -264,7 +270,7 @@ pub fn offered(first: &Scenario) -> Vec<(&'static str, Variation, String)> {
         .map(Variation::Nodes);
     let settings = settings(first);
     let groups = [
-        (t!("Another size"), sizes.collect()),
+        (t!("Another cluster size"), sizes.collect()),
         (t!("One setting changed"), settings),
     ];
     for (group, variations) in groups {

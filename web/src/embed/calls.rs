@@ -75,7 +75,7 @@ pub const METHODS: [(&str, &[&str], Read); 13] = [
     ("inject", &["order"], |params| {
         let order = params.need(
             "order",
-            text!("an entry of the script, such as {\"do\": \"crash\", \"node\": 0}"),
+            text!("an action of the script, such as {\"do\": \"crash\", \"node\": 0}"),
         )?;
         order.clone().object()?;
         Ok(Call::Inject(order.value.clone()))
@@ -85,7 +85,7 @@ pub const METHODS: [(&str, &[&str], Read); 13] = [
     ("play", &[], |_| Ok(Call::Play(true))),
     ("pause", &[], |_| Ok(Call::Play(false))),
     ("seek", &["ms"], |params| {
-        let ms = params.need("ms", text!("an instant in milliseconds"))?;
+        let ms = params.need("ms", text!("a time in milliseconds"))?;
         Ok(Call::Seek(Time::ZERO + ms.span()?))
     }),
     ("getMetrics", &["from_ms", "to_ms"], |params| {
@@ -98,7 +98,7 @@ pub const METHODS: [(&str, &[&str], Read); 13] = [
     }),
     ("screenshot", &[], |_| Ok(Call::Screenshot)),
     ("subscribe", &["events"], |params| {
-        let list = params.need("events", text!("a list of names of events"))?;
+        let list = params.need("events", text!("a list of event names"))?;
         let topic = |field: Field<'_>| {
             let name = field.name(text!("event"), Topic::ALL.iter().map(|(name, _)| *name))?;
             let known = Topic::ALL.iter().find(|(known, _)| *known == name);
@@ -158,7 +158,7 @@ fn call(message: &Value) -> Result<Call, Refusal> {
     let version = message.need("v", text!("the version, 1")).map_err(bad)?;
     version.whole(VERSION, VERSION).map_err(bad)?;
     let method = message
-        .need("method", text!("what is to be done"))
+        .need("method", text!("a method name"))
         .map_err(bad)?;
     let name = method
         .name(text!("method"), METHODS.iter().map(|(name, ..)| *name))

@@ -46,7 +46,7 @@ pub fn start() {
         opening::dress(&opening.options);
         theme::project(opening.options.projector);
         let prelude = Rc::new(Prelude::new(opening));
-        say(t!("The run plays; its controls are on their way…"));
+        say(t!("The run is playing; the controls are loading…"));
         prelude.play();
         if !understood {
             window::tell_missing(UNTRANSLATED);
@@ -55,21 +55,20 @@ pub fn start() {
             window::tell_missing(t(UNFINISHED));
         }
         if mount(Rc::clone(&prelude)).await.is_err() {
-            say(t!("The run plays."));
+            say(t!("The run is playing."));
             window::tell_missing(t(MISSING));
         }
     });
 }
 
 /// The app did not come.
-const MISSING: &str = text!("The controls of the page could not be loaded. The run plays on.");
+const MISSING: &str = text!("The controls could not be loaded. The run keeps playing.");
 /// What a link or a frame needs besides did not come.
-const UNFINISHED: &str =
-    text!("A part of the page could not be loaded. The run can be played all the same.");
+const UNFINISHED: &str = text!("Part of the page could not be loaded. You can still play the run.");
 
 /// The texts of another language did not come.
 const UNTRANSLATED: &str =
-    "The texts in your language could not be loaded. The page speaks English.";
+    "The texts in your language could not be loaded. The page is shown in English.";
 
 /// A run that plays before the app is there.
 struct Prelude {

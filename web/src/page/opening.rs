@@ -73,7 +73,7 @@ fn read_at_once(address: &str) -> Read {
     let options = options(&query_of(address));
     if !options.strange.is_empty() {
         let names = options.strange.join(", ");
-        web_sys::console::info_1(&format!("Quorumscope passes over: {names}").into());
+        web_sys::console::info_1(&format!("Quorumscope ignores these parameters: {names}").into());
     }
     (options, address::read(address))
 }
@@ -167,7 +167,7 @@ fn cannot_open(problem: &Problem) -> Notice {
     Notice {
         bad: true,
         text: t!(
-            "This link cannot be opened: {problem}. Below is the default run instead.",
+            "This link cannot be opened: {problem}. The default run is shown instead.",
             problem
         ),
         offer_default: true,
@@ -180,7 +180,7 @@ fn left_out(refused: &[String], asked: &Asked) -> Option<Notice> {
     (!all.is_empty()).then(|| Notice {
         bad: false,
         text: t!(
-            "In the address, {problems} It was left out.",
+            "In the URL, {problems} It was ignored.",
             problems = all.join(" ")
         ),
         offer_default: false,

@@ -502,7 +502,10 @@ impl View {
             .collect();
         let traitors = crate::edit::setup::traitors(scenario).len();
         if traitors > 0 {
-            all.push(t!("{traitors:# traitor|# traitors}", traitors));
+            all.push(t!(
+                "{traitors:# Byzantine node|# Byzantine nodes}",
+                traitors
+            ));
         }
         all.join(", ")
     }

@@ -26,7 +26,7 @@ pub fn button(room: &Room) -> Html {
         act.emit(Action::Look(Look::Bring(Place::Panel)));
     });
     let pressed = room.view.beside.is_some();
-    let says = t!("Another run beside this one, under the same faults");
+    let says = t!("Compare with a second run under the same faults");
     html! {
         <button type="button" class="button bare" data-does="beside" hidden={room.view.ui.embed || room.view.ui.locked}
             aria-pressed={pressed.to_string()} aria-label={t!("Side by side")} title={says} onclick={open}>
@@ -41,7 +41,7 @@ pub fn stage(room: &Room, canvas: &NodeRef) -> Html {
     let label = other.map(|other| format!("{}. {}", other.title, describe(&other.present, None)));
     let head = other.map(|other| head(&room.view, other));
     html! {
-        <section class="stage beside" hidden={other.is_none()} aria-label={t!("The run beside")}>
+        <section class="stage beside" hidden={other.is_none()} aria-label={t!("The second run")}>
             <canvas ref={canvas.clone()} data-picture="beside" role="img" aria-label={label}></canvas>
             <p class="corner tl">{ head }</p>
             { sums(other.map(|other| &other.present)) }
@@ -68,7 +68,7 @@ fn head(view: &View, other: &Neighbour) -> Html {
 /// Where the other run is, if that is later: it goes on when this one is over.
 fn apart(view: &View, other: &Neighbour) -> Option<String> {
     let at = other.present.now;
-    (at > view.present.now).then(|| format!(" · {}", t!("goes on until {at}", at = ms(at))))
+    (at > view.present.now).then(|| format!(" · {}", t!("continues until {at}", at = ms(at))))
 }
 
 /// What a run has come to, in a few words.
@@ -81,7 +81,7 @@ fn summary(present: &Present) -> String {
         t!("{messages:one message|# messages}", messages),
     ];
     if !broken.is_empty() {
-        all.push(t!("broken: {promises}", promises = broken.join(", ")));
+        all.push(t!("violated: {promises}", promises = broken.join(", ")));
     }
     all.join(" · ")
 }
@@ -98,7 +98,8 @@ pub fn panel(room: &Room) -> Html {
     let view = &room.view;
     html! {
         <>
-            <p class="lead">{ t!("Another run at the same instant, with the same chance, work and faults. What you do here happens there, too.") }</p>
+            <p class="lead">{ t!("A second run at the same simulated time, with the same random seed, workload and faults. \
+                Your actions apply to both.") }</p>
             <Offers scenario={Rc::clone(&view.scenario)} chosen={view.ui.beside.clone()} act={room.act.clone()} />
             { view.beside.as_ref().map(|other| compared(room, other)) }
         </>
@@ -127,14 +128,14 @@ fn Offers(props: &OffersProps) -> Html {
     // An address may ask for what is not in the list.
     if let Some(chosen) = chosen.filter(|_| !known) {
         all.push((chosen.to_string().into(), title(scenario, chosen).into()));
-        groups.push(t!("As the address says").into());
+        groups.push(t!("As given in the URL").into());
     }
     let value = chosen.map(ToString::to_string).unwrap_or_default();
     let change = props
         .act
         .reform(|chosen: String| Action::Look(Look::Beside(chosen.parse::<Variation>().ok())));
     html! {
-        <Choice id="beside" label={t!("Beside this run")} options={Rc::from(all)} groups={Rc::from(groups)} value={value} stack=true {change} />
+        <Choice id="beside" label={t!("Compare with")} options={Rc::from(all)} groups={Rc::from(groups)} value={value} stack=true {change} />
     }
 }
 
@@ -158,7 +159,7 @@ fn compared(room: &Room, other: &Neighbour) -> Html {
             <p role="status">{ result }</p>
             <p class="lead">{ format!("{}: {}", other.title, difference.says) }</p>
             <table class="verdicts">
-                <thead><tr><th scope="col"><span class="visually-hidden">{ t!("Counted") }</span></th><th scope="col">{ here }</th><th scope="col">{ &other.title }</th></tr></thead>
+                <thead><tr><th scope="col"><span class="visually-hidden">{ t!("Metric") }</span></th><th scope="col">{ here }</th><th scope="col">{ &other.title }</th></tr></thead>
                 <tbody>{ for difference.rows.iter().map(row) }</tbody>
             </table>
             <div class="menu">
@@ -187,10 +188,12 @@ fn differ(view: &View, other: &Neighbour) -> (String, Difference) {
         })
     });
     let both = [&view.present, &other.present].map(|present| match broken(present).join(", ") {
-        none if none.is_empty() => t!("none broken").into(),
+        none if none.is_empty() => t!("none violated").into(),
         names => names,
     });
-    difference.rows.push((t!("Broken promises").into(), both));
+    difference
+        .rows
+        .push((t!("Violated properties").into(), both));
     (result, difference)
 }
 

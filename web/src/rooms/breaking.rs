@@ -40,17 +40,18 @@ pub fn breaking(room: &Room) -> Html {
         .carried
         .and_then(|(name, at)| Some((faults::find(name)?, at)));
     let form = taken.map_or_else(
-        || html! { <p class="lead">{ t!("Pick a fault, then click a node, a link or a message, or drag it there. It happens now, and the rest is recalculated. Undo brings the old run back.") }</p> },
+        || html! { <p class="lead">{ t!("Pick a fault, then click a node, link or message, or drag the fault onto it. It is injected \
+            at the current time, and the rest of the run is recomputed. Undo removes it.") }</p> },
         |fault| html! { <form::FaultForm key={fault.name} view={view.clone()} act={room.act.clone()} fault={fault.name} /> },
     );
     html! {
         <>
-            <div key="menu" class="menu" role="group" aria-label={t!("What can be done")}>{ for offered.map(button) }</div>
+            <div key="menu" class="menu" role="group" aria-label={t!("Faults and actions")}>{ for offered.map(button) }</div>
             <div key="form">{ form }</div>
             { in_hand(carried) }
             <h2 key="title">{ t!("Faults in this run") }</h2>
             <div key="script"><script::Script ..room.clone() /></div>
-            <p key="hidden" class="lead" hidden={view.ui.through.is_none()}>{ t!("Hidden until you press Reveal: no node knows this.") }</p>
+            <p key="hidden" class="lead" hidden={view.ui.through.is_none()}>{ t!("Hidden until you press Reveal: no node has this information.") }</p>
             <p key="none" class="lead" hidden={!view.scenario.script.is_empty() || view.ui.through.is_some()}>{ t!("None yet.") }</p>
         </>
     }

@@ -40,7 +40,7 @@ fn opening(view: &View) -> String {
         || t!("Press play.").into(),
         |role| {
             t!(
-                "Press play: a {role} is about to ask for something.",
+                "Press play: a {role} is about to send a request.",
                 role = role.noun()
             )
         },
@@ -68,13 +68,13 @@ fn cutting(view: &View) -> Option<String> {
     Some(sides.map_or_else(
         || {
             t!(
-                "Draw a line between the {nodes} to separate. Press Cut again to cancel.",
+                "Draw a line between the {nodes} to partition the network. Press Partition again to cancel.",
                 nodes = cast.serving().1
             )
         },
         |sides| {
             t!(
-                "{sides}. Release to separate them.",
+                "{sides}. Release to create the partition.",
                 sides = cut::words(&sides, cast)
             )
         },

@@ -19,7 +19,8 @@ const MOST_ROWS: usize = 300;
 /// What stands around the chart that is open.
 pub fn words(room: &Room) -> Html {
     let Some((chart, plot)) = room.view.chart().zip(room.view.plot.as_ref()) else {
-        return html! { <p class="asks">{ t!("A chart shows what no node can know, so it is shut while you see through one.") }</p> };
+        return html! { <p class="asks">{ t!("Charts show global state, which no node knows. They are hidden while you see one node's \
+        local knowledge.") }</p> };
     };
     let reading = room.view.ui.reading.and_then(|place| plot.read(place));
     html! {
@@ -42,7 +43,7 @@ fn reveal(room: &Room, chart: &Chart) -> Html {
     let picked = matches!(chart.plot, Source::Picked(_));
     let toggle = room.on(Look::Reveal(!on));
     html! {
-        <button type="button" class="button bare" aria-pressed={on.to_string()} hidden={!picked} onclick={toggle}>{ t!("Show who lies") }</button>
+        <button type="button" class="button bare" aria-pressed={on.to_string()} hidden={!picked} onclick={toggle}>{ t!("Show Byzantine nodes") }</button>
     }
 }
 
@@ -157,7 +158,7 @@ fn table(table: &Table) -> Html {
                 <thead><tr>{ for table.head.iter().map(|name| html! { <th scope="col">{ name }</th> }) }</tr></thead>
                 <tbody>{ for table.rows.iter().take(MOST_ROWS).map(row) }</tbody>
             </table>
-            <p hidden={left == 0}>{ t!("And {left} more rows: Files writes them all.", left) }</p>
+            <p hidden={left == 0}>{ t!("And {left} more rows: export them all under Files.", left) }</p>
         </>
     }
 }

@@ -10,8 +10,8 @@ use quorumscope_core::{t, text};
 use yew::prelude::*;
 
 const DECKS: [(Deck, &str); 4] = [
-    (Deck::SpaceTime, text!("Space and time")),
-    (Deck::Ledger, text!("Ledger")),
+    (Deck::SpaceTime, text!("Space-time diagram")),
+    (Deck::Ledger, text!("Replica logs")),
     (Deck::Both, text!("Both")),
     (Deck::Shut, text!("Hide")),
 ];
@@ -24,12 +24,20 @@ pub fn deck(
     (words, keys): (Html, Callback<KeyboardEvent>),
 ) -> Html {
     let chosen = room.view.ui.deck;
-    let (decks, titles) = offered(
+    let (decks, mut titles) = offered(
         chosen,
         room.view.ui.wide,
         pictures(room),
         room.view.charts(),
     );
+    // Only a replicated log is a log; elsewhere the same table lists blocks, keys or rounds.
+    let table = match room.view.scenario.spec.quorums {
+        Some(_) => text!("Replica logs"),
+        None => text!("Node state"),
+    };
+    if let Some(place) = decks.iter().position(|deck| *deck == Deck::Ledger) {
+        titles[place] = table;
+    }
     let open = decks.iter().position(|deck| *deck == chosen);
     let open = open.unwrap_or(0);
     let tabs = tabs::titles(&titles, open);
@@ -51,7 +59,7 @@ pub fn deck(
             <div class="body" id="deck" role="tabpanel" aria-labelledby={format!("deck-tab-{open}")}>
                 { diagram(room, diagram_canvas) }
                 { chart(room, chart_canvas, words, keys) }
-                <div class="scroll" tabindex="0" role="region" aria-label={t!("Ledger")} onscroll={scrolled(room)} hidden={!chosen.has(Deck::Ledger)}>{ ledger }</div>
+                <div class="scroll" tabindex="0" role="region" aria-label={t(table)} onscroll={scrolled(room)} hidden={!chosen.has(Deck::Ledger)}>{ ledger }</div>
             </div>
         </section>
     }
@@ -122,7 +130,8 @@ fn diagram(room: &Room, canvas: &NodeRef) -> Html {
     });
     let ms = |micros: f64| decimal(micros / 1000.0, 3);
     let says = t!(
-        "Space-time diagram from {from} to {to} milliseconds: a line for each node, messages aslant. The log tells the same in words.",
+        "Space-time diagram from {from} to {to} milliseconds: a line for each node, an arrow for \
+            each message. The event log gives the same events as text.",
         from = ms(window.from),
         to = ms(window.from + window.span)
     );
@@ -152,14 +161,14 @@ fn tools(room: &Room) -> Html {
     let (window, stamps) = (room.view.ui.window, room.view.stamps());
     let tool = |icon: &str, label: &str, then| icon_button(icon, label, false, room.on(then));
     html! {
-        <div class="zoom" role="group" aria-label={t!("Window of the diagram")} hidden={!room.view.ui.deck.has(Deck::SpaceTime)}>
+        <div class="zoom" role="group" aria-label={t!("Time range of the diagram")} hidden={!room.view.ui.deck.has(Deck::SpaceTime)}>
             { tool("left", t!("Earlier"), Action::Pointer(Pointer::Pan(-0.5))) }
             { tool("right", t!("Later"), Action::Pointer(Pointer::Pan(0.5))) }
-            { tool("plus", t!("Closer"), Action::Pointer(Pointer::Zoom(0.5, None))) }
-            { tool("minus", t!("Wider"), Action::Pointer(Pointer::Zoom(2.0, None))) }
+            { tool("plus", t!("Zoom in"), Action::Pointer(Pointer::Zoom(0.5, None))) }
+            { tool("minus", t!("Zoom out"), Action::Pointer(Pointer::Zoom(2.0, None))) }
             <button type="button" class="button bare" aria-pressed={window.follow.to_string()} onclick={room.on(Look::Follow(!window.follow))}>{ t!("Follow") }</button>
             <button type="button" class="button bare" aria-pressed={stamps.to_string()} onclick={room.on(Look::Stamps(!stamps))}
-                title={t!("Numbers what nodes do, so that causes come before effects (Lamport)")}>{ t!("Numbers") }</button>
+                title={t!("Show Lamport timestamps: a cause always has a smaller timestamp than its effect")}>{ t!("Timestamps") }</button>
         </div>
     }
 }
@@ -175,7 +184,7 @@ mod tests {
         assert!(both(Deck::Ledger, true));
         assert!(both(Deck::Both, false));
         let bare = offered(Deck::SpaceTime, true, [true, false], &[]).1;
-        assert_eq!(bare, ["Space and time", "Hide"], "without slots");
+        assert_eq!(bare, ["Space-time diagram", "Hide"], "without slots");
         assert!(Deck::Both.has(Deck::Ledger) && Deck::Both.has(Deck::SpaceTime));
         assert!(!Deck::Ledger.has(Deck::SpaceTime) && !Deck::Both.has(Deck::Shut));
     }

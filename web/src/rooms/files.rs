@@ -98,10 +98,10 @@ pub fn Files(room: &Room) -> Html {
         <dialog ref={dialog.clone()} class="files" aria-labelledby="files-title" onclose={room.on::<Event>(Look::Show(None))}>
             <h2 id="files-title" tabindex="-1">{ t!("Files") }</h2>
             { incoming(room) }
-            <h3>{ t!("Save: which stretch of the run") }</h3>
+            <h3>{ t!("Time range to save") }</h3>
             { which(room, &other) }
             { span(saved, (from, to), whole, &chosen) }
-            <label class="box" hidden={!files::can_pack()}><input type="checkbox" checked={*pack} onchange={tick} />{ t!("Text packed with gzip: this page opens it, too") }</label>
+            <label class="box" hidden={!files::can_pack()}><input type="checkbox" checked={*pack} onchange={tick} />{ t!("Compress text files with gzip (this page can open them)") }</label>
             <div class="offers">{ for WAYS.iter().filter(|_| open).map(|(title, ways)| group(title, ways)) }</div>
             { outcome(&job, &stop) }
             <p class="end"><button type="button" class="button" onclick={room.on(Look::Show(None))}>{ t!("Close") }</button></p>
@@ -128,7 +128,7 @@ fn which(room: &Room, other: &UseStateHandle<bool>) -> Option<Html> {
     let value = options[usize::from(**other)].0.clone();
     let other = other.clone();
     let change = Callback::from(move |chosen: String| other.set(chosen == "other"));
-    let hint = t!("Pictures and films of the stage show both runs.");
+    let hint = t!("Images and animations of the stage show both runs.");
     Some(
         html! { <Choice id="saved-run" label={t!("Diagrams and data of")} options={Rc::from(options.as_slice())} {value} {hint} {change} /> },
     )
@@ -194,7 +194,7 @@ fn span(
             <NumberField id="span-to" label={t!("Until")} value={to} min={0.0} max={most} step={0.001} unit="ms" change={change(|(from, _), ms| (from, ms))} />
             <button type="button" class="button" onclick={set(None)}>{ t!("Whole run") }</button>
             <button type="button" class="button" disabled={served.is_none()} onclick={set(served)}>{ this }</button>
-            <button type="button" class="button" disabled={seen.0 >= seen.1} onclick={set(Some(seen))}>{ t!("What the diagram shows") }</button>
+            <button type="button" class="button" disabled={seen.0 >= seen.1} onclick={set(Some(seen))}>{ t!("Visible in the diagram") }</button>
         </div>
     }
 }
@@ -259,7 +259,7 @@ fn outcome(job: &UseStateHandle<Job>, stop: &Stop) -> Html {
     html! {
         <div class={classes!("outcome", refused.then_some("bad"))} hidden={**job == Job::Idle}>
             <p role="status">{ says }</p>
-            <button type="button" class="button" hidden={!making} onclick={give_up}>{ t!("Give up") }</button>
+            <button type="button" class="button" hidden={!making} onclick={give_up}>{ t!("Cancel") }</button>
             { here }
         </div>
     }
@@ -309,7 +309,7 @@ fn incoming(room: &Room) -> Html {
         let (room, field) = (room.clone(), field.clone());
         Callback::from(move |_: MouseEvent| {
             if let Some(area) = field.cast::<HtmlTextAreaElement>() {
-                bring::text(room.clone(), text!("What was pasted").into(), area.value());
+                bring::text(room.clone(), text!("The pasted text").into(), area.value());
             }
         })
     };

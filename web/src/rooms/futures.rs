@@ -37,7 +37,7 @@ pub fn ways(room: &Room) -> Html {
         act.emit(Action::Look(Look::Bring(Place::Futures)));
     });
     html! {
-        <div class="ways" role="group" aria-label={t!("The run before and after the last change; hollow messages are those of the other")}>
+        <div class="ways" role="group" aria-label={t!("The run before and after the last change; hollow messages belong to the other run")}>
             { way("older", older, view.can_redo, Change::Flip) }
             { way("newer", newer, !view.can_redo, Change::Flip) }
             <button key="compare" type="button" class="button" onclick={compare}>{ t!("Compare") }</button>
@@ -56,10 +56,10 @@ pub fn futures(room: &Room) -> Html {
         html! { <tr key={name.clone()}><th scope="row">{ name }</th>{ for values.iter().map(|value| html! { <td>{ value }</td> }) }</tr> }
     };
     html! {
-        <section class="futures theory" tabindex="-1" aria-label={t!("What the last change made of the run")}>
+        <section class="futures theory" tabindex="-1" aria-label={t!("Effect of the last change")}>
             <p>{ format!("{}: {}", names[1], difference.says) }</p>
             <table class="verdicts">
-                <thead><tr><th scope="col"><span class="visually-hidden">{ t!("Counted") }</span></th>{ for names.iter().map(|name| html! { <th scope="col">{ name }</th> }) }</tr></thead>
+                <thead><tr><th scope="col"><span class="visually-hidden">{ t!("Metric") }</span></th>{ for names.iter().map(|name| html! { <th scope="col">{ name }</th> }) }</tr></thead>
                 <tbody>{ for difference.rows.iter().map(row) }</tbody>
             </table>
             { first(room, &difference) }

@@ -1,38 +1,34 @@
-//! The head: the name, what runs, undo, theme, share, help.
+//! The header: what runs, undo, search, the course, language, theme, files, help and share.
 
 use super::Room;
 use super::widgets::icon_button;
 use crate::browser::icons::icon;
+use crate::browser::language::{choose, spoken};
 use crate::page::actions::{Change, Look};
 use crate::page::view::View;
 use crate::study::{Learn, Spot};
-use crate::ui::{Dialog, Theme};
+use crate::ui::{Dialog, LANGUAGES, Theme};
 use quorumscope_core::t;
+use web_sys::HtmlSelectElement;
 use yew::prelude::*;
 
 /// The name of the run, and whether a link brought the very run that its maker saw.
 fn name(room: &Room) -> Html {
     let name = room.view.name_of_run();
     html! {
-        <p class="run" hidden={name.is_none()} title={t!("Whoever sees this name sees the same run, event for event")}>
+        <p class="run" hidden={name.is_none()} title={t!("The run's fingerprint: the same name means the same run, event for event")}>
             { name.unwrap_or_default() }
             <span hidden={!room.view.same}>{ icon("good") }{ t!("the same run as in the link") }</span>
         </p>
     }
 }
 
-/// A title's first words, as far as the head has room: up to a comma, or its capitals.
-///
-/// The capitals are those of the English title: PBFT is PBFT in every language, and some write more.
-fn short(title: &str) -> String {
-    let first = |title: &str| title.split(',').next().unwrap_or(title).to_owned();
-    let capitals: String = first(title)
-        .chars()
-        .filter(char::is_ascii_uppercase)
-        .collect();
-    match capitals.len() {
-        3.. => capitals,
-        _ => first(t(title)),
+/// A system's title as short as the header needs it: its abbreviation, or its part before a colon.
+fn short(title: &str) -> &str {
+    let title = t(title);
+    match title.split_once('(') {
+        Some((_, abbreviation)) => abbreviation.trim_end_matches(')'),
+        None => title.split(':').next().unwrap_or(title),
     }
 }
 
@@ -45,13 +41,58 @@ fn title(view: &View) -> String {
     }
 }
 
-/// The head of the page.
-pub fn head(room: &Room) -> Html {
-    let view = &room.view;
-    let (other, sign, theme_label) = match view.ui.theme {
+/// The choice of language; each is listed by its own name.
+fn languages() -> Html {
+    let now = spoken();
+    let onchange = Callback::from(|event: Event| {
+        choose(&event.target_unchecked_into::<HtmlSelectElement>().value());
+    });
+    let onclick = Callback::from(|event: MouseEvent| event.stop_propagation());
+    let option = |(code, name): &(&'static str, &'static str)| {
+        html! { <option key={*code} value={*code} lang={*code} selected={now == *code}>{ *name }</option> }
+    };
+    html! {
+        <span class="language button icon bare" title={t!("Language")}>
+            { icon("globe") }
+            <select id="language" aria-label={t!("Language")} {onchange} {onclick}>{ for LANGUAGES.iter().map(option) }</select>
+        </span>
+    }
+}
+
+/// The less frequent controls: in the header's row, or on a phone in a menu below it.
+fn tools(room: &Room) -> Html {
+    const MENU: &str = "header-menu";
+    let ui = &room.view.ui;
+    let (other, sign, theme_label) = match ui.theme {
         Theme::Light => (Theme::Dark, "moon", t!("Dark theme")),
         Theme::Dark => (Theme::Light, "sun", t!("Light theme")),
     };
+    let open = ui.unfolded.contains(&MENU);
+    let close = room.on::<()>(Look::Unfold(MENU, false));
+    let escape = close.clone();
+    let onkeydown = Callback::from(move |event: KeyboardEvent| {
+        if event.key() == "Escape" {
+            escape.emit(());
+        }
+    });
+    html! {
+        <div class="extras" {onkeydown}>
+            <button type="button" class="button icon bare" data-does="menu" aria-label={t!("Language, theme, files and help")} aria-expanded={open.to_string()} onclick={room.on(Look::Unfold(MENU, !open))}>{ icon("menu") }</button>
+            <div onclick={close.reform(drop)}>
+                { languages() }
+                { icon_button(sign, theme_label, false, room.on(Look::SetTheme(other))) }
+                <button type="button" class="button icon bare wall" aria-label={t!("Projector mode")} title={t!("Projector mode")}
+                    aria-pressed={ui.projector.to_string()} onclick={room.on(Look::Project(!ui.projector))}>{ icon("wall") }</button>
+                { icon_button("files", t!("Files: save, open"), false, room.on(Look::Show(Some(Dialog::Files)))) }
+                { icon_button("help", t!("Help and keys"), false, room.on(Look::Show(Some(Dialog::Help)))) }
+            </div>
+        </div>
+    }
+}
+
+/// The head of the page.
+pub fn head(room: &Room) -> Html {
+    let view = &room.view;
     html! {
         <header class="head">
             <h1 class="brand">
@@ -69,15 +110,15 @@ pub fn head(room: &Room) -> Html {
             <span class="spring"></span>
             { icon_button("undo", t!("Undo the last change of the run"), !view.can_undo, room.on(Change::Undo)) }
             { icon_button("redo", t!("Redo it"), !view.can_redo, room.on(Change::Redo)) }
-            { icon_button(sign, theme_label, false, room.on(Look::SetTheme(other))) }
-            <button type="button" class="button icon bare wall" aria-label={t!("Projector mode")} title={t!("Projector mode")}
-                aria-pressed={view.ui.projector.to_string()} onclick={room.on(Look::Project(!view.ui.projector))}>{ icon("wall") }</button>
+            <button type="button" class="button" data-does="search" aria-label={t!("Search")} aria-haspopup="dialog" aria-keyshortcuts="/ Control+K" onclick={room.on(Look::Show(Some(Dialog::Search)))}>
+                { icon("search") }<span class="wide">{ t!("Search") }</span><kbd class="wide" aria-hidden="true">{ "/" }</kbd>
+            </button>
             { icon_button("course", t!("The course"), false, room.on(Change::Study(Learn::Open(Spot::Map)))) }
-            { icon_button("files", t!("Files: save, open"), false, room.on(Look::Show(Some(Dialog::Files)))) }
-            { icon_button("help", t!("Help and keys"), false, room.on(Look::Show(Some(Dialog::Help)))) }
-            <button type="button" class="button strong" data-does="share" aria-label={t!("Share")} onclick={room.on(Look::Show(Some(Dialog::Share)))}>
+            { tools(room) }
+            <button type="button" class="button" data-does="share" aria-label={t!("Share")} onclick={room.on(Look::Show(Some(Dialog::Share)))}>
                 { icon("share") }<span class="wide">{ t!("Share") }</span>
             </button>
+            <p class="tagline">{ t!("An interactive simulator of distributed systems") }</p>
         </header>
     }
 }

@@ -4,40 +4,43 @@ mod marks;
 
 use super::Room;
 use super::dialog::show;
+use super::widgets::glossed;
 use crate::browser::icons::kind_sign;
-use crate::browser::language::{choose, spoken};
 use crate::page::actions::Look;
-use crate::ui::{Dialog, LANGUAGES};
+use crate::ui::Dialog;
 use quorumscope_core::protocol::Kind;
 use quorumscope_core::{t, text};
-use web_sys::HtmlSelectElement;
 use yew::prelude::*;
 
-const KEYS: [(&str, &str); 18] = [
+const KEYS: [(&str, &str); 19] = [
     (text!("Space or K"), text!("Play, pause")),
-    ("→ ←", text!("One event on, back")),
-    (". ,", text!("One phase on, back")),
-    ("] [", text!("One decision on, back")),
+    ("→ ←", text!("Next, previous event")),
+    (". ,", text!("Next, previous phase")),
+    ("] [", text!("Next, previous decision")),
     (
         "n N",
-        text!("One turning point on, back: a fault, its end, a new leader"),
+        text!("Next, previous turning point, such as the start or end of a fault"),
     ),
-    ("L J", text!("Ten events on, back")),
+    ("L J", text!("Ten events forward, back")),
     ("> <", text!("Faster, slower")),
-    ("E", text!("Follow events, or time")),
-    ("0 … 9", text!("Go to a tenth of the run")),
+    ("E", text!("Pace playback by events or by time")),
+    ("0 … 9", text!("Jump to 0 % … 90 % of the run")),
     ("Home End", text!("Start, end")),
     ("R", text!("Restart")),
     ("I O X", text!("Loop from here, to here; stop looping")),
     (
         "Shift → ←, + −",
-        text!("Diagram: later, earlier; closer, wider"),
+        text!("Diagram: later, earlier; zoom in, out"),
     ),
     ("Z Y", text!("Undo, redo")),
-    ("M", text!("What can be done to what is selected")),
+    ("M", text!("Actions for the selection")),
+    (text!("/ or Ctrl+K"), text!("Search and glossary")),
     ("S", text!("Share")),
     ("D", text!("Files: save, open")),
-    ("Esc", text!("Select nothing, put Cut away")),
+    (
+        "Esc",
+        text!("Clear the selection, leave the Partition tool"),
+    ),
 ];
 
 /// The help dialog.
@@ -65,26 +68,8 @@ pub fn Help(room: &Room) -> Html {
                 <input id="letters" type="checkbox" checked={letters} onchange={room.on::<Event>(Look::Letters(!letters))} />
                 <label for="letters">{ t!("Use single-key shortcuts") }</label>
             </div>
-            { languages() }
             <p class="end"><button type="button" class="button strong" onclick={room.on(Look::Show(None))}>{ t!("Close") }</button></p>
         </dialog>
-    }
-}
-
-/// The choice of the language; each has its own name, for those who read no other.
-fn languages() -> Html {
-    let now = spoken();
-    let onchange = Callback::from(|event: Event| {
-        choose(&event.target_unchecked_into::<HtmlSelectElement>().value());
-    });
-    let option = |(code, name): &(&'static str, &'static str)| {
-        html! { <option key={*code} value={*code} lang={*code} selected={now == *code}>{ *name }</option> }
-    };
-    html! {
-        <div class="field">
-            <label for="language">{ t!("Language") }</label>
-            <select id="language" {onchange}>{ for LANGUAGES.iter().map(option) }</select>
-        </div>
     }
 }
 
@@ -101,10 +86,11 @@ fn about(room: &Room) -> Html {
         .partition(|(_, kind)| spec.path.contains(&kind.name));
     html! {
         <>
-            <p class="lead">{ t!("You watch a simulation: every mark is computed from the set-up, which is in the address. Stop, step back, change anything: the rest is recalculated.") }</p>
+            <p class="lead">{ t!("This is a deterministic simulation: everything you see is computed from the scenario in the \
+                URL. Pause, step back or change anything, and the rest of the run is recomputed.") }</p>
             <h3>{ t(spec.title) }</h3>
-            <p>{ t(spec.says) }{ " " }<cite>{ t(spec.source) }</cite></p>
-            <p>{ t!("A request meets these messages:") }</p>
+            <p>{ glossed(t(spec.says)) }{ " " }<cite>{ t(spec.source) }</cite></p>
+            <p>{ t!("The main message types:") }</p>
             { kinds(&path) }
             <details hidden={others.is_empty()}><summary>{ t!("Other messages") }</summary>{ kinds(&others) }</details>
         </>

@@ -68,11 +68,11 @@ pub fn leaves(room: &Room) -> Html {
     };
     let follows = view.ui.column.is_none() && last == newest;
     html! {
-        <div class="zoom" role="group" aria-label={t!("{Slot}s of the ledger", slot)}>
-            { icon_button("left", &t!("Earlier {slot}s", slot), last <= COLUMNS, room.on(earlier)) }
-            { icon_button("right", &t!("Later {slot}s", slot), last >= newest, room.on(later)) }
+        <div class="zoom" role="group" aria-label={t!("Table columns, by {slot}", slot)}>
+            { icon_button("left", &t!("Earlier columns ({slot})", slot), last <= COLUMNS, room.on(earlier)) }
+            { icon_button("right", &t!("Later columns ({slot})", slot), last >= newest, room.on(later)) }
             <button type="button" class="button bare" aria-pressed={follows.to_string()} onclick={room.on(Look::Column(None))}>{ t!("Newest") }</button>
-            <button type="button" class="button bare" aria-pressed={view.ui.by_lag.to_string()} title={t!("Those that are furthest behind come first")}
+            <button type="button" class="button bare" aria-pressed={view.ui.by_lag.to_string()} title={t!("Sort by lag, largest first")}
                 onclick={room.on(Look::SortByLag(!view.ui.by_lag))}>{ t!("Slowest first") }</button>
         </div>
     }
@@ -179,12 +179,12 @@ fn says(place: &Place, terms: Terms) -> String {
                 t!("{count} {kind} {count:vote|votes}", count, kind = name)
             }
             against if against == count => t!(
-                "{count} {kind} {count:vote|votes} for something else",
+                "{count} {kind} {count:vote|votes} for a different value",
                 count,
                 kind = name
             ),
             against => t!(
-                "{count} {kind} {count:vote|votes}, {against} of them for something else",
+                "{count} {kind} {count:vote|votes}, {against} of them for a different value",
                 count,
                 kind = name,
                 against

@@ -30,10 +30,13 @@ fn how_to(by: Means) -> &'static str {
     match by {
         Means::Play => t!("Press play."),
         Means::Faults => t!(
-            "Right-click what you want to hit, or open \"Break it\"; undo takes it back. Then play, or go to the end."
+            "Right-click a node, link or message, or open \"Faults\". Undo removes a fault. Then play, \
+                or go to the end."
         ),
         Means::SetUp => {
-            t!("\"Set-up\" has the numbers, \"Break it\" the faults. Then play, or go to the end.")
+            t!(
+                "Change parameters in \"Settings\" and inject faults in \"Faults\". Then play, or go to the end."
+            )
         }
     }
 }
@@ -84,8 +87,8 @@ fn step(room: &Room, study: &Study, chapter: usize, at: usize) -> Html {
             <p class="story" hidden={at > 0}>{ t(one.story) }</p>
             { body }
             <p class="onward">
-                <button type="button" class="button" onclick={open(room, study.spot)}>{ t!("Start this again") }</button>
-                <button type="button" class={look} onclick={open(room, next)}>{ if done { t!("Go on") } else { t!("Skip") } }</button>
+                <button type="button" class="button" onclick={open(room, study.spot)}>{ t!("Restart step") }</button>
+                <button type="button" class={look} onclick={open(room, next)}>{ if done { t!("Continue") } else { t!("Skip") } }</button>
             </p>
         </>
     }
@@ -126,7 +129,7 @@ fn head(room: &Room, study: &Study, chapter: usize, at: Option<usize>) -> Html {
             <ol class="dots" aria-label={t!("Steps")}>
                 { for (0..one.steps).map(dot) }
                 <li key="recap">
-                    <button type="button" class="dot" aria-current={at.is_none().then_some("step")} aria-label={t!("What to keep")}
+                    <button type="button" class="dot" aria-current={at.is_none().then_some("step")} aria-label={t!("Key points")}
                         onclick={open(room, Spot::Recap(chapter))}>{ "✓" }</button>
                 </li>
             </ol>
@@ -139,16 +142,16 @@ fn deed(room: &Room, study: &Study, step: &Step) -> Html {
     let asks = html! { <p class="asks">{ t(step.asks) }</p> };
     let how = match step.task {
         Task::Do { .. } if !step.admits(&room.view.scenario) => html! {
-            <p class="hint"><b>{ t!("This is another set-up than the one of this step, and its goal would be another. Undo brings it back.") }</b></p>
+            <p class="hint"><b>{ t!("These settings differ from this step's, so its goal does not apply. Undo restores them.") }</b></p>
         },
         Task::Do { by, .. } => html! {
             <p class="hint">{ how_to(by) }</p>
         },
         Task::Build { .. } => html! {
             <>
-                <p class="hint">{ t!("Change the numbers in \"Set-up\".") }</p>
+                <p class="hint">{ t!("Change the parameters in \"Settings\".") }</p>
                 <button type="button" class="button strong" disabled={study.phase == Phase::Trying} onclick={learn(room, Learn::Try)}>
-                    { if study.phase == Phase::Trying { t!("Trying…") } else { t!("Have it tried") } }
+                    { if study.phase == Phase::Trying { t!("Testing…") } else { t!("Test it") } }
                 </button>
             </>
         },
@@ -159,7 +162,7 @@ fn deed(room: &Room, study: &Study, step: &Step) -> Html {
         _ => None,
     };
     let counted = counted.map(|score| {
-        html! { <p class="hint">{ t!("Stars count {what}: the fewer, the better.", what = score.counts) }</p> }
+        html! { <p class="hint">{ t!("Stars depend on the number of {what}: the fewer, the better.", what = score.counts) }</p> }
     });
     html! { <>{ asks }{ how }{ counted }{ reply::reply(room, study, step) }</> }
 }
@@ -172,13 +175,13 @@ fn pointing(room: &Room) -> Html {
         .selected
         .filter(|_| view.selection().event.is_some());
     let says = chosen.map_or_else(
-        || t!("Select it in the diagram, or in \"Story\".").into(),
+        || t!("Select it in the diagram, or in \"Event log\".").into(),
         |target| view.called(target),
     );
     html! {
         <>
             <p class="hint">{ says }</p>
-            <button type="button" class="button strong" disabled={chosen.is_none()} onclick={learn(room, Learn::Point)}>{ t!("This is it") }</button>
+            <button type="button" class="button strong" disabled={chosen.is_none()} onclick={learn(room, Learn::Point)}>{ t!("Check selection") }</button>
         </>
     }
 }

@@ -10,8 +10,9 @@ use yew::prelude::*;
 pub fn limit(room: &Room) -> Html {
     let view = &room.view;
     let says = t!(
-        "The run stops at {now}: the page has no memory for more of it. All until then can be looked at. \
-         A smaller run goes further, and so does “quorumscope run” on a command line, with the scenario as a file.",
+        "The run stops at {now}: the page is out of memory. You can inspect everything up to that \
+            point. To get further, make the run smaller, or save the scenario and use “quorumscope run” \
+            on the command line.",
         now = view.present.now
     );
     let shown = view.clock.outgrew && view.notice.is_none();
@@ -24,7 +25,7 @@ pub fn limit(room: &Room) -> Html {
     html! {
         <div class="notices notice" role="status" hidden={!shown}>
             <p>{ says }</p>
-            <button type="button" class="button" hidden={view.clock.bare} onclick={room.on(Travel::Forgo)}>{ t!("Go on without the log") }</button>
+            <button type="button" class="button" hidden={view.clock.bare} onclick={room.on(Travel::Forgo)}>{ t!("Continue without the event log") }</button>
             <button type="button" class="button" hidden={watched} onclick={smaller}>{ t!("Make it smaller") }</button>
             <button type="button" class="button" hidden={watched} onclick={room.on(Look::Show(Some(Dialog::Files)))}>{ t!("Save the scenario") }</button>
         </div>

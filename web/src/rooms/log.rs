@@ -80,7 +80,7 @@ pub fn Log(room: &Room) -> Html {
     let none = if narrowed {
         t!("No event matches.")
     } else {
-        t!("Nothing to tell yet.")
+        t!("No events yet.")
     };
     let now_says = t!(
         "Now, {now} ms. What follows has been computed but not yet shown.",
@@ -91,7 +91,7 @@ pub fn Log(room: &Room) -> Html {
             { levels(room) }
             { filters(view, &sieve) }
             <p class="lead" role="status" hidden={!told.past.is_empty() || !told.ahead.is_empty()}>{ none }</p>
-            <ol class="log" ref={list} tabindex="0" aria-label={t!("What happened, newest last")} {onclick}>
+            <ol class="log" ref={list} tabindex="0" aria-label={t!("Events, newest last")} {onclick}>
                 <li key="earlier" hidden={!told.more}><button type="button" class="button earlier" onclick={earlier}>{ t!("Earlier") }</button></li>
                 <li key="since" class="now" hidden={told.since.is_none()}>{ told.since.map(earlier_is_elsewhere) }</li>
                 { for told.past.iter().map(|line| entry(view, line, newest, false)) }
@@ -107,7 +107,7 @@ pub fn Log(room: &Room) -> Html {
 /// Why there are no earlier lines, in a run that is too long to be held whole.
 fn earlier_is_elsewhere(since: Time) -> String {
     t!(
-        "The log of this long run begins at {since} ms. Go back in time to read what came before.",
+        "The event log of this long run begins at {since} ms. Go back in time to see earlier events.",
         since = decimal(since.ms(), 1)
     )
 }
@@ -121,10 +121,10 @@ fn levels(room: &Room) -> Html {
         }
     };
     html! {
-        <div class="tools" role="group" aria-label={t!("How much the story tells")}>
-            { choose(Level::First, t!("Story"), t!("What happened")) }
+        <div class="tools" role="group" aria-label={t!("Level of detail")}>
+            { choose(Level::First, t!("Summary"), t!("Main events only")) }
             { choose(Level::Steps, t!("Steps"), t!("With all messages and rules")) }
-            { choose(Level::Paper, t!("Paper"), t!("Everything, with the sections of the paper")) }
+            { choose(Level::Paper, t!("Paper"), t!("Everything, with references to the paper")) }
         </div>
     }
 }
@@ -154,8 +154,8 @@ fn filters(view: &View, sieve: &UseStateHandle<Sieve>) -> Html {
         &[]
     };
     html! {
-        <div class="tools" role="group" aria-label={t!("What of it is shown")}>
-            <select aria-label={t!("What it is about")} onchange={sorts}>
+        <div class="tools" role="group" aria-label={t!("Filters")}>
+            <select aria-label={t!("Event type")} onchange={sorts}>
                 <option key="all" selected={sieve.sort.is_none()}>{ t!("All") }</option>
                 { for Sort::ALL.iter().map(sort) }
             </select>

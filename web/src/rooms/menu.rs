@@ -58,7 +58,7 @@ pub fn Menu(room: &Room) -> Html {
         html! {}
     };
     let style = room.view.ui.menu.map(|spot| anchored(&room.view, spot));
-    let label = t!("What can be done: {subject}", subject = subject(&room.view));
+    let label = t!("Actions: {subject}", subject = subject(&room.view));
     html! {
         <div ref={place} class="deeds" hidden={!open} {style} role="dialog" aria-label={label} tabindex="-1" {onkeydown}>{ list }</div>
     }
@@ -157,9 +157,9 @@ pub fn chip(room: &Room) -> Html {
         <div class="chip" hidden={shown.is_none() || busy}>
             <span class="what">{ shown.map(|target| view.called(target)).unwrap_or_default() }</span>
             <button type="button" class="button" hidden={!selected || watched || view.aim().is_none()} aria-haspopup="dialog"
-                aria-expanded={view.ui.menu.is_some().to_string()} onclick={room.on(Look::MenuHere(None))}>{ t!("Do…") }</button>
+                aria-expanded={view.ui.menu.is_some().to_string()} onclick={room.on(Look::MenuHere(None))}>{ t!("Actions…") }</button>
             <button type="button" class="button" hidden={!leads} onclick={inspect(room)}>{ asks }</button>
-            <span hidden={!selected}>{ icon_button("cross", t!("Select nothing"), false, room.on(Look::Select(None))) }</span>
+            <span hidden={!selected}>{ icon_button("cross", t!("Clear selection"), false, room.on(Look::Select(None))) }</span>
         </div>
     }
 }
@@ -217,7 +217,7 @@ fn row(room: &Room, offer: &ApplicableFault) -> Html {
             <span class="fault" hidden={plain || offer.ways.is_empty()}>{ title }</span>
             { for offer.ways.iter().map(way) }
             <button key="form" type="button" class={if offer.ways.is_empty() { "button" } else { "button bare" }} hidden={fault.knobs.len() < 2}
-                aria-label={t!("{title}, by its form", title)} title={says} onclick={room.on(form)}>{ if offer.ways.is_empty() { format!("{title}…") } else { "…".into() } }</button>
+                aria-label={t!("{title}, with options", title)} title={says} onclick={room.on(form)}>{ if offer.ways.is_empty() { format!("{title}…") } else { "…".into() } }</button>
         </li>
     }
 }

@@ -9,6 +9,9 @@ use quorumscope_core::protocol::Kind;
 use quorumscope_core::t;
 use yew::prelude::*;
 
+/// A longer name takes two cells where the list is a grid.
+const SHORT_NAME: usize = 14;
+
 /// Of more kinds than this, only those that are under way have room for their names.
 const NAMED: usize = 10;
 /// A system with more kinds than this has one line for them on a narrow page: those under way come first.
@@ -64,12 +67,13 @@ fn strip(room: &Room, present: &Present, title: Option<&str>) -> Html {
                 <span class="count">{ if count > 0 { count.to_string() } else { String::new() } }</span>
             </>
         };
+        let long = (t(name).chars().count() > SHORT_NAME).then_some("long");
         let id = format!("{}{}", kind.name, title.map_or("", |_| " beside"));
         html! {
-            <li key={kind.name} class={classes!("phase", (count > 0).then_some("lit"))}>{ defined(&id, what, says) }</li>
+            <li key={kind.name} class={classes!("phase", (count > 0).then_some("lit"), long)}>{ defined(&id, what, says) }</li>
         }
     };
-    let label = t!("Kinds of message, in the order in which an operation meets them");
+    let label = t!("Message types, in protocol order");
     let label = title.map_or(label.into(), |title| format!("{title}: {label}"));
     let many = (count > NAMED).then_some("many");
     let crowd = (present.kinds.len() > CROWD).then_some("crowd");

@@ -7,6 +7,7 @@ use crate::page::actions::{Action, Change};
 use crate::page::parts;
 use picture::Picture;
 use quorumscope_core::presets::Preset;
+use quorumscope_core::search::{self, Entry};
 use quorumscope_core::systems::{self, Absent};
 use quorumscope_core::t;
 use std::rc::Rc;
@@ -49,7 +50,7 @@ pub fn Gallery(room: &Room) -> Html {
     });
     html! {
         <>
-            <div class="tools"><input type="search" aria-label={t!("Search the gallery")} placeholder={t!("Search: quorum, crash, 2f+1")} value={sought.words.clone()} {oninput} /></div>
+            <div class="tools"><input type="search" aria-label={t!("Search scenarios")} placeholder={t!("Search: quorum, crash, 2f+1")} value={sought.words.clone()} {oninput} /></div>
             { choices(&sought, system) }
             <p class="lead" role="status" hidden={!runs.is_empty()}>{ none(&sought, system) }</p>
             { for chapters }
@@ -60,27 +61,19 @@ pub fn Gallery(room: &Room) -> Html {
 /// Why nothing is shown.
 fn none(sought: &Sought, system: &str) -> String {
     match sought.words.trim() {
-        "" if systems::unseen(system).is_some() => t!("On its way…").into(),
-        "" => t!("There are no prepared runs of this system yet.").into(),
-        words => t!("No prepared run is about “{words}”.", words),
+        "" if systems::unseen(system).is_some() => t!("Loading…").into(),
+        "" => t!("This system has no scenarios yet.").into(),
+        words => t!("No scenario matches “{words}”.", words),
     }
 }
 
 /// The runs of a system, each with its system's title; with words, those of all systems that have them.
 fn found(words: &str, system: &str) -> Vec<(&'static str, &'static Preset)> {
-    let words: Vec<String> = words.split_whitespace().map(str::to_lowercase).collect();
+    let (words, hits) = (words.trim(), search::find(words));
     let fits = |preset: &Preset| {
-        let chapter = preset.chapter.title();
-        let text = [
-            preset.name,
-            preset.title,
-            preset.story,
-            preset.watch,
-            chapter,
-        ]
-        .join(" ");
-        let text = text.to_lowercase();
-        words.iter().all(|word| text.contains(word.as_str()))
+        let is =
+            |hit: &(Entry, _)| matches!(hit.0, Entry::Preset(_, one) if one.name == preset.name);
+        words.is_empty() || hits.iter().any(is)
     };
     let titles = systems::titles().into_iter();
     let shown = titles.filter(|(name, _)| !words.is_empty() || *name == system);
@@ -121,7 +114,7 @@ fn choices(sought: &UseStateHandle<Sought>, system: &str) -> Html {
         html! { <button key={name} type="button" class="button" aria-pressed={(name == system).to_string()} {onclick}>{ t(title) }</button> }
     };
     let hidden = titles.len() < 2 || !sought.words.trim().is_empty();
-    html! { <div class="menu" role="group" aria-label={t!("Runs of which system")} {hidden}>{ for titles.iter().map(one) }</div> }
+    html! { <div class="menu" role="group" aria-label={t!("Filter by system")} {hidden}>{ for titles.iter().map(one) }</div> }
 }
 
 fn chapter(

@@ -82,7 +82,7 @@ pub fn Puppet(props: &Room) -> Html {
                     <button type="submit" class="button strong">{ t!("Send") }</button>
                     <button type="button" class="button" onclick={genuine}>{ t!("Send all unchanged") }</button>
                 </span>
-                <span key="more" class="hint" hidden={more == 0}>{ t!("{more} more wait", more) }</span>
+                <span key="more" class="hint" hidden={more == 0}>{ t!("{more} more waiting", more) }</span>
             </form>
         </section>
     }

@@ -31,7 +31,7 @@ pub fn ring(room: &Room, canvas: &NodeRef, (ways, menu): (Html, Html)) -> Html {
                 { ways }
                 <button type="button" class="button bare" aria-pressed={cutting.to_string()} hidden={watched}
                     title={cut_says(view)} onclick={room.on(Look::Cut(!cutting))}>
-                    { icon("cut") }{ t!("Cut") }
+                    { icon("cut") }{ t!("Partition") }
                 </button>
             </div>
             { glass(room) }
@@ -43,7 +43,7 @@ pub fn ring(room: &Room, canvas: &NodeRef, (ways, menu): (Html, Html)) -> Html {
 fn cut_says(view: &View) -> String {
     let cast = &view.present.cast;
     t!(
-        "Separate {nodes} with a line across the {shape}; with the keyboard, use the form at the side",
+        "Partition the {nodes} by drawing a line across the {shape}; with the keyboard, use the Faults tab",
         nodes = cast.serving().1,
         shape = shape(cast)
     )
@@ -54,7 +54,7 @@ fn glass(room: &Room) -> Html {
     let through = room.view.ui.through;
     let says = through.map(|node| {
         let node = room.view.present.cast.name(node);
-        t!("Only what {node} has seen", node)
+        t!("Local knowledge of {node}", node)
     });
     html! {
         <p class="glass" hidden={through.is_none()}>
@@ -72,12 +72,12 @@ fn corner(view: &View) -> String {
     let count: usize = view.present.under_way.iter().sum();
     let dense = match (view.present.is_dense(), view.present.each) {
         (false, _) => None,
-        (_, 1) => Some(t!("one dot for each").into()),
-        (_, each) => Some(t!("one dot for every {each}", each)),
+        (_, 1) => Some(t!("one dot per message").into()),
+        (_, each) => Some(t!("one dot per {each} messages", each)),
     };
     let traitors = match view.present.traitors() {
         0 => None,
-        now => Some(t!("traitors now {now}", now)),
+        now => Some(t!("Byzantine nodes: {now}", now)),
     };
     let flights = Some(t!("{count} in flight", count));
     let parts = [
@@ -108,7 +108,7 @@ fn furthest_behind(view: &View) -> Option<String> {
             Some(t!("furthest behind: {node}, by {lag}", node, lag))
         }
         None if begun && present.lags().iter().all(|lag| *lag == 0) => {
-            Some(t!("nobody is behind").into())
+            Some(t!("no node is behind").into())
         }
         None => None,
     }
@@ -149,11 +149,11 @@ fn everywhere(view: &View) -> impl Iterator<Item = &'static str> {
     let all = |rule: &&Impairment| rule.from.is_none() && rule.to.is_none();
     let rules = view.present.impairments.iter().filter(all);
     rules.map(|rule| match rule.ill {
-        Ill::Cut => t!("all links cut"),
+        Ill::Cut => t!("all links down"),
         Ill::Lossy => t!("all links lossy"),
-        Ill::Garbled => t!("all links damage messages"),
+        Ill::Garbled => t!("all links corrupt messages"),
         Ill::Slow => t!("all links slow"),
-        Ill::Doubled => t!("all links double messages"),
+        Ill::Doubled => t!("all links duplicate messages"),
     })
 }
 
@@ -225,12 +225,12 @@ fn states(view: &View, actor: &Actor, lag: u64) -> Vec<String> {
     let suspected = (doubts > 0).then(|| t!("suspected by {doubts}", doubts));
     let all = [
         (!condition.up, t!("crashed")),
-        (!condition.honest && all_seen, t!("traitor")),
-        (condition.faces > 1 && all_seen, t!("two-faced")),
+        (!condition.honest && all_seen, t!("Byzantine")),
+        (condition.faces > 1 && all_seen, t!("equivocating")),
         (condition.slow > 0, t!("slowed")),
         (doubts > 0, suspected.as_deref().unwrap_or_default()),
         (condition.silent, t!("silent")),
-        (condition.stale, t!("restarted with old state")),
+        (condition.stale, t!("restarted with stale state")),
         (actor.sketch.behind && lag == 0, t!("behind")),
         (lag > 0, by.as_deref().unwrap_or_default()),
     ];

@@ -106,7 +106,7 @@ fn system(room: &Room) -> Html {
 /// How many nodes play a role.
 fn count(room: &Room, index: usize, role: &'static Role) -> Html {
     let scenario = &room.view.scenario;
-    let alone = scenario.cast.serving().0 == role.name;
+    let alone = scenario.cast.serving().0 == role.noun();
     // The one that votes are counted among has the letter of the theory.
     let voters = alone && scenario.spec.quorums.is_some();
     let label = if voters {
@@ -129,8 +129,8 @@ fn loss_field(room: &Room) -> Html {
         with_loss(s, (per_cent * 10.0).round() as u16)
     });
     html! {
-        <NumberField id="loss" label={t!("Loss")} unit="%" value={f64::from(loss(&room.view.scenario)) / 10.0} min=0.0 max=100.0 reach=30.0 step=0.1
-            hint={t!("Share of messages lost on any link, at random.")} {change} leave={room.on(Look::Leave)} />
+        <NumberField id="loss" label={t!("Message loss")} unit="%" value={f64::from(loss(&room.view.scenario)) / 10.0} min=0.0 max=100.0 reach=30.0 step=0.1
+            hint={t!("Probability that a message is lost, on every link.")} {change} leave={room.on(Look::Leave)} />
     }
 }
 

@@ -102,10 +102,12 @@ fn words(view: &View, chosen: &Chosen) -> (String, String) {
 }
 
 const TOO_LONG: &str = text!(
-    "This run is too long for a link, with all that was done to it. Hand it out as a file: whoever opens that sees the same, event for event."
+    "With all its actions, this run is too long for a link. Share it as a file: whoever opens it \
+        sees the same run, event for event."
 );
 const ON_A_DISK: &str = text!(
-    "This page is a file on your disk, where nobody else finds it. Hand the run out as a file: any Quorumscope page opens it."
+    "This page is a local file, so a link would not work for others. Share the run as a file: \
+        any Quorumscope page opens it."
 );
 
 /// The share dialog.
@@ -139,12 +141,12 @@ pub fn Share(room: &Room) -> Html {
     html! {
         <dialog ref={dialog} class="share" aria-labelledby="share-title" {onclose}>
             <h2 id="share-title" tabindex="-1">{ t!("Share this run") }</h2>
-            <p class="lead">{ refused.map_or(t!("The whole run is in the address: whoever opens it sees the same, event for event."), t) }
+            <p class="lead">{ refused.map_or(t!("The link contains the whole run: whoever opens it sees the same, event for event."), t) }
                 <span hidden={name.is_none()}>{ " " }{ t!("It is {name}.", name = name.unwrap_or_default()) }</span></p>
             <button type="button" class="button strong" hidden={!none} onclick={room.on(Look::Show(Some(Dialog::Files)))}>{ t!("Save as a file…") }</button>
             <div hidden={none}>
-                <div class="menu" role="group" aria-label={t!("Form")}>{ chosen::forms(&sharing) }</div>
-                <div class="boxes" role="group" aria-label={t!("What the link brings back besides the run")}>{ chosen::boxes(&sharing, &held) }</div>
+                <div class="menu" role="group" aria-label={t!("Format")}>{ chosen::forms(&sharing) }</div>
+                <div class="boxes" role="group" aria-label={t!("Also include in the link")}>{ chosen::boxes(&sharing, &held) }</div>
                 { chosen::frame(&sharing) }
                 <textarea ref={field} id="share-text" readonly=true rows="4" aria-label={t(form)} value={text} />
                 <div class="menu">
@@ -192,9 +194,9 @@ fn pass_on(
                 None => false,
             };
             let says = if sent {
-                t!("Sent on.")
+                t!("Shared.")
             } else {
-                t!("Not sent.")
+                t!("Not shared.")
             };
             said.set(says.into());
         });

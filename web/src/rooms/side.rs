@@ -7,11 +7,11 @@ use quorumscope_core::{t, text};
 use yew::prelude::*;
 
 const TITLES: [&str; 5] = [
-    text!("Set-up"),
-    text!("Break it"),
-    text!("Story"),
+    text!("Settings"),
+    text!("Faults"),
+    text!("Event log"),
     text!("Inspect"),
-    text!("Gallery"),
+    text!("Scenarios"),
 ];
 
 /// The one next thing: what this is, for newcomers; else what to watch for, and where to go from here.

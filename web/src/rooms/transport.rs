@@ -51,7 +51,7 @@ pub fn transport(room: &Room, orders: Html) -> Html {
             <p class="clock">
                 <b>{ instant(view.present.now) }</b>
                 <span hidden={clock.quiet}>{ " " }{ t!("of {end}", end = instant(clock.horizon)) }{ if clock.complete { "" } else { "…" } }</span>
-                <span hidden={clock.rest.is_none_or(|rest| view.present.now < rest)} title={t!("Until the end of the run its nodes only repeat what they said")}>{ " · " }{ t!("only repeats follow") }</span>
+                <span hidden={clock.rest.is_none_or(|rest| view.present.now < rest)} title={t!("For the rest of the run, nodes only repeat earlier messages")}>{ " · " }{ t!("only repeats follow") }</span>
                 <span hidden={!clock.busy}>{ " · " }{ t!("computing…") }</span>
                 <span hidden={!clock.quiet || clock.busy} title={t!("No message is in flight, so time passes quickly")}>{ " · " }{ t!("nothing in flight: skipping ahead") }</span>
             </p>
@@ -66,24 +66,24 @@ const UNITS: [(Unit, &str, [&str; 2]); 4] = [
     (
         Unit::Event,
         text!("event"),
-        [text!("One event back"), text!("One event on")],
+        [text!("One event back"), text!("One event forward")],
     ),
     (
         Unit::Phase,
         text!("phase"),
-        [text!("One phase back"), text!("One phase on")],
+        [text!("One phase back"), text!("One phase forward")],
     ),
     (
         Unit::Decision,
         text!("decision"),
-        [text!("One decision back"), text!("One decision on")],
+        [text!("One decision back"), text!("One decision forward")],
     ),
     (
         Unit::Turn,
         text!("turning point"),
         [
             text!("One turning point back"),
-            text!("One turning point on"),
+            text!("One turning point forward"),
         ],
     ),
 ];
@@ -102,7 +102,7 @@ fn units(room: &Room) -> Html {
     let option = |(which, name, _): &(Unit, &'static str, [&'static str; 2])| {
         html! { <option key={*name} value={*name} selected={*which == unit}>{ t(name) }</option> }
     };
-    html! { <select class="units" aria-label={t!("Step by")} title={t!("What the step buttons step by")} {onchange}>{ for UNITS.iter().map(option) }</select> }
+    html! { <select class="units" aria-label={t!("Step by")} title={t!("How far the step buttons move")} {onchange}>{ for UNITS.iter().map(option) }</select> }
 }
 
 /// Round and round in a span: where it begins, and where it ends; a button that is pressed ends it.
@@ -165,8 +165,8 @@ fn speed(room: &Room) -> Html {
     };
     html! {
         <div class="speed">
-            <button type="button" class="button icon bare" aria-pressed={by_events.to_string()} aria-label={t!("Follow events: the same time for each")}
-                title={t!("Follow events: the same time for each")} onclick={room.on(Tempo::SetPace(other))}>{ icon("events") }</button>
+            <button type="button" class="button icon bare" aria-pressed={by_events.to_string()} aria-label={t!("Pace by events: each gets the same playback time")}
+                title={t!("Pace by events: each gets the same playback time")} onclick={room.on(Tempo::SetPace(other))}>{ icon("events") }</button>
             <input type="range" min="0" max="1000" step="1" aria-label={t!("Speed")} aria-valuetext={says.clone()}
                 value={to_slider(value, range).to_string()} {oninput} />
             <output>{ says }</output>

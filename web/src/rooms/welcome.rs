@@ -1,6 +1,7 @@
 //! For newcomers: what this is and why to watch it, and why each phase is there when it begins.
 
 use super::Room;
+use super::widgets::glossed;
 use crate::page::actions::{Action, Change, Look, Travel};
 use crate::study::{Learn, Spot};
 use crate::ui::Dialog;
@@ -10,22 +11,6 @@ use yew::prelude::*;
 
 /// What this is, and the ways on; `yours` leads to a run in which the reader takes part.
 pub fn welcome(room: &Room, yours: Html) -> Html {
-    let scenario = &room.view.scenario;
-    let (one, many) = scenario.cast.serving();
-    let (n, liars) = (scenario.servers(), !scenario.spec.behaviours.is_empty());
-    let says = match scenario.quorums().filter(|votes| liars && votes.f > 0) {
-        Some(_) => t!(
-            "A simulation: {n} {many} agree on every request, although one {one} may lie. Watch how, then try to break it.",
-            n,
-            many,
-            one
-        ),
-        None => format!(
-            "{} {}",
-            t(scenario.spec.says),
-            t!("Watch a request pass, then try to break it.")
-        ),
-    };
     let act = room.act.clone();
     let choose = Callback::from(move |_: MouseEvent| {
         act.emit(Action::Look(Look::EndTour));
@@ -33,7 +18,11 @@ pub fn welcome(room: &Room, yours: Html) -> Html {
     });
     html! {
         <>
-            <p><b>{ says }</b><span class="more">{ " " }{ t!("The first time, it pauses at each step and says why that step is there.") }</span></p>
+            <p>
+                <b class="what">{ t!("An interactive simulator of distributed systems") }</b>
+                { glossed(t(room.view.scenario.spec.says)) }
+                <span class="more">{ " " }{ t!("The first run pauses to explain each step.") }</span>
+            </p>
             <button type="button" class="button strong" onclick={room.on(Change::Study(Learn::Open(Spot::Map)))}>{ t!("Take the course") }</button>
             <button type="button" class="button" onclick={choose}>{ t!("Choose a system") }</button>
             { yours }
@@ -59,8 +48,8 @@ pub fn reason(room: &Room) -> Html {
     let title = kinds.clone().find(|kind| kind.name == reason.kind);
     html! {
         <section class="reason" aria-label={t!("Why this step is there")}>
-            <p role="status"><b>{ title.map_or("", |kind| t(kind.title)) }</b>{ " " }{ (reason.says)(&view.scenario) }</p>
-            <button type="button" class="button strong" onclick={onward(room, false)}>{ t!("Go on") }</button>
+            <p role="status"><b>{ title.map_or("", |kind| t(kind.title)) }</b>{ " " }{ glossed((reason.says)(&view.scenario)) }</p>
+            <button type="button" class="button strong" onclick={onward(room, false)}>{ t!("Continue") }</button>
             <button type="button" class="button" onclick={onward(room, true)}>{ t!("No more stops") }</button>
         </section>
     }

@@ -1,5 +1,9 @@
 //! Fields that a half-typed number cannot break, buttons with an icon, and what is folded up.
 
+mod glossed;
+
+pub(crate) use glossed::glossed;
+
 use super::Room;
 use crate::browser::icons::icon;
 use crate::edit::number::typed;
@@ -207,7 +211,7 @@ pub fn NumberField(props: &NumberProps) -> Html {
                 min={props.min.to_string()} max={props.reach.to_string()} step={props.step.to_string()}
                 value={props.value.min(props.reach.max(props.min)).to_string()} oninput={onslide} onblur={unslide} />
             <span class="error" id={error_id} role="alert" hidden={error.is_none()}>{ error.unwrap_or_default() }</span>
-            <span class="hint" id={hint_id} hidden={props.hint.is_empty()}>{ &props.hint }</span>
+            <span class="hint" id={hint_id} hidden={props.hint.is_empty()}>{ glossed(props.hint.clone()) }</span>
         </div>
     }
 }
@@ -258,7 +262,7 @@ pub fn Choice(props: &ChoiceProps) -> Html {
             <select id={props.id.clone()} aria-describedby={hint_id.clone()} {onchange} {onblur}>
                 { options(props) }
             </select>
-            <span class="hint" id={hint_id} hidden={props.hint.is_empty()}>{ &props.hint }</span>
+            <span class="hint" id={hint_id} hidden={props.hint.is_empty()}>{ glossed(props.hint.clone()) }</span>
         </div>
     }
 }

@@ -19,11 +19,14 @@ pub type Tick = (Time, &'static str);
 const MOST_KEPT: usize = 16 * MOST_TICKS;
 /// What the scrubber marks, and what that means.
 pub const TICKS: [(&str, &str); 5] = [
-    ("answer", text!("a client accepted an answer")),
-    ("view", text!("a new round began: another node leads")),
-    ("order", text!("something was done to the run")),
-    ("lifted", text!("what was done is over")),
-    ("bad", text!("a promise broke")),
+    ("answer", text!("a client accepted a response")),
+    (
+        "view",
+        text!("a node entered a new round (such as a view or term)"),
+    ),
+    ("order", text!("a fault or other action began")),
+    ("lifted", text!("a fault or other action ended")),
+    ("bad", text!("a property was violated")),
 ];
 
 /// The marks of a run as far as it was looked through.

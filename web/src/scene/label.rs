@@ -353,7 +353,7 @@ fn last_heard(
     now: Time,
 ) -> Vec<String> {
     let Some(heard) = heard.get(actor.id.index()).copied().flatten() else {
-        return vec![t!("nothing heard").into()];
+        return vec![t!("nothing received").into()];
     };
     let kind = present.kinds.get(usize::from(heard.kind));
     let kind = kind.map_or(text!("message"), |kind| kind.title);

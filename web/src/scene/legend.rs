@@ -57,9 +57,12 @@ pub fn nodes(present: &Present) -> Vec<Entry> {
         .collect();
     all.push(entry(
         scarred(present),
-        t!("it shows a broken promise: the mark stays"),
+        t!("involved in a property violation; the mark stays"),
     ));
-    all.push(entry(parted(present), t!("its side of a partition")));
+    all.push(entry(
+        parted(present),
+        t!("its side of a network partition"),
+    ));
     all.push(entry(selected(present), t!("selected")));
     all
 }
@@ -79,7 +82,7 @@ fn own(spec: &Spec, one: &str) -> Vec<(String, Change)> {
     }
     if spec.quorums.is_some() {
         all.push((
-            t!("votes it holds, out of those it needs").into(),
+            t!("votes received, out of those needed for a quorum").into(),
             |actor, _| {
                 actor.sketch.phase = "";
                 actor.sketch.votes = Some(Votes {
@@ -91,13 +94,13 @@ fn own(spec: &Spec, one: &str) -> Vec<(String, Change)> {
         ));
     }
     if !spec.alarms.is_empty() {
-        let says = t!("the time that it will still wait");
+        let says = t!("time left until its timeout");
         all.push((says.into(), |actor, _| {
             actor.condition.waits = Some((Time::ZERO, Time::ZERO));
         }));
     }
     let suspects = match term {
-        Some(round) => t!("has left its {round} for the next one", round),
+        Some(round) => t!("suspects another node in the current {round}", round),
         None => t!("suspects another node").into(),
     };
     all.push((suspects, |actor, _| {
@@ -111,12 +114,18 @@ fn own(spec: &Spec, one: &str) -> Vec<(String, Change)> {
             },
         ));
     } else if !spec.behaviours.is_empty() {
-        all.push((t!("a {one} that lies: a traitor", one), |actor, _| {
-            actor.condition.honest = false;
-        }));
-        all.push((t!("tells two stories").into(), |actor, _| {
-            (actor.condition.honest, actor.condition.faces) = (false, 2);
-        }));
+        all.push((
+            t!("a Byzantine {one}: it may behave arbitrarily", one),
+            |actor, _| {
+                actor.condition.honest = false;
+            },
+        ));
+        all.push((
+            t!("equivocates: sends conflicting messages to different nodes").into(),
+            |actor, _| {
+                (actor.condition.honest, actor.condition.faces) = (false, 2);
+            },
+        ));
     }
     all
 }
@@ -124,20 +133,20 @@ fn own(spec: &Spec, one: &str) -> Vec<(String, Change)> {
 /// States that any node can be in.
 const COMMON: [(&str, Change); 7] = [
     (text!("crashed"), |actor, _| actor.condition.up = false),
-    (text!("kept from sending"), |actor, _| {
+    (text!("silenced: cannot send"), |actor, _| {
         actor.condition.silent = true;
     }),
-    (text!("restarted with old state"), |actor, _| {
+    (text!("restarted with stale state"), |actor, _| {
         actor.condition.stale = true;
     }),
-    (text!("behind the others"), |actor, _| {
+    (text!("lagging behind"), |actor, _| {
         actor.sketch.behind = true;
     }),
     (text!("slowed"), |actor, _| actor.condition.slow = 1),
     (text!("suspected by two others"), |_, repute| {
         repute.doubts = 2;
     }),
-    (text!("a client that waits for an answer"), |actor, _| {
+    (text!("a client waiting for a response"), |actor, _| {
         (actor.client, actor.asked, actor.letter) = (true, 1, 'C');
     }),
 ];
@@ -239,11 +248,11 @@ pub fn ways(present: &Present) -> Vec<Entry> {
 }
 
 const ILLS: [(Ill, &str); 5] = [
-    (Ill::Cut, text!("a link that is cut")),
+    (Ill::Cut, text!("a failed link")),
     (Ill::Lossy, text!("a link that loses messages")),
-    (Ill::Garbled, text!("a link that damages messages")),
+    (Ill::Garbled, text!("a link that corrupts messages")),
     (Ill::Slow, text!("a slow link")),
-    (Ill::Doubled, text!("a link that doubles messages")),
+    (Ill::Doubled, text!("a link that duplicates messages")),
 ];
 
 /// What makes a message look so: it is half way.
@@ -251,15 +260,18 @@ type Passage = fn(&mut Present, InFlight);
 
 const FLIGHTS: [(&str, Passage); 8] = [
     (
-        text!("a message in flight; its shape, colour and letter say of which kind"),
+        text!("a message in flight; its shape, colour and letter show its type"),
         |present, flight| {
             present.flights.push(flight);
         },
     ),
-    (text!("a lie in flight"), |present, mut flight| {
-        flight.transit.lie = true;
-        present.flights.push(flight);
-    }),
+    (
+        text!("a false message from a Byzantine node"),
+        |present, mut flight| {
+            flight.transit.lie = true;
+            present.flights.push(flight);
+        },
+    ),
     (text!("a message that is held back"), |present, flight| {
         let lands = Time::NEVER;
         present.flights.push(InFlight { lands, ..flight });
@@ -280,13 +292,13 @@ const FLIGHTS: [(&str, Passage); 8] = [
         flash(present, Spark::Landed(flight.transit));
     }),
     (
-        text!("something was executed, or an answer accepted"),
+        text!("an operation was executed, or a response accepted"),
         |present, _| {
             flash(present, Spark::Decided(NodeId(1)));
         },
     ),
     (
-        text!("hollow: the run without its last change, or with it"),
+        text!("hollow: a message of the other run, before or after the last change"),
         |present, flight| {
             present.ghosts.push(flight);
         },
@@ -347,20 +359,20 @@ pub fn signs(spec: &Spec) -> Vec<Entry> {
     let words = spec.words;
     let stage = spec.stages.first().map(|stage| Kind::Reached(stage.name));
     let kinds = [
-        stage.map(|kind| (kind, t!("a node got further with something").into())),
+        stage.map(|kind| (kind, t!("a node reached a protocol stage").into())),
         Some((
             Kind::Executed(words.done),
-            t!("{done}, or an answer accepted", done = words.done),
+            t!("{done}, or a response accepted", done = words.done),
         )),
         words
             .round
             .map(|round| (Kind::Entered(round), t!("a new {round}", round))),
-        Some((Kind::Timeout, t!("a timer ran out").into())),
+        Some((Kind::Timeout, t!("a timer expired").into())),
         Some((
             Kind::Order,
-            t!("something was done to the run; hollow where it ends").into(),
+            t!("a fault or other action; hollow where it ends").into(),
         )),
-        Some((Kind::Broken, t!("a promise broke").into())),
+        Some((Kind::Broken, t!("a property was violated").into())),
     ];
     let middle = at(SIZE.0 / 2.0, SIZE.1 / 2.0);
     let draw = |(kind, says): (Kind, String)| {

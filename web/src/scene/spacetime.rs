@@ -206,7 +206,7 @@ pub fn spacetime(sources: &Sources<'_>, window: Window, size: (f32, f32)) -> Sce
     let every = figure.every;
     let says = [
         (every > 1).then(|| t!("one arrow for every {every} events", every)),
-        (sources.ghost.is_some()).then(|| t!("dashed: the run compared with").into()),
+        (sources.ghost.is_some()).then(|| t!("dashed: the comparison run").into()),
         cone.map(|_| t(cone::SAYS).into()),
         numbers.map(String::from),
     ];

@@ -43,12 +43,12 @@ pub fn result(title: &str, ways: [Way<'_>; 2], until: Time) -> String {
             let time = ms(ours.abs_diff(theirs));
             match theirs < ours {
                 true => t!(
-                    "Both answer all that was asked; {title} takes {time} less on average.",
+                    "Both answer every request; mean latency is {time} lower for {title}.",
                     title,
                     time
                 ),
                 false => t!(
-                    "Both answer all that was asked; {title} takes {time} longer on average.",
+                    "Both answer every request; mean latency is {time} higher for {title}.",
                     title,
                     time
                 ),
@@ -175,7 +175,7 @@ pub fn difference(older: Way<'_>, newer: Way<'_>, until: Time) -> Difference {
         (t!("Answered").into(), both(&answered)),
         (t!("Mean latency").into(), both(&latency)),
         (
-            t!("The same in message delays").into(),
+            t!("Latency in message delays").into(),
             [
                 in_delays(older, &outcomes[0]),
                 in_delays(newer, &outcomes[1]),
@@ -282,8 +282,8 @@ fn answers(older: Way<'_>, newer: Way<'_>, until: Time) -> String {
         }
         Some((op, [Some(_), None])) => t!("{op} is not answered", op),
         Some((op, _)) => t!("{op} is answered", op),
-        None if answered(newer.run, until) => t!("every answer comes at the same time").into(),
-        None => t!("nothing is answered yet").into(),
+        None if answered(newer.run, until) => t!("response times are unchanged").into(),
+        None => t!("no responses yet").into(),
     }
 }
 

@@ -3,8 +3,10 @@
 //! A lesson is the present cluster with one thing wrong. What it teaches is claimed
 //! only once this run has shown it; until then it says what to watch for.
 
+use super::tolerance::is_byzantine_tolerant;
 use crate::edit::setup::{orders, traitors, with_nodes, with_traitors};
 use quorumscope_core::behaviours::PUPPET;
+use quorumscope_core::display::operations::Operations;
 use quorumscope_core::fault::Order;
 use quorumscope_core::lesson::{Lesson, asked_and_answered, unbroken};
 use quorumscope_core::protocol::NodeId;
@@ -97,7 +99,7 @@ fn run(lesson: &Lesson, bare: &Scenario) -> Option<Scenario> {
 /// A cluster that tolerates no traitor at all grows first.
 fn none_too_many(bare: &Scenario) -> Option<Next> {
     let votes = bare.quorums()?;
-    if votes.f > 0 || bare.spec.behaviours.is_empty() {
+    if votes.f > 0 || !is_byzantine_tolerant(bare) {
         return None;
     }
     let (one, many) = bare.cast.serving();
@@ -105,19 +107,19 @@ fn none_too_many(bare: &Scenario) -> Option<Next> {
     let named = number(enough);
     let says = match bare.servers() {
         1 => t!(
-            "One {one} tolerates no traitor at all. {Enough} tolerate one.",
+            "One {one} tolerates no faulty node. {Enough} tolerate one.",
             one,
             enough = named
         ),
         count => t!(
-            "{count} {many} tolerate no traitor at all. {Enough} tolerate one.",
+            "{count} {many} tolerate no faulty node. {Enough} tolerate one.",
             count,
             many,
             enough = named
         ),
     };
     let then = with_nodes(bare, enough);
-    Some(offer(says, t!("Take {count}", count = named), Some(then)))
+    Some(offer(says, t!("Use {count}", count = named), Some(then)))
 }
 
 fn climb(lesson: &Lesson, next: Option<&Lesson>, bare: &Scenario, world: &dyn World) -> Next {
@@ -138,14 +140,15 @@ fn climb(lesson: &Lesson, next: Option<&Lesson>, bare: &Scenario, world: &dyn Wo
 }
 
 fn gallery(says: String) -> Next {
-    offer(says, t!("Open the gallery"), None)
+    offer(says, t!("Browse scenarios"), None)
 }
 
 /// After a run that somebody made otherwise.
 fn off_the_ladder(world: &dyn World) -> Next {
     let scenario = world.scenario();
     let found = traitors(scenario);
-    let Some(votes) = scenario.quorums().filter(|_| !found.is_empty()) else {
+    let counts = !found.is_empty() && is_byzantine_tolerant(scenario);
+    let Some(votes) = scenario.quorums().filter(|_| counts) else {
         return gallery(own(scenario));
     };
     let (one, many) = scenario.cast.serving();
@@ -153,24 +156,31 @@ fn off_the_ladder(world: &dyn World) -> Next {
     let behaviour = found.first().map_or("silent", |(_, behaviour)| *behaviour);
     let counted = number(count as u16);
     let who = match (count, behaviour) {
-        (1, "silent") => t!("One {one} says nothing", one),
+        (1, "silent") => t!("One {one} is silent", one),
         (1, behaviour) if behaviour == PUPPET.name => {
             t!(
-                "You are the traitor, {node}",
+                "You control the Byzantine node, {node}",
                 node = scenario.cast.name(found[0].0)
             )
         }
-        (1, _) => t!("One traitor is at work").into(),
-        (_, "silent") => t!("{Count} {many} say nothing", count = counted, many),
-        _ => t!("{Count} traitors are at work", count = counted),
+        (1, _) => t!("One node is Byzantine").into(),
+        (_, "silent") => t!("{Count} {many} are silent", count = counted, many),
+        _ => t!("{Count} nodes are Byzantine", count = counted),
     };
     if count > f as usize {
         let came = broke(world).map_or_else(String::new, |says| format!(" {says}"));
         let says = t!("{who}, but {n} {many} tolerate only {f}.", who, n, many, f) + &came;
         return match enough(scenario, count as u32) {
             Some(more) => offer(
-                format!("{says} {}", t!("With {more} {many} it holds.", more, many)),
-                t!("Take {count}", count = more),
+                format!(
+                    "{says} {}",
+                    t!(
+                        "Tolerating that many faults takes {more} {many}.",
+                        more,
+                        many
+                    )
+                ),
+                t!("Use {count}", count = more),
                 Some(with_nodes(scenario, more)),
             ),
             None => gallery(says),
@@ -181,17 +191,17 @@ fn off_the_ladder(world: &dyn World) -> Next {
         true => {
             let more = number(f as u16 + 1);
             t!(
-                "{who}, and the others still decide. What if there are {more}?",
+                "{who}, and the others still reach consensus. What if there are {more}?",
                 who,
                 more
             )
         }
-        false => t!("{who}. Do the others still decide?", who),
+        false => t!("{who}. Do the others still reach consensus?", who),
     };
     let more = with_traitors(scenario, f as usize + 1, behaviour);
     Next {
         shown,
-        ..offer(says, t!("One too many"), Some(more))
+        ..offer(says, t!("Exceed the fault threshold"), Some(more))
     }
 }
 
@@ -204,20 +214,21 @@ fn broke(world: &dyn World) -> Option<String> {
     let broken = broken.filter(|standing| !standing.witnesses.is_empty());
     let gravest = broken.max_by_key(|standing| standing.promise.gravity)?;
     let witness = gravest.witnesses.first()?;
-    Some(t!("{Witness}.", witness = witness.says))
+    let witness = Operations::of(world).witness(witness);
+    Some(t!("{Witness}.", witness))
 }
 
 /// What is said of a run that is no lesson.
 fn own(scenario: &Scenario) -> String {
     let run = match scenario.script.is_empty() {
         true => t(scenario.spec.says),
-        false => t!("You made this run yourself."),
+        false => t!("This is your own scenario."),
     };
     match systems::presets_of(scenario.spec.name).is_empty() {
         true => run.into(),
         false => format!(
             "{run} {}",
-            t!("The gallery has more runs, each with something to watch for.")
+            t!("The Scenarios tab has more, each with something to watch for.")
         ),
     }
 }

@@ -98,21 +98,21 @@ const RECEIVES: &str = text!("{Who} receives {message} from {from}[: {about}].")
 const SENDS: &str = text!("{Who} sends {message} to {to}[: {about}].");
 const SENDS_ALL: &str = text!("{Who} sends {message} to all {servers}[: {about}].");
 const BETRAYS: &str =
-    text!("{Who}, a traitor, {who:sends|send} {message} to {to|all others}[: {about}].");
+    text!("{Who} (Byzantine) {who:sends|send} {message} to {to|all others}[: {about}].");
 const REPEATS: &str =
-    text!("{Who}[{?liar}, a traitor,] repeats its {kind}[ ({about})]{again:.|, # times.}");
-const FIRES_AGAIN: &str = text!("The {timer} timer of {who} runs out {again:again.|# more times.}");
+    text!("{Who}[{?liar} (Byzantine)] repeats its {kind}[ ({about})]{again:.|, # times.}");
+const FIRES_AGAIN: &str = text!("The {timer} timer of {who} expires {again:again.|# more times.}");
 const LOSES: &str = text!("{Message} from {from} to {to} is lost.");
-const SETS: &str = text!("{Who} starts its {timer} timer: it runs out at {until}.");
+const SETS: &str = text!("{Who} starts its {timer} timer: it expires at {until}.");
 const STOPS: &str = text!("{Who} stops its {timer} timer.");
-const FIRES: &str = text!("The {timer} {who:timer|timers} of {who} {who:runs|run} out.");
-const BEGINS: &str = text!("The machine of {who} begins {piece}.");
-const IS_DONE: &str = text!("The machine of {who} is done with {piece}.");
-const HAPPENS: &str = text!("Something happens at {who}.");
-const BREAKS_DOWN: &str = text!("The machine of {who} breaks.");
-const IS_REPAIRED: &str = text!("The machine of {who} is repaired.");
+const FIRES: &str = text!("The {timer} {who:timer|timers} of {who} {who:expires|expire}.");
+const BEGINS: &str = text!("{Who} starts processing: {piece}.");
+const IS_DONE: &str = text!("{Who} finishes processing: {piece}.");
+const HAPPENS: &str = text!("A local event occurs at {who}.");
+const BREAKS_DOWN: &str = text!("{Who} crashes at random.");
+const IS_REPAIRED: &str = text!("{Who} is repaired.");
 const CITES: &str = text!("{rule}, {source}[ ({about})]");
-const BREAKS: &str = text!("{Promise} is broken.");
+const BREAKS: &str = text!("Property violated: {Promise}.");
 const WITNESSES: &str = text!("{Witness}.");
 
 impl<'a> Narrator<'a> {
@@ -434,12 +434,12 @@ pub fn drop_reason(reason: DropReason) -> &'static str {
     match reason {
         DropReason::Crashed => t!("The recipient has crashed."),
         DropReason::Silent => t!("The sender is silenced."),
-        DropReason::Partition => t!("The network is cut between them."),
-        DropReason::RouterQueueOverflow => t!("The router's queue was full."),
-        DropReason::Corruption => t!("It was damaged on its way, as its checksum showed."),
-        DropReason::ReceiveBufferOverflow => t!("The recipient's buffer was full."),
-        DropReason::Chosen => t!("An order dropped it."),
-        DropReason::Withheld => t!("The traitor did not send it."),
+        DropReason::Partition => t!("A partition or link failure separates them."),
+        DropReason::RouterQueueOverflow => t!("The router's queue overflowed."),
+        DropReason::Corruption => t!("It was corrupted in transit and failed its checksum."),
+        DropReason::ReceiveBufferOverflow => t!("The receive buffer overflowed."),
+        DropReason::Chosen => t!("An injected fault dropped it."),
+        DropReason::Withheld => t!("The Byzantine sender withheld it."),
     }
 }
 

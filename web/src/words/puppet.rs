@@ -7,8 +7,10 @@ use quorumscope_core::world::Awaited;
 use quorumscope_core::{t, text};
 
 /// The question, with the slot that the message is about, if it is about one.
-const QUESTION: &str =
-    text!("Your traitor, {who}, is about to send {message}[ about {about}]. What does each get?");
+const QUESTION: &str = text!(
+    "Your Byzantine node, {who}, is about to send {message}[ about {about}]. What does each \
+        recipient get?"
+);
 
 /// Whether the traitor can still win, as far as all that it could say is tried.
 #[must_use]
@@ -22,29 +24,33 @@ pub fn prospect(so_far: Prospect) -> String {
     let share = format!("{:.0}", part * 100.0);
     match (won, over) {
         (0, true) if part < 1.0 => t!(
-            "You win if a promise breaks. Of {tried} ways that were tried none does it, and there are too many to try all.",
+            "You win if a property is violated. None of the {tried} strategies tested achieves that, and \
+                there are too many to test them all.",
             tried
         ),
         (0, true) => t!(
-            "You would win if a promise broke, but none of the {tried} ways that are left does it.",
+            "You would win if a property were violated, but none of the {tried} remaining strategies \
+                achieves that.",
             tried
         ),
         (won, true) if part < 1.0 => t!(
-            "You win if a promise breaks: {won} of {tried} ways that were tried do it.",
+            "You win if a property is violated: {won} of the {tried} strategies tested achieve that.",
             won,
             tried
         ),
         (won, true) => t!(
-            "You win if a promise breaks: {won} of the {tried} ways that are left do it.",
+            "You win if a property is violated: {won} of the {tried} remaining strategies achieve that.",
             won,
             tried
         ),
         (0, false) => t!(
-            "You win if a promise breaks. {share} % of all ways are tried, and none did it.",
+            "You win if a property is violated. {share} % of all strategies have been tested, and none \
+                achieves that.",
             share
         ),
         (_, false) => t!(
-            "You win if a promise breaks, and you can. {share} % of all ways are tried.",
+            "You win if a property is violated, and that is possible. {share} % of all strategies have \
+                been tested.",
             share
         ),
     }

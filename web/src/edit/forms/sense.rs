@@ -57,7 +57,7 @@ pub(super) fn check(
     if fault.name == "cut" && !ends(&["from", "to"]) {
         return no(
             "from",
-            t!("Choose at least one end: this would cut every link."),
+            t!("Choose at least one endpoint, or every link would fail."),
         );
     }
     let all = [
@@ -71,14 +71,11 @@ pub(super) fn check(
     if fault.name == "omit" && !ends(&all) {
         return no(
             "node",
-            t!("Choose a node, a kind or a share: this would lose every message there is."),
+            t!("Choose a node, a message type or a percentage, or every message would be lost."),
         );
     }
     if entry.get("how").is_some_and(|how| how == "delay") && !given("extra_ms") {
-        return no(
-            "extra_ms",
-            t!("Type how much later it comes, in milliseconds."),
-        );
+        return no("extra_ms", t!("Type the extra delay in milliseconds."));
     }
     queue(entry)
 }
@@ -89,12 +86,9 @@ fn queue(entry: &Map<String, Value>) -> Result<(), (&'static str, String)> {
     let no = |knob, says: &str| Err((knob, says.to_string()));
     match (given("capacity"), given("service_ms")) {
         (false, false) => return Ok(()),
-        (false, true) => return no("capacity", t!("Type how many messages the queue holds.")),
+        (false, true) => return no("capacity", t!("Type the queue capacity in messages.")),
         (true, false) => {
-            return no(
-                "service_ms",
-                t!("Type how long each message takes to leave."),
-            );
+            return no("service_ms", t!("Type the service time per message."));
         }
         (true, true) => {}
     }
@@ -102,7 +96,7 @@ fn queue(entry: &Map<String, Value>) -> Result<(), (&'static str, String)> {
         if given(knob) {
             return no(
                 knob,
-                t!("Leave this out: a queue that is full loses by load."),
+                t!("Leave this empty: with a queue, the load determines which messages are lost."),
             );
         }
     }
@@ -115,7 +109,7 @@ fn queue(entry: &Map<String, Value>) -> Result<(), (&'static str, String)> {
     if entry.get("cause").is_some_and(|cause| cause != fitting) {
         return no(
             "cause",
-            t!("Leave this as it is by default: a full queue is the cause."),
+            t!("Keep the default here: the cause is queue overflow."),
         );
     }
     Ok(())

@@ -23,32 +23,33 @@ const FIELDS: &[&str] = &[
     text!("Client"),
     text!("Delay"),
     text!("Direction"),
-    text!("Every"),
-    text!("Extra"),
-    text!("From"),
+    text!("Distribution"),
+    text!("Extra delay"),
     text!("From round"),
+    text!("From"),
     text!("Groups"),
     text!("Hold"),
     text!("How"),
+    text!("Interval"),
+    text!("Jitter"),
     text!("Keeps"),
     text!("Key"),
-    text!("Kinds"),
     text!("Lost writes"),
     text!("Members"),
+    text!("Message types"),
     text!("Message"),
-    text!("Mttf"),
-    text!("Mttr"),
+    text!("MTTF"),
+    text!("MTTR"),
     text!("Node"),
     text!("Offset"),
     text!("One way"),
     text!("Peer"),
+    text!("Percentage"),
     text!("Read"),
     text!("Retreat"),
-    text!("Sequence"),
-    text!("Service"),
-    text!("Spread"),
+    text!("Sequence number"),
+    text!("Service time"),
     text!("State"),
-    text!("Tail"),
     text!("To"),
     text!("Unverified by"),
     text!("View"),
@@ -60,10 +61,19 @@ const FIELDS: &[&str] = &[
 #[must_use]
 pub fn label(knob: &Knob) -> String {
     let name = match knob.name {
-        LASTS => t!("Lasts").into(),
+        LASTS => t!("Duration").into(),
         "both" => t("Both ways").into(),
-        "per_mille" => t!("Share, %").into(),
-        "ppm" => t!("Too fast by, %").into(),
+        "per_mille" => t!("Percentage").into(),
+        "ppm" => t!("Clock drift, %").into(),
+        "mttf_ms" => t!("MTTF").into(),
+        "mttr_ms" => t!("MTTR").into(),
+        "kinds" => t!("Message types").into(),
+        "service_ms" => t!("Service time").into(),
+        "extra_ms" => t!("Extra delay").into(),
+        "spread_ms" => t!("Jitter").into(),
+        "tail" => t!("Distribution").into(),
+        "every_ms" => t!("Interval").into(),
+        "sequence" => t!("Sequence number").into(),
         name => t(&capital(name.trim_end_matches("_ms")).replace('_', " ")).to_string(),
     };
     let unit = if matches!(knob.takes, Takes::Span | Takes::Period) {
@@ -88,20 +98,20 @@ pub fn parts(knob: &Knob) -> Option<i64> {
 #[must_use]
 pub fn title<'a>(choice: &'a str, spec: &Spec) -> &'a str {
     match choice {
-        "router-queue-overflow" => t!("The router's queue is full"),
-        "receive-buffer-overflow" => t!("The recipient's buffer is full"),
-        "corruption" => t!("Damage on the way"),
-        "send" => t!("What it sends"),
-        "receive" => t!("What it should receive"),
-        "even" => t!("Evenly"),
-        "exponential" => t!("Exponentially"),
-        "pareto" => t!("With a heavy tail"),
+        "router-queue-overflow" => t!("Router queue overflow"),
+        "receive-buffer-overflow" => t!("Receive buffer overflow"),
+        "corruption" => t!("Corruption in transit"),
+        "send" => t!("Outgoing messages"),
+        "receive" => t!("Incoming messages"),
+        "even" => t!("Uniform"),
+        "exponential" => t!("Exponential"),
+        "pareto" => t!("Heavy tail (Pareto)"),
         "everything" => t!("Everything"),
-        "stale" => t!("All but its last writes"),
+        "stale" => t!("Stale state (last writes lost)"),
         "nothing" => t!("Nothing"),
-        "drop" => t!("It is lost"),
-        "delay" => t!("It comes later"),
-        "duplicate" => t!("It comes twice"),
+        "drop" => t!("Drop it"),
+        "delay" => t!("Delay it"),
+        "duplicate" => t!("Duplicate it"),
         other => t(spec.title_of(other).unwrap_or(other)),
     }
 }
@@ -145,12 +155,12 @@ pub fn flag(knob: &Knob) -> [(&'static str, &'static str); 2] {
 pub fn usual(knob: &Knob, spec: &Spec) -> String {
     match (knob.takes, knob.name) {
         (Takes::NodeOrAll | Takes::Kinds, _) => t!("All").into(),
-        (_, "cause") => t!("A full queue (default)").into(),
+        (_, "cause") => t!("Queue overflow (default)").into(),
         (Takes::Node(Among::Asking), _) if !knob.must() => t!("The first (default)").into(),
         (Takes::Choice(_) | Takes::Disk, _) if !knob.must() => {
             t!("{choice} (default)", choice = title(meant(knob), spec))
         }
-        _ if !knob.must() => t!("As usual").into(),
+        _ if !knob.must() => t!("Default").into(),
         _ => t!("Choose…").into(),
     }
 }
@@ -199,7 +209,10 @@ pub fn needs(knob: &Knob, spec: &Spec) -> String {
 /// A refusal of the reader of documents, as a form says it.
 #[must_use]
 pub fn refusal(message: &str) -> String {
-    t!("This {problem}.", problem = message.trim_end_matches('.'))
+    t!(
+        "This value {problem}.",
+        problem = message.trim_end_matches('.')
+    )
 }
 
 #[cfg(test)]

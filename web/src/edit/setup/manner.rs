@@ -20,10 +20,10 @@ pub fn manner(behaviour: &Behaviour, scenario: &Scenario) -> &'static str {
     });
     match plan.rules.first().map(|rule| rule.act) {
         Some(ByzantineAct::Withhold) => t!("Stays silent"),
-        Some(ByzantineAct::Delay(_) | ByzantineAct::Replay(_)) => t!("Sends late, or again"),
+        Some(ByzantineAct::Delay(_) | ByzantineAct::Replay(_)) => t!("Delays or replays"),
         Some(ByzantineAct::Await) => t!("You decide"),
         None if plan.ignores.is_some() => t!("Stays silent"),
-        _ => t!("Lies"),
+        _ => t!("Sends false messages"),
     }
 }
 
@@ -46,13 +46,13 @@ mod tests {
             "lying-new-view",
             "false-view-change",
         ] {
-            assert_eq!(of(name), "Lies", "{name}");
+            assert_eq!(of(name), "Sends false messages", "{name}");
         }
         for name in ["silent", "withhold", "ignored-client"] {
             assert_eq!(of(name), "Stays silent", "{name}");
         }
         for name in ["delay", "slow-primary", "replay"] {
-            assert_eq!(of(name), "Sends late, or again", "{name}");
+            assert_eq!(of(name), "Delays or replays", "{name}");
         }
     }
 }

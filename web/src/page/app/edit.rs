@@ -101,7 +101,7 @@ impl App {
         let named = |loss: &Loss| match *loss {
             Loss::Whole(index) => narrator.ordered(&before.script[index]),
             Loss::Part(index) => t!(
-                "A part of: {fault}",
+                "Part of: {fault}",
                 fault = narrator.ordered(&before.script[index])
             ),
         };
@@ -112,7 +112,7 @@ impl App {
         Some(Notice {
             bad: false,
             text: t!(
-                "Faults that named nodes that are gone were removed: {faults} Undo brings them back.",
+                "Faults on nodes that no longer exist were removed: {faults} Undo restores them.",
                 faults = names.join(" ")
             ),
             offer_default: false,

@@ -92,15 +92,15 @@ impl App {
         let (gone, came) = (self.lone(left, &here), self.lone(&here, left));
         let says = match (back, gone, came) {
             (true, Some(gone), _) => t!("Undone: {gone}", gone),
-            (true, None, Some(came)) => t!("Undone. Again: {came}", came),
-            (true, None, None) => t!("Undone: the set-up is as it was.").into(),
-            (false, _, Some(came)) => t!("Again: {came}", came),
-            (false, Some(gone), None) => t!("Without this: {gone}", gone),
-            (false, None, None) => t!("The set-up is changed again.").into(),
+            (true, None, Some(came)) => t!("Undone. Restored: {came}", came),
+            (true, None, None) => t!("Undone: the previous settings are restored.").into(),
+            (false, _, Some(came)) => t!("Redone: {came}", came),
+            (false, Some(gone), None) => t!("Removed again: {gone}", gone),
+            (false, None, None) => t!("Redone: the changed settings apply again.").into(),
         };
         let now = ms(self.track.session.now());
         self.announcer
-            .note(t!("{says} Time is at {now}.", says, now));
+            .note(t!("{says} Current time: {now}.", says, now));
     }
 
     /// What one scenario orders and another does not, in words.

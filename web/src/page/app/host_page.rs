@@ -193,7 +193,7 @@ impl App {
                 Action::Change(Change::Propose(Rc::new(*scenario)))
             }
             Call::Inject(_) if self.ui.locked => {
-                let message = t!("is refused: this run is only to be watched");
+                let message = t!("is refused: this run is read-only");
                 return Err(refused(Problem::new("order", message)));
             }
             Call::Inject(entry) => Action::Change(Change::Order(entry)),

@@ -83,6 +83,9 @@ fn action(event: &KeyboardEvent, letters: bool, clicked: bool) -> Option<Action>
         .target()
         .and_then(|target| target.dyn_into::<Element>().ok());
     if event.ctrl_key() || event.meta_key() {
+        if key.eq_ignore_ascii_case("k") && !event.shift_key() && !event.alt_key() {
+            return Some(Action::Look(Look::Show(Some(Dialog::Search))));
+        }
         // Fields have an undo of their own.
         let typed = holder.is_some_and(|holder| keeps(&holder, "z"));
         return turns(&key, event.shift_key()).filter(|_| !typed);
@@ -180,6 +183,7 @@ pub(super) fn meaning(key: &str) -> Option<Action> {
         "d" | "D" => Some(Action::Look(Look::Show(Some(Dialog::Files)))),
         "z" | "Z" => Some(Action::Change(Change::Undo)),
         "y" | "Y" => Some(Action::Change(Change::Redo)),
+        "/" => Some(Action::Look(Look::Show(Some(Dialog::Search)))),
         "?" => Some(Action::Look(Look::Show(Some(Dialog::Help)))),
         "i" | "I" => Some(Action::Look(Look::Mark(Mark::In))),
         "o" | "O" => Some(Action::Look(Look::Mark(Mark::Out))),

@@ -5,6 +5,7 @@ use super::App;
 use super::host_page::HostPage;
 use crate::address::Asked;
 use crate::address::options::Options;
+use crate::browser::language;
 use crate::geometry::Point;
 use crate::page::actions::{Action, Outside};
 use crate::page::view::View;
@@ -115,6 +116,8 @@ pub(super) fn here() -> Option<&'static dyn Later> {
 
 /// Loads the later part, unless it is here; false when it does not come.
 pub(in crate::page) async fn fetch() -> bool {
+    // Its texts link their terms as soon as they are shown.
+    language::learn("-glossary").await;
     match later().await {
         Ok(part) => {
             HERE.get_or_init(|| part);
@@ -138,7 +141,7 @@ pub(super) fn side(room: &Room, alone: bool) -> Html {
         return html! {
             <aside class="side" aria-label={t!("Side panel")} aria-busy={(!alone).to_string()}>
                 <div class="pane" role="status" hidden={!alone}>
-                    <p class="lead">{ t!("The rest of the page could not be loaded. The run plays on.") }</p>
+                    <p class="lead">{ t!("The rest of the page could not be loaded. The run keeps playing.") }</p>
                     <button type="button" class="button" onclick={room.on(Outside::Fetch)}>{ t!("Try again") }</button>
                 </div>
             </aside>

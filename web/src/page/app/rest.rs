@@ -15,8 +15,8 @@ use crate::page::actions::{Action, Change, Look, Outside, Travel};
 use crate::page::parts;
 use crate::page::view::View;
 use crate::rooms::{
-    Room, beside, caption, charts, files, futures, help, ledger, menu, puppet, ring, share, side,
-    systems as choice, transport, welcome,
+    Room, beside, caption, charts, files, futures, help, ledger, menu, puppet, ring, search, share,
+    side, systems as choice, transport, welcome,
 };
 use crate::run::trail::Trail;
 use crate::scene::spacetime::{Sources, Window, spacetime};
@@ -251,6 +251,7 @@ impl Later for Rest {
         html! {
             <>
                 <help::Help ..room.clone() />
+                <search::Search ..room.clone() />
                 if may(Dialog::Share) { <share::Share ..room.clone() /> }
                 if may(Dialog::Files) { <files::Files ..room.clone() /> }
                 if may(Dialog::Systems) { <choice::Systems ..room.clone() /> }
@@ -491,14 +492,14 @@ impl App {
         let left = |trail: Trail| reader.chronicle(|run| trail.left_by(&run.events));
         let (then, now) = (seen.engine, quorumscope_core::link::ENGINE);
         let mut text = t!(
-            "This link was made with version {then}. With this version, {now}, the run comes out differently.",
+            "This link was made with version {then}. In this version, {now}, the run turns out differently.",
             then,
             now
         );
         if let Some((from, to)) = seen.trail.and_then(left) {
             text += " ";
             text += &t!(
-                "The two are the same until {from}, and differ by {to}.",
+                "The two runs are identical until {from} and have diverged by {to}.",
                 from,
                 to
             );
@@ -522,7 +523,7 @@ impl App {
         if link.is_err() && !self.track.link.is_empty() {
             self.notice = Some(Notice {
                 bad: false,
-                text: t!("This run has become too long for a link. The address no longer brings it back: save it as a file.").into(),
+                text: t!("This run no longer fits in a link, so the URL will not restore it. Save it as a file.").into(),
                 offer_default: false,
             });
         }

@@ -137,7 +137,7 @@ fn messages(view: &View, fault: &Fault) -> Vec<One> {
             let letter = view.letter(&flight.transit);
             let at = decimal(flight.lands.ms(), 1);
             let title = match flight.waits {
-                true => t!("{letter}, taken {at} ms", letter, at),
+                true => t!("{letter}, delivered {at} ms", letter, at),
                 false => t!("{letter}, arrives {at} ms", letter, at),
             };
             one(&flight.transit, title)

@@ -12,12 +12,7 @@ use yew::prelude::*;
 /// The list, folded until somebody asks for it.
 pub fn failures(room: &Room) -> Html {
     let classes = html! { <dl>{ for ALL.iter().filter_map(|failure| class(room, failure)) }</dl> };
-    folded(
-        room,
-        "failures",
-        t!("Failures by their textbook names"),
-        classes,
-    )
+    folded(room, "failures", t!("Failure models"), classes)
 }
 
 /// One class, if this system can fail like that.
@@ -27,11 +22,11 @@ fn class(room: &Room, failure: &'static Failure) -> Option<Html> {
     let entry = (failure.order)(node, &scenario.cast, scenario.spec)?;
     let order = orders(std::slice::from_ref(&entry), scenario).ok()?;
     let says = room.view.narrator().ordered(order.first()?);
-    let label = t!("Cause it: {says}", says);
+    let label = t!("Inject: {says}", says);
     let onclick = room.on(Action::Change(Change::Order(entry)));
     Some(html! {
         <div key={failure.title}>
-            <dt>{ t(failure.title) }<button type="button" class="button" aria-label={label} title={says} {onclick}>{ t!("Cause it") }</button></dt>
+            <dt>{ t(failure.title) }<button type="button" class="button" aria-label={label} title={says} {onclick}>{ t!("Inject") }</button></dt>
             <dd>{ t(failure.says) }<span class="hint">{ t(failure.told_apart) }</span></dd>
         </div>
     })

@@ -91,10 +91,10 @@ pub(super) fn FaultForm(props: &FormProps) -> Html {
     html! {
         <form class="theory" {onsubmit}>
             <h2>{ t(fault.title) }</h2>
-            <p class="lead">{ t(fault.says) }{ " " }{ t!("A click on its target does it now, as this stands.") }</p>
+            <p class="lead">{ t(fault.says) }{ " " }{ t!("Click a target to apply it now, with these values.") }</p>
             { for fields.map(|knob| field(view, fault, knob, &draft, &error(knob.name), &set)) }
             <p key="whole" class="error" role="alert" hidden={!wrong.as_ref().is_some_and(|(at, _)| at.is_empty())}>{ error("") }</p>
-            <button key="do" type="submit" class="button strong">{ t!("Do it now, at {at} ms", at = decimal(view.present.now.ms(), 1)) }</button>
+            <button key="do" type="submit" class="button strong">{ t!("Apply now, at {at} ms", at = decimal(view.present.now.ms(), 1)) }</button>
         </form>
     }
 }
@@ -123,7 +123,7 @@ fn give_back(fault: &str) {
 fn read(view: &View, fault: &'static Fault, draft: &Draft) -> Result<serde_json::Value, Wrong> {
     let entry = entry(fault, draft, view.scenario.spec, view.present.now)?;
     if of_a_message(fault) && chosen(view, fault, draft).is_none() {
-        let says = t!("It is no longer in flight: choose another message.");
+        let says = t!("That message is no longer in flight: choose another.");
         return Err(("message", says.into()));
     }
     Ok(entry)

@@ -93,14 +93,14 @@ fn entry(room: &Room, index: usize, take_out: Callback<MouseEvent>) -> Html {
     } else {
         idle
     };
-    let label = t!("Take out: {says}", says);
+    let label = t!("Remove: {says}", says);
     html! {
         <>
             <button key="go" type="button" class="button bare go" title={t!("Go to this moment")} onclick={room.on(Travel::Seek(order.at))}>
                 <span class="when">{ ms(order.at) }</span>
                 <span>{ says }{ until.map(|until| format!(" {until}")).unwrap_or_default() }<span class="hint" hidden={note.is_none()}>{ " " }{ note.unwrap_or_default() }</span></span>
             </button>
-            <button key="out" type="button" class="button bare icon" aria-label={label} title={t!("Take it out")} onclick={take_out}>{ icon("cross") }</button>
+            <button key="out" type="button" class="button bare icon" aria-label={label} title={t!("Remove")} onclick={take_out}>{ icon("cross") }</button>
         </>
     }
 }

@@ -68,7 +68,7 @@ fn dropped(room: &Room, event: &web_sys::Event) {
     let data = event
         .dyn_ref::<DragEvent>()
         .and_then(DragEvent::data_transfer);
-    carried(room, data, text!("What was dropped"));
+    carried(room, data, text!("The dropped content"));
 }
 
 /// A file, or else text.
@@ -103,7 +103,7 @@ fn pasted(room: &Room, event: &web_sys::Event) {
     let data = event
         .dyn_ref::<ClipboardEvent>()
         .and_then(ClipboardEvent::clipboard_data);
-    carried(room, data, text!("What was pasted"));
+    carried(room, data, text!("The pasted text"));
 }
 
 /// Reads a file and opens what is in it.
@@ -126,7 +126,7 @@ pub(super) fn text(room: Room, name: String, text: String) {
         return;
     }
     if room.view.ui.locked {
-        return refuse(&room, &name, text!("this run is only to be watched"));
+        return refuse(&room, &name, text!("this run is read-only"));
     }
     if link::is_link(&text) {
         return spawn_local(async move {

@@ -65,7 +65,7 @@ const fn way(name: &'static str, title: &'static str, says: &'static str) -> Way
 /// All kinds, in groups.
 pub(super) const WAYS: [(&str, &[Way]); 4] = [
     (
-        text!("Pictures"),
+        text!("Images"),
         &[
             way(
                 "stage-png",
@@ -89,8 +89,8 @@ pub(super) const WAYS: [(&str, &[Way]); 4] = [
             ),
             way(
                 "svg-stamps",
-                text!("The same with logical time (SVG)"),
-                text!("Lamport's number and the vector clock of all that nodes do."),
+                text!("With logical clocks (SVG)"),
+                text!("The diagram with each event's Lamport timestamp and vector clock."),
             ),
             way(
                 "chart-svg",
@@ -110,17 +110,17 @@ pub(super) const WAYS: [(&str, &[Way]); 4] = [
         ],
     ),
     (
-        text!("Films"),
+        text!("Animations"),
         &[
             way(
                 "film",
                 text!("Video"),
-                text!("The stretch at the page's speed, in 30 s at most."),
+                text!("The time range at the current playback speed, in at most 30 s."),
             ),
             way(
                 "gif",
                 "GIF",
-                text!("The same, for pages that take no video."),
+                text!("The same, for sites that do not accept video."),
             ),
         ],
     ),
@@ -161,17 +161,17 @@ pub(super) const WAYS: [(&str, &[Way]); 4] = [
             way(
                 "metrics-csv",
                 text!("Metrics (CSV)"),
-                text!("Counts and delays, for spreadsheets."),
+                text!("Counts and latencies, for spreadsheets."),
             ),
             way(
                 "metrics-json",
                 text!("Metrics (JSON)"),
-                text!("Counts and delays, for programs."),
+                text!("Counts and latencies, for programs."),
             ),
             way(
                 "charts-csv",
                 text!("Charts (CSV)"),
-                text!("All charts at the end of the stretch, as tables."),
+                text!("All charts at the end of the time range, as tables."),
             ),
             way(
                 "shiviz",
@@ -211,7 +211,8 @@ impl Made {
     pub(super) fn says(&self) -> String {
         if self.printed {
             return t!(
-                "The print dialog has the diagram; a frame may not open one: then save the SVG."
+                "The diagram was sent to the print dialog. An embedded page may block that dialog; if so, \
+                    save the SVG."
             )
             .into();
         }
@@ -224,7 +225,7 @@ impl Made {
         let says = match self.kept {
             true => t!("Saved {name}, {size}.", name, size),
             false => t!(
-                "{name}, {size}. The frame that this page stands in may refuse downloads; here is the file itself.",
+                "{name}, {size}. An embedded page may block downloads, so here is the file itself.",
                 name,
                 size
             ),
@@ -234,7 +235,7 @@ impl Made {
             false => format!(
                 "{says} {}",
                 t!(
-                    "It is too long for this page to open it again: for that, save a shorter stretch."
+                    "It is too large for this page to reopen. To reopen it here, save a shorter time range."
                 )
             ),
         }
@@ -303,7 +304,7 @@ pub(super) async fn make(
     };
     let name = format!("{}.{ending}", names::of(view, way.name, stretch));
     let kept = files::call("keep", &[name.clone().into(), blob.clone()]).await?;
-    let blob: Blob = blob.dyn_into().map_err(|_| t!("no file came of it"))?;
+    let blob: Blob = blob.dyn_into().map_err(|_| t!("no file was produced"))?;
     let shown = kept.is_falsy() && blob.size() < MOST_SHOWN && !ending.ends_with("gz");
     let text = match shown && !["png", "gif", "webm", "mp4"].contains(&&*ending) {
         true => JsFuture::from(blob.text()).await.ok(),
@@ -340,7 +341,7 @@ fn sharpness(w: f64, h: f64) -> f64 {
 
 /// The stage as it is now, with the run beside if there is one, and its size.
 fn picture(view: &View) -> Result<(String, (f32, f32)), String> {
-    let theme = Theme::read().ok_or_else(|| t!("the page has no colours yet"))?;
+    let theme = Theme::read().ok_or_else(|| t!("the page's theme has not loaded yet"))?;
     let (w, h) = (view.ui.stage.0, view.ui.stage.1 + svg::FOOT);
     let first = stage(view, &view.title(), view.selection(), &theme);
     let Some((other, beside)) = view.other().zip(view.beside.as_ref()) else {
@@ -383,7 +384,7 @@ fn open_chart(view: &View) -> Result<(String, (f32, f32)), String> {
         .chart()
         .zip(view.plot.as_ref())
         .ok_or_else(|| t!("open a chart below the stage first"))?;
-    let theme = Theme::read().ok_or_else(|| t!("the page has no colours yet"))?;
+    let theme = Theme::read().ok_or_else(|| t!("the page's theme has not loaded yet"))?;
     let colour = |ink| theme.colour(ink).to_owned();
     let style = svg::Style {
         colour: &colour,
@@ -451,14 +452,14 @@ async fn film(
     stretch: Stretch,
     progress: Progress,
 ) -> Result<Fresh, String> {
-    let stages = stages(&room.view).ok_or_else(|| t!("there is no stage to film"))?;
+    let stages = stages(&room.view).ok_or_else(|| t!("there is no stage to record"))?;
     if !gif && !files::call("records", &[]).await?.is_truthy() {
-        return Err(t!("this browser records no video; take the GIF").into());
+        return Err(t!("this browser cannot record video; use the GIF").into());
     }
     let clock = &room.view.clock;
     let (from, to) = (stretch.from.0 as f64, stretch.to.0 as f64);
     if from >= to {
-        return Err(t!("the stretch must end after it begins").into());
+        return Err(t!("the time range must end after it begins").into());
     }
     let seconds = ((to - from) / 1000.0 / clock.speed).clamp(SHORTEST_FILM, LONGEST_FILM);
     if clock.playing {

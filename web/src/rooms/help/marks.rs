@@ -12,16 +12,16 @@ use yew::prelude::*;
 const VOTES: [(&str, &str); 3] = [
     (
         "first",
-        text!("replica 2 voted for the first proposal of this column"),
+        text!("node 2 voted for or acknowledged the first value in this column"),
     ),
-    ("second", text!("it voted for another one")),
-    ("other", text!("it voted for a further one")),
+    ("second", text!("the same, for a second value")),
+    ("other", text!("the same, for any further value")),
 ];
 
 /// All marks, picture by picture.
 pub(super) fn marks(room: &Room) -> Html {
     let present = &room.view.present;
-    let slots = present.spec.words.slot.is_some();
+    let votes = present.spec.quorums.is_some();
     html! {
         <>
             <h3>{ t!("On the stage: nodes") }</h3>
@@ -29,12 +29,14 @@ pub(super) fn marks(room: &Room) -> Html {
             <h3>{ t!("On the stage: messages and links") }</h3>
             { drawn(&legend::ways(present)) }
             <h3>{ t!("In the space-time diagram") }</h3>
-            <p>{ t!("Each node has a line, and time runs to the right. A message is an arrow from its sender's line to its recipient's; a cross is where it was lost. The upright line is now.") }</p>
+            <p>{ t!("Each node has a line, and time runs to the right. A message is an arrow from its sender's \
+                line to its recipient's; a cross marks where it was lost. The vertical line is the current \
+                time.") }</p>
             { drawn(&legend::signs(present.spec)) }
-            <h3>{ t!("On the scrubber") }</h3>
+            <h3>{ t!("On the timeline") }</h3>
             <dl class="marks">{ for TICKS.iter().map(|(class, says)| html! { <div><dt>{ tick(class) }</dt><dd>{ t(says) }</dd></div> }) }</dl>
-            <div hidden={!slots}>
-                <h3>{ t!("In the ledger: votes") }</h3>
+            <div hidden={!votes}>
+                <h3>{ t!("In the replica logs") }</h3>
                 <dl class="marks">{ for VOTES.iter().map(|(class, says)| html! { <div><dt><i class={classes!("mark", *class)}>{ "2" }</i></dt><dd>{ t(says) }</dd></div> }) }</dl>
             </div>
         </>

@@ -14,7 +14,7 @@ pub(super) fn cell(room: &Room, node: NodeId, slot: u64) -> Html {
     let portrait = view.reader.portrait(node);
     let found = portrait.log.iter().find(|cell| cell.slot == slot);
     let log = Terms::of(view.present.spec).has_log();
-    let gone = t!("No longer, or not yet, in its log.");
+    let gone = t!("This node does not hold this entry at the current time.");
     let gone = if log {
         gone
     } else {

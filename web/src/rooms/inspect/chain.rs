@@ -26,9 +26,9 @@ pub(super) fn chain(room: &Room, event: EventId) -> Html {
         .chronicle(|chronicle| votes(chronicle, event));
     html! {
         <>
-            <h3 key="why">{ t!("Why this happened, back to its beginning") }</h3>
+            <h3 key="why">{ t!("Causal chain: why this happened") }</h3>
             <div key="causes">{ events(room, &causes) }</div>
-            <h3 key="together" hidden={votes.len() < 2}>{ t!("It took {count} messages of one kind together", count = votes.len()) }</h3>
+            <h3 key="together" hidden={votes.len() < 2}>{ t!("It required {count} messages of the same type", count = votes.len()) }</h3>
             <div key="votes" hidden={votes.len() < 2}>{ events(room, &votes) }</div>
         </>
     }

@@ -23,12 +23,12 @@ pub(super) fn link(room: &Room, from: NodeId, to: NodeId) -> Html {
         <>
             <h2 key="title">{ view.called(Target::Link(from, to)) }</h2>
             <div key="menu" class="menu">
-                <button type="button" class="button strong" hidden={watched} onclick={room.on(Look::MenuHere(None))}>{ t!("Act on it") }</button>
+                <button type="button" class="button strong" hidden={watched} onclick={room.on(Look::MenuHere(None))}>{ t!("Actions") }</button>
                 { target_button(room, Target::Node(from)) }
                 { target_button(room, Target::Node(to)) }
             </div>
             <dl key="facts" class="facts">{ way(room, from, to) }{ way(room, to, from) }</dl>
-            <h3 key="last">{ t!("Latest messages on it") }</h3>
+            <h3 key="last">{ t!("Latest messages on this link") }</h3>
             <div key="messages" class="menu">{ for last.iter().map(|transit| target_button(room, Target::Message(transit.message, transit.to))) }</div>
             <p key="none" class="lead" hidden={!last.is_empty()}>{ t!("Nothing yet.") }</p>
         </>
@@ -42,16 +42,16 @@ fn way(room: &Room, from: NodeId, to: NodeId) -> Html {
     let mut says: Vec<&str> = Vec::new();
     let hidden = !view.sees_all();
     if !hidden && view.reader.severed(from, to) {
-        says.push(t!("cut"));
+        says.push(t!("link down"));
     }
     for rule in present.impairments.iter().filter(|_| !hidden) {
         if rule.joins(from, to) {
             says.push(match rule.ill {
                 Ill::Cut => continue,
                 Ill::Lossy => t!("loses messages"),
-                Ill::Garbled => t!("damages messages"),
+                Ill::Garbled => t!("corrupts messages"),
                 Ill::Slow => t!("slow"),
-                Ill::Doubled => t!("doubles messages"),
+                Ill::Doubled => t!("duplicates messages"),
             });
         }
     }
@@ -64,7 +64,7 @@ fn way(room: &Room, from: NodeId, to: NodeId) -> Html {
     });
     let state = match says.as_slice() {
         _ if hidden => t!("not known").into(),
-        [] => t!("whole; {count} in flight", count),
+        [] => t!("healthy; {count} in flight", count),
         says => t!("{state}; {count} in flight", state = says.join(", "), count),
     };
     html! {

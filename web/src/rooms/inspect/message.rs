@@ -21,7 +21,7 @@ pub(super) fn message(room: &Room, details: &MessageDetails) -> Html {
     let transit = details.transit;
     if let Some(node) = view.ui.through.filter(|node| !known(details, *node)) {
         let says = t!(
-            "The message {message} has not come to {node}.",
+            "{Node} has not received the message {message}.",
             message = view.letter(&transit),
             node = view.present.cast.name(node)
         );
@@ -32,7 +32,7 @@ pub(super) fn message(room: &Room, details: &MessageDetails) -> Html {
         (Some(contents), _) => json::readable(view, contents),
         (None, Some(DropReason::Silent | DropReason::Withheld)) => unsent(room, transit.label),
         (None, _) => {
-            html! { <p class="lead">{ t!("It left too long ago for its contents to be looked up.") }</p> }
+            html! { <p class="lead">{ t!("It was sent too long ago: its contents are no longer stored.") }</p> }
         }
     };
     let raw = contents.and_then(|contents| serde_json::to_string_pretty(contents).ok());
@@ -43,17 +43,17 @@ pub(super) fn message(room: &Room, details: &MessageDetails) -> Html {
             <h2 key="title">{ view.letter(&transit) }</h2>
             <p key="when" class="lead">{ fate(room, details) }</p>
             <div key="menu" class="menu">
-                <button type="button" class="button strong" hidden={watched} disabled={!under_way} onclick={room.on(Look::MenuHere(None))}>{ t!("Drop, delay or double it") }</button>
+                <button type="button" class="button strong" hidden={watched} disabled={!under_way} onclick={room.on(Look::MenuHere(None))}>{ t!("Drop, delay or duplicate it") }</button>
                 { target_button(room, Target::Node(transit.from)) }
                 { target_button(room, Target::Node(transit.to)) }
                 { target_button(room, Target::Link(transit.from, transit.to)) }
                 { moment(room, text!("Go to when it was sent"), details.sent) }
-                { moment(room, text!("Go to when it was taken"), details.came) }
+                { moment(room, text!("Go to when it was delivered"), details.came) }
             </div>
-            <h3 key="contents">{ t!("What it says") }</h3>
+            <h3 key="contents">{ t!("Contents") }</h3>
             <div key="says">{ says }</div>
             <div key="raw">{ raw.map(json::raw).unwrap_or_default() }</div>
-            <h3 key="fed" hidden={details.came.is_none() || details.lost.is_some()}>{ t!("What it led to") }</h3>
+            <h3 key="fed" hidden={details.came.is_none() || details.lost.is_some()}>{ t!("Effects") }</h3>
             <div key="led">{ led(room, details) }</div>
             <div key="why">{ details.sent.map_or_else(|| html! {}, |event| chain::chain(room, event)) }</div>
         </>
@@ -80,7 +80,7 @@ fn unsent(room: &Room, label: Label) -> Html {
         .filter_map(|(name, value)| Some((name?, value)));
     html! {
         <>
-            <p class="lead">{ t!("It never left its sender. It would have been about:") }</p>
+            <p class="lead">{ t!("It never left its sender. Its header:") }</p>
             <dl class="facts">{ for facts.map(|(name, value)| html! { <><dt>{ t(name) }</dt><dd>{ value }</dd></> }) }</dl>
         </>
     }
@@ -117,7 +117,7 @@ fn fate(room: &Room, details: &MessageDetails) -> String {
     });
     if let Some(at) = came {
         return t!(
-            "Sent at {sent}, taken by {to} at {taken}, {later} later.",
+            "Sent at {sent}, delivered to {to} at {taken}, {later} later.",
             sent,
             to,
             taken = ms(at),
@@ -129,7 +129,7 @@ fn fate(room: &Room, details: &MessageDetails) -> String {
         (flight.transit.message, flight.transit.to) == (transit.message, transit.to)
     });
     match flight.map(|flight| (flight.lands, flight.waits)) {
-        Some((Time::NEVER, _)) => t!("Sent at {sent}; something holds it back.", sent),
+        Some((Time::NEVER, _)) => t!("Sent at {sent}; it is being held back.", sent),
         Some((taken, true)) => t!(
             "Sent at {sent}; it has arrived, and waits in the receive buffer of {to} until {taken} ms.",
             sent,
@@ -161,7 +161,7 @@ fn led(room: &Room, details: &MessageDetails) -> Html {
             <p class="lead">{ t!("It had no immediate visible effect.") }</p>
         },
         Some(_) if details.fed.is_empty() => html! {
-            <p class="lead">{ t!("Nothing followed at once: it was one more vote, or brought nothing new.") }</p>
+            <p class="lead">{ t!("It had no immediate visible effect.") }</p>
         },
         Some(_) => chain::events(room, &details.fed),
         None => html! {},

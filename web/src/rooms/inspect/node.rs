@@ -15,7 +15,8 @@ use yew::prelude::*;
 
 /// What the one that the run is seen through heard last of another.
 const HEARD: &str = text!(
-    "{One} heard of {other} last at {at}: {message}[ about {slot}][ in {round} {number}]. Whether it is up, slow or lying, {One} cannot know."
+    "{One} last heard from {other} at {at}: {message}[ about {slot}][ in {round} {number}]. \
+        {One} cannot know whether that node is now correct, slow or faulty."
 );
 
 /// A node as it is; as the one knows it that the run is seen through, if that is another.
@@ -34,7 +35,7 @@ fn by_hearsay(room: &Room, node: NodeId, through: NodeId) -> Html {
     let says = heard.map_or_else(
         || {
             t!(
-                "{One} has heard nothing of {other}.",
+                "{One} has received nothing from {other}.",
                 one = cast.name(through),
                 other = cast.name(node)
             )
@@ -72,15 +73,15 @@ fn as_it_is(room: &Room, node: NodeId) -> Html {
     let watched = view.ui.embed || view.ui.locked;
     let slots = view.present.spec.words.slot.is_some();
     let heading = match Terms::of(view.present.spec).has_log() {
-        true => t!("Its log"),
+        true => t!("Its entries"),
         false => t!("What it stores"),
     };
     html! {
         <>
             <h2 key="title">{ view.name(node) }</h2>
             <div key="menu" class="menu">
-                <button type="button" class="button strong" hidden={watched} onclick={room.on(Look::MenuHere(None))}>{ t!("Act on it") }</button>
-                <button type="button" class="button" aria-pressed={through.to_string()} onclick={room.on(seen)}>{ t!("See only what it saw") }</button>
+                <button type="button" class="button strong" hidden={watched} onclick={room.on(Look::MenuHere(None))}>{ t!("Actions") }</button>
+                <button type="button" class="button" aria-pressed={through.to_string()} onclick={room.on(seen)}>{ t!("Show only what it knows") }</button>
             </div>
             <dl key="facts" class="facts">{ for facts(room, node, &portrait).into_iter().map(|(name, value)| html! { <><dt>{ t(name) }</dt><dd>{ value }</dd></> }) }</dl>
             <p key="means" class="hint">{ counted(room, &portrait) }</p>
@@ -209,11 +210,11 @@ fn condition(room: &Room, node: NodeId) -> String {
     let all = [
         (!condition.up, t!("crashed")),
         (condition.up, t!("up")),
-        (!condition.honest, t!("traitor")),
-        (condition.faces > 1, t!("with more than one face")),
-        (condition.silent, t!("kept from sending")),
-        (condition.stale, t!("restarted with old state")),
-        (actor.sketch.behind, t!("behind the others")),
+        (!condition.honest, t!("Byzantine")),
+        (condition.faces > 1, t!("equivocating")),
+        (condition.silent, t!("silenced: cannot send")),
+        (condition.stale, t!("restarted with stale state")),
+        (actor.sketch.behind, t!("lagging behind")),
         (condition.slow > 0, slow.as_str()),
     ];
     let said = all.iter().filter(|(on, _)| *on).map(|(_, says)| *says);
@@ -248,7 +249,7 @@ pub(super) fn choose(room: &Room) -> Html {
         .collect();
     html! {
         <>
-            <p key="lead" class="lead">{ t!("Click anything on the stage, in the diagram, the ledger or the log; or choose a node:") }</p>
+            <p key="lead" class="lead">{ t!("Click anything on the stage, below it or in the event log, or choose a node:") }</p>
             <div key="menu" class="menu">{ for actors.map(|actor| target_button(room, Target::Node(actor.id))) }</div>
             <p key="flights" class="lead" hidden={listed.is_empty()}>{ t!("Or a message in flight:") }</p>
             <div key="messages" class="menu">{ for listed.iter().map(|target| target_button(room, *target)) }</div>

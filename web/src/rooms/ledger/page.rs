@@ -222,7 +222,7 @@ fn state(view: &View, actor: &Actor, lag: u64) -> String {
     let traitor = !condition.honest && view.ui.through.is_none();
     let apart = match () {
         () if !condition.up => t!("crashed"),
-        () if traitor => t!("traitor"),
+        () if traitor => t!("Byzantine"),
         () if condition.stale => t!("stale"),
         () if actor.sketch.behind && lag == 0 => t!("behind"),
         () => "",

@@ -79,18 +79,19 @@ pub(super) fn Code(props: &CodeProps) -> Html {
     let nothing = study.progress.steps.is_empty();
     html! {
         <details class="code">
-            <summary>{ t!("Hand in, or go on elsewhere") }</summary>
+            <summary>{ t!("Hand in, or continue on another device") }</summary>
             <label>{ t!("Your name") }<input type="text" maxlength="80" autocomplete="name" value={study.progress.who.clone()} onchange={name} /></label>
-            <label>{ t!("The word of your course, if your teacher gave you one") }<input type="text" maxlength="80" autocomplete="off" value={study.progress.course.clone()} onchange={word} /></label>
+            <label>{ t!("Course keyword, if your teacher gave you one") }<input type="text" maxlength="80" autocomplete="off" value={study.progress.course.clone()} onchange={word} /></label>
             <label hidden={nothing}>{ t!("Your result code") }<textarea ref={own.clone()} readonly=true rows="3" value={code.clone()} /></label>
-            <p class="hint">{ t!("It holds your answers and the runs that reached their goals, for a teacher to run again. It proves that these runs reach them, and not who made them.") }</p>
+            <p class="hint">{ t!("It contains your answers and the runs that reached their goals, so a teacher can replay \
+                them. It proves that these runs reach the goals, but not who made them.") }</p>
             <button type="button" class="button" hidden={nothing} onclick={copying(t!("Result code"), &own, &said)}>{ t!("Copy it") }</button>{ " " }
             <a class="button" hidden={nothing} download="xapi.json" href={file.clone()}>{ t!("Save as xAPI statements") }</a>
             <p role="status">{ (*said).clone() }</p>
-            <label>{ t!("A code of yours from elsewhere") }<textarea ref={other} rows="2" /></label>
-            <button type="button" class="button" onclick={bring}>{ t!("Take it up") }</button>
-            <button type="button" class="button" hidden={nothing || *sure} onclick={ask}>{ t!("Forget all that I did…") }</button>
-            <button type="button" class="button" hidden={nothing || !*sure} onclick={learn(room, Learn::Forget)}>{ t!("Yes, forget it for good") }</button>
+            <label>{ t!("Your result code from another device") }<textarea ref={other} rows="2" /></label>
+            <button type="button" class="button" onclick={bring}>{ t!("Restore progress") }</button>
+            <button type="button" class="button" hidden={nothing || *sure} onclick={ask}>{ t!("Delete my progress…") }</button>
+            <button type="button" class="button" hidden={nothing || !*sure} onclick={learn(room, Learn::Forget)}>{ t!("Yes, delete it permanently") }</button>
         </details>
     }
 }

@@ -29,7 +29,7 @@ pub(super) fn counts(hands: &UseStateHandle<Hands>, answer: usize) -> Html {
             hands[answer][round] = field.value().parse().unwrap_or(0).min(MOST);
             state.set(hands);
         });
-        let label = [t!("Hands"), t!("Hands after talking")][round];
+        let label = [t!("Show of hands"), t!("Hands after discussion")][round];
         let share = 100 * held / all(round);
         html! {
             <span key={round.to_string()} class="count">

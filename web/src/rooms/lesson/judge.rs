@@ -60,9 +60,10 @@ pub(super) fn Judge() -> Html {
     html! {
         <details>
             <summary>{ t!("For teachers: check codes") }</summary>
-            <label>{ t!("Result codes, one a line") }<textarea ref={field} rows="3" /></label>
-            <p class="hint">{ t!("Each run that is said to reach a goal runs again. Answers to questions are claims, and nothing here says who made a run.") }</p>
-            <button type="button" class="button" {onclick}>{ t!("Run them again") }</button>
+            <label>{ t!("Result codes, one per line") }<textarea ref={field} rows="3" /></label>
+            <p class="hint">{ t!("Every run that claims to reach a goal is replayed. Answers to questions cannot be verified, \
+                and a code does not prove who made a run.") }</p>
+            <button type="button" class="button" {onclick}>{ t!("Check codes") }</button>
             <table hidden={rows.is_empty()}>
                 <thead><tr><th>{ t!("Who") }</th><th>{ t!("Step") }</th><th>{ t!("Result") }</th></tr></thead>
                 <tbody>{ for rows.iter().enumerate().map(row) }</tbody>

@@ -32,7 +32,8 @@ pub(super) fn map(room: &Room, study: &Study) -> Html {
     html! {
         <>
             <h2>{ t!("The course") }</h2>
-            <p>{ t!("In each chapter you say what will happen, then the run shows it. Nothing is locked, no clock runs, and a wrong answer costs nothing.") }</p>
+            <p>{ t!("In each chapter you predict what will happen, then the simulation shows it. Nothing is \
+                locked, there is no time limit, and a wrong answer costs nothing.") }</p>
             <ol class="chapters">{ for LISTED.iter().enumerate().map(chapter) }</ol>
             <code::Code room={room.clone()} />
             <judge::Judge />

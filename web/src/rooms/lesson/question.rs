@@ -101,8 +101,8 @@ pub(super) fn Question(props: &QuestionProps) -> Html {
                 { for answers.iter().enumerate().map(choice) }
             </fieldset>
             { before(study, props) }
-            <button type="submit" class="button strong" hidden={!open} disabled={most.or(*chosen).is_none()}>{ if class { t!("Run it") } else { t!("That is my answer") } }</button>
-            <button type="button" class="button" hidden={!matches!(study.phase, Phase::Running(..))} onclick={learn(room, Learn::Show)}>{ t!("Show the end at once") }</button>
+            <button type="submit" class="button strong" hidden={!open} disabled={most.or(*chosen).is_none()}>{ if class { t!("Run it") } else { t!("Submit answer") } }</button>
+            <button type="button" class="button" hidden={!matches!(study.phase, Phase::Running(..))} onclick={learn(room, Learn::Show)}>{ t!("Skip to the result") }</button>
             { reply::reply(room, study, step) }
         </form>
     }

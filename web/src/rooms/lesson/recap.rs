@@ -47,21 +47,21 @@ pub(super) fn recap(room: &Room, study: &Study, chapter: usize) -> Html {
         <>
             { head(room, study, chapter, None) }
             if !wrong.is_empty() {
-                <h3>{ t!("What you thought at first, and what the runs showed") }</h3>
+                <h3>{ t!("Questions to review") }</h3>
                 <ul class="wrong">{ wrong }</ul>
             }
-            <h3>{ t!("To keep") }</h3>
+            <h3>{ t!("Key points") }</h3>
             <ul>{ for one.recap.iter().map(|line| html! { <li>{ t(line) }</li> }) }</ul>
             <label class="own"><b>{ t!("In your own words") }</b>{ t(one.explain) }
                 <textarea rows="3" maxlength="4000" value={words} onchange={write} />
-                <span class="hint">{ t!("It stays in this browser, and nobody marks it.") }</span>
+                <span class="hint">{ t!("It stays in this browser and is not graded.") }</span>
             </label>
             <details class="teacher">
                 <summary>{ t!("For teachers") }</summary>
                 <p>{ t(one.teacher) }</p>
-                <p class="hint">{ t!("It is about: {topics}.", topics = covers.join("; ")) }</p>
+                <p class="hint">{ t!("Topics: {topics}.", topics = covers.join("; ")) }</p>
                 <sheet::Sheet {chapter} />
-                <p class="hint">{ t!("In projector mode each question counts hands, twice.") }</p>
+                <p class="hint">{ t!("In projector mode, each question takes a show of hands before and after discussion.") }</p>
             </details>
             <p class="onward">
                 <button type="button" class="button" onclick={open(room, Spot::Map)}>{ t!("All chapters") }</button>

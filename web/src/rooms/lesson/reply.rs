@@ -3,6 +3,7 @@
 use crate::browser::icons::icon;
 use crate::page::actions::{Action, Look, Travel};
 use crate::rooms::Room;
+use crate::rooms::widgets::glossed;
 use crate::study::{Phase, Study};
 use crate::ui::Target;
 use quorumscope_core::course::{Step, Task};
@@ -13,29 +14,28 @@ use yew::prelude::*;
 /// The reply of a step to what was done; it is heard by those who listen.
 pub(super) fn reply(room: &Room, study: &Study, step: &Step) -> Html {
     let (good, says, idea) = match (study.phase, step.task) {
-        (Phase::Weighing(_), _) => (None, t!("The run decides…").into(), None),
-        (Phase::Running(..), _) => (None, t!("Watch: the run decides.").into(), None),
+        (Phase::Weighing(_), _) => (None, t!("Simulating…").into(), None),
+        (Phase::Running(..), _) => (None, t!("Watch the run for the answer.").into(), None),
         (Phase::Told(answer, verdict), Task::Predict { answers, .. }) => {
             let (says, idea) = answers[answer];
             match answer == verdict.right {
-                true => (Some(true), t!("So it is.").into(), None),
-                false => (Some(false), t!("It is not \"{says}\".", says), Some(idea)),
+                true => (Some(true), t!("Correct.").into(), None),
+                false => (Some(false), t!("Incorrect: \"{says}\".", says), Some(idea)),
             }
         }
         (Phase::Reached(_, stars), _) => (Some(true), reached(stars).into(), None),
         (Phase::Missed, Task::Point { hint, .. }) => {
-            (Some(false), t!("That is not it yet. {hint}", hint), None)
+            (Some(false), t!("Not quite. {hint}", hint), None)
         }
         (Phase::Open, Task::Do { .. }) if room.view.over() && room.view.present.events > 0 => {
-            let again =
-                t!("The run is over, and the goal is not reached. Start this again, or undo.");
+            let again = t!("The run ended without reaching the goal. Restart the step, or undo.");
             (None, again.into(), None)
         }
         (Phase::Missed, _) => {
             let fails = study.fails.as_deref().unwrap_or_default();
             (
                 Some(false),
-                t!("It does not hold in this run: {fails}", fails),
+                t!("The test fails in this run: {fails}", fails),
                 None,
             )
         }
@@ -48,14 +48,14 @@ pub(super) fn reply(room: &Room, study: &Study, step: &Step) -> Html {
         None => "reply",
     };
     let sign = good.map(|good| icon(if good { "check" } else { "cross" }));
-    let idea = idea.map(|idea| t!("Behind that answer stands the idea that {idea}.", idea));
+    let idea = idea.map(|idea| t!("Misconception: {idea}.", idea));
     let shown = &*study.shown;
     html! {
         <div class={look} role="status" hidden={says.is_empty()}>
             <p><b>{ sign }{ says }</b></p>
             <p hidden={idea.is_none()}>{ idea }</p>
-            <p hidden={!told}>{ t(step.why) }</p>
-            <p hidden={!told || shown.is_empty()}>{ t!("In the runs: {shown}", shown) }</p>
+            <p hidden={!told}>{ glossed(t(step.why)) }</p>
+            <p hidden={!told || shown.is_empty()}>{ t!("Simulation result: {shown}", shown) }</p>
             { decided(room, study).unwrap_or_default() }
         </div>
     }
@@ -63,9 +63,9 @@ pub(super) fn reply(room: &Room, study: &Study, step: &Step) -> Html {
 
 fn reached(stars: Option<u8>) -> &'static str {
     match stars {
-        Some(3) => t!("Done, with three stars of three: no run does it with less."),
-        Some(2) => t!("Done, with two stars of three."),
-        Some(_) => t!("Done, with one star of three."),
+        Some(3) => t!("Done, with three stars out of three: you reached the minimum."),
+        Some(2) => t!("Done, with two stars out of three."),
+        Some(_) => t!("Done, with one star out of three."),
         None => t!("Done."),
     }
 }
@@ -79,7 +79,7 @@ fn decided(room: &Room, study: &Study) -> Option<Html> {
     };
     let says = room.view.called(Target::Event(event));
     let says = if says.is_empty() {
-        t!("What decided it").into()
+        t!("The deciding event").into()
     } else {
         says
     };

@@ -22,7 +22,8 @@ pub fn scar(room: &Room) -> Html {
         return html! { <p class="scar" hidden=true></p> };
     };
     let time = format!("{:.0}", line.at.ms());
-    let label = t!("{Promise} broke at {time} ms: go there", promise, time);
+    let (what, when) = (t!("{Promise} violated", promise), t!("at {time} ms", time));
+    let label = t!("{what} {when}: go there", what, when);
     let (id, act) = (line.id, room.act.clone());
     let onclick = Callback::from(move |_: MouseEvent| {
         act.emit(Action::Travel(Travel::GoTo(id)));
@@ -31,7 +32,7 @@ pub fn scar(room: &Room) -> Html {
     html! {
         <p class="scar">
             <button type="button" class="button" aria-label={label} title={line.why.clone()} {onclick}>
-                { icon("broken") }<span>{ t!("{Promise} broke", promise) }<span class="moment">{ " " }{ t!("at {time} ms", time) }</span></span>
+                { icon("broken") }<span>{ what }<span class="moment">{ " " }{ when }</span></span>
             </button>
         </p>
     }

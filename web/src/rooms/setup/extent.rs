@@ -18,7 +18,7 @@ pub(super) fn extent(room: &Room) -> Html {
     }
     let (events, messages) = (rounded(forecast.events), rounded(forecast.under_way));
     let then = match fits {
-        true => text!("It takes a while to reach its end, and its log keeps only the latest part."),
+        true => text!("It takes a while to compute, and the event log keeps only the latest part."),
         false => text!("That is more than this page has memory for: the run will stop early."),
     };
     let says = t!(

@@ -17,12 +17,12 @@ use yew::prelude::*;
 pub(super) fn latency_fields(room: &Room) -> Html {
     let latency = &room.view.scenario.latency;
     let options: Rc<[(AttrValue, AttrValue)]> = [
-        ("constant", t!("Always the same")),
-        ("uniform", t!("Evenly spread")),
-        ("normal", t!("Bell curve")),
+        ("constant", t!("Constant")),
+        ("uniform", t!("Uniform")),
+        ("normal", t!("Normal")),
         ("exponential", t!("Exponential")),
-        ("pareto", t!("Heavy tail")),
-        ("regions", t!("Between places")),
+        ("pareto", t!("Heavy tail (Pareto)")),
+        ("regions", t!("By region")),
     ]
     .map(|(value, title)| (value.into(), title.into()))
     .into();
@@ -101,16 +101,16 @@ type FieldOf = (&'static str, &'static str, Span, fn(&mut Latency, Span));
 
 fn fields(latency: &Latency) -> Vec<FieldOf> {
     match latency {
-        Latency::Constant(span) => vec![("latency", text!("Takes"), *span, |l, v| {
+        Latency::Constant(span) => vec![("latency", text!("One-way delay"), *span, |l, v| {
             *l = Latency::Constant(v);
         })],
         Latency::Uniform { min, max } => vec![
-            ("latency-min", text!("At least"), *min, |l, v| {
+            ("latency-min", text!("Minimum"), *min, |l, v| {
                 if let Latency::Uniform { min, max } = l {
                     (*min, *max) = (v, (*max).max(v));
                 }
             }),
-            ("latency-max", text!("At most"), *max, |l, v| {
+            ("latency-max", text!("Maximum"), *max, |l, v| {
                 if let Latency::Uniform { min, max } = l {
                     (*min, *max) = ((*min).min(v), v);
                 }
@@ -122,31 +122,31 @@ fn fields(latency: &Latency) -> Vec<FieldOf> {
                     *mean = v;
                 }
             }),
-            ("latency-sd", text!("Deviation"), *sd, |l, v| {
+            ("latency-sd", text!("Standard deviation"), *sd, |l, v| {
                 if let Latency::Normal { sd, .. } = l {
                     *sd = v;
                 }
             }),
         ],
         Latency::Exponential { min, mean } => vec![
-            ("latency-min", text!("At least"), *min, |l, v| {
+            ("latency-min", text!("Minimum"), *min, |l, v| {
                 if let Latency::Exponential { min, .. } = l {
                     *min = v;
                 }
             }),
-            ("latency-mean", text!("On top, mean"), *mean, |l, v| {
+            ("latency-mean", text!("Mean extra delay"), *mean, |l, v| {
                 if let Latency::Exponential { mean, .. } = l {
                     *mean = v;
                 }
             }),
         ],
         Latency::Pareto { min, max, .. } => vec![
-            ("latency-min", text!("At least"), *min, |l, v| {
+            ("latency-min", text!("Minimum"), *min, |l, v| {
                 if let Latency::Pareto { min, max, .. } = l {
                     (*min, *max) = (v, (*max).max(v));
                 }
             }),
-            ("latency-max", text!("At most"), *max, |l, v| {
+            ("latency-max", text!("Maximum"), *max, |l, v| {
                 if let Latency::Pareto { min, max, .. } = l {
                     (*min, *max) = ((*min).min(v), v);
                 }
@@ -155,7 +155,7 @@ fn fields(latency: &Latency) -> Vec<FieldOf> {
         Latency::Regions(regions) => {
             vec![(
                 "latency-jitter",
-                text!("On top, up to"),
+                text!("Maximum jitter"),
                 regions.jitter,
                 |l, v| {
                     if let Latency::Regions(regions) = l {

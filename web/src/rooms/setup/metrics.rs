@@ -11,9 +11,9 @@ use yew::prelude::*;
 pub(super) fn metrics(room: &Room) -> Html {
     let metrics = systems::metrics_of(room.view.scenario.spec.name);
     html! {
-        <section class="theory" aria-label={t!("What is measured of this run")} hidden={metrics.is_empty()}>
+        <section class="theory" aria-label={t!("Metrics of this run")} hidden={metrics.is_empty()}>
             <table class="verdicts measures">
-                <thead><tr><th scope="col">{ t!("Measured") }</th><th scope="col">{ t!("So far") }</th></tr></thead>
+                <thead><tr><th scope="col">{ t!("Metrics") }</th><th scope="col">{ t!("So far") }</th></tr></thead>
                 <tbody>{ for metrics.iter().map(|metric| row(room, metric)) }</tbody>
             </table>
         </section>

@@ -126,7 +126,7 @@ pub(super) fn more(room: &Room) -> Html {
             { for asked.map(|knob| field(room, Of::Workload, knob)) }
             { for knobs.map(|knob| field(room, Of::System, knob)) }
             { for chance(scenario).into_iter().map(|setting| setting.field(room)) }
-            <button key="draw" type="button" class="button" onclick={drawn(room)}>{ t!("Draw another seed") }</button>
+            <button key="draw" type="button" class="button" onclick={drawn(room)}>{ t!("New random seed") }</button>
         </>
     }
 }
@@ -150,7 +150,7 @@ fn chance(s: &Scenario) -> [Setting; 2] {
     [
         Setting::whole(
             "seed",
-            t!("Seed"),
+            t!("Random seed"),
             s.seed as f64,
             (0.0, MOST_SEED as f64, 0.0),
             |s, v| s.seed = v as u64,
@@ -233,7 +233,8 @@ fn field(room: &Room, of: Of, knob: &'static Knob) -> Html {
             choice(room, knob, options.into(), value, change)
         }
         Takes::Choice(names) => {
-            let title = |name: &&'static str| ((*name).into(), capital(t(name)).into());
+            let label = |value| scenario.spec.choice_label(name, value);
+            let title = |value: &&'static str| ((*value).into(), label(value).into());
             let options = names.iter().map(title).collect();
             let chosen = |text: &String| names.iter().find(|known| *known == text).copied();
             let change = of.edit(room, name, move |text: &String| {
@@ -339,7 +340,7 @@ fn votes(scenario: &Scenario, knob: &'static Knob) -> Option<Setting> {
         change,
     );
     Some(setting.hint(t!(
-        "Safe from {theory}. Try fewer and see what breaks.",
+        "Safe with {theory} or more. Try fewer and see which property is violated.",
         theory
     )))
 }

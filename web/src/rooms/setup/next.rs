@@ -1,6 +1,7 @@
 //! The one obvious next thing: what to watch for in this run, and where to go from here.
 
 use super::super::Room;
+use super::super::widgets::glossed;
 use crate::edit::setup::with_traitors;
 use crate::page::actions::{Action, Change, Look};
 use crate::ui::{Panel, Place};
@@ -30,7 +31,7 @@ pub fn leads(room: &Room) -> bool {
 pub fn next(room: &Room) -> Html {
     let view = &room.view;
     if let Some(preset) = view.preset.filter(|_| only_watched(room)) {
-        return html! { <p><b>{ t!("Watch for:") }{ " " }</b>{ t(preset.watch) }</p> };
+        return html! { <p><b>{ t!("Watch for:") }{ " " }</b>{ glossed(t(preset.watch)) }</p> };
     }
     let lesson = view.reader.look(lessons::next);
     let other = view.preset.and_then(|preset| preset.counterpart);
@@ -50,6 +51,10 @@ pub fn next(room: &Room) -> Html {
         Some(preset) => t(preset.watch).into(),
         None => lesson.says,
     };
+    // The story gives way to what the run has shown.
+    let story = view.preset.filter(|_| !lesson.shown || other.is_some());
+    let story =
+        story.map(|preset| html! { <span class="story">{ glossed(t(preset.story)) }</span> });
     let leads_nowhere = then.is_none() && systems::presets_of(view.scenario.spec.name).is_empty();
     let onclick = match (now, then) {
         (Some(entry), _) => change(room, Change::Order(entry)),
@@ -58,7 +63,7 @@ pub fn next(room: &Room) -> Html {
     };
     html! {
         <>
-            <p key="says" tabindex="-1"><b hidden={view.preset.is_none()}>{ t!("Watch for:") }{ " " }</b>{ says }</p>
+            <p key="says" tabindex="-1">{ story }<b hidden={view.preset.is_none()}>{ t!("Watch for:") }{ " " }</b>{ glossed(says) }</p>
             <button key="next" type="button" class="button strong" hidden={leads_nowhere} {onclick}>{ button }</button>
             { yours(room) }
         </>
@@ -73,7 +78,7 @@ pub fn yours(room: &Room) -> Html {
         return Html::default();
     }
     let run = Rc::new(with_traitors(scenario, 1, PUPPET.name));
-    html! { <button key="yours" type="button" class="button" onclick={change(room, Change::Watch(run))}>{ t!("Be the traitor") }</button> }
+    html! { <button key="yours" type="button" class="button" onclick={change(room, Change::Watch(run))}>{ t!("Play a Byzantine node") }</button> }
 }
 
 /// Changes the run, and shows the stage on which it plays.

@@ -5,8 +5,10 @@ use super::super::widgets::folded;
 use crate::page::actions::{Action, Change, Look};
 use crate::scene::shapes::{star, svg_points};
 use crate::ui::Place;
+use crate::words::tolerance::is_byzantine_tolerant;
 use quorumscope_core::presets::Preset;
 use quorumscope_core::quorum::Quorums;
+use quorumscope_core::scenario::Scenario;
 use quorumscope_core::systems;
 use quorumscope_core::t;
 use std::rc::Rc;
@@ -26,6 +28,16 @@ struct Pair {
 }
 
 impl Pair {
+    /// The quorums of a run, against as many Byzantine nodes as its system is made for.
+    fn of(votes: Quorums, scenario: &Scenario) -> Self {
+        let liars = if is_byzantine_tolerant(scenario) {
+            votes.f
+        } else {
+            0
+        };
+        Self { votes, liars }
+    }
+
     /// How many are in both groups.
     fn shared(self) -> u32 {
         u32::try_from(self.votes.overlap()).unwrap_or(0)
@@ -59,7 +71,7 @@ impl Pair {
         let shared = self.shared();
         if shared == 0 {
             return t!(
-                "Two groups of {quorum} among {n} may share nobody: each can decide for itself.",
+                "Two quorums of {quorum} out of {n} need not intersect: each can decide on its own (split brain).",
                 quorum,
                 n
             );
@@ -67,20 +79,24 @@ impl Pair {
         let some = format!("{shared} {}", t(if shared == 1 { one } else { many }));
         match (self.holds(), liars) {
             (true, 0) => t!(
-                "Any two groups of {quorum} among {n} share at least {some}: what one group decided, the other knows.",
+                "Any two quorums of {quorum} out of {n} intersect in at least {some}, so every quorum has a \
+                    member that knows of an earlier decision.",
                 quorum,
                 n,
                 some
             ),
             (true, _) => t!(
-                "Any two groups of {quorum} among {n} share at least {some}. At most {liars} may lie, so there is an honest one in both, and it votes for one thing only.",
+                "Any two quorums of {quorum} out of {n} intersect in at least {some}. At most {liars} may be \
+                    Byzantine, so the intersection has a correct node, which never votes for two conflicting \
+                    values.",
                 quorum,
                 n,
                 some,
                 liars
             ),
             (false, _) => t!(
-                "Two groups of {quorum} among {n} may share only {some}. Whoever lies there votes for both: two different things are decided.",
+                "Two quorums of {quorum} out of {n} may intersect in only {some}. If the whole intersection \
+                    is Byzantine, it can vote in both, and two conflicting values are decided.",
                 quorum,
                 n,
                 some
@@ -107,16 +123,8 @@ pub(super) fn overlap(room: &Room) -> Html {
 #[component]
 fn Overlap(props: &OverlapProps) -> Html {
     let other = use_state(|| false);
-    let spec = props.room.view.scenario.spec;
     let names = props.room.view.scenario.cast.serving();
-    let run = Pair {
-        votes: props.votes,
-        liars: if spec.behaviours.is_empty() {
-            0
-        } else {
-            props.votes.f
-        },
-    };
+    let run = Pair::of(props.votes, &props.room.view.scenario);
     use_effect_with(props.votes, {
         let other = other.clone();
         move |_| other.set(false)
@@ -133,7 +141,7 @@ fn Overlap(props: &OverlapProps) -> Html {
     };
     let answer = html! {
         <>
-            <div class="menu" role="group" aria-label={t!("How many decide")} hidden={run.liars == 0}>{ option(run, false) }{ option(another, true) }</div>
+            <div class="menu" role="group" aria-label={t!("Quorum size")} hidden={run.liars == 0}>{ option(run, false) }{ option(another, true) }</div>
             <figure>
                 { picture(shown) }
                 <figcaption role="status">{ shown.says(names) }</figcaption>
@@ -148,13 +156,13 @@ fn Overlap(props: &OverlapProps) -> Html {
 fn asks(run: Pair) -> String {
     let (quorum, plain) = (run.votes.quorum, 2 * run.votes.f + 1);
     match run.liars > 0 && quorum != plain {
-        _ if !run.holds() => t!("Why are {quorum} votes too few?", quorum),
+        _ if !run.holds() => t!("Why is a quorum of {quorum} too small?", quorum),
         true => t!(
-            "Why {quorum} votes, and not 2f + 1 = {plain}?",
+            "Why a quorum of {quorum}, and not 2f + 1 = {plain}?",
             quorum,
             plain
         ),
-        false => t!("Why {quorum} votes?", quorum),
+        false => t!("Why a quorum of {quorum}?", quorum),
     }
 }
 
@@ -205,9 +213,9 @@ fn picture(pair: Pair) -> Html {
     };
     html! {
         <svg viewBox={format!("0 0 {WIDTH} 78")} width="100%" aria-hidden="true">
-            { group(18.0, above, t!("One group of {quorum}", quorum), 12.0) }
+            { group(18.0, above, t!("One quorum of {quorum}", quorum), 12.0) }
             { for (0..n).map(|index| voter(pair, index, step)) }
-            { group(58.0, below, t!("Another group of {quorum}", quorum), 74.0) }
+            { group(58.0, below, t!("Another quorum of {quorum}", quorum), 74.0) }
         </svg>
     }
 }
@@ -230,6 +238,17 @@ fn voter(pair: Pair, index: u32, step: f32) -> Html {
 mod tests {
     use super::*;
 
+    #[test]
+    fn no_system_calls_its_own_default_quorum_too_small() {
+        let scenarios = systems::known().into_iter().map(Scenario::of);
+        let pairs = scenarios.filter_map(|one| Some(Pair::of(one.quorums()?, &one)));
+        let pairs: Vec<Pair> = pairs.collect();
+        assert!(
+            pairs.len() >= 2 && pairs.iter().all(|pair| pair.holds()),
+            "{pairs:?}"
+        );
+    }
+
     fn pair(n: u32) -> Pair {
         let votes = Quorums::byzantine(n);
         Pair {
@@ -244,19 +263,19 @@ mod tests {
             assert!(pair(n).holds(), "n = {n}");
         }
         let (four, five) = (pair(4), pair(5));
-        assert_eq!(asks(four), "Why 3 votes?");
-        assert_eq!(asks(five), "Why 4 votes, and not 2f + 1 = 3?");
+        assert_eq!(asks(four), "Why a quorum of 3?");
+        assert_eq!(asks(five), "Why a quorum of 4, and not 2f + 1 = 3?");
         for plain in [four.other(), five.other()] {
             assert_eq!((plain.votes.n, plain.votes.quorum), (5, 3));
             assert!(!plain.holds());
-            assert_eq!(asks(plain), "Why are 3 votes too few?");
+            assert_eq!(asks(plain), "Why is a quorum of 3 too small?");
             assert_eq!(plain.other(), five, "what would hold");
             let says = plain.says(("replica", "replicas"));
-            assert!(says.contains("share only 1 replica"), "{says}");
+            assert!(says.contains("intersect in only 1 replica"), "{says}");
         }
         let says = five.says(("replica", "replicas"));
         assert!(
-            says.starts_with("Any two groups of 4 among 5 share at least 3 replicas."),
+            says.starts_with("Any two quorums of 4 out of 5 intersect in at least 3 replicas."),
             "{says}"
         );
     }
@@ -267,12 +286,15 @@ mod tests {
         let pair = Pair { votes, liars: 0 };
         assert!(
             pair.says(("server", "servers"))
-                .contains("share at least 1 server")
+                .contains("intersect in at least 1 server")
         );
         let two = Pair {
             votes: votes.overridden(Some(2)),
             liars: 0,
         };
-        assert!(two.says(("server", "servers")).contains("may share nobody"));
+        assert!(
+            two.says(("server", "servers"))
+                .contains("need not intersect")
+        );
     }
 }

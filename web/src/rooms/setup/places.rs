@@ -30,14 +30,15 @@ pub(super) fn places(room: &Room, latency: &Latency) -> Html {
     let rows = (0..scenario.servers().min(MOST_ROWS))
         .chain(scenario.servers()..last.min(scenario.servers() + 4));
     let more = (scenario.servers() > MOST_ROWS)
-        .then(|| t!("{Nodes} from {first} on are where the scenario's file says, else in these places by turns.", nodes = scenario.cast.serving().1, first = MOST_ROWS));
+        .then(|| t!("{Nodes} from {first} on are placed as the scenario file says, or else round robin across \
+            these regions.", nodes = scenario.cast.serving().1, first = MOST_ROWS));
     let each = html! {
         <>
             { for rows.map(|node| row(room, regions, NodeId(node), &options)) }
             { for more.map(|says| html! { <p class="hint">{ says }</p> }) }
         </>
     };
-    folded(room, "places", t!("Where each node is"), each)
+    folded(room, "places", t!("Region of each node"), each)
 }
 
 fn row(
@@ -57,7 +58,7 @@ fn row(
     let cast = &room.view.scenario.cast;
     let way = numeral(&regions.way(NodeId(0), node).ms().to_string());
     let hint = if node.0 == 0 {
-        AttrValue::from(t!("distances are from here"))
+        AttrValue::from(t!("latencies are measured from here"))
     } else {
         t!("{way} ms from {node}", way, node = cast.name(NodeId(0))).into()
     };

@@ -5,7 +5,6 @@ use super::super::widgets::defined;
 use super::overlap::overlap;
 use crate::browser::icons::icon;
 use crate::page::view::View;
-use crate::text::capital;
 use quorumscope_core::outlook::Outlook;
 use quorumscope_core::promise::{Given, Standing};
 use quorumscope_core::t;
@@ -26,12 +25,12 @@ pub(super) fn theory(room: &Room) -> Html {
     let now = view.ui.through.is_none().then(|| view.present.traitors());
     let corruptible = !view.scenario.spec.behaviours.is_empty();
     html! {
-        <section class="theory" aria-label={t!("What theory promises, and what this run has shown")}>
+        <section class="theory" aria-label={t!("What theory guarantees, and what this run has shown")}>
             { for formula.map(|formula| html! { <p class="formula">{ formula }</p> }) }
-            { for now.filter(|_| corruptible).map(|now| html! { <p class="now">{ t!("Traitors now: {now}", now) }</p> }) }
+            { for now.filter(|_| corruptible).map(|now| html! { <p class="now">{ t!("Byzantine nodes now: {now}", now) }</p> }) }
             { overlap(room) }
             <table class="verdicts">
-                <thead><tr><th scope="col"><span class="visually-hidden">{ t!("Promise") }</span></th><th scope="col">{ t!("Theory") }</th><th scope="col">{ t!("This run") }</th></tr></thead>
+                <thead><tr><th scope="col"><span class="visually-hidden">{ t!("Property") }</span></th><th scope="col">{ t!("Theory") }</th><th scope="col">{ t!("This run") }</th></tr></thead>
                 <tbody>
                     { for view.present.promises.iter().map(|standing| row(view, standing, &outlook)) }
                 </tbody>
@@ -45,23 +44,27 @@ pub(super) fn theory(room: &Room) -> Html {
 fn row(view: &View, standing: &Standing, outlook: &Outlook) -> Html {
     let promise = standing.promise;
     let given = match outlook.gives(promise) {
-        Given::Promised => verdict(Some(true), t!("is promised"), ""),
-        Given::NotNow(why) => because(promise.name, why, verdict(None, t!("not now"), "")),
+        Given::Promised => verdict(Some(true), t!("guaranteed"), ""),
+        Given::NotNow(why) => because(
+            promise.name,
+            why,
+            verdict(None, t!("assumption not met"), ""),
+        ),
         Given::Never(why) => because(
             promise.name,
             why,
-            verdict(Some(false), "", t!("not promised")),
+            verdict(Some(false), "", t!("not guaranteed")),
         ),
     };
     let shown = match (promise.settles(), standing.holds(), standing.judged) {
-        (_, false, _) => verdict(Some(false), "", t!("broken")),
+        (_, false, _) => verdict(Some(false), "", t!("violated")),
         (true, true, _) => answered(view),
         (false, true, true) => verdict(Some(true), t!("holds"), ""),
-        (false, true, false) => verdict(None, t!("not judged"), ""),
+        (false, true, false) => verdict(None, t!("not checked"), ""),
     };
     html! {
         <tr key={promise.name}>
-            <th scope="row">{ defined(promise.name, capital(t(promise.name)).into(), t(promise.says).into()) }</th>
+            <th scope="row">{ defined(promise.name, view.scenario.spec.property_title(promise.name).into(), t(promise.says).into()) }</th>
             <td>{ given }</td>
             <td>{ seen(view, shown) }</td>
         </tr>
@@ -94,7 +97,7 @@ fn verdict(good: Option<bool>, yes: &str, no: &str) -> Html {
 fn answered(view: &View) -> Html {
     let (asked, answered) = view.present.asked_and_answered();
     let says = match asked {
-        0 => t!("none asked").into(),
+        0 => t!("no requests").into(),
         _ => t!("{some} of {all}", some = answered, all = asked),
     };
     let stuck = view.over() && answered < asked;

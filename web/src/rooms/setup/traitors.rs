@@ -29,7 +29,7 @@ pub(super) fn faulty(room: &Room) -> Html {
     });
     html! {
         <>
-            <NumberField id="traitors" label={t!("Traitors")} value={found.len() as f64} min=0.0 max={most}
+            <NumberField id="traitors" label={t!("Byzantine nodes")} value={found.len() as f64} min=0.0 max={most}
                 reach={most.min(16.0)} change={count} leave={room.on(Look::Leave)} />
             { who(room, &corruptible, &found) }
             { what(room, &found) }
@@ -57,7 +57,7 @@ fn who(room: &Room, all: &[NodeId], found: &[(NodeId, &'static str)]) -> Html {
         html! { <button key={name.clone()} type="button" class="button" aria-pressed={lies.to_string()} onclick={room.on(Action::Change(turn))}>{ name }</button> }
     };
     html! {
-        <div class="who" role="group" aria-label={t!("Who they are")} hidden={all.len() > MOST_NAMED}>
+        <div class="who" role="group" aria-label={t!("Which nodes are Byzantine")} hidden={all.len() > MOST_NAMED}>
             { for all.iter().take(MOST_NAMED).map(switch) }
         </div>
     }
@@ -77,7 +77,7 @@ fn what(room: &Room, found: &[(NodeId, &'static str)]) -> Html {
         .collect();
     all.sort_by_key(|(group, ..)| *group);
     if behaviour.is_none() {
-        all.insert(0, ("", "".into(), t!("Nobody lies").into()));
+        all.insert(0, ("", "".into(), t!("No Byzantine nodes").into()));
     }
     let groups: Rc<[AttrValue]> = all.iter().map(|(group, ..)| t(group).into()).collect();
     let options: Rc<[(AttrValue, AttrValue)]> = all
@@ -89,7 +89,7 @@ fn what(room: &Room, found: &[(NodeId, &'static str)]) -> Html {
         .map_or_else(
             || {
                 let one = scenario.cast.serving().0;
-                t!("Choose a behaviour; one {one} will follow it.", one)
+                t!("Choose a behaviour to make one {one} Byzantine.", one)
             },
             |behaviour| t(behaviour.says).into(),
         );

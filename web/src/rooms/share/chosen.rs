@@ -85,9 +85,9 @@ pub(super) fn boxes(sharing: &Sharing, held: &Held) -> Html {
     html! {
         <>
             { tick(sharing, ("share-moment", at), (moment, false), |chosen, on| chosen.brings[0] = on) }
-            { tick(sharing, ("share-view", t!("What is open").into()), (shown, false), |chosen, on| chosen.brings[1] = on) }
-            { tick(sharing, ("share-selected", t!("What is selected").into()), (selected, held.2.is_none()), |chosen, on| chosen.brings[2] = on) }
-            { tick(sharing, ("share-embed", t!("The run alone, as in a frame").into()), (chosen.alone || framed, framed), |chosen, on| chosen.alone = on) }
+            { tick(sharing, ("share-view", t!("Open tabs").into()), (shown, false), |chosen, on| chosen.brings[1] = on) }
+            { tick(sharing, ("share-selected", t!("Current selection").into()), (selected, held.2.is_none()), |chosen, on| chosen.brings[2] = on) }
+            { tick(sharing, ("share-embed", t!("Only the run, as when embedded").into()), (chosen.alone || framed, framed), |chosen, on| chosen.alone = on) }
         </>
     }
 }
@@ -115,11 +115,11 @@ pub(super) fn frame(sharing: &Sharing) -> Html {
     let high = change(sharing, |chosen, px: f64| chosen.frame.size.1 = px as u16);
     html! {
         <fieldset hidden={sharing.chosen.frame().is_none()}>
-            <legend>{ t!("The frame") }</legend>
+            <legend>{ t!("Embedded frame") }</legend>
             <div class="boxes">
-                { tick(sharing, ("frame-plays", t!("Starts by itself").into()), (plays, false), |chosen, on| chosen.frame.plays = on) }
+                { tick(sharing, ("frame-plays", t!("Autoplay").into()), (plays, false), |chosen, on| chosen.frame.plays = on) }
                 { tick(sharing, ("frame-controls", t!("Without controls").into()), (!controls, false), |chosen, on| chosen.frame.controls = !on) }
-                { tick(sharing, ("frame-exercise", t!("As an exercise: hides who lies and what was done").into()), (exercise, false), |chosen, on| chosen.frame.exercise = on) }
+                { tick(sharing, ("frame-exercise", t!("As an exercise: hide faults and Byzantine nodes").into()), (exercise, false), |chosen, on| chosen.frame.exercise = on) }
             </div>
             <div class="stretch" hidden={!sized}>
                 <NumberField id="frame-width" label={t!("Width")} value={f64::from(width)} min={200.0} max={4000.0} unit="px" change={wide} />

@@ -55,13 +55,15 @@ fn too_long(why: &str, code: &Drawn, chosen: &UseStateHandle<Chosen>) -> Html {
         code.set(None);
     });
     let way_out = match more {
-        true => text!("The link is shorter without moment and view."),
-        false => text!("Nothing more can be left out: hand out the link, or the run as a file."),
+        true => text!("The link is shorter without the current time and layout."),
+        false => text!(
+            "The link cannot be shortened further: share it directly, or share the run as a file."
+        ),
     };
     html! {
         <div class="warning" role="alert">
             <p>{ t!("No QR code: {why}. {way_out}", why, way_out) }</p>
-            <button type="button" class="button" hidden={!more} onclick={leave}>{ t!("Leave out moment and view") }</button>
+            <button type="button" class="button" hidden={!more} onclick={leave}>{ t!("Leave out time and layout") }</button>
         </div>
     }
 }

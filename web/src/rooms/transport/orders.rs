@@ -40,7 +40,7 @@ pub fn Orders(room: &Room) -> Html {
         let place = format!("left:{}", x((at.0 as f64 / whole).min(1.0)));
         html! {
             <button key={index.to_string()} type="button" role="slider" class={classes!("handle", moved.map(|_| "pulled"))} style={place}
-                aria-label={says.clone()} title={format!("{says} {}", t!("Pull it to another time."))} aria-valuemin="0" aria-valuemax={format!("{:.0}", whole / 1000.0)}
+                aria-label={says.clone()} title={format!("{says} {}", t!("Drag it to another time."))} aria-valuemin="0" aria-valuemax={format!("{:.0}", whole / 1000.0)}
                 aria-valuenow={format!("{:.0}", at.ms())} aria-valuetext={instant(at)}
                 onpointerdown={hold()} onpointermove={pull(room, index, &pulled)} onpointerup={let_go(room, order.at, &pulled)}
                 onkeydown={by_key(room, index, order.at)} onblur={room.on::<FocusEvent>(Look::Leave)}></button>

@@ -122,21 +122,21 @@ fn legend(scene: &mut Scene, frame: Frame) {
         firm,
     };
     let mut x = frame.left;
-    for (firm, says) in [(true, t!("committed")), (false, t!("not yet"))] {
+    for (firm, says) in [(true, t!("committed")), (false, t!("uncommitted"))] {
         boxed(scene, &record(firm), (x, 6.0), (wide, high));
         let spot = at(x + wide + 5.0, 12.0);
         scene.text(spot, says, SMALL, Ink::Muted, Align::Start);
         x += wide + 14.0 + LETTER * says.chars().count() as f32;
     }
     scene.disc(at(x + 3.0, 12.0), 2.5, Some(Ink::Ink), None);
-    let says = t!("known to have");
+    let says = t!("matchIndex");
     scene.text(at(x + 10.0, 12.0), says, SMALL, Ink::Muted, Align::Start);
     x += 20.0 + LETTER * says.chars().count() as f32;
     let arrow = [(-1.0, 0.8), (1.0, 0.8), (0.0, -0.9)];
     scene.polygon(at(x, 12.0), 3.5, &arrow, Some(Ink::Accent), None);
     scene.text(
         at(x + 8.0, 12.0),
-        t!("sent next"),
+        t!("nextIndex"),
         SMALL,
         Ink::Muted,
         Align::Start,

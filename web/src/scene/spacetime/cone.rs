@@ -8,7 +8,7 @@ use quorumscope_core::protocol::NodeId;
 use quorumscope_core::text;
 
 /// What both lines mean.
-pub(super) const SAYS: &str = text!("thick: before · dashed: after · thin: neither");
+pub(super) const SAYS: &str = text!("thick: happened before · dashed: after · thin: concurrent");
 
 /// Draws both, if an event is selected.
 pub(super) fn draw(scene: &mut Scene, sources: &Sources<'_>, grid: &Grid) -> Option<Cone> {

@@ -25,7 +25,7 @@ pub(super) fn draw(
 ) -> Option<&'static str> {
     let stamps = sources.stamps.filter(|_| sources.tells_fates())?;
     if !stamps.whole() {
-        return Some(t!("numbers: the beginning of the run is no longer at hand"));
+        return Some(t!("timestamps: the start of the run is no longer stored"));
     }
     let (from, to) = (Time(grid.lanes.from as u64), grid.end().min(sources.now));
     let nodes = || (0..sources.present.actors.len() as u16).map(NodeId);
@@ -49,7 +49,7 @@ pub(super) fn draw(
         }
     }
     chosen(scene, sources, grid, stamps, cone);
-    crowded.then_some(t!("numbers: closer"))
+    crowded.then_some(t!("zoom in to see timestamps"))
 }
 
 /// The number and the vector of the selected event.

@@ -83,8 +83,5 @@ fn what_stops_everything_leaves_answers_out() {
 fn a_run_like_the_other_does_not_differ() {
     let same = compared(&json!({}));
     assert_eq!(same.first, None);
-    assert_eq!(
-        same.says,
-        "every answer comes at the same time, no view change."
-    );
+    assert_eq!(same.says, "response times are unchanged, no view change.");
 }

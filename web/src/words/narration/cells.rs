@@ -42,7 +42,7 @@ impl Terms {
     #[must_use]
     pub fn difference(self) -> &'static str {
         match (self.has_votes(), self.has_log()) {
-            (true, _) => t!("two proposals"),
+            (true, _) => t!("different values"),
             (false, true) => t!("entries differ"),
             (false, false) => t!("versions differ"),
         }

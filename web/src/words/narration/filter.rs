@@ -35,7 +35,7 @@ impl Sort {
         (text!("Timers"), Self::Timers),
         (text!("Faults"), Self::Faults),
         (text!("Losses"), Self::Losses),
-        (text!("Broken promises"), Self::Broken),
+        (text!("Violated properties"), Self::Broken),
     ];
 
     /// What an event is about.

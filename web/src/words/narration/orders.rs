@@ -17,12 +17,12 @@ impl Narrator<'_> {
     #[must_use]
     pub fn came_to_nothing(&self, index: u32) -> Option<String> {
         let why = match self.idle.get(&index)? {
-            Idle::NotUnderWay => t!("No such message is in flight: nothing happens."),
-            Idle::NotAsked => t!("No traitor waits to be told that: nothing happens."),
-            Idle::Down => t!("It is down: nothing happens."),
-            Idle::Whole => t!("There is nothing to heal: nothing happens."),
-            Idle::Patient => t!("It waits for nothing: nothing happens."),
-            Idle::Leaderless => t!("Nobody leads: nothing happens."),
+            Idle::NotUnderWay => t!("No effect: no such message is in flight."),
+            Idle::NotAsked => t!("No effect: no Byzantine node is waiting for that choice."),
+            Idle::Down => t!("No effect: the node is down."),
+            Idle::Whole => t!("No effect: there is nothing to heal."),
+            Idle::Patient => t!("No effect: the node has no timeout pending."),
+            Idle::Leaderless => t!("No effect: there is no leader."),
         };
         Some(why.into())
     }

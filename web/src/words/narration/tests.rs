@@ -72,7 +72,7 @@ fn a_newcomer_is_told_what_each_message_means() {
 fn of_a_traitor_only_what_it_sends_is_told_and_both_of_its_stories_by_name() {
     let lines = told(&preset("two-of-four"), Level::First);
     let mut proposals = lines.iter().filter(|line| line.contains("PRE-PREPARE"));
-    let sent = "Replica 0, a traitor, sends a PRE-PREPARE to replica";
+    let sent = "Replica 0 (Byzantine) sends a PRE-PREPARE to replica";
     assert!(proposals.clone().all(|line| line.starts_with(sent)));
     let named = |value: &str| proposals.clone().any(|line| line.contains(value));
     assert!(
@@ -85,7 +85,7 @@ fn of_a_traitor_only_what_it_sends_is_told_and_both_of_its_stories_by_name() {
 fn a_new_view_that_lies_opens_nothing_and_its_refusal_is_told() {
     let lines = told(&preset("lying-new-view"), Level::First);
     let has = |says: &str| lines.iter().any(|line| line.contains(says));
-    assert!(has(", a traitor, sends a NEW-VIEW to replica"));
+    assert!(has(" (Byzantine) sends a NEW-VIEW to replica"));
     assert!(has(
         " refuses the NEW-VIEW for view 1: it does not follow from its own VIEW-CHANGEs."
     ));

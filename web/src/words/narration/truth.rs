@@ -325,8 +325,8 @@ fn fact(narrator: &Narrator<'_>, event: &Event, name: &str) -> Option<Arg> {
     let text = |text: &str| Some(Arg::Text(text.into()));
     let number = |number: u64| Some(Arg::Number(number));
     let one = |node: NodeId| Some(Arg::Nodes(vec![node]));
-    let labelled = label(narrator, event);
-    let kind = |kind: u8| narrator.scenario.spec.kinds[usize::from(kind)].one;
+    let (labelled, names) = (label(narrator, event), narrator.operations());
+    let kind = |kind: u8| narrator.scenario.spec.kinds[usize::from(kind)];
     if let What::Claimed(claim) = &event.what
         && let Some(said) = claimed(name, claim)
     {
@@ -338,7 +338,7 @@ fn fact(narrator: &Narrator<'_>, event: &Event, name: &str) -> Option<Arg> {
         ("digest", _) => text(&digest(labelled?.1.digest)),
         ("number", _) => number(labelled?.1.sequence),
         ("value", What::Claimed(Claim::Applied { ops, .. })) if !ops.is_empty() => {
-            text(&narrator.operations().resolve(&value_name(ops)))
+            text(&names.resolve(&value_name(ops)))
         }
         ("value", _) => text(&value(narrator, narrator.run?, labelled?.1.digest)?),
         ("votes", What::Claimed(Claim::Reached { votes, .. })) => {
@@ -352,21 +352,15 @@ fn fact(narrator: &Narrator<'_>, event: &Event, name: &str) -> Option<Arg> {
             assert_eq!(*by, answering(narrator, event), "{event:?}");
             number((*by).into())
         }
-        ("op", _) => text(
-            &narrator
-                .operations()
-                .resolve(&operation(narrator, event, labelled)?),
-        ),
+        ("op", _) => text(&names.resolve(&operation(narrator, event, labelled)?)),
         ("result", What::Claimed(Claim::Answered { op, result, .. })) => {
-            text(&narrator.operations().result(*op, *result)?)
+            text(&names.result(*op, *result)?)
         }
         ("from", What::Delivered(transit) | What::Dropped(transit, _)) => one(transit.from),
-        ("message", What::Sent { kind: index, .. }) => text(kind(*index)),
-        ("kind", What::Sent { kind, .. }) => {
-            text(narrator.scenario.spec.kinds[usize::from(*kind)].title)
-        }
+        ("message", What::Sent { kind: index, .. }) => text(kind(*index).one),
+        ("kind", What::Sent { kind: index, .. }) => text(kind(*index).title),
         ("message", What::Delivered(transit) | What::Dropped(transit, _)) => {
-            text(kind(transit.kind))
+            text(kind(transit.kind).one)
         }
         (
             "servers",
@@ -391,11 +385,7 @@ fn fact(narrator: &Narrator<'_>, event: &Event, name: &str) -> Option<Arg> {
         }
         ("witness", What::Broken { promise, witness }) => {
             let promise = &narrator.promises[usize::from(*promise)];
-            text(
-                &narrator
-                    .operations()
-                    .witness(&promise.witnesses[*witness as usize]),
-            )
+            text(&names.witness(&promise.witnesses[*witness as usize]))
         }
         ("promise", What::Broken { promise, .. }) => {
             let name = narrator.promises[usize::from(*promise)].promise.name;

@@ -115,7 +115,7 @@ fn breaks_come_from_the_run_and_agreement_weighs_most() {
     });
     assert_eq!(found.len(), 3);
     let gravest = gravest(&found).expect("a break");
-    assert_eq!(gravest.line.text, "Agreement is broken.");
+    assert_eq!(gravest.line.text, "Property violated: Agreement.");
     assert!(gravest.line.why.is_some());
     assert!(found.is_sorted_by_key(|broken| broken.line.at));
 }

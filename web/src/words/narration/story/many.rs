@@ -62,10 +62,11 @@ fn operations(events: &[&Event]) -> u64 {
 }
 
 const ASKED: &str = text!("{Who} {who:makes|make} {count:one request|# requests}.");
-const ANSWERED: &str = text!("{Who} {who:gets|get} {count:one answer|# answers}.");
-const DEGRADED: &str = text!("{Who} {who:gets|get} {count:one default answer|# default answers}.");
+const ANSWERED: &str = text!("{Who} {who:receives|receive} {count:one response|# responses}.");
+const DEGRADED: &str =
+    text!("{Who} {who:receives|receive} {count:one fallback response|# fallback responses}.");
 const FAILED: &str = text!("{Who} {who:gives|give} up on {count:one request|# requests}.");
-const WORKED: &str = text!("{Who} {who:is|are} done with {count:one request|# requests}.");
+const WORKED: &str = text!("{Who} {who:completes|complete} {count:one request|# requests}.");
 
 impl Narrator<'_> {
     /// What several operations of one sort come to, if these events are that.

@@ -1,0 +1,109 @@
+// The search and the glossary, by keyboard, mouse and touch.
+
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { accessible, becomes, fitsSideways, openPage, scenarioOf } from './harness.mjs';
+
+const PHONE = { width: 390, height: 844, touch: true };
+const dialogOf = (page) => page.getByRole('dialog', { name: 'Search' });
+const best = (page) => page.locator('.result h2').first();
+
+async function search(page, query, key = '/') {
+  await page.keyboard.press(key);
+  await page.locator('dialog.search input:focus').waitFor();
+  await page.keyboard.type(query);
+}
+
+test('an exam term, typed and entered, plays its example', async () => {
+  const page = await openPage({ path: '?autoplay=0' });
+  const systems = { 'split brain': 'hadoop', CAP: 'store', backoff: 'service', 'fail-stop': 'pbft', MapReduce: 'hadoop', 'vector clock': 'logical' };
+  for (const [query, system] of Object.entries(systems)) {
+    await search(page, query, query === 'CAP' ? 'Control+k' : '/');
+    await page.getByRole('button', { name: 'Run the example' }).first().waitFor();
+    await page.keyboard.press('Enter');
+    await scenarioOf(page, ({ protocol = 'pbft' }) => protocol === system);
+    await page.getByText('Watch for:').waitFor();
+    await page.waitForFunction(() => Number(document.querySelector('main').dataset.events) > 0);
+  }
+});
+
+test('what is not covered is said plainly', async () => {
+  const page = await openPage({ path: '?autoplay=0' });
+  await search(page, '2PC');
+  await page.locator('.result').first().getByText('Quorumscope does not simulate this.').waitFor();
+  await page.keyboard.press('Enter');
+  await dialogOf(page).getByRole('searchbox').fill('<b>xyzzy</b>');
+  await dialogOf(page).getByRole('status').getByText('No match for “<b>xyzzy</b>”').waitFor();
+  await page.keyboard.press('Escape');
+  await dialogOf(page).waitFor({ state: 'hidden' });
+});
+
+test('a setting of another system is found, and takes the focus', async () => {
+  const page = await openPage({ path: '?autoplay=0' });
+  await search(page, 'replication factor');
+  await page.getByRole('button', { name: 'Go to the setting' }).first().click();
+  await becomes(() => page.evaluate(() => document.activeElement.labels?.[0]?.textContent), 'Replication factor');
+});
+
+test('arrow keys move through the results, and a term leads to its chapter', async () => {
+  const page = await openPage({ path: '?autoplay=0' });
+  await search(page, 'byzantine');
+  const row = () => page.evaluate(() => [...document.querySelectorAll('.result')].indexOf(document.activeElement.closest('.result')));
+  for (const [key, wanted] of [['ArrowDown', 0], ['ArrowDown', 1], ['ArrowUp', 0], ['ArrowUp', -1]]) {
+    await page.keyboard.press(key);
+    assert.equal(await row(), wanted);
+  }
+  await page.getByRole('button', { name: /^Chapter \d+:/ }).first().click();
+  await page.locator('.lesson .asks').waitFor();
+  await page.locator('.head').getByRole('button', { name: 'Search' }).click();
+  await dialogOf(page).getByRole('searchbox').fill('CDN');
+  await page.keyboard.press('Enter');
+  await scenarioOf(page, ({ protocol }) => protocol === 'cache');
+  assert.equal(await page.locator('.lesson').count(), 0);
+});
+
+for (const [name, options] of Object.entries({ 'on a desk': {}, 'on a phone in the dark': { ...PHONE, dark: true } })) {
+  test(`?term= opens a definition ${name}`, async () => {
+    const page = await openPage({ path: '?term=linearizability', ...options });
+    assert.equal(await best(page).innerText(), 'Linearizability');
+    await fitsSideways(page);
+    await accessible(page);
+    await dialogOf(page).getByRole('searchbox').fill('');
+    await dialogOf(page).getByRole('button', { name: 'Split brain' }).click();
+    await becomes(() => best(page).innerText(), 'Split brain');
+  });
+}
+
+test('a term in a text shows its definition on hover and on focus, until Escape', async () => {
+  const page = await openPage({ path: '?preset=crashed-primary&autoplay=0' });
+  const [term, tip] = [page.locator('.next .term').first(), page.locator('.gloss')];
+  await term.hover();
+  assert.ok((await tip.innerText()).includes(await term.getAttribute('aria-description')));
+  await page.mouse.move(0, 0);
+  await tip.waitFor({ state: 'hidden' });
+  await term.focus();
+  await tip.waitFor();
+  await page.keyboard.press('Escape');
+  await tip.waitFor({ state: 'hidden' });
+});
+
+test('a tap on a term opens its definition', async () => {
+  const page = await openPage({ path: '?preset=crashed-primary&autoplay=0', ...PHONE });
+  const term = page.locator('.next .term:visible').first();
+  const definition = await term.getAttribute('aria-description');
+  await term.tap();
+  await page.locator('.result').first().getByText(definition).waitFor();
+});
+
+test('on a phone the header says what this is, and leads to the course, the search and the languages', async () => {
+  const page = await openPage(PHONE);
+  const header = page.locator('.head');
+  await header.getByText('An interactive simulator of distributed systems').waitFor();
+  await header.getByRole('button', { name: 'The course' }).waitFor();
+  await header.locator('[data-does="menu"]').tap();
+  await accessible(page);
+  await header.getByRole('combobox', { name: 'Language' }).selectOption('de');
+  await page.locator('html[lang="de"] .head').getByRole('button', { name: 'Suchen' }).tap();
+  await page.locator('dialog.search input').fill('Vektoruhren');
+  await becomes(() => best(page).innerText(), 'Vektoruhr');
+});
