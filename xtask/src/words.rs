@@ -16,7 +16,7 @@ use polib::catalog::Catalog;
 use polib::message::{Message, MessageView};
 use polib::metadata::CatalogMetadata;
 use polib::po_file;
-use source::Text;
+use source::{CONTEXT_END, Text};
 use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -28,7 +28,7 @@ const PSEUDO: &str = "en-xa";
 pub(crate) fn update() -> Result<()> {
     let texts = source::texts()?;
     for (code, file) in files()? {
-        let old = po_file::parse(&file).map_err(|error| anyhow!("{}: {error}", file.display()))?;
+        let old = translated(&file)?;
         let mut new = Catalog::new(CatalogMetadata {
             project_id_version: "Quorumscope".into(),
             mime_version: "1.0".into(),
@@ -39,13 +39,17 @@ pub(crate) fn update() -> Result<()> {
         });
         let mut open = 0;
         for text in &texts {
-            let known = old.find_message(None, &text.english, None);
-            let known = known.and_then(|message| message.msgstr().ok());
-            open += usize::from(known.is_none_or(str::is_empty));
-            let message = Message::build_singular()
+            let known = old.get(&text.english);
+            open += usize::from(known.is_none());
+            let (context, english) = split(&text.english);
+            let mut message = Message::build_singular();
+            if let Some(context) = context {
+                message.with_msgctxt(context.into());
+            }
+            let message = message
                 .with_source(text.file.clone())
-                .with_msgid(text.english.clone())
-                .with_msgstr(known.unwrap_or_default().into())
+                .with_msgid(english.into())
+                .with_msgstr(known.cloned().unwrap_or_default())
                 .done();
             new.append_or_update(message);
         }
@@ -63,7 +67,9 @@ pub(crate) fn update() -> Result<()> {
 /// and the course.
 pub(crate) fn catalogues() -> Result<Vec<(String, Vec<u8>)>> {
     let texts = source::texts()?;
-    let pseudo = texts.iter().map(|text| format!("⟦{}⟧", text.english));
+    let pseudo = texts
+        .iter()
+        .map(|text| format!("⟦{}⟧", split(&text.english).1));
     let pseudo = texts.iter().map(|text| text.english.clone()).zip(pseudo);
     let mut languages = vec![(PSEUDO.to_owned(), pseudo.collect())];
     for (code, file) in files()? {
@@ -89,12 +95,21 @@ pub(crate) fn catalogues() -> Result<Vec<(String, Vec<u8>)>> {
     Ok(all)
 }
 
+/// A text's message context, if it has one, and the text itself.
+fn split(english: &str) -> (Option<&str>, &str) {
+    let parts = english.split_once(CONTEXT_END);
+    parts.map_or((None, english), |(context, text)| (Some(context), text))
+}
+
 /// What a file translates, by the English.
 fn translated(file: &Path) -> Result<BTreeMap<String, String>> {
     let catalog = po_file::parse(file).map_err(|error| anyhow!("{}: {error}", file.display()))?;
     let messages = catalog.messages().filter(|message| message.is_translated());
-    let pair =
-        |message: &dyn MessageView| Some((message.msgid().into(), message.msgstr().ok()?.into()));
+    let pair = |message: &dyn MessageView| {
+        let context = message.msgctxt().map(|it| format!("{it}{CONTEXT_END}"));
+        let key = context.unwrap_or_default() + message.msgid();
+        Some((key, message.msgstr().ok()?.into()))
+    };
     Ok(messages.filter_map(pair).collect())
 }
 

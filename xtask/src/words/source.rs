@@ -16,6 +16,8 @@ use syn::LitStr;
 const FOLDERS: [&str; 2] = ["web/src", "core/src"];
 /// What only programs read, or what files are made of.
 const SILENT_FILES: [&str; 2] = ["core/src/export/", "core/src/trace_json"];
+/// What separates a message context from its text, as in gettext's compiled catalogues.
+pub(super) const CONTEXT_END: char = '\u{4}';
 /// What marks a text.
 const MARKS: [&str; 3] = ["t", "t!", "text!"];
 /// What is handed to these is read by programmers and programs.
@@ -93,6 +95,7 @@ fn part(file: &str) -> String {
         Some(("pbft" | "shared", _) | (_, "spec.rs")) => "",
         Some((system, _)) => system,
         None if inner.starts_with("course") => "course",
+        None if inner.starts_with("glossary") => "glossary",
         None => "",
     }
     .into()
@@ -130,6 +133,8 @@ fn of_source(source: &str, data: bool) -> Result<Vec<String>, String> {
 fn read(stream: TokenStream, of: &str, data: bool, texts: &mut Vec<String>) {
     let data = data && !SILENT.contains(&of.trim_end_matches('!'));
     let (mut before, mut first) = (String::new(), true);
+    // The last name that was read: for a literal in a struct, that of its field.
+    let mut field = String::new();
     let mut tokens = stream.into_iter().peekable();
     while let Some(token) = tokens.next() {
         match token {
@@ -142,7 +147,7 @@ fn read(stream: TokenStream, of: &str, data: bool, texts: &mut Vec<String>) {
             TokenTree::Ident(name) if before == "mod" && name == "tests" => {
                 while !matches!(tokens.next(), None | Some(TokenTree::Group(_))) {}
             }
-            TokenTree::Ident(name) => before = name.to_string(),
+            TokenTree::Ident(name) => (before, field) = (name.to_string(), name.to_string()),
             TokenTree::Group(group) => {
                 // A list in it belongs to it.
                 let inner = if before.is_empty() && NAMED.contains(&of) {
@@ -154,17 +159,28 @@ fn read(stream: TokenStream, of: &str, data: bool, texts: &mut Vec<String>) {
                 before.clear();
             }
             TokenTree::Literal(literal) => {
-                let text = syn::parse2::<LitStr>(TokenTree::Literal(literal).into());
-                let text = text.map(|text| text.value()).unwrap_or_default();
+                let mut text = string(TokenTree::Literal(literal));
                 let marked = first && MARKS.contains(&of);
+                if marked && tokens.next_if(|next| next.to_string() == "|").is_some() {
+                    text.push(CONTEXT_END);
+                    text.extend(tokens.next().map(string));
+                }
                 let named = data && NAMED.contains(&of) && !text.is_empty();
-                if marked || named || (data && speaks(&text)) {
+                // The glossary's citations are the same in every language.
+                let cited = of == "Term" && field == "source";
+                if marked || named || (data && !cited && speaks(&text)) {
                     texts.push(text);
                 }
             }
         }
         first = false;
     }
+}
+
+/// The value of a string literal; empty for any other token.
+fn string(token: TokenTree) -> String {
+    let text = syn::parse2::<LitStr>(token.into());
+    text.map(|text| text.value()).unwrap_or_default()
 }
 
 /// Whether a text of data is for people: several words, or one with a capital.
@@ -213,5 +229,7 @@ mod tests {
             ]
         );
         assert_eq!(of_source(source, false).unwrap(), ["only {count}", "a"]);
+        let with_context = of_source(r#"text!("verb" | "Crash")"#, true);
+        assert_eq!(with_context.unwrap(), ["verb\u{4}Crash"]);
     }
 }
