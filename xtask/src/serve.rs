@@ -5,10 +5,11 @@ use crate::{page, project};
 use anyhow::{Result, anyhow};
 use percent_encoding::percent_decode_str;
 use std::fs;
+use std::io::Write;
 use std::net::Ipv4Addr;
 use std::path::{Component, Path, PathBuf};
 use std::thread;
-use tiny_http::{Header, Method, Request, Response, Server, StatusCode};
+use tiny_http::{Method, Request, Server};
 
 const USUAL_PORT: u16 = 8080;
 const TRIES: u16 = 50;
@@ -57,34 +58,42 @@ fn listen(port: Option<u16>) -> Result<Server> {
     free.ok_or_else(|| anyhow!("no free port from {USUAL_PORT} on; name one with --port"))
 }
 
+/// Headers of every response.
+const HEADERS: [&str; 6] = [
+    // tiny_http can leave a new connection waiting until another one closes, so none stays open.
+    "Connection: close",
+    "Cache-Control: no-cache",
+    // Anyone may read: a sandboxed frame has no origin of its own.
+    "Access-Control-Allow-Origin: *",
+    // Pages that are isolated themselves may frame it.
+    "Cross-Origin-Resource-Policy: cross-origin",
+    "Cross-Origin-Embedder-Policy: require-corp",
+    "X-Content-Type-Options: nosniff",
+];
+
 fn answer(request: Request, watch: Option<&Watch>) -> std::io::Result<()> {
-    if !matches!(request.method(), Method::Get | Method::Head) {
-        return request.respond(Response::empty(StatusCode(405)));
-    }
     let found = file(request.url()).and_then(|path| {
         let stored = || fs::read(project::dist().join(&path)).ok();
         let body = watch.map_or_else(stored, |watch| watch.body(&path, stored))?;
-        Some((body, mime(&path)))
+        Some(("200 OK", mime(&path), body))
     });
-    let Some((body, mime)) = found else {
-        return request.respond(Response::from_string("no such file").with_status_code(404));
-    };
-    let mut response = Response::from_data(body);
-    for header in [
-        ["Content-Type", mime],
-        ["Cache-Control", "no-cache"],
-        // Anyone may read: a sandboxed frame has no origin of its own.
-        ["Access-Control-Allow-Origin", "*"],
-        // Pages that are isolated themselves may frame it.
-        ["Cross-Origin-Resource-Policy", "cross-origin"],
-        ["Cross-Origin-Embedder-Policy", "require-corp"],
-        ["X-Content-Type-Options", "nosniff"],
-    ] {
-        if let Ok(header) = Header::from_bytes(header[0], header[1]) {
-            response.add_header(header);
+    let (status, mime, body) = match request.method() {
+        Method::Get | Method::Head => {
+            found.unwrap_or(("404 Not Found", "text/plain", b"no such file".into()))
         }
+        _ => ("405 Method Not Allowed", "text/plain", Vec::new()),
+    };
+    let with_body = *request.method() != Method::Head;
+    // The library's own responses drop the Connection header.
+    let (mut out, headers, length) = (request.into_writer(), HEADERS.join("\r\n"), body.len());
+    write!(
+        out,
+        "HTTP/1.1 {status}\r\nContent-Type: {mime}\r\nContent-Length: {length}\r\n{headers}\r\n\r\n"
+    )?;
+    if with_body {
+        out.write_all(&body)?;
     }
-    request.respond(response)
+    out.flush()
 }
 
 /// The file behind a request's target, or nothing if it points outside the folder.
@@ -132,6 +141,25 @@ mod tests {
         let port = taken.server_addr().to_ip().unwrap().port();
         let reason = listen(Some(port)).err().unwrap().to_string();
         assert!(reason.contains(&port.to_string()) && !reason.contains('\n'));
+    }
+
+    #[test]
+    fn a_response_asks_the_browser_to_close_its_connection() {
+        use std::io::Read;
+        let server = listen(Some(0)).unwrap();
+        let mut browser =
+            std::net::TcpStream::connect(server.server_addr().to_ip().unwrap()).unwrap();
+        browser
+            .write_all(b"GET /missing HTTP/1.1\r\nHost: localhost\r\n\r\n")
+            .unwrap();
+        browser.shutdown(std::net::Shutdown::Write).unwrap();
+        answer(server.recv().unwrap(), None).unwrap();
+        let mut response = String::new();
+        browser.read_to_string(&mut response).unwrap();
+        assert!(
+            response.starts_with("HTTP/1.1 404 ") && response.ends_with("\r\n\r\nno such file")
+        );
+        assert!(response.contains("\r\nConnection: close\r\n"), "{response}");
     }
 
     #[test]
