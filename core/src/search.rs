@@ -40,7 +40,7 @@ pub enum Entry {
 pub enum Match {
     /// Its description has the words.
     Mention,
-    /// A name of it has the words, with a typo.
+    /// A name of it has the words, with a typo; or is a part of the query.
     Similar,
     /// A name of it has the words.
     Partial,
@@ -77,10 +77,15 @@ impl Entry {
         }
     }
 
-    /// The match, and the number of words in the name that gave it: a shorter name is closer.
+    /// The match, and by how many words the name that gave it differs from the query in length.
     fn rate(self, query: &[String]) -> Option<(Match, Reverse<usize>)> {
         let names = self.names().into_iter().map(significant);
-        let by_name = names.filter_map(|name| Some((of_name(query, &name)?, Reverse(name.len()))));
+        let by_name = names.filter_map(|name| {
+            Some((
+                of_name(query, &name)?,
+                Reverse(name.len().abs_diff(query.len())),
+            ))
+        });
         by_name.max().or_else(|| {
             let (title, text) = self.texts();
             let all = words::of(&[title, t(title), text, t(text)].join(" "));
@@ -148,7 +153,10 @@ fn of_name(query: &[String], name: &[String]) -> Option<Match> {
     } else if is_typo(&whole, &asked) {
         Some(Match::Typo)
     } else {
-        each(|own, word| begins(own, word) || is_typo(own, word)).then_some(Match::Similar)
+        // "Gossip protocol" asks for "Gossip".
+        let within = !name.is_empty() && name.iter().all(|own| query.contains(own));
+        let similar = within || each(|own, word| begins(own, word) || is_typo(own, word));
+        similar.then_some(Match::Similar)
     }
 }
 

@@ -35,6 +35,7 @@ fn exam_terms_lead_to_a_run_of_the_right_system_in_any_spelling() {
         ("vectr clock", "logical"),
         ("linearisability", "store"),
         ("linearizable", "store"),
+        ("gossip protocol", "detector"),
         ("cache stampede", "cache"),
         ("leader elcetion", "raft"),
     ] {
@@ -48,7 +49,7 @@ fn exam_terms_lead_to_a_run_of_the_right_system_in_any_spelling() {
 
 #[test]
 fn what_is_not_simulated_is_found_without_a_run_and_nonsense_is_not_found() {
-    for query in ["2PC", "two phase commit", "Paxos", "CRDTs"] {
+    for query in ["2PC", "two phase commit", "Paxos algorithm", "CRDTs"] {
         assert_eq!(best_term(query).preset, None, "{query}");
     }
     for query in ["", " ?! ", "xyzzy", "photosynthesis", &"é".repeat(100_000)] {
