@@ -6,7 +6,7 @@ use super::Room;
 use crate::page::actions::{Action, Change};
 use crate::page::parts;
 use picture::Picture;
-use quorumscope_core::presets::Preset;
+use quorumscope_core::presets::{self, Preset};
 use quorumscope_core::search::{self, Entry};
 use quorumscope_core::systems::{self, Absent};
 use quorumscope_core::t;
@@ -33,7 +33,9 @@ pub fn Gallery(room: &Room) -> Html {
     );
     let now = room.view.scenario.spec.name;
     let system = sought.system.unwrap_or(now);
-    let runs = found(&sought.words, system);
+    // The panel is drawn anew while time passes; the search runs only when its input changes.
+    let inputs = (sought.words.clone(), system, presets::known().len());
+    let runs = use_memo(inputs, |(words, system, _)| found(words, system));
     let oninput = {
         let sought = sought.clone();
         Callback::from(move |event: InputEvent| {
