@@ -82,6 +82,7 @@ pub mod forecast;
 pub mod lesson;
 pub mod metric;
 pub mod report;
+pub mod stage;
 pub mod stamps;
 pub mod sweep;
 pub mod trying;

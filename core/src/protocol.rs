@@ -13,6 +13,7 @@ use crate::cast::Cast;
 use crate::knob::Args;
 use crate::rng::{Rng, below};
 use crate::spec::Spec;
+use crate::stage::Staging;
 use crate::time::Span;
 use serde::Serialize;
 use std::fmt::{self, Debug};
@@ -369,6 +370,9 @@ pub trait Protocol: Clone + Debug + 'static {
 
     /// A short cut for what comes in masses and mostly decides nothing, as votes do. No system needs one.
     const ABSORB: Option<Absorb<Self>> = None;
+
+    /// How it appears on the stage: cards, their arrangement, labels of messages and figures.
+    const STAGING: Staging<Self> = Staging::DEFAULT;
 
     /// The settings of a scenario, whose defaults are filled in.
     fn settings(args: &Args, cast: &Cast) -> Self::Settings;

@@ -26,6 +26,7 @@ mod run;
 mod send;
 mod timers;
 mod traitors;
+mod visuals;
 mod wear;
 
 use crate::protocol::Protocol;

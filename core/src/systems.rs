@@ -24,6 +24,7 @@ use crate::lesson::{Lesson, Reason};
 use crate::metric::{self, Metric};
 use crate::presets::Preset;
 use crate::spec::Spec;
+use crate::stage::Opening;
 use std::sync::{PoisonError, RwLock};
 
 /// A system as a whole: what runs it, and what there is to see.
@@ -97,6 +98,10 @@ macro_rules! list {
         /// The display names of each system, here or not.
         pub(crate) const DISPLAY_NAMES: &[(&str, &DisplayNames)] =
             &[$(($system::SYSTEM.spec.name, &$system::display::NAMES)),*];
+
+        /// How the page opens each system, here or not.
+        pub(crate) const OPENINGS: &[(&str, Opening)] =
+            &[$(($system::SYSTEM.spec.name, $system::stage::OPENING)),*];
 
         /// Every system of the core. Using this constant links all of them into the program.
         pub const ALL: &[System] = &[$($system::SYSTEM),*];

@@ -3,9 +3,10 @@
 //! The engine is compiled once. Whatever depends on a protocol's own types (states,
 //! bodies of messages, names of timers) lies behind [`Nodes`] and is known by number.
 
-use super::Run;
 use super::item::Fan;
+use super::{Run, Simulation};
 use crate::protocol::{Command, Facts, Kept, Label, NodeId, Op, Portrait, Sketch};
+use crate::stage::Visuals;
 use crate::time::Time;
 use crate::trace::EventId;
 use serde_json::Value;
@@ -134,6 +135,9 @@ pub(super) trait Nodes {
 
     /// The facts of that alone.
     fn facts(&self, node: NodeId) -> Facts;
+
+    /// What the stage shows of the nodes, which are those of `world`.
+    fn visuals<'a>(&'a self, world: &'a Simulation) -> Box<dyn Visuals + 'a>;
 
     /// About how many bytes a copy of all this takes.
     fn bytes(&self) -> usize;

@@ -1,15 +1,17 @@
 //! The nodes of one protocol, and the loops that hand them their messages.
 
-use super::Run;
 use super::absorb::MANY;
 use super::item::Fan;
 use super::nodes::{Bodies, Body, Handed, Nodes, Speaker};
 use super::outlet::Pending;
+use super::visuals::VisualsOf;
+use super::{Run, Simulation};
 use crate::protocol::{
     Effect, Facts, Input, Kept, Message, NodeId, Out, Portrait, Protocol, Seat, Sketch, Stamp,
 };
 use crate::scenario::Scenario;
 use crate::sharing::own;
+use crate::stage::{Observer, Visuals};
 use crate::time::Time;
 use crate::trace::EventId;
 use serde_json::Value;
@@ -293,6 +295,14 @@ impl<P: Protocol> Nodes for NodesOf<P> {
 
     fn facts(&self, node: NodeId) -> Facts {
         self.cores[node.index()].facts()
+    }
+
+    fn visuals<'a>(&'a self, world: &'a Simulation) -> Box<dyn Visuals + 'a> {
+        let (nodes, envelopes) = (&*self.cores, &world.run.state.envelopes);
+        Box::new(VisualsOf {
+            run: Observer { world, nodes },
+            body: Box::new(|transit| self.body(envelopes.find(transit.message)?)),
+        })
     }
 
     fn bytes(&self) -> usize {

@@ -19,6 +19,7 @@ mod reasons;
 mod route;
 mod rules;
 mod spec;
+pub(super) mod stage;
 
 use crate::cast::Cast;
 use crate::consistency::name_of;
@@ -27,6 +28,7 @@ use crate::protocol::{
     Claim, Input, Kept, Label, Moment, NodeId, Op, Out, Portrait, Protocol, Sketch,
 };
 use crate::spec::Spec;
+use crate::stage::Staging;
 use crate::systems::System;
 use crate::text;
 use client::Client;
@@ -128,6 +130,7 @@ impl Protocol for Cache {
     type Timer = Timer;
     type Settings = Rc<Settings>;
     const SPEC: &'static Spec = SPEC;
+    const STAGING: Staging<Self> = stage::STAGING;
 
     fn settings(args: &Args, cast: &Cast) -> Rc<Settings> {
         spec::settings(args, cast).into()

@@ -14,6 +14,7 @@ mod presets;
 mod reasons;
 mod rules;
 mod spec;
+pub(super) mod stage;
 
 use crate::cast::Cast;
 use crate::json::object::object;
@@ -22,6 +23,7 @@ use crate::protocol::{
     Claim, Input, Kept, Label, Message, Moment, NodeId, Out, Portrait, Protocol, Sketch,
 };
 use crate::spec::Spec;
+use crate::stage::Staging;
 use crate::systems::System;
 use crate::text;
 use crate::time::Span;
@@ -150,6 +152,7 @@ impl Protocol for Timepiece {
     type Timer = Timer;
     type Settings = Rc<Settings>;
     const SPEC: &'static Spec = SPEC;
+    const STAGING: Staging<Self> = stage::STAGING;
 
     fn settings(args: &Args, _: &Cast) -> Rc<Settings> {
         spec::settings(args).into()

@@ -15,6 +15,7 @@ mod probes;
 mod reasons;
 mod rules;
 mod spec;
+pub(super) mod stage;
 
 use crate::cast::Cast;
 use crate::history::Deed;
@@ -25,6 +26,7 @@ use crate::protocol::{
     counted,
 };
 use crate::spec::Spec;
+use crate::stage::Staging;
 use crate::systems::System;
 use crate::{t, text};
 use beats::Beats;
@@ -156,6 +158,7 @@ impl Protocol for Monitor {
     type Timer = Timer;
     type Settings = Rc<Settings>;
     const SPEC: &'static Spec = SPEC;
+    const STAGING: Staging<Self> = stage::STAGING;
 
     fn settings(args: &Args, _: &Cast) -> Rc<Settings> {
         spec::settings(args).into()

@@ -20,6 +20,7 @@ mod reasons;
 mod rules;
 mod signed;
 mod spec;
+pub(super) mod stage;
 
 use crate::cast::Cast;
 use crate::knob::Args;
@@ -27,6 +28,7 @@ use crate::protocol::{
     Claim, Input, Kept, Label, Moment, NodeId, Out, Portrait, Protocol, Sketch, Stamp,
 };
 use crate::spec::Spec;
+use crate::stage::Staging;
 use crate::systems::System;
 use crate::text;
 use crate::time::Span;
@@ -91,6 +93,7 @@ impl Protocol for General {
     type Timer = Timer;
     type Settings = Rc<Settings>;
     const SPEC: &'static Spec = SPEC;
+    const STAGING: Staging<Self> = stage::STAGING;
 
     fn settings(args: &Args, cast: &Cast) -> Rc<Settings> {
         spec::settings(args, cast).into()

@@ -17,12 +17,14 @@ pub mod names;
 mod presets;
 mod rules;
 mod spec;
+pub(super) mod stage;
 mod worker;
 
 use crate::cast::Cast;
 use crate::knob::Args;
 use crate::protocol::{Facts, Input, Kept, Moment, Out, Portrait, Protocol, Sketch};
 use crate::spec::Spec;
+use crate::stage::Staging;
 use crate::systems::System;
 use crate::text;
 use client::Client;
@@ -87,6 +89,7 @@ impl Protocol for Hadoop {
     type Timer = Timer;
     type Settings = Rc<Settings>;
     const SPEC: &'static Spec = SPEC;
+    const STAGING: Staging<Self> = stage::STAGING;
 
     fn settings(args: &Args, cast: &Cast) -> Rc<Settings> {
         Rc::new(spec::settings(args, cast))

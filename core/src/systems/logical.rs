@@ -12,6 +12,7 @@ mod presets;
 mod reasons;
 mod rules;
 mod spec;
+pub(super) mod stage;
 
 use crate::cast::Cast;
 use crate::json::object::object;
@@ -22,6 +23,7 @@ use crate::protocol::{
 };
 use crate::rng::mix;
 use crate::spec::Spec;
+use crate::stage::Staging;
 use crate::systems::System;
 use crate::time::Span;
 use crate::{t, text};
@@ -105,6 +107,7 @@ impl Protocol for Stamper {
     type Timer = ();
     type Settings = Rc<Settings>;
     const SPEC: &'static Spec = SPEC;
+    const STAGING: Staging<Self> = stage::STAGING;
 
     fn settings(args: &Args, _: &Cast) -> Rc<Settings> {
         spec::settings(args).into()

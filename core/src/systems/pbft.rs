@@ -24,6 +24,7 @@ mod reasons;
 mod replica;
 mod rules;
 mod spec;
+pub(super) mod stage;
 mod status;
 mod view_change;
 
@@ -34,6 +35,7 @@ use crate::protocol::{
 };
 use crate::sharing::own;
 use crate::spec::Spec;
+use crate::stage::Staging;
 use crate::systems::System;
 use crate::text;
 use client::Client;
@@ -94,6 +96,7 @@ impl Protocol for Pbft {
     type Timer = Timer;
     type Settings = Settings;
     const SPEC: &'static Spec = SPEC;
+    const STAGING: Staging<Self> = stage::STAGING;
     const ABSORB: Option<Absorb<Self>> = Some(absorb);
 
     fn settings(args: &Args, _: &Cast) -> Settings {

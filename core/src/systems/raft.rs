@@ -27,12 +27,14 @@ mod rules;
 mod server;
 mod snapshot;
 mod spec;
+pub(super) mod stage;
 
 use crate::cast::Cast;
 use crate::knob::Args;
 use crate::protocol::{Input, Kept, Label, Moment, NodeId, Op, Out, Portrait, Protocol, Sketch};
 use crate::sharing::own;
 use crate::spec::Spec;
+use crate::stage::Staging;
 use crate::systems::System;
 use crate::text;
 use client::Client;
@@ -81,6 +83,7 @@ impl Protocol for Raft {
     type Timer = Timer;
     type Settings = Rc<Settings>;
     const SPEC: &'static Spec = SPEC;
+    const STAGING: Staging<Self> = stage::STAGING;
 
     fn settings(args: &Args, cast: &Cast) -> Rc<Settings> {
         spec::settings(args, cast).into()

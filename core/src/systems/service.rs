@@ -17,6 +17,7 @@ mod reasons;
 mod rules;
 mod server;
 mod spec;
+pub(super) mod stage;
 mod workplace;
 
 use crate::cast::Cast;
@@ -24,6 +25,7 @@ use crate::knob::Args;
 use crate::protocol::{Input, Kept, Label, Moment, Op, Out, Portrait, Protocol, Sketch};
 use crate::rng::mix;
 use crate::spec::Spec;
+use crate::stage::Staging;
 use crate::systems::System;
 use crate::text;
 use balancer::Balancer;
@@ -83,6 +85,7 @@ impl Protocol for Service {
     type Timer = Timer;
     type Settings = Rc<Settings>;
     const SPEC: &'static Spec = SPEC;
+    const STAGING: Staging<Self> = stage::STAGING;
 
     fn settings(args: &Args, cast: &Cast) -> Rc<Settings> {
         spec::settings(args, cast).into()

@@ -12,6 +12,7 @@ mod presets;
 mod reasons;
 mod rules;
 mod spec;
+pub(super) mod stage;
 
 use crate::cast::Cast;
 use crate::json::object::object;
@@ -21,6 +22,7 @@ use crate::protocol::{
     Voters, counted,
 };
 use crate::spec::Spec;
+use crate::stage::Staging;
 use crate::systems::System;
 use crate::time::Span;
 use crate::{t, text};
@@ -109,6 +111,7 @@ impl Protocol for Voter {
     type Timer = ();
     type Settings = Rc<Settings>;
     const SPEC: &'static Spec = SPEC;
+    const STAGING: Staging<Self> = stage::STAGING;
 
     fn settings(args: &Args, cast: &Cast) -> Rc<Settings> {
         spec::settings(args, cast).into()

@@ -30,6 +30,7 @@ mod raft;
 mod scenarios;
 mod search;
 mod service;
+mod stage;
 mod store;
 mod systems;
 mod terminology;
