@@ -27,6 +27,7 @@ pub mod share;
 pub mod side;
 pub mod systems;
 pub mod tabs;
+pub mod toolbar;
 pub mod transport;
 pub mod welcome;
 pub mod widgets;

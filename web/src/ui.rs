@@ -3,6 +3,7 @@
 //! It uses nothing but the core, so every folder may use it.
 
 use quorumscope_core::protocol::NodeId;
+use quorumscope_core::stage::{self, Opening};
 use quorumscope_core::trace::{EventId, MessageId};
 
 /// Something to point at, in every view alike.
@@ -88,6 +89,15 @@ pub enum Deck {
 }
 
 impl Deck {
+    /// What lies below the stage of the system of this name until somebody chooses.
+    #[must_use]
+    pub fn of(system: &str) -> Self {
+        match Opening::of(system).panel {
+            stage::Panel::SpaceTime | stage::Panel::LargeSpaceTime => Self::SpaceTime,
+            stage::Panel::Chart(place) => Self::Chart(place),
+        }
+    }
+
     /// Whether this is shown, alone or beside the other.
     #[must_use]
     pub fn has(self, part: Self) -> bool {

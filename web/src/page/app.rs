@@ -50,7 +50,7 @@ use crate::page::actions::{Action, Change, Outside};
 use crate::page::gesture::Fingers;
 use crate::page::opening::{Opening, second};
 use crate::page::view::{Clock, Ui, View};
-use crate::rooms::{Room, caption, deck, head, limit, notice, phases, ring, transport};
+use crate::rooms::{Room, caption, deck, head, limit, notice, phases, ring, toolbar, transport};
 use crate::run::focus::Focus;
 use crate::run::playback::Playback;
 use crate::scene::spacetime::Window;
@@ -274,13 +274,11 @@ impl Component for App {
                 { notice::notices(room) }
                 { limit::limit(room) }
                 <main class="main" data-trace-hash={hash} data-events={view.present.events.to_string()} data-ended={view.present.ended.to_string()} data-end-hash={end}>
-                    { phases::phases(room) }
                     <div class="stages">
-                        { ring::ring(room, &self.painter.ring_canvas, (later::ways(room), later::menu(room))) }
+                        { ring::ring(room, &self.painter.ring_canvas, later::menu(room)) }
                         { later::beside(room, &self.painter.beside_canvas) }
                     </div>
-                    { phases::beside(room) }
-                    { later::foot(room) }
+                    { toolbar::toolbar(room, html! { <>{ phases::phases(room) }{ phases::beside(room) }</> }, later::foot(room), later::ways(room)) }
                     { caption::caption(room) }
                     { later::next(room) }
                     <div class="desk">

@@ -3,11 +3,9 @@
 pub mod scar;
 
 use super::Room;
-use crate::browser::icons::icon;
 use crate::page::actions::{Action, Look, Pointer};
 use crate::page::view::View;
 use crate::run::present::Actor;
-use crate::scene::layout::shape;
 use crate::text::hundredths;
 use crate::ui::Target;
 use crate::words::stage::describe;
@@ -19,48 +17,16 @@ use yew::prelude::*;
 const MOST_BUTTONS: usize = 128;
 
 /// The stage.
-pub fn ring(room: &Room, canvas: &NodeRef, (ways, menu): (Html, Html)) -> Html {
+pub fn ring(room: &Room, canvas: &NodeRef, menu: Html) -> Html {
     let view = &room.view;
-    let (cutting, watched) = (view.ui.cutting, view.ui.embed || view.ui.locked);
+    let cutting = view.ui.cutting;
     html! {
         <section class={classes!("stage", cutting.then_some("cutting"), view.ui.menu.map(|_| "asks"))} aria-label={t!("Stage")}>
             <canvas ref={canvas.clone()} data-picture="ring" role="img" aria-label={describe(&view.present, view.ui.through)}></canvas>
             { buttons(room) }
             <p class="corner tl">{ corner(view) }</p>
-            <div class="corner tools">
-                { ways }
-                <button type="button" class="button bare" aria-pressed={cutting.to_string()} hidden={watched}
-                    title={cut_says(view)} onclick={room.on(Look::Cut(!cutting))}>
-                    { icon("cut") }{ t!("Partition") }
-                </button>
-            </div>
-            { glass(room) }
             { menu }
         </section>
-    }
-}
-
-fn cut_says(view: &View) -> String {
-    let cast = &view.present.cast;
-    t!(
-        "Partition the {nodes} by drawing a line across the {shape}; with the keyboard, use the Faults tab",
-        nodes = cast.serving().1,
-        shape = shape(cast)
-    )
-}
-
-/// Through whose eyes the run is seen, and the way back.
-fn glass(room: &Room) -> Html {
-    let through = room.view.ui.through;
-    let says = through.map(|node| {
-        let node = room.view.present.cast.name(node);
-        t!("Local knowledge of {node}", node)
-    });
-    html! {
-        <p class="glass" hidden={through.is_none()}>
-            <span>{ says.unwrap_or_default() }</span>
-            <button type="button" class="button strong" onclick={room.on(Look::Through(None))}>{ t!("Reveal") }</button>
-        </p>
     }
 }
 
