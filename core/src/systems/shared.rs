@@ -8,4 +8,5 @@ pub(super) mod kinds;
 pub(super) mod line;
 pub(super) mod numbers;
 pub(super) mod rules;
+pub(super) mod stage;
 pub(super) mod table;

@@ -12,7 +12,7 @@ pub struct Client {
     seat: Seat,
     /// Whom it takes for the leader.
     leader: NodeId,
-    current: Option<Op>,
+    pub(super) current: Option<Op>,
     queue: VecDeque<Op>,
     /// How often it was sent on since it last waited in vain.
     sent_on: u16,

@@ -17,7 +17,7 @@ pub struct Members {
 }
 
 impl Members {
-    fn groups(&self) -> impl Iterator<Item = &Rc<[NodeId]>> {
+    pub(super) fn groups(&self) -> impl Iterator<Item = &Rc<[NodeId]>> {
         std::iter::once(&self.now).chain(&self.next)
     }
 
@@ -36,7 +36,7 @@ impl Members {
     }
 
     /// How many of a group are enough.
-    fn needed(&self, group: &[NodeId]) -> usize {
+    pub(super) fn needed(&self, group: &[NodeId]) -> usize {
         let half = group.len() / 2 + 1;
         self.enough.map_or(half, |enough| {
             (enough as usize).clamp(1, group.len().max(1))

@@ -1,8 +1,53 @@
-//! How the system appears on the stage.
+//! Raft on the stage: a ring of servers with their logs, terms, votes and election timers.
+
+mod cards;
+mod headline;
+mod labels;
 
 use super::Raft;
-use crate::stage::{Opening, Staging};
+use super::server::Server;
+use crate::protocol::NodeId;
+use crate::stage::{Observer, Opening, Panel, Staging};
+use crate::systems::shared::stage::ring;
 
-pub(super) const STAGING: Staging<Raft> = Staging::DEFAULT;
+pub(super) const STAGING: Staging<Raft> = Staging {
+    arrangement: |run| ring(run.cast(), 176, 120),
+    headline: headline::headline,
+    card: cards::card,
+    label: labels::label,
+    ..Staging::DEFAULT
+};
 
-pub(in crate::systems) const OPENING: Opening = Opening::DEFAULT;
+pub(in crate::systems) const OPENING: Opening = Opening {
+    preset: Some("the-leader-crashes"),
+    speed: None,
+    still_ms: 1200,
+    panel: Panel::Chart(0),
+    settings: &[
+        "servers",
+        "election_min_ms",
+        "election_max_ms",
+        "heartbeat_ms",
+        "latency",
+    ],
+};
+
+type Run<'a> = Observer<'a, Raft>;
+
+/// All servers, crashed ones included.
+fn servers<'a>(run: &Run<'a>) -> impl Iterator<Item = &'a Server> + use<'a> {
+    run.nodes.iter().map_while(|node| match node {
+        Raft::Server(server) => Some(&**server),
+        Raft::Client(_) => None,
+    })
+}
+
+fn is_up(run: &Run<'_>, node: NodeId) -> bool {
+    run.world.condition(node).up
+}
+
+/// The running leader with the highest term.
+fn leader<'a>(run: &Run<'a>) -> Option<&'a Server> {
+    let leaders = servers(run).filter(|server| server.leads() && is_up(run, server.seat.id()));
+    leaders.max_by_key(|server| server.term)
+}

@@ -1,0 +1,76 @@
+//! The term, the commit index and the quorum, and why no entry can commit while none can.
+
+use super::{Run, is_up, leader, servers};
+use crate::protocol::NodeId;
+use crate::stage::{Figure, Headline, Text};
+use crate::systems::raft::members::Members;
+use crate::systems::raft::server::Server;
+use crate::systems::shared::stage::{linked, responsive, short_of_quorum};
+use crate::t;
+
+pub(super) fn headline(run: &Run<'_>) -> Headline {
+    let term = servers(run).map(|server| server.term).max().unwrap_or(0);
+    let commit = servers(run).map(|server| server.commit).max().unwrap_or(0);
+    let mut headline = Headline {
+        title: Text::from(t!("Raft consensus")).or("Raft"),
+        figures: vec![
+            Figure::new(t!("term"), term.to_string()),
+            Figure::new(t!("commit index"), commit.to_string()),
+        ],
+        alert: None,
+    };
+    let newest = || servers(run).max_by_key(|server| (server.log.last_term(), server.log.last()));
+    if let Some(members) = leader(run).or_else(newest).map(Server::members) {
+        let (needed, all) = (members.quorum(), members.now.len());
+        let quorum = t!("{needed} of {all}", needed, all);
+        headline.figures.push(Figure::new(t!("quorum"), quorum));
+        headline.alert = no_quorum(run, members).or_else(|| no_leader(run, members, term));
+    }
+    headline
+}
+
+fn no_quorum(run: &Run<'_>, members: &Members) -> Option<Text> {
+    members.groups().find_map(|group| {
+        let (all, needed) = (group.len(), members.needed(group));
+        let connected = short_of_quorum(run.world, group, needed)?;
+        let full = t!(
+            "Stalled: only {connected} of {all} servers connected, {needed} needed",
+            connected,
+            all,
+            needed
+        );
+        Some(Text::from(full).or(t!("Stalled: no quorum")))
+    })
+}
+
+/// Why no leader can commit although a quorum is connected. A first election is no stall.
+fn no_leader(run: &Run<'_>, members: &Members, term: u32) -> Option<Text> {
+    let name = |server: &Server| run.cast().short(server.seat.id());
+    if let Some(leader) = leader(run) {
+        let (world, id) = (run.world, leader.seat.id());
+        let reaches = |node: NodeId| responsive(world, node) && linked(world, id, node);
+        if responsive(world, id) && members.agree(reaches) {
+            return None;
+        }
+        let full = t!(
+            "Stalled: leader {name} cannot reach a quorum",
+            name = name(leader)
+        );
+        return Some(Text::from(full).or(t!("Leader cut off")));
+    }
+    // The term of the last leader that anybody's log tells of.
+    let led = servers(run).map(|server| server.log.last_term()).max()?;
+    let crashed = |server: &&Server| server.leads() && !is_up(run, server.seat.id());
+    let full = match servers(run)
+        .filter(crashed)
+        .find(|server| server.term >= led)
+    {
+        Some(server) => t!("No leader: {name} has crashed", name = name(server)),
+        None => {
+            let initial = servers(run).map(|server| server.seat.settings.term_of(server.seat.id()));
+            let undecided = term > led.max(initial.max()?).saturating_add(1);
+            undecided.then(|| t!("No leader: elections keep failing").to_owned())?
+        }
+    };
+    Some(Text::from(full).or(t!("No leader")))
+}
