@@ -20,7 +20,7 @@ pub(super) const STAGING: Staging<Raft> = Staging {
 
 pub(in crate::systems) const OPENING: Opening = Opening {
     preset: Some("the-leader-crashes"),
-    speed: None,
+    speed: Some(75.0),
     still_ms: 1200,
     panel: Panel::Chart(0),
     settings: &[

@@ -12,40 +12,60 @@ pub(in crate::systems) fn ring(cast: &Cast, server: u16, client: u16) -> Arrange
     Arrangement::new(Flow::Ring, vec![vec![clients], vec![servers]])
 }
 
-/// Whether a node is up and may send.
-pub(in crate::systems) fn responsive(world: &dyn World, node: NodeId) -> bool {
-    let condition = world.condition(node);
-    condition.up && !condition.silent
+/// Which nodes can talk to each other at present.
+pub(in crate::systems) struct Connectivity<'a> {
+    world: &'a dyn World,
+    /// Whether a cut blocks only some message types. [`World::severed`] cannot tell it from a full
+    /// one, so all links count as working meanwhile.
+    selective: bool,
 }
 
-/// Whether two responsive nodes can exchange messages in both directions.
-pub(in crate::systems) fn linked(world: &dyn World, one: NodeId, other: NodeId) -> bool {
-    one == other || !(world.severed(one, other) || world.severed(other, one))
-}
-
-/// The most members that any one of them is connected to, itself included, if that is fewer than
-/// `needed`.
-///
-/// In a large cluster one node stands for all that it reaches, which keeps the cost linear.
-pub(in crate::systems) fn short_of_quorum(
-    world: &dyn World,
-    members: &[NodeId],
-    needed: usize,
-) -> Option<usize> {
-    const TRIED: usize = 16;
-    let mut live = members.to_vec();
-    live.retain(|node| responsive(world, *node));
-    let (mut untried, mut most) = (live.clone(), 0);
-    for _ in 0..TRIED {
-        let Some(hub) = untried.pop() else { break };
-        let reached = live.iter().filter(|node| linked(world, hub, **node));
-        most = most.max(reached.count());
-        if most >= needed {
-            return None;
-        }
-        if live.len() > TRIED {
-            untried.retain(|node| !linked(world, hub, *node));
-        }
+impl<'a> Connectivity<'a> {
+    pub(in crate::systems) fn of(world: &'a dyn World) -> Self {
+        let now = world.now();
+        let selective = world.scenario().script.iter().any(|order| {
+            let active = order.at <= now && order.until.is_none_or(|until| now < until);
+            active && order.fault.name == "cut" && !order.args.names("kinds").is_empty()
+        });
+        Self { world, selective }
     }
-    Some(most)
+
+    /// Whether both nodes are up and can send to each other.
+    pub(in crate::systems) fn joins(&self, one: NodeId, other: NodeId) -> bool {
+        let world = self.world;
+        let sends = |from, to| {
+            let condition = world.condition(from);
+            let open = from == to || self.selective || !world.severed(from, to);
+            condition.up && !condition.silent && open
+        };
+        sends(one, other) && sends(other, one)
+    }
+
+    /// How many members a node is connected to, itself included.
+    pub(in crate::systems) fn reach(&self, node: NodeId, members: &[NodeId]) -> usize {
+        members
+            .iter()
+            .filter(|other| self.joins(node, **other))
+            .count()
+    }
+
+    /// The greatest reach of any member, if that is less than `needed`.
+    ///
+    /// In a large cluster one node stands for all that it reaches, which keeps the cost linear.
+    pub(in crate::systems) fn short_of(&self, needed: usize, members: &[NodeId]) -> Option<usize> {
+        const TRIED: usize = 16;
+        let (mut untried, mut most) = (members.to_vec(), 0);
+        untried.retain(|node| self.joins(*node, *node));
+        for _ in 0..TRIED {
+            let Some(hub) = untried.pop() else { break };
+            most = most.max(self.reach(hub, members));
+            if most >= needed {
+                return None;
+            }
+            if members.len() > TRIED {
+                untried.retain(|node| !self.joins(hub, *node));
+            }
+        }
+        Some(most)
+    }
 }

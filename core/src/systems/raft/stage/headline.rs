@@ -1,11 +1,10 @@
 //! The term, the commit index and the quorum, and why no entry can commit while none can.
 
 use super::{Run, is_up, leader, servers};
-use crate::protocol::NodeId;
 use crate::stage::{Figure, Headline, Text};
 use crate::systems::raft::members::Members;
 use crate::systems::raft::server::Server;
-use crate::systems::shared::stage::{linked, responsive, short_of_quorum};
+use crate::systems::shared::stage::Connectivity;
 use crate::t;
 
 pub(super) fn headline(run: &Run<'_>) -> Headline {
@@ -32,7 +31,7 @@ pub(super) fn headline(run: &Run<'_>) -> Headline {
 fn no_quorum(run: &Run<'_>, members: &Members) -> Option<Text> {
     members.groups().find_map(|group| {
         let (all, needed) = (group.len(), members.needed(group));
-        let connected = short_of_quorum(run.world, group, needed)?;
+        let connected = Connectivity::of(run.world).short_of(needed, group)?;
         let full = t!(
             "Stalled: only {connected} of {all} servers connected, {needed} needed",
             connected,
@@ -47,9 +46,8 @@ fn no_quorum(run: &Run<'_>, members: &Members) -> Option<Text> {
 fn no_leader(run: &Run<'_>, members: &Members, term: u32) -> Option<Text> {
     let name = |server: &Server| run.cast().short(server.seat.id());
     if let Some(leader) = leader(run) {
-        let (world, id) = (run.world, leader.seat.id());
-        let reaches = |node: NodeId| responsive(world, node) && linked(world, id, node);
-        if responsive(world, id) && members.agree(reaches) {
+        let network = Connectivity::of(run.world);
+        if members.agree(|node| network.joins(leader.seat.id(), node)) {
             return None;
         }
         let full = t!(
@@ -69,7 +67,7 @@ fn no_leader(run: &Run<'_>, members: &Members, term: u32) -> Option<Text> {
         None => {
             let initial = servers(run).map(|server| server.seat.settings.term_of(server.seat.id()));
             let undecided = term > led.max(initial.max()?).saturating_add(1);
-            undecided.then(|| t!("No leader: elections keep failing").to_owned())?
+            undecided.then(|| t!("No leader elected in term {term}", term))?
         }
     };
     Some(Text::from(full).or(t!("No leader")))

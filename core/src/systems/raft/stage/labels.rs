@@ -29,7 +29,8 @@ pub(super) fn label(run: &Run<'_>, _: &Transit, msg: &Msg) -> MessageLabel {
             // A Byzantine follower acknowledges every index there could be.
             Some(0 | u64::MAX) => MessageLabel::faint("ack"),
             Some(index) => MessageLabel::faint(format!("ack {index}")),
-            None => refusal(t!("rejected").into()),
+            None if reply.instead == (0, 0) => refusal(t!("stale term").into()),
+            None => refusal(t!("log mismatch").into()),
         },
         Msg::Install { snapshot, .. } => {
             let full = Text::from(format!("InstallSnapshot ≤{}", snapshot.last));
