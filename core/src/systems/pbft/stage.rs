@@ -7,12 +7,12 @@ use super::Pbft;
 use super::message::{Msg, NULL};
 use crate::display::operations::Operations;
 use crate::protocol::Op;
-use crate::stage::{MessageLabel, Observer, Opening, Staging, Text};
+use crate::stage::{Hue, MessageLabel, Observer, Opening, Staging, Text};
 use crate::systems::shared::stage::ring;
 use crate::trace::Transit;
 
 pub(super) const STAGING: Staging<Pbft> = Staging {
-    arrangement: |run| ring(run.cast(), 176, 140),
+    arrangement: |run| ring(run.cast(), 170, 132),
     headline: headline::headline,
     card: cards::card,
     label,
@@ -55,11 +55,12 @@ fn label(run: &Run<'_>, transit: &Transit, msg: &Msg) -> MessageLabel {
             label.sequence.to_string()
         }
     };
+    let about_null = about == request_name(run, &[]);
     let kind = run.world.default_label(transit).text.full;
     MessageLabel {
         text: Text::from(format!("{kind} {about}")).or(about),
         faint: matches!(msg, Msg::Status(_)),
-        hue: None,
+        hue: about_null.then_some(Hue::SLATE),
     }
 }
 

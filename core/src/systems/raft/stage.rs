@@ -11,7 +11,7 @@ use crate::stage::{Observer, Opening, Panel, Staging};
 use crate::systems::shared::stage::ring;
 
 pub(super) const STAGING: Staging<Raft> = Staging {
-    arrangement: |run| ring(run.cast(), 176, 120),
+    arrangement: |run| ring(run.cast(), 176, 112),
     headline: headline::headline,
     card: cards::card,
     label: labels::label,
@@ -21,7 +21,7 @@ pub(super) const STAGING: Staging<Raft> = Staging {
 pub(in crate::systems) const OPENING: Opening = Opening {
     preset: Some("the-leader-crashes"),
     speed: Some(75.0),
-    still_ms: 1200,
+    still_ms: 4130,
     panel: Panel::Chart(0),
     settings: &[
         "servers",

@@ -57,7 +57,7 @@ fn a_card_shows_the_log_role_and_term_of_the_portrait() {
                 let (cells, sketch) = (slots(&card), portrait.sketch);
                 assert_eq!(cells.len(), portrait.log.len().min(16));
                 for (cell, entry) in cells.iter().rev().zip(portrait.log.iter().rev()) {
-                    assert_eq!(cell.heading.full, entry.slot.to_string());
+                    assert_eq!(cell.key, Some(entry.slot));
                     assert_eq!(cell.text.full, entry.round.to_string());
                     assert_eq!(cell.hue, Hue::nth(entry.round.into()));
                     assert_eq!(cell.fill == Fill::Solid, entry.slot <= sketch.done);
@@ -96,7 +96,7 @@ fn the_second_row_counts_votes_and_copies_and_stops_in_a_crash() {
                 assert_eq!(note.full, format!("{} of 3 votes", votes.held));
                 seen[1] += 1;
             } else if let Some(entry) = open.filter(|_| portrait.sketch.leads) {
-                assert_eq!(note.full, format!("on {} of 3", entry.votes[0].1.len()));
+                assert_eq!(note.full, format!("{} of 3 copies", entry.votes[0].1.len()));
                 seen[2] += 1;
             } else if let Some(vote) = note.full.strip_prefix("voted ") {
                 assert_eq!(portrait.fact("voted for"), Some(vote));
@@ -105,6 +105,20 @@ fn the_second_row_counts_votes_and_copies_and_stops_in_a_crash() {
         }
     });
     assert!(!seen.contains(&0), "{seen:?}");
+}
+
+#[test]
+fn joint_consensus_needs_the_quorums_of_both_configurations() {
+    let world = at("three-become-five", 2530);
+    assert_eq!(
+        world.visuals().headline().figures[2].value.full,
+        "2 of 3 + 3 of 5"
+    );
+    let leader = card(world.as_ref(), 0).spoken();
+    assert!(
+        leader.ends_with("1 of 3 copies. joint: 3 and 5 members"),
+        "{leader}"
+    );
 }
 
 #[test]

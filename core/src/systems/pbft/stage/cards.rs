@@ -43,11 +43,12 @@ fn replica_card(run: &Run<'_>, node: NodeId, replica: &Replica) -> Card {
         tone: Tone::Plain,
         note: level.map_or("", |_| t!("timeout")).into(),
     };
-    let executed = t!("{count} executed", count = replica.executed);
+    let executed = t!("last executed: {slot}", slot = replica.executed);
+    let executed = Text::from(executed).or(replica.executed.to_string());
     Card {
         tag: tag.or(format!("{role} v{view}")).toned(tone),
         central: up && replica.active && replica.is_primary(),
-        rows: vec![votes(run, node, executed.into()), log(run, replica), timer],
+        rows: vec![votes(run, node, executed), log(run, replica), timer],
         ..run.card(node)
     }
 }
@@ -75,7 +76,7 @@ fn log(run: &Run<'_>, replica: &Replica) -> Row {
         cells.push(Cell {
             key: Some(0),
             heading: format!("≤{low}").into(),
-            ..Cell::new("CP", Hue::SLATE, Fill::Solid, description)
+            ..Cell::new("ckpt", Hue::SLATE, Fill::Solid, description)
         });
     }
     let last = replica.executed.max(low) + AHEAD;

@@ -62,7 +62,7 @@ fn role(server: &Server) -> Text {
     Text::from(full).or(format!("{role} T{term}")).toned(tone)
 }
 
-/// The log: the index above each entry, the term in it, and solid once it is committed.
+/// The log: each entry shows its term, and is solid once it is committed.
 fn log(run: &Run<'_>, server: &Server) -> Row {
     let (base, last) = (server.log.base(), server.log.last());
     let hidden = last.saturating_sub(SHOWN).max(base);
@@ -71,8 +71,7 @@ fn log(run: &Run<'_>, server: &Server) -> Row {
         let description = t!("snapshot up to index {index}", index = base);
         cells.push(Cell {
             key: Some(0),
-            heading: format!("≤{base}").into(),
-            ..Cell::new("S", Hue::SLATE, Fill::Solid, description)
+            ..Cell::new(format!("≤{base}"), Hue::SLATE, Fill::Solid, description)
         });
     }
     // A deposed leader that does not know it yet is no standard for a later term's log.
@@ -89,11 +88,11 @@ fn log(run: &Run<'_>, server: &Server) -> Row {
         });
     }
     Row::Cells(Cells {
-        note: if last == 0 { t!("empty log") } else { "" }.into(),
+        label: t!("log").into(),
+        note: if last == 0 { t!("empty") } else { "" }.into(),
         more: if hidden > base { hidden as usize } else { 0 },
         cells,
         keep_last: true,
-        headings: true,
         ..Cells::default()
     })
 }
@@ -113,7 +112,6 @@ fn entry_cell(run: &Run<'_>, index: u64, entry: &Entry, committed: bool) -> Cell
     let description = format!("{what}, {command}, {state}");
     Cell {
         key: Some(index),
-        heading: index.to_string().into(),
         ..Cell::new(term.to_string(), Hue::nth(term.into()), fill, description)
     }
 }
@@ -124,7 +122,7 @@ fn election_timer(run: &Run<'_>, server: &Server, voters: Option<&Voters>) -> Ro
     const LOW: f32 = 0.35;
     let note = match (voters, server.vote) {
         (Some(voters), _) => {
-            let (held, needed) = (voters.count(), server.members().quorum());
+            let (held, needed) = tally(server, &|node| voters.contains(node));
             let votes = Text::from(t!("{held} of {needed} votes", held, needed));
             votes.or(format!("{held}/{needed}")).toned(Tone::Warn)
         }
@@ -156,12 +154,12 @@ fn replication(server: &Server, lead: &Lead) -> Row {
         true => server.log.first_of_term(last).max(server.commit + 1),
         false => last,
     };
-    let stores = |node: &&NodeId| lead.peers[node.index()].matched >= index;
-    let held = lead.others.iter().filter(stores).count() as u32 + u32::from(server.takes_part());
-    let needed = server.members().quorum();
+    let stores =
+        |node: NodeId| node == server.seat.id() || lead.peers[node.index()].matched >= index;
+    let (held, needed) = tally(server, &stores);
     let note = match own || held < needed {
         true => {
-            Text::from(t!("on {held} of {needed}", held, needed)).or(format!("{held}/{needed}"))
+            Text::from(t!("{held} of {needed} copies", held, needed)).or(format!("{held}/{needed}"))
         }
         false => Text::from(t!("old term")).toned(Tone::Warn),
     };
@@ -171,6 +169,18 @@ fn replication(server: &Server, lead: &Lead) -> Row {
         tone: Tone::Active,
         note,
     }
+}
+
+/// How many members count, and how many must. During joint consensus, this is said of the
+/// configuration that lacks more.
+fn tally(server: &Server, counts: &dyn Fn(NodeId) -> bool) -> (usize, usize) {
+    let members = server.members();
+    let tallies = members.groups().map(|group| {
+        let held = group.iter().filter(|node| counts(**node)).count();
+        (held, members.needed(group))
+    });
+    let furthest = tallies.max_by_key(|(held, needed)| needed.saturating_sub(*held));
+    furthest.unwrap_or_default()
 }
 
 /// The members as a server knows them; both configurations during joint consensus.

@@ -1,6 +1,7 @@
 //! The term, the commit index and the quorum, and why no entry can commit while none can.
 
 use super::{Run, is_up, leader, servers};
+use crate::protocol::NodeId;
 use crate::stage::{Figure, Headline, Text};
 use crate::systems::raft::members::Members;
 use crate::systems::raft::server::Server;
@@ -20,12 +21,25 @@ pub(super) fn headline(run: &Run<'_>) -> Headline {
     };
     let newest = || servers(run).max_by_key(|server| (server.log.last_term(), server.log.last()));
     if let Some(members) = leader(run).or_else(newest).map(Server::members) {
-        let (needed, all) = (members.quorum(), members.now.len());
-        let quorum = t!("{needed} of {all}", needed, all);
-        headline.figures.push(Figure::new(t!("quorum"), quorum));
+        headline.figures.push(quorum(members));
         headline.alert = no_quorum(run, members).or_else(|| no_leader(run, members, term));
     }
     headline
+}
+
+/// The quorum; during joint consensus, that of each configuration.
+fn quorum(members: &Members) -> Figure {
+    let of = |group: &[NodeId]| {
+        let (needed, all) = (members.needed(group), group.len());
+        t!("{needed} of {all}", needed, all)
+    };
+    match &members.next {
+        Some(next) => Figure::new(
+            t!("joint quorum"),
+            format!("{} + {}", of(&members.now), of(next)),
+        ),
+        None => Figure::new(t!("quorum"), of(&members.now)),
+    }
 }
 
 fn no_quorum(run: &Run<'_>, members: &Members) -> Option<Text> {

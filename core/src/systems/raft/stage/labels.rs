@@ -41,10 +41,14 @@ pub(super) fn label(run: &Run<'_>, _: &Transit, msg: &Msg) -> MessageLabel {
 }
 
 fn vote_label(vote: Vote) -> MessageLabel {
-    match (vote.granted, vote.pre) {
-        (true, false) => MessageLabel::new(Text::from(t!("vote granted")).or(t!("yes"))),
-        (true, true) => MessageLabel::new(Text::from(t!("would vote")).or(t!("yes"))),
-        (false, _) => refusal(Text::from(t!("vote denied")).or(t!("no"))),
+    let granted = match (vote.granted, vote.pre) {
+        (true, false) => t!("vote granted"),
+        (true, true) => t!("would vote"),
+        (false, _) => return refusal(Text::from(t!("vote denied")).or(t!("no"))),
+    };
+    MessageLabel {
+        hue: Some(Hue::GREEN),
+        ..MessageLabel::new(Text::from(granted).or(t!("yes")))
     }
 }
 
