@@ -9,5 +9,6 @@ mod uptime;
 pub use cost::COST;
 pub use history::HISTORY;
 pub use latencies::{LATENCIES, Theory, latencies};
+pub(crate) use rates::AVERAGED_RATES;
 pub use rates::RATES;
 pub use uptime::UPTIME;

@@ -76,6 +76,7 @@ pub mod budget;
 pub mod causality;
 pub mod chart;
 pub mod charts;
+pub mod comparison;
 pub mod consistency;
 pub mod decision;
 pub mod forecast;

@@ -20,7 +20,7 @@ pub use answer::ANSWER;
 pub use atomic::ATOMIC;
 pub use exactly_once::EXACTLY_ONCE;
 pub use fresh::FRESH;
-pub(crate) use fresh::{Fresh, Write, times, told};
+pub(crate) use fresh::{Fresh, Write, times, told, write_of};
 pub use order::ORDER;
 pub use progress::PROGRESS;
 pub use validity::VALIDITY;

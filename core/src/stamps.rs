@@ -13,6 +13,11 @@ use crate::trace::{Event, EventId, What, place};
 /// No more than this is numbered.
 const MOST: usize = 1_000_000;
 
+/// Among no more nodes than this, vector clocks are kept as well.
+const VECTOR_NODES: usize = 6;
+/// Of so many stamps, from the start of the run.
+const MOST_VECTORS: usize = 50_000;
+
 /// Something that a node did, and its number.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Stamp {
@@ -30,6 +35,8 @@ pub struct Stamp {
 #[derive(Clone, Debug, Default)]
 pub struct Stamps {
     by: Vec<Vec<Stamp>>,
+    /// The vector clocks of the first of them.
+    vectors: Vec<Vec<[u32; VECTOR_NODES]>>,
     /// The event that is looked at next.
     next: EventId,
     count: usize,
@@ -41,6 +48,7 @@ impl Stamps {
     /// Goes on through the events of a run with so many nodes, from where it stopped.
     pub fn look(&mut self, events: &[Event], nodes: usize) {
         self.by.resize(nodes, Vec::new());
+        self.vectors.resize(nodes, Vec::new());
         self.torn |= events.first().is_some_and(|first| first.id > self.next);
         if self.torn || self.count > MOST {
             return;
@@ -78,6 +86,34 @@ impl Stamps {
             number,
             alone,
         });
+        if self.by.len() <= VECTOR_NODES && self.count <= MOST_VECTORS {
+            self.add_vector(event);
+        }
+    }
+
+    /// Gives the last stamp of the event's node its vector clock.
+    fn add_vector(&mut self, event: &Event) {
+        let node = event.node.index();
+        let count = self.by[node].len();
+        self.vectors[node].truncate(count - 1);
+        let mut vector = self.vectors[node].last().copied().unwrap_or_default();
+        if let What::Delivered(transit) = &event.what {
+            let sent = self.kept_vector(transit.from, event.cause);
+            for (own, sent) in vector.iter_mut().zip(sent.unwrap_or_default()) {
+                *own = (*own).max(*sent);
+            }
+        }
+        vector[node] = count as u32;
+        self.vectors[node].push(vector);
+    }
+
+    /// The vector clock of an event, or of what its node did last by then, without a search through
+    /// its past; `None` among many nodes, and late in a long run.
+    #[must_use]
+    pub fn kept_vector(&self, node: NodeId, event: EventId) -> Option<&[u32]> {
+        let last = self.known(node, event).checked_sub(1)?;
+        let vector = self.vectors.get(node.index())?.get(last)?;
+        vector.get(..self.by.len())
     }
 
     /// Whether every number is known, from the beginning of the run on.
@@ -159,6 +195,9 @@ mod tests {
                 let cone = cone(events, stamp.event, world.nodes()).expect("a past");
                 let vector = written(&stamps.vector(&cone));
                 assert_eq!(cell.value.as_deref(), Some(vector.as_str()));
+                let kept = stamps.kept_vector(node, stamp.event).expect("three nodes");
+                let kept: Vec<usize> = kept.iter().map(|count| *count as usize).collect();
+                assert_eq!(written(&kept), vector);
             }
         }
     }

@@ -19,6 +19,7 @@ pub mod vote;
 
 use crate::cast::{Place, Role};
 use crate::chart::Chart;
+use crate::comparison::Comparable;
 use crate::display::DisplayNames;
 use crate::lesson::{Lesson, Reason};
 use crate::metric::{self, Metric};
@@ -121,6 +122,13 @@ list! {
     clocks::SYSTEM,
     logical::SYSTEM,
 }
+
+/// What systems tell those who compare them, here or not; the others have nothing to tell.
+pub(crate) const COMPARABLE: &[(&str, Comparable)] = &[
+    (pbft::SPEC.name, pbft::comparable::COMPARABLE),
+    (raft::SPEC.name, raft::comparable::COMPARABLE),
+    (generals::SPEC.name, generals::comparable::COMPARABLE),
+];
 
 /// The system of a scenario that names none, with its prepared runs.
 pub const FIRST: System = pbft::SYSTEM;

@@ -10,6 +10,8 @@ use crate::{t, text};
 const STEPS: (u64, u64) = (10, 60);
 /// A step is so long that about so many requests fall into it: a shorter one shows chance, not load.
 const IN_A_STEP: u64 = 4;
+/// Among so many requests, one more or less hardly shows.
+const IN_AN_AVERAGE: usize = 30;
 
 /// Offered, worked, answered and failed, a second.
 pub const RATES: Chart = Chart {
@@ -18,6 +20,36 @@ pub const RATES: Chart = Chart {
     asks: "Does throughput keep up with the load?",
     plot: Source::Run(plot),
 };
+
+/// The same as moving averages over about `IN_AN_AVERAGE` requests, where steps hold fewer.
+pub(crate) const AVERAGED_RATES: Chart = Chart {
+    plot: Source::Run(averaged),
+    ..RATES
+};
+
+fn averaged(world: &dyn World) -> Plot {
+    let mut plot = plot(world);
+    let Shape::Curves(Curves { curves, .. }) = &mut plot.shape else {
+        return plot;
+    };
+    let requests = asked(world).count().max(1);
+    for curve in curves.iter_mut() {
+        // Each point begins a step, and the last ends one.
+        let steps = &curve.points;
+        let reach = (IN_AN_AVERAGE * (steps.len() - 1)).div_ceil(requests);
+        if reach > 1 {
+            let average = |end: usize| {
+                let window = &steps[end.saturating_sub(reach)..end];
+                let sum: f64 = window.iter().map(|(_, rate)| rate).sum();
+                (steps[end].0, sum / window.len() as f64)
+            };
+            curve.points = (1..steps.len()).map(average).collect();
+            curve.stroke = Stroke::Joined;
+        }
+    }
+    plot.says = says(curves);
+    plot
+}
 
 const fn key(name: &'static str, look: Look) -> Key {
     Key { name, look }

@@ -3,6 +3,7 @@
 //! A machine works at its own speed, which orders may change while it works: what
 //! is left of a piece then takes longer. A crash loses all that it had to do.
 
+use super::Simulation;
 use super::counters::Tag;
 use super::item::Item;
 use super::nodes::{Handed, Nodes, Speaker};
@@ -10,6 +11,8 @@ use super::run::Run;
 use crate::protocol::{NodeId, Resource};
 use crate::time::{Span, Time};
 use crate::trace::{EventId, What};
+use crate::world::World;
+use std::any::Any;
 use std::collections::VecDeque;
 use std::rc::Rc;
 
@@ -119,6 +122,26 @@ impl Machines {
         self.free.pop().unwrap_or_else(|| {
             self.numbers += 1;
             self.numbers - 1
+        })
+    }
+}
+
+impl dyn World {
+    /// The share of its speed that faults leave to a node's CPU at present, in thousandths.
+    pub(crate) fn cpu_per_mille(&self, node: NodeId) -> u64 {
+        let simulation = (self as &dyn Any).downcast_ref::<Simulation>();
+        simulation.map_or(1000, |it| it.run.state.conditions.strength(node))
+    }
+
+    /// What is left of the oldest piece of work on a node's cores, as time at the usual speed.
+    pub(crate) fn work_left(&self, node: NodeId) -> Span {
+        let simulation = (self as &dyn Any).downcast_ref::<Simulation>();
+        let lanes = simulation.and_then(|it| it.run.state.machines.lanes(node));
+        let running = lanes.and_then(|lanes| lanes.cores.running.first());
+        running.map_or(Span::ZERO, |running| {
+            let worked = self.now().since(running.since).0;
+            let done = worked.saturating_mul(running.speed);
+            Span(running.piece.left.saturating_sub(done) / 1000)
         })
     }
 }

@@ -220,7 +220,7 @@ impl Hue {
 pub struct Dial {
     /// Where the hand points.
     pub hand: f32,
-    /// Where true time is; only the observer knows it.
+    /// Where true time is; only the observer knows it. The face is drawn with it at the top.
     pub truth: Option<f32>,
     /// The error bound to either side of the hand.
     pub bound: Option<f32>,

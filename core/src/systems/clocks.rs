@@ -145,6 +145,10 @@ pub struct Timepiece {
     open: Vec<(NodeId, i64, i64)>,
     /// Whose clock is how far ahead of the own, in a round of all.
     round: Vec<(NodeId, i64)>,
+    /// The same for the last round that was closed; only the stage reads it.
+    last_round: Vec<(NodeId, i64)>,
+    /// How far the clock was last stepped, in microseconds; only the stage reads it.
+    last_step: Option<i64>,
 }
 
 impl Protocol for Timepiece {
@@ -169,6 +173,8 @@ impl Protocol for Timepiece {
             asked: None,
             open: Vec::new(),
             round: Vec::new(),
+            last_round: Vec::new(),
+            last_step: None,
         }
     }
 
@@ -285,10 +291,11 @@ impl Timepiece {
         let before = self.reading(moment);
         (self.ahead, self.within) = (0, within);
         if offset < self.offset && self.seat.settings.slew && !self.seat.flawed(flaw::STEPS_BACK) {
-            self.ahead = self.offset - offset;
+            (self.ahead, self.last_step) = (self.offset - offset, None);
             out.because(rules::SLEW, Label::default());
             return out.set_timer(Timer::Slew, TICK);
         }
+        self.last_step = Some(offset - self.offset);
         if offset == self.offset && self.sets > 0 {
             return;
         }

@@ -143,6 +143,8 @@ pub struct Monitor {
     suspects: Vec<bool>,
     /// How many beats it sent, or periods it began.
     count: u32,
+    /// When its present period began, by its monotonic clock; only the stage reads it.
+    period_start: i64,
     way: Way,
 }
 
@@ -169,6 +171,7 @@ impl Protocol for Monitor {
         Self {
             suspects: vec![false; total.into()],
             count: 0,
+            period_start: 0,
             way: match seat.settings.mode {
                 Mode::Swim => Way::Probes(Probes::new(total)),
                 _ => Way::Beats(Beats::new(total, &seat.settings)),
@@ -184,7 +187,7 @@ impl Protocol for Monitor {
                 Msg::Beat(number) => self.hear_beat(from.sender(), number, moment, out),
                 msg => self.hear_probe(from.sender(), msg, out),
             },
-            Input::Timer(Timer::Beat) => self.beat(out),
+            Input::Timer(Timer::Beat) => self.beat(moment, out),
             Input::Timer(Timer::Silence) => self.look_around(moment, out),
             Input::Timer(Timer::Ack) => self.ask_others(out),
             _ => {}

@@ -6,6 +6,7 @@
 //! all and then one. `path` names by whose mouths an order came.
 
 mod charts;
+pub(super) mod comparable;
 pub(super) mod display;
 pub mod flaw;
 mod kinds;

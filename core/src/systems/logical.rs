@@ -91,6 +91,8 @@ pub struct Stamper {
     vector: Vector,
     /// The stamps so far, for those who look at them.
     stamps: Rc<Vec<Stamp>>,
+    /// How many events happened before each of its own, in all, for the stage; no step reads it.
+    ordered_pairs: u64,
     /// How many things are still to happen by themselves.
     left: u32,
 }
@@ -118,6 +120,7 @@ impl Protocol for Stamper {
             lamport: 0,
             vector: vec![0; seat.cast.total().into()].into(),
             stamps: Rc::default(),
+            ordered_pairs: 0,
             left: seat.settings.events,
             seat,
         }
@@ -246,6 +249,7 @@ impl Stamper {
         let own = self.seat.id().index();
         let counted = |(node, count): (usize, &u32)| count + u32::from(node == own);
         self.vector = self.vector.iter().enumerate().map(counted).collect();
+        self.ordered_pairs += u64::from(self.vector.iter().sum::<u32>() - 1);
         Rc::make_mut(&mut self.stamps).push(Stamp {
             sort,
             lamport: self.lamport,

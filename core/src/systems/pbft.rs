@@ -8,6 +8,7 @@ mod catch_up;
 mod certificate;
 mod checkpoint;
 mod client;
+pub(super) mod comparable;
 mod disk;
 pub(super) mod display;
 mod enter;

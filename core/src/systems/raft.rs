@@ -8,6 +8,7 @@
 mod change;
 mod charts;
 mod client;
+pub(super) mod comparable;
 pub(super) mod display;
 mod election;
 pub mod flaw;

@@ -100,6 +100,8 @@ pub struct Voter {
     left: u32,
     /// What it heard, of this half of a round and of later ones.
     heard: Vec<Heard>,
+    /// The last reports and the last proposals that it counted, for its card; no step reads them.
+    counted: [Heard; 2],
     /// What it was for as each round began.
     was: Vec<bool>,
     /// When the present round began, by its own clock.
@@ -126,6 +128,7 @@ impl Protocol for Voter {
             decided: None,
             left: 1,
             heard: Vec::new(),
+            counted: Default::default(),
             was: Vec::new(),
             began: 0,
         }
@@ -275,6 +278,7 @@ impl Voter {
                 return;
             }
             let counts = [0, 1].map(|value| heard.by[value].count());
+            self.counted[usize::from(half.1)] = std::mem::take(heard);
             self.heard
                 .retain(|heard| (heard.round, heard.proposals) > half);
             if !self.proposed {

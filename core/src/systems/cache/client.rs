@@ -13,15 +13,17 @@ use std::rc::Rc;
 /// A client.
 #[derive(Clone, Debug)]
 pub struct Client {
-    seat: Seat,
+    pub(super) seat: Seat,
     /// All edges, the nearest first [1].
-    near: Rc<[NodeId]>,
+    pub(super) near: Rc<[NodeId]>,
     /// Edges that were silent, and until when it does without them [7].
     silent: Vec<(NodeId, i64)>,
     open: Table<u32, Open>,
     deadlines: Deadlines<u32>,
     lines: Lines,
     books: Books,
+    /// The number of the operation that completed last, and the version it read; for the stage.
+    pub(super) last: (u32, u32),
 }
 
 /// What became of its operations.
@@ -51,6 +53,7 @@ impl Client {
             deadlines: Deadlines::new(),
             lines: Lines::default(),
             books: Books::default(),
+            last: (0, 0),
         }
     }
 
@@ -59,6 +62,7 @@ impl Client {
             open: self.open.clone(),
             lines: self.lines.rebooted(),
             books: self.books,
+            last: self.last,
             ..Self::new(self.seat.clone())
         }
     }
@@ -84,8 +88,10 @@ impl Client {
                 }
             }
             Input::Message { msg, .. } => match *msg {
-                Msg::Object { op, object, how } => self.end(op, how.result(object), out),
-                Msg::Stored { op } => self.end(op, name_of(op.client, op.number), out),
+                Msg::Object { op, object, how } => {
+                    self.end(op, how.result(object), object.version, out);
+                }
+                Msg::Stored { op } => self.end(op, name_of(op.client, op.number), 0, out),
                 _ => return,
             },
             _ => return,
@@ -132,6 +138,7 @@ impl Client {
         let op = open.op;
         if open.asked == ORIGIN {
             self.books.failed += 1;
+            self.last = (number, 0);
             out.because(rules::GIVE_UP, label(op));
             let degraded = false;
             return out.claim(Claim::Failed { op, degraded });
@@ -144,18 +151,29 @@ impl Client {
         self.ask(op, now, out);
     }
 
-    fn end(&mut self, op: Op, result: u64, out: &mut Out<Cache>) {
+    fn end(&mut self, op: Op, result: u64, version: u32, out: &mut Out<Cache>) {
         let Some(open) = self.open.remove(op.number) else {
             return;
         };
         self.deadlines.drop(open.due, op.number);
         self.books.answered += 1;
+        self.last = (op.number, version);
         out.claim(Claim::Answered {
             op,
             result,
             by: 1,
             early: false,
         });
+    }
+
+    /// How many operations are outstanding.
+    pub(super) const fn open(&self) -> usize {
+        self.open.len()
+    }
+
+    /// The oldest of them.
+    pub(super) fn oldest(&self) -> Option<Op> {
+        self.open.values().next().map(|open| open.op)
     }
 
     pub(super) fn sketch(&self) -> Sketch {

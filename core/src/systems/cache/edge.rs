@@ -15,10 +15,10 @@ use litemap::LiteMap;
 /// An edge.
 #[derive(Clone, Debug)]
 pub struct Edge {
-    seat: Seat,
-    copies: Copies,
+    pub(super) seat: Seat,
+    pub(super) copies: Copies,
     /// What it asks the origin for, by number.
-    fetches: Table<u32, Fetch>,
+    pub(super) fetches: Table<u32, Fetch>,
     /// By key, the question that others may wait with [4].
     joins: LiteMap<u32, u32>,
     asked: u32,
@@ -41,12 +41,12 @@ struct Books {
 
 /// A question to the origin.
 #[derive(Clone, Debug)]
-struct Fetch {
-    key: u32,
+pub(super) struct Fetch {
+    pub(super) key: u32,
     asked: i64,
     due: i64,
     /// Who waits for the answer, the one who made it ask first.
-    wants: Vec<(NodeId, Op)>,
+    pub(super) wants: Vec<(NodeId, Op)>,
     /// Whether the key has changed since [5].
     overtaken: bool,
 }

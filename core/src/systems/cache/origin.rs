@@ -16,7 +16,7 @@ use litemap::LiteMap;
 /// The origin.
 #[derive(Clone, Debug)]
 pub struct Origin {
-    seat: Seat,
+    pub(super) seat: Seat,
     /// What was put, by key.
     disk: Disk<Object>,
     /// The number of the last change that its disk still had at the last restart, if it lost some.
@@ -114,8 +114,18 @@ impl Origin {
         self.deadlines.arm(now, Timer::Deadline, out);
     }
 
-    fn newest(&self, key: u32) -> Object {
+    pub(super) fn newest(&self, key: u32) -> Object {
         self.disk.get(key).unwrap_or_default()
+    }
+
+    /// The versions of a key that were written last, newest first.
+    pub(super) fn versions(&self, key: u32) -> impl Iterator<Item = Object> {
+        self.disk.get(key).into_iter().chain(self.disk.earlier(key))
+    }
+
+    /// How many PUTs wait for leases to end.
+    pub(super) const fn waiting_puts(&self) -> usize {
+        self.puts.len()
     }
 
     /// Looks up what is asked for.

@@ -9,6 +9,7 @@ mod world;
 
 /// In the order of the gallery.
 pub(super) const ALL: &[&Preset] = &[
+    &world::FIRST,
     &world::AROUND,
     &world::WITHOUT,
     &world::FEW,

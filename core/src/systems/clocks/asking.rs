@@ -9,7 +9,7 @@ use crate::time::Span;
 pub(super) struct Sample {
     pub(super) server: NodeId,
     /// When it was asked.
-    sent: i64,
+    pub(super) sent: i64,
     /// What should be added to the reading of the machine's clock.
     pub(super) offset: i64,
     /// How long the messages were under way, in microseconds.

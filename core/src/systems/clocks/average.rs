@@ -35,7 +35,8 @@ impl Timepiece {
         let ahead: Vec<i64> = self.round.iter().map(|(_, ahead)| *ahead).collect();
         let goal = average(&ahead, self.seat.settings.gamma);
         let round = self.asked.take().unwrap_or_default();
-        for (node, ahead) in std::mem::take(&mut self.round) {
+        self.last_round = std::mem::take(&mut self.round);
+        for &(node, ahead) in &self.last_round {
             let by = match self.seat.flawed(flaw::SAME_FOR_ALL) {
                 true => goal,
                 false => goal - ahead,
@@ -51,6 +52,13 @@ impl Timepiece {
 /// own clock, or else of the earliest (Gusella & Zatti 1989).
 #[must_use]
 pub fn average(ahead: &[i64], gamma: Option<Span>) -> i64 {
+    let counted = counted(ahead, gamma);
+    let sum: i64 = counted.iter().sum();
+    sum.div_euclid(counted.len().max(1) as i64)
+}
+
+/// The offsets that enter that average, in ascending order; the coordinator's own is 0.
+pub(super) fn counted(ahead: &[i64], gamma: Option<Span>) -> Vec<i64> {
     // Numbers below nothing come first once they are turned into plain ones.
     let turned = |number: u64| number ^ 1 << 63;
     let all = ahead.iter().copied().chain([0]).map(i64::cast_unsigned);
@@ -74,9 +82,7 @@ pub fn average(ahead: &[i64], gamma: Option<Span>) -> i64 {
             best = set;
         }
     }
-    best.iter()
-        .sum::<i64>()
-        .div_euclid(best.len().max(1) as i64)
+    best.to_vec()
 }
 
 #[cfg(test)]

@@ -4,7 +4,7 @@ use crate::presets::{Chapter, Expect, Preset};
 
 /// In the order of the gallery.
 pub(super) const ALL: &[&Preset] = &[
-    &APART, &FAIR, &LOPSIDED, &FILTER, &AVERAGE, &FALSE, &BACK, &SLOWED,
+    &RESYNC, &APART, &FAIR, &LOPSIDED, &FILTER, &AVERAGE, &FALSE, &BACK, &SLOWED,
 ];
 
 const HOLDS: Expect = Expect {
@@ -37,6 +37,26 @@ const fn preset(
         expects: HOLDS,
     }
 }
+
+const RESYNC: Preset = preset(
+    (
+        "drift-and-resync",
+        "Drifting clocks need regular synchronization",
+    ),
+    "Three clocks start behind and run 4 to 10 % too slow, a clock drift far beyond that of real \
+        quartz. Once a second, each node asks the time server and sets its clock by Cristian's \
+        algorithm: the reply's timestamp plus half the round-trip time.",
+    "Each clock jumps to within its error bound, then falls behind again.",
+    r#"
+{
+  "protocol": "clocks",
+  "cast": {"servers": 1, "nodes": 3},
+  "until_ms": 6000,
+  "script": [
+    {"do": "drift", "node": 1, "ppm": -40000},
+    {"do": "drift", "node": 2, "ppm": -70000},
+    {"do": "drift", "node": 3, "ppm": -100000}] }"#,
+);
 
 const APART: Preset = preset(
     ("drifting-apart", "Clock drift causes clock skew"),

@@ -45,6 +45,13 @@ impl Beats {
         self.others[other.index()].patience
     }
 
+    /// The time since a peer's last heartbeat, or since the start if none has come.
+    pub(super) fn silence(&self, peer: NodeId, now: i64) -> Span {
+        let known = &self.others[peer.index()];
+        let since = known.due - known.patience.0 as i64;
+        Span(now.saturating_sub(since).max(0).unsigned_abs())
+    }
+
     /// How regularly another one is heard, where that decides.
     pub(super) fn rhythm(&self, other: NodeId, settings: &Settings) -> Option<Rhythm> {
         let known = &self.others[other.index()];
@@ -80,12 +87,13 @@ impl Monitor {
                 };
             }
         }
-        self.beat(out);
+        self.beat(moment, out);
         self.arm(moment, out);
     }
 
     /// Says that it is there, as often as it is due.
-    pub(super) fn beat(&mut self, out: &mut Out<Self>) {
+    pub(super) fn beat(&mut self, moment: &Moment, out: &mut Out<Self>) {
+        self.period_start = moment.steady();
         out.set_timer(Timer::Beat, self.seat.settings.beat);
         if let Way::Probes(_) = self.way {
             return self.probe(out);

@@ -25,7 +25,7 @@ pub type Gossip = [Option<News>; 2];
 /// What a node knows of another, or of itself.
 #[derive(Clone, Copy, Debug, Default)]
 pub(super) struct Life {
-    incarnation: u32,
+    pub(super) incarnation: u32,
     /// Whether it has answered a question.
     pub(super) met: bool,
     /// How often it is still told.

@@ -4,7 +4,8 @@ use crate::presets::{Chapter, DropReason, Expect, Preset};
 
 /// In the order of the gallery.
 pub(super) const ALL: &[&Preset] = &[
-    &NOTICED, &NERVOUS, &PATIENT, &SLOW, &ADAPTIVE, &LEARNS, &POISONED, &SECOND, &FIRST, &BURIED,
+    &BOTH, &NOTICED, &NERVOUS, &PATIENT, &SLOW, &ADAPTIVE, &LEARNS, &POISONED, &SECOND, &FIRST,
+    &BURIED,
 ];
 
 const HOLDS: Expect = Expect {
@@ -16,6 +17,29 @@ const HOLDS: Expect = Expect {
 const WRONG: Expect = Expect {
     breaks: &["accuracy"],
     ..HOLDS
+};
+
+const BOTH: Preset = Preset {
+    name: "crashed-or-slow",
+    title: "Crashed, or only slow?",
+    chapter: Chapter::Timing,
+    story: "Node 3 crashes, and the others suspect it after 250 ms without a heartbeat. Then node 1's \
+        heartbeats reach node 0 late, and node 0 suspects it too: a false positive. A failure \
+        detector cannot tell the two cases apart.",
+    watch: "Each bar fills until the next heartbeat arrives. A full bar is a suspicion.",
+    document: r#"
+{
+  "protocol": "detector",
+  "until_ms": 3000,
+  "script": [
+    {"at_ms": 250, "do": "crash", "node": 3},
+    {"at_ms": 750, "do": "slow", "from": 1, "to": 0, "extra_ms": 500, "until_ms": 1250},
+    {"at_ms": 1800, "do": "restart", "node": 3}] }"#,
+    counterpart: None,
+    expects: Expect {
+        drops: &[DropReason::Crashed],
+        ..WRONG
+    },
 };
 
 const NOTICED: Preset = Preset {

@@ -8,9 +8,11 @@ use crate::protocol::{NodeId, Out};
 #[derive(Clone, Debug)]
 pub(super) struct Probes {
     /// Whom it asks.
-    target: Option<NodeId>,
-    /// Whether that one has answered.
-    alive: bool,
+    pub(super) target: Option<NodeId>,
+    /// Who delivered its ack, once one has come: the target, or a node that relayed it.
+    pub(super) acked_by: Option<NodeId>,
+    /// How many nodes got a ping-req in this period; only the stage reads it.
+    pub(super) helpers: usize,
     /// What is known of each node, itself with them.
     pub(super) lives: Vec<Life>,
 }
@@ -19,7 +21,8 @@ impl Probes {
     pub(super) fn new(total: u16) -> Self {
         Self {
             target: None,
-            alive: false,
+            acked_by: None,
+            helpers: 0,
             lives: vec![Life::default(); total.into()],
         }
     }
@@ -34,9 +37,9 @@ impl Monitor {
     }
 
     /// Whom it asks in this period, as long as that one has not answered.
-    const fn silent(&self) -> Option<NodeId> {
+    pub(super) const fn silent(&self) -> Option<NodeId> {
         match &self.way {
-            Way::Probes(probe) if !probe.alive => probe.target,
+            Way::Probes(probe) if probe.acked_by.is_none() => probe.target,
             _ => None,
         }
     }
@@ -51,7 +54,7 @@ impl Monitor {
         let target = self.target();
         self.count += 1;
         if let Way::Probes(probe) = &mut self.way {
-            (probe.target, probe.alive) = (target, false);
+            (probe.target, probe.acked_by, probe.helpers) = (target, None, 0);
         }
         if let Some(target) = target {
             let (period, news) = (self.count, self.gossip(target));
@@ -79,6 +82,9 @@ impl Monitor {
         let helpers: Vec<NodeId> = helpers.take(self.seat.settings.k as usize).collect();
         if helpers.is_empty() {
             return;
+        }
+        if let Way::Probes(probe) = &mut self.way {
+            probe.helpers = helpers.len();
         }
         out.because(rules::SECOND_OPINION, super::about(self.count));
         for helper in helpers {
@@ -119,13 +125,13 @@ impl Monitor {
                 };
                 out.send(by, ack);
             }
-            Msg::Ack { period, whom, .. } => self.hear_ack(period, whom, out),
+            Msg::Ack { period, whom, .. } => self.hear_ack(from, period, whom, out),
             Msg::Beat(_) => {}
         }
     }
 
     /// The one that it asked is there; an answer to an earlier question says nothing of now.
-    fn hear_ack(&mut self, period: u32, whom: NodeId, out: &mut Out<Self>) {
+    fn hear_ack(&mut self, from: NodeId, period: u32, whom: NodeId, out: &mut Out<Self>) {
         let late = period != self.count && !self.seat.flawed(flaw::OLD_ACKS);
         if late || self.silent() != Some(whom) {
             return;
@@ -133,7 +139,7 @@ impl Monitor {
         let Way::Probes(probe) = &mut self.way else {
             return;
         };
-        probe.alive = true;
+        probe.acked_by = Some(from);
         let met = std::mem::replace(&mut probe.lives[whom.index()].met, true);
         if !met && !self.suspects[whom.index()] {
             self.judge(whom, false, out);

@@ -79,6 +79,12 @@ impl Subject {
         }
     }
 
+    /// What he heard from a general in this round.
+    pub(super) fn said(&self, sender: NodeId) -> Option<Order> {
+        let mut orders = Order::BOTH.into_iter();
+        orders.find(|order| self.heard[order.index()].contains(sender))
+    }
+
     /// Says what is due in this round.
     pub(super) fn begin(&mut self, round: u32, seat: &Seat, out: &mut Out<General>) {
         let (step, king) = step(&seat.settings, round);
@@ -115,9 +121,7 @@ impl Subject {
             false => Order::Retreat,
         };
         let count = said(most);
-        let word = Order::BOTH
-            .into_iter()
-            .find(|order| self.heard[order.index()].contains(king));
+        let word = self.said(king);
         match (step, seat.settings.algorithm) {
             // A king has said what he thinks.
             (Step::King, _) if king == seat.id() => {}

@@ -19,7 +19,7 @@ const TURNS: u32 = 1000;
 
 /// How far a course is.
 #[derive(Clone, Debug)]
-enum Step {
+pub(super) enum Step {
     /// It asks where a block of its text goes.
     Placing { without: Vec<NodeId> },
     /// A block is on its way to these workers.
@@ -40,18 +40,18 @@ enum Step {
 
 /// A block that it reads: who else has it, the next one last.
 #[derive(Clone, Debug)]
-struct Wanted {
+pub(super) struct Wanted {
     block: Block,
     others: Vec<NodeId>,
 }
 
 /// A course under way.
 #[derive(Clone, Debug)]
-struct Course {
-    op: Op,
-    step: Step,
+pub(super) struct Course {
+    pub(super) op: Op,
+    pub(super) step: Step,
     /// The place of the block that it writes, and the how many-th try of this step.
-    place: u32,
+    pub(super) place: u32,
     turn: u32,
     /// Until when it waits.
     due: i64,
@@ -73,12 +73,12 @@ struct Books {
 /// A client.
 #[derive(Clone, Debug)]
 pub struct Client {
-    seat: Seat,
+    pub(super) seat: Seat,
     /// The master that answered last.
     master: NodeId,
-    courses: Vec<Course>,
-    /// What the last course came to.
-    chart: Option<Counts>,
+    pub(super) courses: Vec<Course>,
+    /// The last job that was completed, and its word counts.
+    pub(super) chart: Option<(Op, Counts)>,
     deadlines: Deadlines<u32>,
     books: Books,
 }
@@ -428,7 +428,7 @@ impl Client {
         let known = self.courses.remove(place);
         self.deadlines.drop(known.due, known.op.number);
         note(&mut self.books.shown, known.began, now);
-        self.chart = Some(sums);
+        self.chart = Some((known.op, sums));
         out.because(rules::SHOW, about_course(course(known.op)));
         out.claim(Claim::Answered {
             op: known.op,
@@ -462,7 +462,8 @@ impl Client {
             ("counted after, µs", mean(self.books.finished)),
             ("shown after, µs", mean(self.books.shown)),
         ];
-        let chart = WORDS.iter().zip(self.chart.iter().flatten());
+        let counts = self.chart.iter().flat_map(|(_, counts)| counts);
+        let chart = WORDS.iter().zip(counts);
         facts.extend(chart.map(|(word, count)| (*word, count.to_string())));
         Portrait {
             sketch: self.sketch(),

@@ -59,13 +59,19 @@ impl Content {
 /// The block of a client's text at a place, of so many words: drawn in the name of its operation [2].
 pub(super) fn written(op: Op, place: u32, words: u32) -> Counts {
     let mut counts = [0; WORDS.len()];
-    let all = UPTO[WORDS.len() - 1];
-    for word in 0..words {
-        let name = u64::from(place) << 32 | u64::from(word);
-        let drawn = below(mix(op.ticket ^ mix(name.wrapping_add(1))), all);
-        counts[UPTO.partition_point(|upto| *upto <= drawn)] += 1;
+    for index in 0..words {
+        counts[word_at(op, place, index)] += 1;
     }
     counts
+}
+
+/// One word of that block, as an index into [`WORDS`].
+#[inline]
+pub(super) fn word_at(op: Op, place: u32, index: u32) -> usize {
+    let name = u64::from(place) << 32 | u64::from(index);
+    let all = UPTO[WORDS.len() - 1];
+    let drawn = below(mix(op.ticket ^ mix(name.wrapping_add(1))), all);
+    UPTO.partition_point(|upto| *upto <= drawn)
 }
 
 /// The words of one part of several, by the hash of each [21].

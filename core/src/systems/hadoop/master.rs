@@ -6,7 +6,7 @@ mod catalog;
 mod copies;
 mod crew;
 mod jobs;
-mod journal;
+pub(super) mod journal;
 mod place;
 pub(super) mod team;
 mod waiting;
@@ -51,18 +51,18 @@ struct Told {
 /// The master, or its standby.
 #[derive(Clone, Debug)]
 pub struct Master {
-    seat: Seat,
-    journal: Journal,
-    catalog: Catalog,
-    copies: Copies,
-    team: Team,
-    jobs: Vec<Work>,
+    pub(super) seat: Seat,
+    pub(super) journal: Journal,
+    pub(super) catalog: Catalog,
+    pub(super) copies: Copies,
+    pub(super) team: Team,
+    pub(super) jobs: Vec<Work>,
     /// How often a task began to wait or a copy was found: either may bring a worker a local task,
     /// one whose block it has.
     offers: u32,
     told: LiteMap<File, Told>,
     /// Whether nothing is written or mended, for it does not know yet where copies are [7].
-    safe: bool,
+    pub(super) safe: bool,
     deadlines: Deadlines<Due>,
     /// When the other master has been silent for too long, if this one watches it.
     watching: Option<i64>,
@@ -129,7 +129,7 @@ impl Master {
     }
 
     /// Whether it is the master that works.
-    const fn leads(&self) -> bool {
+    pub(super) const fn leads(&self) -> bool {
         self.journal.active()
     }
 
@@ -370,7 +370,7 @@ impl Master {
         } = self.books;
         let mut facts = vec![
             count("workers that live", self.team.count() as u64),
-            count("blocks short of copies", self.copies.short().len() as u64),
+            count("blocks short of copies", self.copies.short_count() as u64),
             count("copies on their way", self.copies.mends.len() as u64),
             count("tasks that count", tasks),
             count("tasks run again", again),

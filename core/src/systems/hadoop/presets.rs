@@ -11,6 +11,7 @@ mod workers;
 /// In the order of the gallery.
 pub(super) const ALL: &[&Preset] = &[
     &team::OF_FOUR,
+    &team::FIFTEEN_WORDS,
     &team::FOUR,
     &team::EIGHT,
     &workers::DIES_MAPPING,

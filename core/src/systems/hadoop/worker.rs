@@ -24,7 +24,7 @@ use reducing::Reducing;
 use std::rc::Rc;
 
 /// The work of a task goes in so many pieces, and those that are done are its progress [21].
-const PIECES: u8 = 10;
+pub(super) const PIECES: u8 = 10;
 
 /// What a worker waits for.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -40,17 +40,17 @@ enum Due {
 /// A worker.
 #[derive(Clone, Debug)]
 pub struct Worker {
-    seat: Seat,
+    pub(super) seat: Seat,
     /// How often it has started.
     life: u32,
-    disk: Pages<Block, Rc<Content>>,
+    pub(super) disk: Pages<Block, Rc<Content>>,
     /// Blocks that it lost with its disk, to be told when it starts.
     lost: Vec<Block>,
     pipes: LiteMap<Block, Pipe>,
-    maps: Vec<Mapping>,
-    reduces: Vec<Reducing>,
+    pub(super) maps: Vec<Mapping>,
+    pub(super) reduces: Vec<Reducing>,
     /// What its maps left, by job and map: the words of their blocks, counted.
-    outputs: Rc<LiteMap<(Job, u32), Rc<Content>>>,
+    pub(super) outputs: Rc<LiteMap<(Job, u32), Rc<Content>>>,
     /// Attempts that are done, with the block of a reduce.
     done: Rc<Vec<(Attempt, Block)>>,
     /// The blocks on its disk as it told them last, if they are still the same [4].
@@ -59,7 +59,7 @@ pub struct Worker {
     piece: u32,
     deadlines: Deadlines<Due>,
     /// What it writes as a journal of masters [32].
-    journal: Ledger,
+    pub(super) journal: Ledger,
     tasks: u64,
     lines: Lines,
     /// How many beats it has sent.

@@ -11,6 +11,7 @@ mod traitors;
 /// In the order of the gallery.
 pub(super) const ALL: &[&Preset] = &[
     &leaders::ONE_LOG,
+    &leaders::FAILOVER,
     &leaders::LEADER_CRASHES,
     &leaders::TWO_OF_FIVE,
     &leaders::THREE_OF_FIVE,
@@ -38,6 +39,7 @@ pub(super) const ALL: &[&Preset] = &[
     &traitors::EMPTY_DISK,
     &traitors::USURPER,
     &traitors::TWO_STORIES,
+    &traitors::SAME_LIAR,
     &traitors::FAR_TERMS,
     &traitors::FALSE_ANSWER,
 ];

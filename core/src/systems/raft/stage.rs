@@ -19,9 +19,9 @@ pub(super) const STAGING: Staging<Raft> = Staging {
 };
 
 pub(in crate::systems) const OPENING: Opening = Opening {
-    preset: Some("the-leader-crashes"),
-    speed: Some(75.0),
-    still_ms: 4130,
+    preset: Some("raft-failover"),
+    speed: Some(70.0),
+    still_ms: 1160,
     panel: Panel::Chart(0),
     settings: &[
         "servers",

@@ -5,6 +5,7 @@
 mod choose;
 mod probes;
 mod scale;
+mod shown;
 
 use super::{Msg, SERVERS, Seat, Service, Timer, bits, label, rules};
 use crate::protocol::{Input, Moment, NodeId, Op, Out, Portrait, Rule, Sketch, counted, op_names};
@@ -19,6 +20,7 @@ use scale::Scale;
 use std::collections::VecDeque;
 
 pub(super) use choose::Policy;
+pub(super) use shown::Rotation;
 
 /// An attempt of a client that is under way here.
 #[derive(Clone, Debug)]
@@ -51,12 +53,12 @@ struct Job {
 /// A balancer.
 #[derive(Clone, Debug)]
 pub struct Balancer {
-    seat: Seat,
+    pub(super) seat: Seat,
     asks: Table<u32, Ask>,
     jobs: Table<u32, Job>,
     pool: Pool,
     /// Asks that wait for a server to be idle, with the instants when they came.
-    queue: VecDeque<(u32, i64)>,
+    pub(super) queue: VecDeque<(u32, i64)>,
     probes: Probes,
     scale: Scale,
     deadlines: Deadlines<u32>,

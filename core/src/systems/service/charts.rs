@@ -7,7 +7,7 @@ use super::balancer::Policy;
 use super::spec::settings;
 use super::{PROVIDERS, SERVERS};
 use crate::chart::{Axis, Bars, Chart, Head, Key, Look, Plot, Shape, Source};
-use crate::charts::{RATES, UPTIME, latencies};
+use crate::charts::{AVERAGED_RATES, UPTIME, latencies};
 use crate::knob::Among;
 use crate::latency::Latency;
 use crate::metric::Unit;
@@ -18,7 +18,13 @@ use crate::world::World;
 use crate::{t, text};
 
 /// In the order of tabs.
-pub(super) const ALL: &[&Chart] = &[&QUEUES, &RATES, &LATENCIES, &UPTIME, &scaling::SCALING];
+pub(super) const ALL: &[&Chart] = &[
+    &QUEUES,
+    &AVERAGED_RATES,
+    &LATENCIES,
+    &UPTIME,
+    &scaling::SCALING,
+];
 
 const QUEUES: Chart = Chart {
     name: "queues",

@@ -1,11 +1,16 @@
 //! A client: it asks, waits, asks again, and gives up [10, 12, 13].
 
+mod recent;
+
 use super::{BALANCERS, Msg, SERVERS, Seat, Service, Timer, flaw, label, result_of, rules};
 use crate::protocol::{Claim, Input, Moment, NodeId, Op, Out, Portrait, Sketch, counted, op_names};
 use crate::systems::shared::deadlines::Deadlines;
 use crate::systems::shared::line::Lines;
 use crate::systems::shared::table::Table;
 use crate::text;
+use recent::Recent;
+
+pub(super) use recent::Count;
 
 /// What a retry costs, and the most that is kept: tokens in thousandths [13].
 const TOKEN: u32 = 1000;
@@ -14,22 +19,23 @@ const MOST_TOKENS: u32 = 10 * TOKEN;
 /// A client.
 #[derive(Clone, Debug)]
 pub struct Client {
-    seat: Seat,
+    pub(super) seat: Seat,
     /// Whom it asks at present.
     asks: NodeId,
     open: Table<u32, Open>,
     deadlines: Deadlines<u32>,
     tokens: u32,
     lines: Lines,
-    books: Books,
+    pub(super) books: Books,
+    pub(super) recent: Recent,
 }
 
 /// What became of its requests: it counts, and nothing makes it forget.
 #[derive(Clone, Copy, Debug, Default)]
-struct Books {
-    answered: u64,
-    degraded: u64,
-    failed: u64,
+pub(super) struct Books {
+    pub(super) answered: u64,
+    pub(super) degraded: u64,
+    pub(super) failed: u64,
     wasted: u64,
     retries: u64,
 }
@@ -64,6 +70,7 @@ impl Client {
             tokens: 0,
             lines: Lines::default(),
             books: Books::default(),
+            recent: Recent::default(),
         }
     }
 
@@ -72,6 +79,7 @@ impl Client {
             open: self.open.clone(),
             lines: self.lines.rebooted(),
             books: self.books,
+            recent: self.recent.clone(),
             ..Self::new(self.seat.clone())
         }
     }
@@ -104,7 +112,7 @@ impl Client {
                 }
             }
             Input::Message { msg, .. } => match *msg {
-                Msg::Answer { op, degraded } => self.hear(op, degraded, out),
+                Msg::Answer { op, degraded } => self.hear(op, degraded, now, out),
                 Msg::Busy { op, name } => self.refused(op, name, now, out),
                 _ => {}
             },
@@ -120,6 +128,12 @@ impl Client {
             .deadlines
             .set(now, self.seat.settings.timeout, op.number);
         self.books.retries += u64::from(attempt > 1);
+        let what = if attempt > 1 {
+            Count::Retry
+        } else {
+            Count::First
+        };
+        self.recent.count(what, now);
         let open = Open {
             op,
             attempt,
@@ -176,6 +190,8 @@ impl Client {
                 return;
             }
             self.books.failed += 1;
+            self.recent.count(Count::Failed, now);
+            self.recent.complete(op.number);
             out.because(rules::GIVE_UP, label(op));
             let degraded = false;
             return out.claim(Claim::Failed { op, degraded });
@@ -201,7 +217,7 @@ impl Client {
     }
 
     /// The first answer counts, later ones are wasted [13].
-    fn hear(&mut self, op: Op, degraded: bool, out: &mut Out<Service>) {
+    fn hear(&mut self, op: Op, degraded: bool, now: i64, out: &mut Out<Service>) {
         let open = self.open.remove(op.number);
         if let Some(open) = open {
             self.deadlines.drop(open.due, op.number);
@@ -209,12 +225,14 @@ impl Client {
             self.books.wasted += 1;
             return;
         }
+        self.recent.complete(op.number);
         if degraded {
             self.books.degraded += 1;
             out.because(rules::DEFAULT, label(op));
             return out.claim(Claim::Failed { op, degraded });
         }
         self.books.answered += 1;
+        self.recent.count(Count::Answered, now);
         out.because(rules::ACCEPT, label(op));
         out.claim(Claim::Answered {
             op,
@@ -222,6 +240,16 @@ impl Client {
             by: 1,
             early: false,
         });
+    }
+
+    /// How many requests are outstanding.
+    pub(super) const fn open(&self) -> usize {
+        self.open.len()
+    }
+
+    /// Whether it would still accept a response to a request.
+    pub(super) fn waits_for(&self, op: Op) -> bool {
+        self.open.get(op.number).is_some()
     }
 
     pub(super) fn sketch(&self) -> Sketch {

@@ -13,6 +13,7 @@ mod tail;
 
 /// In the order of the gallery.
 pub(super) const ALL: &[&Preset] = &[
+    &queues::ONE_SLOW,
     &doors::FOUR_TILLS,
     &doors::ONE_DOOR,
     &doors::DOOR_FALLS,

@@ -13,8 +13,8 @@ type Call = (NodeId, u32, Op);
 /// A provider.
 #[derive(Clone, Debug)]
 pub struct Provider {
-    seat: Seat,
-    work: Workplace<Call>,
+    pub(super) seat: Seat,
+    pub(super) work: Workplace<Call>,
     lines: Lines,
     done: u64,
 }

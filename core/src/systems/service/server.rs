@@ -11,14 +11,16 @@ use crate::text;
 use crate::time::Span;
 use delegate::Calls;
 
+pub(super) use delegate::Breaker;
+
 /// A request at a server.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Job {
     /// Who wants it done: a balancer, or the client itself.
-    asker: NodeId,
+    pub(super) asker: NodeId,
     /// What it is called there: a balancer's number, or a client's attempt.
-    name: u32,
-    op: Op,
+    pub(super) name: u32,
+    pub(super) op: Op,
     work: Span,
     /// When it came, by the server's own clock.
     came: i64,
@@ -26,7 +28,7 @@ pub(super) struct Job {
 
 /// A piece of work.
 #[derive(Clone, Copy, Debug)]
-enum Task {
+pub(super) enum Task {
     Serve(Job),
     /// It hears what another did, from who did it or from one that was told [17].
     Hear {
@@ -40,9 +42,9 @@ enum Task {
 /// A server.
 #[derive(Clone, Debug)]
 pub struct Server {
-    seat: Seat,
-    work: Workplace<Task>,
-    calls: Calls,
+    pub(super) seat: Seat,
+    pub(super) work: Workplace<Task>,
+    pub(super) calls: Calls,
     deadlines: Deadlines<u32>,
     lines: Lines,
     books: Books,
@@ -186,7 +188,7 @@ impl Server {
     }
 
     /// How long a piece keeps a core of usual speed busy.
-    fn span(&self, task: &Task) -> Span {
+    pub(super) fn span(&self, task: &Task) -> Span {
         match task {
             Task::Serve(job) => job.work,
             Task::Hear { .. } => self.seat.settings.share_work,

@@ -53,8 +53,13 @@ impl<T: Copy> Workplace<T> {
         piece
     }
 
+    /// What the cores work on.
+    pub(super) fn running(&self) -> impl Iterator<Item = &T> {
+        self.at_work.iter().flatten()
+    }
+
     /// All that waits or is worked on.
     pub(super) fn all(&self) -> impl Iterator<Item = &T> {
-        self.at_work.iter().flatten().chain(&self.waiting)
+        self.running().chain(&self.waiting)
     }
 }

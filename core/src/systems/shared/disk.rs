@@ -31,6 +31,12 @@ impl<T: Copy> Disk<T> {
         self.table.get(&key).copied()
     }
 
+    /// What its last writes to a key replaced, newest first.
+    pub(in crate::systems) fn earlier(&self, key: u32) -> impl Iterator<Item = T> {
+        let replaced = self.replaced.iter().rev();
+        replaced.filter_map(move |(written, before)| before.filter(|_| *written == key))
+    }
+
     /// Writes a thing in place of what was there, or nothing.
     pub(in crate::systems) fn put(&mut self, key: u32, thing: Option<T>) {
         let before = self.get(key);

@@ -19,35 +19,46 @@ type Due = (u32, bool);
 /// A client.
 #[derive(Clone, Debug)]
 pub struct Client {
-    seat: Seat,
+    pub(super) seat: Seat,
     /// The highest count of a version that it has seen or used [21].
     seen: u32,
     /// Whom it takes for the primary [24].
     primary: NodeId,
-    open: Table<u32, Open>,
+    pub(super) open: Table<u32, Open>,
     deadlines: Deadlines<Due>,
     lines: Lines,
-    books: Books,
+    pub(super) books: Books,
+    /// The operation that ended last, for its card; no step reads it.
+    pub(super) last: Option<(Open, Outcome)>,
+}
+
+/// How an operation ended.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Outcome {
+    /// With the version that it read or wrote.
+    Done(Option<Stored>),
+    /// Without enough responses.
+    TimedOut,
 }
 
 /// What became of its operations.
 #[derive(Clone, Copy, Debug, Default)]
-struct Books {
+pub(super) struct Books {
     answered: u64,
-    failed: u64,
+    pub(super) failed: u64,
     repairs: u64,
 }
 
 /// An operation without an end.
 #[derive(Clone, Debug)]
-struct Open {
-    op: Op,
+pub(super) struct Open {
+    pub(super) op: Op,
     /// What is written, or handed on; none while it asks.
-    stored: Option<Stored>,
+    pub(super) stored: Option<Stored>,
     /// Whom it asked.
-    asked: Rc<[NodeId]>,
+    pub(super) asked: Rc<[NodeId]>,
     /// Who answered, and what they keep.
-    heard: Vec<(NodeId, Option<Stored>)>,
+    pub(super) heard: Vec<(NodeId, Option<Stored>)>,
     /// The deadlines: of the operation, and of those that are silent.
     due: i64,
     patient: Option<i64>,
@@ -65,6 +76,7 @@ impl Client {
             deadlines: Deadlines::new(),
             lines: Lines::default(),
             books: Books::default(),
+            last: None,
         }
     }
 
@@ -243,7 +255,7 @@ impl Client {
             return self.write(op, stored, now, out);
         }
         let Some(newest) = newest else {
-            return self.end(op, None, heard.len() as u32, out);
+            return self.end_read(op, None, heard, out);
         };
         if settings.repair {
             self.repair(op, newest, &heard, out);
@@ -252,7 +264,21 @@ impl Client {
             out.because(rules::HAND_ON, label(op));
             return self.write(op, newest, now, out);
         }
-        self.end(op, Some(newest), heard.len() as u32, out);
+        self.end_read(op, Some(newest), heard, out);
+    }
+
+    /// A read is done with these replies.
+    fn end_read(
+        &mut self,
+        op: Op,
+        newest: Option<Stored>,
+        heard: Vec<(NodeId, Option<Stored>)>,
+        out: &mut Out<Store>,
+    ) {
+        self.end(op, newest, heard.len() as u32, out);
+        if let Some((last, _)) = &mut self.last {
+            last.heard = heard;
+        }
     }
 
     /// Those of its R that were behind get the newest [22].
@@ -346,6 +372,7 @@ impl Client {
             op: open.op,
             degraded: false,
         });
+        self.last = Some((open, Outcome::TimedOut));
     }
 
     /// An operation is done: a read with what it saw.
@@ -358,6 +385,7 @@ impl Client {
             self.deadlines.drop(patient, (op.number, true));
         }
         self.books.answered += 1;
+        self.last = Some((open, Outcome::Done(stored)));
         let result = match (op.read, stored) {
             (false, _) => name_of(op.client, op.number),
             (true, Some(stored)) => name_of(stored.write.0, stored.write.1),

@@ -90,6 +90,19 @@ impl Replica {
         self.seat.settings.primary && own && order.votes.is_none()
     }
 
+    /// The version of the oldest write that waits for backups, and how many replicas store it.
+    pub(super) fn unacknowledged(&self) -> Option<(u32, usize)> {
+        let place = self.order.waiting.front()?.place;
+        let backups = self.order.others.iter().filter(|other| other.has >= place);
+        Some((place, 1 + backups.count()))
+    }
+
+    /// How many of its writes no backup has confirmed.
+    pub(super) fn unreplicated(&self) -> u32 {
+        let confirmed = self.order.others.iter().map(|other| other.has).max();
+        self.order.has.1.saturating_sub(confirmed.unwrap_or(0))
+    }
+
     /// Whether it may answer a client: where one replica orders, only that one does.
     pub(super) fn may_answer(&self, client: NodeId, op: Op, out: &mut Out<Store>) -> bool {
         if !self.seat.settings.primary || self.leads() {
@@ -231,12 +244,9 @@ impl Replica {
 
     /// Acknowledges the writes that enough replicas keep.
     fn acknowledge(&mut self, out: &mut Out<Store>) {
-        let settings = &self.seat.settings;
-        let enough = match settings.acks {
-            _ if self.seat.flawed(flaw::EARLY_ACK) => 0,
-            Acks::One => 0,
-            Acks::Majority => usize::from(settings.homes / 2),
-            Acks::All => usize::from(settings.homes) - 1,
+        let enough = match self.seat.flawed(flaw::EARLY_ACK) {
+            true => 0,
+            false => usize::from(self.seat.settings.copies_needed()) - 1,
         };
         let home = self.seat.id();
         while let Some(first) = self.order.waiting.front() {

@@ -18,7 +18,7 @@ pub struct Replica {
     pub(super) seat: Seat,
     pub(super) disk: Disk<Stored>,
     /// What it keeps for others, as a stand-in [23].
-    held: Vec<Held>,
+    pub(super) held: Vec<Held>,
     /// With how many others it has compared what it keeps.
     compared: u16,
     /// Whether it comes back from a restart, and does not know what it missed.
@@ -32,10 +32,10 @@ pub struct Replica {
 
 /// A write that a stand-in keeps until it can hand it over.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-struct Held {
-    home: NodeId,
-    op: Op,
-    stored: Stored,
+pub(super) struct Held {
+    pub(super) home: NodeId,
+    pub(super) op: Op,
+    pub(super) stored: Stored,
 }
 
 impl Replica {
@@ -101,7 +101,7 @@ impl Replica {
     }
 
     /// Whether it keeps all keys; else it only stands in.
-    fn is_home(&self) -> bool {
+    pub(super) fn is_home(&self) -> bool {
         self.seat.id().0 < self.seat.settings.homes
     }
 

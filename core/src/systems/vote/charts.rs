@@ -20,11 +20,12 @@ const fn key(name: &'static str, look: Look) -> Key {
 }
 
 const STATES: &[Key] = &[
-    key("0", Look::Warn),
-    key("1", Look::Main),
+    key("0", Look::Main),
+    key("1", Look::Warn),
     key(text!("bivalent"), Look::Faint),
 ];
-const BOTH: u8 = 2;
+/// The state of a round in which either value can still be decided.
+pub(super) const BOTH: u8 = 2;
 
 /// So many rounds have a column: the last.
 const MOST: usize = 40;
@@ -109,7 +110,7 @@ fn plot(world: &dyn World) -> Plot {
 }
 
 /// What can still win if voters are for these values as a round begins [19].
-fn possible(votes: &[u8], coin: bool) -> Option<u8> {
+pub(super) fn possible(votes: &[u8], coin: bool) -> Option<u8> {
     let ones = votes.iter().filter(|vote| **vote == 1).count();
     Some(match ones {
         0 => 0,

@@ -39,6 +39,7 @@ pub const SPEC: &Spec = &Spec {
     },
     knobs: settings::KNOBS,
     check: settings::check,
+    meant: settings::meant,
     behaviours: &[&SILENT, &WITHHOLD, &DELAY],
     no_lies: "this algorithm tolerates only crash faults, so nothing is guaranteed with a Byzantine process",
     promises: promises::ALL,

@@ -24,6 +24,7 @@ fn load(world: &dyn World, from: f64, to: f64) -> usize {
 fn shows(name: &str, world: &dyn World) -> bool {
     let value = |name| metric(world, name);
     match name {
+        "hit-miss-stale" => value("hit") > 0.5 && value("miss") > 0.05 && value("stale") > 0.0,
         "around-the-world" => value("hit") > 0.6 && value("latency_p50_ms") < 3.0,
         "without-edges" => value("latency_mean_ms") > 80.0,
         "popular-few" => value("hit") > 0.3,

@@ -9,6 +9,7 @@ use quorumscope_tests::judge::{hold_to_counterparts, hold_to_presets, metric};
 fn shows(name: &str, world: &dyn World) -> bool {
     let value = |name| metric(world, name);
     match name {
+        "drift-and-resync" => (10.0..80.0).contains(&value("worst_error_ms")),
         "drifting-apart" => (value("apart_ms") - 120.0).abs() < 1.0,
         "cristian-fair" => value("worst_error_ms") < 0.01,
         "cristian-lopsided" => (1..5).all(|node| off(world, node) == -20.0),

@@ -8,6 +8,7 @@ use quorumscope_tests::judge::{hold_to_counterparts, hold_to_presets, metric};
 fn shows(name: &str, world: &dyn World) -> bool {
     let value = |name| metric(world, name);
     match name {
+        "crashed-or-slow" => value("detection_mean_ms") < 270.0 && value("mistakes") == 1.0,
         "silence-is-noticed" => (150.0..=330.0).contains(&value("detection_mean_ms")),
         "too-nervous" => value("mistakes") > 50.0,
         "too-patient" => value("mistakes") == 0.0 && value("detection_mean_ms") > 1500.0,

@@ -18,6 +18,7 @@ fn shows(name: &str, world: &dyn World) -> bool {
     let within = |name, least: f64, most: f64| (least..=most).contains(&value(name));
     match name {
         "team-of-four" => value("attempts_again") == 0.0 && value("tasks") == 10.0,
+        "fifteen-words" => value("tasks") == 5.0 && value("copies") == 10.0,
         "four-machines" => within("finished_ms", 8000.0, 8400.0),
         "eight-machines" => within("finished_ms", 6000.0, 6400.0),
         "worker-dies-mapping" => did("dead") && did("again") && did("mend"),

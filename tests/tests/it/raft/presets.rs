@@ -20,7 +20,9 @@ fn shows(name: &str, world: &dyn World) -> bool {
     let leads = |node| world.sketch(NodeId(node)).leads;
     match name {
         "one-leader-one-log" | "every-fifth-is-lost" => same(world),
-        "the-leader-crashes" => leads(1) && same(world) && value("leaders") == 2.0,
+        "raft-failover" | "the-leader-crashes" => {
+            leads(1) && same(world) && value("leaders") == 2.0
+        }
         "two-of-five-are-down" => value("leaders") == 1.0 && same(world),
         "three-of-five-are-down" => value("leaders") == 2.0 && value("elections_lost") > 1.0,
         "all-lose-patience-at-once" => value("leaders") == 0.0 && value("elections_lost") > 20.0,
@@ -42,6 +44,7 @@ fn shows(name: &str, world: &dyn World) -> bool {
         "a-vote-forgotten" => leads(0) && leads(1),
         "a-vote-forgotten-among-four" => !leads(1),
         "an-empty-disk-votes" | "one-who-appoints-itself" | "a-leader-with-two-stories" => true,
+        "same-liar-raft-and-pbft" => leads(0) && !same(world),
         "a-term-far-ahead" => value("leaders") > 5.0,
         "one-server-is-believed" => true,
         other => panic!("nobody says what {other} shows"),

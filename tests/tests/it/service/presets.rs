@@ -43,6 +43,7 @@ fn shows(name: &str, world: &dyn World) -> bool {
     let value = |name| metric(world, name);
     let within = |name, least: f64, most: f64| (least..=most).contains(&value(name));
     match name {
+        "one-slow-server" => value("retries") > 50.0 && world.sketch(NodeId(3)).waiting > 30,
         "four-tills" => {
             let others = [4, 6, 7].map(|client| failed(world, client));
             failed(world, 5) >= 3 && others == [0, 0, 0]

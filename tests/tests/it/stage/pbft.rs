@@ -96,7 +96,7 @@ fn the_alert_names_the_cause_of_a_stall_and_no_healthy_run_has_one() {
     assert_eq!(alert("skipped-numbers", 1200), byzantine);
     for preset in ["normal-case", "crashed-backup", "many-clients"] {
         watch(preset, |world| {
-            assert_eq!(world.visuals().headline().alert, None)
+            assert_eq!(world.visuals().headline().alert, None);
         });
     }
 }

@@ -192,7 +192,7 @@ fn the_alert_names_the_cause_of_a_stall_and_no_healthy_run_has_one() {
         "three-become-five",
     ] {
         watch(preset, |world| {
-            assert_eq!(world.visuals().headline().alert, None)
+            assert_eq!(world.visuals().headline().alert, None);
         });
     }
 }

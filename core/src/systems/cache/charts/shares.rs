@@ -2,7 +2,7 @@
 
 use super::key;
 use super::theory::{self, Theory};
-use crate::chart::{Axis, Chart, Curve, Curves, Look, Plot, Shape, Source, Stroke, rate};
+use crate::chart::{Axis, Chart, Curve, Curves, Look, Plot, Shape, Source, Stroke, step};
 use crate::chronicle::Asked;
 use crate::consistency::{of_run, stale};
 use crate::metric::{Unit, asked};
@@ -22,6 +22,8 @@ pub(super) const SHARES: Chart = Chart {
 
 /// So many steps at most.
 const STEPS: u64 = 40;
+/// A share of fewer GETs than this shows chance, so a point reaches back until it has so many.
+const SAMPLE: u32 = 30;
 
 /// The ways that have a line of their own.
 const WAYS: [(How, &str, Look); 4] = [
@@ -70,7 +72,7 @@ fn plot(world: &dyn World) -> Plot {
                 unit: Unit::Ms,
             },
             y: Axis {
-                title: "of GETs",
+                title: "of recent GETs",
                 unit: Unit::Share,
             },
             curves,
@@ -79,17 +81,33 @@ fn plot(world: &dyn World) -> Plot {
     }
 }
 
-/// The share of each way over time, and of old answers.
+/// The share of each way over time, and of old answers: a moving average over `SAMPLE` GETs or more.
 fn counted(world: &dyn World, old: &[Time]) -> Vec<Curve> {
     let now = world.now();
-    let all = rate(ended(world).map(|(at, _)| at), now, STEPS);
+    let length = step(now.0, STEPS);
+    // How many there were before each step, and in all.
+    let before = |instants: &mut dyn Iterator<Item = Time>| {
+        let mut counts = vec![0_u32; (now.0.max(1).div_ceil(length) + 1) as usize];
+        instants.for_each(|at| counts[at.0.max(1).div_ceil(length) as usize] += 1);
+        for place in 1..counts.len() {
+            counts[place] += counts[place - 1];
+        }
+        counts
+    };
+    let all = before(&mut ended(world).map(|(at, _)| at));
     let curve = |name, look, instants: &mut dyn Iterator<Item = Time>| {
-        let parts = rate(instants, now, STEPS).into_iter().zip(&all);
-        let share = |((x, some), (_, all)): ((f64, f64), &(f64, f64))| (x, some / all.max(1e-9));
+        let some = before(instants);
+        let point = |end: usize| {
+            let enough = all[..end].partition_point(|count| count + SAMPLE <= all[end]);
+            let start = enough.saturating_sub(1);
+            let share = f64::from(some[end] - some[start]) / f64::from(all[end] - all[start]);
+            (Time(end as u64 * length).min(now).ms(), share)
+        };
+        let ends = (1..all.len()).filter(|end| all[*end] > 0);
         Curve {
             key: key(name, look),
-            stroke: Stroke::Steps,
-            points: parts.map(share).collect(),
+            stroke: Stroke::Joined,
+            points: ends.map(point).collect(),
         }
     };
     let mut curves: Vec<Curve> = Vec::new();
@@ -103,8 +121,8 @@ fn counted(world: &dyn World, old: &[Time]) -> Vec<Curve> {
         Look::Faint,
         &mut none.map(|(at, _)| at),
     ));
-    // Where there is an outage these two matter, else they are lines at nothing.
-    curves.retain(|one| !matches!(one.key.name, "expired entry" | "no response") || seen(one));
+    // The others are drawn only where they occur.
+    curves.retain(|one| matches!(one.key.name, "hit" | "miss") || seen(one));
     curves.push(curve(text!("stale"), Look::Bad, &mut old.iter().copied()));
     curves
 }

@@ -2,6 +2,30 @@
 
 use crate::presets::{Chapter, Expect, Preset};
 
+pub(super) const FIRST: Preset = Preset {
+    name: "hit-miss-stale",
+    title: "Cache hits, misses and stale reads",
+    chapter: Chapter::Timing,
+    story: "A CDN has its origin in Virginia and three edge caches. A cache miss travels to the origin; \
+        a cache hit takes 40 ms. After a write, the caches serve the stale entry until its 800 ms \
+        TTL (time to live) expires.",
+    watch: "The version of key x at the origin and in each cache, and the TTL bars.",
+    document: r#"
+{
+  "protocol": "cache",
+  "latency": {"model": "regions", "places": ["virginia", "oregon", "frankfurt", "tokyo"], "of": ["virginia", "oregon", "frankfurt", "tokyo", "oregon", "frankfurt", "tokyo"], "round_trip_ms": [[40, 66, 90, 146], [66, 40, 142, 98], [90, 142, 40, 226], [146, 98, 226, 40]]},
+  "settings": {"ttl_ms": 800},
+  "workload": {"requests": 60, "gap_ms": 10, "reads_per_mille": 950, "keys": 3, "zipf_per_mille": 1500},
+  "script": [{"at_ms": 110, "do": "request", "client": 4, "read": false, "key": 0}] }"#,
+    counterpart: None,
+    expects: Expect {
+        breaks: &["fresh"],
+        answered: (181, 181),
+        view: (0, 0),
+        drops: &[],
+    },
+};
+
 pub(super) const AROUND: Preset = Preset {
     name: "around-the-world",
     title: "A CDN with eight sites",

@@ -171,6 +171,17 @@ impl Catalog {
         Some(blocks.iter().map(|(block, _)| *block).collect())
     }
 
+    /// How many blocks of a client's text it knows.
+    pub(in super::super) fn input_len(&self, course: Course) -> usize {
+        self.inputs.get(&course).map_or(0, |blocks| blocks.len())
+    }
+
+    /// How many blocks belong to a file.
+    pub(in super::super) fn in_use(&self) -> usize {
+        let used = |state: &&State| matches!(state, State::Open | State::Whole);
+        self.states.iter().filter(used).count()
+    }
+
     /// The blocks in which its counted words stand.
     pub(in super::super) fn result(&self, course: Course) -> Option<&Rc<[Block]>> {
         self.results.get(&course)

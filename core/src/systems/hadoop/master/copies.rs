@@ -141,6 +141,10 @@ impl Copies {
         self.short.iter().map(|ranked| *ranked as Block).collect()
     }
 
+    pub(in super::super) fn short_count(&self) -> usize {
+        self.short.len()
+    }
+
     pub(in super::super) fn any_short(&self) -> bool {
         !self.short.is_empty()
     }

@@ -19,11 +19,11 @@ const COMPLAINTS: u8 = 3;
 
 /// A task.
 #[derive(Clone, Debug, Default)]
-pub(super) struct Task {
+pub(in super::super) struct Task {
     /// How many attempts there were.
     attempts: u32,
-    pub(super) runs: Vec<Run>,
-    done: Option<Done>,
+    pub(in super::super) runs: Vec<Run>,
+    pub(in super::super) done: Option<Done>,
     complaints: u8,
     /// Where it is not to run again, if that can be helped.
     not_at: Option<NodeId>,
@@ -31,9 +31,9 @@ pub(super) struct Task {
 
 /// An attempt that runs.
 #[derive(Clone, Copy, Debug)]
-pub(super) struct Run {
-    pub(super) number: u32,
-    pub(super) worker: NodeId,
+pub(in super::super) struct Run {
+    pub(in super::super) number: u32,
+    pub(in super::super) worker: NodeId,
     /// Its progress, in tenths, and the beats that told of it.
     pub(super) tenths: u8,
     pub(super) beats: u32,
@@ -43,7 +43,7 @@ pub(super) struct Run {
 
 /// The attempt that counts.
 #[derive(Clone, Copy, Debug)]
-struct Done {
+pub(in super::super) struct Done {
     number: u32,
     worker: NodeId,
     block: Block,
@@ -51,10 +51,10 @@ struct Done {
 
 /// The maps or the reduces of a job.
 #[derive(Clone, Debug, Default)]
-pub(super) struct Phase {
-    pub(super) tasks: Rows<Task>,
-    pub(super) waiting: Waiting,
-    pub(super) done: usize,
+pub(in super::super) struct Phase {
+    pub(in super::super) tasks: Rows<Task>,
+    pub(in super::super) waiting: Waiting,
+    pub(in super::super) done: usize,
 }
 
 impl Phase {
@@ -82,14 +82,14 @@ impl Phase {
 
 /// A job.
 #[derive(Clone, Debug)]
-pub(super) struct Work {
-    pub(super) id: Job,
+pub(in super::super) struct Work {
+    pub(in super::super) id: Job,
     client: NodeId,
-    input: Rc<[Block]>,
+    pub(in super::super) input: Rc<[Block]>,
     /// Where the output of each map is.
     sources: Nodes,
     /// Maps, then reduces.
-    pub(super) phases: [Phase; 2],
+    pub(in super::super) phases: [Phase; 2],
     pub(super) assigned: u32,
 }
 

@@ -13,7 +13,7 @@ use std::rc::Rc;
 
 /// So many journals there are, and with so many a change counts [32].
 pub(in super::super) const JOURNALS: u16 = 3;
-const ENOUGH: usize = 2;
+pub(in super::super) const ENOUGH: usize = 2;
 
 /// Somebody who is told of each change.
 #[derive(Clone, Debug)]
@@ -27,7 +27,7 @@ struct Peer {
 
 /// What a master has written, and who else has.
 #[derive(Clone, Debug)]
-pub(super) struct Journal {
+pub(in super::super) struct Journal {
     ledger: Ledger,
     active: bool,
     standby: Standby,
@@ -111,12 +111,17 @@ impl Journal {
         self.active
     }
 
-    pub(super) const fn epoch(&self) -> u32 {
+    pub(in super::super) const fn epoch(&self) -> u32 {
         self.ledger.epoch
     }
 
-    pub(super) const fn log(&self) -> &Rows<Entry> {
+    pub(in super::super) const fn log(&self) -> &Rows<Entry> {
         &self.ledger.log
+    }
+
+    /// Whether responses wait for edits to reach a quorum of journals.
+    pub(in super::super) fn holds_answers(&self) -> bool {
+        !self.waiting.is_empty()
     }
 
     /// Writes a change, and hands it on.

@@ -39,6 +39,11 @@ impl Hand {
         self.runs.iter().any(|(run, _)| run == attempt)
     }
 
+    /// How many attempts run there.
+    pub(in super::super) const fn running(&self) -> usize {
+        self.runs.len()
+    }
+
     /// All that is lost with it.
     pub(in super::super) fn all(&self) -> impl Iterator<Item = Attempt> + '_ {
         let all = self.runs.iter().chain(self.kept.iter());

@@ -2,7 +2,7 @@
 
 /// The waiting ones among the tasks of a phase, by their numbers from 0.
 #[derive(Clone, Debug, Default)]
-pub(super) struct Waiting {
+pub(in super::super) struct Waiting {
     words: Vec<u64>,
     count: u32,
 }
@@ -31,7 +31,7 @@ impl Waiting {
     }
 
     /// Those that wait, the lowest first.
-    pub(super) fn iter(&self) -> impl Iterator<Item = u32> + '_ {
+    pub(in super::super) fn iter(&self) -> impl Iterator<Item = u32> + '_ {
         let words = (0..).step_by(64).zip(&self.words);
         words.flat_map(|(first, word)| {
             let without_lowest = |rest: &u64| rest.checked_sub(1).map(|less| rest & less);

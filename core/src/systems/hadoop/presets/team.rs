@@ -22,6 +22,29 @@ pub(super) const OF_FOUR: Preset = Preset {
     },
 };
 
+pub(super) const FIFTEEN_WORDS: Preset = Preset {
+    name: "fifteen-words",
+    title: "MapReduce on fifteen words",
+    chapter: Chapter::Normal,
+    story: "A file of three blocks with five words each, small enough to check by hand. HDFS stores \
+        each block in both racks. Three map tasks count the words, the shuffle groups the counts by \
+        word, and two reduce tasks sum them.",
+    watch: "The client's text goes in as blocks and comes back as word counts.",
+    document: r#"
+{
+  "protocol": "hadoop",
+  "seed": 117,
+  "latency": {"model": "constant", "ms": 40},
+  "settings": {"blocks": 3, "words": 5, "replication": 2, "map_ms": 400, "reduce_ms": 300} }"#,
+    counterpart: None,
+    expects: Expect {
+        breaks: &[],
+        answered: (1, 1),
+        view: (0, 2),
+        drops: &[],
+    },
+};
+
 pub(super) const FOUR: Preset = Preset {
     name: "four-machines",
     title: "Amdahl's law: four DataNodes",

@@ -13,16 +13,16 @@ use std::rc::Rc;
 
 /// A map at work.
 #[derive(Clone, Debug)]
-pub(super) struct Mapping {
-    pub(super) attempt: Attempt,
+pub(in super::super) struct Mapping {
+    pub(in super::super) attempt: Attempt,
     master: NodeId,
-    block: Block,
+    pub(in super::super) block: Block,
     /// Who else has the block, the nearest last.
     others: Vec<NodeId>,
     /// Whom it asked, and until when it waits.
-    asked: Option<(NodeId, i64)>,
+    pub(in super::super) asked: Option<(NodeId, i64)>,
     content: Option<Rc<Content>>,
-    pub(super) tenths: u8,
+    pub(in super::super) tenths: u8,
     pub(super) piece: u32,
 }
 

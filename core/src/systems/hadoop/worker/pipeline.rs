@@ -31,7 +31,7 @@ pub(super) struct Pipe {
 
 impl Worker {
     /// The blocks that are on their way to its disk.
-    pub(super) fn arriving(&self) -> impl Iterator<Item = Block> + '_ {
+    pub(in super::super) fn arriving(&self) -> impl Iterator<Item = Block> + '_ {
         let pipes = self.pipes.iter().filter(|(_, pipe)| !pipe.stored);
         pipes.map(|(block, _)| *block)
     }

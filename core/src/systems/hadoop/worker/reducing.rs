@@ -17,15 +17,15 @@ const SILENCES: u32 = 3;
 
 /// A reduce at work.
 #[derive(Clone, Debug)]
-pub(super) struct Reducing {
-    pub(super) attempt: Attempt,
+pub(in super::super) struct Reducing {
+    pub(in super::super) attempt: Attempt,
     master: NodeId,
     /// By map, who has its output.
-    sources: Vec<NodeId>,
-    missing: BTreeSet<u64>,
-    sums: Counts,
+    pub(in super::super) sources: Vec<NodeId>,
+    pub(in super::super) missing: BTreeSet<u64>,
+    pub(in super::super) sums: Counts,
     silences: u32,
-    pub(super) tenths: u8,
+    pub(in super::super) tenths: u8,
     pub(super) piece: u32,
     /// Whether it waits to hear where its output goes.
     asks: bool,

@@ -154,6 +154,35 @@ pub(super) const TWO_STORIES: Preset = Preset {
     },
 };
 
+pub(super) const SAME_LIAR: Preset = Preset {
+    name: "same-liar-raft-and-pbft",
+    title: "Side by side: Raft and pBFT under equivocation",
+    chapter: Chapter::BeyondTheBound,
+    story: "Four nodes each, and on both sides a Byzantine leader sends conflicting proposals. Raft's \
+        followers trust their leader and apply different entries, which violates State Machine \
+        Safety. pBFT's backups first compare what they received, so only one proposal commits.",
+    watch: "Raft violates safety with the first request. pBFT answers it and violates nothing.",
+    document: r#"
+{
+  "protocol": "raft",
+  "nodes": 4,
+  "until_ms": 2000,
+  "latency": {"model": "constant", "ms": 30},
+  "workload": {"requests": 0},
+  "settings": {"timeouts_ms": [70, 600, 800, 1000], "no_op": false},
+  "script": [
+    {"at_ms": 0, "do": "corrupt", "node": 0, "behaviour": "two-stories"},
+    {"at_ms": 110, "do": "request"},
+    {"at_ms": 600, "do": "request"},
+    {"at_ms": 1100, "do": "request"}] }"#,
+    counterpart: None,
+    expects: Expect {
+        breaks: &["log-matching", "state-machine-safety"],
+        answered: (3, 3),
+        ..BREAKS
+    },
+};
+
 pub(super) const FAR_TERMS: Preset = Preset {
     name: "a-term-far-ahead",
     title: "Byzantine fault: inflated terms",

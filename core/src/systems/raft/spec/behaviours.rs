@@ -74,7 +74,7 @@ const FALSE_LOG: Behaviour = Behaviour {
 const TWO_STORIES: Behaviour = lies(
     "two-stories",
     "Equivocation",
-    "As leader, sends every second server a conflicting entry and declares it committed at once.",
+    "Equivocates as leader, sending every second server a conflicting entry marked as committed.",
     |scope| rule(scope, ByzantineAct::Lie("two-stories")),
 );
 const VOTES: Behaviour = lies(
@@ -98,12 +98,12 @@ const TERMS: Behaviour = lies(
 const BEATS: Behaviour = lies(
     "beats-only",
     "Heartbeats only",
-    "As leader, sends heartbeats but replicates no entries.",
+    "Sends heartbeats as leader, but replicates no entries.",
     |scope| rule(scope, ByzantineAct::Lie("beats-only")),
 );
 const ANSWERS: Behaviour = lies(
     "false-answer",
     "Wrong replies",
-    "As leader, returns wrong results to clients.",
+    "Returns wrong results to clients when it is leader.",
     |scope| rule(scope, ByzantineAct::Lie("false-answer")),
 );

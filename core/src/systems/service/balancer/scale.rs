@@ -10,7 +10,7 @@ use std::collections::VecDeque;
 /// The rented servers, by place, and why there are so many.
 #[derive(Clone, Debug)]
 pub(super) struct Scale {
-    rented: u16,
+    pub(super) rented: u16,
     /// Those of them that are ready.
     ready: Vec<bool>,
     /// How many requests came since the last look.

@@ -2,6 +2,31 @@
 
 use crate::presets::{Chapter, Expect, Preset};
 
+pub(super) const ONE_SLOW: Preset = Preset {
+    name: "one-slow-server",
+    title: "Round robin with one slow server",
+    chapter: Chapter::Timing,
+    story: "Round robin gives each of three servers 10 requests per second, but one of them can handle \
+        only 2. Its queue grows, so clients time out after 400 ms and retry. The slow server then \
+        works on abandoned requests, which no client waits for.",
+    watch: "The queue of server 3, and the retries. The least-loaded policy keeps that queue short.",
+    document: r#"
+{
+  "protocol": "service",
+  "cast": {"servers": 3},
+  "latency": {"model": "constant", "ms": 50},
+  "workload": {"requests": 75, "arrivals": "even", "rate_per_s": 30, "work_ms": 50},
+  "settings": {"speeds_per_mille": [1000, 1000, 100], "timeout_ms": 400, "attempts": 2},
+  "until_ms": 12000 }"#,
+    counterpart: None,
+    expects: Expect {
+        breaks: &["done-once"],
+        answered: (240, 299),
+        view: (0, 0),
+        drops: &[],
+    },
+};
+
 pub(super) const UP: Preset = Preset {
     name: "one-fast-machine",
     title: "Vertical scaling: one server at 80 % utilization",

@@ -9,11 +9,11 @@ use crate::{t, text};
 
 /// The calls of a server.
 #[derive(Clone, Debug)]
-pub(super) struct Calls {
+pub(in crate::systems::service) struct Calls {
     open: Table<u32, Call>,
     next: u32,
     /// One for each provider.
-    breakers: Vec<Breaker>,
+    pub(in crate::systems::service) breakers: Vec<Breaker>,
     silences: u64,
     degraded: u64,
 }
@@ -28,7 +28,7 @@ struct Call {
 
 /// Whether a provider is called at all [19; Nygard, Release It!].
 #[derive(Clone, Copy, Debug)]
-enum Breaker {
+pub(in crate::systems::service) enum Breaker {
     /// It is; so many calls in a row were met by silence.
     Closed(u32),
     /// Not before this instant, by the server's own clock; then once.
@@ -59,7 +59,7 @@ impl Calls {
     }
 
     /// How many are without an answer.
-    pub(super) fn open(&self) -> usize {
+    pub(in crate::systems::service) fn open(&self) -> usize {
         self.open.len()
     }
 

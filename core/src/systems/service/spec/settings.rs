@@ -78,6 +78,11 @@ impl Settings {
         self.timeout.times(self.attempts.into()) + paused
     }
 
+    /// Whether every server has the usual speed.
+    pub(in crate::systems::service) fn all_normal_speed(&self) -> bool {
+        self.speeds.iter().all(|speed| *speed == 1000)
+    }
+
     /// The speed of the server at a place, in thousandths of the usual.
     #[must_use]
     pub fn speed(&self, place: usize) -> u32 {

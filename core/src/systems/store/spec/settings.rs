@@ -54,6 +54,17 @@ pub struct Settings {
     pub beat: Span,
 }
 
+impl Settings {
+    /// How many replicas, the primary included, must store a write before the primary acknowledges it.
+    pub(in crate::systems::store) const fn copies_needed(&self) -> u16 {
+        match self.acks {
+            Acks::One => 1,
+            Acks::Majority => self.homes / 2 + 1,
+            Acks::All => self.homes,
+        }
+    }
+}
+
 const fn count(min: i64, max: i64) -> Takes {
     Takes::Number { min, max }
 }

@@ -1,7 +1,7 @@
 //! What may be set about the vote: the knobs, and their values as nodes read them.
 
 use crate::cast::Cast;
-use crate::knob::{Args, Knob, Misfit, Takes, Usual};
+use crate::knob::{Args, Knob, Misfit, Takes, Usual, Value};
 use crate::protocol::NodeId;
 
 /// The settings of one run.
@@ -51,6 +51,11 @@ pub(in crate::systems::vote) fn read(args: &Args, cast: &Cast) -> Settings {
         coin: args.flag("coin"),
         starts: (!starts.is_empty()).then(|| starts.to_vec()),
     }
+}
+
+/// The processes that start with 1, where the scenario names none.
+pub(super) fn meant(name: &str, _: &Args, cast: &Cast) -> Option<Value> {
+    (name == "starts").then(|| Value::Nodes((1..cast.total()).map(NodeId).collect()))
 }
 
 /// All goes with all.

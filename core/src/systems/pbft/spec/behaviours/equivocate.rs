@@ -8,7 +8,7 @@ use crate::knob::Among;
 pub(super) const EQUIVOCATE: Behaviour = Behaviour {
     name: "equivocate",
     title: "Double proposal",
-    says: "As primary, sends every recipient two conflicting PRE-PREPAREs for one sequence number.",
+    says: "Sends every recipient two conflicting PRE-PREPAREs for one sequence number, as primary.",
     by: Among::Serving,
     knobs: &[TO, PER_MILLE],
     plan: |scope| rule(scope, ByzantineAct::Lie("equivocate")),

@@ -1,0 +1,166 @@
+//! The card of a general: the commander's order, or what a lieutenant received and decides.
+
+use super::super::message::Order;
+use super::super::{General, Mind, kings};
+use super::received::{self, Received, order_cell};
+use super::{Run, disobeys, is_loyal};
+use crate::protocol::NodeId;
+use crate::stage::{Card, Cell, Cells, Row, Text};
+use crate::t;
+
+/// Among more generals than this a card may keep only one row, and the decision comes first.
+const DETAILED: u16 = 5;
+
+pub(super) fn card(run: &Run<'_>, node: NodeId) -> Card {
+    let (general, mut card) = (run.node(node), run.card(node));
+    let each = general.seat.settings.each;
+    let kings = matches!(general.mind, Mind::King(_));
+    let commands = general.commands() && !kings;
+    card.central = run.world.sketch(node).leads;
+    card.tag = tag(run, general, card.central);
+    if !each && !kings {
+        // Messages and cells call a general by his short name.
+        let node = &card.title.short;
+        card.title.full = match commands {
+            true => t!("Commander {node}", node),
+            false => t!("Lieutenant {node}", node),
+        };
+    }
+    if commands && !each {
+        card.rows = vec![order_row(general), Row::line(betrayal(run, general))];
+        return card;
+    }
+    let received = match &general.mind {
+        _ if commands => None,
+        Mind::Oral(tree) => Some(received::oral(run, general, tree)),
+        Mind::Signed(orders) => Some(received::signed(orders)),
+        Mind::King(subject) => Some(received::king(run, general, subject)),
+    };
+    card.rows = match received {
+        Some(received) => lieutenant_rows(general, received),
+        None => {
+            let (order, what) = (general.seat.settings.order_of(node), t!("own value"));
+            let own = Cell {
+                heading: what.into(),
+                ..order_cell(Some(order), true, what)
+            };
+            let sent = Cells {
+                cells: vec![own],
+                note: betrayal(run, general),
+                headings: true,
+                ..Cells::default()
+            };
+            vec![Row::Cells(sent), order_row(general)]
+        }
+    };
+    if run.cast().total() > DETAILED {
+        card.rows.reverse();
+    }
+    if each {
+        card.rows.push(vector_row(run, general));
+    }
+    card
+}
+
+/// What a general decided on the order of a commander.
+fn decision(general: &General, commander: NodeId) -> Option<Order> {
+    let decided = general.obeys.iter().find(|entry| entry.0 == commander);
+    decided.map(|entry| entry.1)
+}
+
+fn tag(run: &Run<'_>, general: &General, leads: bool) -> Text {
+    let (settings, commander) = (&general.seat.settings, general.commander);
+    let wrong = decision(general, commander).is_some_and(|order| disobeys(run, commander, order));
+    match &general.mind {
+        _ if general.round == 0 => Text::from(t!("not participating")).or(t!("out")),
+        Mind::King(_) if leads => match kings::step(settings, general.round).0 {
+            kings::Step::Order => t!("commander").into(),
+            _ => t!("king").into(),
+        },
+        _ if leads && settings.each => t!("commander").into(),
+        _ if wrong && is_loyal(run, general.seat.id()) => {
+            Text::from(t!("disobeys")).bad_if(true).observed()
+        }
+        _ => Text::default(),
+    }
+}
+
+fn order_row(commander: &General) -> Row {
+    let order = commander.seat.settings.order_of(commander.seat.id());
+    let order = t(order.name());
+    Row::value(Text::from(t!("orders {order}", order)).or(order))
+}
+
+fn lieutenant_rows(general: &General, received: Received) -> Vec<Row> {
+    let outcome = match decision(general, general.commander) {
+        Some(order) => {
+            let order = t(order.name());
+            let decides = Text::from(t!("decides {order}", order)).or(order);
+            Row::Value(decides, received.finally)
+        }
+        None if general.round == 0 => Row::value("–"),
+        None => Row::Value(received.favours, received.so_far),
+    };
+    vec![Row::Cells(received.cells), outcome]
+}
+
+/// Whom a traitorous commander has told the opposite of his order.
+fn betrayal(run: &Run<'_>, commander: &General) -> Text {
+    let me = commander.seat.id();
+    if is_loyal(run, me) {
+        return Text::default();
+    }
+    let opposite = commander.seat.settings.order_of(me).other();
+    let mut misled: Vec<NodeId> = Vec::new();
+    for general in run.nodes.iter().filter(|general| general.commander == me) {
+        let told = match &general.mind {
+            Mind::Oral(tree) => tree.told[0][0] == Some(opposite),
+            Mind::Signed(orders) => {
+                let seals = orders.seen[opposite.index()].as_ref();
+                seals.is_some_and(|seals| seals.len() == 1)
+            }
+            Mind::King(_) => false,
+        };
+        misled.extend(told.then_some(general.seat.id()));
+    }
+    // Later rounds have thousands of messages, and none from the commander.
+    if commander.round == 1 {
+        run.world.in_flight(&mut |flight| {
+            let transit = flight.transit;
+            let told = transit.from == me && usize::from(transit.kind) == opposite.index();
+            if told && !misled.contains(&transit.to) {
+                misled.push(transit.to);
+            }
+        });
+    }
+    let (order, count) = (t(opposite.name()), misled.len());
+    let full = match misled[..] {
+        [] => return Text::default(),
+        [one] => t!(
+            "but tells {who} {order}",
+            who = run.cast().short(one),
+            order
+        ),
+        _ => t!("but tells {count} of them {order}", count, order),
+    };
+    let short = format!("{count} × {order}");
+    Text::from(full).or(short).bad_if(true).observed()
+}
+
+/// Interactive consistency: the value that a general holds for each commander.
+fn vector_row(run: &Run<'_>, general: &General) -> Row {
+    let me = general.seat.id();
+    let cell = |commander: NodeId| {
+        let own = (commander == me).then(|| general.seat.settings.order_of(me));
+        let what = t!("order of general {commander}", commander);
+        Cell {
+            key: Some(commander.0.into()),
+            ..order_cell(own.or_else(|| decision(general, commander)), false, &what)
+        }
+    };
+    Row::Cells(Cells {
+        label: t!("vector").into(),
+        cells: (0..run.cast().total()).map(NodeId).map(cell).collect(),
+        ..Cells::default()
+    })
+}

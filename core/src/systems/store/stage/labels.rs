@@ -1,0 +1,64 @@
+//! What the messages of the store say on the stage.
+
+use super::super::{Msg, News};
+use super::{Run, entry, version};
+use crate::display::operations::{Operations, key_name};
+use crate::stage::{MessageLabel, Text};
+use crate::t;
+use crate::trace::Transit;
+
+pub(super) fn label(run: &Run<'_>, transit: &Transit, msg: &Msg) -> MessageLabel {
+    let kind = run.world.default_label(transit).text.full;
+    let about = |text: String, short: String| MessageLabel::new(Text::from(text).or(short));
+    match msg {
+        Msg::Read { op } if op.read => MessageLabel::new(Operations::of(run.world).name(*op)),
+        Msg::Read { op } => about(t!("version of {key}?", key = key_name(op.key)), "v?".into()),
+        Msg::Value { stored: None, .. } => about(t!("no value").into(), "–".into()),
+        Msg::Value {
+            op,
+            stored: Some(stored),
+        } => {
+            let version = version(*stored);
+            match op.read {
+                true => about(
+                    format!("{} ({version})", entry(run, op.key, *stored)),
+                    version,
+                ),
+                false => MessageLabel::new(version),
+            }
+        }
+        Msg::Write { op, stored, .. } => {
+            let entry = entry(run, op.key, *stored);
+            let text = match (run.cast().is_client(transit.from), op.read) {
+                (false, _) => t!("handoff {entry}", entry),
+                (true, true) => t!("write back {entry}", entry),
+                (true, false) => format!("put {entry}"),
+            };
+            about(text, entry)
+        }
+        Msg::Hint { op, stored, home } => {
+            let (entry, home) = (entry(run, op.key, *stored), run.cast().short(*home));
+            about(t!("{entry} for {home}", entry, home), entry)
+        }
+        Msg::Repair { news } | Msg::Append { news, .. } if !news.is_empty() => {
+            let news = summary(run, news);
+            about(format!("{kind} {news}"), news)
+        }
+        Msg::Elsewhere { primary, .. } => about(
+            t!("primary is {primary}", primary = run.cast().short(*primary)),
+            kind,
+        ),
+        Msg::TakeOver { epoch } => about(t!("{role} · epoch {epoch}", role = kind, epoch), kind),
+        Msg::Ack { .. } | Msg::Appended { .. } => MessageLabel::faint(t!("ack")),
+        Msg::Beat { .. } => MessageLabel::faint(kind),
+        _ => MessageLabel::new(kind),
+    }
+}
+
+/// The one entry that a message carries, or how many there are.
+fn summary(run: &Run<'_>, news: &News) -> String {
+    match **news {
+        [(key, stored)] => entry(run, key, stored),
+        _ => t!("{count:# key|# keys}", count = news.len()),
+    }
+}
