@@ -117,5 +117,25 @@
     }
   }
 
+  const PAGE_KEYS = new Map([['PageUp', 33], ['PageDown', 34]]);
+
+  /** Takes the focus back from a run that gives it up, and repeats its Page Up or Page Down in this page. */
+  function hearKey({ source, data }) {
+    if (data?.context !== CONTEXT || data.event !== 'key') return;
+    const frame = [...document.querySelectorAll('iframe')].find((one) => one.contentWindow === source);
+    const ours = frame?.closest(NAME) || (frame?.src && new URL(frame.src).origin === new URL(script).origin);
+    if (!ours) return;
+    frame.blur();
+    window.focus();
+    const key = data.data?.key;
+    const keyCode = PAGE_KEYS.get(key);
+    // The frame has told reveal.js itself.
+    if (!keyCode || frame.closest('.reveal')) return;
+    for (const type of ['keydown', 'keyup']) {
+      document.body.dispatchEvent(new KeyboardEvent(type, { key, code: key, keyCode, which: keyCode, bubbles: true, cancelable: true }));
+    }
+  }
+
+  addEventListener('message', hearKey);
   customElements.define(NAME, QuorumscopeRun);
 })();

@@ -27,7 +27,7 @@ test('another system is chosen, compared, and comes back with the link', async (
   await table(page).getByRole('row', { name: /^Answered 5 of 5 5 of 5/ }).waitFor();
   await page.waitForURL(/[?&#].*v=|#s=/);
   await page.reload();
-  await other(page).getByText('Raft').waitFor();
+  await other(page).getByRole('img', { name: /^Raft/ }).waitFor();
   await page.getByRole('button', { name: 'Side by side' }).click();
   await page.getByLabel('Compare with').selectOption('');
   await other(page).waitFor({ state: 'hidden' });

@@ -11,7 +11,8 @@ test('a newcomer chooses a system and reads its charts by keyboard', async () =>
   await accessible(page);
   await systems.getByRole('button', { name: /^Load balancing and scaling/ }).click();
   await page.getByRole('tab', { name: 'Load', exact: true }).click();
-  await page.keyboard.press('End');
+  await page.getByRole('button', { name: 'To the end' }).click();
+  await page.locator('.clock b').getByText(/^1\d\.\d+ s$/).waitFor();
   const chart = page.locator('.chart canvas');
   await chart.focus();
   await page.keyboard.press('ArrowRight');

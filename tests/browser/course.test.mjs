@@ -49,7 +49,7 @@ test('a question is answered by keyboard alone', async () => {
 test('a goal is reached by breaking the run, and its event is named', async () => {
   const page = await lesson('?chapter=1&step=5');
   await page.getByRole('button', { name: /^Replica 2/ }).click({ button: 'right' });
-  await page.getByRole('dialog', { name: 'Actions: Replica 2' }).getByRole('button', { name: 'Crash', exact: true }).click();
+  await page.getByRole('menu', { name: 'Actions: Replica 2' }).getByRole('menuitem', { name: /^Crash/ }).click();
   await page.getByRole('button', { name: 'To the end' }).click();
   await page.getByRole('tab', { name: 'Lesson' }).click();
   await page.locator('.reply.good .decided').waitFor();

@@ -82,7 +82,7 @@ test('an order is taken out at the instant that it is, and the keyboard stays in
     await page.getByRole('button', { name: /^Apply now/ }).click();
   }
   const list = page.locator('.script');
-  const instant = async () => (await page.locator('.clock').first().innerText()).split(' of ')[0];
+  const instant = async () => (await page.locator('.clock').first().innerText()).split(/\sof /)[0];
   const now = await instant();
   await list.getByRole('button', { name: /^Remove: Replica 1 crashes/ }).click();
   await list.getByRole('button', { name: /^Remove: Replica 1 crashes/ }).waitFor({ state: 'detached' });

@@ -60,7 +60,7 @@ test('M asks about the node that has the keyboard, and gives it back', async () 
   await node(page, 3).focus();
   await page.locator('.chip').getByText('Replica 3').waitFor();
   await page.keyboard.press('m');
-  await page.getByRole('dialog', { name: 'Actions: Replica 3' }).getByRole('button', { name: 'Crash', exact: true }).press('Enter');
+  await page.getByRole('menu', { name: 'Actions: Replica 3' }).getByRole('menuitem', { name: /^Crash/ }).press('Enter');
   await page.getByRole('button', { name: /^Replica 3, crashed/ }).waitFor();
   await page.waitForFunction(() => document.activeElement.dataset.node === '3');
 });
@@ -110,7 +110,7 @@ test('an order is pulled to another time on the scrubber, and moved by arrow key
 const sizes = {
   'a small phone': { width: 320, height: 568 },
   'a phone': { width: 390, height: 844 },
-  'a frame': { width: 640, height: 400, path: '?embed=1&autoplay=0&t=0.124' },
+  'a frame': { width: 640, height: 500, path: '?embed=1&autoplay=0&t=0.124' },
   'a desk': {},
   'a wall of 4K': { width: 3840, height: 2160 },
 };

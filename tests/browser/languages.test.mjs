@@ -5,7 +5,7 @@ import { test } from 'node:test';
 import { openPage } from './harness.mjs';
 
 /** Names in other languages, too. */
-const NAMES = /REQUEST|PRE-PREPARE|PREPARE|COMMIT|REPLY|Quorumscope|PBFT|pBFT|GIF|Mermaid|TikZ|Markdown|Jupyter|LaTeX/g;
+const NAMES = /REQUEST|PRE-PREPARE|PREPARE|COMMIT|REPLY|Quorumscope|PBFT|pBFT|GIF|Mermaid|TikZ|Markdown|Jupyter|LaTeX|put x/g;
 
 /** What stands on the page in plain English while all that is looked up stands in brackets. */
 const forgotten = (page) => page.evaluate((names) => {

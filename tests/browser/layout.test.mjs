@@ -156,23 +156,69 @@ test('with the knife in hand a finger may begin at the top of the stage', async 
   await page.locator('.script').getByText(/\|/).waitFor();
 });
 
-test('every kind of message is seen, however narrow the strip', async () => {
-  // VIEW-CHANGEs are under way, and counted beside their name.
+test('the legend names what is in flight in one row, and lists the other types on demand', async () => {
   const path = '?preset=crashed-primary&autoplay=0&t=2.185';
-  const wide = [{}, { path: `${path}&projector=1` }, { path: `${path}&embed=1`, width: 600, height: 400 }, SIZES.tablet, SIZES.small];
+  const wide = [{}, { path: `${path}&projector=1` }, { path: `${path}&embed=1`, width: 600, height: 500 }, SIZES.tablet, SIZES.small];
   for (const size of wide) {
     const page = await openPage({ path, ...size });
-    const hidden = await page.evaluate(() => {
-      const strip = document.querySelector('.phases').getBoundingClientRect();
-      const shown = [...document.querySelectorAll('.phase:not([hidden])')];
-      const out = (sign) => sign.left < strip.left || sign.right > strip.right || sign.bottom > strip.bottom + 1;
-      return [shown.length, shown.filter((kind) => out(kind.getBoundingClientRect())).map((kind) => kind.innerText)];
-    });
-    assert.ok(hidden[0] >= 8, `${hidden}`);
-    assert.deepEqual(hidden[1], [], JSON.stringify(size));
-    await whole(page, '.phase .name');
+    const row = await edges(page, '.phases .row ul');
+    const lit = await page.locator('.phase.lit').evaluateAll((all) => all.map((one) => one.getBoundingClientRect().toJSON()));
+    const inside = ({ right, bottom }) => right <= row.right + 1 && bottom <= row.bottom + 1;
+    assert.ok(lit.length >= (size === SIZES.small ? 1 : 3) && lit.every(inside), JSON.stringify([size, lit, row]));
+    const named = await page.locator('.phase .name').count();
+    const more = page.locator('.phases .more');
+    const all = named + Number(await more.innerText());
+    assert.ok(all >= 8, `${all}`);
+    await more.click();
+    await becomes(() => page.locator('.phases .all li').count(), all);
+    await accessible(page);
+    await page.keyboard.press('Escape');
+    await becomes(() => page.locator('.phases .all').count(), 0);
     await page.context().close();
   }
+});
+
+test('the stage gets the room, and keeps it whatever appears below', async () => {
+  const least = [[SIZES.usual, 420], [SIZES.phone, 460], [{ path: `${still}&embed=1`, width: 640, height: 400 }, 315], [{ ...SIZES.phone, path: '?chapter=3&step=3' }, 300]];
+  for (const [size, height] of least) {
+    const page = await openPage({ path: still, ...size });
+    assert.ok((await page.locator('.stage canvas').first().boundingBox()).height >= height, JSON.stringify(size));
+    await page.context().close();
+  }
+  for (const size of [SIZES.usual, SIZES.phone]) {
+    const page = await openPage(size);
+    const before = await page.locator('.stages').boundingBox();
+    const stage = await edges(page, '.stages');
+    await page.getByRole('button', { name: 'Continue' }).waitFor();
+    for (const part of ['.reason', '.toolbar']) assert.ok((await edges(page, part)).top >= stage.bottom, part);
+    await page.getByRole('button', { name: 'No more stops' }).click();
+    await asked(page);
+    assert.deepEqual(await page.locator('.stages').boundingBox(), before);
+    assert.ok((await edges(page, '.puppet')).top >= stage.bottom);
+  }
+});
+
+test('each system opens with its own tab, and a link brings back the one that was open', async () => {
+  const page = await openPage({ path: '?protocol=raft&autoplay=0' });
+  const open = () => page.locator('.deck [aria-selected="true"]').innerText();
+  await becomes(open, 'Logs');
+  await page.waitForURL(/#s=/);
+  const usual = page.url();
+  await page.getByRole('tab', { name: 'Space-time diagram' }).click();
+  await page.waitForURL((url) => url.href !== usual);
+  await page.reload();
+  await becomes(open, 'Space-time diagram');
+  const logical = await openPage({ path: '?protocol=logical&autoplay=0' });
+  const [stage, diagram] = [await logical.locator('.stages').boundingBox(), await logical.locator('.spacetime').boundingBox()];
+  assert.ok(diagram.height > 2 * stage.height, JSON.stringify([stage, diagram]));
+});
+
+test("German tabs stay in one row, and a phone shows a system's whole name", async () => {
+  const page = await openPage({ path: '?protocol=service&autoplay=0&lang=de' });
+  await whole(page, '.tabs');
+  for (const row of ['.side .tabs', '.deck .bar']) assert.ok((await page.locator(row).boundingBox()).height < 40, row);
+  await page.setViewportSize({ width: 390, height: 844 });
+  await whole(page, '.head .system');
 });
 
 test('a long caption wraps and stays in its place', async () => {

@@ -5,7 +5,7 @@ import { test } from 'node:test';
 import { accessible, becomes, openPage } from './harness.mjs';
 
 const still = { path: '?autoplay=0&t=0.124' };
-const menu = (page) => page.getByRole('dialog', { name: 'Actions: ' });
+const menu = (page) => page.getByRole('menu', { name: 'Actions: ' });
 const chip = (page) => page.locator('.chip .what');
 const replica = (page, id) => page.getByRole('button', { name: new RegExp(`^Replica ${id}\\b`) }).first();
 const tab = (page, name) => page.getByRole('tab', { name, exact: true });
@@ -59,8 +59,7 @@ test('a right click on a node asks what can be done, and does it at once', async
   const page = await openPage(still);
   await page.mouse.click(...(await place(page, 1)), { button: 'right' });
   await accessible(page);
-  await menu(page).getByRole('button', { name: 'Restart stale' }).waitFor();
-  await menu(page).getByRole('button', { name: 'Crash', exact: true }).click();
+  await menu(page).getByRole('menuitem', { name: /^Crash/ }).click();
   await page.getByRole('button', { name: /^Replica 1, crashed/ }).waitFor();
   await menu(page).waitFor({ state: 'hidden' });
 });
@@ -72,10 +71,10 @@ test('the menu opens and closes by keyboard, and gives the focus back', async ()
   await page.keyboard.press('m');
   await menu(page).waitFor();
   const focused = () => page.evaluate(() => document.activeElement.getAttribute('aria-label') ?? document.activeElement.textContent);
-  assert.equal(await focused(), 'Inspect');
+  assert.match(await focused(), /^Crash/);
   await page.keyboard.press('ArrowDown');
   await page.keyboard.press('ArrowDown');
-  assert.equal(await focused(), 'Crash');
+  assert.match(await focused(), /^Slow down/);
   await page.keyboard.press('Escape');
   await menu(page).waitFor({ state: 'hidden' });
   assert.match(await focused(), /^Replica 3/);
@@ -85,7 +84,7 @@ test('a line pulled from node to node takes that link, and cuts one direction of
   const page = await openPage(still);
   await pull(page, 0, 2);
   assert.equal(await chip(page).innerText(), 'Link R0 – R2');
-  await menu(page).getByRole('button', { name: 'Link failure R0 → R2' }).click();
+  await menu(page).getByRole('menuitem', { name: 'Cut one direction' }).click();
   await menu(page).waitFor({ state: 'hidden' });
   await tab(page, 'Inspect').click();
   const ways = await page.locator('.pane .facts').innerText();
@@ -112,7 +111,7 @@ test('a message under way is found by keyboard, and dropped while time waits', a
   await page.getByRole('button', { name: /^COMMIT 1, R3 → R0/ }).press('Enter');
   await page.getByRole('heading', { name: /^COMMIT 1, R3 → R0/ }).waitFor();
   await page.getByRole('button', { name: 'Drop, delay or duplicate it' }).press('Enter');
-  await menu(page).getByRole('button', { name: /drop$/i }).press('Enter');
+  await menu(page).getByRole('menuitem', { name: 'Drop it' }).press('Enter');
   await page.getByText(/, and lost\./).waitFor();
 });
 

@@ -74,9 +74,9 @@ test('view= names what is in front, on the page and in a frame', async () => {
   const frame = await openPage({ path: '?embed=1&view=spacetime', width: 320, height: 400 });
   assert.equal(await shown(frame, '.stages'), false);
   assert.ok((await frame.locator('.spacetime canvas').boundingBox()).height > 100);
-  assert.deepEqual(await frame.getByRole('tab').allTextContents(), ['Space-time diagram', 'Hide']);
+  assert.deepEqual(await frame.getByRole('tab').allTextContents(), [], 'one view needs no tabs');
   const both = await openPage({ path: '?embed=1&view=ring,story', width: 640, height: 400 });
-  assert.deepEqual(await both.locator('.side').getByRole('tab').allTextContents(), ['Event log']);
+  assert.deepEqual(await both.locator('.side').locator('.tab').allTextContents(), ['Event log']);
   assert.ok((await shown(both, '.stages')) && (await shown(both, '.log')));
   for (const small of [frame, both]) {
     await fitsSideways(small);

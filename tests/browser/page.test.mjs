@@ -125,7 +125,7 @@ test('a broken promise is held, announced at once, and leaves a button that goes
   const events = Number(await attribute(page, 'data-events'));
   await page.waitForFunction((before) => Number(document.querySelector('main').dataset.events) > before + 3, events);
   assert.equal(await page.locator('.caption.bad').count(), 1);
-  const sign = page.getByRole('button', { name: /^Agreement violated at \d+ ms/ });
+  const sign = page.getByRole('button', { name: /^Violated: Agreement at \d+ ms/ });
   await sign.waitFor();
   await sign.click();
   await page.getByRole('button', { name: 'Play', exact: true }).waitFor();
@@ -179,7 +179,7 @@ test('a replica is crashed by hand, and undo brings it back', async () => {
   await page.getByRole('button', { name: /^Replica 2/ }).click();
   await page.getByRole('button', { name: 'Actions', exact: true }).click();
   await accessible(page);
-  await page.getByRole('dialog', { name: 'Actions: ' }).getByRole('button', { name: 'Crash', exact: true }).click();
+  await page.getByRole('menu', { name: 'Actions: ' }).getByRole('menuitem', { name: /^Crash/ }).click();
   await page.getByRole('button', { name: /^Replica 2, crashed/ }).waitFor();
   await page.getByRole('button', { name: 'Undo the last change of the run' }).click();
   await page.getByRole('button', { name: /^Replica 2, (?!crashed)/ }).waitFor();

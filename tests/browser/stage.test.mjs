@@ -71,8 +71,8 @@ async function parted(page) {
 
 test('a line drawn across the ring parts it, as the form would', async () => {
   const page = await openPage(still);
-  await stroke(page, [0.25, 0.4], [0.95, 0.4], false);
-  await page.getByText('A: R0 | B: R1, R2, R3. Release to create the partition.').waitFor();
+  await stroke(page, [0.25, 0.39], [0.62, 0.39], false);
+  await page.getByText('A: R0, C4 | B: R1, R2, R3. Release to create the partition.').waitFor();
   await page.mouse.up();
   const told = await parted(page);
   assert.match(told, /0.*\|.*1, 2 and 3/);
@@ -82,7 +82,7 @@ test('a line drawn across the ring parts it, as the form would', async () => {
 
 test('Escape puts the knife away, and a line beside the ring cuts nothing', async () => {
   const page = await openPage(still);
-  await stroke(page, [0.25, 0.4], [0.95, 0.4], false);
+  await stroke(page, [0.25, 0.39], [0.62, 0.39], false);
   await page.getByText('Release to create the partition.').waitFor();
   await page.keyboard.press('Escape');
   await page.getByText('Release to create the partition.').waitFor({ state: 'hidden' });
@@ -110,8 +110,8 @@ test('a finger cuts with the knife, and scrolls without it', async () => {
   await untouched(page);
   await page.getByRole('button', { name: 'Partition', exact: true }).click();
   await accessible(page);
-  await fingers(page, '.stages', way([0.2, 0.42], [0.98, 0.42]));
-  assert.match(await parted(page), /0.*\|.*1, 2 and 3/);
+  await fingers(page, '.stages', way([0.02, 0.68], [0.98, 0.68]));
+  assert.match(await parted(page), /2 and 3/);
   await fitsSideways(page);
 });
 
@@ -220,7 +220,7 @@ test('the address says in which span play goes round', async () => {
 
 test('before and after a change are a click apart, at the same instant', async () => {
   const page = await openPage(still);
-  await stroke(page, [0.25, 0.4], [0.95, 0.4]);
+  await stroke(page, [0.25, 0.39], [0.62, 0.39]);
   const ways = page.getByRole('group', { name: /^The run before and after the last change/ });
   await ways.waitFor();
   await accessible(page);

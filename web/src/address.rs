@@ -6,6 +6,7 @@ use quorumscope_core::link::{
 };
 use quorumscope_core::problem::Problem;
 use quorumscope_core::scenario::Scenario;
+use quorumscope_core::stage::Opening;
 use quorumscope_core::systems::Absent;
 use quorumscope_core::time::Time;
 use serde_json::{Value, json};
@@ -35,6 +36,8 @@ pub struct Asked {
     pub scenario: Scenario,
     /// The instant to show first.
     pub moment: Option<Time>,
+    /// The speed of the preset that it names, if that opens its system and has one.
+    pub speed: Option<f64>,
     /// What the maker of the link saw.
     pub seen: Option<Seen>,
     /// What the page is to show of it.
@@ -124,15 +127,20 @@ pub fn read(address: &str) -> Result<Asked, Problem> {
         return Ok(Asked {
             scenario,
             moment: extras.moment,
+            speed: None,
             seen,
             view: extras.view,
             notices: Vec::new(),
         });
     }
-    let (scenario, notices) = read_query(&query_of(address));
+    let query = query_of(address);
+    let (scenario, notices) = read_query(&query);
+    let opening = Opening::of(scenario.spec.name);
+    let names = |(key, value): &(String, String)| key == "preset" && opening.preset == Some(value);
     Ok(Asked {
         scenario,
         moment: None,
+        speed: opening.speed.filter(|_| query.iter().any(names)),
         seen: None,
         view: None,
         notices,

@@ -54,6 +54,93 @@ impl Point {
     }
 }
 
+/// A rectangle: its top left corner and its size.
+#[derive(Clone, Copy, Debug, Default, PartialEq)]
+pub struct Rect {
+    /// Its left edge.
+    pub x: f32,
+    /// Its top edge.
+    pub y: f32,
+    /// Its width.
+    pub w: f32,
+    /// Its height.
+    pub h: f32,
+}
+
+/// A rectangle.
+#[must_use]
+pub const fn rect(x: f32, y: f32, w: f32, h: f32) -> Rect {
+    Rect { x, y, w, h }
+}
+
+impl Rect {
+    /// A rectangle of a size around a point.
+    #[must_use]
+    pub fn around(middle: Point, (w, h): (f32, f32)) -> Self {
+        rect(middle.x - w / 2.0, middle.y - h / 2.0, w, h)
+    }
+
+    /// Its middle.
+    #[must_use]
+    pub fn middle(self) -> Point {
+        at(self.x + self.w / 2.0, self.y + self.h / 2.0)
+    }
+
+    /// Its right edge.
+    #[must_use]
+    pub fn right(self) -> f32 {
+        self.x + self.w
+    }
+
+    /// Its bottom edge.
+    #[must_use]
+    pub fn bottom(self) -> f32 {
+        self.y + self.h
+    }
+
+    /// The same with a margin on every side.
+    #[must_use]
+    pub fn grown(self, by: f32) -> Self {
+        Self::around(self.middle(), (self.w + 2.0 * by, self.h + 2.0 * by))
+    }
+
+    /// How far it is from another; negative where they overlap.
+    #[must_use]
+    pub fn gap(self, other: Self) -> f32 {
+        let across = (other.x - self.right()).max(self.x - other.right());
+        across.max((other.y - self.bottom()).max(self.y - other.bottom()))
+    }
+
+    /// Whether it overlaps another.
+    #[must_use]
+    pub fn meets(self, other: Self) -> bool {
+        self.gap(other) < 0.0
+    }
+
+    /// Whether a point lies in it.
+    #[must_use]
+    pub fn holds(self, point: Point) -> bool {
+        self.gap(Self::around(point, (0.0, 0.0))) <= 0.0
+    }
+
+    /// The same, moved as little as possible to lie in another.
+    #[must_use]
+    pub fn within(self, outer: Self) -> Self {
+        let x = self.x.min(outer.right() - self.w).max(outer.x);
+        let y = self.y.min(outer.bottom() - self.h).max(outer.y);
+        Self { x, y, ..self }
+    }
+
+    /// Where the line from its middle to a point crosses its edge.
+    #[must_use]
+    pub fn rim(self, towards: Point) -> Point {
+        let middle = self.middle();
+        let across = self.w / 2.0 / (towards.x - middle.x).abs().max(1e-3);
+        let down = self.h / 2.0 / (towards.y - middle.y).abs().max(1e-3);
+        middle.towards(towards, across.min(down).min(1.0))
+    }
+}
+
 /// A line that is drawn by hand.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Stroke {

@@ -6,10 +6,10 @@
 pub mod actions;
 pub mod app;
 pub mod boot;
-#[cfg(test)]
-mod first_picture;
 pub mod gesture;
 mod opening;
 pub(crate) mod parts;
 mod ring_painter;
+#[cfg(test)]
+mod stills;
 pub mod view;

@@ -9,6 +9,7 @@ mod dialog;
 pub mod files;
 pub mod futures;
 pub mod head;
+pub mod headline;
 pub mod help;
 pub mod inspect;
 pub mod ledger;

@@ -3,6 +3,8 @@
 //! `Session` owns the run and is the only one that moves it; the rest reads. From here the core may
 //! be used, and `ui` and `edit`'s typed numbers may not: nothing here knows how a run is drawn, told or changed by hand.
 
+pub mod board;
+
 pub mod exercise;
 pub mod focus;
 pub mod knowledge;

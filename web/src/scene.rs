@@ -11,6 +11,8 @@ pub mod layout;
 
 pub mod legend;
 
+pub mod measure;
+
 pub mod ring_view;
 
 pub mod ring;
@@ -21,17 +23,25 @@ pub mod spacetime;
 
 pub mod svg;
 
+mod card;
+
+mod headline;
+
 mod label;
+
+mod lane;
 
 mod links;
 
 mod node;
 
-mod tally;
+mod pen;
+
+mod token;
 
 mod traffic;
 
-use crate::geometry::Point;
+use crate::geometry::{Point, Rect, at, rect};
 use crate::run::sorting::arrange;
 use crate::ui::Target;
 use std::f32::consts::TAU;
@@ -65,6 +75,8 @@ pub enum Ink {
     BadWash,
     /// What to look out for.
     Warn,
+    /// What only the observer knows.
+    Observer,
     /// Inside a replica.
     Node,
     /// Inside a client.
@@ -147,7 +159,7 @@ pub enum Mark {
     },
 }
 
-/// Something that can be pointed at: a disc, or all along a line.
+/// Something that can be pointed at: a disc, all along a line, or a rectangle.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Spot {
     /// Its middle, or one end.
@@ -158,16 +170,22 @@ pub struct Spot {
     pub radius: f32,
     /// What it is.
     pub what: Target,
+    /// Whether its two points are opposite corners of a rectangle.
+    pub area: bool,
 }
 
 impl Spot {
     fn is_line(&self) -> bool {
-        self.at != self.to
+        self.at != self.to && !self.area
     }
 
     /// How far a point is from it.
     fn distance(&self, point: Point) -> f32 {
         let (dx, dy) = (self.to.x - self.at.x, self.to.y - self.at.y);
+        if self.area {
+            let inside = rect(self.at.x, self.at.y, dx, dy).holds(point);
+            return if inside { 0.0 } else { f32::MAX };
+        }
         let along = (point.x - self.at.x) * dx + (point.y - self.at.y) * dy;
         let part = (along / (dx * dx + dy * dy).max(1e-6)).clamp(0.0, 1.0);
         self.at.towards(self.to, part).distance(point)
@@ -207,12 +225,17 @@ impl Scene {
 
     /// A disc that can be pointed at.
     fn spot(&mut self, at: Point, radius: f32, what: Target) {
-        let to = at;
+        self.way(at, at, radius, what);
+    }
+
+    /// A rectangle that can be pointed at.
+    fn area(&mut self, place: Rect, what: Target) {
         self.spots.push(Spot {
-            at,
-            to,
-            radius,
+            at: at(place.x, place.y),
+            to: at(place.right(), place.bottom()),
+            radius: 0.0,
             what,
+            area: true,
         });
     }
 
@@ -223,6 +246,7 @@ impl Scene {
             to,
             radius,
             what,
+            area: false,
         });
     }
 
@@ -252,6 +276,27 @@ impl Scene {
         stroke: Option<(Ink, f32)>,
     ) -> &mut Mark {
         self.path(vec![Seg::Arc(middle, radius, 0.0, TAU)], fill, stroke)
+    }
+
+    /// A rectangle with round corners.
+    fn rounded(
+        &mut self,
+        place: Rect,
+        corner: f32,
+        fill: Option<Ink>,
+        stroke: Option<(Ink, f32)>,
+    ) -> &mut Mark {
+        let radius = corner.min(place.w / 2.0).min(place.h / 2.0);
+        let inner = place.grown(-radius);
+        let (left, top, right, bottom) = (inner.x, inner.y, inner.right(), inner.bottom());
+        let middles = [(right, bottom), (left, bottom), (left, top), (right, top)];
+        let mut segs = Vec::with_capacity(5);
+        for (quarter, (x, y)) in (0u8..).zip(middles) {
+            let from = TAU / 4.0 * f32::from(quarter);
+            segs.push(Seg::Arc(at(x, y), radius, from, from + TAU / 4.0));
+        }
+        segs.push(Seg::Close);
+        self.path(segs, fill, stroke)
     }
 
     fn line(&mut self, from: Point, to: Point, ink: Ink, width: f32) -> &mut Mark {
@@ -294,15 +339,37 @@ impl Scene {
     }
 
     fn bold(&mut self, at: Point, text: impl Into<String>, size: f32, ink: Ink) {
+        self.plain(at, text, (size, true), ink);
+    }
+
+    /// A text around a point, without a halo.
+    fn plain(&mut self, at: Point, text: impl Into<String>, (size, bold): (f32, bool), ink: Ink) {
         self.marks.push(Mark::Text {
             at,
             text: text.into(),
             size,
             ink,
-            bold: true,
+            bold,
             align: Align::Middle,
             halo: false,
         });
+    }
+
+    /// The scene with a bar in place of each text, for a picture that is too small to be read.
+    #[must_use]
+    pub fn without_text(self) -> Self {
+        let mut scene = Self::default();
+        for mark in self.marks {
+            match (mark.text_bounds(), &mark) {
+                (Some(bounds), Mark::Text { ink, bold, .. }) => {
+                    let bar = Rect::around(bounds.middle(), (bounds.w, bounds.h * 0.5));
+                    let bar = scene.rounded(bar, bar.h / 2.0, Some(*ink), None);
+                    bar.faded(if *bold { 0.7 } else { 0.4 });
+                }
+                _ => scene.marks.push(mark),
+            }
+        }
+        scene
     }
 }
 
@@ -325,7 +392,6 @@ impl Mark {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::geometry::at;
     use quorumscope_core::protocol::NodeId;
 
     #[test]

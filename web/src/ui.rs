@@ -98,6 +98,20 @@ impl Deck {
         }
     }
 
+    /// The same, or else the first tab that is not among the `hidden` parts; an exercise has no charts.
+    #[must_use]
+    pub fn among(system: &str, hidden: &[&str], exercise: bool) -> Self {
+        let shown = |part| !hidden.contains(&part);
+        let charts = shown("charts") && !exercise;
+        match Self::of(system) {
+            chart @ Self::Chart(_) if charts => chart,
+            _ if shown("spacetime") => Self::SpaceTime,
+            _ if charts => Self::Chart(0),
+            _ if shown("ledger") => Self::Ledger,
+            _ => Self::Shut,
+        }
+    }
+
     /// Whether this is shown, alone or beside the other.
     #[must_use]
     pub fn has(self, part: Self) -> bool {

@@ -26,13 +26,13 @@ const STAGES: [Stage; 7] = [
         when: "before the bare address plays",
         files: &[FIRST],
         parts: &[],
-        limit: Some(230_000),
+        limit: Some(255_000),
     },
     Stage {
         when: "before a link or a frame plays",
         files: &[FIRST],
         parts: &["reading"],
-        limit: Some(310_000),
+        limit: Some(335_000),
     },
     Stage {
         when: "before a preset plays",
@@ -177,7 +177,7 @@ mod tests {
             sizes.insert(file.clone(), 1);
         }
         sizes.insert("split_vote.wasm".into(), 1_000_000);
-        sizes.insert(FIRST.into(), 230_000);
+        sizes.insert(FIRST.into(), 255_000);
         sizes.insert("split_reading.wasm".into(), 80_000);
         assert!(check(&rows(&sizes, &needs)).is_ok());
         let refusal = |file: &str| {

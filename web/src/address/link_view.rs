@@ -29,13 +29,13 @@ const DECKS: [(&str, Deck); 12] = [
     ("chart-8", Deck::Chart(7)),
 ];
 
-/// What the page shows, for a link; `None` if that is what it opens with.
+/// What the page shows, for a link; `None` if that is what it opens this system with.
 #[must_use]
-pub fn shown(ui: &Ui) -> Option<Value> {
+pub fn shown(ui: &Ui, system: &str) -> Option<Value> {
     let mut view = Map::new();
-    name(&mut view, "panel", &Panel::ALL, &ui.panel);
-    name(&mut view, "level", &LEVELS, &ui.level);
-    name(&mut view, "deck", &DECKS, &ui.deck);
+    name(&mut view, "panel", &Panel::ALL, [ui.panel, Panel::Setup]);
+    name(&mut view, "level", &LEVELS, [ui.level, Level::First]);
+    name(&mut view, "deck", &DECKS, [ui.deck, Deck::of(system)]);
     if let Some(node) = ui.through {
         view.insert("through".into(), node.0.into());
     }
@@ -68,8 +68,14 @@ pub fn both(shown: Option<Value>, selected: Option<Value>) -> Option<Value> {
     Some(view)
 }
 
-fn name<T: PartialEq>(view: &mut Map<String, Value>, key: &str, names: &[(&str, T)], is: &T) {
-    let found = names.iter().skip(1).find(|(_, what)| what == is);
+/// Names what is chosen, unless it is the usual.
+fn name<T: PartialEq>(
+    view: &mut Map<String, Value>,
+    key: &str,
+    names: &[(&str, T)],
+    [is, usual]: [T; 2],
+) {
+    let found = names.iter().find(|(_, what)| *what == is && is != usual);
     if let Some((name, _)) = found {
         view.insert(key.into(), (*name).into());
     }
@@ -123,7 +129,10 @@ mod tests {
             assert_eq!(deck, is);
         }
         let mut written = Map::new();
-        super::name(&mut written, "deck", &DECKS, &Deck::Both);
-        assert_eq!(written["deck"], "both");
+        super::name(&mut written, "deck", &DECKS, [Deck::Chart(0); 2]);
+        assert!(written.is_empty());
+        let unusual = [Deck::SpaceTime, Deck::Chart(0)];
+        super::name(&mut written, "deck", &DECKS, unusual);
+        assert_eq!(written["deck"], "spacetime");
     }
 }

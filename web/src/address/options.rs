@@ -107,6 +107,26 @@ pub struct Options {
     pub strange: Vec<String>,
 }
 
+impl Options {
+    /// Whether the side panel is shown: in a frame, only if `view` names one of its tabs.
+    #[must_use]
+    pub fn shows_side(&self) -> bool {
+        self.shows("side", PLACES[1], !self.embed)
+    }
+
+    /// Whether the deck is shown: in a frame, only if `view` names one of its tabs or nothing else is left.
+    #[must_use]
+    pub fn shows_deck(&self) -> bool {
+        let alone = self.hidden.contains(&"ring") && !self.shows_side();
+        self.shows("deck", PLACES[0], !self.embed || alone)
+    }
+
+    fn shows(&self, place: &str, tabs: &[&str], unasked: bool) -> bool {
+        let shown = |tab| !self.hidden.contains(tab) && (unasked || self.views.contains(tab));
+        !self.hidden.contains(&place) && tabs.iter().any(shown)
+    }
+}
+
 /// Reads the parameters of an address.
 pub fn options(pairs: &[(String, String)]) -> Options {
     let mut options = Options::default();
@@ -128,6 +148,9 @@ pub fn options(pairs: &[(String, String)]) -> Options {
     }
     let unnamed = unnamed(&options.views);
     options.hidden.extend(unnamed);
+    if options.embed && !options.views.is_empty() && !options.views.contains(&"ring") {
+        options.hidden.push("ring");
+    }
     options
 }
 
@@ -312,6 +335,22 @@ mod tests {
             ["setup", "break", "inspect", "gallery"]
         );
         assert_eq!(hidden("?view=spacetime,ledger"), ["charts"]);
+    }
+
+    #[test]
+    fn a_frame_has_the_places_that_are_named_and_not_hidden() {
+        let places = |query: &str| {
+            let options = asked(query);
+            let stage = !options.hidden.contains(&"ring");
+            [stage, options.shows_deck(), options.shows_side()]
+        };
+        assert_eq!(places("?n=4"), [true; 3]);
+        assert_eq!(places("?embed"), [true, false, false]);
+        assert_eq!(places("?embed&view=story"), [false, false, true]);
+        assert_eq!(places("?embed&view=ring,charts"), [true, true, false]);
+        assert_eq!(places("?embed&hide=ring"), [false, true, false]);
+        let locked = places("?embed&view=ring,setup&editable=0");
+        assert_eq!(locked, [true, false, false]);
     }
 
     #[test]

@@ -2,7 +2,7 @@
 
 use crate::browser::theme::{Theme, rgb};
 use crate::geometry::{Point, sin_cos};
-use crate::scene::{Align, Ink, Mark, Scene, Seg};
+use crate::scene::{Align, Ink, Mark, Scene, Seg, measure};
 use crate::text::hundredths;
 use std::cell::{Cell, RefCell};
 use wasm_bindgen::{Clamped, JsCast, JsValue};
@@ -340,12 +340,14 @@ impl SceneCanvas {
             });
         }
         let (x, y) = (f64::from(at.x), f64::from(at.y));
+        // A font that is wider than the scene reckons with is condensed.
+        let most = f64::from(measure::width(text, *size, *bold));
         if *halo {
             self.stroke_with(Ink::Paper, theme);
             self.context.set_line_width(4.0);
-            let _: Result<(), JsValue> = self.context.stroke_text(text, x, y);
+            let _: Result<(), JsValue> = self.context.stroke_text_with_max_width(text, x, y, most);
         }
         self.fill_with(*ink, theme);
-        let _: Result<(), JsValue> = self.context.fill_text(text, x, y);
+        let _: Result<(), JsValue> = self.context.fill_text_with_max_width(text, x, y, most);
     }
 }

@@ -39,7 +39,7 @@ const NAMES: [&str; 16] = [
     "--warn",
     "--node",
     "--client",
-    "--surface",
+    "--observer",
 ];
 
 fn place(ink: Ink) -> usize {
@@ -58,6 +58,7 @@ fn place(ink: Ink) -> usize {
         Ink::Warn => 12,
         Ink::Node => 13,
         Ink::Client => 14,
+        Ink::Observer => 15,
         Ink::Ink | Ink::Kind(_) | Ink::OnKind(_) | Ink::Side(_) => 2,
     }
 }

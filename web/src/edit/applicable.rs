@@ -3,6 +3,10 @@
 //! A fault fits a node if it has a knob for one, a link if it has knobs for both
 //! ends, a message if it has a knob for that. A new fault needs no word here.
 
+mod common;
+
+pub use common::{CommonFault, common};
+
 use crate::edit::forms::{Draft, begin, entry, knobs};
 use crate::ui::Target;
 use quorumscope_core::fault::{Family, Fault};
@@ -11,7 +15,7 @@ use quorumscope_core::knob::{Among, Knob, Takes};
 use quorumscope_core::protocol::NodeId;
 use quorumscope_core::scenario::{Scenario, order_from_value};
 use quorumscope_core::spec::Spec;
-use quorumscope_core::text;
+use quorumscope_core::t;
 use quorumscope_core::time::Time;
 
 /// A fault that fits, and how it can be done.
@@ -120,7 +124,7 @@ fn directions(
         (title, aimed)
     };
     vec![
-        way(text!("both ways").into(), from, to, "true"),
+        way(t!("both ways").into(), from, to, "true"),
         way(format!("{} → {}", short(from), short(to)), from, to, ""),
         way(format!("{} → {}", short(to), short(from)), to, from, ""),
     ]

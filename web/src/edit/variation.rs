@@ -3,11 +3,11 @@
 
 use super::setup::{Loss, check, losses, with_count};
 use quorumscope_core::cast::Cast;
+use quorumscope_core::comparison::{Carried, carry_over};
 use quorumscope_core::fault::{Order, sentence};
-use quorumscope_core::knob::{Takes, Value};
+use quorumscope_core::knob::Takes;
 use quorumscope_core::problem::Problem;
-use quorumscope_core::protocol::NodeId;
-use quorumscope_core::scenario::{Scenario, order_from_value, order_to_value};
+use quorumscope_core::scenario::Scenario;
 use quorumscope_core::systems::{self, LISTED};
 use quorumscope_core::t;
 use serde_json::Value as Json;
@@ -86,6 +86,8 @@ pub struct Varied {
     pub scenario: Scenario,
     /// Orders of the other's script that it cannot have, or not whole, by their places there; and why.
     pub left: Vec<(usize, String)>,
+    /// Those that it has in another form, by their places there; and that form.
+    pub changed: Vec<(usize, Order)>,
 }
 
 /// Makes the run beside another.
@@ -96,6 +98,7 @@ pub fn varied(first: &Scenario, variation: &Variation) -> Result<Varied, Problem
     let alone = |scenario| Varied {
         scenario,
         left: Vec::new(),
+        changed: Vec::new(),
     };
     let varied = match variation {
         Variation::System(name) => of_system(first, name)?,
@@ -132,6 +135,7 @@ fn of_size(first: &Scenario, count: u16) -> Varied {
     Varied {
         scenario: with_count(first, 0, count),
         left: lost.map(why).collect(),
+        changed: Vec::new(),
     }
 }
 
@@ -165,20 +169,19 @@ fn of_system(first: &Scenario, name: &str) -> Result<Varied, Problem> {
     if check(&scenario).is_err() {
         scenario.latency = usual.latency;
     }
-    let mut left = Vec::new();
-    for (place, order) in first.script.iter().enumerate() {
-        match order_from_value(&order_to_value(order), &scenario, "") {
-            Ok(same) if plays_alike(order, &first.cast, &scenario.cast) => {
-                scenario.script.push(same);
-            }
-            Ok(_) => left.push((
-                place,
-                t!("its node numbers mean different nodes in the other run").into(),
-            )),
-            Err(problem) => left.push((place, problem.to_string())),
+    let (mut left, mut changed) = (Vec::new(), Vec::new());
+    for (place, carried) in carry_over(first, &mut scenario).into_iter().enumerate() {
+        match carried {
+            Carried::Same => {}
+            Carried::As(order) => changed.push((place, order)),
+            Carried::Not(why) => left.push((place, why)),
         }
     }
-    Ok(Varied { scenario, left })
+    Ok(Varied {
+        scenario,
+        left,
+        changed,
+    })
 }
 
 /// As many that serve, where one role does, and as many that ask.
@@ -201,17 +204,6 @@ fn alike(first: &Cast, usual: Cast) -> Cast {
             }
             _ => cast,
         }
-    })
-}
-
-/// Whether the nodes that an order names do in both casts what they do in one: serve, or ask.
-fn plays_alike(order: &Order, first: &Cast, other: &Cast) -> bool {
-    let same = |node: &NodeId| first.is_client(*node) == other.is_client(*node);
-    order.args.0.values().all(|value| match value {
-        Value::Node(node) => same(node),
-        Value::Nodes(nodes) => nodes.iter().all(same),
-        Value::Groups(groups) => groups.iter().flatten().all(same),
-        _ => true,
     })
 }
 
@@ -313,6 +305,9 @@ fn settings(first: &Scenario) -> Vec<Variation> {
 }
 
 #[cfg(test)]
+mod across_systems;
+
+#[cfg(test)]
 mod tests {
     use super::super::setup::{orders, with_nodes, with_traitors};
     use super::*;
@@ -346,7 +341,8 @@ mod tests {
         let crash = json!({ "at_ms": 30, "do": "crash", "node": 0 });
         let lie = json!({ "do": "corrupt", "node": 3, "behaviour": "lying-state" });
         let first = scenario(&[crash, lie]);
-        let Varied { scenario, left } = varied(&first, &Variation::System("raft".into())).unwrap();
+        let Varied { scenario, left, .. } =
+            varied(&first, &Variation::System("raft".into())).unwrap();
         assert_eq!(
             (scenario.spec.name, scenario.servers(), scenario.seed),
             ("raft", 4, first.seed)
@@ -355,7 +351,12 @@ mod tests {
             scenario.workload.number("requests"),
             first.workload.number("requests")
         );
-        assert_eq!(scenario.script, first.script[..1]);
+        let kept: Vec<_> = scenario
+            .script
+            .iter()
+            .map(|order| (order.at, order.fault.name))
+            .collect();
+        assert_eq!(kept, [(first.script[0].at, "crash")]);
         assert_eq!(left.len(), 1);
         assert_eq!(left[0].0, 1);
     }
@@ -373,7 +374,8 @@ mod tests {
             larger,
             Varied {
                 scenario: with_nodes(&first, 7),
-                left: Vec::new()
+                left: Vec::new(),
+                changed: Vec::new()
             }
         );
         let smaller = varied(&first, &Variation::Nodes(3)).unwrap();

@@ -104,7 +104,7 @@ pub enum Change {
     Watch(Rc<Scenario>),
     /// A field changes the scenario; time stays where it is, if the nodes are the same.
     Edit(Edit),
-    /// Another system, by its name, as it usually is; what both systems know stays.
+    /// Another system, by its name: its opening run plays, and nothing of this one is carried over.
     System(Rc<str>),
     /// Does something to the run now: an entry of the script, without its instant.
     Order(serde_json::Value),

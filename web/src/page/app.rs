@@ -10,8 +10,11 @@ mod course;
 
 mod edit;
 
+mod effect;
+
 mod hand;
 
+mod host_keys;
 mod host_line;
 mod host_page;
 
@@ -33,6 +36,8 @@ mod selection;
 
 mod steady;
 
+mod switch;
+
 mod teaching;
 
 mod tour;
@@ -41,6 +46,7 @@ mod track;
 
 mod window;
 
+use crate::address::Asked;
 use crate::address::options::Options;
 use crate::address::share::Choice;
 use crate::browser::theme;
@@ -50,7 +56,9 @@ use crate::page::actions::{Action, Change, Outside};
 use crate::page::gesture::Fingers;
 use crate::page::opening::{Opening, second};
 use crate::page::view::{Clock, Ui, View};
-use crate::rooms::{Room, caption, deck, head, limit, notice, phases, ring, toolbar, transport};
+use crate::rooms::{
+    Room, caption, deck, head, headline, limit, notice, phases, ring, toolbar, transport,
+};
 use crate::run::focus::Focus;
 use crate::run::playback::Playback;
 use crate::scene::spacetime::Window;
@@ -97,6 +105,8 @@ pub struct App {
     fingers: Fingers,
     browser: window::Browser,
     host: Option<host_page::HostPage>,
+    /// What of the address only the later part can carry out, until that is here.
+    pending: Option<(Asked, Options)>,
     /// Whether the run begins again at its end.
     looping: bool,
     /// What was to be done before the later part came.
@@ -113,6 +123,8 @@ pub struct App {
     held: bool,
     /// When something was done to the run by hand, if that was the last change.
     by_hand: Option<Time>,
+    /// Why that did no harm, if it did none.
+    finding: Option<effect::Finding>,
     rendered_at: f64,
     announcer: Announcer,
     /// The present instant was reached by a step, so that the caption tells all of it.
@@ -186,7 +198,8 @@ impl Component for App {
             painter: Painter::default(),
             fingers: Fingers::default(),
             browser: window::Browser::new(ctx.link()),
-            host: later::here().and_then(|part| part.host(ctx.link(), &options)),
+            host: None,
+            pending: None,
             looping: rounds.looping,
             waiting: Vec::new(),
             alone: false,
@@ -195,6 +208,7 @@ impl Component for App {
             newcomer: tour::is_newcomer(),
             held: false,
             by_hand: None,
+            finding: None,
             rendered_at: 0.0,
             announcer: Announcer::default(),
             stepped: false,
@@ -205,15 +219,17 @@ impl Component for App {
         };
         app.browser.letters_are_keys(!options.quiet);
         app.opened();
+        let lesson = options.lesson.clone().filter(|_| !options.locked);
+        app.pending = Some((asked, options));
         if let Some(part) = later::here() {
-            part.arrive(&mut app, &asked);
+            app.finish_opening();
             if unread {
                 part.carry_out(&mut app, Action::Outside(Outside::Address));
             }
         }
         // What is only to be watched, or keeps a secret, stays as it is.
-        if let Some((chapter, step)) = options.lesson.as_ref().filter(|_| !options.locked) {
-            let find = Learn::Find(chapter.as_str().into(), *step);
+        if let Some((chapter, step)) = lesson {
+            let find = Learn::Find(chapter.as_str().into(), step);
             app.carry_out(Change::Study(find).into());
         }
         app.refresh();
@@ -243,10 +259,9 @@ impl Component for App {
     fn rendered(&mut self, ctx: &Context<Self>, first: bool) {
         if first {
             self.browser.watch(ctx.link(), &self.painter.ring_canvas);
-            match (later::here(), &mut self.host) {
-                (Some(part), Some(host)) => part.greet(host, self.notice.as_ref()),
-                (Some(_), None) => {}
-                (None, _) => later::send_for(ctx.link()),
+            match later::here() {
+                Some(_) => self.greet(),
+                None => later::send_for(ctx.link()),
             }
         }
         self.painter.hang();
@@ -274,12 +289,16 @@ impl Component for App {
                 { notice::notices(room) }
                 { limit::limit(room) }
                 <main class="main" data-trace-hash={hash} data-events={view.present.events.to_string()} data-ended={view.present.ended.to_string()} data-end-hash={end}>
+                    { headline::headline(room) }
                     <div class="stages">
                         { ring::ring(room, &self.painter.ring_canvas, later::menu(room)) }
                         { later::beside(room, &self.painter.beside_canvas) }
                     </div>
-                    { toolbar::toolbar(room, html! { <>{ phases::phases(room) }{ phases::beside(room) }</> }, later::foot(room), later::ways(room)) }
-                    { caption::caption(room) }
+                    <div class="notes">
+                        { toolbar::toolbar(room, phases::phases(room), later::foot(room), later::ways(room)) }
+                        { phases::beside(room) }
+                        { caption::caption(room) }
+                    </div>
                     { later::next(room) }
                     <div class="desk">
                         { later::puppet(room) }
@@ -295,6 +314,38 @@ impl Component for App {
     }
 }
 
+impl App {
+    /// Shows what the link says and opens the line to the host page; both need the later part.
+    /// Whether that was still to be done.
+    fn finish_opening(&mut self) -> bool {
+        let Some(part) = later::here() else {
+            return false;
+        };
+        let Some((asked, options)) = self.pending.take() else {
+            return false;
+        };
+        self.host = part.host(&self.browser.link(), &options);
+        part.arrive(self, &asked);
+        true
+    }
+
+    /// Tells the host page, if there is one, that this page is ready.
+    fn greet(&mut self) {
+        if let (Some(part), Some(host)) = (later::here(), &mut self.host) {
+            part.greet(host, self.notice.as_ref());
+        }
+    }
+
+    /// Opens the usual tab of the system that runs, unless the deck is shut.
+    fn show_usual_deck(&mut self) {
+        if self.ui.deck != Deck::Shut {
+            let system = self.track.scenario.spec.name;
+            self.ui.deck = Deck::among(system, &self.ui.hidden, self.ui.secret);
+            self.ui.reading = None;
+        }
+    }
+}
+
 /// The panel that the address names, or the first that it does not hide.
 fn first_panel(options: &Options) -> Panel {
     let named = |panel: &&(&str, Panel)| options.views.contains(&panel.0);
@@ -304,15 +355,14 @@ fn first_panel(options: &Options) -> Panel {
     found.map_or(Panel::Setup, |(_, panel)| *panel)
 }
 
-/// What the address wants below the stage; a frame has no room to spare.
-fn first_deck(options: &Options) -> Deck {
+/// What the address wants below the stage.
+fn first_deck(options: &Options, system: &str) -> Deck {
     let wants = |name| options.views.contains(&name);
     match (wants("spacetime"), wants("ledger")) {
         (true, _) => Deck::SpaceTime,
         (_, true) => Deck::Ledger,
-        _ if wants("charts") => Deck::Chart(0),
-        _ if options.embed || !options.views.is_empty() && wants("ring") => Deck::Shut,
-        _ => Deck::SpaceTime,
+        _ if !options.shows_deck() || wants("ring") && !wants("charts") => Deck::Shut,
+        _ => Deck::among(system, &options.hidden, options.secret),
     }
 }
 
@@ -333,7 +383,7 @@ fn blank_ui(options: &Options, scenario: &Scenario, reduced_motion: bool) -> Ui 
         hidden: options.hidden.as_slice().into(),
         locked: options.locked,
         secret: options.secret,
-        deck: first_deck(options),
+        deck: first_deck(options, scenario.spec.name),
         through: None,
         fault: None,
         draft: None,
@@ -352,7 +402,7 @@ fn blank_ui(options: &Options, scenario: &Scenario, reduced_motion: bool) -> Ui 
         stage: (0.0, 0.0),
         letters: !options.quiet,
         dialog: None,
-        window: Window::following(typical(&scenario.latency).0 as f64 * 12.0),
+        window: Window::opening(scenario, typical(&scenario.latency)),
         cutting: false,
         stroke: None,
         under: None,
@@ -414,6 +464,7 @@ fn blank_view(track: &Track, playback: &Playback, ui: &Ui) -> View {
         announced: "".into(),
         told: None,
         fresh: false,
+        harmless: None,
         broken: [].into(),
         focus: Focus::default(),
         details: None,

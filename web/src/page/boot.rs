@@ -7,6 +7,7 @@ use super::ring_painter::RingPainter;
 use crate::browser::language;
 use crate::browser::theme::{self, Theme};
 use crate::browser::window::{self, deadline};
+use crate::run::board::Attention;
 use crate::run::focus::Focus;
 use crate::run::passing::{Stop, pass};
 use crate::run::present::Present;
@@ -45,14 +46,16 @@ pub fn start() {
         let opening = Opening::of_address().await;
         opening::dress(&opening.options);
         theme::project(opening.options.projector);
+        // The controls would act on a run that is about to be replaced.
+        let replaced = opening.unread || opening.options.lesson.is_some();
         let prelude = Rc::new(Prelude::new(opening));
         say(t!("The run is playing; the controls are loading…"));
         prelude.play();
         if !understood {
             window::tell_missing(UNTRANSLATED);
         }
-        if opening::asks_for_more() && !later::fetch().await {
-            window::tell_missing(t(UNFINISHED));
+        if replaced {
+            later::fetch().await;
         }
         if mount(Rc::clone(&prelude)).await.is_err() {
             say(t!("The run is playing."));
@@ -63,8 +66,6 @@ pub fn start() {
 
 /// The app did not come.
 const MISSING: &str = text!("The controls could not be loaded. The run keeps playing.");
-/// What a link or a frame needs besides did not come.
-const UNFINISHED: &str = text!("Part of the page could not be loaded. You can still play the run.");
 
 /// The texts of another language did not come.
 const UNTRANSLATED: &str =
@@ -145,8 +146,10 @@ impl Playing {
             playback.set_playing(false);
         }
         let flash = FLASH_MS * playback.micros_per_ms();
-        if self.present.0 != session.version() {
-            self.present = (session.version(), session.present(Span(flash as u64)));
+        if self.present.0 != session.version() || self.present.1.is_outdated(session.now()) {
+            let (before, recent) = (&self.present.1, Span(flash as u64));
+            let present = session.present_after(before, recent, Attention::default());
+            self.present = (session.version(), present);
         }
         let ring_view = RingView {
             now: session.now(),
@@ -162,7 +165,7 @@ impl Playing {
     }
 }
 
-/// Says something where the phases will be.
+/// Says something where the legend will be.
 fn say(text: &str) {
     let place = window::document()
         .and_then(|document| document.query_selector("#page .phases").ok().flatten());
@@ -175,7 +178,7 @@ fn say(text: &str) {
 fn canvas() -> Option<HtmlCanvasElement> {
     let document = window::document()?;
     let canvas = document.query_selector("#page .stage canvas").ok()??;
-    if let Ok(Some(sketch)) = document.query_selector("#page .stage svg") {
+    if let Ok(Some(sketch)) = document.query_selector("#page .stage .stills") {
         sketch.remove();
     }
     canvas.dyn_into().ok()

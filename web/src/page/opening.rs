@@ -78,7 +78,7 @@ fn read_at_once(address: &str) -> Read {
     (options, address::read(address))
 }
 
-/// Whether the page cannot open rightly without what reads its address and talks to its host.
+/// Whether the address or a host page asks for something that only the later part does.
 pub(super) fn asks_for_more() -> bool {
     window::parent().is_some() || !address::is_plain(&window::address())
 }
@@ -126,6 +126,7 @@ impl Opening {
         playback.set_speed(
             options
                 .speed
+                .or(asked.speed)
                 .unwrap_or_else(|| fitting_speed(&asked.scenario)),
         );
         if options.events {
@@ -220,18 +221,13 @@ pub(super) fn dress(options: &Options) {
     let Some(classes) = root.map(|root| root.class_list()) else {
         return;
     };
-    let views = &options.views;
     let put = |class: &str| drop(classes.add_1(class));
     for part in &options.hidden {
         put(&format!("no-{part}"));
     }
-    for view in views {
-        put(&format!("with-{view}"));
-    }
-    if options.embed && !views.is_empty() && !views.contains(&"ring") {
-        put("no-ring");
-    }
     for (on, class) in [
+        (options.embed && options.shows_deck(), "with-deck"),
+        (options.embed && options.shows_side(), "with-side"),
         (options.reduced_motion, "reduced-motion"),
         (options.locked, "locked"),
         (options.secret, "secret"),

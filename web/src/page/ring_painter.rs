@@ -4,11 +4,11 @@ use crate::browser::canvas::SceneCanvas;
 use crate::browser::theme::Theme;
 use crate::run::present::Present;
 use crate::scene::Scene;
-use crate::scene::layout::{Layout, layout, zoom};
+use crate::scene::layout::{Layout, Need, zoom};
 use crate::scene::ring::ring;
 use crate::scene::ring_view::RingView;
 use quorumscope_core::cast::Cast;
-use quorumscope_core::spec::Spec;
+use quorumscope_core::stage::Arrangement;
 use web_sys::HtmlCanvasElement;
 
 /// A canvas, what it shows, and where nodes stand on it.
@@ -19,8 +19,8 @@ pub(super) struct RingPainter {
     places: Option<Places>,
 }
 
-/// Where nodes stand, for a stage of a size, a system and its nodes.
-type Places = ((f32, f32), &'static Spec, Cast, Layout);
+/// Where nodes stand, with all that it depends on: the stage's size, the nodes and their cards.
+type Places = (((f32, f32), Cast, Vec<Need>), Arrangement, Layout);
 
 impl RingPainter {
     /// Paints on this canvas from now on.
@@ -38,12 +38,12 @@ impl RingPainter {
         let Some(stage) = &self.stage else {
             return;
         };
-        let (spec, cast) = (present.spec, present.cast);
-        let scale = theme.scale * zoom(stage.size(theme.scale), &cast);
-        let size = stage.size(scale);
-        let fits = |places: &Places| (places.0, places.1, places.2) == (size, spec, cast);
+        let scale = theme.scale * zoom(stage.size(theme.scale), &present.cast);
+        let (size, arrangement) = (stage.size(scale), &present.board.arrangement);
+        let key = (size, present.cast, Need::of(&present.board));
+        let fits = |places: &Places| places.0 == key && places.1 == *arrangement;
         if !self.places.as_ref().is_some_and(fits) {
-            self.places = Some((size, spec, cast, layout(size, &cast)));
+            self.places = Some((key, arrangement.clone(), Layout::of(size, present)));
         }
         if let Some((.., places)) = &self.places {
             self.scene = ring(present, places, ring_view);

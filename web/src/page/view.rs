@@ -10,7 +10,7 @@ use crate::run::marks::Tick;
 use crate::run::message_details::MessageDetails;
 use crate::run::playback::Pace;
 use crate::run::present::{Present, RunReader};
-use crate::scene::layout::{Layout, layout};
+use crate::scene::layout::Layout;
 use crate::study::Study;
 use crate::text::capital;
 use crate::ui::{Deck, Dialog, Level, Notice, Panel, Target, Theme, Tour, Unit};
@@ -18,6 +18,7 @@ use crate::words::narration::caption::Broken;
 use crate::words::narration::{Line, Narrator};
 use quorumscope_core::chart::{Chart, Pick, Plot};
 use quorumscope_core::display::operations::Operations;
+use quorumscope_core::fault::Order;
 use quorumscope_core::forecast::Forecast;
 use quorumscope_core::language::decimal;
 use quorumscope_core::latency::Latency;
@@ -26,6 +27,7 @@ use quorumscope_core::problem::Problem;
 use quorumscope_core::protocol::NodeId;
 use quorumscope_core::scenario::Scenario;
 use quorumscope_core::spec::Spec;
+use quorumscope_core::stage::Card;
 use quorumscope_core::systems::charts_of;
 use quorumscope_core::time::Time;
 use quorumscope_core::trace::{Event, EventId, Transit};
@@ -241,6 +243,8 @@ pub struct View {
     pub told: Option<Rc<Line>>,
     /// Whether the caption tells of the last change, which was done by hand.
     pub fresh: bool,
+    /// Why the fault that was injected last does no harm, if it does none.
+    pub harmless: Option<Harmless>,
     /// The promises that are broken by now, each with its first break; none while one node's eyes are borrowed.
     pub broken: Rc<[Broken]>,
     /// What is selected, as the pictures light it.
@@ -255,6 +259,15 @@ pub struct View {
     pub prospect: Option<Prospect>,
 }
 
+/// Why a fault does no harm.
+#[derive(Clone, Debug)]
+pub struct Harmless {
+    /// The explanation.
+    pub says: Rc<str>,
+    /// Whether the fault was injected just now, so that the caption shows it.
+    pub recent: bool,
+}
+
 /// The run that stands beside the one on stage, at the same instant.
 #[derive(Clone, Debug)]
 pub struct Neighbour {
@@ -266,6 +279,8 @@ pub struct Neighbour {
     pub scenario: Rc<Scenario>,
     /// Orders that it cannot have, or not whole, by their places in the script of the run on stage; and why.
     pub left: Rc<[(usize, String)]>,
+    /// Those that it has in another form, by the same places; and that form.
+    pub changed: Rc<[(usize, Order)]>,
     /// Its past.
     pub reader: RunReader,
     /// The trace hash at its end, once that is known.
@@ -371,7 +386,19 @@ impl View {
     /// The places of the nodes on the stage.
     #[must_use]
     pub fn places(&self) -> Layout {
-        layout(self.ui.stage, &self.present.cast)
+        Layout::of(self.ui.stage, &self.present)
+    }
+
+    /// A node's card, if it was built, as far as it may be seen.
+    #[must_use]
+    pub fn card(&self, node: NodeId) -> Option<Card> {
+        let mut card = self.present.board.card(node)?.clone();
+        match self.ui.through {
+            Some(through) if through != node => return None,
+            Some(_) => card.conceal(),
+            None => {}
+        }
+        Some(card)
     }
 
     /// Whether an event is to be told: all are, but those that an exercise keeps to itself, or

@@ -11,8 +11,10 @@ use crate::text::ms;
 use crate::ui::{Panel, Place};
 use crate::words::futures::{Difference, Way, difference, result};
 use crate::words::stage::describe;
+use quorumscope_core::comparison::{Comparable, short_title};
 use quorumscope_core::fault::sentence;
 use quorumscope_core::language::decimal;
+use quorumscope_core::say::list;
 use quorumscope_core::scenario::Scenario;
 use quorumscope_core::t;
 use std::rc::Rc;
@@ -39,51 +41,68 @@ pub fn button(room: &Room) -> Html {
 pub fn stage(room: &Room, canvas: &NodeRef) -> Html {
     let other = room.view.beside.as_ref();
     let label = other.map(|other| format!("{}. {}", other.title, describe(&other.present, None)));
-    let head = other.map(|other| head(&room.view, other));
     html! {
         <section class="stage beside" hidden={other.is_none()} aria-label={t!("The second run")}>
             <canvas ref={canvas.clone()} data-picture="beside" role="img" aria-label={label}></canvas>
-            <p class="corner tl">{ head }</p>
-            { sums(other.map(|other| &other.present)) }
+            { footer(room, other.map(|other| (&*other.present, Some(other)))) }
         </section>
     }
 }
 
 /// Below the stage on which the first run is: what it has come to, while there is another beside it.
 pub fn below(room: &Room) -> Html {
-    sums(room.view.beside.as_ref().map(|_| &room.view.present))
+    let view = &room.view;
+    footer(room, view.beside.as_ref().map(|_| (&*view.present, None)))
 }
 
-fn sums(present: Option<&Rc<Present>>) -> Html {
-    html! { <p class="sums" hidden={present.is_none()}>{ present.map(|present| summary(present)) }</p> }
-}
-
-/// What the other run is, and how much of the script it cannot have.
-fn head(view: &View, other: &Neighbour) -> Html {
-    let left = other.left.len();
-    let left = (left > 0).then(|| t!("{left:one fault|# faults} left out", left));
-    html! { <><b>{ &other.title }</b>{ left.map(|left| format!(" · {left}")) }{ apart(view, other) }</> }
-}
-
-/// Where the other run is, if that is later: it goes on when this one is over.
-fn apart(view: &View, other: &Neighbour) -> Option<String> {
-    let at = other.present.now;
-    (at > view.present.now).then(|| format!(" · {}", t!("continues until {at}", at = ms(at))))
-}
-
-/// What a run has come to, in a few words.
-fn summary(present: &Present) -> String {
+/// Under a run's canvas: its verdict, and what it has come to.
+fn footer(room: &Room, run: Option<(&Present, Option<&Neighbour>)>) -> Html {
+    let Some((present, other)) = run else {
+        return html! { <div class="sums" hidden=true></div> };
+    };
+    let first = &room.view.present;
+    // The canvas names the system, and nothing else that differs.
+    let title = other.filter(|_| present.spec == first.spec);
     let (asked, answered) = present.asked_and_answered();
-    let broken = broken(present);
-    let messages = present.stats.total_sent();
-    let mut all = vec![
-        t!("{answered} of {asked} answered", answered, asked),
-        t!("{messages:one message|# messages}", messages),
-    ];
-    if !broken.is_empty() {
-        all.push(t!("violated: {promises}", promises = broken.join(", ")));
+    let mut all = Vec::new();
+    if let Some(left @ 1..) = other.map(|other| other.left.len()) {
+        all.push(t!("{left:one fault|# faults} left out", left));
     }
-    all.join(" · ")
+    if present.cast.clients() > 0 {
+        all.push(t!("{answered} of {asked} answered", answered, asked));
+    }
+    let messages = present.stats.total_sent();
+    all.push(t!("{messages:one message|# messages}", messages));
+    if present.now > first.now {
+        all.push(t!("continues until {at}", at = ms(present.now)));
+    }
+    let observed = room.view.ui.through.is_none();
+    html! {
+        <div class="sums">
+            <p>{ title.map(|other| html! { <b>{ &other.title }</b> }) }{ observed.then(|| verdict(room, present)) }</p>
+            <p><span>{ all.join(" · ") }</span></p>
+        </div>
+    }
+}
+
+/// The gravest property that a run has violated, as the way to that instant; or that there is none.
+fn verdict(room: &Room, present: &Present) -> Html {
+    let all = present.promises.iter().rev();
+    let violated = all.filter_map(|one| Some((one.promise, one.witnesses.first()?)));
+    let Some((promise, witness)) = violated.max_by_key(|(promise, _)| promise.gravity) else {
+        return html! { <span class="verdict good">{ icon("check") }<span>{ t!("No property violated") }</span></span> };
+    };
+    let what = t!(
+        "Violated: {Promise}",
+        promise = present.spec.property_title(promise.name)
+    );
+    let when = t!("at {time} ms", time = decimal(witness.at.ms(), 0));
+    let label = t!("{what} {when}: go there", what, when);
+    html! {
+        <button type="button" class="verdict bad" aria-label={label.clone()} title={label} onclick={room.on(Travel::Seek(witness.at))}>
+            { icon("broken") }<span>{ what }</span>
+        </button>
+    }
 }
 
 fn broken(present: &Present) -> Vec<String> {
@@ -142,26 +161,32 @@ fn Offers(props: &OffersProps) -> Html {
 /// What the other run cannot have, how the two differ, and the way to where they part.
 fn compared(room: &Room, other: &Neighbour) -> Html {
     let view = &room.view;
-    let left = other.left.iter().filter_map(|(place, why)| {
-        let order = view.scenario.script.get(*place)?;
-        let says = sentence(order, &view.scenario, None, false).text;
-        Some(html! { <li key={place.to_string()}>{ says }{ " " }<span class="why">{ t!("Left out: {why}.", why) }</span></li> })
-    });
     let (result, difference) = differ(view, other);
-    let here = t!("This run");
+    let here = match view.present.spec == other.present.spec {
+        true => t!("This run"),
+        false => short_title(view.present.spec),
+    };
+    let runs = [(here, &*view.present), (&*other.title, &*other.present)];
+    let violations: Vec<String> = runs.map(violations).into();
+    let violated = runs.iter().any(|(_, present)| !broken(present).is_empty());
     let row = |(name, values): &(String, [String; 2])| {
         html! { <tr key={name.clone()}><th scope="row">{ name }</th>{ for values.iter().map(|value| html! { <td>{ value }</td> }) }</tr> }
     };
-    let alone = room.on(Change::Watch(Rc::clone(&other.scenario)));
+    let (act, scenario) = (room.act.clone(), Rc::clone(&other.scenario));
+    let alone = Callback::from(move |_: MouseEvent| {
+        act.emit(Look::Beside(None).into());
+        act.emit(Change::Watch(Rc::clone(&scenario)).into());
+    });
     html! {
         <section class="futures theory" aria-label={t!("How the two runs compare so far")}>
-            <ul class="left" hidden={other.left.is_empty()}>{ for left }</ul>
-            <p role="status">{ result }</p>
-            <p class="lead">{ format!("{}: {}", other.title, difference.says) }</p>
+            { faults(view, other) }
+            <p role="status">{ if violated { violations.join(" ") } else { result } }</p>
+            <p class="lead" hidden={view.present.spec != other.present.spec}>{ format!("{}: {}", other.title, difference.says) }</p>
             <table class="verdicts">
                 <thead><tr><th scope="col"><span class="visually-hidden">{ t!("Metric") }</span></th><th scope="col">{ here }</th><th scope="col">{ &other.title }</th></tr></thead>
                 <tbody>{ for difference.rows.iter().map(row) }</tbody>
             </table>
+            { counted(runs) }
             <div class="menu">
                 { parting(room, &difference) }
                 <a class="button" download="side-by-side.csv" href={table(&[here, &other.title], &difference)}>{ t!("Save the table") }</a>
@@ -169,6 +194,53 @@ fn compared(room: &Room, other: &Neighbour) -> Html {
             </div>
         </section>
     }
+}
+
+/// The faults that the other run has in another form, or cannot have.
+fn faults(view: &View, other: &Neighbour) -> Html {
+    let mut items = Vec::new();
+    for (place, order) in view.scenario.script.iter().enumerate() {
+        let left = other.left.iter().find(|(of, _)| *of == place);
+        let changed = other.changed.iter().find(|(of, _)| *of == place);
+        let there = match (left, changed) {
+            (Some((_, why)), _) => t!("Left out: {why}.", why),
+            (_, Some((_, order))) => t!(
+                "In {system}: {fault}",
+                system = other.title,
+                fault = sentence(order, &other.scenario, None, false).text
+            ),
+            _ => continue,
+        };
+        let says = sentence(order, &view.scenario, None, false).text;
+        items.push(html! { <li key={place.to_string()}>{ says }{ " " }<span class="why">{ there }</span></li> });
+    }
+    html! { <ul class="counterparts" hidden={items.is_empty()}>{ for items }</ul> }
+}
+
+/// What a run has violated, in a sentence.
+fn violations((run, present): (&str, &Present)) -> String {
+    match broken(present).as_slice() {
+        [] => t!("{run} violates no property.", run),
+        some => t!("{run} violates {properties}.", run, properties = list(some)),
+    }
+}
+
+/// What the message counts of two systems are made of.
+fn counted(runs: [(&str, &Present); 2]) -> Html {
+    let part = |(run, present): (&str, &Present)| {
+        let kinds = present.kinds.iter().zip(&present.stats.sent);
+        let kinds = kinds.filter(|(_, sent)| **sent > 0);
+        let kinds: Vec<String> = kinds
+            .map(|(kind, sent)| format!("{sent}\u{a0}×\u{a0}{}", t(kind.title)))
+            .collect();
+        let messages = list(&kinds);
+        let sent = (!kinds.is_empty()).then(|| t!("{run} has sent {messages}.", run, messages));
+        let overhead = Comparable::of(present.spec).overhead;
+        let overhead = (!overhead.is_empty()).then(|| t(overhead));
+        html! { <p>{ sent }{ " " }{ overhead }</p> }
+    };
+    let differ = runs[0].1.spec != runs[1].1.spec;
+    html! { <div class="counted">{ for runs.into_iter().filter(|_| differ).map(part) }</div> }
 }
 
 fn differ(view: &View, other: &Neighbour) -> (String, Difference) {

@@ -7,6 +7,7 @@ use crate::page::actions::Change;
 use crate::page::view::View;
 use crate::scene::cut;
 use crate::words::narration::Tone;
+use quorumscope_core::comparison::short_title;
 use quorumscope_core::language::decimal;
 use quorumscope_core::protocol::NodeId;
 use quorumscope_core::t;
@@ -24,10 +25,23 @@ pub fn caption(room: &Room) -> Html {
         }
         None => (opening(&room.view), String::new()),
     };
+    let harmless = room.view.harmless.as_ref().filter(|one| one.recent && !bad);
+    let effect = harmless.map(|one| one.says.to_string());
+    let why = if effect.is_some() { String::new() } else { why };
+    // Under two systems, the caption says which of them it is about.
+    let spec = room.view.present.spec;
+    let two = (room.view.beside.as_ref()).is_some_and(|other| other.present.spec != spec);
+    let text = match two && line.is_some() {
+        true => format!("{}: {text}", short_title(spec)),
+        false => text,
+    };
     html! {
         <p class={classes!("caption", bad.then_some("bad"))}>
             <span class="when">{ when.unwrap_or_default() }</span>
-            <span class="says">{ text }<span class="why" hidden={why.is_empty()}>{ format!(" {why}") }</span></span>
+            <span class="lines">
+                <span class="says">{ text }<span class="why" hidden={why.is_empty()}>{ format!(" {why}") }</span></span>
+                <span class="effect" hidden={effect.is_none()}>{ effect }</span>
+            </span>
             <button type="button" class="button" hidden={!room.view.fresh} onclick={room.on(Change::Undo)}>{ icon("undo") }{ t!("Undo") }</button>
         </p>
     }
@@ -62,8 +76,7 @@ fn cutting(view: &View) -> Option<String> {
     if let Some(stroke) = stroke.filter(|stroke| stroke.pull) {
         return Some(pulled(view, stroke));
     }
-    let sides =
-        stroke.and_then(|stroke| cut::sides(stroke, &view.places(), view.present.servers()));
+    let sides = stroke.and_then(|stroke| cut::sides(stroke, &view.places()));
     let cast = &view.present.cast;
     Some(sides.map_or_else(
         || {

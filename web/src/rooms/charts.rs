@@ -19,6 +19,10 @@ const MOST_ROWS: usize = 300;
 /// What stands around the chart that is open.
 pub fn words(room: &Room) -> Html {
     let Some((chart, plot)) = room.view.chart().zip(room.view.plot.as_ref()) else {
+        if room.view.sees_all() {
+            // The system's charts are still being fetched.
+            return Html::default();
+        }
         return html! { <p class="asks">{ t!("Charts show global state, which no node knows. They are hidden while you see one node's \
         local knowledge.") }</p> };
     };

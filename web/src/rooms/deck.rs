@@ -6,6 +6,7 @@ use crate::page::actions::{Action, Look, Pointer};
 use crate::ui::Deck;
 use quorumscope_core::chart::Chart;
 use quorumscope_core::language::decimal;
+use quorumscope_core::stage::{Opening, Panel};
 use quorumscope_core::{t, text};
 use yew::prelude::*;
 
@@ -24,7 +25,7 @@ pub fn deck(
     (words, keys): (Html, Callback<KeyboardEvent>),
 ) -> Html {
     let chosen = room.view.ui.deck;
-    let (decks, mut titles) = offered(
+    let (mut decks, mut titles) = offered(
         chosen,
         room.view.ui.wide,
         pictures(room),
@@ -38,6 +39,17 @@ pub fn deck(
     if let Some(place) = decks.iter().position(|deck| *deck == Deck::Ledger) {
         titles[place] = table;
     }
+    // A frame has only what it was asked for, and without the stage nothing would be left.
+    let ui = &room.view.ui;
+    if chosen != Deck::Shut && (ui.embed || ui.hidden.contains(&"ring")) {
+        decks.pop();
+        titles.pop();
+    }
+    if !decks.contains(&chosen) {
+        // The system's charts are still being fetched.
+        decks.insert(0, chosen);
+        titles.insert(0, text!("Chart"));
+    }
     let open = decks.iter().position(|deck| *deck == chosen);
     let open = open.unwrap_or(0);
     let tabs = tabs::titles(&titles, open);
@@ -47,6 +59,7 @@ pub fn deck(
     let class = match chosen {
         Deck::Shut => Some("shut"),
         Deck::Both => Some("both"),
+        Deck::SpaceTime if is_main_picture(room) => Some("large"),
         _ => None,
     };
     html! {
@@ -63,6 +76,12 @@ pub fn deck(
             </div>
         </section>
     }
+}
+
+/// Whether the diagram is what this system is about, so that it gets more room than the stage.
+fn is_main_picture(room: &Room) -> bool {
+    let panel = Opening::of(room.view.scenario.spec.name).panel;
+    panel == Panel::LargeSpaceTime && room.view.beside.is_none()
 }
 
 /// The ledger was scrolled: other rows are in sight.

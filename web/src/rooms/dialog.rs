@@ -1,5 +1,7 @@
 //! Opens and closes the page's dialogs, and copies what stands in their fields.
 
+use super::Room;
+use crate::page::actions::Look;
 use quorumscope_core::t;
 use wasm_bindgen::JsCast;
 use wasm_bindgen_futures::{JsFuture, spawn_local};
@@ -17,6 +19,16 @@ pub(super) fn show(dialog: &NodeRef, open: bool) {
             dialog.close();
         }
     }
+}
+
+/// Handles the `close` event. That comes late, and must not close a dialog that was opened since.
+pub(super) fn closed(room: &Room, open: bool) -> Callback<Event> {
+    let close = room.on::<()>(Look::Show(None));
+    Callback::from(move |event: Event| {
+        if open && !event.target_unchecked_into::<HtmlDialogElement>().open() {
+            close.emit(());
+        }
+    })
 }
 
 /// Gives the first element of this kind in a dialog the focus; false if there is none.

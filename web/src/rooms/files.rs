@@ -7,7 +7,7 @@ mod make;
 mod names;
 
 use super::Room;
-use super::dialog::{copying, mend_first, show};
+use super::dialog::{closed, copying, mend_first, show};
 use super::widgets::{Choice, NumberField};
 use crate::browser::files;
 use crate::page::actions::Look;
@@ -95,7 +95,7 @@ pub fn Files(room: &Room) -> Html {
         html! { <section key={title}><h3>{ t(title) }</h3><div class="cards">{ for ways.iter().filter(fits).map(card) }</div></section> }
     };
     html! {
-        <dialog ref={dialog.clone()} class="files" aria-labelledby="files-title" onclose={room.on::<Event>(Look::Show(None))}>
+        <dialog ref={dialog.clone()} class="files" aria-labelledby="files-title" onclose={closed(room, open)}>
             <h2 id="files-title" tabindex="-1">{ t!("Files") }</h2>
             { incoming(room) }
             <h3>{ t!("Time range to save") }</h3>

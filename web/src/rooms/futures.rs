@@ -4,7 +4,7 @@ use super::Room;
 use crate::page::actions::{Action, Change, Look, Travel};
 use crate::page::view::View;
 use crate::ui::{Panel, Place, Target};
-use crate::words::futures::{Difference, Way, difference, names};
+use crate::words::futures::{Difference, Way, difference, names, short_names};
 use quorumscope_core::language::decimal;
 use quorumscope_core::t;
 use yew::prelude::*;
@@ -13,23 +13,29 @@ use yew::prelude::*;
 pub fn ways(room: &Room) -> Html {
     let view = &room.view;
     let shown = !view.ui.embed && !view.ui.locked;
-    let names = view.ghost.as_ref().filter(|_| shown).map(|other| {
+    let labels = view.ghost.as_ref().filter(|_| shown).map(|other| {
         let theirs = other.look(|world| world.scenario().clone());
-        match view.can_redo {
-            true => names(&view.scenario, &theirs),
-            false => names(&theirs, &view.scenario),
-        }
+        let (older, newer) = match view.can_redo {
+            true => (&*view.scenario, &theirs),
+            false => (&theirs, &*view.scenario),
+        };
+        (names(older, newer), short_names(older, newer))
     });
-    let Some([older, newer]) = names else {
+    let Some(([older, newer], [before, after])) = labels else {
         return html! { <div class="ways" hidden=true></div> };
     };
-    let way = |key: &'static str, title: String, pressed: bool, turn: Change| {
+    let way = |key: &'static str, title: String, short: &'static str, pressed: bool| {
         let onclick = if pressed {
             Callback::noop()
         } else {
-            room.on(turn)
+            room.on(Change::Flip)
         };
-        html! { <button {key} type="button" class="button" aria-pressed={pressed.to_string()} aria-disabled={pressed.to_string()} {onclick}>{ title }</button> }
+        html! {
+            <button {key} type="button" class="button" aria-label={title.clone()} title={title.clone()}
+                aria-pressed={pressed.to_string()} aria-disabled={pressed.to_string()} {onclick}>
+                <span class="full">{ title }</span><span class="short">{ short }</span>
+            </button>
+        }
     };
     let act = room.act.clone();
     let compare = Callback::from(move |_: MouseEvent| {
@@ -38,8 +44,8 @@ pub fn ways(room: &Room) -> Html {
     });
     html! {
         <div class="ways" role="group" aria-label={t!("The run before and after the last change; hollow messages belong to the other run")}>
-            { way("older", older, view.can_redo, Change::Flip) }
-            { way("newer", newer, !view.can_redo, Change::Flip) }
+            { way("older", older, before, view.can_redo) }
+            { way("newer", newer, after, !view.can_redo) }
             <button key="compare" type="button" class="button" onclick={compare}>{ t!("Compare") }</button>
         </div>
     }
@@ -57,6 +63,7 @@ pub fn futures(room: &Room) -> Html {
     };
     html! {
         <section class="futures theory" tabindex="-1" aria-label={t!("Effect of the last change")}>
+            <p hidden={view.harmless.is_none()}>{ view.harmless.as_ref().map(|one| one.says.to_string()) }</p>
             <p>{ format!("{}: {}", names[1], difference.says) }</p>
             <table class="verdicts">
                 <thead><tr><th scope="col"><span class="visually-hidden">{ t!("Metric") }</span></th>{ for names.iter().map(|name| html! { <th scope="col">{ name }</th> }) }</tr></thead>

@@ -3,7 +3,7 @@
 mod marks;
 
 use super::Room;
-use super::dialog::show;
+use super::dialog::{closed, show};
 use super::widgets::glossed;
 use crate::browser::icons::kind_sign;
 use crate::page::actions::Look;
@@ -59,7 +59,7 @@ pub fn Help(room: &Room) -> Html {
     );
     let letters = room.view.ui.letters;
     html! {
-        <dialog ref={dialog} class="help" aria-labelledby="help-title" onclose={room.on::<Event>(Look::Show(None))}>
+        <dialog ref={dialog} class="help" aria-labelledby="help-title" onclose={closed(room, open)}>
             <h2 id="help-title" tabindex="-1">{ t!("Help") }</h2>
             { (*pages).clone() }
             <h3>{ t!("Keyboard") }</h3>

@@ -1,6 +1,7 @@
 //! Play the traitor: time stands still, and each recipient gets what is chosen here.
 
 use super::Room;
+use super::widgets::wrapping;
 use crate::page::actions::{Action, Change};
 use crate::run::questions::{Awaited, first, orders};
 use crate::words::puppet::{prospect, question};
@@ -24,14 +25,8 @@ pub fn Puppet(props: &Room) -> Html {
     use_effect_with(id.is_some(), {
         let place = place.clone();
         move |shown| {
-            let Some(place) = place.cast::<HtmlElement>().filter(|_| *shown) else {
-                return;
-            };
-            if out_of_sight(&place) {
-                place.scroll_into_view_with_bool(false);
-            }
-            if nothing_has_the_focus() {
-                let _ = place.focus();
+            if let Some(place) = place.cast::<HtmlElement>().filter(|_| *shown) {
+                draw_attention(&place);
             }
         }
     });
@@ -63,10 +58,11 @@ pub fn Puppet(props: &Room) -> Html {
         let option = |choice: &&'static str| {
             html! { <option key={*choice} value={*choice} selected={*choice == now}>{ t(spec.title_of(choice).unwrap_or(choice)) }</option> }
         };
+        let select = html! { <select {onchange}>{ for held.choices.iter().map(option) }</select> };
         html! {
             <label key={held.transit.message.0.to_string()}>
                 { props.view.name(held.transit.to) }
-                <select {onchange}>{ for held.choices.iter().map(option) }</select>
+                { wrapping(t(spec.title_of(now).unwrap_or(now)), select) }
             </label>
         }
     };
@@ -112,6 +108,16 @@ fn send(props: &Room, choices: Vec<&'static str>) -> Callback<()> {
         let asked = first(view.asked());
         act.emit(Action::Change(Change::Dictate(orders(asked, &choices))));
     })
+}
+
+/// Scrolls the question into sight, and gives it the focus if nothing has that.
+fn draw_attention(place: &HtmlElement) {
+    if out_of_sight(place) {
+        place.scroll_into_view_with_bool(false);
+    }
+    if nothing_has_the_focus() {
+        let _ = place.focus();
+    }
 }
 
 /// Whether some of it lies outside the window.

@@ -8,8 +8,9 @@ use crate::page::view::View;
 use crate::run::present::Actor;
 use crate::text::hundredths;
 use crate::ui::Target;
-use crate::words::stage::describe;
-use quorumscope_core::conditions::{Ill, Impairment};
+use crate::words::stage::{describe, headline};
+use quorumscope_core::protocol::NodeId;
+use quorumscope_core::stage::Card;
 use quorumscope_core::t;
 use yew::prelude::*;
 
@@ -24,103 +25,10 @@ pub fn ring(room: &Room, canvas: &NodeRef, menu: Html) -> Html {
         <section class={classes!("stage", cutting.then_some("cutting"), view.ui.menu.map(|_| "asks"))} aria-label={t!("Stage")}>
             <canvas ref={canvas.clone()} data-picture="ring" role="img" aria-label={describe(&view.present, view.ui.through)}></canvas>
             { buttons(room) }
-            <p class="corner tl">{ corner(view) }</p>
+            <p class="visually-hidden figures">{ headline(&view.present, view.ui.through) }</p>
             { menu }
         </section>
     }
-}
-
-fn corner(view: &View) -> String {
-    let sizes = sizes(view);
-    if view.ui.through.is_some() {
-        return sizes;
-    }
-    let count: usize = view.present.under_way.iter().sum();
-    let dense = match (view.present.is_dense(), view.present.each) {
-        (false, _) => None,
-        (_, 1) => Some(t!("one dot per message").into()),
-        (_, each) => Some(t!("one dot per {each} messages", each)),
-    };
-    let traitors = match view.present.traitors() {
-        0 => None,
-        now => Some(t!("Byzantine nodes: {now}", now)),
-    };
-    let flights = Some(t!("{count} in flight", count));
-    let parts = [
-        Some(sizes),
-        traitors,
-        rounds(view),
-        flights,
-        dense,
-        furthest_behind(view),
-    ];
-    let all = everywhere(view).map(str::to_owned);
-    let parts: Vec<String> = parts.into_iter().flatten().chain(all).collect();
-    parts.join(" · ")
-}
-
-/// Who lags most, where nodes are too many to be looked through.
-fn furthest_behind(view: &View) -> Option<String> {
-    const MANY: usize = 20;
-    let present = &view.present;
-    if present.servers() <= MANY {
-        return None;
-    }
-    let begun = present.actors.iter().any(|actor| actor.sketch.done > 0);
-    let furthest = present.stragglers().into_iter().max_by_key(|(_, lag)| *lag);
-    match furthest {
-        Some((node, lag)) => {
-            let node = view.short(node);
-            Some(t!("furthest behind: {node}, by {lag}", node, lag))
-        }
-        None if begun && present.lags().iter().all(|lag| *lag == 0) => {
-            Some(t!("no node is behind").into())
-        }
-        None => None,
-    }
-}
-
-/// What decides: votes, or how many there are of each part.
-fn sizes(view: &View) -> String {
-    if let Some(votes) = view.scenario.quorums() {
-        return t!(
-            "n = {n} · tolerates f = {f} · quorum {quorum}",
-            n = votes.n,
-            f = votes.f,
-            quorum = votes.quorum
-        );
-    }
-    let parts = view.present.cast.parts();
-    let parts = parts.filter(|(role, nodes)| role.serves && !nodes.is_empty());
-    let parts: Vec<String> = parts
-        .map(|(role, nodes)| role.counted(nodes.len() as u16))
-        .collect();
-    parts.join(" · ")
-}
-
-/// The round that all who serve are in, or from which to which they are.
-fn rounds(view: &View) -> Option<String> {
-    let round = view.present.spec.words.round?;
-    let servers = &view.present.actors[..view.present.servers()];
-    let rounds = || servers.iter().map(|actor| actor.sketch.round);
-    let (least, most) = (rounds().min().unwrap_or(0), rounds().max().unwrap_or(0));
-    Some(match least == most {
-        true => format!("{} {most}", t(round)),
-        false => t!("{round}s {least} to {most}", round, least, most),
-    })
-}
-
-/// What lies over all links at once, in words.
-fn everywhere(view: &View) -> impl Iterator<Item = &'static str> {
-    let all = |rule: &&Impairment| rule.from.is_none() && rule.to.is_none();
-    let rules = view.present.impairments.iter().filter(all);
-    rules.map(|rule| match rule.ill {
-        Ill::Cut => t!("all links down"),
-        Ill::Lossy => t!("all links lossy"),
-        Ill::Garbled => t!("all links corrupt messages"),
-        Ill::Slow => t!("all links slow"),
-        Ill::Doubled => t!("all links duplicate messages"),
-    })
 }
 
 fn buttons(room: &Room) -> Html {
@@ -132,9 +40,16 @@ fn buttons(room: &Room) -> Html {
     let (places, scale, lags) = (view.places(), view.ui.scale, present.lags());
     let button = |actor: &Actor| {
         let place = places.nodes[actor.id.index()];
-        let size = ((place.radius * 2.0 + 4.0) * scale).max(24.0);
-        let [left, top, size] = [place.at.x * scale, place.at.y * scale, size].map(hundredths);
-        let style = format!("left:{left}px;top:{top}px;width:{size}px;height:{size}px");
+        let (bounds, margin) = (place.bounds(), if place.card.is_some() { 0.0 } else { 4.0 });
+        let side = |length: f32| ((length + margin) * scale).max(24.0);
+        let (middle, size) = (place.at, (side(bounds.w), side(bounds.h)));
+        let [left, top, width, height] =
+            [middle.x * scale, middle.y * scale, size.0, size.1].map(hundredths);
+        let style = format!("left:{left}px;top:{top}px;width:{width}px;height:{height}px");
+        let shared = shared(view, actor.id).filter(|_| place.card.is_some());
+        if shared.is_some_and(|(first, _)| first != actor.id) {
+            return None;
+        }
         let lag = lags.get(actor.id.index()).copied().unwrap_or(0);
         let target = Target::Node(actor.id);
         let act = room.act.clone();
@@ -146,17 +61,37 @@ fn buttons(room: &Room) -> Html {
             }
         });
         let point = |at| room.on::<FocusEvent>(Look::Point(at));
-        html! {
-            <button key={actor.id.0.to_string()} type="button" class={classes!("actor", actor.client.then_some("client"))} {style}
-                data-node={node.to_string()} aria-label={node_says(view, actor, lag)} aria-pressed={(view.ui.selected == Some(target)).to_string()}
+        let says = shared.map_or_else(|| node_says(view, actor, lag), |(_, card)| card.spoken());
+        Some(html! {
+            <button key={actor.id.0.to_string()} type="button" class={classes!("actor", actor.client.then_some("client"), place.card.map(|_| "boxed"))} {style}
+                data-node={node.to_string()} aria-label={says} aria-expanded={shared.map(|_| "false")} aria-pressed={(view.ui.selected == Some(target)).to_string()}
                 {onclick} onfocus={point(Some(target))} onblur={point(None)}></button>
-        }
+        })
     };
-    html! { <div class="actors" role="group" aria-label={t!("Nodes")}>{ for present.actors.iter().map(button) }</div> }
+    html! { <div class="actors" role="group" aria-label={t!("Nodes")}>{ for present.actors.iter().filter_map(button) }</div> }
 }
 
-/// A node in words, for those who do not see the stage.
+/// The card that a node shares with others, and the first of them, whose button opens it.
+fn shared(view: &View, node: NodeId) -> Option<(NodeId, &Card)> {
+    let board = &view.present.board;
+    let mut cards = board.arrangement.slots().zip(&board.cards);
+    let found = cards.find(|(slot, _)| slot.nodes.len() > 1 && slot.nodes.contains(&node));
+    found.map(|(slot, card)| (slot.nodes[0], card))
+}
+
+/// A node in words, for those who do not see the stage: its card, and what was done to it.
 fn node_says(view: &View, actor: &Actor, lag: u64) -> String {
+    let Some(mut card) = view.card(actor.id) else {
+        return sketch_says(view, actor, lag);
+    };
+    let mut tags = states(view, actor, lag);
+    tags.extend((actor.condition.up && !card.tag.is_empty()).then_some(card.tag.full));
+    card.tag = tags.join(", ").into();
+    card.spoken()
+}
+
+/// The same for a node without a card.
+fn sketch_says(view: &View, actor: &Actor, lag: u64) -> String {
     let (sketch, node) = (actor.sketch, view.name(actor.id));
     if actor.client {
         return t!(

@@ -4,7 +4,7 @@
 mod results;
 
 use super::Room;
-use super::dialog::show;
+use super::dialog::{closed, show};
 use crate::browser::window;
 use crate::page::actions::{Action, Look};
 use crate::page::parts;
@@ -56,7 +56,7 @@ pub fn Search(room: &Room) -> Html {
         .filter(|one| systems::unseen(one.name).is_none())
         .count();
     html! {
-        <dialog ref={dialog} class="search" aria-label={t!("Search")} onclose={close.reform(drop::<Event>)} onkeydown={navigate}>
+        <dialog ref={dialog} class="search" aria-label={t!("Search")} onclose={closed(room, open)} onkeydown={navigate}>
             <div class="query">
                 <input ref={field} type="search" aria-label={t!("Search terms, systems, scenarios, chapters and settings")} maxlength={MAX_QUERY.to_string()}
                     placeholder={t!("Search: split brain, CAP, vector clock")} autocomplete="off" value={(*query).clone()} {oninput} />

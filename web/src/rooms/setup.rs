@@ -22,9 +22,8 @@ pub use next::{leads, next, yours};
 
 use super::Room;
 use super::widgets::{Choice, NumberField, folded};
-use crate::edit::setup::{loss, with_count, with_loss};
+use crate::edit::setup::{Field, loss, reconciled, with_count, with_loss};
 use crate::page::actions::{Action, Change, Edit, Look};
-use quorumscope_core::cast::Role;
 use quorumscope_core::scenario::Scenario;
 use quorumscope_core::systems;
 use quorumscope_core::t;
@@ -34,22 +33,58 @@ use yew::prelude::*;
 
 /// The most nodes that the slider reaches; the field takes more.
 const SLIDER_NODES: f64 = 31.0;
+/// The same for clients.
+const SLIDER_CLIENTS: f64 = 8.0;
 
-/// The setup panel.
+/// The Settings tab: what matters in this system comes first, and every field stands once.
 pub fn setup(room: &Room) -> Html {
-    let more = html! { <div style="margin-top: var(--s3)">{ more::more(room) }</div> };
+    let spec = room.view.scenario.spec;
+    let first = Field::first(spec);
+    let [mut cluster, mut network, mut byzantine, mut more] = [const { Vec::new() }; 4];
+    for one in Field::all(spec) {
+        let section = match one {
+            _ if first.contains(&one) => continue,
+            _ if one.sizes_the_cluster(spec) => &mut cluster,
+            Field::Latency | Field::Loss => &mut network,
+            Field::Byzantine => &mut byzantine,
+            _ => &mut more,
+        };
+        section.push(one);
+    }
+    let fields = |these: &[Field], leading| {
+        let each = these.iter().map(|one| {
+            html! { <div key={format!("{} {}", spec.name, one.name(spec))}>{ field(room, *one, leading) }</div> }
+        });
+        html! { <div class="fields">{ for each }</div> }
+    };
+    let rest = html! { <>{ fields(&more, false) }{ more::seed_and_end(room) }</> };
     html! {
         <>
-            <h2 key="cluster">{ t!("Cluster") }</h2>
-            <div key="fields">{ cluster(room) }</div>
+            <section key="first" class="first" aria-label={t!("Main settings")}>{ fields(&first, true) }</section>
             <div key="extent">{ extent::extent(room) }</div>
             <div key="theory">{ theory::theory(room) }</div>
-            <h2 key="network">{ t!("Network") }</h2>
-            <div key="latency">{ latency::latency_fields(room) }</div>
-            <div key="loss">{ loss_field(room) }</div>
-            <div key="more">{ folded(room, "more", more::names(room.view.scenario.spec), more) }</div>
+            <h2 key="cluster">{ t!("Cluster") }</h2>
+            <div key="system">{ system(room) }</div>
+            <div key="counts">{ fields(&cluster, false) }</div>
+            <h2 key="network" hidden={network.is_empty()}>{ t!("Network") }</h2>
+            <div key="links">{ fields(&network, false) }</div>
+            <div key="byzantine" hidden={byzantine.is_empty()}>{ folded(room, "byzantine", t!("Byzantine faults"), fields(&byzantine, false)) }</div>
+            <div key="more">{ folded(room, "more", more::names(spec, &more), rest) }</div>
             <div key="metrics">{ metrics::metrics(room) }</div>
         </>
+    }
+}
+
+/// One field; a `leading` one is among the first.
+fn field(room: &Room, field: Field, leading: bool) -> Html {
+    let spec = room.view.scenario.spec;
+    match field {
+        Field::Count(index) => count(room, index),
+        Field::Workload(index) => more::workload(room, &spec.workload[index], leading),
+        Field::System(index) => more::system(room, &spec.knobs[index], leading),
+        Field::Latency => latency::latency_fields(room),
+        Field::Loss => loss_field(room),
+        Field::Byzantine => traitors::faulty(room),
     }
 }
 
@@ -61,26 +96,12 @@ fn edit<T: 'static>(
 ) -> Callback<T> {
     let (field, change): (Rc<str>, _) = (id.into(), Rc::new(change));
     room.act.reform(move |value: T| {
-        let change = Rc::clone(&change);
+        let (change, edited) = (Rc::clone(&change), Rc::clone(&field));
         Action::Change(Change::Edit(Edit {
             field: Some(Rc::clone(&field)),
-            change: Rc::new(move |scenario| change(scenario, &value)),
+            change: Rc::new(move |scenario| reconciled(change(scenario, &value), &edited)),
         }))
     })
-}
-
-fn cluster(room: &Room) -> Html {
-    let cast = &room.view.scenario.cast;
-    let roles = cast.roles().iter().enumerate();
-    let sized = |role: &Role| role.serves && role.bounds.0 < role.bounds.1;
-    let counts = roles.filter(|(_, role)| sized(role));
-    html! {
-        <>
-            { system(room) }
-            { for counts.map(|(index, role)| count(room, index, role)) }
-            { traitors::faulty(room) }
-        </>
-    }
 }
 
 /// Which system runs, where there is a choice.
@@ -104,9 +125,10 @@ fn system(room: &Room) -> Html {
 }
 
 /// How many nodes play a role.
-fn count(room: &Room, index: usize, role: &'static Role) -> Html {
+fn count(room: &Room, index: usize) -> Html {
     let scenario = &room.view.scenario;
-    let alone = scenario.cast.serving().0 == role.noun();
+    let role = &scenario.spec.roles[index];
+    let alone = role.serves && scenario.cast.serving().0 == role.noun();
     // The one that votes are counted among has the letter of the theory.
     let voters = alone && scenario.spec.quorums.is_some();
     let label = if voters {
@@ -117,9 +139,14 @@ fn count(room: &Room, index: usize, role: &'static Role) -> Html {
     let id = if alone { "nodes" } else { role.plural };
     let value = f64::from(scenario.cast.count(index));
     let (min, max) = (f64::from(role.bounds.0), f64::from(role.bounds.1));
+    let reach = if role.serves {
+        SLIDER_NODES
+    } else {
+        SLIDER_CLIENTS
+    };
     let change = edit(room, id, move |s, n: &f64| with_count(s, index, *n as u16));
     html! {
-        <NumberField key={id} {id} {label} {value} {min} {max} reach={SLIDER_NODES.min(max).max(value)} {change} leave={room.on(Look::Leave)} />
+        <NumberField key={id} {id} {label} {value} {min} {max} reach={reach.min(max).max(value)} {change} leave={room.on(Look::Leave)} />
     }
 }
 

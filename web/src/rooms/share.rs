@@ -55,8 +55,8 @@ type Held = (Time, Option<Value>, Option<Value>);
 #[hook]
 fn use_held(view: &View, open: bool) -> Rc<Held> {
     use_memo(open, |_| {
-        let (shown, selected) = (link_view::shown(&view.ui), link_view::selected(&view.ui));
-        (view.present.now, shown, selected)
+        let shown = link_view::shown(&view.ui, view.scenario.spec.name);
+        (view.present.now, shown, link_view::selected(&view.ui))
     })
 }
 

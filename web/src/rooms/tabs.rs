@@ -25,14 +25,29 @@ pub fn titles(titles: &[&'static str], open: usize) -> Vec<(&'static str, bool)>
         .collect()
 }
 
+/// Brings a tab to the middle of a row that is too narrow for all; the page itself does not scroll.
+fn scroll_to(row: &NodeRef, place: usize) -> Option<()> {
+    let row = row.cast::<web_sys::Element>()?;
+    let middle = |element: &web_sys::Element| {
+        let edges = element.get_bounding_client_rect();
+        edges.left() + edges.width() / 2.0
+    };
+    let off = middle(&row.children().item(place as u32)?) - middle(&row);
+    row.set_scroll_left(row.scroll_left() + off as i32);
+    Some(())
+}
+
 /// A row of tabs, with arrow keys.
 #[component]
 pub fn Tabs(props: &TabsProps) -> Html {
     let count = props.tabs.len();
     let row = use_node_ref();
+    let open = props.tabs.iter().position(|(_, open)| *open).unwrap_or(0);
+    use_effect_with((row.clone(), open, count), |(row, open, _)| {
+        scroll_to(row, *open);
+    });
     let onkeydown = {
         let (choose, row) = (props.choose.clone(), row.clone());
-        let open = props.tabs.iter().position(|(_, open)| *open).unwrap_or(0);
         Callback::from(move |event: KeyboardEvent| {
             let next = match event.key().as_str() {
                 "ArrowRight" => (open + 1) % count,

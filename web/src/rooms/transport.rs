@@ -11,6 +11,7 @@ use super::widgets::icon_button;
 use crate::browser::icons::icon;
 use crate::browser::window;
 use crate::page::actions::{Action, Look, Tempo, Travel};
+use crate::page::view::View;
 use crate::run::playback::{Pace, RATES, SPEEDS, from_slider, readable, to_slider};
 use crate::ui::{Mark, Unit, Way};
 use quorumscope_core::language::decimal;
@@ -50,15 +51,30 @@ pub fn transport(room: &Room, orders: Html) -> Html {
             </div>
             <p class="clock">
                 <b>{ instant(view.present.now) }</b>
-                <span hidden={clock.quiet}>{ " " }{ t!("of {end}", end = instant(clock.horizon)) }{ if clock.complete { "" } else { "…" } }</span>
-                <span hidden={clock.rest.is_none_or(|rest| view.present.now < rest)} title={t!("For the rest of the run, nodes only repeat earlier messages")}>{ " · " }{ t!("only repeats follow") }</span>
-                <span hidden={!clock.busy}>{ " · " }{ t!("computing…") }</span>
-                <span hidden={!clock.quiet || clock.busy} title={t!("No message is in flight, so time passes quickly")}>{ " · " }{ t!("nothing in flight: skipping ahead") }</span>
+                { clock_note(&room.view) }
             </p>
             { speed(room) }
             <a class="home" href={format!("{}{}", window::place(), if view.ui.secret { "" } else { &view.link })} target="_blank" rel="noopener">{ "Quorumscope ↗" }</a>
         </section>
     }
+}
+
+/// What stands with the instant: how long the run is, or why time passes as it does.
+fn clock_note(view: &View) -> Html {
+    let clock = view.clock;
+    let (says, why) = if clock.busy {
+        (t!("computing…").into(), None)
+    } else if clock.rest.is_some_and(|rest| view.present.now >= rest) {
+        let why = t!("For the rest of the run, nodes only repeat earlier messages");
+        (t!("only repeats follow").into(), Some(why))
+    } else if clock.quiet {
+        let why = t!("No message is in flight, so time passes quickly");
+        (t!("skipping ahead").into(), Some(why))
+    } else {
+        let unknown = if clock.complete { "" } else { "…" };
+        (t!("of {end}", end = instant(clock.horizon)) + unknown, None)
+    };
+    html! { <span title={why}>{ " " }{ says }</span> }
 }
 
 /// What the step buttons step by, and what they say.

@@ -2,6 +2,8 @@
 
 mod glossed;
 
+mod stops;
+
 pub(crate) use glossed::glossed;
 
 use super::Room;
@@ -25,7 +27,7 @@ pub struct NumberProps {
     pub id: AttrValue,
     /// Its name.
     pub label: AttrValue,
-    /// The value in force.
+    /// The value in force. The field is empty where it is not finite; NaN stands for no limit.
     pub value: f64,
     /// Least.
     pub min: f64,
@@ -34,6 +36,9 @@ pub struct NumberProps {
     /// Most that the slider reaches; no slider at 0.
     #[prop_or_default]
     pub reach: f64,
+    /// Whether the slider moves through round numbers on a logarithmic scale.
+    #[prop_or_default]
+    pub logarithmic: bool,
     /// How fine it may be.
     #[prop_or(1.0)]
     pub step: f64,
@@ -183,14 +188,10 @@ pub fn NumberField(props: &NumberProps) -> Html {
         typing.done(props);
         props.leave.emit(());
     });
-    let onslide = typing.on(props, |typing, props, event| {
-        typing.drop();
-        props.change.emit(input(&event).value_as_number());
-    });
     let shown = typing.draft.as_ref().cloned();
-    let shown = shown.unwrap_or_else(|| match props.value.is_nan() {
-        true => String::new(),
-        false => props.value.to_string(),
+    let shown = shown.unwrap_or_else(|| match props.value.is_finite() {
+        true => props.value.to_string(),
+        false => String::new(),
     });
     let (hint_id, error_id) = (format!("{}-hint", props.id), format!("{}-error", props.id));
     let describes = if error.is_some() {
@@ -198,7 +199,6 @@ pub fn NumberField(props: &NumberProps) -> Html {
     } else {
         hint_id.clone()
     };
-    let unslide = props.leave.reform(|_: FocusEvent| ());
     html! {
         <div class="field">
             <label for={props.id.clone()}>{ &props.label }</label>
@@ -207,12 +207,41 @@ pub fn NumberField(props: &NumberProps) -> Html {
                     aria-invalid={error.is_some().to_string()} aria-describedby={describes} {oninput} {onkeydown} {onblur} />
                 { &props.unit }
             </span>
-            <input type="range" hidden={props.reach <= 0.0} aria-label={t!("{label}, slider", label = props.label)}
-                min={props.min.to_string()} max={props.reach.to_string()} step={props.step.to_string()}
-                value={props.value.min(props.reach.max(props.min)).to_string()} oninput={onslide} onblur={unslide} />
+            { slider(props, &typing) }
             <span class="error" id={error_id} role="alert" hidden={error.is_none()}>{ error.unwrap_or_default() }</span>
             <span class="hint" id={hint_id} hidden={props.hint.is_empty()}>{ glossed(props.hint.clone()) }</span>
         </div>
+    }
+}
+
+/// The slider of a number field.
+fn slider(props: &NumberProps, typing: &Typing) -> Html {
+    let stops = match props.logarithmic {
+        true => stops::stops(props.min, props.reach),
+        false => Vec::new(),
+    };
+    let (min, max, step, value) = match stops.len().checked_sub(1) {
+        Some(last) => {
+            let position = stops::position(&stops, props.value);
+            (0.0, last as f64, 1.0, position as f64)
+        }
+        None => {
+            let value = props.value.min(props.reach.max(props.min));
+            (props.min, props.reach, props.step, value)
+        }
+    };
+    let spoken = props.logarithmic && props.value.is_finite();
+    let spoken = spoken.then(|| format!("{} {}", props.value, props.unit));
+    let oninput = typing.on(props, move |typing, props, event| {
+        typing.drop();
+        let value = input(&event).value_as_number();
+        let stop = stops.get(value as usize).copied();
+        props.change.emit(stop.unwrap_or(value));
+    });
+    html! {
+        <input type="range" hidden={props.reach <= 0.0} aria-label={t!("{label}, slider", label = props.label)} aria-valuetext={spoken}
+            min={min.to_string()} max={max.to_string()} step={step.to_string()} value={value.to_string()}
+            {oninput} onblur={props.leave.reform(|_: FocusEvent| ())} />
     }
 }
 
@@ -288,6 +317,12 @@ fn options(props: &ChoiceProps) -> Html {
         from = end;
     }
     html! { <>{ for all }</> }
+}
+
+/// A list whose options may be longer than a line: it shows the chosen one wrapped, which a bare
+/// `<select>` cannot.
+pub(crate) fn wrapping(chosen: &str, select: Html) -> Html {
+    html! { <span class="wrapping" data-chosen={chosen.to_string()}>{ select }</span> }
 }
 
 /// Something with its definition, which a tap, the focus or the pointer brings; `name` is unique in the page.

@@ -1,5 +1,6 @@
 //! The run at one instant, as plain values, and a way to read the rest of it.
 
+use crate::run::board::Board;
 use crate::run::marks::stride;
 use quorumscope_core::cast::Cast;
 use quorumscope_core::chronicle::{Chronicle, IdleOrders};
@@ -68,8 +69,6 @@ pub struct Flash {
 /// The kinds of flash.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub enum Spark {
-    /// A message arrived.
-    Landed(Transit),
     /// A message was lost.
     Lost(Transit, DropReason),
     /// A node executed something, or a client accepted its answer.
@@ -119,6 +118,8 @@ pub struct Present {
     pub one_way: Vec<(NodeId, NodeId)>,
     /// Orders that came to nothing, by their index in the script.
     pub idle: IdleOrders,
+    /// What the stage shows: cards, labels and figures.
+    pub board: Board,
 }
 
 impl Present {

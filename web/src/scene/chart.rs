@@ -3,12 +3,16 @@
 mod bars;
 mod curves;
 mod dials;
+mod frame;
 mod lanes;
 mod logs;
 mod map;
 mod matrix;
 mod tree;
 
+pub use frame::Frame;
+
+use super::measure::{SMALL, width};
 use super::{Align, Ink, Scene, Seg};
 use crate::geometry::{Point, at};
 use crate::text::hundredths;
@@ -16,72 +20,38 @@ use crate::ui::Target;
 use quorumscope_core::chart::{Head, Key, Look, Plot, Shape, step};
 use quorumscope_core::language::numeral;
 use quorumscope_core::metric::Unit;
+use quorumscope_core::stage::Hue;
 use quorumscope_core::t;
 
-/// Room around what is drawn: names at the left, labels at the right, the legend above, the axis below.
-const LEFT: f32 = 60.0;
-const RIGHT: f32 = 76.0;
-const TOP: f32 = 24.0;
-const BOTTOM: f32 = 22.0;
-/// The sizes of text.
-const SMALL: f32 = 11.0;
-/// About how wide a letter of it is.
-const LETTER: f32 = 6.0;
+/// From one line of text to the next.
+const LINE: f32 = 12.0;
+/// The side of the sign in a block, at most.
+const SIGN: f32 = 14.0;
 
-/// Where a chart lies in its picture.
-#[derive(Clone, Copy, Debug, PartialEq)]
-pub struct Frame {
-    left: f32,
-    right: f32,
-    top: f32,
-    bottom: f32,
+/// The width of a chart's text.
+fn wide(text: &str) -> f32 {
+    width(text, SMALL, false)
 }
 
-impl Frame {
-    /// The frame in a picture of this size.
-    #[must_use]
-    pub fn of((width, height): (f32, f32)) -> Self {
-        Self {
-            left: LEFT,
-            right: (width - RIGHT).max(LEFT + 1.0),
-            top: TOP,
-            bottom: (height - BOTTOM).max(TOP + 1.0),
-        }
-    }
+/// Whether a text fits into this room in bold.
+fn fits_bold(text: &str, room: f32) -> bool {
+    width(text, SMALL, true) <= room
+}
 
-    /// The part of its width and height at a point, if the point lies in it.
-    #[must_use]
-    pub fn part(&self, point: Point) -> Option<(f64, f64)> {
-        let x = (point.x - self.left) / (self.right - self.left);
-        let y = (point.y - self.top) / (self.bottom - self.top);
-        let inside = |part: &f32| (0.0..=1.0).contains(part);
-        (inside(&x) && inside(&y)).then_some((x.into(), y.into()))
+/// A text, cut short with an ellipsis if it is wider than its room.
+fn clipped(text: &str, room: f32) -> String {
+    let mut text = text.to_owned();
+    if wide(&text) > room {
+        while wide(&text) + wide("…") > room && text.pop().is_some() {}
+        text.push('…');
     }
-
-    fn width(&self) -> f32 {
-        self.right - self.left
-    }
-
-    fn height(&self) -> f32 {
-        self.bottom - self.top
-    }
-
-    /// The place across of a part of an axis that ends at `most`.
-    fn x(&self, value: f64, most: f64) -> f32 {
-        self.left + self.width() * (value / most) as f32
-    }
-
-    /// The place of a row, and how high each is.
-    fn row(&self, place: usize, count: usize) -> (f32, f32) {
-        let high = self.height() / count.max(1) as f32;
-        (self.top + high * place as f32, high)
-    }
+    text
 }
 
 /// Draws a chart; `reading` is the part of it that is being read.
 #[must_use]
 pub fn chart(plot: &Plot, size: (f32, f32), reading: Option<(f64, f64)>) -> Scene {
-    let (mut scene, frame) = (Scene::default(), Frame::of(size));
+    let (mut scene, frame) = (Scene::default(), Frame::of(plot, size));
     match &plot.shape {
         Shape::Curves(shape) => curves::draw(&mut scene, shape, frame),
         Shape::Bars(shape) => bars::draw(&mut scene, shape, frame),
@@ -135,80 +105,113 @@ const fn ink(look: Look) -> Ink {
     }
 }
 
-/// A rectangle with the look of what it stands for: each differs in its form, too.
-fn block(scene: &mut Scene, (left, top): (f32, f32), (wide, high): (f32, f32), look: Look) {
+fn rectangle((left, top): (f32, f32), (wide, high): (f32, f32)) -> Vec<Seg> {
     let (right, bottom) = (left + wide.max(0.5), top + high.max(0.5));
-    let outline = vec![
+    vec![
         Seg::Move(at(left, top)),
         Seg::Line(at(right, top)),
         Seg::Line(at(right, bottom)),
         Seg::Line(at(left, bottom)),
         Seg::Close,
-    ];
-    let (ink, large) = (ink(look), wide >= 6.0 && high >= 6.0);
-    match look {
-        Look::Warn | Look::Faint if large => {
-            scene.path(outline, Some(Ink::Paper), Some((ink, 1.25)));
-        }
-        _ => {
-            scene.path(outline, Some(ink), None);
-        }
-    }
-    if !large {
+    ]
+}
+
+/// An area in the colour of a look.
+fn plain(scene: &mut Scene, outline: Vec<Seg>, look: Look) {
+    let (ink, alpha) = match look {
+        Look::Warn => (Ink::Kind(Hue::ORANGE.0), 0.55),
+        Look::Faint => (Ink::Muted, 0.25),
+        _ => (ink(look), 1.0),
+    };
+    scene.path(outline, Some(ink), None).faded(alpha);
+}
+
+/// A rectangle with the look of what it stands for: each differs in its form, too.
+fn block(scene: &mut Scene, corner: (f32, f32), size: (f32, f32), look: Look) {
+    plain(scene, rectangle(corner, size), look);
+    let side = size.0.min(size.1).min(SIGN);
+    if side < 6.0 {
         return;
     }
+    // A sign stands at the left end, and leaves the middle to a name.
+    let middle = at(corner.0 + side / 2.0, corner.1 + size.1 / 2.0);
+    let point = |x: f32, y: f32| middle.plus(x * side / 4.0, y * side / 4.0);
     match look {
         Look::Bad => {
-            scene.line(at(left, top), at(right, bottom), Ink::Paper, 1.25);
-            scene.line(at(left, bottom), at(right, top), Ink::Paper, 1.25);
+            scene.line(point(-1.0, -1.0), point(1.0, 1.0), Ink::Paper, 1.25);
+            scene.line(point(-1.0, 1.0), point(1.0, -1.0), Ink::Paper, 1.25);
         }
         Look::Good => {
-            let middle = top + high / 2.0;
-            scene.line(at(left, middle), at(right, middle), Ink::Paper, 1.25);
+            scene.line(point(-1.2, 0.0), point(1.2, 0.0), Ink::Paper, 1.25);
         }
-        Look::Faint if wide >= 2.0 * high => {
-            scene
-                .line(at(left, bottom), at(right, top), ink, 1.0)
-                .faded(0.6);
+        Look::Warn => {
+            scene.path(rectangle(corner, size), None, Some((Ink::Warn, 1.25)));
         }
-        _ => {}
+        Look::Faint => {
+            scene.path(rectangle(corner, size), None, Some((Ink::Edge, 0.75)));
+        }
+        Look::Main | Look::Second => {}
     }
+}
+
+/// Writes a name into the middle of a block if it fits there, and says whether it did.
+fn inscribe(scene: &mut Scene, name: &str, middle: Point, size: (f32, f32), look: Look) -> bool {
+    let (ink, signs) = match look {
+        Look::Warn | Look::Faint => (Ink::Ink, 0.0),
+        Look::Good | Look::Bad => (Ink::Paper, size.1.min(SIGN)),
+        Look::Main | Look::Second => (Ink::Paper, 0.0),
+    };
+    let fits = size.1 >= SMALL && fits_bold(name, size.0 - signs - 2.0);
+    if fits {
+        scene.bold(middle.plus(signs / 2.0, 0.0), name, SMALL, ink);
+    }
+    fits
 }
 
 /// What each look stands for, above the chart.
 fn legend(scene: &mut Scene, keys: &[Key], frame: Frame) {
-    let wide = |key: &Key| 30.0 + LETTER * t(key.name).chars().count() as f32;
-    let all: f32 = keys.iter().map(wide).sum();
-    // Where the lines begin, or as far to the left as it takes.
-    let mut x = (frame.right + RIGHT - all).clamp(4.0, frame.left);
-    for key in keys {
-        block(scene, (x, 7.0), (9.0, 9.0), key.look);
-        scene.text(
-            at(x + 14.0, 12.0),
-            t(key.name),
-            SMALL,
-            Ink::Muted,
-            Align::Start,
-        );
-        x += wide(key);
+    for (key, spot) in keys.iter().zip(frame.legend(&frame::names(keys))) {
+        block(scene, (spot.x + 2.0, spot.y - 5.0), (10.0, 10.0), key.look);
+        entry(scene, spot, t(key.name));
     }
+}
+
+/// The name of a legend's entry, after the sample that begins at `spot`.
+fn entry(scene: &mut Scene, spot: Point, name: &str) {
+    let spot = spot.plus(frame::SAMPLE, 0.0);
+    scene.text(spot, name, SMALL, Ink::Muted, Align::Start);
+}
+
+/// A text in the right margin.
+fn aside(scene: &mut Scene, text: &str, y: f32, ink: Ink, frame: Frame) {
+    let text = clipped(text, frame.edge - frame.right - 7.0);
+    scene.text(at(frame.right + 6.0, y), text, SMALL, ink, Align::Start);
 }
 
 /// Names of rows at the left, where there is room for them; each can be pointed at if it is a node.
 fn heads<'a>(scene: &mut Scene, heads: impl ExactSizeIterator<Item = &'a Head>, frame: Frame) {
     let count = heads.len();
-    let apart = (12.0 / frame.row(0, count).1).ceil().max(1.0) as usize;
+    let apart = (LINE / frame.row(0, count).1).ceil().max(1.0) as usize;
     for (place, head) in heads.enumerate() {
         let (top, high) = frame.row(place, count);
         let middle = top + high / 2.0;
         if place.is_multiple_of(apart) {
             let spot = at(frame.left - 6.0, middle);
-            scene.text(spot, head.name.as_str(), SMALL, Ink::Ink, Align::End);
-            let spot = at(frame.right + 6.0, middle);
+            let name = clipped(&head.name, frame.left - 7.0);
+            scene.text(spot, name, SMALL, Ink::Ink, Align::End);
             let note = t(&head.note);
             let bad = [t!("down"), t!("lost")].contains(&note);
             let ink = if bad { Ink::Bad } else { Ink::Muted };
-            scene.text(spot, note, SMALL, ink, Align::Start);
+            aside(scene, note, middle, ink, frame);
+        } else if apart == 2 && frame.stagger > 0.0 {
+            let spot = at(frame.left - 6.0 - frame.stagger, middle);
+            scene.text(spot, head.name.as_str(), SMALL, Ink::Ink, Align::End);
+            scene.line(
+                spot.plus(3.0, 0.0),
+                at(frame.left - 3.0, middle),
+                Ink::Edge,
+                0.75,
+            );
         }
         if let Some(node) = head.node {
             let reach = (high / 2.0).clamp(2.0, 12.0);

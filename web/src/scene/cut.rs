@@ -12,9 +12,9 @@ use serde_json::{Map, Value};
 /// A shorter line means nothing.
 const SHORTEST: f32 = 16.0;
 
-/// The nodes that serve on both sides of a line; nothing if it leaves one side empty.
+/// The nodes on both sides of a line, clients included; nothing if it leaves one side empty.
 #[must_use]
-pub fn sides(stroke: Stroke, layout: &Layout, servers: usize) -> Option<[Vec<u16>; 2]> {
+pub fn sides(stroke: Stroke, layout: &Layout) -> Option<[Vec<u16>; 2]> {
     let Stroke { from, to, .. } = stroke;
     if from.distance(to) < SHORTEST {
         return None;
@@ -22,7 +22,7 @@ pub fn sides(stroke: Stroke, layout: &Layout, servers: usize) -> Option<[Vec<u16
     let left = |spot: Point| {
         (to.x - from.x) * (spot.y - from.y) - (to.y - from.y) * (spot.x - from.x) < 0.0
     };
-    let places = layout.nodes.iter().take(servers).zip(0u16..);
+    let places = layout.nodes.iter().zip(0u16..);
     let (mut a, mut b) = (Vec::new(), Vec::new());
     for (place, index) in places {
         if left(place.at) {
@@ -55,7 +55,7 @@ pub fn words(sides: &[Vec<u16>; 2], cast: &Cast) -> String {
         let names = side.iter().map(|node| cast.short(NodeId(*node)));
         let names: Vec<String> = names.collect();
         if side.len() > 8 {
-            format!("{} {}", side.len(), t(cast.serving().1))
+            format!("{} {}", side.len(), t!("nodes"))
         } else {
             names.join(", ")
         }
@@ -66,11 +66,15 @@ pub fn words(sides: &[Vec<u16>; 2], cast: &Cast) -> String {
 /// The line, to both ends of the stage, and the side of each node.
 pub(super) fn draw(scene: &mut Scene, stroke: Stroke, layout: &Layout, servers: usize) {
     let Stroke { from, to, .. } = stroke;
-    if let Some(sides) = sides(stroke, layout, servers) {
+    if let Some(sides) = sides(stroke, layout) {
         for (side, nodes) in (0u8..).zip(&sides) {
             for node in nodes {
                 let place = layout.nodes[usize::from(*node)];
                 let ink = Ink::Side(side);
+                if let Some(card) = place.card {
+                    scene.rounded(card.rect.grown(2.0), 9.0, None, Some((ink, 4.0)));
+                    continue;
+                }
                 scene
                     .disc(place.at, place.radius + 11.0, Some(ink), Some((ink, 2.0)))
                     .faded(0.3);
@@ -92,7 +96,7 @@ pub(super) fn draw(scene: &mut Scene, stroke: Stroke, layout: &Layout, servers: 
 
 #[cfg(test)]
 mod tests {
-    use super::super::layout::{layout, tests::cast};
+    use super::super::layout::dots::{layout, tests::cast};
     use super::*;
     use serde_json::json;
 
@@ -109,20 +113,17 @@ mod tests {
         let layout = layout((800.0, 400.0), &cast(4, 1));
         let middle = layout.middle;
         let (left, right) = ((100.0, middle.y - 40.0), (780.0, middle.y - 40.0));
-        let there = sides(stroke(left, right), &layout, 4);
-        assert_eq!(there, Some([vec![0], vec![1, 2, 3]]));
-        assert_eq!(sides(stroke(right, left), &layout, 4), there);
+        let there = sides(stroke(left, right), &layout);
+        assert_eq!(there, Some([vec![0], vec![1, 2, 3, 4]]));
+        assert_eq!(sides(stroke(right, left), &layout), there);
         let order = order(&there.unwrap());
-        assert_eq!(order["groups"], json!([[0], [1, 2, 3]]));
+        assert_eq!(order["groups"], json!([[0], [1, 2, 3, 4]]));
     }
 
     #[test]
     fn a_line_beside_the_ring_or_a_dot_parts_nothing() {
         let layout = layout((800.0, 400.0), &cast(7, 1));
-        assert_eq!(sides(stroke((0.0, 2.0), (800.0, 2.0)), &layout, 7), None);
-        assert_eq!(
-            sides(stroke((400.0, 200.0), (404.0, 200.0)), &layout, 7),
-            None
-        );
+        assert_eq!(sides(stroke((0.0, 2.0), (800.0, 2.0)), &layout), None);
+        assert_eq!(sides(stroke((400.0, 200.0), (404.0, 200.0)), &layout), None);
     }
 }

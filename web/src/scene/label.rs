@@ -1,8 +1,8 @@
-//! What each node is doing, in a word beside it: where it hides nothing, or not at all.
+//! What each dot is doing, in a word beside it: where it hides nothing, or not at all.
 
 mod tray;
 
-use super::layout::{Layout, NAMED, NodePlace, TALLIED};
+use super::layout::{Layout, NAMED, NodePlace};
 use super::ring_view::RingView;
 use super::{Align, Ink, Scene};
 use crate::geometry::Point;
@@ -127,15 +127,12 @@ pub(super) fn draw(
         let counted = counted(present, actor);
         let words = match view.through {
             Some((_, heard)) if !view.knows(actor.id) => {
-                last_heard(actor, present, heard, view.now)
+                last_heard(actor.id, present, heard, view.now)
             }
             _ if lag.is_some() && actor.condition.up => {
                 lag.iter().map(|(_, lag)| t!("{lag} behind", lag)).collect()
             }
-            // Where there is room, the round stands in the node.
-            _ if place.radius <= TALLIED && latest > Some(0) => {
-                words(actor, counted.as_ref(), round)
-            }
+            _ if latest > Some(0) => words(actor, counted.as_ref(), round),
             _ => words(actor, counted.as_ref(), None),
         };
         let placed =
@@ -346,14 +343,14 @@ fn words(actor: &Actor, counted: Option<&[String; 2]>, round: Option<&str>) -> V
 }
 
 /// What the node that the stage is seen through has heard of another last, and how long ago.
-fn last_heard(
-    actor: &Actor,
+pub(super) fn last_heard(
+    node: NodeId,
     present: &Present,
     heard: &[Option<LastHeard>],
     now: Time,
 ) -> Vec<String> {
-    let Some(heard) = heard.get(actor.id.index()).copied().flatten() else {
-        return vec![t!("nothing received").into()];
+    let Some(heard) = heard.get(node.index()).copied().flatten() else {
+        return vec![t!("nothing received").into(), "?".into()];
     };
     let kind = present.kinds.get(usize::from(heard.kind));
     let kind = kind.map_or(text!("message"), |kind| kind.title);
@@ -366,7 +363,7 @@ fn last_heard(
 
 #[cfg(test)]
 mod tests {
-    use super::super::layout::{layout, tests::cast};
+    use super::super::layout::dots::{layout, tests::cast};
     use super::*;
 
     #[test]

@@ -1,14 +1,17 @@
 //! Every mark of the pictures with what it means, each drawn by the code that draws it there.
 
+mod cards;
+
 use super::layout::{Layout, NodePlace};
 use super::node::{self, Repute};
 use super::ring_view::RingView;
 use super::spacetime::look;
-use super::{Ink, Scene, links, ring, traffic};
+use super::{Ink, Scene, links, ring, token, traffic};
 use crate::geometry::{Point, at};
 use crate::run::exercise::unharmed;
 use crate::run::focus::Focus;
 use crate::run::present::{Actor, Flash, Present, Spark};
+use quorumscope_core::cast::Cast;
 use quorumscope_core::conditions::Ill;
 use quorumscope_core::protocol::{Label, NodeId, Sketch, Votes};
 use quorumscope_core::space_time::Kind;
@@ -17,6 +20,8 @@ use quorumscope_core::time::{Span, Time};
 use quorumscope_core::trace::{DropReason, MessageId, Transit};
 use quorumscope_core::world::InFlight;
 use quorumscope_core::{t, text};
+
+pub use cards::cards;
 
 /// The size of each picture.
 pub const SIZE: (f32, f32) = (84.0, 66.0);
@@ -161,24 +166,16 @@ fn set(places: &[(Point, f32)]) -> Layout {
         at,
         radius,
         out: (0.0, -1.0),
+        card: None,
     };
     Layout {
         nodes: places.iter().map(place).collect(),
-        middle: at(SIZE.0 / 2.0, SIZE.1 / 2.0),
-        reach: (SIZE.0 / 2.0, SIZE.1 / 2.0),
-        size: SIZE,
+        ..Layout::empty(SIZE, &Cast::NOBODY)
     }
 }
 
 fn resting(present: &Present) -> RingView<'static> {
-    RingView {
-        now: present.now,
-        reduced_motion: false,
-        flash: 1_000.0,
-        focus: Focus::default(),
-        stroke: None,
-        through: None,
-    }
+    RingView::still(present.now)
 }
 
 fn stand(scene: &mut Scene, present: &Present, change: Change, view: &RingView<'_>) {
@@ -240,7 +237,8 @@ fn selected(present: &Present) -> Scene {
 pub fn ways(present: &Present) -> Vec<Entry> {
     let ills = ILLS.map(|(ill, says)| {
         let mut scene = Scene::default();
-        links::afflicted(&mut scene, &pair(), NodeId(0), NodeId(1), ill);
+        let ends = (NodeId(0), NodeId(1));
+        links::afflicted(&mut scene, &pair(), ends, ill, &mut Vec::new());
         entry(scene, t(says))
     });
     let flights = FLIGHTS.map(|(says, change)| entry(passing(present, change), t(says)));
@@ -258,7 +256,7 @@ const ILLS: [(Ill, &str); 5] = [
 /// What makes a message look so: it is half way.
 type Passage = fn(&mut Present, InFlight);
 
-const FLIGHTS: [(&str, Passage); 8] = [
+const FLIGHTS: [(&str, Passage); 7] = [
     (
         text!("a message in flight; its shape, colour and letter show its type"),
         |present, flight| {
@@ -288,9 +286,6 @@ const FLIGHTS: [(&str, Passage); 8] = [
     (text!("a message that was lost"), |present, flight| {
         flash(present, Spark::Lost(flight.transit, DropReason::Partition));
     }),
-    (text!("a message has arrived"), |present, flight| {
-        flash(present, Spark::Landed(flight.transit));
-    }),
     (
         text!("an operation was executed, or a response accepted"),
         |present, _| {
@@ -313,7 +308,7 @@ fn flash(present: &mut Present, what: Spark) {
 /// Two nodes, one at each side.
 fn pair() -> Layout {
     let y = SIZE.1 / 2.0;
-    set(&[(at(4.0, y), 10.0), (at(SIZE.0 - 12.0, y), 10.0)])
+    set(&[(at(2.0, y), 13.0), (at(SIZE.0 - 8.0, y), 13.0)])
 }
 
 fn passing(present: &Present, change: Passage) -> Scene {
@@ -347,8 +342,7 @@ fn passing(present: &Present, change: Passage) -> Scene {
     );
     let (layout, view, mut scene) = (pair(), resting(&present), Scene::default());
     traffic::ghosts(&mut scene, &present, &layout, &view);
-    traffic::trails(&mut scene, &present, &layout, &view);
-    traffic::messages(&mut scene, &present, &layout, &view);
+    token::draw(&mut scene, &present, (&layout, &view), &mut Vec::new());
     traffic::flashes(&mut scene, &present, &layout, &view);
     scene
 }

@@ -1,15 +1,18 @@
 //! The ways between nodes: thin lines where all is well, and what lies over those where it is not.
 
+use super::lane::Lane;
 use super::layout::{Layout, NAMED};
+use super::measure::{SMALL, bounds};
 use super::ring_view::RingView;
-use super::traffic::Lane;
-use super::{Ink, Scene, Seg};
-use crate::geometry::Point;
+use super::token::is_free;
+use super::{Align, Ink, Scene, Seg};
+use crate::geometry::{Point, Rect};
 use crate::run::present::Present;
 use crate::scene::shapes::polygon;
 use crate::ui::Target;
 use quorumscope_core::conditions::{Ill, Impairment};
 use quorumscope_core::protocol::NodeId;
+use quorumscope_core::stage::{Arrangement, Flow, Group};
 
 /// With more nodes that serve than this, links are no lines that can be pointed at.
 const LINED: usize = 16;
@@ -18,15 +21,23 @@ const MOST_ILLS: usize = 120;
 /// How far from a line a pointer still means it.
 const REACH: f32 = 6.0;
 
-/// Draws the links, what lies over them, and the one that is selected.
-pub(super) fn draw(scene: &mut Scene, present: &Present, layout: &Layout, view: &RingView<'_>) {
+/// Between two tiers of cards no more lines are drawn.
+const MOST_BETWEEN_TIERS: usize = 40;
+
+/// Draws the links, what lies over them, and the one that is selected. Signs keep off `taken`.
+pub(super) fn draw(
+    scene: &mut Scene,
+    present: &Present,
+    (layout, view): (&Layout, &RingView<'_>),
+    taken: &mut Vec<Rect>,
+) {
     lines(scene, present, layout);
     if view.through.is_none() {
         for (from, to, ill) in ills(present) {
-            afflicted(scene, layout, from, to, ill);
+            afflicted(scene, layout, (from, to), ill, taken);
         }
         for (from, to) in &present.one_way {
-            afflicted(scene, layout, *from, *to, Ill::Cut);
+            afflicted(scene, layout, (*from, *to), Ill::Cut, taken);
         }
     }
     if let Some((from, to)) = view.focus.link {
@@ -34,27 +45,82 @@ pub(super) fn draw(scene: &mut Scene, present: &Present, layout: &Layout, view: 
     }
 }
 
-/// Thin lines between all nodes that serve while they are few: the ground on which messages move.
-fn lines(scene: &mut Scene, present: &Present, layout: &Layout) {
-    let n = present.servers();
-    if n > LINED {
-        return;
-    }
-    let alpha = if n > 8 { 0.35 } else { 0.7 };
-    for i in 0..n {
-        for j in 0..i {
-            let (a, b) = (&present.actors[i], &present.actors[j]);
-            let sides = (a.condition.side, b.condition.side);
-            let (from, to) = (layout.nodes[j].at, layout.nodes[i].at);
-            scene.way(from, to, REACH, Target::Link(b.id, a.id));
-            let passes = present
-                .one_way
-                .iter()
-                .any(|way| *way == (a.id, b.id) || *way == (b.id, a.id));
-            let apart = matches!(sides, (Some(one), Some(other)) if one != other) && !passes;
-            if !apart && !cut_both_ways(present, a.id, b.id) {
-                scene.line(from, to, Ink::Line, 1.0).faded(alpha);
+/// The pairs of nodes that a line joins while they are few.
+fn pairs(present: &Present, layout: &Layout) -> Vec<(NodeId, NodeId)> {
+    let Arrangement { flow, tiers, links } = &present.board.arrangement;
+    let firsts = |tier: &Vec<Group>| -> Vec<NodeId> {
+        let slots = tier.iter().flat_map(|group| &group.slots);
+        slots.map(|slot| slot.nodes[0]).collect()
+    };
+    let mut pairs = Vec::new();
+    let mesh = match (links, flow) {
+        _ if layout.cards.is_empty() => (0..present.cast.servers()).map(NodeId).collect(),
+        (Some(links), _) => return links.iter().map(|link| link.ends).collect(),
+        (None, Flow::Ring) => tiers.last().map(firsts).unwrap_or_default(),
+        (None, _) => {
+            for neighbours in tiers.windows(2) {
+                let (earlier, later) = (firsts(&neighbours[0]), firsts(&neighbours[1]));
+                if earlier.len() * later.len() <= MOST_BETWEEN_TIERS {
+                    for from in earlier {
+                        pairs.extend(later.iter().map(|to| (from, *to)));
+                    }
+                }
             }
+            Vec::new()
+        }
+    };
+    for (index, to) in mesh.iter().enumerate().filter(|_| mesh.len() <= LINED) {
+        pairs.extend(mesh[..index].iter().map(|from| (*from, *to)));
+    }
+    pairs
+}
+
+/// The line between two nodes, whichever way a message goes.
+fn line(layout: &Layout, (from, to): (NodeId, NodeId)) -> Option<Lane> {
+    let (a, b) = (
+        layout.nodes.get(from.index())?,
+        layout.nodes.get(to.index())?,
+    );
+    Some(match a.card.zip(b.card) {
+        Some((a, b)) if a.slot == b.slot => return None,
+        Some((a, b)) => Lane::between_cards(layout, a, b, 0.0),
+        None => Lane::bent(a.at, b.at, 0.0),
+    })
+}
+
+/// Thin lines on which messages move; a link that is cut has none.
+fn lines(scene: &mut Scene, present: &Present, layout: &Layout) {
+    let pairs = pairs(present, layout);
+    let alpha = if pairs.len() > 28 { 0.14 } else { 0.3 };
+    for (from, to) in pairs {
+        let Some(lane) = line(layout, (from, to)) else {
+            continue;
+        };
+        for half in [0.0, 0.5] {
+            let link = Target::Link(from, to);
+            scene.way(lane.at(half), lane.at(half + 0.5), REACH, link);
+        }
+        let side = |node: NodeId| present.actors[node.index()].condition.side;
+        let passes = |way: &(NodeId, NodeId)| *way == (from, to) || *way == (to, from);
+        let apart = side(from).zip(side(to)).is_some_and(|(a, b)| a != b);
+        let apart = apart && !present.one_way.iter().any(passes);
+        if !apart && !cut_both_ways(present, from, to) {
+            (scene.path(lane.up_to(1.0), None, Some((Ink::Edge, 1.0)))).faded(alpha);
+        }
+    }
+}
+
+/// What a system says at its links, such as their latency, where nothing else is.
+pub(super) fn labels(scene: &mut Scene, present: &Present, layout: &Layout, taken: &mut Vec<Rect>) {
+    let links = present.board.arrangement.links.iter().flatten();
+    for link in links.filter(|link| !link.label.is_empty() && !layout.cards.is_empty()) {
+        let Some(spot) = line(layout, link.ends).map(|lane| lane.at(0.55)) else {
+            continue;
+        };
+        let place = bounds(spot, &link.label, (SMALL, false), Align::Middle);
+        if is_free(place.grown(1.0), layout, taken) {
+            taken.push(place);
+            scene.text(spot, &link.label, SMALL, Ink::Muted, Align::Middle);
         }
     }
 }
@@ -101,7 +167,13 @@ fn ills(present: &Present) -> Vec<(NodeId, NodeId, Ill)> {
 }
 
 /// One direction of a link that something lies over: broken where it is cut, a sign on it elsewhere.
-pub(super) fn afflicted(scene: &mut Scene, layout: &Layout, from: NodeId, to: NodeId, ill: Ill) {
+pub(super) fn afflicted(
+    scene: &mut Scene,
+    layout: &Layout,
+    (from, to): (NodeId, NodeId),
+    ill: Ill,
+    taken: &mut Vec<Rect>,
+) {
     let Some(lane) = Lane::between(layout, from, to) else {
         return;
     };
@@ -115,8 +187,12 @@ pub(super) fn afflicted(scene: &mut Scene, layout: &Layout, from: NodeId, to: No
     let whole = scene.path(lane.up_to(1.0), None, Some((ink, 1.5)));
     whole.dashed().faded(0.75);
     scene.path(lane.head(), None, Some((ink, 1.5))).faded(0.75);
-    let spot = lane.at(0.62);
-    if layout.nodes[to.index()].radius > NAMED {
+    let place = |spot| Rect::around(spot, (16.0, 16.0));
+    let spots = [0.62, 0.5, 0.75, 0.35].map(|part| lane.at(part));
+    let free = (spots.into_iter()).find(|spot| is_free(place(*spot), layout, taken));
+    let spot = free.unwrap_or(spots[0]);
+    if free.is_some() && layout.nodes[to.index()].radius > NAMED {
+        taken.push(place(spot));
         scene.polygon(
             spot,
             8.0,
@@ -135,9 +211,8 @@ fn chosen(scene: &mut Scene, layout: &Layout, from: NodeId, to: NodeId) {
     let Some(lane) = Lane::between(layout, from, to) else {
         return;
     };
-    let (a, b) = (layout.nodes[from.index()].at, layout.nodes[to.index()].at);
-    scene.line(a, b, Ink::Wash, 14.0);
-    scene.line(a, b, Ink::Accent, 2.0);
+    scene.path(lane.up_to(1.0), None, Some((Ink::Wash, 14.0)));
+    scene.path(lane.up_to(1.0), None, Some((Ink::Accent, 2.0)));
     scene.path(lane.head(), None, Some((Ink::Accent, 2.5)));
 }
 
@@ -147,12 +222,9 @@ pub(super) fn pull(scene: &mut Scene, from: Point, to: Point, layout: &Layout) {
     let end = reached.map_or(to, |place| place.at);
     scene.line(from, end, Ink::Accent, 3.0);
     if let Some(place) = reached {
-        scene.disc(
-            place.at,
-            place.radius + 10.0,
-            None,
-            Some((Ink::Accent, 3.0)),
-        );
+        let corner = place.card.map_or(f32::MAX, |_| 12.0);
+        let outline = Some((Ink::Accent, 3.0));
+        scene.rounded(place.bounds().grown(5.0), corner, None, outline);
         return;
     }
     let far = from.distance(to).max(1.0);

@@ -1,14 +1,14 @@
-//! One node: what it is, what holds it up, how far its votes go.
+//! One node as a dot, where there is no room for cards: what it is, what holds it up, how far its votes go.
 //!
 //! Each state has a shape of its own: a double ring and a crown for the one
 //! that leads, thorns for a known traitor, a cross for a crash, a dashed outline
 //! for silence; badges for what is passing.
 
-use super::layout::{Layout, NAMED, NodePlace, TALLIED};
+use super::layout::{Layout, NAMED, NodePlace};
+use super::measure::{SMALL, width};
 use super::ring_view::RingView;
-use super::tally::{fitting, tally};
 use super::{Align, Ink, Scene, Seg};
-use crate::geometry::{Point, at};
+use crate::geometry::Point;
 use crate::run::present::{Actor, Present};
 use crate::scene::shapes::{colour, polygon, star};
 use crate::ui::Target;
@@ -75,37 +75,27 @@ fn stranger(scene: &mut Scene, present: &Present, actor: &Actor, place: NodePlac
         Some((Ink::Edge, line)),
     );
     if leads {
-        crown(scene, place);
+        crown(scene, place.at.plus(0.0, -place.radius - 15.0), 1.0);
     }
-    if place.radius > NAMED {
-        let size = (place.radius * 0.56).min(15.0);
-        scene.bold(place.at, present.short(actor), size, Ink::Muted);
+    name(scene, present, actor, place, Ink::Muted);
+}
+
+/// Its name, or its number alone, where there is room for that inside it.
+fn name(scene: &mut Scene, present: &Present, actor: &Actor, place: NodePlace, ink: Ink) {
+    let size = (place.radius * 0.56).clamp(SMALL, 14.0);
+    let fits = |name: &String| width(name, size, true) <= place.radius * 2.0 - 2.0;
+    let mut names = [present.short(actor), actor.id.to_string()].into_iter();
+    if let Some(name) = names.find(fits).filter(|_| place.radius > NAMED) {
+        scene.bold(place.at, name, size, ink);
     }
 }
 
 fn client(scene: &mut Scene, present: &Present, actor: &Actor, place: NodePlace, known: bool) {
-    let (x, y, r) = (place.at.x, place.at.y, place.radius);
-    let corner = r * 0.35;
-    let segs = vec![
-        Seg::Move(at(x - r + corner, y - r)),
-        Seg::Line(at(x + r - corner, y - r)),
-        Seg::Quad(at(x + r, y - r), at(x + r, y - r + corner)),
-        Seg::Line(at(x + r, y + r - corner)),
-        Seg::Quad(at(x + r, y + r), at(x + r - corner, y + r)),
-        Seg::Line(at(x - r + corner, y + r)),
-        Seg::Quad(at(x - r, y + r), at(x - r, y + r - corner)),
-        Seg::Line(at(x - r, y - r + corner)),
-        Seg::Quad(at(x - r, y - r), at(x - r + corner, y - r)),
-        Seg::Close,
-    ];
     let waiting = known && actor.asked as u64 > actor.sketch.done;
     let edge = if waiting { Ink::Accent } else { Ink::Edge };
-    scene.path(segs, Some(Ink::Client), Some((edge, 2.0)));
-    if r > NAMED {
-        let name = present.short(actor);
-        let size = fitting(&name, r * 1.4, 14.0);
-        scene.bold(place.at, name, size, Ink::Ink);
-    }
+    let corner = place.radius * 0.35;
+    scene.rounded(place.bounds(), corner, Some(Ink::Client), Some((edge, 2.0)));
+    name(scene, present, actor, place, Ink::Ink);
 }
 
 fn server(
@@ -156,15 +146,7 @@ fn server(
     votes(scene, present, actor, place);
     if r > NAMED {
         patience(scene, present.now, condition.waits, place);
-        scene.bold(
-            middle.plus(0.0, if r > TALLIED { -9.0 } else { 0.0 }),
-            present.short(actor),
-            (r * 0.56).min(14.0),
-            Ink::Ink,
-        );
-        if r > TALLIED {
-            tally(scene, actor, place, present.spec.words.round);
-        }
+        name(scene, present, actor, place, Ink::Ink);
         badges(scene, actor, place, doubts);
     }
 }
@@ -197,11 +179,11 @@ fn leader(scene: &mut Scene, place: NodePlace, traitor: bool) {
     let (middle, r) = (place.at, place.radius);
     let ink = if traitor { Ink::Bad } else { Ink::Ink };
     scene.disc(middle, r - 3.0_f32.min(r * 0.3), None, Some((ink, 1.25)));
-    crown(scene, place);
+    crown(scene, middle.plus(0.0, -r - 15.0), 1.0);
 }
 
-fn crown(scene: &mut Scene, place: NodePlace) {
-    let top = place.at.plus(0.0, -place.radius - 15.0);
+/// The sign of a leader.
+pub(super) fn crown(scene: &mut Scene, top: Point, scale: f32) {
     let points = [
         (-9.0, 5.0),
         (-10.0, -6.0),
@@ -213,10 +195,10 @@ fn crown(scene: &mut Scene, place: NodePlace) {
     ];
     scene.polygon(
         top,
-        1.0,
+        scale,
         &points,
         Some(Ink::Kind(1)),
-        Some((Ink::Ink, 1.25)),
+        Some((Ink::Ink, 1.25 * scale.sqrt())),
     );
 }
 
@@ -228,15 +210,25 @@ fn votes(scene: &mut Scene, present: &Present, actor: &Actor, place: NodePlace) 
     };
     let radius = place.radius + if place.radius > NAMED { 6.5 } else { 3.0 };
     let width = if place.radius > NAMED { 4.0 } else { 2.0 };
-    let held = held.min(needed);
     let ink = Ink::Kind(colour(kind));
+    segments(scene, (place.at, radius), (held, needed), (ink, width));
+}
+
+/// A ring of which so many segments are filled.
+pub(super) fn segments(
+    scene: &mut Scene,
+    (middle, radius): (Point, f32),
+    (held, needed): (u32, u32),
+    (ink, width): (Ink, f32),
+) {
+    let (held, needed) = (held.min(needed), needed.max(1));
     let start = -TAU / 4.0;
     if needed > MOST_SEGMENTS || TAU * radius < SHORTEST_SEGMENT * needed as f32 {
         let end = start + TAU * held as f32 / needed as f32;
         for (from, to, ink) in [(end, start + TAU, Ink::Line), (start, end, ink)] {
             if from < to {
                 scene.path(
-                    vec![Seg::Arc(place.at, radius, from, to)],
+                    vec![Seg::Arc(middle, radius, from, to)],
                     None,
                     Some((ink, width)),
                 );
@@ -248,13 +240,13 @@ fn votes(scene: &mut Scene, present: &Present, actor: &Actor, place: NodePlace) 
     let gap = if needed == 1 {
         0.0
     } else {
-        (3.0 / radius).min(part * 0.3)
+        ((width + 1.5) / radius).min(part * 0.6)
     };
     for vote in 0..needed {
         let from = start + part * vote as f32 + gap / 2.0;
         let ink = if vote < held { ink } else { Ink::Line };
         scene.path(
-            vec![Seg::Arc(place.at, radius, from, from + part - gap)],
+            vec![Seg::Arc(middle, radius, from, from + part - gap)],
             None,
             Some((ink, width)),
         );

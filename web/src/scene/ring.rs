@@ -1,33 +1,65 @@
-//! The ring: who is where, what they hold, and what is on its way between them.
+//! The stage: who is where, what they hold, and what is on its way between them.
 
 use super::layout::{Layout, NodePlace};
 use super::ring_view::RingView;
-use super::{Align, Ink, Scene, cut, label, links, node, traffic};
-use crate::geometry::{Point, Stroke};
+use super::token::{self, is_free};
+use super::{Align, Ink, Mark, Scene, card, cut, headline, label, links, node, traffic};
+use crate::geometry::{Point, Rect, Stroke};
 use crate::run::present::Present;
 use node::Repute;
 use quorumscope_core::cast::Place;
+use quorumscope_core::protocol::NodeId;
 
-/// Draws the ring.
+/// Draws the stage.
 #[must_use]
 pub fn ring(present: &Present, layout: &Layout, view: &RingView<'_>) -> Scene {
-    let mut scene = Scene::default();
+    let (mut scene, mut top) = (Scene::default(), Scene::default());
     if layout.nodes.len() != present.actors.len() {
         return scene;
     }
-    if view.through.is_none() {
-        islands(&mut scene, present, layout);
+    // Names, cards and figures lie above the messages, whose texts keep clear of them.
+    if layout.headed {
+        headline::draw(&mut top, present, layout.size.0, view.through.is_none());
     }
-    links::draw(&mut scene, present, layout, view);
+    card::frames(&mut scene, layout);
+    let texts = scene.marks.iter().chain(&top.marks);
+    let mut taken: Vec<Rect> = texts.filter_map(Mark::text_bounds).collect();
+    if layout.cards.is_empty() {
+        if view.through.is_none() {
+            islands(&mut scene, present, layout);
+        }
+        let mut nodes = dots(present, layout, view);
+        declutter(&mut nodes, layout, &mut taken);
+        declutter(&mut scene, layout, &mut taken);
+        top.add(&mut nodes);
+    } else {
+        card::all(&mut top, present, layout, view);
+        taken.extend(&layout.cards);
+    }
+    links::draw(&mut scene, present, (layout, view), &mut taken);
     traffic::ghosts(&mut scene, present, layout, view);
-    traffic::trails(&mut scene, present, layout, view);
     traffic::elsewhere(&mut scene, present, layout, view);
     let mut messages = Scene::default();
-    traffic::messages(&mut messages, present, layout, view);
-    if present.is_dense() {
-        // So many dots would hide the names.
-        scene.add(&mut messages);
+    match present.is_dense() {
+        true => traffic::density(&mut messages, present, layout, view),
+        false => token::draw(&mut messages, present, (layout, view), &mut taken),
     }
+    links::labels(&mut scene, present, layout, &mut taken);
+    scene.add(&mut messages);
+    traffic::flashes(&mut scene, present, layout, view);
+    scene.add(&mut top);
+    card::opened(&mut scene, present, layout, view);
+    match view.stroke {
+        Some(Stroke { from, to, pull }) if pull => links::pull(&mut scene, from, to, layout),
+        Some(stroke) => cut::draw(&mut scene, stroke, layout, present.servers()),
+        None => {}
+    }
+    scene
+}
+
+/// The nodes as dots, with a word beside those that have room for one.
+fn dots(present: &Present, layout: &Layout, view: &RingView<'_>) -> Scene {
+    let mut scene = Scene::default();
     let suspicion = suspicion(present);
     let leader = view.leader(present);
     let lagging = label::lagging(present, view);
@@ -39,32 +71,30 @@ pub fn ring(present: &Present, layout: &Layout, view: &RingView<'_>) -> Scene {
         };
         node::draw(&mut scene, present, actor, layout, view, repute);
     }
-    if view.through.is_none() {
-        scars(&mut scene, present, layout);
+    for node in witnesses(present).iter().filter(|_| view.through.is_none()) {
+        if let Some(place) = layout.nodes.get(node.index()) {
+            scar(&mut scene, *place);
+        }
     }
     label::draw(&mut scene, present, layout, view, &lagging);
-    scene.add(&mut messages);
-    traffic::flashes(&mut scene, present, layout, view);
-    match view.stroke {
-        Some(Stroke { from, to, pull }) if pull => links::pull(&mut scene, from, to, layout),
-        Some(stroke) => cut::draw(&mut scene, stroke, layout, present.servers()),
-        None => {}
-    }
     scene
 }
 
-/// The nodes that show a broken promise stay marked: those of agreement, or else of the first that broke.
-fn scars(scene: &mut Scene, present: &Present, layout: &Layout) {
+/// Removes the texts that would lie over earlier ones, or off the stage.
+fn declutter(scene: &mut Scene, layout: &Layout, taken: &mut Vec<Rect>) {
+    scene.marks.retain(|mark| {
+        let bounds = mark.text_bounds();
+        let stays = bounds.is_none_or(|bounds| is_free(bounds, layout, taken));
+        taken.extend(bounds.filter(|_| stays));
+        stays
+    });
+}
+
+/// The nodes that show a violated property: those of agreement, or else of the first violation.
+pub(super) fn witnesses(present: &Present) -> &[NodeId] {
     let broken = present.promises.iter().filter(|p| !p.promise.settles());
     let mut witnesses = broken.filter_map(|promise| promise.witnesses.first());
-    let Some(witness) = witnesses.next() else {
-        return;
-    };
-    for node in &witness.nodes {
-        if let Some(place) = layout.nodes.get(node.index()) {
-            scar(scene, *place);
-        }
-    }
+    witnesses.next().map_or(&[], |witness| &witness.nodes)
 }
 
 /// The mark of a broken promise at a node.
@@ -144,5 +174,7 @@ fn bridge(scene: &mut Scene, present: &Present, layout: &Layout, i: usize, j: us
     }
 }
 
+#[cfg(test)]
+mod legibility;
 #[cfg(test)]
 mod tests;

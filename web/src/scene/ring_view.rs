@@ -25,9 +25,27 @@ pub struct RingView<'a> {
 }
 
 impl RingView<'_> {
+    /// A still picture of an instant, as its observer sees it with nothing selected.
+    #[must_use]
+    pub fn still(now: Time) -> Self {
+        Self {
+            now,
+            reduced_motion: false,
+            flash: 1.0,
+            focus: Focus::default(),
+            stroke: None,
+            through: None,
+        }
+    }
+
     /// Whether a node is shown as it is, and not by what was last heard of it.
     pub(super) fn knows(&self, node: NodeId) -> bool {
         self.through.is_none_or(|(through, _)| through == node)
+    }
+
+    /// How far a flash from this instant has faded, from 0 to 1.
+    pub(super) fn age(&self, at: Time) -> f32 {
+        (self.now.since(at).0 as f64 / self.flash.max(1.0)).min(1.0) as f32
     }
 
     /// Whom the node takes for the leader that the stage is seen through.

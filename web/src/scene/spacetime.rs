@@ -11,17 +11,23 @@ mod cone;
 
 mod figure;
 
+mod labels;
+
+mod notes;
+
 mod signs;
 
 mod stamps;
 
+use super::measure::width;
 use super::{Align, Ink, Scene};
-use crate::geometry::{Point, at};
+use crate::geometry::{Point, at, rect};
 use crate::run::focus::Focus;
 use crate::run::marks::Marks;
 use crate::run::present::{Actor, Present};
 use crate::ui::Target;
 use figure::Figure;
+use labels::{LINE, Labels};
 use quorumscope_core::cast::Cast;
 use quorumscope_core::chronicle::Chronicle;
 use quorumscope_core::language::numeral;
@@ -30,8 +36,9 @@ use quorumscope_core::scenario::Scenario;
 use quorumscope_core::space_time;
 use quorumscope_core::stamps::Stamps;
 use quorumscope_core::t;
-use quorumscope_core::time::Time;
+use quorumscope_core::time::{Span, Time};
 pub(super) use signs::look;
+use stamps::Detail;
 
 /// Room for names at the left.
 const GUTTER: f32 = 46.0;
@@ -66,6 +73,14 @@ impl Window {
             span,
             follow: true,
         }
+    }
+
+    /// The window that a run opens with, where a message typically takes `latency`: closer if its
+    /// events are stamped, as each stamp needs room.
+    #[must_use]
+    pub fn opening(scenario: &Scenario, latency: Span) -> Self {
+        let delays = if scenario.spec.uses.events { 8.5 } else { 12.0 };
+        Self::following(latency.0 as f64 * delays)
     }
 
     /// The window, moved so that `now` is in sight, if it follows.
@@ -191,27 +206,42 @@ impl Grid {
 /// Draws the window.
 #[must_use]
 pub fn spacetime(sources: &Sources<'_>, window: Window, size: (f32, f32)) -> Scene {
-    let grid = Grid::new(window.at(sources.now), size, sources.present.cast);
-    let figure = Figure::new(grid, sources);
-    let mut scene = Scene::default();
-    let names = figure.ground(&mut scene);
-    lit(&mut scene, sources, &grid);
-    lines(&mut scene, sources, &grid);
-    let cone = cone::draw(&mut scene, sources, &grid);
-    instants(&mut scene, &grid);
-    figure.draw(&mut scene);
-    let numbers = stamps::draw(&mut scene, sources, &grid, cone.as_ref());
-    cursor(&mut scene, sources, &grid);
-    bands::name(&mut scene, &names);
+    let (window, cast) = (window.at(sources.now), sources.present.cast);
+    let mut figure = Figure::new(Grid::new(window, size, cast), sources);
+    let cone = cone::of_selection(sources);
+    // The notes take their height from the lanes; timestamps always have one line of them.
+    let lower = |by: f32| Grid::new(window, (size.0, size.1 - by), cast);
+    let detail = Detail::of(sources, &lower(LINE + 1.0));
     let every = figure.every;
     let says = [
         (every > 1).then(|| t!("one arrow for every {every} events", every)),
         (sources.ghost.is_some()).then(|| t!("dashed: the comparison run").into()),
-        cone.map(|_| t(cone::SAYS).into()),
-        numbers.map(String::from),
+        cone.is_some().then(|| t(cone::SAYS).into()),
+        detail.map(|detail| detail.note(&lower(LINE + 1.0)).into()),
     ];
-    let says: Vec<String> = says.into_iter().flatten().collect();
-    said(&mut scene, &grid, &says);
+    let says = notes::wrap(&Vec::from_iter(says.into_iter().flatten()), size);
+    let grid = lower(notes::height(&says));
+    figure.grid = grid;
+    let (mut scene, mut labels) = (Scene::default(), Labels::new(&grid));
+    let names = figure.ground(&mut scene);
+    lit(&mut scene, sources, &grid);
+    lines(&mut scene, &mut labels, sources, &grid);
+    if let Some(cone) = &cone {
+        cone::draw(&mut scene, cone, &grid);
+    }
+    instants(&mut scene, &grid);
+    figure.draw(&mut scene);
+    cursor(&mut scene, sources, &grid);
+    if let Some(detail) = detail {
+        // In a crowd the stamp of the selected event stands alone, and may cover signs.
+        if detail != Detail::Crowded {
+            signs::reserve(&mut labels, &figure);
+        }
+        stamps::draw(&mut scene, &mut labels, (sources, &grid), detail);
+    }
+    signs::name(&mut scene, &mut labels, &figure);
+    bands::name(&mut scene, &names);
+    notes::draw(&mut scene, &says, size);
     scene
 }
 
@@ -239,36 +269,25 @@ fn lit(scene: &mut Scene, sources: &Sources<'_>, grid: &Grid) {
     }
 }
 
-/// Where not every message is drawn, or two ways of the run are, that is said.
-fn said(scene: &mut Scene, grid: &Grid, says: &[String]) {
-    if !says.is_empty() {
-        let spot = at(grid.size.0 - 6.0, HEAD - 16.0);
-        scene.text(spot, says.join(" · "), 11.0, Ink::Muted, Align::End);
-    }
-}
-
-/// A line for each node, dashed while it is down, with its name.
-fn lines(scene: &mut Scene, sources: &Sources<'_>, grid: &Grid) {
+/// A line for each node, dashed while it is down, with its name where there is room.
+fn lines(scene: &mut Scene, labels: &mut Labels, sources: &Sources<'_>, grid: &Grid) {
     let apart = (3.0 / grid.row()).ceil().max(1.0) as usize;
     let mut written = f32::NEG_INFINITY;
-    let last_client = sources.present.actors.last().filter(|actor| actor.client);
-    let below_clients = last_client.map_or(written, |actor| grid.y(actor.id));
-    for (index, actor) in sources.present.actors.iter().enumerate() {
-        if index % apart != 0 && !actor.client {
+    for node in sources.present.cast.lanes().step_by(apart) {
+        let Some(actor) = sources.present.actors.get(node.index()) else {
             continue;
-        }
-        let y = grid.y(actor.id);
+        };
         life(scene, sources, grid, actor);
-        // Clients come first from the top, and last in the list.
-        let free = actor.client || y - written >= 13.0 && y - below_clients >= 13.0;
-        if free {
-            if !actor.client {
-                written = y;
-            }
-            let spot = at(GUTTER - 8.0, y);
+        let y = grid.y(node);
+        if y - written >= LINE {
+            written = y;
             let name = sources.present.short(actor);
-            let size = if name.len() > 4 { 10.5 } else { 12.0 };
-            scene.text(spot, name, size, Ink::Ink, Align::End);
+            let (size, margin) = match width(&name, 12.0, false) <= GUTTER - 9.0 {
+                true => (12.0, 8.0),
+                false => (11.0, 3.0),
+            };
+            scene.text(at(GUTTER - margin, y), name, size, Ink::Ink, Align::End);
+            labels.reserve(rect(0.0, y - LINE / 2.0, GUTTER - margin, LINE));
         }
     }
 }
@@ -309,7 +328,9 @@ fn instants(scene: &mut Scene, grid: &Grid) {
             .line(at(x, HEAD), at(x, base + 3.0), Ink::Line, 1.0)
             .faded(0.7);
         let text = numeral(&instant(tick.0 as f64, step as f64));
-        scene.text(at(x, base + 10.0), text, 11.0, Ink::Muted, Align::Middle);
+        if x + width(&text, 11.0, false) / 2.0 <= grid.size.0 {
+            scene.text(at(x, base + 10.0), text, 11.0, Ink::Muted, Align::Middle);
+        }
     }
 }
 
@@ -334,40 +355,4 @@ fn cursor(scene: &mut Scene, sources: &Sources<'_>, grid: &Grid) {
 }
 
 #[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn zooming_keeps_the_instant_under_the_pointer() {
-        let window = Window {
-            from: 1_000.0,
-            span: 10_000.0,
-            follow: false,
-        };
-        let (x, width) = (GUTTER + 300.0, GUTTER + 1_000.0);
-        let before = window.instant(x, width);
-        let after = window.zoomed(0.25, 0.3).instant(x, width);
-        assert!(before.0.abs_diff(after.0) <= 1);
-    }
-
-    #[test]
-    fn instants_are_told_in_the_unit_that_fits() {
-        let told = [
-            (20.0, 20.0, "20 µs"),
-            (120_020.0, 20.0, "120.02 ms"),
-            (150_000.0, 50_000.0, "150 ms"),
-            (12e6, 2e6, "12 s"),
-            (9e7, 3e7, "1.5 min"),
-        ];
-        for (micros, step, says) in told {
-            assert_eq!(instant(micros, step), says);
-        }
-        assert_eq!(instant(9e7, 6e7), "1.5 min");
-    }
-
-    #[test]
-    fn a_following_window_shows_the_present() {
-        let window = Window::following(1_000.0).at(Time(50_000));
-        assert!(window.from < 50_000.0 && 50_000.0 < window.from + window.span);
-    }
-}
+mod tests;

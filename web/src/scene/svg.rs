@@ -1,6 +1,6 @@
 //! A scene as SVG: the same marks in a file that needs nothing else.
 
-use super::tally::fitting;
+use super::measure::width;
 use super::{Align, Ink, Mark, Scene, Seg};
 use crate::geometry::{Point, sin_cos};
 use quorumscope_core::export::escape;
@@ -43,7 +43,7 @@ pub fn svg(scene: &Scene, style: &Style) -> String {
     for mark in &scene.marks {
         draw(&mut out, mark, colour);
     }
-    let size = fitting(style.caption, w, 15.0).floor();
+    let size = (w / width(style.caption, 1.0, true)).min(15.0).floor();
     let _ = writeln!(
         out,
         "<text x=\"{}\" y=\"{}\" font-size=\"{size}\" text-anchor=\"middle\" fill=\"{}\">{}</text>\n</svg>",
@@ -76,7 +76,7 @@ pub fn draw(out: &mut String, mark: &Mark, colour: &dyn Fn(Ink) -> String) {
             alpha,
         } => {
             let fill = fill.map_or_else(|| "none".into(), colour);
-            let _ = write!(out, "<path d=\"{}\" fill=\"{fill}\"", path(segs));
+            let _ = write!(out, "<{} fill=\"{fill}\"", element(segs));
             if let Some((ink, width)) = stroke {
                 let _ = write!(out, " stroke=\"{}\" stroke-width=\"{width}\"", colour(*ink));
             }
@@ -86,7 +86,7 @@ pub fn draw(out: &mut String, mark: &Mark, colour: &dyn Fn(Ink) -> String) {
                 ""
             });
             if *alpha < 1.0 {
-                let _ = write!(out, " opacity=\"{alpha}\"");
+                let _ = write!(out, " opacity=\"{}\"", short(*alpha));
             }
             out.push_str("/>\n");
         }
@@ -107,8 +107,8 @@ pub fn draw(out: &mut String, mark: &Mark, colour: &dyn Fn(Ink) -> String) {
             let _ = write!(
                 out,
                 "<text x=\"{}\" y=\"{}\" font-size=\"{size}\" font-weight=\"{}\" text-anchor=\"{anchor}\" dominant-baseline=\"central\" fill=\"{}\"",
-                at.x,
-                at.y,
+                short(at.x),
+                short(at.y),
                 if *bold { 650 } else { 450 },
                 colour(*ink)
             );
@@ -136,13 +136,32 @@ pub fn draw(out: &mut String, mark: &Mark, colour: &dyn Fn(Ink) -> String) {
     }
 }
 
+/// A number with no more digits than can be seen.
+fn short(number: f32) -> f32 {
+    (number * 100.0).round() / 100.0
+}
+
+fn xy(point: Point) -> String {
+    format!("{} {}", short(point.x), short(point.y))
+}
+
+/// The name and the shape of a path's element; four quarter circles are a rounded rectangle.
+fn element(segs: &[Seg]) -> String {
+    let [Seg::Arc(last, r, ..), _, Seg::Arc(first, ..), _, Seg::Close] = *segs else {
+        return format!("path d=\"{}\"", path(segs));
+    };
+    let (w, h) = (last.x - first.x + 2.0 * r, last.y - first.y + 2.0 * r);
+    let [x, y, w, h, r] = [first.x - r, first.y - r, w, h, r].map(short);
+    format!("rect x=\"{x}\" y=\"{y}\" width=\"{w}\" height=\"{h}\" rx=\"{r}\"")
+}
+
 fn path(segs: &[Seg]) -> String {
     let mut d = String::new();
     for seg in segs {
         let _ = match seg {
-            Seg::Move(to) => write!(d, "M{} {}", to.x, to.y),
-            Seg::Line(to) => write!(d, "L{} {}", to.x, to.y),
-            Seg::Quad(past, to) => write!(d, "Q{} {} {} {}", past.x, past.y, to.x, to.y),
+            Seg::Move(to) => write!(d, "M{}", xy(*to)),
+            Seg::Line(to) => write!(d, "L{}", xy(*to)),
+            Seg::Quad(past, to) => write!(d, "Q{} {}", xy(*past), xy(*to)),
             Seg::Arc(middle, radius, from, to) => {
                 arc(&mut d, *middle, radius.max(0.0), *from, *to);
                 Ok(())
@@ -161,7 +180,7 @@ fn arc(d: &mut String, middle: Point, radius: f32, from: f32, to: f32) {
     };
     let first = on(from);
     let begin = if d.is_empty() { 'M' } else { 'L' };
-    let _ = write!(d, "{begin}{} {}", first.x, first.y);
+    let _ = write!(d, "{begin}{}", xy(first));
     let turn = if to - from >= TAU {
         TAU
     } else {
@@ -170,7 +189,7 @@ fn arc(d: &mut String, middle: Point, radius: f32, from: f32, to: f32) {
     // A whole turn in one piece would begin where it ends, and be nothing.
     for half in [0.5, 1.0] {
         let end = on(from + turn * half);
-        let _ = write!(d, "A{radius} {radius} 0 0 1 {} {}", end.x, end.y);
+        let _ = write!(d, "A{radius} {radius} 0 0 1 {}", xy(end));
     }
 }
 

@@ -1,5 +1,7 @@
 //! How a run differs with its last change and without it: in a sentence, and in a small table.
 
+pub mod effect;
+
 use crate::edit::setup::typical;
 use crate::text::capital;
 use quorumscope_core::chronicle::{Asked, Chronicle};
@@ -88,6 +90,18 @@ pub fn names(older: &Scenario, newer: &Scenario) -> [String; 2] {
         (gone, fresh) if noun(gone) != noun(fresh) => [with(gone), with(fresh)],
         _ => unnamed(),
     }
+}
+
+/// The same in one word each, where there is little room.
+#[must_use]
+pub fn short_names(older: &Scenario, newer: &Scenario) -> [&'static str; 2] {
+    let [without, with] = [text!("run" | "Without"), text!("run" | "With")];
+    match (lone(older, newer).len(), lone(newer, older).len()) {
+        (0, 1..) => [without, with],
+        (1.., 0) => [with, without],
+        _ => [text!("run" | "Before"), text!("run" | "After")],
+    }
+    .map(t)
 }
 
 /// Where nothing else tells them apart.

@@ -38,6 +38,17 @@ pub fn describe(present: &Present, through: Option<NodeId>) -> String {
     say(STAGE, &fields).text
 }
 
+/// The title, the figures and the notes at the top of the stage; one node knows the title alone.
+#[must_use]
+pub fn headline(present: &Present, through: Option<NodeId>) -> String {
+    let headline = &present.board.headline;
+    match (through, present.notes()) {
+        (Some(_), _) => headline.title.full.clone(),
+        (None, notes) if notes.is_empty() => headline.spoken(),
+        (None, notes) => format!("{}. {notes}", headline.spoken()),
+    }
+}
+
 /// Who stands where: `4 replicas in a ring`.
 fn standing(present: &Present) -> String {
     let parts = present.cast.parts();

@@ -5,11 +5,14 @@ use crate::browser::window::deadline;
 use crate::edit::variation::{Variation, title, varied};
 use crate::page::actions::Look;
 use crate::page::view::Neighbour;
+use crate::run::board::Attention;
 use crate::run::memory;
 use crate::run::present::Present;
 use crate::run::session::Session;
 use quorumscope_core::chronicle::Chronicle;
+use quorumscope_core::comparison::{paired_with, short_title};
 use quorumscope_core::fault::Order;
+use quorumscope_core::presets::Preset;
 use quorumscope_core::problem::Problem;
 use quorumscope_core::scenario::Scenario;
 use quorumscope_core::time::{Span, Time};
@@ -25,6 +28,7 @@ pub(super) struct Beside {
     first: Rc<Scenario>,
     scenario: Rc<Scenario>,
     left: Rc<[(usize, String)]>,
+    changed: Rc<[(usize, Order)]>,
     pub(super) session: Session,
     pub(super) present: Rc<Present>,
     shown: (u64, u64),
@@ -39,6 +43,7 @@ impl Beside {
             first: Rc::clone(first),
             scenario: Rc::new(made.scenario),
             left: made.left.into(),
+            changed: made.changed.into(),
             present: Rc::new(session.present(Span::ZERO)),
             shown: session.version(),
             session,
@@ -69,9 +74,10 @@ impl Beside {
             true => self.session.pursue(more),
             false => drop(self.session.advance(now, more)),
         }
-        if self.shown != self.session.version() {
+        if self.shown != self.session.version() || self.present.is_outdated(self.session.now()) {
             self.shown = self.session.version();
-            self.present = Rc::new(self.session.present(recent));
+            self.present =
+                Rc::new((self.session).present_after(&self.present, recent, Attention::default()));
         }
     }
 
@@ -97,10 +103,14 @@ impl Beside {
     /// What rooms see of it.
     pub(super) fn neighbour(&self) -> Neighbour {
         Neighbour {
-            title: title(&self.first, &self.variation),
+            title: match self.variation {
+                Variation::System(_) => short_title(self.scenario.spec).into(),
+                _ => title(&self.first, &self.variation),
+            },
             present: Rc::clone(&self.present),
             scenario: Rc::clone(&self.scenario),
             left: Rc::clone(&self.left),
+            changed: Rc::clone(&self.changed),
             reader: self.session.reader(),
             end: self.session.end(),
         }
@@ -118,7 +128,19 @@ fn added(before: &Scenario, after: &Scenario, now: Time) -> Option<Vec<Order>> {
     fits.then(|| new.to_vec())
 }
 
+/// The run that a preset opens beside itself, if any.
+pub(super) fn pairing(preset: Option<&Preset>) -> Option<Variation> {
+    Some(Variation::System(paired_with(preset?.name)?.into()))
+}
+
 impl App {
+    /// Another run was put on stage: a preset's second run comes with it, and goes with it.
+    pub(super) fn pair(&mut self) {
+        let left = pairing(self.view.preset);
+        let chosen = self.ui.beside.take().filter(|_| left.is_none());
+        self.ui.beside = pairing(self.track.preset).or(chosen);
+    }
+
     /// Brings the run beside to where the one on stage is.
     pub(super) fn accompany(&mut self) {
         if self.ui.study.is_some() || self.ui.secret {

@@ -75,7 +75,11 @@ impl App {
     /// Something was done to the run: it is said, with a way back beside it, and the hand is empty.
     pub(super) fn done(&mut self, before: &Scenario, entries: &[Value]) {
         let says = self.lone(&Rc::clone(&self.track.scenario), before);
-        self.announcer.note(says.unwrap_or_default());
+        let mut says = says.unwrap_or_default();
+        if let Some(effect) = self.find_effect() {
+            says = format!("{says} {effect}");
+        }
+        self.announcer.note(says);
         self.by_hand = self.track.scenario.script.last().map(|order| order.at);
         let held = |entry: &Value| entry["do"].as_str() == self.ui.fault;
         if entries.iter().any(held) {

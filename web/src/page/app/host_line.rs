@@ -61,6 +61,11 @@ impl Line {
         Some((from_js(&event.data())?, origin))
     }
 
+    /// Moves the keyboard focus to the host page, where the browser allows that.
+    pub(super) fn give_focus_back(&self) {
+        let _: Result<(), JsValue> = self.parent.focus();
+    }
+
     /// Posts a string as a string, and anything else as an object.
     pub(super) fn post(&self, message: &Value, origin: &str) {
         if let Some(message) = to_js(message) {

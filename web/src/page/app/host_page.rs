@@ -3,8 +3,8 @@
 //! Only the parent window is listened to, and only from the origin that the
 //! address names, if it names one.
 
-use super::App;
 use super::host_line::{Line, Posted, to_js};
+use super::{App, host_keys};
 use crate::address::options::Options;
 use crate::browser::files;
 use crate::browser::window;
@@ -37,6 +37,7 @@ pub(super) struct HostPage {
     tells_height: bool,
     height: Option<(ResizeObserver, Closure<dyn FnMut()>)>,
     _letters: EventListener,
+    _keys: Option<EventListener>,
 }
 
 /// Passes a letter on, once what it names is here.
@@ -76,12 +77,16 @@ impl HostPage {
                 }
             })
         };
+        // A lesson has its own use for a presenter's remote.
+        let in_slides = options.embed && options.lesson.is_none();
+        let keys = in_slides.then(|| host_keys::listen(line.clone())).flatten();
         Some(Self {
             line,
             news: News::default(),
             tells_height: options.autoresize,
             height: None,
             _letters: letters,
+            _keys: keys,
         })
     }
 

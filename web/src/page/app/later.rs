@@ -63,7 +63,7 @@ pub(super) trait Later: Sync {
     /// Draws it; a part of its width and height may be read.
     fn chart(&self, plot: &Plot, size: (f32, f32), reading: Option<(f64, f64)>) -> Scene;
     /// Where on a chart of this size a point lies, as a part of its width and height.
-    fn place(&self, size: (f32, f32), point: Point) -> Option<(f64, f64)>;
+    fn place(&self, plot: &Plot, size: (f32, f32), point: Point) -> Option<(f64, f64)>;
     /// What is said about the chart that is open, and what arrow keys do there.
     fn charts(&self, room: &Room) -> (Html, Callback<KeyboardEvent>);
     /// What stands at the side.

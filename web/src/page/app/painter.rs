@@ -135,8 +135,8 @@ impl Painter {
 
     /// The part of the chart's width and height at a point of its picture.
     pub(super) fn place_on_chart(&self, x: f32, y: f32) -> Option<(f64, f64)> {
-        let (.., size, _) = self.charted.as_ref()?;
-        later::here()?.place(*size, at(x, y))
+        let (plot, size, _) = self.charted.as_ref()?;
+        later::here()?.place(plot, *size, at(x, y))
     }
 
     fn paint_diagram(&mut self, track: &Track, ui: &Ui) {

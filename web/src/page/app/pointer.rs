@@ -86,7 +86,7 @@ impl App {
             self.join(stroke);
             return true;
         }
-        let sides = cut::sides(stroke, &self.view.places(), self.track.present.servers());
+        let sides = cut::sides(stroke, &self.view.places());
         if let Some(sides) = sides {
             self.ui.cutting = false;
             self.carry_out(Action::Change(Change::Part(sides)));

@@ -8,7 +8,7 @@ use crate::edit::forms::Draft;
 use crate::edit::setup::typical;
 use crate::geometry::at;
 use crate::page::actions::{Action, Change, Look, Outside, Pointer, Tempo, Travel};
-use crate::page::opening::fitting_speed;
+use crate::page::opening::asks_for_more;
 use crate::page::view::{Clock, View};
 use crate::run::marks::Tick;
 use crate::run::passing::{Rounds, Stop, pass};
@@ -16,6 +16,7 @@ use crate::run::playback::Pace;
 use crate::scene::spacetime::Window;
 use crate::study::Study;
 use crate::ui::{Panel, Target, Way};
+use quorumscope_core::t;
 use quorumscope_core::time::{Span, Time};
 use std::rc::Rc;
 
@@ -238,6 +239,11 @@ impl App {
     fn arrived(&mut self, here: bool) {
         self.alone = !here;
         let Some(part) = later::here() else {
+            if asks_for_more() {
+                window::tell_missing(t!(
+                    "Part of the page could not be loaded. You can still play the run."
+                ));
+            }
             return;
         };
         if self.unread {
@@ -245,6 +251,9 @@ impl App {
             return window::reload();
         }
         part.name(self);
+        if self.finish_opening() {
+            self.greet();
+        }
         if self.ui.tour.is_none() {
             self.meet();
         }
@@ -274,14 +283,18 @@ impl App {
     pub(super) fn opened(&mut self) {
         let before = typical(&self.track.scenario.latency);
         let stop = deadline(AHEAD_MS);
+        let system = self.track.scenario.spec.name;
         self.track.opened(&mut || !stop.passed());
-        let scenario = &self.track.scenario;
-        let pace = typical(&scenario.latency);
-        if pace != before && !self.speed_by_hand {
-            self.playback.set_speed(fitting_speed(scenario));
+        if self.track.scenario.spec.name != system {
+            self.show_usual_deck();
+            self.entered_system();
         }
+        let pace = typical(&self.track.scenario.latency);
         if pace != before {
-            self.ui.window = Window::following(pace.0 as f64 * 12.0);
+            self.fit_speed();
+        }
+        if pace != before || self.track.scenario.spec.name != system {
+            self.ui.window = Window::opening(&self.track.scenario, pace);
         }
         self.by_hand = None;
         self.playback.settle();
@@ -443,6 +456,7 @@ impl App {
             part.plot(self);
             part.try_out(self);
         }
+        let harmless = self.harmless();
         let track = &self.track;
         let (can_undo, can_redo) = track.session.can_undo_redo();
         self.view = Rc::new(View {
@@ -469,6 +483,7 @@ impl App {
             announced: Rc::clone(self.announcer.text()),
             told: track.teller.line().cloned().map(Rc::new),
             fresh: self.by_hand.is_some() && self.by_hand == track.teller.ordered(),
+            harmless,
             broken,
             focus: track.focus.1,
             details: track.details.clone(),

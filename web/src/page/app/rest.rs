@@ -1,6 +1,7 @@
 //! The later part: all that reads and writes scenarios, talks to a host page, or opens at the side.
 
 use super::App;
+use super::beside::pairing;
 use super::course;
 use super::host_page::HostPage;
 use super::later::Later;
@@ -9,7 +10,7 @@ use crate::address::options::Options;
 use crate::address::share::{Choice, link};
 use crate::address::{self, Asked, link_view};
 use crate::browser::window::{self, deadline};
-use crate::edit::setup::{check, describe, orders, with_system};
+use crate::edit::setup::{check, describe, orders};
 use crate::geometry::Point;
 use crate::page::actions::{Action, Change, Look, Outside, Travel};
 use crate::page::parts;
@@ -115,6 +116,7 @@ impl Later for Rest {
     }
 
     fn arrive(&self, app: &mut App, asked: &Asked) {
+        app.ui.beside = app.ui.beside.take().or_else(|| pairing(app.track.preset));
         if let Some(view) = &asked.view {
             let nodes = app.track.scenario.total_nodes();
             link_view::show(view, nodes, &mut app.ui);
@@ -131,6 +133,7 @@ impl Later for Rest {
     fn name(&self, app: &mut App) {
         let told = !app.ui.secret;
         app.track.preset = told.then(|| preset_of(&app.track.scenario)).flatten();
+        app.take_opening_speed();
         app.track.forecast = app.track.session.forecast();
         app.write_link();
         app.see_more();
@@ -227,8 +230,8 @@ impl Later for Rest {
         chart::chart(plot, size, reading)
     }
 
-    fn place(&self, size: (f32, f32), point: Point) -> Option<(f64, f64)> {
-        chart::Frame::of(size).part(point)
+    fn place(&self, plot: &Plot, size: (f32, f32), point: Point) -> Option<(f64, f64)> {
+        chart::Frame::of(plot, size).part(point)
     }
 
     fn charts(&self, room: &Room) -> (Html, Callback<KeyboardEvent>) {
@@ -311,6 +314,8 @@ impl App {
             Change::Edit(edit) => self.edit(&edit),
             Change::Propose(scenario) => self.propose(&scenario),
             Change::Watch(scenario) => {
+                // A speed that was chosen for one system means nothing in another.
+                self.speed_by_hand &= scenario.spec == self.track.scenario.spec;
                 self.propose(&scenario);
                 self.playback.set_playing(!self.ui.reduced_motion);
             }
@@ -361,19 +366,6 @@ impl App {
         });
     }
 
-    fn change_system(&mut self, name: &Rc<str>) {
-        match (systems::find(name), systems::absent(name)) {
-            (Some(spec), _) => {
-                self.propose(&with_system(&self.track.scenario, spec));
-                self.meet();
-            }
-            (None, Some(absent)) => {
-                self.fetch_first(absent, Change::System(Rc::clone(name)).into());
-            }
-            (None, None) => {}
-        }
-    }
-
     /// Does something once what it needs of a system is here.
     pub(super) fn fetch_first(&self, absent: Absent, then: Action) {
         let link = self.browser.link();
@@ -399,9 +391,9 @@ impl App {
         });
     }
 
-    fn propose(&mut self, scenario: &Scenario) {
+    pub(super) fn propose(&mut self, scenario: &Scenario) {
         if *scenario == *self.track.scenario {
-            return;
+            return self.pair();
         }
         if let Err(problem) = check(scenario) {
             return self.refuse(&problem);
@@ -412,6 +404,9 @@ impl App {
         self.ui.through = None;
         self.ui.latencies.clear();
         self.opened();
+        self.fit_speed();
+        self.take_opening_speed();
+        self.pair();
         if self.track.preset.is_some() && !self.ui.reduced_motion {
             self.playback.set_playing(true);
         }
@@ -469,6 +464,7 @@ impl App {
     fn follow(&mut self, asked: &Asked) {
         self.leave_course();
         self.propose(&asked.scenario);
+        self.show_usual_deck();
         if let Some(moment) = asked.moment {
             self.playback.set_playing(false);
             self.travel(&Travel::Seek(moment));
@@ -561,9 +557,10 @@ impl App {
     /// What of the page a link brings back.
     fn choice(&self) -> Choice {
         let stands = self.stands && !self.playback.playing;
+        let shown = link_view::shown(&self.ui, self.track.scenario.spec.name);
         Choice {
             moment: stands.then(|| self.track.session.now()),
-            view: link_view::both(link_view::shown(&self.ui), link_view::selected(&self.ui)),
+            view: link_view::both(shown, link_view::selected(&self.ui)),
             frame: None,
         }
     }

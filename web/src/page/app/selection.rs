@@ -1,11 +1,14 @@
 //! What is selected, worked out for the pictures; what is heard, and what a message says.
 
 use super::{App, later};
+use crate::run::board::Attention;
 use crate::ui::{Panel, Target};
 
 impl App {
     /// Works out anew what pictures light, after a change of the run or of what is selected.
     pub(super) fn look_closely(&mut self) {
+        let attention = Attention::of(self.ui.selected, self.ui.pointed);
+        self.track.attend(attention, self.recent());
         self.track.light(self.ui.pointed.or(self.ui.selected));
         if let Some(part) = later::here() {
             part.listen(self);

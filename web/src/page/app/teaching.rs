@@ -13,7 +13,7 @@ use crate::run::memory;
 use crate::run::session::Session;
 use crate::scene::spacetime::Window;
 use crate::study::{Learn, Phase, Spot, Study};
-use crate::ui::{Notice, Panel, Target};
+use crate::ui::{Deck, Notice, Panel, Target};
 use crate::words::narration::Narrator;
 use quorumscope_core::chronicle::IdleOrders;
 use quorumscope_core::course::chapters::{self, LISTED, whole};
@@ -225,14 +225,20 @@ impl App {
             session.keep_secret();
         }
         self.ui.secret = through.is_some();
+        // Steps point at the diagram, and a chart may give the answer away: one stays open only if
+        // the learner chose it for this system.
+        let same = self.ui.study.is_some() && self.track.scenario.spec == scenario.spec;
+        if matches!(self.ui.deck, Deck::Chart(_)) && (!same || self.ui.secret) {
+            self.ui.deck = Deck::among(scenario.spec.name, &self.ui.hidden, true);
+        }
         self.track = Track::of(session);
         (self.ui.selected, self.ui.through, self.ui.menu) = (None, through, None);
         self.ui.before.clear();
         self.looked = (u64::MAX, 0);
         self.playback.set_playing(false);
-        self.playback.set_speed(fitting_speed(scenario));
-        self.ui.window = Window::following(typical(&scenario.latency).0 as f64 * 12.0);
+        self.ui.window = Window::opening(scenario, typical(&scenario.latency));
         self.opened();
+        self.playback.set_speed(fitting_speed(scenario));
     }
 
     fn set_phase(&mut self, phase: Phase) {

@@ -3,6 +3,7 @@
 //! What two runs side by side would share is not here: the transport, the selection, the panels.
 
 use crate::address::Seen;
+use crate::run::board::Attention;
 use crate::run::exercise::{gives_away, unscripted};
 use crate::run::focus::Focus;
 use crate::run::knowledge::{LastHeard, knows, last_heard};
@@ -48,6 +49,8 @@ pub(super) struct Track {
     pub(super) same: bool,
     /// The run now, at the version that is painted.
     pub(super) present: Rc<Present>,
+    /// The nodes whose cards are opened.
+    attention: Attention,
     shown: (u64, u64),
     /// The version that the tree shows.
     rendered: (u64, u64),
@@ -103,6 +106,7 @@ impl Track {
             seen: None,
             same: false,
             present: Rc::new(session.present(Span::ZERO)),
+            attention: Attention::default(),
             shown: session.version(),
             rendered: session.version(),
             session,
@@ -165,16 +169,23 @@ impl Track {
     /// Takes in what changed since the run was last looked at; true if anything did.
     pub(super) fn look_again(&mut self, recent: Span) -> bool {
         let changed = self.shown != self.session.version();
-        if changed {
+        if changed || self.present.is_outdated(self.session.now()) {
             self.look(recent);
         }
         self.marks.look(&self.session.reader());
         changed
     }
 
+    /// Opens the cards that somebody attends to.
+    pub(super) fn attend(&mut self, attention: Attention, recent: Span) {
+        if std::mem::replace(&mut self.attention, attention) != attention {
+            self.present = Rc::new(self.session.present_after(&self.present, recent, attention));
+        }
+    }
+
     fn look(&mut self, recent: Span) {
         self.shown = self.session.version();
-        self.present = Rc::new(self.session.present(recent));
+        self.present = Rc::new((self.session).present_after(&self.present, recent, self.attention));
         self.marks.look(&self.session.reader());
     }
 

@@ -35,9 +35,7 @@ fn picture_of(event: &Event) -> Option<(Element, HtmlCanvasElement, Picture)> {
     let canvas: HtmlCanvasElement = match target.clone().dyn_into() {
         Ok(canvas) => canvas,
         Err(other) => {
-            // With the knife in hand, a stroke may begin above the stage.
-            const OVER: &str = ".actor, .main:has(.cutting) > .phases";
-            let main = other.closest(OVER).ok()??.closest(".main").ok()??;
+            let main = other.closest(".actor").ok()??.closest(".main").ok()??;
             main.query_selector(".stage canvas")
                 .ok()??
                 .dyn_into()

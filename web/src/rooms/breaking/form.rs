@@ -1,5 +1,6 @@
 //! The form of one fault, made from the fault's own description.
 
+use super::super::widgets::wrapping;
 use super::choices::{Options, chosen, offered};
 use crate::edit::forms::{Draft, LASTS, begin, entry, knobs, of_a_message, words};
 use crate::page::actions::{Action, Change, Look};
@@ -196,11 +197,13 @@ fn list(
     let option = |(at, one): (usize, &super::choices::One)| {
         html! { <option key={one.key.clone()} value={one.key.clone()} selected={at == options.now}>{ &one.title }</option> }
     };
-    html! {
+    let select = html! {
         <select id={id.to_string()} aria-describedby={describes} aria-invalid={invalid} {onchange}>
             { for options.all.iter().enumerate().map(option) }
         </select>
-    }
+    };
+    let chosen = options.all.get(options.now);
+    wrapping(chosen.map_or("", |one| &one.title), select)
 }
 
 /// How something typed looks like.

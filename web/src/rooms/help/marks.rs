@@ -24,7 +24,9 @@ pub(super) fn marks(room: &Room) -> Html {
     let votes = present.spec.quorums.is_some();
     html! {
         <>
-            <h3>{ t!("On the stage: nodes") }</h3>
+            <h3>{ t!("On the stage: cards") }</h3>
+            { drawn(&legend::cards()) }
+            <h3>{ t!("On the stage: nodes as dots, where cards do not fit") }</h3>
             { drawn(&legend::nodes(present)) }
             <h3>{ t!("On the stage: messages and links") }</h3>
             { drawn(&legend::ways(present)) }

@@ -10,6 +10,7 @@ use quorumscope_core::language::numeral;
 use quorumscope_core::protocol::{Cell, NodeId, Portrait};
 use quorumscope_core::say::{Fields, say};
 use quorumscope_core::spec::Words;
+use quorumscope_core::stage::Row;
 use quorumscope_core::{t, text};
 use yew::prelude::*;
 
@@ -83,6 +84,7 @@ fn as_it_is(room: &Room, node: NodeId) -> Html {
                 <button type="button" class="button strong" hidden={watched} onclick={room.on(Look::MenuHere(None))}>{ t!("Actions") }</button>
                 <button type="button" class="button" aria-pressed={through.to_string()} onclick={room.on(seen)}>{ t!("Show only what it knows") }</button>
             </div>
+            <ul key="card" class="card-rows">{ for card_rows(room, node).into_iter().map(|row| html! { <li>{ row }</li> }) }</ul>
             <dl key="facts" class="facts">{ for facts(room, node, &portrait).into_iter().map(|(name, value)| html! { <><dt>{ t(name) }</dt><dd>{ value }</dd></> }) }</dl>
             <p key="means" class="hint">{ counted(room, &portrait) }</p>
             <h2 key="log" hidden={!slots}>{ heading }</h2>
@@ -91,6 +93,16 @@ fn as_it_is(room: &Room, node: NodeId) -> Html {
             <div key="raw">{ json::raw(raw) }</div>
         </>
     }
+}
+
+/// What the node's card shows, row by row.
+fn card_rows(room: &Room, node: NodeId) -> Vec<String> {
+    let Some(card) = room.view.card(node) else {
+        return Vec::new();
+    };
+    let rows = card.rows.iter().map(Row::spoken);
+    let all = [card.tag.full.clone()].into_iter().chain(rows);
+    all.filter(|row| !row.is_empty()).collect()
 }
 
 fn facts(room: &Room, node: NodeId, portrait: &Portrait) -> Vec<(&'static str, String)> {

@@ -1,9 +1,8 @@
 //! A small picture of a prepared run, drawn of the run itself when there is time for it.
 
 use crate::browser::image;
-use crate::run::focus::Focus;
 use crate::run::telling;
-use crate::scene::layout::layout;
+use crate::scene::layout::Layout;
 use crate::scene::ring::ring;
 use crate::scene::ring_view::RingView;
 use crate::ui;
@@ -14,7 +13,7 @@ use std::rc::Rc;
 use yew::prelude::*;
 
 /// The size of the stage that is drawn.
-const SIZE: (f32, f32) = (232.0, 168.0);
+const SIZE: (f32, f32) = (464.0, 336.0);
 /// The milliseconds between two pictures, so that time does not stand still for them.
 const APART: u32 = 40;
 
@@ -71,15 +70,8 @@ fn known(key: Key) -> Option<Rc<str>> {
 /// Draws a run as an address that an image takes.
 fn draw(preset: &Preset, key: Key) -> Rc<str> {
     let present = telling::present(&preset.scenario());
-    let view = RingView {
-        now: present.now,
-        reduced_motion: false,
-        flash: 1.0,
-        focus: Focus::default(),
-        stroke: None,
-        through: None,
-    };
-    let scene = ring(&present, &layout(SIZE, &present.cast), &view);
+    let view = RingView::still(present.now);
+    let scene = ring(&present, &Layout::bare(SIZE, &present), &view).without_text();
     let address: Rc<str> = image::address(&scene, SIZE).unwrap_or_default().into();
     DRAWN.with_borrow_mut(|all| all.push((key, Rc::clone(&address))));
     address

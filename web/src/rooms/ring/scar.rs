@@ -11,7 +11,9 @@ use yew::prelude::*;
 /// The sign; nothing to be seen while all holds.
 pub fn scar(room: &Room) -> Html {
     let view = &room.view;
-    let found = gravest(&view.broken).and_then(|broken| {
+    // Side by side, each run has its verdict under its own stage.
+    let alone = view.beside.is_none();
+    let found = gravest(&view.broken).filter(|_| alone).and_then(|broken| {
         let standing = view.present.promises.get(usize::from(broken.promise))?;
         Some((
             &broken.line,
@@ -22,7 +24,7 @@ pub fn scar(room: &Room) -> Html {
         return html! { <p class="scar" hidden=true></p> };
     };
     let time = format!("{:.0}", line.at.ms());
-    let (what, when) = (t!("{Promise} violated", promise), t!("at {time} ms", time));
+    let (what, when) = (t!("Violated: {Promise}", promise), t!("at {time} ms", time));
     let label = t!("{what} {when}: go there", what, when);
     let (id, act) = (line.id, room.act.clone());
     let onclick = Callback::from(move |_: MouseEvent| {

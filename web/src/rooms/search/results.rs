@@ -144,11 +144,6 @@ fn definition(props: &Props, term: &'static Term) -> Html {
 fn opens(props: &Props, entry: Entry) -> Callback<MouseEvent> {
     let (act, in_course, now) = (props.act.clone(), props.in_course, props.system);
     Callback::from(move |_| {
-        let switch = |name: &str| {
-            if name != now {
-                act.emit(Change::System(name.into()).into());
-            }
-        };
         act.emit(Look::Show(None).into());
         if in_course && !matches!(entry, Entry::Chapter(_)) {
             act.emit(Change::Study(Learn::Leave).into());
@@ -156,12 +151,14 @@ fn opens(props: &Props, entry: Entry) -> Callback<MouseEvent> {
         match entry {
             Entry::Term(term) => term.preset.into_iter().for_each(|name| run(&act, name)),
             Entry::Preset(_, preset) => run(&act, preset.name),
-            Entry::System(system) => switch(system.name),
+            Entry::System(system) => act.emit(Change::System(system.name.into()).into()),
             Entry::Chapter(index) => {
                 act.emit(Change::Study(Learn::Open(Spot::Step(index, 0))).into());
             }
             Entry::Setting(system, knob) => {
-                switch(system.name);
+                if system.name != now {
+                    act.emit(Change::System(system.name.into()).into());
+                }
                 act.emit(Look::EndTour.into());
                 act.emit(Look::Open(Panel::Setup).into());
                 act.emit(Look::Unfold("more", true).into());

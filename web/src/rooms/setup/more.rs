@@ -1,19 +1,25 @@
-//! What few people change: workload, the system's settings, seed, the end.
+//! The fields of knobs, those of the workload and of the system; the seed, and the end of the run.
 
 use super::super::Room;
 use super::super::widgets::{Choice, NumberField};
+use super::traitors::switches;
 use super::{edit, ms};
-use crate::edit::setup::with_count;
+use crate::edit::setup::Field;
 use crate::page::actions::Look;
 use crate::text::capital;
-use quorumscope_core::knob::{self, Args, Knob, Takes, Value};
+use quorumscope_core::knob::{self, Among, Args, Knob, Takes, Value};
+use quorumscope_core::protocol::NodeId;
 use quorumscope_core::scenario::Scenario;
 use quorumscope_core::spec::Spec;
 use quorumscope_core::t;
 use quorumscope_core::time::Time;
-use quorumscope_core::workload;
+use quorumscope_core::workload::{self, ARRIVALS, RATE};
 use std::rc::Rc;
 use yew::prelude::*;
+
+/// Where logarithmic sliders end: for a count or a rate, and for milliseconds. Fields take more.
+const SLIDER_COUNT: f64 = 10_000.0;
+const SLIDER_MS: f64 = 60_000.0;
 
 /// What a number in a field does to the scenario.
 type Set = dyn Fn(&mut Scenario, f64);
@@ -27,6 +33,7 @@ struct Setting {
     value: f64,
     /// Least and most, where its slider ends, how fine it is.
     bounds: (f64, f64, f64, f64),
+    logarithmic: bool,
     set: Rc<Set>,
 }
 
@@ -45,6 +52,7 @@ impl Setting {
             hint: String::new(),
             value,
             bounds: (min, max, reach, 1.0),
+            logarithmic: false,
             set: Rc::new(set),
         }
     }
@@ -70,6 +78,13 @@ impl Setting {
         }
     }
 
+    /// The same with a logarithmic slider up to `reach`.
+    fn wide(mut self, reach: f64) -> Self {
+        self.bounds.2 = reach.min(self.bounds.1);
+        self.logarithmic = true;
+        self
+    }
+
     fn field(self, room: &Room) -> Html {
         let (set, (min, max, reach, step)) = (self.set, self.bounds);
         let change = edit(room, self.id, move |scenario, value: &f64| {
@@ -79,14 +94,17 @@ impl Setting {
         });
         html! {
             <NumberField key={self.id} id={self.id} label={self.label} unit={self.unit} hint={self.hint} value={self.value}
-                {min} {max} {reach} {step} {change} leave={room.on(Look::Leave)} />
+                {min} {max} {reach} {step} logarithmic={self.logarithmic} {change} leave={room.on(Look::Leave)} />
         }
     }
 }
 
-/// What is among them, for the one who looks for it.
-pub(super) fn names(spec: &Spec) -> String {
-    let takes = |these: fn(Takes) -> bool| spec.knobs.iter().any(|knob| these(knob.takes));
+/// What is among the folded fields, for somebody who looks for it.
+pub(super) fn names(spec: &Spec, fields: &[Field]) -> String {
+    let takes = |these: fn(Takes) -> bool| {
+        let fits = |field| matches!(field, Field::System(index) if these(spec.knobs[index].takes));
+        fields.iter().copied().any(fits)
+    };
     let names = [
         (t!("workload"), !spec.workload.is_empty()),
         (
@@ -100,32 +118,48 @@ pub(super) fn names(spec: &Spec) -> String {
     capital(&there.map(|(name, _)| *name).collect::<Vec<_>>().join(", "))
 }
 
-/// The fields of what few people change.
-pub(super) fn more(room: &Room) -> Html {
+/// The field of a knob of the workload, where it has a meaning; a `leading` rate is always there.
+pub(super) fn workload(room: &Room, knob: &'static Knob, leading: bool) -> Html {
     let scenario = &room.view.scenario;
-    let roles = scenario.spec.roles.iter().enumerate();
-    let askers = roles.filter(|(_, role)| !role.serves);
-    let before = askers.map(|(index, role)| {
-        let (least, most) = (f64::from(role.bounds.0), f64::from(role.bounds.1));
-        let count = f64::from(scenario.cast.count(index));
-        let set = move |s: &mut Scenario, v: f64| *s = with_count(s, index, v as u16);
-        Setting::whole(
-            role.plural,
-            t(role.title),
-            count,
-            (least, most, most.min(8.0)),
-            set,
-        )
+    let applies = workload::applies(&scenario.workload, knob.name);
+    match knob.takes {
+        Takes::Number { min, max } if knob.name == RATE.name && (applies || leading) => {
+            rate(counted(scenario, Of::Workload, knob, (min, max)), applies).field(room)
+        }
+        _ if applies => field(room, Of::Workload, knob, leading),
+        _ => Html::default(),
+    }
+}
+
+/// The field of a knob of the system.
+pub(super) fn system(room: &Room, knob: &'static Knob, leading: bool) -> Html {
+    field(room, Of::System, knob, leading)
+}
+
+/// The arrival rate. A closed loop has none: setting one opens the loop.
+fn rate(mut setting: Setting, open: bool) -> Setting {
+    let set = Rc::clone(&setting.set);
+    setting.unit = "/s";
+    setting.set = Rc::new(move |scenario, rate| {
+        if !workload::applies(&scenario.workload, RATE.name) {
+            Of::Workload.set(scenario, ARRIVALS.name, Some(Value::Name("poisson")));
+        }
+        set(scenario, rate);
     });
-    let asked = scenario.spec.workload.iter();
-    let asked = asked.filter(|knob| workload::applies(&scenario.workload, knob.name));
-    let knobs = scenario.spec.knobs.iter();
+    if !open {
+        setting.value = f64::NEG_INFINITY;
+        setting.hint =
+            t!("Each client now waits for a response. Set a rate for Poisson arrivals instead.")
+                .into();
+    }
+    setting.wide(SLIDER_COUNT)
+}
+
+/// The fields of the random seed and of the end of the run.
+pub(super) fn seed_and_end(room: &Room) -> Html {
     html! {
         <>
-            { for before.map(|setting| setting.field(room)) }
-            { for asked.map(|knob| field(room, Of::Workload, knob)) }
-            { for knobs.map(|knob| field(room, Of::System, knob)) }
-            { for chance(scenario).into_iter().map(|setting| setting.field(room)) }
+            { for chance(&room.view.scenario).into_iter().map(|setting| setting.field(room)) }
             <button key="draw" type="button" class="button" onclick={drawn(room)}>{ t!("New random seed") }</button>
         </>
     }
@@ -217,14 +251,24 @@ fn parts(name: &str) -> (f64, &'static str) {
     }
 }
 
-/// The field of one knob.
-fn field(room: &Room, of: Of, knob: &'static Knob) -> Html {
+/// The field of one knob; a `leading` one has a slider for the whole of a wide range.
+fn field(room: &Room, of: Of, knob: &'static Knob, leading: bool) -> Html {
     let (scenario, name) = (&room.view.scenario, knob.name);
     let args = of.args(scenario);
     match knob.takes {
         Takes::Votes => votes(scenario, knob).map_or_else(Html::default, |it| it.field(room)),
-        Takes::Number { min, max } => counted(scenario, of, knob, (min, max)).field(room),
-        Takes::Span | Takes::Period => lasting(scenario, of, knob).field(room),
+        Takes::Number { min, max } => {
+            let setting = counted(scenario, of, knob, (min, max));
+            match leading && max > 1000 && !name.ends_with("per_mille") {
+                true => setting.wide(SLIDER_COUNT).field(room),
+                false => setting.field(room),
+            }
+        }
+        Takes::Span | Takes::Period => match leading {
+            true => lasting(scenario, of, knob).wide(SLIDER_MS).field(room),
+            false => lasting(scenario, of, knob).field(room),
+        },
+        Takes::Nodes => nodes(room, of, knob),
         Takes::Flag => {
             let options = [("false", t!("No")), ("true", t!("Yes"))];
             let options = options.map(|(value, title)| (value.into(), title.into()));
@@ -252,6 +296,38 @@ fn field(room: &Room, of: Of, knob: &'static Knob) -> Html {
     }
 }
 
+/// A setting that is a set of nodes: a switch for each.
+fn nodes(room: &Room, of: Of, knob: &'static Knob) -> Html {
+    let (scenario, name) = (&room.view.scenario, knob.name);
+    let chosen = move |scenario: &Scenario| match meant(scenario, of, name) {
+        Some(Value::Nodes(nodes)) => nodes,
+        _ => Vec::new(),
+    };
+    let all: Vec<NodeId> = scenario.cast.those(Among::Any).collect();
+    let turn = Rc::new(move |scenario: &Scenario, node: NodeId| {
+        let (now, mut changed) = (chosen(scenario), scenario.clone());
+        let others = scenario.cast.those(Among::Any);
+        let next: Vec<NodeId> = others
+            .filter(|it| now.contains(it) != (*it == node))
+            .collect();
+        // An empty set stands for the default; where that is not empty, the last node stays.
+        of.set(&mut changed, name, None);
+        if !next.is_empty() {
+            of.set(&mut changed, name, Some(Value::Nodes(next)));
+        } else if !chosen(&changed).is_empty() {
+            return scenario.clone();
+        }
+        changed
+    });
+    html! {
+        <div class="field" id={name} tabindex="-1">
+            <span class="label">{ t(knob.title) }</span>
+            { switches(room, t(knob.title), &all, &chosen(scenario), turn) }
+            <span class="hint">{ t(knob.says) }</span>
+        </div>
+    }
+}
+
 /// The value of a setting, or what is meant where it is left out.
 fn meant(scenario: &Scenario, of: Of, name: &str) -> Option<Value> {
     let args = of.args(scenario);
@@ -270,7 +346,7 @@ fn counted(scenario: &Scenario, of: Of, knob: &'static Knob, (min, max): (i64, i
     };
     let follows = (scenario.spec.meant)(name, of.args(scenario), &scenario.cast).is_some();
     let reach = match max {
-        1001.. => 50.0,
+        1001.. if !name.ends_with("per_mille") => 50.0,
         max if follows => max.min(scenario.servers().into()) as f64,
         max => max as f64,
     };

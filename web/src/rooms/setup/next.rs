@@ -1,13 +1,14 @@
 //! The one obvious next thing: what to watch for in this run, and where to go from here.
 
 use super::super::Room;
-use super::super::widgets::glossed;
+use super::super::widgets::{folded, glossed};
 use crate::edit::setup::with_traitors;
 use crate::page::actions::{Action, Change, Look};
 use crate::ui::{Panel, Place};
 use crate::words::lessons;
 use quorumscope_core::behaviours::PUPPET;
 use quorumscope_core::presets;
+use quorumscope_core::stage::Opening;
 use quorumscope_core::systems;
 use quorumscope_core::t;
 use std::rc::Rc;
@@ -55,6 +56,13 @@ pub fn next(room: &Room) -> Html {
     let story = view.preset.filter(|_| !lesson.shown || other.is_some());
     let story =
         story.map(|preset| html! { <span class="story">{ glossed(t(preset.story)) }</span> });
+    // Somebody who chose a system, and not this scenario, is to see its settings first.
+    let opening = Opening::of(view.scenario.spec.name).preset;
+    let (story, about) = match view.preset.map(|preset| preset.name) == opening {
+        true => (None, story),
+        false => (story, None),
+    };
+    let about = about.map(|story| folded(room, "about", t!("About this scenario"), story));
     let leads_nowhere = then.is_none() && systems::presets_of(view.scenario.spec.name).is_empty();
     let onclick = match (now, then) {
         (Some(entry), _) => change(room, Change::Order(entry)),
@@ -66,6 +74,7 @@ pub fn next(room: &Room) -> Html {
             <p key="says" tabindex="-1">{ story }<b hidden={view.preset.is_none()}>{ t!("Watch for:") }{ " " }</b>{ glossed(says) }</p>
             <button key="next" type="button" class="button strong" hidden={leads_nowhere} {onclick}>{ button }</button>
             { yours(room) }
+            { about }
         </>
     }
 }

@@ -4,6 +4,7 @@ use super::super::Room;
 use super::super::widgets::defined;
 use super::overlap::overlap;
 use crate::browser::icons::icon;
+use crate::edit::setup::Field;
 use crate::page::view::View;
 use quorumscope_core::outlook::Outlook;
 use quorumscope_core::promise::{Given, Standing};
@@ -23,13 +24,13 @@ pub(super) fn theory(room: &Room) -> Html {
         )
     });
     let now = view.ui.through.is_none().then(|| view.present.traitors());
-    let corruptible = !view.scenario.spec.behaviours.is_empty();
+    let central = Field::first(view.scenario.spec).contains(&Field::Byzantine);
     html! {
         <section class="theory" aria-label={t!("What theory guarantees, and what this run has shown")}>
             { for formula.map(|formula| html! { <p class="formula">{ formula }</p> }) }
-            { for now.filter(|_| corruptible).map(|now| html! { <p class="now">{ t!("Byzantine nodes now: {now}", now) }</p> }) }
+            { for now.filter(|now| central || *now > 0).map(|now| html! { <p class="now">{ t!("Byzantine nodes now: {now}", now) }</p> }) }
             { overlap(room) }
-            <table class="verdicts">
+            <table class="verdicts properties">
                 <thead><tr><th scope="col"><span class="visually-hidden">{ t!("Property") }</span></th><th scope="col">{ t!("Theory") }</th><th scope="col">{ t!("This run") }</th></tr></thead>
                 <tbody>
                     { for view.present.promises.iter().map(|standing| row(view, standing, &outlook)) }

@@ -4,9 +4,10 @@ use super::super::Room;
 use super::super::widgets::{Choice, NumberField};
 use super::edit;
 use crate::edit::setup::{manner, traitors, with_these_traitors, with_traitors};
-use crate::page::actions::{Action, Change, Edit, Look};
+use crate::page::actions::{Change, Edit, Look};
 use quorumscope_core::knob::Among;
 use quorumscope_core::protocol::NodeId;
+use quorumscope_core::scenario::Scenario;
 use quorumscope_core::t;
 use std::rc::Rc;
 use yew::prelude::*;
@@ -37,27 +38,42 @@ pub(super) fn faulty(room: &Room) -> Html {
     }
 }
 
-/// A switch for each node: whether it is one of them.
+/// What a switch makes of the scenario.
+pub(super) type Turn = dyn Fn(&Scenario, NodeId) -> Scenario;
+
+/// A switch for each node: whether it is Byzantine.
 fn who(room: &Room, all: &[NodeId], found: &[(NodeId, &'static str)]) -> Html {
-    let switch = |node: &NodeId| {
-        let (node, name) = (*node, room.view.short(*node));
-        let lies = found.iter().any(|(traitor, _)| *traitor == node);
-        let turn = Change::Edit(Edit::alone(move |scenario| {
-            let now = traitors(scenario);
-            let behaviour = now.first().map_or("silent", |found| found.1);
-            let mut chosen: Vec<NodeId> = now.into_iter().map(|(node, _)| node).collect();
-            match chosen.iter().position(|other| *other == node) {
-                Some(place) => {
-                    chosen.remove(place);
-                }
-                None => chosen.push(node),
+    let turn = Rc::new(|scenario: &Scenario, node: NodeId| {
+        let now = traitors(scenario);
+        let behaviour = now.first().map_or("silent", |found| found.1);
+        let mut chosen: Vec<NodeId> = now.into_iter().map(|(node, _)| node).collect();
+        match chosen.iter().position(|other| *other == node) {
+            Some(place) => {
+                chosen.remove(place);
             }
-            with_these_traitors(scenario, &chosen, behaviour)
-        }));
-        html! { <button key={name.clone()} type="button" class="button" aria-pressed={lies.to_string()} onclick={room.on(Action::Change(turn))}>{ name }</button> }
+            None => chosen.push(node),
+        }
+        with_these_traitors(scenario, &chosen, behaviour)
+    });
+    let chosen: Vec<NodeId> = found.iter().map(|(node, _)| *node).collect();
+    switches(room, t!("Which nodes are Byzantine"), all, &chosen, turn)
+}
+
+/// A group with a switch for each of `all` nodes; those of `chosen` are on.
+pub(super) fn switches(
+    room: &Room,
+    label: &'static str,
+    all: &[NodeId],
+    chosen: &[NodeId],
+    turn: Rc<Turn>,
+) -> Html {
+    let switch = move |node: &NodeId| {
+        let (node, name, turn) = (*node, room.view.short(*node), Rc::clone(&turn));
+        let edit = Change::Edit(Edit::alone(move |scenario| turn(scenario, node)));
+        html! { <button key={name.clone()} type="button" class="button" aria-pressed={chosen.contains(&node).to_string()} onclick={room.on(edit)}>{ name }</button> }
     };
     html! {
-        <div class="who" role="group" aria-label={t!("Which nodes are Byzantine")} hidden={all.len() > MOST_NAMED}>
+        <div class="who" role="group" aria-label={label} hidden={all.len() > MOST_NAMED}>
             { for all.iter().take(MOST_NAMED).map(switch) }
         </div>
     }

@@ -1,6 +1,7 @@
 //! The run at one instant, as plain values.
 
 use super::*;
+use crate::run::board::{Attention, Board};
 use crate::run::exercise::veiled;
 use crate::run::present::thinned;
 use quorumscope_core::trace::{DropReason, place};
@@ -45,6 +46,19 @@ impl Session {
     /// The run now; flashes are those of the last `recent`.
     #[must_use]
     pub fn present(&self, recent: Span) -> Present {
+        self.attended(recent, Attention::default())
+    }
+
+    /// The same with the cells highlighted that differ from `before`, and the cards opened that
+    /// somebody attends to.
+    #[must_use]
+    pub fn present_after(&self, before: &Present, recent: Span, attention: Attention) -> Present {
+        let mut present = self.attended(recent, attention);
+        present.follow(before, recent);
+        present
+    }
+
+    fn attended(&self, recent: Span, attention: Attention) -> Present {
         let world = self.branch.world.borrow();
         let world = world.as_ref();
         let thin = thinned(world.in_flight_count());
@@ -58,7 +72,7 @@ impl Session {
             });
             ghosts = self.ghosts(world.now(), &flights);
         }
-        let present = Present {
+        let mut present = Present {
             now: world.now(),
             events: world.events(),
             hash: world.trace_hash(),
@@ -80,11 +94,16 @@ impl Session {
             impairments: world.impairments(),
             one_way: one_way(world),
             idle: world.chronicle().idle.clone(),
+            board: Board::default(),
         };
-        match self.secret {
-            true => veiled(present),
-            false => present,
+        if self.secret {
+            present = veiled(present);
         }
+        present.board = Board::of(&*world.visuals(), &present, attention);
+        if self.secret {
+            present.board.conceal();
+        }
+        present
     }
 }
 
@@ -141,7 +160,6 @@ fn flashes(world: &dyn World, recent: Span) -> Vec<Flash> {
         .take_while(|event| world.now().since(event.at) <= recent)
         .filter_map(|event| {
             let what = match &event.what {
-                What::Delivered(transit) => Spark::Landed(*transit),
                 What::Dropped(transit, reason) => Spark::Lost(*transit, *reason),
                 What::Claimed(Claim::Applied { .. } | Claim::Answered { .. }) => {
                     Spark::Decided(event.node)

@@ -18,8 +18,10 @@ pub(super) fn draw(scene: &mut Scene, shape: &Bars, frame: Frame) {
     let longest = longest.fold(0.0, f64::max);
     let most = longest.max(1.0);
     let high = frame.row(0, shape.rows.len()).1;
-    // One mark for each, as long as all have room.
-    let single = shape.stacked && most as f32 * MARK.1 <= frame.width() && high >= MARK.0 + 1.0;
+    // One mark for each thing that is counted, as long as all have room.
+    let mut values = shape.rows.iter().flat_map(|(_, values)| values);
+    let counts = shape.stacked && values.all(|value| value.fract() == 0.0);
+    let single = counts && most as f32 * MARK.1 <= frame.width() && high >= MARK.0 + 1.0;
     // Bars without length need none.
     if !single && longest > 0.0 {
         scale(scene, most, frame);

@@ -1,6 +1,7 @@
 //! Lines over an axis, each named where it ends.
 
-use super::{Frame, LETTER, SMALL, across, ink, number, ticks};
+use super::frame::{MARGIN, SAMPLE};
+use super::{Frame, SMALL, across, aside, clipped, entry, ink, number, ticks};
 use crate::geometry::at;
 use crate::run::sorting::arrange;
 use crate::scene::{Align, Ink, Scene, Seg};
@@ -20,7 +21,52 @@ pub(super) fn draw(scene: &mut Scene, shape: &Curves, frame: Frame) {
         }
     }
     marks(scene, shape, wide, frame);
-    names(scene, ends, frame);
+    let listed = legend(shape, frame.edge);
+    if listed.is_empty() {
+        return names(scene, shape, ends, frame);
+    }
+    for (curve, spot) in named(shape).zip(frame.legend(&listed)) {
+        let end = spot.plus(SAMPLE - 4.0, 0.0);
+        let sample = scene.line(spot, end, ink(curve.key.look), 1.75);
+        if curve.stroke == Stroke::Theory {
+            sample.dashed();
+        }
+        entry(scene, spot, t(curve.key.name));
+    }
+}
+
+/// The lines that have a name: what is counted and what theory says of it share one.
+fn named(shape: &Curves) -> impl Iterator<Item = &Curve> {
+    shape.curves.iter().filter(|curve| {
+        let same = |other: &Curve| other.key == curve.key && other.stroke != Stroke::Theory;
+        curve.stroke != Stroke::Theory || !shape.curves.iter().any(same)
+    })
+}
+
+/// The widths of the widest value at the left, and of the widest name at the right.
+pub(super) fn margins(shape: &Curves, width: f32) -> (f32, f32) {
+    let ticks = Scale::of(shape, shape.extent().1).ticks().into_iter();
+    let values = ticks.map(|tick| super::wide(&value(shape, tick)));
+    let names = named(shape).map(|curve| super::wide(t(curve.key.name)));
+    let names = names.fold(0.0, f32::max);
+    let beside = names + 9.0 <= width * MARGIN;
+    (values.fold(0.0, f32::max), if beside { names } else { 0.0 })
+}
+
+/// The names of the lines if they find no room beside their ends, and none otherwise.
+pub(super) fn legend(shape: &Curves, width: f32) -> Vec<&'static str> {
+    match margins(shape, width).1 > 0.0 {
+        true => Vec::new(),
+        false => named(shape).map(|curve| t(curve.key.name)).collect(),
+    }
+}
+
+/// A value on the vertical axis.
+fn value(shape: &Curves, tick: f64) -> String {
+    match shape.y.unit {
+        Unit::Share => format!("{} %", number(tick * 100.0)),
+        _ => number(tick),
+    }
 }
 
 /// What lies between the lower edge and the upper one.
@@ -78,10 +124,7 @@ fn up(scene: &mut Scene, shape: &Curves, scale: Scale, frame: Frame) {
                 1.0,
             )
             .faded(0.7);
-        let text = match shape.y.unit {
-            Unit::Share => format!("{} %", number(tick * 100.0)),
-            _ => number(tick),
-        };
+        let text = value(shape, tick);
         scene.text(
             at(frame.left - 6.0, height),
             text,
@@ -91,8 +134,8 @@ fn up(scene: &mut Scene, shape: &Curves, scale: Scale, frame: Frame) {
         );
     }
     scene.text(
-        at(frame.left, 10.0),
-        t(shape.y.title),
+        at(frame.left, frame.top - 11.0),
+        clipped(t(shape.y.title), frame.edge - frame.left - 2.0),
         SMALL,
         Ink::Muted,
         Align::Start,
@@ -131,16 +174,16 @@ fn line(
 /// Named places across: a line down, its name above.
 fn marks(scene: &mut Scene, shape: &Curves, wide: f64, frame: Frame) {
     // Above the lines, beside what their heights mean.
-    let mut written = frame.left + LETTER * t(shape.y.title).chars().count() as f32;
+    let mut written = frame.left + super::wide(t(shape.y.title)) + 4.0;
     for (place, name) in &shape.marks {
         let x = frame.x(*place, wide);
         scene
             .line(at(x, frame.top - 4.0), at(x, frame.bottom), Ink::Warn, 1.0)
             .dashed();
-        let half = LETTER * name.chars().count() as f32 / 2.0;
-        if x - half > written {
+        let half = super::wide(name) / 2.0;
+        if x - half > written && x + half < frame.edge {
             scene.text(
-                at(x, frame.top - 10.0),
+                at(x, frame.top - 11.0),
                 name.as_str(),
                 SMALL,
                 Ink::Warn,
@@ -152,28 +195,16 @@ fn marks(scene: &mut Scene, shape: &Curves, wide: f64, frame: Frame) {
 }
 
 /// The name of each line beside its end; they make room for each other.
-fn names(scene: &mut Scene, mut ends: Vec<(f32, &Curve)>, frame: Frame) {
+fn names(scene: &mut Scene, shape: &Curves, mut ends: Vec<(f32, &Curve)>, frame: Frame) {
     const APART: f32 = 13.0;
-    // What is counted and what theory says of it have one name.
-    let all = ends.clone();
-    ends.retain(|(_, curve)| {
-        let same = |other: &Curve| other.key == curve.key && other.stroke != Stroke::Theory;
-        curve.stroke != Stroke::Theory || !all.iter().any(|(_, other)| same(other))
-    });
+    ends.retain(|(_, curve)| named(shape).any(|one| std::ptr::eq(one, *curve)));
     arrange(&mut ends, |(height, _)| *height);
-    let mut free = frame.top;
+    let mut free = frame.top + 1.0;
     let count = ends.len();
     for (place, (height, curve)) in ends.into_iter().enumerate() {
         let below = APART * (count - place - 1) as f32;
         let height = height.min(frame.bottom - below).max(free);
         free = height + APART;
-        let spot = at(frame.right + 6.0, height);
-        scene.text(
-            spot,
-            t(curve.key.name),
-            SMALL,
-            ink(curve.key.look),
-            Align::Start,
-        );
+        aside(scene, t(curve.key.name), height, ink(curve.key.look), frame);
     }
 }

@@ -1,6 +1,6 @@
 //! Hands that should point up: one dial for each, side by side.
 
-use super::{Frame, SMALL, number};
+use super::{Frame, LINE, SMALL, number, wide};
 use crate::geometry::{Point, at, sin_cos};
 use crate::scene::{Align, Ink, Scene, Seg};
 use crate::ui::Target;
@@ -8,81 +8,83 @@ use quorumscope_core::chart::{Dial, scale};
 use quorumscope_core::t;
 use std::f32::consts::TAU;
 
-/// The room that a dial takes with its name, at least.
-const LEAST: f32 = 44.0;
-/// Two lines of text stand below it.
-const TEXT: f32 = 30.0;
+/// The width that a dial takes with its name, at least.
+const NARROWEST: f32 = 30.0;
+/// A smaller dial has no scale marks, and gives up its second line of text.
+const PLAIN: f32 = 14.0;
 
 pub(super) fn draw(scene: &mut Scene, dials: &[Dial], frame: Frame) {
-    let (width, height) = (frame.right, frame.bottom);
     let count = dials.len().max(1);
-    let rows = (1..=count)
-        .find(|rows| width / count.div_ceil(*rows) as f32 >= LEAST * 1.6)
-        .unwrap_or(1);
+    let rows = count.div_ceil((frame.width() / NARROWEST).max(1.0) as usize);
     let columns = count.div_ceil(rows);
-    let cell = (width / columns as f32, (height - 4.0) / rows as f32);
-    let radius = ((cell.1 - TEXT) / 2.0).min(cell.0 / 2.4).max(6.0);
+    let cell = (
+        frame.width() / columns as f32,
+        (frame.bottom - 2.0) / rows as f32,
+    );
+    let lines = match cell.1 >= 2.0 * (PLAIN + LINE) + 6.0 {
+        true => 2.0,
+        false => 1.0,
+    };
+    let text = lines * LINE + 6.0;
+    let radius = ((cell.1 - text) / 2.0).min(cell.0 / 2.4).max(4.0);
     let most = scale(dials);
+    let fits = |text: &str| lines > 1.0 && wide(text) + 4.0 <= cell.0;
+    let in_words = dials.iter().all(|dial| fits(t(&dial.head.note)));
     for (place, dial) in dials.iter().enumerate() {
         let middle = at(
-            cell.0 * ((place % columns) as f32 + 0.5),
-            4.0 + cell.1 * (place / columns) as f32 + radius,
+            frame.left + cell.0 * ((place % columns) as f32 + 0.5),
+            4.0 + cell.1 * ((place / columns) as f32 + 0.5) - text / 2.0,
         );
-        one(scene, dial, (middle, radius), most);
+        face(scene, dial, (middle, radius), most);
+        let below = middle.plus(0.0, radius + 9.0);
+        let name = dial.head.name.as_str();
+        scene.text(below, name, SMALL, Ink::Ink, Align::Middle);
+        let sign = match dial.value {
+            ..=-0.5 => "−",
+            0.5.. => "+",
+            _ => "",
+        };
+        let note = match in_words {
+            true => t(&dial.head.note).into(),
+            false => format!("{sign}{} ms", number(dial.value.abs().round())),
+        };
+        if fits(&note) {
+            let spot = below.plus(0.0, LINE);
+            scene.text(spot, note, SMALL, Ink::Muted, Align::Middle);
+        }
     }
     let says = t!("half a turn is {ms} ms", ms = number(most));
-    scene.text(
-        at(4.0, height + 14.0),
-        says,
-        SMALL,
-        Ink::Muted,
-        Align::Start,
-    );
+    let spot = at(4.0, frame.bottom + 13.0);
+    scene.text(spot, says, SMALL, Ink::Muted, Align::Start);
 }
 
 /// The point at a part of a turn from the top.
-fn hand(middle: Point, turn: f64, reach: f32) -> Point {
-    let (sin, cos) = sin_cos(turn as f32 * TAU);
+fn hand(middle: Point, turn: f32, reach: f32) -> Point {
+    let (sin, cos) = sin_cos(turn * TAU);
     middle.plus(sin * reach, -cos * reach)
 }
 
-fn one(scene: &mut Scene, dial: &Dial, (middle, radius): (Point, f32), most: f64) {
-    let round: Vec<(f32, f32)> = crate::scene::shapes::polygon(32, 0.0, 1.0);
-    scene.polygon(
-        middle,
-        radius,
-        &round,
-        Some(Ink::Paper),
-        Some((Ink::Edge, 1.25)),
-    );
-    let turn = Dial::turn(dial.value, most);
+fn face(scene: &mut Scene, dial: &Dial, (middle, radius): (Point, f32), most: f64) {
+    scene.disc(middle, radius, Some(Ink::Node), Some((Ink::Edge, 1.25)));
+    let turn = Dial::turn(dial.value, most) as f32;
     if let Some(within) = dial.within {
-        // As far as it believes to be off at most, on both sides of where it is.
-        let half = Dial::turn(within, most);
-        let steps = 12;
-        let mut segs = vec![Seg::Move(middle)];
-        segs.extend((0..=steps).map(|step| {
-            let part = f64::from(step) / f64::from(steps) * 2.0 - 1.0;
-            Seg::Line(hand(middle, turn + half * part, radius * 0.9))
-        }));
-        segs.push(Seg::Close);
-        scene.path(segs, Some(Ink::Accent), None).faded(0.25);
+        // The error bound, to both sides of the hand; arcs count from the right.
+        let half = Dial::turn(within, most) as f32;
+        let (from, to) = ((turn - half - 0.25) * TAU, (turn + half - 0.25) * TAU);
+        let arc = Seg::Arc(middle, radius - 1.0, from, to);
+        let wedge = vec![arc, Seg::Line(middle), Seg::Close];
+        scene.path(wedge, Some(Ink::Accent), None).faded(0.25);
     }
-    scene
-        .line(middle, hand(middle, 0.0, radius), Ink::Edge, 1.0)
-        .dashed();
-    scene.line(middle, hand(middle, turn, radius * 0.9), Ink::Ink, 2.0);
+    for mark in (1..10_u8).filter(|_| radius >= PLAIN) {
+        let point = |reach| hand(middle, f32::from(mark) / 10.0, reach);
+        scene.line(point(radius * 0.88), point(radius), Ink::Edge, 1.0);
+    }
+    let truth = hand(middle, 0.0, radius);
+    scene.line(middle, truth, Ink::Observer, 1.5);
+    scene.disc(truth, 2.5, Some(Ink::Observer), None);
+    scene.line(middle, hand(middle, turn, radius * 0.82), Ink::Ink, 2.0);
+    scene.disc(middle, 2.0, Some(Ink::Ink), None);
     if let Some(node) = dial.head.node {
         scene.way(middle, middle, radius, Target::Node(node));
     }
-    let below = middle.plus(0.0, radius + 10.0);
-    scene.text(
-        below,
-        dial.head.name.as_str(),
-        SMALL,
-        Ink::Ink,
-        Align::Middle,
-    );
-    let note = below.plus(0.0, 12.0);
-    scene.text(note, t(&dial.head.note), SMALL, Ink::Muted, Align::Middle);
 }

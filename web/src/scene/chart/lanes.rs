@@ -1,14 +1,17 @@
 //! A lane for each of some things, with what lasted there; what overlaps lies one above the other.
 
-use super::{Frame, LETTER, SMALL, across, block, heads, legend};
+use super::{Frame, across, block, heads, inscribe, legend};
 use crate::geometry::at;
-use crate::scene::{Align, Ink, Scene};
-use quorumscope_core::chart::{Lanes, Look, Piece};
+use crate::scene::measure::SMALL;
+use crate::scene::{Ink, Scene};
+use quorumscope_core::chart::{Lanes, Piece};
 use quorumscope_core::metric::Unit;
 use quorumscope_core::time::Time;
 
 /// The least width at which anybody sees a piece.
 const SEEN: f32 = 1.5;
+/// A piece is no thicker than this, however few lanes there are.
+const THICKEST: f32 = 26.0;
 
 pub(super) fn draw(scene: &mut Scene, shape: &Lanes, frame: Frame) {
     legend(scene, shape.states, frame);
@@ -17,11 +20,12 @@ pub(super) fn draw(scene: &mut Scene, shape: &Lanes, frame: Frame) {
     for (place, (_, pieces)) in shape.rows.iter().enumerate() {
         let (top, high) = frame.row(place, shape.rows.len());
         let (layers, count) = layers(pieces);
-        let thick = (high - 2.0).max(1.0) / count.max(1) as f32;
+        let thick = ((high - 2.0).max(1.0) / count.max(1) as f32).min(THICKEST);
+        let top = top + (high - thick * count as f32) / 2.0;
         for (piece, layer) in pieces.iter().zip(layers) {
             let left = frame.x(piece.from.ms(), most);
             let wide = frame.x(piece.to.ms(), most) - left;
-            let top = top + 1.0 + thick * layer as f32;
+            let top = top + thick * layer as f32;
             let look = shape.states[usize::from(piece.state)].look;
             block(
                 scene,
@@ -29,33 +33,23 @@ pub(super) fn draw(scene: &mut Scene, shape: &Lanes, frame: Frame) {
                 ((wide - 0.5).max(SEEN), thick - 0.5),
                 look,
             );
+            let middle = at(left + wide / 2.0, top + thick / 2.0);
+            let named = inscribe(scene, &piece.name, middle, (wide, thick - 0.5), look);
+            // Under a name, a tick is a notch: a whole line would cross the text out.
+            let tick_top = if named { middle.y + SMALL / 2.0 } else { top };
+            let bottom = top + thick - 0.5;
             for tick in &piece.ticks {
                 let x = frame.x(tick.ms(), most);
-                scene.line(at(x, top), at(x, top + thick - 0.5), Ink::Paper, 1.5);
+                scene.line(
+                    at(x, tick_top.min(bottom - 2.0)),
+                    at(x, bottom),
+                    Ink::Paper,
+                    1.5,
+                );
             }
-            name(scene, piece, look, (left, top), (wide, thick));
         }
     }
     heads(scene, shape.rows.iter().map(|(head, _)| head), frame);
-}
-
-/// The name of a piece, if it has room for it.
-fn name(
-    scene: &mut Scene,
-    piece: &Piece,
-    look: Look,
-    (left, top): (f32, f32),
-    (wide, thick): (f32, f32),
-) {
-    let needs = LETTER * (piece.name.chars().count() + 1) as f32;
-    if thick < SMALL + 1.0
-        || wide < needs
-        || matches!(look, Look::Good | Look::Bad) && wide < needs + 8.0
-    {
-        return;
-    }
-    let spot = at(left + wide / 2.0, top + thick / 2.0);
-    scene.text(spot, piece.name.as_str(), SMALL, Ink::Ink, Align::Middle);
 }
 
 /// For each piece the layer that it lies in, and how many layers there are.

@@ -1,144 +1,130 @@
-//! Logs side by side: a box for each record, whose colour and form say which round it is from.
+//! Logs side by side: a box for each record, in the colour that its round has on the stage.
 
-use super::{Frame, LETTER, SMALL, heads};
-use crate::geometry::at;
-use crate::scene::{Align, Ink, Scene, Seg};
+use super::{Frame, LINE, SMALL, aside, entry, heads, rectangle, wide};
+use crate::geometry::{Point, at};
+use crate::scene::{Align, Ink, Scene};
 use quorumscope_core::chart::{Log, Logs, Record};
+use quorumscope_core::stage::Hue;
 use quorumscope_core::t;
 
-/// The colours of rounds, in turn.
-const INKS: [Ink; 5] = [Ink::Accent, Ink::Good, Ink::Warn, Ink::Ink, Ink::Bad];
-
 /// A box is no larger than this, however few there are.
-const WIDEST: f32 = 64.0;
+pub(super) const WIDEST: f32 = 84.0;
 const HIGHEST: f32 = 40.0;
 
+/// The entries of the legend.
+pub(super) fn legend() -> [&'static str; 4] {
+    [
+        t!("committed"),
+        t!("uncommitted"),
+        t!("matchIndex"),
+        t!("nextIndex"),
+    ]
+}
+
 pub(super) fn draw(scene: &mut Scene, shape: &Logs, frame: Frame) {
-    let wide = (frame.width() / shape.count.max(1) as f32).min(WIDEST);
+    let pitch = frame.width() / shape.count.max(1) as f32;
+    let high = frame.row(0, shape.rows.len()).1;
+    let thick = (high * 0.7).min(HIGHEST);
+    let top = |place| frame.row(place, shape.rows.len()).0 + ((high - thick) / 2.0 - 3.0).max(0.0);
+    let mut newest = 1;
     for (place, (_, log)) in shape.rows.iter().enumerate() {
-        let (top, high) = frame.row(place, shape.rows.len());
-        let thick = (high * 0.72).min(HIGHEST);
-        let top = top + (high - thick) / 2.0;
         for (column, record) in log.records.iter().enumerate() {
             if let Some(record) = record {
-                let left = frame.left + wide * column as f32;
-                boxed(scene, record, (left + 1.0, top), (wide - 2.0, thick));
+                let corner = (frame.left + pitch * column as f32 + 1.0, top(place));
+                let size = (pitch - 2.0, thick);
+                boxed(scene, (record.round, record.firm), corner, size);
+                label(scene, record, corner, size);
+                newest = newest.max(record.round);
             }
         }
     }
     // Above all boxes, where rows are close.
     for (place, (_, log)) in shape.rows.iter().enumerate() {
-        let (top, high) = frame.row(place, shape.rows.len());
-        let below = top + (high + (high * 0.72).min(HIGHEST)) / 2.0;
-        known(scene, shape, log, (wide, below), frame);
+        known(scene, shape, log, (pitch, top(place) + thick + 3.2), frame);
     }
-    columns(scene, shape, wide, frame);
-    legend(scene, frame);
+    columns(scene, shape, pitch, frame);
+    let names = legend();
+    for (place, (spot, name)) in frame.legend(&names).into_iter().zip(names).enumerate() {
+        let corner = (spot.x, spot.y - 5.0);
+        match place {
+            0 | 1 => boxed(scene, (newest, place == 0), corner, (12.0, 10.0)),
+            2 => dot(scene, spot.plus(8.0, 0.0)),
+            _ => arrow(scene, spot.plus(8.0, 0.0)),
+        }
+        entry(scene, spot, name);
+    }
     heads(scene, shape.rows.iter().map(|(head, _)| head), frame);
 }
 
 /// A record: full where it can no longer change, dashed where it can.
-fn boxed(scene: &mut Scene, record: &Record, (left, top): (f32, f32), (wide, high): (f32, f32)) {
-    let ink = INKS[record.round as usize % INKS.len()];
-    let (right, bottom) = (left + wide, top + high);
-    let outline = vec![
-        Seg::Move(at(left, top)),
-        Seg::Line(at(right, top)),
-        Seg::Line(at(right, bottom)),
-        Seg::Line(at(left, bottom)),
-        Seg::Close,
-    ];
-    if record.firm {
-        scene.path(outline.clone(), Some(ink), None).faded(0.22);
-        scene.path(outline, None, Some((ink, 2.0)));
-    } else {
-        scene
-            .path(outline, Some(Ink::Paper), Some((ink, 1.25)))
-            .dashed();
-    }
-    if record.round == 0 {
-        return;
-    }
-    let middle = left + wide / 2.0;
-    let name = wide >= LETTER * (record.name.chars().count() + 1) as f32 && high >= 26.0;
-    let line = top + high * if name { 0.32 } else { 0.5 };
-    if wide >= LETTER * 2.0 && high >= SMALL {
-        let round = record.round.to_string();
-        scene.text(at(middle, line), round, SMALL, Ink::Ink, Align::Middle);
-    }
-    if name {
-        let spot = at(middle, top + high * 0.74);
-        scene.text(spot, record.name.as_str(), SMALL, Ink::Muted, Align::Middle);
+fn boxed(scene: &mut Scene, (round, firm): (u32, bool), corner: (f32, f32), size: (f32, f32)) {
+    let (ink, outline) = (Ink::Kind(Hue::nth(round.into()).0), rectangle(corner, size));
+    match firm {
+        true => scene.path(outline, Some(ink), None),
+        false => scene
+            .path(outline, Some(Ink::Node), Some((ink, 1.5)))
+            .dashed(),
+    };
+}
+
+/// The round of a record and its name, as far as there is room.
+fn label(scene: &mut Scene, record: &Record, (left, top): (f32, f32), (width, high): (f32, f32)) {
+    let ink = match record.firm {
+        true => Ink::OnKind(Hue::nth(record.round.into()).0),
+        false => Ink::Ink,
+    };
+    let fits = |text: &str| super::fits_bold(text, width - 2.0) && high >= SMALL;
+    let middle = at(left + width / 2.0, top + high / 2.0);
+    let (round, name) = (record.round.to_string(), record.name.as_str());
+    let both = format!("{round}: {name}");
+    if high >= 2.0 * LINE + 2.0 && fits(name) && fits(&round) {
+        scene.bold(middle.plus(0.0, -LINE / 2.0), round, SMALL, ink);
+        scene.bold(middle.plus(0.0, LINE / 2.0), name, SMALL, ink);
+    } else if fits(&both) {
+        scene.bold(middle, both, SMALL, ink);
+    } else if fits(&round) {
+        scene.bold(middle, round, SMALL, ink);
     }
 }
 
+fn dot(scene: &mut Scene, middle: Point) {
+    scene.disc(middle, 2.5, Some(Ink::Ink), None);
+}
+
+fn arrow(scene: &mut Scene, middle: Point) {
+    let corners = [(-1.0, 0.7), (1.0, 0.7), (0.0, -0.8)];
+    scene.polygon(middle, 3.5, &corners, Some(Ink::Accent), None);
+}
+
 /// What the leader knows of a log: a dot under the last record that it has, an arrow under the next.
-fn known(scene: &mut Scene, shape: &Logs, log: &Log, (wide, below): (f32, f32), frame: Frame) {
+fn known(scene: &mut Scene, shape: &Logs, log: &Log, (pitch, y): (f32, f32), frame: Frame) {
     let Some((has, next)) = log.known else {
         return;
     };
     let x = |place: u64| {
         let column = place.checked_sub(shape.first)? as usize;
-        (column <= shape.count).then_some(frame.left + wide * (column as f32 + 0.5))
+        let x = frame.left + pitch * (column as f32 + 0.5);
+        (column <= shape.count).then_some(x.min(frame.right - 2.0))
     };
     if let Some(x) = x(has) {
-        scene.disc(at(x - 3.0, below + 5.0), 2.5, Some(Ink::Ink), None);
+        dot(scene, at(x - 3.0, y));
     }
     if let Some(x) = x(next) {
-        let arrow = [(-1.0, 0.8), (1.0, 0.8), (0.0, -0.9)];
-        scene.polygon(
-            at(x + 3.0, below + 5.0),
-            3.5,
-            &arrow,
-            Some(Ink::Accent),
-            None,
-        );
+        arrow(scene, at(x + 3.0, y));
     }
 }
 
 /// The numbers of places below, where there is room for them.
-fn columns(scene: &mut Scene, shape: &Logs, wide: f32, frame: Frame) {
-    let last = shape.first + shape.count as u64;
-    let apart = LETTER * (last.to_string().len() + 1) as f32 / wide;
-    let apart = apart.ceil().max(1.0) as usize;
+fn columns(scene: &mut Scene, shape: &Logs, pitch: f32, frame: Frame) {
+    let widest = wide(&(shape.first + shape.count as u64).to_string());
+    let apart = ((widest + 6.0) / pitch).ceil().max(1.0) as usize;
+    let y = frame.bottom + 13.0;
     for column in (0..shape.count).step_by(apart) {
-        let spot = at(
-            frame.left + wide * (column as f32 + 0.5),
-            frame.bottom + 13.0,
-        );
-        let place = shape.first + column as u64;
-        scene.text(spot, place.to_string(), SMALL, Ink::Muted, Align::Middle);
+        let x = frame.left + pitch * (column as f32 + 0.5);
+        if x + widest / 2.0 <= frame.right + 3.0 {
+            let place = (shape.first + column as u64).to_string();
+            scene.text(at(x, y), place, SMALL, Ink::Muted, Align::Middle);
+        }
     }
-    let spot = at(frame.right + 6.0, frame.bottom + 13.0);
-    scene.text(spot, t(shape.of.0), SMALL, Ink::Muted, Align::Start);
-}
-
-/// What is drawn how, above the chart.
-fn legend(scene: &mut Scene, frame: Frame) {
-    let (wide, high) = (16.0, 11.0);
-    let record = |firm| Record {
-        round: 0,
-        name: String::new(),
-        firm,
-    };
-    let mut x = frame.left;
-    for (firm, says) in [(true, t!("committed")), (false, t!("uncommitted"))] {
-        boxed(scene, &record(firm), (x, 6.0), (wide, high));
-        let spot = at(x + wide + 5.0, 12.0);
-        scene.text(spot, says, SMALL, Ink::Muted, Align::Start);
-        x += wide + 14.0 + LETTER * says.chars().count() as f32;
-    }
-    scene.disc(at(x + 3.0, 12.0), 2.5, Some(Ink::Ink), None);
-    let says = t!("matchIndex");
-    scene.text(at(x + 10.0, 12.0), says, SMALL, Ink::Muted, Align::Start);
-    x += 20.0 + LETTER * says.chars().count() as f32;
-    let arrow = [(-1.0, 0.8), (1.0, 0.8), (0.0, -0.9)];
-    scene.polygon(at(x, 12.0), 3.5, &arrow, Some(Ink::Accent), None);
-    scene.text(
-        at(x + 8.0, 12.0),
-        t!("nextIndex"),
-        SMALL,
-        Ink::Muted,
-        Align::Start,
-    );
+    aside(scene, t(shape.of.0), y, Ink::Muted, frame);
 }

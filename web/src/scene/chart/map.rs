@@ -1,6 +1,6 @@
 //! Things in their places: on a map of the world, or around a circle; lines show how far apart they are.
 
-use super::{Frame, LETTER, SMALL, block, ink, legend};
+use super::{Frame, LINE, SMALL, block, ink, legend, wide};
 use crate::geometry::{Point, at};
 use crate::scene::{Align, Ink, Scene};
 use crate::ui::Target;
@@ -14,10 +14,6 @@ const MANY: usize = 24;
 
 /// How far a name is from the middle of what it names.
 const BESIDE: f32 = 9.0;
-/// Down to here are the signs and what they mean.
-const LEGEND: f32 = 18.0;
-/// From one line of a name to the next.
-const LINE: f32 = 12.0;
 
 pub(super) fn draw(scene: &mut Scene, shape: &Map, frame: Frame) {
     legend(scene, shape.keys, frame);
@@ -60,7 +56,7 @@ pub(super) fn draw(scene: &mut Scene, shape: &Map, frame: Frame) {
     for line in shape.lines.iter().filter(|line| !line.says.is_empty()) {
         let (from, to) = (spots[line.ends.0], spots[line.ends.1]);
         let middle = at((from.x + to.x) / 2.0, (from.y + to.y) / 2.0);
-        let half = LETTER * line.says.chars().count() as f32 / 2.0;
+        let half = wide(&line.says) / 2.0;
         if room.take((middle.x - half, middle.y), (2.0 * half, 1)) {
             scene.text(middle, line.says.as_str(), SMALL, Ink::Muted, Align::Middle);
         }
@@ -70,11 +66,10 @@ pub(super) fn draw(scene: &mut Scene, shape: &Map, frame: Frame) {
 /// The name of a thing near it, and below that what else is to be said, where there is room.
 fn name(scene: &mut Scene, spot: &Spot, middle: Point, room: &mut Room) {
     let (head, note) = (&spot.head, t(&spot.head.note));
-    let long = |text: &str| LETTER * text.chars().count() as f32;
-    let both = long(&head.name).max(long(note));
+    let both = wide(&head.name).max(wide(note));
     let texts = [
         (both, [head.name.as_str(), note]),
-        (long(&head.name), [&head.name, ""]),
+        (wide(&head.name), [&head.name, ""]),
     ];
     for (wide, texts) in texts {
         let lines = texts.iter().filter(|text| !text.is_empty()).count();
@@ -118,10 +113,10 @@ impl Room {
     fn new(spots: &[Point], frame: Frame) -> Self {
         let side = SIDE.0 / 2.0;
         let around = |spot: &Point| [spot.x - side, spot.y - side, spot.x + side, spot.y + side];
-        let legend = [0.0, 0.0, frame.right, LEGEND];
+        let legend = [0.0, -frame.bottom, frame.edge, frame.top - LINE / 2.0];
         Self {
             taken: spots.iter().map(around).chain([legend]).collect(),
-            right: frame.right + 70.0,
+            right: frame.edge - 2.0,
             bottom: frame.bottom + LINE,
         }
     }

@@ -1,53 +1,85 @@
 //! Rows by columns: groups of rows lie apart, as islands.
 
-use super::{Frame, LETTER, SMALL, block, heads, legend};
+use super::{Frame, SMALL, aside, block, heads, inscribe, legend, plain, rectangle, wide};
 use crate::geometry::at;
 use crate::scene::{Align, Ink, Scene};
 use quorumscope_core::chart::Matrix;
 use quorumscope_core::t;
 
+/// A column is no wider than this, however few there are.
+pub(super) const WIDEST: f32 = 190.0;
+/// With up to this many columns each cell names its state.
+const NAMED: usize = 4;
+/// Gaps between smaller cells than this make a moiré.
+const DENSE: f32 = 8.0;
+
 pub(super) fn draw(scene: &mut Scene, shape: &Matrix, frame: Frame) {
     legend(scene, shape.states, frame);
-    let wide = frame.width() / shape.columns.len().max(1) as f32;
-    for (place, (head, states)) in shape.rows.iter().enumerate() {
-        let (top, high) = frame.row(place, shape.rows.len());
-        let apart = place > 0 && shape.rows[place - 1].0.group != head.group;
-        if apart {
-            scene
-                .line(
-                    at(frame.left - 46.0, top),
-                    at(frame.right, top),
-                    Ink::Edge,
-                    1.0,
-                )
-                .dashed();
-        }
-        let gap = (high.min(wide) * 0.12).min(2.0);
-        for (column, state) in states.iter().enumerate() {
-            let left = frame.left + wide * column as f32;
-            let place = (left + gap, top + gap);
-            if let Some(state) = state {
-                let look = shape.states[usize::from(*state)].look;
-                block(scene, place, (wide - 2.0 * gap, high - 2.0 * gap), look);
-            }
+    let pitch = frame.width() / shape.columns.len().max(1) as f32;
+    let dense = frame.row(0, shape.rows.len()).1.min(pitch) < DENSE;
+    match dense {
+        true => areas(scene, shape, pitch, frame),
+        false => cells(scene, shape, pitch, frame),
+    }
+    for (place, pair) in shape.rows.windows(2).enumerate() {
+        if pair[0].0.group != pair[1].0.group {
+            let y = frame.row(place + 1, shape.rows.len()).0.round();
+            let end = at(frame.right, y);
+            match dense {
+                true => scene.line(at(frame.left, y), end, Ink::Paper, 2.0),
+                false => scene.line(at(8.0, y), end, Ink::Edge, 1.0).dashed(),
+            };
         }
     }
-    columns(scene, shape, wide, frame);
+    columns(scene, shape, pitch, frame);
     heads(scene, shape.rows.iter().map(|(head, _)| head), frame);
 }
 
+/// A block for each place that has a state.
+fn cells(scene: &mut Scene, shape: &Matrix, pitch: f32, frame: Frame) {
+    for (place, (_, states)) in shape.rows.iter().enumerate() {
+        let (top, high) = frame.row(place, shape.rows.len());
+        let gap = (high.min(pitch) * 0.12).min(2.0);
+        let size = (pitch - 2.0 * gap, high - 2.0 * gap);
+        for (column, state) in states.iter().enumerate() {
+            let Some(key) = state.map(|state| shape.states[usize::from(state)]) else {
+                continue;
+            };
+            let left = frame.left + pitch * column as f32;
+            block(scene, (left + gap, top + gap), size, key.look);
+            if states.len() <= NAMED {
+                let middle = at(left + pitch / 2.0, top + high / 2.0);
+                inscribe(scene, t(key.name), middle, size, key.look);
+            }
+        }
+    }
+}
+
+/// One path for each state, so that no seams show between its places at any zoom.
+fn areas(scene: &mut Scene, shape: &Matrix, pitch: f32, frame: Frame) {
+    let mut outlines = vec![Vec::new(); shape.states.len()];
+    for (place, (_, states)) in shape.rows.iter().enumerate() {
+        let (top, high) = frame.row(place, shape.rows.len());
+        let mut left = frame.left;
+        for run in states.chunk_by(|a, b| a == b) {
+            let width = pitch * run.len() as f32;
+            if let Some(state) = run[0] {
+                outlines[usize::from(state)].extend(rectangle((left, top), (width, high)));
+            }
+            left += width;
+        }
+    }
+    for (key, outline) in shape.states.iter().zip(outlines) {
+        plain(scene, outline, key.look);
+    }
+}
+
 /// Names of columns below, where there is room for them; what is to be said of one stands out.
-fn columns(scene: &mut Scene, shape: &Matrix, wide: f32, frame: Frame) {
-    let longest = shape
-        .columns
-        .iter()
-        .map(|column| column.name.chars().count())
-        .max();
-    let apart = (LETTER * (longest.unwrap_or(1) + 1) as f32 / wide)
-        .ceil()
-        .max(1.0) as usize;
+fn columns(scene: &mut Scene, shape: &Matrix, pitch: f32, frame: Frame) {
+    let widths = shape.columns.iter().map(|column| wide(&column.name));
+    let apart = ((widths.fold(0.0, f32::max) + 6.0) / pitch).ceil().max(1.0) as usize;
     for (place, column) in shape.columns.iter().enumerate() {
-        let x = frame.left + wide * (place as f32 + 0.5);
+        let x = frame.left + pitch * (place as f32 + 0.5);
         let ink = match t(&column.note) {
             "" => Ink::Muted,
             note if note == t!("lost") => Ink::Bad,
@@ -57,11 +89,10 @@ fn columns(scene: &mut Scene, shape: &Matrix, wide: f32, frame: Frame) {
             let mark = [(-1.0, 0.7), (1.0, 0.7), (0.0, -0.9)];
             scene.polygon(at(x, frame.bottom + 3.0), 3.5, &mark, Some(ink), None);
         }
-        if place.is_multiple_of(apart) {
+        if place.is_multiple_of(apart) && x + wide(&column.name) / 2.0 <= frame.right + 3.0 {
             let spot = at(x, frame.bottom + 13.0);
             scene.text(spot, column.name.as_str(), SMALL, ink, Align::Middle);
         }
     }
-    let spot = at(frame.right + 6.0, frame.bottom + 13.0);
-    scene.text(spot, t(shape.of.1), SMALL, Ink::Muted, Align::Start);
+    aside(scene, t(shape.of.1), frame.bottom + 13.0, Ink::Muted, frame);
 }

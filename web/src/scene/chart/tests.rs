@@ -1,8 +1,9 @@
 //! Every chart of every system can be drawn, at any size, and says something.
 
 use super::*;
+use crate::geometry::Rect;
 use crate::scene::Mark;
-use quorumscope_core::chart::{Axis, Bars, Head, Pick, Source};
+use quorumscope_core::chart::{Axis, Bars, Chart, Head, Pick, Source};
 use quorumscope_core::scenario::Scenario;
 use quorumscope_core::sweep::{Sweep, Sweeping};
 use quorumscope_core::systems;
@@ -20,6 +21,119 @@ fn some_of(sweep: Sweep, world: &dyn World) -> Plot {
     runs.plot()
 }
 
+fn plotted(chart: &Chart, world: &dyn World) -> Plot {
+    match chart.plot {
+        Source::Run(plot) => plot(world),
+        Source::Picked(plot) => plot(world, Pick::default()),
+        Source::Sweep(sweep) => some_of(sweep, world),
+    }
+}
+
+/// A chart of a system's default scenario, at its end.
+fn plot_of(system: &str, name: &str) -> Plot {
+    let mut world = open(&Scenario::of(systems::find(system).expect("a system")));
+    world.run_until(Time::NEVER, u64::MAX);
+    let mut charts = systems::charts_of(system).iter();
+    let chart = charts.find(|chart| chart.name == name).expect("a chart");
+    plotted(chart, world.as_ref())
+}
+
+/// The chart's body on a desktop and on a phone.
+const SIZES: [(f32, f32); 2] = [(890.0, 150.0), (370.0, 190.0)];
+
+/// The texts of a scene that are too small, leave the picture, or overlap another.
+fn illegible(scene: &Scene, (width, height): (f32, f32)) -> Vec<String> {
+    let (mut faults, mut taken) = (Vec::new(), Vec::<(Rect, &str)>::new());
+    for mark in &scene.marks {
+        let (Mark::Text { text, size, .. }, Some(room)) = (mark, mark.text_bounds()) else {
+            continue;
+        };
+        if text.is_empty() {
+            continue;
+        }
+        if *size < 11.0 {
+            faults.push(format!("{text:?} is too small"));
+        }
+        if room.x < 0.0 || room.y < 0.0 || room.right() > width || room.bottom() > height {
+            faults.push(format!("{text:?} leaves the picture"));
+        }
+        if let Some((_, other)) = taken.iter().find(|(other, _)| room.meets(*other)) {
+            faults.push(format!("{text:?} overlaps {other:?}"));
+        }
+        taken.push((room, text));
+    }
+    faults
+}
+
+#[test]
+fn the_charts_of_every_preset_are_legible_on_a_desktop_and_on_a_phone() {
+    let mut faults = Vec::new();
+    for spec in systems::known() {
+        for (place, preset) in systems::presets_of(spec.name).iter().enumerate() {
+            let mut world = open(&preset.scenario());
+            for steps in [60, 3000] {
+                world.run_until(Time::NEVER, steps);
+                for one in systems::charts_of(spec.name) {
+                    // A sweep takes many runs, and its labels differ little between presets.
+                    if place > 0 && matches!(one.plot, Source::Sweep(_)) {
+                        continue;
+                    }
+                    let plot = plotted(one, world.as_ref());
+                    for size in SIZES {
+                        let found = illegible(&chart(&plot, size, None), size);
+                        let (preset, chart) = (preset.name, one.name);
+                        let said = |fault| format!("{preset}, {chart}, {size:?}: {fault}");
+                        faults.extend(found.first().map(said));
+                    }
+                }
+            }
+        }
+    }
+    assert!(faults.is_empty(), "{faults:#?}");
+}
+
+#[test]
+fn the_legend_of_logs_has_a_colour_of_their_entries() {
+    let plot = plot_of("raft", "logs");
+    let top = Frame::of(&plot, SIZES[0]).top;
+    let (mut legend, mut entries) = (Vec::new(), Vec::new());
+    for mark in chart(&plot, SIZES[0], None).marks {
+        if let Mark::Path { segs, fill, .. } = mark
+            && let (Seg::Move(corner), Some(Ink::Kind(hue))) = (segs[0], fill)
+        {
+            match corner.y < top {
+                true => legend.push(hue),
+                false => entries.push(hue),
+            }
+        }
+    }
+    assert_eq!(legend.len(), 1);
+    assert!(entries.contains(&legend[0]), "{legend:?} {entries:?}");
+}
+
+#[test]
+fn a_dense_matrix_is_one_area_for_each_state_without_gaps() {
+    let plot = plot_of("logical", "stamps");
+    let frame = Frame::of(&plot, SIZES[0]);
+    let (mut areas, mut covered) = (0, 0.0);
+    for mark in chart(&plot, SIZES[0], None).marks {
+        if let Mark::Path { segs, fill, .. } = mark
+            && let (Seg::Move(corner), Some(_)) = (segs[0], fill)
+            && corner.y >= frame.top
+        {
+            areas += 1;
+            for rectangle in segs.chunks(5) {
+                if let (Seg::Move(from), Seg::Line(to)) = (rectangle[0], rectangle[2]) {
+                    covered += (to.x - from.x) * (to.y - from.y);
+                }
+            }
+        }
+    }
+    assert_eq!(areas, 4);
+    let whole = frame.width() * frame.height();
+    assert!((covered / whole - 1.0).abs() < 0.001, "{covered} {whole}");
+}
+
 #[test]
 fn every_chart_is_drawn_at_the_start_in_the_middle_and_at_the_end() {
     for spec in systems::known() {
@@ -28,11 +142,7 @@ fn every_chart_is_drawn_at_the_start_in_the_middle_and_at_the_end() {
         for until in [Time::ZERO, Time(900_000), Time::NEVER] {
             world.run_until(until, u64::MAX);
             for one in systems::charts_of(spec.name) {
-                let plot = match one.plot {
-                    Source::Run(plot) => plot(world.as_ref()),
-                    Source::Picked(plot) => plot(world.as_ref(), Pick::default()),
-                    Source::Sweep(sweep) => some_of(sweep, world.as_ref()),
-                };
+                let plot = plotted(one, world.as_ref());
                 assert!(
                     plot.says.ends_with('.') && one.asks.ends_with('?'),
                     "{one:?}"
@@ -73,7 +183,7 @@ fn bars_have_a_scale_once_one_has_a_length() {
 
 #[test]
 fn a_place_in_the_frame_is_a_part_of_it() {
-    let frame = Frame::of((600.0, 200.0));
+    let frame = Frame::of(&plot_of("raft", "logs"), (600.0, 200.0));
     let middle = at(
         (frame.left + frame.right) / 2.0,
         (frame.top + frame.bottom) / 2.0,

@@ -1,13 +1,10 @@
 //! What one node was told by way of others: branches below those that they grow out of.
 
-use super::{Frame, LETTER, SMALL, block, legend};
+use super::{Frame, LINE, SMALL, block, inscribe, legend};
 use crate::geometry::at;
 use crate::scene::{Align, Ink, Scene};
 use crate::ui::Target;
-use quorumscope_core::chart::{Branch, Look, Tree};
-
-/// Narrower than this no letter fits.
-const NARROW: f32 = 9.0;
+use quorumscope_core::chart::Tree;
 
 pub(super) fn draw(scene: &mut Scene, shape: &Tree, frame: Frame) {
     legend(scene, shape.keys, frame);
@@ -24,35 +21,23 @@ pub(super) fn draw(scene: &mut Scene, shape: &Tree, frame: Frame) {
             let size = (wide - 2.0 * gap, high - 2.0);
             block(scene, (left + gap, top + 1.0), size, look);
             let middle = at(left + wide / 2.0, top + high / 2.0);
-            if let Some(text) = fitting(branch, size.0).filter(|_| high >= SMALL) {
-                match look {
-                    Look::Warn | Look::Faint => {
-                        scene.text(middle, text, SMALL, Ink::Ink, Align::Middle);
-                    }
-                    _ => scene.bold(middle, text, SMALL, Ink::Paper),
-                }
+            let (long, short) = &branch.name;
+            if !inscribe(scene, long, middle, size, look) {
+                inscribe(scene, short, middle, size, look);
             }
         }
     }
-}
-
-/// The longer of a branch's names that fits into it.
-fn fitting(branch: &Branch, wide: f32) -> Option<&str> {
-    let (long, short) = &branch.name;
-    let fits = |text: &&String| LETTER * text.chars().count() as f32 + 3.0 <= wide.max(NARROW);
-    let found = [long, short].into_iter().find(fits);
-    found.filter(|_| wide >= NARROW).map(String::as_str)
 }
 
 /// The nodes that have a tree, at the left: one is to be chosen.
 fn whose(scene: &mut Scene, shape: &Tree, frame: Frame) {
     let count = shape.of.len().max(1);
     let high = (frame.height() / count as f32).min(18.0);
-    let apart = (12.0 / high).ceil().max(1.0) as usize;
+    let apart = (LINE / high).ceil().max(1.0) as usize;
     for (place, head) in shape.of.iter().enumerate() {
         let middle = frame.top + high * (place as f32 + 0.5);
         let chosen = place == shape.chosen;
-        if chosen || place.is_multiple_of(apart) {
+        if place.abs_diff(shape.chosen).is_multiple_of(apart) {
             let ink = if chosen { Ink::Accent } else { Ink::Muted };
             let spot = at(frame.left - 14.0, middle);
             scene.text(spot, head.name.as_str(), SMALL, ink, Align::End);

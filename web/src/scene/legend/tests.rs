@@ -3,7 +3,7 @@
 use super::*;
 use crate::run::session::Session;
 use crate::scene::Mark;
-use crate::scene::layout::layout;
+use crate::scene::layout::dots::layout;
 use crate::scene::ring::ring;
 use quorumscope_core::presets;
 use quorumscope_core::trace::What;

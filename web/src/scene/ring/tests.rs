@@ -1,9 +1,8 @@
 //! What a node holds is drawn at it, what is lost where it was lost, and who lags among many is named.
 
 use super::super::Mark;
-use super::super::layout::layout;
+use super::super::layout::dots::layout;
 use super::*;
-use crate::run::focus::Focus;
 use crate::run::present::Spark;
 use crate::run::session::Session;
 use crate::ui::{Unit, Way};
@@ -15,14 +14,7 @@ use quorumscope_core::trace::{DropReason, Transit};
 const SIZE: (f32, f32) = (912.0, 380.0);
 
 fn drawn(present: &Present, layout: &Layout) -> Scene {
-    let view = RingView {
-        now: present.now,
-        reduced_motion: false,
-        flash: 1.0,
-        focus: Focus::default(),
-        stroke: None,
-        through: None,
-    };
+    let view = RingView::still(present.now);
     ring(present, layout, &view)
 }
 
@@ -36,7 +28,7 @@ fn when(preset: &str, so: impl Fn(&Present) -> bool) -> (Present, Layout, Scene)
         session.pursue(&mut || true);
         let present = session.present(Span::ZERO);
         if so(&present) {
-            let layout = layout(SIZE, &present.cast);
+            let layout = Layout::of(SIZE, &present);
             let scene = drawn(&present, &layout);
             return (present, layout, scene);
         }
@@ -64,7 +56,7 @@ fn a_buffer_and_a_queue_say_at_their_node_how_full_they_are() {
         .iter()
         .filter_map(|actor| actor.condition.arriving);
     let (inside, room) = held.find(|held| half(Some(*held))).expect("a buffer");
-    assert!(says(&scene, &format!("in {inside} of {room}")));
+    assert!(says(&scene, &format!("{inside}/{room}")));
     let (present, _, scene) = when("router-queue", |present| {
         present
             .actors
@@ -76,7 +68,7 @@ fn a_buffer_and_a_queue_say_at_their_node_how_full_they_are() {
         .iter()
         .filter_map(|actor| actor.condition.leaving);
     let (inside, room) = held.find(|held| half(Some(*held))).expect("a queue");
-    assert!(says(&scene, &format!("out {inside} of {room}")));
+    assert!(says(&scene, &format!("{inside}/{room}")));
 }
 
 /// Where a cross stands: the middle of the strokes that cross.
@@ -115,7 +107,7 @@ fn a_loss_is_crossed_where_it_was_lost() {
         let far = |node: NodeId| {
             let place = layout.nodes[node.index()];
             let crosses = crosses(&scene).into_iter();
-            let near = crosses.map(|cross| cross.distance(place.at) - place.radius);
+            let near = crosses.map(|cross| place.bounds().gap(Rect::around(cross, (0.0, 0.0))));
             near.fold(f32::MAX, f32::min)
         };
         let (own, other) = match at_sender {

@@ -2,6 +2,7 @@
 
 use super::super::{Ink, Scene, Seg};
 use super::figure::{Arrow, Figure};
+use super::signs::event_radius;
 use super::{GUTTER, Sources};
 use crate::geometry::{Point, at};
 use crate::scene::shapes::{COLOURS, colour, star};
@@ -68,7 +69,8 @@ fn one(scene: &mut Scene, figure: &Figure<'_>, arrow: &Arrow, haze: Option<f32>)
                 .faded(alpha);
         }
     } else if !many && arrives(sources, arrow) {
-        head(scene, from, to, ink, alpha);
+        let before_dot = event_radius(figure) / from.distance(to).max(1.0);
+        head(scene, from, to.towards(from, before_dot), ink, alpha);
     }
     if arrow.transit.lie && !many && sources.tells_fates() {
         let middle = from.towards(to, 0.5);

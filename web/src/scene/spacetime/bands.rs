@@ -5,6 +5,7 @@ use super::figure::Figure;
 use super::{FOOT, GUTTER, HEAD};
 use crate::geometry::at;
 use crate::run::sorting::arrange;
+use crate::scene::measure::width;
 use crate::scene::shapes::colour;
 use quorumscope_core::t;
 use quorumscope_core::time::Time;
@@ -13,7 +14,7 @@ use quorumscope_core::time::Time;
 const MOST_BANDS: usize = 90;
 
 /// How far a phase's name may stand from the beginning of its bar.
-const ASIDE: f32 = 60.0;
+const ASIDE: f32 = 80.0;
 
 /// How high the bar of a phase is.
 const LANE: f32 = 3.0;
@@ -32,7 +33,8 @@ pub(super) fn draw(scene: &mut Scene, figure: &Figure<'_>) -> Vec<Name> {
     let mut written = GUTTER;
     let mut lanes = [0.0_f32; 3];
     let bands = bands(figure);
-    if bands.len() > MOST_BANDS {
+    // Where a run is nothing but single events, its messages form no phases.
+    if bands.len() > MOST_BANDS || figure.sources.scenario.spec.uses.events {
         return names;
     }
     for ((kind, ..), from, to) in bands {
@@ -55,8 +57,9 @@ pub(super) fn draw(scene: &mut Scene, figure: &Figure<'_>) -> Vec<Name> {
             .map_or("", |kind| t(kind.title));
         // A name gives way to the one before it, as long as it stays near its bar.
         let free = left.max(written);
-        if free - left <= ASIDE && right - left > 18.0 {
-            written = free + text.chars().count() as f32 * 6.6 + 8.0;
+        let end = free + width(text, 11.0, false) + 2.0;
+        if free - left <= ASIDE && right - left > 18.0 && end <= figure.grid.size.0 {
+            written = end + 8.0;
             names.push(Name { text, left: free });
         }
     }

@@ -10,14 +10,18 @@ use quorumscope_core::text;
 /// What both lines mean.
 pub(super) const SAYS: &str = text!("thick: happened before · dashed: after · thin: concurrent");
 
-/// Draws both, if an event is selected.
-pub(super) fn draw(scene: &mut Scene, sources: &Sources<'_>, grid: &Grid) -> Option<Cone> {
+/// The past and the future of the selected event, if one is selected.
+pub(super) fn of_selection(sources: &Sources<'_>) -> Option<Cone> {
     let focus = &sources.focus;
     let alone = focus.transit.is_none() && sources.tells_fates();
     let selected = focus.event.filter(|_| alone);
     let nodes = sources.present.actors.len();
     let (id, _) = selected?;
-    let cone = cone(&sources.chronicle.events, id, nodes)?;
+    cone(&sources.chronicle.events, id, nodes)
+}
+
+/// Draws both.
+pub(super) fn draw(scene: &mut Scene, cone: &Cone, grid: &Grid) {
     let wide = (grid.row() / 4.0).clamp(1.5, 4.0);
     let end = grid.size.0;
     for (node, (past, future)) in (0..).map(NodeId).zip(cone.past.iter().zip(&cone.future)) {
@@ -37,5 +41,4 @@ pub(super) fn draw(scene: &mut Scene, sources: &Sources<'_>, grid: &Grid) -> Opt
             }
         }
     }
-    Some(cone)
 }

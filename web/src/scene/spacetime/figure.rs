@@ -21,8 +21,8 @@ const MOST_OTHER: usize = 500;
 /// No more signs of a kind than this are drawn.
 const MOST_SIGNS: usize = 400;
 /// How strongly what is known of the future is drawn, and the other way that a run went; 1 is full.
-const FUTURE: f32 = 0.16;
-const OTHERWISE: f32 = 0.4;
+const FUTURE: f32 = 0.36;
+const OTHERWISE: f32 = 0.5;
 
 /// A message from where it was sent to where it came.
 pub(super) struct Arrow {
@@ -170,6 +170,7 @@ impl<'a> Figure<'a> {
             };
             let seen = self.sources.through.is_none_or(|node| knows(event, node));
             let seen = seen && !(self.sources.secret && gives_away(event));
+            let seen = seen && !self.only_triggers(event);
             if let Some(arrow) = self.fate(event) {
                 self.arrow(arrow.transit, arrow.ended, (arrow.lost, true), alpha);
             } else if let Some(sign) = Sign::of(event, self.sources.scenario).filter(|_| seen) {
@@ -180,6 +181,21 @@ impl<'a> Figure<'a> {
                 });
             }
         }
+    }
+
+    /// Whether this is only the timer or the action behind an event that has a sign of its own, in
+    /// a system whose runs are nothing but such events.
+    fn only_triggers(&self, event: &Event) -> bool {
+        let scenario = self.sources.scenario;
+        scenario.spec.uses.events
+            && match event.what {
+                What::TimerFired { .. } => true,
+                What::Ordered(index) => {
+                    let action = scenario.script.get(index as usize);
+                    action.is_some_and(|action| action.fault.name == "event")
+                }
+                _ => false,
+            }
     }
 
     /// What became of a message, if the event is that and may be told.

@@ -2,25 +2,41 @@
 
 use super::super::{Align, Ink, Scene};
 use super::figure::{Drawn, Figure};
+use super::labels::Labels;
 use super::{FOOT, GUTTER, HEAD};
-use crate::geometry::{Point, at};
+use crate::geometry::{Point, Rect, at};
+use crate::scene::measure::width;
 use crate::scene::shapes::{polygon, star};
 use crate::ui::Target;
 use quorumscope_core::space_time::{self, Kind, Sign};
 
+/// The radius of the dot that every event has where events are all that a run is about; else 0.
+pub(super) fn event_radius(figure: &Figure<'_>) -> f32 {
+    match figure.sources.scenario.spec.uses.events {
+        true => (figure.grid.row() / 6.0).min(5.5),
+        false => 0.0,
+    }
+}
+
+/// Where a sign stands, if that is in sight.
+fn place(figure: &Figure<'_>, sign: &Sign) -> Option<Point> {
+    let grid = &figure.grid;
+    let x = grid.x(sign.at);
+    let y = sign.node.map_or(HEAD + 5.0, |node| grid.y(node));
+    (x >= GUTTER && x <= grid.size.0).then_some(at(x, y))
+}
+
 pub(super) fn draw(scene: &mut Scene, figure: &Figure<'_>, drawn: &Drawn) {
     let (sign, grid) = (&drawn.sign, &figure.grid);
-    let x = grid.x(sign.at);
-    if x < GUTTER || x > grid.size.0 {
+    let Some(spot) = place(figure, sign) else {
         return;
-    }
-    let spot = sign
-        .node
-        .map_or(at(x, HEAD + 5.0), |node| at(x, grid.y(node)));
+    };
+    let x = spot.x;
     if drawn.other && matches!(sign.kind, Kind::Executed(_) | Kind::Answered) {
         return other(scene, spot, drawn.alpha);
     }
     let (corners, radius, ink) = look(sign.kind);
+    let radius = radius.max(event_radius(figure));
     let alpha = drawn.alpha.max(0.3);
     if sign.node.is_none() {
         let foot = at(x, grid.size.1 - FOOT);
@@ -44,7 +60,6 @@ pub(super) fn draw(scene: &mut Scene, figure: &Figure<'_>, drawn: &Drawn) {
             Some(edge),
         )
         .faded(alpha);
-    word(scene, figure, sign, spot, ink);
     scene.spot(spot, 9.0, Target::Event(sign.event));
 }
 
@@ -60,21 +75,44 @@ pub(in crate::scene) fn look(kind: Kind) -> (Vec<(f32, f32)>, f32, Ink) {
     }
 }
 
-/// What stands beside a sign: the name of a round or of an order, where there is room.
-fn word(scene: &mut Scene, figure: &Figure<'_>, sign: &Sign, spot: Point, ink: Ink) {
-    let told = match sign.kind {
-        Kind::Entered(_) => figure.grid.row() > 11.0,
-        // Numbers stand where names would.
-        Kind::Order => figure.sources.stamps.is_none() && figure.names_orders(),
-        _ => false,
-    };
+/// Keeps texts off all signs.
+pub(super) fn reserve(labels: &mut Labels, figure: &Figure<'_>) {
+    for Drawn { sign, .. } in &figure.signs {
+        if let Some(middle) = place(figure, sign) {
+            let side = 2.0 * look(sign.kind).1;
+            labels.reserve(Rect::around(middle, (side, side)));
+        }
+    }
+}
+
+/// Writes the names of faults, then those of rounds, beside their signs where there is room.
+pub(super) fn name(scene: &mut Scene, labels: &mut Labels, figure: &Figure<'_>) {
     let sources = figure.sources;
-    let event = sources.chronicle.event(sign.event).filter(|_| told);
-    let promises = &sources.present.promises;
-    let words = event.and_then(|event| space_time::words(event, sources.scenario, promises));
-    if let Some((word, _)) = words {
-        let beside = spot.plus(9.0, if sign.node.is_some() { -8.0 } else { 0.0 });
-        scene.text(beside, word, 11.0, ink, Align::Start);
+    for faults in [true, false] {
+        let room = match faults {
+            true => figure.names_orders(),
+            false => figure.grid.row() > 11.0,
+        };
+        for Drawn { sign, .. } in figure.signs.iter().filter(|_| room) {
+            let wanted = match sign.kind {
+                Kind::Order => faults,
+                Kind::Entered(_) => !faults,
+                _ => false,
+            };
+            let event = sources.chronicle.event(sign.event).filter(|_| wanted);
+            let properties = &sources.present.promises;
+            let words =
+                event.and_then(|event| space_time::words(event, sources.scenario, properties));
+            let Some(((word, _), spot)) = words.zip(place(figure, sign)) else {
+                continue;
+            };
+            let width = width(&word, 11.0, false);
+            let up = if sign.node.is_some() { -8.0 } else { 0.0 };
+            let middle = spot.plus(9.0 + width / 2.0, up);
+            if labels.claim(Rect::around(middle, (width + 2.0, 11.0))) {
+                scene.text(middle, word, 11.0, look(sign.kind).2, Align::Middle);
+            }
+        }
     }
 }
 

@@ -1,84 +1,271 @@
-//! Logical time in the diagram: the number of everything that nodes do, in any system.
+//! Logical time in the diagram: the Lamport timestamp and the vector clock of events, in any system.
 
-use super::{GUTTER, Grid, Sources};
-use crate::geometry::at;
-use crate::scene::{Align, Ink, Scene};
-use quorumscope_core::causality::Cone;
+use super::labels::{LINE, Labels};
+use super::{GUTTER, Grid, Sources, bands};
+use crate::geometry::{Point, Rect, at};
+use crate::scene::measure::width;
+use crate::scene::{Align, Ink, Mark, Scene};
+use quorumscope_core::causality::cone;
 use quorumscope_core::protocol::NodeId;
-use quorumscope_core::stamps::{Stamps, written};
+use quorumscope_core::stamps::{Stamp, Stamps, written};
 use quorumscope_core::t;
 use quorumscope_core::time::Time;
+use quorumscope_core::trace::{Recipients, What};
 
-/// More numbers than this are a blur.
+/// More timestamps than this are a blur.
 const MOST: usize = 160;
-/// So far one number is from the next on its line, at least.
-const APART: f32 = 15.0;
-/// Among more nodes than this a vector is too long to be written.
+/// Among more nodes than this the vector of the selected event is too long to be written.
 const MOST_NODES: usize = 10;
+/// The sizes of a Lamport timestamp, which is bold, and of a vector.
+const NUMBER: f32 = 13.0;
+const VECTOR: f32 = 12.0;
+/// From a lane to the edge of a stamp: clear of every sign but that of a violation.
+const CLEAR: f32 = 7.5;
+/// The same between low lanes: clear of dots.
+const CLOSE: f32 = 3.5;
+/// Lanes that are lower than this have no room for stamps.
+const LOW: f32 = 2.0 * CLOSE + LINE;
+/// Between a timestamp and its vector, and around both.
+const GAP: f32 = 4.0;
+/// The least distance between lanes for a full stamp above each, and for one on either side.
+const ONE_SIDE: f32 = CLEAR * 2.0 + LINE;
+const BOTH_SIDES: f32 = 2.0 * (CLEAR + LINE) + 2.0;
+/// The same for stamps of two lines on either side.
+const TWO_LINES: f32 = BOTH_SIDES + 2.0 * LINE;
 
-/// Draws them; what is to be said of them, if anything is.
+/// How much is written at each event.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum Detail {
+    /// The Lamport timestamp and the vector clock.
+    Vectors,
+    /// The Lamport timestamp.
+    Numbers,
+    /// Nothing, as there is no room.
+    Crowded,
+    /// Nothing, as the start of the run is forgotten.
+    Unknown,
+}
+
+impl Detail {
+    /// What there is room for, if timestamps are shown.
+    pub(super) fn of(sources: &Sources<'_>, grid: &Grid) -> Option<Self> {
+        let stamps = sources.stamps.filter(|_| sources.tells_fates())?;
+        if !stamps.whole() {
+            return Some(Self::Unknown);
+        }
+        let sides = if grid.row() >= BOTH_SIDES { 2.0 } else { 1.0 };
+        let (mut count, mut vectors) = (0, grid.row() >= ONE_SIDE);
+        for actor in &sources.present.actors {
+            let lane = in_sight(stamps, grid, actor.id);
+            count += lane.partition_point(|stamp| stamp.at <= sources.now);
+            if let Some(last) = lane.last().filter(|_| vectors) {
+                // Events are not evenly spread, so only a part of a lane's room can be used.
+                let room = 0.6 * sides * (grid.size.0 - GUTTER) / lane.len() as f32;
+                let label = Label::new(last, kept(stamps, actor.id, last), grid);
+                vectors = !label.vector.is_empty() && label.size().0 <= room;
+            }
+        }
+        Some(match count > MOST || grid.row() < LOW {
+            true => Self::Crowded,
+            false if vectors => Self::Vectors,
+            false => Self::Numbers,
+        })
+    }
+
+    /// What explains the stamps, or their absence.
+    pub(super) fn note(self, grid: &Grid) -> &'static str {
+        match self {
+            Self::Vectors => t!("bold: Lamport timestamp · in brackets: vector clock"),
+            Self::Numbers => t!("bold: Lamport timestamp · select an event for its vector clock"),
+            Self::Crowded if grid.row() < LOW => t!("select an event for its timestamp"),
+            Self::Crowded => t!("zoom in to see timestamps"),
+            Self::Unknown => t!("timestamps: the start of the run is no longer stored"),
+        }
+    }
+}
+
+fn in_sight<'a>(stamps: &'a Stamps, grid: &Grid, node: NodeId) -> &'a [Stamp] {
+    stamps.within(node, Time(grid.lanes.from as u64), grid.end())
+}
+
+/// The vector clock of an event as it is written; empty if it is not at hand.
+fn kept(stamps: &Stamps, node: NodeId, stamp: &Stamp) -> String {
+    let vector = stamps.kept_vector(node, stamp.event);
+    vector.map_or_else(String::new, |vector| {
+        written(&Vec::from_iter(vector.iter().map(|count| *count as usize)))
+    })
+}
+
+/// Where a stamp belongs.
+struct Place {
+    event: Point,
+    /// How far from the lane it may begin; negative is above.
+    offsets: &'static [f32],
+    playhead: f32,
+}
+
+/// What is written at one event.
+struct Label {
+    number: String,
+    vector: String,
+    /// Whether the vector has a line of its own.
+    stacked: bool,
+}
+
+impl Label {
+    fn new(stamp: &Stamp, vector: String, grid: &Grid) -> Self {
+        Self {
+            number: stamp.number.to_string(),
+            stacked: !vector.is_empty() && grid.row() >= TWO_LINES,
+            vector,
+        }
+    }
+
+    fn widths(&self) -> (f32, f32) {
+        let number = width(&self.number, NUMBER, true);
+        (number, width(&self.vector, VECTOR, false))
+    }
+
+    fn size(&self) -> (f32, f32) {
+        let (number, vector) = self.widths();
+        match (self.stacked, self.vector.is_empty()) {
+            (true, _) => (number.max(vector) + GAP, 2.0 * LINE),
+            (_, true) => (number + GAP, LINE),
+            _ => (number + vector + 2.0 * GAP, LINE),
+        }
+    }
+
+    /// Writes it at the first free place around its event; whether there is one.
+    fn write(&self, scene: &mut Scene, labels: &mut Labels, place: &Place, ink: Ink) -> bool {
+        let (width, height) = self.size();
+        let aside = (width / 2.0 - 7.0).max(0.0);
+        for shift in [0.0, aside, -aside] {
+            for offset in place.offsets {
+                let side = offset.signum();
+                let middle = place.event.plus(shift, offset + side * height / 2.0);
+                let area = Rect::around(middle, (width, height));
+                if !labels.claim(area) {
+                    continue;
+                }
+                // The playhead passes behind it.
+                if area.holds(at(place.playhead, middle.y)) {
+                    let (x, top, bottom) = (place.playhead, area.y, area.bottom());
+                    bands::rect(scene, (x - 1.5, top), (x + 1.5, bottom), Ink::Paper, 1.0);
+                }
+                self.write_at(scene, middle, (shift, side), ink);
+                return true;
+            }
+        }
+        false
+    }
+
+    fn write_at(&self, scene: &mut Scene, middle: Point, (shift, side): (f32, f32), ink: Ink) {
+        let (number, vector) = self.widths();
+        let (number_at, vector_at) = match (self.stacked, self.vector.is_empty()) {
+            // The timestamp stands next to its event, wherever the vector found room.
+            (true, _) => {
+                let play = (vector - number).max(0.0) / 2.0;
+                let x = middle.x - shift.clamp(-play, play);
+                let half = side * LINE / 2.0;
+                (at(x, middle.y - half), middle.plus(0.0, half))
+            }
+            (_, true) => (middle, middle),
+            _ => (
+                middle.plus(-(vector + GAP) / 2.0, 0.0),
+                middle.plus(f32::midpoint(number, GAP), 0.0),
+            ),
+        };
+        scene.text(number_at, &self.number, NUMBER, ink, Align::Middle);
+        if let Some(Mark::Text { bold, .. }) = scene.marks.last_mut() {
+            *bold = true;
+        }
+        if !self.vector.is_empty() {
+            scene.text(vector_at, &self.vector, VECTOR, ink, Align::Middle);
+        }
+    }
+}
+
+/// Draws the stamp of the selected event, then all others that find room, from left to right.
 pub(super) fn draw(
     scene: &mut Scene,
-    sources: &Sources<'_>,
-    grid: &Grid,
-    cone: Option<&Cone>,
-) -> Option<&'static str> {
-    let stamps = sources.stamps.filter(|_| sources.tells_fates())?;
-    if !stamps.whole() {
-        return Some(t!("timestamps: the start of the run is no longer stored"));
+    labels: &mut Labels,
+    (sources, grid): (&Sources<'_>, &Grid),
+    detail: Detail,
+) {
+    let Some(stamps) = sources.stamps.filter(|_| detail != Detail::Unknown) else {
+        return;
+    };
+    let mut write = |node: NodeId, stamp: &Stamp, vector: String, ink: Ink| {
+        let place = &Place {
+            event: grid.spot(stamp.at, node),
+            offsets: match detail {
+                Detail::Crowded => &[-CLEAR, CLEAR],
+                _ => offsets(sources, grid, node, stamp),
+            },
+            playhead: grid.x(sources.now),
+        };
+        if !Label::new(stamp, vector, grid).write(scene, labels, place, ink) {
+            Label::new(stamp, String::new(), grid).write(scene, labels, place, ink);
+        }
+    };
+    let selected = selected(sources, grid, stamps);
+    if let Some((node, stamp)) = selected {
+        let nodes = sources.present.actors.len();
+        let mut vector = kept(stamps, node, stamp);
+        if vector.is_empty() && nodes <= MOST_NODES {
+            let past = cone(&sources.chronicle.events, stamp.event, nodes);
+            vector = past.map_or(vector, |past| written(&stamps.vector(&past)));
+        }
+        write(node, stamp, vector, Ink::Accent);
     }
-    let (from, to) = (Time(grid.lanes.from as u64), grid.end().min(sources.now));
-    let nodes = || (0..sources.present.actors.len() as u16).map(NodeId);
-    let count = nodes().map(|node| stamps.within(node, from, to).len());
-    let crowded = count.sum::<usize>() > MOST || grid.row() < 14.0;
-    for node in nodes().filter(|_| !crowded) {
-        let mut free = GUTTER;
-        for stamp in stamps.within(node, from, to) {
-            let spot = grid.spot(stamp.at, node);
-            if spot.x >= free && spot.x <= grid.size.0 {
-                let above = spot.plus(0.0, -8.0);
-                scene.text(
-                    above,
-                    stamp.number.to_string(),
-                    10.0,
-                    Ink::Ink,
-                    Align::Middle,
-                );
-                free = spot.x + APART;
+    if detail == Detail::Crowded {
+        return;
+    }
+    for node in sources.present.cast.lanes() {
+        let lane = in_sight(stamps, grid, node).iter();
+        for stamp in lane.take_while(|stamp| stamp.at <= sources.now) {
+            if selected != Some((node, stamp)) {
+                let vector = (detail == Detail::Vectors).then(|| kept(stamps, node, stamp));
+                write(node, stamp, vector.unwrap_or_default(), Ink::Ink);
             }
         }
     }
-    chosen(scene, sources, grid, stamps, cone);
-    crowded.then_some(t!("zoom in to see timestamps"))
 }
 
-/// The number and the vector of the selected event.
-fn chosen(
-    scene: &mut Scene,
+/// Where a stamp may stand, the better first: away from the event's own arrow.
+fn offsets(sources: &Sources<'_>, grid: &Grid, node: NodeId, stamp: &Stamp) -> &'static [f32] {
+    let event = sources.chronicle.event(stamp.event);
+    let peer = match event.map(|event| &event.what) {
+        Some(What::Delivered(transit)) => transit.from,
+        Some(What::Sent {
+            to: Recipients::One(to),
+            ..
+        }) => *to,
+        _ => node,
+    };
+    match grid.row() {
+        ..ONE_SIDE => &[-CLOSE, -CLEAR],
+        ONE_SIDE..BOTH_SIDES => &[-CLEAR],
+        _ if grid.y(peer) < grid.y(node) => &[CLEAR, -CLEAR],
+        _ => &[-CLEAR, CLEAR],
+    }
+}
+
+/// The stamp of the selected event, or of the step that it belongs to, if that is in sight.
+fn selected<'a>(
     sources: &Sources<'_>,
     grid: &Grid,
-    stamps: &Stamps,
-    cone: Option<&Cone>,
-) {
-    let event = sources
-        .focus
-        .event
-        .and_then(|(id, _)| sources.chronicle.event(id));
-    let Some((event, cone)) = event.zip(cone) else {
-        return;
+    stamps: &'a Stamps,
+) -> Option<(NodeId, &'a Stamp)> {
+    let focus = &sources.focus;
+    let (id, _) = focus.event.filter(|_| focus.transit.is_none())?;
+    let event = sources.chronicle.event(id)?;
+    let step = match event.what {
+        What::Claimed(_) | What::Because(..) | What::TimerSet { .. } => event.cause,
+        What::Dropped(..) | What::Lifted(_) | What::Broken { .. } => return None,
+        _ => id,
     };
-    let Some(number) = stamps.number(event.node, event.id) else {
-        return;
-    };
-    let vector = stamps.vector(cone);
-    let says = match vector.len() <= MOST_NODES {
-        true => format!("{number} {}", written(&vector)),
-        false => number.to_string(),
-    };
-    let spot = grid.spot(event.at, event.node);
-    let align = match spot.x > grid.size.0 * 0.7 {
-        true => Align::End,
-        false => Align::Start,
-    };
-    scene.text(at(spot.x, spot.y + 14.0), says, 12.0, Ink::Accent, align);
+    let mut lane = in_sight(stamps, grid, event.node).iter();
+    let stamp = lane.find(|stamp| stamp.event >= step)?;
+    (stamp.at == event.at).then_some((event.node, stamp))
 }

@@ -1,0 +1,76 @@
+// Comparisons that teach: the same liar in two systems, and why a fault does no harm.
+
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { accessible, fitsSideways, openPage } from './harness.mjs';
+
+const PRESET = '?preset=same-liar-raft-and-pbft';
+const SIZES = [{ width: 1280, height: 800 }, { width: 390, height: 844, touch: true }];
+
+const first = (page) => page.getByRole('region', { name: 'Stage', exact: true });
+const second = (page) => page.getByRole('region', { name: 'The second run' });
+const panel = (page) => page.getByRole('region', { name: 'How the two runs compare so far' });
+
+/** Chooses one of the common faults in the menu of a node. */
+async function inject(page, node, name) {
+  await page.locator(`.stage [data-node="${node}"]`).first().focus();
+  await page.keyboard.press('m');
+  await page.getByRole('menuitem', { name: new RegExp(`^${name}`) }).click();
+}
+
+test('the paired preset has each verdict under its own canvas, and a table that fits', async () => {
+  for (const size of SIZES) {
+    const page = await openPage({ ...size, path: `${PRESET}&t=0.3` });
+    await first(page).getByRole('button', { name: /^Violated: State Machine Safety/ }).waitFor();
+    await second(page).getByText('No property violated').waitFor();
+    assert.equal(await page.locator('.scar:visible').count(), 0);
+    for (const stage of [first(page), second(page)]) {
+      const canvas = await stage.locator('canvas').boundingBox();
+      const footer = await stage.locator('.sums').boundingBox();
+      assert.ok(footer.y >= canvas.y + canvas.height - 1, 'the verdict lies over the canvas');
+    }
+    await page.getByRole('button', { name: 'Side by side' }).click();
+    await panel(page).getByText(/^In pBFT: Replica 0 becomes Byzantine: it equivocates/).waitFor();
+    await panel(page).getByText(/pBFT violates no property/).waitFor();
+    await panel(page).getByText(/Raft's count includes its first election/).waitFor();
+    const overflow = await panel(page).evaluate((box) => [box, ...box.querySelectorAll('th, td')]
+      .filter((one) => one.scrollWidth > one.clientWidth + 1).map((one) => one.innerText));
+    assert.deepEqual(overflow, []);
+    await fitsSideways(page);
+    await accessible(page);
+  }
+});
+
+test('the paired preset opens side by side from the Scenarios tab, and the next one alone', async () => {
+  const page = await openPage({ path: '?protocol=raft&autoplay=0&view=gallery' });
+  await page.getByRole('button', { name: /^Side by side: Raft and pBFT/ }).click();
+  await first(page).getByRole('button', { name: /^Violated: State Machine Safety/ }).waitFor({ timeout: 30_000 });
+  await second(page).getByText('No property violated').waitFor();
+  await page.getByRole('button', { name: /^Byzantine fault: inflated terms/ }).click();
+  await second(page).waitFor({ state: 'hidden' });
+});
+
+test('a harmless fault is explained in the caption and announced, until it is undone', async () => {
+  for (const size of SIZES) {
+    const page = await openPage({ ...size, path: '?autoplay=0&t=0.1' });
+    const why = /Tolerated: every request is still answered, because the remaining 3 of 4 replicas are still a quorum/;
+    await inject(page, 3, 'Crash');
+    await page.locator('.caption').getByText(why).waitFor();
+    await page.locator('[aria-live=polite]').getByText(why).waitFor({ state: 'attached' });
+    assert.ok(await page.locator('.caption').evaluate((box) => box.scrollHeight <= box.clientHeight + 1));
+    const tops = await page.locator('.ways button').evaluateAll((all) => all.map((one) => one.offsetTop));
+    assert.deepEqual([tops.length, new Set(tops).size], [3, 1]);
+    await accessible(page);
+    await page.locator('.caption').getByRole('button', { name: 'Undo' }).click();
+    await page.locator('.caption .effect').waitFor({ state: 'hidden' });
+  }
+});
+
+test('a fault that stalls the system is not called harmless', async () => {
+  const page = await openPage({ path: '?autoplay=0&t=0.1' });
+  await inject(page, 3, 'Crash');
+  await page.locator('.caption .effect').waitFor();
+  await inject(page, 2, 'Crash');
+  await page.locator('.caption').getByText('Replica 2 crashes').waitFor();
+  assert.equal(await page.locator('.caption .effect').isVisible(), false);
+});

@@ -1,0 +1,80 @@
+// The fault menu: common faults first, the others behind "More actions"; by mouse, keyboard and touch.
+
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { accessible, becomes, openPage, scenarioOf } from './harness.mjs';
+
+const PAUSED = '?autoplay=0&t=0.1';
+
+const item = (page, name) => page.getByRole('menuitem').filter({ has: page.getByText(name, { exact: true }) });
+const titles = (page) => page.locator('[role=menuitem] > span').allInnerTexts();
+const focused = (page) => page.evaluate(() => document.activeElement.innerText.split('\n')[0]);
+const lastFault = async (page, name) => (await scenarioOf(page, ({ script }) => script?.at(-1).do === name)).script.at(-1);
+
+/** Opens the menu of a node by keyboard. */
+async function openMenu(page, node) {
+  await page.locator(`.stage [data-node="${node}"]`).first().focus();
+  await page.keyboard.press('m');
+  await page.getByRole('menu').waitFor();
+}
+
+test('four common faults come first, a line each with an explanation, and follow the state of the node', async () => {
+  const page = await openPage({ path: PAUSED });
+  await openMenu(page, 2);
+  assert.deepEqual((await titles(page)).slice(0, 4), ['Crash', 'Partition off', 'Slow down', 'Lose messages']);
+  assert.equal(await page.getByRole('group', { name: 'Common faults' }).locator('small:visible').count(), 4);
+  const edges = await page.getByRole('menuitem').evaluateAll((all) => all.map((one) => `${one.offsetLeft} ${one.offsetWidth}`));
+  assert.equal(new Set(edges).size, 1);
+  await accessible(page);
+  await item(page, 'Partition off').click();
+  assert.deepEqual((await lastFault(page, 'partition')).groups, [[2], [0, 1, 3, 4]]);
+  await openMenu(page, 2);
+  await item(page, 'Heal').waitFor();
+  await item(page, 'Crash').click();
+  await openMenu(page, 2);
+  assert.equal(await focused(page), 'Restart');
+  await item(page, 'Restart with an empty disk').click();
+  assert.equal((await lastFault(page, 'restart')).keeps, 'nothing');
+});
+
+test('arrow keys, Home, End, letters and Escape move through the menu and its submenus', async () => {
+  const page = await openPage({ path: PAUSED });
+  await openMenu(page, 1);
+  for (const [key, title] of [
+    ['ArrowUp', 'Inspect'], ['Home', 'Crash'], ['s', 'Slow down'], ['End', 'Inspect'], ['ArrowUp', 'More actions'],
+    ['ArrowRight', 'Crash'], ['ArrowLeft', 'More actions'], ['Enter', 'Crash'], ['r', 'Restart'],
+    [' ', 'Everything'], ['Escape', 'Restart'], ['ArrowRight', 'Everything'], ['s', 'Stale state (last writes lost)'],
+  ]) {
+    await page.keyboard.press(key);
+    await becomes(() => focused(page), title, key);
+  }
+  await accessible(page);
+  await page.keyboard.press('Enter');
+  assert.equal((await lastFault(page, 'restart')).keeps, 'stale');
+  await openMenu(page, 1);
+  await page.keyboard.press('Tab');
+  await page.getByRole('menu').waitFor({ state: 'hidden' });
+  await becomes(() => page.evaluate(() => document.activeElement.dataset.node), '1');
+});
+
+test('a press elsewhere closes the menu and keeps its focus', async () => {
+  const page = await openPage({ path: PAUSED });
+  await openMenu(page, 3);
+  await page.locator('#nodes').click();
+  await page.getByRole('menu').waitFor({ state: 'hidden' });
+  assert.equal(await page.evaluate(() => document.activeElement.id), 'nodes');
+});
+
+test('on a phone the menu fits, and a fault with options leads to its form', async () => {
+  const page = await openPage({ path: PAUSED, width: 390, height: 844, touch: true, dark: true });
+  await openMenu(page, 1);
+  for (const next of ['More actions', 'Delay messages…']) {
+    const { x, y, width, height } = await page.locator('.deeds').boundingBox();
+    assert.ok(x >= 0 && y >= 0 && x + width <= 390 && y + height <= 844, next);
+    await accessible(page);
+    await item(page, next).tap();
+  }
+  const from = page.locator('#knob-from');
+  assert.equal(await from.inputValue(), '1');
+  await becomes(() => from.evaluate((field) => field.getBoundingClientRect().bottom < innerHeight), true, 'the form is in sight');
+});

@@ -1,0 +1,266 @@
+//! The faults that people usually want for a node, a link, a message or the whole run, ready to apply.
+
+use crate::edit::forms::Draft;
+use crate::edit::setup::typical;
+use crate::run::present::Actor;
+use crate::ui::Target;
+use quorumscope_core::fault::Fault;
+use quorumscope_core::faults;
+use quorumscope_core::protocol::NodeId;
+use quorumscope_core::scenario::Scenario;
+use quorumscope_core::stage::duration;
+use quorumscope_core::t;
+use quorumscope_core::time::Span;
+
+/// A fault with all its values chosen.
+#[derive(Clone, Debug)]
+pub struct CommonFault {
+    /// What the menu calls it.
+    pub title: String,
+    /// What it does, in a line.
+    pub says: String,
+    /// The fault.
+    pub fault: &'static Fault,
+    /// Its values.
+    pub draft: Draft,
+}
+
+/// The list that is being made.
+struct List<'a> {
+    scenario: &'a Scenario,
+    /// The delay that slows something down: about five message delays.
+    delay: Span,
+    all: Vec<CommonFault>,
+}
+
+/// Up to four faults for a target. `actors` tell the present state of the nodes; without them,
+/// every node counts as healthy.
+#[must_use]
+pub fn common(target: Option<Target>, scenario: &Scenario, actors: &[Actor]) -> Vec<CommonFault> {
+    let micros = typical(&scenario.latency).0 * 5;
+    let unit = 10_u64.pow(micros.ilog10());
+    let mut list = List {
+        scenario,
+        delay: Span((micros + unit / 2) / unit * unit),
+        all: Vec::new(),
+    };
+    match target {
+        Some(Target::Node(node) | Target::Cell(node, _)) => list.node(node, actors),
+        Some(Target::Link(from, to)) => list.link(from, to),
+        Some(Target::Message(message, to)) => list.message(message.0, to),
+        Some(Target::Event(_)) => {}
+        None => list.run(),
+    }
+    list.all
+}
+
+impl List<'_> {
+    fn add(&mut self, title: &str, says: &str, fault: &str, values: &[(&'static str, &str)]) {
+        let mut draft = Draft::default();
+        for (knob, value) in values {
+            draft.set(knob, (*value).into());
+        }
+        self.all
+            .extend(faults::find(fault).map(|fault| CommonFault {
+                title: title.into(),
+                says: says.into(),
+                fault,
+                draft,
+            }));
+    }
+
+    fn heal(&mut self) {
+        let says = t!("Ends every partition, loss and delay.");
+        self.add(t!("Heal"), says, "heal", &[]);
+    }
+
+    fn slow(&mut self, says: &str, ends: &[(&'static str, &str)]) {
+        let ms = self.delay.ms().to_string();
+        let values = [ends, &[("extra_ms", &ms)]].concat();
+        self.add(t!("Slow down"), says, "slow", &values);
+    }
+
+    /// Two groups of nodes, as a form spells them.
+    fn groups(&self, apart: &dyn Fn(u16) -> bool) -> String {
+        let mut groups = [String::new(), String::new()];
+        for node in 0..self.scenario.cast.total() {
+            groups[usize::from(!apart(node))] += &format!("{node} ");
+        }
+        groups.join("|")
+    }
+
+    fn node(&mut self, node: NodeId, actors: &[Actor]) {
+        let id = node.to_string();
+        let me = ("node", id.as_str());
+        let state = actors.get(node.index()).map(|actor| &actor.condition);
+        if state.is_some_and(|state| !state.up) {
+            let says = t!("It recovers with the state on its disk.");
+            self.add(t!("Restart"), says, "restart", &[me]);
+            let (title, says) = (
+                t!("Restart with stale state"),
+                t!("It recovers without its last writes."),
+            );
+            self.add(title, says, "restart", &[me, ("keeps", "stale")]);
+            let (title, says) = (
+                t!("Restart with an empty disk"),
+                t!("It recovers without any state."),
+            );
+            self.add(title, says, "restart", &[me, ("keeps", "nothing")]);
+        } else {
+            let says = t!("It stops until you restart it.");
+            self.add(t!("Crash"), says, "crash", &[me]);
+        }
+        let side = state.and_then(|state| state.side);
+        let beside = |actor: &Actor| actor.id != node && actor.condition.side == side;
+        let isolated = side.is_some() && !actors.iter().any(beside);
+        if isolated {
+            self.heal();
+        } else if self.scenario.cast.total() > 1 {
+            let groups = self.groups(&|other| other == node.0);
+            let says = t!("It keeps running, but reaches no other node.");
+            let values = [("groups", groups.as_str())];
+            self.add(t!("Partition off"), says, "partition", &values);
+        }
+        if state.is_some_and(|state| !state.up) {
+            return;
+        }
+        if !isolated && state.is_some_and(|state| state.slow > 0 || state.silent) {
+            self.heal();
+        } else {
+            let delay = duration(self.delay);
+            let says = t!("Its messages take {delay} longer.", delay);
+            self.slow(&says, &[("from", &id)]);
+        }
+        let says = t!("Half of the messages it sends are lost.");
+        let values = [me, ("per_mille", "50")];
+        self.add(t!("Lose messages"), says, "omit", &values);
+    }
+
+    fn link(&mut self, from: NodeId, to: NodeId) {
+        let (sender, recipient) = (from.to_string(), to.to_string());
+        let both = [("from", &*sender), ("to", &recipient), ("both", "true")];
+        let (from, to) = (self.scenario.cast.short(from), self.scenario.cast.short(to));
+        let says = t!("No message passes in either direction.");
+        self.add(t!("Cut the link"), says, "cut", &both);
+        let says = t!("All messages from {from} to {to} are lost.", from, to);
+        self.add(t!("Cut one direction"), &says, "cut", &both[..2]);
+        let delay = duration(self.delay);
+        self.slow(&t!("Its messages take {delay} longer.", delay), &both);
+        let says = t!(
+            "Half of the messages from {from} to {to} are lost.",
+            from,
+            to
+        );
+        let values = [
+            ("node", &*sender),
+            ("peer", &recipient),
+            ("per_mille", "50"),
+        ];
+        self.add(t!("Lose messages"), &says, "omit", &values);
+    }
+
+    fn message(&mut self, message: u64, to: NodeId) {
+        let (message, to) = (message.to_string(), to.to_string());
+        let ms = self.delay.ms().to_string();
+        let later = t!("It arrives {delay} later.", delay = duration(self.delay));
+        for (how, title, says) in [
+            ("drop", t!("Drop it"), t!("It never arrives.")),
+            ("delay", t!("Delay it"), &later),
+            ("duplicate", t!("Duplicate it"), t!("It arrives twice.")),
+        ] {
+            let values = [
+                ("message", &*message),
+                ("to", &to),
+                ("how", how),
+                ("extra_ms", &ms),
+            ];
+            self.add(title, says, "tamper", &values);
+        }
+    }
+
+    fn run(&mut self) {
+        let servers = self.scenario.cast.servers();
+        if servers > 1 {
+            let groups = self.groups(&|node| (servers.div_ceil(2)..servers).contains(&node));
+            let says = t!("About half of the cluster is cut off.");
+            let values = [("groups", groups.as_str())];
+            self.add(t!("Network partition"), says, "partition", &values);
+        }
+        let delay = duration(self.delay);
+        self.slow(&t!("All messages take {delay} longer.", delay), &[]);
+        let says = t!("One message in ten is lost, on every link.");
+        self.add(t!("Lose messages"), says, "omit", &[("per_mille", "10")]);
+        self.heal();
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::edit::forms::entry;
+    use crate::edit::setup::orders;
+    use crate::run::session::Session;
+    use quorumscope_core::fault::Order;
+    use quorumscope_core::systems;
+    use quorumscope_core::time::Time;
+    use quorumscope_core::trace::MessageId;
+
+    fn order(common: &CommonFault, scenario: &Scenario) -> Vec<Order> {
+        let entry = entry(common.fault, &common.draft, scenario.spec, Time::ZERO);
+        let entry = entry.unwrap_or_else(|why| panic!("{}: {why:?}", common.title));
+        orders(&[entry], scenario).unwrap_or_else(|why| panic!("{}: {why}", common.title))
+    }
+
+    #[test]
+    fn every_common_fault_can_be_applied_in_every_system() {
+        for spec in systems::known() {
+            let scenario = Scenario::of(spec);
+            let last = NodeId(scenario.cast.total() - 1);
+            for (target, count) in [
+                (None, 4),
+                (Some(Target::Node(NodeId(0))), 4),
+                (Some(Target::Node(last)), 4),
+                (Some(Target::Link(NodeId(0), last)), 4),
+                (Some(Target::Message(MessageId(3), last)), 3),
+            ] {
+                let all = common(target, &scenario, &[]);
+                assert_eq!(all.len(), count, "{}: {target:?}", spec.name);
+                assert!(all.iter().all(|one| order(one, &scenario).len() == 1));
+            }
+        }
+    }
+
+    /// The faults for replica 2, after one of those for a healthy replica was applied to it.
+    fn after(title: &str) -> Vec<CommonFault> {
+        let (scenario, target) = (Scenario::default(), Some(Target::Node(NodeId(2))));
+        let mut session = Session::open(&scenario);
+        for one in common(target, &scenario, &[]) {
+            if one.title == title {
+                session.order(order(&one, &scenario));
+            }
+        }
+        session.seek(Time(100_000));
+        session.pursue(&mut || true);
+        common(target, &scenario, &session.present(Span::ZERO).actors)
+    }
+
+    #[test]
+    fn the_faults_follow_the_state_of_the_node() {
+        let names = |title| -> Vec<_> { after(title).iter().map(|it| it.fault.name).collect() };
+        assert_eq!(names(""), ["crash", "partition", "slow", "omit"]);
+        let down = ["restart", "restart", "restart", "partition"];
+        assert_eq!(names("Crash"), down);
+        assert_eq!(names("Partition off"), ["crash", "heal", "slow", "omit"]);
+        assert_eq!(names("Slow down"), ["crash", "partition", "heal", "omit"]);
+        for one in after("Crash") {
+            assert_eq!(order(&one, &Scenario::default()).len(), 1);
+        }
+    }
+
+    #[test]
+    fn a_node_is_partitioned_off_from_clients_too() {
+        let order = order(&after("")[1], &Scenario::default());
+        let groups = [vec![NodeId(2)], [0, 1, 3, 4].map(NodeId).to_vec()];
+        assert_eq!(order[0].args.groups("groups"), groups);
+    }
+}

@@ -1,0 +1,172 @@
+//! The fields of the Settings tab, and which of them come first in a system.
+
+use super::check;
+use quorumscope_core::knob::{self, Knob, Takes};
+use quorumscope_core::scenario::Scenario;
+use quorumscope_core::spec::Spec;
+use quorumscope_core::stage::Opening;
+
+/// A field of the Settings tab, or several that belong together.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Field {
+    /// How many nodes have the role at this index.
+    Count(usize),
+    /// The knob of the workload at this index.
+    Workload(usize),
+    /// The knob of the system at this index.
+    System(usize),
+    /// The latency model and its parameters.
+    Latency,
+    /// The probability of message loss.
+    Loss,
+    /// Which nodes are Byzantine, and their behaviour.
+    Byzantine,
+}
+
+impl Field {
+    /// The field that [`Opening::settings`] means by a name, if the system has it.
+    #[must_use]
+    pub fn named(spec: &Spec, name: &str) -> Option<Self> {
+        let mut all = Self::all(spec).into_iter();
+        all.find(|field| field.name(spec) == name)
+    }
+
+    /// Every field of a system.
+    #[must_use]
+    pub fn all(spec: &Spec) -> Vec<Self> {
+        let mut all = Vec::new();
+        for (index, role) in spec.roles.iter().enumerate() {
+            if role.bounds.0 < role.bounds.1 {
+                all.push(Self::Count(index));
+            }
+        }
+        all.extend((0..spec.workload.len()).map(Self::Workload));
+        for (index, knob) in spec.knobs.iter().enumerate() {
+            if has_field(knob) {
+                all.push(Self::System(index));
+            }
+        }
+        all.extend([Self::Latency, Self::Loss]);
+        if !spec.behaviours.is_empty() {
+            all.push(Self::Byzantine);
+        }
+        all
+    }
+
+    /// The fields that come first; the sizes of the cluster in a system that names none.
+    #[must_use]
+    pub fn first(spec: &Spec) -> Vec<Self> {
+        let names = Opening::of(spec.name).settings;
+        if names.is_empty() {
+            let mut all = Self::all(spec);
+            all.retain(|field| field.sizes_the_cluster(spec));
+            return all;
+        }
+        let named = names.iter().filter_map(|name| Self::named(spec, name));
+        named.collect()
+    }
+
+    /// Whether it counts nodes other than clients.
+    #[must_use]
+    pub fn sizes_the_cluster(self, spec: &Spec) -> bool {
+        matches!(self, Self::Count(index) if spec.roles[index].serves)
+    }
+
+    /// Its name in [`Opening::settings`].
+    #[must_use]
+    pub fn name(self, spec: &Spec) -> &'static str {
+        match self {
+            Self::Count(index) => spec.roles[index].plural,
+            Self::Workload(index) => spec.workload[index].name,
+            Self::System(index) => spec.knobs[index].name,
+            Self::Latency => "latency",
+            Self::Loss => "loss",
+            Self::Byzantine => "byzantine",
+        }
+    }
+}
+
+/// Lists of numbers and the like are set in scenario files only.
+const fn has_field(knob: &Knob) -> bool {
+    matches!(
+        knob.takes,
+        Takes::Votes
+            | Takes::Number { .. }
+            | Takes::Span
+            | Takes::Period
+            | Takes::Flag
+            | Takes::Choice(_)
+            | Takes::Nodes
+    )
+}
+
+/// The scenario after the field `edited` changed, with the settings that no longer go with it back
+/// at their defaults: R and W after a change to primary-backup, the rate after one to a closed loop.
+///
+/// Where that does not help, the scenario is returned as it is, to be refused.
+#[must_use]
+pub fn reconciled(scenario: Scenario, edited: &str) -> Scenario {
+    let spec = scenario.spec;
+    let mut next = scenario.clone();
+    for _ in 0..spec.knobs.len() + spec.workload.len() {
+        let Err(problem) = check(&next) else {
+            return next;
+        };
+        let blamed = |knob: &&Knob| {
+            let mut steps = problem.path.split(['.', '[']);
+            knob.name != edited && steps.any(|step| step == knob.name)
+        };
+        if problem.path.starts_with("script") {
+            break;
+        } else if problem.path.starts_with("workload") {
+            let Some(knob) = spec.workload.iter().find(blamed) else {
+                break;
+            };
+            next.workload = knob::with(spec.workload, &next.workload, knob.name, None);
+        } else {
+            let Some(knob) = spec.knobs.iter().find(blamed) else {
+                break;
+            };
+            next.settings = spec.with(&next.settings, knob.name, None);
+        }
+    }
+    scenario
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use quorumscope_core::knob::Value;
+    use quorumscope_core::systems;
+
+    #[test]
+    fn every_first_setting_is_a_field_and_is_named_once() {
+        for spec in systems::known() {
+            let names = Opening::of(spec.name).settings;
+            for (index, name) in names.iter().enumerate() {
+                assert!(Field::named(spec, name).is_some(), "{}: {name}", spec.name);
+                assert!(!names[..index].contains(name), "{}: {name}", spec.name);
+            }
+            assert!(!Field::first(spec).is_empty(), "{}", spec.name);
+        }
+    }
+
+    #[test]
+    fn byzantine_settings_come_first_only_in_pbft_and_the_generals() {
+        let mut systems = systems::known();
+        systems.retain(|spec| Field::first(spec).contains(&Field::Byzantine));
+        let names: Vec<&str> = systems.iter().map(|spec| spec.name).collect();
+        assert_eq!(names, ["pbft", "generals"]);
+    }
+
+    #[test]
+    fn a_closed_loop_resets_the_rate_and_a_rate_does_not_reset_itself() {
+        let open = r#"{ "workload": { "arrivals": "poisson", "rate_per_s": 77 } }"#;
+        let mut closed = Scenario::parse(open).unwrap();
+        let name = Some(Value::Name("closed"));
+        closed.workload = knob::with(closed.spec.workload, &closed.workload, "arrivals", name);
+        assert!(check(&closed).is_err());
+        assert_eq!(reconciled(closed.clone(), "arrivals"), Scenario::default());
+        assert_eq!(reconciled(closed.clone(), "rate_per_s"), closed);
+    }
+}

@@ -1,0 +1,129 @@
+//! Pictures that the page shows without a run: the first one in `index.html`, and one for each
+//! system in the switcher.
+//!
+//! These tests draw them from real runs with the stage's own code. Where a stored picture is out of
+//! date, they replace it and fail once.
+
+use crate::browser::theme;
+use crate::run::present::Present;
+use crate::run::session::Session;
+use crate::scene::layout::Layout;
+use crate::scene::ring::ring;
+use crate::scene::ring_view::RingView;
+use crate::scene::{Ink, Scene, svg};
+use quorumscope_core::presets;
+use quorumscope_core::scenario::Scenario;
+use quorumscope_core::stage::Opening;
+use quorumscope_core::systems::LISTED;
+use quorumscope_core::time::{Span, Time};
+use std::fs;
+use std::ops::Range;
+use std::path::{Path, PathBuf};
+
+/// The stages of a desktop, a frame and a phone. The style picks the nearest and scales it.
+const STAGES: [(&str, (f32, f32)); 3] = [
+    ("desk", (912.0, 422.0)),
+    ("low", (640.0, 324.0)),
+    ("narrow", (390.0, 468.0)),
+];
+
+const STYLE: &str = "<style>
+.coming .stage { container-type: size; }
+.still { position: absolute; inset: 0; width: 100%; height: 100%; font-variant-numeric: normal; stroke-linecap: round; stroke-linejoin: round; }
+.still.low, .still.narrow, .otherwise .stills { display: none; }
+@container (height < 370px) { .still.desk { display: none; } .still.low { display: block; } }
+@container (width < 500px) { .still.desk, .still.low { display: none; } .still.narrow { display: block; } }
+@container (height < 220px) { .stills { display: none; } }
+</style>";
+
+/// The size of the stage in the switcher's pictures.
+const THUMBNAIL: (f32, f32) = (560.0, 310.0);
+
+fn file(path: &str) -> PathBuf {
+    Path::new(env!("CARGO_MANIFEST_DIR")).join(path)
+}
+
+/// A scene as an element of the page, in the colours of the page's theme.
+fn element(scene: &Scene, class: &str, (w, h): (f32, f32)) -> String {
+    let colour = |ink| match ink {
+        Ink::OnKind(_) => "#10161d".into(),
+        ink => format!("var({})", theme::name(ink)),
+    };
+    let mut out = format!("<svg class=\"{class}\" viewBox=\"0 0 {w} {h}\" aria-hidden=\"true\">\n");
+    for mark in &scene.marks {
+        svg::draw(&mut out, mark, &colour);
+    }
+    out + "</svg>"
+}
+
+/// The cards of a run before anything happened, with bars for texts, which have a language.
+fn first_picture(scenario: &Scenario) -> String {
+    let present = Session::open(scenario).present(Span::ZERO);
+    let view = RingView::still(present.now);
+    let stills = STAGES.map(|(name, size)| {
+        let scene = ring(&present, &Layout::of(size, &present), &view).without_text();
+        element(&scene, &format!("still {name}"), size)
+    });
+    format!("<div class=\"stills\">{STYLE}\n{}</div>", stills.join("\n"))
+}
+
+/// Where a text between two others lies.
+fn between(html: &str, from: &str, to: &str) -> Range<usize> {
+    let start = html.find(from).expect(from) + from.len();
+    start..start + html[start..].find(to).expect(to)
+}
+
+#[test]
+fn the_page_brings_the_picture_that_the_program_paints_first() {
+    let mut html = fs::read_to_string(file("../index.html")).unwrap();
+    let usual = first_picture(&Scenario::default());
+    let names = between(&html, "var alike = ", ";");
+    let listed: Vec<&str> = serde_json::from_str(&html[names.clone()]).unwrap();
+    let mut known = presets::known();
+    known.retain(|preset| first_picture(&preset.scenario()) == usual);
+    let known: Vec<&str> = known.iter().map(|preset| preset.name).collect();
+    // A preset that is not listed yet merely waits for its picture.
+    if html.contains(&usual) && listed.iter().all(|name| known.contains(name)) {
+        return;
+    }
+    html.replace_range(names, &format!("{known:?}"));
+    let old = between(&html, "<!-- first picture -->\n", "\n<!-- end of it -->");
+    html.replace_range(old, &usual);
+    fs::write(file("../index.html"), html).unwrap();
+    panic!("the first picture in index.html was out of date, and has been replaced");
+}
+
+/// The run that the switcher opens for a system, at its telling instant.
+fn opening(system: &str) -> Present {
+    let opening = Opening::of(system);
+    let scenario = match opening.preset {
+        Some(name) => presets::find(name).expect(name).scenario(),
+        None => Scenario::parse(&format!(r#"{{ "protocol": "{system}" }}"#)).expect(system),
+    };
+    let mut session = Session::open(&scenario);
+    session.seek(Time(opening.still_ms * 1_000));
+    session.pursue(&mut || true);
+    session.present(Span::ZERO)
+}
+
+#[test]
+fn the_switcher_has_a_different_picture_of_each_systems_opening_run() {
+    let mut pictures: Vec<String> = Vec::new();
+    for listed in LISTED {
+        let present = opening(listed.name);
+        let layout = Layout::bare(THUMBNAIL, &present);
+        assert!(!layout.cards.is_empty(), "{}", listed.name);
+        let scene = ring(&present, &layout, &RingView::still(present.now)).without_text();
+        let picture = element(&scene, "small", THUMBNAIL);
+        assert!(!pictures.contains(&picture), "{}", listed.name);
+        pictures.push(picture);
+    }
+    let (all, path) = (
+        pictures.join("\n\n") + "\n",
+        file("src/rooms/systems/pictures.html"),
+    );
+    if fs::read_to_string(&path).ok().as_ref() != Some(&all) {
+        fs::write(path, all).unwrap();
+        panic!("the switcher's pictures were out of date, and have been replaced");
+    }
+}

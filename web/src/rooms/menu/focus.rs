@@ -1,0 +1,115 @@
+//! The keyboard in the menu, and its place in the window.
+
+use crate::browser::window::document;
+use wasm_bindgen::JsCast;
+use web_sys::{Element, FocusOptions, HtmlElement, KeyboardEvent};
+use yew::NodeRef;
+
+/// The element that has the focus.
+pub(super) fn focused() -> Option<HtmlElement> {
+    document()?.active_element()?.dyn_into().ok()
+}
+
+/// Gives the focus back to where it was before the menu opened, unless it has gone elsewhere.
+pub(super) fn restore(before: Option<HtmlElement>) {
+    let lost = focused().is_none_or(|now| now.matches("body, .deeds *") == Ok(true));
+    if let Some(before) = before.filter(|_| lost) {
+        focus(&before);
+    }
+}
+
+/// The menu scrolls by itself; the page stays where it is.
+fn focus(element: &HtmlElement) {
+    let still = FocusOptions::new();
+    still.set_prevent_scroll(true);
+    let _ = element.focus_with_options(&still);
+}
+
+fn items(menu: &NodeRef) -> Vec<HtmlElement> {
+    let found = menu
+        .cast::<Element>()
+        .and_then(|menu| menu.query_selector_all("[role=menuitem]").ok());
+    let Some(found) = found else {
+        return Vec::new();
+    };
+    let item = |index| found.item(index)?.dyn_into().ok();
+    (0..found.length()).filter_map(item).collect()
+}
+
+/// Focuses an item, and scrolls the menu to it.
+fn go_to(menu: &NodeRef, item: &HtmlElement) {
+    focus(item);
+    if let Some(menu) = menu.cast::<Element>() {
+        let (top, bottom) = (item.offset_top(), item.offset_top() + item.offset_height());
+        let least = menu.scroll_top().max(bottom + 8 - menu.client_height());
+        menu.set_scroll_top(least.min(top - item.offset_height()));
+    }
+}
+
+/// Focuses the item that leads to the page `from`, or else the first that is not the way back.
+pub(super) fn enter(menu: &NodeRef, from: &str) {
+    let items = items(menu);
+    let leads = |item: &&HtmlElement| item.get_attribute("data-opens").as_deref() == Some(from);
+    let onward = |item: &&HtmlElement| !item.has_attribute("data-back");
+    let mut all = items.iter();
+    if let Some(item) = all.clone().find(leads).or_else(|| all.find(onward)) {
+        go_to(menu, item);
+    }
+}
+
+/// Does what a key means in a menu; false if it means nothing there.
+pub(super) fn key(menu: &NodeRef, event: &KeyboardEvent) -> bool {
+    let (items, now, key) = (items(menu), focused(), event.key());
+    let count = items.len();
+    if count == 0 || event.ctrl_key() || event.meta_key() || event.alt_key() {
+        return false;
+    }
+    let at = items.iter().position(|item| Some(item) == now.as_ref());
+    let after = at.map_or(0, |at| at + 1);
+    let press = |item: Option<&HtmlElement>| item.map(HtmlElement::click).is_some();
+    let back = items.iter().find(|item| item.has_attribute("data-back"));
+    match &*key {
+        "ArrowDown" => go_to(menu, &items[after % count]),
+        "ArrowUp" => go_to(menu, &items[(at.unwrap_or(0) + count - 1) % count]),
+        "Home" | "PageUp" => go_to(menu, &items[0]),
+        "End" | "PageDown" => go_to(menu, &items[count - 1]),
+        "ArrowRight" => _ = press(now.as_ref().filter(|it| it.has_attribute("data-opens"))),
+        "ArrowLeft" => _ = press(back),
+        "Escape" => return press(back),
+        " " => _ = press(at.map(|at| &items[at])),
+        letter if letter.chars().count() == 1 => {
+            let begins = |item: &&HtmlElement| {
+                let text = item.text_content().unwrap_or_default();
+                let start = text.get(..letter.len());
+                start.is_some_and(|start| start.eq_ignore_ascii_case(letter))
+            };
+            if let Some(item) = items.iter().cycle().skip(after).take(count).find(begins) {
+                go_to(menu, item);
+            }
+        }
+        _ => return false,
+    }
+    true
+}
+
+/// Moves the menu until all of it is in the window.
+pub(super) fn keep_in_sight(menu: &NodeRef) {
+    /// Its least distance from the edges, in pixels.
+    const EDGE: f64 = 8.0;
+    let root = document().and_then(|document| document.document_element());
+    let (Some(menu), Some(root)) = (menu.cast::<HtmlElement>(), root) else {
+        return;
+    };
+    let style = menu.style();
+    let _ = style.remove_property("transform");
+    let rect = menu.get_bounding_client_rect();
+    let back = |end: f64, start: f64, size: i32| {
+        let over = (end - (f64::from(size) - EDGE)).max(0.0);
+        -over.min((start - EDGE).max(0.0))
+    };
+    let (dx, dy) = (
+        back(rect.right(), rect.left(), root.client_width()),
+        back(rect.bottom(), rect.top(), root.client_height()),
+    );
+    let _ = style.set_property("transform", &format!("translate({dx:.0}px,{dy:.0}px)"));
+}

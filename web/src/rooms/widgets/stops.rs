@@ -1,0 +1,47 @@
+//! The values of a slider that spans several orders of magnitude.
+
+/// The round values of one decade, in tenths.
+const DECADE: [u8; 16] = [
+    10, 12, 14, 16, 18, 20, 25, 30, 35, 40, 45, 50, 60, 70, 80, 90,
+];
+
+/// Round whole numbers from `min` to `reach`, about evenly spaced on a logarithmic scale.
+pub(super) fn stops(min: f64, reach: f64) -> Vec<f64> {
+    let mut all = Vec::from_iter((min <= 0.0).then_some(0.0));
+    let mut unit = 1.0;
+    while unit <= reach {
+        for tenths in DECADE {
+            let value = f64::from(tenths) * unit / 10.0;
+            if value.fract() == 0.0 && (min..=reach).contains(&value) {
+                all.push(value);
+            }
+        }
+        unit *= 10.0;
+    }
+    all
+}
+
+/// The index of the last stop that is not above a value; NaN is above all.
+pub(super) fn position(stops: &[f64], value: f64) -> usize {
+    stops
+        .iter()
+        .rposition(|stop| *stop <= value || value.is_nan())
+        .unwrap_or(0)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn small_and_large_rates_are_equally_easy_to_set() {
+        let all = stops(1.0, 10_000.0);
+        assert!(all.is_sorted() && all[..3] == [1.0, 2.0, 3.0]);
+        let places = [10.0, 100.0, 1000.0, 10_000.0].map(|value| position(&all, value));
+        assert_eq!(places, [9, 25, 41, 57]);
+        assert_eq!(position(&all, 1e6), all.len() - 1);
+        assert_eq!(position(&all, f64::NAN), all.len() - 1);
+        assert_eq!(position(&all, f64::NEG_INFINITY), 0);
+        assert_eq!(stops(0.0, 2.0), [0.0, 1.0, 2.0]);
+    }
+}

@@ -1,0 +1,234 @@
+//! The data of the stage at one instant: cards, labels of messages, and headline figures.
+
+use crate::run::present::{Actor, Present};
+use crate::ui::Target;
+use quorumscope_core::conditions::Ill;
+use quorumscope_core::protocol::NodeId;
+use quorumscope_core::stage::{
+    Arrangement, Card, Cell, Headline, MessageLabel, Row, Text, Tone, Visuals,
+};
+use quorumscope_core::t;
+use quorumscope_core::time::{Span, Time};
+
+/// With more slots than this no cards are built: nodes are dots.
+const MOST_CARDS: usize = 42;
+/// With more messages in flight than this none has a label.
+const MOST_LABELS: usize = 96;
+/// After more events than this at once, the run has jumped: nothing is highlighted.
+const MOST_EVENTS: u64 = 400;
+
+/// The nodes that somebody attends to.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub struct Attention {
+    /// The selected node, or the ends of the selected link: a card that they share is opened.
+    selected: [Option<NodeId>; 2],
+    /// The node whose card is shown in full.
+    node: Option<NodeId>,
+}
+
+impl Attention {
+    /// What follows from the selection, and from what the pointer or the keyboard is on.
+    #[must_use]
+    pub fn of(selected: Option<Target>, pointed: Option<Target>) -> Self {
+        let node = |target| match target {
+            Some(Target::Node(node)) => Some(node),
+            _ => None,
+        };
+        Self {
+            selected: match selected {
+                Some(Target::Link(from, to)) => [Some(from), Some(to)],
+                other => [node(other), None],
+            },
+            node: node(pointed).or(node(selected)),
+        }
+    }
+}
+
+/// A cell that has just changed.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Change {
+    /// Its card's slot, its row, and its key.
+    pub cell: (usize, usize, u64),
+    /// When.
+    pub at: Time,
+}
+
+/// What the stage shows.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct Board {
+    /// Where the cards stand.
+    pub arrangement: Arrangement,
+    /// The title and the figures.
+    pub headline: Headline,
+    /// The card of each slot; none where there are too many.
+    pub cards: Vec<Card>,
+    /// The card of the node that somebody attends to, and its width.
+    pub opened: Option<(NodeId, Card, u16)>,
+    /// The label of each message in flight, in their order; none where there are too many.
+    pub labels: Vec<MessageLabel>,
+    /// The cells that changed a moment ago.
+    pub changes: Vec<Change>,
+}
+
+impl Board {
+    /// The board of a run whose other values are `present`.
+    pub(super) fn of(visuals: &dyn Visuals, present: &Present, attention: Attention) -> Self {
+        let mut arrangement = visuals.arrangement();
+        let shares = |node: &NodeId| {
+            let mut slots = arrangement.slots();
+            slots.any(|slot| slot.nodes.len() > 1 && slot.nodes.contains(node))
+        };
+        if attention.selected.iter().flatten().any(shares) {
+            arrangement.ungroup();
+        }
+        let card = |nodes: &[NodeId]| match nodes {
+            [node] => with_buffers(visuals.card(*node), &present.actors[node.index()]),
+            nodes => visuals.shared_card(nodes),
+        };
+        let mut board = Self {
+            headline: visuals.headline(),
+            ..Self::default()
+        };
+        if arrangement.slots().count() <= MOST_CARDS {
+            board.cards = arrangement.slots().map(|slot| card(&slot.nodes)).collect();
+        }
+        board.opened = attention.node.and_then(|node| {
+            let slot = arrangement
+                .slots()
+                .find(|slot| slot.nodes.contains(&node))?;
+            Some((node, card(&[node]), slot.width))
+        });
+        if present.flights.len() <= MOST_LABELS && !board.cards.is_empty() {
+            let flights = present.flights.iter();
+            board.labels = flights.map(|one| visuals.label(&one.transit)).collect();
+        }
+        board.arrangement = arrangement;
+        board
+    }
+
+    /// Removes what only the observer knows, as an exercise requires.
+    pub fn conceal(&mut self) {
+        self.cards.iter_mut().for_each(Card::conceal);
+        if let Some((_, card, _)) = &mut self.opened {
+            card.conceal();
+        }
+        self.headline.alert = None;
+        (self.headline.figures).retain(|figure| !figure.value.observed);
+    }
+
+    /// The card that shows this node alone, if it was built.
+    #[must_use]
+    pub fn card(&self, node: NodeId) -> Option<&Card> {
+        let mut cards = self.arrangement.slots().zip(&self.cards);
+        let own = cards.find(|(slot, _)| slot.nodes == [node]);
+        let opened = self.opened.as_ref().filter(|opened| opened.0 == node);
+        own.map(|own| own.1).or(opened.map(|opened| &opened.1))
+    }
+}
+
+/// Adds a meter for a node's receive buffer and its router's queue, where they are bounded.
+fn with_buffers(mut card: Card, actor: &Actor) -> Card {
+    let condition = actor.condition;
+    let queues = [
+        (t!("buffer"), condition.arriving),
+        (t!("router"), condition.leaving),
+    ];
+    for (label, queue) in queues {
+        let Some((inside, room)) = queue else {
+            continue;
+        };
+        let full = inside >= room;
+        let meter = Row::Meter {
+            label: label.into(),
+            level: Some(inside as f32 / room.max(1) as f32),
+            tone: if full { Tone::Bad } else { Tone::Active },
+            note: Text::from(format!("{inside}/{room}")).bad_if(full),
+        };
+        card.rows.insert(card.rows.len().min(1), meter);
+    }
+    card
+}
+
+fn cells(row: &Row) -> &[Cell] {
+    match row {
+        Row::Cells(row) => &row.cells,
+        _ => &[],
+    }
+}
+
+impl Present {
+    /// Notes which cells differ from those a moment ago; changes stay noted for `recent`.
+    pub(super) fn follow(&mut self, before: &Self, recent: Span) {
+        let events = self.events.checked_sub(before.events);
+        if events.is_none_or(|events| events > MOST_EVENTS)
+            || self.now < before.now
+            || self.board.arrangement != before.board.arrangement
+        {
+            return;
+        }
+        let (now, mut changes) = (self.now, before.board.changes.clone());
+        changes.retain(|change| now.since(change.at) <= recent);
+        let cards = self.board.cards.iter().zip(&before.board.cards);
+        for (slot, (card, earlier)) in cards.enumerate().filter(|_| events > Some(0)) {
+            for (row, (new, old)) in card.rows.iter().zip(&earlier.rows).enumerate() {
+                for cell in cells(new) {
+                    let same = |old: &Cell| {
+                        (old.key, old.hue, old.fill) == (cell.key, cell.hue, cell.fill)
+                            && old.text.full == cell.text.full
+                    };
+                    if let Some(key) = cell.key.filter(|_| !cells(old).iter().any(same)) {
+                        let cell = (slot, row, key);
+                        changes.push(Change { cell, at: now });
+                    }
+                }
+            }
+        }
+        self.board.changes = changes;
+    }
+
+    /// Whether cards show timers or clocks that have moved on by `now`, although nothing happened.
+    #[must_use]
+    pub fn is_outdated(&self, now: Time) -> bool {
+        self.now != now && (!self.board.cards.is_empty() || self.board.opened.is_some())
+    }
+
+    /// What the picture cannot show by itself: faults of all links, what a dot stands for, who lags.
+    #[must_use]
+    pub fn notes(&self) -> String {
+        let mut notes: Vec<String> = Vec::new();
+        for rule in &self.impairments {
+            let says = match rule.ill {
+                _ if rule.from.is_some() || rule.to.is_some() => continue,
+                Ill::Cut => t!("all links down"),
+                Ill::Lossy => t!("all links lossy"),
+                Ill::Garbled => t!("all links corrupt messages"),
+                Ill::Slow => t!("all links slow"),
+                Ill::Doubled => t!("all links duplicate messages"),
+            };
+            notes.push(says.into());
+        }
+        notes.extend(self.furthest_behind());
+        match (self.is_dense(), self.each) {
+            (false, _) => {}
+            (_, 1) => notes.push(t!("one dot per message").into()),
+            (_, each) => notes.push(t!("one dot per {each} messages", each)),
+        }
+        notes.join(" · ")
+    }
+
+    /// Who lags most, where nodes are too many to look through.
+    fn furthest_behind(&self) -> Option<String> {
+        const MANY: usize = 20;
+        if self.servers() <= MANY {
+            return None;
+        }
+        let stragglers = self.stragglers().into_iter();
+        if let Some((node, lag)) = stragglers.max_by_key(|(_, lag)| *lag) {
+            let node = self.cast.short(node);
+            return Some(t!("furthest behind: {node}, by {lag}", node, lag));
+        }
+        let (begun, lags) = (|actor: &Actor| actor.sketch.done > 0, self.lags());
+        let level = !lags.is_empty() && lags.iter().all(|lag| *lag == 0);
+        (level && self.actors.iter().any(begun)).then(|| t!("no node is behind").into())
+    }
+}

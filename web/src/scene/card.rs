@@ -1,0 +1,230 @@
+//! A node as a card: its outline, its title and tags, and as many rows as there is room for.
+
+mod cells;
+mod rows;
+mod status;
+
+pub(super) use rows::steps;
+pub(super) use status::Status;
+
+use super::label::last_heard;
+use super::layout::Layout;
+use super::pen::{Fitted, Pen};
+use super::ring_view::RingView;
+use super::{Align, Ink, Scene, node};
+use crate::geometry::{Rect, at, rect};
+use crate::run::board::Change;
+use crate::run::present::Present;
+use crate::ui::Target;
+use quorumscope_core::protocol::NodeId;
+use quorumscope_core::stage::{Card, Row, Text, Tone};
+use quorumscope_core::t;
+use std::borrow::Cow;
+
+/// The padding at the left and right of a card.
+const PAD: f32 = 8.0;
+/// The height of its title, and the padding below its last row.
+const HEAD: f32 = 24.0;
+const FOOT: f32 = 5.0;
+const CORNER: f32 = 7.0;
+/// The room for the crown before a leader's name.
+const CROWN: f32 = 16.0;
+
+/// How a card is drawn, beyond what it says.
+pub(super) struct Look<'a> {
+    pub(super) status: Status,
+    /// Whether it is as wide as its system asks for. A text that still does not fit, as in
+    /// another language, then ends in an ellipsis; on a narrower card it is left out.
+    pub(super) roomy: bool,
+    /// How strongly the cell with a row and a key is highlighted, from 0 to 1.
+    pub(super) changed: &'a dyn Fn(usize, u64) -> f32,
+}
+
+/// Draws the frames of groups, such as racks.
+pub(super) fn frames(scene: &mut Scene, layout: &Layout) {
+    for (frame, title) in &layout.frames {
+        let edge = Some((Ink::Line, 1.0));
+        scene.rounded(*frame, CORNER + 3.0, Some(Ink::Client), edge);
+        if let Some(title) = Pen::TAG.fit(&title.as_str().into(), frame.w - 2.0 * PAD) {
+            title.draw(scene, at(frame.x + PAD, frame.y + 10.0), Align::Start);
+        }
+    }
+}
+
+/// Draws the card of every slot.
+pub(super) fn all(scene: &mut Scene, present: &Present, layout: &Layout, view: &RingView<'_>) {
+    let board = &present.board;
+    let slots = board.arrangement.slots().zip(&board.cards);
+    for (index, ((slot, card), place)) in slots.zip(&layout.cards).enumerate() {
+        let changed = |row, key| {
+            let this = |change: &&Change| change.cell == (index, row, key);
+            let latest = board.changes.iter().rfind(this);
+            latest.map_or(0.0, |change| 1.0 - view.age(change.at))
+        };
+        let look = Look {
+            status: Status::of(present, &slot.nodes, view),
+            roomy: place.w >= f32::from(slot.width),
+            changed: &changed,
+        };
+        draw(
+            scene,
+            &seen(card, &slot.nodes, present, view),
+            *place,
+            &look,
+        );
+        scene.area(*place, Target::Node(slot.nodes[0]));
+    }
+}
+
+/// Draws the full card of the node that somebody attends to, unless the stage shows all of it.
+pub(super) fn opened(scene: &mut Scene, present: &Present, layout: &Layout, view: &RingView<'_>) {
+    let board = &present.board;
+    let Some((node, card, width)) = board.opened.as_ref().filter(|_| view.stroke.is_none()) else {
+        return;
+    };
+    let place = layout.nodes[node.index()];
+    let mut slots = board.arrangement.slots().zip(&board.cards);
+    let own = slots.find(|(slot, _)| place.card.is_some() && slot.nodes.contains(node));
+    let (nodes, card) = own.map_or((std::slice::from_ref(node), card), |(slot, card)| {
+        (&slot.nodes, card)
+    });
+    let (width, height) = (f32::from(*width), steps(card).pop().unwrap_or(HEAD));
+    let middle = match place.card {
+        Some(shown) if shown.rect.w >= width && shown.rect.h >= height => return,
+        Some(_) => place.at,
+        // Beside a dot, towards the middle of the stage.
+        None => {
+            let way = (layout.size.0 / 2.0 - place.at.x).signum();
+            place
+                .at
+                .plus(way * (place.radius + 18.0 + width * 0.55), 0.0)
+        }
+    };
+    let stage = rect(0.0, 0.0, layout.size.0, layout.size.1).grown(-4.0);
+    let place = Rect::around(middle, (width * 1.1, height)).within(stage);
+    let mut look = Look {
+        status: Status::of(present, nodes, view),
+        roomy: true,
+        changed: &|_, _| 0.0,
+    };
+    look.status.selected = true;
+    draw(scene, &seen(card, nodes, present, view), place, &look);
+}
+
+/// A card as the node knows it that the run is seen through.
+fn seen<'a>(
+    card: &'a Card,
+    nodes: &[NodeId],
+    present: &Present,
+    view: &RingView<'_>,
+) -> Cow<'a, Card> {
+    let Some((through, heard)) = view.through else {
+        return Cow::Borrowed(card);
+    };
+    let mut known = Card::titled(card.title.clone());
+    match nodes {
+        [node] if *node == through => {
+            known = card.clone();
+            known.conceal();
+        }
+        [node] => {
+            let mut forms = last_heard(*node, present, heard, view.now).into_iter();
+            let text = Text::from(forms.next().unwrap_or_default());
+            known.rows = vec![Row::line(text.or(forms.next().unwrap_or_default()))];
+        }
+        _ => {}
+    }
+    Cow::Owned(known)
+}
+
+/// Draws one card in a rectangle.
+pub(super) fn draw(scene: &mut Scene, card: &Card, place: Rect, look: &Look<'_>) {
+    outline(scene, card, place, &look.status);
+    let inner = rect(place.x + PAD, place.y, place.w - 2.0 * PAD, place.h - FOOT);
+    title(scene, card, inner, &look.status);
+    let mut y = place.y + HEAD;
+    for (index, row) in card.rows.iter().enumerate() {
+        let room = rect(inner.x, y, inner.w, inner.bottom() - y);
+        match rows::draw(scene, (index, row), room, look) {
+            Some(height) => y += height,
+            None => break,
+        }
+    }
+}
+
+fn outline(scene: &mut Scene, card: &Card, place: Rect, status: &Status) {
+    if let Some(side) = status.side {
+        island(scene, place, side);
+    }
+    if status.selected {
+        let ring = Some((Ink::Accent, 2.0));
+        scene.rounded(place.grown(3.5), CORNER + 3.0, Some(Ink::Wash), ring);
+    } else if status.involved {
+        let ring = Some((Ink::Accent, 1.5));
+        (scene.rounded(place.grown(3.5), CORNER + 3.0, None, ring)).dashed();
+    }
+    let (fill, edge) = match () {
+        () if status.down => (Ink::Client, (Ink::Bad, 1.25)),
+        () if status.byzantine => (Ink::BadWash, (Ink::Bad, 2.0)),
+        () if status.violates => (Ink::Node, (Ink::Bad, 2.0)),
+        () if card.central => (Ink::Node, (Ink::Ink, 2.0)),
+        () => (Ink::Node, (Ink::Edge, 1.0)),
+    };
+    let outline = scene.rounded(place, CORNER, Some(fill), Some(edge));
+    if status.down || status.silent {
+        outline.dashed();
+    }
+}
+
+/// The ground under a card on one side of a partition.
+pub(super) fn island(scene: &mut Scene, place: Rect, side: u8) {
+    let ground = scene.rounded(place.grown(4.5), CORNER + 4.0, Some(Ink::Side(side)), None);
+    ground.faded(0.55);
+}
+
+/// The name at the left and the tags at the right; the first tag counts more than the full name.
+fn title(scene: &mut Scene, card: &Card, inner: Rect, status: &Status) {
+    let y = inner.y + HEAD / 2.0 + 1.0;
+    let left = inner.x + if status.leads { CROWN } else { 0.0 };
+    if status.leads {
+        node::crown(scene, at(inner.x + 6.0, y + 1.0), 0.6);
+    }
+    let own = Some(&card.tag).filter(|tag| !tag.is_empty() && !status.down);
+    let violation = Text::from(t!("violation")).toned(Tone::Bad).observed();
+    let violation = Some(&violation).filter(|_| status.violates);
+    let tags: Vec<&Text> = status.tags.iter().chain(own).chain(violation).collect();
+    let ink = if status.down { Ink::Muted } else { Ink::Ink };
+    let pen = Pen { ink, ..Pen::TITLE };
+    let room = inner.right() - left;
+    let with = |count: usize, name: &String| {
+        let name = pen.form(&card.title, name);
+        let tags = fitted(&tags[..count], room - name.width)?;
+        (name.width <= room).then_some((name, tags))
+    };
+    let chosen = (0..=tags.len()).rev().find_map(|count| {
+        // The red outline tells of a violation too, so its tag never shortens the name.
+        let may_shorten = !(status.violates && count == tags.len());
+        let short = Some(&card.title.short).filter(|name| may_shorten && !name.is_empty());
+        with(count, &card.title.full).or_else(|| with(count, short?))
+    });
+    let Some((name, tags)) = chosen else {
+        return;
+    };
+    name.draw(scene, at(left, y), Align::Start);
+    let mut right = inner.right();
+    for tag in tags {
+        let width = tag.width;
+        tag.draw(scene, at(right, y), Align::End);
+        right -= width + PAD;
+    }
+}
+
+/// All of these tags, if there is room for them.
+fn fitted(tags: &[&Text], mut room: f32) -> Option<Vec<Fitted>> {
+    let fit = |tag: &&Text| {
+        let tag = Pen::TAG.fit(tag, room - PAD)?;
+        room -= tag.width + PAD;
+        Some(tag)
+    };
+    tags.iter().map(fit).collect()
+}

@@ -1,0 +1,157 @@
+//! A row of cells: log entries, blocks, keys, places in a queue.
+
+use super::super::measure::{SMALL, width};
+use super::super::pen::{Pen, eye};
+use super::super::shapes::colour;
+use super::super::{Align, Ink, Scene};
+use super::Look;
+use super::rows::bar;
+use crate::geometry::{Rect, at, rect};
+use quorumscope_core::stage::{Cell, Cells, Fill, Text};
+
+const HEIGHT: f32 = 20.0;
+const GAP: f32 = 3.0;
+/// The room for a heading above a cell, and for a bar below it.
+const HEADING: f32 = 14.0;
+const LEVEL: f32 = 6.0;
+
+pub(super) fn line_height(row: &Cells) -> f32 {
+    let heading = if row.headings { HEADING } else { 0.0 };
+    heading + HEIGHT + GAP + if row.levels { LEVEL } else { 0.0 }
+}
+
+/// The width of every cell of a row, with full texts or short ones, and this much padding.
+fn cell_width(row: &Cells, short: bool, padding: f32) -> f32 {
+    let words = |text: &Text, bold| match short && !text.short.is_empty() {
+        true => width(&text.short, SMALL, bold),
+        false => width(&text.full, SMALL, bold),
+    };
+    let one = |cell: &Cell| match words(&cell.text, true) {
+        0.0 => 10.0_f32.max(words(&cell.heading, false)),
+        text => (text.max(10.0) + padding).max(words(&cell.heading, false) + 2.0),
+    };
+    row.cells.iter().map(one).fold(10.0, f32::max).ceil()
+}
+
+/// Draws so many lines of cells; `place` is the first line.
+pub(super) fn draw(
+    scene: &mut Scene,
+    (index, row): (usize, &Cells),
+    (place, lines): (Rect, usize),
+    look: &Look<'_>,
+) {
+    let top = place.y + 1.0 + if row.headings { HEADING } else { 0.0 };
+    let middle = |line: usize| top + HEIGHT / 2.0 + line as f32 * place.h;
+    let mut left = place.x;
+    if let Some(label) = Pen::NOTE.fit(&row.label, place.w * 0.36) {
+        left += label.width + 6.0;
+        label.draw(scene, at(place.x, middle(0)), Align::Start);
+    }
+    let room = place.right() - left;
+    let columns = |width: f32, room: f32| ((room + GAP + 0.01) / (width + GAP)) as usize;
+    // The widest cells of which all fit; otherwise the narrowest, and a count of the others.
+    let widths = [(false, 10.0), (false, 6.0), (true, 10.0), (true, 6.0)];
+    let widths = widths.map(|(short, padding)| cell_width(row, short, padding));
+    let all_fit = |width: &f32| columns(*width, room) * lines >= row.cells.len();
+    let wide = widths.into_iter().find(all_fit).unwrap_or(widths[3]);
+    let (wide, total) = (wide.min(room), row.cells.len() + row.more);
+    let per_line = columns(wide, room).max(1);
+    let mut shown = row.cells.len().min(per_line * lines);
+    // The count of those left out stands in the first line of a log, and in the last of a queue.
+    let reserved = width(&format!("+{total}"), SMALL, false) + GAP;
+    let short_line = columns(wide, room - reserved);
+    let counts = shown < total && short_line + lines > 1;
+    if counts {
+        shown = shown.min(per_line * (lines - 1) + short_line);
+    }
+    let leads = counts && row.keep_last;
+    let skipped = if row.keep_last {
+        row.cells.len() - shown
+    } else {
+        0
+    };
+    let (mut x, mut line) = (left + if leads { reserved } else { 0.0 }, 0);
+    let mut eyes = Vec::new();
+    for cell in row.cells.iter().skip(skipped).take(shown) {
+        if x + wide > place.right() + 0.01 {
+            (x, line) = (left, line + 1);
+        }
+        let place = rect(x, middle(line) - HEIGHT / 2.0, wide, HEIGHT);
+        let changed = cell.key.map_or(0.0, |key| (look.changed)(index, key));
+        one(scene, cell, place, (changed, look.status.down));
+        around(scene, cell, row, place, look.status.down);
+        // A run of narrow cells shares one eye.
+        if cell.flag.is_some() && (wide >= HEIGHT || eyes.is_empty()) {
+            eyes.push(at(place.right() - 4.0, place.y));
+        }
+        x += wide + GAP;
+    }
+    eyes.into_iter().for_each(|middle| eye(scene, middle));
+    if counts {
+        let count = Pen::NOTE.form(&Text::default(), &format!("+{}", total - shown));
+        if !leads && x + count.width > place.right() + GAP {
+            (x, line) = (left, line + 1);
+        }
+        let spot = if leads {
+            at(left, middle(0))
+        } else {
+            at(x, middle(line))
+        };
+        x += if leads { 0.0 } else { count.width };
+        count.draw(scene, spot, Align::Start);
+    }
+    if let Some(note) = Pen::NOTE.fit(&row.note, place.right() - x - GAP) {
+        match total {
+            0 => note.draw(scene, at(x, middle(0)), Align::Start),
+            _ => note.draw(scene, at(place.right(), middle(line)), Align::End),
+        }
+    }
+}
+
+/// One cell, how strongly it is highlighted, and whether its node is down.
+fn one(scene: &mut Scene, cell: &Cell, place: Rect, (changed, down): (f32, bool)) {
+    let (hue, inner) = (colour(cell.hue.0), place.grown(-0.75));
+    if changed > 0.0 {
+        let ring = scene.rounded(place.grown(1.75), 5.5, None, Some((Ink::Ink, 2.0)));
+        ring.faded(changed);
+    }
+    let ink = match cell.fill {
+        _ if cell.flag.is_some() => {
+            let edge = Some((Ink::Bad, if place.w < HEIGHT { 1.0 } else { 1.75 }));
+            scene.rounded(inner, 3.5, Some(Ink::BadWash), edge);
+            Ink::Bad
+        }
+        Fill::Solid => {
+            let solid = scene.rounded(place, 4.0, Some(Ink::Kind(hue)), None);
+            solid.faded(if down { 0.35 } else { 1.0 });
+            if down { Ink::Ink } else { Ink::OnKind(hue) }
+        }
+        Fill::Tentative => {
+            let edge = Some((Ink::Kind(hue), 1.5));
+            scene.rounded(inner, 3.5, Some(Ink::Node), edge).dashed();
+            Ink::Ink
+        }
+        Fill::Empty => {
+            let edge = Some((Ink::Faint, 1.0));
+            scene.rounded(inner, 3.5, None, edge).dashed();
+            Ink::Muted
+        }
+    };
+    let plain = Text::from(cell.text.full.as_str()).or(&cell.text.short);
+    if let Some(text) = Pen::new(SMALL, true, ink).fit(&plain, place.w - 5.0) {
+        text.draw(scene, place.middle().plus(0.0, 0.5), Align::Middle);
+    }
+}
+
+/// The heading above a cell and the bar below it.
+fn around(scene: &mut Scene, cell: &Cell, row: &Cells, place: Rect, down: bool) {
+    let heading = Pen::NOTE.fit(&cell.heading, place.w + 1.0);
+    if let Some(heading) = heading.filter(|_| row.headings) {
+        let spot = at(place.middle().x, place.y - HEADING / 2.0 - 0.5);
+        heading.draw(scene, spot, Align::Middle);
+    }
+    if row.levels && cell.level.is_some() && !down {
+        let track = rect(place.x, place.bottom() + 2.0, place.w, 4.0);
+        bar(scene, track, cell.level, Ink::Edge);
+    }
+}

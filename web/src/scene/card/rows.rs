@@ -1,0 +1,180 @@
+//! The widgets of a card: lines of text, values, meters, arcs and dials.
+
+use super::super::measure::SMALL;
+use super::super::pen::{Fitted, Pen, ink_of};
+use super::super::shapes::{colour, on_circle};
+use super::super::{Align, Ink, Scene, Seg, node};
+use super::{FOOT, HEAD, Look, cells};
+use crate::geometry::{Point, Rect, at, rect};
+use quorumscope_core::stage::{Card, Dial, Row, Text};
+use std::f32::consts::TAU;
+
+/// The least room between two texts of a row.
+const APART: f32 = 6.0;
+/// A meter's bar is no shorter than this.
+const SHORTEST_BAR: f32 = 22.0;
+
+/// The height of a row; of cells, that of one line.
+fn height(row: &Row) -> f32 {
+    match row {
+        Row::Line(..) | Row::Meter { .. } => 15.0,
+        Row::Value(..) => 21.0,
+        Row::Arc { .. } => 22.0,
+        Row::Dial(_) => 50.0,
+        Row::Cells(row) => cells::line_height(row),
+    }
+}
+
+fn lines(row: &Row) -> usize {
+    match row {
+        Row::Cells(row) => usize::from(row.extra_lines) + 1,
+        _ => 1,
+    }
+}
+
+/// The heights that a card can have without cutting a row, from the least to that of all rows.
+pub(in crate::scene) fn steps(card: &Card) -> Vec<f32> {
+    let (mut steps, mut total) = (Vec::new(), HEAD + FOOT);
+    for row in &card.rows {
+        for _ in 0..lines(row) {
+            total += height(row);
+            steps.push(total);
+        }
+    }
+    steps.extend(steps.is_empty().then_some(total));
+    steps
+}
+
+/// Draws a row at the top of the room that is left, and gives its height; `None` if it does not fit.
+pub(super) fn draw(
+    scene: &mut Scene,
+    (index, row): (usize, &Row),
+    room: Rect,
+    look: &Look<'_>,
+) -> Option<f32> {
+    let lines = lines(row).min(((room.h + 0.01) / height(row)) as usize);
+    let place = rect(room.x, room.y, room.w, height(row));
+    let ink = if look.status.down {
+        Ink::Muted
+    } else {
+        Ink::Ink
+    };
+    let (line, value) = (Pen { ink, ..Pen::LINE }, Pen { ink, ..Pen::VALUE });
+    match row {
+        _ if lines == 0 => return None,
+        Row::Line(text, note) => pair(scene, (line, text), note, place, look),
+        Row::Value(text, note) => pair(scene, (value, text), note, place, look),
+        Row::Cells(row) => cells::draw(scene, (index, row), (place, lines), look),
+        Row::Meter {
+            label,
+            level,
+            tone,
+            note,
+        } => {
+            let track = between(scene, (label, note), place);
+            let ink = ink_of(*tone).unwrap_or(Ink::Edge);
+            bar(scene, track, level.filter(|_| !look.status.down), ink);
+        }
+        Row::Arc {
+            held,
+            of,
+            hue,
+            text,
+        } => {
+            let middle = at(place.x + 9.0, place.middle().y);
+            let ink = Ink::Kind(colour(hue.0));
+            node::segments(scene, (middle, 7.5), (*held, *of), (ink, 3.5));
+            let beside = rect(place.x + 24.0, place.y, place.w - 24.0, place.h);
+            pair(scene, (line, text), &Text::default(), beside, look);
+        }
+        Row::Dial(row) => dial(scene, row, place, (value, look)),
+    }
+    Some(place.h * lines as f32)
+}
+
+/// A text, and a note at the right end where there is room for both.
+fn pair(scene: &mut Scene, (pen, text): (Pen, &Text), note: &Text, place: Rect, look: &Look<'_>) {
+    let y = place.middle().y;
+    let mut text_form = pen.shrink(text, place.w);
+    if text_form.is_none() && look.roomy {
+        let size = SMALL;
+        text_form = Pen { size, ..pen }.elide(text, place.w);
+    }
+    let taken = |form: &Option<Fitted>| form.as_ref().map_or(0.0, |form| form.width + APART);
+    let mut note_form = Pen::NOTE.fit(note, place.w - taken(&text_form));
+    if note_form.is_none() {
+        // The text gives way as far as it has a smaller form.
+        let least = Pen::NOTE.fit(note, place.w / 2.0);
+        if let Some(smaller) = pen.shrink(text, place.w - taken(&least)) {
+            (text_form, note_form) = (Some(smaller), least);
+        }
+    }
+    if let Some(text) = text_form {
+        text.draw(scene, at(place.x, y), Align::Start);
+    }
+    if let Some(note) = note_form {
+        note.draw(scene, at(place.right(), y), Align::End);
+    }
+}
+
+/// Draws the label and the note of a meter, and gives the place of its bar between them.
+fn between(scene: &mut Scene, (label, note): (&Text, &Text), place: Rect) -> Rect {
+    let (mut left, mut right, y) = (place.x, place.right(), place.middle().y);
+    // Ends in steps, so that the bars of a card begin and end together and do not jitter.
+    let stepped = |width: f32, most: f32| (((width + APART) / 8.0).ceil() * 8.0).min(most);
+    let note = Pen::NOTE.fit(note, (place.w - SHORTEST_BAR) * 0.7 - APART);
+    if let Some(note) = note {
+        right -= stepped(note.width, place.w - SHORTEST_BAR);
+        note.draw(scene, at(place.right(), y), Align::End);
+    }
+    let room = right - left - SHORTEST_BAR;
+    if let Some(label) = Pen::NOTE.fit(label, room - APART) {
+        left += stepped(label.width, room);
+        label.draw(scene, at(place.x, y), Align::Start);
+    }
+    rect(left, y - 3.0, right - left, 6.0)
+}
+
+/// A bar in its track; one that does not run has a fainter track.
+pub(super) fn bar(scene: &mut Scene, track: Rect, level: Option<f32>, ink: Ink) {
+    let ground = scene.rounded(track, track.h / 2.0, Some(Ink::Edge), None);
+    ground.faded(if level.is_some() { 0.28 } else { 0.12 });
+    let w = track.w * level.unwrap_or(0.0).clamp(0.0, 1.0);
+    if w >= 1.0 {
+        scene.rounded(Rect { w, ..track }, track.h / 2.0, Some(ink), None);
+    }
+}
+
+fn dial(scene: &mut Scene, dial: &Dial, place: Rect, (pen, look): (Pen, &Look<'_>)) {
+    const RADIUS: f32 = 22.0;
+    let middle = at(place.x + RADIUS, place.middle().y);
+    let tip = |turn: f32, length: f32| -> Point {
+        let (x, y) = on_circle(turn, length);
+        middle.plus(x, y)
+    };
+    scene.disc(middle, RADIUS, Some(Ink::Raised), Some((Ink::Edge, 1.25)));
+    // With true time at the top, a clock that is behind points to the left of it.
+    let hand = dial.hand - dial.truth.unwrap_or(0.0);
+    if let Some(bound) = dial.bound {
+        let angle = |turn: f32| (turn - 0.25) * TAU;
+        let (from, to) = (hand - bound.min(0.49), hand + bound.min(0.49));
+        let arc = Seg::Arc(middle, RADIUS - 1.0, angle(from), angle(to));
+        let wedge = vec![Seg::Move(middle), arc, Seg::Close];
+        scene.path(wedge, Some(Ink::Kind(0)), None).faded(0.45);
+    }
+    for hour in 0..12_u8 {
+        let turn = f32::from(hour) / 12.0;
+        scene.line(tip(turn, RADIUS - 3.5), tip(turn, RADIUS), Ink::Edge, 1.0);
+    }
+    if dial.truth.is_some() {
+        let end = tip(0.0, RADIUS - 1.0);
+        scene.line(middle, end, Ink::Observer, 1.5);
+        scene.disc(end, 2.5, Some(Ink::Observer), None);
+    }
+    scene.line(middle, tip(hand, RADIUS - 5.0), pen.ink, 2.5);
+    scene.disc(middle, 2.5, Some(pen.ink), None);
+    let (x, none) = (middle.x + RADIUS + 8.0, Text::default());
+    let line = |y: f32| rect(x, middle.y + y - 8.0, place.right() - x, 16.0);
+    pair(scene, (pen, &dial.reading), &none, line(-9.0), look);
+    pair(scene, (Pen::NOTE, &dial.note), &none, line(10.0), look);
+}

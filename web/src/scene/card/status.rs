@@ -1,0 +1,79 @@
+//! What was done to the nodes of a card, in every system alike: crashes, partitions, lies.
+
+use super::super::ring::witnesses;
+use super::super::ring_view::RingView;
+use crate::run::present::{Actor, Present};
+use quorumscope_core::protocol::NodeId;
+use quorumscope_core::stage::{Text, Tone};
+use quorumscope_core::t;
+
+/// The marks of a card that do not come from its system.
+#[derive(Clone, Debug, Default)]
+#[expect(clippy::struct_excessive_bools, reason = "independent marks")]
+pub(in crate::scene) struct Status {
+    pub(in crate::scene) down: bool,
+    pub(in crate::scene) byzantine: bool,
+    pub(in crate::scene) silent: bool,
+    /// Whether it shows a violated property.
+    pub(in crate::scene) violates: bool,
+    pub(in crate::scene) leads: bool,
+    pub(in crate::scene) selected: bool,
+    /// Whether it is an end of the selected message or link.
+    pub(in crate::scene) involved: bool,
+    /// Its side of a partition.
+    pub(in crate::scene) side: Option<u8>,
+    /// The same in words, the most important first.
+    pub(in crate::scene) tags: Vec<Text>,
+}
+
+impl Status {
+    pub(in crate::scene) fn of(present: &Present, nodes: &[NodeId], view: &RingView<'_>) -> Self {
+        let actors = || nodes.iter().map(|node| &present.actors[node.index()]);
+        let mut status = Self {
+            selected: view.focus.node.is_some_and(|node| nodes.contains(&node)),
+            involved: nodes.iter().any(|node| view.focus.ends_at(*node)),
+            ..Self::default()
+        };
+        if view.through.is_some() {
+            status.leads = view.leader(present).is_some_and(|node| nodes == [node]);
+            return status;
+        }
+        let first = &present.actors[nodes[0].index()];
+        let down = actors().filter(|actor| !actor.condition.up).count();
+        let alike = |side: &u8| actors().all(|actor| actor.condition.side == Some(*side));
+        status.down = down == nodes.len();
+        status.byzantine = actors().any(|actor| !actor.condition.honest);
+        status.silent = actors().all(|actor| actor.condition.silent);
+        status.violates = witnesses(present).iter().any(|node| nodes.contains(node));
+        status.leads = first.sketch.leads && !status.down && nodes.len() == 1;
+        status.side = first.condition.side.filter(alike);
+        status.tags = status.in_words(first, down);
+        status
+    }
+
+    fn in_words(&self, actor: &Actor, down: usize) -> Vec<Text> {
+        let mut tags = Vec::new();
+        let mut add = |on: bool, text: Text, tone| tags.extend(on.then(|| text.toned(tone)));
+        let crashed = Text::from(t!("crashed")).or("×");
+        add(self.down, crashed, Tone::Bad);
+        if !self.down && down > 0 {
+            add(true, t!("{down} crashed", down).into(), Tone::Bad);
+        }
+        let byzantine = Text::from(t!("Byzantine")).or(t!("Byz.")).observed();
+        add(self.byzantine, byzantine, Tone::Bad);
+        if let Some(side) = self.side {
+            let side = char::from(b'A' + side % 26).to_string();
+            add(
+                true,
+                Text::from(t!("side {side}", side)).or(side),
+                Tone::Plain,
+            );
+        }
+        let (condition, up) = (actor.condition, !self.down);
+        add(up && self.silent, t!("silent").into(), Tone::Warn);
+        add(up && condition.slow > 0, t!("slowed").into(), Tone::Warn);
+        let stale = Text::from(t!("lost state")).or("↺");
+        add(up && condition.stale, stale, Tone::Warn);
+        tags
+    }
+}

@@ -1,0 +1,182 @@
+//! The margins of a chart, which grow with its labels, and the legend above it.
+
+use super::{LINE, curves, logs, matrix, wide};
+use crate::geometry::{Point, at};
+use quorumscope_core::chart::{Head, Key, Plot, Shape};
+use quorumscope_core::t;
+
+/// Pictures narrower than this have narrow margins.
+const NARROW: f32 = 560.0;
+/// The room for a legend of one line, and for the axis below.
+const TOP: f32 = 24.0;
+const BOTTOM: f32 = 22.0;
+/// The room before each name in a legend, for its sample, and after it.
+pub(super) const SAMPLE: f32 = 16.0;
+const GAP: f32 = 12.0;
+/// The largest part of the width that a margin takes.
+pub(super) const MARGIN: f32 = 0.3;
+
+/// Where a chart lies in its picture.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub struct Frame {
+    pub(super) left: f32,
+    pub(super) right: f32,
+    pub(super) top: f32,
+    pub(super) bottom: f32,
+    /// The width of the whole picture.
+    pub(super) edge: f32,
+    /// How much further left the name of every second row stands where rows are close; 0 if never.
+    pub(super) stagger: f32,
+}
+
+/// What stands around a chart.
+#[derive(Default)]
+struct Labels<'a> {
+    /// The widths of the widest at the left and at the right.
+    left: f32,
+    right: f32,
+    rows: usize,
+    legend: Vec<&'a str>,
+}
+
+impl<'a> Labels<'a> {
+    fn of(shape: &'a Shape, width: f32) -> Self {
+        let mut all = Self::default();
+        match shape {
+            Shape::Curves(shape) => {
+                (all.left, all.right) = curves::margins(shape, width);
+                all.legend = curves::legend(shape, width);
+            }
+            Shape::Bars(shape) => {
+                all.keys(&shape.keys);
+                shape.rows.iter().for_each(|row| all.head(&row.0));
+            }
+            Shape::Matrix(shape) => {
+                all.keys(shape.states);
+                all.right = wide(t(shape.of.1));
+                shape.rows.iter().for_each(|row| all.head(&row.0));
+            }
+            Shape::Lanes(shape) => {
+                all.keys(shape.states);
+                shape.rows.iter().for_each(|row| all.head(&row.0));
+            }
+            Shape::Logs(shape) => {
+                all.legend = logs::legend().to_vec();
+                all.right = wide(t(shape.of.0));
+                shape.rows.iter().for_each(|row| all.head(&row.0));
+            }
+            Shape::Map(shape) => all.keys(shape.keys),
+            Shape::Tree(shape) => all.keys(shape.keys),
+            Shape::Dials(_) => {}
+        }
+        all
+    }
+
+    fn keys(&mut self, keys: &[Key]) {
+        self.legend = names(keys);
+    }
+
+    fn head(&mut self, head: &Head) {
+        self.rows += 1;
+        self.left = self.left.max(wide(&head.name));
+        self.right = self.right.max(wide(t(&head.note)));
+    }
+}
+
+/// The translated names of keys.
+pub(super) fn names(keys: &[Key]) -> Vec<&'static str> {
+    keys.iter().map(|key| t(key.name)).collect()
+}
+
+impl Frame {
+    /// The frame of a plot in a picture of this size.
+    #[must_use]
+    pub fn of(plot: &Plot, (width, height): (f32, f32)) -> Self {
+        let labels = Labels::of(&plot.shape, width);
+        let least = match plot.shape {
+            Shape::Dials(_) => (0.0, 0.0),
+            _ if width < NARROW => (44.0, 28.0),
+            _ => (60.0, 76.0),
+        };
+        // In steps, so that the chart stands still while its labels change.
+        let margin = |label: f32, least: f32| {
+            let needed = ((label + 9.0) / 16.0).ceil() * 16.0;
+            needed.min(width * MARGIN).max(least)
+        };
+        let pitch = (height - TOP - BOTTOM) / labels.rows.max(1) as f32;
+        let staggered =
+            (LINE * 0.6..LINE).contains(&pitch) && 2.0 * labels.left + 16.0 < width * MARGIN;
+        let stagger = if staggered { labels.left + 6.0 } else { 0.0 };
+        let left = margin(labels.left + stagger, least.0);
+        let mut frame = Self {
+            left,
+            right: (width - margin(labels.right, least.1)).max(left + 1.0),
+            top: TOP,
+            bottom: height - BOTTOM,
+            edge: width,
+            stagger,
+        };
+        if let Some(last) = frame.legend(&labels.legend).last() {
+            frame.top = last.y + TOP / 2.0;
+        }
+        match &plot.shape {
+            // The title of the vertical axis has a line of its own below a legend.
+            Shape::Curves(_) if !labels.legend.is_empty() => frame.top += LINE + 2.0,
+            Shape::Logs(shape) => frame.narrow(shape.count, logs::WIDEST),
+            Shape::Matrix(shape) => frame.narrow(shape.columns.len(), matrix::WIDEST),
+            _ => {}
+        }
+        frame.bottom = frame.bottom.max(frame.top + 1.0);
+        frame
+    }
+
+    /// Keeps each of so many columns within a width.
+    fn narrow(&mut self, columns: usize, widest: f32) {
+        self.right = self.right.min(self.left + widest * columns.max(1) as f32);
+    }
+
+    /// Where the sample of each entry of a legend begins; entries wrap into lines.
+    pub(super) fn legend(&self, names: &[&str]) -> Vec<Point> {
+        let room = |name: &&str| SAMPLE + wide(name) + GAP;
+        let all: f32 = names.iter().map(room).sum();
+        let start = (self.edge - all).min(self.left).max(4.0);
+        let mut next = at(start, TOP / 2.0);
+        let place = |name| {
+            if next.x > start && next.x + room(name) - GAP > self.edge - 2.0 {
+                next = at(start, next.y + LINE + 2.0);
+            }
+            let place = next;
+            next.x += room(name);
+            place
+        };
+        names.iter().map(place).collect()
+    }
+
+    /// The part of its width and height at a point, if the point lies in it.
+    #[must_use]
+    pub fn part(&self, point: Point) -> Option<(f64, f64)> {
+        let x = (point.x - self.left) / self.width();
+        let y = (point.y - self.top) / self.height();
+        let inside = |part: &f32| (0.0..=1.0).contains(part);
+        (inside(&x) && inside(&y)).then_some((x.into(), y.into()))
+    }
+
+    pub(super) fn width(&self) -> f32 {
+        self.right - self.left
+    }
+
+    pub(super) fn height(&self) -> f32 {
+        self.bottom - self.top
+    }
+
+    /// The place across of a part of an axis that ends at `most`.
+    pub(super) fn x(&self, value: f64, most: f64) -> f32 {
+        self.left + self.width() * (value / most) as f32
+    }
+
+    /// The place of a row, and how high each is.
+    pub(super) fn row(&self, place: usize, count: usize) -> (f32, f32) {
+        let high = self.height() / count.max(1) as f32;
+        (self.top + high * place as f32, high)
+    }
+}

@@ -1,0 +1,149 @@
+//! The way of a message between two nodes: from rim to rim, slightly bent.
+
+use super::Seg;
+use super::layout::{CardPlace, Layout};
+use crate::geometry::{Point, Rect, at};
+use quorumscope_core::protocol::NodeId;
+use quorumscope_core::stage::Flow;
+
+/// How far a way bends to the right, so that both directions can be told apart.
+const BEND: f32 = 0.10;
+/// The same between cards, which leave less room.
+const CARD_BEND: f32 = 0.05;
+
+/// A quadratic curve.
+#[derive(Clone, Copy, Debug)]
+pub(super) struct Lane {
+    from: Point,
+    bend: Point,
+    to: Point,
+}
+
+impl Lane {
+    /// The way from one node to another; `None` where they share a card.
+    pub(super) fn between(layout: &Layout, from: NodeId, to: NodeId) -> Option<Self> {
+        let a = layout.nodes.get(from.index())?;
+        let b = layout.nodes.get(to.index())?;
+        if let (Some(a), Some(b)) = (a.card, b.card) {
+            return (a.slot != b.slot).then(|| Self::between_cards(layout, a, b, CARD_BEND));
+        }
+        let far = a.at.distance(b.at).max(1.0);
+        let from = a.at.towards(b.at, (a.radius / far).min(0.45));
+        let to = b.at.towards(a.at, (b.radius / far).min(0.45));
+        Some(Self::bent(from, to, BEND))
+    }
+
+    /// The way between two cards. In tiers it joins the sides that face each other, and within
+    /// a tier it goes in an arc through the room beside it.
+    pub(super) fn between_cards(layout: &Layout, a: CardPlace, b: CardPlace, bend: f32) -> Self {
+        let (here, there) = (a.rect.middle(), b.rect.middle());
+        if layout.flow == Flow::Ring {
+            return match Self::along_ring(layout.middle, a, b) {
+                Some((down, way)) => Self::arc(a, b, (down, way), bend),
+                None => Self::passing(a.rect.rim(there), b.rect.rim(here), bend),
+            };
+        }
+        let down = layout.flow == Flow::Down;
+        if a.tier != b.tier {
+            let way = if a.tier < b.tier { 1.0 } else { -1.0 };
+            let (from, to) = (
+                port(a.rect, there, down, way),
+                port(b.rect, here, down, -way),
+            );
+            return Self::passing(from, to, bend);
+        }
+        let way = if a.tier == 0 && !a.alone { 1.0 } else { -1.0 };
+        Self::arc(a, b, (down, way), bend)
+    }
+
+    /// Where other cards stand between two in a row or a column of the ring: the way inwards.
+    fn along_ring(middle: Point, a: CardPlace, b: CardPlace) -> Option<(bool, f32)> {
+        let (here, there) = (a.rect.middle(), b.rect.middle());
+        let (across, down) = (middle.x - here.x, middle.y - here.y);
+        if a.tier != b.tier || a.slot.abs_diff(b.slot) == 1 {
+            None
+        } else if (here.y - there.y).abs() < 2.0 && down.abs() > a.rect.h {
+            Some((true, down.signum()))
+        } else {
+            let column = (here.x - there.x).abs() < 2.0 && across.abs() > a.rect.w;
+            column.then(|| (false, across.signum()))
+        }
+    }
+
+    /// An arc that leaves and enters two cards on the same side.
+    fn arc(a: CardPlace, b: CardPlace, (down, way): (bool, f32), bend: f32) -> Self {
+        let (here, there) = (a.rect.middle(), b.rect.middle());
+        let (from, to) = (
+            port(a.rect, there, down, way),
+            port(b.rect, here, down, way),
+        );
+        let apart = if a.slot < b.slot { 0.0 } else { 200.0 * bend };
+        let out = way * ((34.0 + from.distance(to) * 0.12).min(70.0) + apart);
+        let middle = from.towards(to, 0.5);
+        let bend = if down {
+            middle.plus(0.0, out)
+        } else {
+            middle.plus(out, 0.0)
+        };
+        Self { from, bend, to }
+    }
+
+    /// A way that bends more where it is level: labels that meet there need the room to pass.
+    fn passing(from: Point, to: Point, bend: f32) -> Self {
+        let level = (to.y - from.y).abs() < (to.x - from.x).abs() * 0.5;
+        let more = (420.0 / from.distance(to).max(60.0)).max(1.0);
+        Self::bent(from, to, bend * if level { more } else { 1.0 })
+    }
+
+    /// The way between two points, bent to the right by this fraction of its length.
+    pub(super) fn bent(from: Point, to: Point, by: f32) -> Self {
+        let (dx, dy) = ((to.x - from.x) * by, (to.y - from.y) * by);
+        let bend = from.towards(to, 0.5).plus(-dy, dx);
+        Self { from, bend, to }
+    }
+
+    pub(super) fn at(&self, part: f32) -> Point {
+        let one = self.from.towards(self.bend, part);
+        one.towards(self.bend.towards(self.to, part), part)
+    }
+
+    pub(super) fn up_to(&self, part: f32) -> Vec<Seg> {
+        let bend = self.from.towards(self.bend, part);
+        vec![Seg::Move(self.from), Seg::Quad(bend, self.at(part))]
+    }
+
+    /// An arrow's head at this part of the way.
+    pub(super) fn head_at(&self, part: f32) -> Vec<Seg> {
+        let (bend, to) = (self.from.towards(self.bend, part), self.at(part));
+        Self { bend, to, ..*self }.head()
+    }
+
+    /// Both sides of an arrow's head at its end.
+    pub(super) fn head(&self) -> Vec<Seg> {
+        let back = self
+            .to
+            .towards(self.bend, 9.0 / self.to.distance(self.bend).max(9.0));
+        let (dx, dy) = ((self.to.x - back.x) * 0.5, (self.to.y - back.y) * 0.5);
+        vec![
+            Seg::Move(back.plus(-dy, dx)),
+            Seg::Line(self.to),
+            Seg::Line(back.plus(dy, -dx)),
+        ]
+    }
+}
+
+/// Where a way leaves a card on its later (`way` 1) or earlier (-1) side, leaning to its goal.
+fn port(card: Rect, goal: Point, down: bool, way: f32) -> Point {
+    let middle = card.middle();
+    let lean = |to: f32, length: f32| (to * 0.14).clamp(-length * 0.36, length * 0.36);
+    match down {
+        true => at(
+            middle.x + lean(goal.x - middle.x, card.w),
+            middle.y + way * card.h / 2.0,
+        ),
+        false => at(
+            middle.x + way * card.w / 2.0,
+            middle.y + lean(goal.y - middle.y, card.h),
+        ),
+    }
+}

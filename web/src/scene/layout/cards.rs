@@ -1,0 +1,159 @@
+//! Fits a system's arrangement of cards to a stage.
+//!
+//! Rings and tiers each propose candidates: fewer or more cards in a line, narrower cards, fewer
+//! rows. The one that shows most and leaves room for messages wins. Where none shows at least
+//! the first row of every card, nodes are dots.
+
+use super::super::card::steps;
+use super::{CardPlace, Layout, NodePlace, ring, tiers};
+use crate::geometry::{Point, Rect};
+use crate::run::board::Board;
+use quorumscope_core::stage::{Flow, Group, Slot};
+
+/// No card is narrower.
+pub(super) const NARROWEST: f32 = 50.0;
+/// The least room between two cards.
+pub(super) const GAP: f32 = 10.0;
+/// Cards grow by this much where there is room, which helps longer languages.
+pub(super) const GROWTH: f32 = 1.15;
+
+/// The room that one card asks for.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Need {
+    pub(super) width: f32,
+    /// The heights that it can have, from the least to the full one.
+    steps: Vec<f32>,
+}
+
+impl Need {
+    /// What each card of a board needs. A layout holds while this and the arrangement stay.
+    #[must_use]
+    pub fn of(board: &Board) -> Vec<Self> {
+        let cards = board.arrangement.slots().zip(&board.cards);
+        let need = |(slot, card): (&Slot, _)| Self {
+            width: slot.width.into(),
+            steps: steps(card),
+        };
+        cards.map(need).collect()
+    }
+
+    pub(super) fn full_height(&self) -> f32 {
+        self.steps[self.steps.len() - 1]
+    }
+
+    /// Its size in a room; `None` if not even its first row fits.
+    pub(super) fn size_in(&self, (w, h): (f32, f32)) -> Option<(f32, f32)> {
+        let height = self.steps.iter().rfind(|step| **step <= h)?;
+        (w >= NARROWEST).then(|| (w.min(self.width * GROWTH).floor(), *height))
+    }
+
+    /// The tallest that it can be within a limit, or else the least that it can be.
+    pub(super) fn height_within(&self, limit: f32) -> f32 {
+        let height = self.steps.iter().rfind(|step| **step <= limit);
+        *height.unwrap_or(&self.steps[0])
+    }
+
+    /// How much of it a rectangle shows, from 0 to a little more than 1.
+    fn shown(&self, place: Rect) -> f32 {
+        // A card loses a note or two when it is a little narrow, and its sense when it is very narrow.
+        let wide = match place.w / self.width {
+            wide @ 1.0.. => 0.9 + wide * 0.1,
+            wide @ 0.75.. => 0.22 + wide * 0.75,
+            wide => wide * wide * 1.39,
+        };
+        let high = place.h / self.full_height();
+        wide * high * if high < 1.0 { 0.94 } else { 1.0 }
+    }
+}
+
+/// One way to place the cards.
+#[derive(Clone, Debug, Default)]
+pub(super) struct Candidate {
+    pub(super) flow: Flow,
+    /// By slot.
+    pub(super) cards: Vec<Rect>,
+    /// What speaks for it beside how much its cards show: room for messages, the intended shape.
+    pub(super) merit: f32,
+}
+
+impl Candidate {
+    /// Adds the next card, as large as it can be in a room around a point.
+    pub(super) fn put(&mut self, need: &Need, middle: Point, room: (f32, f32)) -> Option<()> {
+        let mut place = Rect::around(middle, need.size_in(room)?);
+        (place.x, place.y) = (place.x.round(), place.y.round());
+        self.cards.push(place);
+        Some(())
+    }
+}
+
+/// The groups of a tier, and what its cards need.
+pub(super) struct Tier<'a> {
+    pub(super) groups: &'a [Group],
+    pub(super) needs: &'a [Need],
+}
+
+/// The layout of a board's cards in an area; `None` if there are none, or no room for them.
+pub(super) fn layout(board: &Board, area: Rect, mut layout: Layout) -> Option<Layout> {
+    let needs = Need::of(board);
+    let (mut all, mut rest) = (Vec::new(), needs.as_slice());
+    for groups in &board.arrangement.tiers {
+        let count = groups.iter().map(|group| group.slots.len()).sum();
+        let (needs, later) = rest.split_at_checked(count)?;
+        all.push(Tier { groups, needs });
+        rest = later;
+    }
+    let mut best: Option<(f32, Candidate)> = None;
+    let mut consider = |candidate: Candidate| {
+        let score = candidate.merit + shown(&all, &candidate.cards);
+        if best.as_ref().is_none_or(|(most, _)| score > *most) {
+            best = Some((score, candidate));
+        }
+    };
+    match board.arrangement.flow {
+        Flow::Ring => ring::candidates(&needs, all.last()?.needs.len(), area, &mut consider),
+        flow => tiers::candidates(&all, flow, area, &mut consider),
+    }
+    let (_, Candidate { flow, cards, .. }) = best?;
+    let mut slot = 0;
+    for (tier, groups) in board.arrangement.tiers.iter().enumerate() {
+        for group in groups {
+            let places = &cards[slot..slot + group.slots.len()];
+            if !group.title.is_empty() && flow != Flow::Ring {
+                (layout.frames).push((tiers::frame(places), group.title.clone()));
+            }
+            for (members, rect) in group.slots.iter().zip(places) {
+                for node in &members.nodes {
+                    *layout.nodes.get_mut(node.index())? = NodePlace {
+                        at: rect.middle(),
+                        radius: rect.h.min(rect.w) / 2.0,
+                        out: (0.0, -1.0),
+                        card: Some(CardPlace {
+                            rect: *rect,
+                            slot,
+                            tier,
+                            alone: all.len() == 1,
+                        }),
+                    };
+                }
+                slot += 1;
+            }
+        }
+    }
+    let last = &cards[cards.len() - all.last()?.needs.len()..];
+    layout.middle = tiers::frame(last).middle();
+    (layout.flow, layout.cards) = (flow, cards);
+    Some(layout)
+}
+
+/// How much the cards show on average; a small tier counts more than its share of the cards.
+fn shown(tiers: &[Tier<'_>], cards: &[Rect]) -> f32 {
+    let (mut places, mut sum, mut weights) = (cards.iter(), 0.0, 0.0);
+    for tier in tiers {
+        let weight = 1.0 / (tier.needs.len() as f32).sqrt();
+        for (need, place) in tier.needs.iter().zip(&mut places) {
+            sum += weight * need.shown(*place);
+            weights += weight;
+        }
+    }
+    sum / weights
+}

@@ -1,0 +1,174 @@
+//! Cards in a ring: a row at the top, pairs down the sides, a row at the bottom, and the other
+//! tiers beside or above it.
+
+use super::cards::{Candidate, GAP, GROWTH, Need};
+use crate::geometry::{Rect, at, rect};
+use quorumscope_core::stage::Flow;
+
+/// Cards are no further apart than this, across and down.
+const FURTHEST: (f32, f32) = (150.0, 120.0);
+/// The room between the ring and what stands beside or above it.
+const ASIDE: f32 = 24.0;
+
+/// How many cards stand at the top, on each side, and at the bottom.
+#[derive(Clone, Copy)]
+struct Shape {
+    top: usize,
+    side: usize,
+    bottom: usize,
+}
+
+/// Where the cards stand that are not part of the ring.
+#[derive(Clone, Copy, PartialEq)]
+enum Aside {
+    /// In a column of their own.
+    Left,
+    /// In the top left corner, which a round ring leaves free.
+    Corner,
+    /// In a row of their own.
+    Above,
+}
+
+/// Proposes rings of the last `count` cards.
+pub(super) fn candidates(
+    needs: &[Need],
+    count: usize,
+    area: Rect,
+    consider: &mut dyn FnMut(Candidate),
+) {
+    let (others, ring) = needs.split_at(needs.len() - count);
+    for side in 0..=count / 2 {
+        let rest = count - 2 * side;
+        let (top, bottom) = (rest / 2, rest - rest / 2);
+        // A lone card at the bottom would hang in the air; two nodes stand side by side.
+        if top == 0 && count > 2 || top == 1 && count == 2 {
+            continue;
+        }
+        let shape = Shape { top, side, bottom };
+        for (aside, scale) in variants() {
+            let mut candidate = Candidate {
+                flow: Flow::Ring,
+                ..Candidate::default()
+            };
+            let placed = place_others(&mut candidate, others, (area, aside), scale)
+                .and_then(|area| place(&mut candidate, ring, (shape, area), scale));
+            if placed.is_some() {
+                consider(candidate);
+            }
+        }
+    }
+}
+
+/// Where the other tiers stand, and the scales of width and height.
+fn variants() -> impl Iterator<Item = (Aside, (f32, f32))> {
+    const ASIDES: [Aside; 3] = [Aside::Left, Aside::Corner, Aside::Above];
+    const WIDE: [f32; 6] = [GROWTH, 1.0, 0.9, 0.8, 0.68, 0.55];
+    const HIGH: [f32; 3] = [1.0, 0.87, 0.65];
+    (0..54).map(|index| (ASIDES[index / 18], (WIDE[index % 6], HIGH[index / 6 % 3])))
+}
+
+/// Places the cards outside the ring, and gives the area that is left for it.
+fn place_others(
+    candidate: &mut Candidate,
+    needs: &[Need],
+    (area, aside): (Rect, Aside),
+    (wide, high): (f32, f32),
+) -> Option<Rect> {
+    if needs.is_empty() {
+        return (aside == Aside::Left).then_some(area);
+    }
+    let count = needs.len() as f32;
+    let most = |of: &dyn Fn(&Need) -> f32| needs.iter().map(of).fold(0.0, f32::max);
+    let width = most(&|need| need.width * wide.min(1.0));
+    let height = most(&|need| need.height_within(need.full_height() * high));
+    let (across, down) = ((area.w + GAP) / count, (area.h + GAP) / count);
+    for (index, need) in needs.iter().enumerate() {
+        let index = index as f32;
+        let (middle, room) = if aside == Aside::Above {
+            let offset = (index - (count - 1.0) / 2.0) * across.min(width + 40.0);
+            let middle = at(area.middle().x + offset, area.y + height / 2.0);
+            (middle, (width.min(across - GAP), height))
+        } else {
+            // From the top, so that no card of the ring stands in the way to its first.
+            let height = height.min(down - GAP);
+            let y = area.y + height / 2.0 + index * (height + GAP);
+            (at(area.x + width / 2.0, y), (width, height))
+        };
+        candidate.put(need, middle, room)?;
+    }
+    if aside == Aside::Above && area.w > area.h * 1.5 {
+        candidate.merit -= 0.12;
+    }
+    let (left, top) = match aside {
+        Aside::Left => (width + ASIDE, 0.0),
+        Aside::Corner => (0.0, 0.0),
+        Aside::Above => (0.0, height + ASIDE),
+    };
+    Some(rect(
+        area.x + left,
+        area.y + top,
+        area.w - left,
+        area.h - top,
+    ))
+}
+
+/// Places the ring's cards clockwise from the top.
+fn place(
+    candidate: &mut Candidate,
+    needs: &[Need],
+    (shape, area): (Shape, Rect),
+    (wide, high): (f32, f32),
+) -> Option<()> {
+    let Shape { top, side, bottom } = shape;
+    let levels = (side + usize::from(top > 0) + usize::from(bottom > 0)) as f32;
+    let columns = bottom.max(if side > 0 { 2 } else { 1 }) as f32;
+    let most = |of: &dyn Fn(&Need) -> f32| needs.iter().map(of).fold(0.0, f32::max);
+    let w = most(&|need| need.width * wide).min((area.w + GAP) / columns - GAP);
+    let limit = most(&|need| need.full_height() * high).min((area.h + GAP) / levels - GAP);
+    let h = most(&|need| need.height_within(limit)).min(limit.max(0.0));
+    let across = (area.w - w).min(columns.max(3.0) * (w + FURTHEST.0) - w - FURTHEST.0);
+    let down = (area.h - h).min((levels - 1.0) * (h + FURTHEST.1));
+    let level = |level: usize| (level as f32 / (levels - 1.0).max(1.0) - 0.5) * down;
+    // A row is drawn in from the sides, so that the ring is round.
+    let row = |index: usize, of: usize| {
+        let steps = of as f32 - 1.0;
+        let span = match side == 0 && of == bottom {
+            true => across,
+            false => (across * steps / (steps + 0.8)).max(steps * (w + GAP)),
+        };
+        (index as f32 - steps / 2.0) * span / steps.max(1.0)
+    };
+    let first = candidate.cards.len();
+    for (index, need) in needs.iter().enumerate() {
+        let (x, y) = match index {
+            _ if top == 0 => (row(index, needs.len()), 0.0),
+            _ if index < top => (row(index, top), level(0)),
+            _ if index < top + side => (across / 2.0, level(index - top + 1)),
+            _ if index < top + side + bottom => (-row(index - top - side, bottom), level(side + 1)),
+            _ => (-across / 2.0, level(needs.len() - index)),
+        };
+        candidate.put(need, area.middle().plus(x, y), (w, h))?;
+    }
+    candidate.merit += match (top, side) {
+        (1, 1..) => 0.08,
+        // Two rows are no ring.
+        (3.., 0) => -0.25,
+        _ => 0.0,
+    };
+    candidate.merit += 0.14 * ((across - w).min(down - h).clamp(0.0, 160.0) / 160.0).sqrt();
+    let (others, ring) = candidate.cards.split_at(first);
+    let crowds = |other: &Rect| ring.iter().any(|card| card.gap(*other) < GAP - 1.0);
+    candidate.merit += lanes(others, ring);
+    (!others.iter().any(crowds)).then_some(())
+}
+
+/// The merit of room for messages: between neighbours on the ring, and on the way to its first card.
+fn lanes(others: &[Rect], ring: &[Rect]) -> f32 {
+    const IDEAL: f32 = 90.0;
+    let lane =
+        |(a, b): (&Rect, &Rect)| (a.rim(b.middle()).distance(b.rim(a.middle())) / IDEAL).min(1.0);
+    let neighbours = ring.iter().zip(ring.iter().cycle().skip(1)).map(lane);
+    let mean = neighbours.clone().sum::<f32>() / ring.len() as f32;
+    let inwards = others.first().zip(ring.first()).map_or(0.0, lane);
+    0.16 * neighbours.fold(1.0, f32::min).sqrt() + 0.16 * mean + 0.08 * inwards
+}

@@ -1,0 +1,170 @@
+//! Cards in tiers, from left to right or from top to bottom; a long tier wraps into several lines.
+//!
+//! The main axis runs from tier to tier, and the cross axis along a tier.
+
+use super::cards::{Candidate, GAP, GROWTH, NARROWEST, Need, Tier};
+use crate::geometry::{Rect, at, rect};
+use quorumscope_core::stage::Flow;
+
+/// The room that a group's frame takes around its cards, and for its title above them.
+const FRAME: f32 = 6.0;
+const TITLE: f32 = 14.0;
+
+/// What differs between the two directions.
+struct Axes {
+    down: bool,
+    /// The least, the ideal and the largest room between tiers.
+    gaps: (f32, f32, f32),
+    /// Cards of a tier are no further apart than this, from middle to middle.
+    pitch: f32,
+}
+
+const DOWN: Axes = Axes {
+    down: true,
+    gaps: (22.0, 70.0, 110.0),
+    pitch: 290.0,
+};
+const ACROSS: Axes = Axes {
+    down: false,
+    gaps: (30.0, 130.0, 260.0),
+    pitch: 170.0,
+};
+
+/// How a tier is cut into lines.
+struct Band {
+    lines: usize,
+    /// The length of a card along the main axis.
+    depth: f32,
+    /// What its frames add along the main axis and, for each group, along the cross axis.
+    padding: (f32, f32),
+}
+
+/// The frame around the cards of a group.
+pub(super) fn frame(cards: &[Rect]) -> Rect {
+    let least = |of: &dyn Fn(&Rect) -> f32| cards.iter().map(of).fold(f32::MAX, f32::min);
+    let (x, y) = (least(&|card| card.x), least(&|card| card.y) - TITLE);
+    let (right, bottom) = (
+        -least(&|card| -card.right()),
+        -least(&|card| -card.bottom()),
+    );
+    rect(x, y, right - x, bottom - y).grown(FRAME)
+}
+
+/// Proposes tiers in both directions, with a preference for one.
+pub(super) fn candidates(
+    tiers: &[Tier<'_>],
+    preferred: Flow,
+    area: Rect,
+    consider: &mut dyn FnMut(Candidate),
+) {
+    let longest = tiers.iter().map(|tier| tier.needs.len()).max().unwrap_or(0);
+    for (flow, axes) in [(Flow::Down, DOWN), (Flow::Across, ACROSS)] {
+        for per_line in 1..=longest.min(14) {
+            for step in 0..12_u8 {
+                let scale = GROWTH - 0.075 * f32::from(step);
+                let mut candidate = Candidate {
+                    flow,
+                    merit: if flow == preferred { 0.12 } else { 0.0 },
+                    cards: Vec::new(),
+                };
+                if place(&mut candidate, tiers, (&axes, area), (per_line, scale)).is_some() {
+                    consider(candidate);
+                }
+            }
+        }
+    }
+}
+
+/// How many cards stand side by side in a tier of so many lines.
+fn columns(tier: &Tier<'_>, lines: usize) -> usize {
+    let groups = tier.groups.iter();
+    groups.map(|group| group.slots.len().div_ceil(lines)).sum()
+}
+
+fn band(tier: &Tier<'_>, axes: &Axes, (per_line, scale): (usize, f32), tallest: f32) -> Band {
+    let deepest = tier.groups.iter().map(|group| group.slots.len()).max();
+    let deepest = deepest.unwrap_or(1);
+    let lines = (1..deepest).find(|lines| columns(tier, *lines) <= per_line);
+    let depths = tier.needs.iter().map(|need| match axes.down {
+        true => need.height_within(tallest * scale),
+        false => (need.width * scale).max(NARROWEST),
+    });
+    let framed = tier.groups.iter().any(|group| !group.title.is_empty());
+    let (wide, high) = (2.0 * FRAME, 2.0 * FRAME + TITLE);
+    Band {
+        lines: lines.unwrap_or(deepest),
+        depth: depths.fold(0.0, f32::max),
+        padding: match (framed, axes.down) {
+            (false, _) => (0.0, 0.0),
+            (true, true) => (high, wide),
+            (true, false) => (wide, high),
+        },
+    }
+}
+
+fn place(
+    candidate: &mut Candidate,
+    tiers: &[Tier<'_>],
+    (axes, area): (&Axes, Rect),
+    variant: (usize, f32),
+) -> Option<()> {
+    let needs = tiers.iter().flat_map(|tier| tier.needs);
+    let tallest = needs.map(Need::full_height).fold(0.0, f32::max);
+    let bands = tiers.iter().map(|tier| band(tier, axes, variant, tallest));
+    let bands: Vec<Band> = bands.collect();
+    let length = |band: &Band| band.lines as f32 * (band.depth + GAP) - GAP + band.padding.0;
+    let taken: f32 = bands.iter().map(length).sum();
+    let main = if axes.down { area.h } else { area.w };
+    // A lone tier has its gap before it, where its messages travel.
+    let gaps = (tiers.len() - 1).max(1) as f32;
+    let (least, ideal, most) = axes.gaps;
+    let gap = ((main - taken) / gaps).min(most);
+    if gap < least {
+        return None;
+    }
+    let mut start = (main - taken - gap * gaps) / 2.0 + if tiers.len() == 1 { gap } else { 0.0 };
+    for (tier, band) in tiers.iter().zip(&bands) {
+        place_tier(candidate, (tier, band), (axes, area), start)?;
+        start += length(band) + gap;
+        candidate.merit -= 0.16 * ((band.lines - 1) as f32).sqrt();
+    }
+    candidate.merit += 0.4 * (gap / ideal).min(1.0).sqrt();
+    Some(())
+}
+
+/// Places the cards of a tier that begins at `start` on the main axis.
+fn place_tier(
+    candidate: &mut Candidate,
+    (tier, band): (&Tier<'_>, &Band),
+    (axes, area): (&Axes, Rect),
+    start: f32,
+) -> Option<()> {
+    let cross = if axes.down { area.w } else { area.h };
+    let (count, frames) = (columns(tier, band.lines) as f32, tier.groups.len() as f32);
+    let pitch = ((cross + GAP - frames * band.padding.1) / count).min(axes.pitch);
+    let mut edge = (cross - count * pitch - frames * band.padding.1) / 2.0;
+    // Titles stand above their cards.
+    let title = if band.padding.0 > 0.0 {
+        TITLE / 2.0
+    } else {
+        0.0
+    };
+    let mut needs = tier.needs.iter();
+    for group in tier.groups {
+        let (cards, wide) = (group.slots.len(), group.slots.len().div_ceil(band.lines));
+        for index in 0..cards {
+            let (line, column) = (index / wide, index % wide);
+            let missing = wide.saturating_sub(cards - line * wide) as f32;
+            let along = edge + band.padding.1 / 2.0 + (column as f32 + 0.5 + missing / 2.0) * pitch;
+            let deep = start + band.padding.0 / 2.0 + line as f32 * (band.depth + GAP);
+            let deep = deep + band.depth / 2.0;
+            let (middle, room) = match axes.down {
+                true => (at(along, deep), (pitch - GAP, band.depth)),
+                false => (at(deep, along), (band.depth, pitch - GAP)),
+            };
+            candidate.put(needs.next()?, middle.plus(area.x, area.y + title), room)?;
+        }
+        edge += wide as f32 * pitch + band.padding.1;
+    }
+    Some(())
+}

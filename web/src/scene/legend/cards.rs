@@ -1,0 +1,73 @@
+//! The marks of cards, with what they mean.
+
+use super::super::Scene;
+use super::super::card::{Look, Status, draw};
+use super::{Entry, SIZE, entry};
+use crate::geometry::rect;
+use quorumscope_core::stage::{Card, Cell, Cells, Fill, Hue, Row, Text};
+use quorumscope_core::{t, text};
+
+/// What makes a card look so.
+type Change = fn(&mut Card, &mut Status);
+
+fn cells(fill: Fill, flag: Option<String>, key: Option<u64>) -> Row {
+    let cell = |number: &str| Cell::new(number, Hue::GREEN, Fill::Solid, String::new());
+    let last = Cell {
+        fill,
+        flag,
+        key,
+        ..cell("2")
+    };
+    Row::Cells(Cells {
+        cells: vec![cell("1"), last],
+        ..Cells::default()
+    })
+}
+
+const MARKS: [(&str, Change); 9] = [
+    (
+        text!("solid cells are final: committed, stored or done; dashed ones are tentative"),
+        |card, _| card.rows = vec![cells(Fill::Tentative, None, None)],
+    ),
+    (text!("a cell that has just changed"), |card, _| {
+        card.rows = vec![cells(Fill::Solid, None, Some(2))];
+    }),
+    (
+        text!("an eye marks what only the observer knows; no node can see it"),
+        |card, _| card.rows = vec![Row::line(Text::from("+12 ms").observed())],
+    ),
+    (
+        text!("a cell that only the observer knows to be wrong, such as a stale copy"),
+        |card, _| card.rows = vec![cells(Fill::Solid, Some(String::new()), None)],
+    ),
+    (
+        text!("a timeout, a time to live, or the progress of a task"),
+        |card, _| card.rows = vec![Row::meter("", Some(0.6))],
+    ),
+    (text!("a leader or a coordinator"), |card, status| {
+        (card.central, status.leads) = (true, true);
+    }),
+    (text!("crashed"), |_, status| status.down = true),
+    (text!("Byzantine"), |_, status| status.byzantine = true),
+    (text!("its side of a network partition"), |_, status| {
+        status.side = Some(0);
+    }),
+];
+
+/// How cards and their widgets look.
+#[must_use]
+pub fn cards() -> Vec<Entry> {
+    let one = |(says, change): (&str, Change)| {
+        let (mut card, mut status) = (Card::titled("N0"), Status::default());
+        change(&mut card, &mut status);
+        let look = Look {
+            status,
+            roomy: true,
+            changed: &|_, _| 1.0,
+        };
+        let (mut scene, place) = (Scene::default(), rect(0.0, 0.0, SIZE.0, SIZE.1));
+        draw(&mut scene, &card, place.grown(-6.0), &look);
+        entry(scene, t(says))
+    };
+    MARKS.map(one).into()
+}

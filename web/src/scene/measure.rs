@@ -1,0 +1,62 @@
+//! How wide a text is, without a browser.
+//!
+//! The widths are a little more than those of the usual interface fonts. The canvas condenses a
+//! text that is wider in the visitor's font, so what fits here fits there.
+
+use super::{Align, Mark};
+use crate::geometry::{Point, Rect};
+
+/// The smallest size of any text on the stage.
+pub const SMALL: f32 = 11.0;
+
+/// The advances of the printable ASCII characters, in hundredths of the size.
+const ADVANCES: [u8; 95] = [
+    30, 36, 44, 72, 61, 90, 72, 26, 37, 37, 48, 70, 30, 38, 30, 34, 61, 61, 61, 61, 61, 61, 61, 61,
+    61, 61, 31, 31, 70, 70, 70, 51, 95, 66, 66, 68, 73, 60, 56, 73, 72, 28, 40, 63, 54, 84, 72, 75,
+    59, 75, 66, 61, 60, 70, 66, 94, 66, 61, 65, 37, 33, 37, 70, 48, 48, 58, 60, 53, 60, 59, 34, 60,
+    60, 26, 26, 55, 26, 92, 60, 58, 60, 60, 39, 50, 37, 60, 56, 79, 56, 56, 51, 50, 32, 50, 70,
+];
+
+/// The width of a text in pixels.
+#[must_use]
+pub fn width(text: &str, size: f32, bold: bool) -> f32 {
+    let advance = |letter: char| match letter {
+        ' '..='~' => ADVANCES[letter as usize - 32].into(),
+        '·' | 'í' | '\u{a0}' | '\u{202f}' => 30,
+        '…' | '→' | '←' | '—' => 90,
+        'à'..='ÿ' | 'ß' | '–' => 59,
+        _ => 74,
+    };
+    let hundredths: u32 = text.chars().map(advance).sum();
+    hundredths as f32 * size * if bold { 0.0108 } else { 0.01 }
+}
+
+/// The room that a text takes when it stands at a point.
+#[must_use]
+pub fn bounds(at: Point, text: &str, (size, bold): (f32, bool), align: Align) -> Rect {
+    let width = width(text, size, bold);
+    let shift = match align {
+        Align::Start => width / 2.0,
+        Align::Middle => 0.0,
+        Align::End => -width / 2.0,
+    };
+    Rect::around(at.plus(shift, 0.0), (width, size))
+}
+
+impl Mark {
+    /// The room that it takes, if it is a text.
+    #[must_use]
+    pub fn text_bounds(&self) -> Option<Rect> {
+        match self {
+            Self::Text {
+                at,
+                text,
+                size,
+                bold,
+                align,
+                ..
+            } => Some(bounds(*at, text, (*size, *bold), *align)),
+            _ => None,
+        }
+    }
+}

@@ -1,0 +1,141 @@
+//! Draws the texts of cards and of the headline in the longest form that fits.
+
+use super::measure::{SMALL, width};
+use super::{Align, Ink, Mark, Scene, Seg};
+use crate::geometry::{Point, at};
+use quorumscope_core::stage::{Text, Tone};
+
+/// The room that the eye takes before a text that only the observer knows.
+const EYE: f32 = 15.0;
+
+/// How a text is drawn.
+#[derive(Clone, Copy, Debug)]
+pub(super) struct Pen {
+    pub(super) size: f32,
+    pub(super) bold: bool,
+    /// The colour of a text in [`Tone::Plain`].
+    pub(super) ink: Ink,
+}
+
+/// A text in the form that fits, ready to be drawn.
+#[derive(Clone, Debug)]
+pub(super) struct Fitted {
+    words: String,
+    pen: Pen,
+    observed: bool,
+    pub(super) width: f32,
+}
+
+/// The colour of a tone, unless it is plain.
+pub(super) const fn ink_of(tone: Tone) -> Option<Ink> {
+    match tone {
+        Tone::Plain => None,
+        Tone::Active => Some(Ink::Accent),
+        Tone::Good => Some(Ink::Good),
+        Tone::Warn => Some(Ink::Warn),
+        Tone::Bad => Some(Ink::Bad),
+    }
+}
+
+impl Pen {
+    pub(super) const NOTE: Self = Self::new(SMALL, false, Ink::Muted);
+    pub(super) const LINE: Self = Self::new(SMALL, false, Ink::Ink);
+    pub(super) const TAG: Self = Self::new(SMALL, true, Ink::Muted);
+    pub(super) const TITLE: Self = Self::new(12.0, true, Ink::Ink);
+    pub(super) const VALUE: Self = Self::new(15.0, true, Ink::Ink);
+
+    pub(super) const fn new(size: f32, bold: bool, ink: Ink) -> Self {
+        Self { size, bold, ink }
+    }
+
+    /// These words in the style of a text, however wide they are.
+    pub(super) fn form(self, text: &Text, words: &str) -> Fitted {
+        let plain = if text.observed {
+            Ink::Observer
+        } else {
+            self.ink
+        };
+        let ink = ink_of(text.tone).unwrap_or(plain);
+        Fitted {
+            words: words.into(),
+            pen: Self { ink, ..self },
+            observed: text.observed,
+            width: width(words, self.size, self.bold) + if text.observed { EYE } else { 0.0 },
+        }
+    }
+
+    /// The longest form of a text that fits: all of it, its first clauses, or its short form.
+    pub(super) fn fit(self, text: &Text, room: f32) -> Option<Fitted> {
+        let clauses = std::iter::successors(Some(text.full.as_str()), |words| {
+            Some(words.rsplit_once(" · ")?.0)
+        });
+        let forms = clauses.chain([text.short.as_str()]);
+        let forms = forms.filter(|words| !words.is_empty());
+        let mut forms = forms.map(|words| self.form(text, words));
+        forms.find(|form| form.width <= room)
+    }
+
+    /// The same, in smaller type if it must be.
+    pub(super) fn shrink(self, text: &Text, room: f32) -> Option<Fitted> {
+        let whole = |size: &f32| {
+            Self {
+                size: *size,
+                ..self
+            }
+            .form(text, &text.full)
+            .width
+                <= room
+        };
+        let sizes = [self.size, (self.size - 2.0).max(SMALL), SMALL];
+        let mut sizes = sizes.into_iter().find(whole).into_iter().chain(sizes);
+        sizes.find_map(|size| Self { size, ..self }.fit(text, room))
+    }
+
+    /// The beginning of a text that fits in no form, with an ellipsis.
+    pub(super) fn elide(self, text: &Text, room: f32) -> Option<Fitted> {
+        let starts = text.full.char_indices().skip(3).map(|(end, _)| end);
+        let forms = starts.map(|end| format!("{}…", text.full[..end].trim_end()));
+        let forms = forms.map(|words| self.form(text, &words));
+        forms.take_while(|form| form.width <= room).last()
+    }
+}
+
+impl Fitted {
+    /// Draws it at a point.
+    pub(super) fn draw(self, scene: &mut Scene, point: Point, align: Align) {
+        let left = match align {
+            Align::Start => point.x,
+            Align::Middle => point.x - self.width / 2.0,
+            Align::End => point.x - self.width,
+        };
+        // In a narrower font the text stays beside its eye.
+        let (spot, align) = match self.observed {
+            true => (at(left + EYE, point.y), Align::Start),
+            false => (point, align),
+        };
+        if self.observed {
+            eye(scene, at(left + 6.0, point.y));
+        }
+        scene.marks.push(Mark::Text {
+            at: spot,
+            text: self.words,
+            size: self.pen.size,
+            ink: self.pen.ink,
+            bold: self.pen.bold,
+            align,
+            halo: false,
+        });
+    }
+}
+
+/// The sign of what only the observer knows.
+pub(super) fn eye(scene: &mut Scene, middle: Point) {
+    let (left, right) = (middle.plus(-5.5, 0.0), middle.plus(5.5, 0.0));
+    let lids = vec![
+        Seg::Move(left),
+        Seg::Quad(middle.plus(0.0, -7.0), right),
+        Seg::Quad(middle.plus(0.0, 7.0), left),
+    ];
+    scene.path(lids, Some(Ink::Node), Some((Ink::Observer, 1.25)));
+    scene.disc(middle, 1.9, Some(Ink::Observer), None);
+}

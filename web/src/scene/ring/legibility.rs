@@ -1,0 +1,300 @@
+//! Every preset of every system is legible on every stage, and shows what its cards hold.
+
+use super::*;
+use crate::geometry::{at, rect};
+use crate::run::board::Attention;
+use crate::run::session::Session;
+use crate::scene::layout::Need;
+use crate::scene::measure::SMALL;
+use crate::ui::{Target, Unit, Way};
+use quorumscope_core::presets;
+use quorumscope_core::scenario::Scenario;
+use quorumscope_core::stage::{Card, Opening, Row};
+use quorumscope_core::systems::LISTED;
+use quorumscope_core::time::{Span, Time};
+
+/// The canvas in windows of 1280x800, 640x400 (a frame) and 390x844.
+const STAGES: [(f32, f32); 3] = [(912.0, 422.0), (640.0, 324.0), (390.0, 468.0)];
+
+fn seek(session: &mut Session, at: Time) -> Present {
+    session.seek(at);
+    session.pursue(&mut || true);
+    session.present(Span::ZERO)
+}
+
+/// A run early, in the middle and late; of a long one, in its first part.
+fn instants(scenario: &Scenario) -> [Present; 3] {
+    let (mut session, mut looks) = (Session::open(scenario), 0);
+    session.explore(&mut || {
+        looks += 1;
+        looks < 30
+    });
+    let end = session.horizon().0.0;
+    [5, 40, 90].map(|percent| seek(&mut session, Time(end / 100 * percent)))
+}
+
+fn drawn(present: &Present, size: (f32, f32)) -> (Layout, Scene) {
+    let layout = Layout::of(size, present);
+    let scene = ring(present, &layout, &RingView::still(present.now));
+    (layout, scene)
+}
+
+fn texts(scene: &Scene) -> Vec<(&str, f32, Rect)> {
+    let texts = scene.marks.iter().filter_map(|mark| match mark {
+        Mark::Text { text, size, .. } => Some((text.as_str(), *size, mark.text_bounds()?)),
+        _ => None,
+    });
+    texts.collect()
+}
+
+/// What is wrong with a picture: texts that are small, cut or on top of each other; cards that meet.
+fn faults(layout: &Layout, scene: &Scene) -> Vec<String> {
+    /// Rounding errors are no overlap.
+    const SLACK: f32 = 0.3;
+    let (stage, texts) = (rect(0.0, 0.0, layout.size.0, layout.size.1), texts(scene));
+    let inside = |inner: Rect, outer: Rect| inner.within(outer.grown(SLACK)) == inner;
+    let mut faults = Vec::new();
+    for (index, (text, size, place)) in texts.iter().enumerate() {
+        let elided = text
+            .strip_suffix('…')
+            .is_some_and(|start| start.len() > 2 && !start.ends_with(' '));
+        let crosses = |card: &Rect| card.gap(*place) < -SLACK && !inside(*place, *card);
+        if elided || !inside(*place, stage) || layout.cards.iter().any(crosses) {
+            faults.push(format!("`{text}` is clipped"));
+        }
+        faults.extend((*size < SMALL).then(|| format!("`{text}` has {size} px")));
+        let under = texts[..index]
+            .iter()
+            .filter(|other| other.2.gap(*place) < -SLACK);
+        faults.extend(under.map(|other| format!("`{text}` overlaps `{}`", other.0)));
+    }
+    for (index, card) in layout.cards.iter().enumerate() {
+        if !inside(*card, stage) || layout.cards[..index].iter().any(|other| other.meets(*card)) {
+            faults.push(format!("card {index} has no room of its own"));
+        }
+    }
+    faults
+}
+
+#[test]
+fn no_text_overlaps_is_clipped_or_is_small_and_no_card_moves() {
+    let mut found = Vec::new();
+    for preset in presets::known() {
+        let all = instants(&preset.scenario());
+        for (present, size) in all.iter().flat_map(|now| STAGES.map(|size| (now, size))) {
+            let (layout, scene) = drawn(present, size);
+            assert!(texts(&scene).len() > 4, "{}", preset.name);
+            let place = format!("{} at {} on {size:?}", preset.name, present.now);
+            found.extend(
+                faults(&layout, &scene)
+                    .iter()
+                    .map(|fault| format!("{place}: {fault}")),
+            );
+        }
+        let (first, buffers) = (&all[0], |present: &Present| {
+            let queues = present.actors.iter().map(|actor| actor.condition);
+            queues
+                .filter(|node| node.arriving.or(node.leaving).is_some())
+                .count()
+        });
+        for later in all.iter().filter(|later| buffers(later) == buffers(first)) {
+            assert_eq!(
+                later.board.arrangement, first.board.arrangement,
+                "{}",
+                preset.name
+            );
+            assert_eq!(
+                Need::of(&later.board),
+                Need::of(&first.board),
+                "{}",
+                preset.name
+            );
+        }
+        let slots = first.board.arrangement.slots();
+        let mut nodes: Vec<u16> = slots
+            .flat_map(|slot| &slot.nodes)
+            .map(|node| node.0)
+            .collect();
+        nodes.sort_unstable();
+        assert!(
+            nodes.into_iter().eq(0..first.cast.total()),
+            "{}",
+            preset.name
+        );
+    }
+    assert!(found.is_empty(), "{}", found.join("\n"));
+}
+
+#[test]
+fn every_size_of_cluster_is_legible_and_only_small_ones_build_cards() {
+    for nodes in [1, 2, 3, 7, 10, 13, 22, 31, 41, 42, 64, 300] {
+        let scenario = Scenario::parse(&format!(r#"{{ "nodes": {nodes} }}"#)).unwrap();
+        let present = seek(&mut Session::open(&scenario), Time(110_000));
+        assert_eq!(present.board.cards.is_empty(), nodes > 41, "{nodes}");
+        for size in STAGES.into_iter().chain([(320.0, 240.0), (456.0, 422.0)]) {
+            let (layout, scene) = drawn(&present, size);
+            assert_eq!(faults(&layout, &scene), [""; 0], "{nodes} on {size:?}");
+        }
+        let cards = !drawn(&present, STAGES[0]).0.cards.is_empty();
+        assert!(cards || nodes > 31, "{nodes}");
+    }
+}
+
+/// The texts that the first row of a card must show, each in one of its forms.
+fn first_row(card: &Card) -> Vec<&quorumscope_core::stage::Text> {
+    match card.rows.first() {
+        Some(Row::Line(text, _) | Row::Value(text, _) | Row::Arc { text, .. }) => vec![text],
+        Some(Row::Dial(dial)) => vec![&dial.reading],
+        Some(Row::Cells(row)) if row.keep_last => row
+            .cells
+            .last()
+            .map(|cell| &cell.text)
+            .into_iter()
+            .collect(),
+        Some(Row::Cells(row)) => row
+            .cells
+            .first()
+            .map(|cell| &cell.text)
+            .into_iter()
+            .collect(),
+        _ => Vec::new(),
+    }
+}
+
+#[test]
+fn each_opening_run_is_drawn_as_cards_that_show_their_data_under_its_figures() {
+    for listed in LISTED {
+        let opening = Opening::of(listed.name);
+        let preset = opening.preset.map(|name| presets::find(name).unwrap());
+        let scenario = preset.map_or_else(Scenario::default, presets::Preset::scenario);
+        assert_eq!(scenario.spec.name, listed.name);
+        let present = seek(
+            &mut Session::open(&scenario),
+            Time(opening.still_ms * 1_000),
+        );
+        for size in STAGES {
+            let (layout, scene) = drawn(&present, size);
+            let (texts, board) = (texts(&scene), &present.board);
+            assert_eq!(layout.cards.len(), board.cards.len(), "{}", listed.name);
+            for (card, place) in board.cards.iter().zip(&layout.cards) {
+                let wanted = first_row(card).into_iter().chain([&card.title]);
+                for text in wanted.filter(|text| !text.is_empty()) {
+                    let is = |(words, _, at): &(&str, f32, Rect)| {
+                        place.meets(*at) && (text.full.starts_with(words) || text.short == *words)
+                    };
+                    assert!(
+                        texts.iter().any(is),
+                        "{} on {size:?}: {text:?}",
+                        listed.name
+                    );
+                }
+            }
+            assert!((2..=4).contains(&board.headline.figures.len()));
+            for figure in &board.headline.figures[..2] {
+                assert!(
+                    texts.iter().any(|text| text.0 == figure.label),
+                    "{figure:?}"
+                );
+                assert!(
+                    texts.iter().any(|text| text.0 == figure.value.full),
+                    "{figure:?}"
+                );
+            }
+        }
+    }
+}
+
+fn uses(scene: &Scene, wanted: Ink) -> bool {
+    let has = |mark: &Mark| matches!(mark, Mark::Path { fill, .. } if *fill == Some(wanted));
+    scene.marks.iter().any(has)
+}
+
+#[test]
+fn what_only_the_observer_knows_is_hidden_in_exercises_and_through_one_node() {
+    let mut with_eyes = 0;
+    for preset in LISTED
+        .iter()
+        .filter_map(|listed| Opening::of(listed.name).preset)
+    {
+        let scenario = presets::find(preset).unwrap().scenario();
+        let at = Time(Opening::of(scenario.spec.name).still_ms * 1_000);
+        let mut session = Session::open(&scenario);
+        let present = seek(&mut session, at);
+        let (layout, scene) = drawn(&present, STAGES[0]);
+        with_eyes += usize::from(uses(&scene, Ink::Observer));
+        for node in present.actors.iter().map(|actor| actor.id) {
+            let view = RingView {
+                through: Some((node, &[])),
+                ..RingView::still(at)
+            };
+            assert!(
+                !uses(&ring(&present, &layout, &view), Ink::Observer),
+                "{preset}"
+            );
+        }
+        session.keep_secret();
+        let (_, scene) = drawn(&session.present(Span::ZERO), STAGES[0]);
+        assert!(!uses(&scene, Ink::Observer), "{preset}");
+    }
+    assert!(with_eyes >= 5, "{with_eyes}");
+}
+
+fn attended(document: &str, selected: Option<u16>, pointed: Option<u16>) -> Present {
+    let target = |node: Option<u16>| node.map(|node| Target::Node(NodeId(node)));
+    let mut session = Session::open(&Scenario::parse(document).expect("a sound scenario"));
+    let before = seek(&mut session, Time(110_000));
+    session.present_after(
+        &before,
+        Span::ZERO,
+        Attention::of(target(selected), target(pointed)),
+    )
+}
+
+#[test]
+fn pointing_at_a_dot_opens_its_card_and_selecting_a_shared_card_opens_its_members() {
+    let says = |present: &Present, wanted: &str| {
+        let (_, scene) = drawn(present, STAGES[0]);
+        texts(&scene).iter().any(|text| text.0 == wanted)
+    };
+    let many = r#"{ "nodes": 100 }"#;
+    assert!(!says(&attended(many, None, None), "Replica 57"));
+    assert!(says(&attended(many, None, Some(57)), "Replica 57"));
+    let (closed, open) = [None, Some(4)]
+        .map(|node| attended(r#"{ "clients": 4 }"#, node, None))
+        .into();
+    assert!(says(&closed, "4 clients") && !says(&closed, "Client 6"));
+    assert!(!says(&open, "4 clients") && says(&open, "Client 6"));
+    let (layout, scene) = drawn(&open, STAGES[0]);
+    let corner = layout.nodes[6].bounds();
+    assert_eq!(
+        scene.hits(at(corner.x + 2.0, corner.y + 2.0))[0],
+        Target::Node(NodeId(6))
+    );
+}
+
+#[test]
+fn an_arrival_highlights_the_cell_that_it_changed_and_no_other() {
+    let mut session = Session::open(&Scenario::default());
+    let mut before = session.present(Span::ZERO);
+    let mut slots = Vec::new();
+    while before.now < Time(95_000) {
+        session.step(Unit::Event, Way::On, 1);
+        session.pursue(&mut || true);
+        let present = session.present_after(&before, Span(1_000_000), Attention::default());
+        slots = present
+            .board
+            .changes
+            .iter()
+            .map(|change| change.cell.0)
+            .collect();
+        before = present;
+    }
+    for (index, slot) in before.board.arrangement.slots().enumerate().skip(1) {
+        let accepted = !session.reader().portrait(slot.nodes[0]).log.is_empty();
+        assert!(accepted || !slots.contains(&index), "{slot:?}");
+    }
+    assert!(slots.len() >= 3, "{slots:?}");
+    let back = seek(&mut session, Time(1));
+    let after_seek = session.present_after(&before, Span(1_000_000), Attention::default());
+    assert_eq!(after_seek.board, back.board, "a jump highlights nothing");
+}

@@ -1,0 +1,43 @@
+//! What explains the diagram, in lines of its own below the time axis.
+
+use super::labels::LINE;
+use crate::geometry::at;
+use crate::scene::measure::width;
+use crate::scene::{Align, Ink, Scene};
+
+const SIZE: f32 = 11.0;
+const MARGIN: f32 = 6.0;
+const SEPARATOR: &str = " · ";
+/// Each line of notes needs so much of the diagram's height.
+const HEIGHT_PER_LINE: f32 = 70.0;
+
+/// The notes, clause by clause, in as few lines as they fit; the last go where the diagram is low.
+pub(super) fn wrap(notes: &[String], size: (f32, f32)) -> Vec<String> {
+    let fits = |line: &str| width(line, SIZE, false) <= size.0 - 2.0 * MARGIN;
+    let mut lines: Vec<String> = Vec::new();
+    for clause in notes.iter().flat_map(|note| note.split(SEPARATOR)) {
+        match lines.last_mut() {
+            Some(line) if fits(&format!("{line}{SEPARATOR}{clause}")) => {
+                line.push_str(SEPARATOR);
+                line.push_str(clause);
+            }
+            _ if fits(clause) => lines.push(clause.into()),
+            _ => {}
+        }
+    }
+    lines.truncate(((size.1 / HEIGHT_PER_LINE) as usize).max(1));
+    lines
+}
+
+/// The height that these lines take.
+pub(super) fn height(lines: &[String]) -> f32 {
+    lines.len() as f32 * (LINE + 1.0)
+}
+
+/// Writes the lines at the bottom of a diagram of this size.
+pub(super) fn draw(scene: &mut Scene, lines: &[String], size: (f32, f32)) {
+    for (index, line) in lines.iter().enumerate() {
+        let y = size.1 - height(&lines[index..]) + LINE / 2.0;
+        scene.text(at(size.0 - MARGIN, y), line, SIZE, Ink::Muted, Align::End);
+    }
+}

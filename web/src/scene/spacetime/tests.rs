@@ -1,0 +1,183 @@
+//! Every text of the diagram can be read, and the stamps are those that the nodes hold.
+
+use super::*;
+use crate::geometry::Rect;
+use crate::run::session::Session;
+use crate::scene::{Mark, Seg};
+use quorumscope_core::trace::{Event, What};
+use quorumscope_core::{presets, systems};
+
+/// The diagram on a desktop, in a frame and on a phone.
+const SIZES: [(f32, f32); 3] = [(912.0, 330.0), (640.0, 190.0), (390.0, 260.0)];
+
+fn preset(name: &str) -> Scenario {
+    systems::add(systems::FIRST);
+    systems::add(systems::logical::SYSTEM);
+    systems::add(systems::vote::SYSTEM);
+    presets::find(name).expect("a preset").scenario()
+}
+
+/// The first `ms` of a run with timestamps; the last event that `select` takes is selected.
+fn drawn(scenario: &Scenario, ms: u64, size: (f32, f32), select: fn(&Event) -> bool) -> Scene {
+    let mut session = Session::open(scenario);
+    session.advance(Time(ms * 1000), &mut || true);
+    let present = session.present(Span::ZERO);
+    let mut marks = Marks::default();
+    marks.look(&session.reader());
+    marks.stamp(present.actors.len(), true);
+    session.reader().chronicle(|chronicle| {
+        let selected = chronicle.events.iter().rfind(|event| select(event));
+        let sources = Sources {
+            present: &present,
+            chronicle,
+            ghost: None,
+            now: present.now,
+            stamps: marks.stamps.as_ref(),
+            marks: &marks,
+            scenario,
+            parted: Time::ZERO,
+            focus: Focus {
+                event: selected.map(|event| (event.id, event.at)),
+                ..Focus::default()
+            },
+            through: None,
+            secret: false,
+            veiled: false,
+        };
+        spacetime(&sources, Window::following(ms as f64 * 2e3), size)
+    })
+}
+
+fn claim(event: &Event) -> bool {
+    matches!(event.what, What::Claimed(_))
+}
+
+/// Every text, with its colour and the room that it takes.
+fn texts(scene: &Scene) -> Vec<(&str, Ink, Rect)> {
+    let mut texts = Vec::new();
+    for mark in &scene.marks {
+        if let (
+            Mark::Text {
+                text, size, ink, ..
+            },
+            Some(room),
+        ) = (mark, mark.text_bounds())
+        {
+            assert!(*size >= 11.0, "{text} is too small");
+            texts.push((text.as_str(), *ink, room.grown(-0.01)));
+        }
+    }
+    texts
+}
+
+#[test]
+fn no_text_overlaps_another_or_leaves_the_diagram() {
+    let crowd = Scenario::parse(r#"{"nodes": 4, "clients": 28}"#);
+    let runs = [
+        (preset("vector-tells"), 60),
+        (preset("lamport-misleads"), 900),
+        (Scenario::of(systems::logical::SPEC), 240),
+        (preset("four-slow-links"), 200),
+        (preset("normal-case"), 240),
+        (crowd.expect("a scenario"), 240),
+    ];
+    for (scenario, ms) in &runs {
+        for size in SIZES {
+            let scene = drawn(scenario, *ms, size, claim);
+            let texts = texts(&scene);
+            for (index, (text, _, one)) in texts.iter().enumerate() {
+                let inside = one.within(rect(0.0, 0.0, size.0, size.1)) == *one;
+                assert!(inside, "{text} leaves {size:?}");
+                for (second, _, two) in &texts[..index] {
+                    assert!(!one.meets(*two), "{text} overlaps {second} in {size:?}");
+                }
+            }
+        }
+    }
+}
+
+#[test]
+fn every_event_shows_the_vector_that_its_node_holds_clear_of_all_signs() {
+    let scenario = preset("vector-tells");
+    let mut session = Session::open(&scenario);
+    session.advance(Time(60_000), &mut || true);
+    let logs = (0..3).map(|node| session.reader().portrait(NodeId(node)).log);
+    let held: Vec<String> = logs.flatten().filter_map(|cell| cell.value).collect();
+    assert_eq!(held.len(), 15);
+    for size in SIZES {
+        let scene = drawn(&scenario, 60, size, |_| false);
+        let mut vectors = texts(&scene);
+        vectors.retain(|(text, ..)| text.starts_with('['));
+        let shown: Vec<&str> = vectors.iter().map(|(text, ..)| *text).collect();
+        assert_eq!(shown, held, "in {size:?}");
+        for mark in &scene.marks {
+            let Mark::Path {
+                segs,
+                fill: Some(Ink::Ink),
+                ..
+            } = mark
+            else {
+                continue;
+            };
+            for seg in segs {
+                if let Seg::Line(corner) = seg {
+                    assert!(!vectors.iter().any(|(.., room)| room.holds(*corner)));
+                }
+            }
+        }
+    }
+}
+
+#[test]
+fn low_lanes_of_another_system_have_lamport_timestamps() {
+    let scene = drawn(&preset("normal-case"), 240, (912.0, 184.0), |_| false);
+    let texts = texts(&scene);
+    let numbers = texts
+        .iter()
+        .filter(|(text, ..)| text.parse::<u32>().is_ok());
+    assert!(numbers.count() >= 15);
+}
+
+#[test]
+fn a_selected_send_event_shows_its_own_stamp() {
+    // Node 2 sends at 41 ms.
+    let scene = drawn(&preset("vector-tells"), 42, SIZES[0], claim);
+    let mut selected = texts(&scene);
+    selected.retain(|(_, ink, _)| *ink == Ink::Accent);
+    let selected: Vec<&str> = selected.iter().map(|(text, ..)| *text).collect();
+    assert_eq!(selected, ["6", "[2,3,4]"]);
+}
+
+#[test]
+fn zooming_keeps_the_instant_under_the_pointer() {
+    let window = Window {
+        from: 1_000.0,
+        span: 10_000.0,
+        follow: false,
+    };
+    let (x, width) = (GUTTER + 300.0, GUTTER + 1_000.0);
+    let before = window.instant(x, width);
+    let after = window.zoomed(0.25, 0.3).instant(x, width);
+    assert!(before.0.abs_diff(after.0) <= 1);
+}
+
+#[test]
+fn instants_are_told_in_the_unit_that_fits() {
+    let told = [
+        (20.0, 20.0, "20 µs"),
+        (120_020.0, 20.0, "120.02 ms"),
+        (150_000.0, 50_000.0, "150 ms"),
+        (12e6, 2e6, "12 s"),
+        (9e7, 3e7, "1.5 min"),
+    ];
+    for (micros, step, says) in told {
+        assert_eq!(instant(micros, step), says);
+    }
+    assert_eq!(instant(9e7, 6e7), "1.5 min");
+}
+
+#[test]
+fn a_following_window_shows_the_present() {
+    let window = Window::following(1_000.0).at(Time(50_000));
+    assert!(window.from < 50_000.0 && 50_000.0 < window.from + window.span);
+}

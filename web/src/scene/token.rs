@@ -1,0 +1,234 @@
+//! Messages in flight: labels while they are few, then shapes. No text lies over another.
+
+use super::lane::Lane;
+use super::layout::Layout;
+use super::measure::{SMALL, width};
+use super::ring_view::RingView;
+use super::shapes::{colour, letter_drop, shape, star};
+use super::traffic::{progress, shown};
+use super::{Ink, Scene};
+use crate::geometry::{Point, Rect, rect};
+use crate::run::present::Present;
+use crate::ui::Target;
+use quorumscope_core::stage::MessageLabel;
+use quorumscope_core::time::Time;
+use quorumscope_core::world::InFlight;
+
+/// With more messages than this that are not routine, none has a label.
+const MOST_LABELS: usize = 10;
+/// Routine messages have labels only while there are no more messages than this in all.
+const MOST_FAINT_LABELS: usize = 5;
+/// With more messages than this their trails are faint.
+const MOST_TRAILS: usize = 30;
+const LABEL_HEIGHT: f32 = 18.0;
+
+/// A message and its place.
+struct Token<'a> {
+    flight: &'a InFlight,
+    lane: Lane,
+    /// How far along the lane it is.
+    part: f32,
+    hue: u8,
+    faint: bool,
+    /// Its label, where that has room.
+    label: Option<(Rect, &'a str)>,
+    /// Whether the letter in its shape has room.
+    lettered: bool,
+}
+
+/// Draws the messages and their trails. They keep their texts off `taken`, and add them to it.
+pub(super) fn draw(
+    scene: &mut Scene,
+    present: &Present,
+    (layout, view): (&Layout, &RingView<'_>),
+    taken: &mut Vec<Rect>,
+) {
+    let labels = match layout.cards.is_empty() {
+        true => &[][..],
+        false => &present.board.labels,
+    };
+    let routine = labels.iter().filter(|label| label.faint).count();
+    let radius = match present.flights.len() - routine {
+        0..=40 if labels.is_empty() => 10.0,
+        0..=24 => 10.0,
+        25..=100 => 7.0,
+        _ => 5.5,
+    };
+    let mut tokens = Vec::new();
+    // What matters is placed first, and drawn last.
+    for faint in [false, true] {
+        let labelled = match faint {
+            true => labels.len() <= MOST_FAINT_LABELS,
+            false => labels.len() - routine <= MOST_LABELS,
+        };
+        for (index, flight) in present.flights.iter().enumerate() {
+            let label = labels.get(index);
+            if label.is_some_and(|label| label.faint) != faint || !shown(flight, view) {
+                continue;
+            }
+            let Some(mut token) = Token::new(flight, label, layout, view) else {
+                continue;
+            };
+            if let Some(label) = label.filter(|_| labelled) {
+                token.place_label(label, layout, taken);
+            }
+            tokens.push(token);
+        }
+    }
+    for token in tokens.iter_mut().filter(|token| token.label.is_none()) {
+        let letter = Rect::around(token.spot(), (13.0, 14.0));
+        token.lettered = radius >= 10.0 && !token.faint && is_free(letter, layout, taken);
+        taken.extend(token.lettered.then_some(letter));
+    }
+    let crowded = tokens.len() > MOST_TRAILS;
+    for token in &tokens {
+        token.trail(scene, view, crowded);
+    }
+    for texts in [0, 1, 2] {
+        let rank =
+            |token: &&Token<'_>| 2 * u8::from(token.label.is_some()) + u8::from(token.lettered);
+        for token in tokens.iter().rev().filter(|token| rank(token) == texts) {
+            token.draw(scene, present, view, radius);
+        }
+    }
+}
+
+/// Whether a rectangle lies on the stage and meets nothing.
+pub(super) fn is_free(place: Rect, layout: &Layout, taken: &[Rect]) -> bool {
+    let stage = rect(0.0, 0.0, layout.size.0, layout.size.1);
+    place.within(stage) == place && !taken.iter().any(|other| other.meets(place))
+}
+
+impl<'a> Token<'a> {
+    fn new(
+        flight: &'a InFlight,
+        label: Option<&MessageLabel>,
+        layout: &Layout,
+        view: &RingView<'_>,
+    ) -> Option<Self> {
+        let transit = flight.transit;
+        let hue = label.and_then(|label| label.hue);
+        Some(Self {
+            flight,
+            lane: Lane::between(layout, transit.from, transit.to)?,
+            part: progress(flight, view),
+            hue: colour(hue.map_or(transit.kind, |hue| hue.0)),
+            faint: label.is_some_and(|label| label.faint),
+            label: None,
+            lettered: false,
+        })
+    }
+
+    fn spot(&self) -> Point {
+        self.lane.at(self.part)
+    }
+
+    /// A label travels from touching its sender's card to touching its recipient's. Where it would
+    /// lie over something on the way, its short form is tried; else it is a shape for that moment.
+    fn place_label(&mut self, label: &'a MessageLabel, layout: &Layout, taken: &mut Vec<Rect>) {
+        const STEPS: u8 = 32;
+        let (lane, transit) = (self.lane, self.flight.transit);
+        let stage = rect(2.0, 2.0, layout.size.0 - 4.0, layout.size.1 - 4.0);
+        let place = |words: &str, part: f32| {
+            let size = (width(words, SMALL, !self.faint) + 14.0, LABEL_HEIGHT);
+            Rect::around(lane.at(part), size).within(stage)
+        };
+        let ends = [transit.from, transit.to].map(|node| layout.nodes[node.index()].card);
+        let stretch = |words: &str| {
+            let clear = |part: &f32| {
+                let place = place(words, *part).grown(1.5);
+                !ends.iter().flatten().any(|end| end.rect.meets(place))
+            };
+            let parts = (0..=STEPS).map(|step| f32::from(step) / f32::from(STEPS));
+            Some((parts.clone().find(clear)?, parts.rev().find(clear)?))
+        };
+        let forms = [label.text.full.as_str(), label.text.short.as_str()];
+        let forms = || forms.into_iter().filter(|words| !words.is_empty());
+        // A label that could hardly move gives way to its short form.
+        let moves = |words| stretch(words).filter(|(from, to)| to - from >= 0.15);
+        let chosen = forms().find_map(moves);
+        let Some((from, to)) = chosen.or_else(|| forms().rev().find_map(stretch)) else {
+            return;
+        };
+        let part = from + (to - from) * self.part;
+        let mut places = forms().map(|words| (place(words, part), words));
+        self.label = places.find(|(place, _)| is_free(place.grown(1.0), layout, taken));
+        self.part = part;
+        taken.extend(self.label.map(|(place, _)| place));
+    }
+
+    /// The way that it has come.
+    fn trail(&self, scene: &mut Scene, view: &RingView<'_>, crowded: bool) {
+        let (ink, still) = (Ink::Kind(self.hue), view.reduced_motion);
+        let (width, alpha) = match self.faint || crowded {
+            true => (1.0, 0.22),
+            false => (2.0, 0.45),
+        };
+        let part = if still { 1.0 } else { self.part };
+        let trail = scene.path(self.lane.up_to(part), None, Some((ink, width)));
+        trail.faded(alpha);
+        if self.flight.lands == Time::NEVER {
+            trail.dashed();
+        }
+        if still {
+            scene.path(self.lane.head(), None, Some((ink, width)));
+        } else if let Some((place, _)) = self.label {
+            // A label has no direction of its own: an arrowhead goes before it.
+            let ahead = (0..=64_u8).map(|step| f32::from(step) / 64.0);
+            let mut ahead = ahead.filter(|part| *part > self.part);
+            if let Some(part) = ahead.find(|part| !place.grown(6.0).holds(self.lane.at(*part))) {
+                scene.path(self.lane.head_at(part), None, Some((ink, width)));
+            }
+        }
+    }
+
+    fn draw(&self, scene: &mut Scene, present: &Present, view: &RingView<'_>, radius: f32) {
+        let (transit, ink) = (self.flight.transit, Ink::Kind(self.hue));
+        let what = Target::Message(transit.message, transit.to);
+        let lie = transit.lie && view.through.is_none();
+        let halo = match () {
+            () if view.focus.is_copy(&transit) => Some((Ink::Accent, 3.0)),
+            () if view.focus.touches(&transit) => Some((Ink::Accent, 1.5)),
+            () => None,
+        };
+        if let Some((place, words)) = self.label {
+            let round = place.h / 2.0;
+            if let Some(ring) = halo.or(lie.then_some((Ink::Bad, 2.0))) {
+                let ring = scene.rounded(place.grown(3.5), round + 3.5, None, Some(ring));
+                if lie {
+                    ring.dashed();
+                }
+            }
+            let (fill, edge, text) = match self.faint {
+                true => (Ink::Paper, ink, Ink::Muted),
+                false => (ink, Ink::Paper, Ink::OnKind(self.hue)),
+            };
+            scene.rounded(place, round, Some(fill), Some((edge, 1.0)));
+            scene.plain(
+                place.middle().plus(0.0, 0.5),
+                words,
+                (SMALL, !self.faint),
+                text,
+            );
+            scene.area(place.grown(3.0), what);
+            return;
+        }
+        let (spot, radius) = (self.spot(), if self.faint { 4.5 } else { radius });
+        if lie {
+            let edge = Some((Ink::Bad, 1.5));
+            scene.polygon(spot, radius, &star(12, 1.5, 1.2), Some(Ink::BadWash), edge);
+        }
+        if let Some((_, width)) = halo {
+            scene.disc(spot, radius + 3.0 + width, Some(Ink::Wash), halo);
+        }
+        let edge = Some((Ink::Paper, 1.25));
+        let glyph = scene.polygon(spot, radius, &shape(transit.kind), Some(ink), edge);
+        glyph.faded(if self.faint { 0.6 } else { 1.0 });
+        let kind = present.kinds.get(usize::from(transit.kind));
+        if let Some(kind) = kind.filter(|_| self.lettered) {
+            let middle = spot.plus(0.0, letter_drop(transit.kind) * radius + 0.5);
+            scene.bold(middle, kind.letter, SMALL, Ink::OnKind(self.hue));
+        }
+        scene.spot(spot, 12.0, what);
+    }
+}

@@ -1,0 +1,195 @@
+//! A harmless fault is explained by what the two runs hold, and a harmful one is not called harmless.
+
+use super::harmless;
+use crate::edit::setup::orders;
+use crate::run::session::Session;
+use quorumscope_core::presets;
+use quorumscope_core::scenario::Scenario;
+use quorumscope_core::spec::Spec;
+use quorumscope_core::stage::Opening;
+use quorumscope_core::systems;
+use quorumscope_core::time::Time;
+use serde_json::{Value, json};
+
+/// The session after a fault was injected at an instant, as the page does it.
+fn injected(document: &Value, at_ms: u64, fault: &Value) -> Option<Session> {
+    let scenario = Scenario::from_value(document).expect("a scenario");
+    let mut session = Session::open(&scenario);
+    session.explore(&mut || true);
+    session.advance(Time(at_ms * 1000), &mut || true);
+    session.order(orders(std::slice::from_ref(fault), &scenario).ok()?);
+    session.pursue(&mut || true);
+    session.explore(&mut || true);
+    Some(session)
+}
+
+fn explained(session: &Session, until: Time) -> Option<String> {
+    let (without, with) = (session.ghost().expect("the run before"), session.reader());
+    without.look(|without| with.look(|with| harmless(without, with, until)))
+}
+
+fn said(document: &Value, at_ms: u64, fault: &Value) -> String {
+    let session = injected(document, at_ms, fault).expect("a fault that fits");
+    explained(&session, session.known_both()).unwrap_or_default()
+}
+
+fn system(name: &str) -> Value {
+    json!({ "protocol": name })
+}
+
+fn crash(node: u16) -> Value {
+    json!({ "do": "crash", "node": node })
+}
+
+#[test]
+fn a_fault_that_changes_no_event_has_no_effect_for_a_reason() {
+    let down = json!({ "script": [crash(3)] });
+    let cut = |from: u16, to: u16| json!({ "do": "cut", "from": from, "to": to, "both": true });
+    let cases = [
+        (
+            system("store"),
+            100,
+            json!({ "do": "partition", "groups": [[0, 1], [2]] }),
+            "no message crosses the partition, and the clients still reach all 3 replicas",
+        ),
+        (
+            system("store"),
+            100,
+            cut(0, 1),
+            "no message is sent over this link while the fault lasts",
+        ),
+        (down.clone(), 100, crash(3), "the node is down"),
+        (
+            down,
+            100,
+            json!({ "do": "silence", "node": 3 }),
+            "replica 3 was already down",
+        ),
+        (
+            system("pbft"),
+            10_000,
+            crash(0),
+            "the run had already ended",
+        ),
+        (
+            system("service"),
+            250,
+            json!({ "do": "surge", "per_mille": 10_000, "until_ms": 300 }),
+            "the load spike ends before another request is scheduled",
+        ),
+        (
+            system("raft"),
+            700,
+            json!({ "do": "corrupt", "node": 1, "behaviour": "two-stories" }),
+            "only a leader can tell this lie, and server 1 never leads",
+        ),
+    ];
+    for (document, at, fault, why) in cases {
+        assert_eq!(said(&document, at, &fault), format!("No effect: {why}."));
+    }
+}
+
+#[test]
+fn a_tolerated_fault_names_what_keeps_the_system_going() {
+    let cases = [
+        (
+            "raft",
+            crash(1),
+            "the remaining 4 of 5 servers are still a quorum",
+        ),
+        (
+            "pbft",
+            json!({ "do": "partition", "groups": [[0, 1, 2], [3]] }),
+            "3 of 4 replicas still reach each other and form a quorum",
+        ),
+        (
+            "service",
+            json!({ "do": "surge", "per_mille": 10_000 }),
+            "each client waits for its response (closed loop)",
+        ),
+        ("store", crash(2), "2 of 3 replicas are enough"),
+    ];
+    for (name, fault, why) in cases {
+        let says = said(&system(name), 700, &fault);
+        let expected = format!("Tolerated: every request is still answered, because {why}");
+        assert!(says.starts_with(&expected), "{says}");
+    }
+    let primary = said(&system("pbft"), 700, &crash(0));
+    assert!(primary.contains(" Mean latency rises from "), "{primary}");
+}
+
+#[test]
+fn a_liar_that_raft_survives_by_luck_is_not_called_tolerated() {
+    let liar = json!({ "do": "corrupt", "node": 1, "behaviour": "yes-to-all" });
+    let says = said(&system("raft"), 700, &liar);
+    assert!(says.starts_with("Harmless in this run only"), "{says}");
+}
+
+#[test]
+fn a_harmful_fault_is_not_excused() {
+    let one_down = json!({ "script": [crash(3)] });
+    assert_eq!(said(&one_down, 700, &crash(2)), "");
+    let liar = json!({ "do": "corrupt", "node": 4, "behaviour": "two-stories" });
+    assert_eq!(said(&system("raft"), 700, &liar), "");
+    assert_eq!(said(&system("hadoop"), 700, &crash(0)), "");
+    let two_down = json!({ "protocol": "vote", "script": [crash(0), crash(1)] });
+    assert!(!said(&two_down, 0, &crash(2)).starts_with("Tolerated"));
+}
+
+#[test]
+fn a_future_that_is_known_in_part_is_judged_that_far() {
+    let session = injected(&system("raft"), 700, &crash(1)).unwrap();
+    let says = explained(&session, Time(5_000_000)).unwrap_or_default();
+    assert!(says.ends_with("(Checked up to 5000 ms.)"), "{says}");
+    assert_eq!(explained(&session, Time(700_000)), None);
+}
+
+#[test]
+fn in_every_system_what_is_said_agrees_with_how_both_runs_end() {
+    let faults = [
+        crash(0),
+        crash(2),
+        json!({ "do": "partition", "groups": [[0, 1], [2]] }),
+        json!({ "do": "cut", "from": 1, "to": 2, "both": true }),
+        json!({ "do": "omit", "node": 2, "per_mille": 300 }),
+        json!({ "do": "slow", "from": 2, "extra_ms": 50 }),
+        json!({ "do": "surge", "per_mille": 10_000 }),
+        json!({ "do": "corrupt", "node": 2, "behaviour": "silent" }),
+    ];
+    let documents = |spec: &Spec| {
+        let opening = Opening::of(spec.name).preset.and_then(presets::find);
+        let opening = opening.map(|preset| preset.scenario().to_value());
+        [system(spec.name)].into_iter().chain(opening)
+    };
+    for spec in systems::known() {
+        let mut explanations = 0;
+        let cases = documents(spec)
+            .flat_map(|document| faults.iter().map(move |fault| (document.clone(), fault)));
+        for (document, fault) in cases {
+            let Some(mut session) = injected(&document, 20, fault) else {
+                continue;
+            };
+            let says = explained(&session, session.known_both());
+            println!("{} {fault}: {says:?}", spec.name);
+            let Some(says) = says else { continue };
+            explanations += 1;
+            let end = |session: &mut Session| {
+                session.seek(session.scenario().until);
+                session.pursue(&mut || true);
+                session.reader().look(|world| {
+                    let violated = world.promises().iter().filter(|one| !one.holds());
+                    let asked = world.chronicle().asked.iter().flatten();
+                    let open = asked.filter(|op| op.answered.is_none());
+                    (violated.count(), open.count(), world.stats().total_sent())
+                })
+            };
+            let with = end(&mut session);
+            session.undo();
+            let without = end(&mut session);
+            let case = format!("{} {fault}: {says}", spec.name);
+            assert!(with.0 <= without.0 && with.1 <= without.1, "{case}");
+            assert!(!says.starts_with("No effect:") || with == without, "{case}");
+        }
+        assert!(explanations >= 3, "{}", spec.name);
+    }
+}

@@ -1,0 +1,249 @@
+//! A fault that changes the run and does no harm: what still holds, and why.
+
+use super::super::{ms, outcome};
+use super::Runs;
+use quorumscope_core::fault::Family;
+use quorumscope_core::outlook::Outlook;
+use quorumscope_core::promise::Promise;
+use quorumscope_core::protocol::{Claim, NodeId};
+use quorumscope_core::t;
+use quorumscope_core::trace::{Event, What};
+use quorumscope_core::workload::ARRIVALS;
+use quorumscope_core::world::World;
+
+/// What is said of it; `None` if it does harm, or is a recovery.
+pub(super) fn verdict(runs: &Runs<'_>) -> Option<String> {
+    let recovers = runs.fault.fault.name == "restart"
+        && (runs.subject()).is_some_and(|node| !runs.without.condition(node).up);
+    if recovers || violates_more(runs) {
+        return None;
+    }
+    let scenario = runs.with.scenario();
+    let outlook = Outlook::of(runs.with);
+    let holds = if scenario.clients() > 0 {
+        if let Some(says) = nothing_to_answer(runs) {
+            return Some(says.into());
+        }
+        answered(runs)?
+    } else if let without @ [_, ..] = deciders(runs.without).as_slice() {
+        decided(runs, without)?.into()
+    } else {
+        return Some(t!("This fault changes the run, but violates no property.").into());
+    };
+    // Lies, and any fault where nodes only decide, may exceed what theory guarantees.
+    let risky = runs.fault.fault.family == Family::Byzantine || scenario.clients() == 0;
+    let lapsed = gravest(runs).filter(|promise| risky && !(promise.given)(&outlook).promised());
+    let says = if let Some(lapsed) = lapsed {
+        let property = scenario.spec.property_title(lapsed.name);
+        t!(
+            "Harmless in this run only: {holds}, but “{property}” is no longer guaranteed.",
+            holds,
+            property
+        )
+    } else if let Some(why) = because(runs, &outlook) {
+        t!("Tolerated: {holds}, because {why}.", holds, why)
+    } else if let lost @ 1.. = more(runs, |what| matches!(what, What::Dropped(..))) {
+        t!(
+            "Tolerated: {holds}, although {lost:one message is|# messages are} lost.",
+            holds,
+            lost
+        )
+    } else {
+        t!("Tolerated: {holds}.", holds)
+    };
+    Some(says + &slowdown(runs).unwrap_or_default())
+}
+
+/// How many more such events there are with the fault.
+fn more(runs: &Runs<'_>, counts: impl Fn(&What) -> bool) -> usize {
+    let count = |events: &[Event]| events.iter().filter(|event| counts(&event.what)).count();
+    count(runs.events[1]).saturating_sub(count(runs.events[0]))
+}
+
+fn violates_more(runs: &Runs<'_>) -> bool {
+    let mut properties = 0..runs.with.promises().len() as u8;
+    properties.any(|index| {
+        let violation =
+            |what: &What| matches!(what, What::Broken { promise, .. } if *promise == index);
+        more(runs, violation) > 0
+    })
+}
+
+/// Neither run answers anything from the fault on.
+fn nothing_to_answer(runs: &Runs<'_>) -> Option<&'static str> {
+    let before = outcome(runs.with.chronicle(), runs.fault.at);
+    let [without, with] = [runs.without, runs.with].map(|run| outcome(run.chronicle(), runs.until));
+    if without.answered.max(with.answered) > before.answered
+        || runs.until < runs.with.scenario().until
+    {
+        return None;
+    }
+    Some(match with.asked == with.answered {
+        true => t!("No effect on clients: every request had already been answered."),
+        false => {
+            t!("No effect on clients: no more requests are answered, even without this fault.")
+        }
+    })
+}
+
+/// That the clients get as many responses as without the fault, if they do.
+fn answered(runs: &Runs<'_>) -> Option<String> {
+    let before = outcome(runs.with.chronicle(), runs.fault.at);
+    let [without, with] = [runs.without, runs.with].map(|run| outcome(run.chronicle(), runs.until));
+    let failed = |run: &dyn World| {
+        let asked = run.chronicle().asked.iter().flatten();
+        let failed = asked.filter(|op| op.failed.is_some_and(|(at, _)| at <= runs.until));
+        failed.count()
+    };
+    let open = [&without, &with].map(|run| run.asked - run.answered);
+    let worse = with.answered < without.answered || open[1] > open[0];
+    if worse || failed(runs.with) > failed(runs.without) || with.answered == before.answered {
+        return None;
+    }
+    Some(match open[1] {
+        0 => t!("every request is still answered").into(),
+        _ => t!(
+            "no fewer requests are answered ({answered} of {asked})",
+            answered = with.answered,
+            asked = with.asked
+        ),
+    })
+}
+
+/// The nodes that reach a final decision, in a system whose purpose is to decide.
+fn deciders(run: &dyn World) -> Vec<NodeId> {
+    let spec = run.scenario().spec;
+    let decides = spec.promises.iter().any(|one| one.name == "agreement");
+    let mut all = Vec::new();
+    for event in run.chronicle().events.iter().filter(|_| decides) {
+        if let What::Claimed(Claim::Reached { stage, .. }) = event.what
+            && (spec.stages.get(usize::from(stage))).is_some_and(|stage| stage.firm)
+        {
+            all.push(event.node);
+        }
+    }
+    all
+}
+
+/// That those who decide without the fault still do, as far as they are correct.
+fn decided(runs: &Runs<'_>, without: &[NodeId]) -> Option<&'static str> {
+    let with = deciders(runs.with);
+    let faulty = |node: &NodeId| {
+        let condition = runs.with.condition(*node);
+        !condition.up || !condition.honest
+    };
+    let all = (without.iter()).all(|node| faulty(node) || with.contains(node));
+    (all && !with.is_empty()).then(|| t!("every correct node still decides"))
+}
+
+/// The gravest property of the system.
+fn gravest(runs: &Runs<'_>) -> Option<&'static Promise> {
+    let all = runs.with.scenario().spec.promises.iter().copied();
+    all.max_by_key(|promise| promise.gravity)
+}
+
+/// What keeps the system going, as a clause.
+fn because(runs: &Runs<'_>, outlook: &Outlook) -> Option<String> {
+    let (scenario, fault) = (runs.with.scenario(), runs.fault);
+    let (cast, name) = (&scenario.cast, fault.fault.name);
+    match name {
+        "surge" if scenario.workload.name(ARRIVALS.name) == Some("closed") => {
+            return Some(t!(
+                "each client waits for its response (closed loop): the spike only shortens the \
+                think time, and at most {count:one request is|# requests are} in progress",
+                count = cast.clients()
+            ));
+        }
+        "surge" => {
+            let keeps_up = slowdown(runs).is_none();
+            return keeps_up.then(|| t!("the system keeps up with this rate").into());
+        }
+        "slow" | "reorder" => return Some(t!("messages are only delayed, not lost").into()),
+        _ => {}
+    }
+    let (together, votes, nodes) = (outlook.together, outlook.quorums, outlook.names.1);
+    let before = Outlook::of(runs.without);
+    let fewer = together < before.together;
+    if outlook.by_votes && fewer && votes.live_with(together) {
+        let all = votes.n;
+        return Some(match together < outlook.left {
+            true => t!(
+                "{together} of {all} {nodes} still reach each other and form a quorum",
+                together,
+                all,
+                nodes
+            ),
+            false => t!(
+                "the remaining {together} of {all} {nodes} are still a quorum",
+                together,
+                all,
+                nodes
+            ),
+        });
+    }
+    if let Some(until) = fault.until.filter(|until| *until < runs.until) {
+        return Some(t!(
+            "the fault ends at {until}",
+            until = crate::text::ms(until)
+        ));
+    }
+    if outlook.by_votes {
+        return None;
+    }
+    if cast.clients() == 0 {
+        return within_threshold(runs, outlook, &before);
+    }
+    // Where servers have several roles, a request needs more than its way to one of them.
+    let one_role = cast.count(0) == cast.servers();
+    let reach = runs.clients_reach_all().filter(|_| one_role);
+    reach.or_else(|| others(runs))
+}
+
+/// That one more faulty node takes no guarantee away.
+fn within_threshold(runs: &Runs<'_>, outlook: &Outlook, before: &Outlook) -> Option<String> {
+    let mut properties = runs.with.scenario().spec.promises.iter();
+    let kept =
+        properties.all(|one| (one.given)(outlook).promised() || !(one.given)(before).promised());
+    let (all, nodes) = (outlook.quorums.n, outlook.names.1);
+    let faulty = all - outlook.left;
+    (kept && outlook.left < before.left).then(|| {
+        t!(
+            "the algorithm withstands {faulty:one fault|# faults} among {all} {nodes}",
+            faulty,
+            all,
+            nodes
+        )
+    })
+}
+
+/// That the other nodes of its role do without the node that failed.
+fn others(runs: &Runs<'_>) -> Option<String> {
+    let (subject, cast) = (runs.subject()?, &runs.with.scenario().cast);
+    let works = |node: NodeId| {
+        let condition = runs.with.condition(node);
+        condition.up && condition.honest && !condition.silent
+    };
+    let peers = cast.nodes_of(cast.role_index(subject));
+    let (all, nodes) = (peers.len(), cast.role(subject).nouns());
+    let left = peers.filter(|node| works(NodeId(*node))).count();
+    (left > 0 && !works(subject) && !cast.is_client(subject)).then(|| {
+        t!(
+            "{left} of {all} {nodes} {left:is|are} enough",
+            left,
+            all,
+            nodes
+        )
+    })
+}
+
+/// The price, where mean latency rises by a tenth or more.
+fn slowdown(runs: &Runs<'_>) -> Option<String> {
+    let latency = |run: &dyn World| outcome(run.chronicle(), runs.until).latency;
+    let (without, with) = (latency(runs.without)?, latency(runs.with)?);
+    let says = t!(
+        "Mean latency rises from {before} to {after}.",
+        before = ms(without),
+        after = ms(with)
+    );
+    (with > without && with - without >= without / 10).then(|| format!(" {says}"))
+}
