@@ -15,6 +15,7 @@ pub mod rng;
 
 pub mod quorum;
 
+pub mod verdict;
 pub mod voters;
 
 pub mod portrait;

@@ -58,6 +58,10 @@ impl Monitor {
         &self.standings
     }
 
+    pub(crate) fn why_unchecked(&self, promise: usize) -> Option<String> {
+        self.judges.get(promise)?.why_unchecked()
+    }
+
     /// A node has turned traitor: it is judged no more, and is nobody's witness.
     pub(crate) fn mark_faulty(&mut self, node: NodeId) {
         if let Some(honest) = self.honest.get_mut(node.index()) {

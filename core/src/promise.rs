@@ -63,6 +63,15 @@ impl Given {
     pub const fn promised(&self) -> bool {
         matches!(self, Self::Promised)
     }
+
+    /// Why theory does not give it, if it does not.
+    #[must_use]
+    pub fn why_not(&self) -> Option<&str> {
+        match self {
+            Self::Promised => None,
+            Self::NotNow(why) | Self::Never(why) => Some(why),
+        }
+    }
 }
 
 /// What a judge may listen to: each sort of claim, and requests.
@@ -205,6 +214,13 @@ pub trait Judge {
     ///
     /// `None` for those that break only by claims. What breaks by claims stays broken beside it.
     fn settle(&mut self, _present: &Settling<'_>) -> Option<Settled> {
+        None
+    }
+
+    /// Why the property is not checked at present, as a translated sentence.
+    ///
+    /// It is asked only of a judge that has heard nothing, or whose last [`Settled`] was not judged.
+    fn why_unchecked(&self) -> Option<String> {
         None
     }
 }

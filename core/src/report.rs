@@ -6,13 +6,15 @@ use crate::promise::{Promise, Standing, Witness};
 use crate::protocol::{NodeId, value_name};
 use crate::systems;
 use crate::trace::DropReason;
+use crate::verdict::{Stall, Verdict, stall, verdicts};
 use crate::world::World;
 use serde_json::{Map, Value, json};
 
 /// The report on a run so far.
 #[must_use]
 pub fn report(world: &dyn World) -> Value {
-    let scenario = world.scenario();
+    let (scenario, visuals) = (world.scenario(), world.visuals());
+    let properties = world.promises().iter().zip(verdicts(world));
     let mut report = json!({
         "scenario": scenario.to_value(),
         "ended_at_ms": world.now().ms(),
@@ -20,10 +22,15 @@ pub fn report(world: &dyn World) -> Value {
         "trace_hash": trace_hash(world),
         "messages": messages(world),
         "metrics": metrics(world),
-        "properties": world.promises().iter().map(property).collect::<Vec<_>>(),
+        "properties": properties.map(property).collect::<Vec<_>>(),
+        "stalled": stall(world).map(stalled),
     });
     for (role, nodes) in scenario.cast.parts() {
-        let nodes = nodes.map(|id| node(world, NodeId(id), role));
+        let nodes = nodes.map(NodeId).map(|id| {
+            let mut node = node(world, id, role);
+            node["state"] = visuals.state(id);
+            node
+        });
         report[role.plural] = nodes.collect();
     }
     report
@@ -114,11 +121,17 @@ fn requests(world: &dyn World, id: NodeId) -> Value {
     list.iter().map(asked).collect()
 }
 
-fn property(standing: &Standing) -> Value {
+fn property((standing, verdict): (&Standing, Verdict)) -> Value {
     let promise = standing.promise;
     let first = standing.witnesses.first();
     json!({ "name": promise.name, "holds": standing.holds(), "judged": standing.judged,
+        "status": verdict.status.name(), "reason": verdict.status.reason(),
+        "guaranteed": verdict.given.promised(), "why_not_guaranteed": verdict.given.why_not(),
         "witness": first.map(|witness| self::witness(witness, promise)) })
+}
+
+fn stalled(stall: Stall) -> Value {
+    json!({ "since_ms": stall.since.ms(), "waiting": stall.waiting, "reason": stall.why })
 }
 
 fn witness(witness: &Witness, promise: &Promise) -> Value {

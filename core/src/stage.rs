@@ -21,6 +21,7 @@ use crate::protocol::{NodeId, Protocol};
 use crate::time::Time;
 use crate::trace::Transit;
 use crate::world::World;
+use serde_json::Value;
 
 /// The stage of a run at its present instant, whatever the system.
 pub trait Visuals {
@@ -34,6 +35,8 @@ pub trait Visuals {
     fn shared_card(&self, nodes: &[NodeId]) -> Card;
     /// What a message in flight carries.
     fn label(&self, transit: &Transit) -> MessageLabel;
+    /// The state of one node for reports.
+    fn state(&self, node: NodeId) -> Value;
 }
 
 /// How a system appears on the stage: `Staging { card, ..Staging::DEFAULT }`.
@@ -51,6 +54,9 @@ pub struct Staging<P: Protocol> {
     pub shared_card: fn(&Observer<'_, P>, &[NodeId]) -> Card,
     /// What a message carries.
     pub label: fn(&Observer<'_, P>, &Transit, &P::Msg) -> MessageLabel,
+    /// The state of a node for programs: the object `state` of a report, in the system's own terms.
+    /// It is never translated, and its fields keep their names and meanings.
+    pub state: fn(&Observer<'_, P>, NodeId) -> Value,
 }
 
 impl<P: Protocol> Staging<P> {
@@ -61,6 +67,7 @@ impl<P: Protocol> Staging<P> {
         card: |run, node| run.world.default_card(node),
         shared_card: |run, nodes| run.world.default_shared_card(nodes),
         label: |run, transit, _| run.world.default_label(transit),
+        state: |run, node| run.world.default_state(node),
     };
 }
 

@@ -189,6 +189,11 @@ pub trait World: Any {
     /// The promises, and what broke them so far.
     fn promises(&self) -> &[Standing];
 
+    /// Why the property at this index is not checked at present, if its judge says.
+    fn why_unchecked(&self, _promise: usize) -> Option<String> {
+        None
+    }
+
     /// What replica `node` has executed so far and not lost again, in order.
     fn executed(&self, node: NodeId) -> Vec<&Executed>;
 

@@ -12,7 +12,9 @@ use quorumscope_core::spec::Spec;
 use quorumscope_core::systems::lessons_of;
 use quorumscope_core::time::{Span, Time};
 use quorumscope_core::trace::DropReason;
+use quorumscope_core::verdict::{Status, verdicts};
 use quorumscope_core::world::{World, open};
+use std::cell::Cell;
 
 /// What is measured of a run under this name.
 ///
@@ -55,11 +57,28 @@ pub fn given(world: &dyn World, name: &str) -> Given {
     outlook.gives(standing.expect(name).promise)
 }
 
-/// Holds a system to its promises where theory gives them, in so many scenarios.
+/// Holds a system to its properties where theory guarantees them, in so many random scenarios.
 ///
 /// # Panics
-/// With the scenario in which one breaks.
+/// With the scenario in which one is violated, or if one was guaranteed and checked too seldom.
 pub fn hold_to_promises(spec: &'static Spec, cases: u32) {
+    hold_to_promises_in(spec, crate::arbitrary::scenarios_of(spec), cases, &[]);
+}
+
+/// A property must be guaranteed and checked in so many cases, or its test says too little.
+const FEWEST_CASES: u32 = 5;
+
+/// The same in scenarios of one's own. `exempt` names properties that theory guarantees in none of
+/// them, or that another test counts.
+///
+/// # Panics
+/// As [`hold_to_promises`] does.
+pub fn hold_to_promises_in(
+    spec: &'static Spec,
+    scenarios: impl Strategy<Value = Scenario>,
+    cases: u32,
+    exempt: &[&str],
+) {
     let _ = systems();
     let config = Config {
         cases,
@@ -67,16 +86,27 @@ pub fn hold_to_promises(spec: &'static Spec, cases: u32) {
         ..Config::default()
     };
     let rng = TestRng::deterministic_rng(RngAlgorithm::ChaCha);
-    let scenarios = crate::arbitrary::scenarios_of(spec);
+    let applied = vec![Cell::new(0); spec.promises.len()];
     let outcome = TestRunner::new_with_rng(config, rng).run(&scenarios, |drawn| {
         let world = run(&drawn);
-        for name in broken(&*world) {
-            let given = given(&*world, name);
-            prop_assert!(!given.promised(), "{name} broke: {}", drawn.canonical());
+        let all = spec.promises.iter().zip(verdicts(&*world)).zip(&applied);
+        for ((promise, verdict), count) in all.filter(|((_, one), _)| one.given.promised()) {
+            let violated = verdict.status == Status::Violated;
+            prop_assert!(!violated, "{} broke: {}", promise.name, drawn.canonical());
+            count.set(count.get() + u32::from(verdict.status == Status::Holds));
         }
         Ok(())
     });
     outcome.unwrap_or_else(|failure| panic!("{failure}"));
+    let counts = spec.promises.iter().zip(applied);
+    let rare: Vec<_> = counts
+        .map(|(promise, count)| (promise.name, count.get()))
+        .filter(|(name, count)| *count < FEWEST_CASES && !exempt.contains(name))
+        .collect();
+    assert!(
+        rare.is_empty(),
+        "guaranteed and checked in too few of {cases} cases: {rare:?}"
+    );
 }
 
 /// Sees a promise break by a mistake, in a run in which nothing breaks without it.

@@ -5,6 +5,7 @@ use crate::protocol::{NodeId, Protocol};
 use crate::stage::{Arrangement, Card, Headline, MessageLabel, Observer, Visuals};
 use crate::trace::Transit;
 use crate::world::World;
+use serde_json::Value;
 use std::any::Any;
 
 /// Finds the body of a message in flight.
@@ -31,6 +32,10 @@ impl<P: Protocol> Visuals for VisualsOf<'_, P> {
 
     fn shared_card(&self, nodes: &[NodeId]) -> Card {
         (P::STAGING.shared_card)(&self.run, nodes)
+    }
+
+    fn state(&self, node: NodeId) -> Value {
+        (P::STAGING.state)(&self.run, node)
     }
 
     fn label(&self, transit: &Transit) -> MessageLabel {

@@ -5,8 +5,20 @@ use crate::protocol::NodeId;
 use crate::t;
 use crate::trace::Transit;
 use crate::world::World;
+use serde_json::Value;
 
 impl dyn World {
+    /// The facts of a node's portrait as an object, with `_` for the spaces in their names.
+    #[must_use]
+    pub fn default_state(&self, node: NodeId) -> Value {
+        let field = |(name, fact): (&str, String)| {
+            let number = fact.parse::<i64>().map(Value::from);
+            let value = number.unwrap_or(Value::String(fact));
+            (name.replace(' ', "_"), value)
+        };
+        Value::Object(self.facts(node).into_iter().map(field).collect())
+    }
+
     /// The system's title, how many requests were answered, and how many messages are in flight.
     #[must_use]
     pub fn default_headline(&self) -> Headline {
@@ -128,6 +140,10 @@ impl Visuals for &dyn World {
 
     fn shared_card(&self, nodes: &[NodeId]) -> Card {
         self.default_shared_card(nodes)
+    }
+
+    fn state(&self, node: NodeId) -> Value {
+        self.default_state(node)
     }
 
     fn label(&self, transit: &Transit) -> MessageLabel {

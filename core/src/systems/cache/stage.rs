@@ -25,6 +25,7 @@ pub(super) const STAGING: Staging<Cache> = Staging {
     card,
     shared_card: clients::card,
     label,
+    ..Staging::DEFAULT
 };
 
 pub(in crate::systems) const OPENING: Opening = Opening {

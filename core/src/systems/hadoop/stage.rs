@@ -29,6 +29,7 @@ pub(super) const STAGING: Staging<Hadoop> = Staging {
     },
     shared_card: client::shared_card,
     label: labels::label,
+    ..Staging::DEFAULT
 };
 
 pub(in crate::systems) const OPENING: Opening = Opening {

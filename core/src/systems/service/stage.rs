@@ -23,6 +23,7 @@ pub(super) const STAGING: Staging<Service> = Staging {
     card,
     shared_card: clients::card,
     label,
+    ..Staging::DEFAULT
 };
 
 pub(in crate::systems) const OPENING: Opening = Opening {

@@ -1,0 +1,119 @@
+//! What a run says about each property, what theory says about it, and whether the run stalled.
+
+use crate::outlook::Outlook;
+use crate::promise::{Given, Standing};
+use crate::protocol::NodeId;
+use crate::t;
+use crate::time::Time;
+use crate::world::World;
+
+/// What became of a property in a run.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Status {
+    /// It was checked, and nothing violated it.
+    Holds,
+    /// It was violated; its [`Standing`] has the witnesses.
+    Violated,
+    /// The run shows neither, for this reason: a sentence.
+    NotChecked(String),
+}
+
+impl Status {
+    /// Its name in reports.
+    #[must_use]
+    pub const fn name(&self) -> &'static str {
+        match self {
+            Self::Holds => "holds",
+            Self::Violated => "violated",
+            Self::NotChecked(_) => "not-checked",
+        }
+    }
+
+    /// Why the property was not checked, if it was not.
+    #[must_use]
+    pub fn reason(&self) -> Option<&str> {
+        match self {
+            Self::NotChecked(why) => Some(why),
+            _ => None,
+        }
+    }
+}
+
+/// One property in one run.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Verdict {
+    /// What the run has shown.
+    pub status: Status,
+    /// Whether theory guarantees it in this run.
+    pub given: Given,
+}
+
+/// The verdict on each property, in the order of [`World::promises`].
+#[must_use]
+pub fn verdicts(world: &dyn World) -> Vec<Verdict> {
+    let outlook = Outlook::of(world);
+    let verdict = |(index, standing): (usize, &Standing)| {
+        let given = outlook.gives(standing.promise);
+        let status = match (standing.holds(), standing.judged) {
+            (false, _) => Status::Violated,
+            (true, true) => Status::Holds,
+            (true, false) => {
+                let own = world.why_unchecked(index);
+                Status::NotChecked(own.unwrap_or_else(|| usual_reason(standing, &given)))
+            }
+        };
+        Verdict { status, given }
+    };
+    world.promises().iter().enumerate().map(verdict).collect()
+}
+
+/// Why a property is not checked, where its judge does not say.
+fn usual_reason(standing: &Standing, given: &Given) -> String {
+    match given.why_not().filter(|_| standing.promise.settles()) {
+        Some(why) => why.into(),
+        None => t!("Nothing that it applies to has happened in this run.").into(),
+    }
+}
+
+/// A run that has ended while it could not make progress.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Stall {
+    /// Since when operations have waited without any of them ending.
+    pub since: Time,
+    /// How many operations wait.
+    pub waiting: usize,
+    /// Why, as the stage says it; `None` where the system cannot tell.
+    pub why: Option<String>,
+}
+
+/// Whether a run has stalled for good: it is over, operations of live, honest nodes still wait, and
+/// none has ended in the last half of the run, or nothing is left that could end one.
+#[must_use]
+pub fn stall(world: &dyn World) -> Option<Stall> {
+    if !world.ended() {
+        return None;
+    }
+    let (now, scenario) = (world.now(), world.scenario());
+    let (mut last_end, mut oldest, mut waiting) = (Time::ZERO, Time::NEVER, 0);
+    for node in (0..scenario.total_nodes()).map(NodeId) {
+        let condition = world.condition(node);
+        for asked in &world.chronicle().asked[node.index()][..world.asked(node)] {
+            let end = (asked.answered.map(|(at, _)| at)).or(asked.failed.map(|(at, _)| at));
+            match end.filter(|at| *at <= now) {
+                Some(at) => last_end = last_end.max(at),
+                None if condition.up && condition.honest => {
+                    oldest = oldest.min(asked.at);
+                    waiting += 1;
+                }
+                None => {}
+            }
+        }
+    }
+    let since = last_end.max(oldest);
+    let nothing_left = now < scenario.until;
+    (waiting > 0 && (nothing_left || since.0 <= now.0 / 2)).then(|| Stall {
+        since,
+        waiting,
+        why: world.visuals().headline().alert.map(|alert| alert.full),
+    })
+}
