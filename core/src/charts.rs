@@ -1,7 +1,7 @@
 //! Charts that many systems can bring; each is a file in this folder, and a system's own stand beside it.
 
 mod cost;
-mod history;
+pub(crate) mod history;
 mod latencies;
 mod rates;
 mod uptime;

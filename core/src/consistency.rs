@@ -39,10 +39,34 @@ pub struct Operation {
 }
 
 impl Operation {
-    /// Whether it was over when another began.
-    fn before(&self, other: &Self) -> bool {
-        self.returned
-            .is_some_and(|returned| returned < other.called)
+    /// An operation of a run, as far as it is known at an instant.
+    pub(crate) fn of(asked: &Asked, now: Time) -> Self {
+        let Asked { op, at, .. } = *asked;
+        let answered = asked.answered.filter(|(at, _)| *at <= now);
+        Self {
+            client: op.client,
+            number: op.number,
+            key: op.key,
+            writes: !op.read,
+            value: match answered {
+                Some((_, result)) => value_of(result),
+                None => name_of(op.client, op.number),
+            },
+            called: at,
+            returned: answered.map(|(at, _)| at),
+        }
+    }
+
+    /// Whether it was over when another began: earlier, or at the instant at which its client
+    /// issued its next operation.
+    pub(crate) fn before(&self, other: &Self) -> bool {
+        let next = self.client == other.client && self.number.checked_add(1) == Some(other.number);
+        let at_once = next && self.returned == Some(other.called) && self.called < other.called;
+        at_once || self.over_before(other.called)
+    }
+
+    fn over_before(&self, instant: Time) -> bool {
+        self.returned.is_some_and(|returned| returned < instant)
     }
 }
 
@@ -137,7 +161,9 @@ fn of_key(history: &[Operation], places: &[usize], model: Model) -> Verdict {
         Err(read) => return Verdict::Fails(vec![read]),
     };
     let witness = match model {
-        Model::Atomic => blocks.circle(history),
+        Model::Atomic => blocks
+            .circle(history)
+            .or_else(|| replaced(history, places, &blocks).next()),
         Model::Sequential => order::circle(history, places, &blocks),
         _ => blocks
             .early()
@@ -162,19 +188,33 @@ fn replaced<'a>(
         let later = history[*write].called >= history[last].called;
         newest.push(if later { *write } else { last });
     }
+    let name = |place: usize| [history[place].client.0.into(), history[place].number.into()];
+    let by_name = by(writes.clone(), &name);
     let reads = places
         .iter()
         .copied()
         .filter(|place| !history[*place].writes && history[*place].returned.is_some());
     reads.filter_map(move |read| {
-        let before = writes.partition_point(|write| history[*write].before(&history[read]));
-        let newer = *newest.get(before.checked_sub(1)?)?;
-        let Some(wrote) = blocks.writer(history[read].value) else {
-            return Some(vec![newer, read]);
+        let called = history[read].called;
+        let before = writes.partition_point(|write| history[*write].over_before(called));
+        let wrote = blocks.writer(history[read].value);
+        // Without think time, only a client's own order puts its operations in sequence.
+        let neighbour = |place: usize, step: i64| {
+            let [client, number] = name(place);
+            let wanted = [client, number.checked_add_signed(step)?];
+            let found = by_name.binary_search_by_key(&wanted, |write| name(*write));
+            Some(by_name[found.ok()?])
         };
-        history[wrote]
-            .before(&history[newer])
-            .then(|| vec![wrote, newer, read])
+        let candidates = [
+            before.checked_sub(1).map(|last| newest[last]),
+            neighbour(read, -1),
+            wrote.and_then(|wrote| neighbour(wrote, 1)),
+        ];
+        let newer = candidates.into_iter().flatten().find(|newer| {
+            history[*newer].before(&history[read])
+                && wrote.is_none_or(|wrote| history[wrote].before(&history[*newer]))
+        })?;
+        Some(wrote.into_iter().chain([newer, read]).collect())
     })
 }
 
@@ -219,30 +259,25 @@ pub const fn value_of(result: u64) -> u64 {
     result & ((1 << 48) - 1)
 }
 
+/// Above the name of a write in the result of a read: the read returned concurrent versions too.
+pub(crate) const SIBLINGS: u64 = 0x1f << 48;
+
+/// Whether a read returned several concurrent versions, of which its result names one.
+pub(crate) const fn has_siblings(result: u64) -> bool {
+    result ^ value_of(result) == SIBLINGS
+}
+
 /// The reads and writes of a run so far, where the result of a write is what later reads return.
 ///
 /// What a write without an answer wrote is not known everywhere: reads of what nobody is known to
-/// have written are left out as long as there is such a write.
+/// have written are left out as long as there is such a write. Reads that returned siblings are
+/// left out too, because the models are those of a register with one value.
 #[must_use]
 pub fn of_run(world: &dyn World) -> Vec<Operation> {
-    let by_now = |at: &Time| *at <= world.now();
-    let operation = |asked: &Asked| {
-        let Asked { op, at, .. } = *asked;
-        let answered = asked.answered.filter(|(at, _)| by_now(at));
-        Operation {
-            client: op.client,
-            number: op.number,
-            key: op.key,
-            writes: !op.read,
-            value: match answered {
-                Some((_, result)) => value_of(result),
-                None => name_of(op.client, op.number),
-            },
-            called: at,
-            returned: answered.map(|(at, _)| at),
-        }
-    };
-    let mut history: Vec<Operation> = asked(world).map(operation).collect();
+    let now = world.now();
+    let several = |(at, result): (Time, u64)| at <= now && has_siblings(result);
+    let single = asked(world).filter(|asked| !asked.answered.is_some_and(several));
+    let mut history: Vec<Operation> = single.map(|asked| Operation::of(asked, now)).collect();
     if history
         .iter()
         .any(|one| one.writes && one.returned.is_none())

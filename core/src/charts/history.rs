@@ -30,7 +30,7 @@ const STATES: &[Key] = &[
     key(text!("write"), Look::Second),
 ];
 
-fn plot(world: &dyn World) -> Plot {
+pub(crate) fn plot(world: &dyn World) -> Plot {
     let history = of_run(world);
     let verdicts = Model::ALL.map(|model| (model, judge(&history, model)));
     let shown = shown(&verdicts);

@@ -5,7 +5,7 @@
 
 use crate::cast::Cast;
 use crate::chronicle::Chronicle;
-use crate::consistency::value_of;
+use crate::consistency::{has_siblings, value_of};
 use crate::promise::Witness;
 use crate::protocol::{NodeId, Op};
 use crate::say::capital;
@@ -90,6 +90,11 @@ impl<'a> Operations<'a> {
         let write = value_of(result);
         Some(match (NodeId((write >> 32) as u16), write as u32) {
             (_, 0) => t!("the initial value of {key}", key),
+            (client, number) if has_siblings(result) => t!(
+                "{key} = {value} and its siblings",
+                key,
+                value = self.value(client, number)
+            ),
             (client, number) => format!("{key} = {}", self.value(client, number)),
         })
     }

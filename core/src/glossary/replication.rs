@@ -220,6 +220,17 @@ pub(super) const TERMS: &[Term] = &[
         chapter: None,
     },
     Term {
+        id: "siblings",
+        name: text!("Siblings"),
+        synonyms: text!("concurrent versions"),
+        definition: "Versions of a key whose vector clocks are concurrent, so that neither supersedes \
+                     the other. Replicas keep them all, a read returns them all, and the reader's \
+                     next write replaces them.",
+        source: "DeCandia et al., Dynamo, SOSP, 2007; the name is Riak's",
+        preset: Some("siblings"),
+        chapter: None,
+    },
+    Term {
         id: "sloppy-quorum",
         name: text!("Sloppy quorum"),
         synonyms: "",

@@ -1,13 +1,19 @@
-//! Once somebody has read a new value, nobody reads the old one any more.
+//! Linearizability of registers, checked as operations complete.
+//!
+//! Every write has a value of its own, so a history is linearizable if and only if each read returns
+//! a write that had begun, and no two values must each precede the other (Gibbons & Korach, Testing
+//! shared memories, SIAM Journal on Computing 1997).
 
 use super::always;
-use super::fresh::{Write, times, told, write_of};
+use super::fresh::{Write, operation, overwriter, told, write_of};
+use crate::consistency::Operation;
 use crate::promise::{Hearing, Hears, Judge, Promise, Witness};
-use crate::protocol::Claim;
+use crate::protocol::{Claim, NodeId, Op};
 use crate::say::{Fields, say};
 use crate::text;
 use crate::time::Time;
 use litemap::LiteMap;
+use std::rc::Rc;
 
 /// For systems whose reads return what [`name_of`](crate::consistency::name_of) calls a write. Each
 /// says when theory gives it.
@@ -22,27 +28,137 @@ pub const ATOMIC: Promise = Promise {
     judge: |_| Box::new(Atomic::default()),
 };
 
-/// So many of a key's newest values are held against each other.
-const MOST: usize = 8;
+/// Older values are kept in pages of this size, which snapshots share.
+const PAGE: usize = 64;
 
-/// By key, when each of its values was there at least.
+/// The values that each key has had.
 #[derive(Clone, Debug, Default)]
 struct Atomic {
-    values: LiteMap<u32, Vec<Held>>,
+    keys: LiteMap<u32, Rc<Values>>,
 }
 
-/// A value: it was there when something about it ended first, and when something was asked last.
+/// All values of one key, in the order in which they were last written or read.
+///
+/// An entry in a page is never changed: a later entry of the same value replaces it.
+#[derive(Clone, Debug, Default)]
+struct Values {
+    pages: Vec<Rc<[Held]>>,
+    recent: Vec<Held>,
+}
+
+/// A value, and the bounds that its write and its reads set on when it was current.
 #[derive(Clone, Copy, Debug)]
 struct Held {
+    /// `None` for the initial value, which precedes all others.
     write: Option<Write>,
-    first: Time,
-    last: Time,
+    /// The earliest response, and its client if the operation took any time.
+    first: (Time, Option<NodeId>),
+    /// The latest invocation, and its client.
+    last: (Time, NodeId),
+    /// The latest response.
+    seen: Time,
 }
 
 impl Held {
-    /// Whether this value must have been there before the other.
+    /// The bounds that a single operation sets; one without a response has taken effect by `now`.
+    fn of(write: Option<Write>, one: &Operation, now: Time) -> Self {
+        let took_time = one.returned.is_some_and(|at| at > one.called);
+        Self {
+            write,
+            first: (one.returned.unwrap_or(now), took_time.then_some(one.client)),
+            last: (one.called, one.client),
+            seen: now,
+        }
+    }
+
+    /// The bounds of both.
+    fn and(self, later: Self) -> Self {
+        let renewed = later.last.0 >= self.last.0;
+        Self {
+            last: if renewed { later.last } else { self.last },
+            seen: later.seen,
+            ..self
+        }
+    }
+
+    /// Whether this value must have been current before the other.
     fn before(&self, other: &Self) -> bool {
-        self.first < other.last
+        let (ended, (began, client)) = (self.first.0, other.last);
+        let own_order = ended == began && self.first.1 == Some(client);
+        self.write.is_none() || ended < began || own_order
+    }
+}
+
+impl Values {
+    /// The entries that were written or read at or after an instant, the latest first.
+    fn since(&self, instant: Time) -> impl Iterator<Item = &Held> {
+        let all = self.pages.iter().flat_map(|page| page.iter());
+        let all = all.chain(&self.recent).rev();
+        all.take_while(move |held| held.seen >= instant)
+    }
+
+    /// Adds a completed operation on the value that `origin` wrote, or on the initial value.
+    /// Returns a value that must then come both before and after that one.
+    fn add(&mut self, one: &Operation, origin: Option<&Operation>, now: Time) -> Option<Held> {
+        let write = origin.map(|write| (write.client, write.number));
+        let own = Held::of(write, one, now);
+        let born = origin.map_or(Time::ZERO, |write| write.called);
+        let known = self.since(born).find(|held| held.write == write).copied();
+        let held = known.unwrap_or_else(|| Held::of(write, origin.unwrap_or(one), now));
+        let held = held.and(own);
+        let current_by = origin.map_or(Time::ZERO, |_| held.first.0);
+        let torn =
+            |other: &&Held| other.write != write && other.before(&held) && held.before(other);
+        let torn = self.since(current_by).find(torn).copied();
+        self.recent.retain(|other| other.write != write);
+        self.recent.push(held);
+        if self.recent.len() >= 2 * PAGE {
+            self.pages.push(self.recent.drain(..PAGE).collect());
+        }
+        torn
+    }
+}
+
+/// What is wrong with a read, as a template, and the other value that shows it.
+type Fault = (&'static str, Option<Write>);
+
+impl Atomic {
+    /// Adds a completed operation that wrote or read `value`.
+    fn add(&mut self, op: Op, value: Option<Write>, hearing: &Hearing<'_>) -> Option<Fault> {
+        let find = |name| operation(hearing.chronicle, name, hearing.now);
+        let one = find((op.client, op.number))?;
+        let origin = value.and_then(find);
+        let origin = origin.filter(|write| write.writes && write.key == op.key);
+        if value.is_some() && origin.is_none() {
+            let says = "{who} read a value with {op} that no client had written to that key";
+            return Some((says, None));
+        }
+        if !self.keys.contains_key(&op.key) {
+            self.keys.insert(op.key, Rc::default());
+        }
+        let values = Rc::make_mut(self.keys.get_mut(&op.key)?);
+        let torn = values.add(&one, origin.as_ref(), hearing.now);
+        // The response to a write sets no bound that its invocation had not set.
+        if !op.read {
+            return None;
+        }
+        let other = match torn {
+            Some(other) => other.write,
+            None => Some(overwriter(hearing, op, value, None)?),
+        };
+        let says = match (value, other) {
+            (Some(_), Some(_)) => {
+                "{who} read {value} with {op}, although {other} was written or read after {value}, and had \
+                    taken effect before this read began"
+            }
+            (None, _) => {
+                "{who} read the initial value with {op}, although {other} had taken effect before this read \
+                    began"
+            }
+            // The read of the initial value is the one at fault, and has its own witness.
+            (_, None) => return None,
+        };
+        Some((says, other))
     }
 }
 
@@ -55,59 +171,24 @@ impl Judge for Atomic {
         let Claim::Answered { op, result, .. } = claim else {
             return;
         };
-        let (now, own) = (hearing.now, (op.client, op.number));
-        let write = if op.read {
-            write_of(*result)
-        } else {
-            Some(own)
+        let value = match op.read {
+            true => write_of(*result),
+            false => Some((op.client, op.number)),
         };
-        let began = times(hearing.chronicle, own, now).map_or(now, |(began, _)| began);
-        if !self.values.contains_key(&op.key) {
-            self.values.insert(op.key, Vec::new());
-        }
-        let Some(values) = self.values.get_mut(&op.key) else {
+        let Some((says, other)) = self.add(*op, value, hearing) else {
             return;
         };
-        let known = values.iter().position(|held| held.write == write);
-        let mut held = match known {
-            Some(place) => values.remove(place),
-            None => {
-                // One that was let go: it was there when its write ended, at the latest.
-                let wrote = write.and_then(|write| times(hearing.chronicle, write, now));
-                let (called, ended) = wrote.unwrap_or((Time::ZERO, Some(Time::ZERO)));
-                Held {
-                    write,
-                    first: ended.unwrap_or(now),
-                    last: called,
-                }
-            }
-        };
-        held.first = held.first.min(now);
-        held.last = held.last.max(began);
-        let torn = values
-            .iter()
-            .find(|other| other.before(&held) && held.before(other));
-        if let Some(other) = torn {
-            let fields = Fields::new(&hearing.cast)
-                .node("who", op.client)
-                .text("op", op.to_string())
-                .text("value", told(write))
-                .text("other", told(other.write));
-            hearing.breaks.push(Witness {
-                at: now,
-                nodes: vec![op.client],
-                sequence: 0,
-                values: vec![told(write), told(other.write)],
-                says: say(
-                    "{op} of {who} requires {value} to come both before and after {other}",
-                    &fields,
-                )
-                .text,
-            });
-        }
-        values.push(held);
-        if values.len() > MOST {
-            values.remove(0);
-        }
+        let fields = Fields::new(&hearing.cast)
+            .node("who", op.client)
+            .text("op", op.to_string())
+            .text("value", told(value))
+            .text("other", told(other));
+        hearing.breaks.push(Witness {
+            at: hearing.now,
+            nodes: vec![op.client],
+            sequence: 0,
+            values: vec![told(value), told(other)],
+            says: say(says, &fields).text,
+        });
     }
 }

@@ -1,8 +1,8 @@
-//! Nobody reads what had been replaced before he asked.
+//! No read returns a value that was overwritten before the read began.
 
 use super::always;
 use crate::chronicle::Chronicle;
-use crate::consistency::value_of;
+use crate::consistency::{Operation, value_of};
 use crate::promise::{Hearing, Hears, Judge, Promise, Witness};
 use crate::protocol::{Claim, NodeId, Op};
 use crate::say::{Fields, say};
@@ -43,6 +43,47 @@ pub(crate) fn times(
     Some((asked.at, answered.map(|(at, _)| at)))
 }
 
+/// An operation by its client and number, as far as it is known by now.
+pub(super) fn operation(
+    chronicle: &Chronicle,
+    (client, number): Write,
+    now: Time,
+) -> Option<Operation> {
+    let list = chronicle.asked.get(client.index())?;
+    let asked = list.get((number as usize).checked_sub(1)?)?;
+    (asked.at <= now).then(|| Operation::of(asked, now))
+}
+
+/// The acknowledged write that overwrote a read's value before the read began, if one did.
+///
+/// The candidates are `latest` and the two writes that a client's own order can put in between:
+/// the operation before the read, and the one after the write that it returned.
+pub(super) fn overwriter(
+    hearing: &Hearing<'_>,
+    read: Op,
+    value: Option<Write>,
+    latest: Option<Write>,
+) -> Option<Write> {
+    let find = |name| operation(hearing.chronicle, name, hearing.now);
+    let read = find((read.client, read.number))?;
+    let wrote = match value {
+        Some(write) => Some(find(write)?),
+        None => None,
+    };
+    let candidates = [
+        latest,
+        Some((read.client, read.number.saturating_sub(1))),
+        value.map(|(client, number)| (client, number.saturating_add(1))),
+    ];
+    // A write that was never acknowledged may take effect at any time, so nothing overwrites it.
+    let overwrites = |newer: Operation| {
+        let earlier = newer.writes && newer.key == read.key && newer.before(&read);
+        earlier && wrote.is_none_or(|wrote| wrote.before(&newer))
+    };
+    let mut candidates = candidates.into_iter().flatten();
+    candidates.find(|name| find(*name).is_some_and(overwrites))
+}
+
 /// A write in words.
 pub(crate) fn told(write: Option<Write>) -> String {
     match write {
@@ -55,7 +96,7 @@ pub(crate) fn told(write: Option<Write>) -> String {
 #[derive(Clone, Debug)]
 pub(crate) struct Fresh {
     done: LiteMap<u32, Vec<Done>>,
-    /// No read takes longer.
+    /// How long it remembers a write; for a slower read it searches the chronicle.
     longest: Span,
 }
 
@@ -68,7 +109,7 @@ struct Done {
 }
 
 impl Fresh {
-    /// A judge of a system none of whose reads takes longer than this.
+    /// A judge of a system whose reads rarely take longer than this.
     pub(crate) fn judge(longest: Span) -> Box<dyn Judge> {
         let done = LiteMap::new();
         Box::new(Self { done, longest })
@@ -90,10 +131,23 @@ impl Fresh {
             began,
             write: (op.client, op.number),
         });
-        // No read that is still under way began before these.
         let old = |done: &Done| done.ended + self.longest < now;
         let old = done.iter().take_while(|one| old(one)).count();
         done.drain(..old.saturating_sub(1));
+    }
+
+    /// Of the writes to a key that were acknowledged before an instant, the one that began last.
+    fn latest(&self, key: u32, instant: Time, hearing: &Hearing<'_>) -> Option<Write> {
+        let done = self.done.get(&key)?;
+        let before = done.partition_point(|one| one.ended < instant);
+        if before > 0 || instant + self.longest >= hearing.now {
+            return Some(done[before.checked_sub(1)?].write);
+        }
+        let all = hearing.chronicle.asked.iter().flatten();
+        let writes = all.filter(|asked| asked.op.key == key && !asked.op.read);
+        let over = writes.filter(|asked| asked.answered.is_some_and(|(at, _)| at < instant));
+        let last = over.max_by_key(|asked| asked.at)?;
+        Some((last.op.client, last.op.number))
     }
 }
 
@@ -112,32 +166,20 @@ impl Judge for Fresh {
         if !op.read {
             return self.wrote(*op, began, now);
         }
-        let done = self.done.get(&op.key).map_or(&[][..], Vec::as_slice);
-        let before = done.partition_point(|one| one.ended < began);
-        let Some(newer) = before.checked_sub(1).map(|last| done[last]) else {
+        let (read, latest) = (write_of(*result), self.latest(op.key, began, hearing));
+        let Some(newer) = overwriter(hearing, *op, read, latest) else {
             return;
         };
-        let read = write_of(*result);
-        let replaced = match read {
-            // A write that was never acknowledged may be carried out at any time.
-            Some(write) => times(hearing.chronicle, write, now)
-                .and_then(|(_, ended)| ended)
-                .is_some_and(|ended| ended < newer.began),
-            None => true,
-        };
-        if !replaced || read == Some(newer.write) {
-            return;
-        }
         let fields = Fields::new(&hearing.cast)
             .node("who", op.client)
             .text("op", op.to_string())
             .text("old", told(read))
-            .text("new", told(Some(newer.write)));
+            .text("new", told(Some(newer)));
         hearing.breaks.push(Witness {
             at: now,
             nodes: vec![op.client],
             sequence: 0,
-            values: vec![told(read), told(Some(newer.write))],
+            values: vec![told(read), told(Some(newer))],
             says: say(
                 "{who} read {old} with {op}, although {new} had already overwritten it",
                 &fields,

@@ -17,6 +17,7 @@ mod primary;
 mod reasons;
 mod replica;
 mod rules;
+mod siblings;
 mod spec;
 pub(super) mod stage;
 
@@ -29,9 +30,9 @@ use crate::systems::System;
 use crate::text;
 use client::Client;
 use litemap::LiteMap;
-pub use message::Msg;
+pub use message::{Msg, Packet};
 use replica::Replica;
-pub use spec::{SPEC, Settings};
+pub use spec::{SPEC, Settings, Setup};
 use std::rc::Rc;
 
 /// The store and its prepared runs.
@@ -45,7 +46,7 @@ pub const SYSTEM: System = System {
 };
 
 /// A place in a store.
-type Seat = crate::protocol::Seat<Rc<Settings>>;
+type Seat = crate::protocol::Seat<Rc<Setup>>;
 
 /// A replica or a client.
 #[derive(Clone, Debug)]
@@ -76,7 +77,8 @@ pub enum Timer {
 /// A version of a key: the higher one is newer [21].
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Version {
-    /// What its writer counted up.
+    /// What its writer counted up. With timestamps, the writer's clock in milliseconds as an `i32`;
+    /// with vector clocks, the sum of the entries.
     pub counter: u32,
     /// Its writer, which decides between equal counts.
     pub by: NodeId,
@@ -109,13 +111,13 @@ type Table = Rc<LiteMap<u32, Stored>>;
 type News = Rc<[(u32, Stored)]>;
 
 impl Protocol for Store {
-    type Msg = Msg;
+    type Msg = Packet;
     type Timer = Timer;
-    type Settings = Rc<Settings>;
+    type Settings = Rc<Setup>;
     const SPEC: &'static Spec = SPEC;
     const STAGING: Staging<Self> = stage::STAGING;
 
-    fn settings(args: &Args, cast: &Cast) -> Rc<Settings> {
+    fn settings(args: &Args, cast: &Cast) -> Rc<Setup> {
         spec::settings(args, cast).into()
     }
 

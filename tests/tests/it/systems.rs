@@ -324,7 +324,19 @@ fn a_promise_says_when_there_was_nothing_to_judge_it_by() {
             {
                 // Where nobody crashed, nobody had to notice.
                 let idle = well && standing.promise.name == "completeness";
+                // Without a quorum, the store's timeouts show nothing.
+                let excused = !well && spec.name == "store" && standing.promise.name == "available";
+                // These need a single crash, and a write.
+                let unmet = matches!(
+                    (spec.name, standing.promise.name),
+                    ("service", "no-single-point") | ("cache", "converges")
+                );
+                // Validity says nothing about mixed initial values.
+                let mixed = spec.name == "vote" && standing.promise.name == "validity";
                 let judged = !idle
+                    && !mixed
+                    && !unmet
+                    && !excused
                     && match standing.promise.settles() {
                         true => well,
                         false => standing.promise.hears.iter().any(claimed),

@@ -18,7 +18,7 @@ pub(in crate::systems) struct Disk<T> {
     pub(in crate::systems) written: u64,
 }
 
-impl<T: Copy> Disk<T> {
+impl<T: Clone> Disk<T> {
     pub(in crate::systems) fn new() -> Self {
         Self {
             table: Rc::default(),
@@ -28,13 +28,13 @@ impl<T: Copy> Disk<T> {
     }
 
     pub(in crate::systems) fn get(&self, key: u32) -> Option<T> {
-        self.table.get(&key).copied()
+        self.table.get(&key).cloned()
     }
 
     /// What its last writes to a key replaced, newest first.
     pub(in crate::systems) fn earlier(&self, key: u32) -> impl Iterator<Item = T> {
         let replaced = self.replaced.iter().rev();
-        replaced.filter_map(move |(written, before)| before.filter(|_| *written == key))
+        replaced.filter_map(move |(written, before)| before.clone().filter(|_| *written == key))
     }
 
     /// Writes a thing in place of what was there, or nothing.

@@ -3,14 +3,34 @@
 
 use crate::chart::{Axis, Bars, Chart, Head, Key, Look, Matrix, Plot, Shape, Source};
 use crate::charts::{HISTORY, LATENCIES, RATES};
-use crate::consistency::{of_run, stale};
+use crate::consistency::{has_siblings, of_run, stale};
 use crate::metric::{Unit, asked};
 use crate::protocol::NodeId;
 use crate::world::World;
 use crate::{t, text};
 
 /// In the order of tabs.
-pub(super) const ALL: &[&Chart] = &[&COPIES, &HISTORY, &ANSWERS, &LATENCIES, &RATES];
+pub(super) const ALL: &[&Chart] = &[&COPIES, &CONSISTENCY, &ANSWERS, &LATENCIES, &RATES];
+
+const CONSISTENCY: Chart = Chart {
+    plot: Source::Run(consistency),
+    ..HISTORY
+};
+
+/// The history, without verdicts on registers once a read has returned siblings.
+fn consistency(world: &dyn World) -> Plot {
+    let mut plot = crate::charts::history::plot(world);
+    let answers = asked(world).filter_map(|asked| asked.answered);
+    let several = answers.filter(|(at, result)| *at <= world.now() && has_siblings(*result));
+    if let count @ 1.. = several.count() {
+        plot.says = t!(
+            "Not linearizable: {count:# read|# reads} returned siblings. Such reads are not shown, because \
+                these models describe a register with one value.",
+            count
+        );
+    }
+    plot
+}
 
 const COPIES: Chart = Chart {
     name: "copies",
@@ -33,9 +53,10 @@ const AGES: &[Key] = &[
 ];
 
 /// The versions that a replica keeps, by key.
-fn versions(world: &dyn World, node: NodeId) -> Vec<(u64, u64)> {
+fn versions(world: &dyn World, node: NodeId) -> Vec<(u64, i32)> {
     let log = world.portrait(node).log;
-    let version = |cell: &crate::portrait::Cell| Some((cell.slot, cell.digest?));
+    let version =
+        |cell: &crate::portrait::Cell| Some((cell.slot, (cell.digest? as u32).cast_signed()));
     log.iter().filter_map(version).collect()
 }
 
@@ -44,13 +65,13 @@ fn copies(world: &dyn World) -> Plot {
     let replicas = (0..cast.servers()).map(NodeId);
     let kept: Vec<_> = replicas.map(|node| (node, versions(world, node))).collect();
     // All versions that are there, by key, newest first.
-    let mut all: Vec<(u64, u64)> = kept.iter().flat_map(|(_, kept)| kept).copied().collect();
+    let mut all: Vec<(u64, i32)> = kept.iter().flat_map(|(_, kept)| kept).copied().collect();
     all.sort_unstable_by_key(|(key, version)| (*key, std::cmp::Reverse(*version)));
     all.dedup();
     let mut keys: Vec<u64> = all.iter().map(|(key, _)| *key).collect();
     keys.dedup();
     let mut behind = 0;
-    let age = |entry: &(u64, u64)| {
+    let age = |entry: &(u64, i32)| {
         let first = all.partition_point(|(key, _)| *key < entry.0);
         let newer = all[first..].iter().take_while(|other| *other != entry);
         match newer.count() {
@@ -73,6 +94,8 @@ fn copies(world: &dyn World) -> Plot {
         };
         rows.push((head, states));
     }
+    let state = |node| world.sketch(NodeId(node)).state;
+    let differ = (1..cast.servers()).any(|node| state(node) != state(0));
     let column = |key: &u64| Head {
         name: (key - 1).to_string(),
         ..Head::default()
@@ -80,6 +103,9 @@ fn copies(world: &dyn World) -> Plot {
     Plot {
         says: match (keys.len(), behind) {
             (0, _) => t!("Nothing has been written yet.").into(),
+            (_, 0) if differ => {
+                t!("Replicas store different versions that have the same number.").into()
+            }
             (_, 0) => t!("All replicas store the same versions.").into(),
             (_, 1) => t!("One replica lacks the latest version of a key.").into(),
             (_, some) => t!("{some} replicas lack the latest version of a key.", some),

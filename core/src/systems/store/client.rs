@@ -1,8 +1,12 @@
 //! A client: it reads from R replicas and writes to W [20], or asks the primary [24].
 
-use super::{Msg, Seat, Store, Stored, Timer, Version, flaw, label, rules};
+mod vector;
+
+use super::siblings::{Clock, Siblings};
+use super::spec::Versioning;
+use super::{Msg, Packet, Seat, Store, Stored, Timer, Version, flaw, label, rules};
 use crate::ascending::by;
-use crate::consistency::name_of;
+use crate::consistency::{SIBLINGS, name_of};
 use crate::protocol::{
     Claim, Input, Moment, NodeId, Op, Out, Portrait, Sketch, Votes, counted, op_names,
 };
@@ -11,6 +15,7 @@ use crate::systems::shared::deadlines::Deadlines;
 use crate::systems::shared::line::Lines;
 use crate::systems::shared::table::Table;
 use crate::text;
+use litemap::LiteMap;
 use std::rc::Rc;
 
 /// What a deadline is for: the operation, and whether it is to do without those that are silent.
@@ -22,8 +27,10 @@ pub struct Client {
     pub(super) seat: Seat,
     /// The highest count of a version that it has seen or used [21].
     seen: u32,
+    /// By key, the vector clock of all versions that it has read or written [21].
+    pub(super) contexts: Rc<LiteMap<u32, Clock>>,
     /// Whom it takes for the primary [24].
-    primary: NodeId,
+    pub(super) primary: NodeId,
     pub(super) open: Table<u32, Open>,
     deadlines: Deadlines<Due>,
     lines: Lines,
@@ -44,9 +51,9 @@ pub(super) enum Outcome {
 /// What became of its operations.
 #[derive(Clone, Copy, Debug, Default)]
 pub(super) struct Books {
-    answered: u64,
+    pub(super) answered: u64,
     pub(super) failed: u64,
-    repairs: u64,
+    pub(super) repairs: u64,
 }
 
 /// An operation without an end.
@@ -59,6 +66,11 @@ pub(super) struct Open {
     pub(super) asked: Rc<[NodeId]>,
     /// Who answered, and what they keep.
     pub(super) heard: Vec<(NodeId, Option<Stored>)>,
+    /// With vector clocks: the clock of a write, and the versions in each reply to a read.
+    clock: Option<Clock>,
+    pub(super) replies: Vec<Siblings>,
+    /// The versions in those replies that no other supersedes.
+    pub(super) siblings: Siblings,
     /// The deadlines: of the operation, and of those that are silent.
     due: i64,
     patient: Option<i64>,
@@ -66,11 +78,27 @@ pub(super) struct Open {
     sent_on: u16,
 }
 
+/// A write with the counter of its version.
+const fn stamped(op: Op, counter: u32) -> Stored {
+    let by = op.client;
+    Stored {
+        version: Version { counter, by },
+        write: (by, op.number),
+    }
+}
+
+/// The node's clock in whole milliseconds, as the counter of a version; it saturates at 24 days.
+fn timestamp(moment: &Moment) -> u32 {
+    let ms = moment.local().div_euclid(1000);
+    (ms.clamp(i32::MIN.into(), i32::MAX.into()) as i32).cast_unsigned()
+}
+
 impl Client {
     pub(super) fn new(seat: Seat) -> Self {
         Self {
             seat,
             seen: 0,
+            contexts: Rc::default(),
             primary: NodeId(0),
             open: Table::new(),
             deadlines: Deadlines::new(),
@@ -83,6 +111,7 @@ impl Client {
     pub(super) fn rebooted(&self) -> Self {
         Self {
             seen: self.seen,
+            contexts: Rc::clone(&self.contexts),
             primary: self.primary,
             open: self.open.clone(),
             lines: self.lines.rebooted(),
@@ -92,7 +121,7 @@ impl Client {
     }
 
     pub(super) fn step(&mut self, input: Input<'_, Store>, moment: &Moment, out: &mut Out<Store>) {
-        let now = moment.local();
+        let now = moment.steady();
         match input {
             // It was down: what it waits for gets its time anew.
             Input::Start => {
@@ -102,17 +131,20 @@ impl Client {
                     open.patient = None;
                 }
             }
-            Input::Request(op) => self.begin(op, now, out),
+            Input::Request(op) => self.begin(op, moment, out),
             Input::Timer(Timer::Deadline) => {
                 let now = self.deadlines.fired(now);
                 while let Some((number, patient)) = self.deadlines.due(now) {
                     match patient {
-                        true => self.do_without(number, out),
+                        true => self.do_without(number, now, out),
                         false => self.give_up(number, out),
                     }
                 }
             }
-            Input::Message { from, msg } => match *msg {
+            Input::Message { from, msg } => match msg.msg {
+                Msg::Value { op, .. } if self.seat.settings.vectors() => {
+                    self.hear_versions(from.sender(), op, msg, out);
+                }
                 Msg::Value { op, stored } => self.hear(from.sender(), op, stored, now, out),
                 Msg::Ack { op, home } => self.kept(home, op, out),
                 Msg::Elsewhere { op, primary } => self.turn_to(primary, op, out),
@@ -124,18 +156,24 @@ impl Client {
     }
 
     /// An operation begins: it asks first, unless it writes and knows a version by itself [21].
-    fn begin(&mut self, op: Op, now: i64, out: &mut Out<Store>) {
+    fn begin(&mut self, op: Op, moment: &Moment, out: &mut Out<Store>) {
+        let now = moment.steady();
         let settings = Rc::clone(&self.seat.settings);
         let due = self
             .deadlines
             .set(now, settings.timeout, (op.number, false));
+        // In a sloppy quorum, a write does not wait for ever for the version.
+        let patience = settings.hint.filter(|_| settings.read_first && !op.read);
         let open = Open {
             op,
             stored: None,
             asked: Rc::new([]),
             heard: Vec::new(),
+            clock: None,
+            replies: Vec::new(),
+            siblings: Siblings::default(),
             due,
-            patient: None,
+            patient: patience.map(|span| self.deadlines.set(now, span, (op.number, true))),
             sent_on: 0,
         };
         self.open.insert(op.number, open);
@@ -144,7 +182,11 @@ impl Client {
         } else if op.read || settings.read_first {
             self.ask(op, out);
         } else {
-            let stored = self.next_version(op);
+            let stored = match settings.versioning {
+                Versioning::Counter => self.next_version(op),
+                Versioning::Timestamp => stamped(op, timestamp(moment)),
+                Versioning::Vector => self.next_vector(op),
+            };
             self.write(op, stored, now, out);
         }
     }
@@ -152,13 +194,7 @@ impl Client {
     /// The next version by what it has seen, with which it writes [21].
     fn next_version(&mut self, op: Op) -> Stored {
         self.seen += 1;
-        Stored {
-            version: Version {
-                counter: self.seen,
-                by: self.seat.id(),
-            },
-            write: (op.client, op.number),
-        }
+        stamped(op, self.seen)
     }
 
     /// The replicas that an operation turns to: all, or as many as must answer [20].
@@ -178,7 +214,7 @@ impl Client {
         let asked = self.chosen(op, self.seat.settings.r, 0);
         out.because(rules::ASK, label(op));
         for replica in asked.iter() {
-            out.send(*replica, Msg::Read { op });
+            out.send(*replica, Msg::Read { op }.into());
         }
         if let Some(open) = self.open.get_mut(op.number) {
             open.asked = asked;
@@ -190,20 +226,28 @@ impl Client {
         if !op.read {
             out.because(rules::WRITE, label(op));
         }
+        let Some(open) = self.open.get_mut(op.number) else {
+            return;
+        };
         for replica in asked.iter() {
             let line = self.lines.next(*replica);
-            out.send(*replica, Msg::Write { op, stored, line });
+            let msg = Msg::Write { op, stored, line };
+            out.send(
+                *replica,
+                Packet::of(msg, op.key, stored, open.clock.as_ref()),
+            );
+        }
+        if let Some(patient) = open.patient {
+            self.deadlines.drop(patient, (op.number, true));
         }
         let patient = self.seat.settings.hint.map(|span| {
             let key = (op.number, true);
             self.deadlines.set(now, span, key)
         });
-        if let Some(open) = self.open.get_mut(op.number) {
-            open.asked = asked;
-            open.heard = Vec::new();
-            open.stored = Some(stored);
-            open.patient = patient;
-        }
+        open.asked = asked;
+        open.heard = Vec::new();
+        open.stored = Some(stored);
+        open.patient = patient;
     }
 
     /// A replica says what it keeps: of the first R answers the newest counts [20].
@@ -239,7 +283,8 @@ impl Client {
         }
         let heard = std::mem::take(&mut open.heard);
         out.because(rules::NEWEST, label(op));
-        let version = |(_, stored): &&(NodeId, Option<Stored>)| stored.map(|stored| stored.version);
+        let version =
+            |(_, stored): &&(NodeId, Option<Stored>)| stored.map(|one| settings.rank(one));
         let newest = match self.seat.flawed(flaw::FIRST_WINS) {
             true => heard.first(),
             false => heard.iter().max_by_key(version),
@@ -298,7 +343,7 @@ impl Client {
         self.books.repairs += behind.len() as u64;
         for node in behind {
             let news = Rc::new([(op.key, newest)]);
-            out.send(node, Msg::Repair { news });
+            out.send(node, Msg::Repair { news }.into());
         }
     }
 
@@ -331,14 +376,21 @@ impl Client {
         }
     }
 
-    /// For each replica that is silent a stand-in keeps the write [23].
-    fn do_without(&mut self, number: u32, out: &mut Out<Store>) {
+    /// For each replica that is silent a stand-in keeps the write; a write that still waits for
+    /// its version goes on with the replies that it has [23].
+    fn do_without(&mut self, number: u32, now: i64, out: &mut Out<Store>) {
         let Some(open) = self.open.get_mut(number) else {
             return;
         };
         open.patient = None;
+        let op = open.op;
         let Some(stored) = open.stored else {
-            return;
+            let replies = open.heard.iter().filter_map(|(_, stored)| *stored);
+            let counters = replies.map(|stored| stored.version.counter);
+            self.seen = counters.fold(self.seen, u32::max);
+            out.because(rules::NO_VERSION, label(op));
+            let stored = self.next_version(op);
+            return self.write(op, stored, now, out);
         };
         let settings = &self.seat.settings;
         let silent = |home: &&NodeId| !open.heard.iter().any(|(known, _)| known == *home);
@@ -346,11 +398,14 @@ impl Client {
         if silent.is_empty() {
             return;
         }
-        let op = open.op;
         out.because(rules::STAND_IN, label(op));
         for (place, home) in (0..).zip(silent) {
             let stand_in = NodeId(settings.homes + place % settings.stand_ins.max(1));
-            out.send(stand_in, Msg::Hint { op, stored, home });
+            let msg = Msg::Hint { op, stored, home };
+            out.send(
+                stand_in,
+                Packet::of(msg, op.key, stored, open.clock.as_ref()),
+            );
         }
     }
 
@@ -385,10 +440,15 @@ impl Client {
             self.deadlines.drop(patient, (op.number, true));
         }
         self.books.answered += 1;
+        let several = if open.siblings.all().len() > 1 {
+            SIBLINGS
+        } else {
+            0
+        };
         self.last = Some((open, Outcome::Done(stored)));
         let result = match (op.read, stored) {
             (false, _) => name_of(op.client, op.number),
-            (true, Some(stored)) => name_of(stored.write.0, stored.write.1),
+            (true, Some(stored)) => name_of(stored.write.0, stored.write.1) | several,
             (true, None) => 0,
         };
         let early = false;
@@ -410,12 +470,12 @@ impl Client {
         match op.read {
             true => {
                 out.because(rules::ASK, label(op));
-                out.send(to, Msg::Read { op });
+                out.send(to, Msg::Read { op }.into());
             }
             false => {
                 let line = self.lines.next(to);
                 out.because(rules::WRITE, label(op));
-                out.send(to, Msg::Write { op, stored, line });
+                out.send(to, Msg::Write { op, stored, line }.into());
             }
         }
         if let Some(open) = self.open.get_mut(op.number) {

@@ -15,6 +15,8 @@ pub(in crate::systems) const NAMES: DisplayNames = DisplayNames {
         ("ask", "exact", text!("Exact quorum")),
         ("stamp", "read-first", text!("Read before write")),
         ("stamp", "own", text!("Client counter")),
+        ("stamp", "clock", text!("Timestamp")),
+        ("stamp", "vector", text!("Vector clock")),
         ("ack", "one", text!("Primary only")),
         ("ack", "majority", text!("Majority")),
         ("ack", "all", text!("All replicas")),

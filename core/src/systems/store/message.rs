@@ -1,9 +1,70 @@
 //! What replicas and clients say to each other.
 
+use super::siblings::{Clock, Sibling};
 use super::{News, Stored, Table, label, of_epoch};
 use crate::json::object::object;
 use crate::protocol::{Label, Message, NodeId, Op};
 use serde_json::Value;
+use std::rc::Rc;
+
+/// A message, with the vector clocks of the versions that it carries, if versions have them.
+#[derive(Clone, Debug)]
+pub struct Packet {
+    pub(super) msg: Msg,
+    versions: Option<Rc<[(u32, Sibling)]>>,
+}
+
+impl Packet {
+    /// A message with these versions, each after its key.
+    pub(super) fn with(msg: Msg, versions: impl Iterator<Item = (u32, Sibling)>) -> Self {
+        let versions: Vec<_> = versions.collect();
+        let versions = (!versions.is_empty()).then(|| versions.into());
+        Self { msg, versions }
+    }
+
+    /// A message that carries one version, which may have a vector clock.
+    pub(super) fn of(msg: Msg, key: u32, stored: Stored, clock: Option<&Clock>) -> Self {
+        let version = clock.cloned().map(|clock| (key, Sibling { stored, clock }));
+        Self::with(msg, version.into_iter())
+    }
+
+    /// A repair with these versions.
+    pub(super) fn repair(versions: Vec<(u32, Sibling)>) -> Self {
+        let news = versions.iter().map(|(key, one)| (*key, one.stored));
+        let news = news.collect();
+        Self::with(Msg::Repair { news }, versions.into_iter())
+    }
+
+    pub(super) fn versions(&self) -> &[(u32, Sibling)] {
+        self.versions.as_deref().unwrap_or_default()
+    }
+}
+
+impl From<Msg> for Packet {
+    fn from(msg: Msg) -> Self {
+        let versions = None;
+        Self { msg, versions }
+    }
+}
+
+impl Message for Packet {
+    fn kind(&self) -> usize {
+        self.msg.kind()
+    }
+
+    fn label(&self) -> Label {
+        self.msg.label()
+    }
+
+    fn contents(&self) -> Value {
+        let mut contents = self.msg.contents();
+        if let Some(versions) = &self.versions {
+            let all = versions.iter().map(|(key, one)| one.to_json(*key));
+            contents["versions"] = all.collect();
+        }
+        contents
+    }
+}
 
 /// A message.
 #[derive(Clone, Debug)]
@@ -172,7 +233,7 @@ impl Message for Msg {
 /// A version in words: the write that it is, and its number.
 fn said(stored: &Stored) -> Value {
     let (client, number) = stored.write;
-    object!({ "wrote": format!("c{client}#{number}"), "version": stored.version.counter })
+    object!({ "wrote": format!("c{client}#{number}"), "version": stored.version.counter.cast_signed() })
 }
 
 fn by_key(news: &News) -> Value {

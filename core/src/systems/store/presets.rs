@@ -6,6 +6,7 @@ mod copies;
 mod cut;
 mod order;
 mod primary;
+mod versions;
 
 /// In the order of the gallery.
 pub(super) const ALL: &[&Preset] = &[
@@ -17,6 +18,9 @@ pub(super) const ALL: &[&Preset] = &[
     &order::INVERSION,
     &order::HANDED_ON,
     &order::BURIED,
+    &versions::SKEWED,
+    &versions::SIBLINGS,
+    &versions::RECONCILED,
     &order::NEITHER,
     &cut::THREE_OF_FIVE,
     &cut::ONE_OF_FIVE,

@@ -112,7 +112,7 @@ impl Replica {
         let primary = self.order.primary;
         // Whoever wants to lead does not know yet who will.
         if primary != self.seat.id() {
-            out.send(client, Msg::Elsewhere { op, primary });
+            out.send(client, Msg::Elsewhere { op, primary }.into());
         }
         false
     }
@@ -177,7 +177,7 @@ impl Replica {
                 other.sent = other.has;
                 other.silent = 0;
             }
-            out.send(node, Msg::Beat { epoch });
+            out.send(node, Msg::Beat { epoch }.into());
         }
         if self.seat.settings.ship.0 == 0 {
             self.ship(out);
@@ -229,7 +229,8 @@ impl Replica {
                         from,
                         upto,
                         news,
-                    },
+                    }
+                    .into(),
                 );
             }
         }
@@ -256,7 +257,7 @@ impl Replica {
                 return;
             }
             let Waiting { client, op, .. } = *first;
-            out.send(client, Msg::Ack { op, home });
+            out.send(client, Msg::Ack { op, home }.into());
             self.order.waiting.pop_front();
         }
     }
@@ -277,7 +278,7 @@ impl Replica {
                 self.hear_of(*epoch, from, out);
                 let (has, table) = (self.order.has, Rc::clone(&self.disk.table));
                 let epoch = *epoch;
-                out.send(from, Msg::State { epoch, has, table });
+                out.send(from, Msg::State { epoch, has, table }.into());
             }
             Msg::State { epoch, has, table } if *epoch == self.order.epoch => {
                 if let Some(votes) = &mut self.order.votes
@@ -300,7 +301,7 @@ impl Replica {
     fn follows(&mut self, from: NodeId, epoch: u32, out: &mut Out<Store>) -> bool {
         if epoch < self.order.epoch {
             let epoch = self.order.epoch;
-            out.send(from, Msg::Appended { epoch, upto: None });
+            out.send(from, Msg::Appended { epoch, upto: None }.into());
             return false;
         }
         if epoch > self.order.epoch {
@@ -376,7 +377,7 @@ impl Replica {
     /// Tells the primary how much it has.
     fn confirm(&self, upto: Option<u32>, out: &mut Out<Store>) {
         let epoch = self.order.epoch;
-        out.send(self.order.primary, Msg::Appended { epoch, upto });
+        out.send(self.order.primary, Msg::Appended { epoch, upto }.into());
     }
 
     /// Another replica says how much it has, or that there is a newer primary.
@@ -417,7 +418,8 @@ impl Replica {
                 from,
                 upto,
                 news,
-            },
+            }
+            .into(),
         );
     }
 
@@ -438,7 +440,7 @@ impl Replica {
         self.order.votes = Some(vec![(own, self.order.has, Rc::clone(&self.disk.table))]);
         if self.seat.settings.acks == Acks::Majority {
             for node in self.others() {
-                out.send(node, Msg::TakeOver { epoch });
+                out.send(node, Msg::TakeOver { epoch }.into());
             }
             // If too few answer, it asks again.
             self.wait_for_primary(out);

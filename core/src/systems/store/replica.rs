@@ -1,7 +1,10 @@
 //! A replica: it keeps the newest version of each key, and helps others to it [20-23].
 
+mod vector;
+
 use super::primary::Order;
-use super::{Msg, News, Seat, Store, Stored, Table, Timer, flaw, label, of_epoch, rules};
+use super::siblings::{Clock, Siblings};
+use super::{Msg, News, Packet, Seat, Store, Stored, Table, Timer, flaw, label, of_epoch, rules};
 use crate::consistency::name_of;
 use crate::protocol::{
     Cell, Claim, Input, Kept, NodeId, Op, Out, Portrait, Sketch, counted, op_names, value_name,
@@ -17,6 +20,8 @@ use std::rc::Rc;
 pub struct Replica {
     pub(super) seat: Seat,
     pub(super) disk: Disk<Stored>,
+    /// With vector clocks, all concurrent versions of each key; `disk` then has the highest of them.
+    pub(super) siblings: Disk<Siblings>,
     /// What it keeps for others, as a stand-in [23].
     pub(super) held: Vec<Held>,
     /// With how many others it has compared what it keeps.
@@ -31,11 +36,12 @@ pub struct Replica {
 }
 
 /// A write that a stand-in keeps until it can hand it over.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) struct Held {
     pub(super) home: NodeId,
     pub(super) op: Op,
     pub(super) stored: Stored,
+    pub(super) clock: Option<Clock>,
 }
 
 impl Replica {
@@ -44,6 +50,7 @@ impl Replica {
             order: Order::new(&seat),
             seat,
             disk: Disk::new(),
+            siblings: Disk::new(),
             held: Vec::new(),
             compared: 0,
             back: false,
@@ -66,6 +73,7 @@ impl Replica {
         }
         Self {
             disk,
+            siblings: self.siblings.rebooted(kept).0,
             lost,
             back: true,
             ..replica
@@ -86,6 +94,13 @@ impl Replica {
     fn start(&mut self, out: &mut Out<Store>) {
         if let Some(to) = self.lost.take() {
             out.claim(Claim::RolledBack { to });
+            // The claim does not say which versions are left.
+            for key in self.disk.table.keys() {
+                for stored in self.versions(*key) {
+                    let op = stored.op(*key);
+                    out.claim(Claim::Worked { op });
+                }
+            }
         }
         let settings = &self.seat.settings;
         if let Some(every) = settings.compare.filter(|_| self.is_home()) {
@@ -105,11 +120,15 @@ impl Replica {
         self.seat.id().0 < self.seat.settings.homes
     }
 
-    fn receive(&mut self, from: NodeId, msg: &Msg, out: &mut Out<Store>) {
+    fn receive(&mut self, from: NodeId, packet: &Packet, out: &mut Out<Store>) {
+        if self.seat.settings.vectors() && self.receive_versions(from, packet, out) {
+            return;
+        }
+        let msg = &packet.msg;
         match msg {
             Msg::Read { op } if self.may_answer(from, *op, out) => {
                 let stored = self.of(op.key);
-                out.send(from, Msg::Value { op: *op, stored });
+                out.send(from, Msg::Value { op: *op, stored }.into());
             }
             Msg::Write { op, stored, line } if self.seat.settings.primary => {
                 if self.lines.hears(from, *line) && self.may_answer(from, *op, out) {
@@ -119,9 +138,22 @@ impl Replica {
             Msg::Write { op, stored, .. } => {
                 self.keep(op.key, *stored, out);
                 let home = self.seat.id();
-                out.send(from, Msg::Ack { op: *op, home });
+                out.send(from, Msg::Ack { op: *op, home }.into());
             }
-            Msg::Hint { op, stored, home } => self.stand_in(from, (*op, *stored, *home), out),
+            Msg::Hint { op, stored, home } => {
+                let clock = packet.versions().first().map(|(_, one)| one.clock.clone());
+                let (home, op, stored) = (*home, *op, *stored);
+                self.stand_in(
+                    from,
+                    Held {
+                        home,
+                        op,
+                        stored,
+                        clock,
+                    },
+                    out,
+                );
+            }
             // A home has taken over what was kept for it.
             Msg::Ack { op, home } => self
                 .held
@@ -136,10 +168,19 @@ impl Replica {
         self.disk.get(key)
     }
 
+    /// All versions that it stores of a key: several only if they are siblings.
+    pub(super) fn versions(&self, key: u32) -> Vec<Stored> {
+        match self.siblings.get(key) {
+            Some(siblings) => siblings.all().iter().map(|one| one.stored).collect(),
+            None => self.of(key).into_iter().collect(),
+        }
+    }
+
     /// Keeps a version if it is newer than what is there [21].
     pub(super) fn keep(&mut self, key: u32, stored: Stored, out: &mut Out<Store>) {
         let known = self.of(key);
-        let newer = known.is_none_or(|known| stored.version > known.version);
+        let settings = &self.seat.settings;
+        let newer = known.is_none_or(|known| settings.rank(stored) > settings.rank(known));
         let op = stored.op(key);
         let other = known != Some(stored);
         let wins = newer || (other && self.seat.flawed(flaw::LAST_WINS));
@@ -179,40 +220,38 @@ impl Replica {
         let other = NodeId((self.seat.id().0 + further) % homes);
         out.because(rules::COMPARE, of_epoch(0));
         let table = Rc::clone(&self.disk.table);
-        out.send(other, Msg::Compare { table });
+        let all = self.siblings.table.iter();
+        let versions = all.flat_map(|(key, siblings)| siblings.keyed(*key));
+        out.send(other, Packet::with(Msg::Compare { table }, versions));
     }
 
     /// Another one says all that it keeps: each takes from the other what is newer there.
     fn compared_with(&mut self, other: NodeId, table: &Table, out: &mut Out<Store>) {
+        let rank = |stored: &Stored| self.seat.settings.rank(*stored);
         let newer = |one: &Table, other: &Table| -> News {
-            let known = |key| other.get(key).map(|stored| stored.version);
+            let known = |key| other.get(key).map(rank);
             let newer = one
                 .iter()
-                .filter(|(key, stored)| Some(stored.version) > known(*key));
+                .filter(|(key, stored)| Some(rank(stored)) > known(*key));
             newer.map(|(key, stored)| (*key, *stored)).collect()
         };
         let news = newer(&self.disk.table, table);
         if !news.is_empty() {
-            out.send(other, Msg::Repair { news });
+            out.send(other, Msg::Repair { news }.into());
         }
         let news = newer(table, &self.disk.table);
         self.take(&news, out);
     }
 
     /// It keeps a write for another, and says so in its name [23].
-    fn stand_in(
-        &mut self,
-        from: NodeId,
-        (op, stored, home): (Op, Stored, NodeId),
-        out: &mut Out<Store>,
-    ) {
-        let held = Held { home, op, stored };
+    fn stand_in(&mut self, from: NodeId, held: Held, out: &mut Out<Store>) {
+        let Held { op, home, .. } = held;
         if !self.held.contains(&held) {
             self.held.push(held);
             let settings = &self.seat.settings;
             out.set_timer(Timer::HandOver, settings.hint.unwrap_or(settings.timeout));
         }
-        out.send(from, Msg::Ack { op, home });
+        out.send(from, Msg::Ack { op, home }.into());
     }
 
     /// It tries to hand over what it keeps for others, until they say that they have it [23].
@@ -222,9 +261,12 @@ impl Replica {
         };
         out.because(rules::HAND_OVER, label(first.op));
         for held in &self.held {
-            let Held { home, op, stored } = *held;
+            let Held {
+                home, op, stored, ..
+            } = *held;
             let line = self.lines.next(home);
-            out.send(home, Msg::Write { op, stored, line });
+            let msg = Msg::Write { op, stored, line };
+            out.send(home, Packet::of(msg, op.key, stored, held.clock.as_ref()));
         }
         let settings = &self.seat.settings;
         out.set_timer(Timer::HandOver, settings.hint.unwrap_or(settings.timeout));
@@ -236,6 +278,9 @@ impl Replica {
             let (client, number) = stored.write;
             mix(digest ^ mix(u64::from(*key)) ^ name_of(client, number))
         };
+        let siblings = self.siblings.table.iter();
+        let siblings =
+            siblings.flat_map(|(key, all)| all.all().iter().map(move |one| (key, &one.stored)));
         Sketch {
             leads,
             phase: if self.held.is_empty() {
@@ -245,7 +290,7 @@ impl Replica {
             },
             round: self.order.epoch,
             done: self.disk.written,
-            state: self.disk.table.iter().fold(0, stored),
+            state: self.disk.table.iter().chain(siblings).fold(0, stored),
             leader: self.seat.settings.primary.then_some(self.order.primary),
             waiting: self.held.len() as u32,
             ..Sketch::default()
@@ -253,11 +298,15 @@ impl Replica {
     }
 
     pub(super) fn portrait(&self) -> Portrait {
+        let writes = |key: u32| -> Vec<Op> {
+            let versions = self.versions(key).into_iter();
+            versions.map(|stored| stored.op(key)).collect()
+        };
         let cell = |(key, stored): (&u32, &Stored)| Cell {
             slot: u64::from(*key) + 1,
             name: Some(t!("key {key}", key)),
             digest: Some(u64::from(stored.version.counter)),
-            value: Some(value_name(&[stored.op(*key)])),
+            value: Some(value_name(&writes(*key))),
             ..Cell::default()
         };
         let mut facts = vec![

@@ -8,14 +8,14 @@ mod settings;
 
 use super::{Store, kinds, rules};
 use crate::cast::Role;
-use crate::spec::{Sentences, Spec, Words};
+use crate::spec::{Sentences, Spec, Uses, Words};
 use crate::text;
 
 pub(super) use lessons::LADDER as LESSONS;
 pub(super) use metrics::ALL as METRICS;
-pub(super) use settings::Acks;
-pub use settings::Settings;
 pub(super) use settings::read as settings;
+pub(super) use settings::{Acks, Versioning};
+pub use settings::{Settings, Setup};
 
 /// A store with several copies.
 pub const SPEC: &Spec = &Spec {
@@ -42,6 +42,10 @@ pub const SPEC: &Spec = &Spec {
     no_lies: "the store's replicas trust each other, so one false message would void every guarantee",
     promises: promises::ALL,
     workload: settings::WORKLOAD,
+    uses: Uses {
+        clock: true,
+        ..Uses::MESSAGES
+    },
     ..Spec::bare::<Store>("store")
 };
 
@@ -67,6 +71,7 @@ const SENTENCES: Sentences = Sentences {
     failed: "{Who} times out on {op}.",
     worked: "{Who} {who:stores|store} {op}.",
     rolled_back: "{Who} {who:has|have} lost writes that {who:it|they} had stored.",
+    erased: "{Who} {who:discards|discard} a superseded version.",
     entered: "{Who} {who:follows|follow} a new primary[: {leader}].",
     round: "epoch {round}",
     ..Sentences::PLAIN

@@ -4,17 +4,20 @@ mod client;
 mod labels;
 mod recent;
 mod replica;
+mod siblings;
 mod stall;
+mod state;
 
 use super::replica::Replica;
-use super::spec::Acks;
-use super::{Settings, Store, Stored};
+use super::spec::{Acks, Versioning};
+use super::{Setup, Store, Stored};
 use crate::display::operations::{Operations, key_name};
 use crate::latency::Latency;
 use crate::protocol::NodeId;
 use crate::say::capital;
 use crate::stage::{
-    Arrangement, Card, Figure, Flow, Group, Headline, Observer, Opening, Panel, Staging, Text, Tone,
+    Arrangement, Card, Figure, Flow, Group, Headline, Hue, Observer, Opening, Panel, Staging, Text,
+    Tone,
 };
 use crate::{t, workload};
 use recent::Recent;
@@ -30,7 +33,7 @@ pub(super) const STAGING: Staging<Store> = Staging {
     },
     shared_card: client::shared_card,
     label: labels::label,
-    ..Staging::DEFAULT
+    state: state::state,
 };
 
 pub(in crate::systems) const OPENING: Opening = Opening {
@@ -53,7 +56,9 @@ fn arrangement(run: &Run<'_>) -> Arrangement {
         _ => Group::shared(clients, 180),
     };
     let width = match keys(run) {
+        _ if settings.vectors() => 210,
         2.. => 190,
+        _ if settings.versioning == Versioning::Timestamp => 160,
         _ if settings.primary => 176,
         _ if cast.servers() > 4 => 112,
         _ => 140,
@@ -99,7 +104,7 @@ fn headline(run: &Run<'_>) -> Headline {
     }
 }
 
-fn title(settings: &Settings) -> Text {
+fn title(settings: &Setup) -> Text {
     if settings.primary {
         let full = match settings.acks {
             Acks::One => t!("Primary-backup: asynchronous"),
@@ -116,7 +121,11 @@ fn title(settings: &Settings) -> Text {
         (settings.write_back, "ABD"),
         (settings.repair, t!("read repair")),
         (settings.compare.is_some(), t!("anti-entropy")),
-        (!settings.read_first, t!("last write wins")),
+        (settings.vectors(), t!("vector clocks")),
+        (
+            !settings.read_first && !settings.vectors(),
+            t!("last write wins"),
+        ),
     ] {
         if on {
             full = format!("{full} · {variant}");
@@ -149,7 +158,7 @@ fn replicas<'a>(run: &Run<'a>) -> impl Iterator<Item = (NodeId, &'a Replica)> + 
     })
 }
 
-fn settings<'a>(run: &Run<'a>) -> &'a Settings {
+fn settings<'a>(run: &Run<'a>) -> &'a Setup {
     match &run.nodes[0] {
         Store::Replica(replica) => &replica.seat.settings,
         Store::Client(client) => &client.seat.settings,
@@ -195,7 +204,19 @@ fn entry(run: &Run<'_>, key: u32, stored: Stored) -> String {
     format!("{} = {}", key_name(key), value(run, stored))
 }
 
-/// `v2`.
-fn version(stored: Stored) -> String {
-    format!("v{}", stored.version.counter)
+/// `v2`, or the timestamp `t=300`.
+fn version(run: &Run<'_>, stored: Stored) -> String {
+    let counter = stored.version.counter;
+    match settings(run).versioning {
+        Versioning::Timestamp => format!("t={}", counter.cast_signed()),
+        Versioning::Counter | Versioning::Vector => format!("v{counter}"),
+    }
+}
+
+/// The colour of a version. Timestamps are often round numbers, so there it is that of the value.
+fn hue(run: &Run<'_>, stored: Stored) -> Hue {
+    match settings(run).versioning {
+        Versioning::Counter => Hue::nth(stored.version.counter.into()),
+        Versioning::Timestamp | Versioning::Vector => Hue::nth(value(run, stored)),
+    }
 }

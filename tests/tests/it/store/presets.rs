@@ -15,12 +15,15 @@ fn same(world: &dyn World, homes: u16) -> bool {
 /// Whether a run shows what its preset is about.
 fn shows(name: &str, world: &dyn World) -> bool {
     let value = |name| metric(world, name);
+    let siblings = || world.visuals().state(NodeId(0))["keys"][0]["siblings"].clone();
     match name {
         "majority-answers" | "written-back" => value("failed") + value("stale") == 0.0,
         "one-copy-is-enough" => value("stale") > 0.0,
         "every-copy-must-have-it" => value("failed") > 0.0,
         "it-will-be-there-soon" => same(world, 3),
-        "back-from-the-past" | "buried-write" => value("stale") > 0.0,
+        "back-from-the-past" | "buried-write" | "skewed-timestamps" => value("stale") > 0.0,
+        "siblings" => siblings() == true && same(world, 3),
+        "siblings-reconciled" => siblings() == false && same(world, 3),
         "now-you-see-it" => value("stale") == 0.0,
         "neither-written-nor-not" => value("failed") > 0.0,
         "cut-three-of-five" => failed(world, 5) == 0 && failed(world, 6) > 0,

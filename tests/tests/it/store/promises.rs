@@ -1,14 +1,29 @@
 //! Promises hold where theory gives them, in any scenario, and theory says why it does not.
 
 use super::run as run_of;
+use proptest::strategy::Strategy;
 use quorumscope_core::promise::Given;
+use quorumscope_core::scenario::Scenario;
 use quorumscope_core::systems::store;
-use quorumscope_tests::judge::{given, hold_to_promises};
+use quorumscope_tests::arbitrary::scenarios_of;
+use quorumscope_tests::judge::{given, hold_to_promises, hold_to_promises_in};
+use quorumscope_tests::read;
 use serde_json::{Value, json};
 
 #[test]
 fn no_promise_breaks_that_theory_gives() {
     hold_to_promises(store::SPEC, 600);
+}
+
+#[test]
+fn none_breaks_with_vector_clocks() {
+    let with_vectors = |drawn: Scenario| {
+        let mut document = drawn.to_value();
+        document["settings"] = json!({ "stamp": "vector", "anti_entropy_ms": 400, "repair": true });
+        read(&document)
+    };
+    let scenarios = scenarios_of(store::SPEC).prop_map(with_vectors);
+    hold_to_promises_in(store::SPEC, scenarios, 150, &["atomic"]);
 }
 
 #[test]

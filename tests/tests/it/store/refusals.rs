@@ -11,6 +11,11 @@ fn what_cannot_be_is_refused_with_the_field_that_is_wrong() {
         (json!({ "r": 4 }), "settings.r", "at most 3"),
         (json!({ "sloppy": 1, "w": 3 }), "settings.w", "at most 2"),
         (json!({ "sloppy": 3 }), "settings.sloppy", "at most 2"),
+        (
+            json!({ "stamp": "vector", "write_back": true }),
+            "settings.write_back",
+            "totally ordered",
+        ),
         (json!({ "hint_ms": 5 }), "settings.hint_ms", "sloppy"),
         (json!({ "ack": "one" }), "settings.ack", "mode \"primary\""),
         (

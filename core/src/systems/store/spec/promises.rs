@@ -4,9 +4,10 @@ mod atomic;
 mod available;
 mod converges;
 mod fresh;
+mod holdings;
 mod kept;
 
-use super::settings::{self, Settings};
+use super::settings::{self, Settings, Versioning};
 use crate::outlook::Outlook;
 use crate::promise::{Given, Promise};
 pub(super) use crate::promises::{Write, times, told};
@@ -31,7 +32,7 @@ fn hidden(outlook: &Outlook) -> Option<Given> {
 fn misses(outlook: &Outlook) -> Option<Given> {
     let settings = settings::read(&outlook.settings, &outlook.cast);
     let never = |why: String| Some(Given::Never(why));
-    let Settings { homes, r, w, .. } = settings;
+    let Settings { homes, r, w, .. } = *settings;
     if outlook.liars > 0 {
         return hidden(outlook);
     }
@@ -59,10 +60,37 @@ fn misses(outlook: &Outlook) -> Option<Given> {
             .into(),
         );
     }
-    if !settings.read_first && outlook.cast.clients() > 1 {
-        return never(
-            t!("Each client uses its own version counter, so a later write may get a lower version.").into(),
-        );
-    }
-    None
+    misordered(outlook)
+}
+
+/// Why a later write may get a lower version than an earlier one, if it may.
+fn misordered(outlook: &Outlook) -> Option<Given> {
+    let settings = settings::read(&outlook.settings, &outlook.cast);
+    let overlap = (settings.r + settings.w).saturating_sub(settings.homes);
+    let why = match settings.versioning {
+        Versioning::Timestamp => {
+            t!(
+                "Versions are timestamps, so a later write may get a lower one if clocks differ or are set back."
+            )
+        }
+        Versioning::Vector => return None,
+        Versioning::Counter if settings.primary || outlook.cast.clients() <= 1 => return None,
+        Versioning::Counter if !settings.read_first => {
+            t!(
+                "Each client uses its own version counter, so a later write may get a lower version."
+            )
+        }
+        Versioning::Counter if overlap == 0 => {
+            t!(
+                "R + W does not exceed N, so a write may miss the latest version and get a lower one."
+            )
+        }
+        Versioning::Counter => {
+            let why = t!(
+                "Replicas have lost data, so a write may miss the latest version and get a lower one."
+            );
+            return (outlook.forgetful >= overlap.into()).then(|| Given::NotNow(why.into()));
+        }
+    };
+    Some(Given::Never(why.into()))
 }

@@ -2,9 +2,12 @@
 
 use crate::cast::Cast;
 use crate::knob::{Args, Knob, Misfit, Takes, Usual, Value};
+use crate::protocol::NodeId;
+use crate::systems::store::{Stored, Version};
 use crate::time::Span;
 use crate::workload;
 use crate::{t, text};
+use std::ops::Deref;
 
 /// When a primary acknowledges a write [24].
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -61,6 +64,56 @@ impl Settings {
             Acks::One => 1,
             Acks::Majority => self.homes / 2 + 1,
             Acks::All => self.homes,
+        }
+    }
+}
+
+/// Where the version of a write comes from [21].
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(in crate::systems::store) enum Versioning {
+    /// A counter: the client's own, that of a read quorum, or the primary's.
+    Counter,
+    /// The client's physical clock.
+    Timestamp,
+    /// A vector clock.
+    Vector,
+}
+
+/// The [`Settings`] of one run, and its kind of versions.
+#[derive(Clone, Debug)]
+pub struct Setup {
+    settings: Settings,
+    pub(in crate::systems::store) versioning: Versioning,
+}
+
+impl Deref for Setup {
+    type Target = Settings;
+
+    fn deref(&self) -> &Settings {
+        &self.settings
+    }
+}
+
+impl Setup {
+    /// Whether versions have vector clocks, so that a key can have siblings.
+    pub(in crate::systems::store) fn vectors(&self) -> bool {
+        self.versioning == Versioning::Vector
+    }
+
+    /// The order of versions. A client may use a timestamp twice: then its later write wins.
+    pub(in crate::systems::store) fn rank(&self, stored: Stored) -> (i32, NodeId, u32) {
+        let Version { counter, by } = stored.version;
+        let timed = self.versioning == Versioning::Timestamp;
+        let number = if timed { stored.write.1 } else { 0 };
+        (counter.cast_signed(), by, number)
+    }
+
+    /// How many replicas must reply and how many must ack, for a read or for a write.
+    pub(in crate::systems::store) fn quorums(&self, read: bool) -> (u16, u16) {
+        match read {
+            true => (self.r, if self.write_back { self.w } else { 0 }),
+            false if self.read_first && self.stand_ins == 0 => (self.r, self.w),
+            false => (0, self.w),
         }
     }
 }
@@ -127,8 +180,16 @@ pub(super) const KNOBS: &[Knob] = &[
         "stamp",
         "Versioning",
         "Read before write: the client gets the highest version from a read quorum and increments \
-            it. Client counter: it increments the highest version it has seen itself.",
-        Takes::Choice(&[text!("read-first"), text!("own")]),
+            it, so a write needs R replicas too. Client counter: it increments the highest version it has \
+            seen itself. Timestamp: the client's clock in whole milliseconds; the last write wins. Vector \
+            clock: a write supersedes what its client has read or written, and concurrent versions stay as \
+            siblings.",
+        Takes::Choice(&[
+            text!("read-first"),
+            text!("own"),
+            text!("clock"),
+            text!("vector"),
+        ]),
         Usual::Name("read-first"),
     ),
     Knob::setting(
@@ -163,8 +224,8 @@ pub(super) const KNOBS: &[Knob] = &[
     Knob::setting(
         "hint_ms",
         "Hint timeout",
-        "How long a client waits for a replica's ack before it writes to a fallback replica. Hinted \
-            handoff is retried at the same interval.",
+        "How long a client waits for a replica's ack before it writes to a fallback replica, and for a \
+            read quorum before it writes without one. Hinted handoff is retried at the same interval.",
         Takes::Period,
         Usual::Ms(200),
     ),
@@ -207,7 +268,7 @@ pub(super) const KNOBS: &[Knob] = &[
 ];
 
 /// The settings of a scenario, whose defaults are filled in.
-pub(in crate::systems::store) fn read(args: &Args, cast: &Cast) -> Settings {
+pub(in crate::systems::store) fn read(args: &Args, cast: &Cast) -> Setup {
     let span = |name| args.span(name).unwrap_or_default();
     let some = |name| Some(span(name)).filter(|span| span.0 > 0);
     let number = |name| args.number(name).map(|count| count.unsigned_abs() as u16);
@@ -215,7 +276,7 @@ pub(in crate::systems::store) fn read(args: &Args, cast: &Cast) -> Settings {
     let homes = cast.servers().saturating_sub(stand_ins).max(1);
     let majority = homes / 2 + 1;
     let is = |name, value| args.name(name) == Some(value);
-    Settings {
+    let settings = Settings {
         homes,
         stand_ins,
         r: number("r").unwrap_or(majority).clamp(1, homes),
@@ -236,6 +297,15 @@ pub(in crate::systems::store) fn read(args: &Args, cast: &Cast) -> Settings {
         ship: span("ship_ms"),
         failover: Some(span("failover_ms")).filter(|_| is("failover", "timeout")),
         beat: span("beat_ms"),
+    };
+    let versioning = match args.name("stamp") {
+        Some("clock") => Versioning::Timestamp,
+        Some("vector") => Versioning::Vector,
+        _ => Versioning::Counter,
+    };
+    Setup {
+        settings,
+        versioning,
     }
 }
 
@@ -308,6 +378,11 @@ pub(super) fn check(args: &Args, cast: &Cast) -> Result<(), Misfit> {
             t!("applies only to a sloppy quorum: set sloppy to 1 or more"),
         ));
     }
+    if settings.vectors() && settings.write_back {
+        let message =
+            t!("cannot be combined with stamp \"vector\": ABD needs totally ordered versions");
+        return Err(Misfit::new("write_back", message));
+    }
     if settings.failover.is_none() && set(&&"failover_ms") {
         return Err(Misfit::new(
             "failover_ms",
@@ -321,6 +396,10 @@ pub(super) fn check(args: &Args, cast: &Cast) -> Result<(), Misfit> {
         let message = "must be at most half of failover_ms, or a live primary will be suspected";
         return Err(Misfit::new("beat_ms", t(message)));
     }
+    check_periods(args)
+}
+
+fn check_periods(args: &Args) -> Result<(), Misfit> {
     for name in [
         "anti_entropy_ms",
         "ship_ms",

@@ -3,7 +3,7 @@
 use super::super::client::{Client, Open, Outcome};
 use super::super::{Settings, Store};
 use super::recent::Recent;
-use super::{NULL, Run, entry, is_up, named_card, settings, value, version};
+use super::{NULL, Run, entry, hue, is_up, named_card, settings, siblings, value, version};
 use crate::display::operations::{Operations, key_name};
 use crate::protocol::NodeId;
 use crate::stage::{Card, Cell, Cells, Fill, Hue, Row, Text, Tone};
@@ -27,7 +27,10 @@ pub(super) fn card(run: &Run<'_>, node: NodeId, client: &Client) -> Card {
     let op = open.op;
     let (mut text, mut note) = (Operations::of(run.world).name(op), Text::default());
     if let Some(Outcome::Done(result)) = outcome.filter(|_| op.read) {
-        let result = result.map_or(NULL.into(), |stored| value(run, stored).to_string());
+        let result = match open.siblings.all() {
+            [] => result.map_or(NULL.into(), |stored| value(run, stored).to_string()),
+            all => siblings::values(run, all.iter()),
+        };
         text = format!("{text} → {result}");
         if Recent::of(run).stale_reads().contains(&(node, op.number)) {
             note = Text::from(t!("stale")).toned(Tone::Bad).observed();
@@ -98,10 +101,19 @@ fn quorum(run: &Run<'_>, open: &Open) -> Row {
                 let from = run.cast().short(from);
                 let (text, hue, says) = match stored {
                     _ if open.stored.is_some() => (from.clone(), Hue::GREEN, t!("ack").into()),
+                    Some(stored) if place < open.replies.len() => {
+                        let values = siblings::values(run, open.replies[place].all().iter());
+                        let says = format!("{} = {values}", key_name(open.op.key));
+                        (values.replace(' ', ""), hue(run, stored), says)
+                    }
                     Some(stored) => (
-                        version(stored),
-                        Hue::nth(stored.version.counter.into()),
-                        format!("{}, {}", entry(run, open.op.key, stored), version(stored)),
+                        version(run, stored),
+                        hue(run, stored),
+                        format!(
+                            "{}, {}",
+                            entry(run, open.op.key, stored),
+                            version(run, stored)
+                        ),
                     ),
                     None => (
                         "–".into(),

@@ -1,24 +1,29 @@
 //! What the messages of the store say on the stage.
 
-use super::super::{Msg, News};
-use super::{Run, entry, version};
+use super::super::{Msg, News, Packet};
+use super::{Run, entry, siblings, version};
 use crate::display::operations::{Operations, key_name};
 use crate::stage::{MessageLabel, Text};
 use crate::t;
 use crate::trace::Transit;
 
-pub(super) fn label(run: &Run<'_>, transit: &Transit, msg: &Msg) -> MessageLabel {
+pub(super) fn label(run: &Run<'_>, transit: &Transit, packet: &Packet) -> MessageLabel {
     let kind = run.world.default_label(transit).text.full;
     let about = |text: String, short: String| MessageLabel::new(Text::from(text).or(short));
-    match msg {
+    let versions = packet.versions();
+    match &packet.msg {
         Msg::Read { op } if op.read => MessageLabel::new(Operations::of(run.world).name(*op)),
         Msg::Read { op } => about(t!("version of {key}?", key = key_name(op.key)), "v?".into()),
         Msg::Value { stored: None, .. } => about(t!("no value").into(), "–".into()),
+        Msg::Value { op, .. } if !versions.is_empty() => {
+            let values = siblings::values(run, versions.iter().map(|(_, one)| one));
+            about(format!("{} = {values}", key_name(op.key)), values)
+        }
         Msg::Value {
             op,
             stored: Some(stored),
         } => {
-            let version = version(*stored);
+            let version = version(run, *stored);
             match op.read {
                 true => about(
                     format!("{} ({version})", entry(run, op.key, *stored)),
@@ -59,6 +64,9 @@ pub(super) fn label(run: &Run<'_>, transit: &Transit, msg: &Msg) -> MessageLabel
 fn summary(run: &Run<'_>, news: &News) -> String {
     match **news {
         [(key, stored)] => entry(run, key, stored),
-        _ => t!("{count:# key|# keys}", count = news.len()),
+        _ => {
+            let keys = news.chunk_by(|one, next| one.0 == next.0);
+            t!("{count:# key|# keys}", count = keys.count())
+        }
     }
 }

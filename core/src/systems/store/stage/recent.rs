@@ -3,7 +3,7 @@
 use super::super::replica::Replica;
 use super::Run;
 use crate::chronicle::Asked;
-use crate::consistency::{Operation, name_of, stale, value_of};
+use crate::consistency::{Operation, has_siblings, stale};
 use crate::protocol::NodeId;
 
 /// About this many operations are examined, however long the run is.
@@ -26,7 +26,10 @@ impl Recent {
             let asked = issued(run, client);
             let first = asked.len().saturating_sub(share);
             complete &= first == 0;
-            let latest = asked[first..].iter().map(|asked| operation(run, asked));
+            let single =
+                |asked: &&Asked| asked.answered.is_none_or(|(_, read)| !has_siblings(read));
+            let latest = asked[first..].iter().filter(single);
+            let latest = latest.map(|asked| Operation::of(asked, run.now()));
             history.extend(latest.filter(|one| one.writes || one.returned.is_some()));
         }
         let mut earlier: Vec<Operation> = Vec::new();
@@ -69,19 +72,5 @@ fn issued<'a>(run: &Run<'a>, client: NodeId) -> &'a [Asked] {
 
 fn write(run: &Run<'_>, (client, number): (NodeId, u32)) -> Option<Operation> {
     let asked = issued(run, client).get((number as usize).checked_sub(1)?)?;
-    Some(operation(run, asked))
-}
-
-fn operation(run: &Run<'_>, asked: &Asked) -> Operation {
-    let op = asked.op;
-    let answered = asked.answered.filter(|(at, _)| *at <= run.now());
-    Operation {
-        client: op.client,
-        number: op.number,
-        key: op.key,
-        writes: !op.read,
-        value: answered.map_or(name_of(op.client, op.number), |(_, read)| value_of(read)),
-        called: asked.at,
-        returned: answered.map(|(at, _)| at),
-    }
+    Some(Operation::of(asked, run.now()))
 }

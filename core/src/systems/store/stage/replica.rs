@@ -2,7 +2,10 @@
 
 use super::super::Stored;
 use super::super::replica::Replica;
-use super::{NULL, Run, entry, is_up, keys, latest_primary, named_card, replicas, value, version};
+use super::{
+    NULL, Run, entry, hue, is_up, keys, latest_primary, named_card, replicas, siblings, value,
+    version,
+};
 use crate::display::operations::key_name;
 use crate::protocol::NodeId;
 use crate::stage::{Card, Cell, Cells, Fill, Hue, Row, Text, Tone, duration};
@@ -22,6 +25,7 @@ pub(super) fn card(run: &Run<'_>, node: NodeId, replica: &Replica) -> Card {
         return card;
     }
     card.rows = match keys(run) {
+        keys if replica.seat.settings.vectors() => siblings::rows(run, replica, keys),
         1 => one_key(run, replica),
         keys @ ..=FIXED_KEYS => {
             let cells = (0..keys).map(|key| key_cell(run, replica, key));
@@ -56,7 +60,8 @@ fn references<'a>(run: &Run<'a>) -> Vec<&'a Replica> {
 
 /// What is wrong with a replica's copy of a key: a newer version exists, or the primary lacks it.
 fn flag(run: &Run<'_>, replica: &Replica, key: u32) -> Option<&'static str> {
-    let of = |replica: &Replica| replica.of(key).map(|stored| stored.version);
+    let settings = &replica.seat.settings;
+    let of = |replica: &Replica| replica.of(key).map(|stored| settings.rank(stored));
     let current = references(run).into_iter().map(of).max().flatten();
     match of(replica) {
         own if own < current => Some(t!("stale")),
@@ -65,7 +70,7 @@ fn flag(run: &Run<'_>, replica: &Replica, key: u32) -> Option<&'static str> {
     }
 }
 
-fn warning(flag: Option<&str>) -> Text {
+pub(super) fn warning(flag: Option<&str>) -> Text {
     let text = flag.map(|flag| Text::from(flag).toned(Tone::Bad).observed());
     text.unwrap_or_default()
 }
@@ -74,8 +79,8 @@ fn warning(flag: Option<&str>) -> Text {
 fn cell(run: &Run<'_>, replica: &Replica, key: u32, text: Text) -> Cell {
     let cell = match replica.of(key) {
         Some(stored) => {
-            let description = format!("{}, {}", entry(run, key, stored), version(stored));
-            let hue = Hue::nth(stored.version.counter.into());
+            let description = format!("{}, {}", entry(run, key, stored), version(run, stored));
+            let hue = hue(run, stored);
             Cell::new(text, hue, Fill::Solid, description)
         }
         None => {
@@ -96,7 +101,7 @@ fn one_key(run: &Run<'_>, replica: &Replica) -> Vec<Row> {
         Some(stored) => {
             let client = run.cast().short(stored.write.0);
             let note = Text::from(t!("written by {client}", client)).or(t!("by {client}", client));
-            (entry(run, 0, stored), version(stored), note)
+            (entry(run, 0, stored), version(run, stored), note)
         }
         None => (
             format!("{} = {NULL}", key_name(0)),
@@ -122,12 +127,15 @@ fn key_cell(run: &Run<'_>, replica: &Replica, key: u32) -> Cell {
         None => format!("{name}=–"),
     };
     Cell {
-        heading: stored.map(version).unwrap_or_default().into(),
+        heading: stored
+            .map(|stored| version(run, stored))
+            .unwrap_or_default()
+            .into(),
         ..cell(run, replica, key, text.into())
     }
 }
 
-fn with_headings(cells: Vec<Cell>, more: usize, if_empty: &str) -> Row {
+pub(super) fn with_headings(cells: Vec<Cell>, more: usize, if_empty: &str) -> Row {
     Row::Cells(Cells {
         note: if cells.is_empty() { if_empty } else { "" }.into(),
         cells,
@@ -141,9 +149,10 @@ fn with_headings(cells: Vec<Cell>, more: usize, if_empty: &str) -> Row {
 /// The keys with the highest versions, and how many keys there are.
 fn many_keys(run: &Run<'_>, replica: &Replica) -> Vec<Row> {
     let table = &replica.disk.table;
+    let rank = |stored| replica.seat.settings.rank(stored);
     let mut latest: Vec<(u32, Stored)> = Vec::new();
     for (key, stored) in table.iter() {
-        let place = latest.partition_point(|(_, other)| other.version <= stored.version);
+        let place = latest.partition_point(|(_, other)| rank(*other) <= rank(*stored));
         latest.insert(place, (*key, *stored));
         if latest.len() > LATEST {
             latest.remove(0);
@@ -155,11 +164,7 @@ fn many_keys(run: &Run<'_>, replica: &Replica) -> Vec<Row> {
         .collect();
     let lacks = |other: &Replica| {
         let mut entries = other.disk.table.iter().take(COMPARED);
-        entries.any(|(key, stored)| {
-            replica
-                .of(*key)
-                .is_none_or(|own| own.version < stored.version)
-        })
+        entries.any(|(key, stored)| replica.of(*key).is_none_or(|own| rank(own) < rank(*stored)))
     };
     let stale = references(run).into_iter().any(lacks).then(|| t!("stale"));
     let flag = stale.or_else(|| flag(run, replica, latest.last()?.0));
@@ -179,7 +184,7 @@ fn hints(run: &Run<'_>, replica: &Replica) -> Row {
             run.cast().short(held.home),
             entry(run, held.op.key, held.stored),
         );
-        let hue = Hue::nth(held.stored.version.counter.into());
+        let hue = hue(run, held.stored);
         let description = t!("{entry} for {home}", entry, home);
         Cell {
             heading: t!("for {home}", home).into(),

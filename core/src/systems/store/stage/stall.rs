@@ -102,7 +102,7 @@ fn without_quorum(run: &Run<'_>, client: NodeId, demand: Demand) -> Option<Cause
     let to_read = settings
         .r
         .max(if settings.write_back { to_store } else { 0 });
-    let to_write = to_store.max(if settings.read_first { settings.r } else { 0 });
+    let to_write = to_store.max(settings.quorums(false).0);
     let (reads, writes) = (
         demand.reads && count < to_read,
         demand.writes && count < to_write,

@@ -1,6 +1,7 @@
 //! In the end all copies are the same.
 
-use super::{Write, hidden, settings};
+use super::holdings::{Held, Holdings};
+use super::{Write, hidden, settings, told};
 use crate::outlook::Outlook;
 use crate::promise::{Change, Given, Hearing, Hears, Judge, Promise, Settled, Settling, Witness};
 use crate::protocol::{Claim, NodeId};
@@ -8,8 +9,6 @@ use crate::say::{Fields, say};
 use crate::scenario::Scenario;
 use crate::time::{Span, Time};
 use crate::{t, text};
-use litemap::LiteMap;
-use std::rc::Rc;
 
 pub(super) const CONVERGES: Promise = Promise {
     name: text!("converges"),
@@ -17,7 +16,12 @@ pub(super) const CONVERGES: Promise = Promise {
     source: "Demers et al., Epidemic algorithms for replicated database maintenance, PODC 1987",
     gravity: 4,
     given,
-    hears: &[Hears::Worked, Hears::RolledBack, Hears::Entered],
+    hears: &[
+        Hears::Worked,
+        Hears::RolledBack,
+        Hears::Entered,
+        Hears::Erased,
+    ],
     judge: |scenario| Box::new(Converges::new(scenario)),
 };
 
@@ -40,8 +44,9 @@ fn given(outlook: &Outlook) -> Given {
 #[derive(Clone, Debug)]
 struct Converges {
     homes: usize,
-    /// By replica and key.
-    holds: Vec<Rc<LiteMap<u32, Write>>>,
+    holds: Holdings,
+    /// Whether a primary replicates the writes.
+    primary: bool,
     /// Since when faults are over, if they are.
     over: Option<Time>,
     /// When a replica last stored something.
@@ -74,11 +79,37 @@ impl Converges {
         let round = round.or((settings.homes == 1).then_some(Span::ZERO));
         Self {
             homes: settings.homes.into(),
-            holds: (0..scenario.servers()).map(|_| Rc::default()).collect(),
+            holds: Holdings::new(scenario),
+            primary: settings.primary,
             over: Some(Time::ZERO),
             changed: Time::ZERO,
             within: round.map(|round| round + hop.times(16) + settings.timeout),
         }
+    }
+}
+
+impl Converges {
+    /// A write that only one of the first replica and another stores.
+    fn witness(&self, other: usize, at: Time, present: &Settling<'_>) -> Option<Witness> {
+        let only = |one: usize, other: usize| -> Option<(usize, usize, Write)> {
+            let theirs: &Held = &self.holds.all[other];
+            let mut own = self.holds.all[one].iter();
+            let (_, write) = own.find(|(place, write)| theirs.get(place) != Some(write))?;
+            Some((one, other, *write))
+        };
+        let (has, lacks, write) = only(0, other).or_else(|| only(other, 0))?;
+        let fields = Fields::new(&present.cast)
+            .node("who", NodeId(has as u16))
+            .node("other", NodeId(lacks as u16))
+            .text("write", told(Some(write)));
+        let says = "{who} stores {write} and {other} does not, long after the last fault and the last write";
+        Some(Witness {
+            at,
+            nodes: vec![NodeId(0), NodeId(other as u16)],
+            sequence: 0,
+            values: vec![told(Some(write))],
+            says: say(says, &fields).text,
+        })
     }
 }
 
@@ -93,50 +124,42 @@ impl Judge for Converges {
     }
 
     fn claim(&mut self, claim: &Claim, hearing: &mut Hearing<'_>) {
-        let node = hearing.node.index();
         self.changed = hearing.now;
-        match claim {
-            Claim::Worked { op } => {
-                if let Some(holds) = self.holds.get_mut(node) {
-                    Rc::make_mut(holds).insert(op.key, (op.client, op.number));
-                }
-            }
-            Claim::RolledBack { to: 0 } => self.holds[node] = Rc::new(LiteMap::new()),
-            // Nobody tells which writes were lost: it is not known any more who keeps what.
-            Claim::RolledBack { .. } => self.within = None,
-            Claim::Entered { leader, .. } => {
-                let leader = leader.map_or(node, NodeId::index);
-                self.holds[node] = Rc::clone(&self.holds[leader]);
-            }
-            _ => {}
-        }
+        self.holds.hear(claim, hearing);
     }
 
     fn settle(&mut self, present: &Settling<'_>) -> Option<Settled> {
         let Some((over, within)) = self.over.zip(self.within) else {
             return Some(Settled::default());
         };
-        let homes = &self.holds[..self.homes];
+        let homes = &self.holds.all[..self.homes];
         let first = &homes[0];
         let other = homes.iter().position(|holds| holds != first);
         let due = over.max(self.changed) + within;
         if present.now <= due && (other.is_some() || first.is_empty()) {
             return Some(Settled::default());
         }
-        let breaks = other.map(|other| {
-            let nodes = [NodeId(0), NodeId(other as u16)];
-            let fields = Fields::new(&present.cast).nodes("who", &nodes);
-            Witness {
-                at: due,
-                nodes: nodes.into(),
-                sequence: 0,
-                values: Vec::new(),
-                says: say("{who} have not converged", &fields).text,
-            }
-        });
+        let breaks = other.and_then(|other| self.witness(other, due, present));
         Some(Settled {
             judged: true,
             breaks: breaks.into_iter().collect(),
         })
+    }
+
+    fn why_unchecked(&self) -> Option<String> {
+        let why = match (self.within, self.over) {
+            (None, _) if self.primary => {
+                t!(
+                    "Heartbeats may take as long as the failover timeout, so no time limit for convergence applies."
+                )
+            }
+            (None, _) => t!("Without anti-entropy, no time limit for convergence applies."),
+            (_, None) => t!("A replica is down, or another fault has not ended."),
+            _ if self.holds.all.iter().all(|held| held.is_empty()) => {
+                t!("Nothing has been written yet.")
+            }
+            _ => t!("The replicas differ, but still have time to converge."),
+        };
+        Some(why.into())
     }
 }

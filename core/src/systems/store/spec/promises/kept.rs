@@ -1,21 +1,21 @@
 //! What was acknowledged is not lost.
 
-use super::{Write, hidden, settings, times, told};
+use super::holdings::Holdings;
+use super::{Write, hidden, misordered, settings, times, told};
 use crate::outlook::Outlook;
 use crate::promise::{Given, Hearing, Hears, Judge, Promise, Settled, Settling, Witness};
 use crate::promises::MOST_WITNESSES;
-use crate::protocol::{Claim, NodeId};
+use crate::protocol::Claim;
 use crate::scenario::Scenario;
 use crate::systems::store::spec::Acks;
 use crate::time::Time;
 use crate::{t, text};
 use litemap::LiteMap;
-use std::rc::Rc;
 
 pub(super) const KEPT: Promise = Promise {
     name: text!("kept"),
     says: "No acknowledged write is lost: a replica of the current epoch stores each key's latest \
-        acknowledged write, or a later one.",
+        acknowledged write, or a later one. A hinted write does not count.",
     source: "Alsberg & Day, A principle for resilient sharing of distributed resources, ICSE 1976",
     gravity: 9,
     given,
@@ -24,6 +24,7 @@ pub(super) const KEPT: Promise = Promise {
         Hears::Worked,
         Hears::RolledBack,
         Hears::Entered,
+        Hears::Erased,
     ],
     judge: |scenario| Box::new(Kept::new(scenario)),
 };
@@ -55,18 +56,15 @@ fn given(outlook: &Outlook) -> Given {
         let why = "With asynchronous replication, a failover can lose acknowledged writes.";
         return Given::Never(t(why).into());
     }
-    if !settings.primary && !settings.read_first && outlook.cast.clients() > 1 {
-        let why = "Each client uses its own version counter, so replicas may discard a later write as older.";
-        return Given::Never(t(why).into());
-    }
-    Given::Promised
+    misordered(outlook).unwrap_or(Given::Promised)
 }
 
 /// What each replica keeps, as it said.
 #[derive(Clone, Debug)]
 struct Kept {
-    /// By replica and key.
-    holds: Vec<Rc<LiteMap<u32, Write>>>,
+    holds: Holdings,
+    /// Whether a Byzantine replica may store what no other does.
+    hidden: bool,
     /// The time of the primary that each follows: what those keep that follow an older one is dropped.
     epochs: Vec<u32>,
     /// By key, the write that began last of those that were acknowledged.
@@ -77,7 +75,8 @@ impl Kept {
     fn new(scenario: &Scenario) -> Self {
         let replicas = usize::from(scenario.servers());
         Self {
-            holds: (0..replicas).map(|_| Rc::default()).collect(),
+            holds: Holdings::new(scenario),
+            hidden: false,
             epochs: vec![0; replicas],
             newest: LiteMap::new(),
         }
@@ -90,7 +89,8 @@ impl Judge for Kept {
     }
 
     fn claim(&mut self, claim: &Claim, hearing: &mut Hearing<'_>) {
-        let node = hearing.node.index();
+        self.holds.hear(claim, hearing);
+        self.hidden = hearing.honest[..self.epochs.len()].contains(&false);
         match claim {
             Claim::Answered { op, .. } if !op.read => {
                 let write = (op.client, op.number);
@@ -104,41 +104,22 @@ impl Judge for Kept {
                     self.newest.insert(op.key, (began, write));
                 }
             }
-            Claim::Worked { op } => {
-                if let Some(holds) = self.holds.get_mut(node) {
-                    Rc::make_mut(holds).insert(op.key, (op.client, op.number));
-                }
-            }
-            Claim::RolledBack { to: 0 } => {
-                if let Some(holds) = self.holds.get_mut(node) {
-                    *holds = Rc::new(LiteMap::new());
-                }
-            }
-            Claim::Entered { round, leader } => {
-                // Whoever follows has what that one has.
-                let leader = leader.map_or(node, NodeId::index);
-                if let Some(holds) = self.holds.get(leader).cloned() {
-                    self.holds[node] = holds;
-                }
-                self.epochs[node] = *round;
-            }
+            Claim::Entered { round, .. } => self.epochs[hearing.node.index()] = *round,
             _ => {}
         }
     }
 
     fn settle(&mut self, present: &Settling<'_>) -> Option<Settled> {
         let epoch = self.epochs.iter().max().copied().unwrap_or(0);
-        let count = self.holds.iter().zip(&self.epochs);
-        let count: Vec<_> = count.filter(|(_, of)| **of == epoch).collect();
-        let not_older = |held: Option<&Write>, began: Time| {
-            let held = held.and_then(|held| times(present.chronicle, *held, present.now));
+        let current = || (0..self.epochs.len()).filter(|replica| self.epochs[*replica] == epoch);
+        let not_older = |held: Write, began: Time| {
+            let held = times(present.chronicle, held, present.now);
             // What was never acknowledged may count as later.
             held.is_some_and(|(_, ended)| ended.is_none_or(|ended| ended >= began))
         };
         let lost = self.newest.iter().filter(|(key, (began, _))| {
-            !count
-                .iter()
-                .any(|(holds, _)| not_older(holds.get(key), *began))
+            let mut held = current().flat_map(|replica| self.holds.of(replica, **key));
+            !held.any(|held| not_older(held, *began))
         });
         let witness = |(key, (_, write)): (&u32, &(Time, Write))| Witness {
             at: present.now,
@@ -151,9 +132,19 @@ impl Judge for Kept {
                 key
             ),
         };
-        Some(Settled {
-            judged: !self.newest.is_empty(),
-            breaks: lost.take(MOST_WITNESSES).map(witness).collect(),
-        })
+        let breaks: Vec<Witness> = lost.take(MOST_WITNESSES).map(witness).collect();
+        if self.hidden && !breaks.is_empty() {
+            return Some(Settled::default());
+        }
+        let judged = !self.newest.is_empty();
+        Some(Settled { judged, breaks })
+    }
+
+    fn why_unchecked(&self) -> Option<String> {
+        let why = match self.newest.is_empty() {
+            true => t!("No write has been acknowledged."),
+            false => t!("The contents of a Byzantine replica cannot be checked."),
+        };
+        Some(why.into())
     }
 }
