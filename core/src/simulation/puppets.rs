@@ -74,6 +74,10 @@ impl Run {
         if let Some(other) = nodes.alternative(held.who, choice, body.number, &self.traitors()) {
             nodes.bodies().discard(body.number);
             body = other;
+        } else if body.lie {
+            // A correct node sends nothing here.
+            nodes.bodies().discard(body.number);
+            return true;
         }
         self.post(nodes.bodies(), (held.who, to), body, Span::ZERO, held.cause);
         true

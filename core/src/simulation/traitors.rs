@@ -52,7 +52,16 @@ impl Run {
             let copy = nodes.copy(body);
             run.post(nodes.bodies(), (who, to), copy, extra, cause);
         };
-        match rule.map(|rule| rule.act) {
+        let act = rule.map(|rule| rule.act);
+        let invents = matches!(
+            act,
+            Some(ByzantineAct::Lie(_) | ByzantineAct::LieWith(..) | ByzantineAct::Await)
+        );
+        // The protocol itself does not send this body.
+        if body.lie && !invents {
+            return;
+        }
+        match act {
             None => post(self, Span::ZERO),
             Some(ByzantineAct::Withhold) => {
                 self.suppress(who, to, body, cause, DropReason::Withheld);

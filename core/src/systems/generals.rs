@@ -14,6 +14,7 @@ mod kings;
 mod lies;
 pub mod message;
 mod oral;
+pub mod order;
 pub mod path;
 mod portrait;
 mod presets;
@@ -26,7 +27,7 @@ pub(super) mod stage;
 use crate::cast::Cast;
 use crate::knob::Args;
 use crate::protocol::{
-    Claim, Input, Kept, Label, Moment, NodeId, Out, Portrait, Protocol, Sketch, Stamp,
+    Claim, Input, Kept, Label, Moment, NodeId, Out, Portrait, Protocol, Sketch, Stamp, To,
 };
 use crate::spec::Spec;
 use crate::stage::Staging;
@@ -34,8 +35,8 @@ use crate::systems::System;
 use crate::text;
 use crate::time::Span;
 use kings::Subject;
-use message::{Msg, Order};
 use oral::Tree;
+use order::{Msg, Order};
 use path::Path;
 use signed::Orders;
 pub use spec::{Algorithm, SPEC, Settings, Tie, messages};
@@ -51,8 +52,11 @@ pub const SYSTEM: System = System {
     ..System::bare(SPEC)
 };
 
+/// The settings of a run, in which the commander may give any of the three orders.
+type Setup = Settings<Order>;
+
 /// A place among the generals.
-type Seat = crate::protocol::Seat<Rc<Settings>>;
+type Seat = crate::protocol::Seat<Rc<Setup>>;
 
 /// A general.
 #[derive(Clone, Debug)]
@@ -92,11 +96,11 @@ pub enum Timer {
 impl Protocol for General {
     type Msg = Msg;
     type Timer = Timer;
-    type Settings = Rc<Settings>;
+    type Settings = Rc<Setup>;
     const SPEC: &'static Spec = SPEC;
     const STAGING: Staging<Self> = stage::STAGING;
 
-    fn settings(args: &Args, cast: &Cast) -> Rc<Settings> {
+    fn settings(args: &Args, cast: &Cast) -> Rc<Setup> {
         spec::settings(args, cast).into()
     }
 
@@ -158,6 +162,17 @@ impl Protocol for General {
     fn alternative(&self, choice: &str, msg: &Msg, fellows: &[&Self]) -> Option<Msg> {
         lies::alternative(choice, msg, fellows)
     }
+
+    /// A traitor can propose a value although he has not received n − m matching ones [30].
+    fn unsent(&self, input: Input<'_, Self>) -> Option<(To, Msg)> {
+        let (Input::Timer(Timer::Close), Mind::King(subject)) = (input, &self.mind) else {
+            return None;
+        };
+        let (step, _) = kings::step(&self.seat.settings, self.round.max(1));
+        let me = self.seat.id();
+        let silent = step == kings::Step::Proposals && subject.said(me).is_none();
+        silent.then(|| (To::Role(0), lies::blank(subject.value, self.round, me)))
+    }
 }
 
 impl Mind {
@@ -200,7 +215,7 @@ impl General {
             Mind::King(subject) => {
                 let first = self.seat.settings.starts.is_none();
                 if self.round == 1 + u32::from(first) {
-                    let stage = subject.value.index() as u8;
+                    let stage = subject.value.begun();
                     out.claim(reached(stage, self.commander, 1));
                 }
                 subject.begin(self.round, &self.seat, out);
@@ -286,8 +301,7 @@ impl General {
     /// He obeys, and nothing changes that [22].
     fn obey(&mut self, order: Order, votes: u32, out: &mut Out<Self>) {
         self.obeys.push((self.commander, order, votes));
-        let stage = (Order::BOTH.len() + order.index()) as u8;
-        out.claim(reached(stage, self.commander, votes));
+        out.claim(reached(order.obeyed(), self.commander, votes));
         self.next(out);
     }
 

@@ -1,6 +1,7 @@
 //! The Byzantine generals: every strategy of their traitors where there are few, and the formulas.
 
 mod bounds;
+mod cases;
 mod flaws;
 mod formulas;
 mod presets;

@@ -1,5 +1,6 @@
 //! A vote that may never end: every order of its messages, and the schedule of Fischer, Lynch and Paterson.
 
+mod cases;
 mod flaws;
 mod orders;
 mod presets;

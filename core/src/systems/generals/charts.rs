@@ -18,12 +18,14 @@ const fn key(name: &'static str, look: Look) -> Key {
 
 const ATTACK: u8 = 0;
 const RETREAT: u8 = 1;
-const NOTHING: u8 = 2;
+const HOLD: u8 = 2;
+const NOTHING: u8 = 3;
 
 /// The state of an order, by its name in a portrait.
 fn state(order: Option<&str>) -> u8 {
     match order {
         Some("ATTACK") => ATTACK,
+        Some("HOLD") => HOLD,
         Some(_) => RETREAT,
         None => NOTHING,
     }

@@ -16,6 +16,7 @@ pub(in crate::systems) const NAMES: DisplayNames = DisplayNames {
         ("algorithm", "king2", text!("Phase king, 2 rounds")),
         ("order", "attack", text!("ATTACK")),
         ("order", "retreat", text!("RETREAT")),
+        ("order", "hold", text!("HOLD")),
         ("tie", "retreat", text!("RETREAT")),
         ("tie", "own", text!("Order received directly")),
         ("commanders", "first", text!("General 0")),

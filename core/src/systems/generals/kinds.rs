@@ -30,4 +30,15 @@ pub(super) const KINDS: &[Kind] = &[
             "gives or relays the order to retreat",
         )
     },
+    Kind {
+        title: text!("HOLD"),
+        one: text!("HOLD"),
+        news: "{Who} {who:sends|send} HOLD.",
+        ..Kind::new(
+            text!("hold"),
+            'H',
+            About::Number,
+            "gives or relays a third order, to hold the position",
+        )
+    },
 ];

@@ -1,8 +1,8 @@
 //! Phases with a king each: few messages, more rounds [30, 31].
 
-use super::message::{Msg, Order};
+use super::order::{Msg, Order};
 use super::path::Path;
-use super::{Algorithm, General, Seat, Settings, flaw, label, rules};
+use super::{Algorithm, General, Seat, Setup, flaw, label, rules};
 use crate::protocol::{NodeId, Out, Stamp, Voters};
 
 /// A general among kings.
@@ -15,7 +15,7 @@ pub(super) struct Subject {
     /// What he proposes, where proposals are made.
     proposal: Option<Order>,
     /// What he heard in this round: who said what.
-    heard: [Voters; 2],
+    heard: [Voters; Order::ALL.len()],
     /// What each phase came to, for those who look at it.
     pub(super) phases: Vec<Phase>,
 }
@@ -45,7 +45,7 @@ pub(super) enum Step {
 }
 
 /// What is done in a round, and whose phase it belongs to.
-pub(super) fn step(settings: &Settings, round: u32) -> (Step, NodeId) {
+pub(super) fn step(settings: &Setup, round: u32) -> (Step, NodeId) {
     let ordered = u32::from(settings.starts.is_none());
     let Some(since) = (round - 1).checked_sub(ordered) else {
         return (Step::Order, NodeId(0));
@@ -81,7 +81,7 @@ impl Subject {
 
     /// What he heard from a general in this round.
     pub(super) fn said(&self, sender: NodeId) -> Option<Order> {
-        let mut orders = Order::BOTH.into_iter();
+        let mut orders = Order::ALL.into_iter();
         orders.find(|order| self.heard[order.index()].contains(sender))
     }
 
@@ -116,10 +116,10 @@ impl Subject {
         let (step, king) = step(&seat.settings, round);
         let (n, f) = (u32::from(seat.cast.total()), seat.settings.m);
         let said = |order: Order| self.heard[order.index()].count();
-        let most = match said(Order::Attack) > said(Order::Retreat) {
-            true => Order::Attack,
-            false => Order::Retreat,
-        };
+        // The last of equally frequent values wins: the default.
+        let values = [Order::Attack, Order::Hold, Order::Retreat].into_iter();
+        let most = values.max_by_key(|order| said(*order));
+        let most = most.unwrap_or(Order::Retreat);
         let count = said(most);
         let word = self.said(king);
         match (step, seat.settings.algorithm) {

@@ -1,5 +1,6 @@
 //! What generals say to each other.
 
+use super::order;
 use super::path::Path;
 use crate::json::object::object;
 use crate::protocol::{Label, Message, NodeId, Signed};
@@ -8,7 +9,7 @@ use serde_json::Value;
 use std::fmt;
 use std::rc::Rc;
 
-/// What a commander may order.
+/// The two orders of the binary problem; [`order::Order`] has a third.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Order {
     /// To attack.
@@ -63,32 +64,35 @@ impl fmt::Display for Order {
 
 /// What a general puts his seal on: an order, and who had sealed it by then, himself included [20].
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Sealed {
+pub struct Sealed<O = Order> {
     /// The order.
-    pub order: Order,
+    pub order: O,
     /// The path.
     pub path: Path,
 }
 
 /// The seals under an order, the commander's first.
-pub type Seals = Rc<[Signed<Sealed>]>;
+pub type Seals<O = Order> = Rc<[Signed<Sealed<O>>]>;
 
 /// A message: an order, and what speaks for it.
 #[derive(Clone, Debug)]
-pub struct Msg {
+pub struct Msg<O = Order> {
     /// The order.
-    pub order: Order,
+    pub order: O,
     /// The round for which it is meant.
     pub round: u32,
     /// By whose mouths it came.
     pub path: Path,
     /// The seals, where orders are sealed.
-    pub seals: Option<Seals>,
+    pub seals: Option<Seals<O>>,
 }
 
-impl Message for Msg {
+impl<O> Message for Msg<O>
+where
+    O: Copy + fmt::Debug + fmt::Display + From<Order> + Into<order::Order> + 'static,
+{
     fn kind(&self) -> usize {
-        self.order.index()
+        self.order.into().index()
     }
 
     fn label(&self) -> Label {
@@ -112,7 +116,7 @@ impl Message for Msg {
 
     /// A word may be misheard; a broken seal is seen.
     fn garbled(&self, _: u64) -> Option<Self> {
-        let order = self.order.other();
+        let order = O::from(self.order.into().other());
         self.seals.is_none().then(|| Self {
             order,
             ..self.clone()

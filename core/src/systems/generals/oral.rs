@@ -4,7 +4,7 @@
 //! numbered in their order, so that those that go on from one path stand side by side.
 
 use super::flaw;
-use super::message::{Msg, Order};
+use super::order::{Msg, Order};
 use super::path::Path;
 use super::{Seat, Tie};
 use crate::protocol::{NodeId, Out, To};
@@ -179,10 +179,10 @@ impl Tree {
 
 /// More than half, or else what counts on a tie [12].
 fn majority(orders: impl Iterator<Item = Order>, own: Order, seat: &Seat) -> Verdict {
-    let mut counts = [0, 0];
+    let mut counts = [0; Order::ALL.len()];
     orders.for_each(|order| counts[order.index()] += 1);
     let all: u16 = counts.iter().sum();
-    let most = Order::BOTH
+    let most = Order::ALL
         .into_iter()
         .find(|order| 2 * counts[order.index()] > all);
     let order = most.unwrap_or(match seat.settings.tie {

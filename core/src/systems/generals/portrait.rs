@@ -1,7 +1,7 @@
 //! What observers see of a general: what he was told, by whom, and what he makes of it.
 
-use super::message::Order;
 use super::oral::Tree;
+use super::order::Order;
 use super::path::Path;
 use super::signed::Orders;
 use super::{General, Mind, kings};
@@ -18,8 +18,11 @@ impl General {
             _ => self.commander,
         };
         let done = self.obeys.len() as u64;
-        let state =
-            |state: u64, (_, order, _): &(NodeId, Order, u32)| state << 1 | order.index() as u64;
+        let held = self.obeys.iter().any(|entry| entry.1 == Order::Hold);
+        let base = 2 + u64::from(held);
+        let state = |state: u64, (_, order, _): &(NodeId, Order, u32)| {
+            state.wrapping_mul(base).wrapping_add(order.index() as u64)
+        };
         Sketch {
             leads: leader == self.seat.id(),
             phase: match self.obeys.last() {
@@ -39,7 +42,7 @@ impl General {
         let obeys = |(commander, order, votes): &(NodeId, Order, u32)| Cell {
             slot: Path::of(*commander).number(),
             name: Some(t!("order of general {commander}", commander)),
-            stage: Some((Order::BOTH.len() + order.index()) as u8),
+            stage: Some(order.obeyed()),
             value: Some(order.to_string()),
             digest: Some(u64::from(*votes)),
             ..Cell::default()
@@ -81,7 +84,7 @@ fn told(tree: &Tree) -> Vec<Cell> {
             Cell {
                 slot: path.number(),
                 name: Some(path.to_string()),
-                stage: verdict.map(|verdict| verdict.order.index() as u8),
+                stage: verdict.map(|verdict| verdict.order.begun()),
                 value: told.map(|told| told.to_string()),
                 digest: verdict.map(|verdict| verdict.votes.0.into()),
                 round: verdict.map_or(0, |verdict| verdict.votes.1.into()),
@@ -94,8 +97,8 @@ fn told(tree: &Tree) -> Vec<Cell> {
 
 /// The orders that he has seen, with the seals under each.
 fn seen(orders: &Orders) -> Vec<Cell> {
-    let seen = Order::BOTH.into_iter().zip(&orders.seen);
-    let cell = |(order, seals): (Order, &Option<super::message::Seals>)| {
+    let seen = Order::ALL.into_iter().zip(&orders.seen);
+    let cell = |(order, seals): (Order, &Option<super::order::Seals>)| {
         let by: Vec<(NodeId, u64)> = seals
             .as_ref()?
             .iter()
@@ -105,7 +108,7 @@ fn seen(orders: &Orders) -> Vec<Cell> {
         Some(Cell {
             slot: path.number(),
             name: Some(format!("{}:{path}", t(order.name()))),
-            stage: Some(order.index() as u8),
+            stage: Some(order.begun()),
             value: Some(order.to_string()),
             votes: vec![(text!("signatures"), by)],
             ..Cell::default()
@@ -123,7 +126,7 @@ fn phase((phase, number): (&kings::Phase, u64)) -> Cell {
             phase = number + 1,
             king = number
         )),
-        stage: Some(phase.value.index() as u8),
+        stage: Some(phase.value.begun()),
         value: Some(phase.value.to_string()),
         digest: Some(phase.count.into()),
         age: phase.firm.then_some(0),

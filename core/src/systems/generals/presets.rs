@@ -12,6 +12,7 @@ pub(super) const ALL: &[&Preset] = &[
     &figures::TWO,
     &figures::THREE,
     &figures::FOUR,
+    &figures::FOUR_XYZ,
     &figures::FIVE,
     &beyond::TIE_HELPS,
     &beyond::TIE_HARMS,

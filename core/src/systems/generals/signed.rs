@@ -1,6 +1,6 @@
 //! SM(m), sealed messages: an order counts with the seals of all who passed it on [20-22].
 
-use super::message::{Msg, Order, Sealed, Seals};
+use super::order::{Msg, Order, Sealed, Seals};
 use super::path::Path;
 use super::{General, Seat, flaw, label, rules};
 use crate::protocol::{NodeId, Out, Signed, To};
@@ -10,7 +10,7 @@ use std::rc::Rc;
 #[derive(Clone, Debug, Default)]
 pub(super) struct Orders {
     /// The seals under each, by order; nothing for one that he has not seen.
-    pub(super) seen: [Option<Seals>; 2],
+    pub(super) seen: [Option<Seals>; Order::ALL.len()],
     /// Those that he passes on as the next round begins.
     fresh: Vec<Order>,
 }
@@ -40,7 +40,7 @@ impl Orders {
         if path.len() <= seat.settings.m as usize {
             self.fresh.push(order);
         }
-        if self.seen.iter().all(Option::is_some) {
+        if self.seen.iter().flatten().count() == 2 {
             out.because(rules::EXPOSE, label(0, Path::of(commander)));
         }
     }
@@ -70,10 +70,10 @@ impl Orders {
         }
     }
 
-    /// The one order that he has seen; to retreat if there is none, or two [22].
+    /// The one order that he has seen; to retreat if there is none, or several [22].
     pub(super) fn verdict(&self) -> (Order, u32) {
         let seen = self.seen.iter().flatten().count() as u32;
-        let one = Order::BOTH
+        let one = Order::ALL
             .into_iter()
             .find(|order| seen == 1 && self.seen[order.index()].is_some());
         (one.unwrap_or(Order::Retreat), seen)

@@ -111,6 +111,16 @@ const STAGES: &[Stage] = &[
         "{Who} {who:decides|decide} to obey RETREAT.",
         true,
     ),
+    stage(
+        "begins with HOLD",
+        "{Who} {who:starts|start} with the value HOLD.",
+        false,
+    ),
+    stage(
+        "obeys HOLD",
+        "{Who} {who:decides|decide} to obey HOLD.",
+        true,
+    ),
 ];
 
 const SENTENCES: Sentences = Sentences {

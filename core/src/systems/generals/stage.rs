@@ -2,10 +2,11 @@
 
 mod cards;
 mod received;
+mod state;
 
 use super::kings::{self, Step};
-use super::message::{Msg, Order};
-use super::{Algorithm, General, Settings};
+use super::order::{Msg, Order};
+use super::{Algorithm, General, Setup};
 use crate::protocol::NodeId;
 use crate::stage::{
     Arrangement, Figure, Flow, Group, Headline, MessageLabel, Observer, Opening, Panel, Staging,
@@ -21,6 +22,7 @@ pub(super) const STAGING: Staging<General> = Staging {
     headline,
     card: cards::card,
     label,
+    state: state::state,
     ..Staging::DEFAULT
 };
 
@@ -32,7 +34,7 @@ pub(in crate::systems) const OPENING: Opening = Opening {
     settings: &["generals", "byzantine", "algorithm", "order", "m"],
 };
 
-fn settings<'a>(run: &Run<'a>) -> &'a Settings {
+fn settings<'a>(run: &Run<'a>) -> &'a Setup {
     &run.node(NodeId(0)).seat.settings
 }
 

@@ -1,36 +1,54 @@
-//! Nodes that end with one of two values: what they decide, and what may be held against it.
+//! Nodes that end with one of a few values: what they decide, and what may be held against it.
 //!
-//! A system of this sort has four stages: to begin with the first value or with the second, and to
-//! decide for the first or for the second.
+//! The stages of such a system are: to begin with the first value or with the second, to decide the
+//! first or the second, and, where there is a third value, to begin with it and to decide it.
 
-use crate::promise::{Hearing, Judge, Witness};
+use crate::promise::{Hearing, Judge, Settled, Settling, Witness};
 use crate::protocol::{Claim, NodeId};
 use crate::say::{Fields, say};
+use crate::t;
 
-/// What a claim says that its node decided, and about which slot; nothing if it says something else.
-pub(in crate::systems) fn decided(claim: &Claim) -> Option<(u64, usize)> {
+/// The slot of a claim of one of these stages, and the place of its stage among them.
+fn reached(claim: &Claim, stages: [u8; 3]) -> Option<(u64, usize)> {
     let Claim::Reached { stage, label, .. } = claim else {
         return None;
     };
-    let value = usize::from(*stage).checked_sub(2)?;
-    (value < 2).then_some((label.sequence, value))
+    let value = stages.iter().position(|known| known == stage)?;
+    Some((label.sequence, value))
+}
+
+/// What a claim says that its node decided, and about which slot; nothing if it says something else.
+pub(in crate::systems) fn decided(claim: &Claim) -> Option<(u64, usize)> {
+    reached(claim, [2, 3, 5])
+}
+
+/// Why a property of decisions is not checked before the first one.
+pub(in crate::systems) fn no_decision() -> String {
+    t!("No correct node has decided.").into()
 }
 
 /// Holds that all honest nodes decide for the same value.
 #[derive(Clone, Debug)]
 pub(in crate::systems) struct OneValue {
     /// What the values are called.
-    names: [&'static str; 2],
+    names: &'static [&'static str],
     /// What is done with one: a template for who, and the value.
     says: &'static str,
-    /// Who decided first about each slot, and for what.
-    first: Vec<(u64, NodeId, usize)>,
+    /// Each decision: its slot, its node and its value.
+    decisions: Vec<(u64, NodeId, usize)>,
 }
 
 impl OneValue {
-    pub(in crate::systems) const fn new(names: [&'static str; 2], says: &'static str) -> Self {
-        let first = Vec::new();
-        Self { names, says, first }
+    pub(in crate::systems) const fn new(
+        names: &'static [&'static str],
+        says: &'static str,
+    ) -> Self {
+        let decisions = Vec::new();
+        Self {
+            names,
+            says,
+            decisions,
+        }
     }
 }
 
@@ -44,15 +62,12 @@ impl Judge for OneValue {
             return;
         };
         let node = hearing.node;
-        let Some(first) = self.first.iter_mut().find(|(other, ..)| *other == slot) else {
-            return self.first.push((slot, node, value));
-        };
-        if !hearing.honest[first.1.index()] {
-            *first = (slot, node, value);
-        }
-        if first.2 == value {
+        self.decisions.push((slot, node, value));
+        let mut earlier = self.decisions.iter();
+        let first = earlier.find(|(other, by, _)| *other == slot && hearing.honest[by.index()]);
+        let Some(first) = first.filter(|first| first.2 != value) else {
             return;
-        }
+        };
         let fields = Fields::new(&hearing.cast)
             .node("first", first.1)
             .text("one", self.names[first.2])
@@ -68,21 +83,45 @@ impl Judge for OneValue {
             says: say(self.says, &fields).text,
         });
     }
+
+    fn settle(&mut self, _: &Settling<'_>) -> Option<Settled> {
+        Some(Settled {
+            judged: !self.decisions.is_empty(),
+            breaks: Vec::new(),
+        })
+    }
+
+    fn why_unchecked(&self) -> Option<String> {
+        Some(no_decision())
+    }
 }
 
 /// Holds that those who all begin with one value decide for it.
 #[derive(Clone, Debug)]
 pub(in crate::systems) struct Unanimity {
-    names: [&'static str; 2],
+    names: &'static [&'static str],
     says: &'static str,
-    /// With what any honest node began.
-    began: [bool; 2],
+    /// The initial values; one that has a node counts only while that node is honest.
+    began: Vec<(Option<NodeId>, usize)>,
+    /// Whether a decision followed equal initial values, and whether one followed mixed ones.
+    judged: bool,
+    mixed: bool,
 }
 
 impl Unanimity {
-    pub(in crate::systems) const fn new(names: [&'static str; 2], says: &'static str) -> Self {
-        let began = [false; 2];
-        Self { names, says, began }
+    /// `inputs` are initial values that count even if their nodes are faulty.
+    pub(in crate::systems) fn new(
+        names: &'static [&'static str],
+        says: &'static str,
+        inputs: &[usize],
+    ) -> Self {
+        Self {
+            names,
+            says,
+            began: inputs.iter().map(|value| (None, *value)).collect(),
+            judged: false,
+            mixed: inputs.iter().any(|value| *value != inputs[0]),
+        }
     }
 }
 
@@ -92,20 +131,20 @@ impl Judge for Unanimity {
     }
 
     fn claim(&mut self, claim: &Claim, hearing: &mut Hearing<'_>) {
-        if let Claim::Reached { stage, .. } = claim
-            && let Some(began) = self.began.get_mut(usize::from(*stage))
-        {
-            *began = true;
+        if let Some((_, value)) = reached(claim, [0, 1, 4]) {
+            self.began.push((Some(hearing.node), value));
+        }
+        let began = self.began.iter();
+        let began = began.filter(|(node, _)| node.is_none_or(|node| hearing.honest[node.index()]));
+        let mut began = began.map(|(_, value)| *value);
+        let (Some((slot, value)), Some(wanted)) = (decided(claim), began.next()) else {
+            return;
+        };
+        self.mixed = began.any(|other| other != wanted);
+        self.judged |= !self.mixed;
+        if self.mixed || value == wanted {
             return;
         }
-        let wanted = match self.began {
-            [true, false] => 0,
-            [false, true] => 1,
-            _ => return,
-        };
-        let Some((slot, value)) = decided(claim).filter(|(_, value)| *value != wanted) else {
-            return;
-        };
         let fields = Fields::new(&hearing.cast)
             .text("wanted", self.names[wanted])
             .node("who", hearing.node)
@@ -117,5 +156,22 @@ impl Judge for Unanimity {
             values: [wanted, value].map(|value| self.names[value].into()).into(),
             says: say(self.says, &fields).text,
         });
+    }
+
+    fn settle(&mut self, _: &Settling<'_>) -> Option<Settled> {
+        Some(Settled {
+            judged: self.judged,
+            breaks: Vec::new(),
+        })
+    }
+
+    fn why_unchecked(&self) -> Option<String> {
+        Some(match (self.mixed, self.began.is_empty()) {
+            (true, _) => {
+                t!("The initial values differ, so the property allows any decision.").into()
+            }
+            (_, true) => t!("No correct node has an initial value in this run.").into(),
+            _ => no_decision(),
+        })
     }
 }

@@ -1,6 +1,8 @@
 //! How the vote appears on the stage: each process's estimate, and the reports and proposals that
 //! it counts.
 
+mod state;
+
 use super::charts::{BOTH, possible};
 use super::{Heard, Msg, Voter};
 use crate::protocol::{Message, NodeId, Voters};
@@ -18,6 +20,7 @@ pub(super) const STAGING: Staging<Voter> = Staging {
     headline,
     card,
     label,
+    state: state::state,
     ..Staging::DEFAULT
 };
 

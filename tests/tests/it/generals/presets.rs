@@ -16,6 +16,7 @@ fn shows(name: &str, world: &dyn World) -> bool {
     match name {
         "three-generals-liar" => obey(world, &[1], "RETREAT"),
         "three-generals-traitor" | "sealed-orders" => obey(world, &[1, 2], "RETREAT"),
+        "three-different-orders" => obey(world, &[1, 2, 3], "RETREAT"),
         "four-generals-liar" => obey(world, &[1, 2], "ATTACK"),
         "four-generals-traitor" => obey(world, &[1, 2, 3], "ATTACK"),
         "tie-for-the-commander" => obey(world, &[1], "ATTACK"),

@@ -1,9 +1,23 @@
 //! Promises hold where theory gives them, in any scenario.
 
+use proptest::prelude::*;
+use quorumscope_core::knob::Value;
+use quorumscope_core::protocol::NodeId;
 use quorumscope_core::systems::vote;
-use quorumscope_tests::judge::hold_to_promises;
+use quorumscope_tests::arbitrary::scenarios_of;
+use quorumscope_tests::judge::hold_to_promises_in;
 
 #[test]
 fn no_promise_breaks_that_theory_gives() {
-    hold_to_promises(vote::SPEC, 100);
+    // Validity applies only to equal initial values.
+    let drawn = (scenarios_of(vote::SPEC), any::<bool>());
+    let scenarios = drawn.prop_map(|(mut scenario, unanimous)| {
+        if unanimous {
+            let all = (0..scenario.total_nodes()).map(NodeId).collect();
+            scenario.settings.0.insert("starts", Value::Nodes(all));
+        }
+        scenario
+    });
+    // By FLP, theory never guarantees termination.
+    hold_to_promises_in(vote::SPEC, scenarios, 100, &["termination"]);
 }

@@ -22,6 +22,7 @@ pub(super) const TOLD: Chart = Chart {
 const STATES: &[Key] = &[
     key(text!("ATTACK"), Look::Main),
     key(text!("RETREAT"), Look::Warn),
+    key(text!("HOLD"), Look::Good),
     key(text!("nothing"), Look::Faint),
 ];
 
@@ -113,7 +114,15 @@ fn summary(world: &dyn World) -> String {
     let loyal = all.filter(|node| world.condition(*node).honest);
     let orders: Vec<&str> = loyal.filter_map(|node| obeys(world, node)).collect();
     let attack = orders.iter().filter(|order| **order == "ATTACK").count();
-    match (attack, orders.len() - attack) {
+    let hold = orders.iter().filter(|order| **order == "HOLD").count();
+    match (attack, orders.len() - attack - hold) {
+        (0, 0) if hold > 0 => t!("All loyal generals who have decided obey HOLD.").into(),
+        (attack, retreat) if hold > 0 => t!(
+            "Of the loyal generals, {attack:# obeys|# obey} ATTACK, {retreat} RETREAT and {hold} HOLD.",
+            attack,
+            retreat,
+            hold
+        ),
         (0, 0) => t!("Nobody has decided yet.").into(),
         (_, 0) => t!("All loyal generals who have decided obey ATTACK.").into(),
         (0, _) => t!("All loyal generals who have decided obey RETREAT.").into(),

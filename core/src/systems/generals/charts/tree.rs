@@ -1,9 +1,10 @@
 //! Why a general obeys what he obeys: what he was told by way of whom, weighed from the bottom up.
 
-use super::{ATTACK, NOTHING, RETREAT, key, obeys, state};
+use super::{NOTHING, key, obeys, state};
 use crate::chart::{Branch, Chart, Head, Key, Look, Pick, Plot, Shape, Source, Tree};
 use crate::portrait::Cell;
 use crate::protocol::NodeId;
+use crate::systems::generals::order::Order;
 use crate::systems::generals::path::Path;
 use crate::systems::generals::spec::{self, Algorithm};
 use crate::world::World;
@@ -16,11 +17,12 @@ pub(super) const TREE: Chart = Chart {
     plot: Source::Picked(plot),
 };
 
-const TIE: u8 = 3;
-const TRAITOR: u8 = 4;
+const TIE: u8 = 4;
+const TRAITOR: u8 = 5;
 const STATES: &[Key] = &[
     key(text!("ATTACK"), Look::Main),
     key(text!("RETREAT"), Look::Warn),
+    key(text!("HOLD"), Look::Good),
     key("no message", Look::Faint),
     key("a tie", Look::Second),
     key("sent by a traitor", Look::Bad),
@@ -72,7 +74,14 @@ fn says(world: &dyn World, node: NodeId, log: &[Cell], algorithm: Algorithm) -> 
     let (votes, of) = log.first().map_or((0, 0), |cell| {
         (cell.digest.unwrap_or(0), u64::from(cell.round))
     });
+    let holds = |cell: &Cell| cell.value.as_deref() == Some(Order::Hold.name());
     match algorithm {
+        Algorithm::Om if 2 * votes <= of && log.iter().any(holds) => t!(
+            "No order has a majority among the {of} values: by the tie-break, {name} obeys {order}.",
+            of,
+            name,
+            order
+        ),
         Algorithm::Om if 2 * votes == of => {
             t!(
                 "The {of} values are tied {votes} to {votes}: by the tie-break, {name} obeys {order}.",
@@ -101,7 +110,7 @@ fn says(world: &dyn World, node: NodeId, log: &[Cell], algorithm: Algorithm) -> 
                 order
             ),
             _ => t!(
-                "The commander signed both orders, so he is a traitor: {name} obeys the default, {order}.",
+                "The commander signed conflicting orders, so he is a traitor: {name} obeys the default, {order}.",
                 name,
                 order
             ),
@@ -138,11 +147,11 @@ fn by_mouth(world: &dyn World, log: &[Cell], reveal: bool) -> Vec<Vec<Branch>> {
         let branch = |(place, cell): (usize, &Cell)| {
             let path = Path::from_number(cell.slot);
             let told = cell.value.as_deref();
-            let weighed = cell
-                .stage
-                .map(|stage| if stage == ATTACK { "ATTACK" } else { "RETREAT" });
+            let mut orders = Order::ALL.into_iter();
+            let weighed = orders.find(|order| cell.stage == Some(order.begun()));
+            let weighed = weighed.map(Order::name);
             let (votes, of) = (cell.digest.unwrap_or(0), u64::from(cell.round));
-            let tied = weighed.is_some() && 2 * votes == of;
+            let tied = weighed.is_some() && 2 * votes <= of;
             let is = weighed.or(told);
             let last = path
                 .last()
@@ -234,7 +243,7 @@ fn by_phase(log: &[Cell]) -> Vec<Vec<Branch>> {
         };
         vec![Branch {
             at: (0.0, 1.0),
-            state: if order == "ATTACK" { ATTACK } else { RETREAT },
+            state: state(Some(&order)),
             says: t!(
                 "phase {phase}, king {king}: {order}, {count:# vote|# votes}: {firm}",
                 phase = cell.slot,

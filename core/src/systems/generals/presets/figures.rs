@@ -78,6 +78,22 @@ pub(super) const FOUR: Preset = Preset {
     expects: HOLDS,
 };
 
+pub(super) const FOUR_XYZ: Preset = Preset {
+    name: "three-different-orders",
+    title: "Oral messages: three orders, no majority",
+    chapter: Chapter::Traitors,
+    story: "Figure 4 of Lamport, Shostak and Pease: the commander sends ATTACK, RETREAT and HOLD, one \
+        to each lieutenant. They relay these oral messages, find no majority, and all obey the \
+        default, RETREAT: agreement (IC1) holds.",
+    watch: "Each lieutenant holds the same three different values.",
+    document: r#"
+{
+  "protocol": "generals",
+  "script": [{"do": "corrupt", "node": 0, "behaviour": "split", "attack": [1], "hold": [3]}] }"#,
+    counterpart: None,
+    expects: HOLDS,
+};
+
 pub(super) const FIVE: Preset = Preset {
     name: "sealed-orders",
     title: "Signed messages: three generals suffice",

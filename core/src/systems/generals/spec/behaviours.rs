@@ -65,11 +65,18 @@ const SPLIT: Behaviour = Behaviour {
     title: "Conflicting orders",
     says: "Equivocates: sends ATTACK to some generals and RETREAT to the others.",
     by: Among::Corruptible,
-    knobs: &[Knob::optional(
-        "attack",
-        Takes::Nodes,
-        "The generals who receive ATTACK. Default: those with odd numbers.",
-    )],
+    knobs: &[
+        Knob::optional(
+            "attack",
+            Takes::Nodes,
+            "The generals who receive ATTACK. Default: those with odd numbers.",
+        ),
+        Knob::optional(
+            "hold",
+            Takes::Nodes,
+            "The generals who receive a third order, HOLD, instead. Default: none.",
+        ),
+    ],
     plan: |scope| {
         let to = scope.args.nodes("attack");
         let mut rules = vec![
@@ -78,6 +85,10 @@ const SPLIT: Behaviour = Behaviour {
         ];
         if to.is_empty() {
             rules = vec![about(Vec::new(), None, "split")];
+        }
+        let hold = scope.args.nodes("hold");
+        if !hold.is_empty() {
+            rules.insert(0, about(hold.to_vec(), None, "hold"));
         }
         planned(rules)
     },
@@ -113,40 +124,50 @@ const TABLE: Behaviour = Behaviour {
             "attack",
             Takes::Paths,
             "The paths on which he sends ATTACK. Each starts with the commander and ends with the \
-                traitor and the recipient.",
+                traitor and the recipient; for phase king it is only those two. With signed messages, a \
+                path applies only if he relays an order on it.",
         ),
         Knob::optional(
             "retreat",
             Takes::Paths,
-            "The paths on which he sends RETREAT. A path in both lists gets both orders.",
+            "The paths on which he sends RETREAT. A path in several lists gets each of their orders.",
+        ),
+        Knob::optional(
+            "hold",
+            Takes::Paths,
+            "The paths on which he sends a third order, HOLD.",
         ),
     ],
-    plan: |scope| {
-        let (attack, retreat) = (scope.args.groups("attack"), scope.args.groups("retreat"));
-        let entry = |list: &[Vec<NodeId>], lie: &'static str| -> Vec<ByzantineRule> {
-            let along = |path: &Vec<NodeId>| {
-                let (to, path) = path.split_last()?;
-                let path = path
-                    .iter()
-                    .fold(Path::default(), |path, name| path.then(*name));
-                Some(about(vec![*to], Some(path.number()), lie))
-            };
-            list.iter().filter_map(along).collect()
-        };
-        let (both, one): (Vec<_>, Vec<_>) = attack
-            .iter()
-            .cloned()
-            .partition(|path| retreat.contains(path));
-        let mut rules = entry(&both, "both");
-        rules.extend(entry(&one, "attack"));
-        rules.extend(entry(retreat, "retreat"));
-        rules.push(ByzantineRule {
-            act: ByzantineAct::Withhold,
-            ..about(Vec::new(), None, "")
-        });
-        planned(rules)
-    },
+    plan: table,
 };
+
+/// A rule for each listed path, and silence on all others.
+fn table(scope: &Scope<'_>) -> ByzantinePlan {
+    let lists = ["attack", "retreat", "hold"].map(|name| (name, scope.args.groups(name)));
+    let mut rules = Vec::new();
+    for (name, paths) in lists {
+        for listed in paths {
+            let Some((to, senders)) = listed.split_last() else {
+                continue;
+            };
+            let senders = senders.iter();
+            let path = senders.fold(Path::default(), |path, sender| path.then(*sender));
+            let mut rule = about(vec![*to], Some(path.number()), name);
+            let orders = lists.iter().rev().fold(0u64, |mask, (_, paths)| {
+                mask << 1 | u64::from(paths.contains(listed))
+            });
+            if orders.count_ones() > 1 {
+                rule.act = ByzantineAct::LieWith("several", orders);
+            }
+            rules.push(rule);
+        }
+    }
+    rules.push(ByzantineRule {
+        act: ByzantineAct::Withhold,
+        ..about(Vec::new(), None, "")
+    });
+    planned(rules)
+}
 
 fn planned(rules: Vec<ByzantineRule>) -> ByzantinePlan {
     ByzantinePlan {

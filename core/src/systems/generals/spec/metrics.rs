@@ -2,14 +2,15 @@
 
 use crate::metric::{DROPPED, Metric, Unit};
 use crate::protocol::NodeId;
-use crate::systems::generals::message::Order;
+use crate::systems::generals::order::Order;
 use crate::systems::generals::spec::settings;
 use crate::systems::generals::spec::settings::messages;
 use crate::world::World;
 
 /// In the order of reports.
-pub(in crate::systems::generals) const ALL: &[&Metric] =
-    &[&FOOLED, &ATTACK, &RETREAT, &MESSAGES, &FORMULA, &DROPPED];
+pub(in crate::systems::generals) const ALL: &[&Metric] = &[
+    &FOOLED, &ATTACK, &RETREAT, &HOLD, &MESSAGES, &FORMULA, &DROPPED,
+];
 
 const MESSAGES: Metric = Metric {
     name: "messages",
@@ -48,12 +49,12 @@ const FOOLED: Metric = Metric {
         let scenario = world.scenario();
         let settings = settings::read(&scenario.settings, &scenario.cast);
         let loyal = world.condition(NodeId(0)).honest && settings.starts.is_none();
-        let (attack, retreat) = (obeying(world, "ATTACK"), obeying(world, "RETREAT"));
-        Some(match settings.order {
-            Order::Attack if loyal => retreat,
-            Order::Retreat if loyal => attack,
-            _ => attack.min(retreat),
-        })
+        let counts = Order::ALL.map(|order| obeying(world, order.name()));
+        let right = match loyal {
+            true => counts[settings.order.index()],
+            false => counts.into_iter().fold(0.0, f64::max),
+        };
+        Some(counts.iter().sum::<f64>() - right)
     },
 };
 
@@ -71,6 +72,14 @@ const RETREAT: Metric = Metric {
     says: "Loyal generals whose latest decision is RETREAT.",
     unit: Unit::Count,
     measure: |world| Some(obeying(world, "RETREAT")),
+};
+
+const HOLD: Metric = Metric {
+    name: "hold",
+    title: "Obey HOLD",
+    says: "Loyal generals whose latest decision is HOLD.",
+    unit: Unit::Count,
+    measure: |world| Some(obeying(world, "HOLD")),
 };
 
 fn obeying(world: &dyn World, order: &str) -> f64 {

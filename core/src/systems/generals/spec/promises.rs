@@ -4,19 +4,20 @@ mod obedience;
 mod one_order;
 mod unanimity;
 
-use super::settings::{self, Algorithm, Settings};
+use super::super::Setup;
+use super::settings::{self, Algorithm};
 use crate::outlook::Outlook;
 use crate::promise::{Given, Promise};
 use crate::t;
 
-/// What both orders are called.
-const ORDERS: [&str; 2] = ["ATTACK", "RETREAT"];
+/// What the orders are called.
+const ORDERS: &[&str] = &["ATTACK", "RETREAT", "HOLD"];
 
 /// In the order of reports.
 pub(super) const ALL: &[&Promise] = &[&one_order::IC1, &obedience::IC2, &unanimity::UNANIMITY];
 
 /// The settings of a run, and how many of its generals may say anything; or why nothing is promised.
-fn traitors(outlook: &Outlook) -> Result<(Settings, u32), Given> {
+fn traitors(outlook: &Outlook) -> Result<(Setup, u32), Given> {
     let settings = settings::read(&outlook.settings, &outlook.cast);
     if outlook
         .slowest
@@ -61,7 +62,7 @@ fn too_short(traitors: u32, m: u32) -> Option<Given> {
 }
 
 /// Why kings may not see to it, if they may not.
-fn kings(settings: &Settings, n: u32, traitors: u32) -> Option<Given> {
+fn kings(settings: &Setup, n: u32, traitors: u32) -> Option<Given> {
     let (f, of) = (settings.m, settings.algorithm.of());
     if n <= of * f {
         return Some(Given::Never(t!(
@@ -80,7 +81,7 @@ fn kings(settings: &Settings, n: u32, traitors: u32) -> Option<Given> {
 }
 
 /// How many traitors the rounds that are made are for.
-fn rounds_for(settings: &Settings) -> u32 {
+fn rounds_for(settings: &Setup) -> u32 {
     let phases = settings.rounds / settings.algorithm.phase();
     match settings.algorithm {
         Algorithm::Sm => settings.m.min(phases - 1),

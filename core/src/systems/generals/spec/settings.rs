@@ -1,7 +1,8 @@
 //! What may be set about the generals: the knobs, and their values as nodes read them.
 
-use super::super::message::Order;
+use super::super::order::Order;
 use super::super::path::MOST_NAMES;
+use super::super::{Setup, message};
 use crate::cast::Cast;
 use crate::knob::{Args, Knob, Misfit, Takes, Usual, Value};
 use crate::protocol::NodeId;
@@ -53,7 +54,7 @@ pub enum Tie {
 
 /// The settings of one run.
 #[derive(Clone, Debug)]
-pub struct Settings {
+pub struct Settings<O = message::Order> {
     /// How the order is spread.
     pub algorithm: Algorithm,
     /// How many traitors it is to cope with.
@@ -61,7 +62,7 @@ pub struct Settings {
     /// How many rounds it takes.
     pub rounds: u32,
     /// The commander's order.
-    pub order: Order,
+    pub order: O,
     /// What a tie comes to.
     pub tie: Tie,
     /// How long a round lasts [1].
@@ -72,19 +73,19 @@ pub struct Settings {
     pub starts: Option<Vec<NodeId>>,
 }
 
-impl Settings {
+impl<O: Copy + From<message::Order>> Settings<O> {
     /// What a general would order, or begins with.
     #[must_use]
-    pub fn order_of(&self, node: NodeId) -> Order {
+    pub fn order_of(&self, node: NodeId) -> O {
         match &self.starts {
             None => self.order,
-            Some(attack) if attack.contains(&node) => Order::Attack,
-            Some(_) => Order::Retreat,
+            Some(attack) if attack.contains(&node) => message::Order::Attack.into(),
+            Some(_) => message::Order::Retreat.into(),
         }
     }
 }
 
-const ORDERS: &[&str] = &[text!("attack"), text!("retreat")];
+const ORDERS: &[&str] = &[text!("attack"), text!("retreat"), text!("hold")];
 
 /// What may be set, in the order of forms.
 pub(super) const KNOBS: &[Knob] = &[
@@ -119,8 +120,8 @@ pub(super) const KNOBS: &[Knob] = &[
     Knob::setting(
         "tie",
         "Tie-break",
-        "What a lieutenant decides when ATTACK and RETREAT are tied: the default, RETREAT, or the \
-            order that he received directly.",
+        "What a lieutenant decides when no order has a majority: the default, RETREAT, as in the \
+            paper, or the order that he received directly.",
         Takes::Choice(&[text!("retreat"), text!("own")]),
         Usual::Name("retreat"),
     ),
@@ -190,7 +191,7 @@ fn usual_m(algorithm: Algorithm, generals: u16) -> u32 {
 }
 
 /// The settings of a scenario, whose defaults are filled in.
-pub(in crate::systems::generals) fn read(args: &Args, cast: &Cast) -> Settings {
+pub(in crate::systems::generals) fn read(args: &Args, cast: &Cast) -> Setup {
     let number = |name| args.number(name).map(|number| number.unsigned_abs() as u32);
     let algorithm = match args.name("algorithm") {
         Some("sm") => Algorithm::Sm,
@@ -206,7 +207,10 @@ pub(in crate::systems::generals) fn read(args: &Args, cast: &Cast) -> Settings {
         algorithm,
         m,
         rounds: phases * algorithm.phase() + u32::from(kings && starts.is_none()),
-        order: Order::named(args.name("order").unwrap_or_default()),
+        order: args
+            .name("order")
+            .and_then(Order::named)
+            .unwrap_or(Order::Attack),
         tie: match args.name("tie") {
             Some("own") => Tie::Own,
             _ => Tie::Retreat,
@@ -243,6 +247,10 @@ const MOST_MESSAGES: u64 = 250_000;
 /// Refuses what cannot be, and what would have no effect beside the rest.
 pub(super) fn check(args: &Args, cast: &Cast) -> Result<(), Misfit> {
     let settings = read(args, cast);
+    if let Some(traitor) = args.node("node") {
+        let checked = check_path(&settings, traitor, args.nodes("path"));
+        return checked.map_err(|message| Misfit::new("path", message));
+    }
     let n = cast.total();
     let kings = settings.algorithm.phase() > 1;
     let phases = (settings.rounds / settings.algorithm.phase()).max(1);
@@ -292,4 +300,45 @@ pub(super) fn check(args: &Args, cast: &Cast) -> Result<(), Misfit> {
         return Err(Misfit::new("rounds", message));
     }
     Ok(())
+}
+
+/// Refuses a path of a strategy table on which this traitor never sends a message.
+fn check_path(settings: &Setup, traitor: NodeId, path: &[NodeId]) -> Result<(), String> {
+    let sender = path.iter().rev().nth(1).copied();
+    if settings.algorithm.phase() > 1 {
+        return match path.len() == 2 && sender == Some(traitor) {
+            true => Ok(()),
+            false => Err(t!(
+                "must be the traitor, general {traitor}, and one recipient: phase king relays nothing",
+                traitor
+            )),
+        };
+    }
+    if !settings.each && path.first() != Some(&NodeId(0)) {
+        return Err(t!(
+            "must start with the commander, general 0: a path lists the commander, each general who \
+                relays the order, and the recipient"
+        )
+        .into());
+    }
+    if sender != Some(traitor) {
+        return Err(t!(
+            "must end with the traitor, general {traitor}, and then the recipient",
+            traitor
+        ));
+    }
+    let rounds = match settings.algorithm {
+        Algorithm::Sm => settings.rounds.min(settings.m + 1),
+        _ => settings.rounds,
+    };
+    match path.len() > rounds as usize + 1 {
+        true => Err(t!(
+            "has {length} generals, but an order travels for {rounds:# round|# rounds}, so a path has at \
+                most {most}",
+            length = path.len(),
+            rounds,
+            most = rounds + 1
+        )),
+        false => Ok(()),
+    }
 }

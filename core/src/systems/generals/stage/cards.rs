@@ -1,6 +1,6 @@
 //! The card of a general: the commander's order, or what a lieutenant received and decides.
 
-use super::super::message::Order;
+use super::super::order::Order;
 use super::super::{General, Mind, kings};
 use super::received::{self, Received, order_cell};
 use super::{Run, disobeys, is_loyal};
@@ -104,47 +104,67 @@ fn lieutenant_rows(general: &General, received: Received) -> Vec<Row> {
     vec![Row::Cells(received.cells), outcome]
 }
 
-/// Whom a traitorous commander has told the opposite of his order.
+/// Whom a traitorous commander has told another order than his own.
 fn betrayal(run: &Run<'_>, commander: &General) -> Text {
     let me = commander.seat.id();
     if is_loyal(run, me) {
         return Text::default();
     }
-    let opposite = commander.seat.settings.order_of(me).other();
-    let mut misled: Vec<NodeId> = Vec::new();
+    let own = commander.seat.settings.order_of(me);
+    let others = Order::ALL.into_iter().filter(|order| *order != own);
+    let mut lies: Vec<_> = others
+        .map(|order| (t(order.name()), told(run, commander, order)))
+        .collect();
+    lies.retain(|(_, misled)| !misled.is_empty());
+    let full = match &lies[..] {
+        [] => return Text::default(),
+        [(order, misled)] => match misled[..] {
+            [one] => t!(
+                "but tells {who} {order}",
+                who = run.cast().short(one),
+                order = *order
+            ),
+            _ => t!(
+                "but tells {count} of them {order}",
+                count = misled.len(),
+                order = *order
+            ),
+        },
+        [(one, _), (other, _), ..] => t!("but sends {one} and {other}", one = *one, other = *other),
+    };
+    let short = match &lies[..] {
+        [(order, misled)] => format!("{} × {order}", misled.len()),
+        _ => t!("conflict").into(),
+    };
+    Text::from(full).or(short).bad_if(true).observed()
+}
+
+/// The generals to whom a commander has sent this order.
+fn told(run: &Run<'_>, commander: &General, order: Order) -> Vec<NodeId> {
+    let me = commander.seat.id();
+    let mut recipients: Vec<NodeId> = Vec::new();
     for general in run.nodes.iter().filter(|general| general.commander == me) {
         let told = match &general.mind {
-            Mind::Oral(tree) => tree.told[0][0] == Some(opposite),
+            Mind::Oral(tree) => tree.told[0][0] == Some(order),
             Mind::Signed(orders) => {
-                let seals = orders.seen[opposite.index()].as_ref();
+                let seals = orders.seen[order.index()].as_ref();
                 seals.is_some_and(|seals| seals.len() == 1)
             }
             Mind::King(_) => false,
         };
-        misled.extend(told.then_some(general.seat.id()));
+        recipients.extend(told.then_some(general.seat.id()));
     }
     // Later rounds have thousands of messages, and none from the commander.
     if commander.round == 1 {
         run.world.in_flight(&mut |flight| {
             let transit = flight.transit;
-            let told = transit.from == me && usize::from(transit.kind) == opposite.index();
-            if told && !misled.contains(&transit.to) {
-                misled.push(transit.to);
+            let told = transit.from == me && usize::from(transit.kind) == order.index();
+            if told && !recipients.contains(&transit.to) {
+                recipients.push(transit.to);
             }
         });
     }
-    let (order, count) = (t(opposite.name()), misled.len());
-    let full = match misled[..] {
-        [] => return Text::default(),
-        [one] => t!(
-            "but tells {who} {order}",
-            who = run.cast().short(one),
-            order
-        ),
-        _ => t!("but tells {count} of them {order}", count, order),
-    };
-    let short = format!("{count} × {order}");
-    Text::from(full).or(short).bad_if(true).observed()
+    recipients
 }
 
 /// Interactive consistency: the value that a general holds for each commander.

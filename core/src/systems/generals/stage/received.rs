@@ -1,8 +1,8 @@
 //! The orders that a general received, as cells, and the order that they amount to so far.
 
 use super::super::kings::{self, Step, Subject};
-use super::super::message::Order;
 use super::super::oral::Tree;
+use super::super::order::Order;
 use super::super::signed::Orders;
 use super::super::{General, Mind};
 use super::{Run, is_loyal, named};
@@ -35,6 +35,7 @@ pub(super) fn order_cell(order: Option<Order>, spelled_out: bool, what: &str) ->
     let word = match (spelled_out, order) {
         (true, Order::Attack) => Text::from(t!("attack")).or(name.short),
         (true, Order::Retreat) => Text::from(t!("retreat")).or(name.short),
+        (true, Order::Hold) => Text::from(t!("hold")).or(name.short),
         (false, _) => name.short.into(),
     };
     Cell::new(word, Hue(order.index() as u8), Fill::Solid, description)
@@ -86,7 +87,7 @@ pub(super) fn oral(run: &Run<'_>, general: &General, tree: &Tree) -> Received {
     let others = (0..generals).map(NodeId);
     let others = others.filter(|other| *other != me && *other != commander);
     let told = tree.told.iter().take(2).flatten();
-    let (mut cells, mut votes) = (Vec::new(), [0; 2]);
+    let (mut cells, mut votes) = (Vec::new(), [0; Order::ALL.len()]);
     for (place, (sender, told)) in [commander].into_iter().chain(others).zip(told).enumerate() {
         let level = place.min(1);
         let nested = level == 1 && tree.told.len() > 2;
@@ -120,23 +121,34 @@ pub(super) fn oral(run: &Run<'_>, general: &General, tree: &Tree) -> Received {
         }
         cells.push(cell);
     }
-    let (some, all) = (votes[0].max(votes[1]), votes[0] + votes[1]);
-    let tie = votes[0] == votes[1];
+    counted(cells, votes)
+}
+
+/// These cells with the majority of their orders, which are counted in `votes`.
+fn counted(cells: Vec<Cell>, votes: [u32; Order::ALL.len()]) -> Received {
+    let all: u32 = votes.iter().sum();
+    let mut orders = Order::ALL.into_iter();
+    let majority = orders.find(|order| 2 * votes[order.index()] > all);
+    let tie = majority.is_none();
+    let undecided = || match votes.contains(&0) {
+        true => Text::from(t!("tie")),
+        false => Text::from(t!("no majority")).or(t!("tie")),
+    };
     Received {
         cells: with_headings(cells),
-        favours: match (all, tie) {
+        favours: match (all, majority) {
             (0, _) => "–".into(),
-            (_, true) => t!("tie").into(),
-            _ => named(Order::BOTH[usize::from(votes[1] > votes[0])]),
+            (_, None) => undecided(),
+            (_, Some(order)) => named(order),
         },
         so_far: match (all, tie) {
             (0, _) => t!("no order yet").into(),
             (_, true) => t!("so far").into(),
             _ => Text::from(t!("majority so far")).or(t!("so far")),
         },
-        finally: match tie {
-            true => t!("tie").into(),
-            false => t!("{some} of {all}", some, all).into(),
+        finally: match majority {
+            None => undecided(),
+            Some(order) => t!("{some} of {all}", some = votes[order.index()], all).into(),
         },
     }
 }
@@ -144,7 +156,7 @@ pub(super) fn oral(run: &Run<'_>, general: &General, tree: &Tree) -> Received {
 /// The orders that bear the commander's signature, each with all who signed it.
 pub(super) fn signed(orders: &Orders) -> Received {
     let mut cells = Vec::new();
-    for (order, seals) in Order::BOTH.into_iter().zip(&orders.seen) {
+    for (order, seals) in Order::ALL.into_iter().zip(&orders.seen) {
         if let Some(seal) = seals.as_ref().and_then(|seals| seals.last()) {
             let path = seal.body().path;
             let signers = t!("signed {path}", path);

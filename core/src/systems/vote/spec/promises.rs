@@ -1,22 +1,26 @@
 //! What the vote promises, and what no vote can.
 
 use super::settings;
+use crate::fault::Family;
 use crate::outlook::Outlook;
 use crate::promise::Hearing;
 use crate::promise::{Change, Given, Hears, Judge, Promise, Settled, Settling};
 use crate::protocol::{Claim, NodeId};
-use crate::systems::shared::decisions::{OneValue, Unanimity, decided};
+use crate::scenario::Scenario;
+use crate::systems::shared::decisions::{OneValue, Unanimity, decided, no_decision};
+use crate::time::Time;
 use crate::{t, text};
 
 const FLP: &str = "Fischer, Lynch & Paterson, Impossibility of distributed consensus with one faulty process, JACM 1985";
-const VALUES: [&str; 2] = ["0", "1"];
+const BEN_OR: &str = "Ben-Or, Another advantage of free choice, PODC 1983";
+const VALUES: &[&str] = &["0", "1"];
 
 /// In the order of reports.
 pub(super) const ALL: &[&Promise] = &[&AGREEMENT, &VALIDITY, &TERMINATION];
 
 const AGREEMENT: Promise = Promise {
     name: text!("agreement"),
-    says: "No two processes decide different values.",
+    says: "No two correct processes decide different values.",
     source: FLP,
     gravity: 9,
     given: sober,
@@ -24,7 +28,7 @@ const AGREEMENT: Promise = Promise {
     judge: |_| {
         Box::new(OneValue::new(
             VALUES,
-            "{first} decided {one}, {second} {other}",
+            "{first} decided {one}, but {second} decided {other}",
         ))
     },
 };
@@ -32,19 +36,22 @@ const AGREEMENT: Promise = Promise {
 const VALIDITY: Promise = Promise {
     name: text!("validity"),
     says: "If all processes start with the same value, no other value is decided.",
-    source: FLP,
+    source: BEN_OR,
     gravity: 8,
     given: sober,
     hears: &[Hears::Reached],
-    judge: |_| {
+    judge: |scenario| {
         let says = "all started with {wanted}, but {who} decided {other}";
-        Box::new(Unanimity::new(VALUES, says))
+        let settings = settings::read(&scenario.settings, &scenario.cast);
+        let all = (0..scenario.total_nodes()).map(NodeId);
+        let inputs: Vec<usize> = all.map(|node| settings.starts_with(node).into()).collect();
+        Box::new(Unanimity::new(VALUES, says, &inputs))
     },
 };
 
 const TERMINATION: Promise = Promise {
     name: text!("termination"),
-    says: "Every process that does not crash eventually decides.",
+    says: "Every correct process that does not crash eventually decides.",
     source: FLP,
     gravity: 1,
     given: |outlook| {
@@ -58,13 +65,8 @@ const TERMINATION: Promise = Promise {
             .into(),
         })
     },
-    hears: &[Hears::Reached],
-    judge: |scenario| {
-        Box::new(Termination {
-            decided: vec![false; scenario.total_nodes().into()],
-            down: Vec::new(),
-        })
-    },
+    hears: &[Hears::Reached, Hears::Entered],
+    judge: |scenario| Box::new(Termination::new(scenario)),
 };
 
 /// Voters believe each other, and remember.
@@ -76,11 +78,54 @@ fn sober(outlook: &Outlook) -> Given {
     }
 }
 
-/// Who has decided. That somebody has not is no break: it may still do so.
+/// Who has decided. That somebody has not is no violation: it may still do so.
 #[derive(Clone, Debug)]
 struct Termination {
+    settings: settings::Settings,
     decided: Vec<bool>,
     down: Vec<NodeId>,
+    /// From when on each process is Byzantine, if ever.
+    byzantine: Vec<Option<Time>>,
+    /// The first fault that can lose a message between running processes.
+    lossy: Option<Time>,
+    /// The highest round that a correct process has begun.
+    round: u32,
+    now: Time,
+}
+
+impl Termination {
+    fn new(scenario: &Scenario) -> Self {
+        let all = (0..scenario.total_nodes()).map(NodeId);
+        let corrupted = |node| {
+            let orders = scenario.script.iter();
+            orders
+                .filter_map(|order| order.corrupts(node).map(|_| order.at))
+                .min()
+        };
+        let lossy = scenario.script.iter().filter(|order| {
+            !matches!(order.fault.family, Family::Timing | Family::Control)
+                && !matches!(order.fault.name, "crash" | "duplicate" | "reorder")
+                && order.args.name("behaviour") != Some("delay")
+        });
+        Self {
+            settings: settings::read(&scenario.settings, &scenario.cast),
+            decided: vec![false; scenario.total_nodes().into()],
+            down: Vec::new(),
+            byzantine: all.map(corrupted).collect(),
+            lossy: lossy.map(|order| order.at).min(),
+            round: 0,
+            now: Time::ZERO,
+        }
+    }
+
+    /// How many correct processes are up and have not decided.
+    fn waiting(&self) -> usize {
+        let all = (0..).map(NodeId).zip(&self.decided).zip(&self.byzantine);
+        all.filter(|((node, decided), since)| {
+            !**decided && !self.down.contains(node) && since.is_none_or(|since| since > self.now)
+        })
+        .count()
+    }
 }
 
 impl Judge for Termination {
@@ -89,6 +134,9 @@ impl Judge for Termination {
     }
 
     fn claim(&mut self, claim: &Claim, hearing: &mut Hearing<'_>) {
+        if let Claim::Entered { round, .. } = claim {
+            self.round = self.round.max(*round);
+        }
         if decided(claim).is_some() {
             self.decided[hearing.node.index()] = true;
         }
@@ -99,11 +147,47 @@ impl Judge for Termination {
     }
 
     fn settle(&mut self, present: &Settling<'_>) -> Option<Settled> {
-        let mut all = (0..present.cast.total()).map(NodeId);
+        self.now = present.now;
         Some(Settled {
-            judged: self.decided.contains(&true)
-                && all.all(|node| self.decided[node.index()] || self.down.contains(&node)),
+            judged: self.decided.contains(&true) && self.waiting() == 0,
             breaks: Vec::new(),
         })
+    }
+
+    fn why_unchecked(&self) -> Option<String> {
+        let (waiting, round, all) = (self.waiting(), self.round, self.decided.len());
+        let (up, needed) = (all - self.down.len(), all - self.settings.f as usize);
+        if waiting == 0 || round == 0 {
+            return Some(no_decision());
+        }
+        let so_far = t!(
+            "By round {round}, {waiting:one process has|# processes have} not decided.",
+            round,
+            waiting
+        );
+        let why = if up < needed {
+            t!(
+                "Each phase needs {needed} of the {all} processes, but only {up:one is|# are} up: more \
+                    have crashed than the algorithm tolerates.",
+                needed,
+                all,
+                up
+            )
+        } else if self.lossy.is_some_and(|since| since <= self.now) {
+            t!(
+                "The algorithm assumes reliable links and never retransmits, so a message lost to a \
+                    fault of this run can block it forever."
+            )
+            .into()
+        } else if self.settings.coin {
+            t!("A finite run cannot refute termination: with coin tosses, a decision follows with probability 1.").into()
+        } else {
+            t!(
+                "A finite run cannot refute termination, but by FLP some schedule of message delays \
+                    prevents a decision forever."
+            )
+            .into()
+        };
+        Some(format!("{so_far} {why}"))
     }
 }

@@ -31,7 +31,7 @@ pub(super) const KNOBS: &[Knob] = &[
         "coin",
         "Coin toss",
         "Ben-Or's algorithm: a process that receives no proposed value picks its next value at \
-            random. Off: it picks 0.",
+            random. Off: it picks 0, a deterministic variant that is not in his paper.",
         Takes::Flag,
         Usual::Flag(false),
     ),

@@ -1,19 +1,20 @@
 //! A loyal commander is obeyed.
 
-use super::settings::{self, Algorithm, Settings};
+use super::settings::{self, Algorithm};
 use super::{kings, outnumbered, rounds_for, traitors};
 use crate::outlook::Outlook;
 use crate::promise::{Change, Given, Hearing, Hears, Judge, Promise, Settled, Settling, Witness};
 use crate::protocol::Claim;
 use crate::say::{Fields, say};
-use crate::systems::generals::message::Order;
+use crate::systems::generals::Setup;
+use crate::systems::generals::order::Order;
 use crate::systems::generals::path::Path;
-use crate::systems::shared::decisions::decided;
+use crate::systems::shared::decisions::{decided, no_decision};
 use crate::t;
 
 pub(in super::super) const IC2: Promise = Promise {
     name: "IC2",
-    says: "If the commander is loyal, every loyal lieutenant obeys his order.",
+    says: "If the commander is loyal and does not crash, every loyal lieutenant obeys his order.",
     source: "Lamport, Shostak & Pease, The Byzantine generals problem, TOPLAS 1982, section 1",
     gravity: 8,
     given,
@@ -22,6 +23,7 @@ pub(in super::super) const IC2: Promise = Promise {
         Box::new(Obedience {
             settings: settings::read(&scenario.settings, &scenario.cast).into(),
             judged: false,
+            decided: false,
             gone: vec![false; scenario.total_nodes().into()],
         })
     },
@@ -48,11 +50,19 @@ fn given(outlook: &Outlook) -> Given {
 
 #[derive(Clone, Debug)]
 struct Obedience {
-    settings: std::rc::Rc<Settings>,
+    settings: std::rc::Rc<Setup>,
     /// Whether a loyal commander was there to be obeyed.
     judged: bool,
+    /// Whether any loyal general has decided on a commander's order.
+    decided: bool,
     /// Who was down: an order that was perhaps never given binds nobody.
     gone: Vec<bool>,
+}
+
+impl Obedience {
+    fn has_commander(&self) -> bool {
+        self.settings.algorithm.phase() == 1 || self.settings.starts.is_none()
+    }
 }
 
 impl Judge for Obedience {
@@ -67,10 +77,10 @@ impl Judge for Obedience {
     }
 
     fn claim(&mut self, claim: &Claim, hearing: &mut Hearing<'_>) {
-        let commands = self.settings.algorithm.phase() == 1 || self.settings.starts.is_none();
-        let Some((whose, order)) = decided(claim).filter(|_| commands) else {
+        let Some((whose, order)) = decided(claim).filter(|_| self.has_commander()) else {
             return;
         };
+        self.decided = true;
         let commander = Path::from_number(whose).first();
         let Some(commander) =
             commander.filter(|node| hearing.honest[node.index()] && !self.gone[node.index()])
@@ -78,7 +88,7 @@ impl Judge for Obedience {
             return;
         };
         self.judged = true;
-        let (order, given) = (Order::BOTH[order], self.settings.order_of(commander));
+        let (order, given) = (Order::ALL[order], self.settings.order_of(commander));
         if given == order {
             return;
         }
@@ -105,6 +115,17 @@ impl Judge for Obedience {
         Some(Settled {
             judged: self.judged,
             breaks: Vec::new(),
+        })
+    }
+
+    fn why_unchecked(&self) -> Option<String> {
+        Some(match (self.has_commander(), self.decided) {
+            (false, _) => {
+                t!("There is no commander: each general starts with his own initial value.").into()
+            }
+            (_, false) => no_decision(),
+            _ => t!("The commander is a traitor or has crashed, so the property requires nothing.")
+                .into(),
         })
     }
 }

@@ -15,7 +15,7 @@ pub(in super::super) const UNANIMITY: Promise = Promise {
     hears: &[Hears::Reached],
     judge: |_| {
         let says = "all loyal generals started with {wanted}, but {who} obeys {other}";
-        Box::new(Unanimity::new(ORDERS, says))
+        Box::new(Unanimity::new(ORDERS, says, &[]))
     },
 };
 

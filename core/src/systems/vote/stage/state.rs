@@ -1,0 +1,22 @@
+//! The state of a process in reports: its estimates and its decision.
+
+use super::Run;
+use crate::json::object::object;
+use crate::protocol::NodeId;
+use serde_json::Value;
+
+pub(super) fn state(run: &Run<'_>, node: NodeId) -> Value {
+    let voter = run.node(node);
+    let phase = match (voter.round, voter.proposed) {
+        (0 | u32::MAX, _) => None,
+        (_, false) => Some("report"),
+        (_, true) => Some("propose"),
+    };
+    object!({
+        "initial_value": u8::from(voter.seat.settings.starts_with(node)),
+        "estimate": u8::from(voter.x),
+        "decision": voter.decided.map(u8::from),
+        "round": voter.last_round(),
+        "phase": phase,
+    })
+}
