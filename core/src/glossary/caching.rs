@@ -184,6 +184,16 @@ pub(super) const TERMS: &[Term] = &[
         chapter: None,
     },
     Term {
+        id: "stale-while-revalidate",
+        name: text!("Stale-while-revalidate"),
+        synonyms: "",
+        definition: "For a limited time, a cache may serve an expired entry at once while it \
+                     refreshes the entry in the background. It gives up freshness for latency.",
+        source: "Nottingham, RFC 5861, 2010",
+        preset: Some("stale-while-revalidate"),
+        chapter: None,
+    },
+    Term {
         id: "consistent-hashing",
         name: text!("Consistent hashing"),
         synonyms: "",

@@ -109,7 +109,7 @@ pub enum How {
     Waited,
     /// An edge asked the origin.
     Miss,
-    /// An edge had an old copy, and the origin was silent [6].
+    /// An edge had an old copy, and the origin was silent [6] or is asked in the background [9].
     Old,
 }
 

@@ -1,5 +1,6 @@
 //! Caches near their users: their rules by hand-made numbers, their promises, mistakes and presets.
 
+mod cases;
 mod closed_forms;
 mod flaws;
 mod lessons;

@@ -17,21 +17,21 @@ pub struct Client {
     /// All edges, the nearest first [1].
     pub(super) near: Rc<[NodeId]>,
     /// Edges that were silent, and until when it does without them [7].
-    silent: Vec<(NodeId, i64)>,
+    pub(super) silent: Vec<(NodeId, i64)>,
     open: Table<u32, Open>,
     deadlines: Deadlines<u32>,
     lines: Lines,
-    books: Books,
+    pub(super) books: Books,
     /// The number of the operation that completed last, and the version it read; for the stage.
     pub(super) last: (u32, u32),
 }
 
 /// What became of its operations.
 #[derive(Clone, Copy, Debug, Default)]
-struct Books {
-    answered: u64,
-    failed: u64,
-    turned: u64,
+pub(super) struct Books {
+    pub(super) answered: u64,
+    pub(super) failed: u64,
+    pub(super) turned: u64,
 }
 
 /// An operation without an end.

@@ -1,4 +1,4 @@
-//! An edge: it answers from its copies, or asks the origin [1-6].
+//! An edge: it answers from its copies, or asks the origin [1-6, 9].
 
 use super::copies::Copies;
 use super::{
@@ -27,16 +27,16 @@ pub struct Edge {
     dropped: Vec<u32>,
     /// Its clock at its last step, for who looks at it.
     now: i64,
-    books: Books,
+    pub(super) books: Books,
 }
 
 /// What it has done: it counts, and nothing makes it forget.
 #[derive(Clone, Copy, Debug, Default)]
-struct Books {
-    hits: u64,
-    waited: u64,
-    misses: u64,
-    old: u64,
+pub(super) struct Books {
+    pub(super) hits: u64,
+    pub(super) waited: u64,
+    pub(super) misses: u64,
+    pub(super) old: u64,
 }
 
 /// A question to the origin.
@@ -49,6 +49,8 @@ pub(super) struct Fetch {
     pub(super) wants: Vec<(NodeId, Op)>,
     /// Whether the key has changed since [5].
     overtaken: bool,
+    /// Whether it revalidates an entry that was served: all who wait for it have joined it [9].
+    pub(super) background: bool,
 }
 
 impl Edge {
@@ -120,7 +122,22 @@ impl Edge {
             out.because(rules::HIT, label(op));
             return self.answer((from, op), object, How::Hit, out);
         }
-        self.fetch(op, vec![(from, op)], now, out);
+        let usable = |until| now < self.seat.settings.usable_until(until);
+        match self.copies.get(op.key).filter(|copy| usable(copy.until)) {
+            Some(copy) => self.revalidate((from, op), copy.object, now, out),
+            None => self.fetch(op, vec![(from, op)], now, out),
+        }
+    }
+
+    /// Serves an expired entry at once, and fetches its key unless it does already [4, 9].
+    fn revalidate(&mut self, want: (NodeId, Op), object: Object, now: i64, out: &mut Out<Cache>) {
+        let (_, op) = want;
+        self.copies.used(op.key);
+        out.because(rules::REVALIDATE, label(op));
+        self.answer(want, object, How::Old, out);
+        if !self.joins.contains_key(&op.key) {
+            self.start_fetch(op, Vec::new(), now, out);
+        }
     }
 
     /// Asks the origin [1], unless it does already [4].
@@ -131,12 +148,17 @@ impl Edge {
             return out.because(rules::JOIN, label(op));
         }
         out.because(rules::MISS, label(op));
+        self.start_fetch(op, wants, now, out);
+    }
+
+    fn start_fetch(&mut self, op: Op, wants: Vec<(NodeId, Op)>, now: i64, out: &mut Out<Cache>) {
         self.asked += 1;
         let (key, number, settings) = (op.key, self.asked, &self.seat.settings);
         let fetch = Fetch {
             key,
             asked: now,
             due: self.deadlines.set(now, settings.fetch_timeout, number),
+            background: wants.is_empty(),
             wants,
             overtaken: false,
         };
@@ -171,7 +193,7 @@ impl Edge {
         let known = self.copies.get(fetch.key);
         let newer = known.is_none_or(|known| known.object.version <= object.version);
         let overtaken = fetch.overtaken && !self.seat.flawed(flaw::KEEPS_OVERTAKEN);
-        let keeps = now < until && newer && !overtaken;
+        let keeps = now < self.seat.settings.usable_until(until) && newer && !overtaken;
         if keeps {
             self.copies.keep(fetch.key, object, (asked, until));
         } else if fetch.overtaken {
@@ -182,7 +204,9 @@ impl Edge {
             reached(stage, fetch.key, object, out);
         }
         let mut wants = fetch.wants.into_iter();
-        if let Some(first) = wants.next() {
+        if !fetch.background
+            && let Some(first) = wants.next()
+        {
             self.answer(first, object, How::Miss, out);
         }
         let joined: Vec<(NodeId, Op)> = wants.collect();

@@ -18,7 +18,7 @@ use litemap::LiteMap;
 pub struct Origin {
     pub(super) seat: Seat,
     /// What was put, by key.
-    disk: Disk<Object>,
+    pub(super) disk: Disk<Object>,
     /// The number of the last change that its disk still had at the last restart, if it lost some.
     lost: Option<u64>,
     /// Copies that may be given, by key [5].

@@ -5,6 +5,7 @@ use crate::presets::Preset;
 mod herd;
 mod news;
 mod outage;
+mod revalidate;
 mod world;
 
 /// In the order of the gallery.
@@ -22,6 +23,7 @@ pub(super) const ALL: &[&Preset] = &[
     &news::SLOW_CLOCK,
     &herd::HERD,
     &herd::ONE_LINE,
+    &revalidate::REVALIDATE,
     &outage::DARK,
     &outage::OLD_NEWS,
     &outage::NO_NEWS,

@@ -3,6 +3,7 @@
 mod clients;
 mod entries;
 mod headline;
+mod state;
 
 use super::route::Routing;
 use super::{Cache, EDGES, How, Msg, ORIGIN, Object, Settings};
@@ -25,7 +26,7 @@ pub(super) const STAGING: Staging<Cache> = Staging {
     card,
     shared_card: clients::card,
     label,
-    ..Staging::DEFAULT
+    state: state::state,
 };
 
 pub(in crate::systems) const OPENING: Opening = Opening {

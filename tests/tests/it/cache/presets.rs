@@ -37,6 +37,10 @@ fn shows(name: &str, world: &dyn World) -> bool {
         "slow-clock-at-the-edge" => value("stale") > 0.0,
         "thundering-herd" => value("miss") > 0.03 && value("waited") == 0.0,
         "one-line" => value("miss") < 0.01 && value("waited") > 0.03,
+        "stale-while-revalidate" => {
+            let at_once = latency(world, 1500.0, 1600.0) == 40.0;
+            at_once && sent(world, "fetch") == 2 && value("stale") > 0.0 && value("hit") > 0.0
+        }
         "tokyo-goes-dark" => load(world, 21e3, 23e3) > 2 * load(world, 18e3, 20e3),
         "old-is-better-than-none" => value("stale") > 0.1,
         "no-answer-without-origin" => value("failed") > 0.0,

@@ -29,6 +29,16 @@ fn what_cannot_be_is_refused_with_the_field_that_is_wrong() {
             "settings.stale_if_error_ms",
             "ttl_ms",
         ),
+        (
+            json!({ "coherence": "lease", "stale_while_revalidate_ms": 5 }),
+            "settings.stale_while_revalidate_ms",
+            "no stale reads",
+        ),
+        (
+            json!({ "coherence": "invalidate", "stale_while_revalidate_ms": 5 }),
+            "settings.stale_while_revalidate_ms",
+            "ttl_ms",
+        ),
     ] {
         let document = json!({ "protocol": "cache", "settings": settings });
         let problem = Scenario::from_value(&document).expect_err("is refused");

@@ -37,6 +37,10 @@ pub(super) fn of(scenario: &Scenario) -> Option<Theory> {
     if args.name("arrivals") != Some("poisson") || !near || !scenario.script.is_empty() {
         return None;
     }
+    // These closed forms assume that the first GET after expiry is a miss.
+    if settings.stale_while_revalidate > Span::ZERO {
+        return None;
+    }
     let number = |name| args.number(name).unwrap_or(0) as f64;
     let reads = number("reads_per_mille") / 1000.0;
     // A millisecond.

@@ -43,8 +43,8 @@ fn plot(world: &dyn World) -> Plot {
     keys.dedup();
     keys.truncate(MOST);
     let settings = spec::settings(&world.scenario().settings, cast);
-    // Where the origin is silent, an old copy is given, too.
-    let gives_old = settings.stale_if_error > Span::ZERO;
+    // Stale-if-error and stale-while-revalidate serve expired entries, too.
+    let gives_old = settings.grace() > Span::ZERO;
     let (mut copies, mut old) = (0, 0);
     let mut rows = Vec::with_capacity(edges.len());
     for (edge, log) in edges.into_iter().zip(&logs) {

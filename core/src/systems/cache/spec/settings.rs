@@ -35,6 +35,8 @@ pub struct Settings {
     pub lease: Span,
     /// For how much longer an old copy may be given when the origin is silent [6].
     pub stale_if_error: Span,
+    /// For how long after expiry an entry is served while it is fetched in the background [9].
+    pub stale_while_revalidate: Span,
     /// How long an edge waits for the origin [6].
     pub fetch_timeout: Span,
     /// How long a client waits for an answer [7].
@@ -58,6 +60,16 @@ impl Settings {
             (Some(ttl), Some(lease)) => Some(ttl.min(lease)),
             (ttl, lease) => ttl.or(lease),
         }
+    }
+
+    /// For how long after expiry an entry may be served at most; both periods start then [6, 9].
+    pub(in crate::systems::cache) fn grace(&self) -> Span {
+        self.stale_if_error.max(self.stale_while_revalidate)
+    }
+
+    /// Until when an entry that expires at this instant is served without waiting [9].
+    pub(in crate::systems::cache) const fn usable_until(&self, expiry: i64) -> i64 {
+        expiry.saturating_add_unsigned(self.stale_while_revalidate.0)
     }
 
     /// Until when a copy counts that was asked for at this instant of a clock [2].
@@ -157,6 +169,13 @@ pub(super) const KNOBS: &[Knob] = &[
         Takes::Span,
         Usual::Ms(0),
     ),
+    Knob::optional(
+        "stale_while_revalidate_ms",
+        Takes::Span,
+        "How long after expiry an edge cache still serves an entry at once, while it fetches the key \
+            in the background. Default: not at all.",
+    )
+    .titled("Stale-while-revalidate"),
     Knob::setting(
         "fetch_timeout_ms",
         "Origin timeout",
@@ -230,6 +249,7 @@ pub(in crate::systems::cache) fn read(args: &Args, cast: &Cast) -> Settings {
         coherence,
         lease: span("lease_ms"),
         stale_if_error: span("stale_if_error_ms"),
+        stale_while_revalidate: span("stale_while_revalidate_ms"),
         fetch_timeout: span("fetch_timeout_ms"),
         timeout: span("timeout_ms"),
         to_origin: args.name("fallback") == Some("origin"),
@@ -265,14 +285,17 @@ pub(super) fn check(args: &Args, _: &Cast) -> Result<(), Misfit> {
             t!("applies only to consistent hashing: set routing to \"ring\""),
         ));
     }
-    if set("stale_if_error_ms") {
+    for name in ["stale_if_error_ms", "stale_while_revalidate_ms"] {
+        if args.span(name).unwrap_or_default() == Span::ZERO {
+            continue;
+        }
         if is("coherence", "lease") {
             let message = "must be 0 with coherence \"lease\", which guarantees no stale reads";
-            return Err(Misfit::new("stale_if_error_ms", t(message)));
+            return Err(Misfit::new(name, t(message)));
         }
         if is("coherence", "invalidate") && args.span("ttl_ms").is_none() {
             let message = "needs a ttl_ms: without a TTL, entries never expire";
-            return Err(Misfit::new("stale_if_error_ms", t(message)));
+            return Err(Misfit::new(name, t(message)));
         }
     }
     Ok(())

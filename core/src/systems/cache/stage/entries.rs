@@ -133,7 +133,8 @@ fn cell(run: &Run<'_>, key: u32, copy: Option<&Copy>, fetched: bool, now: i64) -
         )
     };
     let valid = copy.is_some_and(|copy| now < copy.until);
-    if fetched && !valid {
+    let usable = copy.is_some_and(|copy| now < settings(run).usable_until(copy.until));
+    if fetched && !usable {
         return vacant(
             Text::from(format!("{name} …")).or(&name),
             Hue::ORANGE,
@@ -150,14 +151,17 @@ fn cell(run: &Run<'_>, key: u32, copy: Option<&Copy>, fetched: bool, now: i64) -
         );
     };
     let mut cell = entry(run, key, copy.object.version);
-    if !valid {
+    if fetched && !valid {
+        (cell.hue, cell.fill) = (Hue::ORANGE, Fill::Tentative);
+        cell.description = format!("{}, {}", cell.description, t!("revalidating"));
+    } else if !valid {
         (cell.hue, cell.fill) = (Hue::SLATE, Fill::Tentative);
         cell.description = format!("{}, {}", cell.description, t(text!("card" | "expired")));
     } else if copy.until < i64::MAX {
         let left = (copy.until - now) as f32 / (copy.until - copy.asked) as f32;
         cell.level = Some(left.min(1.0));
     }
-    let grace = settings(run).stale_if_error.0;
+    let grace = settings(run).grace().0;
     let served = now < copy.until.saturating_add_unsigned(grace);
     let outdated =
         matches!(run.node(ORIGIN), Cache::Origin(origin) if origin.newest(key) != copy.object);
@@ -169,6 +173,8 @@ fn cell(run: &Run<'_>, key: u32, copy: Option<&Copy>, fetched: bool, now: i64) -
 fn status(run: &Run<'_>, edge: &Edge) -> Text {
     let (fetches, count) = (edge.fetches.len(), edge.copies.len());
     let waiting: usize = edge.fetches.values().map(|fetch| fetch.wants.len()).sum();
+    let background = edge.fetches.values().filter(|fetch| fetch.background);
+    let waiting = waiting + background.count();
     match settings(run).capacity {
         Some(all) => {
             Text::from(t!("{count} of {all} keys", count, all)).or(format!("{count}/{all}"))

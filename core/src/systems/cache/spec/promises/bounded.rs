@@ -3,7 +3,7 @@
 use super::super::settings;
 use super::{believed, changes::Changes};
 use crate::outlook::Outlook;
-use crate::promise::{Given, Hearing, Hears, Judge, Promise, Witness};
+use crate::promise::{Given, Hearing, Hears, Judge, Promise, Settled, Settling, Witness};
 use crate::protocol::Claim;
 use crate::say::{Fields, say};
 use crate::scenario::Scenario;
@@ -13,16 +13,18 @@ use crate::{t, text};
 
 pub(super) const BOUNDED: Promise = Promise {
     name: text!("bounded-stale"),
-    says: "No edge cache serves a value that has been stale for longer than the TTL or lease, plus the \
-        stale-if-error period.",
-    source: "RFC 9111, HTTP caching, section 4.2; RFC 5861, section 4",
+    says: "No edge cache serves a cached value that has been stale for longer than the TTL or lease, \
+        plus the longer of the stale-if-error and stale-while-revalidate periods.",
+    source: "RFC 9111, HTTP caching, section 4.2; RFC 5861, sections 3 and 4",
     gravity: 6,
     given,
     hears: &[Hears::Worked, Hears::Reached, Hears::RolledBack],
     judge: |scenario| {
+        let longest = longest(scenario);
         Box::new(Bounded {
-            changes: Changes::default(),
-            longest: longest(scenario),
+            changes: Changes::new(longest.unwrap_or_default()),
+            longest,
+            served: false,
         })
     },
 };
@@ -44,18 +46,35 @@ fn given(outlook: &Outlook) -> Given {
 pub(super) fn longest(scenario: &Scenario) -> Option<Span> {
     let settings = settings::read(&scenario.settings, &scenario.cast);
     let counts = settings.counts()?;
-    Some(counts + settings.stale_if_error)
+    Some(counts + settings.grace())
 }
 
 #[derive(Clone, Debug)]
 struct Bounded {
     changes: Changes,
     longest: Option<Span>,
+    /// Whether any cached value was served.
+    served: bool,
 }
 
 impl Judge for Bounded {
     fn boxed(&self) -> Box<dyn Judge> {
         Box::new(self.clone())
+    }
+
+    fn settle(&mut self, _: &Settling<'_>) -> Option<Settled> {
+        Some(Settled {
+            judged: self.served && self.longest.is_some(),
+            breaks: Vec::new(),
+        })
+    }
+
+    fn why_unchecked(&self) -> Option<String> {
+        let why = match self.longest {
+            Some(_) => t!("No edge cache has served a cached value."),
+            None => t!("Entries have no TTL or lease, so there is no bound to check."),
+        };
+        Some(why.into())
     }
 
     fn claim(&mut self, claim: &Claim, hearing: &mut Hearing<'_>) {
@@ -67,6 +86,7 @@ impl Judge for Bounded {
         else {
             return self.changes.hear(claim, hearing.now);
         };
+        self.served = true;
         let (key, now) = (label.sequence as u32, hearing.now);
         let replaced = self.changes.replaced(key, label.digest);
         let Some((replaced, longest)) = replaced.zip(self.longest) else {

@@ -3,7 +3,7 @@
 use super::super::settings;
 use super::{believed, bounded::longest, changes::Changes};
 use crate::outlook::Outlook;
-use crate::promise::{Change, Given, Hearing, Hears, Judge, Promise, Witness};
+use crate::promise::{Change, Given, Hearing, Hears, Judge, Promise, Settled, Settling, Witness};
 use crate::protocol::Claim;
 use crate::say::{Fields, say};
 use crate::scenario::Scenario;
@@ -13,8 +13,8 @@ use crate::{t, text};
 
 pub(super) const CONVERGES: Promise = Promise {
     name: text!("converges"),
-    says: "Once faults have ended and a key is no longer written, every edge cache eventually serves \
-        its latest version.",
+    says: "Once faults have ended and a key is no longer written, every edge cache serves its latest \
+        version, at the latest after the staleness bound and the time for a fetch.",
     source: "Vogels, Eventually consistent, CACM 2009",
     gravity: 7,
     given,
@@ -39,6 +39,8 @@ struct Converges {
     over: Option<Time>,
     /// How long an older copy may be given from then on.
     within: Span,
+    /// Whether the latest version of a written key was served while no fault was active.
+    caught_up: bool,
 }
 
 impl Converges {
@@ -46,10 +48,12 @@ impl Converges {
         let settings = settings::read(&scenario.settings, &scenario.cast);
         // Without a time to count, a change is told on its way to the edge.
         let told = scenario.latency.typical_most().times(4) + settings.fetch_timeout;
+        let within = longest(scenario).unwrap_or_default() + told;
         Self {
-            changes: Changes::default(),
+            changes: Changes::new(within),
             over: Some(Time::ZERO),
-            within: longest(scenario).unwrap_or_default() + told,
+            within,
+            caught_up: false,
         }
     }
 }
@@ -64,6 +68,23 @@ impl Judge for Converges {
         self.over = over.then_some(change.now);
     }
 
+    fn settle(&mut self, _: &Settling<'_>) -> Option<Settled> {
+        Some(Settled {
+            judged: self.caught_up,
+            breaks: Vec::new(),
+        })
+    }
+
+    fn why_unchecked(&self) -> Option<String> {
+        let why = match self.over {
+            Some(_) => t!(
+                "No edge cache has served the latest version of a written key from its cache while no fault was active."
+            ),
+            None => t!("A fault is still active."),
+        };
+        Some(why.into())
+    }
+
     fn claim(&mut self, claim: &Claim, hearing: &mut Hearing<'_>) {
         let Claim::Reached {
             stage: stages::GIVEN,
@@ -75,6 +96,7 @@ impl Judge for Converges {
         };
         let key = label.sequence as u32;
         let replaced = self.changes.replaced(key, label.digest);
+        self.caught_up |= self.over.is_some() && replaced.is_none() && self.changes.written(key);
         let Some((replaced, over)) = replaced.zip(self.over) else {
             return;
         };
@@ -83,13 +105,14 @@ impl Judge for Converges {
         }
         let fields = Fields::new(&hearing.cast)
             .node("who", hearing.node)
-            .number("key", label.sequence);
+            .number("key", label.sequence)
+            .text("ago", hearing.now.since(replaced).to_string());
         hearing.breaks.push(Witness {
             at: hearing.now,
             nodes: vec![hearing.node],
             sequence: key.into(),
             values: Vec::new(),
-            says: say("{who} still serves a stale value of key {key}", &fields).text,
+            says: say("{who} still serves a stale value of key {key}, overwritten {ago} ago, although no fault is active", &fields).text,
         });
     }
 }

@@ -9,7 +9,8 @@ use crate::{t, text};
 
 pub(super) const ONE_FETCH: Promise = Promise {
     name: text!("one-fetch"),
-    says: "An edge cache has at most one origin fetch in progress per key, however many GETs are waiting.",
+    says: "An edge cache has at most one origin fetch in progress per key, however many GETs are waiting; \
+        a fetch that has timed out or was overtaken by an invalidation does not count.",
     source: "Nishtala et al., Scaling Memcache at Facebook, NSDI 2013, section 3.2.1",
     gravity: 3,
     given: |outlook| match settings::read(&outlook.settings, &outlook.cast).coalesce {
@@ -29,6 +30,10 @@ struct OneFetch(Vec<(NodeId, u64)>);
 impl Judge for OneFetch {
     fn boxed(&self) -> Box<dyn Judge> {
         Box::new(self.clone())
+    }
+
+    fn why_unchecked(&self) -> Option<String> {
+        Some(t!("No edge cache has fetched a key.").into())
     }
 
     /// Whoever crashes forgets what it asked for.
