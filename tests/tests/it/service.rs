@@ -1,5 +1,6 @@
 //! A service: its rules by hand-made numbers, its promises, its mistakes and its presets.
 
+mod cases;
 mod closed_forms;
 mod flaws;
 mod lessons;

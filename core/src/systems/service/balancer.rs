@@ -3,6 +3,7 @@
 //! It counts what it has out, and sees no queue but its own.
 
 mod choose;
+mod overdue;
 mod probes;
 mod scale;
 mod shown;
@@ -65,16 +66,20 @@ pub struct Balancer {
     lines: Lines,
     next_ask: u32,
     next_job: u32,
-    books: Books,
+    /// Jobs with lower numbers no longer count as outstanding.
+    counted_from: u32,
+    /// When the central queue next looks for overdue jobs.
+    review: Option<i64>,
+    pub(super) books: Books,
 }
 
 /// What a balancer has done: it counts, and nothing makes it forget.
 #[derive(Clone, Copy, Debug, Default)]
-struct Books {
-    answered: u64,
-    refused: u64,
-    hedges: u64,
-    wasted: u64,
+pub(super) struct Books {
+    pub(super) answered: u64,
+    pub(super) refused: u64,
+    pub(super) hedges: u64,
+    pub(super) wasted: u64,
 }
 
 impl Balancer {
@@ -92,6 +97,8 @@ impl Balancer {
             lines: Lines::default(),
             next_ask: 0,
             next_job: 0,
+            counted_from: 0,
+            review: None,
             books: Books::default(),
             seat,
         };
@@ -99,12 +106,13 @@ impl Balancer {
         balancer
     }
 
-    /// After a restart: numbers that were given are not given again.
+    /// After a restart: numbers that were given are not given again, nor accepted twice.
     pub(super) fn rebooted(&self) -> Self {
         let mut fresh = Self::new(self.seat.clone());
-        fresh.lines = self.lines.rebooted();
+        fresh.lines = self.lines.clone();
         fresh.next_ask = self.next_ask;
         fresh.next_job = self.next_job;
+        fresh.counted_from = self.next_job;
         fresh.books = self.books;
         fresh.scale.keep_bill(&self.scale);
         fresh
@@ -117,6 +125,7 @@ impl Balancer {
         out: &mut Out<Service>,
     ) {
         let now = moment.local();
+        self.write_off(now);
         match input {
             Input::Start => {
                 self.beat(out);
@@ -128,12 +137,17 @@ impl Balancer {
             Input::Timer(Timer::Deadline) => {
                 let now = self.deadlines.fired(now);
                 while let Some(job) = self.deadlines.due(now) {
-                    self.hedge(job, now, out);
+                    match job {
+                        overdue::REVIEW => self.review(now),
+                        _ => self.hedge(job, now, out),
+                    }
                 }
             }
             _ => return,
         }
         self.serve_queue(now, out);
+        self.write_off(now);
+        self.plan_review(now);
         self.deadlines.arm(now, Timer::Deadline, out);
     }
 
@@ -211,9 +225,6 @@ impl Balancer {
 
     /// Gives an idle server what has waited longest here [11].
     fn serve_queue(&mut self, now: i64, out: &mut Out<Service>) {
-        if !self.queue.is_empty() {
-            self.write_off(now);
-        }
         while let Some(&(number, came)) = self.queue.front()
             && let Some(server) = self.pool.idle(self.seat.settings.cores)
         {
@@ -230,19 +241,6 @@ impl Balancer {
             out.because(rules::CHOOSE, label(ask.op));
             self.dispatch(number, &mut ask, (server, server), now, out);
             self.asks.insert(number, ask);
-        }
-    }
-
-    /// What was lost on its way would keep a server busy for ever in the books that the queue goes
-    /// by: it counts no more once no client waits for it [11, 13].
-    fn write_off(&mut self, now: i64) {
-        let patience = self.seat.settings.patience().0;
-        while let Some(number) = self.jobs.first()
-            && let Some(job) = self.jobs.get(number).copied()
-            && now.saturating_sub(job.left).max(0) as u64 > patience
-        {
-            self.back(number);
-            self.hopeless(job.ask);
         }
     }
 
@@ -320,7 +318,9 @@ impl Balancer {
     /// A job is no longer at its server.
     fn back(&mut self, number: u32) -> Option<Job> {
         let job = self.jobs.remove(number)?;
-        self.pool.under_way[usize::from(job.server)] -= 1;
+        if number >= self.counted_from {
+            self.pool.under_way[usize::from(job.server)] -= 1;
+        }
         if let Some(due) = job.hedge {
             self.deadlines.drop(due, number);
         }
@@ -396,7 +396,7 @@ impl Balancer {
         let waits = self.queue.iter().filter_map(|(ask, _)| self.asks.get(*ask));
         let first_out = (0..self.seat.cast.count(SERVERS)).find(|place| self.probes.out(*place));
         Sketch {
-            phase: match self.asks.is_empty() {
+            phase: match self.queue.is_empty() && self.pool.under_way.iter().all(|n| *n == 0) {
                 true => text!("idle"),
                 false => text!("waiting"),
             },

@@ -21,7 +21,7 @@ const MOST_TOKENS: u32 = 10 * TOKEN;
 pub struct Client {
     pub(super) seat: Seat,
     /// Whom it asks at present.
-    asks: NodeId,
+    pub(super) asks: NodeId,
     open: Table<u32, Open>,
     deadlines: Deadlines<u32>,
     tokens: u32,
@@ -36,8 +36,8 @@ pub(super) struct Books {
     pub(super) answered: u64,
     pub(super) degraded: u64,
     pub(super) failed: u64,
-    wasted: u64,
-    retries: u64,
+    pub(super) wasted: u64,
+    pub(super) retries: u64,
 }
 
 /// A request without an end.

@@ -47,15 +47,15 @@ pub struct Server {
     pub(super) calls: Calls,
     deadlines: Deadlines<u32>,
     lines: Lines,
-    books: Books,
+    pub(super) books: Books,
 }
 
 /// What a server has done: it counts, and nothing makes it forget.
 #[derive(Clone, Copy, Debug, Default)]
-struct Books {
-    worked: u64,
-    refused: u64,
-    dropped: u64,
+pub(super) struct Books {
+    pub(super) worked: u64,
+    pub(super) refused: u64,
+    pub(super) dropped: u64,
 }
 
 impl Server {
@@ -73,7 +73,8 @@ impl Server {
     pub(super) fn rebooted(&self) -> Self {
         Self {
             calls: self.calls.rebooted(),
-            lines: self.lines.rebooted(),
+            // As with TCP, a copy of a message from before the crash is not accepted.
+            lines: self.lines.clone(),
             books: self.books,
             ..Self::new(self.seat.clone())
         }
@@ -127,9 +128,14 @@ impl Server {
             Msg::Probe { beat } => out.send(from, Msg::Alive { beat }),
             Msg::Returned { call, .. } => self.returned(call, out),
             Msg::Share { op, own } => self.queue(Task::Hear { op, own }, now, out),
-            Msg::Start => self.queue(Task::Boot(from), now, out),
+            Msg::Start if !self.boots() => self.queue(Task::Boot(from), now, out),
             _ => {}
         }
+    }
+
+    /// Whether it is booting already.
+    fn boots(&self) -> bool {
+        self.work.all().any(|task| matches!(task, Task::Boot(_)))
     }
 
     /// Whether a message that causes work comes for the first time.

@@ -4,6 +4,7 @@ mod balancer;
 mod clients;
 mod headline;
 mod machines;
+mod state;
 
 use super::balancer::Policy;
 use super::{BALANCERS, Msg, PROVIDERS, SERVERS, Service, Settings};
@@ -23,7 +24,7 @@ pub(super) const STAGING: Staging<Service> = Staging {
     card,
     shared_card: clients::card,
     label,
-    ..Staging::DEFAULT
+    state: state::state,
 };
 
 pub(in crate::systems) const OPENING: Opening = Opening {

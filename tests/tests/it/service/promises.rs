@@ -2,13 +2,15 @@
 
 use super::{recorded, scenario};
 use proptest::prelude::*;
-use proptest::test_runner::{Config, RngAlgorithm, TestRng, TestRunner};
+use proptest::sample::select;
 use quorumscope_core::outlook::Outlook;
 use quorumscope_core::promise::Given;
+use quorumscope_core::scenario::Scenario;
 use quorumscope_core::systems::service;
 use quorumscope_core::world::World;
 use quorumscope_tests::arbitrary::scenarios_of;
-use quorumscope_tests::{broken, run, systems};
+use quorumscope_tests::judge::hold_to_promises_in;
+use quorumscope_tests::{broken, run};
 use serde_json::{Value, json};
 
 const CASES: u32 = 400;
@@ -20,25 +22,38 @@ fn given(world: &dyn World, name: &str) -> Given {
     (standing.expect(name).promise.given)(&outlook)
 }
 
+/// A redundant service under an open load, with one outage that ends.
+fn outages() -> impl Strategy<Value = Scenario> {
+    let policy = select(
+        &[
+            "round-robin",
+            "random",
+            "central",
+            "least-loaded",
+            "two-choices",
+        ][..],
+    );
+    let load = (select(&["even", "poisson"][..]), 20..190u32);
+    let outage = (0..4u8, 0..5u16, 1500..4000u32);
+    let parts = (0..1000u32, policy, load, 1..3u32, outage);
+    parts.prop_map(|(seed, policy, (arrivals, rate), attempts, (kind, node, end))| {
+        let script = match kind {
+            0 => json!([{ "at_ms": 500, "until_ms": end, "do": "cut", "from": node % 2, "hold": true, "to": 2 }]),
+            1 => json!([{ "at_ms": 500, "until_ms": end, "do": "slow", "extra_ms": end }]),
+            _ => json!([{ "at_ms": 500, "do": "crash", "node": node },
+                { "at_ms": end, "do": "restart", "node": node }]),
+        };
+        scenario(&json!({ "seed": seed, "cast": { "balancers": 2, "servers": 3 }, "until_ms": 12_000,
+            "workload": { "requests": 10_000, "arrivals": arrivals, "rate_per_s": rate },
+            "settings": { "policy": policy, "attempts": attempts, "probe_ms": 200, "timeout_ms": 300 },
+            "script": script }))
+    })
+}
+
 #[test]
 fn no_promise_breaks_that_theory_gives() {
-    let _ = systems();
-    let config = Config {
-        cases: CASES,
-        failure_persistence: None,
-        ..Config::default()
-    };
-    let rng = TestRng::deterministic_rng(RngAlgorithm::ChaCha);
-    let outcome =
-        TestRunner::new_with_rng(config, rng).run(&scenarios_of(service::SPEC), |drawn| {
-            let world = run(&drawn);
-            for name in broken(&*world) {
-                let given = given(&*world, name);
-                prop_assert!(!given.promised(), "{name} broke: {}", drawn.canonical());
-            }
-            Ok(())
-        });
-    outcome.unwrap_or_else(|failure| panic!("{failure}"));
+    let scenarios = prop_oneof![7 => scenarios_of(service::SPEC), 1 => outages()];
+    hold_to_promises_in(service::SPEC, scenarios, CASES, &[]);
 }
 
 /// Why theory does not give a promise in a set-up, if it does not.
@@ -92,7 +107,12 @@ fn theory_says_why_answers_may_never_come_in_time_again() {
     };
     let cases = [
         (open(100, json!({})), None),
-        (open(500, json!({})), Some("80 % of capacity")),
+        (open(500, json!({})), Some("reach the capacity")),
+        (open(360, json!({})), None),
+        (
+            open(360, json!({ "policy": "random" })),
+            Some("80 % of capacity"),
+        ),
         (open(200, json!({ "attempts": 4 })), Some("retries alone")),
         (open(200, json!({ "attempts": 4, "queue": 8 })), None),
         (

@@ -78,15 +78,15 @@ fn central_gives_a_server_a_request_when_it_is_idle() {
     assert_eq!(rounded(latencies(&*world)), [14, 14, 26, 26]);
 }
 
-/// It goes by its own books. The first result is lost; the second request waits in vain behind it,
-/// and when the third comes, no client waits for the first any more.
+/// It goes by its own books. The first result is lost; when the second request comes, the first has
+/// timed out and no longer counts.
 #[test]
 fn central_takes_no_server_for_busy_with_what_nobody_waits_for() {
     let world = recorded(&json!({ "cast": { "servers": 1, "clients": 1 },
         "workload": { "requests": 10, "gap_ms": 0 },
         "settings": { "policy": "central", "timeout_ms": 50, "attempts": 1 },
         "script": [{ "do": "omit", "kinds": ["result"], "until_ms": 20 }] }));
-    assert_eq!(latencies(&*world).len(), 8);
+    assert_eq!(latencies(&*world).len(), 9);
 }
 
 #[test]

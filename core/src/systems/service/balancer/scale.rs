@@ -13,6 +13,8 @@ pub(super) struct Scale {
     pub(super) rented: u16,
     /// Those of them that are ready.
     ready: Vec<bool>,
+    /// By place, how long it has waited for a server to become ready, in whole periods.
+    waited: Vec<Span>,
     /// How many requests came since the last look.
     arrived: u64,
     /// The last wishes, newest last.
@@ -33,6 +35,7 @@ impl Scale {
         Self {
             rented,
             ready: (0..servers).map(|place| place < rented).collect(),
+            waited: vec![Span::ZERO; servers.into()],
             arrived: 0,
             wishes: VecDeque::new(),
             looks: 0,
@@ -111,6 +114,7 @@ impl Balancer {
             scale.wishes.pop_front();
         }
         let largest = scale.wishes.iter().copied().max().unwrap_or(present);
+        self.start_again(every, out);
         match wish {
             wish if wish > present => self.grow(wish, out),
             _ if largest < present => self.shrink(largest, out),
@@ -119,10 +123,28 @@ impl Balancer {
         self.scale_later(out);
     }
 
+    /// Repeats the start of a server that is overdue: a message was lost, or it crashed while booting.
+    fn start_again(&mut self, every: Span, out: &mut Out<Service>) {
+        let most = self.seat.settings.boot + self.seat.settings.timeout;
+        let first = self.seat.cast.nodes_of(SERVERS).start;
+        for place in 0..self.scale.rented {
+            if self.scale.runs(place) {
+                continue;
+            }
+            let waited = &mut self.scale.waited[usize::from(place)];
+            *waited = *waited + every;
+            if *waited > most {
+                *waited = Span::ZERO;
+                out.send(NodeId(first + place), Msg::Start);
+            }
+        }
+    }
+
     fn grow(&mut self, to: u16, out: &mut Out<Service>) {
         out.because(rules::GROW, NOTHING);
         let first = self.seat.cast.nodes_of(SERVERS).start;
         for place in self.scale.rented..to {
+            self.scale.waited[usize::from(place)] = Span::ZERO;
             out.send(NodeId(first + place), Msg::Start);
         }
         self.scale.rented = to;

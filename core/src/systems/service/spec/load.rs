@@ -7,9 +7,10 @@ use crate::cast::Cast;
 use crate::knob::{Among, Args};
 use crate::t;
 use crate::time::Span;
-use crate::workload::{Arrivals, Effort, Workload};
+use crate::workload::{Arrivals, Effort, WORK, Workload};
 
 /// The demand on a service and its capacity.
+#[derive(Debug)]
 pub(super) struct Load {
     pub(super) settings: Settings,
     pub(super) cast: Cast,
@@ -20,6 +21,11 @@ pub(super) struct Load {
     demand: f64,
     /// The seconds of such work that the servers do in a second.
     capacity: f64,
+    /// The mean service time, and the work that coordination adds to a request, in seconds.
+    work: f64,
+    coordination: f64,
+    /// Whether chance plays no part in arrivals, service times and the choice of a server.
+    regular: bool,
 }
 
 impl Load {
@@ -32,24 +38,29 @@ impl Load {
     pub(super) fn with_servers(args: &Args, workload: &Args, cast: &Cast, servers: u16) -> Self {
         let settings = settings::read(args, cast);
         let clients = cast.those(Among::Asking).count() as u32;
-        let rate = match Workload::new(workload, &[], clients, 0).arrivals {
+        let arrivals = Workload::new(workload, &[], clients, 0).arrivals;
+        let rate = match arrivals {
             Arrivals::Closed(_) => None,
             Arrivals::Even(rate) | Arrivals::Poisson(rate) => Some(f64::from(rate)),
         };
         let work = Effort::new(workload).mean() / 1e6;
         let n = f64::from(servers.max(1));
         let told = settings.share_work.0 as f64 / 1e6;
-        let mut demand = match settings.policy {
+        let demand = match settings.policy {
             Policy::FanOut => n * work,
             // A hedge may double what is done.
             _ if settings.hedge.is_some() => 2.0 * work,
             _ => work,
         };
-        if settings.tells_all {
-            demand += n * (n - 1.0) * told;
-        } else if settings.tells {
-            demand += (n - 1.0) * told;
-        }
+        let coordination = match (settings.tells_all, settings.tells) {
+            (true, _) => n * (n - 1.0) * told,
+            (_, true) => (n - 1.0) * told,
+            _ => 0.0,
+        };
+        let random = matches!(settings.policy, Policy::Random | Policy::TwoChoices);
+        let regular = matches!(arrivals, Arrivals::Even(_))
+            && workload.name(WORK.name) == Some("constant")
+            && (servers == 1 || !random && !settings.by_name);
         let speeds = (0..servers).map(|place| f64::from(settings.speed(place.into())) / 1000.0);
         let slowest = speeds.clone().fold(f64::INFINITY, f64::min);
         let cores = f64::from(settings.cores);
@@ -67,7 +78,10 @@ impl Load {
             cast: *cast,
             rate,
             clients: f64::from(clients),
-            demand,
+            demand: demand + coordination,
+            work,
+            coordination,
+            regular,
             capacity: speed * cores,
         }
     }
@@ -91,10 +105,28 @@ impl Load {
         self.used(1.0) <= 0.8
     }
 
-    /// Whether work is refused or thrown away when there is too much of it, or retries are few.
-    const fn sheds(&self) -> bool {
+    /// Whether that rate is below the capacity at all.
+    pub(super) fn stable(&self) -> bool {
+        self.used(1.0) < 1.0
+    }
+
+    /// Whether a backlog drains about as fast as the means say.
+    pub(super) fn predictable(&self) -> bool {
+        self.regular || self.light()
+    }
+
+    /// Whether load shedding keeps the wait in a queue below the timeout; a longer limit only
+    /// admits requests whose clients will have retried.
+    fn sheds(&self) -> bool {
         let settings = &self.settings;
-        settings.queue.is_some() || settings.drop_after.is_some()
+        let each = self.work * 1e6 * self.slowest();
+        let queued = |places| f64::from(places) * each / f64::from(settings.cores);
+        let limits = [
+            settings.queue.map(queued),
+            settings.drop_after.map(|most| most.0 as f64),
+        ];
+        let mut waits = limits.into_iter().flatten();
+        waits.any(|wait| wait + each < settings.timeout.0 as f64)
     }
 
     /// How often a request is sent where all of its attempts come to nothing.
@@ -120,23 +152,63 @@ impl Load {
         }
         (self.used(self.times()) >= 1.0).then(|| {
             t!(
-                "If every attempt times out, the retries alone can keep the servers overloaded, and there is \
-                    no load shedding."
+                "If every attempt times out, the retries alone can keep the servers overloaded, and no \
+                    load shedding keeps the queueing delay below the timeout."
             )
             .into()
         })
     }
 
-    /// Within which time answers come again, if so much work waits and all faults are over [13].
-    pub(super) fn recovers_within(&self, waits: Span) -> Span {
+    /// The share of the capacity that is left to drain a backlog [13].
+    pub(super) fn spare(&self) -> f64 {
         let times = if self.sheds() || self.storm().is_some() {
             1.0
         } else {
             self.times()
         };
-        let spare = self.capacity * (1.0 - self.used(times)).max(0.01);
-        let drained = waits.0 as f64 / spare;
-        Span(drained as u64) + self.settings.patience()
+        (1.0 - self.used(times)).max(1e-6)
+    }
+
+    /// How long all servers together take for this much work, in microseconds.
+    pub(super) fn time_for(&self, work: Span) -> f64 {
+        work.0 as f64 / self.capacity
+    }
+
+    /// How long the server at a place takes for a request with this much work, in microseconds.
+    pub(super) fn time_at(&self, place: usize, work: Span) -> f64 {
+        let speed = f64::from(self.settings.speed(place)) / 1000.0;
+        (work.0 as f64 + self.coordination * 1e6) / speed / f64::from(self.settings.cores)
+    }
+
+    /// How long the provider call and the state updates of one request take, in microseconds.
+    pub(super) fn follow_up(&self) -> f64 {
+        let call = match self.cast.count(PROVIDERS) {
+            0 => 0.0,
+            _ => self.settings.provider_work.0 as f64 / f64::from(self.settings.cores),
+        };
+        call + self.coordination * 1e6 / self.capacity
+    }
+
+    /// How long health checks and circuit breakers take to notice that a fault is over.
+    pub(super) fn readmission(&self) -> Span {
+        let settings = &self.settings;
+        let every = settings.probe.unwrap_or_default();
+        let breaker = match self.cast.count(PROVIDERS) > 0 && settings.breaker > 0 {
+            true => settings.call_timeout + settings.open,
+            false => Span::ZERO,
+        };
+        every.times(u64::from(settings.rise) + 1) + breaker
+    }
+
+    /// Three standard deviations of a drain time with this mean, as in an M/M/1 queue.
+    pub(super) fn scatter(&self, drain: Span) -> Span {
+        match self.regular {
+            true => Span::ZERO,
+            false => {
+                let deviation = libm::sqrt(drain.0 as f64 * 2e6 * self.work) / self.spare();
+                Span((3.0 * deviation) as u64)
+            }
+        }
     }
 
     /// Whether an answer comes well within a client's time, and a probe's within its period, where
@@ -144,7 +216,10 @@ impl Load {
     pub(super) fn in_time(&self, hop: Span) -> bool {
         let settings = &self.settings;
         let hops = |count: u64| hop.0 as f64 * count as f64;
-        let stretch = 3.0 / (1.0 - self.used(1.0)).max(0.01);
+        let stretch = match self.regular && self.stable() {
+            true => 3.0,
+            false => 3.0 / (1.0 - self.used(1.0)).max(0.01),
+        };
         let call = match self.cast.count(PROVIDERS) {
             0 => 0.0,
             _ => hops(2) + settings.provider_work.0 as f64 * stretch,
@@ -156,12 +231,16 @@ impl Load {
             && (call == 0.0 || fits(call, settings.call_timeout))
     }
 
-    /// How much slower than usual the slowest server is, and how many clients one of them may
-    /// have to serve at once.
-    fn slowness(&self) -> f64 {
+    /// How much slower than usual the slowest server is.
+    fn slowest(&self) -> f64 {
         let servers = usize::from(self.cast.count(SERVERS));
         let slowest = (0..servers).map(|place| self.settings.speed(place)).min();
-        let slow = (1000.0 / f64::from(slowest.unwrap_or(1000).max(1))).max(1.0);
+        1000.0 / f64::from(slowest.unwrap_or(1000).max(1))
+    }
+
+    /// The same, at least 1, times the number of clients that it may have to serve at once.
+    fn slowness(&self) -> f64 {
+        let slow = self.slowest().max(1.0);
         match self.rate {
             Some(_) => slow,
             None => slow * self.clients.max(1.0),

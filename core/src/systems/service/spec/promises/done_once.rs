@@ -14,7 +14,7 @@ use litemap::LiteMap;
 
 pub(super) const DONE_ONCE: Promise = Promise {
     name: text!("done-once"),
-    says: "No request is processed twice.",
+    says: "No request is processed twice; with fan-out, no server processes it twice.",
     source: "Birrell & Nelson, Implementing remote procedure calls, TOCS 1984",
     gravity: 2,
     given,
@@ -41,8 +41,8 @@ struct DoneOnce {
     parts: u32,
     /// By client, the requests of which all parts were done.
     done: Vec<Numbers>,
-    /// The others of several parts, with the number that was done.
-    begun: LiteMap<(NodeId, u32), u32>,
+    /// The others of several parts, with the number that was done, and by which servers.
+    begun: LiteMap<(NodeId, u32), (u32, Numbers)>,
 }
 
 impl DoneOnce {
@@ -60,19 +60,24 @@ impl DoneOnce {
     }
 
     /// Counts a part that was done: whether it is one too many.
-    fn again(&mut self, op: Op) -> bool {
+    fn again(&mut self, op: Op, server: NodeId) -> bool {
         let done = &mut self.done[op.client.index()];
         if done.contains(op.number) {
             return true;
         }
+        if self.parts == 1 {
+            return !done.insert(op.number);
+        }
         let name = (op.client, op.number);
-        let parts = self.begun.remove(&name).unwrap_or(0) + 1;
+        let (parts, mut servers) = self.begun.remove(&name).unwrap_or_default();
+        let new = servers.insert(server.0.into());
+        let parts = parts + u32::from(new);
         if parts == self.parts {
             done.insert(op.number);
         } else {
-            self.begun.insert(name, parts);
+            self.begun.insert(name, (parts, servers));
         }
-        false
+        !new
     }
 }
 
@@ -85,7 +90,7 @@ impl Judge for DoneOnce {
         let Claim::Worked { op } = claim else {
             return;
         };
-        if !self.again(*op) {
+        if !self.again(*op, hearing.node) {
             return;
         }
         let fields = Fields::new(&hearing.cast).node("who", hearing.node);

@@ -4,7 +4,7 @@ use super::super::super::balancer::Policy;
 use super::super::super::{BALANCERS, PROVIDERS, SERVERS};
 use super::super::load::Load;
 use crate::outlook::Outlook;
-use crate::promise::{Change, Given, Hearing, Hears, Judge, Promise, Witness};
+use crate::promise::{Change, Given, Hearing, Hears, Judge, Promise, Settled, Settling, Witness};
 use crate::protocol::{Claim, NodeId};
 use crate::say::{Fields, say};
 use crate::scenario::Scenario;
@@ -13,14 +13,17 @@ use crate::{t, text};
 
 pub(super) const NO_SINGLE_POINT: Promise = Promise {
     name: text!("no-single-point"),
-    says: "No single crash makes the service unavailable to all clients for longer than it takes to \
-        detect the crash.",
+    says: "No single crash keeps the requests of all clients failing for longer than it takes to \
+        detect the crash and finish retries.",
     source: "Beyer et al., Site Reliability Engineering, 2016, chapter 20",
     gravity: 6,
     given,
     hears: &[Hears::Answered, Hears::Failed],
     judge: |scenario| Box::new(SinglePoint::new(scenario)),
 };
+
+const TOO_SLOW: &str =
+    "With one server fewer, requests may time out even if the crash is detected.";
 
 fn given(outlook: &Outlook) -> Given {
     let (args, workload, cast) = (&outlook.settings, &outlook.workload, &outlook.cast);
@@ -58,6 +61,9 @@ fn given(outlook: &Outlook) -> Given {
     if !fewer.light() {
         return never("With one machine fewer, utilization would exceed 80 %.");
     }
+    if !fewer.in_time(outlook.slowest.unwrap_or_default()) {
+        return never(TOO_SLOW);
+    }
     fewer.storm().map_or(Given::Promised, Given::Never)
 }
 
@@ -76,6 +82,8 @@ struct SinglePoint {
     /// By client, whether it then tried again and gave up again.
     kept: Vec<bool>,
     told: bool,
+    /// Whether a request that was sent during a single crash got a response during it.
+    survived: bool,
 }
 
 impl SinglePoint {
@@ -93,6 +101,7 @@ impl SinglePoint {
             gave_up: vec![None; clients],
             kept: vec![false; clients],
             told: false,
+            survived: false,
         }
     }
 
@@ -121,20 +130,43 @@ impl Judge for SinglePoint {
         }
     }
 
+    fn settle(&mut self, _: &Settling<'_>) -> Option<Settled> {
+        Some(Settled {
+            judged: self.survived,
+            breaks: Vec::new(),
+        })
+    }
+
+    fn why_unchecked(&self) -> Option<String> {
+        let why = match self.fits {
+            true => {
+                "No crash was the only fault for long enough to show its effect on new requests."
+            }
+            false => TOO_SLOW,
+        };
+        Some(t(why).into())
+    }
+
     fn claim(&mut self, claim: &Claim, hearing: &mut Hearing<'_>) {
         let Some((node, since)) = self.alone else {
             return;
         };
-        let Claim::Failed {
-            op,
-            degraded: false,
-        } = claim
-        else {
-            return self.anew();
+        let (Claim::Answered { op, .. } | Claim::Failed { op, .. }) = claim else {
+            return;
         };
-        let place = usize::from(op.client.0 - hearing.cast.servers());
         let asked = &hearing.chronicle.asked[op.client.index()];
         let asked = asked.get(op.number as usize - 1).map(|asked| asked.at);
+        if !matches!(
+            claim,
+            Claim::Failed {
+                degraded: false,
+                ..
+            }
+        ) {
+            self.survived |= asked.is_some_and(|at| at >= since);
+            return self.anew();
+        }
+        let place = usize::from(op.client.0 - hearing.cast.servers());
         let noticed = since + self.notice + self.patience;
         match (self.gave_up[place], asked) {
             (None, Some(at)) if at > noticed => self.gave_up[place] = Some(hearing.now),
