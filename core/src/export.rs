@@ -13,6 +13,8 @@ mod arrows;
 mod charts_csv;
 mod events_csv;
 mod events_jsonl;
+mod lines;
+mod logical;
 mod mermaid;
 mod metrics;
 mod metrics_csv;
@@ -144,10 +146,9 @@ pub fn export(format: &Format, world: &dyn World, stretch: Stretch) -> Result<St
     stretch.check()?;
     match format.write {
         Way::Whole(write) => write(world, stretch.known(world)),
-        Way::Lines(head, line) => {
-            let events = arrows::events(world, stretch.known(world)).iter();
-            let lines = events.map(|event| line(event, world.scenario().spec));
-            Ok(std::iter::once(head(world)).chain(lines).collect())
+        Way::Lines(head, _) => {
+            let mut lines = lines::Lines::new(format, world.scenario());
+            Ok(head(world) + &lines.more(world, stretch.known(world)))
         }
     }
 }

@@ -23,6 +23,7 @@ mod outlet;
 pub mod plain;
 mod puppets;
 mod run;
+mod scripted;
 mod send;
 mod timers;
 mod traitors;

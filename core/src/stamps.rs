@@ -5,8 +5,12 @@
 //! of the sending of what is received (Lamport, Time, clocks, and the ordering of events in a
 //! distributed system, CACM 1978). Nodes know nothing of these numbers.
 
+pub(crate) mod timeline;
+
 use crate::causality::Cone;
-use crate::protocol::NodeId;
+use crate::chronicle::Chronicle;
+use crate::protocol::{NodeId, ScriptedEvent};
+use crate::scenario::Scenario;
 use crate::time::Time;
 use crate::trace::{Event, EventId, What, place};
 
@@ -42,6 +46,8 @@ pub struct Stamps {
     count: usize,
     /// Whether something was missed: numbers after that would be wrong.
     torn: bool,
+    /// The latest event that the script placed at a node. All that it sends is part of it.
+    scripted: Option<EventId>,
 }
 
 impl Stamps {
@@ -69,6 +75,9 @@ impl Stamps {
             }
             What::Sent { .. } => {
                 let with = own.filter(|stamp| stamp.alone && stamp.event == event.cause);
+                if with.is_none() && self.scripted == Some(event.cause) {
+                    return;
+                }
                 if with.is_some() {
                     // It sends this as what it does: that is one thing.
                     self.by[event.node.index()].pop();
@@ -76,7 +85,11 @@ impl Stamps {
                 }
                 (last + u32::from(with.is_none()), false)
             }
-            What::TimerFired { .. } | What::WorkDone { .. } | What::Happened => (last + 1, true),
+            What::Happened => {
+                self.scripted = Some(event.id);
+                (last + 1, true)
+            }
+            What::TimerFired { .. } | What::WorkDone { .. } => (last + 1, true),
             _ => return,
         };
         self.count += 1;
@@ -151,6 +164,26 @@ impl Stamps {
     fn known(&self, node: NodeId, event: EventId) -> usize {
         let all = self.by.get(node.index()).map_or(&[][..], Vec::as_slice);
         all.partition_point(|stamp| stamp.event <= event)
+    }
+}
+
+/// The name that the script gives the event of a stamp, if it gives one.
+#[must_use]
+pub fn name_of(stamp: &Stamp, chronicle: &Chronicle, scenario: &Scenario) -> Option<&'static str> {
+    let own = chronicle.event(stamp.event)?;
+    let received = matches!(own.what, What::Delivered(_));
+    let cause = |event: &Event| chronicle.event(event.cause);
+    let mut event = if received { cause(own)? } else { own };
+    if matches!(event.what, What::Sent { .. }) {
+        event = cause(event)?;
+    }
+    let (What::Happened, What::Ordered(index)) = (&event.what, &cause(event)?.what) else {
+        return None;
+    };
+    let scripted = ScriptedEvent::of(&scenario.script.get(*index as usize)?.args);
+    match received {
+        true => scripted.receive_name(own.node),
+        false => scripted.name,
     }
 }
 

@@ -93,13 +93,16 @@ fn of_matrix(matrix: &Matrix) -> Table {
         Some(state) => t(matrix.states[usize::from(*state)].name).to_owned(),
         None => String::new(),
     };
+    let noted = matrix.rows.iter().any(|(head, _)| !head.note.is_empty());
     let rows = matrix.rows.iter().map(|(head, states)| {
-        let states = states.iter().map(state);
+        let note = noted.then(|| t(&head.note).to_owned());
+        let states = states.iter().map(state).chain(note);
         std::iter::once(head.name.clone()).chain(states).collect()
     });
     Table {
         head: std::iter::once(t(matrix.of.0).to_owned())
             .chain(columns)
+            .chain(noted.then(|| t!("note").to_owned()))
             .collect(),
         rows: rows.collect(),
     }

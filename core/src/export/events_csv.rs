@@ -1,8 +1,12 @@
-//! Events as a table: the fields of the JSON lines, a column each.
+//! Events as a table: the fields of the JSON lines, a column each, and then logical time
+//! where the system has events of its own.
 
 use super::{Format, Way};
+use crate::protocol::Claim;
 use crate::spec::Spec;
-use crate::trace::Event;
+use crate::stamps::timeline::Timeline;
+use crate::stamps::written;
+use crate::trace::{Event, What};
 use crate::trace_json;
 use serde_json::Value;
 
@@ -16,7 +20,7 @@ pub(super) const EVENTS_CSV: Format = Format {
 };
 
 /// The columns; new ones are added at the end.
-pub(super) const COLUMNS: [&str; 33] = [
+pub(super) const COLUMNS: [&str; 37] = [
     "event",
     "at_ms",
     "node",
@@ -50,12 +54,46 @@ pub(super) const COLUMNS: [&str; 33] = [
     "after_us",
     "within_us",
     "candidate",
+    "lamport",
+    "vector",
+    "name",
+    "message_name",
 ];
 
 fn line(event: &Event, spec: &Spec) -> String {
-    let fields = trace_json::event(event, spec);
-    let cells = COLUMNS.map(|column| cell(&fields[column]));
-    cells.join(",") + "\r\n"
+    row(&trace_json::event(event, spec))
+}
+
+/// The same with logical time. Of the records of one event, the node's own claim has its timestamps.
+pub(super) fn stamped_line(event: &Event, spec: &Spec, timeline: &Timeline) -> String {
+    let mut fields = trace_json::event(event, spec);
+    let about = match &event.what {
+        What::Claimed(Claim::Reached { .. }) => {
+            if let Some(own) = timeline.latest(event.node) {
+                fields["lamport"] = own.lamport.into();
+                fields["vector"] = written(&own.vector).into();
+                fields["name"] = own.name.map(inert).into();
+            }
+            None
+        }
+        What::Sent { message, .. } => timeline.send_of(*message),
+        What::Delivered(transit) | What::Dropped(transit, _) => timeline.send_of(transit.message),
+        _ => None,
+    };
+    fields["message_name"] = about.map(|send| inert(&send.message)).into();
+    row(&fields)
+}
+
+fn row(fields: &Value) -> String {
+    COLUMNS.map(|column| cell(&fields[column])).join(",") + "\r\n"
+}
+
+/// A user's text, which a spreadsheet must not take for a formula.
+fn inert(text: &str) -> String {
+    match text.starts_with(['=', '+', '-', '@']) {
+        true => format!("'{text}"),
+        false => text.into(),
+    }
 }
 
 /// A value as a cell of a table; nothing for what is absent.
@@ -66,6 +104,7 @@ pub(super) fn cell(value: &Value) -> String {
             format!("\"{}\"", text.replace('"', "\"\""))
         }
         Value::String(text) => text.clone(),
+        Value::Array(_) => cell(&value.to_string().into()),
         other => other.to_string(),
     }
 }

@@ -3,11 +3,14 @@
 //! Mermaid gives each message a line of its own. Lines stand in the order of
 //! arrival, so that no effect is drawn above its cause.
 
+use super::logical::{self, Entry, Item};
 use super::signs::{self, Sign};
 use super::{Format, Stretch, Way, arrows, at_most, names};
 use crate::language::t;
 use crate::problem::Problem;
-use crate::trace::{Event, What};
+use crate::stamps::timeline::Timeline;
+use crate::time::Time;
+use crate::trace::{Event, Transit, What};
 use crate::world::World;
 use std::fmt::Write;
 
@@ -22,15 +25,32 @@ pub(super) const MERMAID: Format = Format {
 
 /// Mermaid draws nothing above 50,000 letters; a line takes about forty.
 const MOST: usize = 800;
+/// The letters that are left for lines with names and vectors.
+const MOST_LETTERS: usize = 48_000;
 
 fn write(world: &dyn World, stretch: Stretch) -> Result<String, Problem> {
-    let events = arrows::events(world, stretch);
-    let lines: Vec<(&Event, String)> = events
-        .iter()
-        .filter_map(|event| Some((event, line(world, event)?)))
-        .collect();
-    let instants: Vec<_> = lines.iter().map(|(event, _)| event.at).collect();
-    at_most(MOST, "messages and notes", &instants, stretch)?;
+    let mut most = MOST;
+    let lines: Vec<(Time, String)> = if let Some(timeline) = Timeline::of(world)? {
+        let entries = logical::entries(world, &timeline, stretch);
+        let lines = entries.iter().flat_map(|entry| {
+            let own = logical_lines(world, &timeline, entry).into_iter().flatten();
+            own.map(|line| (entry.at, line))
+        });
+        let lines: Vec<_> = lines.collect();
+        let mut letters = 0;
+        let fitting = lines.iter().take_while(|(_, line)| {
+            letters += line.len() + 3;
+            letters <= MOST_LETTERS
+        });
+        most = most.min(fitting.count());
+        lines
+    } else {
+        let events = arrows::events(world, stretch).iter();
+        let lines = events.filter_map(|event| Some((event.at, line(world, event)?)));
+        lines.collect()
+    };
+    let instants: Vec<_> = lines.iter().map(|(at, _)| *at).collect();
+    at_most(most, "messages and notes", &instants, stretch)?;
     let mut text = String::from("sequenceDiagram\n");
     for node in names::order(world) {
         let (short, long) = (names::short(world, node), names::long(world, node));
@@ -57,6 +77,29 @@ fn line(world: &dyn World, event: &Event) -> Option<String> {
         "{from}{arrow}{to}: {}",
         escape(&format!("{kind} {}{why}", transit.label.sequence))
     ))
+}
+
+/// The arrow that ends with an entry of logical time, and its note.
+fn logical_lines(world: &dyn World, timeline: &Timeline, entry: &Entry<'_>) -> [Option<String>; 2] {
+    let short = |node| names::short(world, node);
+    let arrow = |transit: &Transit, head: &str| {
+        let name = escape_name(logical::message(timeline, transit));
+        format!("{}{head}{}: {name}", short(transit.from), short(transit.to))
+    };
+    match &entry.item {
+        Item::Event(event, received) => {
+            let (node, stamps) = (short(event.node), logical::stamps(event));
+            let words = logical::words(world, event, escape_name);
+            // The timestamps come first: Mermaid takes `wrap:` at the start for a directive.
+            let note = format!("Note over {node}: {stamps} {words}");
+            [received.map(|transit| arrow(transit, "->>")), Some(note)]
+        }
+        Item::Loss(transit, reason) => {
+            let lost = format!("{} ({})", arrow(transit, "-x"), reason.name());
+            [Some(lost), None]
+        }
+        Item::Sign(sign) => [None, note(world, sign)],
+    }
 }
 
 fn note(world: &dyn World, sign: &Sign) -> Option<String> {
@@ -94,4 +137,13 @@ fn escape(text: &str) -> String {
         }
     }
     plain
+}
+
+/// A user's text: any punctuation could be markup, a comment or a directive.
+fn escape_name(name: &str) -> String {
+    let letter = |letter: char| match letter.is_ascii_punctuation() && !"()".contains(letter) {
+        true => format!("#{};", u32::from(letter)),
+        false => letter.into(),
+    };
+    name.chars().map(letter).collect()
 }

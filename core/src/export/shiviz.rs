@@ -2,11 +2,12 @@
 //!
 //! A node counts its own events from the beginning of the stretch, and learns
 //! from each message what its sender knew when it sent it. What was sent before
-//! the stretch carries nothing into it.
+//! the stretch carries nothing into it. A system with events of its own has one entry for each.
 
-use super::{Format, Stretch, Way, arrows, at_most, names};
+use super::{Format, Stretch, Way, arrows, at_most, logical, names};
 use crate::problem::Problem;
 use crate::protocol::{Claim, Kind, NodeId};
+use crate::stamps::timeline::Timeline;
 use crate::trace::{Event, MessageId, Recipients, What};
 use crate::world::World;
 use crate::{space_time, t};
@@ -30,6 +31,9 @@ const MOST: usize = 1_000_000;
 type Clock = BTreeMap<NodeId, u64>;
 
 fn write(world: &dyn World, stretch: Stretch) -> Result<String, Problem> {
+    if let Some(timeline) = Timeline::of(world)? {
+        return write_own_events(world, &timeline, stretch);
+    }
     let events = arrows::events(world, stretch);
     let told: Vec<(&Event, String)> = events
         .iter()
@@ -57,6 +61,38 @@ fn write(world: &dyn World, stretch: Stretch) -> Result<String, Problem> {
         }
         let host = names::short(world, event.node);
         let _ = writeln!(text, "{host} {}\n{says}", json(world, clock));
+    }
+    Ok(text)
+}
+
+/// ShiViz requires clocks that start at 1, so the text of an entry has the timestamps of the whole run.
+fn write_own_events(
+    world: &dyn World,
+    timeline: &Timeline,
+    stretch: Stretch,
+) -> Result<String, Problem> {
+    let mut before = vec![0; world.nodes()];
+    let all = timeline.events.iter();
+    for event in all.clone().take_while(|event| event.at < stretch.from) {
+        before[event.node.index()] += 1;
+    }
+    let events = all.filter(|event| stretch.holds(event.at));
+    let instants: Vec<_> = events.clone().map(|event| event.at).collect();
+    at_most(MOST / world.nodes().max(1), "entries", &instants, stretch)?;
+    let mut text = String::from(HEAD);
+    for event in events {
+        let counts = event.vector.iter().zip(&before);
+        let counts = counts.map(|(count, before)| count.saturating_sub(*before) as u64);
+        let clock = (0..).map(NodeId).zip(counts);
+        let _ = writeln!(
+            text,
+            "{} {}\n{} at {} ms, {}",
+            names::short(world, event.node),
+            json(world, &clock.filter(|(_, count)| *count > 0).collect()),
+            logical::words(world, event, str::to_owned),
+            event.at.ms(),
+            logical::stamps(event)
+        );
     }
     Ok(text)
 }

@@ -8,10 +8,12 @@ use super::signs::{self, Sign};
 use super::{Format, Stretch, Way, at_most};
 use crate::problem::Problem;
 use crate::space_time::Kind;
+use crate::stamps::timeline::Timeline;
 use crate::time::Time;
 use crate::world::World;
 use std::fmt::Write;
 
+mod events;
 mod glyph;
 mod legend;
 mod marks;
@@ -19,6 +21,7 @@ mod paper;
 mod phases;
 mod stamps;
 
+use legend::Legend;
 use paper::Paper;
 
 pub(super) const SVG: Format = Format {
@@ -43,10 +46,16 @@ pub(super) const STAMPS: Format = Format {
 const MOST: usize = 6_000;
 
 fn write(world: &dyn World, stretch: Stretch) -> Result<String, Problem> {
-    draw(world, stretch, &[])
+    match Timeline::of(world)? {
+        Some(timeline) => events::draw(world, &timeline, stretch, false),
+        None => draw(world, stretch, &[]),
+    }
 }
 
 fn write_with_stamps(world: &dyn World, stretch: Stretch) -> Result<String, Problem> {
+    if let Some(timeline) = Timeline::of(world)? {
+        return events::draw(world, &timeline, stretch, true);
+    }
     let stamps = stamps::of(world, stretch)?;
     draw(world, stretch, &stamps)
 }
@@ -62,25 +71,12 @@ fn draw(
     let signs = signs::of(world, stretch);
     let paper = Paper::new(world, stretch, &arrows);
     let legend = legend::legend(&paper, &arrows, &signs);
-    let (width, height) = (paper.width(), paper.foot() + legend.height);
-    let mut svg = format!(
-        "<svg xmlns=\"http://www.w3.org/2000/svg\" width=\"{width:.0}\" height=\"{height:.0}\" \
-         viewBox=\"0 0 {width:.0} {height:.0}\" role=\"img\" \
-         font-family=\"Helvetica, Arial, sans-serif\" font-size=\"11\" fill=\"#1a1a1a\">\n\
-         <title>{}</title>\n<desc>{}</desc>\n",
-        escape(&paper.title()),
-        escape(&describe(&paper, &arrows, &signs)),
-    );
-    glyph::define(&mut svg, &paper, &arrows);
-    let _ = writeln!(
-        svg,
-        "<rect width=\"100%\" height=\"100%\" fill=\"#ffffff\"/>"
-    );
-    paper.draw(&mut svg);
+    let mut svg = begin(&paper, &legend, &arrows, &describe(&paper, &arrows, &signs));
+    paper.axis(&mut svg);
     phases::draw(&mut svg, &paper);
     draw_arrows(&mut svg, &paper, &arrows);
     for sign in &signs {
-        marks::draw(&mut svg, &paper, sign);
+        marks::draw(&mut svg, &paper, sign, paper.x(sign.at));
     }
     for stamp in stamps {
         stamps::draw(&mut svg, &paper, stamp);
@@ -88,6 +84,23 @@ fn draw(
     svg.push_str(&legend.svg);
     svg.push_str("</svg>\n");
     Ok(svg)
+}
+
+/// The head of the file, the title and the lines of the nodes.
+fn begin(paper: &Paper<'_>, legend: &Legend, arrows: &[Arrow], description: &str) -> String {
+    let (width, height) = (paper.width(), paper.foot() + legend.height);
+    let mut svg = format!(
+        "<svg xmlns=\"http://www.w3.org/2000/svg\" width=\"{width:.0}\" height=\"{height:.0}\" \
+         viewBox=\"0 0 {width:.0} {height:.0}\" role=\"img\" \
+         font-family=\"Helvetica, Arial, sans-serif\" font-size=\"11\" fill=\"#1a1a1a\">\n\
+         <title>{}</title>\n<desc>{}</desc>\n",
+        escape(&paper.title()),
+        escape(description),
+    );
+    glyph::define(&mut svg, paper, arrows);
+    svg.push_str("<rect width=\"100%\" height=\"100%\" fill=\"#ffffff\"/>\n");
+    paper.draw(&mut svg);
+    svg
 }
 
 fn describe(paper: &Paper<'_>, arrows: &[Arrow], signs: &[Sign]) -> String {
@@ -158,6 +171,7 @@ pub fn escape(text: &str) -> String {
             '"' => plain.push_str("&quot;"),
             // XML has no place for these, escaped or not.
             letter if letter.is_control() => plain.push(' '),
+            '\u{fffe}' | '\u{ffff}' => plain.push(' '),
             _ => plain.push(letter),
         }
     }

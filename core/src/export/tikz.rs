@@ -9,10 +9,13 @@ use super::signs::Sign;
 use super::{Format, Stretch, Way, arrows, at_most, names, signs};
 use crate::language::t;
 use crate::problem::Problem;
+use crate::stamps::timeline::Timeline;
 use crate::time::Time;
 use crate::world::World;
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt::Write;
+
+mod events;
 
 pub(super) const TIKZ: Format = Format {
     name: "tikz",
@@ -44,6 +47,9 @@ const HEAD: &str = r"\documentclass[tikz,border=4pt]{standalone}
 const TAIL: &str = "\\end{tikzpicture}\n\\end{document}\n";
 
 fn write(world: &dyn World, stretch: Stretch) -> Result<String, Problem> {
+    if let Some(timeline) = Timeline::of(world)? {
+        return events::write(world, &timeline, stretch);
+    }
     let arrows = arrows::ended(world, stretch);
     let instants: Vec<Time> = arrows.iter().map(|arrow| arrow.ended).collect();
     at_most(MOST, "messages", &instants, stretch)?;
@@ -173,6 +179,9 @@ fn escape(text: &str) -> String {
             '\\' => plain.push_str("\\textbackslash{}"),
             '~' => plain.push_str("\\textasciitilde{}"),
             '^' => plain.push_str("\\textasciicircum{}"),
+            '<' => plain.push_str("\\textless{}"),
+            '>' => plain.push_str("\\textgreater{}"),
+            '|' => plain.push_str("\\textbar{}"),
             '\n' | '\r' => plain.push(' '),
             _ => plain.push(letter),
         }

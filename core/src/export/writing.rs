@@ -1,11 +1,11 @@
 //! A run written as a file while it is computed: piece by piece, so that whoever waits for it can
 //! be told how far it is, and can give it up.
 
+use super::lines::Lines;
 use super::{Format, Stretch, Way, export};
 use crate::problem::Problem;
 use crate::scenario::Scenario;
 use crate::time::Time;
-use crate::trace::EventId;
 use crate::world::{World, open};
 
 /// No more steps of a run are taken at once than their events can be held.
@@ -17,8 +17,7 @@ pub struct Writing {
     world: Box<dyn World>,
     format: &'static Format,
     stretch: Stretch,
-    /// The first event that is not written yet.
-    next: EventId,
+    lines: Lines,
 }
 
 /// What came of a while of writing.
@@ -51,7 +50,7 @@ impl Writing {
             world,
             format,
             stretch,
-            next: 0,
+            lines: Lines::new(format, scenario),
         })
     }
 
@@ -67,7 +66,7 @@ impl Writing {
                 false => Piece::More(String::new()),
             });
         };
-        let lines = self.lines();
+        let lines = self.lines.more(self.world.as_ref(), self.stretch);
         Ok(match over {
             true => Piece::Last(lines, head(self.world.as_ref())),
             false => Piece::More(lines),
@@ -95,19 +94,5 @@ impl Writing {
 
     fn whole(&self) -> Result<String, Problem> {
         export(self.format, self.world.as_ref(), self.stretch)
-    }
-
-    /// The events since the last time.
-    fn lines(&mut self) -> String {
-        let Way::Lines(_, line) = self.format.write else {
-            return String::new();
-        };
-        let (events, spec) = (&self.world.chronicle().events, self.world.scenario().spec);
-        let first = events.partition_point(|event| event.id < self.next);
-        let new = events[first..].iter();
-        let held = new.filter(|event| self.stretch.holds(event.at));
-        let text = held.map(|event| line(event, spec)).collect();
-        self.next = self.world.events();
-        text
     }
 }

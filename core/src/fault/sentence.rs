@@ -123,6 +123,7 @@ fn arg(knob: &str, value: &Value, scenario: &Scenario) -> Option<Arg> {
                 .title_of(name)
                 .map_or_else(|| plain(name), |title| lower(t(title))),
             "cause" => plain(name),
+            "name" | "message_name" | "received_as" => (*name).into(),
             _ => choice(spec, knob, name),
         }),
         Value::Names(names) => {

@@ -13,13 +13,14 @@ mod reasons;
 mod rules;
 mod spec;
 pub(super) mod stage;
+mod state;
 
 use crate::cast::Cast;
 use crate::json::object::object;
 use crate::knob::Args;
 use crate::protocol::{
-    Cell, Claim, Input, Kept, Label, Message, Moment, NodeId, Out, Portrait, Protocol, Sketch,
-    counted,
+    Cell, Claim, Input, Kept, Label, Message, Moment, NodeId, Out, Portrait, Protocol,
+    ScriptedEvent, Sketch, To, counted,
 };
 use crate::rng::mix;
 use crate::spec::Spec;
@@ -102,6 +103,17 @@ struct Stamp {
     sort: Sort,
     lamport: u32,
     vector: Vector,
+    origin: Origin,
+}
+
+/// Where an event comes from, by which observers find its name; no step reads it.
+#[derive(Clone, Debug)]
+enum Origin {
+    /// The node generated it.
+    Node,
+    Script(Rc<ScriptedEvent>),
+    /// The message of this node's event of this number, counted from 1.
+    Message(NodeId, u32),
 }
 
 impl Protocol for Stamper {
@@ -135,13 +147,17 @@ impl Protocol for Stamper {
                 // Every other time it has something to say.
                 let to = NodeId((moment.bits(1) % u64::from(others.max(1))) as u16);
                 let speaks = moment.bits(2) & 1 == 1 && to != self.seat.id();
-                self.happens(speaks.then_some(to), out);
+                self.happens(speaks.then_some(to).as_slice(), Origin::Node, out);
                 self.wait(moment, out);
             }
-            Input::Event { to } => self.happens(to, out),
+            Input::Event { to } => self.happens(to.as_slice(), Origin::Node, out),
             Input::Message { from, msg } => self.receive(from.sender(), msg, out),
             _ => {}
         }
+    }
+
+    fn step_scripted(&mut self, event: &ScriptedEvent, _: &Moment, out: &mut Out<Self>) {
+        self.happens(&event.recipients, Origin::Script(event.clone().into()), out);
     }
 
     /// A node that forgets its stamps would use them again, so it keeps them on disk.
@@ -213,12 +229,17 @@ impl Stamper {
         }
     }
 
-    /// It happens at the node: a thing of its own, or that it sends something [10].
-    fn happens(&mut self, to: Option<NodeId>, out: &mut Out<Self>) {
+    /// A local event, or one send event however many recipients it has [10]. A node sends nothing to itself.
+    fn happens(&mut self, to: &[NodeId], origin: Origin, out: &mut Out<Self>) {
+        let to = match to {
+            [] => None,
+            [one] => (*one != self.seat.id()).then_some(To::One(*one)),
+            several => Some(To::These(several.into())),
+        };
         let sort = if to.is_some() { Sort::Sent } else { Sort::Own };
-        self.stamp(sort, 0, out);
+        self.stamp(sort, origin, out);
         if let Some(to) = to {
-            out.send(
+            out.send_to(
                 to,
                 Msg {
                     lamport: self.lamport,
@@ -240,11 +261,14 @@ impl Stamper {
             let known = self.vector.iter().zip(msg.vector.iter());
             self.vector = known.map(|(one, other)| *one.max(other)).collect();
         }
-        let of = u64::from(from.0 + 1) << 32 | u64::from(msg.count);
-        self.stamp(Sort::Received, of, out);
+        self.stamp(Sort::Received, Origin::Message(from, msg.count), out);
     }
 
-    fn stamp(&mut self, sort: Sort, of: u64, out: &mut Out<Self>) {
+    fn stamp(&mut self, sort: Sort, origin: Origin, out: &mut Out<Self>) {
+        let of = match origin {
+            Origin::Message(from, count) => u64::from(from.0 + 1) << 32 | u64::from(count),
+            _ => 0,
+        };
         self.lamport += 1;
         let own = self.seat.id().index();
         let counted = |(node, count): (usize, &u32)| count + u32::from(node == own);
@@ -254,6 +278,7 @@ impl Stamper {
             sort,
             lamport: self.lamport,
             vector: Rc::clone(&self.vector),
+            origin,
         });
         out.claim(Claim::Reached {
             stage: sort as u8,

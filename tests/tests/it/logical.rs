@@ -1,5 +1,8 @@
 //! Logical time: stamps by hand, pairs by the formula, promises and mistakes.
 
+mod cases;
+mod exports;
+
 use quorumscope_core::presets::find;
 use quorumscope_core::protocol::NodeId;
 use quorumscope_core::systems::logical;
@@ -41,8 +44,19 @@ fn no_promise_breaks_that_theory_gives() {
 
 #[test]
 fn every_preset_keeps_its_promise_with_its_own_seed_and_twenty_others() {
-    hold_to_presets(logical::SYSTEM.presets, |_, world: &dyn World| {
-        metric(world, "misleading") > 0.0
+    hold_to_presets(logical::SYSTEM.presets, |name, world: &dyn World| {
+        let shows = match name {
+            "named-events" => {
+                cases::named(world)
+                    == "a 1 [1,0,0]; b 2 [2,0,0]; c 3 [2,1,0]; d 4 [2,2,0]; e 1 [0,0,1]; f 5 [2,2,2]"
+            }
+            "multicast-overtaken" => {
+                cases::named(world)
+                    == "a 1 [1,0,0]; e 4 [2,2,0]; b 2 [1,1,0]; c 3 [1,2,0]; d 4 [1,2,1]; f 5 [1,2,2]"
+            }
+            _ => true,
+        };
+        shows && metric(world, "misleading") > 0.0
     });
 }
 

@@ -32,6 +32,11 @@ pub(super) fn legend(paper: &Paper<'_>, arrows: &[Arrow], signs: &[Sign]) -> Leg
     for kind in kinds {
         entries.push((marks::shape(kind).into(), kind.name()));
     }
+    of(paper, entries)
+}
+
+/// The legend of these shapes and their names.
+pub(super) fn of(paper: &Paper<'_>, entries: Vec<(String, String)>) -> Legend {
     let mut svg = String::from("<g>\n");
     let (mut x, mut y) = (24.0, paper.foot());
     for (sign, name) in entries {

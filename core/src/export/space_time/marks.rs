@@ -6,9 +6,8 @@ use super::paper::Paper;
 use crate::space_time::Kind;
 use std::fmt::Write;
 
-/// Draws one mark where it belongs.
-pub(super) fn draw(svg: &mut String, paper: &Paper<'_>, sign: &Sign) {
-    let x = paper.x(sign.at);
+/// Draws one mark so far to the right.
+pub(super) fn draw(svg: &mut String, paper: &Paper<'_>, sign: &Sign, x: f64) {
     let Some(node) = sign.node else {
         everywhere(svg, paper, sign, x);
         return;

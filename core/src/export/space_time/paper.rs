@@ -17,7 +17,7 @@ const RIGHT: f64 = 40.0;
 /// The width of a message that takes the median time.
 const WIDE: f64 = 76.0;
 /// The field is never narrower or wider.
-const NARROWEST: f64 = 560.0;
+pub(super) const NARROWEST: f64 = 560.0;
 const WIDEST: f64 = 9_000.0;
 /// Between two ticks of the axis, at least.
 const TICKS_APART: f64 = 80.0;
@@ -27,6 +27,8 @@ pub(super) struct Paper<'a> {
     pub(super) world: &'a dyn World,
     pub(super) stretch: Stretch,
     pub(super) grid: Grid,
+    /// Room for labels above the first line and below the last.
+    margin: f64,
 }
 
 impl<'a> Paper<'a> {
@@ -51,7 +53,17 @@ impl<'a> Paper<'a> {
                 gap: (900.0 / world.nodes().max(1) as f64).clamp(16.0, 66.0),
                 cast: world.scenario().cast,
             },
+            margin: 0.0,
         }
+    }
+
+    /// The same with a field of this width, and room for labels of this height on both sides of each line.
+    pub(super) fn with_labels(mut self, width: f64, height: f64) -> Self {
+        self.grid.width = width;
+        self.grid.gap = 2.0 * height + 44.0;
+        self.grid.top = TOP - 12.0 + height;
+        self.margin = height;
+        self
     }
 
     pub(super) fn width(&self) -> f64 {
@@ -64,7 +76,7 @@ impl<'a> Paper<'a> {
     }
 
     fn bottom(&self) -> f64 {
-        TOP + self.grid.gap * self.world.nodes().saturating_sub(1) as f64
+        self.grid.top + self.grid.gap * self.world.nodes().saturating_sub(1) as f64 + self.margin
     }
 
     pub(super) fn top(&self) -> f64 {
@@ -120,14 +132,19 @@ impl<'a> Paper<'a> {
                 y + 4.0
             );
         }
-        self.axis(svg);
     }
 
-    fn axis(&self, svg: &mut String) {
+    /// The time axis, to scale.
+    pub(super) fn axis(&self, svg: &mut String) {
+        let instants = self.grid.ticks(TICKS_APART).1;
+        self.ticks(svg, &mut instants.map(|at| (self.x(at), at)));
+    }
+
+    /// Marks instants on the axis, each so far to the right.
+    pub(super) fn ticks(&self, svg: &mut String, ticks: &mut dyn Iterator<Item = (f64, Time)>) {
         let y = self.bottom() + 28.0;
         let _ = writeln!(svg, "<g fill=\"#555555\" stroke=\"none\" font-size=\"9\">");
-        for at in self.grid.ticks(TICKS_APART).1 {
-            let x = self.x(at);
+        for (x, at) in ticks {
             let _ = writeln!(
                 svg,
                 "<line x1=\"{x:.1}\" y1=\"{:.1}\" x2=\"{x:.1}\" y2=\"{y:.1}\" stroke=\"#bbbbbb\"/>\

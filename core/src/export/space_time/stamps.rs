@@ -5,13 +5,14 @@ use super::paper::Paper;
 use crate::causality::cone;
 use crate::problem::Problem;
 use crate::protocol::NodeId;
+use crate::stamps::timeline::forgotten;
 use crate::stamps::{Stamps, written};
 use crate::time::Time;
 use crate::world::World;
 use std::fmt::Write;
 
 /// More of them than this nobody can read.
-const MOST: usize = 400;
+pub(super) const MOST: usize = 400;
 /// Among more nodes than this a vector is too long to be written.
 const MOST_NODES: usize = 10;
 
@@ -30,9 +31,7 @@ pub(super) fn of(world: &dyn World, stretch: Stretch) -> Result<Vec<Written>, Pr
     let mut stamps = Stamps::default();
     stamps.look(events, nodes);
     if !stamps.whole() {
-        let message =
-            "logical clocks count from the start of the run, which is no longer in memory";
-        return Err(Problem::new("span", message));
+        return Err(forgotten());
     }
     let all = (0..nodes as u16).map(NodeId).flat_map(|node| {
         let own = stamps.within(node, stretch.from, stretch.to).iter();

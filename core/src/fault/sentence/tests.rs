@@ -186,7 +186,11 @@ fn changes_at_nodes() -> Changes {
         ),
         (
             json!({ "do": "event", "node": 1 }),
-            json!({ "node": 2, "to": 3 }),
+            json!({ "node": 2, "to": 3, "recipients": [0, 2], "name": "a" }),
+        ),
+        (
+            json!({ "do": "event", "node": 1, "to": 2 }),
+            json!({ "message_name": "m1", "received_as": "b", "arrives_ms": 20 }),
         ),
         (json!({ "do": "time-out", "node": 1 }), json!({ "node": 2 })),
         (

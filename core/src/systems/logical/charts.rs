@@ -2,7 +2,7 @@
 
 use super::spec::pairs;
 use crate::chart::{Chart, Head, Key, Look, Matrix, Plot, Shape, Source};
-use crate::protocol::NodeId;
+use crate::protocol::{Cell, NodeId};
 use crate::world::World;
 use crate::{t, text};
 
@@ -31,31 +31,52 @@ const STATES: &[Key] = &[
     key(text!("concurrent"), Look::Faint),
 ];
 
-/// So many events have a row and a column: the last.
+/// So many events have a row and a column: those with the highest Lamport timestamps.
 const MOST: usize = 40;
+
+/// The events that are shown, node by node.
+fn latest(world: &dyn World) -> Vec<(NodeId, Cell)> {
+    let mut all = Vec::new();
+    for node in (0..world.scenario().cast.total()).map(NodeId) {
+        let log = world.portrait(node).log.into_iter();
+        all.extend(log.rev().take(MOST).map(|cell| (node, cell)));
+    }
+    all.sort_by_key(|(node, cell)| (cell.round, *node));
+    let mut latest = all.split_off(all.len().saturating_sub(MOST));
+    latest.sort_by_key(|(node, cell)| (*node, cell.slot));
+    latest
+}
+
+/// The name of each event after a space; empty for one without a name.
+fn names(world: &dyn World, events: &[(NodeId, Cell)]) -> Vec<String> {
+    let mut names = Vec::new();
+    for own in events.chunk_by(|one, other| one.0 == other.0) {
+        let state = world.visuals().state(own[0].0);
+        let listed = state["events"].as_array().map_or(&[][..], Vec::as_slice);
+        names.extend(own.iter().map(|(_, cell)| {
+            let event = listed.iter().rfind(|event| event["number"] == cell.slot);
+            let name = event.and_then(|event| event["name"].as_str());
+            name.map_or_else(String::new, |name| format!(" {name}"))
+        }));
+    }
+    names
+}
 
 /// Each event by each other: whether the one of the row happened before that of the column.
 fn plot(world: &dyn World) -> Plot {
     let cast = &world.scenario().cast;
-    let nodes = (0..cast.total()).map(NodeId);
-    let mut all = Vec::new();
-    for node in nodes {
-        let log = world.portrait(node).log;
-        all.extend(log.into_iter().map(|cell| (node, cell)));
-    }
-    let skipped = all.len().saturating_sub(MOST);
-    let all = &all[skipped..];
-    let head = |(node, cell): &(NodeId, crate::portrait::Cell)| Head {
-        name: format!("{}:{}", cast.short(*node), cell.round),
+    let all = latest(world);
+    let names = names(world, &all);
+    let head = |(place, (node, cell)): (usize, &(NodeId, Cell))| Head {
+        name: format!("{}:{}{}", cast.short(*node), cell.round, names[place]),
         node: Some(*node),
         group: node.0.into(),
         note: cell.value.clone().unwrap_or_default(),
     };
-    let knows = |of: &crate::portrait::Cell, (node, cell): &(NodeId, crate::portrait::Cell)| {
-        of.votes[0].1[node.index()].1 >= cell.slot
-    };
+    let knows =
+        |of: &Cell, (node, cell): &(NodeId, Cell)| of.votes[0].1[node.index()].1 >= cell.slot;
     let rows = all.iter().enumerate().map(|(row, one)| {
-        let state = |(column, other): (usize, &(NodeId, crate::portrait::Cell))| {
+        let state = |(column, other): (usize, &(NodeId, Cell))| {
             Some(
                 match (row == column, knows(&other.1, one), knows(&one.1, other)) {
                     (true, ..) => SELF,
@@ -65,7 +86,10 @@ fn plot(world: &dyn World) -> Plot {
                 },
             )
         };
-        (head(one), all.iter().enumerate().map(state).collect())
+        (
+            head((row, one)),
+            all.iter().enumerate().map(state).collect(),
+        )
     });
     let [events, ordered, apart, misled] = pairs(world);
     Plot {
@@ -86,6 +110,7 @@ fn plot(world: &dyn World) -> Plot {
             rows: rows.collect(),
             columns: all
                 .iter()
+                .enumerate()
                 .map(|one| Head {
                     note: String::new(),
                     ..head(one)

@@ -1,6 +1,6 @@
 //! How logical time appears on the stage: each node's two clocks, above the space-time diagram.
 
-use super::{Msg, Sort, Stamper, written};
+use super::{Msg, Sort, Stamp, Stamper, state, written};
 use crate::protocol::NodeId;
 use crate::stage::{
     Arrangement, Card, Cell, Cells, Figure, Fill, Flow, Group, Headline, Hue, MessageLabel,
@@ -16,6 +16,7 @@ pub(super) const STAGING: Staging<Stamper> = Staging {
     headline,
     card,
     label,
+    state: state::state,
     ..Staging::DEFAULT
 };
 
@@ -58,12 +59,7 @@ fn headline(run: &Run<'_>) -> Headline {
 
 fn card(run: &Run<'_>, node: NodeId) -> Card {
     let (stamper, mut card) = (run.node(node), run.card(node));
-    let last = match stamper.stamps.last().map(|stamp| stamp.sort) {
-        None => Text::default(),
-        Some(Sort::Own) => Text::from(t!("local event")).or(t!("local")),
-        Some(Sort::Sent) => Text::from(t!("sent a message")).or(t!("sent")),
-        Some(Sort::Received) => Text::from(t!("received a message")).or(t!("received")),
-    };
+    let last = (stamper.stamps.last()).map_or_else(Text::default, |last| event(run, node, last));
     let entry = |(other, count): (NodeId, &u32)| {
         let what = t!("{count:# event|# events} of node {other}", count, other);
         let hue = if other == node { Hue::BLUE } else { Hue::SKY };
@@ -90,10 +86,29 @@ fn card(run: &Run<'_>, node: NodeId) -> Card {
     card
 }
 
-fn label(run: &Run<'_>, _: &Transit, msg: &Msg) -> MessageLabel {
+/// What an event was, with its name if it has one.
+fn event(run: &Run<'_>, node: NodeId, stamp: &Stamp) -> Text {
+    let (full, short) = match stamp.sort {
+        Sort::Own => (t!("local event"), t!("local")),
+        Sort::Sent => (t!("sent a message"), t!("sent")),
+        Sort::Received => (t!("received a message"), t!("received")),
+    };
+    match state::name(run, node, stamp) {
+        Some(name) => Text::from(format!("{name}: {short}")).or(name),
+        None => Text::from(full).or(short),
+    }
+}
+
+fn label(run: &Run<'_>, transit: &Transit, msg: &Msg) -> MessageLabel {
     let lamport = msg.lamport.to_string();
-    MessageLabel::new(match run.cast().total() <= SHORT_VECTOR {
-        true => Text::from(format!("{lamport} {}", written(&msg.vector))).or(lamport),
-        false => Text::from(format!("Lamport {lamport}")).or(lamport),
+    let scripted = state::scripted(run, transit.from, msg.count);
+    let name = scripted.and_then(|event| event.message_name);
+    let stamps = match run.cast().total() <= SHORT_VECTOR {
+        true => format!("{lamport} {}", written(&msg.vector)),
+        false => format!("Lamport {lamport}"),
+    };
+    MessageLabel::new(match name {
+        Some(name) => Text::from(format!("{name}: {stamps}")).or(name),
+        None => Text::from(stamps).or(lamport),
     })
 }

@@ -7,7 +7,7 @@ use crate::scene::measure::width;
 use crate::scene::{Align, Ink, Mark, Scene};
 use quorumscope_core::causality::cone;
 use quorumscope_core::protocol::NodeId;
-use quorumscope_core::stamps::{Stamp, Stamps, written};
+use quorumscope_core::stamps::{Stamp, Stamps, name_of, written};
 use quorumscope_core::t;
 use quorumscope_core::time::Time;
 use quorumscope_core::trace::{Recipients, What};
@@ -121,6 +121,14 @@ impl Label {
         }
     }
 
+    /// The same with the name of the event before its timestamp.
+    fn named(mut self, name: Option<&str>) -> Self {
+        if let Some(name) = name {
+            self.number = format!("{name}: {}", self.number);
+        }
+        self
+    }
+
     fn widths(&self) -> (f32, f32) {
         let number = width(&self.number, NUMBER, true);
         (number, width(&self.vector, VECTOR, false))
@@ -204,8 +212,12 @@ pub(super) fn draw(
             },
             playhead: grid.x(sources.now),
         };
-        if !Label::new(stamp, vector, grid).write(scene, labels, place, ink) {
-            Label::new(stamp, String::new(), grid).write(scene, labels, place, ink);
+        let name = name_of(stamp, sources.chronicle, sources.scenario);
+        for (name, vector) in [(name, vector), (name, String::new()), (None, String::new())] {
+            let label = Label::new(stamp, vector, grid).named(name);
+            if label.write(scene, labels, place, ink) {
+                break;
+            }
         }
     };
     let selected = selected(sources, grid, stamps);
@@ -241,6 +253,10 @@ fn offsets(sources: &Sources<'_>, grid: &Grid, node: NodeId, stamp: &Stamp) -> &
             to: Recipients::One(to),
             ..
         }) => *to,
+        Some(What::Sent {
+            to: Recipients::These(to),
+            ..
+        }) => to.iter().copied().max().unwrap_or(node),
         _ => node,
     };
     match grid.row() {

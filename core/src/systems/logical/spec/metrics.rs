@@ -1,41 +1,32 @@
 //! What is measured of logical time: how many pairs of events have an order.
 
 use crate::metric::{Metric, Unit};
-use crate::portrait::Cell;
 use crate::protocol::NodeId;
 use crate::world::World;
+use std::collections::BTreeMap;
 
 /// In the order of reports.
 pub(in crate::systems::logical) const ALL: &[&Metric] = &[&EVENTS, &ORDERED, &CONCURRENT, &MISLED];
 
-/// More events than this are not compared pair by pair.
-const MOST: usize = 600;
-
-/// How many events there are, how many pairs of them have an order, how many have none, and how many
-/// of those have different numbers all the same.
-pub(in crate::systems::logical) fn pairs(world: &dyn World) -> [usize; 4] {
+/// How many events there are, how many pairs of them are ordered, how many are concurrent, and how many
+/// of those have different Lamport timestamps.
+///
+/// The entries of a vector add up to the event and its causal past, and events with equal Lamport
+/// timestamps are concurrent, so no pair has to be compared.
+pub(in crate::systems::logical) fn pairs(world: &dyn World) -> [u64; 4] {
+    let (mut events, mut ordered, mut tied) = (0_u64, 0, 0);
+    let mut by_timestamp: BTreeMap<u32, u64> = BTreeMap::new();
     let nodes = (0..world.scenario().cast.total()).map(NodeId);
-    let logs = nodes.map(|node| (node, world.portrait(node).log));
-    let all: Vec<(NodeId, Cell)> = logs
-        .flat_map(|(node, log)| log.into_iter().map(move |cell| (node, cell)))
-        .take(MOST)
-        .collect();
-    let knows = |(_, of): &(NodeId, Cell), (node, cell): &(NodeId, Cell)| {
-        let (_, known) = &of.votes[0];
-        known[node.index()].1 >= cell.slot
-    };
-    let mut counts = [all.len(), 0, 0, 0];
-    for (place, one) in all.iter().enumerate() {
-        for other in &all[..place] {
-            if knows(one, other) || knows(other, one) {
-                counts[1] += 1;
-            } else {
-                counts[2] += 1;
-                counts[3] += usize::from(one.1.round != other.1.round);
-            }
-        }
+    for cell in nodes.flat_map(|node| world.portrait(node).log) {
+        let (_, vector) = &cell.votes[0];
+        events += 1;
+        ordered += vector.iter().map(|(_, count)| count).sum::<u64>() - 1;
+        let earlier = by_timestamp.entry(cell.round).or_default();
+        tied += *earlier;
+        *earlier += 1;
     }
-    counts
+    let concurrent = (events * events.saturating_sub(1) / 2).saturating_sub(ordered);
+    [events, ordered, concurrent, concurrent.saturating_sub(tied)]
 }
 
 const fn metric(

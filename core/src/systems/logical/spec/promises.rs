@@ -1,9 +1,9 @@
 //! What stamps promise: that effects have higher numbers, and that vectors tell all there is to tell.
 
-use super::super::hashed;
+use super::super::{hashed, written};
 use crate::outlook::Outlook;
-use crate::promise::{Given, Hearing, Hears, Judge, Promise, Witness};
-use crate::protocol::{Claim, Label, NodeId};
+use crate::promise::{Given, Hearing, Hears, Judge, Promise, Settled, Settling, Witness};
+use crate::protocol::{Claim, Label};
 use crate::say::{Fields, say};
 use crate::{t, text};
 
@@ -37,12 +37,24 @@ fn honest(outlook: &Outlook) -> Given {
     }
 }
 
-/// What really was known at each event: by node, its number and its vector.
+/// An event as the checker knows it.
+#[derive(Clone, Debug)]
+struct Known {
+    /// The Lamport timestamp that its node gave it.
+    lamport: u32,
+    /// Its true causal history; `None` if that includes an event that was not heard.
+    history: Option<Vec<u32>>,
+}
+
+/// The true causal history of each event, from node order and messages alone.
 #[derive(Clone, Debug)]
 struct Truth {
-    /// Whether vectors are held against it; else numbers.
+    /// Whether vectors are checked; else Lamport timestamps.
     vectors: bool,
-    known: Vec<Vec<(u32, Vec<u32>)>>,
+    /// By node, its events.
+    known: Vec<Vec<Known>>,
+    /// Whether a correct node has received a message whose send event was not heard.
+    incomplete: bool,
 }
 
 impl Truth {
@@ -50,14 +62,33 @@ impl Truth {
         Self {
             vectors,
             known: vec![Vec::new(); nodes.into()],
+            incomplete: false,
         }
     }
 
-    /// The number and the vector of the sending that a label names, if it names one.
-    fn sent(&self, label: &Label) -> Option<&(u32, Vec<u32>)> {
+    /// The send event that the label of a receive event names, if it was heard.
+    fn sent(&self, label: &Label) -> Option<&Known> {
         let from = (label.digest >> 32).checked_sub(1)? as usize;
         let count = (label.digest as u32).checked_sub(1)? as usize;
         self.known.get(from)?.get(count)
+    }
+
+    /// The highest Lamport timestamp directly before a node's next event, and that event's history.
+    fn next(&self, node: usize, label: &Label) -> (u32, Option<Vec<u32>>) {
+        let sent = self.sent(label);
+        let heard = label.digest == 0 || sent.is_some();
+        let (mut least, mut history) = (0, heard.then(|| vec![0; self.known.len()]));
+        for before in self.known[node].last().into_iter().chain(sent) {
+            least = least.max(before.lamport);
+            history = history.zip(before.history.as_ref()).map(|(own, other)| {
+                let both = own.iter().zip(other);
+                both.map(|(one, other)| *one.max(other)).collect()
+            });
+        }
+        if let Some(history) = &mut history {
+            history[node] += 1;
+        }
+        (least, history)
     }
 }
 
@@ -71,40 +102,47 @@ impl Judge for Truth {
             return;
         };
         let own = hearing.node.index();
-        let nothing = (0, vec![0; self.known.len()]);
-        let last = self.known[own].last().unwrap_or(&nothing);
-        let sent = self.sent(label).unwrap_or(&nothing);
-        let mut vector: Vec<u32> = last
-            .1
-            .iter()
-            .zip(&sent.1)
-            .map(|(one, other)| *one.max(other))
-            .collect();
-        vector[own] += 1;
-        let least = last.0.max(sent.0);
-        let wrong = match self.vectors {
-            true => hashed(&vector) != *votes,
-            false => label.view <= least,
+        let (least, history) = self.next(own, label);
+        let says = match &history {
+            Some(history) if self.vectors && hashed(history) != *votes => Some(
+                "event {event} of {who} has the causal history {history}, but a different vector clock",
+            ),
+            _ if !self.vectors && label.view <= least => Some(
+                "{who} gives timestamp {number} to an event that happened after one with timestamp {least}",
+            ),
+            _ => None,
         };
-        self.known[own].push((label.view, vector));
-        if wrong {
-            let says = match self.vectors {
-                true => "the vector clock of {who} does not match its causal history",
-                false => {
-                    "{who} gives timestamp {number} to an event that happened after one with timestamp {least}"
-                }
-            };
+        if let Some(says) = says {
             let fields = Fields::new(&hearing.cast)
                 .node("who", hearing.node)
+                .number("event", label.sequence)
+                .maybe("history", history.as_deref().map(written))
                 .number("number", label.view)
                 .number("least", least);
             hearing.breaks.push(Witness {
                 at: hearing.now,
-                nodes: vec![NodeId(own as u16)],
+                nodes: vec![hearing.node],
                 sequence: 0,
                 values: Vec::new(),
                 says: say(says, &fields).text,
             });
         }
+        self.incomplete |= history.is_none();
+        let lamport = label.view;
+        self.known[own].push(Known { lamport, history });
+    }
+
+    fn settle(&mut self, _: &Settling<'_>) -> Option<Settled> {
+        self.incomplete.then(Settled::default)
+    }
+
+    fn why_unchecked(&self) -> Option<String> {
+        Some(match self.incomplete {
+            true => t!(
+                "A correct node has received a message from a Byzantine node, whose events are not known to the checker."
+            ),
+            false => t!("No correct node has had an event."),
+        }
+        .into())
     }
 }
