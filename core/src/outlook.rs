@@ -11,7 +11,7 @@ use crate::protocol::NodeId;
 use crate::quorum::Quorums;
 use crate::say::{Fields, say};
 use crate::scenario::Scenario;
-use crate::time::Span;
+use crate::time::{Span, Time};
 use crate::world::World;
 use crate::{t, text};
 
@@ -89,7 +89,7 @@ impl Outlook {
             let condition = world.condition(node);
             let behaviour = scenario.behaviour_of(node, now);
             traitors += u32::from(behaviour.is_some());
-            adrift += u32::from(condition.ahead != 0);
+            adrift += u32::from(condition.ahead != 0 || clock_changed(scenario, node, now));
             lost |= condition.stale;
             gone += u32::from(behaviour.is_none() && !condition.up);
             match behaviour {
@@ -360,6 +360,19 @@ fn broken(scenario: &Scenario) -> Option<&'static str> {
     let mut knobs = scenario.spec.knobs.iter();
     let set = knobs.find(|knob| !knob.breaks.is_empty() && scenario.settings.flag(knob.name));
     set.map(|knob| knob.breaks)
+}
+
+/// Whether a node's clock has drifted or was set by now, even if it shows true time again.
+fn clock_changed(scenario: &Scenario, node: NodeId, now: Time) -> bool {
+    scenario.script.iter().any(|order| {
+        let changes = |knob| order.args.number(knob).is_some_and(|by| by != 0);
+        let clock = match order.fault.name {
+            "drift" => changes("ppm"),
+            "set-clock" => changes("offset_ms"),
+            _ => false,
+        };
+        clock && order.at <= now && order.args.node("node") == Some(node)
+    })
 }
 
 /// Whether an order does more than stop a node, or turn it traitor.

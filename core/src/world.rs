@@ -136,6 +136,11 @@ pub trait World: Any {
     /// What the world does to a node at present.
     fn condition(&self, node: NodeId) -> Condition;
 
+    /// The largest difference so far between true time and a node's clock, if it synchronizes one.
+    fn worst_clock_error(&self, _node: NodeId) -> Option<Span> {
+        None
+    }
+
     /// Whether a message from one node to another would be cut off at present.
     fn severed(&self, from: NodeId, to: NodeId) -> bool;
 

@@ -2,12 +2,13 @@
 //!
 //! No node sees true time; those who watch do. The numbers beside the code name the rules; where they
 //! come from is said in `clocks/rules.rs`. `asking` sets a clock by a server that knows the time [6, 7],
-//! `average` sets all by each other [8].
+//! from the samples that `filter` selects; `average` sets all by each other [8].
 
 mod asking;
 mod average;
 mod charts;
 pub(super) mod display;
+mod filter;
 pub mod flaw;
 mod kinds;
 mod presets;
@@ -27,10 +28,12 @@ use crate::stage::Staging;
 use crate::systems::System;
 use crate::text;
 use crate::time::Span;
-use asking::Sample;
+use asking::Reply;
+use average::Polled;
 pub use average::average;
+use filter::Sample;
 use serde_json::Value;
-pub use spec::{Mode, SPEC, Settings};
+pub use spec::{Config, Mode, SPEC, Settings};
 use std::rc::Rc;
 
 /// The clocks and their prepared runs.
@@ -43,7 +46,7 @@ pub const SYSTEM: System = System {
     ..System::bare(SPEC)
 };
 
-type Seat = crate::protocol::Seat<Rc<Settings>>;
+type Seat = crate::protocol::Seat<Rc<Config>>;
 
 /// What nodes say to each other; all readings are in microseconds of the clock that was read.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -118,7 +121,7 @@ pub enum Timer {
     Period,
     /// A clock that is ahead runs slower for a while [5].
     Slew,
-    /// The answer to a node leaves.
+    /// The answer to a node leaves, or the held reply of a server arrives.
     Answer(NodeId),
     /// Readings that did not come by now do not count.
     Close,
@@ -136,11 +139,26 @@ pub struct Timepiece {
     sets: u32,
     /// How far off it may have been when it was set, if that is known.
     within: Option<Span>,
-    /// What servers said, the last of each.
+    /// Whether its clock has its initial offset.
+    started: bool,
+    /// How many synchronizations it has begun since it started.
+    polls: u32,
+    /// The last of them in which a reply came in time.
+    answered: u32,
+    /// What servers said, oldest first.
     samples: Vec<Sample>,
-    /// When it asked last, by the machine's clock; an answer to anything else comes too late. For one
-    /// that is told how far to set its clock, the last round in which it was.
+    /// When it asked last, by the machine's clock; an answer to anything else comes too late.
     asked: Option<i64>,
+    /// The same instant by its monotonic clock.
+    asked_steady: i64,
+    /// Replies that wait for a given round-trip time to pass.
+    held: Vec<Reply>,
+    /// The latest polls that it has answered [8].
+    polled: Vec<Polled>,
+    /// The round-trip time of Cristian's last synchronization; only the stage reads it.
+    round_trip: Option<Span>,
+    /// The time that it last found its clock should read; only the stage reads it.
+    estimate: Option<i64>,
     /// Questions that wait for their answers to leave: whose, its reading, and when it came.
     open: Vec<(NodeId, i64, i64)>,
     /// Whose clock is how far ahead of the own, in a round of all.
@@ -154,11 +172,11 @@ pub struct Timepiece {
 impl Protocol for Timepiece {
     type Msg = Msg;
     type Timer = Timer;
-    type Settings = Rc<Settings>;
+    type Settings = Rc<Config>;
     const SPEC: &'static Spec = SPEC;
     const STAGING: Staging<Self> = stage::STAGING;
 
-    fn settings(args: &Args, _: &Cast) -> Rc<Settings> {
+    fn settings(args: &Args, _: &Cast) -> Rc<Config> {
         spec::settings(args).into()
     }
 
@@ -169,8 +187,16 @@ impl Protocol for Timepiece {
             ahead: 0,
             sets: 0,
             within: None,
+            started: false,
+            polls: 0,
+            answered: 0,
             samples: Vec::new(),
             asked: None,
+            asked_steady: 0,
+            held: Vec::new(),
+            polled: Vec::new(),
+            round_trip: None,
+            estimate: None,
             open: Vec::new(),
             round: Vec::new(),
             last_round: Vec::new(),
@@ -184,24 +210,33 @@ impl Protocol for Timepiece {
             Input::Message { from, msg } => self.hear(from.sender(), *msg, moment, out),
             Input::Timer(Timer::Period) => self.begin(moment, out),
             Input::Timer(Timer::Slew) => self.slew(out),
-            Input::Timer(Timer::Answer(to)) => self.answer(to, moment, out),
+            Input::Timer(Timer::Answer(to)) if self.serves() => self.answer(to, moment, out),
+            Input::Timer(Timer::Answer(server)) => self.release(server, moment, out),
             Input::Timer(Timer::Close) => self.settle(moment, out),
             _ => {}
         }
     }
 
-    /// A machine's clock goes on without it; what was added is on its disk.
+    /// A machine's clock goes on without it; its correction, slewed or not yet, is on its disk.
     fn rebooted(&self, kept: Kept) -> Self {
-        let offset = if kept == Kept::Nothing {
-            0
-        } else {
-            self.offset
-        };
-        Self {
-            offset,
+        let fresh = Self {
             sets: self.sets,
             ..Self::new(self.seat.clone())
+        };
+        match kept {
+            Kept::Nothing => fresh,
+            _ => Self {
+                offset: self.offset,
+                ahead: self.ahead,
+                started: self.started,
+                estimate: self.estimate,
+                ..fresh
+            },
         }
+    }
+
+    fn clock_correction(&self) -> Option<i64> {
+        Some(self.offset)
     }
 
     fn sketch(&self) -> Sketch {
@@ -256,13 +291,22 @@ impl Timepiece {
         moment.local() + self.offset
     }
 
+    /// Its correction once slewing is done.
+    const fn target(&self) -> i64 {
+        self.offset - self.ahead
+    }
+
     fn start(&mut self, moment: &Moment, out: &mut Out<Self>) {
         let settings = Rc::clone(&self.seat.settings);
         let knows = self.serves() && settings.mode != Mode::Berkeley;
-        if self.offset == 0 && !knows && settings.spread > Span::ZERO {
+        if !self.started && !knows && settings.spread > Span::ZERO {
             // Nobody set it yet, and clocks that nobody sets are behind.
             let behind = moment.between(Span(settings.spread.0 / 2), settings.spread, 0);
             self.offset = -(behind.0 as i64);
+        }
+        self.started = true;
+        if self.ahead > 0 {
+            out.set_timer(Timer::Slew, TICK);
         }
         self.begin(moment, out);
     }
@@ -280,6 +324,7 @@ impl Timepiece {
             return;
         }
         out.set_timer(Timer::Period, self.seat.settings.period);
+        self.polls += 1;
         match mode {
             Mode::Berkeley => self.poll(moment, out),
             _ => self.ask(moment, out),
@@ -288,12 +333,16 @@ impl Timepiece {
 
     /// Puts the clock where it should be; one that is ahead is slowed, where it may not go back [5].
     fn set(&mut self, offset: i64, within: Option<Span>, moment: &Moment, out: &mut Out<Self>) {
-        let before = self.reading(moment);
+        let (before, slewing) = (self.reading(moment), self.ahead > 0);
+        self.estimate = Some(moment.local() + offset);
         (self.ahead, self.within) = (0, within);
         if offset < self.offset && self.seat.settings.slew && !self.seat.flawed(flaw::STEPS_BACK) {
             (self.ahead, self.last_step) = (self.offset - offset, None);
             out.because(rules::SLEW, Label::default());
-            return out.set_timer(Timer::Slew, TICK);
+            if !slewing {
+                out.set_timer(Timer::Slew, TICK);
+            }
+            return;
         }
         self.last_step = Some(offset - self.offset);
         if offset == self.offset && self.sets > 0 {
@@ -321,19 +370,13 @@ impl Timepiece {
     fn hear(&mut self, from: NodeId, msg: Msg, moment: &Moment, out: &mut Out<Self>) {
         match msg {
             Msg::Ask { sent } => self.asked(from, sent, moment, out),
-            Msg::Time { sent, server } => self.told(from, sent, server, moment, out),
-            Msg::Poll { sent } => {
-                let clock = self.reading(moment);
-                out.send(from, Msg::Reading { sent, clock });
+            Msg::Time { sent, server } => {
+                let reply = Reply { from, sent, server };
+                self.told(reply, moment, out);
             }
+            Msg::Poll { sent } => self.report(from, sent, moment, out),
             Msg::Reading { sent, clock } => self.read(from, sent, clock, moment),
-            Msg::Adjust { round, by } => {
-                // Told twice, it is done once.
-                if self.asked != Some(round) {
-                    self.asked = Some(round);
-                    self.set(self.offset + by, None, moment, out);
-                }
-            }
+            Msg::Adjust { round, by } => self.adjust(round, by, moment, out),
         }
     }
 }

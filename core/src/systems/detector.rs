@@ -34,7 +34,7 @@ pub use beats::threshold;
 pub use gossip::{Gossip, News};
 use probes::Probes;
 use serde_json::Value;
-pub use spec::{Mode, SPEC, Settings};
+pub use spec::{Config, Mode, SPEC, Settings};
 use std::rc::Rc;
 
 /// The detectors and their prepared runs.
@@ -47,7 +47,7 @@ pub const SYSTEM: System = System {
     ..System::bare(SPEC)
 };
 
-type Seat = crate::protocol::Seat<Rc<Settings>>;
+type Seat = crate::protocol::Seat<Rc<Config>>;
 
 /// What monitors say to each other.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -158,11 +158,11 @@ enum Way {
 impl Protocol for Monitor {
     type Msg = Msg;
     type Timer = Timer;
-    type Settings = Rc<Settings>;
+    type Settings = Rc<Config>;
     const SPEC: &'static Spec = SPEC;
     const STAGING: Staging<Self> = stage::STAGING;
 
-    fn settings(args: &Args, _: &Cast) -> Rc<Settings> {
+    fn settings(args: &Args, _: &Cast) -> Rc<Config> {
         spec::settings(args).into()
     }
 

@@ -1,5 +1,6 @@
 //! Clocks that are set by messages: how wrong they are, and what can be promised.
 
+mod cases;
 mod errors;
 mod flaws;
 mod presets;
@@ -27,6 +28,11 @@ fn run(fields: &Value) -> Box<dyn World> {
     let mut world = open(&scenario(fields));
     finish(world.as_mut());
     world
+}
+
+/// The state of a node, as reports have it.
+fn state(world: &dyn World, node: u16) -> Value {
+    world.visuals().state(NodeId(node))
 }
 
 /// How far the clock of a node is ahead of true time, in milliseconds.

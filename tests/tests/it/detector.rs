@@ -1,5 +1,6 @@
 //! Failure detectors: how soon they notice, how often they are wrong, and what they promise.
 
+mod cases;
 mod flaws;
 mod presets;
 mod promises;

@@ -1,28 +1,36 @@
 //! A node asks one that knows the time, and guesses how old the answer is [6, 7].
 
+use super::filter::{KEPT, Sample};
+use super::spec::SERVERS;
 use super::{Mode, Msg, Timepiece, Timer, flaw};
 use crate::protocol::{Moment, NodeId, Out};
 use crate::time::Span;
 
-/// What came of one question.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) struct Sample {
-    pub(super) server: NodeId,
-    /// When it was asked.
+/// A time server's reply.
+#[derive(Clone, Copy, Debug)]
+pub(super) struct Reply {
+    pub(super) from: NodeId,
+    /// When the request left, by the clock of the node that asked.
     pub(super) sent: i64,
-    /// What should be added to the reading of the machine's clock.
-    pub(super) offset: i64,
-    /// How long the messages were under way, in microseconds.
-    pub(super) delay: i64,
+    /// When the request came and the reply left, by the server's clock.
+    pub(super) server: (i64, i64),
 }
 
-/// So many answers of a server are remembered: the one that was fastest counts [7].
-const KEPT: usize = 8;
+/// Why a node cannot synchronize.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Obstacle {
+    /// No reply comes in time.
+    NoReply,
+    /// At most half of the servers reply in time.
+    NoMajority,
+    /// A majority replies, but none agrees on a time.
+    Disagreement,
+}
 
 impl Timepiece {
     /// Asks every server, or the first.
     pub(super) fn ask(&mut self, moment: &Moment, out: &mut Out<Self>) {
-        let servers = self.seat.cast.nodes_of(super::spec::SERVERS);
+        let servers = self.seat.cast.nodes_of(SERVERS);
         let servers = servers.map(NodeId);
         let count = match self.seat.settings.mode {
             Mode::Ntp => usize::MAX,
@@ -30,7 +38,11 @@ impl Timepiece {
         };
         // By the machine's clock, which nobody sets meanwhile.
         let sent = moment.local();
-        self.asked = Some(sent);
+        (self.asked, self.asked_steady) = (Some(sent), moment.steady());
+        self.held.clear();
+        if self.seat.settings.mode == Mode::Ntp {
+            self.samples.retain(|one| self.polls - one.poll < KEPT);
+        }
         for server in servers.take(count) {
             out.send(server, Msg::Ask { sent });
         }
@@ -55,113 +67,127 @@ impl Timepiece {
         }
     }
 
-    /// The time, as old as the way was long: half of both ways, for want of better knowledge.
-    pub(super) fn told(
-        &mut self,
-        from: NodeId,
-        sent: i64,
-        (came, left): (i64, i64),
-        moment: &Moment,
-        out: &mut Out<Self>,
-    ) {
-        let known = |sample: &Sample| (sample.server, sample.sent) == (from, sent);
-        if self.asked != Some(sent) || self.samples.iter().any(known) {
+    /// Whether a reply is the first one of its server to the latest request.
+    fn awaits(&self, reply: &Reply) -> bool {
+        let known = |sample: &Sample| (sample.server, sample.sent) == (reply.from, reply.sent);
+        let held = self.held.iter().any(|other| other.from == reply.from);
+        self.asked == Some(reply.sent) && !held && !self.samples.iter().any(known)
+    }
+
+    /// A reply arrives; it is held back if its round trip is given as longer.
+    pub(super) fn told(&mut self, reply: Reply, moment: &Moment, out: &mut Out<Self>) {
+        if !self.awaits(&reply) {
             return;
         }
-        let settings = self.seat.settings.clone();
-        let now = moment.local();
-        let (offset, delay) = match settings.mode {
-            // What the server needed is no part of the way [7].
-            Mode::Ntp => {
-                let both = (came - sent) + (left - now);
-                let delay = (now - sent) - (left - came);
-                match self.seat.flawed(flaw::TAKES_DELAY) {
-                    true => (delay, delay),
-                    false => (both.div_euclid(2), delay),
-                }
+        let settings = &self.seat.settings;
+        let turn = match settings.mode {
+            Mode::Ntp => self.polls.saturating_sub(1) as usize,
+            _ => self.samples.len(),
+        };
+        let given = turn.checked_rem(settings.round_trips.len());
+        let given = given.map_or(0, |place| settings.round_trips[place].0);
+        match given.saturating_sub(moment.steady().abs_diff(self.asked_steady)) {
+            0 => self.measure(reply, moment, out),
+            early => {
+                self.held.push(reply);
+                out.set_timer(Timer::Answer(reply.from), Span(early));
             }
-            _ => (left + (now - sent).div_euclid(2) - now, now - sent),
-        };
-        self.samples.push(Sample {
-            server: from,
-            sent,
-            offset,
-            delay,
-        });
-        let kept = match settings.mode {
-            Mode::Ntp => KEPT,
-            _ => settings.tries as usize,
-        };
-        let own = |sample: &&Sample| sample.server == from;
-        let known = self.samples.iter().filter(own).count();
-        if known > kept
-            && let Some(oldest) = self.samples.iter().position(|sample| sample.server == from)
-        {
-            self.samples.remove(oldest);
         }
-        if settings.mode == Mode::Cristian && known < kept {
+    }
+
+    /// The given round-trip time of a held reply has passed.
+    pub(super) fn release(&mut self, server: NodeId, moment: &Moment, out: &mut Out<Self>) {
+        if let Some(place) = self.held.iter().position(|reply| reply.from == server) {
+            let reply = self.held.remove(place);
+            self.measure(reply, moment, out);
+        }
+    }
+
+    /// The time, as old as the way was long: half of both ways, for want of better knowledge.
+    fn measure(&mut self, reply: Reply, moment: &Moment, out: &mut Out<Self>) {
+        let (sent, (came, left), now) = (reply.sent, reply.server, moment.local());
+        let ntp = self.seat.settings.mode == Mode::Ntp;
+        let (offset, delay) = if ntp {
+            // What the server needed is no part of the way [7].
+            let both = (came - sent) + (left - now);
+            let delay = (now - sent) - (left - came);
+            match self.seat.flawed(flaw::TAKES_DELAY) {
+                true => (delay, delay),
+                false => (both.div_euclid(2), delay),
+            }
+        } else {
+            (left + (now - sent).div_euclid(2) - now, now - sent)
+        };
+        self.answered = self.polls;
+        self.samples.push(Sample {
+            server: reply.from,
+            sent,
+            steady: self.asked_steady,
+            poll: self.polls,
+            offset,
+            delay: delay.max(0),
+            used: false,
+        });
+        match ntp {
+            true => self.follow_majority(moment, out),
+            false => self.follow_fastest(moment, out),
+        }
+    }
+
+    /// Cristian: after the last try, the fastest reply counts. Those of an earlier synchronization,
+    /// which was cut short, are out of date [6].
+    fn follow_fastest(&mut self, moment: &Moment, out: &mut Out<Self>) {
+        if self.samples.len() < self.seat.settings.tries as usize {
             return self.ask(moment, out);
         }
-        let best = self.best();
-        if settings.mode == Mode::Cristian {
-            self.samples.clear();
-            self.asked = None;
-        }
-        if let Some((offset, delay)) = best {
-            let within = Span(delay.max(0).unsigned_abs() / 2 + 1);
-            self.set(offset, Some(within), moment, out);
+        self.asked = None;
+        let samples = std::mem::take(&mut self.samples).into_iter().rev();
+        let recent = samples.filter(|one| one.poll == self.polls);
+        if let Some(best) = recent.min_by_key(|one| one.delay) {
+            self.round_trip = Some(Span(best.delay.unsigned_abs()));
+            let half = best.half_delay().unsigned_abs();
+            let within = Span(half.saturating_sub(self.seat.settings.min_delay.0));
+            self.set(best.offset, Some(within), moment, out);
         }
     }
 
-    /// The fastest answer of each server, and of those the stretch that most of them share [7].
-    fn best(&self) -> Option<(i64, i64)> {
-        let mut fastest: Vec<Sample> = Vec::new();
-        for sample in &self.samples {
-            match fastest.iter_mut().find(|one| one.server == sample.server) {
-                Some(one) if sample.delay < one.delay => *one = *sample,
-                Some(_) => {}
-                None => fastest.push(*sample),
+    /// NTP: the middle of what a majority shares counts, unless it rests on used samples alone [7].
+    fn follow_majority(&mut self, moment: &Moment, out: &mut Out<Self>) {
+        let selection = self.select(moment.steady());
+        let Some(selection) = selection.filter(|all| all.truechimers.iter().any(|one| !one.used))
+        else {
+            return;
+        };
+        for sample in &mut self.samples {
+            sample.used |= selection.truechimers.contains(sample);
+        }
+        let (low, high) = selection.interval;
+        let within = Span(high.abs_diff(low).div_ceil(2));
+        self.set(low + (high - low) / 2, Some(within), moment, out);
+    }
+
+    /// Why its attempts to synchronize fail, once that is known; `now` is by its monotonic clock.
+    pub(super) fn obstacle(&self, now: i64) -> Option<Obstacle> {
+        let waited = self.polls > 1;
+        match self.seat.settings.mode {
+            Mode::None => None,
+            Mode::Cristian => (self.polls > self.answered + 1).then_some(Obstacle::NoReply),
+            Mode::Berkeley => {
+                let closed = waited || self.polls == 1 && self.asked.is_none();
+                (closed && self.last_round.is_empty()).then_some(Obstacle::NoReply)
+            }
+            Mode::Ntp => {
+                let (heard, all) = (
+                    self.candidates().len(),
+                    self.seat.cast.count(SERVERS).into(),
+                );
+                let failed = (waited || heard == all) && self.select(now).is_none();
+                failed.then_some(match heard {
+                    0 => Obstacle::NoReply,
+                    _ if 2 * heard <= all => Obstacle::NoMajority,
+                    _ => Obstacle::Disagreement,
+                })
             }
         }
-        if let [one] = fastest.as_slice() {
-            return Some((one.offset, one.delay));
-        }
-        let stretch = |one: &Sample| (one.offset - one.delay / 2, one.offset + one.delay / 2);
-        let stretches: Vec<(i64, i64)> = fastest.iter().map(stretch).collect();
-        let (low, high) = shared(&stretches)?;
-        Some(((low + high).div_euclid(2), high - low))
-    }
-}
-
-/// The stretch that most of these share, if more than half of them do (Marzullo).
-pub(super) fn shared(stretches: &[(i64, i64)]) -> Option<(i64, i64)> {
-    let inside = |at: i64| {
-        let there = stretches
-            .iter()
-            .filter(|(low, high)| (*low..=*high).contains(&at));
-        there.count()
-    };
-    let most = stretches.iter().map(|(low, _)| inside(*low)).max()?;
-    if 2 * most <= stretches.len() {
-        return None;
-    }
-    let begin = stretches.iter().map(|(low, _)| *low);
-    let begin = begin.filter(|low| inside(*low) == most).min()?;
-    let ends = stretches.iter().map(|(_, high)| *high);
-    let end = ends
-        .filter(|high| *high >= begin && inside(*high) == most)
-        .min()?;
-    Some((begin, end))
-}
-
-#[cfg(test)]
-mod tests {
-    use super::shared;
-
-    #[test]
-    fn most_servers_agree_on_a_stretch_or_nobody_is_believed() {
-        assert_eq!(shared(&[(8, 12), (11, 13), (14, 15)]), Some((11, 12)));
-        assert_eq!(shared(&[(8, 9), (11, 13), (14, 15)]), None);
-        assert_eq!(shared(&[(0, 10)]), Some((0, 10)));
     }
 }

@@ -5,7 +5,49 @@ use crate::ascending::ascending;
 use crate::protocol::{Moment, NodeId, Out};
 use crate::time::Span;
 
+/// A poll that a node has answered.
+#[derive(Clone, Copy, Debug)]
+pub(super) struct Polled {
+    round: i64,
+    /// The correction behind the reading that it reported, until this or a later round adjusts it.
+    target: Option<i64>,
+}
+
+/// An adjustment is ignored once so many later polls have come.
+const REMEMBERED: usize = 16;
+
 impl Timepiece {
+    /// Reports its clock as it will read once slewing is done. Otherwise a clock that is ahead would
+    /// enter the average again in every round, and drag all others along.
+    pub(super) fn report(&mut self, to: NodeId, sent: i64, moment: &Moment, out: &mut Out<Self>) {
+        let known = self.polled.iter().find(|one| one.round == sent);
+        let target = known.and_then(|one| one.target).unwrap_or(self.target());
+        if known.is_none() {
+            if self.polled.len() == REMEMBERED {
+                self.polled.remove(0);
+            }
+            self.polled.push(Polled {
+                round: sent,
+                target: Some(target),
+            });
+        }
+        let clock = moment.local() + target;
+        out.send(to, Msg::Reading { sent, clock });
+    }
+
+    /// An adjustment refers to the reading of its round, so a late or repeated one adds to no other.
+    pub(super) fn adjust(&mut self, round: i64, by: i64, moment: &Moment, out: &mut Out<Self>) {
+        let Some(place) = self.polled.iter().position(|one| one.round == round) else {
+            return;
+        };
+        if let Some(target) = self.polled[place].target {
+            for one in &mut self.polled[..=place] {
+                one.target = None;
+            }
+            self.set(target + by, None, moment, out);
+        }
+    }
+
     /// Asks all others what their clocks say.
     pub(super) fn poll(&mut self, moment: &Moment, out: &mut Out<Self>) {
         self.round.clear();
@@ -26,7 +68,7 @@ impl Timepiece {
             return;
         }
         let age = (moment.local() - sent).div_euclid(2);
-        let ahead = clock + age - self.reading(moment);
+        let ahead = clock + age - (moment.local() + self.target());
         self.round.push((from, ahead));
     }
 
@@ -43,7 +85,7 @@ impl Timepiece {
             };
             out.send(node, Msg::Adjust { round, by });
         }
-        self.set(self.offset + goal, None, moment, out);
+        self.set(self.target() + goal, None, moment, out);
     }
 }
 

@@ -4,7 +4,8 @@ use crate::presets::{Chapter, Expect, Preset};
 
 /// In the order of the gallery.
 pub(super) const ALL: &[&Preset] = &[
-    &RESYNC, &APART, &FAIR, &LOPSIDED, &FILTER, &AVERAGE, &FALSE, &BACK, &SLOWED,
+    &RESYNC, &APART, &FAIR, &LOPSIDED, &EXERCISE, &MINIMUM, &FILTER, &AVERAGE, &FALSE, &BACK,
+    &SLOWED,
 ];
 
 const HOLDS: Expect = Expect {
@@ -104,10 +105,46 @@ const LOPSIDED: Preset = preset(
   "script": [{"do": "slow", "from": 0, "extra_ms": 40}] }"#,
 );
 
+const EXERCISE: Preset = preset(
+    (
+        "cristian-three-round-trips",
+        "Cristian's algorithm: the best of three round trips",
+    ),
+    "An exercise from Coulouris et al.: a node measures round-trip times of 22, 25 and 20 ms. The \
+        fastest reply carries the timestamp 10:54:28.342. By Cristian's algorithm, the node sets its \
+        clock to 10:54:28.352, with an error bound of ±10 ms.",
+    "After the third reply, the card shows the new time and its error bound.",
+    r#"
+{
+  "protocol": "clocks",
+  "cast": {"servers": 1, "nodes": 1},
+  "until_ms": 500,
+  "latency": {"model": "constant", "ms": 10},
+  "settings": {"round_trips": "22, 25, 20", "time_of_day": "10:54:28.285"} }"#,
+);
+
+const MINIMUM: Preset = preset(
+    (
+        "cristian-minimum-delay",
+        "Cristian's algorithm with a minimum delay",
+    ),
+    "The round-trip times are 22, 25 and 20 ms, and every message is known to take at least 8 ms. \
+        Cristian's algorithm still sets the clock to 10:54:28.352, but the error bound shrinks from \
+        ±10 ms to RTT/2 − 8 ms = ±2 ms.",
+    "The time is the same as without a minimum delay, and the error bound is smaller.",
+    r#"
+{
+  "protocol": "clocks",
+  "cast": {"servers": 1, "nodes": 1},
+  "until_ms": 500,
+  "latency": {"model": "constant", "ms": 10},
+  "settings": {"round_trips": "22, 25, 20", "min_delay_ms": 8, "time_of_day": "10:54:28.285"} }"#,
+);
+
 const FILTER: Preset = preset(
     ("ntp-filter", "NTP filters out network jitter"),
     "Message delays vary (jitter), and a few are very long. NTP keeps the last 8 samples and \
-        uses the one with the shortest round-trip delay, because it has the smallest error bound.",
+        uses the one with the smallest error bound: half its round-trip delay, plus a little for its age.",
     "Slow replies do not disturb the clocks.",
     r#"
 {
@@ -174,7 +211,8 @@ const SLOWED: Preset = Preset {
     ..preset(
         ("slowed-down", "Slewing keeps a clock monotonic"),
         "A clock is 300 ms ahead. With slewing it never steps back: it runs 0.05 % (500 ppm) slower \
-            until it is on time. Correcting 300 ms takes 10 minutes.",
+            until it is on time. Correcting 300 ms takes 10 minutes. Real NTP would step an offset above \
+            125 ms.",
         "The clock stays ahead, and its offset shrinks slowly.",
         r#"
 {

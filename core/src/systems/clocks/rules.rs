@@ -7,8 +7,9 @@ use crate::protocol::About::View;
 use crate::systems::shared::rules::rules;
 use crate::text;
 
-const NTP: &str = "Mills et al., Network time protocol version 4, RFC 5905, section 11.3";
+const MONOTONIC: &str = super::spec::MONOTONIC_SOURCE;
 
 rules! {
-    SLEW = text!("slew"), "{Who} {who:is|are} ahead and {who:slews its clock|slew their clocks} instead of stepping back.", NTP, View, told;
+    SLEW = text!("slew"), "{Who} {who:is|are} ahead and {who:slews its clock|slew their clocks} instead of stepping back \
+        (real NTP would step an offset above 125 ms).", MONOTONIC, View, told;
 }

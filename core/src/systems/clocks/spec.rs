@@ -14,7 +14,12 @@ use crate::text;
 pub(super) use lessons::LADDER as LESSONS;
 pub(super) use metrics::{ALL as METRICS, error};
 pub(super) use settings::read as settings;
-pub use settings::{Mode, Settings};
+pub use settings::{Config, Mode, Settings};
+
+/// Where clocks are corrected without ever going back. NTP is no source for that: it steps a clock
+/// that is off by more than 125 ms (RFC 5905, section 11.3).
+pub(super) const MONOTONIC_SOURCE: &str =
+    "Coulouris et al., Distributed Systems: Concepts and Design, 5th edition, 2012, section 14.3";
 
 /// The index of the role that is asked.
 pub(super) const SERVERS: usize = 0;

@@ -2,9 +2,11 @@
 //! their clocks, and the timestamps that messages carry.
 
 mod card;
+mod state;
 
+use super::asking::Obstacle;
 use super::spec::{Mode, SERVERS, SPEC};
-use super::{Msg, Settings, Timepiece};
+use super::{Config, Msg, Timepiece};
 use crate::protocol::NodeId;
 use crate::stage::{
     Arrangement, Figure, Flow, Group, Headline, Link, MessageLabel, Observer, Opening, Panel,
@@ -20,6 +22,7 @@ pub(super) const STAGING: Staging<Timepiece> = Staging {
     headline,
     card: card::card,
     label,
+    state: state::state,
     ..Staging::DEFAULT
 };
 
@@ -33,7 +36,7 @@ pub(in crate::systems) const OPENING: Opening = Opening {
 
 type Run<'a> = Observer<'a, Timepiece>;
 
-fn settings<'a>(run: &Run<'a>) -> &'a Settings {
+fn settings<'a>(run: &Run<'a>) -> &'a Config {
     &run.node(NodeId(0)).seat.settings
 }
 
@@ -80,13 +83,35 @@ fn signed(micros: i64) -> String {
     format!("{sign}{}", duration(Span(micros.unsigned_abs())))
 }
 
-/// A clock reading as a time of day, `12:00:01.080`, or its seconds alone; a run starts at noon.
-fn time_of_day(micros: i64) -> Text {
+/// The reading of a node's monotonic clock.
+fn steady(run: &Run<'_>, node: NodeId) -> i64 {
+    let condition = run.world.condition(node);
+    run.now().0 as i64 + condition.ahead - condition.set_ahead
+}
+
+/// Why a live node cannot synchronize, if it cannot.
+fn obstacle(run: &Run<'_>, node: NodeId) -> Option<Obstacle> {
+    let obstacle = run.node(node).obstacle(steady(run, node));
+    obstacle.filter(|_| run.world.condition(node).up)
+}
+
+/// A clock reading as hours and minutes, `12:00`, and as seconds with this decimal sign, `:01.080`.
+/// A run starts at noon unless a time of day is given.
+fn clock_face(run: &Run<'_>, micros: i64, point: &str) -> (String, String) {
     const DAY: i64 = 86_400_000;
-    let ms = (micros.div_euclid(1000) + DAY / 2).rem_euclid(DAY);
-    let seconds = format!(":{:02}{}{:03}", ms / 1000 % 60, t!("."), ms % 1000);
-    let (hours, minutes) = (ms / 3_600_000, ms / 60_000 % 60);
-    Text::from(format!("{hours:02}:{minutes:02}{seconds}")).or(seconds)
+    let start = settings(run).time_of_day;
+    let start = start.map_or(DAY / 2, |start| start.0 as i64 / 1000);
+    let ms = (micros.div_euclid(1000) + start).rem_euclid(DAY);
+    (
+        format!("{:02}:{:02}", ms / 3_600_000, ms / 60_000 % 60),
+        format!(":{:02}{point}{:03}", ms / 1000 % 60, ms % 1000),
+    )
+}
+
+/// A clock reading as a time of day, `12:00:01.080`, or its seconds alone.
+fn time_of_day(run: &Run<'_>, micros: i64) -> Text {
+    let (minutes, seconds) = clock_face(run, micros, t!("."));
+    Text::from(format!("{minutes}{seconds}")).or(seconds)
 }
 
 fn arrangement(run: &Run<'_>) -> Arrangement {
@@ -140,12 +165,41 @@ fn headline(run: &Run<'_>) -> Headline {
             figure(t!("largest skew"), skew, apart),
             figure(t!("largest offset"), worst, wrong),
         ],
-        alert: alert(run),
+        alert: unreachable(run).or_else(|| failing(run)),
     }
 }
 
-/// Why no clock can be synchronized, while none can.
-fn alert(run: &Run<'_>) -> Option<Text> {
+/// Why every live node fails to synchronize although messages get through.
+fn failing(run: &Run<'_>) -> Option<Text> {
+    if settings(run).mode == Mode::Berkeley {
+        obstacle(run, NodeId(0))?;
+        let full = t!("Stalled: no poll reply arrives within half the sync interval");
+        return Some(Text::from(full).or(t!("Stalled: no reply in time")));
+    }
+    let nodes = followers(run).map(NodeId);
+    let live = nodes.filter(|node| run.world.condition(*node).up);
+    let mut obstacles = live.map(|node| obstacle(run, node));
+    let first = obstacles.next()??;
+    let (full, short) = match first {
+        Obstacle::NoReply => (
+            t!("Stalled: no time reply arrives within the sync interval"),
+            t!("Stalled: no reply in time"),
+        ),
+        Obstacle::NoMajority => (
+            t!("Stalled: no majority of the time servers replies in time"),
+            t!("Stalled: no majority"),
+        ),
+        Obstacle::Disagreement => (
+            t!("Stalled: no majority of the time servers agrees on the time"),
+            t!("Stalled: no majority"),
+        ),
+    };
+    let all = obstacles.all(|other| other.is_some());
+    all.then(|| Text::from(full).or(short))
+}
+
+/// Why no node reaches a source of time, while none does.
+fn unreachable(run: &Run<'_>) -> Option<Text> {
     let (world, mode) = (run.world, settings(run).mode);
     let live = |nodes: Range<u16>| nodes.map(NodeId).filter(|node| world.condition(*node).up);
     let exchanges = |a, b| {
@@ -182,14 +236,14 @@ fn alert(run: &Run<'_>) -> Option<Text> {
     Some(Text::from(full).or(short))
 }
 
-fn label(_: &Run<'_>, _: &Transit, msg: &Msg) -> MessageLabel {
+fn label(run: &Run<'_>, _: &Transit, msg: &Msg) -> MessageLabel {
     MessageLabel::new(match *msg {
         Msg::Ask { .. } => Text::from(t!("time request")).or(t!("time?")),
         Msg::Poll { .. } => t!("poll").into(),
         Msg::Time {
             server: (_, clock), ..
         }
-        | Msg::Reading { clock, .. } => time_of_day(clock),
+        | Msg::Reading { clock, .. } => time_of_day(run, clock),
         Msg::Adjust { by, .. } => {
             let by = signed(by);
             Text::from(t!("adjust {by}", by)).or(by)

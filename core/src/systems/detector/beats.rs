@@ -1,6 +1,6 @@
 //! Heartbeats: a timer for each other node, which may learn how long to wait [14-16].
 
-use super::{Monitor, Msg, Settings, Timer, Way, flaw, rules};
+use super::{Config, Monitor, Msg, Timer, Way, flaw, rules};
 use crate::portrait::Rhythm;
 use crate::protocol::{Moment, NodeId, Out};
 use crate::systems::detector::spec::Mode;
@@ -28,10 +28,10 @@ struct Other {
 }
 
 impl Beats {
-    pub(super) fn new(total: u16, settings: &Settings) -> Self {
+    pub(super) fn new(total: u16, settings: &Config) -> Self {
         let other = Other {
             last: None,
-            patience: settings.timeout,
+            patience: settings.timeout + settings.pause,
             due: 0,
             gaps: VecDeque::new(),
         };
@@ -52,14 +52,15 @@ impl Beats {
         Span(now.saturating_sub(since).max(0).unsigned_abs())
     }
 
-    /// How regularly another one is heard, where that decides.
-    pub(super) fn rhythm(&self, other: NodeId, settings: &Settings) -> Option<Rhythm> {
+    /// How regularly another one is heard, where that decides; the mean includes the acceptable pause.
+    pub(super) fn rhythm(&self, other: NodeId, settings: &Config) -> Option<Rhythm> {
         let known = &self.others[other.index()];
         let (_, last) = known.last?;
         let learns = settings.mode == Mode::Phi && !known.gaps.is_empty();
         learns.then(|| {
             let (mean, sigma) = regular(&known.gaps);
             let sigma = sigma.max(settings.min_sigma.0 as f64);
+            let mean = mean + settings.pause.0 as f64;
             Rhythm { mean, sigma, last }
         })
     }
@@ -121,7 +122,8 @@ impl Monitor {
             return;
         }
         let first = other.last.is_none();
-        if let (Mode::Phi, Some((_, before))) = (settings.mode, other.last) {
+        let outage = suspected && settings.skip_outages;
+        if let (Mode::Phi, Some((_, before)), false) = (settings.mode, other.last, outage) {
             other.gaps.push_back(now.abs_diff(before));
             if other.gaps.len() > settings.window as usize {
                 other.gaps.pop_front();
@@ -138,7 +140,7 @@ impl Monitor {
                     true => 0.0,
                     false => settings.min_sigma.0 as f64,
                 };
-                other.patience = threshold(mean, sigma.max(least), settings.phi);
+                other.patience = threshold(mean, sigma.max(least), settings.phi) + settings.pause;
             }
             _ => {}
         }

@@ -4,8 +4,8 @@ use crate::presets::{Chapter, DropReason, Expect, Preset};
 
 /// In the order of the gallery.
 pub(super) const ALL: &[&Preset] = &[
-    &BOTH, &NOTICED, &NERVOUS, &PATIENT, &SLOW, &ADAPTIVE, &LEARNS, &POISONED, &SECOND, &FIRST,
-    &BURIED,
+    &BOTH, &NOTICED, &NERVOUS, &PATIENT, &SLOW, &ADAPTIVE, &LEARNS, &POISONED, &OUTAGE, &PAUSE,
+    &SECOND, &FIRST, &BURIED,
 ];
 
 const HOLDS: Expect = Expect {
@@ -167,6 +167,52 @@ const POISONED: Preset = Preset {
     {"at_ms": 12000, "do": "crash", "node": 3}] }"#,
     counterpart: None,
     expects: WRONG,
+};
+
+const OUTAGE: Preset = Preset {
+    name: "phi-ignores-outage",
+    title: "Phi accrual ignores an outage",
+    chapter: Chapter::Timing,
+    story: "A node falls silent for 30 s, recovers, and later crashes. Like Akka's, this phi accrual \
+        detector leaves the gap of the outage out of its history, and detects the crash after 1.5 s. \
+        With the gap in the history, the detection time is 32 s.",
+    watch: "After the outage, phi rises as fast as before it.",
+    document: r#"
+{
+  "protocol": "detector",
+  "nodes": 2,
+  "until_ms": 120000,
+  "latency": {"model": "constant", "ms": 10},
+  "settings": {"mode": "phi", "beat_ms": 1000, "timeout_ms": 3000, "min_sigma_ms": 100,
+    "skip_outages": true},
+  "script": [
+    {"at_ms": 20050, "do": "silence", "node": 1, "until_ms": 50050},
+    {"at_ms": 60050, "do": "crash", "node": 1}] }"#,
+    counterpart: None,
+    expects: WRONG,
+};
+
+const PAUSE: Preset = Preset {
+    name: "phi-acceptable-pause",
+    title: "Phi accrual with an acceptable pause",
+    chapter: Chapter::Timing,
+    story: "Node 1 misses two heartbeats, as in a garbage collection pause. Like Akka's, this phi accrual \
+        detector accepts a pause of 3 s, so there is no false positive. The price is detection time: \
+        the crash of node 2 is detected after 4.5 s instead of 1.5 s.",
+    watch: "Phi stays low during the pause, and rises late after the crash.",
+    document: r#"
+{
+  "protocol": "detector",
+  "nodes": 3,
+  "until_ms": 20000,
+  "latency": {"model": "constant", "ms": 10},
+  "settings": {"mode": "phi", "beat_ms": 1000, "timeout_ms": 3000, "min_sigma_ms": 100,
+    "pause_ms": 3000},
+  "script": [
+    {"at_ms": 5050, "do": "silence", "node": 1, "until_ms": 7050},
+    {"at_ms": 12050, "do": "crash", "node": 2}] }"#,
+    counterpart: None,
+    expects: HOLDS,
 };
 
 const SECOND: Preset = Preset {

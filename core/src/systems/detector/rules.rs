@@ -15,6 +15,7 @@ rules! {
     MISTAKE = text!("mistake"), "{Who} {who:receives|receive} a heartbeat from a suspected node and {who:withdraws|withdraw} \
         the suspicion.", DETECTORS, View, told;
     DENIES = text!("denies"), "{Who} {who:learns that it is|learn that they are} suspected, and {who:refutes|refute} this \
-        with a higher incarnation number.", SWIM, View, told;
-    SECOND_OPINION = text!("second-opinion"), "{Who} {who:gets|get} no ack in time and {who:asks|ask} other nodes to probe indirectly.", SWIM, View, told;
+        with a higher incarnation number (unlike in SWIM, a suspect is never declared failed).", SWIM, View, told;
+    SECOND_OPINION = text!("second-opinion"), "{Who} {who:gets|get} no ack in time and {who:asks|ask} other nodes to probe indirectly \
+        (here the next in a ring, in SWIM random ones).", SWIM, View, told;
 }

@@ -13,7 +13,7 @@ use crate::spec::{Sentences, Spec, Uses, Words};
 pub(super) use lessons::LADDER as LESSONS;
 pub(super) use metrics::{ALL as METRICS, mistakes_per_hour, suspicions};
 pub(super) use settings::read as settings;
-pub use settings::{Mode, Settings};
+pub use settings::{Config, Mode, Settings};
 
 /// Failure detectors.
 pub const SPEC: &Spec = &Spec {

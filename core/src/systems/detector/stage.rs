@@ -2,6 +2,7 @@
 //! how often a live node is suspected.
 
 mod card;
+mod state;
 
 use super::spec::{Mode, SPEC};
 use super::{Monitor, Msg};
@@ -21,6 +22,7 @@ pub(super) const STAGING: Staging<Monitor> = Staging {
     headline,
     card: card::card,
     label,
+    state: state::state,
     ..Staging::DEFAULT
 };
 

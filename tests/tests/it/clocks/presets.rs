@@ -1,6 +1,6 @@
 //! Each preset keeps its promise, with its own seed and with twenty others.
 
-use super::off;
+use super::{off, state};
 use quorumscope_core::systems::clocks;
 use quorumscope_core::world::World;
 use quorumscope_tests::judge::{hold_to_counterparts, hold_to_presets, metric};
@@ -8,14 +8,20 @@ use quorumscope_tests::judge::{hold_to_counterparts, hold_to_presets, metric};
 /// Whether a run shows what its preset is about.
 fn shows(name: &str, world: &dyn World) -> bool {
     let value = |name| metric(world, name);
+    let set_within = |bound: f64| {
+        let state = state(world, 1);
+        state["set_to"] == "10:54:28.352" && state["error_bound_ms"] == bound
+    };
     match name {
-        "drift-and-resync" => (10.0..80.0).contains(&value("worst_error_ms")),
+        "cristian-three-round-trips" => set_within(10.0),
+        "cristian-minimum-delay" => set_within(2.0),
+        "drift-and-resync" => (10.0..80.0).contains(&value("error_ms")),
         "drifting-apart" => (value("apart_ms") - 120.0).abs() < 1.0,
-        "cristian-fair" => value("worst_error_ms") < 0.01,
+        "cristian-fair" => value("error_ms") < 0.01,
         "cristian-lopsided" => (1..5).all(|node| off(world, node) == -20.0),
-        "ntp-filter" => value("worst_error_ms") < 60.0,
-        "nobody-knows-the-time" => value("apart_ms") < 1.0 && value("worst_error_ms") > 5.0,
-        "one-false-clock" => value("apart_ms") < 1.0 && value("worst_error_ms") < 600.0,
+        "ntp-filter" => value("error_ms") < 60.0,
+        "nobody-knows-the-time" => value("apart_ms") < 1.0 && value("error_ms") > 5.0,
+        "one-false-clock" => value("apart_ms") < 1.0 && value("error_ms") < 600.0,
         "step-back" => off(world, 1).abs() < 1.0,
         "slowed-down" => (200.0..300.0).contains(&off(world, 1)),
         other => panic!("nobody says what {other} shows"),

@@ -16,6 +16,8 @@ fn shows(name: &str, world: &dyn World) -> bool {
         "patience-that-grows" => (1.0..150.0).contains(&value("mistakes")),
         "phi-learns" => value("detection_mean_ms") < 190.0,
         "phi-poisoned" => value("detection_mean_ms") > 1000.0,
+        "phi-ignores-outage" => (value("detection_mean_ms") - 1521.2).abs() < 0.1,
+        "phi-acceptable-pause" => (value("detection_mean_ms") - 4521.2).abs() < 0.1,
         "second-opinion" => value("mistakes") == 0.0,
         other => panic!("nobody says what {other} shows"),
     }

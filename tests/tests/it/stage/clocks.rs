@@ -58,11 +58,13 @@ fn dials_and_figures_equal_the_chart_and_the_metrics_of_every_preset() {
     for preset in clocks::SYSTEM.presets {
         let mut world = open(&preset.scenario());
         let end = world.scenario().until.0;
+        let start = world.scenario().settings.name("time_of_day");
+        let start = start.map_or(0, after_noon);
         for now in [1000, end / 7, end / 2, end - 1] {
             world.run_until(Time(now), u64::MAX);
             for (node, offset) in (0..).zip(offsets(&*world)) {
                 let dial = dial(&*world, node);
-                let reading = (world.now().0 as i64 + offset).div_euclid(1000);
+                let reading = (world.now().0 as i64 + offset).div_euclid(1000) + start;
                 assert_eq!(after_noon(&dial.reading.full), reading, "{}", preset.name);
                 let by = duration(Span(offset.unsigned_abs()));
                 let lead = dial.hand - dial.truth.unwrap();
@@ -73,7 +75,7 @@ fn dials_and_figures_equal_the_chart_and_the_metrics_of_every_preset() {
                 }
             }
             let headline = world.visuals().headline();
-            for (figure, name) in headline.figures.iter().zip(["apart_ms", "worst_error_ms"]) {
+            for (figure, name) in headline.figures.iter().zip(["apart_ms", "error_ms"]) {
                 let value = Span((metric(&*world, name) * 1e3).round() as u64);
                 assert_eq!(figure.value.full, duration(value));
             }

@@ -3,10 +3,12 @@
 use super::OFFSET;
 use crate::metric::{DROPPED, Metric, Unit};
 use crate::protocol::NodeId;
+use crate::time::Span;
 use crate::world::World;
 
 /// In the order of reports.
-pub(in crate::systems::clocks) const ALL: &[&Metric] = &[&WORST, &APART, &MESSAGES, &DROPPED];
+pub(in crate::systems::clocks) const ALL: &[&Metric] =
+    &[&WORST, &ERROR, &APART, &MESSAGES, &DROPPED];
 
 /// How far the clock of a node is ahead of true time, in microseconds; behind if negative.
 pub(in crate::systems::clocks) fn error(world: &dyn World, node: NodeId) -> i64 {
@@ -25,7 +27,20 @@ fn errors(world: &dyn World) -> Vec<i64> {
 const WORST: Metric = Metric {
     name: "worst_error_ms",
     title: "Maximum offset",
-    says: "The largest difference between any clock and true time (accuracy).",
+    says: "The largest difference between any clock and true time at any instant of the run, the \
+        initial offsets included.",
+    unit: Unit::Ms,
+    measure: |world| {
+        let nodes = (0..world.scenario().cast.total()).map(NodeId);
+        let worst = nodes.filter_map(|node| world.worst_clock_error(node));
+        worst.max().map(Span::ms)
+    },
+};
+
+const ERROR: Metric = Metric {
+    name: "error_ms",
+    title: "Current offset",
+    says: "The largest difference between any clock and true time at present (accuracy).",
     unit: Unit::Ms,
     measure: |world| {
         let worst = errors(world).into_iter().map(i64::unsigned_abs).max()?;
@@ -36,7 +51,7 @@ const WORST: Metric = Metric {
 const APART: Metric = Metric {
     name: "apart_ms",
     title: "Clock skew",
-    says: "The largest difference between any two clocks (precision).",
+    says: "The largest difference between any two clocks at present (precision).",
     unit: Unit::Ms,
     measure: |world| {
         let errors = errors(world);

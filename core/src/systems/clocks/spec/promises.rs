@@ -1,58 +1,91 @@
 //! What can be promised of clocks that are set by messages.
 
-use super::settings::{self, Mode};
-use crate::promise::{Given, Hearing, Hears, Judge, Promise, Witness};
+use super::MONOTONIC_SOURCE;
+use super::settings::{self, Config, Mode};
+use crate::outlook::Outlook;
+use crate::promise::{Given, Hearing, Hears, Judge, Promise, Settled, Settling, Witness};
 use crate::protocol::{Claim, NodeId};
 use crate::say::{Fields, say};
 use crate::time::{Span, Time};
 use crate::{t, text};
+use std::rc::Rc;
 
 /// In the order of reports.
 pub(super) const ALL: &[&Promise] = &[&BOUND, &MONOTONIC, &CLOSE];
 
 const BOUND: Promise = Promise {
     name: text!("bound"),
-    says: "Right after synchronization, a clock's error is at most half the round-trip time.",
+    says: "Right after a clock is stepped, its error is at most its error bound: half the round-trip \
+        time, minus the minimum delay (Cristian) or plus 15 ppm of the sample's age (NTP).",
     source: "Cristian, Probabilistic clock synchronization, Distributed Computing 1989",
     gravity: 6,
-    given: |outlook| {
-        let settings = settings::read(&outlook.settings);
-        match settings.mode {
-            Mode::Cristian | Mode::Ntp if outlook.adrift == 0 && outlook.traitors == 0 => {
-                Given::Promised
-            }
-            Mode::Cristian | Mode::Ntp => Given::NotNow(
-                t!("A clock drifts or was set by hand, possibly the time server's.").into(),
-            ),
-            _ => Given::Never(
-                t!("The clocks are not synchronized with an external time source.").into(),
-            ),
-        }
-    },
+    given: bounded,
     hears: &[Hears::SetClock],
     judge: |scenario| {
-        let mode = settings::read(&scenario.settings).mode;
-        Box::new(Bound(matches!(mode, Mode::Cristian | Mode::Ntp)))
+        Box::new(Bound {
+            config: settings::read(&scenario.settings).into(),
+            checked: false,
+        })
     },
 };
 
+fn bounded(outlook: &Outlook) -> Given {
+    let config = settings::read(&outlook.settings);
+    match config.mode {
+        Mode::None | Mode::Berkeley => Given::Never(no_time_source()),
+        _ if outlook.adrift > 0 => Given::NotNow(
+            t!("A clock drifts or was set by hand, possibly the time server's.").into(),
+        ),
+        Mode::Cristian if config.min_delay > Span::ZERO => Given::NotNow(
+            t!("The bound holds only if no message is faster than the assumed minimum delay.")
+                .into(),
+        ),
+        _ => Given::Promised,
+    }
+}
+
+fn no_time_source() -> String {
+    t!("The clocks are not synchronized with an external time source.").into()
+}
+
+/// Why no clock has been stepped.
+fn never_stepped(mode: Mode, slew: bool) -> String {
+    match (mode, slew) {
+        (Mode::None, _) => t!("The clocks are not synchronized."),
+        (Mode::Ntp, false) => t!(
+            "NTP has never set a clock: that takes a majority of the time servers that reply within \
+                the sync interval and agree."
+        ),
+        (Mode::Ntp, true) => t!(
+            "NTP has never stepped a clock: that takes a majority of the time servers that reply \
+                within the sync interval and agree, and a clock that is not ahead."
+        ),
+        (_, false) => t!("No clock has been set: no synchronization was completed in time."),
+        (_, true) => t!(
+            "No clock has been stepped: no synchronization was completed in time, or the clocks are \
+                ahead and only slewed."
+        ),
+    }
+    .into()
+}
+
 const MONOTONIC: Promise = Promise {
     name: text!("monotonic"),
-    says: "Synchronization never sets a clock back.",
-    source: "Mills et al., Network time protocol version 4, RFC 5905, section 11.3",
+    says: "Synchronization never steps a clock back. Real NTP does, above an offset of 125 ms.",
+    source: MONOTONIC_SOURCE,
     gravity: 5,
     given: |outlook| match settings::read(&outlook.settings).slew {
         true => Given::Promised,
         false => Given::Never(t!("Without slewing, a clock that is ahead is stepped back.").into()),
     },
     hears: &[Hears::SetClock],
-    judge: |_| Box::new(Monotonic),
+    judge: |scenario| Box::new(Monotonic(settings::read(&scenario.settings).into())),
 };
 
 const CLOSE: Promise = Promise {
     name: text!("close"),
-    says: "The skew between clocks synchronized in the same round stays within a bound that follows \
-        from the maximum message delay.",
+    says: "The skew between clocks that were just stepped in the same round is within a bound that \
+        follows from the maximum message delay.",
     source: "Gusella & Zatti, The accuracy of the clock synchronization achieved by TEMPO in Berkeley UNIX 4.3BSD, IEEE TSE 1989",
     gravity: 5,
     given: |outlook| {
@@ -67,6 +100,10 @@ const CLOSE: Promise = Promise {
                 t!("Slewing corrects a clock that is ahead only gradually.").into(),
             );
         }
+        let late = |slowest: Span| slowest.times(4) >= settings.period;
+        if settings.mode == Mode::Berkeley && outlook.slowest.is_some_and(late) {
+            return Given::Never(t!("A poll reply may miss the coordinator's deadline.").into());
+        }
         match outlook.disturbed || outlook.traitors > 0 || outlook.adrift > 0 {
             true => Given::NotNow(t!("A fault has disturbed the messages or the clocks.").into()),
             false => Given::Promised,
@@ -79,18 +116,26 @@ const CLOSE: Promise = Promise {
             apart: apart(&settings, scenario.latency.longest()),
             round: Span(settings.period.0 / 2),
             last: vec![None; scenario.cast.total().into()],
+            compared: false,
+            config: settings.into(),
         })
     },
 };
 
 /// How far apart two clocks can be that were just set, if there is a limit: each was read with an error
 /// of half of both ways at most.
-fn apart(settings: &settings::Settings, slowest: Option<Span>) -> Option<Span> {
+fn apart(settings: &Config, slowest: Option<Span>) -> Option<Span> {
     // Halves are rounded down.
     let rounding = Span(4);
+    let given = settings.round_trips.iter().copied().max();
     slowest.map(|slowest| match settings.mode {
         Mode::Berkeley => slowest + rounding,
-        _ => slowest.times(2) + settings.process + rounding,
+        mode => {
+            let round_trip = (slowest.times(2) + settings.process).max(given.unwrap_or_default());
+            // NTP may use a sample of up to 8 polls ago, whose interval has grown by 15 ppm each way.
+            let aged = Span(settings.period.0 / 4000 * u64::from(mode == Mode::Ntp));
+            round_trip + aged + rounding
+        }
     })
 }
 
@@ -103,6 +148,9 @@ struct Close {
     /// What was set within this time was set in the same round.
     round: Span,
     last: Vec<Option<Set>>,
+    /// Whether two clocks were ever set in the same round.
+    compared: bool,
+    config: Rc<Config>,
 }
 
 impl Judge for Close {
@@ -117,35 +165,67 @@ impl Judge for Close {
         let (now, off) = (hearing.now, after - hearing.now.0 as i64);
         self.last[hearing.node.index()] = Some((now, off));
         let others = (0..).map(NodeId).zip(&self.last);
-        let mut far = others.filter_map(|(node, set)| {
+        let same_round = others.filter_map(|(node, set)| {
             let (at, other) = (*set)?;
             let apart = Span(off.abs_diff(other));
-            (now <= at + self.round && apart > most).then_some((node, apart))
+            (node != hearing.node && now <= at + self.round).then_some((node, apart))
         });
-        let Some((other, apart)) = far.next() else {
+        let mut same_round = same_round.peekable();
+        self.compared |= same_round.peek().is_some();
+        let Some((other, apart)) = same_round.find(|(_, apart)| *apart > most) else {
             return;
         };
         let fields = Fields::new(&hearing.cast)
             .node("who", hearing.node)
             .node("other", other)
-            .text("apart", apart.to_string());
+            .text("apart", apart.to_string())
+            .text("most", most.to_string());
         hearing.breaks.push(Witness {
             at: now,
             nodes: vec![hearing.node, other],
             sequence: 0,
             values: Vec::new(),
             says: say(
-                "{who} and {other} have just synchronized, but their clock skew is {apart}",
+                "{who} and {other} have just synchronized, but their clock skew is {apart}, above \
+                    the bound of {most}",
                 &fields,
             )
             .text,
         });
     }
+
+    fn settle(&mut self, _: &Settling<'_>) -> Option<Settled> {
+        Some(checked(self.compared && !self.config.slew))
+    }
+
+    fn why_unchecked(&self) -> Option<String> {
+        Some(match self.apart {
+            None => t!("Message delay is unbounded, so no bound on the skew follows.").into(),
+            Some(_) if self.config.slew && self.compared => {
+                t!("Slewing corrects a clock that is ahead only gradually.").into()
+            }
+            Some(_) if self.last.iter().any(Option::is_some) => {
+                t!("No two clocks have been stepped in the same round.").into()
+            }
+            Some(_) => never_stepped(self.config.mode, self.config.slew),
+        })
+    }
 }
 
-/// Whether there is a server that knows the time.
+/// Says only whether there was anything to check.
+const fn checked(judged: bool) -> Settled {
+    Settled {
+        judged,
+        breaks: Vec::new(),
+    }
+}
+
 #[derive(Clone, Debug)]
-struct Bound(bool);
+struct Bound {
+    config: Rc<Config>,
+    /// Whether any clock was stepped with an error bound.
+    checked: bool,
+}
 
 impl Judge for Bound {
     fn boxed(&self) -> Box<dyn Judge> {
@@ -162,7 +242,8 @@ impl Judge for Bound {
             return;
         };
         let off = Span(after.abs_diff(hearing.now.0 as i64));
-        if !self.0 || off <= *within {
+        self.checked = true;
+        if off <= *within {
             return;
         }
         let fields = Fields::new(&hearing.cast)
@@ -181,12 +262,27 @@ impl Judge for Bound {
             .text,
         });
     }
+
+    fn settle(&mut self, _: &Settling<'_>) -> Option<Settled> {
+        Some(checked(self.checked))
+    }
+
+    fn why_unchecked(&self) -> Option<String> {
+        Some(match self.config.mode {
+            Mode::None | Mode::Berkeley => no_time_source(),
+            mode => never_stepped(mode, self.config.slew),
+        })
+    }
 }
 
 #[derive(Clone, Debug)]
-struct Monotonic;
+struct Monotonic(Rc<Config>);
 
 impl Judge for Monotonic {
+    fn why_unchecked(&self) -> Option<String> {
+        Some(never_stepped(self.0.mode, self.0.slew))
+    }
+
     fn boxed(&self) -> Box<dyn Judge> {
         Box::new(self.clone())
     }

@@ -1,9 +1,10 @@
 //! What may be set about clocks: the knobs, and their values as nodes read them.
 
 use crate::cast::Cast;
-use crate::knob::{Args, Knob, Misfit, Takes, Usual};
+use crate::knob::{Args, Knob, Misfit, Takes, Usual, Value};
 use crate::time::Span;
 use crate::{t, text};
+use std::ops::Deref;
 
 /// How clocks are set.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -37,6 +38,30 @@ pub struct Settings {
     pub spread: Span,
 }
 
+/// The [`Settings`], and what a textbook exercise gives beside them.
+#[derive(Clone, Debug)]
+pub struct Config {
+    settings: Settings,
+    /// The shortest one-way delay that Cristian's algorithm assumes.
+    pub(in crate::systems::clocks) min_delay: Span,
+    /// The true time of day at the start, since midnight, if it is given.
+    pub(in crate::systems::clocks) time_of_day: Option<Span>,
+    /// The shortest round-trip time of each request in turn.
+    pub(in crate::systems::clocks) round_trips: Vec<Span>,
+}
+
+impl Deref for Config {
+    type Target = Settings;
+
+    fn deref(&self) -> &Settings {
+        &self.settings
+    }
+}
+
+/// The most samples of one synchronization, and the most given round-trip times.
+const MOST_TRIES: i64 = 20;
+const LONGEST_ROUND_TRIP: Span = Span::from_ms(60_000);
+
 /// What may be set, in the order of forms.
 pub(super) const KNOBS: &[Knob] = &[
     Knob::setting(
@@ -55,13 +80,31 @@ pub(super) const KNOBS: &[Knob] = &[
         Takes::Period,
         Usual::Ms(1000),
     ),
+    Knob::optional(
+        "round_trips",
+        Takes::TEXT,
+        "The round-trip times of successive time requests in ms, such as 22, 25, 20. A reply that \
+            arrives earlier is held back until then, so choose a latency of at most half the shortest.",
+    )
+    .titled("Round-trip times"),
     Knob::setting(
         "tries",
         "Samples",
         "Cristian's algorithm: how many time requests a node sends per synchronization. It uses the \
-            reply with the shortest round-trip time.",
-        Takes::Number { min: 1, max: 20 },
-        Usual::Number(1),
+            reply with the shortest round-trip time. Default: one, or one for each given round-trip time.",
+        Takes::Number {
+            min: 1,
+            max: MOST_TRIES,
+        },
+        Usual::Of(one_for_each_round_trip),
+    ),
+    Knob::setting(
+        "min_delay_ms",
+        "Minimum delay",
+        "Cristian's algorithm: the shortest one-way delay that a node assumes. Its error bound is \
+            half the round-trip time minus this.",
+        Takes::Span,
+        Usual::Ms(0),
     ),
     Knob::setting(
         "gamma_ms",
@@ -75,7 +118,7 @@ pub(super) const KNOBS: &[Knob] = &[
         "slew",
         "Slewing",
         "A clock that is ahead runs 0.05 % slower until it is on time. Without slewing, it is \
-            stepped back at once.",
+            stepped back at once. Real NTP slews only offsets of up to 125 ms, and steps larger ones.",
         Takes::Flag,
         Usual::Flag(true),
     ),
@@ -94,12 +137,57 @@ pub(super) const KNOBS: &[Knob] = &[
         Takes::Span,
         Usual::Ms(500),
     ),
+    Knob::optional(
+        "time_of_day",
+        Takes::TEXT,
+        "The true time of day at which the run starts, such as 10:54:28.285. Default: noon.",
+    )
+    .titled("Time of day"),
 ];
 
+fn one_for_each_round_trip(args: &Args) -> Value {
+    let given = args.name("round_trips").and_then(round_trips);
+    Value::Number(given.map_or(1, |all| all.len() as i64))
+}
+
+/// A whole number of one to six digits.
+fn digits(text: &str) -> Option<u64> {
+    let plain = text.len() <= 6 && text.bytes().all(|byte| byte.is_ascii_digit());
+    text.parse().ok().filter(|_| plain)
+}
+
+/// A number with up to three decimals, in thousandths.
+fn thousandths(text: &str) -> Option<u64> {
+    let (whole, fraction) = text.split_once('.').unwrap_or((text, "0"));
+    let missing = 3usize.checked_sub(fraction.len())?;
+    Some(digits(whole)? * 1000 + digits(fraction)? * 10u64.pow(missing as u32))
+}
+
+/// Reads `22, 25, 20`.
+fn round_trips(text: &str) -> Option<Vec<Span>> {
+    let parts = text.split(|sign: char| sign == ',' || sign.is_whitespace());
+    let parts = parts.filter(|part| !part.is_empty());
+    let spans = parts.map(|part| thousandths(part).map(Span));
+    let spans = spans.map(|span| span.filter(|span| *span <= LONGEST_ROUND_TRIP));
+    let all: Vec<Span> = spans.collect::<Option<_>>()?;
+    (1..=MOST_TRIES)
+        .contains(&(all.len() as i64))
+        .then_some(all)
+}
+
+/// Reads `10:54`, `10:54:28` or `10:54:28.285`.
+fn time_of_day(text: &str) -> Option<Span> {
+    let mut parts = text.trim().splitn(3, ':');
+    let (hours, minutes) = (digits(parts.next()?)?, digits(parts.next()?)?);
+    let ms = parts.next().map_or(Some(0), thousandths)?;
+    (hours < 24 && minutes < 60 && ms < 60_000)
+        .then(|| Span::from_ms((hours * 60 + minutes) * 60_000 + ms))
+}
+
 /// The settings of a scenario, whose defaults are filled in.
-pub(in crate::systems::clocks) fn read(args: &Args) -> Settings {
+pub(in crate::systems::clocks) fn read(args: &Args) -> Config {
     let span = |name| args.span(name).unwrap_or_default();
-    Settings {
+    let settings = Settings {
         mode: match args.name("mode") {
             Some("none") => Mode::None,
             Some("ntp") => Mode::Ntp,
@@ -112,13 +200,29 @@ pub(in crate::systems::clocks) fn read(args: &Args) -> Settings {
         slew: args.flag("slew"),
         process: span("process_ms"),
         spread: span("spread_ms"),
+    };
+    let given = args.name("round_trips").and_then(round_trips);
+    Config {
+        settings,
+        min_delay: span("min_delay_ms"),
+        time_of_day: args.name("time_of_day").and_then(time_of_day),
+        round_trips: given.unwrap_or_default(),
     }
 }
 
-/// Refuses what floods the network.
+/// Refuses what floods the network, and texts that cannot be read.
 pub(super) fn check(args: &Args, _: &Cast) -> Result<(), Misfit> {
-    match read(args).period < Span::from_ms(10) {
-        true => Err(Misfit::new("period_ms", t!("must be at least 10 ms"))),
-        false => Ok(()),
+    let config = read(args);
+    if config.period < Span::from_ms(10) {
+        return Err(Misfit::new("period_ms", t!("must be at least 10 ms")));
     }
+    if args.name("round_trips").is_some() && config.round_trips.is_empty() {
+        let message = t!("must be 1 to 20 times in ms, each at most 60000, such as 22, 25, 20");
+        return Err(Misfit::new("round_trips", message));
+    }
+    if args.name("time_of_day").is_some() && config.time_of_day.is_none() {
+        let message = t!("must be a time from 00:00 to 23:59:59.999, such as 10:54:28.285");
+        return Err(Misfit::new("time_of_day", message));
+    }
+    Ok(())
 }

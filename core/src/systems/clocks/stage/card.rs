@@ -1,11 +1,13 @@
 //! A clock's card: its reading against true time, what it measured, and how it was corrected.
 
-use super::{Run, error_bound, followers, offset, out_of_bounds, signed, sources, time_of_day};
+use super::{
+    Run, error_bound, followers, obstacle, offset, out_of_bounds, signed, sources, time_of_day,
+};
 use crate::language::numeral;
 use crate::protocol::NodeId;
 use crate::stage::{Card, Cell, Cells, Dial, Fill, Hue, Row, Text, Tone, duration};
 use crate::systems::clocks::Timepiece;
-use crate::systems::clocks::asking::Sample;
+use crate::systems::clocks::asking::Obstacle;
 use crate::systems::clocks::average::{average, counted};
 use crate::systems::clocks::spec::{Mode, SERVERS};
 use crate::t;
@@ -24,7 +26,7 @@ pub(super) fn card(run: &Run<'_>, id: NodeId) -> Card {
         (Mode::Berkeley, _) => card.tag = correction(node),
         (Mode::None, _) | (_, true) => {}
         (mode, false) => {
-            card.tag = status(node, run.world.condition(id).up);
+            card.tag = status(run, id);
             card.rows.push(match mode {
                 Mode::Ntp => samples(node),
                 _ => Row::line(round_trip(node)),
@@ -32,6 +34,9 @@ pub(super) fn card(run: &Run<'_>, id: NodeId) -> Card {
             let bound = error_bound(node).map(|bound| format!("± {}", duration(bound)));
             let bound = bound.unwrap_or_default().into();
             card.rows.push(Row::Line(correction(node), bound));
+            if node.seat.settings.time_of_day.is_some() {
+                card.rows.push(Row::line(estimate(run, node)));
+            }
         }
     }
     if let Some(drift) = drift(run, id) {
@@ -71,17 +76,32 @@ fn dial(run: &Run<'_>, id: NodeId) -> Row {
         truth: Some(angle(-offset)),
         bound: bound.map(|bound| angle(bound.0 as i64)),
         reading: match up {
-            true => time_of_day(run.now().0 as i64 + offset),
+            true => time_of_day(run, run.now().0 as i64 + offset),
             false => "–".into(),
         },
         note: note.observed(),
     })
 }
 
-fn status(node: &Timepiece, up: bool) -> Text {
+/// The time of day that the last synchronization gave.
+fn estimate(run: &Run<'_>, node: &Timepiece) -> Text {
+    node.estimate.map_or_else(Text::default, |reading| {
+        let time = time_of_day(run, reading).full;
+        Text::from(t!("set to {time}", time)).or(time)
+    })
+}
+
+fn status(run: &Run<'_>, id: NodeId) -> Text {
+    let (node, up) = (run.node(id), run.world.condition(id).up);
     let answered = |sent| node.samples.iter().any(|sample| sample.sent == sent);
     if !up {
         Text::default()
+    } else if let Some(obstacle) = obstacle(run, id) {
+        let text = match obstacle {
+            Obstacle::NoReply => t!("no reply"),
+            Obstacle::NoMajority | Obstacle::Disagreement => t!("no majority"),
+        };
+        Text::from(text).or(t!("unsynced")).toned(Tone::Bad)
     } else if node.asked.is_some_and(|sent| !answered(sent)) {
         Text::from(t!("waiting")).toned(Tone::Active)
     } else if node.ahead > 0 {
@@ -93,12 +113,9 @@ fn status(node: &Timepiece, up: bool) -> Text {
     }
 }
 
-/// The round trip behind the last synchronization: its error bound is half of that, rounded up.
+/// The round trip behind the last synchronization.
 fn round_trip(node: &Timepiece) -> Text {
-    let time = node
-        .within
-        .map(|bound| duration((bound - Span(1)).times(2)));
-    let time = time.unwrap_or_else(|| "–".into());
+    let time = node.round_trip.map_or_else(|| "–".into(), duration);
     Text::from(t!("round trip {time}", time)).or(format!("RTT {time}"))
 }
 
@@ -113,16 +130,16 @@ fn correction(node: &Timepiece) -> Text {
     Text::from(text).or(signed(by)).toned(tone)
 }
 
-/// NTP's round-trip delays in milliseconds: the shortest to each server is the one that counts.
+/// NTP's round-trip delays in milliseconds: of each server, the sample with the smallest error bound counts.
 fn samples(node: &Timepiece) -> Row {
     let cast = &node.seat.cast;
     let several = cast.count(SERVERS) > 1;
     let mut cells = Vec::new();
     for server in cast.nodes_of(SERVERS).map(NodeId) {
         let own = || node.samples.iter().filter(|one| one.server == server);
-        let best: Option<&Sample> = own().min_by_key(|one| one.delay);
+        let best = node.best_of(server);
         for sample in own().filter(|one| !several || Some(*one) == best) {
-            let delay = Span(sample.delay.max(0).unsigned_abs());
+            let delay = Span(sample.delay.unsigned_abs());
             let (time, server) = (duration(delay), cast.short(server));
             let (fill, says) = match Some(sample) == best {
                 true => (Fill::Solid, t!("{server}: {time}, selected", server, time)),

@@ -1,6 +1,6 @@
 //! What a detector can promise: that who is down is noticed, and that who is up is left in peace [13].
 
-use super::settings::{self, Mode, Settings};
+use super::settings::{self, Config, Mode, Settings};
 use crate::outlook::Outlook;
 use crate::promise::{Change, Given, Hearing, Hears, Judge, Promise, Settled, Settling, Witness};
 use crate::protocol::{Claim, NodeId};
@@ -17,7 +17,8 @@ pub(super) const ALL: &[&Promise] = &[&COMPLETENESS, &ACCURACY, &EVENTUAL];
 
 const COMPLETENESS: Promise = Promise {
     name: text!("completeness"),
-    says: "Every crashed node is eventually suspected by every live node.",
+    says: "Every crashed node is eventually suspected by every correct live node. A run violates this \
+        once the detector's longest detection time has passed.",
     source: SOURCE,
     gravity: 7,
     given: |outlook| match outlook.disturbed || outlook.traitors > 0 {
@@ -32,7 +33,7 @@ const COMPLETENESS: Promise = Promise {
 
 const ACCURACY: Promise = Promise {
     name: text!("accuracy"),
-    says: "No live node is ever suspected.",
+    says: "No node comes under suspicion while it is alive.",
     source: SOURCE,
     gravity: 5,
     given: accurate,
@@ -42,7 +43,8 @@ const ACCURACY: Promise = Promise {
 
 const EVENTUAL: Promise = Promise {
     name: text!("eventual-accuracy"),
-    says: "From some time on, no live node is suspected.",
+    says: "From some time on, no live node is suspected. A run shows this if the second half of the \
+        time since its last fault has no false positive.",
     source: SOURCE,
     gravity: 6,
     given: eventually,
@@ -59,7 +61,7 @@ fn eventually(outlook: &Outlook) -> Given {
     };
     let suffices = match settings.mode {
         Mode::Fixed => settings.timeout > settings.beat + longest,
-        Mode::Adaptive => true,
+        Mode::Adaptive => settings.adapt > Span::ZERO || settings.timeout > settings.beat + longest,
         Mode::Swim => settings.beat > longest + longest,
         Mode::Phi => {
             let why = "Phi accrual makes false positives improbable, not impossible.";
@@ -70,7 +72,10 @@ fn eventually(outlook: &Outlook) -> Given {
         (false, _) => Given::Never(
             t!("The timeout is too short and never grows, so false positives can recur.").into(),
         ),
-        (true, 0) if outlook.adrift == 0 => Given::Promised,
+        (true, 0) if !outlook.disturbed => Given::Promised,
+        (true, 0) if outlook.adrift == 0 => Given::NotNow(
+            t!("It is guaranteed only once no more messages are lost or late.").into(),
+        ),
         (true, 0) => {
             Given::NotNow(t!("Clock drift distorts heartbeat intervals and timeouts.").into())
         }
@@ -114,7 +119,7 @@ fn accurate(outlook: &Outlook) -> Given {
 /// Who is down, and who suspects whom.
 #[derive(Clone, Debug)]
 struct Watch {
-    settings: Rc<Settings>,
+    settings: Rc<Config>,
     longest: Option<Span>,
     /// Since when each is down, if it is.
     down: Vec<Option<Time>>,
@@ -126,8 +131,12 @@ struct Watch {
     by: Vec<Vec<Option<Time>>>,
     /// How often any node was suspected in vain: patience may have grown so often.
     mistakes: u64,
-    /// Whether anything but crashes came over the run.
+    /// Whether nothing but crashes came over the run, and no node was restarted.
     quiet: bool,
+    /// Who is no Byzantine node: the suspicions of those are not heard.
+    honest: Vec<bool>,
+    /// When a live node last came under suspicion.
+    last_mistake: Option<Time>,
 }
 
 impl Watch {
@@ -142,7 +151,29 @@ impl Watch {
             by: vec![vec![None; total]; total],
             mistakes: 0,
             quiet: true,
+            honest: vec![true; total],
+            last_mistake: None,
         }
+    }
+
+    /// A restarted node has forgotten its suspicions; the next change says since when it is up.
+    fn restarted(&mut self, node: NodeId) {
+        for by in &mut self.by {
+            by[node.index()] = None;
+        }
+        self.down[node.index()].get_or_insert(Time::ZERO);
+        self.quiet = false;
+    }
+
+    /// The nodes that are up and whose suspicions are heard.
+    fn observers(&self) -> impl Iterator<Item = usize> {
+        (0..self.by.len()).filter(|node| self.down[*node].is_none() && self.honest[*node])
+    }
+
+    /// Whether a live node suspects a live one at present.
+    fn mistaken(&self) -> bool {
+        let mut live = (0..self.by.len()).filter(|node| self.down[*node].is_none());
+        live.any(|node| self.observers().any(|who| self.by[node][who].is_some()))
     }
 
     fn changed(&mut self, change: &Change<'_>) {
@@ -163,6 +194,10 @@ impl Watch {
         if let Claim::Suspects { node, on } = claim {
             self.by[node.index()][hearing.node.index()] = on.then_some(hearing.now);
             self.mistakes += u64::from(!on);
+            self.honest.copy_from_slice(hearing.honest);
+            if *on && self.down[node.index()].is_none() {
+                self.last_mistake = Some(hearing.now);
+            }
         }
     }
 
@@ -185,7 +220,7 @@ impl Watch {
             adapt,
             min_sigma,
             ..
-        } = *self.settings;
+        } = **self.settings;
         let others = self.by.len() as u64;
         let base = self.longest? + beat.times(2);
         Some(match mode {
@@ -196,7 +231,7 @@ impl Watch {
             // What is learned from gaps has a bound only as long as they do.
             Mode::Phi => self
                 .quiet
-                .then(|| base.times(20) + timeout + min_sigma.times(10))?,
+                .then(|| base.times(20) + timeout + min_sigma.times(10) + self.settings.pause)?,
         })
     }
 }
@@ -209,6 +244,10 @@ impl Judge for Complete {
         Box::new(self.clone())
     }
 
+    fn restarted(&mut self, node: NodeId) {
+        self.0.restarted(node);
+    }
+
     fn changed(&mut self, change: &Change<'_>) {
         self.0.changed(change);
     }
@@ -219,26 +258,32 @@ impl Judge for Complete {
 
     fn settle(&mut self, present: &Settling<'_>) -> Option<Settled> {
         let watch = &self.0;
-        let bound = watch.bound()?;
-        let long = |since: Time| present.now > since + bound;
-        let mut breaks = Vec::new();
+        let bound = watch.bound();
+        let long = |since: Time| bound.is_some_and(|bound| present.now > since + bound);
+        let (mut breaks, mut detected) = (Vec::new(), true);
         for (place, since) in watch.down.iter().enumerate() {
-            if since.is_none_or(|since| !long(since)) {
+            let Some(since) = *since else {
                 continue;
-            }
-            let mut others = 0..watch.by.len();
-            let blind = others.find(|other| {
-                let up = watch.down[*other].is_none() && long(watch.up[*other]);
-                *other != place && up && watch.by[place][*other].is_none()
-            });
+            };
+            let blind = || {
+                watch
+                    .observers()
+                    .filter(|who| watch.by[place][*who].is_none())
+            };
+            detected &= blind().next().is_none();
+            let blind = blind().find(|who| long(since) && long(watch.up[*who]));
             let Some(blind) = blind else {
                 continue;
             };
             let (node, who) = (NodeId(place as u16), NodeId(blind as u16));
             let fields = Fields::new(&present.cast)
                 .node("node", node)
-                .node("who", who);
-            let says = say("{node} has crashed, and {who} has not detected it", &fields);
+                .node("who", who)
+                .text("ago", present.now.since(since).to_string());
+            let says = say(
+                "{node} crashed {ago} ago, and {who} has not detected it",
+                &fields,
+            );
             breaks.push(Witness {
                 at: present.now,
                 nodes: vec![node, who],
@@ -247,12 +292,22 @@ impl Judge for Complete {
                 says: says.text,
             });
         }
-        let gone = watch.down.iter().flatten().any(|since| long(*since));
+        let applies = watch.down.iter().any(Option::is_some) && watch.observers().next().is_some();
         Some(Settled {
-            // Where nobody crashed long ago there is nothing to notice.
-            judged: gone && watch.down.iter().any(Option::is_none),
+            judged: applies && detected || !breaks.is_empty(),
             breaks,
         })
+    }
+
+    fn why_unchecked(&self) -> Option<String> {
+        let why = if self.0.down.iter().all(Option::is_none) {
+            t!("No node is down, so there is no crash to detect.")
+        } else if self.0.observers().next().is_none() {
+            t!("No correct node is up.")
+        } else {
+            t!("A crash has not been detected by every live node yet, but still may be.")
+        };
+        Some(why.into())
     }
 }
 
@@ -265,6 +320,10 @@ impl Judge for Settles {
         Box::new(self.clone())
     }
 
+    fn restarted(&mut self, node: NodeId) {
+        self.0.restarted(node);
+    }
+
     fn changed(&mut self, change: &Change<'_>) {
         self.0.changed(change);
     }
@@ -275,11 +334,12 @@ impl Judge for Settles {
 
     fn settle(&mut self, present: &Settling<'_>) -> Option<Settled> {
         let watch = &self.0;
-        let (bound, calm) = watch.cleared().zip(watch.calm)?;
+        let limit = watch.cleared().zip(watch.calm);
         let up = |node: usize| watch.down[node].is_none().then(|| watch.up[node]);
         let mut breaks = Vec::new();
         for (place, by) in watch.by.iter().enumerate() {
             let mut wrong = by.iter().enumerate().filter_map(|(who, since)| {
+                let (bound, calm) = limit?;
                 let since = since.as_ref()?.max(&calm).max(&up(place)?).max(&up(who)?).0;
                 (present.now > Time(since) + bound).then_some(who)
             });
@@ -298,9 +358,27 @@ impl Judge for Settles {
                 says: say("{who} still suspects {node}, which is alive", &fields).text,
             });
         }
+        let calm = watch.calm.unwrap_or(Time::ZERO);
+        let observed = present.now.since(calm);
+        let halfway = calm + Span(observed.0 / 2);
+        // A shorter stretch could not have brought a false positive.
+        let Settings { beat, timeout, .. } = **watch.settings;
+        let long = observed > beat.times(3) + timeout + watch.settings.pause;
+        let ceased = watch.last_mistake.is_none_or(|at| at <= halfway) && !watch.mistaken();
         Some(Settled {
-            judged: present.now > calm + bound,
+            judged: long && ceased && watch.observers().next().is_some() || !breaks.is_empty(),
             breaks,
+        })
+    }
+
+    fn why_unchecked(&self) -> Option<String> {
+        Some(match self.0.last_mistake {
+            _ if self.0.observers().next().is_none() => t!("No correct node is up.").into(),
+            Some(at) => t!(
+                "The run does not show that false positives cease: the latest began {time} into it.",
+                time = at.since(Time::ZERO)
+            ),
+            None => t!("Too little time has passed since the start or the last fault.").into(),
         })
     }
 }
@@ -309,6 +387,10 @@ impl Judge for Settles {
 struct Accurate(Watch);
 
 impl Judge for Accurate {
+    fn why_unchecked(&self) -> Option<String> {
+        Some(t!("No node has trusted or suspected another yet.").into())
+    }
+
     fn boxed(&self) -> Box<dyn Judge> {
         Box::new(self.clone())
     }

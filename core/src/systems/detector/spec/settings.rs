@@ -1,9 +1,10 @@
 //! What may be set about detectors: the knobs, and their values as nodes read them.
 
 use crate::cast::Cast;
-use crate::knob::{Args, Knob, Misfit, Takes, Usual};
+use crate::knob::{Args, Knob, Misfit, Takes, Usual, Value};
 use crate::time::Span;
 use crate::{t, text};
+use std::ops::Deref;
 
 /// How a node guesses.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -41,6 +42,43 @@ pub struct Settings {
     pub k: u32,
 }
 
+/// The [`Settings`], and what Akka adds to phi accrual.
+#[derive(Clone, Debug)]
+pub struct Config {
+    settings: Settings,
+    /// What is added to the mean inter-arrival time; zero for other detectors.
+    pub(in crate::systems::detector) pause: Span,
+    /// Whether a gap that led to a suspicion is left out of the history.
+    pub(in crate::systems::detector) skip_outages: bool,
+}
+
+impl Deref for Config {
+    type Target = Settings;
+
+    fn deref(&self) -> &Settings {
+        &self.settings
+    }
+}
+
+/// SWIM's default ping timeout: just above the longest round trip of the default latency.
+const SWIM_ACK: Span = Span::from_ms(125);
+/// Its default period, three round trips: an indirect probe takes two (Das et al., section 3.1).
+const SWIM_PERIOD: Span = Span::from_ms(375);
+
+fn usual_period(args: &Args) -> Value {
+    Value::Span(match args.name("mode") {
+        Some("swim") => SWIM_PERIOD,
+        _ => Span::from_ms(100),
+    })
+}
+
+fn usual_ack(args: &Args) -> Value {
+    Value::Span(match (args.name("mode"), args.span("beat_ms")) {
+        (Some("swim"), Some(SWIM_PERIOD)) => SWIM_ACK,
+        _ => Span::from_ms(50),
+    })
+}
+
 /// What may be set, in the order of forms.
 pub(super) const KNOBS: &[Knob] = &[
     Knob::setting(
@@ -54,9 +92,10 @@ pub(super) const KNOBS: &[Knob] = &[
     Knob::setting(
         "beat_ms",
         "Heartbeat interval",
-        "How often each node sends a heartbeat; in SWIM, the length of a protocol period.",
+        "How often each node sends a heartbeat; in SWIM, the length of a protocol period, which should \
+            be at least three round-trip times. Default: 100 ms, or 375 ms for SWIM.",
         Takes::Period,
-        Usual::Ms(100),
+        Usual::Of(usual_period),
     ),
     Knob::setting(
         "timeout_ms",
@@ -97,11 +136,27 @@ pub(super) const KNOBS: &[Knob] = &[
         Usual::Ms(10),
     ),
     Knob::setting(
+        "pause_ms",
+        "Acceptable pause",
+        "Phi accrual: a pause in heartbeats that is tolerated, such as for garbage collection. It is \
+            added to the mean inter-arrival time, as in Akka.",
+        Takes::Span,
+        Usual::Ms(0),
+    ),
+    Knob::setting(
+        "skip_outages",
+        "Ignore outages",
+        "Phi accrual: a gap that led to a suspicion is left out of the heartbeat history, as in Akka.",
+        Takes::Flag,
+        Usual::Flag(false),
+    ),
+    Knob::setting(
         "ack_ms",
         "Ping timeout",
-        "SWIM: how long a node waits for an ack before it starts indirect probes.",
+        "SWIM: how long a node waits for an ack before it starts indirect probes. Default: 125 ms \
+            with the default period, otherwise 50 ms.",
         Takes::Period,
-        Usual::Ms(50),
+        Usual::Of(usual_ack),
     ),
     Knob::setting(
         "k",
@@ -113,10 +168,10 @@ pub(super) const KNOBS: &[Knob] = &[
 ];
 
 /// The settings of a scenario, whose defaults are filled in.
-pub(in crate::systems::detector) fn read(args: &Args) -> Settings {
+pub(in crate::systems::detector) fn read(args: &Args) -> Config {
     let span = |name| args.span(name).unwrap_or_default();
     let number = |name| args.number(name).unwrap_or(0).unsigned_abs() as u32;
-    Settings {
+    let settings = Settings {
         mode: match args.name("mode") {
             Some("adaptive") => Mode::Adaptive,
             Some("phi") => Mode::Phi,
@@ -131,6 +186,14 @@ pub(in crate::systems::detector) fn read(args: &Args) -> Settings {
         min_sigma: span("min_sigma_ms"),
         ack: span("ack_ms"),
         k: number("k"),
+    };
+    Config {
+        pause: match settings.mode {
+            Mode::Phi => span("pause_ms"),
+            _ => Span::ZERO,
+        },
+        skip_outages: args.flag("skip_outages"),
+        settings,
     }
 }
 
