@@ -7,6 +7,7 @@
 use crate::protocol::NodeId;
 use crate::time::Span;
 use litemap::LiteMap;
+use std::sync::{Mutex, PoisonError};
 
 /// One thing that may be set.
 #[derive(Clone, Copy, Debug)]
@@ -192,6 +193,40 @@ pub enum Takes {
     Flag,
 }
 
+impl Takes {
+    /// Free text of 1 to [`MOST_CHARACTERS`] characters: a choice that lists no names.
+    ///
+    /// Its value is a [`Value::Name`], made by [`Value::text`] and read by [`Args::name`]. A `match`
+    /// names it before [`Takes::Choice`]. Narrower limits belong in the `check` of the knob's owner.
+    pub const TEXT: Self = Self::Choice(&[]);
+
+    /// Sequences of small numbers, read by [`Args::sequences`]. Each is a list, or a number whose
+    /// digits are its items.
+    ///
+    /// Its value is a [`Value::Numbers`] if all are written as digits, else a [`Value::Groups`] whose
+    /// items name no nodes. A `match` names it before [`Takes::Numbers`].
+    pub const SEQUENCES: Self = Self::Numbers {
+        min: 0,
+        max: MOST_DIGITS,
+    };
+}
+
+/// The most characters that a [`Takes::TEXT`] takes.
+pub const MOST_CHARACTERS: usize = 2000;
+
+/// The longest sequence that a number can spell: fifteen digits.
+pub(crate) const MOST_DIGITS: i64 = 999_999_999_999_999;
+
+/// The digits of a number, the first one first; none for 0.
+pub(crate) fn digits(mut number: i64) -> Vec<u32> {
+    let mut digits = Vec::new();
+    while number > 0 {
+        digits.insert(0, (number % 10) as u32);
+        number /= 10;
+    }
+    digits
+}
+
 /// A value that was set, checked already.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Value {
@@ -213,6 +248,25 @@ pub enum Value {
     Names(Vec<&'static str>),
     /// Yes or no.
     Flag(bool),
+}
+
+impl Value {
+    /// The value of a [`Takes::TEXT`].
+    #[must_use]
+    pub fn text(text: &str) -> Self {
+        Self::Name(interned(text))
+    }
+}
+
+/// The same text for the lifetime of the program. Each distinct text is stored once and never freed.
+pub(crate) fn interned(text: &str) -> &'static str {
+    static SORTED: Mutex<Vec<&'static str>> = Mutex::new(Vec::new());
+    let mut known = SORTED.lock().unwrap_or_else(PoisonError::into_inner);
+    let place = known.partition_point(|other| *other < text);
+    if known.get(place) != Some(&text) {
+        known.insert(place, text.to_owned().leak());
+    }
+    known[place]
 }
 
 /// Values by knob; left-out knobs are absent unless a default was filled in.
@@ -263,6 +317,14 @@ impl Args {
             Some(Value::Numbers(numbers)) => numbers,
             _ => &[],
         }
+    }
+
+    /// The sequences of a [`Takes::SEQUENCES`] under `name`; none when absent.
+    #[must_use]
+    pub fn sequences(&self, name: &str) -> Vec<Vec<u32>> {
+        let items = |list: &Vec<NodeId>| list.iter().map(|item| item.0.into()).collect();
+        let spelled = self.numbers(name).iter().copied().map(digits);
+        spelled.chain(self.groups(name).iter().map(items)).collect()
     }
 
     /// The name under `name`.

@@ -271,6 +271,11 @@ fn value(
             .boxed(),
         Takes::Behaviour => Just(json!(behaviour.map(|one| one.name))).boxed(),
         Takes::Flag => any::<bool>().prop_map(Value::from).boxed(),
+        Takes::TEXT if knob.name == "time_of_day" => Just(json!("23:59:58.5")).boxed(),
+        Takes::TEXT if knob.name == "round_trips" => Just(json!("22, 250, 20")).boxed(),
+        Takes::TEXT => select(vec!["a", "b", "c", "To be,\nor not\nto be"])
+            .prop_map(Value::from)
+            .boxed(),
         Takes::Answer | Takes::Disk | Takes::Choice(_) => {
             select(spec.names(knob.takes)).prop_map(Value::from).boxed()
         }

@@ -131,6 +131,7 @@ fn choices(spec: &Spec, knob: &Knob) -> Option<Value> {
         json!({ "name": name, "title": title })
     };
     let is_choice = matches!(knob.takes, Takes::Choice(_) | Takes::Answer | Takes::Disk);
+    let is_choice = is_choice && knob.takes != Takes::TEXT;
     is_choice.then(|| spec.names(knob.takes).into_iter().map(entry).collect())
 }
 
@@ -142,13 +143,16 @@ fn takes(spec: &Spec, knob: &Knob) -> String {
         Takes::Nodes => "a list of nodes".into(),
         Takes::Members => "a list of server nodes".into(),
         Takes::Groups => "lists of nodes".into(),
+        Takes::Paths => "a list of paths, each a list of different nodes".into(),
         Takes::Span => "milliseconds".into(),
         Takes::Period => "milliseconds, more than 0".into(),
         Takes::Number { min, max } => format!("{min} to {max}"),
+        Takes::SEQUENCES => "lists of up to 100 numbers from 1 to 65535, or digit strings".into(),
         Takes::Numbers { min, max } => format!("{min} to {max}, or a list of such numbers"),
         Takes::Votes => "1 to the number of server nodes".into(),
         Takes::Kinds => "a list of message kinds".into(),
         Takes::Flag => "true or false".into(),
+        Takes::TEXT => "a text".into(),
         takes => spec.names(takes).join(", "),
     }
 }
@@ -233,5 +237,7 @@ fn line(entry: &Value) -> String {
     let choices = entry["choices"].as_array().into_iter().flatten();
     let mut lines = vec![format!("{name}{title}{given}{says}")];
     lines.extend(choices.map(line));
+    let knobs = entry["knobs"].as_array().into_iter().flatten();
+    lines.extend(knobs.map(|knob| line(knob).replace('\n', "\n  ")));
     lines.join("\n    ")
 }

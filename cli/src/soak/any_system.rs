@@ -135,6 +135,7 @@ fn value(rng: &mut SeededRng, knob: &Knob, spec: &'static Spec, cast: Cast) -> V
             .into(),
         Takes::Flag => rng.random_ratio(1, 2).into(),
         Takes::Kinds => json!([one_name(rng, spec, knob.takes)]),
+        Takes::TEXT => pick(rng, &["a", "b", "c", "a b\nb c"]).into(),
         takes => one_name(rng, spec, takes),
     }
 }

@@ -4,7 +4,7 @@ use super::order::Setting;
 use crate::cast::Role;
 use crate::conditions::Partition;
 use crate::json::{self, Field, quoted};
-use crate::knob::{Among, Takes, Value};
+use crate::knob::{self, Among, MOST_CHARACTERS, MOST_DIGITS, Takes, Value};
 use crate::problem::Problem;
 use crate::protocol::NodeId;
 use crate::spec::Spec;
@@ -32,8 +32,10 @@ pub(super) fn read_value(
         Takes::Span => Value::Span(field.span()?),
         Takes::Period => Value::Span(field.period()?),
         Takes::Number { min, max } => Value::Number(field.whole(min, max)?),
+        Takes::SEQUENCES => sequences(field)?,
         Takes::Numbers { min, max } => Value::Numbers(numbers(field, min, max)?),
         Takes::Votes => Value::Number(field.whole(1, all)?),
+        Takes::TEXT => Value::text(free_text(&field)?),
         Takes::Choice(names) => Value::Name(field.name(text!("choice"), names.iter().copied())?),
         Takes::Answer => {
             let names = spec.choices.iter().map(|choice| choice.name);
@@ -48,6 +50,26 @@ pub(super) fn read_value(
         }
         Takes::Flag => Value::Flag(field.flag()?),
     })
+}
+
+/// A text that is not blank, not too long, and has no control characters but white space.
+fn free_text<'a>(field: &Field<'a>) -> Result<&'a str, Problem> {
+    let text = field.text()?;
+    let length = text.chars().count();
+    if text.trim().is_empty() {
+        return Err(field.refuse(t!("is empty: type a text, or leave it out")));
+    }
+    if length > MOST_CHARACTERS {
+        return Err(field.refuse(t!(
+            "has {length} characters, and the limit is {most}",
+            length,
+            most = MOST_CHARACTERS
+        )));
+    }
+    if text.contains(|sign: char| sign.is_control() && !matches!(sign, '\n' | '\r' | '\t')) {
+        return Err(field.refuse(t!("must not contain control characters")));
+    }
+    Ok(text)
 }
 
 /// Says why a behaviour is not offered that takes a lie in another system.
@@ -153,6 +175,31 @@ fn numbers(field: Field<'_>, min: i64, max: i64) -> Result<Vec<i64>, Problem> {
         return Err(empty);
     }
     Ok(numbers)
+}
+
+/// The most items of a sequence that is written as a list.
+const MOST_ITEMS: usize = 100;
+
+/// Sequences, each a list or the digits of a number.
+fn sequences(field: Field<'_>) -> Result<Value, Problem> {
+    let has_list = |all: &Vec<serde_json::Value>| all.iter().any(serde_json::Value::is_array);
+    if !field.value.as_array().is_some_and(has_list) {
+        return Ok(Value::Numbers(numbers(field, 0, MOST_DIGITS)?));
+    }
+    let mut sequences = Vec::new();
+    for entry in field.list(MOST_NUMBERS)? {
+        let mut items = Vec::new();
+        if entry.value.is_array() {
+            for item in entry.list(MOST_ITEMS)? {
+                items.push(NodeId(item.whole(1, u16::MAX.into())? as u16));
+            }
+        } else {
+            let digits = knob::digits(entry.whole(0, MOST_DIGITS)?);
+            items.extend(digits.into_iter().map(|digit| NodeId(digit as u16)));
+        }
+        sequences.push(items);
+    }
+    Ok(Value::Groups(sequences))
 }
 
 /// The most ways of messages in a list.

@@ -135,7 +135,7 @@ fn choices(fault: &'static Fault, draft: &Draft, spec: &Spec) -> Vec<(String, Dr
     let mut offered = knobs(fault, draft, spec)
         .into_iter()
         .filter_map(|knob| match knob.takes {
-            Takes::Choice(_) | Takes::Disk => Some((knob.name, spec.names(knob.takes))),
+            Takes::Choice([_, ..]) | Takes::Disk => Some((knob.name, spec.names(knob.takes))),
             _ => None,
         });
     let (Some((knob, names)), None) = (offered.next(), offered.next()) else {

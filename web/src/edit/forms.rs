@@ -68,7 +68,7 @@ pub fn begin(fault: &'static Fault, selected: Option<Target>, scenario: &Scenari
         let text = match knob.takes {
             Takes::Groups if knob.must() => halves(&scenario.cast),
             Takes::Behaviour => first.map_or("", |behaviour| behaviour.name).into(),
-            Takes::Choice(names) if knob.must() => names[0].into(),
+            Takes::Choice([name, ..]) if knob.must() => (*name).into(),
             Takes::Answer => scenario
                 .spec
                 .choices

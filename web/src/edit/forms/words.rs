@@ -73,6 +73,7 @@ pub fn label(knob: &Knob) -> String {
         "spread_ms" => t!("Jitter").into(),
         "tail" => t!("Distribution").into(),
         "every_ms" => t!("Interval").into(),
+        "arrives_ms" => t!("Arrival time, ms").into(),
         "sequence" => t!("Sequence number").into(),
         name => t(&capital(name.trim_end_matches("_ms")).replace('_', " ")).to_string(),
     };
@@ -157,7 +158,7 @@ pub fn usual(knob: &Knob, spec: &Spec) -> String {
         (Takes::NodeOrAll | Takes::Kinds, _) => t!("All").into(),
         (_, "cause") => t!("Queue overflow (default)").into(),
         (Takes::Node(Among::Asking), _) if !knob.must() => t!("The first (default)").into(),
-        (Takes::Choice(_) | Takes::Disk, _) if !knob.must() => {
+        (Takes::Choice([_, ..]) | Takes::Disk, _) if !knob.must() => {
             t!("{choice} (default)", choice = title(meant(knob), spec))
         }
         _ if !knob.must() => t!("Default").into(),

@@ -81,7 +81,7 @@ fn names(
     Some(match knob.takes {
         Takes::Node(among) => some(among),
         Takes::NodeOrAll => some(Among::Any),
-        Takes::Choice(_) | Takes::Disk | Takes::Answer => match held(view, fault, draft) {
+        Takes::Choice([_, ..]) | Takes::Disk | Takes::Answer => match held(view, fault, draft) {
             // A traitor that waits says itself what it could send.
             Some(held) => {
                 let title = |choice: &&str| ((*choice).into(), words::title(choice, spec).into());

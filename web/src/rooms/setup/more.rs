@@ -15,6 +15,7 @@ use quorumscope_core::t;
 use quorumscope_core::time::Time;
 use quorumscope_core::workload::{self, ARRIVALS, RATE};
 use std::rc::Rc;
+use web_sys::HtmlTextAreaElement;
 use yew::prelude::*;
 
 /// Where logarithmic sliders end: for a count or a rate, and for milliseconds. Fields take more.
@@ -276,6 +277,7 @@ fn field(room: &Room, of: Of, knob: &'static Knob, leading: bool) -> Html {
             let change = of.edit(room, name, |on: &String| Some(Value::Flag(on == "true")));
             choice(room, knob, options.into(), value, change)
         }
+        Takes::TEXT => free_text(room, of, knob),
         Takes::Choice(names) => {
             let label = |value| scenario.spec.choice_label(name, value);
             let title = |value: &&'static str| ((*value).into(), label(value).into());
@@ -293,6 +295,26 @@ fn field(room: &Room, of: Of, knob: &'static Knob, leading: bool) -> Html {
             )
         }
         _ => Html::default(),
+    }
+}
+
+/// A setting that is a text. It takes effect when the field is left; a blank one is left out.
+fn free_text(room: &Room, of: Of, knob: &'static Knob) -> Html {
+    let name = knob.name;
+    let value = of.args(&room.view.scenario).name(name).unwrap_or_default();
+    let change = of.edit(room, name, |text: &String| {
+        (!text.trim().is_empty()).then(|| Value::text(text))
+    });
+    let onchange =
+        change.reform(|event: Event| event.target_unchecked_into::<HtmlTextAreaElement>().value());
+    let hint = format!("{name}-hint");
+    html! {
+        <div key={name} class="field stack">
+            <label for={name}>{ t(knob.title) }</label>
+            <textarea id={name} rows="3" spellcheck="false" maxlength={knob::MOST_CHARACTERS.to_string()}
+                aria-describedby={hint.clone()} {value} {onchange} onblur={room.on(Look::Leave)} />
+            <span class="hint" id={hint}>{ t(knob.says) }</span>
+        </div>
     }
 }
 
