@@ -18,6 +18,7 @@ mod presets;
 mod rules;
 mod spec;
 pub(super) mod stage;
+mod tally;
 mod worker;
 
 use crate::cast::Cast;

@@ -1,5 +1,6 @@
 //! Hadoop: its rules by hand-made numbers, its promises, its mistakes and its presets.
 
+mod cases;
 mod exact;
 mod flaws;
 mod lessons;

@@ -3,7 +3,7 @@
 
 mod backups;
 
-use super::content::{WORDS, truth};
+use super::content::WORDS;
 use super::spec::settings;
 use super::{WORKERS, stages};
 use crate::chart::{Axis, Bars, Chart, Head, Key, Lanes, Look, Matrix, Piece, Plot, Shape, Source};
@@ -344,33 +344,29 @@ fn words(world: &dyn World) -> Plot {
         .filter(|(at, _)| *at <= world.now())
         .max_by_key(|(at, _)| *at);
     let counts = last.map(|(_, op)| {
-        let portrait = world.portrait(op.client);
-        let fact = |word| {
-            portrait
-                .fact(word)
-                .and_then(|count| count.parse::<u32>().ok())
-        };
-        let counted = WORDS.map(|word| fact(word).unwrap_or(0));
-        (counted, truth(op, settings.blocks, settings.words))
+        let counted = world.visuals().state(op.client)["word_counts"].take();
+        (counted, settings.input(op).to_value())
     });
-    let (counted, true_ones) = counts.unwrap_or_default();
-    let rows = WORDS
-        .iter()
-        .zip(counted)
-        .zip(true_ones)
-        .map(|((word, counted), truth)| {
-            let head = Head {
-                name: (*word).into(),
-                ..Head::default()
-            };
-            (head, vec![f64::from(counted), f64::from(truth)])
-        });
+    let says = match &counts {
+        None => t!("No client has read its job's output yet."),
+        Some((counted, truth)) if counted == truth => t!("All counts are correct."),
+        Some(_) => t!("Some counts are wrong."),
+    };
+    let (counted, truth) = counts.unwrap_or_default();
+    let vocabulary: Vec<&str> = match settings.lines.is_empty() {
+        true => WORDS.into(),
+        false => settings.given().occurring().map(|(word, _)| word).collect(),
+    };
+    let rows = vocabulary.into_iter().map(|word| {
+        let head = Head {
+            name: word.into(),
+            ..Head::default()
+        };
+        let bars = [&counted, &truth].map(|counts| counts[word].as_f64().unwrap_or(0.0));
+        (head, bars.to_vec())
+    });
     Plot {
-        says: match counts {
-            None => t!("No client has read its job's output yet.").into(),
-            Some(_) if counted == true_ones => t!("All counts are correct.").into(),
-            Some(_) => t!("Some counts are wrong.").into(),
-        },
+        says: says.into(),
         shape: Shape::Bars(Bars {
             axis: Axis {
                 title: text!("occurrences"),

@@ -1,9 +1,10 @@
 //! A client: its course is input, processing and visualizing [course], one after the other.
 
-use super::content::{self, Content, Counts, WORDS};
+use super::content::{Content, WORDS};
 use super::message::Nodes;
 use super::names::{Block, File, about_course, course};
 use super::spec::Standby;
+use super::tally::Tally;
 use super::{Hadoop, MASTERS, Msg, STANDBYS, Seat, Timer, rules, stages};
 use crate::protocol::{Claim, Input, Moment, NodeId, Op, Out, Portrait, Sketch};
 use crate::systems::shared::deadlines::Deadlines;
@@ -35,7 +36,7 @@ pub(super) enum Step {
     /// It asks where the counts are.
     Locating,
     /// It reads them.
-    Reading { left: Vec<Wanted>, sums: Counts },
+    Reading { left: Vec<Wanted>, sums: Tally },
 }
 
 /// A block that it reads: who else has it, the next one last.
@@ -78,7 +79,7 @@ pub struct Client {
     master: NodeId,
     pub(super) courses: Vec<Course>,
     /// The last job that was completed, and its word counts.
-    pub(super) chart: Option<(Op, Counts)>,
+    pub(super) chart: Option<(Op, Tally)>,
     deadlines: Deadlines<u32>,
     books: Books,
 }
@@ -99,7 +100,7 @@ impl Client {
     pub(super) fn rebooted(&self) -> Self {
         Self {
             courses: self.courses.clone(),
-            chart: self.chart,
+            chart: self.chart.clone(),
             books: self.books,
             ..Self::new(self.seat.clone())
         }
@@ -318,7 +319,7 @@ impl Client {
         };
         let settings = &self.seat.settings;
         let known = &mut self.courses[place];
-        let counts = content::written(known.op, known.place, settings.words);
+        let counts = settings.block(known.op, known.place);
         let patience = settings.ack.times(settings.replication.into());
         let without = match &mut known.step {
             Step::Placing { without } => std::mem::take(without),
@@ -369,7 +370,7 @@ impl Client {
         };
         self.courses[place].step = Step::Reading {
             left: blocks.iter().map(wanted).collect(),
-            sums: [0; WORDS.len()],
+            sums: Tally::default(),
         };
         self.read_on(place, now, out);
     }
@@ -413,10 +414,10 @@ impl Client {
                 out.send(self.master, Msg::BadCopy { block, at: from });
                 return self.read_on(place, now, out);
             }
-            content::add(sums, &content.counts);
+            sums.add(&content.tally());
             left.swap_remove(index);
             if left.is_empty() {
-                let sums = *sums;
+                let sums = std::mem::take(sums);
                 self.show(place, sums, now, out);
             }
             return;
@@ -424,15 +425,16 @@ impl Client {
     }
 
     /// The chart is drawn: the course is over.
-    fn show(&mut self, place: usize, sums: Counts, now: i64, out: &mut Out<Hadoop>) {
+    fn show(&mut self, place: usize, sums: Tally, now: i64, out: &mut Out<Hadoop>) {
         let known = self.courses.remove(place);
         self.deadlines.drop(known.due, known.op.number);
         note(&mut self.books.shown, known.began, now);
+        let result = sums.digest();
         self.chart = Some((known.op, sums));
         out.because(rules::SHOW, about_course(course(known.op)));
         out.claim(Claim::Answered {
             op: known.op,
-            result: content::digest(&sums),
+            result,
             by: 1,
             early: false,
         });
@@ -462,9 +464,18 @@ impl Client {
             ("counted after, µs", mean(self.books.finished)),
             ("shown after, µs", mean(self.books.shown)),
         ];
-        let counts = self.chart.iter().flat_map(|(_, counts)| counts);
-        let chart = WORDS.iter().zip(counts);
-        facts.extend(chart.map(|(word, count)| (*word, count.to_string())));
+        match &self.chart {
+            Some((_, sums)) if self.seat.settings.lines.is_empty() => {
+                let counts = WORDS.iter().zip(sums.drawn);
+                facts.extend(counts.map(|(word, count)| (*word, count.to_string())));
+            }
+            Some((_, sums)) => {
+                let pair = |(word, count)| format!("{word}: {count}");
+                let pairs: Vec<String> = sums.occurring().map(pair).collect();
+                facts.push((text!("word counts"), pairs.join(", ")));
+            }
+            None => {}
+        }
         Portrait {
             sketch: self.sketch(),
             waiting: self

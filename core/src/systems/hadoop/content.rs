@@ -1,10 +1,12 @@
 //! What is in the blocks: words. Few enough that a chart shows them all.
 
+use super::names::Attempt;
+use super::tally::{self, Given, Tally};
 use crate::protocol::Op;
 use crate::rng::{below, mix};
 use std::rc::Rc;
 
-/// The words that there are, the most frequent first.
+/// The words of generated blocks, the most frequent first.
 pub const WORDS: [&str; 12] = [
     "the", "of", "and", "to", "in", "is", "node", "clock", "fault", "quorum", "leader", "zeal",
 ];
@@ -29,30 +31,45 @@ const UPTO: [u64; WORDS.len()] = {
 /// What a block holds, and the checksum that was written beside it [8].
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Content {
-    /// The words, counted.
+    /// The generated words, counted; all zero where the input is a given text.
     pub counts: Counts,
+    given: Given,
     sum: u64,
+    /// The reduce and the map, if this is a partition of a map's output and not a block.
+    pub(super) partition: Option<(Attempt, u32)>,
 }
 
 impl Content {
-    pub(super) fn new(counts: Counts) -> Rc<Self> {
-        let sum = digest(&counts);
-        Rc::new(Self { counts, sum })
+    pub(super) fn new(words: Tally) -> Rc<Self> {
+        Rc::new(Self {
+            sum: words.digest(),
+            counts: words.drawn,
+            given: words.given,
+            partition: None,
+        })
+    }
+
+    /// Its words, counted.
+    pub(super) fn tally(&self) -> Tally {
+        Tally {
+            drawn: self.counts,
+            given: self.given.clone(),
+        }
     }
 
     /// Whether the checksum fits.
     pub(super) fn good(&self) -> bool {
-        digest(&self.counts) == self.sum
+        tally::digest(&self.counts, &self.given) == self.sum
     }
 
     /// The same with a bit of it turned on the way, where no checksum of the line tells.
     pub(super) fn damaged(&self, bits: u64) -> Rc<Self> {
-        let mut counts = self.counts;
-        counts[below(bits, WORDS.len() as u64) as usize] ^= 1;
-        Rc::new(Self {
-            counts,
-            sum: self.sum,
-        })
+        let mut damaged = self.clone();
+        match self.given.len() as u64 {
+            0 => damaged.counts[below(bits, WORDS.len() as u64) as usize] ^= 1,
+            words => damaged.given[below(bits, words) as usize].1 ^= 1,
+        }
+        Rc::new(damaged)
     }
 }
 
@@ -130,7 +147,7 @@ mod tests {
 
     #[test]
     fn a_checksum_tells_of_any_damage() {
-        let block = Content::new([3; WORDS.len()]);
+        let block = Content::new([3; WORDS.len()].into());
         assert!(block.good());
         assert!((0..99).all(|bits| !block.damaged(mix(bits)).good()));
     }

@@ -5,9 +5,11 @@ mod beats;
 mod catalog;
 mod copies;
 mod crew;
+mod early;
 mod jobs;
 pub(super) mod journal;
 mod place;
+mod racks;
 pub(super) mod team;
 mod waiting;
 
@@ -162,7 +164,17 @@ impl Master {
         }
         self.watch(now);
         self.sign_of_life(out);
+        self.abandon_outputs(out);
         self.report(now, out);
+    }
+
+    /// A master that begins to lead gives up the outputs of jobs that it has lost [7].
+    fn abandon_outputs(&mut self, out: &mut Out<Hadoop>) {
+        if self.leads() {
+            for block in std::mem::take(&mut self.catalog.orphans) {
+                reached(super::stages::DELETED, block, 0, 0, out);
+            }
+        }
     }
 
     /// Something that it waited for is due.
@@ -204,7 +216,7 @@ impl Master {
             Msg::Received { block, line } => {
                 if self.lines.hears(from, *line) {
                     self.team.has_again(from, *block);
-                    self.received(from, *block, now, moment, out);
+                    self.received(from, &[*block], moment, out);
                 }
             }
             _ if !self.leads() => {}

@@ -1,10 +1,11 @@
 //! What clients, the master and workers say to each other.
 
-use super::content::{Content, Counts, WORDS};
+use super::content::{Content, Counts};
 use super::ledger::Entry;
 use super::names::{
     Attempt, Block, Course, File, Job, about_block, about_course, about_task, course,
 };
+use super::tally::Tally;
 use crate::json::object::object;
 use crate::protocol::{Label, Message, NodeId, Op};
 use serde_json::{Value, json};
@@ -12,6 +13,9 @@ use std::rc::Rc;
 
 /// Nodes in an order that means something.
 pub type Nodes = Rc<[NodeId]>;
+
+/// The source of a map that has not finished yet: the first NameNode, which holds no map output.
+pub(super) const PENDING: NodeId = NodeId(0);
 
 /// A message.
 #[derive(Clone, Debug)]
@@ -145,7 +149,8 @@ pub enum Msg {
         /// The map.
         map: u32,
     },
-    /// It gets it.
+    /// It gets it. Words of a given text do not fit [`Counts`], and travel in a [`Msg::Data`] that
+    /// is of this kind.
     Partition {
         /// The reduce.
         attempt: Attempt,
@@ -273,6 +278,39 @@ pub struct Beat {
     pub blocks: Rc<[Block]>,
 }
 
+impl Msg {
+    /// The message that brings a reduce its partition of a map's output.
+    pub(super) fn partition(attempt: Attempt, map: u32, words: Tally) -> Self {
+        if words.given.is_empty() {
+            let counts = words.drawn;
+            return Self::Partition {
+                attempt,
+                map,
+                counts,
+            };
+        }
+        let mut content = Content::new(words);
+        Rc::make_mut(&mut content).partition = Some((attempt, map));
+        Self::Data { block: 0, content }
+    }
+
+    /// The reduce, the map and the words, if this is such a message.
+    pub(super) fn as_partition(&self) -> Option<(Attempt, u32, Tally)> {
+        match self {
+            Self::Partition {
+                attempt,
+                map,
+                counts,
+            } => Some((*attempt, *map, Tally::from(*counts))),
+            Self::Data { content, .. } => {
+                let (attempt, map) = content.partition?;
+                Some((attempt, map, content.tally()))
+            }
+            _ => None,
+        }
+    }
+}
+
 impl Message for Msg {
     fn kind(&self) -> usize {
         match self {
@@ -297,7 +335,7 @@ impl Message for Msg {
             Self::Locate { .. } => 18,
             Self::Located { .. } => 19,
             Self::Read { .. } => 20,
-            Self::Data { .. } => 21,
+            Self::Data { content, .. } => content.partition.map_or(21, |_| 12),
             Self::Register { .. } => 22,
             Self::RegisterAgain => 23,
             Self::Heartbeat { .. } => 24,
@@ -312,6 +350,11 @@ impl Message for Msg {
     }
 
     fn label(&self) -> Label {
+        if let Self::Data { content, .. } = self
+            && let Some((_, map)) = content.partition
+        {
+            return about_task(map);
+        }
         match *self {
             Self::Placed { block, .. }
             | Self::Block { block, .. }
@@ -366,10 +409,14 @@ impl Message for Msg {
                 ..
             } => {
                 let next = nodes.get(usize::from(*place) + 1..).unwrap_or_default();
-                object!({ "block": block, "then": next, "words": words(&content.counts) })
+                object!({ "block": block, "then": next, "words": content.tally().to_value() })
             }
             Self::Data { block, content } => {
-                object!({ "block": block, "words": words(&content.counts) })
+                let words = content.tally().to_value();
+                match content.partition {
+                    Some((_, map)) => object!({ "map": map + 1, "words": words }),
+                    None => object!({ "block": block, "words": words }),
+                }
             }
             Self::Ack { block }
             | Self::Received { block, .. }
@@ -389,7 +436,7 @@ impl Message for Msg {
             }
             Self::Fetch { attempt, map } => object!({ "for": task(attempt), "map": map + 1 }),
             Self::Partition { map, counts, .. } => {
-                object!({ "map": map + 1, "words": words(counts) })
+                object!({ "map": map + 1, "words": Tally::from(*counts).to_value() })
             }
             Self::FetchFailed { map, asked, .. } => object!({ "map": map + 1, "asked": asked }),
             Self::Moved { map, to, .. } => object!({ "map": map + 1, "to": to }),
@@ -416,6 +463,7 @@ impl Message for Msg {
     fn garbled(&self, bits: u64) -> Option<Self> {
         let mut damaged = self.clone();
         match &mut damaged {
+            Self::Data { content, .. } if content.partition.is_some() => None,
             Self::Block { content, .. } | Self::Data { content, .. } => {
                 *content = content.damaged(bits);
                 Some(damaged)
@@ -457,13 +505,4 @@ fn assignment(attempt: &Attempt, input: &Input) -> Value {
         said["at"] = json!(holders);
     }
     said
-}
-
-/// The words that occur, with their counts.
-fn words(counts: &Counts) -> Value {
-    let words = WORDS.iter().zip(counts).filter(|(_, count)| **count > 0);
-    words
-        .map(|(word, count)| ((*word).to_owned(), json!(count)))
-        .collect::<serde_json::Map<_, _>>()
-        .into()
 }

@@ -12,6 +12,8 @@ mod workers;
 pub(super) const ALL: &[&Preset] = &[
     &team::OF_FOUR,
     &team::FIFTEEN_WORDS,
+    &team::GIVEN_TEXT,
+    &team::EARLY_SHUFFLE,
     &team::FOUR,
     &team::EIGHT,
     &workers::DIES_MAPPING,
@@ -30,6 +32,7 @@ pub(super) const ALL: &[&Preset] = &[
     &disks::THREE_OF_THREE,
     &disks::RACK,
     &disks::RACK_RANDOM,
+    &disks::RACK_RETURNS,
     &disks::TEN,
     &disks::TEN_IN_TURN,
     &disks::BAD_BLOCK,

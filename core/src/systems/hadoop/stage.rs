@@ -5,11 +5,12 @@ mod datanode;
 mod labels;
 mod namenode;
 mod stall;
+mod state;
 
-use super::content::{Counts, WORDS};
 use super::master::Master;
 use super::master::team::rack;
 use super::names::{Attempt, Block};
+use super::tally::Tally;
 use super::{Hadoop, STANDBYS, Settings, WORKERS};
 use crate::protocol::NodeId;
 use crate::stage::{
@@ -29,7 +30,7 @@ pub(super) const STAGING: Staging<Hadoop> = Staging {
     },
     shared_card: client::shared_card,
     label: labels::label,
-    ..Staging::DEFAULT
+    state: state::state,
 };
 
 pub(in crate::systems) const OPENING: Opening = Opening {
@@ -151,17 +152,11 @@ fn attempt_name(attempt: &Attempt) -> String {
     task_name(attempt.reduce, attempt.task)
 }
 
-/// The words that occur, with their counts; the most frequent words of the vocabulary first.
-fn occurring(counts: &Counts) -> impl Iterator<Item = (&'static str, u32)> {
-    let all = WORDS.into_iter().zip(*counts);
-    all.filter(|(_, count)| *count > 0)
-}
-
 /// The first two words with their counts, such as `the: 3, of: 2, …`; only one for short.
-fn counts_text(counts: &Counts) -> Text {
+fn counts_text(counts: &Tally) -> Text {
     let first = |most: usize| {
         let mut text = String::new();
-        for (place, (word, count)) in occurring(counts).enumerate() {
+        for (place, (word, count)) in counts.occurring().enumerate() {
             if place == most {
                 return format!("{text}, …");
             }
@@ -170,7 +165,7 @@ fn counts_text(counts: &Counts) -> Text {
         }
         text
     };
-    match occurring(counts).next() {
+    match counts.occurring().next() {
         Some(_) => Text::from(first(2)).or(first(1)),
         None => t!("no words").into(),
     }

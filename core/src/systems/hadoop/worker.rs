@@ -51,6 +51,8 @@ pub struct Worker {
     pub(super) reduces: Vec<Reducing>,
     /// What its maps left, by job and map: the words of their blocks, counted.
     pub(super) outputs: Rc<LiteMap<(Job, u32), Rc<Content>>>,
+    /// Where map outputs are, for an early reduce whose assignment was overtaken by that news [22].
+    located: Rc<LiteMap<(Job, u32), NodeId>>,
     /// Attempts that are done, with the block of a reduce.
     done: Rc<Vec<(Attempt, Block)>>,
     /// The blocks on its disk as it told them last, if they are still the same [4].
@@ -77,6 +79,7 @@ impl Worker {
             maps: Vec::new(),
             reduces: Vec::new(),
             outputs: Rc::default(),
+            located: Rc::default(),
             done: Rc::default(),
             told: None,
             piece: 0,
@@ -190,6 +193,9 @@ impl Worker {
     }
 
     fn hear(&mut self, from: NodeId, msg: &Msg, now: i64, out: &mut Out<Hadoop>) {
+        if let Some((attempt, map, words)) = msg.as_partition() {
+            return self.partition(attempt, map, &words, now, out);
+        }
         match msg {
             Msg::Block {
                 block,
@@ -239,11 +245,6 @@ impl Worker {
     fn hear_of_work(&mut self, from: NodeId, msg: &Msg, now: i64, out: &mut Out<Hadoop>) {
         match *msg {
             Msg::Fetch { attempt, map } => self.fetched(from, attempt, map, out),
-            Msg::Partition {
-                attempt,
-                map,
-                ref counts,
-            } => self.partition(attempt, map, counts, now, out),
             Msg::Moved { job, map, to } => self.moved((job, map), to, now, out),
             Msg::Placed {
                 file,
@@ -270,12 +271,17 @@ impl Worker {
         if !self.outputs.keys().all(|(job, _)| runs(job)) {
             Rc::make_mut(&mut self.outputs).retain(|(job, _), _| runs(job));
         }
+        if !self.located.keys().all(|(job, _)| runs(job)) {
+            Rc::make_mut(&mut self.located).retain(|(job, _), _| runs(job));
+        }
+        if let (Task::Reduce { sources }, Some(place)) = (input, self.place_of(attempt)) {
+            return self.locate(place, sources, now, out);
+        }
         if !self.done.iter().all(|(attempt, _)| runs(&attempt.job)) {
             Rc::make_mut(&mut self.done).retain(|(attempt, _)| runs(&attempt.job));
         }
         let maps = self.maps.iter().any(|map| map.attempt == attempt);
-        let reduces = self.reduces.iter().any(|reduce| reduce.attempt == attempt);
-        if maps || reduces || self.done.iter().any(|(done, _)| *done == attempt) {
+        if maps || self.done.iter().any(|(done, _)| *done == attempt) {
             return;
         }
         match input {

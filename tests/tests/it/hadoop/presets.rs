@@ -19,6 +19,12 @@ fn shows(name: &str, world: &dyn World) -> bool {
     match name {
         "team-of-four" => value("attempts_again") == 0.0 && value("tasks") == 10.0,
         "fifteen-words" => value("tasks") == 5.0 && value("copies") == 10.0,
+        "deer-bear-river" => {
+            let counts = serde_json::json!({ "Bear": 2, "Car": 3, "Deer": 2, "River": 2 });
+            super::cases::state(world, 4)["word_counts"] == counts
+        }
+        "early-shuffle" => super::cases::overlaps(world) && value("attempts_again") == 0.0,
+        "rack-returns" => did("spread") && did("too-many"),
         "four-machines" => within("finished_ms", 8000.0, 8400.0),
         "eight-machines" => within("finished_ms", 6000.0, 6400.0),
         "worker-dies-mapping" => did("dead") && did("again") && did("mend"),

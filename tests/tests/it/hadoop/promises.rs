@@ -5,9 +5,11 @@ use proptest::prelude::*;
 use proptest::test_runner::{Config, RngAlgorithm, TestRng, TestRunner};
 use quorumscope_core::outlook::Outlook;
 use quorumscope_core::promise::Given;
+use quorumscope_core::scenario::Scenario;
 use quorumscope_core::systems::hadoop;
 use quorumscope_core::world::World;
 use quorumscope_tests::arbitrary::scenarios_of;
+use quorumscope_tests::judge::hold_to_promises_in;
 use quorumscope_tests::{broken, run, systems};
 use serde_json::{Value, json};
 
@@ -29,16 +31,36 @@ fn runner(cases: u32) -> TestRunner {
 
 #[test]
 fn no_promise_breaks_that_theory_gives() {
+    // Few jobs of any size finish; the next test counts the cases.
+    let all: Vec<&str> = hadoop::SPEC.promises.iter().map(|one| one.name).collect();
+    hold_to_promises_in(hadoop::SPEC, scenarios_of(hadoop::SPEC), 150, &all);
+}
+
+#[test]
+fn small_jobs_check_every_guaranteed_property() {
     let _ = systems();
-    let outcome = runner(150).run(&scenarios_of(hadoop::SPEC), |drawn| {
-        let world = run(&drawn);
-        for name in broken(&*world) {
-            let given = given(&*world, name);
-            prop_assert!(!given.promised(), "{name} broke: {}", drawn.canonical());
+    let kept = [
+        "replication",
+        "placement",
+        "racks",
+        "slots",
+        "backups",
+        "early_shuffle",
+    ];
+    let small = scenarios_of(hadoop::SPEC).prop_map(move |drawn| {
+        let mut small = Scenario::of(hadoop::SPEC);
+        for name in kept {
+            let value = drawn.settings.0.get(name).cloned();
+            small.settings = small.spec.with(&small.settings, name, value);
         }
-        Ok(())
+        Scenario {
+            settings: small.settings,
+            workload: small.workload,
+            until: small.until,
+            ..drawn
+        }
     });
-    outcome.unwrap_or_else(|failure| panic!("{failure}"));
+    hold_to_promises_in(hadoop::SPEC, small, 100, &[]);
 }
 
 /// A fault among the first seconds that is over after some more.
@@ -74,11 +96,11 @@ fn once_faults_are_over_every_job_ends_with_the_true_counts() {
     let drawn = team.prop_flat_map(|(workers, standby, copies, reduces)| {
         let standbys = u16::from(standby != "none");
         let faults = proptest::collection::vec(passing(1 + standbys + workers), 1..4);
-        (any::<u32>(), faults).prop_map(move |(seed, faults)| {
+        (any::<u32>(), any::<bool>(), faults).prop_map(move |(seed, early, faults)| {
             json!({ "seed": seed, "until_ms": 200_000, "cast": { "workers": workers, "standbys": standbys },
                 "latency": { "model": "uniform", "min_ms": 5, "max_ms": 60 },
                 "settings": { "standby": standby, "replication": copies.min(workers.into()),
-                    "reduces": reduces, "backups": "late" },
+                    "reduces": reduces, "backups": "late", "early_shuffle": early },
                 "script": faults.concat() })
         })
     });

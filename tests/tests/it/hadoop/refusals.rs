@@ -18,6 +18,33 @@ fn refused(fields: &Value) -> (String, String) {
 }
 
 #[test]
+fn a_given_text_has_limits() {
+    let many: Vec<String> = (0..101).map(|word| word.to_string()).collect();
+    for (settings, path, says) in [
+        (json!({ "text": " \n" }), "text", "is empty"),
+        (json!({ "text": 7 }), "text", "must be text"),
+        (json!({ "text": "a\u{0}" }), "text", "control characters"),
+        (
+            json!({ "text": "a ".repeat(1001) }),
+            "text",
+            "the limit is 2000",
+        ),
+        (
+            json!({ "text": many.join(" ") }),
+            "text",
+            "the limit is 100",
+        ),
+        (json!({ "text": "a".repeat(25) }), "text", "24 characters"),
+        (json!({ "text": "a\nb", "blocks": 3 }), "blocks", "or be 2"),
+        (json!({ "text": "a", "words": 3 }), "words", "left out"),
+    ] {
+        let (field, why) = refused(&json!({ "settings": settings }));
+        assert_eq!(field, format!("settings.{path}"), "{why}");
+        assert!(why.contains(says), "{why}");
+    }
+}
+
+#[test]
 fn impossible_teams_are_refused_with_what_would_be_right() {
     for (fields, path, says) in [
         (

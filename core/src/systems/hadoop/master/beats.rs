@@ -33,9 +33,7 @@ impl Master {
             });
         }
         out.because(rules::REGISTER, Label::default());
-        for block in blocks {
-            self.received(from, *block, now, moment, out);
-        }
+        self.received(from, blocks, moment, out);
         self.report(now, out);
         self.mend(now, moment, out);
         self.schedule(out);
@@ -101,6 +99,8 @@ impl Master {
         for (attempt, tenths) in &beat.running {
             if !self.progress(from, attempt, *tenths) {
                 out.send(from, kill(*attempt));
+            } else if attempt.reduce && *tenths == 0 {
+                self.remind(from, *attempt, out);
             }
         }
         for (attempt, block) in beat.done.iter() {
@@ -128,10 +128,15 @@ impl Master {
             let line = self.lines.next(from);
             out.send(from, Msg::Delete { block, line });
         }
-        for block in self.team.news(from, blocks) {
-            if !self.copies.has(block, from) && !self.team.drops(from, block) {
-                self.received(from, block, moment.local(), moment, out);
-            }
+        let (mut news, dropped) = self.team.news(from, blocks);
+        // A standby learns only here of the copies that the other master had deleted.
+        for block in dropped {
+            self.copies.remove(block, from);
+            self.look(block);
+        }
+        news.retain(|block| !self.copies.has(*block, from) && !self.team.drops(from, *block));
+        if !news.is_empty() {
+            self.received(from, &news, moment, out);
         }
     }
 

@@ -28,6 +28,8 @@ pub(in super::super) struct Catalog {
     results: LiteMap<Course, Rc<[Block]>>,
     /// By block.
     states: Vec<State>,
+    /// Outputs of unfinished jobs that were given up when the log was replayed.
+    pub(super) orphans: Vec<Block>,
 }
 
 impl Catalog {
@@ -49,6 +51,7 @@ impl Catalog {
         for block in outputs {
             if catalog.state(block) == State::Open {
                 catalog.set(block, State::Gone);
+                catalog.orphans.push(block);
             }
         }
         catalog
@@ -140,6 +143,10 @@ impl Catalog {
         let place = (block as usize).checked_sub(1);
         let state = place.and_then(|place| self.states.get(place));
         state.copied().unwrap_or(State::Unknown)
+    }
+
+    pub(in super::super) fn is_whole(&self, block: Block) -> bool {
+        self.state(block) == State::Whole
     }
 
     pub(in super::super) fn set(&mut self, block: Block, state: State) {

@@ -62,6 +62,8 @@ pub(in super::super) struct Copies {
     /// Blocks with fewer copies than wanted: how many they have, and which.
     /// Each is a count of copies above a block: all ordered sets here are of `u64`, and compiled once.
     short: BTreeSet<u64>,
+    /// Blocks whose good copies are all in one rack, against the placement policy.
+    pub(super) confined: BTreeSet<u64>,
     /// Copies that are on their way.
     pub(in super::super) mends: Vec<Mend>,
     /// Copies that a reader found to be bad; they go when good ones have taken their place [8].
@@ -143,9 +145,5 @@ impl Copies {
 
     pub(in super::super) fn short_count(&self) -> usize {
         self.short.len()
-    }
-
-    pub(in super::super) fn any_short(&self) -> bool {
-        !self.short.is_empty()
     }
 }

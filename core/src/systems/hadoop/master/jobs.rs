@@ -1,7 +1,7 @@
 //! Jobs: which task runs where, what is done, and what has to be done again [20-25].
 
 use super::super::ledger::Change;
-use super::super::message::{Input, Nodes};
+use super::super::message::{Input, Nodes, PENDING};
 use super::super::names::{
     Attempt, Block, Course, File, Job, about_course, about_task, course, digest_of,
 };
@@ -39,6 +39,8 @@ pub(in super::super) struct Run {
     pub(super) beats: u32,
     /// Its place among all that was ever assigned in this job.
     pub(super) order: u32,
+    /// Of a reduce that began before the last map ended: the beats without progress since that end.
+    pub(super) idle: Option<u32>,
 }
 
 /// The attempt that counts.
@@ -84,10 +86,10 @@ impl Phase {
 #[derive(Clone, Debug)]
 pub(in super::super) struct Work {
     pub(in super::super) id: Job,
-    client: NodeId,
+    pub(in super::super) client: NodeId,
     pub(in super::super) input: Rc<[Block]>,
     /// Where the output of each map is.
-    sources: Nodes,
+    pub(super) sources: Nodes,
     /// Maps, then reduces.
     pub(in super::super) phases: [Phase; 2],
     pub(super) assigned: u32,
@@ -115,7 +117,7 @@ impl Work {
             .collect()
     }
 
-    fn task(&mut self, attempt: &Attempt) -> Option<&mut Task> {
+    pub(super) fn task(&mut self, attempt: &Attempt) -> Option<&mut Task> {
         let phase = &mut self.phases[usize::from(attempt.reduce)];
         phase.tasks.get_mut(attempt.task as usize)
     }
@@ -131,7 +133,7 @@ impl Work {
 }
 
 impl Master {
-    fn work(&mut self, job: Job) -> Option<&mut Work> {
+    pub(super) fn work(&mut self, job: Job) -> Option<&mut Work> {
         self.jobs.iter_mut().find(|work| work.id == job)
     }
 
@@ -176,7 +178,7 @@ impl Master {
         self.jobs.push(Work {
             id: Job { course, turn },
             client: from,
-            sources: vec![NodeId(0); input.len()].into(),
+            sources: vec![PENDING; input.len()].into(),
             input,
             phases: [Phase::new(maps), Phase::new(self.seat.settings.reduces)],
             assigned: 0,
@@ -204,10 +206,11 @@ impl Master {
         }
     }
 
-    /// Whether tasks of a phase may begin: reduces do when all maps are done [22].
+    /// Whether tasks of a phase may begin: reduces do when all maps are done, or early [22].
     fn may_begin(&self, work: &Work, reduce: bool) -> bool {
         let maps = &work.phases[0];
         let early = self.seat.flawed(flaw::REDUCES_EARLY) && maps.done + 1 >= maps.tasks.len();
+        let early = early || self.shuffles_early(maps);
         !reduce || maps.finished() || early || self.seat.flawed(flaw::ONE_KIND_OF_SLOT)
     }
 
@@ -279,6 +282,7 @@ impl Master {
     ) {
         let jobs = self.jobs.iter().map(|work| work.id).collect();
         let work = &mut self.jobs[job];
+        let early = reduce && !work.phases[0].finished();
         let phase = &mut work.phases[usize::from(reduce)];
         phase.waiting.set(task, false);
         let Some(known) = phase.tasks.get_mut(task as usize) else {
@@ -293,6 +297,7 @@ impl Master {
             tenths: 0,
             beats: 0,
             order: work.assigned,
+            idle: early.then_some(0),
         });
         let attempt = work.attempt(reduce, task, number);
         let input = match reduce {
@@ -427,7 +432,7 @@ impl Master {
         }
     }
 
-    /// A reduce counts; the last one ends the job.
+    /// A reduce counts, and its output is re-replicated from now on; the last one ends the job.
     fn reduced(&mut self, attempt: Attempt, block: Block, moment: &Moment, out: &mut Out<Hadoop>) {
         let (course, task) = (attempt.job.course, attempt.task + 1);
         reached(stages::COUNTED, block, task, digest_of(attempt.job), out);
@@ -435,7 +440,9 @@ impl Master {
             return;
         };
         if !self.jobs[place].phases[1].finished() {
-            return;
+            self.catalog.set(block, super::State::Whole);
+            self.look_at(&[block], out);
+            return self.mend(moment.local(), moment, out);
         }
         let work = self.jobs.remove(place);
         self.team.forget(work.id);

@@ -349,7 +349,9 @@ impl Master {
         self.journal.count(out);
         let blocks: Vec<_> = self.catalog.whole().collect();
         blocks.into_iter().for_each(|block| self.look(block));
+        self.abandon_outputs(out);
         self.report(now, out);
+        self.mend(now, moment, out);
     }
 }
 

@@ -74,56 +74,76 @@ impl Master {
         drawn.or_else(|| open.draw(bits))
     }
 
-    /// Orders copies of blocks that have too few, and drops those of which there are too many [5].
+    /// Orders copies of blocks that have too few, and then of those that are in one rack [5].
     pub(super) fn mend(&mut self, now: i64, moment: &Moment, out: &mut Out<Hadoop>) {
-        if !self.leads()
-            || self.safe && !self.seat.flawed(flaw::MENDS_AT_ONCE)
-            || !self.copies.any_short()
-        {
+        if !self.leads() || self.safe && !self.seat.flawed(flaw::MENDS_AT_ONCE) {
             return;
         }
-        for (k, block) in (0..).zip(self.copies.short()) {
-            let coming = |copies: &super::Copies| {
-                copies
-                    .mends
-                    .iter()
-                    .filter(|mend| mend.block == block)
-                    .count()
-            };
-            let held = self.copies.count(block);
-            let missing = self
-                .wanted(block)
-                .saturating_sub(held + coming(&self.copies));
-            for turn in 0..missing as u32 {
+        let short = self.copies.short();
+        for (k, &block) in (0..).zip(&short) {
+            let expected = self.copies.count(block) + self.coming(block).count();
+            for turn in 0..self.wanted(block).saturating_sub(expected) as u32 {
                 let Some(mend) = self.next_mend(block, moment.bits(64 + k * 16 + turn)) else {
                     break;
                 };
                 out.because(rules::MEND, about_block(block));
-                out.send(mend.from, Msg::Replicate { block, to: mend.to });
-                self.copies.mends.push(mend);
-                let patience = self.seat.settings.ack.times(5);
-                if !self.seat.flawed(flaw::WAITS_FOR_EVER) {
-                    self.deadlines.set(now, patience, Due::Mend(block, mend.to));
-                }
+                self.order(mend, now, out);
+            }
+        }
+        for (k, block) in (short.len() as u32..).zip(self.to_spread()) {
+            let bits = moment.bits(64 + k * 16);
+            if let Some(from) = self.source(block)
+                && let Some(to) = self.in_another_rack(block, bits)
+            {
+                out.because(rules::SPREAD, about_block(block));
+                self.order(Mend { block, from, to }, now, out);
             }
         }
     }
 
-    /// Who sends a copy of a block to whom, if anybody can.
-    fn next_mend(&self, block: Block, bits: u64) -> Option<Mend> {
+    fn order(&mut self, mend: Mend, now: i64, out: &mut Out<Hadoop>) {
+        let Mend { block, from, to } = mend;
+        out.send(from, Msg::Replicate { block, to });
+        self.copies.mends.push(mend);
+        let patience = self.seat.settings.ack.times(5);
+        if !self.seat.flawed(flaw::WAITS_FOR_EVER) {
+            self.deadlines.set(now, patience, Due::Mend(block, to));
+        }
+    }
+
+    /// The workers to which a copy of a block is on its way.
+    pub(super) fn coming(&self, block: Block) -> impl Iterator<Item = NodeId> + '_ {
+        let mends = self.copies.mends.iter();
+        mends
+            .filter(move |mend| mend.block == block)
+            .map(|mend| mend.to)
+    }
+
+    /// The holders of a block whose copy is not known to be bad.
+    pub(super) fn good(&self, block: Block) -> impl Iterator<Item = NodeId> + '_ {
+        let good = move |node: &NodeId| !self.copies.bad.contains(&(block, *node));
+        self.copies.holders(block).filter(good)
+    }
+
+    /// The least busy holder of a good copy that can send one more.
+    fn source(&self, block: Block) -> Option<NodeId> {
         let streams = |node: NodeId| {
             let mends = self.copies.mends.iter();
             mends.filter(|mend| mend.from == node).count()
         };
-        let good = |node: &NodeId| !self.copies.bad.contains(&(block, *node));
-        let holders = self.copies.holders(block).filter(good);
-        let from = holders
-            .map(|node| (streams(node), node))
-            .filter(|(busy, _)| *busy < self.seat.settings.streams as usize)
-            .min()?;
-        let mut held: Vec<NodeId> = self.copies.holders(block).collect();
-        let coming = self.copies.mends.iter().filter(|mend| mend.block == block);
-        held.extend(coming.map(|mend| mend.to));
+        let holders = self.good(block).map(|node| (streams(node), node));
+        let free = holders.filter(|(busy, _)| *busy < self.seat.settings.streams as usize);
+        free.min().map(|(_, node)| node)
+    }
+
+    /// Who sends a copy of a block to whom, if anybody can.
+    fn next_mend(&self, block: Block, bits: u64) -> Option<Mend> {
+        let from = self.source(block)?;
+        let held: Vec<NodeId> = self
+            .copies
+            .holders(block)
+            .chain(self.coming(block))
+            .collect();
         let open = self.team.living();
         let to = match self.seat.settings.placement {
             Placement::InTurn => {
@@ -131,54 +151,59 @@ impl Master {
                 let from = u32::from(highest.0 - self.first_worker().0) + 1;
                 self.in_turn(from, &open.without(&held))
             }
-            _ => self.drawn(&held, open, bits),
+            _ => (self.in_another_rack(block, bits)).or_else(|| self.drawn(&held, open, bits)),
         };
         Some(Mend {
             block,
-            from: from.1,
+            from,
             to: to?,
         })
     }
 
-    /// A worker has a copy of a block.
+    /// A worker has copies of these blocks. All are noted before any block is found short of one.
     pub(super) fn received(
         &mut self,
         node: NodeId,
-        block: Block,
-        now: i64,
+        blocks: &[Block],
         moment: &Moment,
         out: &mut Out<Hadoop>,
     ) {
-        let news = self.copies.add(block, node);
-        self.offers += u32::from(news);
-        self.catalog.hear_of(block);
-        if !self.leads() {
-            return;
-        }
-        match self.catalog.state(block) {
-            State::Gone => self.drop_copy(block, node, out),
-            State::Open | State::Unknown => {}
-            State::Whole if news => {
-                self.look(block);
-                self.thin_out(block, out);
-                self.mend(now, moment, out);
+        let mut changed = false;
+        for &block in blocks {
+            let news = self.copies.add(block, node);
+            self.offers += u32::from(news);
+            self.catalog.hear_of(block);
+            match self.catalog.state(block) {
+                _ if !self.leads() => {}
+                State::Gone => self.drop_copy(block, node, out),
+                State::Whole if news => {
+                    self.thin_out(block, out);
+                    changed = true;
+                }
+                State::Whole | State::Open | State::Unknown => {}
             }
-            State::Whole => {}
         }
-        self.report(now, out);
+        if changed {
+            self.mend(moment.local(), moment, out);
+        }
+        if self.leads() {
+            self.report(moment.local(), out);
+        } else if let Some(hand) = self.team.hand_mut(node) {
+            hand.reported.extend(blocks);
+        }
     }
 
-    /// Too many copies: a bad one goes, else the one with the highest number [5, 8].
-    pub(super) fn thin_out(&mut self, block: Block, out: &mut Out<Hadoop>) {
+    /// Too many copies: a bad one goes, else one from the rack that has the most [5, 8].
+    fn thin_out(&mut self, block: Block, out: &mut Out<Hadoop>) {
         let wanted = self.seat.settings.replication as usize;
         while self.copies.count(block) > wanted {
             let bad = self.copies.bad.iter().find(|(known, _)| *known == block);
-            let highest = self.copies.holders(block).last();
-            let Some(node) = bad.map(|(_, at)| *at).or(highest) else {
-                return;
+            let Some(node) = bad.map(|(_, at)| *at).or_else(|| self.surplus(block)) else {
+                break;
             };
             self.drop_copy(block, node, out);
         }
+        self.look(block);
     }
 
     fn drop_copy(&mut self, block: Block, node: NodeId, out: &mut Out<Hadoop>) {
@@ -207,10 +232,14 @@ impl Master {
         }
     }
 
-    /// Notes whether a block has the copies that are wanted.
+    /// Notes whether a block has the copies that are wanted, in more than one rack.
     pub(super) fn look(&mut self, block: Block) {
         let wanted = self.wanted(block);
         self.copies.look(block, wanted);
+        match wanted > 0 && self.only_rack(self.good(block)).is_some() {
+            true => self.copies.confined.insert(block.into()),
+            false => self.copies.confined.remove(&block.into()),
+        };
     }
 
     /// How many copies a block should have; a bad one does not count [8].

@@ -27,6 +27,8 @@ pub(in super::super) struct Hand {
     kept: Rc<Vec<(Attempt, u8)>>,
     /// The blocks that it named last.
     blocks: Option<Rc<[Block]>>,
+    /// Those that it reported to a standby since: the other master may have had them deleted.
+    pub(super) reported: Vec<Block>,
     /// Blocks that it is to delete, each with how many beats named it since.
     drops: Vec<(Block, u8)>,
     /// After so many offers no local task waited for it.
@@ -145,13 +147,19 @@ impl Team {
         self.hands.get_mut(place)
     }
 
-    /// The blocks that a worker names, and did not name with its last beat.
-    pub(in super::super) fn news(&mut self, node: NodeId, blocks: &Rc<[Block]>) -> Vec<Block> {
-        let hand = self.hand_mut(node);
-        let last = hand.and_then(|hand| hand.blocks.replace(Rc::clone(blocks)));
-        let last = last.unwrap_or_default();
+    /// The blocks that a worker names, and did not name with its last beat; then those that it
+    /// named or reported before, and does not name now.
+    pub(in super::super) fn news(
+        &mut self,
+        node: NodeId,
+        blocks: &Rc<[Block]>,
+    ) -> (Vec<Block>, Vec<Block>) {
+        let Some(hand) = self.hand_mut(node) else {
+            return (Vec::new(), Vec::new());
+        };
+        let last = hand.blocks.replace(Rc::clone(blocks)).unwrap_or_default();
         if Rc::ptr_eq(&last, blocks) {
-            return Vec::new();
+            return (Vec::new(), Vec::new());
         }
         // Both lists are in order, and mostly new blocks come last.
         let same = last
@@ -160,7 +168,10 @@ impl Team {
             .take_while(|(one, other)| one == other);
         let same = same.count();
         let new = |block: &&Block| last[same..].binary_search(block).is_err();
-        blocks[same..].iter().filter(new).copied().collect()
+        let mut gone = std::mem::take(&mut hand.reported);
+        gone.extend(&last[same..]);
+        gone.retain(|block| blocks.binary_search(block).is_err());
+        (blocks[same..].iter().filter(new).copied().collect(), gone)
     }
 
     /// A worker is to delete a block.

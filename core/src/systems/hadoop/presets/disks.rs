@@ -94,6 +94,31 @@ pub(super) const RACK_RANDOM: Preset = Preset {
     },
 };
 
+pub(super) const RACK_RETURNS: Preset = Preset {
+    name: "rack-returns",
+    title: "Rack awareness after a partition",
+    chapter: Chapter::BeyondTheBound,
+    story: "A partition cuts off the second rack, so the job writes all replicas to the first. When it \
+        heals, rack awareness copies each block to the second rack, and deletes the surplus replica \
+        in the first. Then the first rack fails, and every block is still available.",
+    watch: "The Blocks chart after 9 s: one replica of each block moves to the second rack.",
+    document: r#"
+{
+  "protocol": "hadoop",
+  "cast": {"workers": 6},
+  "latency": {"model": "constant", "ms": 20},
+  "until_ms": 13000,
+  "settings": {"blocks": 3, "reduces": 1},
+  "script": [{"at_ms": 0, "do": "partition", "groups": [[0, 1, 2, 3, 7], [4, 5, 6]], "until_ms": 9000}, {"at_ms": 12000, "do": "crash", "node": 1}, {"at_ms": 12000, "do": "crash", "node": 2}, {"at_ms": 12000, "do": "crash", "node": 3}] }"#,
+    counterpart: None,
+    expects: Expect {
+        breaks: &[],
+        answered: (1, 1),
+        view: (0, 2),
+        drops: &[],
+    },
+};
+
 pub(super) const TEN: Preset = Preset {
     name: "ten-at-once",
     title: "Correlated failure with random placement",

@@ -45,6 +45,51 @@ pub(super) const FIFTEEN_WORDS: Preset = Preset {
     },
 };
 
+pub(super) const GIVEN_TEXT: Preset = Preset {
+    name: "deer-bear-river",
+    title: "MapReduce on a given text",
+    chapter: Chapter::Normal,
+    story: "The word count of many MapReduce introductions: “Deer Bear River”, “Car Car River”, “Deer \
+        Car Bear”. Each line is one block with one map task. The output is Bear 2, Car 3, Deer 2, \
+        River 2. To count your own words, change the setting Input text.",
+    watch: "The shuffle brings all counts of a word to the same reduce task.",
+    document: r#"
+{
+  "protocol": "hadoop",
+  "cast": {"workers": 3},
+  "latency": {"model": "constant", "ms": 40},
+  "settings": {"text": "Deer Bear River\nCar Car River\nDeer Car Bear", "replication": 2, "map_ms": 400, "reduce_ms": 300} }"#,
+    counterpart: None,
+    expects: Expect {
+        breaks: &[],
+        answered: (1, 1),
+        view: (0, 2),
+        drops: &[],
+    },
+};
+
+pub(super) const EARLY_SHUFFLE: Preset = Preset {
+    name: "early-shuffle",
+    title: "Early shuffle: fetching while maps run",
+    chapter: Chapter::Normal,
+    story: "Ten map tasks run in three waves. The reduce tasks start after the first map task, and \
+        fetch each map output when it is ready, so the shuffle overlaps the map phase. They sum only \
+        after the last map task, because any map output may hold any word.",
+    watch: "The Shuffle chart fills while map tasks are still running.",
+    document: r#"
+{
+  "protocol": "hadoop",
+  "latency": {"model": "constant", "ms": 20},
+  "settings": {"blocks": 10, "early_shuffle": true} }"#,
+    counterpart: None,
+    expects: Expect {
+        breaks: &[],
+        answered: (1, 1),
+        view: (0, 2),
+        drops: &[],
+    },
+};
+
 pub(super) const FOUR: Preset = Preset {
     name: "four-machines",
     title: "Amdahl's law: four DataNodes",

@@ -1,8 +1,10 @@
 //! What may be set about the team: the knobs, and their values as machines read them.
 
-use super::super::{STANDBYS, WORKERS};
+use super::super::tally::Tally;
+use super::super::{STANDBYS, WORKERS, content};
 use crate::cast::Cast;
 use crate::knob::{Args, Knob, Misfit, Takes, Usual, Value};
+use crate::protocol::Op;
 use crate::time::Span;
 use crate::workload;
 use crate::{t, text};
@@ -48,8 +50,12 @@ pub enum Standby {
 pub struct Settings {
     /// The blocks of a text, each of which is a map.
     pub blocks: u32,
-    /// The words of a block.
+    /// The words of a generated block.
     pub words: u32,
+    /// The lines of the given text that are not blank, one for each block; none without a text.
+    pub(in super::super) lines: Rc<[&'static str]>,
+    /// Whether reduces start to fetch before the last map has finished [22].
+    pub(in super::super) early_shuffle: bool,
     /// How many reduces add up.
     pub reduces: u32,
     /// How many copies a block should have.
@@ -95,6 +101,29 @@ impl Settings {
     pub fn speed(&self, place: usize) -> u32 {
         self.speeds[place % self.speeds.len()]
     }
+
+    /// The words of one block of an operation's input file.
+    pub(in super::super) fn block(&self, op: Op, place: u32) -> Tally {
+        match self.lines.get(place as usize) {
+            Some(line) => Tally::of(line),
+            None => content::written(op, place, self.words).into(),
+        }
+    }
+
+    /// The words of the whole file.
+    pub(in super::super) fn input(&self, op: Op) -> Tally {
+        match self.lines.is_empty() {
+            true => content::truth(op, self.blocks, self.words).into(),
+            false => self.given(),
+        }
+    }
+
+    /// The words of the given text; none without one.
+    pub(in super::super) fn given(&self) -> Tally {
+        let mut all = Tally::default();
+        self.lines.iter().for_each(|line| all.add(&Tally::of(line)));
+        all
+    }
 }
 
 const fn count(min: i64, max: i64) -> Takes {
@@ -117,7 +146,7 @@ pub(super) const KNOBS: &[Knob] = &[
         "Blocks",
         "The number of blocks in the input file. Each block gets one map task.",
         count(1, 100_000),
-        Usual::Number(8),
+        Usual::Number(USUAL_BLOCKS),
     ),
     Knob::setting(
         "reduces",
@@ -131,8 +160,24 @@ pub(super) const KNOBS: &[Knob] = &[
         "Words per block",
         "The number of words in each input block.",
         count(1, 10_000),
-        Usual::Number(100),
+        Usual::Number(USUAL_WORDS),
     ),
+    Knob::optional(
+        "text",
+        Takes::TEXT,
+        "The input file, instead of generated words. Each line that is not blank is one block. As in \
+            Hadoop's WordCount, white space separates words, and case and punctuation are kept. \
+            Limits: 2000 characters, 100 distinct words, 24 characters per word.",
+    )
+    .titled("Input text"),
+    Knob::optional(
+        "early_shuffle",
+        Takes::Flag,
+        "Reduce tasks start once 5 % of the map tasks have finished, as in Hadoop, and fetch each map \
+            output when it is ready. They still sum only after the last one. Default: they start \
+            after the last map task.",
+    )
+    .titled("Early shuffle"),
     Knob::optional(
         "replication",
         count(1, 8),
@@ -144,7 +189,7 @@ pub(super) const KNOBS: &[Knob] = &[
         "placement",
         "Replica placement",
         "Rack-aware: the second replica goes to another rack, the third to the same rack as the \
-            second. Random: any DataNodes. Round robin: consecutive DataNodes.",
+            second, and a block that is left in one rack is copied to another. Random: any DataNodes. Round robin: consecutive DataNodes.",
         Takes::Choice(&[text!("rack-aware"), text!("random"), text!("in-turn")]),
         Usual::Name("rack-aware"),
     ),
@@ -251,7 +296,8 @@ pub(super) const KNOBS: &[Knob] = &[
         "Speculative execution",
         "Which running task gets a second attempt once no task is waiting. Backup tasks: the one \
             that started first. Progress gap: one that is over 20 percentage points behind the mean. \
-            LATE: the one with the longest estimated time left.",
+            LATE: the one with the longest estimated time left. Off by default here, but on in Hadoop \
+            (mapreduce.map.speculative).",
         Takes::Choice(&[text!("none"), text!("near-end"), text!("gap"), text!("late")]),
         Usual::Name("none"),
     ),
@@ -273,6 +319,8 @@ pub(super) const KNOBS: &[Knob] = &[
     ),
 ];
 
+const USUAL_BLOCKS: i64 = 8;
+const USUAL_WORDS: i64 = 100;
 /// How many copies there are where nothing is said.
 const USUAL_COPIES: u32 = 3;
 /// How many workers are journals, if any are [32].
@@ -285,8 +333,15 @@ pub(in crate::systems::hadoop) fn read(args: &Args, cast: &Cast) -> Settings {
     let count = |name| args.number(name).unwrap_or(1).unsigned_abs().max(1) as u32;
     let speeds = args.numbers("speeds_per_mille").iter();
     let speeds: Rc<[u32]> = speeds.map(|speed| *speed as u32).collect();
+    let lines = args.name("text").unwrap_or_default().split(['\n', '\r']);
+    let lines: Rc<[&str]> = lines.filter(|line| !line.trim().is_empty()).collect();
     Settings {
-        blocks: count("blocks"),
+        blocks: match lines.len() {
+            0 => count("blocks"),
+            lines => lines as u32,
+        },
+        lines,
+        early_shuffle: args.flag("early_shuffle"),
         words: count("words"),
         reduces: count("reduces"),
         replication: match args.number("replication") {
@@ -337,6 +392,43 @@ const MOST_PARTITIONS: u64 = 2_000_000;
 /// Below this a period floods the network with nothing but itself.
 const SHORTEST: Span = Span::from_ms(1);
 
+/// The most distinct words of a given text, and the most characters of one: a chart has a row for each.
+const MOST_WORDS: usize = 100;
+const LONGEST_WORD: usize = 24;
+
+/// Refuses a given text beyond the limits, and settings that it would override.
+fn check_text(args: &Args, settings: &Settings) -> Result<(), Misfit> {
+    let (words, lines) = (settings.given().given, settings.blocks);
+    let (count, mut all) = (words.len(), words.iter());
+    if count > MOST_WORDS {
+        let most = MOST_WORDS;
+        let why = t!(
+            "has {count} distinct words, and the limit is {most}",
+            count,
+            most
+        );
+        return Err(Misfit::new("text", why));
+    }
+    if all.any(|(word, _)| word.chars().count() > LONGEST_WORD) {
+        let most = LONGEST_WORD;
+        let why = t!("has a word of more than {most} characters", most);
+        return Err(Misfit::new("text", why));
+    }
+    let blocks = args.number("blocks").unwrap_or(USUAL_BLOCKS);
+    if blocks != USUAL_BLOCKS && blocks != i64::from(lines) {
+        let why = t!(
+            "must be left out, or be {lines}: each line of the input text is one block",
+            lines
+        );
+        return Err(Misfit::new("blocks", why));
+    }
+    if i64::from(settings.words) != USUAL_WORDS {
+        let why = t!("must be left out: the input text gives the words of each block");
+        return Err(Misfit::new("words", why));
+    }
+    Ok(())
+}
+
 /// Refuses settings that are fine each by itself and do not go together.
 ///
 /// # Errors
@@ -345,6 +437,9 @@ pub(super) fn check(args: &Args, cast: &Cast) -> Result<(), Misfit> {
     let settings = read(args, cast);
     let workers = u32::from(cast.count(WORKERS));
     let misfit = |name, why: String| Err(Misfit::new(name, why));
+    if !settings.lines.is_empty() {
+        check_text(args, &settings)?;
+    }
     if settings.replication > workers {
         let why = t!(
             "must be at most {workers}, the number of DataNodes",

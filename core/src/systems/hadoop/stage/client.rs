@@ -1,9 +1,10 @@
 //! A client's card: the text that goes in, and the word counts that come out.
 
-use super::super::Hadoop;
 use super::super::client::{Client, Step};
-use super::super::content::{Counts, WORDS, word_at};
-use super::{Run, occurring, settings};
+use super::super::content::{WORDS, word_at};
+use super::super::tally::{Tally, hash};
+use super::super::{Hadoop, Settings};
+use super::{MOST, Run, settings};
 use crate::protocol::{NodeId, Op};
 use crate::stage::{Card, Cell, Cells, Fill, Hue, Row, Text, Tone};
 use crate::t;
@@ -41,7 +42,7 @@ pub(super) fn card(run: &Run<'_>, node: NodeId, client: &Client) -> Card {
         false => writing.map_or(0..1, |place| place..place + 1),
     };
     for place in shown {
-        let text = op.map(|op| excerpt(op, place, settings(run).words));
+        let text = op.map(|op| excerpt(op, place, settings(run)));
         let tone = match writing == Some(place) {
             true => Tone::Active,
             false => Tone::Plain,
@@ -72,13 +73,21 @@ pub(super) fn shared_card(run: &Run<'_>, nodes: &[NodeId]) -> Card {
 }
 
 /// The first words of a block, in quotation marks.
-fn excerpt(op: Op, place: u32, words: u32) -> Text {
+fn excerpt(op: Op, place: u32, settings: &Settings) -> Text {
+    // More words than these fit on no line.
+    const ENOUGH: usize = 16;
+    let words: Vec<&str> = match settings.lines.get(place as usize) {
+        Some(line) => line.split_whitespace().take(ENOUGH).collect(),
+        None => {
+            let drawn = |index| WORDS[word_at(op, place, index)];
+            (0..settings.words).take(ENOUGH).map(drawn).collect()
+        }
+    };
     let within = |room: usize| {
         let mut text = String::new();
-        for index in 0..words {
-            let word = WORDS[word_at(op, place, index)];
-            let is_last = index + 1 == words;
-            if text.len() + word.len() + usize::from(!is_last) * 2 > room {
+        for (index, word) in words.iter().enumerate() {
+            let is_last = index + 1 == words.len();
+            if text.chars().chain(word.chars()).count() + usize::from(!is_last) * 2 > room {
                 return format!("“{text}…”");
             }
             text = format!("{text}{word}{}", if is_last { "" } else { " " });
@@ -88,11 +97,15 @@ fn excerpt(op: Op, place: u32, words: u32) -> Text {
     Text::from(within(26)).or(within(13))
 }
 
-fn counts_row(counts: Option<(&Counts, Fill)>, spare_line: bool) -> Row {
-    let mut cells = Vec::new();
+fn counts_row(counts: Option<(&Tally, Fill)>, spare_line: bool) -> Row {
+    let (mut cells, mut more) = (Vec::new(), 0);
     if let Some((counts, fill)) = counts {
-        cells.extend(occurring(counts).map(|(word, count)| Cell {
-            key: WORDS.iter().position(|w| *w == word).map(|at| at as u64),
+        let key = |word| {
+            let drawn = WORDS.iter().position(|known| *known == word);
+            drawn.map_or_else(|| hash(word).into(), |at| at as u64)
+        };
+        cells.extend(counts.occurring().take(MOST).map(|(word, count)| Cell {
+            key: Some(key(word)),
             ..Cell::new(
                 format!("{word} {count}"),
                 Hue::GREEN,
@@ -100,6 +113,7 @@ fn counts_row(counts: Option<(&Counts, Fill)>, spare_line: bool) -> Row {
                 format!("{word}: {count}"),
             )
         }));
+        more = counts.occurring().count() - cells.len();
     }
     let note = match cells.is_empty() {
         true => Text::from(t!("no word counts yet")).or(t!("no output")),
@@ -107,6 +121,7 @@ fn counts_row(counts: Option<(&Counts, Fill)>, spare_line: bool) -> Row {
     };
     Row::Cells(Cells {
         cells,
+        more,
         note,
         extra_lines: spare_line.into(),
         ..Cells::default()

@@ -10,6 +10,9 @@ use crate::trace::Transit;
 pub(super) fn label(run: &Run<'_>, transit: &Transit, msg: &Msg) -> MessageLabel {
     let kind = run.world.default_label(transit).text;
     let about = |text: String, short: String| MessageLabel::new(Text::from(text).or(short));
+    if let Some((.., words)) = msg.as_partition() {
+        return MessageLabel::new(counts_text(&words));
+    }
     match msg {
         Msg::Block {
             block, answered, ..
@@ -56,9 +59,8 @@ pub(super) fn label(run: &Run<'_>, transit: &Transit, msg: &Msg) -> MessageLabel
         Msg::Fetch { map, .. } => {
             MessageLabel::faint(t!("fetch {task}", task = task_name(false, *map)))
         }
-        Msg::Partition { counts, .. } => MessageLabel::new(counts_text(counts)),
         Msg::Data { block, content } if run.cast().is_client(transit.to) => {
-            about(counts_text(&content.counts).full, block_name(*block))
+            about(counts_text(&content.tally()).full, block_name(*block))
         }
         Msg::Data { block, .. } => about(t!("block {block}", block), block_name(*block)),
         Msg::Read { block } | Msg::Delete { block, .. } | Msg::BadCopy { block, .. } => {

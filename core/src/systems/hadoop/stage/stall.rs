@@ -3,6 +3,7 @@
 use super::super::client::{Course, Step};
 use super::super::master::Master;
 use super::super::master::journal::{ENOUGH, JOURNALS};
+use super::super::message::PENDING;
 use super::super::names::{Block, course};
 use super::super::spec::Standby;
 use super::super::{Hadoop, WORKERS};
@@ -133,7 +134,10 @@ fn blocked_reduces(run: &Run<'_>, node: NodeId) -> usize {
     };
     let blocked = worker.reduces.iter().filter(|reduce| {
         let mut missing = reduce.missing.iter().take(MOST);
-        let lost = |map: &u64| !reaches(run, node, reduce.sources[*map as usize]);
+        let lost = |map: &u64| {
+            let source = reduce.sources[*map as usize];
+            source == PENDING || !reaches(run, node, source)
+        };
         !reduce.missing.is_empty() && missing.all(lost)
     });
     blocked.count()

@@ -1,8 +1,9 @@
 //! A reduce: it fetches its partition of every map, adds up, and writes what comes of it [22].
 
-use super::super::content::{self, Content, Counts, WORDS};
-use super::super::message::Nodes;
+use super::super::content::Content;
+use super::super::message::{Nodes, PENDING};
 use super::super::names::{Attempt, Block, File, Job, about_task};
+use super::super::tally::Tally;
 use super::super::{Hadoop, Msg, flaw, rules};
 use super::pipeline::Upstream;
 use super::{Due, PIECES, Worker};
@@ -20,10 +21,12 @@ const SILENCES: u32 = 3;
 pub(in super::super) struct Reducing {
     pub(in super::super) attempt: Attempt,
     master: NodeId,
-    /// By map, who has its output.
+    /// By map, who has its output; [`PENDING`] until it has finished.
     pub(in super::super) sources: Vec<NodeId>,
     pub(in super::super) missing: BTreeSet<u64>,
-    pub(in super::super) sums: Counts,
+    pub(in super::super) sums: Tally,
+    /// Maps that it first asked for since its last timeout: their answers are not overdue yet.
+    fresh: Vec<u32>,
     silences: u32,
     pub(in super::super) tenths: u8,
     pub(super) piece: u32,
@@ -31,6 +34,15 @@ pub(in super::super) struct Reducing {
     asks: bool,
     /// Until when it waits for others, if it does.
     due: Option<i64>,
+}
+
+impl Reducing {
+    /// The finished maps whose partitions are missing, but for those that it has only just asked for.
+    fn awaited(&self) -> Vec<u32> {
+        let due = |map: &u32| self.sources[*map as usize] != PENDING && !self.fresh.contains(map);
+        let missing = self.missing.iter().map(|map| *map as u32);
+        missing.filter(due).collect()
+    }
 }
 
 impl Worker {
@@ -49,12 +61,18 @@ impl Worker {
         // Not `collect`, which brings a sort of its own.
         let mut missing = BTreeSet::new();
         missing.extend((0..sources.len() as u64).filter(there));
+        let source = |(map, source): (u32, &NodeId)| match *source {
+            PENDING => *self.located.get(&(attempt.job, map)).unwrap_or(source),
+            known => known,
+        };
+        let sources = (0..).zip(sources.iter()).map(source).collect();
         self.reduces.push(Reducing {
             attempt,
             master,
-            sources: sources.to_vec(),
+            sources,
             missing,
-            sums: [0; WORDS.len()],
+            sums: Tally::default(),
+            fresh: Vec::new(),
             silences: 0,
             tenths: 0,
             piece: 0,
@@ -70,33 +88,57 @@ impl Worker {
 
     /// Takes what is here, and asks for the rest.
     fn fetch(&mut self, place: usize, out: &mut Out<Hadoop>) {
+        for map in self.reduces[place].awaited() {
+            self.fetch_one(place, map, out);
+        }
+    }
+
+    fn fetch_one(&mut self, place: usize, map: u32, out: &mut Out<Hadoop>) {
         let reduce = &mut self.reduces[place];
-        let attempt = reduce.attempt;
-        for map in reduce.missing.clone().iter().map(|map| *map as u32) {
-            let source = reduce.sources[map as usize];
-            if source != self.seat.id() {
-                out.send(source, Msg::Fetch { attempt, map });
-            } else if let Some(output) = self.outputs.get(&(attempt.job, map)) {
-                let own = content::part(&output.counts, attempt.task, self.seat.settings.reduces);
-                content::add(&mut reduce.sums, &own);
-                reduce.missing.remove(&map.into());
-                out.note(Deed::Took(attempt.told(), map));
+        let (attempt, source) = (reduce.attempt, reduce.sources[map as usize]);
+        if source != self.seat.id() {
+            out.send(source, Msg::Fetch { attempt, map });
+        } else if let Some(output) = self.outputs.get(&(attempt.job, map)) {
+            let reduces = self.seat.settings.reduces;
+            reduce.sums.add(&output.tally().part(attempt.task, reduces));
+            reduce.missing.remove(&map.into());
+            out.note(Deed::Took(attempt.told(), map));
+        }
+    }
+
+    /// A map that an early reduce waits for has finished at a worker.
+    fn ready(&mut self, place: usize, map: u32, at: NodeId, out: &mut Out<Hadoop>) {
+        let reduce = &mut self.reduces[place];
+        reduce.sources[map as usize] = at;
+        if reduce.missing.contains(&map.into()) {
+            reduce.fresh.push(map);
+            self.fetch_one(place, map, out);
+        }
+    }
+
+    /// The master repeats the assignment of a reduce, with all sources that it knows by now.
+    pub(super) fn locate(
+        &mut self,
+        place: usize,
+        sources: &Nodes,
+        now: i64,
+        out: &mut Out<Hadoop>,
+    ) {
+        for (map, at) in (0..).zip(sources.iter()) {
+            if *at != PENDING && self.reduces[place].sources.get(map as usize) == Some(&PENDING) {
+                self.ready(place, map, *at, out);
             }
         }
+        self.add_up(place, now, out);
     }
 
     /// Another worker's reduce wants its partition; it gets none of what is not here.
     pub(super) fn fetched(&self, from: NodeId, attempt: Attempt, map: u32, out: &mut Out<Hadoop>) {
         if let Some(output) = self.outputs.get(&(attempt.job, map)) {
-            let counts = content::part(&output.counts, attempt.task, self.seat.settings.reduces);
-            out.send(
-                from,
-                Msg::Partition {
-                    attempt,
-                    map,
-                    counts,
-                },
-            );
+            let words = output
+                .tally()
+                .part(attempt.task, self.seat.settings.reduces);
+            out.send(from, Msg::partition(attempt, map, words));
         }
     }
 
@@ -105,7 +147,7 @@ impl Worker {
         &mut self,
         attempt: Attempt,
         map: u32,
-        counts: &Counts,
+        words: &Tally,
         now: i64,
         out: &mut Out<Hadoop>,
     ) {
@@ -114,13 +156,13 @@ impl Worker {
         };
         let reduce = &mut self.reduces[place];
         if reduce.missing.remove(&map.into()) {
-            content::add(&mut reduce.sums, counts);
+            reduce.sums.add(words);
             out.note(Deed::Took(attempt.told(), map));
             self.add_up(place, now, out);
         }
     }
 
-    fn place_of(&self, attempt: Attempt) -> Option<usize> {
+    pub(super) fn place_of(&self, attempt: Attempt) -> Option<usize> {
         self.reduces
             .iter()
             .position(|reduce| reduce.attempt == attempt)
@@ -160,10 +202,15 @@ impl Worker {
         if reduce.missing.is_empty() {
             return;
         }
-        reduce.silences += 1;
+        let overdue = reduce.awaited();
+        reduce.silences = if overdue.is_empty() {
+            0
+        } else {
+            reduce.silences + 1
+        };
         if reduce.silences.is_multiple_of(SILENCES) {
-            for map in &reduce.missing {
-                let (map, asked) = (*map as u32, reduce.sources[*map as usize]);
+            for map in overdue {
+                let asked = reduce.sources[map as usize];
                 out.because(rules::SILENT_SOURCE, about_task(map));
                 out.send(
                     reduce.master,
@@ -176,6 +223,7 @@ impl Worker {
             }
         }
         self.fetch(place, out);
+        self.reduces[place].fresh.clear();
         self.wait(place, now, Some(self.seat.settings.fetch));
         self.add_up(place, now, out);
     }
@@ -188,10 +236,18 @@ impl Worker {
         now: i64,
         out: &mut Out<Hadoop>,
     ) {
+        if self.seat.settings.early_shuffle {
+            Rc::make_mut(&mut self.located).insert((job, map), to);
+        }
         for place in 0..self.reduces.len() {
             let reduce = &mut self.reduces[place];
             let (attempt, own) = (reduce.attempt, to == self.seat.id());
             if attempt.job != job || reduce.sources.len() <= map as usize {
+                continue;
+            }
+            if reduce.sources[map as usize] == PENDING {
+                self.ready(place, map, to, out);
+                self.add_up(place, now, out);
                 continue;
             }
             reduce.sources[map as usize] = to;
@@ -256,7 +312,7 @@ impl Worker {
         if std::mem::take(&mut reduce.asks) {
             self.wait(place, now, None);
             let reduce = &self.reduces[place];
-            let content = Content::new(reduce.sums);
+            let content = Content::new(reduce.sums.clone());
             let upstream = Upstream::Own(attempt);
             self.pass(block, (nodes, 0), &content, upstream, now, out);
         }

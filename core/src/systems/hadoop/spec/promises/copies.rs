@@ -1,6 +1,6 @@
-//! What a client was told is stored is on some disk, and some of these disks can be read.
+//! Acknowledged input blocks and committed outputs are on some disk, and on one that can be read.
 
-use super::super::super::stages;
+use super::super::super::{WORKERS, stages};
 use super::super::settings;
 use super::believed;
 use crate::cast::Cast;
@@ -17,8 +17,8 @@ use std::collections::BTreeSet;
 
 pub(super) const DURABLE: Promise = Promise {
     name: text!("durable"),
-    says: "An acknowledged block stays on at least one disk, as long as fewer disks fail at once than \
-        it has replicas.",
+    says: "Every acknowledged input block and every committed reduce output stays on at least one disk. \
+        Corrupted replicas count as stored.",
     source: "Ghemawat, Gobioff & Leung, The Google file system, SOSP 2003, section 5.1.2",
     gravity: 9,
     given,
@@ -28,8 +28,8 @@ pub(super) const DURABLE: Promise = Promise {
 
 pub(super) const READABLE: Promise = Promise {
     name: text!("readable"),
-    says: "An acknowledged block has a replica on a live DataNode, as long as fewer DataNodes are down \
-        at once than it has replicas.",
+    says: "Every acknowledged input block and every committed reduce output currently has a replica on \
+        a live DataNode. Corrupted replicas count as stored.",
     source: "Ghemawat, Gobioff & Leung, The Google file system, SOSP 2003, section 5.1",
     gravity: 7,
     given,
@@ -37,19 +37,32 @@ pub(super) const READABLE: Promise = Promise {
     judge: |scenario| Box::new(Copies::new(scenario, true)),
 };
 
-/// Once a block has all its copies, as many machines as that must go before they are mended.
+/// A block survives fewer failures than it has replicas, and a failed pipeline leaves it only one [2].
 fn given(outlook: &Outlook) -> Given {
-    let copies = settings::read(&outlook.settings, &outlook.cast).replication;
+    let settings = settings::read(&outlook.settings, &outlook.cast);
+    let copies = settings.replication;
     let gone = u32::from(outlook.cast.servers()).saturating_sub(outlook.left + outlook.liars);
-    match gone < copies {
-        true => believed(outlook),
-        false => Given::NotNow(t!(
+    if gone >= copies {
+        return Given::NotNow(t!(
             "{gone:# node is down or has lost data|# nodes are down or have lost data}, and the \
                 replication factor is {copies}.",
             gone,
             copies
-        )),
+        ));
     }
+    let writers = u64::from(outlook.cast.clients()) + u64::from(settings.reduces);
+    let timely = outlook.slowest.is_some_and(|hop| {
+        settings.ack.0 > 2 * hop.0 + settings.store.times(writers).0
+            && settings.dead_after.0 > settings.heartbeat.0 + hop.0
+    });
+    if gone == 0 || gone == 1 && timely && !outlook.disturbed {
+        return believed(outlook);
+    }
+    Given::NotNow(t!(
+        "{gone:# node is down or has lost data|# nodes are down or have lost data}. Fully replicated \
+            blocks survive that, but a failed write pipeline can leave a block with a single replica.",
+        gone
+    ))
 }
 
 /// Where copies are, as workers claim.
@@ -65,24 +78,22 @@ pub(super) struct Copies {
     known: bool,
     /// Blocks that clients know of, and that are nowhere.
     gone: BTreeSet<u64>,
-    /// How many copies a block should have.
-    wanted: usize,
 }
 
 #[derive(Clone, Debug, Default)]
 struct Holders {
     nodes: Vec<NodeId>,
     acknowledged: bool,
-    /// Whether it ever had all its copies: a block that was stored with fewer is mended as soon as
-    /// may be, and nothing is promised until then [2].
-    whole: bool,
+    /// Whether it was committed as the output of a reduce.
+    committed: bool,
+    /// Whether a master gave it up with its job, which then runs again [7].
+    abandoned: bool,
 }
 
 impl Copies {
     pub(super) fn new(scenario: &Scenario, up: bool) -> Self {
         Self {
             cast: scenario.cast,
-            wanted: settings::read(&scenario.settings, &scenario.cast).replication as usize,
             up,
             down: Vec::new(),
             blocks: Rows::default(),
@@ -94,7 +105,8 @@ impl Copies {
     /// Whether a block that a client knows of is nowhere.
     fn is_gone(&self, holders: &Holders) -> bool {
         let there = |node: &NodeId| !self.up || !self.down.contains(node);
-        holders.acknowledged && !holders.nodes.iter().any(there)
+        let needed = holders.acknowledged || holders.committed && !holders.abandoned;
+        needed && !holders.nodes.iter().any(there)
     }
 
     /// Whether each block that clients know of is somewhere.
@@ -105,9 +117,14 @@ impl Copies {
     fn witness(&self, block: u64, now: Time) -> Witness {
         let holders = self.blocks.get(block as usize);
         let fields = Fields::new(&self.cast).number("slot", block);
-        let says = match self.up {
-            true => "no live DataNode has a replica of block {slot}",
-            false => "all replicas of block {slot} are lost",
+        let output = holders.is_some_and(|holders| holders.committed);
+        let says = match (self.up, output) {
+            (true, false) => "no live DataNode has a replica of block {slot}",
+            (false, false) => "all replicas of block {slot} are lost",
+            (true, true) => {
+                "no live DataNode has a replica of block {slot}, the output of a reduce task"
+            }
+            (false, true) => "all replicas of block {slot}, the output of a reduce task, are lost",
         };
         Witness {
             at: now,
@@ -143,13 +160,12 @@ impl Judge for Copies {
         let Some(holders) = self.blocks.get_mut(block as usize) else {
             return;
         };
-        let was_whole = holders.whole;
+        let by_worker = self.cast.role_index(hearing.node) == WORKERS;
         match *stage {
-            stages::STORED => {
-                holders.nodes.push(hearing.node);
-                holders.whole |= holders.nodes.len() >= self.wanted;
-            }
-            stages::DELETED => holders.nodes.retain(|node| *node != hearing.node),
+            stages::STORED => holders.nodes.push(hearing.node),
+            stages::DELETED if by_worker => holders.nodes.retain(|node| *node != hearing.node),
+            stages::DELETED => holders.abandoned = true,
+            stages::COUNTED => holders.committed = true,
             stages::ACKNOWLEDGED => {
                 holders.acknowledged = true;
                 self.known = true;
@@ -165,7 +181,7 @@ impl Judge for Copies {
             }
         };
         // What is lost is lost: it is told once.
-        if !self.up && was_whole && newly {
+        if !self.up && newly {
             hearing
                 .breaks
                 .push(self.witness(label.sequence, hearing.now));
@@ -174,13 +190,15 @@ impl Judge for Copies {
 
     /// What cannot be read can be read again when workers come back.
     fn settle(&mut self, present: &Settling<'_>) -> Option<Settled> {
-        let held = |block: u64| self.blocks.get(block as usize);
-        let whole = |block: &&u64| held(**block).is_some_and(|held| held.whole);
-        let gone = self.gone.iter().filter(|_| self.up).filter(whole);
+        let gone = self.gone.iter().filter(|_| self.up);
         let breaks = gone.map(|block| self.witness(*block, present.now));
         Some(Settled {
             judged: self.known,
             breaks: breaks.take(MOST_WITNESSES).collect(),
         })
+    }
+
+    fn why_unchecked(&self) -> Option<String> {
+        Some(t!("No block has been acknowledged yet.").into())
     }
 }

@@ -1,13 +1,14 @@
 //! The counts are right, whatever crashed, and no output of a task is in them twice.
 
-use super::super::super::{content, stages};
+use super::super::super::{Settings, stages};
 use super::super::settings;
 use super::believed;
 use crate::pages::Pages;
 use crate::promise::{Hearing, Hears, Judge, Promise, Witness};
 use crate::protocol::Claim;
 use crate::say::{Fields, say};
-use crate::text;
+use crate::{t, text};
+use std::rc::Rc;
 
 pub(super) const COUNTS: Promise = Promise {
     name: text!("counts"),
@@ -18,16 +19,13 @@ pub(super) const COUNTS: Promise = Promise {
     hears: &[Hears::Answered],
     judge: |scenario| {
         let settings = settings::read(&scenario.settings, &scenario.cast);
-        Box::new(Counts {
-            blocks: settings.blocks,
-            words: settings.words,
-        })
+        Box::new(Counts(Rc::new(settings)))
     },
 };
 
 pub(super) const COUNTED_ONCE: Promise = Promise {
     name: text!("counted-once"),
-    says: "The output of each task is committed only once, however many attempts ran.",
+    says: "The output of each reduce task of a job is committed at most once, however many attempts ran.",
     source: "Dean & Ghemawat, MapReduce, OSDI 2004, section 3.3",
     gravity: 8,
     given: believed,
@@ -35,14 +33,15 @@ pub(super) const COUNTED_ONCE: Promise = Promise {
     judge: |_| Box::new(Once::default()),
 };
 
-/// How much a text is.
+/// What the input files are made from.
 #[derive(Clone, Debug)]
-struct Counts {
-    blocks: u32,
-    words: u32,
-}
+struct Counts(Rc<Settings>);
 
 impl Judge for Counts {
+    fn why_unchecked(&self) -> Option<String> {
+        Some(t!("No client has read its job's output yet.").into())
+    }
+
     fn boxed(&self) -> Box<dyn Judge> {
         Box::new(self.clone())
     }
@@ -51,8 +50,7 @@ impl Judge for Counts {
         let Claim::Answered { op, result, .. } = claim else {
             return;
         };
-        let truth = content::truth(*op, self.blocks, self.words);
-        if content::digest(&truth) != *result {
+        if self.0.input(*op).digest() != *result {
             let fields = Fields::new(&hearing.cast).node("who", hearing.node);
             hearing.breaks.push(Witness {
                 at: hearing.now,
@@ -76,6 +74,10 @@ struct Once {
 }
 
 impl Judge for Once {
+    fn why_unchecked(&self) -> Option<String> {
+        Some(t!("No reduce task has finished yet.").into())
+    }
+
     fn boxed(&self) -> Box<dyn Judge> {
         Box::new(self.clone())
     }

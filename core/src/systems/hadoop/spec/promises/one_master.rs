@@ -6,11 +6,11 @@ use crate::promise::{Hearing, Hears, Judge, Promise, Witness};
 use crate::protocol::{Claim, NodeId};
 use crate::rows::Rows;
 use crate::say::{Fields, say};
-use crate::text;
+use crate::{t, text};
 
 pub(super) const ONE_MASTER: Promise = Promise {
     name: text!("one-master"),
-    says: "Only one NameNode is active at a time: no two allocate the same block ID.",
+    says: "No two NameNodes allocate the same block ID, even while both consider themselves active.",
     source: "Apache Hadoop, HDFS high availability using the quorum journal manager",
     gravity: 9,
     given: believed,
@@ -25,6 +25,10 @@ struct OneMaster {
 }
 
 impl Judge for OneMaster {
+    fn why_unchecked(&self) -> Option<String> {
+        Some(t!("No block has been allocated yet.").into())
+    }
+
     fn boxed(&self) -> Box<dyn Judge> {
         Box::new(self.clone())
     }

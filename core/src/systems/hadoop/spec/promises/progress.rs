@@ -64,6 +64,11 @@ struct Progress {
     bound: Span,
     /// Since when faults are over and enough machines are up, if so.
     well: Option<Time>,
+    down: Vec<NodeId>,
+    /// Whether no fault lasts.
+    quiet: bool,
+    /// Whether a live client has waited for its output since then without getting any.
+    waits: bool,
     /// What came late, once it did.
     late: Vec<Witness>,
 }
@@ -76,6 +81,9 @@ impl Progress {
             copies: Copies::new(scenario, true),
             bound: answers_within(scenario).unwrap_or_default(),
             well: Some(Time::ZERO),
+            down: Vec::new(),
+            quiet: true,
+            waits: false,
             late: Vec::new(),
         }
     }
@@ -105,6 +113,8 @@ impl Judge for Progress {
         self.copies.changed(change);
         let well = change.quiet && self.enough(change.down) && self.copies.all_there();
         self.well = well.then_some(change.now);
+        self.down = change.down.to_vec();
+        self.quiet = change.quiet;
     }
 
     fn claim(&mut self, claim: &Claim, hearing: &mut Hearing<'_>) {
@@ -118,11 +128,15 @@ impl Judge for Progress {
         let well = self.well.filter(|_| self.copies.all_there());
         if let Some(well) = well.filter(|_| self.late.is_empty()) {
             let nodes = (0..).map(NodeId).zip(present.asked);
+            let nodes = nodes.filter(|(node, _)| !self.down.contains(node));
+            let mut waits = false;
             let late = nodes.filter_map(|(node, &asked)| {
                 let list = &present.chronicle.asked[node.index()][..asked as usize];
                 let open = list
                     .iter()
                     .find(|asked| asked.answered.is_none_or(|(at, _)| at > present.now))?;
+                let mut answers = list.iter().filter_map(|asked| asked.answered);
+                waits |= !answers.any(|(at, _)| (well..=present.now).contains(&at));
                 let due = open.at.max(well) + self.bound;
                 let fields = Fields::new(&present.cast)
                     .node("who", node)
@@ -140,10 +154,26 @@ impl Judge for Progress {
                 })
             });
             self.late = late.take(MOST_WITNESSES).collect();
+            self.waits = waits;
         }
         Some(Settled {
-            judged: well.is_some() || !self.late.is_empty(),
+            judged: well.is_some() && !self.waits || !self.late.is_empty(),
             breaks: self.late.clone(),
         })
+    }
+
+    fn why_unchecked(&self) -> Option<String> {
+        let why = if !self.quiet {
+            t!("Faults have not ended yet.")
+        } else if !self.enough(&self.down) {
+            t!(
+                "A job needs a NameNode, a DataNode and any journal quorum, and one of them is down."
+            )
+        } else if self.well.is_none() || !self.copies.all_there() {
+            t!("A block has no replica on a live DataNode.")
+        } else {
+            t!("A job has not finished yet, and is not overdue yet either.")
+        };
+        Some(why.into())
     }
 }
