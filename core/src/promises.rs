@@ -23,6 +23,7 @@ pub use fresh::FRESH;
 pub(crate) use fresh::{Fresh, Write, times, told, write_of};
 pub use order::ORDER;
 pub use progress::PROGRESS;
+pub(crate) use progress::Unbounded;
 pub use validity::VALIDITY;
 
 /// A general promise with the paper and section that give it for one system.

@@ -175,6 +175,14 @@ fn number(text: &str) -> Result<Value, String> {
 fn value(takes: Takes, text: &str) -> Result<Value, String> {
     match takes {
         Takes::Span | Takes::Period | Takes::Number { .. } | Takes::Votes => number(text),
+        // `9,10|9|` is three lists, the last of them empty.
+        Takes::SEQUENCES if text.contains('|') => {
+            let list = |list: &str| -> Result<Value, String> {
+                let items = list.split(',').map(str::trim);
+                items.filter(|item| !item.is_empty()).map(number).collect()
+            };
+            text.split('|').map(list).collect()
+        }
         Takes::Numbers { .. } => text.split(',').map(|part| number(part.trim())).collect(),
         Takes::Flag => Ok(text.parse().map_or_else(|_| json!(text), Value::Bool)),
         _ => Ok(json!(text)),

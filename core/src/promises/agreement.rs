@@ -74,10 +74,14 @@ fn hold(label: Label, ops: &Rc<[Op]>, hearing: &mut Hearing<'_>) {
         .number("slot", label.sequence)
         .node("second", node)
         .text("other", told(ops));
-    let says = say(
-        "{first} executed {one} at position {slot}, {second} executed {other}",
-        &fields,
-    );
+    let template = match first.ops == *ops {
+        true => {
+            "{first} and {second} executed different log entries at position {slot}, although \
+                both contain {one}"
+        }
+        false => "{first} executed {one} at position {slot}, {second} executed {other}",
+    };
+    let says = say(template, &fields);
     hearing.breaks.push(Witness {
         at: now,
         nodes: vec![first.node, node],

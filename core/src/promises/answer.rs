@@ -9,7 +9,8 @@ use crate::text;
 /// A true answer, where an answer rests on results that were computed before it is accepted.
 pub const ANSWER: Promise = Promise {
     name: text!("answer"),
-    says: "A client accepts only a result that a correct node computed.",
+    says: "A client accepts only a result that a correct node computed. Tentative replies and \
+        reads that bypass the log are exempt.",
     source: "Schneider, Implementing fault-tolerant services using the state machine approach, Computing Surveys 1990",
     gravity: 8,
     given: Outlook::answer,

@@ -1,12 +1,13 @@
 //! Whoever asks is answered in time, where theory promises it.
 
 use super::MOST_WITNESSES;
+use crate::chronicle::Asked;
 use crate::outlook::Outlook;
 use crate::promise::{Judge, Promise, Settled, Settling, Witness};
 use crate::protocol::{NodeId, Op};
 use crate::say::{Fields, say};
-use crate::text;
-use crate::time::Span;
+use crate::time::{Span, Time};
+use crate::{t, text};
 
 /// Progress; the system's [`Spec::answers_within`](crate::spec::Spec) says how long it may take.
 pub const PROGRESS: Promise = Promise {
@@ -17,8 +18,44 @@ pub const PROGRESS: Promise = Promise {
     gravity: 3,
     given: Outlook::progress_given,
     hears: &[],
-    judge: |_| Box::new(Progress),
+    judge: |scenario| {
+        Box::new(Progress {
+            end: scenario.until,
+            undecided: false,
+        })
+    },
 };
+
+/// Why no time bound applies to a run as it stands.
+#[derive(Clone, Copy, Debug)]
+pub(crate) enum Unbounded {
+    /// The system derives none from its settings.
+    Timing,
+    /// Too few correct nodes are up.
+    NoQuorum,
+    /// Quorums need not share a correct node, or more nodes are faulty than the design allows.
+    NotTolerated,
+    /// A fault has not ended.
+    Disturbed,
+}
+
+impl Unbounded {
+    pub(crate) fn says(self) -> &'static str {
+        match self {
+            Self::Timing => t!(
+                "No time bound is known: timeouts are too short for the message delays or not \
+                    randomized enough, or a Byzantine client can force them to expire."
+            ),
+            Self::NoQuorum => t!("Fewer correct nodes are running than a quorum needs."),
+            Self::NotTolerated => {
+                t!("The quorum size does not tolerate the faults of this run.")
+            }
+            Self::Disturbed => {
+                t!("A fault is still in effect, and responses are due only after faults end.")
+            }
+        }
+    }
+}
 
 fn waited(node: NodeId, op: Op, waited: Span, present: &Settling<'_>) -> String {
     let fields = Fields::new(&present.cast)
@@ -32,9 +69,24 @@ fn waited(node: NodeId, op: Op, waited: Span, present: &Settling<'_>) -> String 
     .text
 }
 
-/// Judged afresh each time from the requests that have no answer yet, so nothing is kept.
+/// Judged afresh each time from the requests that have no answer yet.
 #[derive(Clone, Debug)]
-struct Progress;
+struct Progress {
+    /// When the run ends.
+    end: Time,
+    /// Whether it has ended before the bound, with a client that was not served since the last change.
+    undecided: bool,
+}
+
+/// Whether a client waits, and has had no response since the last change.
+fn unserved(requests: &[Asked], present: &Settling<'_>) -> bool {
+    let answer = |asked: &Asked| {
+        let at = asked.answered.map(|(at, _)| at);
+        at.filter(|at| *at <= present.now)
+    };
+    let mut answers = requests.iter().map(answer);
+    answers.clone().any(|at| at.is_none()) && !answers.any(|at| at >= Some(present.last_change))
+}
 
 impl Judge for Progress {
     fn boxed(&self) -> Box<dyn Judge> {
@@ -48,9 +100,7 @@ impl Judge for Progress {
         let nodes = (0..).map(NodeId).zip(present.asked);
         let late = nodes.filter_map(|(node, &asked)| {
             let list = &present.chronicle.asked[node.index()][..asked as usize];
-            let open = |asked: &&crate::chronicle::Asked| {
-                asked.answered.is_none_or(|(at, _)| at > present.now)
-            };
+            let open = |asked: &&Asked| asked.answered.is_none_or(|(at, _)| at > present.now);
             let asked = list.iter().find(open)?;
             let since = asked.at.max(present.last_change);
             (present.now > since + bound).then(|| Witness {
@@ -61,9 +111,19 @@ impl Judge for Progress {
                 says: waited(node, asked.op, present.now.since(since), present),
             })
         });
+        let breaks: Vec<Witness> = late.take(MOST_WITNESSES).collect();
+        let mut clients = present.chronicle.asked.iter().zip(present.asked);
+        self.undecided = breaks.is_empty()
+            && present.now >= self.end
+            && clients.any(|(all, &asked)| unserved(&all[..asked as usize], present));
         Some(Settled {
-            judged: true,
-            breaks: late.take(MOST_WITNESSES).collect(),
+            judged: !self.undecided,
+            breaks,
         })
+    }
+
+    fn why_unchecked(&self) -> Option<String> {
+        let why = t!("A request is still waiting, and the run ends before its time bound.");
+        self.undecided.then(|| why.into())
     }
 }

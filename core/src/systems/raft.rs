@@ -108,8 +108,7 @@ impl Protocol for Raft {
     fn rebooted(&self, kept: Kept) -> Self {
         match self {
             Self::Server(server) => Self::Server(Rc::new(server.rebooted(kept))),
-            // A client goes on with what it was asked for.
-            Self::Client(client) => Self::Client(client.clone()),
+            Self::Client(client) => Self::Client(Rc::new(client.rebooted())),
         }
     }
 
@@ -146,6 +145,10 @@ impl Protocol for Raft {
 
     fn provocation() -> Option<Timer> {
         Some(Timer::Election)
+    }
+
+    fn configurations(nodes: &[Self]) -> Vec<(Rc<[NodeId]>, usize)> {
+        change::configurations(nodes).unwrap_or_default()
     }
 }
 

@@ -2,6 +2,8 @@
 
 use quorumscope_core::promise::Promise;
 use quorumscope_core::protocol::Rule;
+use quorumscope_core::spec::Spec;
+use quorumscope_core::systems::{pbft, raft};
 
 /// A work as sources name it, and its numbered sections.
 struct Work {
@@ -22,6 +24,31 @@ const WORKS: &[Work] = &[
     Work {
         named: &["TOCS'02"],
         sections: &[],
+    },
+    // Ongaro and Ousterhout, In search of an understandable consensus algorithm, extended version.
+    Work {
+        named: &["Raft (extended version)"],
+        sections: &[
+            "1", "2", "3", "4", "5", "5.1", "5.2", "5.3", "5.4", "5.4.1", "5.4.2", "5.4.3", "5.5",
+            "5.6", "6", "7", "8", "9", "9.1", "9.2", "9.3", "10", "11",
+        ],
+    },
+    // Ongaro, Consensus: bridging theory and practice: chapters 3, 4, 6 and 9.
+    Work {
+        named: &["Raft thesis"],
+        sections: &[
+            "3.1", "3.2", "3.3", "3.4", "3.5", "3.6", "3.7", "3.8", "3.9", "3.10", "4.1", "4.2",
+            "4.2.1", "4.2.2", "4.2.3", "4.3", "6.1", "6.2", "6.3", "6.4", "9.1", "9.2", "9.3",
+            "9.4", "9.5", "9.6",
+        ],
+    },
+    // The sections that the conference paper (USENIX ATC 2014) and its extended version share.
+    Work {
+        named: &["Raft"],
+        sections: &[
+            "1", "2", "3", "4", "5", "5.1", "5.2", "5.3", "5.4", "5.4.1", "5.4.2", "5.4.3", "5.5",
+            "5.6", "6",
+        ],
     },
 ];
 
@@ -61,7 +88,17 @@ fn mistake(source: &str) -> Option<String> {
 
 #[test]
 fn every_rule_and_promise_of_pbft_cites_sections_that_exist() {
-    let spec = &quorumscope_core::systems::pbft::SPEC;
+    cites_sections_that_exist(pbft::SPEC);
+}
+
+#[test]
+fn raft_names_the_extended_paper_for_compaction_and_clients() {
+    cites_sections_that_exist(raft::SPEC);
+    assert!(raft::SPEC.source.contains("extended version"));
+    assert!(mistake("Raft §7").is_some() && mistake("Raft §8").is_some());
+}
+
+fn cites_sections_that_exist(spec: &Spec) {
     let rules = spec
         .rules
         .iter()

@@ -1,5 +1,6 @@
 //! Raft: its numbers, its figures, its promises, its mistakes and its presets.
 
+mod cases;
 mod figures;
 mod flaws;
 mod lessons;

@@ -68,6 +68,8 @@ impl Client {
             } if self.current.is_some_and(|mine| mine.number == op.number) => {
                 self.hear(from, *view, *result, *tentative, out);
             }
+            // A request at time 0 precedes the first start, and is on its way.
+            Input::Start if self.tries > 0 => {}
             Input::Start | Input::Timer(Timer::Retry) => self.ask_all(out),
             Input::Done(_) | Input::Event { .. } => {}
             _ => {}

@@ -181,7 +181,8 @@ impl Replica {
         out.multicast(Msg::Prepare(label));
         for op in batch.iter() {
             if self.waiting.contains(op) {
-                self.line_moves = true;
+                self.in_line.retain(|old| old.client != op.client);
+                self.in_line.push(*op);
             } else if self.is_open(*op) {
                 self.waiting.push(*op);
             }
@@ -375,6 +376,11 @@ impl Replica {
             let Some(client) = self.client_index(*op) else {
                 continue;
             };
+            if let Some(place) = self.in_line.iter().position(|queued| queued == op) {
+                self.in_line.swap_remove(place);
+                // If the timer ran for this very request, `keep_time` starts afresh.
+                self.line_moves = true;
+            }
             self.write(Write::Record(client as u16, self.records[client]));
             self.state = after(self.state, *op);
             results.push(self.state);

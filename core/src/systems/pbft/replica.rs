@@ -63,7 +63,9 @@ pub struct Replica {
     pub(super) tentative: Option<Label>,
     /// The request that the timer of section 4.4 runs for.
     pub(super) timed: Option<Op>,
-    /// Whether the primary has served another request meanwhile that waited in line here too.
+    /// Requests that were waiting here before the primary proposed them, until they are executed.
+    pub(super) in_line: Vec<Op>,
+    /// Whether one of those was executed while the timer ran for another request.
     pub(super) line_moves: bool,
     /// How often the timed request has let others go first.
     pub(super) let_pass: u16,
@@ -111,6 +113,7 @@ impl Replica {
             reads: Vec::new(),
             tentative: None,
             timed: None,
+            in_line: Vec::new(),
             line_moves: false,
             let_pass: 0,
             awaiting_view: false,

@@ -24,15 +24,15 @@ rules! {
     STABLE = text!("stable"), "{Who} has {quorum:one matching CHECKPOINT|# matching CHECKPOINTs}: the checkpoint is \
         stable, so it truncates its log and advances the watermarks.", "OSDI'99 §4.3", State;
     SUSPECT = text!("suspect"), "{Who} times out waiting for a request to execute: it suspects the primary and starts a view change.", "OSDI'99 §4.4", View;
-    IN_LINE = text!("in-line"), "{Who} gives the request one more timeout: the primary served others that had waited, too.", "OSDI'99 §4.5.2, in our reading", View;
+    IN_LINE = text!("in-line"), "{Who} gives the request one more timeout, which the paper does not: another waiting request was executed meanwhile.", "OSDI'99 §4.4, with our extension", View;
     OUTWAITED = text!("outwaited"), "{Who} times out waiting for the NEW-VIEW, and asks for the next view with twice the timeout.", "OSDI'99 §4.5.2", View;
     JOIN = text!("join"), "{Who} hears of higher views from {weak:one replica|# replicas}, at least one of them honest: it joins the smallest of these views.", "OSDI'99 §4.5.2", View;
-    REPEAT = text!("repeat"), "{Who} has no new view yet, and sends its VIEW-CHANGE again: the first may be lost.", "OSDI'99 §6.1", View;
+    REPEAT = text!("repeat"), "{Who} has no new view yet, and sends its VIEW-CHANGE again: the first may be lost.", "OSDI'99 §6.1 calls for retransmission; this form is ours", View;
     WAIT_VIEW = text!("wait-view"), "{Who} hears that {quorum:one replica wants|# replicas want} this view, and starts the new primary's timeout.", "OSDI'99 §4.5.2", View;
     NEW_VIEW = text!("new-view"), "{Who}, the new primary, has {quorum:one VIEW-CHANGE|# VIEW-CHANGEs} and opens the view with what must carry over.", "OSDI'99 §4.4", View;
     ENTER = text!("enter"), "{Who} has verified the NEW-VIEW against its VIEW-CHANGEs, and enters the view.", "OSDI'99 §4.4", View;
     REJECT_VIEW = text!("reject-view"), "{Who} {who:refuses|refuse} the NEW-VIEW for view {round}: it does not follow from its own VIEW-CHANGEs.", "OSDI'99 §4.4", View, told;
-    RESEND_VIEW = text!("resend-view"), "{Who}, the primary, hears from a replica that missed the NEW-VIEW and sends it again.", "OSDI'99 §6.1", View;
+    RESEND_VIEW = text!("resend-view"), "{Who}, the primary, hears from a replica that missed the NEW-VIEW and sends it again.", "OSDI'99 §6.1 calls for retransmission; this form is ours", View;
     BEHIND = text!("behind"), "{Who} asks whether it missed anything.", "OSDI'99 §4.3, §4.4", State;
     STATUS = text!("status"), "{Who} reports its progress, so that others can send what it missed.", "TOCS'02", State;
     SUPPLY = text!("supply"), "{Who} sends another replica what it may have missed, with proof.", "OSDI'99 §4.4", State;

@@ -2,6 +2,7 @@
 
 mod cards;
 mod headline;
+mod state;
 
 use super::Pbft;
 use super::message::{Msg, NULL};
@@ -16,6 +17,7 @@ pub(super) const STAGING: Staging<Pbft> = Staging {
     headline: headline::headline,
     card: cards::card,
     label,
+    state: state::state,
     ..Staging::DEFAULT
 };
 

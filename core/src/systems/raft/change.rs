@@ -130,6 +130,34 @@ impl Server {
     }
 }
 
+/// The groups whose quorums progress depends on: those of the newest committed configuration, and of
+/// any later one in any log. Nothing while all servers are members, and have always been.
+pub(super) fn configurations(nodes: &[Raft]) -> Option<Vec<(Rc<[NodeId]>, usize)>> {
+    let servers = nodes.iter().map_while(|node| match node {
+        Raft::Server(server) => Some(server),
+        Raft::Client(_) => None,
+    });
+    let furthest = servers.clone().max_by_key(|server| server.commit)?;
+    let mut known = furthest.members.iter().rev();
+    let (since, committed) = known.find(|(index, _)| *index <= furthest.commit)?;
+    let all = servers.flat_map(|server| &server.members);
+    let later = all.filter(|(index, _)| index > since);
+    let mut in_use = vec![committed];
+    for (_, members) in later {
+        if !in_use.contains(&members) {
+            in_use.push(members);
+        }
+    }
+    let initial = &furthest.seat.settings.members;
+    let fixed =
+        in_use == [initial] && initial.now.len() == usize::from(furthest.seat.cast.servers());
+    let groups = in_use.into_iter().flat_map(|members| {
+        let groups = members.groups();
+        groups.map(move |group| (Rc::clone(group), members.needed(group)))
+    });
+    (!fixed).then(|| groups.collect())
+}
+
 /// The next members, where only one may come or go at a time; nothing if that is not what is asked for.
 fn one_step(now: &Members, nodes: &Rc<[NodeId]>) -> Option<Members> {
     let come = nodes.iter().filter(|node| !now.now.contains(node)).count();

@@ -1,6 +1,7 @@
 //! A client: it asks whom it takes for the leader, one command after another [30, 31].
 
 use super::message::Msg;
+use super::spec::Reads;
 use super::{Raft, Seat, Timer, label, rules};
 use crate::protocol::{Claim, Input, NodeId, Op, Out, Portrait, Sketch, counted};
 use crate::text;
@@ -18,6 +19,8 @@ pub struct Client {
     sent_on: u16,
     answered: u64,
     tries: u64,
+    /// Whether it has restarted, and has to send its current request again.
+    restarted: bool,
 }
 
 impl Client {
@@ -30,6 +33,15 @@ impl Client {
             sent_on: 0,
             answered: 0,
             tries: 0,
+            restarted: false,
+        }
+    }
+
+    /// A client goes on with what it was asked for.
+    pub(super) fn rebooted(&self) -> Self {
+        Self {
+            restarted: true,
+            ..self.clone()
         }
     }
 
@@ -51,6 +63,8 @@ impl Client {
                 }
                 _ => {}
             },
+            // A request at time 0 precedes the first start.
+            Input::Start if !std::mem::take(&mut self.restarted) => {}
             // No answer in time, or a restart in between: the next server may know more.
             Input::Start | Input::Timer(Timer::Retry) => {
                 if let Some(op) = self.current {
@@ -98,7 +112,7 @@ impl Client {
             result,
             by: 1,
             // What a leader knows needs no place in the log.
-            early: op.read,
+            early: op.read && self.seat.settings.reads != Reads::Log,
         });
         self.next(out);
     }

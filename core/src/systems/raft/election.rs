@@ -36,7 +36,7 @@ impl Server {
 
     /// Asks whether it would get votes in the next term, and changes nothing [35].
     fn ask_first(&mut self, moment: &Moment, out: &mut Out<Raft>) {
-        if !self.takes_part() {
+        if !self.may_stand() {
             return;
         }
         self.wait_for_leader(moment, out);
@@ -52,7 +52,7 @@ impl Server {
 
     /// Stands for election in the next term [2].
     pub(super) fn stand(&mut self, told: bool, moment: &Moment, out: &mut Out<Raft>) {
-        if self.leads() || !self.takes_part() {
+        if self.leads() || !self.may_stand() {
             return;
         }
         if matches!(self.role, Role::Candidate(_)) {
@@ -61,6 +61,9 @@ impl Server {
         self.term = self.term.saturating_add(1);
         self.leader = None;
         out.because(rules::STAND, of_term(self.term));
+        if !self.takes_part() {
+            out.because(rules::STILL_NEEDED, of_term(self.term));
+        }
         out.claim(Claim::GaveUp {
             round: self.term,
             alone: !told,

@@ -65,6 +65,7 @@ impl Server {
             out.because(rules::GAP, self.log.label(before));
             return out.send(from, answer(self.term, None, instead));
         }
+        let could_stand = self.may_stand();
         self.take_over(append, out);
         let upto = match self.seat.flawed(flaw::REPORTS_LENGTH) {
             true => self.log.last(),
@@ -75,6 +76,7 @@ impl Server {
             false => append.log.last(),
         };
         self.apply(append.commit.min(known), out);
+        self.retime(could_stand, moment, out);
         out.send(from, answer(self.term, Some(upto), (0, 0)));
     }
 

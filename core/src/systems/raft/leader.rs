@@ -159,7 +159,9 @@ impl Server {
 
     /// A client has a request [30, 31].
     pub(super) fn request(&mut self, from: NodeId, op: Op, moment: &Moment, out: &mut Out<Raft>) {
-        let leader = self.leader;
+        // A stale hint that nothing corrects would send the client in a circle.
+        let informed = self.takes_part() && !matches!(self.role, Role::Asking(_));
+        let leader = self.leader.filter(|_| informed);
         let lead = match &mut self.role {
             Role::Leader(lead) if lead.heir.is_none_or(|heir| moment.steady() > heir.until) => lead,
             role => {

@@ -19,6 +19,11 @@ impl Machine {
         self.values.get(&key).copied().unwrap_or(0)
     }
 
+    /// Each key that was written, with the write that it has its value from.
+    pub(super) fn values(&self) -> impl Iterator<Item = (u32, u64)> {
+        self.values.iter().map(|(key, write)| (*key, *write))
+    }
+
     /// The answer to a command that was run, if it was the last of its client.
     pub(super) fn answer(&self, op: Op) -> Option<u64> {
         let (number, result) = *self.clients.get(&op.client)?;

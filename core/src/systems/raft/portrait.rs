@@ -35,7 +35,8 @@ impl Server {
             },
             votes: votes.map(|(kind, voters)| Votes {
                 kind,
-                held: voters.count(),
+                // A removed server does not count its own vote [38].
+                held: voters.count() - u32::from(!self.takes_part()),
                 needed: self.members().quorum(),
             }),
             done: self.commit,

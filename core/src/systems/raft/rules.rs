@@ -2,20 +2,20 @@
 //!
 //! The numbers beside the code of this folder mean: [1-6] terms and elections, [10-15] log and commit,
 //! [20] restart, [25] compaction, [30-32] clients, [35] pre-vote, [36] check-quorum, [37] transfer,
-//! [38] membership. "Raft" is the extended version of Ongaro & Ousterhout, *In Search of an
-//! Understandable Consensus Algorithm* (2014), "Raft thesis" is Ongaro, *Consensus: Bridging Theory and
-//! Practice* (2014).
+//! [38] membership. "Raft" is Ongaro & Ousterhout, *In Search of an Understandable Consensus
+//! Algorithm* (2014), whose §7 and §8 on compaction and clients are only in the extended version.
+//! "Raft thesis" is Ongaro, *Consensus: Bridging Theory and Practice* (2014).
 
 use crate::protocol::About::{Number, Request, View};
 use crate::systems::shared::rules::rules;
 use crate::text;
 
 rules! {
-    ASK = text!("ask"), "{Who} sends its request to the presumed leader.", "Raft §8", Request;
-    ASK_NEXT = text!("ask-next"), "{Who} has no reply yet and retries with the next server.", "Raft §8", Request;
+    ASK = text!("ask"), "{Who} sends its request to the presumed leader.", "Raft (extended version) §8", Request;
+    ASK_NEXT = text!("ask-next"), "{Who} has no reply yet and retries with the next server (the paper picks one at random).", "Raft (extended version) §8", Request;
     REFER = text!("refer"), "{Who} {who:does|do} not accept the request and {who:redirects|redirect} the client to the \
-        leader, if one is known.", "Raft §8", Request;
-    KNOWN = text!("known"), "{Who} detects a duplicate request and resends the stored reply.", "Raft §8", Request;
+        leader, if one is known.", "Raft (extended version) §8", Request;
+    KNOWN = text!("known"), "{Who} detects a duplicate request and resends the stored reply.", "Raft (extended version) §8", Request;
     NEWER = text!("newer-term"), "{Who} {who:sees|see} the higher term {round} and {who:adopts|adopt} it as {who:a \
         follower|followers}.", "Raft §5.1", View;
     STAND = text!("stand"), "{Who} {who:becomes a candidate|become candidates} and {who:sends|send} RequestVote.", "Raft §5.2", View;
@@ -30,7 +30,7 @@ rules! {
         election timeout.", "Raft §6", View, told;
     WOULD_VOTE = text!("would-vote"), "{Who} {who:sends|send} PreVote without incrementing {who:its term|their terms}.", "Raft thesis §9.6", View;
     LEAD = text!("lead"), "{Who} {who:wins|win} a majority of votes and {who:becomes|become} leader of term {round}.", "Raft §5.2", View;
-    MARK = text!("mark"), "{Who} {who:appends|append} a no-op entry, so that entries of earlier terms commit with it.", "Raft §8", Number;
+    MARK = text!("mark"), "{Who} {who:appends|append} a no-op entry, so that entries of earlier terms commit with it.", "Raft (extended version) §8", Number;
     WRITE = text!("write"), "{Who}, the leader, appends the command to its log.", "Raft §5.3", Number;
     GAP = text!("gap"), "{Who} {who:rejects|reject} AppendEntries: the consistency check finds no match for the \
         preceding entry.", "Raft §5.3", Number, told;
@@ -39,14 +39,16 @@ rules! {
     BACK = text!("back"), "{Who} lowers the follower's nextIndex and retries AppendEntries.", "Raft §5.3", Number;
     COMMIT = text!("commit"), "{Who} advances its commit index: a majority stores an entry of its current term, which also \
         commits all earlier entries.", "Raft §5.3, §5.4.2", Number;
-    COMPACT = text!("compact"), "{Who} {who:takes|take} a snapshot at index {slot} and {who:discards|discard} the log up to it.", "Raft §7", Number;
-    CATCH_UP = text!("catch-up"), "{Who} sends its snapshot: the entries that a follower needs are already compacted.", "Raft §7", Number;
-    CONFIRM = text!("confirm"), "{Who} asks a majority to confirm its leadership before serving a read (ReadIndex).", "Raft §8", Request;
+    COMPACT = text!("compact"), "{Who} {who:takes|take} a snapshot at index {slot} and {who:discards|discard} the log up to it.", "Raft (extended version) §7", Number;
+    CATCH_UP = text!("catch-up"), "{Who} sends its snapshot, here in one piece: the entries that a follower needs are already compacted.", "Raft (extended version) §7", Number;
+    CONFIRM = text!("confirm"), "{Who} asks a majority to confirm its leadership before serving a read (ReadIndex).", "Raft (extended version) §8", Request;
     ALONE = text!("alone"), "{Who} {who:has|have} lost contact with a majority and {who:steps|step} down (CheckQuorum).", "Raft thesis §6.2", View, told;
     HAND_OVER = text!("hand-over"), "{Who} sends TimeoutNow to transfer leadership.", "Raft thesis §3.10", View;
-    CHANGE = text!("change"), "{Who} {who:appends|append} a new cluster configuration.", "Raft §6", Number, told;
+    CHANGE = text!("change"), "{Who} {who:appends|append} a new cluster configuration; added servers count at once, without the paper's catch-up phase.", "Raft §6", Number, told;
     NO_CHANGE = text!("no-change"), "{Who} {who:rejects|reject} the membership change: the previous change, or an entry of the \
-        current term, must commit first.", "Raft thesis §4.1", View, told;
+        current term, must commit first.", "Raft thesis §4.1, as its author corrected it on raft-dev", View, told;
     ONE_BY_ONE = text!("one-by-one"), "{Who} {who:rejects|reject} the membership change: it must add or remove exactly one server.", "Raft thesis §4.1", View, told;
+    STILL_NEEDED = text!("still-needed"), "{Who} {who:campaigns|campaign} without counting {who:its own vote|their own votes}: the \
+        configuration that removes {who:it|them} may not be committed yet.", "Raft thesis §4.2.2", View, told;
     LEAVE = text!("leave"), "{Who} {who:is|are} not in the new configuration and {who:steps|step} down.", "Raft §6", View, told;
 }

@@ -174,6 +174,14 @@ impl Server {
         self.members().contains(self.seat.id())
     }
 
+    /// Whether it may start an election: it is a member, or its removal is not known to be committed.
+    /// Until then the others may need its vote, which it gives to no shorter log [38].
+    pub(super) fn may_stand(&self) -> bool {
+        self.takes_part()
+            || matches!(&self.members[..], [.., (_, before), (since, _)]
+                if *since > self.commit && before.contains(self.seat.id()))
+    }
+
     pub(super) const fn leads(&self) -> bool {
         matches!(self.role, Role::Leader(_))
     }
@@ -183,8 +191,17 @@ impl Server {
         let settings = &self.seat.settings;
         let drawn = moment.between(settings.election.0, settings.election.1, 0);
         let span = settings.patience_of(self.seat.id()).unwrap_or(drawn);
-        if self.takes_part() {
+        if self.may_stand() {
             out.set_timer(Timer::Election, span);
+        }
+    }
+
+    /// Starts or stops the election timer if a leader's message has changed whether it may stand [38].
+    pub(super) fn retime(&self, could_stand: bool, moment: &Moment, out: &mut Out<Raft>) {
+        match (could_stand, self.may_stand()) {
+            (false, true) => self.wait_for_leader(moment, out),
+            (true, false) => out.cancel_timer(Timer::Election),
+            _ => {}
         }
     }
 

@@ -86,7 +86,9 @@ impl Server {
         let hears = self.hears_leader(from, term, moment, out);
         let old = snapshot.last <= self.commit && !self.seat.flawed(flaw::OLD_SNAPSHOT);
         if hears && !old {
+            let could_stand = self.may_stand();
             self.take_state(snapshot, out);
+            self.retime(could_stand, moment, out);
         }
         let appended = Appended {
             term: self.term,
@@ -107,6 +109,7 @@ impl Server {
                 out.claim(Claim::Erased { label });
             }
             self.log = Log::after(last, (snapshot.term, snapshot.digest));
+            self.members.clear();
         }
         self.members.retain(|(index, _)| *index > last);
         self.members.insert(0, (last, Rc::clone(&snapshot.members)));

@@ -25,7 +25,7 @@ pub const SPEC: &Spec = &Spec {
     says: "A consensus algorithm in which an elected leader replicates a log of commands, tolerating \
         crashes but not Byzantine faults.",
     asks: "How do leader election and log replication survive crashes?",
-    source: "Ongaro & Ousterhout, In search of an understandable consensus algorithm, USENIX ATC 2014",
+    source: "Ongaro & Ousterhout, In search of an understandable consensus algorithm (extended version), 2014",
     roles: ROLES,
     kinds: kinds::KINDS,
     path: kinds::PATH,

@@ -3,6 +3,7 @@
 mod cards;
 mod headline;
 mod labels;
+mod state;
 
 use super::Raft;
 use super::server::Server;
@@ -15,6 +16,7 @@ pub(super) const STAGING: Staging<Raft> = Staging {
     headline: headline::headline,
     card: cards::card,
     label: labels::label,
+    state: state::state,
     ..Staging::DEFAULT
 };
 

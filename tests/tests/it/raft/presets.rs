@@ -37,6 +37,8 @@ fn shows(name: &str, world: &dyn World) -> bool {
         "too-late-for-the-log" => sent(world, "install-snapshot") > 0 && same(world),
         "three-become-five" => same(world) && world.portrait(NodeId(4)).log.len() > 10,
         "the-leader-is-to-go" => leads(1) && value("leaders") == 2.0,
+        "removed-leader-still-needed" => leads(1) && value("leaders") == 3.0,
+        "election-restriction" => leads(0) && same(world) && value("elections_lost") == 1.0,
         "a-leader-hands-over" => leads(3) && value("leaders") == 2.0,
         "figure-7" | "figure-7-by-terms" => leads(0) && same(world),
         "figure-8-overwritten" => leads(4),

@@ -1,14 +1,29 @@
 //! Promises hold where theory gives them, in any scenario, and theory says why it does not.
 
 use super::run;
+use proptest::strategy::Strategy;
 use quorumscope_core::promise::{Given, Standing};
 use quorumscope_core::systems::raft;
-use quorumscope_tests::judge::{given, hold_to_promises};
+use quorumscope_tests::arbitrary::scenarios_of;
+use quorumscope_tests::judge::{given, hold_to_promises_in};
+use quorumscope_tests::read;
 use serde_json::json;
 
 #[test]
 fn no_promise_breaks_that_theory_gives() {
-    hold_to_promises(raft::SPEC, 600);
+    // Few of these have a time bound for progress: the next test counts it.
+    hold_to_promises_in(raft::SPEC, scenarios_of(raft::SPEC), 600, &["progress"]);
+}
+
+#[test]
+fn every_property_is_checked_where_messages_are_fast() {
+    let small = scenarios_of(raft::SPEC).prop_filter("large", |drawn| drawn.servers() <= 5);
+    let fast = small.prop_map(|drawn| {
+        let mut document = drawn.to_value();
+        document["latency"] = json!({ "model": "constant", "ms": 10 });
+        read(&document)
+    });
+    hold_to_promises_in(raft::SPEC, fast, 150, &[]);
 }
 
 #[test]

@@ -142,11 +142,13 @@ fn who_has_not_waited_here_was_not_in_line() {
     let mut backup = serving_three();
     hear(&mut backup, 5, &Msg::Request(of(5)));
     let fresh: Batch = Rc::new([of(4)]);
-    propose(&mut backup, 1, &fresh);
+    execute(&mut backup, 1, &fresh);
     assert!(!backup.line_moves);
     hear(&mut backup, 6, &Msg::Request(of(6)));
     let queued: Batch = Rc::new([of(6)]);
     propose(&mut backup, 2, &queued);
+    assert!(!backup.line_moves, "proposed, but not served");
+    execute(&mut backup, 2, &queued);
     assert!(backup.line_moves);
 }
 

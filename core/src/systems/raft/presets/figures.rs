@@ -1,4 +1,4 @@
-//! Figures 7 and 8 of the paper, as runs.
+//! Runs that start from given logs, and figures 7 and 8 of the paper.
 
 use crate::presets::{Chapter, DropReason, Expect, Preset};
 
@@ -7,6 +7,31 @@ const AS_PRINTED: Expect = Expect {
     answered: (1, 1),
     view: (0, u32::MAX),
     drops: &[],
+};
+
+pub(super) const LAST_TERM: Preset = Preset {
+    name: "election-restriction",
+    title: "Election restriction: the last term decides",
+    chapter: Chapter::Crashes,
+    story: "The logs of servers 0 and 1 end in term 10, and that of server 2 in term 9. Server 2 times \
+        out first, but the election restriction denies it every vote: its log is less up to date. \
+        Server 0 wins term 12 and replicates the missing entry.",
+    watch: "Server 2 gets no vote in term 11, and receives the entry of term 10 after 500 ms.",
+    document: r#"
+{
+  "protocol": "raft",
+  "nodes": 3,
+  "until_ms": 2000,
+  "latency": {"model": "constant", "ms": 10},
+  "workload": {"requests": 0},
+  "settings": {
+    "election_min_ms": 100000, "election_max_ms": 100000, "logs": [[9, 10], [9, 10], [9]]},
+  "script": [
+    {"at_ms": 100, "do": "time-out", "node": 2},
+    {"at_ms": 500, "do": "time-out", "node": 0},
+    {"at_ms": 1000, "do": "request"}] }"#,
+    counterpart: None,
+    expects: AS_PRINTED,
 };
 
 pub(super) const SEVEN: Preset = Preset {

@@ -68,6 +68,34 @@ pub(super) const LEADER_LEAVES: Preset = Preset {
     expects: GOES_WELL,
 };
 
+pub(super) const STILL_NEEDED: Preset = Preset {
+    name: "removed-leader-still-needed",
+    title: "A removed leader is still needed",
+    chapter: Chapter::Partitions,
+    story: "A membership change removes the leader of two servers, but the new configuration does not \
+        reach server 1. Server 1 still needs the vote of server 0, and its log is too short to get \
+        it. So server 0 must win one more election, commit its own removal, and only then step down.",
+    watch: "After 2000 ms server 0 is elected without counting its own vote. Then server 1 leads alone.",
+    document: r#"
+{
+  "protocol": "raft",
+  "nodes": 2,
+  "until_ms": 15000,
+  "latency": {"model": "constant", "ms": 10},
+  "workload": {"requests": 0},
+  "settings": {"change": "single"},
+  "script": [
+    {"at_ms": 100, "do": "time-out", "node": 0},
+    {"at_ms": 1000, "until_ms": 2000, "do": "cut", "from": 0, "to": 1},
+    {"at_ms": 1000, "do": "members", "members": [1]},
+    {"at_ms": 3000, "do": "request"}] }"#,
+    counterpart: None,
+    expects: Expect {
+        answered: (1, 1),
+        ..GOES_WELL
+    },
+};
+
 pub(super) const HANDS_OVER: Preset = Preset {
     name: "a-leader-hands-over",
     title: "Leadership transfer",

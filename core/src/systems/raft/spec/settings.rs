@@ -1,7 +1,6 @@
 //! What may be set about Raft: the knobs, and their values as servers and clients read them.
 
 use crate::cast::Cast;
-use crate::fault::Order;
 use crate::knob::{Args, Knob, Misfit, Takes, Usual};
 use crate::protocol::NodeId;
 use crate::quorum::Quorums;
@@ -80,7 +79,10 @@ impl Settings {
     /// The term that it begins in: the highest of any log, if it is not set.
     #[must_use]
     pub fn term_of(&self, node: NodeId) -> u32 {
-        let highest = || self.logs.iter().flatten().copied().max().unwrap_or(0);
+        let highest = || {
+            let last = self.logs.iter().filter_map(|log| log.last());
+            last.copied().max().unwrap_or(0)
+        };
         self.terms
             .get(node.index())
             .copied()
@@ -101,9 +103,6 @@ const fn flag(name: &'static str, title: &'static str, says: &'static str, usual
 const fn period(name: &'static str, title: &'static str, says: &'static str, ms: u64) -> Knob {
     Knob::setting(name, title, says, Takes::Period, Usual::Ms(ms))
 }
-
-/// Fifteen entries fit into a number, a digit each.
-const MOST_LOG: i64 = 999_999_999_999_999;
 
 /// What may be set, in the order of forms.
 pub(super) const KNOBS: &[Knob] = &[
@@ -223,11 +222,9 @@ pub(super) const KNOBS: &[Knob] = &[
     .titled("Fixed election timeouts"),
     Knob::optional(
         "logs",
-        Takes::Numbers {
-            min: 0,
-            max: MOST_LOG,
-        },
-        "The initial log of each server: one digit per entry, giving its term. Default: all are empty.",
+        Takes::SEQUENCES,
+        "The initial log of each server, as a list of the terms of its entries, such as [1, 1, 10]. \
+            A number has one digit per entry: 112 means [1, 1, 2]. Default: all are empty.",
     )
     .titled("Initial logs"),
     Knob::optional(
@@ -246,17 +243,6 @@ pub(super) const KNOBS: &[Knob] = &[
     )
     .titled("Initial votes"),
 ];
-
-/// The digits of a number, the first one first.
-fn digits(mut number: i64) -> Vec<u32> {
-    let mut digits = Vec::new();
-    while number > 0 {
-        digits.push((number % 10) as u32);
-        number /= 10;
-    }
-    digits.reverse();
-    digits
-}
 
 /// The settings of a scenario, whose defaults are filled in.
 pub(in crate::systems::raft) fn read(args: &Args, cast: &Cast) -> Settings {
@@ -294,7 +280,7 @@ pub(in crate::systems::raft) fn read(args: &Args, cast: &Cast) -> Settings {
             next: None,
             enough: number("quorum").map(|quorum| quorum as u32),
         }),
-        logs: args.numbers("logs").iter().copied().map(digits).collect(),
+        logs: args.sequences("logs"),
         terms: args
             .numbers("terms")
             .iter()
@@ -332,7 +318,8 @@ pub(super) fn check(args: &Args, cast: &Cast) -> Result<(), Misfit> {
         }
     }
     for name in LISTS {
-        let (count, servers) = (args.numbers(name).len(), cast.servers());
+        let count = args.numbers(name).len().max(args.groups(name).len());
+        let servers = cast.servers();
         if count > usize::from(servers) {
             let message = t!("has {count} entries for {servers} servers", count, servers);
             return Err(Misfit::new(name, message));
@@ -352,7 +339,8 @@ fn check_logs(settings: &Settings, cast: &Cast) -> Result<(), Misfit> {
         if log.contains(&0) || !log.is_sorted() {
             return misfit(
                 "logs",
-                "terms must be digits from 1 to 9 that never decrease within a log",
+                "terms start at 1 and never decrease within a log; a number has digits from 1 to 9, \
+                    so write higher terms in a list, such as [9, 10]",
             );
         }
         for other in &settings.logs {
@@ -395,10 +383,7 @@ pub(super) fn answers_within(scenario: &Scenario) -> Option<Span> {
     let calm = least >= way.times(2) + settings.heartbeat.times(2);
     let patient = settings.client_timeout >= way.times(6);
     let servers = u64::from(scenario.servers());
-    let changes = |order: &Order| matches!(order.fault.name, "members" | "hand-over");
-    let steady = !scenario.script.iter().any(changes);
-    (drawn && calm && patient && steady)
-        .then(|| most.times(12) + settings.client_timeout.times(2 * servers))
+    (drawn && calm && patient).then(|| most.times(12) + settings.client_timeout.times(2 * servers))
 }
 
 /// The votes that decide.

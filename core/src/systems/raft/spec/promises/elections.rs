@@ -1,6 +1,7 @@
 //! Election Safety, and the two rules that it rests on.
 
-use super::{remembers, safe};
+use super::{remembers, safe, settings};
+use crate::pages::Pages;
 use crate::promise::{Hearing, Hears, Judge, Promise, Witness};
 use crate::protocol::{Claim, NodeId};
 use crate::say::{Fields, say};
@@ -72,12 +73,21 @@ pub(super) const ONE_VOTE: Promise = Promise {
     gravity: 6,
     given: remembers,
     hears: &[Hears::Voted],
-    judge: |scenario| Box::new(OneVote(vec![(0, NodeId(0)); scenario.servers().into()])),
+    judge: |scenario| {
+        let settings = settings::read(&scenario.settings, &scenario.cast);
+        let mut votes = Pages::default();
+        for node in (0..scenario.servers()).map(NodeId) {
+            if let Some(vote) = settings.vote_of(node) {
+                votes.insert((settings.term_of(node), node.0), vote);
+            }
+        }
+        Box::new(OneVote(votes))
+    },
 };
 
-/// For whom each server voted last, and in which term.
+/// Every vote by term and voter: a server that loses its disk can return to any earlier term.
 #[derive(Clone, Debug)]
-struct OneVote(Vec<(u32, NodeId)>);
+struct OneVote(Pages<(u32, u16), NodeId>);
 
 impl Judge for OneVote {
     fn boxed(&self) -> Box<dyn Judge> {
@@ -88,11 +98,8 @@ impl Judge for OneVote {
         let Claim::Voted { round, candidate } = claim else {
             return;
         };
-        let Some(last) = self.0.get_mut(hearing.node.index()) else {
-            return;
-        };
-        let (term, first) = std::mem::replace(last, (*round, *candidate));
-        if term == *round && first != *candidate {
+        let first = *self.0.get_or((*round, hearing.node.0), || *candidate);
+        if first != *candidate {
             let template = "{who} votes for {first} and for {second} in term {round}";
             breaks(template, (*round, first, *candidate), hearing);
         }
@@ -101,12 +108,17 @@ impl Judge for OneVote {
 
 pub(super) const FORWARD: Promise = Promise {
     name: text!("terms-rise"),
-    says: "The current term of a correct server never decreases.",
+    says: "The current term of a correct server never decreases, as seen whenever it votes or \
+        recognizes a leader.",
     source: "Raft §5.1",
     gravity: 5,
     given: remembers,
     hears: &[Hears::Voted, Hears::Entered, Hears::GaveUp],
-    judge: |scenario| Box::new(Forward(vec![0; scenario.servers().into()])),
+    judge: |scenario| {
+        let settings = settings::read(&scenario.settings, &scenario.cast);
+        let terms = (0..scenario.servers()).map(|node| settings.term_of(NodeId(node)));
+        Box::new(Forward(terms.collect()))
+    },
 };
 
 /// The term of each server.

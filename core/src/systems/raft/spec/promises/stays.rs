@@ -80,7 +80,8 @@ pub(super) const COMMITTED_STAYS: Promise = Promise {
         Given::Promised => safe(outlook),
         forgets => forgets,
     },
-    hears: &[Hears::Erased],
+    // It applies from the first commit on, whether or not anything is deleted.
+    hears: &[Hears::Applied, Hears::Erased],
     judge: |_| Box::new(CommittedStays),
 };
 
