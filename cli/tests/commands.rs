@@ -47,6 +47,18 @@ fn a_violated_property_ends_with_1() {
 }
 
 #[test]
+fn a_stall_and_an_action_without_effect_are_noted() {
+    let scenario = r#"{ "script": [{ "do": "crash", "node": 0 }, { "do": "crash", "node": 1 },
+        { "at_ms": 5, "do": "heal" }] }"#;
+    let output = quorumscope(&["run", "-"], scenario);
+    assert_eq!(output.status.code(), Some(0));
+    let notes = text(&output.stderr);
+    assert!(notes.starts_with("note: script[2]: No effect"), "{notes}");
+    assert!(notes.contains("note: Stalled: only 2 of 4"), "{notes}");
+    assert_eq!(text(&quorumscope(&["run", "-"], "{}").stderr), "");
+}
+
+#[test]
 fn a_refusal_is_one_line_with_the_fields_path_and_ends_with_2() {
     let table = [
         (

@@ -10,6 +10,7 @@
 use crate::history::Past;
 use crate::pages::Pages;
 use crate::protocol::{NodeId, Op};
+use crate::t;
 use crate::time::Time;
 use crate::trace::{Event, EventId, place};
 use litemap::LiteMap;
@@ -71,6 +72,21 @@ pub enum Idle {
     Patient,
     /// Nobody led.
     Leaderless,
+}
+
+impl Idle {
+    /// The reason as a sentence.
+    #[must_use]
+    pub fn why(self) -> &'static str {
+        match self {
+            Self::NotUnderWay => t!("No effect: no such message is in flight."),
+            Self::NotAsked => t!("No effect: no Byzantine node is waiting for that choice."),
+            Self::Down => t!("No effect: the node is down."),
+            Self::Whole => t!("No effect: there is nothing to heal."),
+            Self::Patient => t!("No effect: the node has no timeout pending."),
+            Self::Leaderless => t!("No effect: there is no leader."),
+        }
+    }
 }
 
 /// Orders that came to nothing, by their index in the script.

@@ -23,10 +23,12 @@ pub use crate::portrait::{Cell, Facts, Portrait, Sketch, Votes, counted, op_name
 pub use crate::voters::Voters;
 pub use claim::{Claim, Command, Results};
 pub use effects::{Effect, Effects, Out};
+pub use scripted::ScriptedEvent;
 pub use seat::{Seat, Signed, Stamp};
 
 mod claim;
 mod effects;
+mod scripted;
 mod seat;
 
 /// A node of the run: replicas are 0..n, clients come after them.
@@ -383,6 +385,14 @@ pub trait Protocol: Clone + Debug + 'static {
     /// The one transition.
     fn step(&mut self, input: Input<'_, Self>, moment: &Moment, out: &mut Out<Self>);
 
+    /// The step for an `event` action. The default takes one [`Input::Event`] for each recipient.
+    fn step_scripted(&mut self, event: &ScriptedEvent, moment: &Moment, out: &mut Out<Self>) {
+        let local = event.recipients.is_empty().then_some(None);
+        for to in event.recipients.iter().copied().map(Some).chain(local) {
+            self.step(Input::Event { to }, moment, out);
+        }
+    }
+
     /// The node as its disk brings it back.
     #[must_use]
     fn rebooted(&self, kept: Kept) -> Self;
@@ -407,6 +417,12 @@ pub trait Protocol: Clone + Debug + 'static {
     /// it has gone on.
     fn bytes(&self) -> usize {
         4096
+    }
+
+    /// What the node adds to its machine's clock, in microseconds, if it synchronizes that clock.
+    /// The simulation then keeps its [`World::worst_clock_error`](crate::world::World::worst_clock_error).
+    fn clock_correction(&self) -> Option<i64> {
+        None
     }
 
     /// How a timer, or a piece of work, is called on screen.
@@ -437,6 +453,12 @@ pub trait Protocol: Clone + Debug + 'static {
         None
     }
 
+    /// A message that a correct node does not send after this step, although recipients would count
+    /// it. Only a traitor's [`Self::lie`] or [`Self::alternative`] for it is ever sent.
+    fn unsent(&self, _input: Input<'_, Self>) -> Option<(To, Self::Msg)> {
+        None
+    }
+
     /// The step of a second copy that tells other camps another genuine story.
     ///
     /// The default tells the same one.
@@ -447,5 +469,12 @@ pub trait Protocol: Clone + Debug + 'static {
     /// The timer whose running out makes a traitor disturb the others, if any.
     fn provocation() -> Option<Self::Timer> {
         None
+    }
+
+    /// Where membership changes: each group of nodes that must have a quorum for progress at present,
+    /// with the size of that quorum. Empty where the scenario's own quorum applies.
+    #[must_use]
+    fn configurations(_nodes: &[Self]) -> Vec<(Rc<[NodeId]>, usize)> {
+        Vec::new()
     }
 }

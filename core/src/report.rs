@@ -23,7 +23,8 @@ pub fn report(world: &dyn World) -> Value {
         "messages": messages(world),
         "metrics": metrics(world),
         "properties": properties.map(property).collect::<Vec<_>>(),
-        "stalled": stall(world).map(stalled),
+        "stalled": stall(world).as_ref().map(stalled),
+        "no_effect": no_effect(world),
     });
     for (role, nodes) in scenario.cast.parts() {
         let nodes = nodes.map(NodeId).map(|id| {
@@ -130,7 +131,14 @@ fn property((standing, verdict): (&Standing, Verdict)) -> Value {
         "witness": first.map(|witness| self::witness(witness, promise)) })
 }
 
-fn stalled(stall: Stall) -> Value {
+/// The actions of the script that did nothing, and why.
+fn no_effect(world: &dyn World) -> Value {
+    let idle = world.chronicle().idle.iter();
+    let entries = idle.map(|(action, idle)| json!({ "action": action, "reason": idle.why() }));
+    entries.collect()
+}
+
+fn stalled(stall: &Stall) -> Value {
     json!({ "since_ms": stall.since.ms(), "waiting": stall.waiting, "reason": stall.why })
 }
 

@@ -52,7 +52,8 @@ pub struct Spec {
     pub knobs: &'static [Knob],
     /// What holds where this setting is left out, if that follows from who takes part.
     pub meant: fn(&str, &Args, &Cast) -> Option<Value>,
-    /// Refuses settings that are fine each by itself and do not go together.
+    /// Refuses settings that are fine each by itself and do not go together. It is also asked about
+    /// each path that a behaviour lists, with `node` and `path` beside the settings.
     pub check: fn(&Args, &Cast) -> Result<(), Misfit>,
     /// The votes that decide, if it decides by votes.
     pub quorums: Option<fn(&Args, &Cast) -> Quorums>,

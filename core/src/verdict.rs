@@ -4,7 +4,7 @@ use crate::outlook::Outlook;
 use crate::promise::{Given, Standing};
 use crate::protocol::NodeId;
 use crate::t;
-use crate::time::Time;
+use crate::time::{Span, Time};
 use crate::world::World;
 
 /// What became of a property in a run.
@@ -86,13 +86,33 @@ pub struct Stall {
     pub why: Option<String>,
 }
 
-/// Whether a run has stalled for good: it is over, operations of live, honest nodes still wait, and
-/// none has ended in the last half of the run, or nothing is left that could end one.
+impl Stall {
+    /// The stall in a sentence, without its reason.
+    #[must_use]
+    pub fn says(&self) -> String {
+        t!(
+            "The run has stalled since {since}: {waiting:# operation has|# operations have} no response.",
+            since = self.since,
+            waiting = self.waiting
+        )
+    }
+}
+
+/// A shorter wait may be an election or a retry that the end of the run cuts short.
+const SHORTEST_STALL: Span = Span::from_ms(2_000);
+
+/// Whether a run has stalled for good: it is over, and operations of live, honest nodes still wait.
+///
+/// A run that reaches its time limit must also have gone without a response for longer than its
+/// system allows, or for two seconds while the system cannot make progress.
 #[must_use]
 pub fn stall(world: &dyn World) -> Option<Stall> {
-    if !world.ended() {
-        return None;
-    }
+    world.ended().then(|| stall_so_far(world))?
+}
+
+/// The same as if the time limit were now: for a run that only repeats itself from here on.
+#[must_use]
+pub fn stall_so_far(world: &dyn World) -> Option<Stall> {
     let (now, scenario) = (world.now(), world.scenario());
     let (mut last_end, mut oldest, mut waiting) = (Time::ZERO, Time::NEVER, 0);
     for node in (0..scenario.total_nodes()).map(NodeId) {
@@ -109,11 +129,16 @@ pub fn stall(world: &dyn World) -> Option<Stall> {
             }
         }
     }
+    if waiting == 0 {
+        return None;
+    }
     let since = last_end.max(oldest);
-    let nothing_left = now < scenario.until;
-    (waiting > 0 && (nothing_left || since.0 <= now.0 / 2)).then(|| Stall {
+    let (waited, alert) = (now.since(since), world.visuals().headline().alert);
+    let overdue = (scenario.spec.answers_within)(scenario).is_some_and(|bound| waited > bound);
+    let stuck = alert.is_some() && waited >= SHORTEST_STALL;
+    (world.ended() && now < scenario.until || overdue || stuck).then(|| Stall {
         since,
         waiting,
-        why: world.visuals().headline().alert.map(|alert| alert.full),
+        why: alert.map(|alert| alert.full),
     })
 }

@@ -67,3 +67,11 @@ test('a dead NameNode is named as the reason of the stall', async () => {
   await page.keyboard.press('End');
   await page.locator('.stage .figures').getByText(/NameNode/).waitFor({ state: 'attached' });
 });
+
+test('a run that ends in a stall says so, and an unchecked property says why', async () => {
+  const page = await openPage({ path: '?preset=too-many-crashes&autoplay=0' });
+  await page.getByRole('button', { name: 'To the end' }).click();
+  await page.locator('.caption').getByText(/^The run has stalled since/).waitFor();
+  await page.locator('.properties').getByText('not checked').last().click();
+  await page.locator('.properties').getByText(/quorum/).filter({ visible: true }).first().waitFor();
+});

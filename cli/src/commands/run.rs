@@ -6,6 +6,7 @@ use quorumscope_core::promise::Standing;
 use quorumscope_core::report::report;
 use quorumscope_core::time::Time;
 use quorumscope_core::trace_json;
+use quorumscope_core::verdict::stall;
 use quorumscope_core::world::{World, open};
 use std::io::{self, Write};
 use std::process::ExitCode;
@@ -33,8 +34,24 @@ impl Args {
             true => print_events(world.as_ref(), out),
             false => writeln!(out, "{:#}", report(world.as_ref())),
         })?;
+        notes(world.as_ref());
         let kept = world.promises().iter().all(Standing::holds);
         Ok(ExitCode::from(u8::from(!kept)))
+    }
+}
+
+/// Says on standard error what is easy to miss in a report with exit status 0.
+fn notes(world: &dyn World) {
+    /// The report lists all actions without effect.
+    const MOST: usize = 10;
+    let idle = world.chronicle().idle.iter().take(MOST);
+    let idle = idle.map(|(action, idle)| format!("script[{action}]: {}", idle.why()));
+    let stalled = stall(world).map(|stall| match &stall.why {
+        Some(why) => format!("{why}; no response since {}", stall.since),
+        None => stall.says(),
+    });
+    for note in idle.chain(stalled) {
+        let _ = writeln!(io::stderr(), "note: {note}");
     }
 }
 

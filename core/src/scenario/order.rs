@@ -8,6 +8,7 @@ use crate::faults;
 use crate::json::{self, Field, Object, quoted};
 use crate::knob::{Args, Knob, Misfit, Takes};
 use crate::problem::Problem;
+use crate::protocol::ScriptedEvent;
 use crate::spec::Spec;
 use crate::time::Time;
 use crate::{t, text};
@@ -29,10 +30,14 @@ pub fn order_from_value(value: &Value, of: &Scenario, path: &str) -> Result<Orde
         cast: of.cast,
         spec: of.spec,
     };
-    read_order(Field::new(value, path), &setting)
+    read_order(Field::new(value, path), &setting, &of.settings)
 }
 
-pub(super) fn read_order(field: Field<'_>, setting: &Setting) -> Result<Order, Problem> {
+pub(super) fn read_order(
+    field: Field<'_>,
+    setting: &Setting,
+    settings: &Args,
+) -> Result<Order, Problem> {
     let from = field.object()?;
     let what = from.need("do", "the action, such as \"crash\"")?;
     let fault = what.name(text!("action"), faults::ALL.iter().map(|fault| fault.name))?;
@@ -54,9 +59,11 @@ pub(super) fn read_order(field: Field<'_>, setting: &Setting) -> Result<Order, P
     let Reading { args, known, .. } = reading;
     refuse_strangers(&from, fault, &known)?;
     refuse_who_cannot(&from, &args, setting)?;
+    refuse_paths(&from, &args, setting, settings)?;
     let misfit = |misfit: Misfit| Problem::new(from.path_to(misfit.knob), t(&misfit.message));
     (fault.check)(&args).map_err(misfit)?;
     let at = from.or("at_ms", Time::ZERO, |f| Ok(Time::ZERO + f.span()?))?;
+    refuse_early_arrival(&from, &args, at)?;
     Ok(Order {
         at,
         until: from.or("until_ms", None, |f| end(&f, at).map(Some))?,
@@ -78,6 +85,44 @@ fn refuse_who_cannot(from: &Object<'_>, args: &Args, setting: &Setting) -> Resul
     let (name, roles) = (quoted(behaviour.name), setting.cast.role(node).nouns());
     let says = t!("{name} is not a behaviour of {roles}", name, roles);
     Err(Problem::new(from.path_to("behaviour"), says))
+}
+
+/// Refuses a message that would arrive before it is sent.
+fn refuse_early_arrival(from: &Object<'_>, args: &Args, at: Time) -> Result<(), Problem> {
+    let arrivals = ScriptedEvent::of(args).arrivals;
+    if arrivals.iter().all(|arrival| *arrival >= at) {
+        return Ok(());
+    }
+    let message = t!("must not be earlier than at_ms, which is {at}", at);
+    Err(Problem::new(from.path_to("arrives_ms"), message))
+}
+
+/// Refuses a path that no message of the Byzantine node can take with these settings.
+fn refuse_paths(
+    from: &Object<'_>,
+    args: &Args,
+    setting: &Setting,
+    settings: &Args,
+) -> Result<(), Problem> {
+    let named = args.name("behaviour");
+    let behaviour = named.and_then(|name| setting.spec.behaviour(name));
+    let (Some(behaviour), Some(node)) = (behaviour, args.node("node")) else {
+        return Ok(());
+    };
+    let knobs = behaviour.knobs.iter();
+    for knob in knobs.filter(|knob| knob.takes == Takes::Paths) {
+        for (place, path) in args.groups(knob.name).iter().enumerate() {
+            let mut asked = settings.clone();
+            let path = crate::knob::Value::Nodes(path.clone());
+            asked.0.insert("node", crate::knob::Value::Node(node));
+            asked.0.insert("path", path);
+            (setting.spec.check)(&asked, &setting.cast).map_err(|misfit| {
+                let field = format!("{}[{place}]", from.path_to(knob.name));
+                Problem::new(field, misfit.message)
+            })?;
+        }
+    }
+    Ok(())
 }
 
 fn refuse_strangers(

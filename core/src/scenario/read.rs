@@ -43,16 +43,18 @@ pub(super) fn scenario(document: &Value) -> Result<Scenario, Problem> {
         spec,
     };
     let nodes = setting.cast.total();
+    let seed = from.or("seed", usual.seed, |f| {
+        f.whole(0, MAX_WHOLE).map(i64::unsigned_abs)
+    })?;
+    let settings = settings(&from, &setting)?;
     Ok(Scenario {
         spec,
         cast: setting.cast,
-        seed: from.or("seed", usual.seed, |f| {
-            f.whole(0, MAX_WHOLE).map(i64::unsigned_abs)
-        })?,
-        settings: settings(&from, &setting)?,
+        seed,
         latency: from.or("latency", usual.latency, |f| latency::read(f, nodes))?,
         workload: workload(&from, &setting)?,
-        script: from.or("script", Vec::new(), |f| script(f, &setting))?,
+        script: from.or("script", Vec::new(), |f| script(f, &setting, &settings))?,
+        settings,
         until: from.or("until_ms", usual.until, |f| Ok(Time::ZERO + f.span()?))?,
         #[cfg(feature = "flaws")]
         flaw: None,
@@ -198,10 +200,10 @@ fn settings(from: &Object<'_>, setting: &Setting) -> Result<Args, Problem> {
     Ok(args)
 }
 
-fn script(field: Field<'_>, setting: &Setting) -> Result<Vec<Order>, Problem> {
+fn script(field: Field<'_>, setting: &Setting, settings: &Args) -> Result<Vec<Order>, Problem> {
     let entries = field.list(MOST_ORDERS)?;
     entries
         .into_iter()
-        .map(|entry| read_order(entry, setting))
+        .map(|entry| read_order(entry, setting, settings))
         .collect()
 }

@@ -5,9 +5,9 @@
 
 use super::item::Fan;
 use super::{Run, Simulation};
-use crate::protocol::{Command, Facts, Kept, Label, NodeId, Op, Portrait, Sketch};
+use crate::protocol::{Command, Facts, Kept, Label, NodeId, Op, Portrait, ScriptedEvent, Sketch};
 use crate::stage::Visuals;
-use crate::time::Time;
+use crate::time::{Span, Time};
 use crate::trace::EventId;
 use serde_json::Value;
 use std::rc::Rc;
@@ -42,8 +42,8 @@ pub(super) enum Handed {
     Request(Op),
     /// The piece of work of this number is done.
     Done(u32),
-    /// Something happens by order: the node sends to this one, or to nobody.
-    Event(Option<NodeId>),
+    /// The script places an event at the node.
+    Event(Rc<ScriptedEvent>),
     /// Whoever runs the cluster tells it what to do with it.
     Command(Rc<Command>),
 }
@@ -126,6 +126,15 @@ pub(super) trait Nodes {
 
     /// What a body says, for those who read it.
     fn contents(&self, body: u32) -> Option<Value>;
+
+    /// The groups that must each have a quorum, and its size, where membership changes.
+    fn configurations(&self) -> Vec<(Rc<[NodeId]>, usize)>;
+
+    /// The largest error so far of a node's synchronized clock, the present one included.
+    fn worst_clock_error(&self, run: &Run, node: NodeId) -> Option<Span>;
+
+    /// Records the error of every synchronized clock, before and after anything may change one.
+    fn watch_clocks(&mut self, run: &Run);
 
     /// The short form of a node's state.
     fn sketch(&self, node: NodeId) -> Sketch;

@@ -12,7 +12,7 @@ use crate::protocol::{
 use crate::scenario::Scenario;
 use crate::sharing::own;
 use crate::stage::{Observer, Visuals};
-use crate::time::Time;
+use crate::time::{Span, Time};
 use crate::trace::EventId;
 use serde_json::Value;
 
@@ -24,6 +24,8 @@ pub(super) struct NodesOf<P: Protocol> {
     /// The further copies of traitors, one for each further camp; in order.
     twins: Vec<(Speaker, P)>,
     pending: Pending<P>,
+    /// The largest recorded error of each clock; empty where nodes synchronize none.
+    clock_errors: Vec<Span>,
 }
 
 impl<P: Protocol> NodesOf<P> {
@@ -36,7 +38,19 @@ impl<P: Protocol> NodesOf<P> {
             cores: (0..total).map(core).collect(),
             twins: Vec::new(),
             pending: Pending::new(total.into()),
+            clock_errors: Vec::new(),
         })
+    }
+
+    /// Records the error of a node's clock. It is linear between steps and orders, so its maximum
+    /// lies just before or after one of them.
+    #[inline(always)]
+    fn watch_clock(&mut self, run: &Run, node: NodeId) {
+        if self.cores[node.index()].clock_correction().is_some() {
+            let worst = self.worst_clock_error(run, node).unwrap_or_default();
+            self.clock_errors.resize(self.cores.len(), Span::ZERO);
+            self.clock_errors[node.index()] = worst;
+        }
     }
 
     /// One twin of a node.
@@ -67,9 +81,11 @@ impl<P: Protocol> NodesOf<P> {
     /// An honest node is handed a message.
     #[inline(always)]
     fn hand(&mut self, run: &mut Run, to: NodeId, from: NodeId, msg: &P::Msg, cause: EventId) {
+        self.watch_clock(run, to);
         let (moment, from) = (run.moment(to), Stamp::new(from));
         let mut out = self.pending.outlet(run, (to, 0), cause);
         self.cores[to.index()].step(Input::Message { from, msg }, &moment, &mut out);
+        self.watch_clock(run, to);
     }
 
     /// Carries out what a traitor's step left. That waits for the end of the step, since lies are made
@@ -165,20 +181,30 @@ impl<P: Protocol> Nodes for NodesOf<P> {
             },
             Handed::Request(op) => Input::Request(*op),
             Handed::Done(number) => Input::Done(self.pending.pieces[*number as usize]),
-            Handed::Event(to) => Input::Event { to: *to },
+            Handed::Event(event) => Input::Event {
+                to: event.recipients.first().copied(),
+            },
             Handed::Command(command) => Input::Command(command),
         };
+        self.watch_clock(run, who.0);
         let (node, moment) = (who.0.index(), run.moment(who.0));
         let twin = self.twin(who);
         let traitor = run.state.nodes[node].byzantine.is_some();
         let (mut kept, mut outlet) = (Vec::new(), self.pending.outlet(run, who, cause));
         let out: &mut Out<P> = if traitor { &mut kept } else { &mut outlet };
-        match twin {
-            None => self.cores[node].step(input, &moment, out),
-            Some(twin) => self.twins[twin].1.step_as_twin(input, &moment, out),
+        match (twin, &handed) {
+            (None, Handed::Event(event)) => self.cores[node].step_scripted(event, &moment, out),
+            (None, _) => self.cores[node].step(input, &moment, out),
+            (Some(twin), _) => self.twins[twin].1.step_as_twin(input, &moment, out),
         }
+        self.watch_clock(run, who.0);
         if traitor {
             self.betray(run, who, kept, cause);
+            if let Some((to, msg)) = self.face(who).unsent(input) {
+                let mut body = self.pending.keep(msg);
+                body.lie = true;
+                run.send_as_traitor(self, who, &to, &body, cause);
+            }
         }
     }
 
@@ -283,6 +309,24 @@ impl<P: Protocol> Nodes for NodesOf<P> {
 
     fn contents(&self, body: u32) -> Option<Value> {
         Some(self.body(body)?.contents())
+    }
+
+    fn configurations(&self) -> Vec<(std::rc::Rc<[NodeId]>, usize)> {
+        P::configurations(&self.cores)
+    }
+
+    fn worst_clock_error(&self, run: &Run, node: NodeId) -> Option<Span> {
+        let (correction, now) = (self.cores[node.index()].clock_correction()?, run.state.now);
+        let reading = run.state.conditions.reading(node, now);
+        let present = Span(reading.saturating_add(correction).abs_diff(now.0 as i64));
+        let recorded = self.clock_errors.get(node.index()).copied();
+        Some(present.max(recorded.unwrap_or_default()))
+    }
+
+    fn watch_clocks(&mut self, run: &Run) {
+        for node in 0..self.cores.len() {
+            self.watch_clock(run, NodeId(node as u16));
+        }
     }
 
     fn sketch(&self, node: NodeId) -> Sketch {

@@ -3,13 +3,14 @@
 use crate::page::view::View;
 use crate::run::present::Actor;
 use quorumscope_core::time::Time;
+use quorumscope_core::verdict::verdicts;
 use serde_json::{Value, json};
 
 /// The state of the run.
 #[must_use]
 pub fn state(view: &View) -> Value {
     let present = &view.present;
-    let promises = present.promises.iter();
+    let promises = present.promises.iter().zip(view.reader.look(verdicts));
     let nodes = present.actors.iter();
     json!({
         "now_ms": present.now.ms(),
@@ -22,8 +23,9 @@ pub fn state(view: &View) -> Value {
         "trace_hash": format!("{:016x}", present.hash),
         "nodes": nodes.map(node).collect::<Vec<_>>(),
         "properties": promises
-            .map(|promise| json!({ "name": promise.promise.name, "holds": promise.holds(),
-                "judged": promise.judged }))
+            .map(|(promise, verdict)| json!({ "name": promise.promise.name, "holds": promise.holds(),
+                "judged": promise.judged, "status": verdict.status.name(), "reason": verdict.status.reason(),
+                "guaranteed": verdict.given.promised() }))
             .collect::<Vec<_>>(),
     })
 }

@@ -11,6 +11,7 @@ use quorumscope_core::comparison::short_title;
 use quorumscope_core::language::decimal;
 use quorumscope_core::protocol::NodeId;
 use quorumscope_core::t;
+use quorumscope_core::verdict::stall_so_far;
 use yew::prelude::*;
 
 /// The caption.
@@ -26,7 +27,7 @@ pub fn caption(room: &Room) -> Html {
         None => (opening(&room.view), String::new()),
     };
     let harmless = room.view.harmless.as_ref().filter(|one| one.recent && !bad);
-    let effect = harmless.map(|one| one.says.to_string());
+    let effect = stalled(&room.view).or_else(|| harmless.map(|one| one.says.to_string()));
     let why = if effect.is_some() { String::new() } else { why };
     // Under two systems, the caption says which of them it is about.
     let spec = room.view.present.spec;
@@ -45,6 +46,12 @@ pub fn caption(room: &Room) -> Html {
             <button type="button" class="button" hidden={!room.view.fresh} onclick={room.on(Change::Undo)}>{ icon("undo") }{ t!("Undo") }</button>
         </p>
     }
+}
+
+/// That the run has ended in a stall, which only the observer can know.
+fn stalled(view: &View) -> Option<String> {
+    let open = view.over() && !view.ui.veils() && view.ui.through.is_none();
+    Some(open.then(|| view.reader.look(stall_so_far))??.says())
 }
 
 /// What is said before anything happened.

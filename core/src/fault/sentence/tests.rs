@@ -176,6 +176,11 @@ fn changes_at_nodes() -> Changes {
             json!({ "do": "corrupt", "node": 1, "behaviour": "silent" }),
             json!({ "node": 2, "behaviour": "two-faced" }),
         ),
+    ]
+}
+
+fn changes_of_actions() -> Changes {
+    vec![
         (
             json!({ "do": "request" }),
             json!({ "client": 4, "read": true, "key": 6, "work_ms": 7 }),
@@ -287,6 +292,7 @@ fn each_knob_of_each_fault_shows_in_its_sentence() {
     let mut seen = Vec::new();
     let all = [
         changes_at_nodes(),
+        changes_of_actions(),
         changes_on_links(),
         changes_to_one_message(),
     ];

@@ -9,12 +9,14 @@ use crate::page::view::View;
 use quorumscope_core::outlook::Outlook;
 use quorumscope_core::promise::{Given, Standing};
 use quorumscope_core::t;
+use quorumscope_core::verdict::{Status, Verdict, verdicts};
 use yew::prelude::*;
 
 /// Theory and run, side by side.
 pub(super) fn theory(room: &Room) -> Html {
     let view = &room.view;
     let outlook = view.reader.outlook();
+    let verdicts = view.reader.look(verdicts);
     let formula = view.scenario.quorums().map(|votes| {
         t!(
             "n = {n} tolerates f = {f} · quorum {quorum}",
@@ -33,7 +35,7 @@ pub(super) fn theory(room: &Room) -> Html {
             <table class="verdicts properties">
                 <thead><tr><th scope="col"><span class="visually-hidden">{ t!("Property") }</span></th><th scope="col">{ t!("Theory") }</th><th scope="col">{ t!("This run") }</th></tr></thead>
                 <tbody>
-                    { for view.present.promises.iter().map(|standing| row(view, standing, &outlook)) }
+                    { for view.present.promises.iter().zip(verdicts).map(|(standing, verdict)| row(view, standing, verdict)) }
                 </tbody>
             </table>
             { warning(&outlook) }
@@ -42,9 +44,9 @@ pub(super) fn theory(room: &Room) -> Html {
 }
 
 /// One promise: whether theory gives it, and what became of it.
-fn row(view: &View, standing: &Standing, outlook: &Outlook) -> Html {
+fn row(view: &View, standing: &Standing, Verdict { status, given }: Verdict) -> Html {
     let promise = standing.promise;
-    let given = match outlook.gives(promise) {
+    let given = match given {
         Given::Promised => verdict(Some(true), t!("guaranteed"), ""),
         Given::NotNow(why) => because(
             promise.name,
@@ -57,11 +59,14 @@ fn row(view: &View, standing: &Standing, outlook: &Outlook) -> Html {
             verdict(Some(false), "", t!("not guaranteed")),
         ),
     };
-    let shown = match (promise.settles(), standing.holds(), standing.judged) {
-        (_, false, _) => verdict(Some(false), "", t!("violated")),
-        (true, true, _) => answered(view),
-        (false, true, true) => verdict(Some(true), t!("holds"), ""),
-        (false, true, false) => verdict(None, t!("not checked"), ""),
+    let shown = match status {
+        Status::Violated => verdict(Some(false), "", t!("violated")),
+        Status::Holds => verdict(Some(true), t!("holds"), ""),
+        Status::NotChecked(why) => defined(
+            &format!("checked {}", promise.name),
+            verdict(None, t!("not checked"), ""),
+            why,
+        ),
     };
     html! {
         <tr key={promise.name}>
@@ -92,22 +97,6 @@ fn verdict(good: Option<bool>, yes: &str, no: &str) -> Html {
         None => ("open", "wait", yes),
     };
     html! { <span class={classes!("verdict", class)}>{ icon(sign) }{ word.to_string() }</span> }
-}
-
-/// What the clients have got so far.
-fn answered(view: &View) -> Html {
-    let (asked, answered) = view.present.asked_and_answered();
-    let says = match asked {
-        0 => t!("no requests").into(),
-        _ => t!("{some} of {all}", some = answered, all = asked),
-    };
-    let stuck = view.over() && answered < asked;
-    let good = match asked {
-        _ if stuck => Some(false),
-        0 => None,
-        _ => (answered == asked).then_some(true),
-    };
-    verdict(good, &says, &says)
 }
 
 /// What may go wrong, in words, when theory gives less than everything.

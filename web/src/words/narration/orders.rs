@@ -1,10 +1,8 @@
 //! Orders of the script, in words.
 
 use super::Narrator;
-use quorumscope_core::chronicle::Idle;
 use quorumscope_core::fault::{Order, Sending, sentence};
 use quorumscope_core::say::Said;
-use quorumscope_core::t;
 use quorumscope_core::trace::{Event, What};
 
 impl Narrator<'_> {
@@ -16,15 +14,7 @@ impl Narrator<'_> {
     /// Why an order came to nothing, if it did.
     #[must_use]
     pub fn came_to_nothing(&self, index: u32) -> Option<String> {
-        let why = match self.idle.get(&index)? {
-            Idle::NotUnderWay => t!("No effect: no such message is in flight."),
-            Idle::NotAsked => t!("No effect: no Byzantine node is waiting for that choice."),
-            Idle::Down => t!("No effect: the node is down."),
-            Idle::Whole => t!("No effect: there is nothing to heal."),
-            Idle::Patient => t!("No effect: the node has no timeout pending."),
-            Idle::Leaderless => t!("No effect: there is no leader."),
-        };
-        Some(why.into())
+        Some(self.idle.get(&index)?.why().into())
     }
 
     /// An order of the script in a sentence.

@@ -26,7 +26,7 @@ pub(super) fn state(run: &Run<'_>, node: NodeId) -> Value {
         Mind::Oral(tree) => state["received"] = received(tree),
         Mind::Signed(orders) => state["signed_orders"] = signed(orders),
         Mind::King(subject) => {
-            state["phases"] = subject.phases.iter().zip(0..).map(phase).collect()
+            state["phases"] = subject.phases.iter().zip(0..).map(phase).collect();
         }
     }
     if settings.each {

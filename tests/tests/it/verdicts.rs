@@ -1,0 +1,91 @@
+//! What reports say of every system alike: each property's status, stalls, and each node's state.
+
+use quorumscope_core::presets;
+use quorumscope_core::report::report;
+use quorumscope_core::systems::ALL;
+use quorumscope_core::time::Time;
+use quorumscope_core::world::open;
+use quorumscope_tests::{read, run};
+use serde_json::{Value, json};
+
+fn report_of(document: &Value) -> Value {
+    report(run(&read(document)).as_ref())
+}
+
+fn property<'a>(report: &'a Value, name: &str) -> &'a Value {
+    let mut all = report["properties"].as_array().into_iter().flatten();
+    all.find(|one| one["name"] == name).expect(name)
+}
+
+fn crashes(nodes: &[u16]) -> Vec<Value> {
+    let crash = |node| json!({ "at_ms": 700, "do": "crash", "node": node });
+    nodes.iter().map(crash).collect()
+}
+
+#[test]
+fn a_property_holds_is_violated_or_says_why_it_was_not_checked() {
+    let calm = report_of(&json!({}));
+    let agreement = property(&calm, "agreement");
+    assert_eq!(agreement["status"], "holds");
+    assert_eq!(agreement["guaranteed"], true);
+    assert_eq!(agreement["reason"], Value::Null);
+
+    let lying = report_of(&presets::find("two-of-four").unwrap().scenario().to_value());
+    let agreement = property(&lying, "agreement");
+    assert_eq!(agreement["status"], "violated");
+    assert_eq!(agreement["guaranteed"], false);
+    let why = agreement["why_not_guaranteed"].as_str().unwrap();
+    assert!(why.contains("2 Byzantine nodes among 4"), "{why}");
+
+    let stalled = report_of(&json!({ "script": crashes(&[0, 1]) }));
+    let progress = property(&stalled, "progress");
+    assert_eq!(progress["status"], "not-checked");
+    assert_eq!(progress["holds"], true, "as existing readers expect");
+    let why = progress["reason"].as_str().unwrap();
+    assert!(why.contains("quorum"), "{why}");
+}
+
+#[test]
+fn a_run_that_stalls_for_good_says_so() {
+    let stalled = &report_of(&json!({ "script": crashes(&[0, 1]) }))["stalled"];
+    assert_eq!(stalled["waiting"], 1);
+    assert!(stalled["reason"].as_str().unwrap().contains("only 2 of 4"));
+    let hadoop = report_of(&json!({ "protocol": "hadoop", "script": crashes(&[0]) }));
+    let why = hadoop["stalled"]["reason"].as_str().unwrap();
+    assert!(why.contains("NameNode"), "{why}");
+}
+
+#[test]
+fn a_run_that_recovers_or_is_cut_short_has_not_stalled() {
+    let cut_short = [json!({ "until_ms": 100 }), json!({ "until_ms": 700 })];
+    for document in cut_short
+        .iter()
+        .chain([&json!({ "script": crashes(&[0]) })])
+    {
+        assert_eq!(report_of(document)["stalled"], Value::Null, "{document}");
+    }
+}
+
+#[test]
+fn every_system_reports_states_and_consistent_verdicts() {
+    for system in ALL {
+        let scenario = read(&json!({ "protocol": system.spec.name }));
+        for until in [Time::ZERO, Time::NEVER] {
+            let mut world = open(&scenario);
+            world.run_until(until, u64::MAX);
+            let (report, name) = (report(world.as_ref()), system.spec.name);
+            assert_eq!(report["stalled"], Value::Null, "{name}");
+            for role in scenario.cast.roles() {
+                for node in report[role.plural].as_array().into_iter().flatten() {
+                    let state = node["state"].as_object();
+                    assert!(state.is_some_and(|it| !it.is_empty()), "{name}: {node}");
+                }
+            }
+            for one in report["properties"].as_array().unwrap() {
+                let unchecked = one["status"] == "not-checked";
+                assert_eq!(one["reason"].is_string(), unchecked, "{name}: {one}");
+                assert_eq!(one["holds"], one["status"] != "violated", "{name}: {one}");
+            }
+        }
+    }
+}
