@@ -197,9 +197,11 @@ fn a_report_has_the_names_that_other_programs_rely_on() {
             "events",
             "messages",
             "metrics",
+            "no_effect",
             "properties",
             "replicas",
             "scenario",
+            "stalled",
             "trace_hash"
         ]
     );
@@ -210,6 +212,7 @@ fn a_report_has_the_names_that_other_programs_rely_on() {
         "honest",
         "id",
         "stable_checkpoint",
+        "state",
         "up",
         "view",
     ];
@@ -227,7 +230,16 @@ fn a_report_has_the_names_that_other_programs_rely_on() {
     assert_eq!(names(request), fields);
     assert_eq!(
         names(&report["properties"][0]),
-        ["holds", "judged", "name", "witness"]
+        [
+            "guaranteed",
+            "holds",
+            "judged",
+            "name",
+            "reason",
+            "status",
+            "why_not_guaranteed",
+            "witness"
+        ]
     );
     assert_eq!(report["trace_hash"].as_str().unwrap().len(), 16);
 }

@@ -241,6 +241,12 @@ fn every_kind_rule_and_claim_that_is_named_occurs() {
         for scenario in prepared.filter(|scenario| scenario.spec == spec) {
             look_through(&scenario);
         }
+        // Random scenarios seldom wipe the one node that holds the data.
+        if spec.name == "cache" {
+            let wipe = json!({ "at_ms": 1000, "do": "restart", "node": 0, "keeps": "nothing" });
+            let script = [json!({ "do": "request" }), wipe];
+            look_through(&read(&json!({ "protocol": "cache", "script": script })));
+        }
         some(&scenarios_of(spec), look_through);
         assert!(missing.is_empty(), "{}: never {missing:?}", spec.name);
     }

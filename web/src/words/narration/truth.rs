@@ -172,6 +172,7 @@ fn hold(narrator: &Narrator<'_>, line: &Line, preset: &str) {
     let values = stages.filter_map(|stage| stage.name.rsplit(' ').next());
     let values = values.filter(|value| value.len() == 1);
     let fixed = values.chain(["last 8 writes"]);
+    text = text.replace("above 125 ms", "");
     for one in told.iter().map(String::as_str).chain(fixed) {
         text = text.replace(one, "");
     }

@@ -22,7 +22,7 @@ pub(super) const SKEWED: Preset = Preset {
     {"at_ms": 100, "do": "request", "client": 3, "read": false},
     {"at_ms": 300, "do": "request", "client": 4, "read": false},
     {"at_ms": 500, "do": "request", "client": 4, "read": true}] }"#,
-    counterpart: Some("siblings"),
+    counterpart: None,
     expects: Expect {
         breaks: &["fresh", "atomic", "kept"],
         answered: (3, 3),
@@ -51,7 +51,7 @@ pub(super) const SIBLINGS: Preset = Preset {
     {"at_ms": 100, "do": "request", "client": 3, "read": false},
     {"at_ms": 300, "do": "request", "client": 4, "read": false},
     {"at_ms": 500, "do": "request", "client": 4, "read": true}] }"#,
-    counterpart: Some("skewed-timestamps"),
+    counterpart: None,
     expects: Expect {
         breaks: &["atomic"],
         answered: (3, 3),
