@@ -69,7 +69,7 @@ test('a dead NameNode is named as the reason of the stall', async () => {
 });
 
 test('a run that ends in a stall says so, and an unchecked property says why', async () => {
-  const page = await openPage({ path: '?preset=too-many-crashes&autoplay=0' });
+  const page = await openPage({ path: '?f=2&behaviour=silent&autoplay=0' });
   await page.getByRole('button', { name: 'To the end' }).click();
   await page.locator('.caption').getByText(/^The run has stalled since/).waitFor();
   await page.locator('.properties').getByText('not checked').last().click();

@@ -147,8 +147,17 @@ fn hold(narrator: &Narrator<'_>, line: &Line, preset: &str) {
     assert_eq!(line.nodes, Vec::from_iter(nodes.clone()), "{at}");
     for (name, arg) in &line.told {
         let known = known(narrator, &events, name);
+        // A multicast names its recipients in the order of the script.
+        let sorted = match arg {
+            Arg::Nodes(nodes) => {
+                let mut nodes = nodes.clone();
+                nodes.sort_unstable();
+                Arg::Nodes(nodes)
+            }
+            other => other.clone(),
+        };
         assert!(
-            known.contains(arg),
+            known.contains(arg) || known.contains(&sorted),
             "{at}: {name} is {arg:?}, not {known:?}"
         );
     }
@@ -564,7 +573,7 @@ fn plain(narrator: &Narrator<'_>, told: &str, value: &Value) -> Arg {
         }
         Value::Numbers(numbers) => {
             let numbers: Vec<String> = numbers.iter().map(ToString::to_string).collect();
-            Arg::Text(numbers.join(", "))
+            Arg::Text(list(&numbers))
         }
         Value::Flag(_) => Arg::Text("yes".into()),
     }
