@@ -8,11 +8,11 @@ mod hostile;
 mod json;
 
 use crate::SeededRng;
-use quorumscope_core::link::{self, LinkExtras};
-use quorumscope_core::problem::Problem;
-use quorumscope_core::scenario::Scenario;
-use quorumscope_core::time::Time;
-use quorumscope_core::world::open;
+use quorumscope_core::engine::base::problem::Problem;
+use quorumscope_core::engine::base::time::Time;
+use quorumscope_core::engine::scenario::Scenario;
+use quorumscope_core::engine::world::open;
+use quorumscope_core::export::link::{self, LinkExtras};
 use rand::SeedableRng;
 use std::cell::Cell;
 use std::sync::atomic::{AtomicU64, Ordering};

@@ -9,13 +9,13 @@ mod faults;
 mod generator;
 mod shrink;
 
-use quorumscope_core::outlook::Outlook;
-use quorumscope_core::promise::Promise;
-use quorumscope_core::protocol::NodeId;
-use quorumscope_core::scenario::Scenario;
-use quorumscope_core::spec::Spec;
-use quorumscope_core::time::Span;
-use quorumscope_core::world::{World, open};
+use quorumscope_core::engine::base::time::Span;
+use quorumscope_core::engine::check::assumptions::FaultAssumptions;
+use quorumscope_core::engine::check::property::Property;
+use quorumscope_core::engine::model::protocol::NodeId;
+use quorumscope_core::engine::model::spec::Spec;
+use quorumscope_core::engine::scenario::Scenario;
+use quorumscope_core::engine::world::{World, open};
 use std::sync::atomic::{AtomicBool, AtomicU64, Ordering};
 use std::thread::ScopedJoinHandle;
 
@@ -66,19 +66,19 @@ pub fn flaw(plan: Plan, scenario: &Scenario) -> Option<String> {
     loop {
         let pause = world.now() + Span::from_ms(1000);
         let ended = world.run_until(pause, u64::MAX) && world.ended();
-        let outlook = (plan == Plan::Given).then(|| Outlook::of(world.as_ref()));
-        let counts = |promise: &Promise| match plan {
-            Plan::Beyond => promise.name == "agreement",
-            _ => outlook
+        let assumptions = (plan == Plan::Given).then(|| FaultAssumptions::of(world.as_ref()));
+        let counts = |property: &Property| match plan {
+            Plan::Beyond => property.name == "agreement",
+            _ => assumptions
                 .as_ref()
-                .is_none_or(|outlook| outlook.gives(promise).promised()),
+                .is_none_or(|assumptions| assumptions.gives(property).promised()),
         };
-        let mut promises = world.promises().iter();
+        let mut promises = world.properties().iter();
         let broken = promises.find(|standing| !standing.holds() && counts(standing.promise));
-        if let Some(promise) = broken {
+        if let Some(property) = broken {
             return Some(format!(
                 "{}: {}",
-                promise.promise.name, promise.witnesses[0].says
+                property.promise.name, property.witnesses[0].says
             ));
         }
         let waiting = unanswered(world.as_ref());
@@ -96,10 +96,10 @@ fn unanswered(world: &dyn World) -> Option<String> {
     let scenario = world.scenario();
     let mut clients = scenario.servers()..scenario.total_nodes();
     clients.find_map(|id| {
-        if !world.condition(NodeId(id)).honest {
+        if !world.node_status(NodeId(id)).honest {
             return None;
         }
-        let asked = &world.chronicle().asked[usize::from(id)];
+        let asked = &world.event_log().asked[usize::from(id)];
         let asked = &asked[..world.asked(NodeId(id))];
         let open = asked.iter().find(|request| request.answered.is_none());
         if let Some(request) = open {

@@ -2,8 +2,8 @@
 
 use quorumscope_core::course::code;
 use quorumscope_core::course::progress::Progress;
-use quorumscope_core::link::{self, LinkExtras};
-use quorumscope_core::scenario::Scenario;
+use quorumscope_core::engine::scenario::Scenario;
+use quorumscope_core::export::link::{self, LinkExtras};
 use std::io::Write;
 use std::process::{Command, Output, Stdio};
 
@@ -317,8 +317,11 @@ fn a_system_is_described_as_it_runs() {
     };
     assert_eq!(names(promises), names(judged));
     let plain = text(&quorumscope(&["describe", "pbft"], "").stdout);
-    for promise in promises {
-        assert!(plain.contains(promise["says"].as_str().unwrap()), "{plain}");
+    for property in promises {
+        assert!(
+            plain.contains(property["says"].as_str().unwrap()),
+            "{plain}"
+        );
     }
     let follows = "(1 to 1000000; default 20, derived from checkpoint_interval)";
     assert!(plain.contains(follows), "{plain}");
@@ -490,7 +493,7 @@ fn a_link_holds_the_scenario_and_the_digits_of_its_trace() {
     );
     let link = text(&link.stdout);
     assert!(link.starts_with("https://example.org/q/#s=1."), "{link}");
-    let (scenario, extras) = quorumscope_core::link::open(link.trim()).unwrap();
+    let (scenario, extras) = quorumscope_core::export::link::open(link.trim()).unwrap();
     assert_eq!(scenario.seed, 9);
     let report = quorumscope(&["run", link.trim()], "");
     let report: serde_json::Value = serde_json::from_slice(&report.stdout).unwrap();

@@ -5,11 +5,11 @@
 mod allocator;
 
 use criterion::{BenchmarkId, Criterion, Throughput, criterion_group, criterion_main};
-use quorumscope_core::consistency::{Model, Operation, judge};
-use quorumscope_core::protocol::NodeId;
-use quorumscope_core::scenario::Scenario;
-use quorumscope_core::time::Time;
-use quorumscope_core::world::{World, open};
+use quorumscope_core::engine::base::time::Time;
+use quorumscope_core::engine::check::consistency::{Model, Operation, judge};
+use quorumscope_core::engine::model::protocol::NodeId;
+use quorumscope_core::engine::scenario::Scenario;
+use quorumscope_core::engine::world::{World, open};
 
 /// Twenty edges with a thousand keys.
 fn scenario(gets: u32) -> Scenario {

@@ -5,12 +5,12 @@
 mod allocator;
 
 use criterion::{Criterion, Throughput, criterion_group, criterion_main};
-use quorumscope_core::chart::Source;
-use quorumscope_core::scenario::Scenario;
-use quorumscope_core::sweep::Sweeping;
+use quorumscope_core::analysis::chart::Source;
+use quorumscope_core::analysis::chart::sweep::Sweeping;
+use quorumscope_core::engine::base::time::Time;
+use quorumscope_core::engine::scenario::Scenario;
+use quorumscope_core::engine::world::open;
 use quorumscope_core::systems::{charts_of, detector};
-use quorumscope_core::time::Time;
-use quorumscope_core::world::open;
 
 const NODES: u64 = 200;
 /// Each says every ten seconds that it is there.

@@ -5,11 +5,11 @@
 mod allocator;
 
 use criterion::{Criterion, criterion_group, criterion_main};
-use quorumscope_core::protocol::Protocol;
-use quorumscope_core::scenario::Scenario;
-use quorumscope_core::simulation::plain::Plain;
+use quorumscope_core::engine::model::protocol::Protocol;
+use quorumscope_core::engine::scenario::Scenario;
+use quorumscope_core::engine::simulation::plain::Plain;
+use quorumscope_core::engine::world::open;
 use quorumscope_core::systems::{cache, generals, hadoop, pbft, raft, service, store};
-use quorumscope_core::world::open;
 
 fn both<P: Protocol>(c: &mut Criterion, name: &str, document: &str) {
     let scenario = Scenario::parse(document).expect("a valid scenario");

@@ -7,13 +7,13 @@ mod allocator;
 
 use criterion::measurement::{Measurement, WallTime};
 use criterion::{Criterion, criterion_group, criterion_main};
-use quorumscope_core::chart::Source;
-use quorumscope_core::protocol::NodeId;
-use quorumscope_core::scenario::Scenario;
-use quorumscope_core::sweep::Sweeping;
+use quorumscope_core::analysis::chart::Source;
+use quorumscope_core::analysis::chart::sweep::Sweeping;
+use quorumscope_core::engine::base::time::Time;
+use quorumscope_core::engine::model::protocol::NodeId;
+use quorumscope_core::engine::scenario::Scenario;
+use quorumscope_core::engine::world::{Snapshot, World, open};
 use quorumscope_core::systems::charts_of;
-use quorumscope_core::time::Time;
-use quorumscope_core::world::{Snapshot, World, open};
 
 const JOB: &str = r#"{"protocol":"hadoop","cast":{"workers":20},"until_ms":200000,
     "settings":{"blocks":190,"reduces":10},

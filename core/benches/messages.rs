@@ -5,9 +5,9 @@
 mod allocator;
 
 use criterion::{BenchmarkId, Criterion, Throughput, criterion_group, criterion_main};
-use quorumscope_core::scenario::Scenario;
-use quorumscope_core::time::Time;
-use quorumscope_core::world::{World, open};
+use quorumscope_core::engine::base::time::Time;
+use quorumscope_core::engine::scenario::Scenario;
+use quorumscope_core::engine::world::{World, open};
 
 const CONSTANT: &str = r#"{"model":"constant","ms":20}"#;
 const UNIFORM: &str = r#"{"model":"uniform","min_ms":20,"max_ms":60}"#;

@@ -5,9 +5,9 @@
 mod allocator;
 
 use criterion::{BenchmarkId, Criterion, Throughput, criterion_group, criterion_main};
-use quorumscope_core::scenario::Scenario;
-use quorumscope_core::time::Time;
-use quorumscope_core::world::{World, open};
+use quorumscope_core::engine::base::time::Time;
+use quorumscope_core::engine::scenario::Scenario;
+use quorumscope_core::engine::world::{World, open};
 
 /// Servers at four fifths of what they can do, asked at random instants for work of random length.
 fn scenario(servers: u32, policy: &str, requests: u32) -> Scenario {

@@ -6,18 +6,20 @@
 pub mod chapters;
 pub mod code;
 pub mod finding;
+pub mod glossary;
 pub mod progress;
+pub mod search;
 pub mod trial;
 pub mod xapi;
 
-use crate::presets;
-use crate::problem::Problem;
-use crate::protocol::NodeId;
-use crate::scenario::Scenario;
+use crate::engine::base::problem::Problem;
+use crate::engine::model::protocol::NodeId;
+use crate::engine::scenario::Scenario;
+use crate::engine::trace::Event;
+use crate::engine::world::World;
+use crate::systems::presets;
 use crate::systems::{self, Absent, LISTED};
 use crate::t;
-use crate::trace::Event;
-use crate::world::World;
 use std::fmt::{self, Debug};
 
 /// A chapter of the course.

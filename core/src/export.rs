@@ -3,48 +3,37 @@
 //! Every export is a pure function of what the chronicle holds and of a stretch
 //! of time, so the page and the command line write the same bytes.
 
-use crate::problem::Problem;
-use crate::spec::Spec;
-use crate::time::Time;
-use crate::trace::Event;
-use crate::world::World;
+use crate::engine::base::problem::Problem;
+use crate::engine::base::time::Time;
+use crate::engine::model::spec::Spec;
+use crate::engine::trace::Event;
+use crate::engine::world::World;
 
-mod arrows;
-mod charts_csv;
-mod events_csv;
-mod events_jsonl;
-mod lines;
-mod logical;
-mod mermaid;
-mod metrics;
-mod metrics_csv;
-mod metrics_json;
-mod names;
-mod scenario;
-mod shiviz;
-mod signs;
-mod space_time;
-mod tikz;
-mod trace;
+pub mod foreign;
+mod formats;
+pub mod link;
+pub mod recorded;
+pub mod report;
+pub mod trace_json;
 mod writing;
 
-pub use space_time::escape;
+pub use formats::space_time::escape;
 pub use writing::{Piece, Writing};
 
 /// Every format, in the order of menus.
 pub const ALL: &[&Format] = &[
-    &space_time::SVG,
-    &space_time::STAMPS,
-    &mermaid::MERMAID,
-    &tikz::TIKZ,
-    &events_csv::EVENTS_CSV,
-    &events_jsonl::EVENTS_JSONL,
-    &metrics_csv::METRICS_CSV,
-    &metrics_json::METRICS_JSON,
-    &charts_csv::CHARTS_CSV,
-    &shiviz::SHIVIZ,
-    &trace::TRACE,
-    &scenario::SCENARIO,
+    &formats::space_time::SVG,
+    &formats::space_time::STAMPS,
+    &formats::mermaid::MERMAID,
+    &formats::tikz::TIKZ,
+    &formats::events_csv::EVENTS_CSV,
+    &formats::events_jsonl::EVENTS_JSONL,
+    &formats::metrics_csv::METRICS_CSV,
+    &formats::metrics_json::METRICS_JSON,
+    &formats::charts_csv::CHARTS_CSV,
+    &formats::shiviz::SHIVIZ,
+    &formats::trace::TRACE,
+    &formats::scenario::SCENARIO,
 ];
 
 /// The names of all formats, for those who do not write them.
@@ -129,7 +118,7 @@ impl Stretch {
 
     /// The part of it of which something is known: up to the last event, or the present.
     fn known(self, world: &dyn World) -> Self {
-        let last = world.chronicle().events.last();
+        let last = world.event_log().events.last();
         let known = last.map_or(Time::ZERO, |event| event.at).max(world.now());
         Self {
             from: self.from.min(known),
@@ -147,7 +136,7 @@ pub fn export(format: &Format, world: &dyn World, stretch: Stretch) -> Result<St
     match format.write {
         Way::Whole(write) => write(world, stretch.known(world)),
         Way::Lines(head, _) => {
-            let mut lines = lines::Lines::new(format, world.scenario());
+            let mut lines = writing::lines::Lines::new(format, world.scenario());
             Ok(head(world) + &lines.more(world, stretch.known(world)))
         }
     }

@@ -13,8 +13,8 @@ mod reel;
 pub mod text;
 
 use qrcodegen::{QrCode, QrCodeEcc};
-use quorumscope_core::recorded;
-use quorumscope_core::scenario::Scenario;
+use quorumscope_core::engine::scenario::Scenario;
+use quorumscope_core::export::recorded;
 use quorumscope_core::systems;
 use std::fmt::Write;
 use wasm_bindgen::prelude::wasm_bindgen;
@@ -34,7 +34,7 @@ fn register_systems() {
 /// Says in words what cannot be read, and where it stands.
 #[wasm_bindgen]
 pub fn read(text: &str, present: &str) -> Result<Vec<String>, String> {
-    let words = |problem: quorumscope_core::problem::Problem| problem.to_string();
+    let words = |problem: quorumscope_core::engine::base::problem::Problem| problem.to_string();
     let present = Scenario::parse(present).map_err(words)?;
     let found = recorded::read(text, &present).map_err(words)?;
     let mut told = vec![found.scenario.to_value().to_string()];

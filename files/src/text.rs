@@ -1,10 +1,10 @@
 //! Files of text: written piece by piece, so that the page lives on meanwhile, packed and unpacked.
 
 use js_sys::{Array, Function, Reflect, Uint8Array};
+use quorumscope_core::engine::base::time::Time;
+use quorumscope_core::engine::scenario::Scenario;
+use quorumscope_core::export::recorded::{MOST_BYTES, MOST_EVENTS};
 use quorumscope_core::export::{self, Piece, Stretch, find};
-use quorumscope_core::recorded::{MOST_BYTES, MOST_EVENTS};
-use quorumscope_core::scenario::Scenario;
-use quorumscope_core::time::Time;
 use wasm_bindgen::prelude::wasm_bindgen;
 use wasm_bindgen::{JsCast, JsValue};
 use wasm_bindgen_futures::JsFuture;

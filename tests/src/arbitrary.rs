@@ -4,13 +4,13 @@ use crate::systems;
 use proptest::collection::vec;
 use proptest::prelude::*;
 use proptest::sample::{Index, select};
-use quorumscope_core::cast::Cast;
-use quorumscope_core::fault::{Behaviour, Fault};
-use quorumscope_core::faults;
-use quorumscope_core::knob::{Among, Knob, Takes};
-use quorumscope_core::latency::PLACES;
-use quorumscope_core::scenario::{Scenario, order_from_value};
-use quorumscope_core::spec::Spec;
+use quorumscope_core::engine::fault::actions;
+use quorumscope_core::engine::fault::{Behaviour, Fault};
+use quorumscope_core::engine::model::knob::{Knob, KnobType, NodeFilter};
+use quorumscope_core::engine::model::membership::Membership;
+use quorumscope_core::engine::model::spec::Spec;
+use quorumscope_core::engine::network::latency::PLACES;
+use quorumscope_core::engine::scenario::{Scenario, order_from_value};
 use serde_json::{Map, Value, json};
 
 /// The most nodes of a role that serves, and of one that only asks.
@@ -65,7 +65,7 @@ fn with_orders(mut document: Value, orders: Vec<Value>) -> Scenario {
 }
 
 /// How many nodes play each role; at least one in all.
-fn casts(spec: &'static Spec) -> impl Strategy<Value = Cast> {
+fn casts(spec: &'static Spec) -> impl Strategy<Value = Membership> {
     let roles = spec.roles.iter();
     let counts: Vec<_> = roles
         .map(|role| {
@@ -75,19 +75,19 @@ fn casts(spec: &'static Spec) -> impl Strategy<Value = Cast> {
         .collect();
     counts.prop_map(|counts| {
         let counts = counts.into_iter().enumerate();
-        counts.fold(Cast::usual(spec.roles), |cast, (role, count)| {
+        counts.fold(Membership::usual(spec.roles), |cast, (role, count)| {
             cast.with(role, count)
         })
     })
 }
 
-fn counts(spec: &Spec, cast: Cast) -> Value {
+fn counts(spec: &Spec, cast: Membership) -> Value {
     let roles = spec.roles.iter().enumerate();
     let counts = roles.map(|(index, role)| (role.plural.to_owned(), cast.count(index).into()));
     Value::Object(counts.collect())
 }
 
-fn document(spec: &'static Spec, cast: Cast) -> impl Strategy<Value = Value> {
+fn document(spec: &'static Spec, cast: Membership) -> impl Strategy<Value = Value> {
     let parts = (
         0..1u64 << 53,
         latency(),
@@ -116,7 +116,7 @@ fn asked(spec: &Spec, requests: u32) -> Value {
 type Place = (&'static str, String);
 
 /// A value for each knob of the system and its workload, or none; some do not go together.
-fn settings(spec: &'static Spec, cast: Cast) -> Vec<BoxedStrategy<Option<(Place, Value)>>> {
+fn settings(spec: &'static Spec, cast: Membership) -> Vec<BoxedStrategy<Option<(Place, Value)>>> {
     let place = |knob: &'static Knob| match knob.name {
         "quorum" => (knob, ""),
         _ => (knob, "settings"),
@@ -177,7 +177,7 @@ fn ms(micros: u64) -> Value {
 }
 
 /// Any order; some have values that do not go together.
-fn order(spec: &'static Spec, cast: Cast, latest: u64) -> impl Strategy<Value = Value> {
+fn order(spec: &'static Spec, cast: Membership, latest: u64) -> impl Strategy<Value = Value> {
     let faults: Vec<_> = applicable(spec).collect();
     let behaviours = spec.behaviours.iter().copied().map(Some);
     let behaviours: Vec<_> = behaviours
@@ -189,13 +189,13 @@ fn order(spec: &'static Spec, cast: Cast, latest: u64) -> impl Strategy<Value = 
 
 /// The faults that can be ordered for a system.
 pub fn applicable(spec: &'static Spec) -> impl Iterator<Item = &'static Fault> {
-    let faults = faults::ALL.iter().copied();
+    let faults = actions::ALL.iter().copied();
     faults.filter(|fault| (fault.fits)(spec))
 }
 
 fn order_of(
     spec: &'static Spec,
-    cast: Cast,
+    cast: Membership,
     latest: u64,
     fault: &'static Fault,
     behaviour: Option<&'static Behaviour>,
@@ -203,7 +203,7 @@ fn order_of(
     let lies = fault
         .knobs
         .iter()
-        .any(|knob| knob.takes == Takes::Behaviour);
+        .any(|knob| knob.takes == KnobType::Behaviour);
     let more = behaviour.filter(|_| lies).map_or(&[][..], |lie| lie.knobs);
     let knobs = fault.knobs.iter().chain(more);
     let knobs: Vec<_> = knobs
@@ -240,43 +240,43 @@ fn value(
     knob: &'static Knob,
     behaviour: Option<&'static Behaviour>,
     spec: &'static Spec,
-    cast: Cast,
+    cast: Membership,
 ) -> BoxedStrategy<Option<(String, Value)>> {
     let total = cast.total();
     let values: BoxedStrategy<Value> = match knob.takes {
-        Takes::Node(among) => one_node(cast, among),
-        Takes::NodeOrAll => one_node(cast, Among::Any),
-        Takes::Votes => (1..=cast.servers().max(1)).prop_map(Value::from).boxed(),
-        Takes::Nodes => some_nodes(total).prop_map(|nodes| json!(nodes)).boxed(),
-        Takes::Members => some_nodes(cast.servers().max(1))
+        KnobType::Node(among) => one_node(cast, among),
+        KnobType::NodeOrAll => one_node(cast, NodeFilter::Any),
+        KnobType::Votes => (1..=cast.servers().max(1)).prop_map(Value::from).boxed(),
+        KnobType::Nodes => some_nodes(total).prop_map(|nodes| json!(nodes)).boxed(),
+        KnobType::Members => some_nodes(cast.servers().max(1))
             .prop_map(|nodes| json!(nodes))
             .boxed(),
-        Takes::Groups => groups(total).boxed(),
-        Takes::Paths => vec(some_nodes(total).prop_shuffle(), 1..9)
+        KnobType::Groups => groups(total).boxed(),
+        KnobType::Paths => vec(some_nodes(total).prop_shuffle(), 1..9)
             .prop_map(|paths| json!(paths))
             .boxed(),
-        Takes::Span | Takes::Period => (1..3_000_000u64).prop_map(ms).boxed(),
-        Takes::Number { min, max } => {
+        KnobType::Span | KnobType::Period => (1..3_000_000u64).prop_map(ms).boxed(),
+        KnobType::Number { min, max } => {
             let small = min..=max.min(min.saturating_add(100));
             prop_oneof![min..=max, small].prop_map(Value::from).boxed()
         }
-        Takes::Numbers { min, max } => {
+        KnobType::Numbers { min, max } => {
             let small = min..=max.min(min.saturating_add(9));
             prop_oneof![vec(min..=max, 1..4), vec(small, 1..4)]
                 .prop_map(|numbers| json!(numbers))
                 .boxed()
         }
-        Takes::Kinds => vec(any::<Index>(), 1..4)
+        KnobType::Kinds => vec(any::<Index>(), 1..4)
             .prop_map(|picks| kinds(spec, &picks))
             .boxed(),
-        Takes::Behaviour => Just(json!(behaviour.map(|one| one.name))).boxed(),
-        Takes::Flag => any::<bool>().prop_map(Value::from).boxed(),
-        Takes::TEXT if knob.name == "time_of_day" => Just(json!("23:59:58.5")).boxed(),
-        Takes::TEXT if knob.name == "round_trips" => Just(json!("22, 250, 20")).boxed(),
-        Takes::TEXT => select(vec!["a", "b", "c", "To be,\nor not\nto be"])
+        KnobType::Behaviour => Just(json!(behaviour.map(|one| one.name))).boxed(),
+        KnobType::Flag => any::<bool>().prop_map(Value::from).boxed(),
+        KnobType::TEXT if knob.name == "time_of_day" => Just(json!("23:59:58.5")).boxed(),
+        KnobType::TEXT if knob.name == "round_trips" => Just(json!("22, 250, 20")).boxed(),
+        KnobType::TEXT => select(vec!["a", "b", "c", "To be,\nor not\nto be"])
             .prop_map(Value::from)
             .boxed(),
-        Takes::Answer | Takes::Disk | Takes::Choice(_) => {
+        KnobType::Answer | KnobType::Disk | KnobType::Choice(_) => {
             select(spec.names(knob.takes)).prop_map(Value::from).boxed()
         }
     };
@@ -288,7 +288,7 @@ fn value(
 }
 
 /// One of those who may be named; of none, a value that is refused.
-fn one_node(cast: Cast, among: Among) -> BoxedStrategy<Value> {
+fn one_node(cast: Membership, among: NodeFilter) -> BoxedStrategy<Value> {
     let nodes: Vec<u16> = cast.those(among).map(|node| node.0).collect();
     match nodes.is_empty() {
         true => Just(Value::Null).boxed(),

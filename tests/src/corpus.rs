@@ -1,11 +1,12 @@
 //! Links as people keep them: one of each kind for every version that was released.
 
-use quorumscope_core::knob::Among;
-use quorumscope_core::link::{ENGINE, LinkExtras, encode, query_of, read_query};
-use quorumscope_core::presets::{self, Preset};
-use quorumscope_core::scenario::Scenario;
+use quorumscope_core::analysis::preset::Preset;
+use quorumscope_core::engine::base::time::Time;
+use quorumscope_core::engine::model::knob::NodeFilter;
+use quorumscope_core::engine::scenario::Scenario;
+use quorumscope_core::export::link::{ENGINE, LinkExtras, encode, query_of, read_query};
 use quorumscope_core::systems;
-use quorumscope_core::time::Time;
+use quorumscope_core::systems::presets;
 use serde_json::{Value, json};
 
 /// A kept link: who made it, the link, and what it means.
@@ -82,7 +83,7 @@ fn documents() -> impl Iterator<Item = Scenario> {
     ];
     let behaviours = systems::first().behaviours.iter();
     let traitors = behaviours.map(|one| {
-        let node = if one.by == Among::Asking { 4 } else { 0 };
+        let node = if one.by == NodeFilter::Asking { 4 } else { 0 };
         json!({ "do": "corrupt", "node": node, "behaviour": one.name })
     });
     let models = [

@@ -3,17 +3,18 @@
 use crate::{broken, finish, run, systems};
 use proptest::prelude::*;
 use proptest::test_runner::{Config, RngAlgorithm, TestRng, TestRunner};
-use quorumscope_core::metric::ANSWERED;
-use quorumscope_core::outlook::Outlook;
-use quorumscope_core::presets::{Preset, find};
-use quorumscope_core::promise::Given;
-use quorumscope_core::scenario::Scenario;
-use quorumscope_core::spec::Spec;
+use quorumscope_core::analysis::metric::ANSWERED;
+use quorumscope_core::analysis::preset::Preset;
+use quorumscope_core::engine::base::time::{Span, Time};
+use quorumscope_core::engine::check::assumptions::FaultAssumptions;
+use quorumscope_core::engine::check::property::Guarantee;
+use quorumscope_core::engine::check::verdict::{Status, verdicts};
+use quorumscope_core::engine::model::spec::Spec;
+use quorumscope_core::engine::scenario::Scenario;
+use quorumscope_core::engine::trace::DropReason;
+use quorumscope_core::engine::world::{World, open};
 use quorumscope_core::systems::lessons_of;
-use quorumscope_core::time::{Span, Time};
-use quorumscope_core::trace::DropReason;
-use quorumscope_core::verdict::{Status, verdicts};
-use quorumscope_core::world::{World, open};
+use quorumscope_core::systems::presets::find;
 use std::cell::Cell;
 
 /// What is measured of a run under this name.
@@ -41,7 +42,7 @@ pub fn sent(world: &dyn World, kind: &str) -> u64 {
 /// How many operations of a client failed.
 #[must_use]
 pub fn failed(world: &dyn World, client: u16) -> usize {
-    let asked = &world.chronicle().asked[usize::from(client)];
+    let asked = &world.event_log().asked[usize::from(client)];
     asked.iter().filter(|asked| asked.failed.is_some()).count()
 }
 
@@ -50,11 +51,11 @@ pub fn failed(world: &dyn World, client: u16) -> usize {
 /// # Panics
 /// If the system does not make it.
 #[must_use]
-pub fn given(world: &dyn World, name: &str) -> Given {
-    let outlook = Outlook::of(world);
-    let mut all = world.promises().iter();
+pub fn given(world: &dyn World, name: &str) -> Guarantee {
+    let assumptions = FaultAssumptions::of(world);
+    let mut all = world.properties().iter();
     let standing = all.find(|standing| standing.promise.name == name);
-    outlook.gives(standing.expect(name).promise)
+    assumptions.gives(standing.expect(name).promise)
 }
 
 /// Holds a system to its properties where theory guarantees them, in so many random scenarios.
@@ -90,9 +91,9 @@ pub fn hold_to_promises_in(
     let outcome = TestRunner::new_with_rng(config, rng).run(&scenarios, |drawn| {
         let world = run(&drawn);
         let all = spec.promises.iter().zip(verdicts(&*world)).zip(&applied);
-        for ((promise, verdict), count) in all.filter(|((_, one), _)| one.given.promised()) {
+        for ((property, verdict), count) in all.filter(|((_, one), _)| one.given.promised()) {
             let violated = verdict.status == Status::Violated;
-            prop_assert!(!violated, "{} broke: {}", promise.name, drawn.canonical());
+            prop_assert!(!violated, "{} broke: {}", property.name, drawn.canonical());
             count.set(count.get() + u32::from(verdict.status == Status::Holds));
         }
         Ok(())
@@ -100,7 +101,7 @@ pub fn hold_to_promises_in(
     outcome.unwrap_or_else(|failure| panic!("{failure}"));
     let counts = spec.promises.iter().zip(applied);
     let rare: Vec<_> = counts
-        .map(|(promise, count)| (promise.name, count.get()))
+        .map(|(property, count)| (property.name, count.get()))
         .filter(|(name, count)| *count < FEWEST_CASES && !exempt.contains(name))
         .collect();
     assert!(
@@ -113,7 +114,7 @@ pub fn hold_to_promises_in(
 ///
 /// # Panics
 /// If something breaks without the mistake, or the promise does not break with it.
-pub fn catch(flaw: &'static str, promise: &str, scenario: &Scenario) {
+pub fn catch(flaw: &'static str, property: &str, scenario: &Scenario) {
     let run = |flaw| {
         let mut scenario = scenario.clone();
         scenario.flaw = flaw;
@@ -123,7 +124,7 @@ pub fn catch(flaw: &'static str, promise: &str, scenario: &Scenario) {
     };
     assert_eq!(run(None), [""; 0], "without {flaw}");
     let broken = run(Some(flaw));
-    assert!(broken.contains(&promise), "{flaw}: broke {broken:?}");
+    assert!(broken.contains(&property), "{flaw}: broke {broken:?}");
 }
 
 /// Holds presets to what they say, each with its own seed and twenty others: what breaks, how many

@@ -6,13 +6,13 @@ pub mod files;
 pub mod judge;
 pub mod story;
 
-use quorumscope_core::protocol::NodeId;
-use quorumscope_core::report::report;
-use quorumscope_core::scenario::Scenario;
-use quorumscope_core::spec::Spec;
+use quorumscope_core::engine::base::time::Time;
+use quorumscope_core::engine::model::protocol::NodeId;
+use quorumscope_core::engine::model::spec::Spec;
+use quorumscope_core::engine::scenario::Scenario;
+use quorumscope_core::engine::world::{World, open};
+use quorumscope_core::export::report::report;
 use quorumscope_core::systems;
-use quorumscope_core::time::Time;
-use quorumscope_core::world::{World, open};
 use serde_json::Value;
 
 /// Every system that tests know: those of the core, and one from outside of it.
@@ -53,8 +53,11 @@ pub fn report_on(document: &Value) -> Value {
 /// The names of the promises that are broken.
 #[must_use]
 pub fn broken(world: &dyn World) -> Vec<&'static str> {
-    let broken = world.promises().iter().filter(|promise| !promise.holds());
-    broken.map(|promise| promise.promise.name).collect()
+    let broken = world
+        .properties()
+        .iter()
+        .filter(|property| !property.holds());
+    broken.map(|property| property.promise.name).collect()
 }
 
 /// The replicas of a run.

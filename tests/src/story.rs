@@ -3,10 +3,10 @@
 //! `r0` is a replica, `c4` a client, `*` marks one that lies at the end. What a rule led to
 //! stands behind it: `prepared v0 s1 c4#1 → commit to all`.
 
-use quorumscope_core::protocol::{Claim, Label, NodeId, value_name};
-use quorumscope_core::scenario::order_to_value;
-use quorumscope_core::trace::{Event, EventId, Recipients, Transit, What};
-use quorumscope_core::world::World;
+use quorumscope_core::engine::model::protocol::{Claim, Label, NodeId, value_name};
+use quorumscope_core::engine::scenario::order_to_value;
+use quorumscope_core::engine::trace::{Event, EventId, EventKind, Recipients, Transit};
+use quorumscope_core::engine::world::World;
 use std::collections::BTreeMap;
 use std::fmt::Write;
 
@@ -35,7 +35,7 @@ pub fn story(world: &dyn World) -> String {
         lines: Vec::new(),
         line_of: BTreeMap::new(),
     };
-    for event in &world.chronicle().events {
+    for event in &world.event_log().events {
         teller.tell(event);
     }
     let mut story = String::new();
@@ -47,7 +47,7 @@ pub fn story(world: &dyn World) -> String {
 
 /// Values by digest, as far as anybody executed them.
 fn values(world: &dyn World) -> BTreeMap<u64, String> {
-    let all = world.chronicle().executed.iter().flatten();
+    let all = world.event_log().executed.iter().flatten();
     all.map(|entry| (entry.digest, value_name(&entry.ops)))
         .collect()
 }
@@ -77,11 +77,15 @@ fn ending(world: &dyn World) -> String {
             },
         );
     }
-    for promise in world.promises().iter().filter(|promise| !promise.holds()) {
+    for property in world
+        .properties()
+        .iter()
+        .filter(|property| !property.holds())
+    {
         let _ = writeln!(
             lines,
             "broken: {}: {}",
-            promise.promise.name, promise.witnesses[0].says
+            property.promise.name, property.witnesses[0].says
         );
     }
     lines
@@ -100,14 +104,14 @@ struct Teller<'a> {
 impl Teller<'_> {
     fn tell(&mut self, event: &Event) {
         match &event.what {
-            What::Sent {
+            EventKind::Sent {
                 kind, to, label, ..
             } => self.sent(event, *kind, to, *label),
-            What::Dropped(transit, reason) => self.lost(event, transit, reason.name()),
-            What::Because(rule, _) if SAID_BY_CLAIMS.contains(&rule.name) => {
+            EventKind::Dropped(transit, reason) => self.lost(event, transit, reason.name()),
+            EventKind::Because(rule, _) if SAID_BY_CLAIMS.contains(&rule.name) => {
                 self.line_of.insert(event.id, self.lines.len());
             }
-            What::Because(rule, label) => {
+            EventKind::Because(rule, label) => {
                 if rule.name == "ask" || rule.name == "read" {
                     let name = format!("c{}#{}", event.node, label.sequence);
                     self.requests.entry(label.digest).or_insert(name);
@@ -115,28 +119,33 @@ impl Teller<'_> {
                 let text = format!("{} {}", rule.name, self.about(*label, rule.name));
                 self.line(event, &text);
             }
-            What::Claimed(claim) => self.claimed(event, claim),
-            What::Ordered(index) => {
+            EventKind::Claimed(claim) => self.claimed(event, claim),
+            EventKind::Ordered(index) => {
                 let order = order_to_value(&self.world.scenario().script[*index as usize]);
                 self.line(event, &format!("ORDER {order}"));
             }
-            What::Lifted(index) => self.line(event, &format!("END OF ORDER {index}")),
-            What::Asked { number } => self.line(event, &format!("wants c{}#{number}", event.node)),
-            What::TimerFired { timer } => self.line(event, &format!("{timer} timer runs out")),
-            What::Broken { promise, witness } => {
-                let promise = &self.world.promises()[usize::from(*promise)];
-                let witness = promise.witnesses.get(*witness as usize);
-                let says = witness.map_or("", |witness| witness.says.as_str());
-                self.line(event, &format!("BROKEN {}: {says}", promise.promise.name));
+            EventKind::Lifted(index) => self.line(event, &format!("END OF ORDER {index}")),
+            EventKind::Asked { number } => {
+                self.line(event, &format!("wants c{}#{number}", event.node))
             }
-            What::WorkDone { piece } => self.line(event, &format!("is done with {piece}")),
-            What::Happened => self.line(event, "acts by order"),
-            What::WornOut => self.line(event, "breaks"),
-            What::Repaired => self.line(event, "is repaired"),
-            What::Delivered(_)
-            | What::TimerSet { .. }
-            | What::TimerCancelled { .. }
-            | What::WorkBegun { .. } => {}
+            EventKind::TimerFired { timer } => self.line(event, &format!("{timer} timer runs out")),
+            EventKind::Broken {
+                promise: property,
+                witness,
+            } => {
+                let property = &self.world.properties()[usize::from(*property)];
+                let witness = property.witnesses.get(*witness as usize);
+                let says = witness.map_or("", |witness| witness.says.as_str());
+                self.line(event, &format!("BROKEN {}: {says}", property.promise.name));
+            }
+            EventKind::WorkDone { piece } => self.line(event, &format!("is done with {piece}")),
+            EventKind::Happened => self.line(event, "acts by order"),
+            EventKind::WornOut => self.line(event, "breaks"),
+            EventKind::Repaired => self.line(event, "is repaired"),
+            EventKind::Delivered(_)
+            | EventKind::TimerSet { .. }
+            | EventKind::TimerCancelled { .. }
+            | EventKind::WorkBegun { .. } => {}
         }
     }
 
@@ -210,7 +219,7 @@ impl Teller<'_> {
 
     fn name(&self, node: NodeId) -> String {
         let short = self.world.scenario().cast.short(node).to_lowercase();
-        let mark = if self.world.condition(node).honest {
+        let mark = if self.world.node_status(node).honest {
             ""
         } else {
             "*"

@@ -4,10 +4,10 @@
 
 use cap::Cap;
 use quorumscope::fuzz::heavy::{Outcome, heavy, play};
-use quorumscope_core::budget::Budget;
-use quorumscope_core::scenario::Scenario;
-use quorumscope_core::time::Time;
-use quorumscope_core::world::open;
+use quorumscope_core::analysis::budget::Budget;
+use quorumscope_core::engine::base::time::Time;
+use quorumscope_core::engine::scenario::Scenario;
+use quorumscope_core::engine::world::open;
 use std::alloc::System;
 use std::sync::Mutex;
 

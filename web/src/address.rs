@@ -1,14 +1,14 @@
 //! What the address says: which run, and how the page is to show it.
 
 use crate::run::trail::Trail;
-use quorumscope_core::link::{
+use quorumscope_core::analysis::opening::Opening;
+use quorumscope_core::engine::base::problem::Problem;
+use quorumscope_core::engine::base::time::Time;
+use quorumscope_core::engine::scenario::Scenario;
+use quorumscope_core::export::link::{
     ENGINE, LinkExtras, decode, find_in, fragment, is_parameter, query_of, read_query,
 };
-use quorumscope_core::problem::Problem;
-use quorumscope_core::scenario::Scenario;
-use quorumscope_core::stage::Opening;
 use quorumscope_core::systems::Absent;
-use quorumscope_core::time::Time;
 use serde_json::{Value, json};
 
 /// Where a link has the way of its run: beside what the page shows, which older pages pass over.

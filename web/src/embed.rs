@@ -14,7 +14,7 @@ pub mod player;
 
 pub mod state;
 
-use quorumscope_core::json;
+use quorumscope_core::engine::base::json;
 use quorumscope_core::systems::Absent;
 
 /// What a host page said.

@@ -1,9 +1,9 @@
 //! Where somebody is in the course, as plain values. What moves it on is `page/app/teaching.rs`.
 
 use quorumscope_core::course::progress::Progress;
-use quorumscope_core::course::trial::Verdict;
-use quorumscope_core::time::Time;
-use quorumscope_core::trace::EventId;
+use quorumscope_core::course::trial::AnswerKey;
+use quorumscope_core::engine::base::time::Time;
+use quorumscope_core::engine::trace::EventId;
 use std::rc::Rc;
 
 /// The course, while it is open.
@@ -46,9 +46,9 @@ pub enum Phase {
     /// This answer was given, and the runs that decide are not over.
     Weighing(usize),
     /// It was given, and the run goes to what decides.
-    Running(usize, Verdict),
+    Running(usize, AnswerKey),
     /// It was given, and the run has shown which is right.
-    Told(usize, Verdict),
+    Told(usize, AnswerKey),
     /// A set-up is tried.
     Trying,
     /// The goal is reached, or the event found; with its stars where those are given.

@@ -1,8 +1,8 @@
 //! Short helpers for text on screen: digests, instants, capital letters.
 
-pub use quorumscope_core::say::capital;
+use quorumscope_core::engine::base::time::Time;
+pub use quorumscope_core::engine::text::template::capital;
 use quorumscope_core::t;
-use quorumscope_core::time::Time;
 
 /// A digest as a short name; the null request has none.
 #[must_use]

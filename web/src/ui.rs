@@ -2,9 +2,9 @@
 //!
 //! It uses nothing but the core, so every folder may use it.
 
-use quorumscope_core::protocol::NodeId;
-use quorumscope_core::stage::{self, Opening};
-use quorumscope_core::trace::{EventId, MessageId};
+use quorumscope_core::analysis::opening::Opening;
+use quorumscope_core::engine::model::protocol::NodeId;
+use quorumscope_core::engine::trace::{EventId, MessageId};
 
 /// Something to point at, in every view alike.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -93,8 +93,9 @@ impl Deck {
     #[must_use]
     pub fn of(system: &str) -> Self {
         match Opening::of(system).panel {
-            stage::Panel::SpaceTime | stage::Panel::LargeSpaceTime => Self::SpaceTime,
-            stage::Panel::Chart(place) => Self::Chart(place),
+            quorumscope_core::analysis::opening::Panel::SpaceTime
+            | quorumscope_core::analysis::opening::Panel::LargeSpaceTime => Self::SpaceTime,
+            quorumscope_core::analysis::opening::Panel::Chart(place) => Self::Chart(place),
         }
     }
 

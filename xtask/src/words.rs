@@ -4,7 +4,7 @@
 //! files up to it, [`check_complete`] holds a release to them, and [`catalogues`] makes the binary
 //! catalogues that the page loads. A text without a translation is shown in English.
 
-#[path = "../../core/src/language/encode.rs"]
+#[path = "../../core/src/engine/text/language/encode.rs"]
 #[expect(unreachable_pub, reason = "the core exports these items")]
 mod encode;
 mod source;

@@ -3,7 +3,7 @@
 use super::{Outcome, print};
 use quorumscope_core::course::code::{Finding, check, decode};
 use quorumscope_core::course::progress::Record;
-use quorumscope_core::link;
+use quorumscope_core::export::link;
 use std::collections::BTreeMap;
 use std::fs;
 use std::io::Read;

@@ -1,13 +1,13 @@
 //! `quorumscope describe`: what a system says about itself, for people or for programs.
 
 use super::{Outcome, print};
-use quorumscope_core::knob::{self, Knob, Takes, filled};
-use quorumscope_core::language::t;
-use quorumscope_core::say::capital;
-use quorumscope_core::scenario::write_value;
-use quorumscope_core::spec::Spec;
+use quorumscope_core::engine::base::time::Span;
+use quorumscope_core::engine::model::knob::{self, Knob, KnobType, filled};
+use quorumscope_core::engine::model::spec::Spec;
+use quorumscope_core::engine::scenario::write_value;
+use quorumscope_core::engine::text::language::t;
+use quorumscope_core::engine::text::template::capital;
 use quorumscope_core::systems;
-use quorumscope_core::time::Span;
 use serde_json::{Value, json};
 use std::process::ExitCode;
 
@@ -125,34 +125,39 @@ fn knobs(spec: &'static Spec, knobs: &[Knob]) -> Value {
 fn choices(spec: &Spec, knob: &Knob) -> Option<Value> {
     let entry = |name: &str| {
         let title = match (knob.takes, spec.title_of(name)) {
-            (Takes::Answer | Takes::Disk, Some(title)) => t(title).to_owned(),
+            (KnobType::Answer | KnobType::Disk, Some(title)) => t(title).to_owned(),
             _ => spec.choice_label(knob.name, name),
         };
         json!({ "name": name, "title": title })
     };
-    let is_choice = matches!(knob.takes, Takes::Choice(_) | Takes::Answer | Takes::Disk);
-    let is_choice = is_choice && knob.takes != Takes::TEXT;
+    let is_choice = matches!(
+        knob.takes,
+        KnobType::Choice(_) | KnobType::Answer | KnobType::Disk
+    );
+    let is_choice = is_choice && knob.takes != KnobType::TEXT;
     is_choice.then(|| spec.names(knob.takes).into_iter().map(entry).collect())
 }
 
 /// What a knob takes, in words.
 fn takes(spec: &Spec, knob: &Knob) -> String {
     match knob.takes {
-        Takes::Node(_) => "a node".into(),
-        Takes::NodeOrAll => "a node, or null for all".into(),
-        Takes::Nodes => "a list of nodes".into(),
-        Takes::Members => "a list of server nodes".into(),
-        Takes::Groups => "lists of nodes".into(),
-        Takes::Paths => "a list of paths, each a list of different nodes".into(),
-        Takes::Span => "milliseconds".into(),
-        Takes::Period => "milliseconds, more than 0".into(),
-        Takes::Number { min, max } => format!("{min} to {max}"),
-        Takes::SEQUENCES => "lists of up to 100 numbers from 1 to 65535, or digit strings".into(),
-        Takes::Numbers { min, max } => format!("{min} to {max}, or a list of such numbers"),
-        Takes::Votes => "1 to the number of server nodes".into(),
-        Takes::Kinds => "a list of message kinds".into(),
-        Takes::Flag => "true or false".into(),
-        Takes::TEXT => "a text".into(),
+        KnobType::Node(_) => "a node".into(),
+        KnobType::NodeOrAll => "a node, or null for all".into(),
+        KnobType::Nodes => "a list of nodes".into(),
+        KnobType::Members => "a list of server nodes".into(),
+        KnobType::Groups => "lists of nodes".into(),
+        KnobType::Paths => "a list of paths, each a list of different nodes".into(),
+        KnobType::Span => "milliseconds".into(),
+        KnobType::Period => "milliseconds, more than 0".into(),
+        KnobType::Number { min, max } => format!("{min} to {max}"),
+        KnobType::SEQUENCES => {
+            "lists of up to 100 numbers from 1 to 65535, or digit strings".into()
+        }
+        KnobType::Numbers { min, max } => format!("{min} to {max}, or a list of such numbers"),
+        KnobType::Votes => "1 to the number of server nodes".into(),
+        KnobType::Kinds => "a list of message kinds".into(),
+        KnobType::Flag => "true or false".into(),
+        KnobType::TEXT => "a text".into(),
         takes => spec.names(takes).join(", "),
     }
 }

@@ -3,9 +3,9 @@
 use super::input::Input;
 use super::{Outcome, print};
 use clap::builder::{PossibleValuesParser, TypedValueParser};
+use quorumscope_core::engine::base::time::{Span, Time};
+use quorumscope_core::engine::world::open;
 use quorumscope_core::export::{self, Format, Stretch};
-use quorumscope_core::time::{Span, Time};
-use quorumscope_core::world::open;
 use std::process::ExitCode;
 
 #[derive(clap::Args)]

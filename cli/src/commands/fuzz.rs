@@ -4,7 +4,7 @@ use super::{Outcome, print};
 use crate::MEMORY;
 use quorumscope::fuzz::heavy::{self, heavy};
 use quorumscope::fuzz::{Seeds, fuzz, input, read_now};
-use quorumscope_core::budget::Budget;
+use quorumscope_core::analysis::budget::Budget;
 use std::process::ExitCode;
 use std::thread::available_parallelism;
 use std::time::{Duration, Instant};

@@ -1,10 +1,11 @@
 //! Where a scenario comes from: a file, a link, standard input or a preset.
 
 use clap::builder::{PossibleValuesParser, TypedValueParser};
-use quorumscope_core::link::{self, is_link};
-use quorumscope_core::presets::{self, Preset};
-use quorumscope_core::recorded;
-use quorumscope_core::scenario::Scenario;
+use quorumscope_core::analysis::preset::Preset;
+use quorumscope_core::engine::scenario::Scenario;
+use quorumscope_core::export::link::{self, is_link};
+use quorumscope_core::export::recorded;
+use quorumscope_core::systems::presets;
 use std::fs;
 use std::io::{self, Read};
 use std::path::Path;

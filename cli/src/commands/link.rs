@@ -2,9 +2,9 @@
 
 use super::input::Input;
 use super::{Outcome, print};
-use quorumscope_core::link::{ENGINE, LinkExtras, fragment};
-use quorumscope_core::time::Time;
-use quorumscope_core::world::open;
+use quorumscope_core::engine::base::time::Time;
+use quorumscope_core::engine::world::open;
+use quorumscope_core::export::link::{ENGINE, LinkExtras, fragment};
 use std::process::ExitCode;
 
 /// A link says how its run ends, if that is found out in so many steps: some seconds.

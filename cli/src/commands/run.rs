@@ -2,12 +2,12 @@
 
 use super::input::Input;
 use super::{Outcome, print};
-use quorumscope_core::promise::Standing;
-use quorumscope_core::report::report;
-use quorumscope_core::time::Time;
-use quorumscope_core::trace_json;
-use quorumscope_core::verdict::stall;
-use quorumscope_core::world::{World, open};
+use quorumscope_core::engine::base::time::Time;
+use quorumscope_core::engine::check::property::PropertyStatus;
+use quorumscope_core::engine::check::verdict::stall;
+use quorumscope_core::engine::world::{World, open};
+use quorumscope_core::export::report::report;
+use quorumscope_core::export::trace_json;
 use std::io::{self, Write};
 use std::process::ExitCode;
 
@@ -35,7 +35,7 @@ impl Args {
             false => writeln!(out, "{:#}", report(world.as_ref())),
         })?;
         notes(world.as_ref());
-        let kept = world.promises().iter().all(Standing::holds);
+        let kept = world.properties().iter().all(PropertyStatus::holds);
         Ok(ExitCode::from(u8::from(!kept)))
     }
 }
@@ -44,7 +44,7 @@ impl Args {
 fn notes(world: &dyn World) {
     /// The report lists all actions without effect.
     const MOST: usize = 10;
-    let idle = world.chronicle().idle.iter().take(MOST);
+    let idle = world.event_log().idle.iter().take(MOST);
     let idle = idle.map(|(action, idle)| format!("script[{action}]: {}", idle.why()));
     let stalled = stall(world).map(|stall| match &stall.why {
         Some(why) => format!("{why}; no response since {}", stall.since),
@@ -72,7 +72,7 @@ fn seed(text: &str) -> Result<u64, String> {
 }
 
 fn print_events(world: &dyn World, out: &mut dyn Write) -> io::Result<()> {
-    let mut events = world.chronicle().events.iter();
+    let mut events = world.event_log().events.iter();
     events
         .try_for_each(|event| writeln!(out, "{}", trace_json::event(event, world.scenario().spec)))
 }

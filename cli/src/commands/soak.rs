@@ -3,7 +3,7 @@
 use super::{Outcome, print};
 use clap::builder::{PossibleValuesParser, TypedValueParser};
 use quorumscope::soak::{Plan, search};
-use quorumscope_core::spec::Spec;
+use quorumscope_core::engine::model::spec::Spec;
 use quorumscope_core::systems;
 use std::process::ExitCode;
 use std::thread::available_parallelism;

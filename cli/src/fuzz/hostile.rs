@@ -6,8 +6,9 @@ use crate::{SeededRng, pick};
 use base64::Engine as _;
 use base64::prelude::BASE64_URL_SAFE_NO_PAD;
 use miniz_oxide::deflate::compress_to_vec;
-use quorumscope_core::link::{LinkExtras, MAX_CODE, decode, encode, find_in};
-use quorumscope_core::presets::{self, Preset};
+use quorumscope_core::analysis::preset::Preset;
+use quorumscope_core::export::link::{LinkExtras, MAX_CODE, decode, encode, find_in};
+use quorumscope_core::systems::presets;
 use rand::RngExt;
 
 /// Lengths of what bombs inflate to: just over what is read, and far over.

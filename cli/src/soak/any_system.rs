@@ -2,12 +2,12 @@
 
 use super::generator::latency;
 use crate::{SeededRng, pick, some};
-use quorumscope_core::cast::Cast;
-use quorumscope_core::fault::Fault;
-use quorumscope_core::faults;
-use quorumscope_core::knob::{Knob, Takes};
-use quorumscope_core::scenario::{Scenario, order_from_value};
-use quorumscope_core::spec::Spec;
+use quorumscope_core::engine::fault::Fault;
+use quorumscope_core::engine::fault::actions;
+use quorumscope_core::engine::model::knob::{Knob, KnobType};
+use quorumscope_core::engine::model::membership::Membership;
+use quorumscope_core::engine::model::spec::Spec;
+use quorumscope_core::engine::scenario::{Scenario, order_from_value};
 use rand::{RngExt, SeedableRng};
 use serde_json::{Value, json};
 
@@ -63,9 +63,9 @@ fn knobs(spec: &'static Spec) -> impl Iterator<Item = (&'static str, &'static Kn
     settings.chain(spec.workload.iter().map(|knob| ("workload", knob)))
 }
 
-fn cast(rng: &mut SeededRng, spec: &'static Spec) -> Cast {
+fn cast(rng: &mut SeededRng, spec: &'static Spec) -> Membership {
     let roles = spec.roles.iter().enumerate();
-    roles.fold(Cast::usual(spec.roles), |cast, (index, role)| {
+    roles.fold(Membership::usual(spec.roles), |cast, (index, role)| {
         let most = if role.serves { MOST.0 } else { MOST.1 };
         let (least, most) = (role.bounds.0, role.bounds.1.min(most));
         cast.with(index, rng.random_range(least..=most.max(least)))
@@ -73,8 +73,8 @@ fn cast(rng: &mut SeededRng, spec: &'static Spec) -> Cast {
 }
 
 /// Any fault that the system offers, or a traitor of its.
-fn order(rng: &mut SeededRng, spec: &'static Spec, cast: Cast) -> Value {
-    let offered: Vec<&Fault> = faults::ALL
+fn order(rng: &mut SeededRng, spec: &'static Spec, cast: Membership) -> Value {
+    let offered: Vec<&Fault> = actions::ALL
         .iter()
         .copied()
         .filter(|fault| (fault.fits)(spec))
@@ -97,7 +97,13 @@ fn order(rng: &mut SeededRng, spec: &'static Spec, cast: Cast) -> Value {
     order
 }
 
-fn give(rng: &mut SeededRng, order: &mut Value, knob: &Knob, spec: &'static Spec, cast: Cast) {
+fn give(
+    rng: &mut SeededRng,
+    order: &mut Value,
+    knob: &Knob,
+    spec: &'static Spec,
+    cast: Membership,
+) {
     let left_out = !knob.must() && rng.random_ratio(1, 2);
     let value = value(rng, knob, spec, cast);
     if !left_out {
@@ -106,36 +112,36 @@ fn give(rng: &mut SeededRng, order: &mut Value, knob: &Knob, spec: &'static Spec
 }
 
 /// A value that the knob takes; of no node that fits, one that is refused.
-fn value(rng: &mut SeededRng, knob: &Knob, spec: &'static Spec, cast: Cast) -> Value {
+fn value(rng: &mut SeededRng, knob: &Knob, spec: &'static Spec, cast: Membership) -> Value {
     let total = u64::from(cast.total());
     match knob.takes {
-        Takes::Node(among) => {
+        KnobType::Node(among) => {
             let those: Vec<u16> = cast.those(among).map(|node| node.0).collect();
             match those.is_empty() {
                 true => Value::Null,
                 false => pick(rng, &those).into(),
             }
         }
-        Takes::NodeOrAll => rng.random_range(0..total).into(),
-        Takes::Nodes => some_of(rng, total).into(),
-        Takes::Members => some_of(rng, cast.servers().max(1).into()).into(),
-        Takes::Groups => {
+        KnobType::NodeOrAll => rng.random_range(0..total).into(),
+        KnobType::Nodes => some_of(rng, total).into(),
+        KnobType::Members => some_of(rng, cast.servers().max(1).into()).into(),
+        KnobType::Groups => {
             let (one, other): (Vec<_>, Vec<_>) = some_of(rng, total)
                 .into_iter()
                 .partition(|_| rng.random_ratio(1, 2));
             json!([one, other])
         }
-        Takes::Paths => json!([some_of(rng, total), some_of(rng, total)]),
-        Takes::Span | Takes::Period => rng.random_range(1..=2_000).into(),
-        Takes::Number { min, max } => rng
+        KnobType::Paths => json!([some_of(rng, total), some_of(rng, total)]),
+        KnobType::Span | KnobType::Period => rng.random_range(1..=2_000).into(),
+        KnobType::Number { min, max } => rng
             .random_range(min..=max.min(min.saturating_add(100)))
             .into(),
-        Takes::Votes => rng
+        KnobType::Votes => rng
             .random_range(1..=u64::from(cast.servers().max(1)))
             .into(),
-        Takes::Flag => rng.random_ratio(1, 2).into(),
-        Takes::Kinds => json!([one_name(rng, spec, knob.takes)]),
-        Takes::TEXT => pick(rng, &["a", "b", "c", "a b\nb c"]).into(),
+        KnobType::Flag => rng.random_ratio(1, 2).into(),
+        KnobType::Kinds => json!([one_name(rng, spec, knob.takes)]),
+        KnobType::TEXT => pick(rng, &["a", "b", "c", "a b\nb c"]).into(),
         takes => one_name(rng, spec, takes),
     }
 }
@@ -145,7 +151,7 @@ fn some_of(rng: &mut SeededRng, total: u64) -> Vec<u64> {
     some(rng, count, total)
 }
 
-fn one_name(rng: &mut SeededRng, spec: &'static Spec, takes: Takes) -> Value {
+fn one_name(rng: &mut SeededRng, spec: &'static Spec, takes: KnobType) -> Value {
     let names = spec.names(takes);
     match names.is_empty() {
         true => Value::Null,

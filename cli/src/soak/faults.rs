@@ -1,10 +1,10 @@
 //! Draws scripts: any mix of what can go wrong, within what theory allows for.
 
 use crate::{SeededRng, pick, some};
-use quorumscope_core::fault::Behaviour;
-use quorumscope_core::knob::{Among, Takes};
-use quorumscope_core::protocol::Op;
-use quorumscope_core::quorum::Quorums;
+use quorumscope_core::engine::base::quorum::Quorums;
+use quorumscope_core::engine::fault::Behaviour;
+use quorumscope_core::engine::model::knob::{KnobType, NodeFilter};
+use quorumscope_core::engine::model::protocol::Op;
 use quorumscope_core::systems;
 use rand::RngExt;
 use serde_json::{Value, json};
@@ -132,7 +132,7 @@ fn forgetful(rng: &mut SeededRng, node: u64) -> Value {
 fn false_client(rng: &mut SeededRng, cluster: &Cluster) -> Option<Value> {
     let client = cluster.nodes + rng.random_range(0..cluster.clients);
     let able = systems::first().behaviours.iter().copied();
-    let able: Vec<_> = able.filter(|one| one.by != Among::Serving).collect();
+    let able: Vec<_> = able.filter(|one| one.by != NodeFilter::Serving).collect();
     let behaviour = pick(rng, &able);
     let lies = rng.random_ratio(1, 5);
     lies.then(|| corruption(rng, cluster, (client, behaviour), &Value::Null))
@@ -144,7 +144,7 @@ fn traitor(rng: &mut SeededRng, cluster: &Cluster, node: u64, camps: &Value) -> 
         .behaviour("two-faced")
         .filter(|_| rng.random_ratio(1, 3));
     let able = systems::first().behaviours.iter().copied();
-    let able: Vec<_> = able.filter(|one| one.by != Among::Asking).collect();
+    let able: Vec<_> = able.filter(|one| one.by != NodeFilter::Asking).collect();
     let behaviour = liar.unwrap_or_else(|| pick(rng, &able));
     corruption(rng, cluster, (node, behaviour), camps)
 }
@@ -163,12 +163,12 @@ fn corruption(
         }
         let count = rng.random_range(1..=cluster.nodes);
         order[knob.name] = match knob.takes {
-            Takes::Groups => camps.clone(),
-            Takes::Nodes => some(rng, count, cluster.total().min(Op::MARKED.into())).into(),
-            Takes::Kinds => vec![kind(rng)].into(),
-            Takes::Number { .. } => rng.random_range(1..=1000).into(),
-            Takes::Node(_) => (cluster.nodes + rng.random_range(0..cluster.clients)).into(),
-            Takes::Choice(names) => (*pick(rng, names)).into(),
+            KnobType::Groups => camps.clone(),
+            KnobType::Nodes => some(rng, count, cluster.total().min(Op::MARKED.into())).into(),
+            KnobType::Kinds => vec![kind(rng)].into(),
+            KnobType::Number { .. } => rng.random_range(1..=1000).into(),
+            KnobType::Node(_) => (cluster.nodes + rng.random_range(0..cluster.clients)).into(),
+            KnobType::Choice(names) => (*pick(rng, names)).into(),
             _ => rng.random_range(50..=900).into(),
         };
     }

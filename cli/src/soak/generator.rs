@@ -3,8 +3,8 @@
 use super::Plan;
 use super::faults::{self, Cluster};
 use crate::{SeededRng, pick};
-use quorumscope_core::quorum::Quorums;
-use quorumscope_core::scenario::Scenario;
+use quorumscope_core::engine::base::quorum::Quorums;
+use quorumscope_core::engine::scenario::Scenario;
 use rand::{RngExt, SeedableRng};
 use serde_json::{Value, json};
 

@@ -1,8 +1,8 @@
 //! Cuts a failing scenario down to what it needs to fail.
 
-use quorumscope_core::knob::{self, Value};
-use quorumscope_core::scenario::Scenario;
-use quorumscope_core::workload;
+use quorumscope_core::engine::model::knob::{self, Value};
+use quorumscope_core::engine::model::workload;
+use quorumscope_core::engine::scenario::Scenario;
 
 /// The smallest scenario reached from this one, step by step, that still fails.
 #[must_use]

@@ -6,8 +6,8 @@
 use super::chapters;
 use super::progress::{Progress, Record};
 use super::trial::reaches;
-use crate::link::{self, ENGINE};
-use crate::problem::Problem;
+use crate::engine::base::problem::Problem;
+use crate::export::link::{self, ENGINE};
 use crate::text;
 use serde_json::Value;
 

@@ -1,22 +1,22 @@
 //! What the course reads off runs: events, counts and times, each by a question in a line.
 
-use crate::fault::Family;
-use crate::language::decimal;
-use crate::metric;
-use crate::protocol::{Claim, NodeId};
-use crate::say::filled;
-use crate::scenario::Scenario;
+use crate::analysis::metric;
+use crate::engine::base::time::{Span, Time};
+use crate::engine::fault::Family;
+use crate::engine::model::protocol::{Claim, NodeId};
+use crate::engine::model::workload::REQUESTS;
+use crate::engine::scenario::Scenario;
+use crate::engine::text::language::decimal;
+use crate::engine::text::template::filled;
+use crate::engine::trace::{Event, EventKind, Recipients, place};
+use crate::engine::world::World;
 use crate::systems;
 use crate::t;
-use crate::time::{Span, Time};
-use crate::trace::{Event, Recipients, What, place};
-use crate::workload::REQUESTS;
-use crate::world::World;
 
 /// What happened so far, as far as it is remembered.
 #[must_use]
 pub fn events(world: &dyn World) -> &[Event] {
-    let events = &world.chronicle().events;
+    let events = &world.event_log().events;
     &events[..place(events, world.events())]
 }
 
@@ -44,43 +44,46 @@ pub const fn ms(ms: u64) -> Time {
 /// Whether a client accepts an answer.
 #[must_use]
 pub const fn answers(event: &Event) -> bool {
-    matches!(event.what, What::Claimed(Claim::Answered { .. }))
+    matches!(event.what, EventKind::Claimed(Claim::Answered { .. }))
 }
 
 /// Whether a client gives up on an operation, or takes a default for it.
 #[must_use]
 pub const fn fails(event: &Event) -> bool {
-    matches!(event.what, What::Claimed(Claim::Failed { .. }))
+    matches!(event.what, EventKind::Claimed(Claim::Failed { .. }))
 }
 
 /// Whether a node executes something.
 #[must_use]
 pub const fn executes(event: &Event) -> bool {
-    matches!(event.what, What::Claimed(Claim::Applied { .. }))
+    matches!(event.what, EventKind::Claimed(Claim::Applied { .. }))
 }
 
 /// Whether a message leaves.
 #[must_use]
 pub const fn sends(event: &Event) -> bool {
-    matches!(event.what, What::Sent { .. })
+    matches!(event.what, EventKind::Sent { .. })
 }
 
 /// Whether a node's timer of this name runs out.
 #[must_use]
 pub fn runs_out(event: &Event, name: &str) -> bool {
-    matches!(event.what, What::TimerFired { timer } if timer == name)
+    matches!(event.what, EventKind::TimerFired { timer } if timer == name)
 }
 
 /// Whether a node takes another one for faulty.
 #[must_use]
 pub const fn suspects(event: &Event) -> bool {
-    matches!(event.what, What::Claimed(Claim::Suspects { on: true, .. }))
+    matches!(
+        event.what,
+        EventKind::Claimed(Claim::Suspects { on: true, .. })
+    )
 }
 
 /// Whether a node gets to the stage of this name.
 #[must_use]
 pub fn reaches(world: &dyn World, event: &Event, name: &str) -> bool {
-    let What::Claimed(Claim::Reached { stage, .. }) = event.what else {
+    let EventKind::Claimed(Claim::Reached { stage, .. }) = event.what else {
         return false;
     };
     let stages = world.scenario().spec.stages;
@@ -92,7 +95,7 @@ pub fn reaches(world: &dyn World, event: &Event, name: &str) -> bool {
 /// Whether a message of the kind of this name leaves.
 #[must_use]
 pub fn sends_kind(world: &dyn World, event: &Event, name: &str) -> bool {
-    let What::Sent { kind, .. } = event.what else {
+    let EventKind::Sent { kind, .. } = event.what else {
         return false;
     };
     let kinds = world.kinds();
@@ -147,7 +150,7 @@ pub fn slowest(world: &dyn World) -> Option<&Event> {
     let op = asked.op;
     first(
         world,
-        &|event| matches!(&event.what, What::Claimed(Claim::Answered { op: answered, .. }) if *answered == op),
+        &|event| matches!(&event.what, EventKind::Claimed(Claim::Answered { op: answered, .. }) if *answered == op),
     )
 }
 
@@ -164,9 +167,11 @@ pub fn measured(world: &dyn World, name: &str) -> f64 {
 /// The event with which the promise of this name breaks, if it does.
 #[must_use]
 pub fn broke<'a>(world: &'a dyn World, name: &str) -> Option<&'a Event> {
-    let promises = world.promises();
+    let promises = world.properties();
     first(world, &|event| match event.what {
-        What::Broken { promise, .. } => promises[usize::from(promise)].promise.name == name,
+        EventKind::Broken {
+            promise: property, ..
+        } => promises[usize::from(property)].promise.name == name,
         _ => false,
     })
 }
@@ -174,7 +179,9 @@ pub fn broke<'a>(world: &'a dyn World, name: &str) -> Option<&'a Event> {
 /// The event with which the first promise breaks, if one does.
 #[must_use]
 pub fn breaks(world: &dyn World) -> Option<&Event> {
-    first(world, &|event| matches!(event.what, What::Broken { .. }))
+    first(world, &|event| {
+        matches!(event.what, EventKind::Broken { .. })
+    })
 }
 
 /// Whether every operation that will ever be asked for was answered.
@@ -219,14 +226,14 @@ pub fn traitors(scenario: &Scenario) -> u32 {
 /// The last order that took effect so far.
 #[must_use]
 pub fn last_order(world: &dyn World) -> Option<&Event> {
-    last(world, &|event| matches!(event.what, What::Ordered(_)))
+    last(world, &|event| matches!(event.what, EventKind::Ordered(_)))
 }
 
 /// To whom a message goes, if it goes to one node.
 #[must_use]
 pub const fn recipient(event: &Event) -> Option<NodeId> {
     match event.what {
-        What::Sent {
+        EventKind::Sent {
             to: Recipients::One(node),
             ..
         } => Some(node),
@@ -293,7 +300,7 @@ pub fn closest(value: f64, options: [f64; 3]) -> Option<usize> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::world::open;
+    use crate::engine::world::open;
 
     #[test]
     fn the_closest_is_a_matter_of_ratio() {
@@ -314,7 +321,7 @@ mod tests {
         let answered = answer(&*world, 1).map(|event| event.at);
         assert_eq!(
             answered,
-            Some(Time(world.chronicle().asked[4][0].answered.unwrap().0.0))
+            Some(Time(world.event_log().asked[4][0].answered.unwrap().0.0))
         );
         let start = open(&Scenario::default()).save();
         world.load(&start);

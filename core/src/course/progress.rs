@@ -2,8 +2,8 @@
 
 use super::Task;
 use super::chapters::{self, LISTED};
-use crate::json::{Field, MAX_WHOLE};
-use crate::problem::Problem;
+use crate::engine::base::json::{Field, MAX_WHOLE};
+use crate::engine::base::problem::Problem;
 use crate::t;
 use litemap::LiteMap;
 use serde_json::{Map, Value, json};
@@ -188,7 +188,7 @@ impl Record {
         let first = record.get("first").map(|field| field.whole(0, 9));
         let run = record
             .get("run")
-            .map(|field| text(&field, crate::link::MAX_CODE));
+            .map(|field| text(&field, crate::export::link::MAX_CODE));
         Ok(Self {
             first: first.transpose()?.map(|first| first as u8),
             right: record.or("right", false, |field| field.flag())?,

@@ -1,10 +1,10 @@
 //! The runs of a step, made to their end piece by piece, and what they decide.
 
 use super::{Step, Task};
-use crate::scenario::Scenario;
-use crate::time::Time;
-use crate::trace::EventId;
-use crate::world::{World, open};
+use crate::engine::base::time::Time;
+use crate::engine::scenario::Scenario;
+use crate::engine::trace::EventId;
+use crate::engine::world::{World, open};
 
 /// So many steps lie between two looks at whether there is time for more.
 const SLICE: u64 = 2_000;
@@ -20,7 +20,7 @@ pub struct Trial {
 
 /// What the runs of a prediction say.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Verdict {
+pub struct AnswerKey {
     /// Which answer is right, by its place.
     pub right: usize,
     /// When the run on stage decides it.
@@ -28,6 +28,10 @@ pub struct Verdict {
     /// With which event.
     pub event: EventId,
 }
+
+/// The former name of [`AnswerKey`].
+#[deprecated(since = "0.4.0", note = "use `AnswerKey`")]
+pub type Verdict = AnswerKey;
 
 impl Trial {
     /// Nothing has run yet.
@@ -71,7 +75,7 @@ impl Trial {
 
     /// What they say of a prediction; nothing before they are over, or of another sort of step.
     #[must_use]
-    pub fn verdict(&self, step: &Step) -> Option<Verdict> {
+    pub fn verdict(&self, step: &Step) -> Option<AnswerKey> {
         let Task::Predict { right, decides, .. } = step.task else {
             return None;
         };
@@ -80,7 +84,7 @@ impl Trial {
         }
         let worlds = self.worlds();
         let event = decides(&worlds)?;
-        Some(Verdict {
+        Some(AnswerKey {
             right: right(&worlds)?,
             at: event.at,
             event: event.id,

@@ -1,9 +1,9 @@
 //! What users of the files rely on.
 
 use super::*;
-use crate::presets;
-use crate::scenario::Scenario;
-use crate::world::{World, open};
+use crate::engine::scenario::Scenario;
+use crate::engine::world::{World, open};
+use crate::systems::presets;
 
 fn recorded(scenario: &Scenario) -> Box<dyn World> {
     let mut world = open(scenario);
@@ -138,10 +138,10 @@ fn events_have_a_row_each_and_no_field_is_forgotten() {
         let mut world = open(&preset.scenario());
         world.record(true);
         world.run_until(Time(3_000_000), 200_000);
-        for event in &world.chronicle().events {
-            let fields = crate::trace_json::event(event, world.scenario().spec);
+        for event in &world.event_log().events {
+            let fields = crate::export::trace_json::event(event, world.scenario().spec);
             for field in fields.as_object().unwrap().keys() {
-                let known = events_csv::COLUMNS.contains(&field.as_str());
+                let known = formats::events_csv::COLUMNS.contains(&field.as_str());
                 assert!(known, "{field}");
             }
         }
@@ -155,7 +155,7 @@ fn events_have_a_row_each_and_no_field_is_forgotten() {
         ["event", "at_ms", "node", "cause", "what"]
     );
     let rows: Vec<csv::StringRecord> = table.records().map(Result::unwrap).collect();
-    assert_eq!(rows.len(), world.chronicle().events.len());
+    assert_eq!(rows.len(), world.event_log().events.len());
     let what = header.iter().position(|name| name == "what").unwrap();
     let delivered = rows.iter().filter(|row| &row[what] == "delivered");
     assert_eq!(delivered.count(), 29);
@@ -165,7 +165,7 @@ fn events_have_a_row_each_and_no_field_is_forgotten() {
 fn json_lines_are_those_of_the_trace() {
     let world = normal_case();
     let text = written("events-jsonl", world.as_ref());
-    assert_eq!(text.lines().count(), world.chronicle().events.len());
+    assert_eq!(text.lines().count(), world.event_log().events.len());
     let first: serde_json::Value = serde_json::from_str(text.lines().next().unwrap()).unwrap();
     assert_eq!(first["event"], 0);
 }
@@ -191,7 +191,7 @@ fn metrics_of_the_normal_case() {
 #[test]
 fn metrics_count_the_stretch_only() {
     let world = normal_case();
-    let metrics = metrics_json::value(world.as_ref(), ms(15, 25).known(world.as_ref()));
+    let metrics = formats::metrics_json::value(world.as_ref(), ms(15, 25).known(world.as_ref()));
     assert_eq!(metrics["sent"]["request"], 0);
     assert_eq!(metrics["sent"]["prepare"], 9);
     assert_eq!(metrics["answered"]["all"], 0);

@@ -1,12 +1,18 @@
 //! A run written as a file while it is computed: piece by piece, so that whoever waits for it can
 //! be told how far it is, and can give it up.
 
-use super::lines::Lines;
+pub(super) mod arrows;
+pub(super) mod lines;
+pub(super) mod metrics;
+pub(super) mod names;
+pub(super) mod signs;
+
 use super::{Format, Stretch, Way, export};
-use crate::problem::Problem;
-use crate::scenario::Scenario;
-use crate::time::Time;
-use crate::world::{World, open};
+use crate::engine::base::problem::Problem;
+use crate::engine::base::time::Time;
+use crate::engine::scenario::Scenario;
+use crate::engine::world::{World, open};
+use lines::Lines;
 
 /// No more steps of a run are taken at once than their events can be held.
 const MOST_STEPS: u64 = 1 << 12;

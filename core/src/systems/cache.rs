@@ -21,14 +21,14 @@ mod rules;
 mod spec;
 pub(super) mod stage;
 
-use crate::cast::Cast;
-use crate::consistency::name_of;
-use crate::knob::Args;
-use crate::protocol::{
-    Claim, Input, Kept, Label, Moment, NodeId, Op, Out, Portrait, Protocol, Sketch,
+use crate::engine::check::consistency::name_of;
+use crate::engine::model::knob::Args;
+use crate::engine::model::membership::Membership;
+use crate::engine::model::protocol::{
+    Claim, DiskState, Input, Label, Moment, NodeDetails, NodeId, NodeSummary, Op, Out, Protocol,
 };
-use crate::spec::Spec;
-use crate::stage::Staging;
+use crate::engine::model::spec::Spec;
+use crate::engine::model::stage::Staging;
 use crate::systems::System;
 use crate::text;
 use client::Client;
@@ -49,7 +49,7 @@ pub const SYSTEM: System = System {
 };
 
 /// A place among them.
-type Seat = crate::protocol::Seat<Rc<Settings>>;
+type NodeContext = crate::engine::model::protocol::NodeContext<Rc<Settings>>;
 
 /// The one that has the truth.
 const ORIGIN: NodeId = NodeId(0);
@@ -132,15 +132,15 @@ impl Protocol for Cache {
     const SPEC: &'static Spec = SPEC;
     const STAGING: Staging<Self> = stage::STAGING;
 
-    fn settings(args: &Args, cast: &Cast) -> Rc<Settings> {
+    fn settings(args: &Args, cast: &Membership) -> Rc<Settings> {
         spec::settings(args, cast).into()
     }
 
-    fn new(seat: Seat) -> Self {
-        match seat.cast.role_index(seat.id()) {
-            0 => Self::Origin(Rc::new(Origin::new(seat))),
-            EDGES => Self::Edge(Rc::new(Edge::new(seat))),
-            _ => Self::Client(Rc::new(Client::new(seat))),
+    fn new(context: NodeContext) -> Self {
+        match context.cast.role_index(context.id()) {
+            0 => Self::Origin(Rc::new(Origin::new(context))),
+            EDGES => Self::Edge(Rc::new(Edge::new(context))),
+            _ => Self::Client(Rc::new(Client::new(context))),
         }
     }
 
@@ -153,7 +153,7 @@ impl Protocol for Cache {
         }
     }
 
-    fn rebooted(&self, kept: Kept) -> Self {
+    fn rebooted(&self, kept: DiskState) -> Self {
         match self {
             Self::Origin(origin) => Self::Origin(Rc::new(origin.rebooted(kept))),
             Self::Edge(edge) => Self::Edge(Rc::new(edge.rebooted())),
@@ -161,7 +161,7 @@ impl Protocol for Cache {
         }
     }
 
-    fn sketch(&self) -> Sketch {
+    fn sketch(&self) -> NodeSummary {
         match self {
             Self::Origin(origin) => origin.sketch(),
             Self::Edge(edge) => edge.sketch(),
@@ -169,7 +169,7 @@ impl Protocol for Cache {
         }
     }
 
-    fn portrait(&self) -> Portrait {
+    fn portrait(&self) -> NodeDetails {
         match self {
             Self::Origin(origin) => origin.portrait(),
             Self::Edge(edge) => edge.portrait(),

@@ -17,17 +17,18 @@ mod rules;
 mod spec;
 pub(super) mod stage;
 
-use crate::cast::Cast;
-use crate::json::object::object;
-use crate::knob::Args;
-use crate::protocol::{
-    Claim, Input, Kept, Label, Message, Moment, NodeId, Out, Portrait, Protocol, Sketch,
+use crate::engine::base::json::object::object;
+use crate::engine::base::time::Span;
+use crate::engine::model::knob::Args;
+use crate::engine::model::membership::Membership;
+use crate::engine::model::protocol::{
+    Claim, DiskState, Input, Label, Message, Moment, NodeDetails, NodeId, NodeSummary, Out,
+    Protocol,
 };
-use crate::spec::Spec;
-use crate::stage::Staging;
+use crate::engine::model::spec::Spec;
+use crate::engine::model::stage::Staging;
 use crate::systems::System;
 use crate::text;
-use crate::time::Span;
 use asking::Reply;
 use average::Polled;
 pub use average::average;
@@ -46,7 +47,7 @@ pub const SYSTEM: System = System {
     ..System::bare(SPEC)
 };
 
-type Seat = crate::protocol::Seat<Rc<Config>>;
+type NodeContext = crate::engine::model::protocol::NodeContext<Rc<Config>>;
 
 /// What nodes say to each other; all readings are in microseconds of the clock that was read.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -130,7 +131,7 @@ pub enum Timer {
 /// A node with a clock.
 #[derive(Clone, Debug)]
 pub struct Timepiece {
-    seat: Seat,
+    context: NodeContext,
     /// What is added to the reading of the machine's clock, in microseconds.
     offset: i64,
     /// How much of it is still to be taken away, little by little.
@@ -176,13 +177,13 @@ impl Protocol for Timepiece {
     const SPEC: &'static Spec = SPEC;
     const STAGING: Staging<Self> = stage::STAGING;
 
-    fn settings(args: &Args, _: &Cast) -> Rc<Config> {
+    fn settings(args: &Args, _: &Membership) -> Rc<Config> {
         spec::settings(args).into()
     }
 
-    fn new(seat: Seat) -> Self {
+    fn new(context: NodeContext) -> Self {
         Self {
-            seat,
+            context,
             offset: 0,
             ahead: 0,
             sets: 0,
@@ -218,13 +219,13 @@ impl Protocol for Timepiece {
     }
 
     /// A machine's clock goes on without it; its correction, slewed or not yet, is on its disk.
-    fn rebooted(&self, kept: Kept) -> Self {
+    fn rebooted(&self, kept: DiskState) -> Self {
         let fresh = Self {
             sets: self.sets,
-            ..Self::new(self.seat.clone())
+            ..Self::new(self.context.clone())
         };
         match kept {
-            Kept::Nothing => fresh,
+            DiskState::Nothing => fresh,
             _ => Self {
                 offset: self.offset,
                 ahead: self.ahead,
@@ -239,8 +240,8 @@ impl Protocol for Timepiece {
         Some(self.offset)
     }
 
-    fn sketch(&self) -> Sketch {
-        Sketch {
+    fn sketch(&self) -> NodeSummary {
+        NodeSummary {
             leads: self.serves(),
             phase: if self.ahead > 0 {
                 text!("slowed")
@@ -248,20 +249,20 @@ impl Protocol for Timepiece {
                 text!("idle")
             },
             done: self.sets.into(),
-            ..Sketch::default()
+            ..NodeSummary::default()
         }
     }
 
-    fn portrait(&self) -> Portrait {
+    fn portrait(&self) -> NodeDetails {
         let mut facts = vec![(spec::OFFSET, self.offset.to_string())];
         let within = self
             .within
             .map(|within| (spec::WITHIN, within.0.to_string()));
         facts.extend(within);
-        Portrait {
+        NodeDetails {
             sketch: self.sketch(),
             facts,
-            ..Portrait::default()
+            ..NodeDetails::default()
         }
     }
 
@@ -283,7 +284,7 @@ const TICK: Span = Span::from_ms(100);
 impl Timepiece {
     /// Whether it is one of those that are asked, or that ask all.
     fn serves(&self) -> bool {
-        self.seat.cast.role_index(self.seat.id()) == spec::SERVERS
+        self.context.cast.role_index(self.context.id()) == spec::SERVERS
     }
 
     /// What its clock reads.
@@ -297,7 +298,7 @@ impl Timepiece {
     }
 
     fn start(&mut self, moment: &Moment, out: &mut Out<Self>) {
-        let settings = Rc::clone(&self.seat.settings);
+        let settings = Rc::clone(&self.context.settings);
         let knows = self.serves() && settings.mode != Mode::Berkeley;
         if !self.started && !knows && settings.spread > Span::ZERO {
             // Nobody set it yet, and clocks that nobody sets are behind.
@@ -313,17 +314,17 @@ impl Timepiece {
 
     /// Begins to find out what time it is.
     fn begin(&mut self, moment: &Moment, out: &mut Out<Self>) {
-        let mode = self.seat.settings.mode;
+        let mode = self.context.settings.mode;
         let asks = match mode {
             // It looks at its clock, and time goes on.
-            Mode::None => return out.set_timer(Timer::Period, self.seat.settings.period),
-            Mode::Berkeley => self.seat.id().0 == 0,
+            Mode::None => return out.set_timer(Timer::Period, self.context.settings.period),
+            Mode::Berkeley => self.context.id().0 == 0,
             _ => !self.serves(),
         };
         if !asks {
             return;
         }
-        out.set_timer(Timer::Period, self.seat.settings.period);
+        out.set_timer(Timer::Period, self.context.settings.period);
         self.polls += 1;
         match mode {
             Mode::Berkeley => self.poll(moment, out),
@@ -336,7 +337,10 @@ impl Timepiece {
         let (before, slewing) = (self.reading(moment), self.ahead > 0);
         self.estimate = Some(moment.local() + offset);
         (self.ahead, self.within) = (0, within);
-        if offset < self.offset && self.seat.settings.slew && !self.seat.flawed(flaw::STEPS_BACK) {
+        if offset < self.offset
+            && self.context.settings.slew
+            && !self.context.flawed(flaw::STEPS_BACK)
+        {
             (self.ahead, self.last_step) = (self.offset - offset, None);
             out.because(rules::SLEW, Label::default());
             if !slewing {

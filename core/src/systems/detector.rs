@@ -4,11 +4,11 @@
 //! `beats` hears heartbeats and waits a time, that it may learn [14-16]; `probes` asks one after another,
 //! and others before it gives up, with `gossip` of who is suspected [17].
 
-mod beats;
 mod charts;
 pub(super) mod display;
 pub mod flaw;
 mod gossip;
+mod heartbeats;
 mod kinds;
 mod presets;
 mod probes;
@@ -17,21 +17,21 @@ mod rules;
 mod spec;
 pub(super) mod stage;
 
-use crate::cast::Cast;
-use crate::history::Deed;
-use crate::json::object::object;
-use crate::knob::Args;
-use crate::protocol::{
-    Cell, Claim, Input, Kept, Label, Message, Moment, NodeId, Out, Portrait, Protocol, Sketch,
-    counted,
+use crate::engine::base::json::object::object;
+use crate::engine::model::knob::Args;
+use crate::engine::model::membership::Membership;
+use crate::engine::model::protocol::{
+    Cell, Claim, DiskState, Input, Label, Message, Moment, NodeDetails, NodeId, NodeSummary, Out,
+    Protocol, counted,
 };
-use crate::spec::Spec;
-use crate::stage::Staging;
+use crate::engine::model::spec::Spec;
+use crate::engine::model::stage::Staging;
+use crate::engine::trace::annotation::Annotation;
 use crate::systems::System;
 use crate::{t, text};
-use beats::Beats;
-pub use beats::threshold;
 pub use gossip::{Gossip, News};
+use heartbeats::Beats;
+pub use heartbeats::threshold;
 use probes::Probes;
 use serde_json::Value;
 pub use spec::{Config, Mode, SPEC, Settings};
@@ -47,7 +47,7 @@ pub const SYSTEM: System = System {
     ..System::bare(SPEC)
 };
 
-type Seat = crate::protocol::Seat<Rc<Config>>;
+type NodeContext = crate::engine::model::protocol::NodeContext<Rc<Config>>;
 
 /// What monitors say to each other.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -138,7 +138,7 @@ pub enum Timer {
 /// A monitor.
 #[derive(Clone, Debug)]
 pub struct Monitor {
-    seat: Seat,
+    context: NodeContext,
     /// Whom it suspects, by number.
     suspects: Vec<bool>,
     /// How many beats it sent, or periods it began.
@@ -162,21 +162,21 @@ impl Protocol for Monitor {
     const SPEC: &'static Spec = SPEC;
     const STAGING: Staging<Self> = stage::STAGING;
 
-    fn settings(args: &Args, _: &Cast) -> Rc<Config> {
+    fn settings(args: &Args, _: &Membership) -> Rc<Config> {
         spec::settings(args).into()
     }
 
-    fn new(seat: Seat) -> Self {
-        let total = seat.cast.total();
+    fn new(context: NodeContext) -> Self {
+        let total = context.cast.total();
         Self {
             suspects: vec![false; total.into()],
             count: 0,
             period_start: 0,
-            way: match seat.settings.mode {
+            way: match context.settings.mode {
                 Mode::Swim => Way::Probes(Probes::new(total)),
-                _ => Way::Beats(Beats::new(total, &seat.settings)),
+                _ => Way::Beats(Beats::new(total, &context.settings)),
             },
-            seat,
+            context,
         }
     }
 
@@ -195,17 +195,21 @@ impl Protocol for Monitor {
     }
 
     /// Who comes back has heard nobody yet, and goes on counting.
-    fn rebooted(&self, kept: Kept) -> Self {
-        let fresh = Self::new(self.seat.clone());
+    fn rebooted(&self, kept: DiskState) -> Self {
+        let fresh = Self::new(self.context.clone());
         Self {
-            count: if kept == Kept::Nothing { 0 } else { self.count },
+            count: if kept == DiskState::Nothing {
+                0
+            } else {
+                self.count
+            },
             ..fresh
         }
     }
 
-    fn sketch(&self) -> Sketch {
+    fn sketch(&self) -> NodeSummary {
         let suspected = self.suspects.iter().position(|suspected| *suspected);
-        Sketch {
+        NodeSummary {
             phase: if suspected.is_some() {
                 text!("suspects")
             } else {
@@ -214,16 +218,16 @@ impl Protocol for Monitor {
             done: self.count.into(),
             suspects: suspected.map(|place| NodeId(place as u16)),
             waiting: self.suspects.iter().filter(|suspected| **suspected).count() as u32,
-            ..Sketch::default()
+            ..NodeSummary::default()
         }
     }
 
-    fn portrait(&self) -> Portrait {
-        let others = (0..self.seat.cast.total()).map(NodeId);
-        let others = others.filter(|other| *other != self.seat.id());
+    fn portrait(&self) -> NodeDetails {
+        let others = (0..self.context.cast.total()).map(NodeId);
+        let others = others.filter(|other| *other != self.context.id());
         let cell = |other: NodeId| Cell {
             slot: u64::from(other.0) + 1,
-            name: Some(self.seat.cast.name(other)),
+            name: Some(self.context.cast.name(other)),
             stage: Some(u8::from(self.suspects[other.index()])),
             value: Some(
                 if self.suspects[other.index()] {
@@ -238,17 +242,17 @@ impl Protocol for Monitor {
                 Way::Probes(_) => None,
             },
             rhythm: match &self.way {
-                Way::Beats(beats) => beats.rhythm(other, &self.seat.settings),
+                Way::Beats(beats) => beats.rhythm(other, &self.context.settings),
                 Way::Probes(_) => None,
             },
             ..Cell::default()
         };
-        Portrait {
+        NodeDetails {
             sketch: self.sketch(),
             log: others.map(cell).collect(),
             waiting: Vec::new(),
             facts: vec![counted(text!("beats"), self.count.into())],
-            ..Portrait::default()
+            ..NodeDetails::default()
         }
     }
 
@@ -266,7 +270,7 @@ impl Monitor {
     fn judge(&mut self, node: NodeId, on: bool, out: &mut Out<Self>) {
         self.suspects[node.index()] = on;
         out.claim(Claim::Suspects { node, on });
-        out.note(Deed::Suspects(node, on));
+        out.note(Annotation::Suspects(node, on));
     }
 }
 

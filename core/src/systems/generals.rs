@@ -5,40 +5,39 @@
 //! way to agree: `oral` passes everything on by word of mouth, `signed` under seals, `kings` asks
 //! all and then one. `path` names by whose mouths an order came.
 
+mod algorithms;
 mod charts;
 pub(super) mod comparable;
 pub(super) mod display;
 pub mod flaw;
 mod kinds;
-mod kings;
 mod lies;
 pub mod message;
-mod oral;
+mod node_view;
 pub mod order;
 pub mod path;
-mod portrait;
 mod presets;
 mod reasons;
 mod rules;
-mod signed;
 mod spec;
 pub(super) mod stage;
 
-use crate::cast::Cast;
-use crate::knob::Args;
-use crate::protocol::{
-    Claim, Input, Kept, Label, Moment, NodeId, Out, Portrait, Protocol, Sketch, Stamp, To,
+use crate::engine::base::time::Span;
+use crate::engine::model::knob::Args;
+use crate::engine::model::membership::Membership;
+use crate::engine::model::protocol::{
+    AuthenticatedSender, Claim, DiskState, Input, Label, Moment, NodeDetails, NodeId, NodeSummary,
+    Out, Protocol, To,
 };
-use crate::spec::Spec;
-use crate::stage::Staging;
+use crate::engine::model::spec::Spec;
+use crate::engine::model::stage::Staging;
 use crate::systems::System;
 use crate::text;
-use crate::time::Span;
-use kings::Subject;
-use oral::Tree;
+use algorithms::kings::Subject;
+use algorithms::oral::Tree;
+use algorithms::signed::Orders;
 use order::{Msg, Order};
 use path::Path;
-use signed::Orders;
 pub use spec::{Algorithm, SPEC, Settings, Tie, messages};
 use std::rc::Rc;
 
@@ -56,12 +55,12 @@ pub const SYSTEM: System = System {
 type Setup = Settings<Order>;
 
 /// A place among the generals.
-type Seat = crate::protocol::Seat<Rc<Setup>>;
+type NodeContext = crate::engine::model::protocol::NodeContext<Rc<Setup>>;
 
 /// A general.
 #[derive(Clone, Debug)]
 pub struct General {
-    seat: Seat,
+    context: NodeContext,
     /// Who commands at present; the first of all phases, where kings do.
     commander: NodeId,
     /// The round that is under way, from 1 on; 0 where he does not take part.
@@ -100,15 +99,15 @@ impl Protocol for General {
     const SPEC: &'static Spec = SPEC;
     const STAGING: Staging<Self> = stage::STAGING;
 
-    fn settings(args: &Args, cast: &Cast) -> Rc<Setup> {
+    fn settings(args: &Args, cast: &Membership) -> Rc<Setup> {
         spec::settings(args, cast).into()
     }
 
-    fn new(seat: Seat) -> Self {
+    fn new(context: NodeContext) -> Self {
         let commander = NodeId(0);
         Self {
-            mind: Mind::new(&seat, commander),
-            seat,
+            mind: Mind::new(&context, commander),
+            context,
             commander,
             round: 1,
             obeys: Vec::new(),
@@ -127,23 +126,23 @@ impl Protocol for General {
     }
 
     /// Who comes back knows of no round, and stays out of it.
-    fn rebooted(&self, kept: Kept) -> Self {
-        let fresh = Self::new(self.seat.clone());
+    fn rebooted(&self, kept: DiskState) -> Self {
+        let fresh = Self::new(self.context.clone());
         Self {
             round: 0,
             obeys: match kept {
-                Kept::Nothing => Vec::new(),
+                DiskState::Nothing => Vec::new(),
                 _ => self.obeys.clone(),
             },
             ..fresh
         }
     }
 
-    fn sketch(&self) -> Sketch {
+    fn sketch(&self) -> NodeSummary {
         self.drawn()
     }
 
-    fn portrait(&self) -> Portrait {
+    fn portrait(&self) -> NodeDetails {
         self.painted()
     }
 
@@ -168,19 +167,21 @@ impl Protocol for General {
         let (Input::Timer(Timer::Close), Mind::King(subject)) = (input, &self.mind) else {
             return None;
         };
-        let (step, _) = kings::step(&self.seat.settings, self.round.max(1));
-        let me = self.seat.id();
-        let silent = step == kings::Step::Proposals && subject.said(me).is_none();
+        let (step, _) = algorithms::kings::step(&self.context.settings, self.round.max(1));
+        let me = self.context.id();
+        let silent = step == algorithms::kings::Step::Proposals && subject.said(me).is_none();
         silent.then(|| (To::Role(0), lies::blank(subject.value, self.round, me)))
     }
 }
 
 impl Mind {
-    fn new(seat: &Seat, commander: NodeId) -> Self {
-        match seat.settings.algorithm {
-            Algorithm::Om => Self::Oral(Tree::new(seat, commander, seat.settings.rounds).into()),
+    fn new(context: &NodeContext, commander: NodeId) -> Self {
+        match context.settings.algorithm {
+            Algorithm::Om => {
+                Self::Oral(Tree::new(context, commander, context.settings.rounds).into())
+            }
             Algorithm::Sm => Self::Signed(Orders::default()),
-            Algorithm::King3 | Algorithm::King2 => Self::King(Subject::new(seat).into()),
+            Algorithm::King3 | Algorithm::King2 => Self::King(Subject::new(context).into()),
         }
     }
 }
@@ -188,24 +189,24 @@ impl Mind {
 impl General {
     /// How many rounds an order takes.
     fn rounds(&self) -> u32 {
-        let settings = &self.seat.settings;
-        match self.seat.flawed(flaw::KING_TOO_FEW) {
+        let settings = &self.context.settings;
+        match self.context.flawed(flaw::KING_TOO_FEW) {
             true => settings.rounds - settings.algorithm.phase(),
             false => settings.rounds,
         }
     }
 
     fn commands(&self) -> bool {
-        self.commander == self.seat.id()
+        self.commander == self.context.id()
     }
 
     /// Begins a round: what it needs leaves now [1].
     fn begin(&mut self, out: &mut Out<Self>) {
         let leader = match self.mind {
-            Mind::King(_) => kings::step(&self.seat.settings, self.round).1,
+            Mind::King(_) => algorithms::kings::step(&self.context.settings, self.round).1,
             _ => self.commander,
         };
-        out.set_timer(Timer::Round, self.seat.settings.round);
+        out.set_timer(Timer::Round, self.context.settings.round);
         out.claim(Claim::Entered {
             round: self.round,
             leader: Some(leader),
@@ -213,36 +214,36 @@ impl General {
         let commands = self.commands();
         match &mut self.mind {
             Mind::King(subject) => {
-                let first = self.seat.settings.starts.is_none();
+                let first = self.context.settings.starts.is_none();
                 if self.round == 1 + u32::from(first) {
                     let stage = subject.value.begun();
                     out.claim(reached(stage, self.commander, 1));
                 }
-                subject.begin(self.round, &self.seat, out);
+                subject.begin(self.round, &self.context, out);
             }
             _ if self.round == 1 && commands => self.command(out),
             _ if self.round == 1 || commands => {}
             Mind::Oral(tree) => tree.pass_on(self.round, out),
-            Mind::Signed(orders) => orders.pass_on(self.round, &self.seat, out),
+            Mind::Signed(orders) => orders.pass_on(self.round, &self.context, out),
         }
     }
 
     /// The commander gives his order to each [10, 20].
     fn command(&self, out: &mut Out<Self>) {
-        let order = self.seat.settings.order_of(self.seat.id());
+        let order = self.context.settings.order_of(self.context.id());
         let seals = match self.mind {
-            Mind::Signed(_) => Some(signed::sealed(order, &[], &self.seat)),
+            Mind::Signed(_) => Some(algorithms::signed::sealed(order, &[], &self.context)),
             _ => None,
         };
         out.multicast(Msg {
             order,
             round: 1,
-            path: Path::of(self.seat.id()),
+            path: Path::of(self.context.id()),
             seals,
         });
     }
 
-    fn hear(&mut self, from: Stamp, msg: &Msg, out: &mut Out<Self>) {
+    fn hear(&mut self, from: AuthenticatedSender, msg: &Msg, out: &mut Out<Self>) {
         if self.round == 0 || msg.path.last() != Some(from.sender()) {
             return;
         }
@@ -251,11 +252,11 @@ impl General {
             return out.because(rules::LATE, label(msg.round, msg.path));
         }
         match &mut self.mind {
-            Mind::Oral(tree) => Rc::make_mut(tree).hear(msg.path, msg.order, &self.seat),
+            Mind::Oral(tree) => Rc::make_mut(tree).hear(msg.path, msg.order, &self.context),
             Mind::Signed(orders) => {
                 if let Some(seals) = &msg.seals {
                     let said = (msg.order, seals, self.round);
-                    orders.hear(said, (self.commander, &self.seat), out);
+                    orders.hear(said, (self.commander, &self.context), out);
                 }
             }
             Mind::King(subject) => subject.hear(from, msg.order),
@@ -265,7 +266,7 @@ impl General {
     /// A round is over: what did not come by now is missing [1].
     fn end(&mut self, out: &mut Out<Self>) {
         if let Mind::King(subject) = &mut self.mind {
-            subject.end(self.round, &self.seat, out);
+            subject.end(self.round, &self.context, out);
         }
         if self.round < self.rounds() {
             self.round += 1;
@@ -290,7 +291,7 @@ impl General {
         let Mind::Oral(tree) = &mut self.mind else {
             return;
         };
-        if !Rc::make_mut(tree).weigh(&self.seat) {
+        if !Rc::make_mut(tree).weigh(&self.context) {
             return out.set_timer(Timer::Weigh, Span::ZERO);
         }
         if let Some(verdict) = tree.verdict() {
@@ -308,11 +309,11 @@ impl General {
     /// The next general commands, where each does in turn.
     fn next(&mut self, out: &mut Out<Self>) {
         let next = NodeId(self.commander.0 + 1);
-        if !self.seat.settings.each || next.0 >= self.seat.cast.total() {
+        if !self.context.settings.each || next.0 >= self.context.cast.total() {
             return;
         }
         self.commander = next;
-        self.mind = Mind::new(&self.seat, next);
+        self.mind = Mind::new(&self.context, next);
         self.round = 1;
         self.begin(out);
     }

@@ -21,11 +21,13 @@ pub(super) mod stage;
 mod tally;
 mod worker;
 
-use crate::cast::Cast;
-use crate::knob::Args;
-use crate::protocol::{Facts, Input, Kept, Moment, Out, Portrait, Protocol, Sketch};
-use crate::spec::Spec;
-use crate::stage::Staging;
+use crate::engine::model::knob::Args;
+use crate::engine::model::membership::Membership;
+use crate::engine::model::protocol::{
+    DiskState, Facts, Input, Moment, NodeDetails, NodeSummary, Out, Protocol,
+};
+use crate::engine::model::spec::Spec;
+use crate::engine::model::stage::Staging;
 use crate::systems::System;
 use crate::text;
 use client::Client;
@@ -45,7 +47,7 @@ pub const SYSTEM: System = System {
 };
 
 /// A place in the team.
-type Seat = crate::protocol::Seat<Rc<Settings>>;
+type NodeContext = crate::engine::model::protocol::NodeContext<Rc<Settings>>;
 
 /// The roles by index, in the order of their numbers.
 const MASTERS: usize = 0;
@@ -92,15 +94,15 @@ impl Protocol for Hadoop {
     const SPEC: &'static Spec = SPEC;
     const STAGING: Staging<Self> = stage::STAGING;
 
-    fn settings(args: &Args, cast: &Cast) -> Rc<Settings> {
+    fn settings(args: &Args, cast: &Membership) -> Rc<Settings> {
         Rc::new(spec::settings(args, cast))
     }
 
-    fn new(seat: Seat) -> Self {
-        match seat.cast.role_index(seat.id()) {
-            MASTERS | STANDBYS => Self::Master(Rc::new(Master::new(seat))),
-            WORKERS => Self::Worker(Rc::new(Worker::new(seat))),
-            _ => Self::Client(Rc::new(Client::new(seat))),
+    fn new(context: NodeContext) -> Self {
+        match context.cast.role_index(context.id()) {
+            MASTERS | STANDBYS => Self::Master(Rc::new(Master::new(context))),
+            WORKERS => Self::Worker(Rc::new(Worker::new(context))),
+            _ => Self::Client(Rc::new(Client::new(context))),
         }
     }
 
@@ -112,7 +114,7 @@ impl Protocol for Hadoop {
         }
     }
 
-    fn rebooted(&self, kept: Kept) -> Self {
+    fn rebooted(&self, kept: DiskState) -> Self {
         match self {
             Self::Master(master) => Self::Master(Rc::new(master.rebooted(kept))),
             Self::Worker(worker) => Self::Worker(Rc::new(worker.rebooted(kept))),
@@ -120,7 +122,7 @@ impl Protocol for Hadoop {
         }
     }
 
-    fn sketch(&self) -> Sketch {
+    fn sketch(&self) -> NodeSummary {
         match self {
             Self::Master(master) => master.sketch(),
             Self::Worker(worker) => worker.sketch(),
@@ -128,7 +130,7 @@ impl Protocol for Hadoop {
         }
     }
 
-    fn portrait(&self) -> Portrait {
+    fn portrait(&self) -> NodeDetails {
         match self {
             Self::Master(master) => master.portrait(),
             Self::Worker(worker) => worker.portrait(),

@@ -15,18 +15,18 @@ mod spec;
 pub(super) mod stage;
 mod state;
 
-use crate::cast::Cast;
-use crate::json::object::object;
-use crate::knob::Args;
-use crate::protocol::{
-    Cell, Claim, Input, Kept, Label, Message, Moment, NodeId, Out, Portrait, Protocol,
-    ScriptedEvent, Sketch, To, counted,
+use crate::engine::base::json::object::object;
+use crate::engine::base::rng::mix;
+use crate::engine::base::time::Span;
+use crate::engine::model::knob::Args;
+use crate::engine::model::membership::Membership;
+use crate::engine::model::protocol::{
+    Cell, Claim, DiskState, Input, Label, Message, Moment, NodeDetails, NodeId, NodeSummary, Out,
+    Protocol, ScriptedEvent, To, counted,
 };
-use crate::rng::mix;
-use crate::spec::Spec;
-use crate::stage::Staging;
+use crate::engine::model::spec::Spec;
+use crate::engine::model::stage::Staging;
 use crate::systems::System;
-use crate::time::Span;
 use crate::{t, text};
 use serde_json::Value;
 pub use spec::{SPEC, Settings};
@@ -42,7 +42,7 @@ pub const SYSTEM: System = System {
     ..System::bare(SPEC)
 };
 
-type Seat = crate::protocol::Seat<Rc<Settings>>;
+type NodeContext = crate::engine::model::protocol::NodeContext<Rc<Settings>>;
 
 /// A vector clock: how many events of each node are known.
 type Vector = Rc<[u32]>;
@@ -87,7 +87,7 @@ enum Sort {
 /// A node that stamps what happens.
 #[derive(Clone, Debug)]
 pub struct Stamper {
-    seat: Seat,
+    context: NodeContext,
     lamport: u32,
     vector: Vector,
     /// The stamps so far, for those who look at them.
@@ -123,18 +123,18 @@ impl Protocol for Stamper {
     const SPEC: &'static Spec = SPEC;
     const STAGING: Staging<Self> = stage::STAGING;
 
-    fn settings(args: &Args, _: &Cast) -> Rc<Settings> {
+    fn settings(args: &Args, _: &Membership) -> Rc<Settings> {
         spec::settings(args).into()
     }
 
-    fn new(seat: Seat) -> Self {
+    fn new(context: NodeContext) -> Self {
         Self {
             lamport: 0,
-            vector: vec![0; seat.cast.total().into()].into(),
+            vector: vec![0; context.cast.total().into()].into(),
             stamps: Rc::default(),
             ordered_pairs: 0,
-            left: seat.settings.events,
-            seat,
+            left: context.settings.events,
+            context,
         }
     }
 
@@ -143,10 +143,10 @@ impl Protocol for Stamper {
             Input::Start => self.wait(moment, out),
             Input::Timer(()) => {
                 self.left = self.left.saturating_sub(1);
-                let others = self.seat.cast.total();
+                let others = self.context.cast.total();
                 // Every other time it has something to say.
                 let to = NodeId((moment.bits(1) % u64::from(others.max(1))) as u16);
-                let speaks = moment.bits(2) & 1 == 1 && to != self.seat.id();
+                let speaks = moment.bits(2) & 1 == 1 && to != self.context.id();
                 self.happens(speaks.then_some(to).as_slice(), Origin::Node, out);
                 self.wait(moment, out);
             }
@@ -161,20 +161,20 @@ impl Protocol for Stamper {
     }
 
     /// A node that forgets its stamps would use them again, so it keeps them on disk.
-    fn rebooted(&self, _: Kept) -> Self {
+    fn rebooted(&self, _: DiskState) -> Self {
         self.clone()
     }
 
-    fn sketch(&self) -> Sketch {
-        Sketch {
+    fn sketch(&self) -> NodeSummary {
+        NodeSummary {
             phase: text!("idle"),
             round: self.lamport,
             done: self.stamps.len() as u64,
-            ..Sketch::default()
+            ..NodeSummary::default()
         }
     }
 
-    fn portrait(&self) -> Portrait {
+    fn portrait(&self) -> NodeDetails {
         let cell = |(slot, stamp): (u64, &Stamp)| Cell {
             slot,
             name: Some(t!("event {slot}", slot)),
@@ -190,12 +190,12 @@ impl Protocol for Stamper {
             )],
             ..Cell::default()
         };
-        Portrait {
+        NodeDetails {
             sketch: self.sketch(),
             log: (1..).zip(self.stamps.iter()).map(cell).collect(),
             waiting: Vec::new(),
             facts: vec![counted(text!("events"), self.stamps.len() as u64)],
-            ..Portrait::default()
+            ..NodeDetails::default()
         }
     }
 
@@ -220,7 +220,7 @@ fn hashed(vector: &[u32]) -> u32 {
 impl Stamper {
     /// Something will happen by itself after a while.
     fn wait(&self, moment: &Moment, out: &mut Out<Self>) {
-        let gap = self.seat.settings.gap;
+        let gap = self.context.settings.gap;
         if self.left > 0 {
             out.set_timer(
                 (),
@@ -233,7 +233,7 @@ impl Stamper {
     fn happens(&mut self, to: &[NodeId], origin: Origin, out: &mut Out<Self>) {
         let to = match to {
             [] => None,
-            [one] => (*one != self.seat.id()).then_some(To::One(*one)),
+            [one] => (*one != self.context.id()).then_some(To::One(*one)),
             several => Some(To::These(several.into())),
         };
         let sort = if to.is_some() { Sort::Sent } else { Sort::Own };
@@ -252,12 +252,12 @@ impl Stamper {
 
     /// What the sender knew is known now, and then this counts, too [10].
     fn receive(&mut self, from: NodeId, msg: &Msg, out: &mut Out<Self>) {
-        self.lamport = match self.seat.flawed(flaw::WITHOUT_ONE) {
+        self.lamport = match self.context.flawed(flaw::WITHOUT_ONE) {
             // The number of the sending, not one more.
             true => self.lamport.max(msg.lamport.saturating_sub(1)),
             false => self.lamport.max(msg.lamport),
         };
-        if !self.seat.flawed(flaw::OWN_ONLY) {
+        if !self.context.flawed(flaw::OWN_ONLY) {
             let known = self.vector.iter().zip(msg.vector.iter());
             self.vector = known.map(|(one, other)| *one.max(other)).collect();
         }
@@ -270,7 +270,7 @@ impl Stamper {
             _ => 0,
         };
         self.lamport += 1;
-        let own = self.seat.id().index();
+        let own = self.context.id().index();
         let counted = |(node, count): (usize, &u32)| count + u32::from(node == own);
         self.vector = self.vector.iter().enumerate().map(counted).collect();
         self.ordered_pairs += u64::from(self.vector.iter().sum::<u32>() - 1);

@@ -4,39 +4,30 @@
 //! the rules that they ask for. Honest code holds no traitor flag: what a
 //! traitor does differently is in `lies`.
 
-mod catch_up;
 mod certificate;
-mod checkpoint;
 mod client;
 pub(super) mod comparable;
-mod disk;
 pub(super) mod display;
-mod enter;
 pub mod flaw;
 mod kinds;
-mod lies;
-mod log;
 mod message;
-mod normal;
-mod portrait;
+mod node_view;
 mod presets;
-mod reads;
 mod reasons;
 mod replica;
 mod rules;
 mod spec;
 pub(super) mod stage;
-mod status;
-mod view_change;
 
-use crate::cast::Cast;
-use crate::knob::Args;
-use crate::protocol::{
-    Absorb, Input, Kept, Moment, NodeId, Out, Portrait, Protocol, Sketch, Stamp,
+use crate::engine::base::copy_on_write::own;
+use crate::engine::model::knob::Args;
+use crate::engine::model::membership::Membership;
+use crate::engine::model::protocol::{
+    Absorb, AuthenticatedSender, DiskState, Input, Moment, NodeDetails, NodeId, NodeSummary, Out,
+    Protocol,
 };
-use crate::sharing::own;
-use crate::spec::Spec;
-use crate::stage::Staging;
+use crate::engine::model::spec::Spec;
+use crate::engine::model::stage::Staging;
 use crate::systems::System;
 use crate::text;
 use client::Client;
@@ -50,12 +41,12 @@ pub const SYSTEM: System = System {
     presets: presets::ALL,
     reasons: reasons::REASONS,
     lessons: spec::LESSONS,
-    charts: &[&crate::charts::HISTORY],
+    charts: &[&crate::analysis::common_charts::HISTORY],
     ..System::bare(SPEC)
 };
 
 /// A place in a pBFT cluster.
-type Seat = crate::protocol::Seat<Settings>;
+type NodeContext = crate::engine::model::protocol::NodeContext<Settings>;
 
 /// A node of pBFT: a replica, or a client of the service.
 #[derive(Clone, Debug)]
@@ -83,7 +74,7 @@ pub enum Timer {
 
 /// Replicas absorb votes, unless a kept instant shares their state.
 #[inline(always)]
-fn absorb(node: &mut Pbft, from: Stamp, msg: &Msg) -> bool {
+fn absorb(node: &mut Pbft, from: AuthenticatedSender, msg: &Msg) -> bool {
     if let Pbft::Replica(replica) = node
         && let Some(replica) = Rc::get_mut(replica)
     {
@@ -100,15 +91,15 @@ impl Protocol for Pbft {
     const STAGING: Staging<Self> = stage::STAGING;
     const ABSORB: Option<Absorb<Self>> = Some(absorb);
 
-    fn settings(args: &Args, _: &Cast) -> Settings {
+    fn settings(args: &Args, _: &Membership) -> Settings {
         spec::settings(args)
     }
 
-    fn new(seat: Seat) -> Self {
-        if seat.serves() {
-            Self::Replica(Rc::new(Replica::new(seat)))
+    fn new(context: NodeContext) -> Self {
+        if context.serves() {
+            Self::Replica(Rc::new(Replica::new(context)))
         } else {
-            Self::Client(Rc::new(Client::new(seat)))
+            Self::Client(Rc::new(Client::new(context)))
         }
     }
 
@@ -120,23 +111,25 @@ impl Protocol for Pbft {
         }
     }
 
-    fn rebooted(&self, kept: Kept) -> Self {
+    fn rebooted(&self, kept: DiskState) -> Self {
         match self {
-            Self::Replica(replica) => Self::Replica(Rc::new(disk::rebooted(replica, kept))),
+            Self::Replica(replica) => {
+                Self::Replica(Rc::new(replica::disk::rebooted(replica, kept)))
+            }
             Self::Client(client) => Self::Client(Rc::new(client.rebooted(kept))),
         }
     }
 
-    fn sketch(&self) -> Sketch {
+    fn sketch(&self) -> NodeSummary {
         match self {
-            Self::Replica(replica) => portrait::sketch(replica),
+            Self::Replica(replica) => node_view::sketch(replica),
             Self::Client(client) => client.sketch(),
         }
     }
 
-    fn portrait(&self) -> Portrait {
+    fn portrait(&self) -> NodeDetails {
         match self {
-            Self::Replica(replica) => portrait::portrait(replica),
+            Self::Replica(replica) => node_view::portrait(replica),
             Self::Client(client) => client.portrait(),
         }
     }
@@ -160,21 +153,21 @@ impl Protocol for Pbft {
 
     fn lie(&self, lie: &str, msg: &Msg, _to: NodeId, bits: u64, _: &[&Self]) -> Vec<Msg> {
         match self {
-            Self::Replica(replica) => lies::lie(replica, lie, msg, bits),
-            Self::Client(client) => lies::ask(client, lie, msg, bits),
+            Self::Replica(replica) => replica::lies::lie(replica, lie, msg, bits),
+            Self::Client(client) => replica::lies::ask(client, lie, msg, bits),
         }
     }
 
     fn alternative(&self, choice: &str, msg: &Msg, _: &[&Self]) -> Option<Msg> {
         match self {
-            Self::Replica(replica) => lies::alternative(replica, choice, msg),
-            Self::Client(client) => lies::another_request(client, choice, msg),
+            Self::Replica(replica) => replica::lies::alternative(replica, choice, msg),
+            Self::Client(client) => replica::lies::another_request(client, choice, msg),
         }
     }
 
     fn step_as_twin(&mut self, input: Input<'_, Self>, moment: &Moment, out: &mut Out<Self>) {
         if let Self::Replica(replica) = self {
-            lies::tell_another_story(own(replica), &input, out);
+            replica::lies::tell_another_story(own(replica), &input, out);
         }
         self.step(input, moment, out);
     }

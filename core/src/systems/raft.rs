@@ -5,37 +5,29 @@
 //! `raft/rules.rs`. One room for each: `election` [1-6, 35], `leader` and `follower` [10-14], `reads`
 //! [32], `change` [37-38], `snapshot` [20, 25], `client` [30].
 
-mod change;
 mod charts;
 mod client;
 pub(super) mod comparable;
 pub(super) mod display;
-mod election;
 pub mod flaw;
-mod follower;
 mod kinds;
-mod leader;
-mod lies;
-mod log;
-mod machine;
-mod members;
 mod message;
-mod portrait;
+mod node_view;
 mod presets;
-mod reads;
 mod reasons;
 mod rules;
 mod server;
-mod snapshot;
 mod spec;
 pub(super) mod stage;
 
-use crate::cast::Cast;
-use crate::knob::Args;
-use crate::protocol::{Input, Kept, Label, Moment, NodeId, Op, Out, Portrait, Protocol, Sketch};
-use crate::sharing::own;
-use crate::spec::Spec;
-use crate::stage::Staging;
+use crate::engine::base::copy_on_write::own;
+use crate::engine::model::knob::Args;
+use crate::engine::model::membership::Membership;
+use crate::engine::model::protocol::{
+    DiskState, Input, Label, Moment, NodeDetails, NodeId, NodeSummary, Op, Out, Protocol,
+};
+use crate::engine::model::spec::Spec;
+use crate::engine::model::stage::Staging;
 use crate::systems::System;
 use crate::text;
 use client::Client;
@@ -55,7 +47,7 @@ pub const SYSTEM: System = System {
 };
 
 /// A place in a cluster.
-type Seat = crate::protocol::Seat<Rc<Settings>>;
+type NodeContext = crate::engine::model::protocol::NodeContext<Rc<Settings>>;
 
 /// A server or a client.
 #[derive(Clone, Debug)]
@@ -86,14 +78,14 @@ impl Protocol for Raft {
     const SPEC: &'static Spec = SPEC;
     const STAGING: Staging<Self> = stage::STAGING;
 
-    fn settings(args: &Args, cast: &Cast) -> Rc<Settings> {
+    fn settings(args: &Args, cast: &Membership) -> Rc<Settings> {
         spec::settings(args, cast).into()
     }
 
-    fn new(seat: Seat) -> Self {
-        match seat.serves() {
-            true => Self::Server(Rc::new(Server::new(seat))),
-            false => Self::Client(Rc::new(Client::new(seat))),
+    fn new(context: NodeContext) -> Self {
+        match context.serves() {
+            true => Self::Server(Rc::new(Server::new(context))),
+            false => Self::Client(Rc::new(Client::new(context))),
         }
     }
 
@@ -105,21 +97,21 @@ impl Protocol for Raft {
         }
     }
 
-    fn rebooted(&self, kept: Kept) -> Self {
+    fn rebooted(&self, kept: DiskState) -> Self {
         match self {
             Self::Server(server) => Self::Server(Rc::new(server.rebooted(kept))),
             Self::Client(client) => Self::Client(Rc::new(client.rebooted())),
         }
     }
 
-    fn sketch(&self) -> Sketch {
+    fn sketch(&self) -> NodeSummary {
         match self {
             Self::Server(server) => server.sketch(),
             Self::Client(client) => client.sketch(),
         }
     }
 
-    fn portrait(&self) -> Portrait {
+    fn portrait(&self) -> NodeDetails {
         match self {
             Self::Server(server) => server.portrait(),
             Self::Client(client) => client.portrait(),
@@ -136,11 +128,11 @@ impl Protocol for Raft {
     }
 
     fn lie(&self, lie: &str, msg: &Msg, to: NodeId, bits: u64, _: &[&Self]) -> Vec<Msg> {
-        vec![lies::lie(lie, msg, to, bits).unwrap_or_else(|| msg.clone())]
+        vec![server::lies::lie(lie, msg, to, bits).unwrap_or_else(|| msg.clone())]
     }
 
     fn alternative(&self, choice: &str, msg: &Msg, _: &[&Self]) -> Option<Msg> {
-        lies::lie(choice, msg, NodeId(1), 1)
+        server::lies::lie(choice, msg, NodeId(1), 1)
     }
 
     fn provocation() -> Option<Timer> {
@@ -148,7 +140,7 @@ impl Protocol for Raft {
     }
 
     fn configurations(nodes: &[Self]) -> Vec<(Rc<[NodeId]>, usize)> {
-        change::configurations(nodes).unwrap_or_default()
+        server::reconfiguration::configurations(nodes).unwrap_or_default()
     }
 }
 
@@ -157,7 +149,7 @@ fn label(op: Op) -> Label {
     Label {
         view: 0,
         sequence: op.number.into(),
-        digest: crate::consistency::name_of(op.client, op.number),
+        digest: crate::engine::check::consistency::name_of(op.client, op.number),
     }
 }
 

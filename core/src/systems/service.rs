@@ -20,12 +20,14 @@ mod spec;
 pub(super) mod stage;
 mod workplace;
 
-use crate::cast::Cast;
-use crate::knob::Args;
-use crate::protocol::{Input, Kept, Label, Moment, Op, Out, Portrait, Protocol, Sketch};
-use crate::rng::mix;
-use crate::spec::Spec;
-use crate::stage::Staging;
+use crate::engine::base::rng::mix;
+use crate::engine::model::knob::Args;
+use crate::engine::model::membership::Membership;
+use crate::engine::model::protocol::{
+    DiskState, Input, Label, Moment, NodeDetails, NodeSummary, Op, Out, Protocol,
+};
+use crate::engine::model::spec::Spec;
+use crate::engine::model::stage::Staging;
 use crate::systems::System;
 use crate::text;
 use balancer::Balancer;
@@ -47,7 +49,7 @@ pub const SYSTEM: System = System {
 };
 
 /// A place in a service.
-type Seat = crate::protocol::Seat<Rc<Settings>>;
+type NodeContext = crate::engine::model::protocol::NodeContext<Rc<Settings>>;
 
 /// The roles by index, in the order of their numbers [6].
 const BALANCERS: usize = 0;
@@ -87,16 +89,16 @@ impl Protocol for Service {
     const SPEC: &'static Spec = SPEC;
     const STAGING: Staging<Self> = stage::STAGING;
 
-    fn settings(args: &Args, cast: &Cast) -> Rc<Settings> {
+    fn settings(args: &Args, cast: &Membership) -> Rc<Settings> {
         spec::settings(args, cast).into()
     }
 
-    fn new(seat: Seat) -> Self {
-        match seat.cast.role_index(seat.id()) {
-            BALANCERS => Self::Balancer(Rc::new(Balancer::new(seat))),
-            SERVERS => Self::Server(Rc::new(Server::new(seat))),
-            PROVIDERS => Self::Provider(Rc::new(Provider::new(seat))),
-            _ => Self::Client(Rc::new(Client::new(seat))),
+    fn new(context: NodeContext) -> Self {
+        match context.cast.role_index(context.id()) {
+            BALANCERS => Self::Balancer(Rc::new(Balancer::new(context))),
+            SERVERS => Self::Server(Rc::new(Server::new(context))),
+            PROVIDERS => Self::Provider(Rc::new(Provider::new(context))),
+            _ => Self::Client(Rc::new(Client::new(context))),
         }
     }
 
@@ -111,7 +113,7 @@ impl Protocol for Service {
     }
 
     /// No disk keeps what a machine was doing [1]; a client knows what it waits for.
-    fn rebooted(&self, _: Kept) -> Self {
+    fn rebooted(&self, _: DiskState) -> Self {
         match self {
             Self::Balancer(balancer) => Self::Balancer(Rc::new(balancer.rebooted())),
             Self::Server(server) => Self::Server(Rc::new(server.rebooted())),
@@ -120,7 +122,7 @@ impl Protocol for Service {
         }
     }
 
-    fn sketch(&self) -> Sketch {
+    fn sketch(&self) -> NodeSummary {
         match self {
             Self::Balancer(balancer) => balancer.sketch(),
             Self::Server(server) => server.sketch(),
@@ -129,7 +131,7 @@ impl Protocol for Service {
         }
     }
 
-    fn portrait(&self) -> Portrait {
+    fn portrait(&self) -> NodeDetails {
         match self {
             Self::Balancer(balancer) => balancer.portrait(),
             Self::Server(server) => server.portrait(),

@@ -3,9 +3,9 @@
 pub(super) mod chain;
 pub(super) mod deadlines;
 pub(super) mod decisions;
+pub(super) mod deduplication;
 pub(super) mod disk;
 pub(super) mod kinds;
-pub(super) mod line;
 pub(super) mod numbers;
 pub(super) mod rules;
 pub(super) mod stage;

@@ -21,11 +21,13 @@ mod siblings;
 mod spec;
 pub(super) mod stage;
 
-use crate::cast::Cast;
-use crate::knob::Args;
-use crate::protocol::{Input, Kept, Label, Moment, NodeId, Op, Out, Portrait, Protocol, Sketch};
-use crate::spec::Spec;
-use crate::stage::Staging;
+use crate::engine::model::knob::Args;
+use crate::engine::model::membership::Membership;
+use crate::engine::model::protocol::{
+    DiskState, Input, Label, Moment, NodeDetails, NodeId, NodeSummary, Op, Out, Protocol,
+};
+use crate::engine::model::spec::Spec;
+use crate::engine::model::stage::Staging;
 use crate::systems::System;
 use crate::text;
 use client::Client;
@@ -46,7 +48,7 @@ pub const SYSTEM: System = System {
 };
 
 /// A place in a store.
-type Seat = crate::protocol::Seat<Rc<Setup>>;
+type NodeContext = crate::engine::model::protocol::NodeContext<Rc<Setup>>;
 
 /// A replica or a client.
 #[derive(Clone, Debug)]
@@ -117,14 +119,14 @@ impl Protocol for Store {
     const SPEC: &'static Spec = SPEC;
     const STAGING: Staging<Self> = stage::STAGING;
 
-    fn settings(args: &Args, cast: &Cast) -> Rc<Setup> {
+    fn settings(args: &Args, cast: &Membership) -> Rc<Setup> {
         spec::settings(args, cast).into()
     }
 
-    fn new(seat: Seat) -> Self {
-        match seat.serves() {
-            true => Self::Replica(Rc::new(Replica::new(seat))),
-            false => Self::Client(Rc::new(Client::new(seat))),
+    fn new(context: NodeContext) -> Self {
+        match context.serves() {
+            true => Self::Replica(Rc::new(Replica::new(context))),
+            false => Self::Client(Rc::new(Client::new(context))),
         }
     }
 
@@ -136,21 +138,21 @@ impl Protocol for Store {
         }
     }
 
-    fn rebooted(&self, kept: Kept) -> Self {
+    fn rebooted(&self, kept: DiskState) -> Self {
         match self {
             Self::Replica(replica) => Self::Replica(Rc::new(replica.rebooted(kept))),
             Self::Client(client) => Self::Client(Rc::new(client.rebooted())),
         }
     }
 
-    fn sketch(&self) -> Sketch {
+    fn sketch(&self) -> NodeSummary {
         match self {
             Self::Replica(replica) => replica.sketch(),
             Self::Client(client) => client.sketch(),
         }
     }
 
-    fn portrait(&self) -> Portrait {
+    fn portrait(&self) -> NodeDetails {
         match self {
             Self::Replica(replica) => replica.portrait(),
             Self::Client(client) => client.portrait(),
@@ -174,7 +176,7 @@ fn label(op: Op) -> Label {
     Label {
         view: 0,
         sequence: op.number.into(),
-        digest: crate::consistency::name_of(op.client, op.number),
+        digest: crate::engine::check::consistency::name_of(op.client, op.number),
     }
 }
 

@@ -14,17 +14,17 @@ mod rules;
 mod spec;
 pub(super) mod stage;
 
-use crate::cast::Cast;
-use crate::json::object::object;
-use crate::knob::Args;
-use crate::protocol::{
-    Cell, Claim, Input, Kept, Label, Message, Moment, Out, Portrait, Protocol, Sketch, Stamp,
-    Voters, counted,
+use crate::engine::base::json::object::object;
+use crate::engine::base::time::Span;
+use crate::engine::model::knob::Args;
+use crate::engine::model::membership::Membership;
+use crate::engine::model::protocol::{
+    AuthenticatedSender, Cell, Claim, DiskState, Input, Label, Message, Moment, NodeDetails,
+    NodeSummary, Out, Protocol, Voters, counted,
 };
-use crate::spec::Spec;
-use crate::stage::Staging;
+use crate::engine::model::spec::Spec;
+use crate::engine::model::stage::Staging;
 use crate::systems::System;
-use crate::time::Span;
 use crate::{t, text};
 use serde_json::Value;
 pub use spec::{SPEC, Settings};
@@ -40,7 +40,7 @@ pub const SYSTEM: System = System {
     ..System::bare(SPEC)
 };
 
-type Seat = crate::protocol::Seat<Rc<Settings>>;
+type NodeContext = crate::engine::model::protocol::NodeContext<Rc<Settings>>;
 
 /// What a voter says in a round: first what it is for, then whether enough others are.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -88,7 +88,7 @@ impl Heard {
 /// A voter.
 #[derive(Clone, Debug)]
 pub struct Voter {
-    seat: Seat,
+    context: NodeContext,
     /// The round that it is in, from 1 on.
     round: u32,
     /// Whether it has reported in it, and waits for proposals.
@@ -115,14 +115,14 @@ impl Protocol for Voter {
     const SPEC: &'static Spec = SPEC;
     const STAGING: Staging<Self> = stage::STAGING;
 
-    fn settings(args: &Args, cast: &Cast) -> Rc<Settings> {
+    fn settings(args: &Args, cast: &Membership) -> Rc<Settings> {
         spec::settings(args, cast).into()
     }
 
-    fn new(seat: Seat) -> Self {
+    fn new(context: NodeContext) -> Self {
         Self {
-            x: seat.settings.starts_with(seat.id()),
-            seat,
+            x: context.settings.starts_with(context.id()),
+            context,
             round: 0,
             proposed: false,
             decided: None,
@@ -153,18 +153,18 @@ impl Protocol for Voter {
     }
 
     /// What it heard it keeps on disk, but an empty disk knows of no vote: it stays out.
-    fn rebooted(&self, kept: Kept) -> Self {
+    fn rebooted(&self, kept: DiskState) -> Self {
         match kept {
-            Kept::Nothing => Self {
+            DiskState::Nothing => Self {
                 round: u32::MAX,
-                ..Self::new(self.seat.clone())
+                ..Self::new(self.context.clone())
             },
             _ => self.clone(),
         }
     }
 
-    fn sketch(&self) -> Sketch {
-        Sketch {
+    fn sketch(&self) -> NodeSummary {
+        NodeSummary {
             phase: match (self.decided, self.x) {
                 (Some(false), _) => text!("decided 0"),
                 (Some(true), _) => text!("decided 1"),
@@ -178,11 +178,11 @@ impl Protocol for Voter {
             },
             done: u64::from(self.decided.is_some()),
             state: self.decided.map_or(0, |value| 1 + u64::from(value)),
-            ..Sketch::default()
+            ..NodeSummary::default()
         }
     }
 
-    fn portrait(&self) -> Portrait {
+    fn portrait(&self) -> NodeDetails {
         let cell = |(round, was): (u64, &bool)| Cell {
             slot: round,
             name: Some(t!("round {round}", round)),
@@ -190,12 +190,12 @@ impl Protocol for Voter {
             value: Some(u8::from(*was).to_string()),
             ..Cell::default()
         };
-        Portrait {
+        NodeDetails {
             sketch: self.sketch(),
             log: (1..).zip(&self.was).map(cell).collect(),
             waiting: Vec::new(),
             facts: vec![counted(text!("rounds"), self.was.len() as u64)],
-            ..Portrait::default()
+            ..NodeDetails::default()
         }
     }
 
@@ -207,9 +207,9 @@ impl Protocol for Voter {
 impl Voter {
     /// Keeps what others say, unless it is over. Only the first others count that it has to wait for:
     /// whoever comes later might as well be down [18].
-    fn hear(&mut self, from: Stamp, msg: &Msg) {
+    fn hear(&mut self, from: AuthenticatedSender, msg: &Msg) {
         let late = (msg.round, msg.proposes) < (self.round, self.proposed);
-        if late && !self.seat.flawed(flaw::COUNTS_LATE) {
+        if late && !self.context.flawed(flaw::COUNTS_LATE) {
             return;
         }
         let half = match late {
@@ -217,8 +217,8 @@ impl Voter {
             false => (msg.round, msg.proposes),
         };
         let value = msg.value.map_or(2, usize::from);
-        let (own, n) = (self.seat.id(), u32::from(self.seat.cast.total()));
-        let waits_for = n - self.seat.settings.f - 1;
+        let (own, n) = (self.context.id(), u32::from(self.context.cast.total()));
+        let waits_for = n - self.context.settings.f - 1;
         let heard = self.half(half);
         let itself = heard.by.iter().any(|voters| voters.contains(own));
         if heard.all() - u32::from(itself) < waits_for {
@@ -258,7 +258,7 @@ impl Voter {
     fn say(&mut self, value: Option<bool>, out: &mut Out<Self>) {
         let half = (self.round, self.proposed);
         let own = value.map_or(2, usize::from);
-        let stamp = self.seat.stamp();
+        let stamp = self.context.stamp();
         self.half(half).by[own].insert(stamp);
         out.multicast(Msg {
             round: half.0,
@@ -271,8 +271,8 @@ impl Voter {
     fn go_on(&mut self, moment: &Moment, out: &mut Out<Self>) {
         loop {
             let half = (self.round, self.proposed);
-            let n = u32::from(self.seat.cast.total());
-            let enough = n - self.seat.settings.f;
+            let n = u32::from(self.context.cast.total());
+            let enough = n - self.context.settings.f;
             let heard = self.half(half);
             if heard.all() < enough {
                 return;
@@ -291,7 +291,7 @@ impl Voter {
 
     /// Says whether more than half of all are for one value.
     fn propose(&mut self, counts: [u32; 2], n: u32, out: &mut Out<Self>) {
-        let enough = |count: u32| match self.seat.flawed(flaw::HALF_IS_ENOUGH) {
+        let enough = |count: u32| match self.context.flawed(flaw::HALF_IS_ENOUGH) {
             true => 2 * count >= n - 1,
             false => 2 * count > n,
         };
@@ -307,17 +307,17 @@ impl Voter {
     fn conclude(&mut self, counts: [u32; 2], moment: &Moment, out: &mut Out<Self>) -> bool {
         let value = counts[1] > 0;
         let count = counts[usize::from(value)];
-        if count > self.seat.settings.f && self.decided.is_none() {
+        if count > self.context.settings.f && self.decided.is_none() {
             self.decided = Some(value);
             out.claim(reached(2 + u8::from(value), count, self.round));
         }
         self.x = match count {
-            0 if self.seat.settings.coin => {
+            0 if self.context.settings.coin => {
                 out.because(rules::TOSS, about(self.round));
                 moment.bits(0) & 1 == 1
             }
             0 => false,
-            _ if self.seat.flawed(flaw::ADOPTS_NOTHING) && self.decided.is_none() => self.x,
+            _ if self.context.flawed(flaw::ADOPTS_NOTHING) && self.decided.is_none() => self.x,
             _ => value,
         };
         if self.decided.is_some() {

@@ -1,9 +1,10 @@
 //! Runs the scenario document on standard input, of any system of the core or of Echo.
 
-use quorumscope_core::report::report;
-use quorumscope_core::scenario::Scenario;
-use quorumscope_core::time::Time;
-use quorumscope_core::{systems, world};
+use quorumscope_core::engine::base::time::Time;
+use quorumscope_core::engine::scenario::Scenario;
+use quorumscope_core::engine::world;
+use quorumscope_core::export::report::report;
+use quorumscope_core::systems;
 use std::io::{self, Read};
 
 fn main() -> Result<(), Box<dyn std::error::Error>> {

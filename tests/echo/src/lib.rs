@@ -9,15 +9,16 @@ pub use spec::SPEC;
 /// Echo, without prepared runs.
 pub const SYSTEM: System = System::bare(SPEC);
 
-use quorumscope_core::cast::Cast;
-use quorumscope_core::knob::Args;
-use quorumscope_core::protocol::{
-    Claim, Input, Kept, Label, Message, Moment, NodeId, Op, Out, Protocol, Seat, Sketch,
+use quorumscope_core::engine::base::rng::mix;
+use quorumscope_core::engine::base::time::Span;
+use quorumscope_core::engine::model::knob::Args;
+use quorumscope_core::engine::model::membership::Membership;
+use quorumscope_core::engine::model::protocol::{
+    Claim, DiskState, Input, Label, Message, Moment, NodeContext, NodeId, NodeSummary, Op, Out,
+    Protocol,
 };
-use quorumscope_core::rng::mix;
-use quorumscope_core::spec::Spec;
+use quorumscope_core::engine::model::spec::Spec;
 use quorumscope_core::systems::System;
-use quorumscope_core::time::Span;
 use serde_json::{Value, json};
 use std::collections::BTreeMap;
 
@@ -61,7 +62,7 @@ pub struct Settings {
 /// A node of either role.
 #[derive(Clone, Debug)]
 pub struct Echo {
-    seat: Seat<Settings>,
+    context: NodeContext<Settings>,
     /// What a client waits for, with how often it asked.
     open: BTreeMap<Op, u32>,
     /// How many pings a server answered, or how many echoes a client heard.
@@ -74,16 +75,16 @@ impl Protocol for Echo {
     type Settings = Settings;
     const SPEC: &'static Spec = SPEC;
 
-    fn settings(args: &Args, _: &Cast) -> Settings {
+    fn settings(args: &Args, _: &Membership) -> Settings {
         Settings {
             timeout: args.span("timeout_ms").unwrap_or_default(),
             in_turn: args.flag("in_turn"),
         }
     }
 
-    fn new(seat: Seat<Settings>) -> Self {
+    fn new(context: NodeContext<Settings>) -> Self {
         Self {
-            seat,
+            context,
             open: BTreeMap::new(),
             done: 0,
         }
@@ -97,7 +98,7 @@ impl Protocol for Echo {
             }
             Input::Request(op) | Input::Timer(op) => self.ask(op, out),
             Input::Message { from, msg } => match *msg {
-                Msg::Ping(op) if self.seat.serves() => self.answer(from.sender(), op, out),
+                Msg::Ping(op) if self.context.serves() => self.answer(from.sender(), op, out),
                 Msg::Pong(op, said) if self.open.remove(&op).is_some() => self.hear(op, said, out),
                 _ => {}
             },
@@ -105,22 +106,22 @@ impl Protocol for Echo {
         }
     }
 
-    fn rebooted(&self, kept: Kept) -> Self {
+    fn rebooted(&self, kept: DiskState) -> Self {
         match kept {
-            Kept::Nothing => Self::new(self.seat.clone()),
+            DiskState::Nothing => Self::new(self.context.clone()),
             _ => self.clone(),
         }
     }
 
-    fn sketch(&self) -> Sketch {
-        Sketch {
-            phase: match (self.seat.serves(), self.open.is_empty()) {
+    fn sketch(&self) -> NodeSummary {
+        NodeSummary {
+            phase: match (self.context.serves(), self.open.is_empty()) {
                 (true, _) => "listening",
                 (false, true) => "idle",
                 (false, false) => "waiting",
             },
             done: self.done,
-            ..Sketch::default()
+            ..NodeSummary::default()
         }
     }
 
@@ -140,18 +141,18 @@ impl Echo {
     /// A client asks the server whose turn it is; the next one each time that it asks again.
     fn ask(&mut self, op: Op, out: &mut Out<Self>) {
         let tries = self.open.entry(op).or_default();
-        let first = if self.seat.settings.in_turn {
+        let first = if self.context.settings.in_turn {
             op.number
         } else {
             1
         };
         let turn = first.wrapping_add(*tries).wrapping_sub(1);
-        let servers = self.seat.cast.count(spec::SERVERS);
+        let servers = self.context.cast.count(spec::SERVERS);
         *tries = tries.wrapping_add(1);
         out.because(&spec::ASK, label(op));
         let server = turn % u32::from(servers.max(1));
         out.send(NodeId(server as u16), Msg::Ping(op));
-        out.set_timer(op, self.seat.settings.timeout);
+        out.set_timer(op, self.context.settings.timeout);
     }
 
     fn answer(&mut self, client: NodeId, op: Op, out: &mut Out<Self>) {

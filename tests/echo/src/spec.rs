@@ -1,14 +1,18 @@
 //! What Echo says about itself: whatever is left out is as in most systems.
 
 use super::{Echo, echo_of};
-use quorumscope_core::behaviours::{DELAY, PER_MILLE, REPLAY, SILENT, TO, WITHHOLD, rule};
-use quorumscope_core::cast::{Place, Role};
-use quorumscope_core::conditions::ByzantineAct;
-use quorumscope_core::fault::Behaviour;
-use quorumscope_core::knob::{Among, Knob, Takes, Usual};
-use quorumscope_core::promise::{Given, Hearing, Hears, Judge, Promise, Witness};
-use quorumscope_core::protocol::{About, Claim, Kind, Rule};
-use quorumscope_core::spec::{Spec, Words};
+use quorumscope_core::engine::check::property::{
+    CheckContext, Checker, ClaimFilter, Guarantee, Property, Witness,
+};
+use quorumscope_core::engine::fault::Behaviour;
+use quorumscope_core::engine::fault::behaviours::{
+    DELAY, PER_MILLE, REPLAY, SILENT, TO, WITHHOLD, rule,
+};
+use quorumscope_core::engine::model::knob::{DefaultValue, Knob, KnobType, NodeFilter};
+use quorumscope_core::engine::model::membership::{Place, Role};
+use quorumscope_core::engine::model::protocol::{About, Claim, Kind, Rule};
+use quorumscope_core::engine::model::spec::{Spec, Words};
+use quorumscope_core::engine::network::ByzantineAct;
 
 /// The index of the role that answers.
 pub(super) const SERVERS: usize = 0;
@@ -45,15 +49,15 @@ pub const SPEC: &Spec = &Spec {
             "timeout_ms",
             "Timeout",
             "How long a client waits for an echo before it asks the next server.",
-            Takes::Period,
-            Usual::Ms(300),
+            KnobType::Period,
+            DefaultValue::Ms(300),
         ),
         Knob::setting(
             "in_turn",
             "In turn",
             "Each request begins at the next server; if not, all begin at the first.",
-            Takes::Flag,
-            Usual::Flag(true),
+            KnobType::Flag,
+            DefaultValue::Flag(true),
         ),
     ],
     behaviours: &[&WRONG_ECHO, &SILENT, &WITHHOLD, &DELAY, &REPLAY],
@@ -89,45 +93,47 @@ const WRONG_ECHO: Behaviour = Behaviour {
     name: "wrong-echo",
     title: "Wrong echo",
     says: "Says something else than it was asked.",
-    by: Among::Serving,
+    by: NodeFilter::Serving,
     knobs: &[TO, PER_MILLE],
     plan: |scope| rule(scope, ByzantineAct::Lie("wrong-echo")),
 };
 
-const TRUE_ECHO: Promise = Promise {
+const TRUE_ECHO: Property = Property {
     name: "true-echo",
     says: "What a client accepts is what it asked.",
     source: "RFC 862",
     gravity: 8,
-    given: |outlook| match outlook.liars {
-        0 => Given::Promised,
-        _ => Given::NotNow("A client believes the first echo, and a traitor may give it.".into()),
+    given: |assumptions| match assumptions.liars {
+        0 => Guarantee::Promised,
+        _ => {
+            Guarantee::NotNow("A client believes the first echo, and a traitor may give it.".into())
+        }
     },
-    hears: &[Hears::Answered],
+    hears: &[ClaimFilter::Answered],
     judge: |_| Box::new(TrueEcho),
 };
 
 #[derive(Clone, Debug)]
 struct TrueEcho;
 
-impl Judge for TrueEcho {
-    fn boxed(&self) -> Box<dyn Judge> {
+impl Checker for TrueEcho {
+    fn boxed(&self) -> Box<dyn Checker> {
         Box::new(self.clone())
     }
 
-    fn claim(&mut self, claim: &Claim, hearing: &mut Hearing<'_>) {
+    fn claim(&mut self, claim: &Claim, context: &mut CheckContext<'_>) {
         let Claim::Answered { op, result, .. } = claim else {
             return;
         };
         if *result != echo_of(*op) {
-            hearing.breaks.push(Witness {
-                at: hearing.now,
+            context.breaks.push(Witness {
+                at: context.now,
                 nodes: vec![op.client],
                 sequence: 0,
                 values: vec![op.to_string()],
                 says: format!(
                     "{} took something else for the echo of {op}",
-                    hearing.cast.name(op.client)
+                    context.cast.name(op.client)
                 ),
             });
         }

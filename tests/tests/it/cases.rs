@@ -1,9 +1,9 @@
 //! Published bugs, exam questions and worked examples of pBFT, set up as scenarios in
 //! `tests/cases`, and what is right in each: worked out by hand from the paper (OSDI 1999).
 
-use quorumscope_core::outlook::Outlook;
-use quorumscope_core::protocol::NodeId;
-use quorumscope_core::scenario::Scenario;
+use quorumscope_core::engine::check::assumptions::FaultAssumptions;
+use quorumscope_core::engine::model::protocol::NodeId;
+use quorumscope_core::engine::scenario::Scenario;
 use quorumscope_tests::{broken, read, report_on, run};
 use serde_json::{Value, json};
 use std::fs;
@@ -124,11 +124,15 @@ fn without_a_quorum_of_replies_one_liar_hides_a_write_from_a_read() {
         .promises
         .iter()
         .find(|one| one.name == "reads");
-    let given = |liars| (promise.unwrap().given)(&Outlook::with_liars(&scenario, liars)).promised();
+    let given = |liars| {
+        (promise.unwrap().given)(&FaultAssumptions::with_liars(&scenario, liars)).promised()
+    };
     assert!(given(0) && !given(1));
     document["settings"]["reply_quorum"] = true.into();
     let scenario = read(&document);
-    let given = |liars| (promise.unwrap().given)(&Outlook::with_liars(&scenario, liars)).promised();
+    let given = |liars| {
+        (promise.unwrap().given)(&FaultAssumptions::with_liars(&scenario, liars)).promised()
+    };
     assert!(given(1) && !given(2));
 }
 
@@ -152,7 +156,7 @@ fn restless(document: &Value) -> Option<String> {
     let view = quorumscope_tests::replicas(world.as_ref())
         .map(|node| world.sketch(node).round)
         .max();
-    let asked = || world.chronicle().asked.iter().flatten();
+    let asked = || world.event_log().asked.iter().flatten();
     let open = asked().filter(|asked| asked.answered.is_none()).count();
     let made = asked().count();
     let wanted = usize::from(scenario.cast.clients())

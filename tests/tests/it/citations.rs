@@ -1,8 +1,8 @@
 //! Rules and promises cite sections that exist: each cited work's table of contents is here.
 
-use quorumscope_core::promise::Promise;
-use quorumscope_core::protocol::Rule;
-use quorumscope_core::spec::Spec;
+use quorumscope_core::engine::check::property::Property;
+use quorumscope_core::engine::model::protocol::Rule;
+use quorumscope_core::engine::model::spec::Spec;
 use quorumscope_core::systems::{pbft, raft};
 
 /// A work as sources name it, and its numbered sections.
@@ -104,7 +104,7 @@ fn cites_sections_that_exist(spec: &Spec) {
         .iter()
         .map(|rule: &&Rule| (rule.name, rule.source));
     let promises = spec.promises.iter();
-    let promises = promises.map(|promise: &&Promise| (promise.name, promise.source));
+    let promises = promises.map(|property: &&Property| (property.name, property.source));
     let mistakes: Vec<String> = rules
         .chain(promises)
         .filter_map(|(name, source)| Some(format!("{name}: {}", mistake(source)?)))

@@ -4,11 +4,11 @@ mod cases;
 mod errors;
 mod flaws;
 mod presets;
-mod promises;
+mod properties;
 
-use quorumscope_core::protocol::NodeId;
-use quorumscope_core::scenario::Scenario;
-use quorumscope_core::world::{World, open};
+use quorumscope_core::engine::model::protocol::NodeId;
+use quorumscope_core::engine::scenario::Scenario;
+use quorumscope_core::engine::world::{World, open};
 use quorumscope_tests::{finish, read, systems};
 use serde_json::{Value, json};
 
@@ -43,5 +43,5 @@ fn off(world: &dyn World, node: u16) -> f64 {
         .expect("a clock")
         .parse()
         .expect("a number");
-    (world.condition(NodeId(node)).ahead + added) as f64 / 1000.0
+    (world.node_status(NodeId(node)).ahead + added) as f64 / 1000.0
 }

@@ -4,10 +4,12 @@
 //! `KEEP_LINKS=1 cargo test --test it corpus::` adds those of the version that is released, as far as
 //! they are not there yet.
 
-use quorumscope_core::link::{self, ENGINE};
-use quorumscope_core::time::Time;
-use quorumscope_core::world::open;
-use quorumscope_core::{faults, presets, systems};
+use quorumscope_core::engine::base::time::Time;
+use quorumscope_core::engine::fault::actions;
+use quorumscope_core::engine::world::open;
+use quorumscope_core::export::link::{self, ENGINE};
+use quorumscope_core::systems;
+use quorumscope_core::systems::presets;
 use quorumscope_tests::corpus::{Kept, of_this_version, read};
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -70,7 +72,7 @@ fn every_link_that_was_shared_runs() {
 fn the_corpus_has_every_feature_of_this_version() {
     let corpus = corpus();
     let has = |sign: &str| corpus.iter().any(|kept| kept.document.contains(sign));
-    let faults = faults::ALL
+    let faults = actions::ALL
         .iter()
         .filter(|fault| (fault.fits)(systems::first()))
         .map(|fault| format!("\"do\":\"{}\"", fault.name));

@@ -3,10 +3,10 @@
 use quorumscope_core::course::chapters::ALL;
 use quorumscope_core::course::code::{self, Finding};
 use quorumscope_core::course::progress::Progress;
-use quorumscope_core::course::trial::{Trial, Verdict, reaches};
+use quorumscope_core::course::trial::{AnswerKey, Trial, reaches};
 use quorumscope_core::course::{Chapter, Step, Task};
-use quorumscope_core::link::{self, LinkExtras};
-use quorumscope_core::scenario::Scenario;
+use quorumscope_core::engine::scenario::Scenario;
+use quorumscope_core::export::link::{self, LinkExtras};
 
 /// Every step with its name.
 fn steps() -> impl Iterator<Item = (String, &'static Chapter, &'static Step)> {
@@ -21,7 +21,7 @@ fn runs(name: &str, step: &Step) -> Vec<Scenario> {
         .unwrap_or_else(|problem| panic!("{name}: {problem}"))
 }
 
-fn verdict(step: &Step, scenarios: &[Scenario]) -> Option<Verdict> {
+fn verdict(step: &Step, scenarios: &[Scenario]) -> Option<AnswerKey> {
     let mut trial = Trial::new(scenarios);
     trial.go_on(&mut || true);
     trial.verdict(step)
@@ -90,7 +90,7 @@ fn some_events_are_meant_and_most_are_not() {
         let mut trial = Trial::new(&runs(&name, step));
         trial.go_on(&mut || true);
         let world = trial.worlds()[0];
-        let events = &world.chronicle().events;
+        let events = &world.event_log().events;
         let fitting = events.iter().filter(|event| fits(world, event)).count();
         assert!(fitting > 0 && fitting < events.len(), "{name}: {fitting}");
     }

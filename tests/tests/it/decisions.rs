@@ -1,6 +1,6 @@
 //! What a decision costs is what the formulas say, in every system that decides.
 
-use quorumscope_core::decision::Cost;
+use quorumscope_core::engine::model::decision::Cost;
 use quorumscope_tests::systems;
 
 #[test]

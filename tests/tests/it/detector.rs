@@ -3,11 +3,11 @@
 mod cases;
 mod flaws;
 mod presets;
-mod promises;
+mod properties;
 mod times;
 
-use quorumscope_core::scenario::Scenario;
-use quorumscope_core::world::{World, open};
+use quorumscope_core::engine::scenario::Scenario;
+use quorumscope_core::engine::world::{World, open};
 use quorumscope_tests::{finish, read, systems};
 use serde_json::{Value, json};
 

@@ -3,12 +3,12 @@
 use proptest::collection::vec;
 use proptest::prelude::*;
 use quorumscope::soak::{self, Plan};
-use quorumscope_core::fault::Order;
-use quorumscope_core::link::{self, LinkExtras};
-use quorumscope_core::report::report;
-use quorumscope_core::scenario::{Scenario, order_from_value};
-use quorumscope_core::time::{Span, Time};
-use quorumscope_core::world::{World, open};
+use quorumscope_core::engine::base::time::{Span, Time};
+use quorumscope_core::engine::fault::FaultInjection;
+use quorumscope_core::engine::scenario::{Scenario, order_from_value};
+use quorumscope_core::engine::world::{World, open};
+use quorumscope_core::export::link::{self, LinkExtras};
+use quorumscope_core::export::report::report;
 use quorumscope_tests::{finish, replicas, run};
 use serde_json::json;
 
@@ -38,13 +38,13 @@ fn assert_same(one: &dyn World, other: &dyn World) -> Result<(), TestCaseError> 
     for node in replicas(one) {
         prop_assert_eq!(one.executed(node), other.executed(node));
     }
-    prop_assert_eq!(&one.chronicle().asked, &other.chronicle().asked);
-    prop_assert_eq!(&one.chronicle().decided, &other.chronicle().decided);
+    prop_assert_eq!(&one.event_log().asked, &other.event_log().asked);
+    prop_assert_eq!(&one.event_log().decided, &other.event_log().decided);
     Ok(())
 }
 
 /// Some orders that a user may give to any run, whatever its size.
-fn order(pick: usize, of: &Scenario) -> Order {
+fn order(pick: usize, of: &Scenario) -> FaultInjection {
     let last = of.servers() - 1;
     let orders = [
         json!({ "do": "crash", "node": last }),
@@ -68,7 +68,7 @@ fn play(world: &mut Box<dyn World>, moves: &[(Time, usize)]) {
     for (until, pick) in moves {
         world.run_until(*until, u64::MAX);
         let at = world.now() + Span(1);
-        let orders = vec![Order {
+        let orders = vec![FaultInjection {
             at,
             ..order(*pick, world.scenario())
         }];
@@ -109,7 +109,7 @@ fn what_is_absorbed_leaves_the_events_and_the_nodes_that_steps_leave() {
             }
         }
         assert!(
-            fast.chronicle().events == slow.chronicle().events,
+            fast.event_log().events == slow.event_log().events,
             "scenario {seed}"
         );
     }
@@ -181,7 +181,7 @@ proptest! {
         finish(world.as_mut());
         let straight = recorded(&scenario);
         assert_same(world.as_ref(), straight.as_ref())?;
-        prop_assert_eq!(&world.chronicle().events, &straight.chronicle().events);
+        prop_assert_eq!(&world.event_log().events, &straight.event_log().events);
     }
 
     #[test]
@@ -192,11 +192,11 @@ proptest! {
         let before = (world.now(), world.events(), world.trace_hash());
         world.record(true);
         prop_assert_eq!((world.now(), world.events(), world.trace_hash()), before);
-        prop_assert_eq!(world.chronicle().events.len() as u64, world.events());
+        prop_assert_eq!(world.event_log().events.len() as u64, world.events());
         finish(world.as_mut());
         assert_same(world.as_ref(), run(&scenario).as_ref())?;
         let straight = recorded(&scenario);
-        prop_assert_eq!(&world.chronicle().events, &straight.chronicle().events);
+        prop_assert_eq!(&world.event_log().events, &straight.event_log().events);
     }
 
     #[test]
@@ -234,10 +234,10 @@ proptest! {
         prop_assert_eq!(world.trace_hash(), end, "an instant of the shared past leads there too");
         let fresh = recorded(world.scenario());
         assert_same(world.as_ref(), fresh.as_ref())?;
-        prop_assert_eq!(&world.chronicle().events, &fresh.chronicle().events);
+        prop_assert_eq!(&world.event_log().events, &fresh.event_log().events);
         let past = snapshot.events as usize;
         let original = recorded(&scenario);
-        let (old, new) = (&original.chronicle().events, &world.chronicle().events);
+        let (old, new) = (&original.event_log().events, &world.event_log().events);
         prop_assert_eq!(&old[..past], &new[..past]);
     }
 }

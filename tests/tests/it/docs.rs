@@ -1,8 +1,8 @@
 //! The documents at the top say what is true: files, names, commands, examples, and the rules of
 //! direction, which stand in a table of ARCHITECTURE.md.
 
-use quorumscope_core::link;
-use quorumscope_core::scenario::Scenario;
+use quorumscope_core::engine::scenario::Scenario;
+use quorumscope_core::export::link;
 use quorumscope_tests::files::{files, read, root, sources};
 use quorumscope_tests::systems;
 

@@ -5,12 +5,12 @@ mod cases;
 mod flaws;
 mod formulas;
 mod presets;
-mod promises;
+mod properties;
 mod refusals;
 mod trying;
 
-use quorumscope_core::scenario::Scenario;
-use quorumscope_core::world::{World, open};
+use quorumscope_core::engine::scenario::Scenario;
+use quorumscope_core::engine::world::{World, open};
 use quorumscope_tests::{finish, read, systems};
 use serde_json::{Value, json};
 

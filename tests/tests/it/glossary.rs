@@ -3,8 +3,8 @@
 //! `UPDATE_GOLDENS=1 cargo test --test it glossary::` writes that page anew.
 
 use quorumscope_core::course::chapters;
-use quorumscope_core::glossary::{TOPICS, Term, terms};
-use quorumscope_core::presets;
+use quorumscope_core::course::glossary::{TOPICS, Term, terms};
+use quorumscope_core::systems::presets;
 use quorumscope_tests::files::{read, root};
 use std::collections::BTreeMap;
 use std::fmt::Write;

@@ -2,9 +2,9 @@
 //!
 //! After a change that is meant, `UPDATE_GOLDENS=1 cargo test --test it goldens::` writes them anew.
 
-use quorumscope_core::link::ENGINE;
-use quorumscope_core::presets;
-use quorumscope_core::world::open;
+use quorumscope_core::engine::world::open;
+use quorumscope_core::export::link::ENGINE;
+use quorumscope_core::systems::presets;
 use quorumscope_tests::story::story;
 use quorumscope_tests::{finish, read, run};
 use serde_json::{Value, json};

@@ -5,13 +5,13 @@ mod exact;
 mod flaws;
 mod lessons;
 mod presets;
-mod promises;
+mod properties;
 mod refusals;
 mod rules;
 
-use quorumscope_core::scenario::Scenario;
-use quorumscope_core::trace::What;
-use quorumscope_core::world::{World, open};
+use quorumscope_core::engine::scenario::Scenario;
+use quorumscope_core::engine::trace::EventKind;
+use quorumscope_core::engine::world::{World, open};
 use quorumscope_tests::{finish, read, systems};
 use serde_json::{Value, json};
 
@@ -49,8 +49,8 @@ fn sent(world: &dyn World, kind: &str) -> u64 {
 
 /// When a rule of this name was followed, in milliseconds.
 fn followed(world: &dyn World, name: &str) -> Vec<f64> {
-    let events = world.chronicle().events.iter();
-    let by =
-        events.filter(|event| matches!(event.what, What::Because(rule, _) if rule.name == name));
+    let events = world.event_log().events.iter();
+    let by = events
+        .filter(|event| matches!(event.what, EventKind::Because(rule, _) if rule.name == name));
     by.map(|event| event.at.ms()).collect()
 }

@@ -3,11 +3,11 @@
 mod cases;
 mod exports;
 
-use quorumscope_core::presets::find;
-use quorumscope_core::protocol::NodeId;
+use quorumscope_core::engine::model::protocol::NodeId;
+use quorumscope_core::engine::world::World;
 use quorumscope_core::systems::logical;
 use quorumscope_core::systems::logical::flaw;
-use quorumscope_core::world::World;
+use quorumscope_core::systems::presets::find;
 use quorumscope_tests::judge::{catch, hold_to_presets, hold_to_promises, metric};
 use quorumscope_tests::{read, run, systems};
 use serde_json::json;

@@ -25,7 +25,7 @@ mod pbft;
 mod plain;
 mod plurals;
 mod presets;
-mod promises;
+mod properties;
 mod puppets;
 mod raft;
 mod scenarios;

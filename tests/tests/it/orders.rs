@@ -1,11 +1,11 @@
 //! Orders about one message, when the past of a run changes: they find their message, or say that they did not.
 
-use quorumscope_core::chronicle::Idle;
-use quorumscope_core::protocol::NodeId;
-use quorumscope_core::scenario::Scenario;
-use quorumscope_core::time::Time;
-use quorumscope_core::trace::{DropReason, Transit, What};
-use quorumscope_core::world::{World, open};
+use quorumscope_core::engine::base::time::Time;
+use quorumscope_core::engine::model::protocol::NodeId;
+use quorumscope_core::engine::scenario::Scenario;
+use quorumscope_core::engine::trace::event_log::NoEffectReason;
+use quorumscope_core::engine::trace::{DropReason, EventKind, Transit};
+use quorumscope_core::engine::world::{World, open};
 use quorumscope_tests::read;
 use serde_json::{Value, json};
 
@@ -25,10 +25,10 @@ fn run(script: &[Value]) -> Box<dyn World> {
 
 /// What was picked out by hand and lost.
 fn picked(world: &dyn World) -> Vec<Transit> {
-    let events = world.chronicle().events.iter();
+    let events = world.event_log().events.iter();
     events
         .filter_map(|event| match event.what {
-            What::Dropped(transit, DropReason::Chosen) => Some(transit),
+            EventKind::Dropped(transit, DropReason::Chosen) => Some(transit),
             _ => None,
         })
         .collect()
@@ -38,8 +38,8 @@ fn picked(world: &dyn World) -> Vec<Transit> {
 fn commit() -> Transit {
     let world = run(&[]);
     let kinds = world.kinds();
-    let found = world.chronicle().events.iter().find_map(|event| {
-        let What::Delivered(transit) = event.what else {
+    let found = world.event_log().events.iter().find_map(|event| {
+        let EventKind::Delivered(transit) = event.what else {
             return None;
         };
         let named = kinds[usize::from(transit.kind)].name == "commit";
@@ -73,7 +73,7 @@ fn what_an_order_knows_of_its_message_changes_nothing_while_the_number_is_right(
     let (plain, more) = (run(&[drop(&commit)]), run(&[known(&commit)]));
     assert_eq!(picked(plain.as_ref()), [commit]);
     assert_eq!(plain.trace_hash(), more.trace_hash());
-    assert!(more.chronicle().idle.is_empty());
+    assert!(more.event_log().idle.is_empty());
 }
 
 #[test]
@@ -107,8 +107,8 @@ fn an_order_that_came_to_nothing_is_remembered_with_its_reason() {
         json!({ "do": "silence", "node": 2, "at_ms": 4, "until_ms": 900 }),
         json!({ "do": "heal", "at_ms": 5 }),
     ]);
-    let idle: Vec<(u32, Idle)> = tells
-        .chronicle()
+    let idle: Vec<(u32, NoEffectReason)> = tells
+        .event_log()
         .idle
         .iter()
         .map(|(index, why)| (*index, *why))
@@ -116,11 +116,11 @@ fn an_order_that_came_to_nothing_is_remembered_with_its_reason() {
     assert_eq!(
         idle,
         [
-            (1, Idle::Down),
-            (2, Idle::Whole),
-            (3, Idle::NotUnderWay),
-            (4, Idle::NotUnderWay),
-            (5, Idle::NotAsked),
+            (1, NoEffectReason::Down),
+            (2, NoEffectReason::Whole),
+            (3, NoEffectReason::NotUnderWay),
+            (4, NoEffectReason::NotUnderWay),
+            (5, NoEffectReason::NotAsked),
         ]
     );
 }
@@ -136,9 +136,9 @@ fn a_puppet_is_told_the_same_after_its_past_changed() {
         "choice": "withhold", "from": 0, "kinds": [kind], "view": held.label.view,
         "sequence": held.label.sequence });
     let after = run(&[puppet, told]);
-    assert!(after.chronicle().idle.is_empty());
-    let withheld = after.chronicle().events.iter().any(|event| {
-        matches!(event.what, What::Dropped(transit, DropReason::Withheld) if transit.to == held.to)
+    assert!(after.event_log().idle.is_empty());
+    let withheld = after.event_log().events.iter().any(|event| {
+        matches!(event.what, EventKind::Dropped(transit, DropReason::Withheld) if transit.to == held.to)
     });
     assert!(withheld);
 }

@@ -1,9 +1,9 @@
 //! The engine beside the plainest one: the same nodes on a binary heap send the same messages and end
 //! in the same states.
 
-use quorumscope_core::protocol::{NodeId, Protocol};
-use quorumscope_core::scenario::Scenario;
-use quorumscope_core::simulation::plain::Plain;
+use quorumscope_core::engine::model::protocol::{NodeId, Protocol};
+use quorumscope_core::engine::scenario::Scenario;
+use quorumscope_core::engine::simulation::plain::Plain;
 use quorumscope_core::systems::{cache, generals, hadoop, pbft, raft, service, store};
 use quorumscope_tests::run;
 

@@ -1,21 +1,22 @@
 //! Each preset keeps its promise: what breaks, what holds, how far the run gets.
 
-use quorumscope_core::presets::{self, Preset};
-use quorumscope_core::protocol::NodeId;
-use quorumscope_core::scenario::Scenario;
-use quorumscope_core::trace::DropReason;
-use quorumscope_core::world::World;
+use quorumscope_core::analysis::preset::Preset;
+use quorumscope_core::engine::model::protocol::NodeId;
+use quorumscope_core::engine::scenario::Scenario;
+use quorumscope_core::engine::trace::DropReason;
+use quorumscope_core::engine::world::World;
+use quorumscope_core::systems::presets;
 use quorumscope_tests::{broken, run};
 
 fn answered(world: &dyn World) -> usize {
-    let asked = world.chronicle().asked.iter().flatten();
+    let asked = world.event_log().asked.iter().flatten();
     asked.filter(|asked| asked.answered.is_some()).count()
 }
 
 /// The highest view of an honest replica.
 fn view(world: &dyn World) -> u32 {
     let replicas = (0..world.scenario().servers()).map(NodeId);
-    let honest = replicas.filter(|node| world.condition(*node).honest);
+    let honest = replicas.filter(|node| world.node_status(*node).honest);
     honest
         .map(|node| world.sketch(node).round)
         .max()
@@ -61,7 +62,7 @@ fn every_preset_keeps_its_promise() {
 fn whether_agreement_breaks_is_no_accident_of_the_seed() {
     let promised = |preset: &&Preset| {
         let mut promises = preset.scenario().spec.promises.iter();
-        promises.any(|promise| promise.name == "agreement")
+        promises.any(|property| property.name == "agreement")
     };
     for preset in presets::known().into_iter().filter(promised) {
         for seed in 100..120 {

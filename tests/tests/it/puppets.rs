@@ -1,11 +1,11 @@
 //! Playing the traitor: a puppet's messages wait until somebody says what each recipient gets.
 
-use quorumscope_core::fault::Order;
-use quorumscope_core::protocol::{NodeId, value_name};
-use quorumscope_core::report::report;
-use quorumscope_core::scenario::{Scenario, order_from_value};
-use quorumscope_core::time::{Span, Time};
-use quorumscope_core::world::{World, open};
+use quorumscope_core::engine::base::time::{Span, Time};
+use quorumscope_core::engine::fault::FaultInjection;
+use quorumscope_core::engine::model::protocol::{NodeId, value_name};
+use quorumscope_core::engine::scenario::{Scenario, order_from_value};
+use quorumscope_core::engine::world::{World, open};
+use quorumscope_core::export::report::report;
 use serde_json::json;
 
 const PUPPET: &str = r#"{ "nodes": 3, "latency": { "model": "constant", "ms": 1 },
@@ -22,7 +22,7 @@ fn dictated(world: &dyn World, message: u64, to: NodeId, choice: &str) -> Box<dy
     let order = json!({ "do": "dictate", "message": message, "to": to, "choice": choice });
     let order = order_from_value(&order, world.scenario(), "").expect("it is an order");
     let at = world.now() + Span(1);
-    let orders = vec![Order { at, ..order }];
+    let orders = vec![FaultInjection { at, ..order }];
     world.fork(orders).expect("the run goes on")
 }
 
@@ -58,7 +58,7 @@ fn two_proposals_dictated_by_hand_split_three_replicas_and_the_recording_replays
     }
     world.run_until(Time::NEVER, u64::MAX);
     let broken = |world: &dyn World| {
-        let promises = world.promises().iter();
+        let promises = world.properties().iter();
         promises
             .filter(|p| !p.holds())
             .map(|p| p.promise.name)
@@ -101,8 +101,8 @@ fn a_client_can_be_told_to_say_different_things() {
     assert!((1..4).all(|node| named(node) == first));
     assert!(
         world
-            .promises()
+            .properties()
             .iter()
-            .all(quorumscope_core::promise::Standing::holds)
+            .all(quorumscope_core::engine::check::property::PropertyStatus::holds)
     );
 }

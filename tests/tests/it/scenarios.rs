@@ -1,9 +1,9 @@
 //! What readers and writers of scenarios and links promise, for any scenario and any text.
 
 use proptest::prelude::*;
-use quorumscope_core::link::{self, LinkExtras};
-use quorumscope_core::scenario::Scenario;
-use quorumscope_core::time::Time;
+use quorumscope_core::engine::base::time::Time;
+use quorumscope_core::engine::scenario::Scenario;
+use quorumscope_core::export::link::{self, LinkExtras};
 use quorumscope_tests::arbitrary::scenarios;
 use serde_json::Value;
 

@@ -1,9 +1,10 @@
 //! The search, as a student would use it.
 
-use quorumscope_core::glossary::{Term, terms};
-use quorumscope_core::language::{catalogue, speak};
-use quorumscope_core::search::{Entry, Match, find};
-use quorumscope_core::{presets, systems};
+use quorumscope_core::course::glossary::{Term, terms};
+use quorumscope_core::course::search::{Entry, Match, find};
+use quorumscope_core::engine::text::language::{catalogue, speak};
+use quorumscope_core::systems;
+use quorumscope_core::systems::presets;
 
 fn best_term(query: &str) -> &'static Term {
     match find(query).first() {

@@ -5,13 +5,13 @@ mod closed_forms;
 mod flaws;
 mod lessons;
 mod presets;
-mod promises;
+mod properties;
 mod refusals;
 mod rules;
 
-use quorumscope_core::scenario::Scenario;
-use quorumscope_core::trace::{Event, What};
-use quorumscope_core::world::{World, open};
+use quorumscope_core::engine::scenario::Scenario;
+use quorumscope_core::engine::trace::{Event, EventKind};
+use quorumscope_core::engine::world::{World, open};
 use quorumscope_tests::{finish, read, systems};
 use serde_json::{Value, json};
 
@@ -50,7 +50,7 @@ fn sent(world: &dyn World, kind: &str) -> u64 {
 
 /// When something happened, in milliseconds.
 fn when(world: &dyn World, is: impl Fn(&Event) -> bool) -> Vec<f64> {
-    let events = world.chronicle().events.iter();
+    let events = world.event_log().events.iter();
     events
         .filter(|event| is(event))
         .map(|event| event.at.ms())
@@ -61,7 +61,7 @@ fn when(world: &dyn World, is: impl Fn(&Event) -> bool) -> Vec<f64> {
 fn followed(world: &dyn World, name: &str) -> Vec<f64> {
     when(
         world,
-        |event| matches!(event.what, What::Because(rule, _) if rule.name == name),
+        |event| matches!(event.what, EventKind::Because(rule, _) if rule.name == name),
     )
 }
 
@@ -70,13 +70,13 @@ fn left(world: &dyn World, kind: &str) -> Vec<f64> {
     let kinds = world.kinds();
     when(
         world,
-        |event| matches!(event.what, What::Sent { kind: index, .. } if kinds[usize::from(index)].name == kind),
+        |event| matches!(event.what, EventKind::Sent { kind: index, .. } if kinds[usize::from(index)].name == kind),
     )
 }
 
 /// How long each request took that was answered, in milliseconds, by client and number.
 fn latencies(world: &dyn World) -> Vec<f64> {
-    let asked = world.chronicle().asked.iter().flatten();
+    let asked = world.event_log().asked.iter().flatten();
     let spans = asked.filter_map(|asked| Some(asked.answered?.0.since(asked.at).ms()));
     spans.collect()
 }

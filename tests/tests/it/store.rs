@@ -5,11 +5,11 @@ mod closed_forms;
 mod flaws;
 mod lessons;
 mod presets;
-mod promises;
+mod properties;
 mod refusals;
 
-use quorumscope_core::scenario::Scenario;
-use quorumscope_core::world::{World, open};
+use quorumscope_core::engine::scenario::Scenario;
+use quorumscope_core::engine::world::{World, open};
 use quorumscope_tests::{finish, read, systems};
 use serde_json::{Value, json};
 

@@ -3,24 +3,25 @@
 use proptest::prelude::*;
 use proptest::strategy::ValueTree;
 use proptest::test_runner::{Config, RngAlgorithm, TestCaseError, TestRng, TestRunner};
-use quorumscope_core::chart::Source;
+use quorumscope_core::analysis::chart::Source;
+use quorumscope_core::analysis::chart::sweep::Sweeping;
+use quorumscope_core::analysis::preset::Preset;
+use quorumscope_core::engine::base::time::{Span, Time};
+use quorumscope_core::engine::check::assumptions::FaultAssumptions;
+use quorumscope_core::engine::check::property::{ClaimFilter, Property};
+use quorumscope_core::engine::fault::actions;
+use quorumscope_core::engine::fault::{Fault, FaultInjection};
+use quorumscope_core::engine::model::knob::{self, Args, Knob};
+use quorumscope_core::engine::model::protocol::NodeId;
+use quorumscope_core::engine::model::spec::Spec;
+use quorumscope_core::engine::scenario::Scenario;
+use quorumscope_core::engine::trace::{EventKind, MessageId, Transit};
+use quorumscope_core::engine::world::{World, open};
+use quorumscope_core::export::link::{self, LinkExtras};
+use quorumscope_core::export::report::report;
 use quorumscope_core::export::{self, Stretch, export};
-use quorumscope_core::fault::{Fault, Order};
-use quorumscope_core::faults;
-use quorumscope_core::knob::{self, Args, Knob};
-use quorumscope_core::link::{self, LinkExtras};
-use quorumscope_core::outlook::Outlook;
-use quorumscope_core::presets::{self, Preset};
-use quorumscope_core::promise::{Hears, Promise};
-use quorumscope_core::protocol::NodeId;
-use quorumscope_core::report::report;
-use quorumscope_core::scenario::Scenario;
-use quorumscope_core::spec::Spec;
-use quorumscope_core::sweep::Sweeping;
 use quorumscope_core::systems::charts_of;
-use quorumscope_core::time::{Span, Time};
-use quorumscope_core::trace::{MessageId, Transit, What};
-use quorumscope_core::world::{World, open};
+use quorumscope_core::systems::presets;
 use quorumscope_tests::arbitrary::{applicable, scenarios_of, scenarios_with};
 use quorumscope_tests::judge::hold_to_lessons;
 use quorumscope_tests::{broken, read, report_on, run, systems};
@@ -72,18 +73,18 @@ fn recorded(scenario: &Scenario) -> Box<dyn World> {
 }
 
 /// All that nodes but this one could notice or do; messages by what they are, not by number.
-fn noticed(scenario: &Scenario, but: Option<NodeId>) -> Vec<(Time, NodeId, What)> {
+fn noticed(scenario: &Scenario, but: Option<NodeId>) -> Vec<(Time, NodeId, EventKind)> {
     let world = recorded(scenario);
-    let events = world.chronicle().events.iter();
+    let events = world.event_log().events.iter();
     let others = events.filter(|event| Some(event.node) != but);
     let unnumbered = |transit: &Transit| Transit {
         message: MessageId::default(),
         ..*transit
     };
-    let told = |what: &What| match what {
-        What::Ordered(_) | What::Lifted(_) | What::Sent { .. } => None,
-        What::Delivered(transit) => Some(What::Delivered(unnumbered(transit))),
-        What::Dropped(transit, why) => Some(What::Dropped(unnumbered(transit), *why)),
+    let told = |what: &EventKind| match what {
+        EventKind::Ordered(_) | EventKind::Lifted(_) | EventKind::Sent { .. } => None,
+        EventKind::Delivered(transit) => Some(EventKind::Delivered(unnumbered(transit))),
+        EventKind::Dropped(transit, why) => Some(EventKind::Dropped(unnumbered(transit), *why)),
         what => Some(what.clone()),
     };
     others
@@ -99,7 +100,8 @@ fn last_order_matters(scenario: &Scenario, fault: &Fault, behaviour: Option<&str
         return false;
     };
     let traitor = behaviour.and_then(|_| order.args.node("node"));
-    let lies = |order: &Order| behaviour.is_some() && order.args.name("behaviour").is_some();
+    let lies =
+        |order: &FaultInjection| behaviour.is_some() && order.args.name("behaviour").is_some();
     if without.script.iter().any(lies) {
         return false;
     }
@@ -158,7 +160,7 @@ fn a_node_restarts_from_every_disk() {
                     "{}",
                     spec.name
                 );
-                assert!(one.condition(NodeId(node)).up, "{}: {keeps}", spec.name);
+                assert!(one.node_status(NodeId(node)).up, "{}: {keeps}", spec.name);
             }
         }
     }
@@ -204,7 +206,7 @@ fn every_fault_that_can_be_ordered_changes_some_run() {
 
 #[test]
 fn every_behaviour_that_is_offered_changes_some_run() {
-    let corrupt = faults::find("corrupt").expect("traitors are made by an order");
+    let corrupt = actions::find("corrupt").expect("traitors are made by an order");
     for spec in systems() {
         for behaviour in spec.behaviours {
             let drawn = scenarios_with(spec, corrupt, Some(behaviour), json!([]));
@@ -221,16 +223,16 @@ fn every_kind_rule_and_claim_that_is_named_occurs() {
     for spec in systems() {
         let kinds = spec.kinds.iter().map(|kind| kind.name);
         let rules = spec.rules.iter().map(|rule| rule.name);
-        let claims = spec.promises.iter().flat_map(|promise| promise.hears);
+        let claims = spec.promises.iter().flat_map(|property| property.hears);
         let mut missing: BTreeSet<String> = kinds.chain(rules).map(String::from).collect();
         missing.extend(claims.map(|hears| format!("{hears:?}")));
         let mut look_through = |scenario: &Scenario| {
-            for event in &recorded(scenario).chronicle().events {
+            for event in &recorded(scenario).event_log().events {
                 let name = match &event.what {
-                    What::Sent { kind, .. } => spec.kinds[usize::from(*kind)].name.to_owned(),
-                    What::Because(rule, _) => rule.name.to_owned(),
-                    What::Claimed(claim) => format!("{:?}", Hears::of(claim)),
-                    What::Asked { .. } => format!("{:?}", Hears::Asked),
+                    EventKind::Sent { kind, .. } => spec.kinds[usize::from(*kind)].name.to_owned(),
+                    EventKind::Because(rule, _) => rule.name.to_owned(),
+                    EventKind::Claimed(claim) => format!("{:?}", ClaimFilter::of(claim)),
+                    EventKind::Asked { .. } => format!("{:?}", ClaimFilter::Asked),
                     _ => continue,
                 };
                 missing.remove(&name);
@@ -315,16 +317,16 @@ fn a_promise_says_when_there_was_nothing_to_judge_it_by() {
             world.record(true);
             world.run_until(Time::NEVER, u64::MAX);
             assert_eq!(broken(world.as_ref()), [""; 0], "{document}");
-            assert_eq!(world.promises().len(), spec.promises.len());
-            let events = &world.chronicle().events;
-            let outlook = Outlook::with_liars(&read(&document), 0);
-            let claimed = |hears: &Hears| {
+            assert_eq!(world.properties().len(), spec.promises.len());
+            let events = &world.event_log().events;
+            let assumptions = FaultAssumptions::with_liars(&read(&document), 0);
+            let claimed = |hears: &ClaimFilter| {
                 let mut events = events.iter();
-                events.any(|event| matches!(&event.what, What::Claimed(claim) if Hears::of(claim) == *hears))
+                events.any(|event| matches!(&event.what, EventKind::Claimed(claim) if ClaimFilter::of(claim) == *hears))
             };
-            let promised = |promise: &Promise| !well || (promise.given)(&outlook).promised();
+            let promised = |property: &Property| !well || (property.given)(&assumptions).promised();
             for standing in world
-                .promises()
+                .properties()
                 .iter()
                 .filter(|standing| promised(standing.promise))
             {

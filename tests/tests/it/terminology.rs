@@ -1,9 +1,9 @@
 //! Every system describes itself in the field's terms, and in its own.
 
-use quorumscope_core::cast::Role;
-use quorumscope_core::glossary::terms;
-use quorumscope_core::knob::Takes;
-use quorumscope_core::scenario::Scenario;
+use quorumscope_core::course::glossary::terms;
+use quorumscope_core::engine::model::knob::KnobType;
+use quorumscope_core::engine::model::membership::Role;
+use quorumscope_core::engine::scenario::Scenario;
 use quorumscope_core::systems::{self, System};
 
 /// All that a system says about itself, each text with its words in lower case between spaces.
@@ -126,7 +126,7 @@ fn no_two_properties_or_values_of_a_system_share_a_display_name() {
         );
         distinct(spec.roles.iter().map(Role::prefix).collect());
         for knob in spec.knobs {
-            if let Takes::Choice(values) = knob.takes {
+            if let KnobType::Choice(values) = knob.takes {
                 distinct(
                     values
                         .iter()
@@ -142,7 +142,10 @@ fn no_two_properties_or_values_of_a_system_share_a_display_name() {
 fn display_names_leave_identifiers_alone() {
     let scenario =
         Scenario::parse(r#"{ "protocol": "hadoop", "cast": { "workers": 3 } }"#).unwrap();
-    let (cast, master) = (&scenario.cast, quorumscope_core::protocol::NodeId(0));
+    let (cast, master) = (
+        &scenario.cast,
+        quorumscope_core::engine::model::protocol::NodeId(0),
+    );
     assert_eq!(
         [cast.name(master), cast.short(master)],
         ["NameNode 0", "NN0"]

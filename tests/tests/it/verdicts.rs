@@ -1,10 +1,10 @@
 //! What reports say of every system alike: each property's status, stalls, and each node's state.
 
-use quorumscope_core::presets;
-use quorumscope_core::report::report;
+use quorumscope_core::engine::base::time::Time;
+use quorumscope_core::engine::world::open;
+use quorumscope_core::export::report::report;
 use quorumscope_core::systems::ALL;
-use quorumscope_core::time::Time;
-use quorumscope_core::world::open;
+use quorumscope_core::systems::presets;
 use quorumscope_tests::{read, run};
 use serde_json::{Value, json};
 

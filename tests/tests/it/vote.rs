@@ -4,10 +4,10 @@ mod cases;
 mod flaws;
 mod orders;
 mod presets;
-mod promises;
+mod properties;
 
-use quorumscope_core::scenario::Scenario;
-use quorumscope_core::world::{World, open};
+use quorumscope_core::engine::scenario::Scenario;
+use quorumscope_core::engine::world::{World, open};
 use quorumscope_tests::{finish, read, systems};
 use serde_json::{Value, json};
 
@@ -31,7 +31,8 @@ fn run(fields: &Value) -> Box<dyn World> {
 
 /// What voters decided, if all did.
 fn outcome(world: &dyn World) -> Option<u64> {
-    let nodes = (0..world.scenario().cast.total()).map(quorumscope_core::protocol::NodeId);
+    let nodes =
+        (0..world.scenario().cast.total()).map(quorumscope_core::engine::model::protocol::NodeId);
     let states: Vec<u64> = nodes.map(|node| world.sketch(node).state).collect();
     (states[0] > 0 && states.iter().all(|state| *state == states[0])).then(|| states[0] - 1)
 }

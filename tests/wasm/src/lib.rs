@@ -1,10 +1,13 @@
 //! The core as a wasm module for Node, so that its runs can be compared with native ones.
 
-use quorumscope_core::fault::Fault;
-use quorumscope_core::report::report;
-use quorumscope_core::scenario::Scenario;
-use quorumscope_core::time::Time;
-use quorumscope_core::{faults, presets, systems, world};
+use quorumscope_core::engine::base::time::Time;
+use quorumscope_core::engine::fault::Fault;
+use quorumscope_core::engine::fault::actions;
+use quorumscope_core::engine::scenario::Scenario;
+use quorumscope_core::engine::world;
+use quorumscope_core::export::report::report;
+use quorumscope_core::systems;
+use quorumscope_core::systems::presets;
 use wasm_bindgen::prelude::wasm_bindgen;
 
 /// Runs a scenario document to its end and returns the report, as `quorumscope run` prints it.
@@ -50,7 +53,7 @@ pub fn behaviours(system: &str) -> Vec<String> {
 #[must_use]
 pub fn faults(system: &str) -> Vec<String> {
     let fits = |fault: &&&Fault| systems::find(system).is_some_and(|spec| (fault.fits)(spec));
-    let fitting = faults::ALL.iter().filter(fits);
+    let fitting = actions::ALL.iter().filter(fits);
     fitting.map(|fault| fault.name.into()).collect()
 }
 

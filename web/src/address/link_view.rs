@@ -5,8 +5,8 @@
 
 use crate::page::view::Ui;
 use crate::ui::{Deck, Level, Panel, Target};
-use quorumscope_core::protocol::NodeId;
-use quorumscope_core::trace::MessageId;
+use quorumscope_core::engine::model::protocol::NodeId;
+use quorumscope_core::engine::trace::MessageId;
 use serde_json::{Map, Value, json};
 
 const LEVELS: [(&str, Level); 3] = [

@@ -8,9 +8,9 @@ use crate::edit::number::typed;
 use crate::edit::variation::Variation;
 use crate::run::playback::SPEEDS;
 use crate::ui::LANGUAGES;
-use quorumscope_core::link::is_parameter;
+use quorumscope_core::engine::base::time::written;
+use quorumscope_core::export::link::is_parameter;
 use quorumscope_core::t;
-use quorumscope_core::time::written;
 
 /// No run lasts longer, in seconds.
 const LONGEST: f64 = 1e6;
@@ -275,7 +275,7 @@ fn origin(value: &str) -> Result<String, String> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use quorumscope_core::link::query_of;
+    use quorumscope_core::export::link::query_of;
 
     fn asked(query: &str) -> Options {
         options(&query_of(query))

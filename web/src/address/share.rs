@@ -1,9 +1,9 @@
 //! What is handed out of a run: its link, in the words and signs of where it is to stand.
 
+use quorumscope_core::engine::base::problem::Problem;
+use quorumscope_core::engine::base::time::Time;
 use quorumscope_core::export::escape;
-use quorumscope_core::link::{LinkExtras, decode, find_in, fragment};
-use quorumscope_core::problem::Problem;
-use quorumscope_core::time::Time;
+use quorumscope_core::export::link::{LinkExtras, decode, find_in, fragment};
 use quorumscope_core::{t, text};
 use serde_json::Value;
 
@@ -173,8 +173,8 @@ mod tests {
     use crate::address;
     use crate::address::options::options;
     use crate::run::trail::Trail;
-    use quorumscope_core::link::query_of;
-    use quorumscope_core::scenario::Scenario;
+    use quorumscope_core::engine::scenario::Scenario;
+    use quorumscope_core::export::link::query_of;
     use serde_json::json;
 
     const BASE: &str = "https://host/a(b)/";

@@ -1,8 +1,8 @@
 //! Files of a run, by a module of their own that is loaded when the first is wanted.
 
 use js_sys::{Array, Function, Promise, Reflect};
+use quorumscope_core::engine::scenario::Scenario;
 use quorumscope_core::export::Stretch;
-use quorumscope_core::scenario::Scenario;
 use quorumscope_core::t;
 use wasm_bindgen::{JsCast, JsValue};
 use wasm_bindgen_futures::JsFuture;

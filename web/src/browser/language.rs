@@ -1,7 +1,7 @@
 //! The language that the page speaks: `index.html` chooses it, and its texts are fetched.
 
 use js_sys::{Function, Promise, Reflect, Uint8Array};
-use quorumscope_core::language::speak;
+use quorumscope_core::engine::text::language::speak;
 use std::cell::RefCell;
 use wasm_bindgen::{JsCast, JsValue};
 use wasm_bindgen_futures::JsFuture;

@@ -9,14 +9,14 @@ pub use common::{CommonFault, common};
 
 use crate::edit::forms::{Draft, begin, entry, knobs};
 use crate::ui::Target;
-use quorumscope_core::fault::{Family, Fault};
-use quorumscope_core::faults;
-use quorumscope_core::knob::{Among, Knob, Takes};
-use quorumscope_core::protocol::NodeId;
-use quorumscope_core::scenario::{Scenario, order_from_value};
-use quorumscope_core::spec::Spec;
+use quorumscope_core::engine::base::time::Time;
+use quorumscope_core::engine::fault::actions;
+use quorumscope_core::engine::fault::{Family, Fault};
+use quorumscope_core::engine::model::knob::{Knob, KnobType, NodeFilter};
+use quorumscope_core::engine::model::protocol::NodeId;
+use quorumscope_core::engine::model::spec::Spec;
+use quorumscope_core::engine::scenario::{Scenario, order_from_value};
 use quorumscope_core::t;
-use quorumscope_core::time::Time;
 
 /// A fault that fits, and how it can be done.
 #[derive(Clone, Debug)]
@@ -32,7 +32,7 @@ pub struct ApplicableFault {
 /// All faults that fit what is selected, or those of the whole run if nothing is.
 #[must_use]
 pub fn applicable(target: Option<Target>, scenario: &Scenario) -> Vec<ApplicableFault> {
-    let fitting = faults::ALL
+    let fitting = actions::ALL
         .iter()
         .filter(|fault| fits(fault, target, scenario));
     fitting.map(|fault| aim(fault, target, scenario)).collect()
@@ -64,8 +64,8 @@ pub fn fits(fault: &Fault, target: Option<Target>, scenario: &Scenario) -> bool 
     let ends = has(fault, named("from")) && has(fault, named("to")) && !message;
     let node = |id: NodeId| {
         has(fault, |knob| match knob.takes {
-            Takes::Node(among) => scenario.cast.allows(id, among),
-            Takes::NodeOrAll => knob.name == "node",
+            KnobType::Node(among) => scenario.cast.allows(id, among),
+            KnobType::NodeOrAll => knob.name == "node",
             _ => false,
         })
     };
@@ -79,7 +79,10 @@ pub fn fits(fault: &Fault, target: Option<Target>, scenario: &Scenario) -> bool 
             !message
                 && !ends
                 && !has(fault, |knob| {
-                    matches!(knob.takes, Takes::Node(Among::Corruptible | Among::Any))
+                    matches!(
+                        knob.takes,
+                        KnobType::Node(NodeFilter::Corruptible | NodeFilter::Any)
+                    )
                 })
         }
     }
@@ -97,7 +100,7 @@ fn ways(
         _ => choices(fault, draft, scenario.spec),
     };
     let whole = |draft: &Draft| {
-        let behaves = has(fault, |knob| knob.takes == Takes::Behaviour);
+        let behaves = has(fault, |knob| knob.takes == KnobType::Behaviour);
         let order = entry(fault, draft, scenario.spec, Time::ZERO);
         let sound = |order| order_from_value(&order, scenario, "").is_ok();
         !behaves && order.is_ok_and(sound)
@@ -135,7 +138,7 @@ fn choices(fault: &'static Fault, draft: &Draft, spec: &Spec) -> Vec<(String, Dr
     let mut offered = knobs(fault, draft, spec)
         .into_iter()
         .filter_map(|knob| match knob.takes {
-            Takes::Choice([_, ..]) | Takes::Disk => Some((knob.name, spec.names(knob.takes))),
+            KnobType::Choice([_, ..]) | KnobType::Disk => Some((knob.name, spec.names(knob.takes))),
             _ => None,
         });
     let (Some((knob, names)), None) = (offered.next(), offered.next()) else {
@@ -152,7 +155,7 @@ fn choices(fault: &'static Fault, draft: &Draft, spec: &Spec) -> Vec<(String, Dr
 #[cfg(test)]
 mod tests {
     use super::*;
-    use quorumscope_core::trace::MessageId;
+    use quorumscope_core::engine::trace::MessageId;
 
     /// Faults and ways for a target in the default run.
     fn offered(target: Option<Target>) -> Vec<(&'static str, Vec<String>)> {
@@ -208,7 +211,7 @@ mod tests {
         let client = Target::Node(NodeId(4));
         assert_eq!(ways_of(client, "request"), [""]);
         let scenario = Scenario::default();
-        let corrupt = faults::find("corrupt").expect("a traitor is made by an order");
+        let corrupt = actions::find("corrupt").expect("a traitor is made by an order");
         assert!(fits(corrupt, Some(client), &scenario));
         let first = aim(corrupt, Some(client), &scenario).draft;
         let behaviour = scenario.spec.behaviour(first.get("behaviour"));
@@ -225,7 +228,7 @@ mod tests {
             Some(Target::Message(MessageId(3), NodeId(1))),
         ];
         let scenario = Scenario::default();
-        for fault in faults::ALL.iter().filter(|fault| fault.name != "dictate") {
+        for fault in actions::ALL.iter().filter(|fault| fault.name != "dictate") {
             let does_something = (fault.fits)(scenario.spec);
             let offered = all.iter().any(|target| fits(fault, *target, &scenario));
             assert_eq!(offered, does_something, "{}", fault.name);

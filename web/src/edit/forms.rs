@@ -6,14 +6,14 @@ pub mod words;
 
 use crate::edit::number::typed;
 use crate::ui::Target;
-use quorumscope_core::cast::Cast;
-use quorumscope_core::fault::Fault;
-use quorumscope_core::knob::{Knob, Takes};
-use quorumscope_core::protocol::NodeId;
-use quorumscope_core::scenario::Scenario;
-use quorumscope_core::spec::Spec;
+use quorumscope_core::engine::base::time::{MAX_MS, Time};
+use quorumscope_core::engine::fault::Fault;
+use quorumscope_core::engine::model::knob::{Knob, KnobType};
+use quorumscope_core::engine::model::membership::Membership;
+use quorumscope_core::engine::model::protocol::NodeId;
+use quorumscope_core::engine::model::spec::Spec;
+use quorumscope_core::engine::scenario::Scenario;
 use quorumscope_core::t;
-use quorumscope_core::time::{MAX_MS, Time};
 use serde_json::{Map, Value};
 
 /// The field of a lasting fault that says how long.
@@ -48,7 +48,7 @@ pub fn knobs(fault: &'static Fault, draft: &Draft, spec: &Spec) -> Vec<&'static 
     let chosen = fault
         .knobs
         .iter()
-        .find(|knob| knob.takes == Takes::Behaviour);
+        .find(|knob| knob.takes == KnobType::Behaviour);
     if let Some(knob) = chosen {
         let found = spec.behaviour(draft.get(knob.name));
         all.extend(found.map_or(&[] as &[Knob], |found| found.knobs));
@@ -66,10 +66,10 @@ pub fn begin(fault: &'static Fault, selected: Option<Target>, scenario: &Scenari
     let first = scenario.spec.behaviours.first();
     for knob in fault.knobs {
         let text = match knob.takes {
-            Takes::Groups if knob.must() => halves(&scenario.cast),
-            Takes::Behaviour => first.map_or("", |behaviour| behaviour.name).into(),
-            Takes::Choice([name, ..]) if knob.must() => (*name).into(),
-            Takes::Answer => scenario
+            KnobType::Groups if knob.must() => halves(&scenario.cast),
+            KnobType::Behaviour => first.map_or("", |behaviour| behaviour.name).into(),
+            KnobType::Choice([name, ..]) if knob.must() => (*name).into(),
+            KnobType::Answer => scenario
                 .spec
                 .choices
                 .first()
@@ -94,7 +94,7 @@ pub fn begin(fault: &'static Fault, selected: Option<Target>, scenario: &Scenari
 }
 
 /// Fills in what is pointed at, where it fits, and leaves the rest as it is.
-pub fn aim(fault: &'static Fault, draft: &mut Draft, target: Target, cast: &Cast) {
+pub fn aim(fault: &'static Fault, draft: &mut Draft, target: Target, cast: &Membership) {
     let of_a_message = of_a_message(fault);
     for knob in fault.knobs {
         if of_a_message != matches!(target, Target::Message(..)) {
@@ -113,15 +113,17 @@ pub fn of_a_message(fault: &Fault) -> bool {
 }
 
 /// What a knob gets of what is pointed at.
-fn aimed(knob: &Knob, target: Target, cast: &Cast) -> Option<String> {
+fn aimed(knob: &Knob, target: Target, cast: &Membership) -> Option<String> {
     let text = match (knob.takes, knob.name, target) {
         (_, "message", Target::Message(message, _)) => message.0.to_string(),
-        (Takes::Node(_), "to", Target::Message(_, to)) => to.to_string(),
-        (Takes::NodeOrAll, "from", Target::Link(from, _)) => from.to_string(),
-        (Takes::NodeOrAll, "to", Target::Link(_, to)) => to.to_string(),
-        (Takes::NodeOrAll, "from", Target::Node(node)) => node.to_string(),
-        (Takes::NodeOrAll, "node", Target::Node(node) | Target::Cell(node, _)) => node.to_string(),
-        (Takes::Node(among), _, Target::Node(node) | Target::Cell(node, _))
+        (KnobType::Node(_), "to", Target::Message(_, to)) => to.to_string(),
+        (KnobType::NodeOrAll, "from", Target::Link(from, _)) => from.to_string(),
+        (KnobType::NodeOrAll, "to", Target::Link(_, to)) => to.to_string(),
+        (KnobType::NodeOrAll, "from", Target::Node(node)) => node.to_string(),
+        (KnobType::NodeOrAll, "node", Target::Node(node) | Target::Cell(node, _)) => {
+            node.to_string()
+        }
+        (KnobType::Node(among), _, Target::Node(node) | Target::Cell(node, _))
             if cast.allows(node, among) =>
         {
             node.to_string()
@@ -132,7 +134,7 @@ fn aimed(knob: &Knob, target: Target, cast: &Cast) -> Option<String> {
 }
 
 /// Two halves of the nodes that serve, as a form spells groups.
-fn halves(cast: &Cast) -> String {
+fn halves(cast: &Membership) -> String {
     let list = |from: u16, to: u16| {
         let names: Vec<String> = (from..to).map(|id| cast.short(NodeId(id))).collect();
         names.join(", ")
@@ -156,7 +158,7 @@ pub fn entry(
     for knob in sense::said(fault, draft, spec) {
         let text = draft.get(knob.name).trim();
         if text.is_empty() {
-            if knob.must() && knob.takes != Takes::NodeOrAll {
+            if knob.must() && knob.takes != KnobType::NodeOrAll {
                 return Err((knob.name, words::needs(knob, spec)));
             }
             continue;
@@ -192,32 +194,34 @@ fn until(lasts: &str, now: Time) -> Result<f64, String> {
 /// One text as the value that a knob takes.
 fn value(knob: &Knob, text: &str) -> Result<Value, String> {
     Ok(match knob.takes {
-        Takes::Node(_) | Takes::NodeOrAll => node(text)?,
-        Takes::Votes => whole(text, 1, i64::from(u16::MAX))?,
-        Takes::Number { min, max } => match words::parts(knob) {
+        KnobType::Node(_) | KnobType::NodeOrAll => node(text)?,
+        KnobType::Votes => whole(text, 1, i64::from(u16::MAX))?,
+        KnobType::Number { min, max } => match words::parts(knob) {
             Some(parts) => percent(text, (min, max), parts)?,
             None => whole(text, min, max)?,
         },
-        Takes::Numbers { min, max } => text
+        KnobType::Numbers { min, max } => text
             .split(',')
             .map(|part| whole(part.trim(), min, max))
             .collect::<Result<_, _>>()?,
-        Takes::Nodes | Takes::Members => Value::Array(nodes(text)?),
-        Takes::Groups | Takes::Paths => {
+        KnobType::Nodes | KnobType::Members => Value::Array(nodes(text)?),
+        KnobType::Groups | KnobType::Paths => {
             let groups: Result<Vec<Value>, String> = text
                 .split('|')
                 .map(|group| nodes(group).map(Value::Array))
                 .collect();
             Value::Array(groups?)
         }
-        Takes::Span => span(text)?.into(),
-        Takes::Period => match span(text)? {
+        KnobType::Span => span(text)?.into(),
+        KnobType::Period => match span(text)? {
             0.0 => return Err(t!("Type more than 0 ms.").into()),
             ms => ms.into(),
         },
-        Takes::Choice(_) | Takes::Answer | Takes::Disk | Takes::Behaviour => text.into(),
-        Takes::Kinds => Value::Array(text.split(',').map(|name| name.trim().into()).collect()),
-        Takes::Flag => Value::Bool(text == "true"),
+        KnobType::Choice(_) | KnobType::Answer | KnobType::Disk | KnobType::Behaviour => {
+            text.into()
+        }
+        KnobType::Kinds => Value::Array(text.split(',').map(|name| name.trim().into()).collect()),
+        KnobType::Flag => Value::Bool(text == "true"),
     })
 }
 
@@ -283,17 +287,17 @@ fn span(text: &str) -> Result<f64, String> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use quorumscope_core::faults;
-    use quorumscope_core::protocol::NodeId;
-    use quorumscope_core::scenario::{Scenario, order_from_value};
-    use quorumscope_core::trace::MessageId;
+    use quorumscope_core::engine::fault::actions;
+    use quorumscope_core::engine::model::protocol::NodeId;
+    use quorumscope_core::engine::scenario::{Scenario, order_from_value};
+    use quorumscope_core::engine::trace::MessageId;
 
     /// The form of a fault with this typed into it.
     fn filled(
         fault: &str,
         typed: &[(&'static str, &str)],
     ) -> Result<Value, (&'static str, String)> {
-        let fault = faults::find(fault).expect("a fault");
+        let fault = actions::find(fault).expect("a fault");
         let mut draft = begin(fault, None, &Scenario::default());
         for (knob, text) in typed {
             draft.set(knob, (*text).into());
@@ -308,7 +312,7 @@ mod tests {
     #[test]
     fn every_fault_makes_a_form_whose_errors_name_a_knob() {
         let scenario = Scenario::default();
-        for fault in faults::ALL {
+        for fault in actions::ALL {
             let draft = begin(fault, Some(Target::Node(NodeId(2))), &scenario);
             match entry(fault, &draft, quorumscope_core::systems::first(), Time(5)) {
                 Ok(entry) => {
@@ -323,7 +327,7 @@ mod tests {
 
     #[test]
     fn groups_are_written_with_bars() {
-        let fault = faults::find("partition").unwrap();
+        let fault = actions::find("partition").unwrap();
         let draft = begin(
             fault,
             None,
@@ -355,7 +359,7 @@ mod tests {
 
     #[test]
     fn pointing_fills_in_what_fits_and_keeps_the_rest() {
-        let fault = faults::find("slow").unwrap();
+        let fault = actions::find("slow").unwrap();
         let mut draft = begin(fault, None, &Scenario::default());
         draft.set("extra_ms", "123".into());
         aim(
@@ -372,7 +376,7 @@ mod tests {
             &Scenario::default().cast,
         );
         assert_eq!((draft.get("from"), draft.get("to")), ("1", "3"));
-        let fault = faults::find("tamper").unwrap();
+        let fault = actions::find("tamper").unwrap();
         let mut draft = begin(fault, Some(Target::Node(NodeId(2))), &Scenario::default());
         assert_eq!(draft.get("to"), "", "a node is no message");
         aim(

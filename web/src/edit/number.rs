@@ -1,6 +1,6 @@
 //! Numbers that people type, without the weight of the general case.
 
-use quorumscope_core::json::clipped;
+use quorumscope_core::engine::base::json::clipped;
 use quorumscope_core::t;
 
 /// The most decimal digits that a float keeps exactly.

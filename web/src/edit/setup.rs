@@ -13,16 +13,16 @@ pub use manner::manner;
 pub use size::{Loss, losses, with_count, with_nodes};
 
 use crate::run::sorting::arrange;
-use quorumscope_core::cast::Cast;
-use quorumscope_core::fault::Order;
-use quorumscope_core::faults;
-use quorumscope_core::knob::{Among, Args, Value};
-use quorumscope_core::latency::Latency;
-use quorumscope_core::problem::Problem;
-use quorumscope_core::protocol::NodeId;
-use quorumscope_core::rng::mix;
-use quorumscope_core::scenario::{Scenario, order_from_value};
-use quorumscope_core::time::{Span, Time};
+use quorumscope_core::engine::base::problem::Problem;
+use quorumscope_core::engine::base::rng::mix;
+use quorumscope_core::engine::base::time::{Span, Time};
+use quorumscope_core::engine::fault::FaultInjection;
+use quorumscope_core::engine::fault::actions;
+use quorumscope_core::engine::model::knob::{Args, NodeFilter, Value};
+use quorumscope_core::engine::model::membership::Membership;
+use quorumscope_core::engine::model::protocol::NodeId;
+use quorumscope_core::engine::network::latency::Latency;
+use quorumscope_core::engine::scenario::{Scenario, order_from_value};
 
 /// Holds a scenario against the reader of documents.
 ///
@@ -36,7 +36,10 @@ pub fn check(scenario: &Scenario) -> Result<(), Problem> {
 ///
 /// # Errors
 /// Refuses what the scenario reader would refuse.
-pub fn orders(entries: &[serde_json::Value], scenario: &Scenario) -> Result<Vec<Order>, Problem> {
+pub fn orders(
+    entries: &[serde_json::Value],
+    scenario: &Scenario,
+) -> Result<Vec<FaultInjection>, Problem> {
     let mut known = scenario.clone();
     for entry in entries {
         let order = order_from_value(entry, &known, "")?;
@@ -54,7 +57,7 @@ pub fn traitors(scenario: &Scenario) -> Vec<(NodeId, &'static str)> {
         scenario
             .script
             .iter()
-            .find_map(|order: &Order| order.corrupts(node))
+            .find_map(|order: &FaultInjection| order.corrupts(node))
     };
     from_start
         .filter_map(|node| Some((node, behaviour(node)?)))
@@ -80,7 +83,7 @@ pub fn is_traitor(scenario: &Scenario, node: NodeId) -> bool {
 }
 
 /// Whether an order makes a node that serves a traitor from the start.
-fn corrupts(order: &Order, cast: &Cast) -> bool {
+fn corrupts(order: &FaultInjection, cast: &Membership) -> bool {
     let node = order
         .args
         .node("node")
@@ -99,7 +102,7 @@ pub fn with_traitors(scenario: &Scenario, count: usize, behaviour: &str) -> Scen
         .map(|(node, _)| node)
         .collect();
     chosen.truncate(count);
-    let corruptible: Vec<NodeId> = scenario.cast.those(Among::Serving).collect();
+    let corruptible: Vec<NodeId> = scenario.cast.those(NodeFilter::Serving).collect();
     for node in corruptible.into_iter().rev() {
         if chosen.len() < count && !chosen.contains(&node) {
             chosen.push(node);
@@ -112,7 +115,7 @@ pub fn with_traitors(scenario: &Scenario, count: usize, behaviour: &str) -> Scen
 #[must_use]
 pub fn with_these_traitors(scenario: &Scenario, chosen: &[NodeId], behaviour: &str) -> Scenario {
     let mut changed = scenario.clone();
-    let mut kept: Vec<Order> = changed
+    let mut kept: Vec<FaultInjection> = changed
         .script
         .iter()
         .filter(|order| {
@@ -143,15 +146,15 @@ pub fn with_these_traitors(scenario: &Scenario, chosen: &[NodeId], behaviour: &s
     changed
 }
 
-fn corruption(scenario: &Scenario, node: NodeId, behaviour: &str) -> Option<Order> {
+fn corruption(scenario: &Scenario, node: NodeId, behaviour: &str) -> Option<FaultInjection> {
     let behaviour = scenario.spec.behaviour(behaviour)?;
     let mut args = Args::default();
     args.0.insert("node", Value::Node(node));
     args.0.insert("behaviour", Value::Name(behaviour.name));
-    Some(Order {
+    Some(FaultInjection {
         at: Time::ZERO,
         until: None,
-        fault: faults::find("corrupt")?,
+        fault: actions::find("corrupt")?,
         args,
     })
 }

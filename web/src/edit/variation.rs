@@ -2,12 +2,12 @@
 //! thing that is different.
 
 use super::setup::{Loss, check, losses, with_count};
-use quorumscope_core::cast::Cast;
-use quorumscope_core::comparison::{Carried, carry_over};
-use quorumscope_core::fault::{Order, sentence};
-use quorumscope_core::knob::Takes;
-use quorumscope_core::problem::Problem;
-use quorumscope_core::scenario::Scenario;
+use quorumscope_core::engine::base::problem::Problem;
+use quorumscope_core::engine::fault::{FaultInjection, sentence};
+use quorumscope_core::engine::model::knob::KnobType;
+use quorumscope_core::engine::model::membership::Membership;
+use quorumscope_core::engine::scenario::Scenario;
+use quorumscope_core::systems::comparison::{Carried, carry_over};
 use quorumscope_core::systems::{self, LISTED};
 use quorumscope_core::t;
 use serde_json::Value as Json;
@@ -87,7 +87,7 @@ pub struct Varied {
     /// Orders of the other's script that it cannot have, or not whole, by their places there; and why.
     pub left: Vec<(usize, String)>,
     /// Those that it has in another form, by their places there; and that form.
-    pub changed: Vec<(usize, Order)>,
+    pub changed: Vec<(usize, FaultInjection)>,
 }
 
 /// Makes the run beside another.
@@ -185,8 +185,8 @@ fn of_system(first: &Scenario, name: &str) -> Result<Varied, Problem> {
 }
 
 /// As many that serve, where one role does, and as many that ask.
-fn alike(first: &Cast, usual: Cast) -> Cast {
-    let parts = |cast: &Cast, serves: bool| {
+fn alike(first: &Membership, usual: Membership) -> Membership {
+    let parts = |cast: &Membership, serves: bool| {
         let parts = cast.parts().enumerate();
         let found: Vec<(usize, u16, (u16, u16))> = parts
             .filter(|(_, (role, _))| role.serves == serves)
@@ -285,13 +285,13 @@ fn settings(first: &Scenario) -> Vec<Variation> {
     for knob in first.spec.knobs {
         let with = |value: Json| Variation::Setting(knob.name.into(), value);
         match knob.takes {
-            Takes::Flag => all.push(with((!first.settings.flag(knob.name)).into())),
-            Takes::Choice(names) => {
+            KnobType::Flag => all.push(with((!first.settings.flag(knob.name)).into())),
+            KnobType::Choice(names) => {
                 let is = first.settings.name(knob.name);
                 let others = names.iter().filter(|name| Some(**name) != is);
                 all.extend(others.map(|name| with((*name).into())));
             }
-            Takes::Votes => {
+            KnobType::Votes => {
                 let is = first
                     .settings
                     .number(knob.name)

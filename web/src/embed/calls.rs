@@ -2,12 +2,12 @@
 
 use crate::embed::news::Topic;
 use crate::ui::{Unit, Way};
+use quorumscope_core::engine::base::json::{self, Field, Object};
+use quorumscope_core::engine::base::problem::Problem;
+use quorumscope_core::engine::base::time::Time;
+use quorumscope_core::engine::scenario::Scenario;
+use quorumscope_core::export::link;
 use quorumscope_core::export::{self, Stretch};
-use quorumscope_core::json::{self, Field, Object};
-use quorumscope_core::link;
-use quorumscope_core::problem::Problem;
-use quorumscope_core::scenario::Scenario;
-use quorumscope_core::time::Time;
 use quorumscope_core::{t, text};
 use serde_json::{Value, json};
 

@@ -2,10 +2,10 @@
 
 use super::{calls, player, state};
 use crate::page::view::View;
-use quorumscope_core::protocol::{Claim, value_name};
-use quorumscope_core::scenario::Scenario;
-use quorumscope_core::time::Time;
-use quorumscope_core::trace::{Event, What, place};
+use quorumscope_core::engine::base::time::Time;
+use quorumscope_core::engine::model::protocol::{Claim, value_name};
+use quorumscope_core::engine::scenario::Scenario;
+use quorumscope_core::engine::trace::{Event, EventKind, place};
 use serde_json::{Value, json};
 use std::rc::Rc;
 
@@ -40,15 +40,15 @@ impl Topic {
         ("violation", Self::Violation),
     ];
 
-    fn holds(self, what: &What) -> bool {
+    fn holds(self, what: &EventKind) -> bool {
         match self {
             Self::StateChange => false,
-            Self::Decision => matches!(what, What::Claimed(Claim::Applied { .. })),
-            Self::Stage => matches!(what, What::Claimed(Claim::Reached { .. })),
+            Self::Decision => matches!(what, EventKind::Claimed(Claim::Applied { .. })),
+            Self::Stage => matches!(what, EventKind::Claimed(Claim::Reached { .. })),
             Self::Round | Self::ViewChange => {
-                matches!(what, What::Claimed(Claim::Entered { round, .. }) if *round > 0)
+                matches!(what, EventKind::Claimed(Claim::Entered { round, .. }) if *round > 0)
             }
-            Self::Violation => matches!(what, What::Broken { .. }),
+            Self::Violation => matches!(what, EventKind::Broken { .. }),
         }
     }
 }
@@ -131,9 +131,9 @@ impl News {
         }
         let happened = before.events..now.events;
         if same && !happened.is_empty() && !self.topics.is_empty() {
-            view.reader.chronicle(|chronicle| {
-                let at = |id| place(&chronicle.events, id);
-                let events = &chronicle.events[at(happened.start)..at(happened.end)];
+            view.reader.event_log(|event_log| {
+                let at = |id| place(&event_log.events, id);
+                let events = &event_log.events[at(happened.start)..at(happened.end)];
                 news.extend(
                     events
                         .iter()
@@ -186,12 +186,12 @@ impl News {
 fn data(topic: Topic, event: &Event, view: &View) -> Option<Value> {
     let mut data = json!({ "event": event.id, "at_ms": event.at.ms(), "node": event.node.0 });
     match &event.what {
-        What::Claimed(Claim::Applied { label, ops, .. }) => {
+        EventKind::Claimed(Claim::Applied { label, ops, .. }) => {
             data["view"] = label.view.into();
             data["sequence"] = label.sequence.into();
             data["value"] = (!ops.is_empty()).then(|| value_name(ops)).into();
         }
-        What::Claimed(Claim::Reached {
+        EventKind::Claimed(Claim::Reached {
             stage,
             label,
             votes,
@@ -203,17 +203,20 @@ fn data(topic: Topic, event: &Event, view: &View) -> Option<Value> {
             data["sequence"] = label.sequence.into();
             data["votes"] = (*votes).into();
         }
-        What::Claimed(Claim::Entered { round, .. }) if topic == Topic::ViewChange => {
+        EventKind::Claimed(Claim::Entered { round, .. }) if topic == Topic::ViewChange => {
             data["view"] = (*round).into();
         }
-        What::Claimed(Claim::Entered { round, leader }) => {
+        EventKind::Claimed(Claim::Entered { round, leader }) => {
             data["round"] = (*round).into();
             data["leader"] = leader.map(|node| node.0).into();
         }
-        What::Broken { promise, witness } => {
-            let promise = view.present.promises.get(usize::from(*promise))?;
-            data["property"] = promise.promise.name.into();
-            let witness = promise.witnesses.get(*witness as usize);
+        EventKind::Broken {
+            promise: property,
+            witness,
+        } => {
+            let property = view.present.promises.get(usize::from(*property))?;
+            data["property"] = property.promise.name.into();
+            let witness = property.witnesses.get(*witness as usize);
             data["says"] = witness.map(|witness| &*witness.says).into();
         }
         _ => {}

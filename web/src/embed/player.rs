@@ -2,7 +2,7 @@
 //!
 //! Messages are JSON texts. A second is a second of the run, not of the wall.
 
-use quorumscope_core::time::Time;
+use quorumscope_core::engine::base::time::Time;
 use serde_json::{Value, json};
 
 /// What its messages name.

@@ -2,8 +2,8 @@
 
 use crate::page::view::View;
 use crate::run::present::Actor;
-use quorumscope_core::time::Time;
-use quorumscope_core::verdict::verdicts;
+use quorumscope_core::engine::base::time::Time;
+use quorumscope_core::engine::check::verdict::verdicts;
 use serde_json::{Value, json};
 
 /// The state of the run.
@@ -23,8 +23,8 @@ pub fn state(view: &View) -> Value {
         "trace_hash": format!("{:016x}", present.hash),
         "nodes": nodes.map(node).collect::<Vec<_>>(),
         "properties": promises
-            .map(|(promise, verdict)| json!({ "name": promise.promise.name, "holds": promise.holds(),
-                "judged": promise.judged, "status": verdict.status.name(), "reason": verdict.status.reason(),
+            .map(|(property, verdict)| json!({ "name": property.promise.name, "holds": property.holds(),
+                "judged": property.judged, "status": verdict.status.name(), "reason": verdict.status.reason(),
                 "guaranteed": verdict.given.promised() }))
             .collect::<Vec<_>>(),
     })

@@ -4,7 +4,7 @@ use super::calls::{Call, Refusal, answer};
 use super::*;
 use crate::embed::news::Topic;
 use crate::ui::{Unit, Way};
-use quorumscope_core::time::Time;
+use quorumscope_core::engine::base::time::Time;
 use serde_json::{Value, json};
 
 fn own(message: &Value) -> calls::Letter {

@@ -8,10 +8,10 @@ use crate::study::Learn;
 use crate::ui::{
     Deck, Dialog, Level, Mark, Notice, Panel, Picture, Place, Target, Theme, Touch, Unit, Way,
 };
-use quorumscope_core::protocol::NodeId;
-use quorumscope_core::scenario::Scenario;
-use quorumscope_core::time::Time;
-use quorumscope_core::trace::EventId;
+use quorumscope_core::engine::base::time::Time;
+use quorumscope_core::engine::model::protocol::NodeId;
+use quorumscope_core::engine::scenario::Scenario;
+use quorumscope_core::engine::trace::EventId;
 use std::fmt;
 use std::rc::Rc;
 

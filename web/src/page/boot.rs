@@ -13,7 +13,7 @@ use crate::run::passing::{Stop, pass};
 use crate::run::present::Present;
 use crate::scene::ring_view::RingView;
 use gloo_render::{AnimationFrame, request_animation_frame};
-use quorumscope_core::time::Span;
+use quorumscope_core::engine::base::time::Span;
 use quorumscope_core::{t, text};
 use std::cell::Cell;
 use std::rc::Rc;

@@ -13,12 +13,12 @@ use crate::run::passing::Rounds;
 use crate::run::playback::{Pace, Playback};
 use crate::run::session::Session;
 use crate::ui::Notice;
-use quorumscope_core::link::query_of;
-use quorumscope_core::problem::Problem;
-use quorumscope_core::scenario::Scenario;
+use quorumscope_core::engine::base::problem::Problem;
+use quorumscope_core::engine::base::time::Time;
+use quorumscope_core::engine::model::workload::REQUESTS;
+use quorumscope_core::engine::scenario::Scenario;
+use quorumscope_core::export::link::query_of;
 use quorumscope_core::t;
-use quorumscope_core::time::Time;
-use quorumscope_core::workload::REQUESTS;
 
 /// A run as the page opens with it.
 pub(super) struct Opening {

@@ -4,7 +4,7 @@
 //! What runs the first system is always here.
 
 use crate::browser::language;
-use quorumscope_core::problem::Problem;
+use quorumscope_core::engine::base::problem::Problem;
 use quorumscope_core::systems::{self, Absent, System};
 
 /// Declares a part of the program that brings a system: with `split` it is fetched, else it is here.

@@ -7,8 +7,8 @@ use crate::scene::Scene;
 use crate::scene::layout::{Layout, Need, zoom};
 use crate::scene::ring::ring;
 use crate::scene::ring_view::RingView;
-use quorumscope_core::cast::Cast;
-use quorumscope_core::stage::Arrangement;
+use quorumscope_core::engine::model::membership::Membership;
+use quorumscope_core::engine::model::stage::Arrangement;
 use web_sys::HtmlCanvasElement;
 
 /// A canvas, what it shows, and where nodes stand on it.
@@ -20,7 +20,7 @@ pub(super) struct RingPainter {
 }
 
 /// Where nodes stand, with all that it depends on: the stage's size, the nodes and their cards.
-type Places = (((f32, f32), Cast, Vec<Need>), Arrangement, Layout);
+type Places = (((f32, f32), Membership, Vec<Need>), Arrangement, Layout);
 
 impl RingPainter {
     /// Paints on this canvas from now on.

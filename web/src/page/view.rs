@@ -16,23 +16,23 @@ use crate::text::capital;
 use crate::ui::{Deck, Dialog, Level, Notice, Panel, Target, Theme, Tour, Unit};
 use crate::words::narration::caption::Broken;
 use crate::words::narration::{Line, Narrator};
-use quorumscope_core::chart::{Chart, Pick, Plot};
-use quorumscope_core::display::operations::Operations;
-use quorumscope_core::fault::Order;
-use quorumscope_core::forecast::Forecast;
-use quorumscope_core::language::decimal;
-use quorumscope_core::latency::Latency;
-use quorumscope_core::presets::Preset;
-use quorumscope_core::problem::Problem;
-use quorumscope_core::protocol::NodeId;
-use quorumscope_core::scenario::Scenario;
-use quorumscope_core::spec::Spec;
-use quorumscope_core::stage::Card;
+use quorumscope_core::analysis::adversary::SearchOutcome;
+use quorumscope_core::analysis::chart::{Chart, Pick, Plot};
+use quorumscope_core::analysis::forecast::Forecast;
+use quorumscope_core::analysis::operations::Operations;
+use quorumscope_core::analysis::preset::Preset;
+use quorumscope_core::engine::base::problem::Problem;
+use quorumscope_core::engine::base::time::Time;
+use quorumscope_core::engine::fault::FaultInjection;
+use quorumscope_core::engine::model::protocol::NodeId;
+use quorumscope_core::engine::model::spec::Spec;
+use quorumscope_core::engine::model::stage::Card;
+use quorumscope_core::engine::network::latency::Latency;
+use quorumscope_core::engine::scenario::Scenario;
+use quorumscope_core::engine::text::language::decimal;
+use quorumscope_core::engine::trace::{Event, EventId, Transit};
+use quorumscope_core::engine::world::Awaited;
 use quorumscope_core::systems::charts_of;
-use quorumscope_core::time::Time;
-use quorumscope_core::trace::{Event, EventId, Transit};
-use quorumscope_core::trying::Prospect;
-use quorumscope_core::world::Awaited;
 use quorumscope_core::{t, text};
 use std::rc::Rc;
 
@@ -256,7 +256,7 @@ pub struct View {
     /// The chart that is open below the stage, as the run is now.
     pub plot: Option<Rc<Plot>>,
     /// What comes of all that a traitor who asks could say, as far as it is tried.
-    pub prospect: Option<Prospect>,
+    pub prospect: Option<SearchOutcome>,
 }
 
 /// Why a fault does no harm.
@@ -280,7 +280,7 @@ pub struct Neighbour {
     /// Orders that it cannot have, or not whole, by their places in the script of the run on stage; and why.
     pub left: Rc<[(usize, String)]>,
     /// Those that it has in another form, by the same places; and that form.
-    pub changed: Rc<[(usize, Order)]>,
+    pub changed: Rc<[(usize, FaultInjection)]>,
     /// Its past.
     pub reader: RunReader,
     /// The trace hash at its end, once that is known.
@@ -327,7 +327,7 @@ impl View {
     /// Gives access to the names of this run's operations.
     pub fn operations<R>(&self, read: impl FnOnce(Operations<'_>) -> R) -> R {
         self.reader
-            .chronicle(|run| read(Operations::new(&self.scenario, Some(run))))
+            .event_log(|run| read(Operations::new(&self.scenario, Some(run))))
     }
 
     /// Whether the diagram has the numbers of logical time.
@@ -435,7 +435,7 @@ impl View {
     pub fn selection(&self) -> Focus {
         let flights = &self.present.flights;
         self.reader
-            .chronicle(|chronicle| Focus::of(self.ui.selected, chronicle, flights))
+            .event_log(|event_log| Focus::of(self.ui.selected, event_log, flights))
     }
 
     /// Something to point at, in a few words.
@@ -459,7 +459,7 @@ impl View {
                 let flights = &self.present.flights;
                 let focus = self
                     .reader
-                    .chronicle(|c| Focus::of(Some(Target::Message(message, to)), c, flights));
+                    .event_log(|c| Focus::of(Some(Target::Message(message, to)), c, flights));
                 focus.transit.map_or_else(
                     || t!("Message {number}", number = message.0),
                     |transit| self.letter(&transit),
@@ -467,9 +467,9 @@ impl View {
             }
             Target::Event(event) => self
                 .reader
-                .chronicle(|chronicle| {
-                    let event = chronicle.event(event)?;
-                    let line = self.narrator().among(chronicle).tell(event, Level::Paper)?;
+                .event_log(|event_log| {
+                    let event = event_log.event(event)?;
+                    let line = self.narrator().among(event_log).tell(event, Level::Paper)?;
                     Some(format!("{} ms: {}", decimal(event.at.ms(), 1), line.text))
                 })
                 .unwrap_or_default(),

@@ -11,11 +11,12 @@ use crate::text::ms;
 use crate::ui::{Panel, Place};
 use crate::words::futures::{Difference, Way, difference, result};
 use crate::words::stage::describe;
-use quorumscope_core::comparison::{Comparable, short_title};
-use quorumscope_core::fault::sentence;
-use quorumscope_core::language::decimal;
-use quorumscope_core::say::list;
-use quorumscope_core::scenario::Scenario;
+use quorumscope_core::analysis::comparable::Comparable;
+use quorumscope_core::engine::fault::sentence;
+use quorumscope_core::engine::scenario::Scenario;
+use quorumscope_core::engine::text::language::decimal;
+use quorumscope_core::engine::text::template::list;
+use quorumscope_core::systems::comparison::short_title;
 use quorumscope_core::t;
 use std::rc::Rc;
 use yew::prelude::*;
@@ -245,8 +246,8 @@ fn counted(runs: [(&str, &Present); 2]) -> Html {
 
 fn differ(view: &View, other: &Neighbour) -> (String, Difference) {
     let now = view.present.now.max(other.present.now);
-    let (result, mut difference) = view.reader.chronicle(|mine| {
-        other.reader.chronicle(|theirs| {
+    let (result, mut difference) = view.reader.event_log(|mine| {
+        other.reader.event_log(|theirs| {
             let here = Way {
                 scenario: &view.scenario,
                 run: mine,

@@ -12,18 +12,18 @@ pub use failures::failures;
 
 use super::Room;
 use crate::page::actions::{Action, Look};
-use quorumscope_core::fault::Fault;
-use quorumscope_core::faults;
+use quorumscope_core::engine::fault::Fault;
+use quorumscope_core::engine::fault::actions;
 use quorumscope_core::t;
 use yew::prelude::*;
 
 /// The panel: faults to take up, the form of the one that is, and what was ordered so far.
 pub fn breaking(room: &Room) -> Html {
     let view = &room.view;
-    let taken = view.ui.fault.and_then(faults::find);
+    let taken = view.ui.fault.and_then(actions::find);
     // Nobody is told what to send while nobody asks.
     let asked = !view.present.awaited.is_empty();
-    let fitting = faults::ALL
+    let fitting = actions::ALL
         .iter()
         .filter(|fault| (fault.fits)(view.scenario.spec));
     let offered = fitting
@@ -38,7 +38,7 @@ pub fn breaking(room: &Room) -> Html {
     let carried = view
         .ui
         .carried
-        .and_then(|(name, at)| Some((faults::find(name)?, at)));
+        .and_then(|(name, at)| Some((actions::find(name)?, at)));
     let form = taken.map_or_else(
         || html! { <p class="lead">{ t!("Pick a fault, then click a node, link or message, or drag the fault onto it. It is injected \
             at the current time, and the rest of the run is recomputed. Undo removes it.") }</p> },

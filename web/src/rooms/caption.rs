@@ -7,11 +7,11 @@ use crate::page::actions::Change;
 use crate::page::view::View;
 use crate::scene::cut;
 use crate::words::narration::Tone;
-use quorumscope_core::comparison::short_title;
-use quorumscope_core::language::decimal;
-use quorumscope_core::protocol::NodeId;
+use quorumscope_core::engine::check::verdict::stall_so_far;
+use quorumscope_core::engine::model::protocol::NodeId;
+use quorumscope_core::engine::text::language::decimal;
+use quorumscope_core::systems::comparison::short_title;
 use quorumscope_core::t;
-use quorumscope_core::verdict::stall_so_far;
 use yew::prelude::*;
 
 /// The caption.

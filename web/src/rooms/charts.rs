@@ -4,12 +4,12 @@ use super::Room;
 use super::widgets::NumberField;
 use crate::edit::number;
 use crate::page::actions::{Action, Change, Edit, Look};
-use quorumscope_core::chart::{Chart, Plot, Source, Table};
-use quorumscope_core::knob::Value;
-use quorumscope_core::language::numeral;
-use quorumscope_core::scenario::Scenario;
+use quorumscope_core::analysis::chart::{Chart, Plot, Source, Table};
+use quorumscope_core::engine::base::time::Span;
+use quorumscope_core::engine::model::knob::Value;
+use quorumscope_core::engine::scenario::Scenario;
+use quorumscope_core::engine::text::language::numeral;
 use quorumscope_core::t;
-use quorumscope_core::time::Span;
 use std::rc::Rc;
 use yew::prelude::*;
 

@@ -4,9 +4,9 @@ use super::widgets::{ROW_REM, icon_button};
 use super::{Room, tabs};
 use crate::page::actions::{Action, Look, Pointer};
 use crate::ui::Deck;
-use quorumscope_core::chart::Chart;
-use quorumscope_core::language::decimal;
-use quorumscope_core::stage::{Opening, Panel};
+use quorumscope_core::analysis::chart::Chart;
+use quorumscope_core::analysis::opening::{Opening, Panel};
+use quorumscope_core::engine::text::language::decimal;
 use quorumscope_core::{t, text};
 use yew::prelude::*;
 

@@ -14,8 +14,8 @@ use crate::page::actions::Look;
 use crate::run::request::meant;
 use crate::ui::Dialog;
 use make::{Made, WAYS, Way};
+use quorumscope_core::engine::base::time::{Span, Time};
 use quorumscope_core::export::Stretch;
-use quorumscope_core::time::{Span, Time};
 use quorumscope_core::{t, text};
 use std::cell::{Cell, RefCell};
 use std::rc::Rc;
@@ -153,7 +153,7 @@ fn instant(ms: f64) -> Time {
 fn this_request(room: &Room, end: f64) -> Option<(String, (f64, f64))> {
     let view = &room.view;
     let (focus, now) = (view.selection(), view.present.now);
-    let asked = view.reader.chronicle(|run| meant(run, &focus, now))?;
+    let asked = view.reader.event_log(|run| meant(run, &focus, now))?;
     let answered = asked.answered.map(|(at, _)| at);
     let done = answered.or(asked.failed.map(|(at, _)| at));
     let to = done.map_or(end, Time::ms);

@@ -5,7 +5,7 @@ use crate::page::actions::{Action, Change, Look, Travel};
 use crate::page::view::View;
 use crate::ui::{Panel, Place, Target};
 use crate::words::futures::{Difference, Way, difference, names, short_names};
-use quorumscope_core::language::decimal;
+use quorumscope_core::engine::text::language::decimal;
 use quorumscope_core::t;
 use yew::prelude::*;
 
@@ -78,8 +78,8 @@ pub fn futures(room: &Room) -> Html {
 fn compare(view: &View) -> Option<([String; 2], Difference)> {
     let other = view.ghost.as_ref()?;
     let theirs = other.look(|world| world.scenario().clone());
-    view.reader.chronicle(|mine| {
-        other.chronicle(|ghost| {
+    view.reader.event_log(|mine| {
+        other.event_log(|ghost| {
             let here = Way {
                 scenario: &view.scenario,
                 run: mine,

@@ -1,7 +1,7 @@
 //! The title and the headline figures as text, where the stage that draws them is hidden.
 
 use super::Room;
-use quorumscope_core::stage::{Figure, Tone};
+use quorumscope_core::engine::model::stage::{Figure, Tone};
 use yew::prelude::*;
 
 /// One line above whatever is shown instead of the stage.

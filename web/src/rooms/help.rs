@@ -8,7 +8,7 @@ use super::widgets::glossed;
 use crate::browser::icons::kind_sign;
 use crate::page::actions::Look;
 use crate::ui::Dialog;
-use quorumscope_core::protocol::Kind;
+use quorumscope_core::engine::model::protocol::Kind;
 use quorumscope_core::{t, text};
 use yew::prelude::*;
 

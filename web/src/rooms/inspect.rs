@@ -18,7 +18,7 @@ use super::Room;
 use crate::browser::icons::icon;
 use crate::page::actions::Look;
 use crate::ui::Target;
-use quorumscope_core::protocol::NodeId;
+use quorumscope_core::engine::model::protocol::NodeId;
 use quorumscope_core::t;
 use yew::prelude::*;
 

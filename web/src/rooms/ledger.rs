@@ -12,8 +12,8 @@ use crate::text::capital;
 use crate::ui::{Panel, Target};
 use crate::words::narration::cells::Terms;
 use page::{COLUMNS, Column, Page, Place, Strife, last_column, newest};
-use quorumscope_core::protocol::NodeId;
-use quorumscope_core::spec::Stage;
+use quorumscope_core::engine::model::protocol::NodeId;
+use quorumscope_core::engine::model::spec::Stage;
 use quorumscope_core::{t, text};
 use yew::prelude::*;
 

@@ -10,11 +10,11 @@ use crate::words::narration::Line;
 use crate::words::narration::filter::{Search, Sort, concerns};
 use crate::words::narration::story::Story;
 use entry::entry;
-use quorumscope_core::language::decimal;
-use quorumscope_core::protocol::{Kind, NodeId};
+use quorumscope_core::engine::base::time::Time;
+use quorumscope_core::engine::model::protocol::{Kind, NodeId};
+use quorumscope_core::engine::text::language::decimal;
+use quorumscope_core::engine::trace::{Event, EventId};
 use quorumscope_core::t;
-use quorumscope_core::time::Time;
-use quorumscope_core::trace::{Event, EventId};
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement, HtmlInputElement, HtmlSelectElement};
 use yew::prelude::*;
@@ -216,9 +216,9 @@ fn told(view: &View, sieve: &Sieve) -> Told {
     } else {
         SEARCHED.max(most)
     };
-    view.reader.chronicle(|chronicle| {
+    view.reader.event_log(|event_log| {
         let happened = view.present.events as usize;
-        let narrator = view.narrator().among(chronicle);
+        let narrator = view.narrator().among(event_log);
         let story = Story::new(narrator, view.ui.level, &wanted).deeper(1 + sieve.earlier);
         let mut past = story.before(happened, looked);
         let more = past.len() == looked || happened > story.depth();
@@ -247,7 +247,7 @@ fn told(view: &View, sieve: &Sieve) -> Told {
         let ahead = ahead.into_iter().map(|line| search.aimed(first(line)));
         let ahead = ahead.collect();
         let more = more || surplus > 0;
-        let first = chronicle.events.first().filter(|first| first.id > 0);
+        let first = event_log.events.first().filter(|first| first.id > 0);
         Told {
             past,
             ahead,

@@ -2,7 +2,7 @@
 
 use super::Room;
 use crate::page::actions::{Change, Look};
-use quorumscope_core::scenario::Scenario;
+use quorumscope_core::engine::scenario::Scenario;
 use quorumscope_core::t;
 use std::rc::Rc;
 use yew::prelude::*;

@@ -5,7 +5,7 @@ use super::widgets::defined;
 use crate::browser::icons::kind_sign;
 use crate::run::knowledge::kinds_seen;
 use crate::run::present::Present;
-use quorumscope_core::protocol::Kind;
+use quorumscope_core::engine::model::protocol::Kind;
 use quorumscope_core::t;
 use web_sys::Element;
 use yew::prelude::*;
@@ -55,7 +55,7 @@ impl Entry {
 fn entries(room: &Room, present: &Present, second: bool) -> Vec<Entry> {
     let through = room.view.ui.through.filter(|_| !second);
     let reader = &room.view.reader;
-    let seen = through.map(|node| reader.chronicle(|run| kinds_seen(run, present, node)));
+    let seen = through.map(|node| reader.event_log(|run| kinds_seen(run, present, node)));
     let mut all = Vec::new();
     for (index, kind) in present.kinds.iter().enumerate() {
         let sent = present.stats.sent.get(index).copied().unwrap_or(0);

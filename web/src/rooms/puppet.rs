@@ -5,7 +5,7 @@ use super::widgets::wrapping;
 use crate::page::actions::{Action, Change};
 use crate::run::questions::{Awaited, first, orders};
 use crate::words::puppet::{prospect, question};
-use quorumscope_core::trace::MessageId;
+use quorumscope_core::engine::trace::MessageId;
 use quorumscope_core::{t, text};
 use std::rc::Rc;
 use web_sys::{HtmlElement, HtmlSelectElement};

@@ -9,8 +9,8 @@ use crate::run::present::Actor;
 use crate::text::hundredths;
 use crate::ui::Target;
 use crate::words::stage::{describe, headline};
-use quorumscope_core::protocol::NodeId;
-use quorumscope_core::stage::Card;
+use quorumscope_core::engine::model::protocol::NodeId;
+use quorumscope_core::engine::model::stage::Card;
 use quorumscope_core::t;
 use yew::prelude::*;
 

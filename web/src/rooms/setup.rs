@@ -24,10 +24,10 @@ use super::Room;
 use super::widgets::{Choice, NumberField, folded};
 use crate::edit::setup::{Field, loss, reconciled, with_count, with_loss};
 use crate::page::actions::{Action, Change, Edit, Look};
-use quorumscope_core::scenario::Scenario;
+use quorumscope_core::engine::base::time::Span;
+use quorumscope_core::engine::scenario::Scenario;
 use quorumscope_core::systems;
 use quorumscope_core::t;
-use quorumscope_core::time::Span;
 use std::rc::Rc;
 use yew::prelude::*;
 

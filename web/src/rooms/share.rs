@@ -15,7 +15,7 @@ use crate::ui::Dialog;
 use chosen::Chosen;
 use code::Drawn;
 use js_sys::{Function, Object, Reflect};
-use quorumscope_core::time::Time;
+use quorumscope_core::engine::base::time::Time;
 use quorumscope_core::{t, text};
 use serde_json::Value;
 use std::rc::Rc;
@@ -188,7 +188,7 @@ fn pass_on(
         let said = said.clone();
         spawn_local(async move {
             let sent = match asked {
-                Some(promise) => JsFuture::from(js_sys::Promise::resolve(&promise))
+                Some(property) => JsFuture::from(js_sys::Promise::resolve(&property))
                     .await
                     .is_ok(),
                 None => false,

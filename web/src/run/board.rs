@@ -2,13 +2,13 @@
 
 use crate::run::present::{Actor, Present};
 use crate::ui::Target;
-use quorumscope_core::conditions::Ill;
-use quorumscope_core::protocol::NodeId;
-use quorumscope_core::stage::{
+use quorumscope_core::engine::base::time::{Span, Time};
+use quorumscope_core::engine::model::protocol::NodeId;
+use quorumscope_core::engine::model::stage::{
     Arrangement, Card, Cell, Headline, MessageLabel, Row, Text, Tone, Visuals,
 };
+use quorumscope_core::engine::network::LinkFaultKind;
 use quorumscope_core::t;
-use quorumscope_core::time::{Span, Time};
 
 /// With more slots than this no cards are built: nodes are dots.
 const MOST_CARDS: usize = 42;
@@ -199,11 +199,11 @@ impl Present {
         for rule in &self.impairments {
             let says = match rule.ill {
                 _ if rule.from.is_some() || rule.to.is_some() => continue,
-                Ill::Cut => t!("all links down"),
-                Ill::Lossy => t!("all links lossy"),
-                Ill::Garbled => t!("all links corrupt messages"),
-                Ill::Slow => t!("all links slow"),
-                Ill::Doubled => t!("all links duplicate messages"),
+                LinkFaultKind::Cut => t!("all links down"),
+                LinkFaultKind::Lossy => t!("all links lossy"),
+                LinkFaultKind::Garbled => t!("all links corrupt messages"),
+                LinkFaultKind::Slow => t!("all links slow"),
+                LinkFaultKind::Doubled => t!("all links duplicate messages"),
             };
             notes.push(says.into());
         }

@@ -2,11 +2,11 @@
 
 use crate::run::knowledge::knows;
 use crate::run::present::{Actor, Flash, Present, Spark};
-use quorumscope_core::chronicle::IdleOrders;
-use quorumscope_core::protocol::Claim;
-use quorumscope_core::scenario::Scenario;
-use quorumscope_core::trace::{Event, What};
-use quorumscope_core::world::Condition;
+use quorumscope_core::engine::model::protocol::Claim;
+use quorumscope_core::engine::scenario::Scenario;
+use quorumscope_core::engine::trace::event_log::NoEffectActions;
+use quorumscope_core::engine::trace::{Event, EventKind};
+use quorumscope_core::engine::world::NodeStatus;
 
 /// The run now, with every node as if nothing had been done to it, and no promise judged.
 #[must_use]
@@ -26,14 +26,14 @@ pub fn veiled(present: Present) -> Present {
         promises: [].into(),
         impairments: Vec::new(),
         one_way: Vec::new(),
-        idle: IdleOrders::default(),
+        idle: NoEffectActions::default(),
         ..present
     }
 }
 
 /// A node that shows no more than any other.
 fn unmarked(actor: Actor) -> Actor {
-    let condition = Condition {
+    let condition = NodeStatus {
         load: actor.condition.load,
         waits: actor.condition.waits,
         ..unharmed()
@@ -43,12 +43,12 @@ fn unmarked(actor: Actor) -> Actor {
 
 /// How it stands with a node to which nothing was done.
 #[must_use]
-pub fn unharmed() -> Condition {
-    Condition {
+pub fn unharmed() -> NodeStatus {
+    NodeStatus {
         up: true,
         honest: true,
         faces: 1,
-        ..Condition::default()
+        ..NodeStatus::default()
     }
 }
 
@@ -66,7 +66,7 @@ pub fn unscripted(scenario: Scenario) -> Scenario {
 pub fn gives_away(event: &Event) -> bool {
     let done_to_it = matches!(
         event.what,
-        What::WornOut | What::Repaired | What::Claimed(Claim::RolledBack { .. })
+        EventKind::WornOut | EventKind::Repaired | EventKind::Claimed(Claim::RolledBack { .. })
     );
     done_to_it || !knows(event, event.node)
 }

@@ -1,11 +1,11 @@
 //! What is selected, in the terms of every picture: pointing at something in one lights it in all.
 
 use crate::ui::Target;
-use quorumscope_core::chronicle::Chronicle;
-use quorumscope_core::protocol::{Claim, Label, NodeId};
-use quorumscope_core::time::Time;
-use quorumscope_core::trace::{Event, EventId, MessageId, Transit, What, place};
-use quorumscope_core::world::InFlight;
+use quorumscope_core::engine::base::time::Time;
+use quorumscope_core::engine::model::protocol::{Claim, Label, NodeId};
+use quorumscope_core::engine::trace::event_log::EventLog;
+use quorumscope_core::engine::trace::{Event, EventId, EventKind, MessageId, Transit, place};
+use quorumscope_core::engine::world::InFlight;
 
 /// The parts of what is selected that pictures can light.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
@@ -27,7 +27,7 @@ pub struct Focus {
 impl Focus {
     /// What a selection lights, in a run with these events and messages under way.
     #[must_use]
-    pub fn of(target: Option<Target>, chronicle: &Chronicle, flights: &[InFlight]) -> Self {
+    pub fn of(target: Option<Target>, event_log: &EventLog, flights: &[InFlight]) -> Self {
         match target {
             None => Self::default(),
             Some(Target::Node(node)) => Self {
@@ -43,25 +43,20 @@ impl Focus {
                 link: Some((from, to)),
                 ..Self::default()
             },
-            Some(Target::Message(message, to)) => Self::of_copy(message, to, chronicle, flights),
-            Some(Target::Event(id)) => chronicle
+            Some(Target::Message(message, to)) => Self::of_copy(message, to, event_log, flights),
+            Some(Target::Event(id)) => event_log
                 .event(id)
-                .map_or_else(Self::default, |event| Self::of_event(event, chronicle)),
+                .map_or_else(Self::default, |event| Self::of_event(event, event_log)),
         }
     }
 
-    fn of_copy(
-        message: MessageId,
-        to: NodeId,
-        chronicle: &Chronicle,
-        flights: &[InFlight],
-    ) -> Self {
+    fn of_copy(message: MessageId, to: NodeId, event_log: &EventLog, flights: &[InFlight]) -> Self {
         let under_way = flights.iter().map(|flight| flight.transit);
         let transit = under_way
             .into_iter()
             .find(|transit| (transit.message, transit.to) == (message, to));
         let from = transit.map_or(Time::ZERO, |transit| transit.sent);
-        match landing(chronicle, message, to, from) {
+        match landing(event_log, message, to, from) {
             Some((transit, event)) => Self::of_passage(transit, Some((event.id, event.at))),
             None => transit.map_or_else(Self::default, |transit| Self::of_passage(transit, None)),
         }
@@ -78,7 +73,7 @@ impl Focus {
         }
     }
 
-    fn of_event(event: &Event, chronicle: &Chronicle) -> Self {
+    fn of_event(event: &Event, event_log: &EventLog) -> Self {
         let moment = Some((event.id, event.at));
         let at_node = |sequence| Self {
             node: Some(event.node),
@@ -87,13 +82,13 @@ impl Focus {
             ..Self::default()
         };
         match &event.what {
-            What::Delivered(transit) | What::Dropped(transit, _) => {
+            EventKind::Delivered(transit) | EventKind::Dropped(transit, _) => {
                 Self::of_passage(*transit, moment)
             }
-            What::Sent { message, .. } => {
-                let later = &chronicle.events[place(&chronicle.events, event.id)..];
+            EventKind::Sent { message, .. } => {
+                let later = &event_log.events[place(&event_log.events, event.id)..];
                 let copy = later.iter().find_map(|later| match later.what {
-                    What::Delivered(transit) | What::Dropped(transit, _)
+                    EventKind::Delivered(transit) | EventKind::Dropped(transit, _)
                         if transit.message == *message =>
                     {
                         Some(transit)
@@ -106,8 +101,8 @@ impl Focus {
                     ..copy.map_or_else(Self::default, |transit| Self::of_passage(transit, None))
                 }
             }
-            What::Because(_, label) => at_node(numbered(*label)),
-            What::Claimed(claim) => at_node(about(claim)),
+            EventKind::Because(_, label) => at_node(numbered(*label)),
+            EventKind::Claimed(claim) => at_node(about(claim)),
             _ => at_node(None),
         }
     }
@@ -146,15 +141,15 @@ impl Focus {
 
 /// The event with which one copy of a message arrived or was lost, not before `from`.
 fn landing(
-    chronicle: &Chronicle,
+    event_log: &EventLog,
     message: MessageId,
     to: NodeId,
     from: Time,
 ) -> Option<(Transit, &Event)> {
-    let events = &chronicle.events;
+    let events = &event_log.events;
     let first = events.partition_point(|event| event.at < from);
     events[first..].iter().find_map(|event| match event.what {
-        What::Delivered(transit) | What::Dropped(transit, _)
+        EventKind::Delivered(transit) | EventKind::Dropped(transit, _)
             if (transit.message, transit.to) == (message, to) =>
         {
             Some((transit, event))
@@ -190,18 +185,18 @@ fn about(claim: &Claim) -> Option<u64> {
 mod tests {
     use super::*;
     use crate::run::session::Session;
-    use quorumscope_core::scenario::Scenario;
-    use quorumscope_core::time::Span;
+    use quorumscope_core::engine::base::time::Span;
+    use quorumscope_core::engine::scenario::Scenario;
 
     /// What a target lights in the default run after 100 ms.
-    fn focus(target: impl Fn(&Chronicle, &[InFlight]) -> Target) -> Focus {
+    fn focus(target: impl Fn(&EventLog, &[InFlight]) -> Target) -> Focus {
         let mut session = Session::open(&Scenario::default());
         session.seek(Time(100_000));
         session.pursue(&mut || true);
         let flights = session.present(Span::ZERO).flights;
-        session.reader().chronicle(|chronicle| {
-            let target = target(chronicle, &flights);
-            Focus::of(Some(target), chronicle, &flights)
+        session.reader().event_log(|event_log| {
+            let target = target(event_log, &flights);
+            Focus::of(Some(target), event_log, &flights)
         })
     }
 
@@ -212,9 +207,9 @@ mod tests {
             Target::Message(transit.message, transit.to)
         });
         assert!(under_way.transit.is_some() && under_way.came.is_none());
-        let landed = focus(|chronicle, _| {
-            let arrived = |event: &&Event| matches!(event.what, What::Delivered(_));
-            Target::Event(chronicle.events.iter().find(arrived).unwrap().id)
+        let landed = focus(|event_log, _| {
+            let arrived = |event: &&Event| matches!(event.what, EventKind::Delivered(_));
+            Target::Event(event_log.events.iter().find(arrived).unwrap().id)
         });
         let transit = landed.transit.unwrap();
         let again = focus(|_, _| Target::Message(transit.message, transit.to));

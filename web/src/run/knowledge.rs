@@ -1,10 +1,10 @@
 //! What one node has heard of the others: all that it knows of them.
 
 use crate::run::present::Present;
-use quorumscope_core::chronicle::Chronicle;
-use quorumscope_core::protocol::{Label, NodeId};
-use quorumscope_core::time::Time;
-use quorumscope_core::trace::{Event, What, place};
+use quorumscope_core::engine::base::time::Time;
+use quorumscope_core::engine::model::protocol::{Label, NodeId};
+use quorumscope_core::engine::trace::event_log::EventLog;
+use quorumscope_core::engine::trace::{Event, EventKind, place};
 
 /// No older event than this many back is looked at.
 const DEPTH: usize = 40_000;
@@ -23,15 +23,15 @@ pub struct LastHeard {
 /// By node, what `listener` has heard of it last; nothing of itself.
 #[must_use]
 pub fn last_heard(
-    chronicle: &Chronicle,
+    event_log: &EventLog,
     present: &Present,
     listener: NodeId,
 ) -> Vec<Option<LastHeard>> {
-    let so_far = place(&chronicle.events, present.events);
+    let so_far = place(&event_log.events, present.events);
     let mut heard = vec![None; present.actors.len()];
     let mut missing = heard.len().saturating_sub(1);
-    for event in chronicle.events[..so_far].iter().rev().take(DEPTH) {
-        let What::Delivered(transit) = event.what else {
+    for event in event_log.events[..so_far].iter().rev().take(DEPTH) {
+        let EventKind::Delivered(transit) = event.what else {
             continue;
         };
         let slot = heard.get_mut(transit.from.index());
@@ -52,14 +52,14 @@ pub fn last_heard(
 
 /// The kinds of message that a node has sent or got by now, as a bit for each.
 #[must_use]
-pub fn kinds_seen(chronicle: &Chronicle, present: &Present, node: NodeId) -> u64 {
-    let so_far = place(&chronicle.events, present.events);
-    let past = chronicle.events[..so_far].iter().rev().take(DEPTH);
+pub fn kinds_seen(event_log: &EventLog, present: &Present, node: NodeId) -> u64 {
+    let so_far = place(&event_log.events, present.events);
+    let past = event_log.events[..so_far].iter().rev().take(DEPTH);
     let kinds = past
         .filter(|event| event.node == node)
         .map(|event| match event.what {
-            What::Sent { kind, .. } => 1 << kind,
-            What::Delivered(transit) => 1 << transit.kind,
+            EventKind::Sent { kind, .. } => 1 << kind,
+            EventKind::Delivered(transit) => 1 << transit.kind,
             _ => 0,
         });
     kinds.fold(0, |all, kind| all | kind)
@@ -73,7 +73,10 @@ pub fn kinds_seen(chronicle: &Chronicle, present: &Present, node: NodeId) -> u64
 pub fn knows(event: &Event, node: NodeId) -> bool {
     let seen = !matches!(
         event.what,
-        What::Dropped(..) | What::Ordered(_) | What::Lifted(_) | What::Broken { .. }
+        EventKind::Dropped(..)
+            | EventKind::Ordered(_)
+            | EventKind::Lifted(_)
+            | EventKind::Broken { .. }
     );
     seen && event.node == node
 }
@@ -82,8 +85,8 @@ pub fn knows(event: &Event, node: NodeId) -> bool {
 mod tests {
     use super::*;
     use crate::run::session::Session;
-    use quorumscope_core::scenario::Scenario;
-    use quorumscope_core::time::Span;
+    use quorumscope_core::engine::base::time::Span;
+    use quorumscope_core::engine::scenario::Scenario;
 
     #[test]
     fn a_node_knows_of_others_by_what_arrived_only() {
@@ -96,7 +99,7 @@ mod tests {
         let present = session.present(Span::ZERO);
         let of_one = session
             .reader()
-            .chronicle(|chronicle| last_heard(chronicle, &present, NodeId(1)));
+            .event_log(|event_log| last_heard(event_log, &present, NodeId(1)));
         let leader = of_one[0].expect("the primary's PRE-PREPARE came");
         assert!(leader.at <= present.now);
         assert_eq!(leader.label.sequence, 1);
@@ -105,7 +108,7 @@ mod tests {
         let kinds = |node| {
             session
                 .reader()
-                .chronicle(|c| kinds_seen(c, &present, NodeId(node)))
+                .event_log(|c| kinds_seen(c, &present, NodeId(node)))
         };
         assert_eq!((kinds(1) >> 1) & 1, 1, "the PRE-PREPARE came");
         assert_eq!(kinds(1) & 1, 0, "it never saw the REQUEST");

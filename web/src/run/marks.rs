@@ -2,11 +2,11 @@
 
 use crate::run::present::RunReader;
 use crate::run::repeats::Repeats;
-use quorumscope_core::protocol::Claim;
-use quorumscope_core::stamps::Stamps;
+use quorumscope_core::analysis::logical_time::LogicalTime;
+use quorumscope_core::engine::base::time::Time;
+use quorumscope_core::engine::model::protocol::Claim;
+use quorumscope_core::engine::trace::{Event, EventId, EventKind, place};
 use quorumscope_core::text;
-use quorumscope_core::time::Time;
-use quorumscope_core::trace::{Event, EventId, What, place};
 use std::ops::Range;
 
 /// No more ticks than this are drawn.
@@ -38,7 +38,7 @@ pub struct Marks {
     /// What is said again and again.
     pub repeats: Repeats,
     /// The numbers of logical time, if somebody looks at them.
-    pub stamps: Option<Stamps>,
+    pub stamps: Option<LogicalTime>,
     ticks: Ticks,
     /// Orders, new rounds, broken promises: few, and worth a mark from any distance.
     rare: Vec<EventId>,
@@ -86,7 +86,7 @@ impl Marks {
                 ..Self::default()
             };
         }
-        reader.chronicle(|chronicle| self.index(&chronicle.events));
+        reader.event_log(|event_log| self.index(&event_log.events));
     }
 
     /// Numbers what is new in the run that was looked through, or forgets all numbers.
@@ -96,7 +96,7 @@ impl Marks {
             return;
         };
         let stamps = self.stamps.get_or_insert_default();
-        run.chronicle(|chronicle| stamps.look(&chronicle.events, nodes));
+        run.event_log(|event_log| stamps.look(&event_log.events, nodes));
     }
 
     fn index(&mut self, events: &[Event]) {
@@ -174,11 +174,15 @@ enum Weight {
     Common,
 }
 
-fn weight(what: &What) -> Option<Weight> {
+fn weight(what: &EventKind) -> Option<Weight> {
     match what {
-        What::Ordered(_) | What::Lifted(_) | What::Broken { .. } => Some(Weight::Rare),
-        What::Claimed(Claim::Entered { .. }) => Some(Weight::Rare),
-        What::Claimed(_) | What::TimerFired { .. } | What::Dropped(..) => Some(Weight::Common),
+        EventKind::Ordered(_) | EventKind::Lifted(_) | EventKind::Broken { .. } => {
+            Some(Weight::Rare)
+        }
+        EventKind::Claimed(Claim::Entered { .. }) => Some(Weight::Rare),
+        EventKind::Claimed(_) | EventKind::TimerFired { .. } | EventKind::Dropped(..) => {
+            Some(Weight::Common)
+        }
         _ => None,
     }
 }
@@ -186,11 +190,11 @@ fn weight(what: &What) -> Option<Weight> {
 /// Answers, new rounds, orders, their ends, and broken promises.
 fn tick(event: &Event) -> Option<Tick> {
     let class = match &event.what {
-        What::Claimed(Claim::Answered { .. }) => "answer",
-        What::Claimed(Claim::Entered { round, .. }) if *round > 0 => "view",
-        What::Ordered(_) if event.at > Time::ZERO => "order",
-        What::Lifted(_) => "lifted",
-        What::Broken { .. } => "bad",
+        EventKind::Claimed(Claim::Answered { .. }) => "answer",
+        EventKind::Claimed(Claim::Entered { round, .. }) if *round > 0 => "view",
+        EventKind::Ordered(_) if event.at > Time::ZERO => "order",
+        EventKind::Lifted(_) => "lifted",
+        EventKind::Broken { .. } => "bad",
         _ => return None,
     };
     Some((event.at, class))
@@ -200,7 +204,7 @@ fn tick(event: &Event) -> Option<Tick> {
 mod tests {
     use super::*;
     use crate::run::session::Session;
-    use quorumscope_core::presets;
+    use quorumscope_core::systems::presets;
 
     #[test]
     fn few_of_many_are_the_same_from_wherever_one_looks() {
@@ -219,9 +223,9 @@ mod tests {
         let mut marks = Marks::default();
         marks.look(&session.reader());
         let shown: Vec<EventId> = marks.within(0, u64::MAX, 8).collect();
-        let crashes = session.reader().chronicle(|chronicle| {
-            let order = |event: &&Event| matches!(event.what, What::Ordered(_));
-            chronicle.events.iter().find(order).map(|event| event.id)
+        let crashes = session.reader().event_log(|event_log| {
+            let order = |event: &&Event| matches!(event.what, EventKind::Ordered(_));
+            event_log.events.iter().find(order).map(|event| event.id)
         });
         assert!(shown.contains(&crashes.expect("the crash")));
         assert!(shown.len() <= 16);

@@ -1,7 +1,7 @@
 //! How much memory the page takes.
 
 use cap::Cap;
-use quorumscope_core::budget::Budget;
+use quorumscope_core::analysis::budget::Budget;
 #[cfg(not(target_family = "wasm"))]
 use std::alloc::System;
 #[cfg(target_family = "wasm")]

@@ -1,8 +1,8 @@
 //! All there is to know about one message: what it says, what led to it, and what it led to.
 
 use crate::run::focus::Focus;
-use quorumscope_core::chronicle::Chronicle;
-use quorumscope_core::trace::{DropReason, Event, EventId, Transit, What, place};
+use quorumscope_core::engine::trace::event_log::EventLog;
+use quorumscope_core::engine::trace::{DropReason, Event, EventId, EventKind, Transit, place};
 use serde_json::Value;
 
 /// No more of what a message led to is shown.
@@ -31,39 +31,39 @@ pub struct MessageDetails {
 impl MessageDetails {
     /// Collects what is known of the message in focus by the time of `happened` events.
     #[must_use]
-    pub fn open(focus: &Focus, chronicle: &Chronicle, happened: u64) -> Option<Self> {
+    pub fn open(focus: &Focus, event_log: &EventLog, happened: u64) -> Option<Self> {
         let transit = focus.transit?;
         let came = focus.came.map(|(id, _)| id).filter(|id| *id < happened);
-        let event = came.and_then(|id| chronicle.event(id));
+        let event = came.and_then(|id| event_log.event(id));
         let lost = event.and_then(|event| match event.what {
-            What::Dropped(_, reason) => Some(reason),
+            EventKind::Dropped(_, reason) => Some(reason),
             _ => None,
         });
         Some(Self {
             transit,
-            sent: sending(chronicle, &transit),
+            sent: sending(event_log, &transit),
             came,
             lost,
-            fed: event.map_or_else(Vec::new, |event| fed(chronicle, event)),
+            fed: event.map_or_else(Vec::new, |event| fed(event_log, event)),
             contents: None,
         })
     }
 }
 
 /// The event with which a message left.
-fn sending(chronicle: &Chronicle, transit: &Transit) -> Option<EventId> {
-    let events = &chronicle.events;
+fn sending(event_log: &EventLog, transit: &Transit) -> Option<EventId> {
+    let events = &event_log.events;
     let first = events.partition_point(|event| event.at < transit.sent);
     let at_once = events[first..]
         .iter()
         .take_while(|event| event.at == transit.sent);
-    let is = |event: &&Event| matches!(event.what, What::Sent { message, .. } if message == transit.message);
+    let is = |event: &&Event| matches!(event.what, EventKind::Sent { message, .. } if message == transit.message);
     at_once.into_iter().find(is).map(|event| event.id)
 }
 
 /// What an event led to at the same node and instant, link by link.
-fn fed(chronicle: &Chronicle, event: &Event) -> Vec<EventId> {
-    let after = &chronicle.events[place(&chronicle.events, event.id + 1)..];
+fn fed(event_log: &EventLog, event: &Event) -> Vec<EventId> {
+    let after = &event_log.events[place(&event_log.events, event.id + 1)..];
     let mut led = vec![event.id];
     for next in after.iter().take_while(|next| next.at == event.at) {
         if led.contains(&next.cause) && led.len() <= MOST_FED {
@@ -77,18 +77,18 @@ fn fed(chronicle: &Chronicle, event: &Event) -> Vec<EventId> {
 /// The messages that a step at a node had collected: those that came there before the one that
 /// caused it, of the same kind and about the same thing.
 #[must_use]
-pub fn votes(chronicle: &Chronicle, event: EventId) -> Vec<EventId> {
-    let last = chronicle.why(event).find_map(|cause| match cause.what {
-        What::Delivered(transit) => Some((cause, transit)),
+pub fn votes(event_log: &EventLog, event: EventId) -> Vec<EventId> {
+    let last = event_log.why(event).find_map(|cause| match cause.what {
+        EventKind::Delivered(transit) => Some((cause, transit)),
         _ => None,
     });
-    let step = chronicle.event(event).map(|event| &event.what);
+    let step = event_log.event(event).map(|event| &event.what);
     let Some((last, transit)) =
-        last.filter(|_| matches!(step, Some(What::Because(..) | What::Claimed(_))))
+        last.filter(|_| matches!(step, Some(EventKind::Because(..) | EventKind::Claimed(_))))
     else {
         return Vec::new();
     };
-    let upto = &chronicle.events[..place(&chronicle.events, last.id + 1)];
+    let upto = &event_log.events[..place(&event_log.events, last.id + 1)];
     let before = upto
         .iter()
         .rev()
@@ -96,7 +96,9 @@ pub fn votes(chronicle: &Chronicle, event: EventId) -> Vec<EventId> {
         .filter(|other| other.node == last.node);
     let mut alike: Vec<EventId> = before
         .filter(|other| match other.what {
-            What::Delivered(other) => (other.kind, other.label) == (transit.kind, transit.label),
+            EventKind::Delivered(other) => {
+                (other.kind, other.label) == (transit.kind, transit.label)
+            }
             _ => false,
         })
         .map(|other| other.id)
@@ -110,8 +112,8 @@ mod tests {
     use super::*;
     use crate::run::session::Session;
     use crate::ui::Target;
-    use quorumscope_core::scenario::Scenario;
-    use quorumscope_core::time::{Span, Time};
+    use quorumscope_core::engine::base::time::{Span, Time};
+    use quorumscope_core::engine::scenario::Scenario;
 
     #[test]
     fn the_message_that_completes_a_certificate_fed_the_rule() {
@@ -121,23 +123,23 @@ mod tests {
         let events = session.present(Span::ZERO).events;
         session
             .reader()
-            .chronicle(|chronicle| holds(chronicle, events));
+            .event_log(|event_log| holds(event_log, events));
     }
 
-    fn holds(chronicle: &Chronicle, events: u64) {
-        let prepared = chronicle
+    fn holds(event_log: &EventLog, events: u64) {
+        let prepared = event_log
             .events
             .iter()
-            .find(|event| matches!(event.what, What::Because(rule, _) if rule.name == "prepared"))
+            .find(|event| matches!(event.what, EventKind::Because(rule, _) if rule.name == "prepared"))
             .expect("somebody is prepared");
-        let focus = Focus::of(Some(Target::Event(prepared.cause)), chronicle, &[]);
-        let details = MessageDetails::open(&focus, chronicle, events).expect("a message");
+        let focus = Focus::of(Some(Target::Event(prepared.cause)), event_log, &[]);
+        let details = MessageDetails::open(&focus, event_log, events).expect("a message");
         assert!(details.fed.contains(&prepared.id));
-        let sent = details.sent.and_then(|id| chronicle.event(id)).unwrap();
+        let sent = details.sent.and_then(|id| event_log.event(id)).unwrap();
         assert!(
-            matches!(sent.what, What::Sent { message, .. } if message == details.transit.message)
+            matches!(sent.what, EventKind::Sent { message, .. } if message == details.transit.message)
         );
-        let before = MessageDetails::open(&focus, chronicle, prepared.cause).unwrap();
+        let before = MessageDetails::open(&focus, event_log, prepared.cause).unwrap();
         assert_eq!((before.came, before.fed.len()), (None, 0));
     }
 
@@ -145,12 +147,12 @@ mod tests {
     fn a_certificate_is_told_with_all_the_votes_in_it() {
         let mut session = Session::open(&Scenario::default());
         session.explore(&mut || true);
-        session.reader().chronicle(|chronicle| {
-            let rule = |event: &&Event| matches!(event.what, What::Because(rule, _) if rule.name == "committed");
-            let committed = chronicle.events.iter().find(rule).expect("somebody has committed");
+        session.reader().event_log(|event_log| {
+            let rule = |event: &&Event| matches!(event.what, EventKind::Because(rule, _) if rule.name == "committed");
+            let committed = event_log.events.iter().find(rule).expect("somebody has committed");
             // Its own COMMIT is the third: it sends none to itself.
-            assert_eq!(votes(chronicle, committed.id).len(), 2);
-            assert!(votes(chronicle, committed.cause).is_empty());
+            assert_eq!(votes(event_log, committed.id).len(), 2);
+            assert!(votes(event_log, committed.cause).is_empty());
         });
     }
 }

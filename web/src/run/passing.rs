@@ -2,7 +2,7 @@
 
 use crate::run::playback::Playback;
 use crate::run::session::Session;
-use quorumscope_core::time::Time;
+use quorumscope_core::engine::base::time::Time;
 
 /// What play goes round in.
 #[derive(Clone, Copy, Debug, Default)]
@@ -90,7 +90,7 @@ pub fn pass(
 #[cfg(test)]
 mod tests {
     use super::*;
-    use quorumscope_core::scenario::Scenario;
+    use quorumscope_core::engine::scenario::Scenario;
 
     fn frames(rounds: &Rounds, frames: usize) -> (Session, Vec<Option<Stop>>) {
         let mut session = Session::open(&Scenario::default());

@@ -1,6 +1,6 @@
 //! From the wall's time to simulated time: speed, pause, a beat for each event.
 
-use quorumscope_core::time::Time;
+use quorumscope_core::engine::base::time::Time;
 
 /// How time passes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

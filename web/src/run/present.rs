@@ -2,18 +2,18 @@
 
 use crate::run::board::Board;
 use crate::run::marks::stride;
-use quorumscope_core::cast::Cast;
-use quorumscope_core::chronicle::{Chronicle, IdleOrders};
-use quorumscope_core::conditions::Impairment;
-use quorumscope_core::outlook::Outlook;
-use quorumscope_core::promise::Standing;
-use quorumscope_core::protocol::{Kind, NodeId, Portrait, Sketch, Votes};
-use quorumscope_core::spec::Spec;
-use quorumscope_core::stats::Stats;
+use quorumscope_core::engine::base::time::Time;
+use quorumscope_core::engine::check::assumptions::FaultAssumptions;
+use quorumscope_core::engine::check::property::PropertyStatus;
+use quorumscope_core::engine::model::membership::Membership;
+use quorumscope_core::engine::model::protocol::{Kind, NodeDetails, NodeId, NodeSummary, Votes};
+use quorumscope_core::engine::model::spec::Spec;
+use quorumscope_core::engine::network::Impairment;
+use quorumscope_core::engine::trace::event_log::{EventLog, NoEffectActions};
+use quorumscope_core::engine::trace::stats::Stats;
+use quorumscope_core::engine::trace::{DropReason, Transit};
+use quorumscope_core::engine::world::{Awaited, InFlight, NodeStatus, World};
 use quorumscope_core::t;
-use quorumscope_core::time::Time;
-use quorumscope_core::trace::{DropReason, Transit};
-use quorumscope_core::world::{Awaited, Condition, InFlight, World};
 use std::cell::RefCell;
 use std::fmt;
 use std::rc::Rc;
@@ -42,9 +42,9 @@ pub struct Actor {
     /// Whether it does nothing but ask.
     pub client: bool,
     /// What it is doing.
-    pub sketch: Sketch,
+    pub sketch: NodeSummary,
     /// What the world does to it.
-    pub condition: Condition,
+    pub condition: NodeStatus,
     /// How many operations it was asked for.
     pub asked: usize,
 }
@@ -91,7 +91,7 @@ pub struct Present {
     /// The system that runs.
     pub spec: &'static Spec,
     /// Who takes part.
-    pub cast: Cast,
+    pub cast: Membership,
     /// All nodes; those who only ask come last.
     pub actors: Vec<Actor>,
     /// Messages under way: all, or some that stand for all.
@@ -109,7 +109,7 @@ pub struct Present {
     /// Counts so far.
     pub stats: Stats,
     /// The promises so far.
-    pub promises: Rc<[Standing]>,
+    pub promises: Rc<[PropertyStatus]>,
     /// The protocol's kinds of message.
     pub kinds: &'static [Kind],
     /// What lies over links.
@@ -117,7 +117,7 @@ pub struct Present {
     /// Links that are cut in one direction only by a partition, while nodes are few.
     pub one_way: Vec<(NodeId, NodeId)>,
     /// Orders that came to nothing, by their index in the script.
-    pub idle: IdleOrders,
+    pub idle: NoEffectActions,
     /// What the stage shows: cards, labels and figures.
     pub board: Board,
 }
@@ -144,7 +144,7 @@ impl Present {
     /// The votes that a node counts for its next step, and the index of their kind; none while it
     /// waits for nothing.
     #[must_use]
-    pub fn votes(&self, sketch: &Sketch) -> Option<(u8, Votes)> {
+    pub fn votes(&self, sketch: &NodeSummary) -> Option<(u8, Votes)> {
         let votes = sketch.votes.filter(|votes| votes.needed > 0)?;
         let kind = self.kinds.iter().position(|kind| kind.name == votes.kind)?;
         (sketch.phase != "idle").then_some((kind as u8, votes))
@@ -152,7 +152,7 @@ impl Present {
 
     /// The same in words: `PREPARE 1 of 2`.
     #[must_use]
-    pub fn votes_say(&self, sketch: &Sketch) -> Option<String> {
+    pub fn votes_say(&self, sketch: &NodeSummary) -> Option<String> {
         let (kind, Votes { held, needed, .. }) = self.votes(sketch)?;
         let title = self.kinds[usize::from(kind)].title;
         Some(t!("{title} {held} of {needed}", title, held, needed))
@@ -218,8 +218,8 @@ impl RunReader {
     }
 
     /// Reads what happened; beyond the present lies what is known of the future.
-    pub fn chronicle<R>(&self, read: impl FnOnce(&Chronicle) -> R) -> R {
-        read(self.0.borrow().chronicle())
+    pub fn event_log<R>(&self, read: impl FnOnce(&EventLog) -> R) -> R {
+        read(self.0.borrow().event_log())
     }
 
     /// Looks at the run as it stands now.
@@ -229,8 +229,8 @@ impl RunReader {
 
     /// What is to be expected of the run as it stands.
     #[must_use]
-    pub fn outlook(&self) -> Outlook {
-        self.look(Outlook::of)
+    pub fn assumptions(&self) -> FaultAssumptions {
+        self.look(FaultAssumptions::of)
     }
 
     /// Whether a message from one node to another would be cut off now.
@@ -241,7 +241,7 @@ impl RunReader {
 
     /// All that can be seen of a node now.
     #[must_use]
-    pub fn portrait(&self, node: NodeId) -> Portrait {
+    pub fn portrait(&self, node: NodeId) -> NodeDetails {
         self.0.borrow().portrait(node)
     }
 }

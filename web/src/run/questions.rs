@@ -1,8 +1,8 @@
 //! What traitors that are played by hand ask, and the orders that answer.
 
-use quorumscope_core::fault::Order;
-pub use quorumscope_core::world::Awaited;
-use quorumscope_core::world::World;
+use quorumscope_core::engine::fault::FaultInjection;
+pub use quorumscope_core::engine::world::Awaited;
+use quorumscope_core::engine::world::World;
 use serde_json::{Value, json};
 
 /// The questions that no order of the script answers, now or later: a replay need not ask again.
@@ -10,7 +10,7 @@ use serde_json::{Value, json};
 pub fn open(world: &dyn World) -> Vec<Awaited> {
     let mut awaited = world.awaited();
     let script = &world.scenario().script;
-    let answers = |order: &Order, held: &Awaited| {
+    let answers = |order: &FaultInjection, held: &Awaited| {
         order.args.name("choice").is_some()
             && order.args.number("message") == i64::try_from(held.transit.message.0).ok()
             && order.args.node("to") == Some(held.transit.to)

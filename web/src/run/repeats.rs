@@ -1,8 +1,8 @@
 //! What nodes say again, word for word: how often, and since when a run brings nothing else.
 
-use quorumscope_core::protocol::NodeId;
-use quorumscope_core::time::Time;
-use quorumscope_core::trace::{Event, EventId, Recipients, What};
+use quorumscope_core::engine::base::time::Time;
+use quorumscope_core::engine::model::protocol::NodeId;
+use quorumscope_core::engine::trace::{Event, EventId, EventKind, Recipients};
 use std::collections::BTreeMap;
 
 /// No more messages and repeats are remembered than this: a run may go on for ever.
@@ -29,7 +29,7 @@ impl Repeats {
     /// Takes in the next event.
     pub fn look(&mut self, event: &Event) {
         let times = match &event.what {
-            What::Sent {
+            EventKind::Sent {
                 kind, label, to, ..
             } => {
                 let to = match to {
@@ -44,22 +44,22 @@ impl Repeats {
                 let times = said.and_modify(|times| *times += 1).or_insert(0);
                 *times
             }
-            What::TimerFired { timer } => self.fire(event, timer),
-            What::Delivered(transit) | What::Dropped(transit, _) => {
+            EventKind::TimerFired { timer } => self.fire(event, timer),
+            EventKind::Delivered(transit) | EventKind::Dropped(transit, _) => {
                 if transit.sent <= self.news.1 {
                     self.news.1 = event.at;
                 }
                 return;
             }
-            What::TimerSet { .. }
-            | What::TimerCancelled { .. }
-            | What::WorkBegun { .. }
-            | What::WorkDone { .. }
-            | What::Because(..) => return,
+            EventKind::TimerSet { .. }
+            | EventKind::TimerCancelled { .. }
+            | EventKind::WorkBegun { .. }
+            | EventKind::WorkDone { .. }
+            | EventKind::Because(..) => return,
             _ => 0,
         };
         match times {
-            0 if matches!(event.what, What::TimerFired { .. }) => {}
+            0 if matches!(event.what, EventKind::TimerFired { .. }) => {}
             0 => {
                 self.news = (event.id, event.at);
                 self.fresh.insert(event.node, event.id);
@@ -99,14 +99,14 @@ impl Repeats {
 mod tests {
     use super::*;
     use crate::run::session::Session;
-    use quorumscope_core::presets;
-    use quorumscope_core::scenario::Scenario;
+    use quorumscope_core::engine::scenario::Scenario;
+    use quorumscope_core::systems::presets;
 
     fn repeats(scenario: &Scenario) -> Repeats {
         let mut session = Session::open(scenario);
         session.explore(&mut || true);
         let mut repeats = Repeats::default();
-        session.reader().chronicle(|run| {
+        session.reader().event_log(|run| {
             run.events.iter().for_each(|event| repeats.look(event));
         });
         repeats

@@ -1,16 +1,16 @@
 //! The request that is meant by "this one": that of what is selected, or else the latest.
 
 use crate::run::focus::Focus;
-use quorumscope_core::chronicle::{Asked, Chronicle};
-use quorumscope_core::protocol::Op;
-use quorumscope_core::time::Time;
+use quorumscope_core::engine::base::time::Time;
+use quorumscope_core::engine::model::protocol::Op;
+use quorumscope_core::engine::trace::event_log::{Asked, EventLog};
 
 /// The request that is meant at an instant; none before the first.
 #[must_use]
-pub fn meant(chronicle: &Chronicle, focus: &Focus, now: Time) -> Option<Asked> {
-    let asked = chronicle.asked.iter().flatten();
+pub fn meant(event_log: &EventLog, focus: &Focus, now: Time) -> Option<Asked> {
+    let asked = event_log.asked.iter().flatten();
     let so_far = asked.filter(|asked| asked.at <= now);
-    let about = decided(chronicle, focus);
+    let about = decided(event_log, focus);
     let one = |asked: &&Asked| about.is_some_and(|op| of(op) == of(asked.op));
     let mine = |asked: &&Asked| focus.node == Some(asked.op.client);
     let found = so_far.clone().find(one);
@@ -26,8 +26,8 @@ const fn of(op: Op) -> (u16, u32) {
 }
 
 /// The first operation of the value at the slot in focus.
-fn decided(chronicle: &Chronicle, focus: &Focus) -> Option<Op> {
-    let decided = chronicle.decided.get(&focus.sequence?)?;
+fn decided(event_log: &EventLog, focus: &Focus) -> Option<Op> {
+    let decided = event_log.decided.get(&focus.sequence?)?;
     decided.ops.first().copied()
 }
 
@@ -35,14 +35,14 @@ fn decided(chronicle: &Chronicle, focus: &Focus) -> Option<Op> {
 mod tests {
     use super::*;
     use crate::run::session::Session;
-    use quorumscope_core::protocol::NodeId;
-    use quorumscope_core::scenario::Scenario;
+    use quorumscope_core::engine::model::protocol::NodeId;
+    use quorumscope_core::engine::scenario::Scenario;
 
     #[test]
     fn it_is_that_of_what_is_selected_or_the_latest() {
         let mut session = Session::open(&Scenario::default());
         session.explore(&mut || true);
-        session.reader().chronicle(|run| {
+        session.reader().event_log(|run| {
             let number = |focus: Focus, at: u64| meant(run, &focus, Time(at)).map(|a| a.op.number);
             let third = run.asked.iter().flatten().nth(2).expect("a third").at.0;
             assert_eq!(number(Focus::default(), third), Some(3));

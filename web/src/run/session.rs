@@ -17,14 +17,14 @@ use crate::run::present::{Actor, Flash, Present, RunReader, Spark};
 use crate::run::sorting::arrange;
 use crate::ui::{Unit, Way};
 use branch::{Branch, Goal};
-use quorumscope_core::budget::Budget;
-use quorumscope_core::fault::Order;
-use quorumscope_core::forecast::{Forecast, forecast};
-use quorumscope_core::protocol::{Claim, NodeId};
-use quorumscope_core::scenario::Scenario;
-use quorumscope_core::time::{Span, Time};
-use quorumscope_core::trace::{EventId, Transit, What};
-use quorumscope_core::world::{InFlight, World};
+use quorumscope_core::analysis::budget::Budget;
+use quorumscope_core::analysis::forecast::{Forecast, forecast};
+use quorumscope_core::engine::base::time::{Span, Time};
+use quorumscope_core::engine::fault::FaultInjection;
+use quorumscope_core::engine::model::protocol::{Claim, NodeId};
+use quorumscope_core::engine::scenario::Scenario;
+use quorumscope_core::engine::trace::{EventId, EventKind, Transit};
+use quorumscope_core::engine::world::{InFlight, World};
 use steps::Steps;
 
 /// With more nodes than this, the links of a partition are not looked at one by one.
@@ -129,7 +129,7 @@ impl Session {
         };
         let (mine, other) = (self.branch.world.borrow(), left.world.borrow());
         let (mine, other) = (&mine.scenario().script, &other.scenario().script);
-        let lone = |ours: &[Order], theirs: &[Order]| {
+        let lone = |ours: &[FaultInjection], theirs: &[FaultInjection]| {
             let alone = ours.iter().filter(|order| !theirs.contains(order));
             alone.map(|order| order.at).min()
         };
@@ -263,7 +263,7 @@ impl Session {
     pub fn details(&mut self, focus: &Focus) -> Option<MessageDetails> {
         let mut details = {
             let world = self.branch.world.borrow();
-            MessageDetails::open(focus, world.chronicle(), world.events())?
+            MessageDetails::open(focus, world.event_log(), world.events())?
         };
         if let Some(sent) = details.sent {
             details.contents = self.branch.contents(details.transit.message, sent);
@@ -327,7 +327,7 @@ impl Session {
     }
 
     /// Does things to the run, now, as one change.
-    pub fn order(&mut self, orders: Vec<Order>) {
+    pub fn order(&mut self, orders: Vec<FaultInjection>) {
         let now = self.now();
         // What happens at this very instant has happened: the orders come right after it.
         let at = if now == Time::ZERO {
@@ -335,9 +335,9 @@ impl Session {
         } else {
             now + Span(1)
         };
-        let orders: Vec<Order> = orders
+        let orders: Vec<FaultInjection> = orders
             .into_iter()
-            .map(|order| Order { at, ..order })
+            .map(|order| FaultInjection { at, ..order })
             .collect();
         let fork = self.branch.fork(orders.clone());
         let fresh = fork.unwrap_or_else(|| {

@@ -4,7 +4,7 @@
 //! every second one goes and the spacing doubles: the cache never grows past
 //! its cap, and no way back is longer than the spacing.
 
-use quorumscope_core::time::Time;
+use quorumscope_core::engine::base::time::Time;
 
 /// A kept instant.
 #[derive(Clone, Debug)]

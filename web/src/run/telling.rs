@@ -2,10 +2,10 @@
 
 use crate::run::present::Present;
 use crate::run::session::Session;
-use quorumscope_core::chronicle::Chronicle;
-use quorumscope_core::scenario::Scenario;
-use quorumscope_core::time::{Span, Time};
-use quorumscope_core::trace::{Transit, What};
+use quorumscope_core::engine::base::time::{Span, Time};
+use quorumscope_core::engine::scenario::Scenario;
+use quorumscope_core::engine::trace::event_log::EventLog;
+use quorumscope_core::engine::trace::{EventKind, Transit};
 
 /// A run is looked through this often for a while, and no further.
 const LOOKS: usize = 60;
@@ -21,24 +21,24 @@ pub fn present(scenario: &Scenario) -> Present {
         looks += 1;
         looks < LOOKS
     });
-    let at = session.reader().chronicle(instant);
+    let at = session.reader().event_log(instant);
     session.seek(at);
     session.pursue(&mut || true);
     session.present(Span::ZERO)
 }
 
 /// Where a promise breaks, or else where most is under way after the last order.
-fn instant(run: &Chronicle) -> Time {
+fn instant(run: &EventLog) -> Time {
     let mut events = run.events.iter();
-    let broken = |what: &What| matches!(what, What::Broken { .. });
+    let broken = |what: &EventKind| matches!(what, EventKind::Broken { .. });
     if let Some(event) = events.find(|event| broken(&event.what)) {
         return event.at;
     }
     let mut past = run.events.iter().rev();
-    let last = past.find(|event| matches!(event.what, What::Ordered(_)));
+    let last = past.find(|event| matches!(event.what, EventKind::Ordered(_)));
     let from = last.map_or(Time::ZERO, |event| event.at);
     let flights = run.events.iter().filter_map(|event| match event.what {
-        What::Delivered(transit) => Some((transit, event.at)),
+        EventKind::Delivered(transit) => Some((transit, event.at)),
         _ => None,
     });
     let after =
@@ -66,7 +66,7 @@ fn busiest(flights: impl Iterator<Item = (Transit, Time)>) -> Option<Time> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use quorumscope_core::presets;
+    use quorumscope_core::systems::presets;
 
     #[test]
     fn a_picture_shows_what_the_run_is_about() {
@@ -74,7 +74,7 @@ mod tests {
         let normal = at("normal-case");
         assert!(normal.flights.len() > 6, "{}", normal.flights.len());
         let broken = at("two-of-four");
-        assert!(broken.promises.iter().any(|promise| !promise.holds()));
+        assert!(broken.promises.iter().any(|property| !property.holds()));
         let crashed = at("crashed-primary");
         assert!(!crashed.actors[0].condition.up && !crashed.flights.is_empty());
     }

@@ -1,7 +1,7 @@
 //! A run's way in a few digits: another run is held against it, and it can be said where they part.
 
-use quorumscope_core::time::Time;
-use quorumscope_core::trace::{Event, What};
+use quorumscope_core::engine::base::time::Time;
+use quorumscope_core::engine::trace::{Event, EventKind};
 use std::fmt::{self, Display, Formatter};
 use std::str::FromStr;
 
@@ -72,10 +72,10 @@ const fn start(stretch: usize, count: usize) -> usize {
 /// What a way comes to with one event more.
 fn stir(way: u64, event: &Event) -> u64 {
     let what = match &event.what {
-        What::Sent { kind, .. } => 1 << 8 | u64::from(*kind),
-        What::Delivered(transit) => 2 << 8 | u64::from(transit.kind),
-        What::Dropped(transit, _) => 3 << 8 | u64::from(transit.kind),
-        What::Claimed(_) => 4 << 8,
+        EventKind::Sent { kind, .. } => 1 << 8 | u64::from(*kind),
+        EventKind::Delivered(transit) => 2 << 8 | u64::from(transit.kind),
+        EventKind::Dropped(transit, _) => 3 << 8 | u64::from(transit.kind),
+        EventKind::Claimed(_) => 4 << 8,
         _ => 0,
     };
     let mixed = way ^ event.at.0 ^ u64::from(event.node.0) << 48 ^ what << 36;
@@ -111,13 +111,13 @@ impl FromStr for Trail {
 mod tests {
     use super::*;
     use crate::run::session::Session;
-    use quorumscope_core::scenario::Scenario;
+    use quorumscope_core::engine::scenario::Scenario;
 
     fn events(document: &str) -> Vec<Event> {
         let scenario = Scenario::parse(document).expect("a scenario");
         let mut session = Session::open(&scenario);
         session.explore(&mut || true);
-        session.reader().chronicle(|run| run.events.clone())
+        session.reader().event_log(|run| run.events.clone())
     }
 
     #[test]

@@ -16,8 +16,8 @@ use crate::geometry::{Rect, at, rect};
 use crate::run::board::Change;
 use crate::run::present::Present;
 use crate::ui::Target;
-use quorumscope_core::protocol::NodeId;
-use quorumscope_core::stage::{Card, Row, Text, Tone};
+use quorumscope_core::engine::model::protocol::NodeId;
+use quorumscope_core::engine::model::stage::{Card, Row, Text, Tone};
 use quorumscope_core::t;
 use std::borrow::Cow;
 

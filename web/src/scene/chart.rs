@@ -17,10 +17,10 @@ use super::{Align, Ink, Scene, Seg};
 use crate::geometry::{Point, at};
 use crate::text::hundredths;
 use crate::ui::Target;
-use quorumscope_core::chart::{Head, Key, Look, Plot, Shape, step};
-use quorumscope_core::language::numeral;
-use quorumscope_core::metric::Unit;
-use quorumscope_core::stage::Hue;
+use quorumscope_core::analysis::chart::{Head, Key, Look, Plot, Shape, step};
+use quorumscope_core::analysis::metric::Unit;
+use quorumscope_core::engine::model::stage::Hue;
+use quorumscope_core::engine::text::language::numeral;
 use quorumscope_core::t;
 
 /// From one line of text to the next.

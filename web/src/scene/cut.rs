@@ -4,8 +4,8 @@ use super::layout::Layout;
 use super::{Align, Ink, Scene};
 use crate::geometry::Stroke;
 use crate::geometry::{Point, at};
-use quorumscope_core::cast::Cast;
-use quorumscope_core::protocol::NodeId;
+use quorumscope_core::engine::model::membership::Membership;
+use quorumscope_core::engine::model::protocol::NodeId;
 use quorumscope_core::t;
 use serde_json::{Map, Value};
 
@@ -50,7 +50,7 @@ pub fn order(sides: &[Vec<u16>; 2]) -> Value {
 
 /// The sides in words: `A: R0, R1 | B: R2, R3`, or how many are on each.
 #[must_use]
-pub fn words(sides: &[Vec<u16>; 2], cast: &Cast) -> String {
+pub fn words(sides: &[Vec<u16>; 2], cast: &Membership) -> String {
     let name = |side: &Vec<u16>| {
         let names = side.iter().map(|node| cast.short(NodeId(*node)));
         let names: Vec<String> = names.collect();

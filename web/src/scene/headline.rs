@@ -4,7 +4,7 @@ use super::pen::{Fitted, Pen};
 use super::{Align, Ink, Scene};
 use crate::geometry::at;
 use crate::run::present::Present;
-use quorumscope_core::stage::{Figure, Text, Tone};
+use quorumscope_core::engine::model::stage::{Figure, Text, Tone};
 
 const MARGIN: f32 = 12.0;
 /// The least room between two figures.

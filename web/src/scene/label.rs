@@ -8,8 +8,8 @@ use super::{Align, Ink, Scene};
 use crate::geometry::Point;
 use crate::run::knowledge::LastHeard;
 use crate::run::present::{Actor, Present};
-use quorumscope_core::protocol::{NodeId, Votes};
-use quorumscope_core::time::Time;
+use quorumscope_core::engine::base::time::Time;
+use quorumscope_core::engine::model::protocol::{NodeId, Votes};
 use quorumscope_core::{t, text};
 use std::f32::consts::SQRT_2;
 
@@ -373,7 +373,7 @@ mod tests {
             let mut taken: Vec<Plate> = Vec::new();
             for place in &layout.nodes[4..] {
                 let actor = Actor {
-                    id: quorumscope_core::protocol::NodeId(4),
+                    id: quorumscope_core::engine::model::protocol::NodeId(4),
                     letter: 'C',
                     client: true,
                     sketch: Default::default(),
@@ -397,7 +397,7 @@ mod tests {
             let mut taken = vec![Plate::crown(layout.nodes[0])];
             for place in &layout.nodes[..4] {
                 let actor = Actor {
-                    id: quorumscope_core::protocol::NodeId(0),
+                    id: quorumscope_core::engine::model::protocol::NodeId(0),
                     letter: 'R',
                     client: false,
                     sketch: Default::default(),

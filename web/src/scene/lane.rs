@@ -3,8 +3,8 @@
 use super::Seg;
 use super::layout::{CardPlace, Layout};
 use crate::geometry::{Point, Rect, at};
-use quorumscope_core::protocol::NodeId;
-use quorumscope_core::stage::Flow;
+use quorumscope_core::engine::model::protocol::NodeId;
+use quorumscope_core::engine::model::stage::Flow;
 
 /// How far a way bends to the right, so that both directions can be told apart.
 const BEND: f32 = 0.10;

@@ -11,8 +11,8 @@ pub use dots::{shape, zoom};
 use super::headline;
 use crate::geometry::{Point, Rect, at, rect};
 use crate::run::present::Present;
-use quorumscope_core::cast::Cast;
-use quorumscope_core::stage::Flow;
+use quorumscope_core::engine::model::membership::Membership;
+use quorumscope_core::engine::model::stage::Flow;
 
 /// Up to this radius there is no room for a name in a dot.
 pub const NAMED: f32 = 12.5;
@@ -114,7 +114,7 @@ impl Layout {
     }
 
     /// A stage on which no node has its place yet.
-    pub(crate) fn empty(size: (f32, f32), cast: &Cast) -> Self {
+    pub(crate) fn empty(size: (f32, f32), cast: &Membership) -> Self {
         Self {
             nodes: vec![NodePlace::default(); cast.total().into()],
             middle: at(size.0 / 2.0, size.1 / 2.0),

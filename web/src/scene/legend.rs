@@ -11,14 +11,14 @@ use crate::geometry::{Point, at};
 use crate::run::exercise::unharmed;
 use crate::run::focus::Focus;
 use crate::run::present::{Actor, Flash, Present, Spark};
-use quorumscope_core::cast::Cast;
-use quorumscope_core::conditions::Ill;
-use quorumscope_core::protocol::{Label, NodeId, Sketch, Votes};
-use quorumscope_core::space_time::Kind;
-use quorumscope_core::spec::Spec;
-use quorumscope_core::time::{Span, Time};
-use quorumscope_core::trace::{DropReason, MessageId, Transit};
-use quorumscope_core::world::InFlight;
+use quorumscope_core::analysis::space_time::Kind;
+use quorumscope_core::engine::base::time::{Span, Time};
+use quorumscope_core::engine::model::membership::Membership;
+use quorumscope_core::engine::model::protocol::{Label, NodeId, NodeSummary, Votes};
+use quorumscope_core::engine::model::spec::Spec;
+use quorumscope_core::engine::network::LinkFaultKind;
+use quorumscope_core::engine::trace::{DropReason, MessageId, Transit};
+use quorumscope_core::engine::world::InFlight;
 use quorumscope_core::{t, text};
 
 pub use cards::cards;
@@ -170,7 +170,7 @@ fn set(places: &[(Point, f32)]) -> Layout {
     };
     Layout {
         nodes: places.iter().map(place).collect(),
-        ..Layout::empty(SIZE, &Cast::NOBODY)
+        ..Layout::empty(SIZE, &Membership::NOBODY)
     }
 }
 
@@ -184,9 +184,9 @@ fn stand(scene: &mut Scene, present: &Present, change: Change, view: &RingView<'
         id: NodeId(0),
         letter: first.map_or('N', |actor| actor.letter),
         client: false,
-        sketch: Sketch {
+        sketch: NodeSummary {
             phase: "idle",
-            ..Sketch::default()
+            ..NodeSummary::default()
         },
         condition: unharmed(),
         asked: 0,
@@ -245,12 +245,18 @@ pub fn ways(present: &Present) -> Vec<Entry> {
     flights.into_iter().chain(ills).collect()
 }
 
-const ILLS: [(Ill, &str); 5] = [
-    (Ill::Cut, text!("a failed link")),
-    (Ill::Lossy, text!("a link that loses messages")),
-    (Ill::Garbled, text!("a link that corrupts messages")),
-    (Ill::Slow, text!("a slow link")),
-    (Ill::Doubled, text!("a link that duplicates messages")),
+const ILLS: [(LinkFaultKind, &str); 5] = [
+    (LinkFaultKind::Cut, text!("a failed link")),
+    (LinkFaultKind::Lossy, text!("a link that loses messages")),
+    (
+        LinkFaultKind::Garbled,
+        text!("a link that corrupts messages"),
+    ),
+    (LinkFaultKind::Slow, text!("a slow link")),
+    (
+        LinkFaultKind::Doubled,
+        text!("a link that duplicates messages"),
+    ),
 ];
 
 /// What makes a message look so: it is half way.

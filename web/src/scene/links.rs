@@ -10,9 +10,9 @@ use crate::geometry::{Point, Rect};
 use crate::run::present::Present;
 use crate::scene::shapes::polygon;
 use crate::ui::Target;
-use quorumscope_core::conditions::{Ill, Impairment};
-use quorumscope_core::protocol::NodeId;
-use quorumscope_core::stage::{Arrangement, Flow, Group};
+use quorumscope_core::engine::model::protocol::NodeId;
+use quorumscope_core::engine::model::stage::{Arrangement, Flow, Group};
+use quorumscope_core::engine::network::{Impairment, LinkFaultKind};
 
 /// With more nodes that serve than this, links are no lines that can be pointed at.
 const LINED: usize = 16;
@@ -37,7 +37,7 @@ pub(super) fn draw(
             afflicted(scene, layout, (from, to), ill, taken);
         }
         for (from, to) in &present.one_way {
-            afflicted(scene, layout, (*from, *to), Ill::Cut, taken);
+            afflicted(scene, layout, (*from, *to), LinkFaultKind::Cut, taken);
         }
     }
     if let Some((from, to)) = view.focus.link {
@@ -130,14 +130,14 @@ fn cut_both_ways(present: &Present, a: NodeId, b: NodeId) -> bool {
         let rules = present.impairments.iter();
         rules
             .into_iter()
-            .any(|rule| rule.ill == Ill::Cut && rule.joins(from, to))
+            .any(|rule| rule.ill == LinkFaultKind::Cut && rule.joins(from, to))
     };
     cut(a, b) && cut(b, a)
 }
 
 /// Each link that something lies over, with the worst of it; what lies over all of them is said in words.
-fn ills(present: &Present) -> Vec<(NodeId, NodeId, Ill)> {
-    let mut found: Vec<(NodeId, NodeId, Ill)> = Vec::new();
+fn ills(present: &Present) -> Vec<(NodeId, NodeId, LinkFaultKind)> {
+    let mut found: Vec<(NodeId, NodeId, LinkFaultKind)> = Vec::new();
     let few = present.servers() <= LINED;
     let all = |end: Option<NodeId>| -> Vec<NodeId> {
         end.map_or_else(
@@ -171,18 +171,18 @@ pub(super) fn afflicted(
     scene: &mut Scene,
     layout: &Layout,
     (from, to): (NodeId, NodeId),
-    ill: Ill,
+    ill: LinkFaultKind,
     taken: &mut Vec<Rect>,
 ) {
     let Some(lane) = Lane::between(layout, from, to) else {
         return;
     };
     let (ink, sign) = match ill {
-        Ill::Cut => (Ink::Bad, "×"),
-        Ill::Lossy => (Ink::Warn, "%"),
-        Ill::Garbled => (Ink::Warn, "#"),
-        Ill::Slow => (Ink::Warn, "…"),
-        Ill::Doubled => (Ink::Warn, "2"),
+        LinkFaultKind::Cut => (Ink::Bad, "×"),
+        LinkFaultKind::Lossy => (Ink::Warn, "%"),
+        LinkFaultKind::Garbled => (Ink::Warn, "#"),
+        LinkFaultKind::Slow => (Ink::Warn, "…"),
+        LinkFaultKind::Doubled => (Ink::Warn, "2"),
     };
     let whole = scene.path(lane.up_to(1.0), None, Some((ink, 1.5)));
     whole.dashed().faded(0.75);

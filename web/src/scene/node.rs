@@ -12,8 +12,8 @@ use crate::geometry::Point;
 use crate::run::present::{Actor, Present};
 use crate::scene::shapes::{colour, polygon, star};
 use crate::ui::Target;
-use quorumscope_core::protocol::Votes;
-use quorumscope_core::time::Time;
+use quorumscope_core::engine::base::time::Time;
+use quorumscope_core::engine::model::protocol::Votes;
 use std::f32::consts::TAU;
 
 /// More votes than this are an arc without gaps.

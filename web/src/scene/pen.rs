@@ -3,7 +3,7 @@
 use super::measure::{SMALL, width};
 use super::{Align, Ink, Mark, Scene, Seg};
 use crate::geometry::{Point, at};
-use quorumscope_core::stage::{Text, Tone};
+use quorumscope_core::engine::model::stage::{Text, Tone};
 
 /// The room that the eye takes before a text that only the observer knows.
 const EYE: f32 = 15.0;

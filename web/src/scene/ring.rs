@@ -7,8 +7,8 @@ use super::{Align, Ink, Mark, Scene, card, cut, headline, label, links, node, tr
 use crate::geometry::{Point, Rect, Stroke};
 use crate::run::present::Present;
 use node::Repute;
-use quorumscope_core::cast::Place;
-use quorumscope_core::protocol::NodeId;
+use quorumscope_core::engine::model::membership::Place;
+use quorumscope_core::engine::model::protocol::NodeId;
 
 /// Draws the stage.
 #[must_use]
@@ -93,7 +93,7 @@ fn declutter(scene: &mut Scene, layout: &Layout, taken: &mut Vec<Rect>) {
 /// The nodes that show a violated property: those of agreement, or else of the first violation.
 pub(super) fn witnesses(present: &Present) -> &[NodeId] {
     let broken = present.promises.iter().filter(|p| !p.promise.settles());
-    let mut witnesses = broken.filter_map(|promise| promise.witnesses.first());
+    let mut witnesses = broken.filter_map(|property| property.witnesses.first());
     witnesses.next().map_or(&[], |witness| &witness.nodes)
 }
 

@@ -4,8 +4,8 @@ use crate::geometry::Stroke;
 use crate::run::focus::Focus;
 use crate::run::knowledge::LastHeard;
 use crate::run::present::Present;
-use quorumscope_core::protocol::NodeId;
-use quorumscope_core::time::Time;
+use quorumscope_core::engine::base::time::Time;
+use quorumscope_core::engine::model::protocol::NodeId;
 
 /// How the ring is to be looked at.
 #[derive(Clone, Copy, Debug)]

@@ -28,15 +28,15 @@ use crate::run::present::{Actor, Present};
 use crate::ui::Target;
 use figure::Figure;
 use labels::{LINE, Labels};
-use quorumscope_core::cast::Cast;
-use quorumscope_core::chronicle::Chronicle;
-use quorumscope_core::language::numeral;
-use quorumscope_core::protocol::NodeId;
-use quorumscope_core::scenario::Scenario;
-use quorumscope_core::space_time;
-use quorumscope_core::stamps::Stamps;
+use quorumscope_core::analysis::logical_time::LogicalTime;
+use quorumscope_core::analysis::space_time;
+use quorumscope_core::engine::base::time::{Span, Time};
+use quorumscope_core::engine::model::membership::Membership;
+use quorumscope_core::engine::model::protocol::NodeId;
+use quorumscope_core::engine::scenario::Scenario;
+use quorumscope_core::engine::text::language::numeral;
+use quorumscope_core::engine::trace::event_log::EventLog;
 use quorumscope_core::t;
-use quorumscope_core::time::{Span, Time};
 pub(super) use signs::look;
 use stamps::Detail;
 
@@ -130,13 +130,13 @@ pub struct Sources<'a> {
     /// The run now.
     pub present: &'a Present,
     /// What happened, and what is known of what will.
-    pub chronicle: &'a Chronicle,
+    pub chronicle: &'a EventLog,
     /// Another way the run went.
-    pub ghost: Option<&'a Chronicle>,
+    pub ghost: Option<&'a EventLog>,
     /// The instant that is shown as now.
     pub now: Time,
     /// The numbers of logical time, if they are shown.
-    pub stamps: Option<&'a Stamps>,
+    pub stamps: Option<&'a LogicalTime>,
     /// Which of its events are worth a mark.
     pub marks: &'a Marks,
     /// The scenario, for its script and the words of its system.
@@ -168,7 +168,7 @@ pub(super) struct Grid {
 }
 
 impl Grid {
-    fn new(window: Window, size: (f32, f32), cast: Cast) -> Self {
+    fn new(window: Window, size: (f32, f32), cast: Membership) -> Self {
         let gap = f64::from(size.1 - HEAD - FOOT) / f64::from(cast.total().max(1));
         let lanes = space_time::Grid {
             from: window.from,

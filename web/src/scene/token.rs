@@ -10,9 +10,9 @@ use super::{Ink, Scene};
 use crate::geometry::{Point, Rect, rect};
 use crate::run::present::Present;
 use crate::ui::Target;
-use quorumscope_core::stage::MessageLabel;
-use quorumscope_core::time::Time;
-use quorumscope_core::world::InFlight;
+use quorumscope_core::engine::base::time::Time;
+use quorumscope_core::engine::model::stage::MessageLabel;
+use quorumscope_core::engine::world::InFlight;
 
 /// With more messages than this that are not routine, none has a label.
 const MOST_LABELS: usize = 10;

@@ -8,9 +8,9 @@ use crate::geometry::Point;
 use crate::run::present::{Present, Spark};
 use crate::scene::shapes::{COLOURS, colour, shape};
 use crate::ui::Target;
-use quorumscope_core::time::Time;
-use quorumscope_core::trace::{DropReason, Transit};
-use quorumscope_core::world::InFlight;
+use quorumscope_core::engine::base::time::Time;
+use quorumscope_core::engine::trace::{DropReason, Transit};
+use quorumscope_core::engine::world::InFlight;
 
 fn lane(layout: &Layout, transit: &Transit) -> Option<Lane> {
     Lane::between(layout, transit.from, transit.to)

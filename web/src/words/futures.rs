@@ -4,14 +4,14 @@ pub mod effect;
 
 use crate::edit::setup::typical;
 use crate::text::capital;
-use quorumscope_core::chronicle::{Asked, Chronicle};
-use quorumscope_core::display::operations::Operations;
-use quorumscope_core::fault::Order;
-use quorumscope_core::language::decimal;
-use quorumscope_core::protocol::{Claim, Op};
-use quorumscope_core::scenario::Scenario;
-use quorumscope_core::time::Time;
-use quorumscope_core::trace::{Event, EventId, What};
+use quorumscope_core::analysis::operations::Operations;
+use quorumscope_core::engine::base::time::Time;
+use quorumscope_core::engine::fault::FaultInjection;
+use quorumscope_core::engine::model::protocol::{Claim, Op};
+use quorumscope_core::engine::scenario::Scenario;
+use quorumscope_core::engine::text::language::decimal;
+use quorumscope_core::engine::trace::event_log::{Asked, EventLog};
+use quorumscope_core::engine::trace::{Event, EventId, EventKind};
 use quorumscope_core::{t, text};
 
 /// One of two ways that a run goes.
@@ -20,7 +20,7 @@ pub struct Way<'a> {
     /// What was set up and ordered.
     pub scenario: &'a Scenario,
     /// What happened.
-    pub run: &'a Chronicle,
+    pub run: &'a EventLog,
 }
 
 /// How two ways differ.
@@ -81,8 +81,8 @@ struct Outcome {
 #[must_use]
 pub fn names(older: &Scenario, newer: &Scenario) -> [String; 2] {
     let (gone, fresh) = (lone(older, newer), lone(newer, older));
-    let with = |orders: &[&Order]| t!("With {what}", what = noun(orders));
-    let without = |orders: &[&Order]| t!("Without {what}", what = noun(orders));
+    let with = |orders: &[&FaultInjection]| t!("With {what}", what = noun(orders));
+    let without = |orders: &[&FaultInjection]| t!("Without {what}", what = noun(orders));
     match (gone.as_slice(), fresh.as_slice()) {
         ([], []) => setting(older, newer),
         ([], fresh) => [without(fresh), with(fresh)],
@@ -113,14 +113,14 @@ fn unnamed() -> [String; 2] {
 }
 
 /// The orders of one scenario that the other has not.
-fn lone<'a>(ours: &'a Scenario, theirs: &Scenario) -> Vec<&'a Order> {
+fn lone<'a>(ours: &'a Scenario, theirs: &Scenario) -> Vec<&'a FaultInjection> {
     let ours = ours.script.iter();
     ours.filter(|order| !theirs.script.contains(order))
         .collect()
 }
 
 /// Several orders in a few words.
-fn noun(orders: &[&Order]) -> &'static str {
+fn noun(orders: &[&FaultInjection]) -> &'static str {
     let first = orders.first().map_or("", |order| order.fault.name);
     match orders.iter().all(|order| order.fault.name == first) {
         true => orders.first().map_or("", |order| order.fault.noun),
@@ -230,7 +230,7 @@ fn ms(micros: u64) -> String {
     format!("{} ms", decimal(micros as f64 / 1000.0, 1))
 }
 
-fn outcome(run: &Chronicle, until: Time) -> Outcome {
+fn outcome(run: &EventLog, until: Time) -> Outcome {
     let asked: Vec<&Asked> = run
         .asked
         .iter()
@@ -244,11 +244,11 @@ fn outcome(run: &Chronicle, until: Time) -> Outcome {
     let took: Vec<u64> = took.collect();
     let past = &run.events[..run.events.partition_point(|event| event.at <= until)];
     let messages = past.iter().map(|event| match &event.what {
-        What::Sent { to, .. } => to.copies(),
+        EventKind::Sent { to, .. } => to.copies(),
         _ => 0,
     });
     let rounds = past.iter().map(|event| match event.what {
-        What::Claimed(Claim::Entered { round, .. }) => round,
+        EventKind::Claimed(Claim::Entered { round, .. }) => round,
         _ => 0,
     });
     Outcome {
@@ -302,7 +302,7 @@ fn answers(older: Way<'_>, newer: Way<'_>, until: Time) -> String {
 }
 
 /// Whether anything was answered by then.
-fn answered(run: &Chronicle, until: Time) -> bool {
+fn answered(run: &EventLog, until: Time) -> bool {
     let mut asked = run.asked.iter().flatten();
     asked.any(|op| answer(op, until).is_some())
 }
@@ -319,8 +319,8 @@ fn rounds(word: &str, [older, newer]: [&Outcome; 2]) -> String {
 /// The first event of the later way that is another on the older one.
 fn first(older: Way<'_>, newer: Way<'_>, until: Time) -> Option<(EventId, Time)> {
     let same = |one: &Event, other: &Event| {
-        let order = |way: Way<'_>, what: &What| match what {
-            What::Ordered(index) | What::Lifted(index) => {
+        let order = |way: Way<'_>, what: &EventKind| match what {
+            EventKind::Ordered(index) | EventKind::Lifted(index) => {
                 way.scenario.script.get(*index as usize).cloned()
             }
             _ => None,

@@ -5,14 +5,14 @@
 
 use super::tolerance::is_byzantine_tolerant;
 use crate::edit::setup::{orders, traitors, with_nodes, with_traitors};
-use quorumscope_core::behaviours::PUPPET;
-use quorumscope_core::display::operations::Operations;
-use quorumscope_core::fault::Order;
-use quorumscope_core::lesson::{Lesson, asked_and_answered, unbroken};
-use quorumscope_core::protocol::NodeId;
-use quorumscope_core::scenario::Scenario;
+use quorumscope_core::analysis::lesson::{Lesson, asked_and_answered, unbroken};
+use quorumscope_core::analysis::operations::Operations;
+use quorumscope_core::engine::fault::FaultInjection;
+use quorumscope_core::engine::fault::behaviours::PUPPET;
+use quorumscope_core::engine::model::protocol::NodeId;
+use quorumscope_core::engine::scenario::Scenario;
+use quorumscope_core::engine::world::World;
 use quorumscope_core::systems;
-use quorumscope_core::world::World;
 use quorumscope_core::{t, text};
 use serde_json::Value;
 
@@ -62,8 +62,8 @@ fn offer(says: String, button: impl Into<String>, then: Option<Scenario>) -> Nex
 
 /// Whether the same is done to two runs, at whatever time.
 fn alike(one: &Scenario, other: &Scenario) -> bool {
-    let same = |(one, other): (&Order, &Order)| {
-        let lasts = |order: &Order| order.until.map(|until| until.since(order.at));
+    let same = |(one, other): (&FaultInjection, &FaultInjection)| {
+        let lasts = |order: &FaultInjection| order.until.map(|until| until.since(order.at));
         (one.fault.name, &one.args, lasts(one)) == (other.fault.name, &other.args, lasts(other))
     };
     one.script.len() == other.script.len() && one.script.iter().zip(&other.script).all(same)
@@ -207,7 +207,7 @@ fn off_the_ladder(world: &dyn World) -> Next {
 
 /// What shows that the gravest promise broke that did, in a sentence.
 fn broke(world: &dyn World) -> Option<String> {
-    let promises = world.promises();
+    let promises = world.properties();
     let broken = promises
         .iter()
         .filter(|standing| !standing.promise.settles());

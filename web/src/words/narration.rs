@@ -12,12 +12,12 @@ pub mod story;
 use crate::text::ms;
 use crate::ui::Level;
 use crowd::Crowd;
-use quorumscope_core::chronicle::{Chronicle, IdleOrders};
-use quorumscope_core::protocol::{Claim, Label, NodeId, Op, Rule};
-use quorumscope_core::say::{Arg, Said, say};
-use quorumscope_core::scenario::Scenario;
-use quorumscope_core::time::Time;
-use quorumscope_core::trace::{DropReason, Event, EventId, Recipients, Transit, What};
+use quorumscope_core::engine::base::time::Time;
+use quorumscope_core::engine::model::protocol::{Claim, Label, NodeId, Op, Rule};
+use quorumscope_core::engine::scenario::Scenario;
+use quorumscope_core::engine::text::template::{Arg, Said, say};
+use quorumscope_core::engine::trace::event_log::{EventLog, NoEffectActions};
+use quorumscope_core::engine::trace::{DropReason, Event, EventId, EventKind, Recipients, Transit};
 use quorumscope_core::{t, text};
 
 /// How a line is to be marked.
@@ -81,11 +81,11 @@ pub struct Narrator<'a> {
     /// The scenario, for its script and the words of its system.
     pub scenario: &'a Scenario,
     /// Sentences about broken promises, by promise and witness.
-    pub promises: &'a [quorumscope_core::promise::Standing],
+    pub promises: &'a [quorumscope_core::engine::check::property::PropertyStatus],
     /// The run itself, to look up what an event speaks of; nothing if there is no need.
-    pub run: Option<&'a Chronicle>,
+    pub run: Option<&'a EventLog>,
     /// Orders that came to nothing, by their index in the script.
-    pub idle: &'a IdleOrders,
+    pub idle: &'a NoEffectActions,
     /// Events that repeat earlier ones, in their order, and how often that had been done by then.
     pub again: &'a [(EventId, u32)],
 }
@@ -118,7 +118,7 @@ const WITNESSES: &str = text!("{Witness}.");
 impl<'a> Narrator<'a> {
     /// The same, with the run at hand.
     #[must_use]
-    pub const fn among<'b>(self, run: &'b Chronicle) -> Narrator<'b>
+    pub const fn among<'b>(self, run: &'b EventLog) -> Narrator<'b>
     where
         Self: 'b,
     {
@@ -193,14 +193,14 @@ impl<'a> Narrator<'a> {
     fn repeated(&self, event: &Event, again: u32) -> Option<Words> {
         let fields = self.fields().node("who", event.node).number("again", again);
         Some(match &event.what {
-            What::Sent { kind, label, .. } => {
+            EventKind::Sent { kind, label, .. } => {
                 let about = self.about(self.meaning(*kind), *label, &[event.node], false);
                 let liar = self.betrayed(event).then_some("yes");
                 let fields = fields.maybe("liar", liar).maybe("about", whole(&about));
                 let fields = fields.text("kind", self.kind(*kind)?.title);
                 (Tone::Kind(*kind), with(say(REPEATS, &fields), about), None)
             }
-            What::TimerFired { timer } => {
+            EventKind::TimerFired { timer } => {
                 let fields = fields.text("timer", self.word(timer));
                 (Tone::Timer, say(FIRES_AGAIN, &fields), None)
             }
@@ -211,7 +211,7 @@ impl<'a> Narrator<'a> {
     fn words(&self, event: &Event, level: Level, crowd: &Crowd) -> Option<Words> {
         let paper = level == Level::Paper;
         Some(match &event.what {
-            What::Asked { number } => {
+            EventKind::Asked { number } => {
                 let op = self
                     .operations()
                     .name(Op::plain(event.node, *number, false));
@@ -219,7 +219,7 @@ impl<'a> Narrator<'a> {
                 let said = say(self.scenario.spec.sentences.asked, &fields);
                 (Tone::Step, said, None)
             }
-            What::Sent {
+            EventKind::Sent {
                 kind, label, to, ..
             } => {
                 let said = match level {
@@ -228,8 +228,10 @@ impl<'a> Narrator<'a> {
                 };
                 (Tone::Kind(*kind), said, None)
             }
-            What::Delivered(transit) => (Tone::Kind(transit.kind), self.delivered(transit), None),
-            What::Dropped(transit, reason) => {
+            EventKind::Delivered(transit) => {
+                (Tone::Kind(transit.kind), self.delivered(transit), None)
+            }
+            EventKind::Dropped(transit, reason) => {
                 let text = drop_reason(*reason).into();
                 let why = Said {
                     text,
@@ -237,27 +239,27 @@ impl<'a> Narrator<'a> {
                 };
                 (Tone::Lost, self.lost(transit, crowd), Some(why))
             }
-            What::TimerSet { timer, until } => {
+            EventKind::TimerSet { timer, until } => {
                 let fields = self.who(crowd).text("timer", self.word(timer));
                 let said = say(SETS, &fields.text("until", ms(*until)));
                 (Tone::Timer, said, None)
             }
-            What::TimerCancelled { timer } => {
+            EventKind::TimerCancelled { timer } => {
                 let said = say(STOPS, &self.who(crowd).text("timer", self.word(timer)));
                 (Tone::Timer, said, None)
             }
-            What::TimerFired { timer } => {
+            EventKind::TimerFired { timer } => {
                 let said = say(FIRES, &self.who(crowd).text("timer", self.word(timer)));
                 (Tone::Timer, said, None)
             }
-            What::WorkBegun { .. }
-            | What::WorkDone { .. }
-            | What::Happened
-            | What::WornOut
-            | What::Repaired => self.machine(&event.what, crowd)?,
-            What::Because(rule, label) => self.rule(rule, *label, crowd, level),
-            What::Claimed(claim) => claims::words(self, crowd, claim, paper),
-            What::Ordered(index) => {
+            EventKind::WorkBegun { .. }
+            | EventKind::WorkDone { .. }
+            | EventKind::Happened
+            | EventKind::WornOut
+            | EventKind::Repaired => self.machine(&event.what, crowd)?,
+            EventKind::Because(rule, label) => self.rule(rule, *label, crowd, level),
+            EventKind::Claimed(claim) => claims::words(self, crowd, claim, paper),
+            EventKind::Ordered(index) => {
                 let why = self.came_to_nothing(*index);
                 let why = why.map(|text| Said {
                     text,
@@ -265,28 +267,28 @@ impl<'a> Narrator<'a> {
                 });
                 (Tone::Order, self.order(*index, false)?, why)
             }
-            What::Lifted(index) => (Tone::Order, self.order(*index, true)?, None),
-            What::Broken { promise, witness } => self.broken(*promise, *witness)?,
+            EventKind::Lifted(index) => (Tone::Order, self.order(*index, true)?, None),
+            EventKind::Broken { promise, witness } => self.broken(*promise, *witness)?,
         })
     }
 
     /// What happens to a machine, or at a node by order.
-    fn machine(&self, what: &What, crowd: &Crowd) -> Option<Words> {
+    fn machine(&self, what: &EventKind, crowd: &Crowd) -> Option<Words> {
         let fields = self.who(crowd);
         Some(match what {
-            What::WorkBegun { piece, .. } => (
+            EventKind::WorkBegun { piece, .. } => (
                 Tone::Step,
                 say(BEGINS, &fields.text("piece", self.word(piece))),
                 None,
             ),
-            What::WorkDone { piece } => (
+            EventKind::WorkDone { piece } => (
                 Tone::Step,
                 say(IS_DONE, &fields.text("piece", self.word(piece))),
                 None,
             ),
-            What::Happened => (Tone::Step, say(HAPPENS, &fields), None),
-            What::WornOut => (Tone::Lost, say(BREAKS_DOWN, &fields), None),
-            What::Repaired => (Tone::Good, say(IS_REPAIRED, &fields), None),
+            EventKind::Happened => (Tone::Step, say(HAPPENS, &fields), None),
+            EventKind::WornOut => (Tone::Lost, say(BREAKS_DOWN, &fields), None),
+            EventKind::Repaired => (Tone::Good, say(IS_REPAIRED, &fields), None),
             _ => return None,
         })
     }
@@ -342,9 +344,9 @@ impl<'a> Narrator<'a> {
     /// One message of a kind.
     fn message<'b>(
         &self,
-        fields: quorumscope_core::say::Fields<'b>,
+        fields: quorumscope_core::engine::text::template::Fields<'b>,
         kind: u8,
-    ) -> quorumscope_core::say::Fields<'b> {
+    ) -> quorumscope_core::engine::text::template::Fields<'b> {
         fields.text(
             "message",
             self.kind(kind).map_or(text!("a message"), |kind| kind.one),
@@ -374,21 +376,23 @@ impl<'a> Narrator<'a> {
     #[must_use]
     pub fn tells(&self, event: &Event, level: Level) -> bool {
         // What a traitor makes of things nobody can know.
-        let thinks = matches!(event.what, What::Claimed(Claim::Reached { .. }));
+        let thinks = matches!(event.what, EventKind::Claimed(Claim::Reached { .. }));
         let least = match &event.what {
             _ if thinks && self.betrayed(event) => Level::Steps,
-            What::Sent { kind, .. } if self.news_of(*kind).is_some() => Level::First,
-            What::Because(rule, _) if rule.news => Level::First,
-            What::TimerFired { timer } if self.scenario.spec.alarms.contains(timer) => Level::First,
-            What::Sent { .. }
-            | What::TimerFired { .. }
-            | What::Because(..)
-            | What::WorkBegun { .. }
-            | What::WorkDone { .. } => Level::Steps,
-            What::Delivered(_) | What::TimerSet { .. } | What::TimerCancelled { .. } => {
-                Level::Paper
+            EventKind::Sent { kind, .. } if self.news_of(*kind).is_some() => Level::First,
+            EventKind::Because(rule, _) if rule.news => Level::First,
+            EventKind::TimerFired { timer } if self.scenario.spec.alarms.contains(timer) => {
+                Level::First
             }
-            What::Dropped(_, reason) => drop_level(*reason),
+            EventKind::Sent { .. }
+            | EventKind::TimerFired { .. }
+            | EventKind::Because(..)
+            | EventKind::WorkBegun { .. }
+            | EventKind::WorkDone { .. } => Level::Steps,
+            EventKind::Delivered(_)
+            | EventKind::TimerSet { .. }
+            | EventKind::TimerCancelled { .. } => Level::Paper,
+            EventKind::Dropped(_, reason) => drop_level(*reason),
             _ => Level::First,
         };
         level >= least

@@ -1,9 +1,9 @@
 //! What a traitor that is played by hand asks, in words.
 
-use quorumscope_core::say::{Fields, say};
-use quorumscope_core::scenario::Scenario;
-use quorumscope_core::trying::Prospect;
-use quorumscope_core::world::Awaited;
+use quorumscope_core::analysis::adversary::SearchOutcome;
+use quorumscope_core::engine::scenario::Scenario;
+use quorumscope_core::engine::text::template::{Fields, say};
+use quorumscope_core::engine::world::Awaited;
 use quorumscope_core::{t, text};
 
 /// The question, with the slot that the message is about, if it is about one.
@@ -14,8 +14,8 @@ const QUESTION: &str = text!(
 
 /// Whether the traitor can still win, as far as all that it could say is tried.
 #[must_use]
-pub fn prospect(so_far: Prospect) -> String {
-    let Prospect {
+pub fn prospect(so_far: SearchOutcome) -> String {
+    let SearchOutcome {
         tried,
         won,
         part,

@@ -1,9 +1,9 @@
 //! What is on a stage, for those who do not see it.
 
 use crate::run::present::Present;
-use quorumscope_core::cast::Place;
-use quorumscope_core::protocol::NodeId;
-use quorumscope_core::say::{Fields, say};
+use quorumscope_core::engine::model::membership::Place;
+use quorumscope_core::engine::model::protocol::NodeId;
+use quorumscope_core::engine::text::template::{Fields, say};
 use quorumscope_core::{t, text};
 
 /// Who stands on the stage, how many of them are down, who asks, and what is under way.

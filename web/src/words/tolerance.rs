@@ -1,7 +1,7 @@
 //! Which faults a system's quorums are made for, so that one system's argument is not told of another.
 
-use quorumscope_core::quorum::Quorums;
-use quorumscope_core::scenario::Scenario;
+use quorumscope_core::engine::base::quorum::Quorums;
+use quorumscope_core::engine::scenario::Scenario;
 
 /// Whether its quorums are sized for Byzantine faults. Raft's are not, although its servers can lie.
 #[must_use]

@@ -15,7 +15,12 @@ use syn::LitStr;
 /// Where texts are, in the order in which they are listed.
 const FOLDERS: [&str; 2] = ["web/src", "core/src"];
 /// What only programs read, or what files are made of.
-const SILENT_FILES: [&str; 2] = ["core/src/export/", "core/src/trace_json"];
+const SILENT_FILES: [&str; 4] = [
+    "core/src/compat",
+    "core/src/export/formats",
+    "core/src/export/writing",
+    "core/src/export/trace_json",
+];
 /// What separates a message context from its text, as in gettext's compiled catalogues.
 pub(super) const CONTEXT_END: char = '\u{4}';
 /// What marks a text.
@@ -94,8 +99,9 @@ fn part(file: &str) -> String {
     match system {
         Some(("pbft" | "shared", _) | (_, "spec.rs")) => "",
         Some((system, _)) => system,
+        None if inner.starts_with("course/glossary") => "glossary",
+        None if inner.starts_with("course/search") => "",
         None if inner.starts_with("course") => "course",
-        None if inner.starts_with("glossary") => "glossary",
         None => "",
     }
     .into()

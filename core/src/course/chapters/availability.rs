@@ -3,11 +3,11 @@
 use super::{Chapter, PLAIN, Step, Task};
 use crate::course::Run::{Named, Written};
 use crate::course::{Score, finding as find};
-use crate::fault::Order;
-use crate::language::decimal;
-use crate::scenario::{Scenario, order_from_value};
-use crate::trace::{Event, What};
-use crate::world::World;
+use crate::engine::fault::FaultInjection;
+use crate::engine::scenario::{Scenario, order_from_value};
+use crate::engine::text::language::decimal;
+use crate::engine::trace::{Event, EventKind};
+use crate::engine::world::World;
 use crate::{t, text};
 use serde_json::{Value, json};
 
@@ -47,7 +47,7 @@ pub const CHAPTER: Chapter = Chapter {
                     let shares = [up(4, 3), up(2, 1), up(1, 1)];
                     (0..3).max_by(|a, b| shares[*a].total_cmp(&shares[*b]))
                 },
-                decides: |runs| find::last(runs[0], &|event| event.what == What::Repaired),
+                decides: |runs| find::last(runs[0], &|event| event.what == EventKind::Repaired),
             },
             shows: |runs| {
                 let up = |of, least| decimal(100.0 * share_up(runs[0], of, least), 1);
@@ -104,7 +104,7 @@ pub const CHAPTER: Chapter = Chapter {
                     let faults = |at: usize| find::measured(runs[at], "crashes").max(1.0);
                     find::closest(faults(1) / faults(0), [7.0, 1.0 / 7.0, 1.0])
                 },
-                decides: |runs| find::first(runs[0], &|event| event.what == What::WornOut),
+                decides: |runs| find::first(runs[0], &|event| event.what == EventKind::WornOut),
             },
             shows: |runs| {
                 find::compared(
@@ -138,7 +138,7 @@ pub const CHAPTER: Chapter = Chapter {
                         _ => Some(2),
                     }
                 },
-                decides: |runs| find::first(runs[0], &|event| event.what == What::WornOut),
+                decides: |runs| find::first(runs[0], &|event| event.what == EventKind::WornOut),
             },
             shows: |runs| {
                 find::compared(
@@ -195,11 +195,11 @@ fn share_up(world: &dyn World, of: u16, least: u16) -> f64 {
     };
     for event in find::events(world).iter().filter(|event| ours(event)) {
         match event.what {
-            What::WornOut => {
+            EventKind::WornOut => {
                 pass(up, event.at.0);
                 up -= 1;
             }
-            What::Repaired => {
+            EventKind::Repaired => {
                 pass(up, event.at.0);
                 up += 1;
             }
@@ -216,7 +216,8 @@ fn stops_and_cuts(scenario: &Scenario) -> Vec<Scenario> {
     const MOST: u16 = 6;
     let servers = scenario.servers().min(MOST);
     let with = |order: Value| {
-        let script: Vec<Order> = order_from_value(&order, scenario, "").into_iter().collect();
+        let script: Vec<FaultInjection> =
+            order_from_value(&order, scenario, "").into_iter().collect();
         Scenario {
             script,
             ..scenario.clone()

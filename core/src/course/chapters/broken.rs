@@ -1,12 +1,12 @@
 //! High availability and fault tolerance: something is always breaking.
 
 use super::{Chapter, PLAIN, Step, Task};
+use crate::analysis::metric;
 use crate::course::Run::{Named, Written};
 use crate::course::{Means, Score, finding as find};
-use crate::metric;
-use crate::time::Span;
-use crate::trace::What;
-use crate::world::World;
+use crate::engine::base::time::Span;
+use crate::engine::trace::EventKind;
+use crate::engine::world::World;
 use crate::{t, text};
 
 /// The chapter.
@@ -40,7 +40,7 @@ pub const CHAPTER: Chapter = Chapter {
                     ("1 %", "a hundred parts are a hundred times worse"),
                 ],
                 right: |runs| find::closest(all_up(runs[0]), [0.37, 0.99, 0.01]),
-                decides: |runs| find::last(runs[0], &|event| event.what == What::WornOut),
+                decides: |runs| find::last(runs[0], &|event| event.what == EventKind::WornOut),
             },
             shows: |runs| {
                 let share = format!("{:.0}", 100.0 * all_up(runs[0]));
@@ -145,11 +145,11 @@ pub const CHAPTER: Chapter = Chapter {
                     let answered = metric::asked(runs[0]).filter(|asked| asked.answered.is_some());
                     let last = answered.map(|asked| asked.at).max()?;
                     let crashes = find::count(runs[0], &|event| {
-                        event.at < last && matches!(event.what, What::Ordered(_))
+                        event.at < last && matches!(event.what, EventKind::Ordered(_))
                     });
                     find::one_of(crashes as u64, [6, 2, 3])
                 },
-                decides: |runs| find::first(runs[0], &|event| event.what == What::Ordered(2)),
+                decides: |runs| find::first(runs[0], &|event| event.what == EventKind::Ordered(2)),
             },
             ..PLAIN
         },
@@ -169,13 +169,13 @@ fn all_up(world: &dyn World) -> f64 {
     let (mut down, mut since, mut whole) = (0u32, 0, 0);
     for event in find::events(world) {
         match event.what {
-            What::WornOut => {
+            EventKind::WornOut => {
                 if down == 0 {
                     whole += event.at.0 - since;
                 }
                 down += 1;
             }
-            What::Repaired => {
+            EventKind::Repaired => {
                 down -= 1;
                 since = event.at.0;
             }

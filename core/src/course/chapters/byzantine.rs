@@ -3,10 +3,10 @@
 use super::{Chapter, PLAIN, Step, Task};
 use crate::course::Run::{Named, Written};
 use crate::course::finding as find;
-use crate::protocol::Claim;
+use crate::engine::model::protocol::Claim;
+use crate::engine::trace::{Event, EventKind};
+use crate::engine::world::World;
 use crate::text;
-use crate::trace::{Event, What};
-use crate::world::World;
 
 /// The chapter.
 pub const CHAPTER: Chapter = Chapter {
@@ -31,7 +31,7 @@ pub const CHAPTER: Chapter = Chapter {
                     ("4", ""),
                 ],
                 right: |runs| match committed(runs[0])?.what {
-                    What::Claimed(Claim::Reached { votes, .. }) => {
+                    EventKind::Claimed(Claim::Reached { votes, .. }) => {
                         find::one_of(votes.into(), [3, 6, 4])
                     }
                     _ => None,
@@ -52,7 +52,7 @@ pub const CHAPTER: Chapter = Chapter {
                         event.node.0 == 1 && find::reaches(world, event, "prepared")
                     });
                     prepared.is_some_and(|prepared| {
-                        let mut why = world.chronicle().why(prepared.id).take(4);
+                        let mut why = world.event_log().why(prepared.id).take(4);
                         let here = |cause: &Event| cause.id == event.id && cause.node.0 == 1;
                         why.any(here)
                     })
@@ -170,7 +170,7 @@ fn committed(world: &dyn World) -> Option<&Event> {
 /// The view that a replica enters.
 fn led(event: &Event) -> Option<u32> {
     match event.what {
-        What::Claimed(Claim::Entered { round, .. }) => Some(round),
+        EventKind::Claimed(Claim::Entered { round, .. }) => Some(round),
         _ => None,
     }
 }

@@ -3,12 +3,12 @@
 use super::{Chapter, PLAIN, Step, Task};
 use crate::course::Run::Written;
 use crate::course::{Means, Score, finding as find};
-use crate::fault::Order;
-use crate::protocol::{Claim, NodeId};
-use crate::scenario::{Scenario, order_from_value};
+use crate::engine::base::time::Span;
+use crate::engine::fault::FaultInjection;
+use crate::engine::model::protocol::{Claim, NodeId};
+use crate::engine::scenario::{Scenario, order_from_value};
+use crate::engine::trace::{Event, EventKind};
 use crate::text;
-use crate::time::Span;
-use crate::trace::{Event, What};
 use serde_json::json;
 
 /// The chapter.
@@ -153,7 +153,7 @@ pub const CHAPTER: Chapter = Chapter {
             why: "The balancer is one machine. What makes many machines one is itself one.",
             task: Task::Do {
                 reached: |runs| {
-                    let up = (1..=4).all(|node| runs[0].condition(NodeId(node)).crashes == 0);
+                    let up = (1..=4).all(|node| runs[0].node_status(NodeId(node)).crashes == 0);
                     let failed = find::measured(runs[0], "failed");
                     (up && failed > 24.0).then(|| find::last(runs[0], &find::fails))?
                 },
@@ -236,7 +236,7 @@ pub const CHAPTER: Chapter = Chapter {
             task: Task::Do {
                 reached: |runs| {
                     let alone = patience(runs[0].scenario()).is_some();
-                    let mut promises = runs[0].promises().iter();
+                    let mut promises = runs[0].properties().iter();
                     let down = promises.any(|one| one.promise.name == "recovery" && !one.holds());
                     (alone && down).then(|| find::last(runs[0], &find::fails))?
                 },
@@ -286,7 +286,9 @@ pub const CHAPTER: Chapter = Chapter {
                     let told = find::orders(runs[0].scenario(), "dictate") > 0;
                     let over = runs[0].ended() && find::breaks(runs[0]).is_none();
                     (told && over).then(|| {
-                        find::last(runs[0], &|event| matches!(event.what, What::Claimed(_)))
+                        find::last(runs[0], &|event| {
+                            matches!(event.what, EventKind::Claimed(_))
+                        })
                     })?
                 },
                 solved: r#"{"protocol": "generals", "script": [
@@ -344,7 +346,7 @@ const ORDERS: Score = Score {
 /// Whether another replica than the first begins to lead.
 fn leads_anew(event: &Event) -> bool {
     match event.what {
-        What::Claimed(Claim::Entered { leader, .. }) => {
+        EventKind::Claimed(Claim::Entered { leader, .. }) => {
             event.node != NodeId(0) && leader == Some(event.node)
         }
         _ => false,
@@ -360,7 +362,7 @@ fn each_pair(scenario: &Scenario) -> Vec<Scenario> {
     let stopped = |pair: [u16; 2]| {
         let crash = |node| json!({"do": "crash", "node": node, "at_ms": 0});
         let orders = pair.map(|node| order_from_value(&crash(node), scenario, ""));
-        let script: Vec<Order> = orders.into_iter().flatten().collect();
+        let script: Vec<FaultInjection> = orders.into_iter().flatten().collect();
         Scenario {
             script,
             ..scenario.clone()

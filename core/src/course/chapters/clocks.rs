@@ -3,9 +3,9 @@
 use super::{Chapter, PLAIN, Step, Task};
 use crate::course::Run::{Named, Written};
 use crate::course::finding as find;
-use crate::protocol::{Claim, NodeId};
-use crate::trace::{Event, What};
-use crate::world::World;
+use crate::engine::model::protocol::{Claim, NodeId};
+use crate::engine::trace::{Event, EventKind};
+use crate::engine::world::World;
 
 /// The chapter.
 pub const CHAPTER: Chapter = Chapter {
@@ -118,7 +118,7 @@ pub const CHAPTER: Chapter = Chapter {
                 ],
                 right: |runs| {
                     let set = set_clock(runs[0])?;
-                    let What::Claimed(Claim::SetClock { after, .. }) = set.what else {
+                    let EventKind::Claimed(Claim::SetClock { after, .. }) = set.what else {
                         return None;
                     };
                     let ahead = after - set.at.0 as i64;
@@ -152,7 +152,7 @@ pub const CHAPTER: Chapter = Chapter {
                 decides: |runs| {
                     find::first(
                         runs[0],
-                        &|event| matches!(event.what, What::Claimed(Claim::Reached { label, .. }) if label.view >= 5),
+                        &|event| matches!(event.what, EventKind::Claimed(Claim::Reached { label, .. }) if label.view >= 5),
                     )
                 },
             },
@@ -173,13 +173,13 @@ pub const CHAPTER: Chapter = Chapter {
 /// Where replica 2 takes over a state in place of executing up to it.
 fn taken_over(world: &dyn World) -> Option<&Event> {
     find::first(world, &|event| {
-        event.node.0 == 2 && matches!(event.what, What::Claimed(Claim::TookOver { .. }))
+        event.node.0 == 2 && matches!(event.what, EventKind::Claimed(Claim::TookOver { .. }))
     })
 }
 
 /// Where a clock is set first.
 fn set_clock(world: &dyn World) -> Option<&Event> {
     find::first(world, &|event| {
-        matches!(event.what, What::Claimed(Claim::SetClock { .. }))
+        matches!(event.what, EventKind::Claimed(Claim::SetClock { .. }))
     })
 }

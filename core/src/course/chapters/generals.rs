@@ -3,10 +3,10 @@
 use super::{Chapter, PLAIN, Step, Task};
 use crate::course::Run::{Named, Written};
 use crate::course::{Means, finding as find};
-use crate::protocol::NodeId;
+use crate::engine::model::protocol::NodeId;
+use crate::engine::trace::{Event, EventKind};
+use crate::engine::world::World;
 use crate::text;
-use crate::trace::{Event, What};
-use crate::world::World;
 
 /// The chapter.
 pub const CHAPTER: Chapter = Chapter {
@@ -208,7 +208,7 @@ const LIEUTENANT: NodeId = NodeId(1);
 
 /// Whether a message arrives at lieutenant 1.
 fn arrives_at_1(event: &Event) -> bool {
-    event.node.0 == 1 && matches!(event.what, What::Delivered(_))
+    event.node.0 == 1 && matches!(event.what, EventKind::Delivered(_))
 }
 
 /// What lieutenant 1 hears: from whom, and what.
@@ -218,7 +218,7 @@ fn heard(world: &dyn World) -> Vec<(u16, u8, u64)> {
         .filter(|event| arrives_at_1(event));
     let mut heard: Vec<_> = arrivals
         .filter_map(|event| match event.what {
-            What::Delivered(transit) => {
+            EventKind::Delivered(transit) => {
                 Some((transit.from.0, transit.kind, transit.label.sequence))
             }
             _ => None,
@@ -230,5 +230,5 @@ fn heard(world: &dyn World) -> Vec<(u16, u8, u64)> {
 
 /// Where the last general obeys.
 fn obeys(world: &dyn World) -> Option<&Event> {
-    find::last(world, &|event| matches!(event.what, What::Claimed(_)))
+    find::last(world, &|event| matches!(event.what, EventKind::Claimed(_)))
 }

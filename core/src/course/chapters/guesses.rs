@@ -3,10 +3,10 @@
 use super::{Chapter, PLAIN, Step, Task};
 use crate::course::Run::{Named, Written};
 use crate::course::{Means, Score, finding as find};
-use crate::protocol::Claim;
-use crate::scenario::Scenario;
+use crate::engine::model::protocol::Claim;
+use crate::engine::scenario::Scenario;
+use crate::engine::trace::{Event, EventKind};
 use crate::text;
-use crate::trace::{Event, What};
 
 /// The chapter.
 pub const CHAPTER: Chapter = Chapter {
@@ -126,7 +126,9 @@ pub const CHAPTER: Chapter = Chapter {
                 ],
                 right: |runs| match find::first(runs[0], &find::suspects).map(|one| &one.what) {
                     None => Some(1),
-                    Some(What::Claimed(Claim::Suspects { node, .. })) if node.0 == 0 => Some(2),
+                    Some(EventKind::Claimed(Claim::Suspects { node, .. })) if node.0 == 0 => {
+                        Some(2)
+                    }
                     _ => Some(0),
                 },
                 decides: |runs| {
@@ -156,7 +158,10 @@ pub const CHAPTER: Chapter = Chapter {
                 },
                 decides: |runs| {
                     find::first(runs[0], &|event| {
-                        matches!(event.what, What::Claimed(Claim::Entered { round: 50, .. }))
+                        matches!(
+                            event.what,
+                            EventKind::Claimed(Claim::Entered { round: 50, .. })
+                        )
                     })
                 },
             },
@@ -172,7 +177,7 @@ pub const CHAPTER: Chapter = Chapter {
                 reached: |runs| {
                     let world = runs[0];
                     let kept = find::first(world, &|event| {
-                        matches!(event.what, What::Claimed(Claim::GaveUp { .. }))
+                        matches!(event.what, EventKind::Claimed(Claim::GaveUp { .. }))
                     });
                     let slow = slowness(world.scenario()) >= 1000;
                     (slow && kept.is_none() && find::all_answered(world))
@@ -204,7 +209,7 @@ pub const CHAPTER: Chapter = Chapter {
 
 /// Whether a node learns that it suspected one that lives.
 fn mistaken(event: &Event) -> bool {
-    matches!(event.what, What::Because(rule, _) if rule.name == "mistake")
+    matches!(event.what, EventKind::Because(rule, _) if rule.name == "mistake")
 }
 
 /// For how many milliseconds a slow primary waits.

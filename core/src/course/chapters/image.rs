@@ -1,13 +1,13 @@
 //! Network operating systems and distributed ones: many systems, or one that they look like.
 
 use super::{Chapter, PLAIN, Step, Task};
+use crate::analysis::metric;
 use crate::course::Run::{Named, Written};
 use crate::course::finding as find;
-use crate::fault::Order;
-use crate::metric;
-use crate::scenario::{Scenario, order_from_value};
-use crate::trace::{Event, What};
-use crate::world::World;
+use crate::engine::fault::FaultInjection;
+use crate::engine::scenario::{Scenario, order_from_value};
+use crate::engine::trace::{Event, EventKind};
+use crate::engine::world::World;
 use serde_json::json;
 
 /// The chapter.
@@ -161,10 +161,10 @@ pub const CHAPTER: Chapter = Chapter {
 fn asks_again(world: &dyn World) -> Option<&Event> {
     let client = world.scenario().servers();
     find::first(world, &|event| {
-        let mut before = world.chronicle().why(event.id);
+        let mut before = world.event_log().why(event.id);
         event.node.0 >= client
             && find::sends(event)
-            && before.any(|cause| matches!(cause.what, What::TimerFired { .. }))
+            && before.any(|cause| matches!(cause.what, EventKind::TimerFired { .. }))
     })
 }
 
@@ -191,7 +191,8 @@ fn each_in_turn(scenario: &Scenario) -> Vec<Scenario> {
     const MOST: u16 = 20;
     let crash = |node: u16| {
         let order = json!({"do": "crash", "node": node, "at_ms": 1650});
-        let script: Vec<Order> = order_from_value(&order, scenario, "").into_iter().collect();
+        let script: Vec<FaultInjection> =
+            order_from_value(&order, scenario, "").into_iter().collect();
         Scenario {
             script,
             ..scenario.clone()

@@ -3,10 +3,10 @@
 use super::{Chapter, PLAIN, Step, Task};
 use crate::course::Run::{Named, Written};
 use crate::course::finding as find;
-use crate::protocol::Claim;
+use crate::engine::model::protocol::Claim;
+use crate::engine::trace::{DropReason, Event, EventKind};
+use crate::engine::world::World;
 use crate::text;
-use crate::trace::{DropReason, Event, What};
-use crate::world::World;
 
 /// The chapter.
 pub const CHAPTER: Chapter = Chapter {
@@ -198,14 +198,14 @@ pub const CHAPTER: Chapter = Chapter {
 fn lost(world: &dyn World, reason: DropReason) -> Option<&Event> {
     find::first(
         world,
-        &|event| matches!(event.what, What::Dropped(_, why) if why == reason),
+        &|event| matches!(event.what, EventKind::Dropped(_, why) if why == reason),
     )
 }
 
 /// Where a node begins to lead while the old leader is cut off.
 fn second_leader(world: &dyn World) -> Option<&Event> {
     find::first(world, &|event| match event.what {
-        What::Claimed(Claim::Entered { leader, .. }) => {
+        EventKind::Claimed(Claim::Entered { leader, .. }) => {
             event.at < find::ms(5000) && event.node.0 != 0 && leader == Some(event.node)
         }
         _ => false,

@@ -3,7 +3,7 @@
 use super::{Chapter, PLAIN, Step, Task};
 use crate::course::Run::{Named, Written};
 use crate::course::finding as find;
-use crate::world::World;
+use crate::engine::world::World;
 
 /// The chapter.
 pub const CHAPTER: Chapter = Chapter {

@@ -3,7 +3,7 @@
 use super::{Chapter, PLAIN, Step, Task};
 use crate::course::Run::{Named, Written};
 use crate::course::finding as find;
-use crate::protocol::NodeId;
+use crate::engine::model::protocol::NodeId;
 use crate::{t, text};
 
 /// The chapter.

@@ -3,9 +3,9 @@
 use super::{Chapter, PLAIN, Step, Task};
 use crate::course::Run::{Named, Written};
 use crate::course::{Means, finding as find};
-use crate::protocol::Claim;
-use crate::trace::{Event, What};
-use crate::world::World;
+use crate::engine::model::protocol::Claim;
+use crate::engine::trace::{Event, EventKind};
+use crate::engine::world::World;
 
 /// The chapter.
 pub const CHAPTER: Chapter = Chapter {
@@ -50,7 +50,9 @@ pub const CHAPTER: Chapter = Chapter {
                 ],
                 right: |runs| find::one_of(runs[0].stats().total_sent(), [29, 5, 8]),
                 decides: |runs| {
-                    find::last(runs[0], &|event| matches!(event.what, What::Delivered(_)))
+                    find::last(runs[0], &|event| {
+                        matches!(event.what, EventKind::Delivered(_))
+                    })
                 },
             },
             shows: |runs| find::by_kind(runs[0]),
@@ -70,7 +72,9 @@ pub const CHAPTER: Chapter = Chapter {
                     ("4: all of them", "agreement means unanimity"),
                 ],
                 right: |runs| match find::answer(runs[0], 1)?.what {
-                    What::Claimed(Claim::Answered { by, .. }) => find::one_of(by.into(), [2, 1, 4]),
+                    EventKind::Claimed(Claim::Answered { by, .. }) => {
+                        find::one_of(by.into(), [2, 1, 4])
+                    }
                     _ => None,
                 },
                 decides: |runs| find::answer(runs[0], 1),

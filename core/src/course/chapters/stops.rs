@@ -3,9 +3,9 @@
 use super::{Chapter, PLAIN, Step, Task};
 use crate::course::Run::{Named, Written};
 use crate::course::finding as find;
-use crate::protocol::Claim;
-use crate::trace::{Event, What};
-use crate::world::World;
+use crate::engine::model::protocol::Claim;
+use crate::engine::trace::{Event, EventKind};
+use crate::engine::world::World;
 use crate::{t, text};
 
 /// The chapter.
@@ -84,7 +84,7 @@ pub const CHAPTER: Chapter = Chapter {
                         (false, _) => Some(1),
                     }
                 },
-                decides: |runs| find::first(runs[0], &|event| event.what == What::Ordered(2)),
+                decides: |runs| find::first(runs[0], &|event| event.what == EventKind::Ordered(2)),
             },
             shows: |runs| {
                 let next = find::answer_after(runs[0], find::ms(700));
@@ -113,7 +113,8 @@ pub const CHAPTER: Chapter = Chapter {
                 ],
                 right: |runs| {
                     let last = |node| runs[0].executed(node).last().map(|entry| entry.sequence);
-                    let [other, back] = [0, 2].map(|node| last(crate::protocol::NodeId(node)));
+                    let [other, back] =
+                        [0, 2].map(|node| last(crate::engine::model::protocol::NodeId(node)));
                     match (asks_for_state(runs[0]).is_some(), other == back) {
                         (true, true) => Some(1),
                         (false, true) => Some(2),
@@ -174,7 +175,10 @@ pub const CHAPTER: Chapter = Chapter {
 
 /// Whether a replica's patience with the leader ends here: its timer runs out, or it asks for another.
 fn suspects_leader(world: &dyn World, event: &Event) -> bool {
-    let asks = matches!(event.what, What::Claimed(Claim::GaveUp { alone: true, .. }));
+    let asks = matches!(
+        event.what,
+        EventKind::Claimed(Claim::GaveUp { alone: true, .. })
+    );
     event.node.0 < world.scenario().servers() && (asks || find::runs_out(event, "view"))
 }
 

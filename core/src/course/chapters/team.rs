@@ -3,10 +3,10 @@
 use super::{Chapter, PLAIN, Step, Task};
 use crate::course::Run::{Named, Written};
 use crate::course::finding as find;
-use crate::history::Deed;
+use crate::engine::trace::annotation::Annotation;
+use crate::engine::trace::{DropReason, Event, EventKind};
+use crate::engine::world::World;
 use crate::text;
-use crate::trace::{DropReason, Event, What};
-use crate::world::World;
 
 /// The chapter.
 pub const CHAPTER: Chapter = Chapter {
@@ -209,7 +209,7 @@ fn written(world: &dyn World) -> Option<&Event> {
 /// Whether worker 1 has finished a task of a sort.
 fn finished(world: &dyn World, sort: u8) -> bool {
     let mut own = world.history().iter().filter(|past| past.node.0 == 1);
-    own.any(|past| matches!(past.deed, Deed::Ended(task, true) if task.sort == sort))
+    own.any(|past| matches!(past.deed, Annotation::Ended(task, true) if task.sort == sort))
 }
 
 /// How many tasks of a sort (0 maps, 1 reduces) were begun once more after they were done.
@@ -217,26 +217,26 @@ fn again(world: &dyn World, sort: u8) -> usize {
     let history = world.history();
     let done = |number: u32, before: usize| {
         history[..before].iter().any(|past| {
-            matches!(past.deed, Deed::Ended(task, true) if task.sort == sort && task.number == number)
+            matches!(past.deed, Annotation::Ended(task, true) if task.sort == sort && task.number == number)
         })
     };
     let begun = history.iter().enumerate();
     begun
         .filter(|(at, past)| {
-            matches!(past.deed, Deed::Began(task) if task.sort == sort && done(task.number, *at))
+            matches!(past.deed, Annotation::Began(task) if task.sort == sort && done(task.number, *at))
         })
         .count()
 }
 
 /// Whether a message for this node is lost because it is down.
 fn lost_on(event: &Event, node: u16) -> bool {
-    matches!(event.what, What::Dropped(transit, DropReason::Crashed) if transit.to.0 == node)
+    matches!(event.what, EventKind::Dropped(transit, DropReason::Crashed) if transit.to.0 == node)
 }
 
 /// Who sent the message that is lost here.
 const fn sender(event: &Event) -> Option<u16> {
     match &event.what {
-        What::Dropped(transit, _) => Some(transit.from.0),
+        EventKind::Dropped(transit, _) => Some(transit.from.0),
         _ => None,
     }
 }

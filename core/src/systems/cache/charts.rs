@@ -7,8 +7,8 @@ mod theory;
 mod tiles;
 mod who;
 
-use crate::chart::{Chart, Key, Look};
-use crate::charts::{HISTORY, LATENCIES, RATES};
+use crate::analysis::chart::{Chart, Key, Look};
+use crate::analysis::common_charts::{HISTORY, LATENCIES, RATES};
 
 /// In the order of tabs.
 pub(super) const ALL: &[&Chart] = &[

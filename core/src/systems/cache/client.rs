@@ -1,11 +1,13 @@
 //! A client: it gets from an edge, and puts at the origin [1, 7, 8].
 
 use super::route::{by_distance, owner};
-use super::{Cache, How, Msg, ORIGIN, Seat, Timer, label, rules};
-use crate::consistency::name_of;
-use crate::protocol::{Claim, Input, Moment, NodeId, Op, Out, Portrait, Sketch, counted, op_names};
+use super::{Cache, How, Msg, NodeContext, ORIGIN, Timer, label, rules};
+use crate::engine::check::consistency::name_of;
+use crate::engine::model::protocol::{
+    Claim, Input, Moment, NodeDetails, NodeId, NodeSummary, Op, Out, counted, op_names,
+};
 use crate::systems::shared::deadlines::Deadlines;
-use crate::systems::shared::line::Lines;
+use crate::systems::shared::deduplication::Lines;
 use crate::systems::shared::table::Table;
 use crate::text;
 use std::rc::Rc;
@@ -13,7 +15,7 @@ use std::rc::Rc;
 /// A client.
 #[derive(Clone, Debug)]
 pub struct Client {
-    pub(super) seat: Seat,
+    pub(super) context: NodeContext,
     /// All edges, the nearest first [1].
     pub(super) near: Rc<[NodeId]>,
     /// Edges that were silent, and until when it does without them [7].
@@ -43,11 +45,11 @@ struct Open {
 }
 
 impl Client {
-    pub(super) fn new(seat: Seat) -> Self {
-        let place = seat.id().0 - seat.cast.servers();
+    pub(super) fn new(context: NodeContext) -> Self {
+        let place = context.id().0 - context.cast.servers();
         Self {
-            near: by_distance(&seat.cast, place, |edge| seat.way(edge)),
-            seat,
+            near: by_distance(&context.cast, place, |edge| context.way(edge)),
+            context,
             silent: Vec::new(),
             open: Table::new(),
             deadlines: Deadlines::new(),
@@ -63,7 +65,7 @@ impl Client {
             lines: self.lines.rebooted(),
             books: self.books,
             last: self.last,
-            ..Self::new(self.seat.clone())
+            ..Self::new(self.context.clone())
         }
     }
 
@@ -73,7 +75,7 @@ impl Client {
             // It was down: what it waits for gets its time anew.
             Input::Start => {
                 for (number, open) in self.open.iter_mut() {
-                    let span = self.seat.settings.patience(open.op.read);
+                    let span = self.context.settings.patience(open.op.read);
                     open.due = self.deadlines.set(now, span, number);
                 }
             }
@@ -105,7 +107,7 @@ impl Client {
             return ORIGIN;
         }
         self.silent.retain(|(_, until)| *until > now);
-        let settings = &self.seat.settings;
+        let settings = &self.context.settings;
         let there = |edge: NodeId| !self.silent.iter().any(|(silent, _)| *silent == edge);
         let may = |edge| settings.to_origin || there(edge);
         let own = owner(settings.routing, &settings.points, &self.near, op.key, may);
@@ -117,7 +119,7 @@ impl Client {
 
     fn ask(&mut self, op: Op, now: i64, out: &mut Out<Cache>) {
         let asked = self.whom(op, now);
-        let span = self.seat.settings.patience(op.read);
+        let span = self.context.settings.patience(op.read);
         let due = self.deadlines.set(now, span, op.number);
         self.open.insert(op.number, Open { op, asked, due });
         let msg = match op.read {
@@ -145,7 +147,7 @@ impl Client {
         }
         self.books.turned += 1;
         self.silent.retain(|(edge, _)| *edge != open.asked);
-        let until = now.saturating_add_unsigned(self.seat.settings.retry.0);
+        let until = now.saturating_add_unsigned(self.context.settings.retry.0);
         self.silent.push((open.asked, until));
         out.because(rules::NEXT, label(op));
         self.ask(op, now, out);
@@ -176,9 +178,9 @@ impl Client {
         self.open.values().next().map(|open| open.op)
     }
 
-    pub(super) fn sketch(&self) -> Sketch {
+    pub(super) fn sketch(&self) -> NodeSummary {
         let writes = self.open.values().any(|open| !open.op.read);
-        Sketch {
+        NodeSummary {
             phase: match (self.open.is_empty(), writes) {
                 (true, _) => text!("idle"),
                 (false, true) => text!("PUT pending"),
@@ -187,22 +189,22 @@ impl Client {
             done: self.books.answered,
             waiting: self.open.len() as u32,
             suspects: self.silent.first().map(|(edge, _)| *edge),
-            ..Sketch::default()
+            ..NodeSummary::default()
         }
     }
 
-    pub(super) fn portrait(&self) -> Portrait {
+    pub(super) fn portrait(&self) -> NodeDetails {
         let nearest = self.near.first().copied().unwrap_or(ORIGIN);
-        Portrait {
+        NodeDetails {
             sketch: self.sketch(),
             waiting: op_names(&mut self.open.values().map(|open| open.op)),
             facts: vec![
                 counted(text!("answered"), self.books.answered),
                 counted(text!("failed"), self.books.failed),
                 counted("turned elsewhere", self.books.turned),
-                (text!("nearest"), self.seat.cast.name(nearest)),
+                (text!("nearest"), self.context.cast.name(nearest)),
             ],
-            ..Portrait::default()
+            ..NodeDetails::default()
         }
     }
 }

@@ -96,7 +96,7 @@ impl Copies {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::rng::mix;
+    use crate::engine::base::rng::mix;
 
     #[test]
     fn what_was_of_no_use_for_longest_goes_first() {

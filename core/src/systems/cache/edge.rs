@@ -2,10 +2,11 @@
 
 use super::copies::Copies;
 use super::{
-    Cache, How, Msg, ORIGIN, Object, Seat, Timer, about_key, flaw, label, reached, rules, stages,
+    Cache, How, Msg, NodeContext, ORIGIN, Object, Timer, about_key, flaw, label, reached, rules,
+    stages,
 };
-use crate::protocol::{
-    Cell, Input, Moment, NodeId, Op, Out, Portrait, Sketch, counted, op_names, value_name,
+use crate::engine::model::protocol::{
+    Cell, Input, Moment, NodeDetails, NodeId, NodeSummary, Op, Out, counted, op_names, value_name,
 };
 use crate::systems::shared::deadlines::Deadlines;
 use crate::systems::shared::table::Table;
@@ -15,7 +16,7 @@ use litemap::LiteMap;
 /// An edge.
 #[derive(Clone, Debug)]
 pub struct Edge {
-    pub(super) seat: Seat,
+    pub(super) context: NodeContext,
     pub(super) copies: Copies,
     /// What it asks the origin for, by number.
     pub(super) fetches: Table<u32, Fetch>,
@@ -54,10 +55,10 @@ pub(super) struct Fetch {
 }
 
 impl Edge {
-    pub(super) fn new(seat: Seat) -> Self {
+    pub(super) fn new(context: NodeContext) -> Self {
         Self {
-            copies: Copies::new(seat.settings.capacity),
-            seat,
+            copies: Copies::new(context.settings.capacity),
+            context,
             fetches: Table::new(),
             joins: LiteMap::new(),
             asked: 0,
@@ -70,9 +71,9 @@ impl Edge {
 
     /// It comes back cold: its copies were in memory.
     pub(super) fn rebooted(&self) -> Self {
-        let cold = Self::new(self.seat.clone());
+        let cold = Self::new(self.context.clone());
         Self {
-            copies: match self.seat.flawed(flaw::WAKES_WARM) {
+            copies: match self.context.flawed(flaw::WAKES_WARM) {
                 true => self.copies.clone(),
                 false => cold.copies,
             },
@@ -114,7 +115,7 @@ impl Edge {
         let copy = self.copies.get_mut(op.key);
         if let Some(copy) = copy.filter(|copy| now < copy.until) {
             let object = copy.object;
-            if self.seat.flawed(flaw::HITS_RENEW) {
+            if self.context.flawed(flaw::HITS_RENEW) {
                 copy.until = now + (copy.until - copy.asked);
                 copy.asked = now;
             }
@@ -122,7 +123,7 @@ impl Edge {
             out.because(rules::HIT, label(op));
             return self.answer((from, op), object, How::Hit, out);
         }
-        let usable = |until| now < self.seat.settings.usable_until(until);
+        let usable = |until| now < self.context.settings.usable_until(until);
         match self.copies.get(op.key).filter(|copy| usable(copy.until)) {
             Some(copy) => self.revalidate((from, op), copy.object, now, out),
             None => self.fetch(op, vec![(from, op)], now, out),
@@ -153,7 +154,7 @@ impl Edge {
 
     fn start_fetch(&mut self, op: Op, wants: Vec<(NodeId, Op)>, now: i64, out: &mut Out<Cache>) {
         self.asked += 1;
-        let (key, number, settings) = (op.key, self.asked, &self.seat.settings);
+        let (key, number, settings) = (op.key, self.asked, &self.context.settings);
         let fetch = Fetch {
             key,
             asked: now,
@@ -163,7 +164,7 @@ impl Edge {
             overtaken: false,
         };
         self.fetches.insert(number, fetch);
-        if settings.coalesce && !self.seat.flawed(flaw::HERD) {
+        if settings.coalesce && !self.context.flawed(flaw::HERD) {
             self.joins.insert(key, number);
         }
         reached(stages::ASKED, key, Object::default(), out);
@@ -185,15 +186,15 @@ impl Edge {
         let Some(fetch) = self.end(number) else {
             return;
         };
-        let asked = match self.seat.flawed(flaw::AGE_FROM_ANSWER) {
+        let asked = match self.context.flawed(flaw::AGE_FROM_ANSWER) {
             true => now,
             false => fetch.asked,
         };
-        let until = self.seat.settings.counts_until(asked);
+        let until = self.context.settings.counts_until(asked);
         let known = self.copies.get(fetch.key);
         let newer = known.is_none_or(|known| known.object.version <= object.version);
-        let overtaken = fetch.overtaken && !self.seat.flawed(flaw::KEEPS_OVERTAKEN);
-        let keeps = now < self.seat.settings.usable_until(until) && newer && !overtaken;
+        let overtaken = fetch.overtaken && !self.context.flawed(flaw::KEEPS_OVERTAKEN);
+        let keeps = now < self.context.settings.usable_until(until) && newer && !overtaken;
         if keeps {
             self.copies.keep(fetch.key, object, (asked, until));
         } else if fetch.overtaken {
@@ -264,7 +265,7 @@ impl Edge {
         if !fetch.overtaken {
             reached(stages::CLOSED, fetch.key, Object::default(), out);
         }
-        let longer = self.seat.settings.stale_if_error.0;
+        let longer = self.context.settings.stale_if_error.0;
         let copy = self.copies.get(fetch.key);
         let old = copy.filter(|copy| now < copy.until.saturating_add_unsigned(longer));
         let old = old.map(|copy| copy.object);
@@ -285,7 +286,7 @@ impl Edge {
         }
     }
 
-    pub(super) fn sketch(&self) -> Sketch {
+    pub(super) fn sketch(&self) -> NodeSummary {
         let Books {
             hits,
             waited,
@@ -293,7 +294,7 @@ impl Edge {
             old,
         } = self.books;
         let waiting = self.fetches.values().map(|fetch| fetch.wants.len() as u32);
-        Sketch {
+        NodeSummary {
             phase: if self.fetches.is_empty() {
                 text!("idle")
             } else {
@@ -301,11 +302,11 @@ impl Edge {
             },
             done: hits + waited + misses + old,
             waiting: waiting.sum(),
-            ..Sketch::default()
+            ..NodeSummary::default()
         }
     }
 
-    pub(super) fn portrait(&self) -> Portrait {
+    pub(super) fn portrait(&self) -> NodeDetails {
         let cell = |(key, copy): (u32, &super::copies::Copy)| {
             let whole = (copy.until < i64::MAX).then(|| (copy.until - copy.asked).max(1) as f64);
             let over = (self.now - copy.asked).max(0) as f64;
@@ -324,7 +325,7 @@ impl Edge {
             }
         };
         let waiting = self.fetches.values().flat_map(|fetch| &fetch.wants);
-        Portrait {
+        NodeDetails {
             sketch: self.sketch(),
             log: self.copies.iter().map(cell).collect(),
             waiting: op_names(&mut waiting.map(|(_, op)| *op)),
@@ -335,7 +336,7 @@ impl Edge {
                 counted(text!("fetched"), self.books.misses),
                 counted("old copies given", self.books.old),
             ],
-            ..Portrait::default()
+            ..NodeDetails::default()
         }
     }
 }

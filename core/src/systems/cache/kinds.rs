@@ -1,7 +1,7 @@
 //! The kinds of message between clients, edges and the origin.
 
-use crate::protocol::About::{Number, Request};
-use crate::protocol::Kind;
+use crate::engine::model::protocol::About::{Number, Request};
+use crate::engine::model::protocol::Kind;
 use crate::systems::shared::kinds::kind;
 use crate::text;
 

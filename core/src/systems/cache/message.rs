@@ -1,8 +1,8 @@
 //! What clients, edges and the origin say to each other.
 
 use super::{How, Object, about_key, label};
-use crate::json::object::object;
-use crate::protocol::{Label, Message, Op};
+use crate::engine::base::json::object::object;
+use crate::engine::model::protocol::{Label, Message, Op};
 use serde_json::Value;
 
 /// A message.

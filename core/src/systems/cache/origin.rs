@@ -1,22 +1,22 @@
 //! The origin: it has the newest version of each key, and may know who has copies [1, 5].
 
 use super::spec::Coherence;
-use super::{Cache, How, Msg, Object, Seat, Timer, about_key, flaw, label, rules};
-use crate::protocol::{
-    Cell, Claim, Input, Kept, Moment, NodeId, Op, Out, Portrait, Sketch, counted, op_names,
-    value_name,
+use super::{Cache, How, Msg, NodeContext, Object, Timer, about_key, flaw, label, rules};
+use crate::engine::base::time::Span;
+use crate::engine::model::protocol::{
+    Cell, Claim, DiskState, Input, Moment, NodeDetails, NodeId, NodeSummary, Op, Out, counted,
+    op_names, value_name,
 };
 use crate::systems::shared::deadlines::Deadlines;
+use crate::systems::shared::deduplication::Lines;
 use crate::systems::shared::disk::Disk;
-use crate::systems::shared::line::Lines;
-use crate::time::Span;
 use crate::{t, text};
 use litemap::LiteMap;
 
 /// The origin.
 #[derive(Clone, Debug)]
 pub struct Origin {
-    pub(super) seat: Seat,
+    pub(super) context: NodeContext,
     /// What was put, by key.
     pub(super) disk: Disk<Object>,
     /// The number of the last change that its disk still had at the last restart, if it lost some.
@@ -48,9 +48,9 @@ struct Waiting {
 }
 
 impl Origin {
-    pub(super) fn new(seat: Seat) -> Self {
+    pub(super) fn new(context: NodeContext) -> Self {
         Self {
-            seat,
+            context,
             disk: Disk::new(),
             lost: None,
             held: LiteMap::new(),
@@ -62,7 +62,7 @@ impl Origin {
     }
 
     /// Who has copies is on its disk, too.
-    pub(super) fn rebooted(&self, kept: Kept) -> Self {
+    pub(super) fn rebooted(&self, kept: DiskState) -> Self {
         let (disk, lost) = self.disk.rebooted(kept);
         Self {
             disk,
@@ -70,7 +70,7 @@ impl Origin {
             held: self.held.clone(),
             lines: self.lines.rebooted(),
             served: self.served,
-            ..Self::new(self.seat.clone())
+            ..Self::new(self.context.clone())
         }
     }
 
@@ -138,7 +138,7 @@ impl Origin {
 
     fn fetch(&mut self, edge: NodeId, op: Op, number: u32, now: i64, out: &mut Out<Cache>) {
         let object = self.serve(op, out);
-        if self.seat.settings.coherence != Coherence::Ttl {
+        if self.context.settings.coherence != Coherence::Ttl {
             self.note(op.key, edge, object.version, now);
         }
         let msg = Msg::Fetched { op, number, object };
@@ -147,7 +147,7 @@ impl Origin {
 
     /// Notes that an edge may have a copy from now on.
     fn note(&mut self, key: u32, edge: NodeId, version: u32, now: i64) {
-        let until = self.seat.settings.lease_until(now);
+        let until = self.context.settings.lease_until(now);
         let new = Held {
             edge,
             version,
@@ -200,7 +200,7 @@ impl Origin {
             }
         }
         // Without leases nobody waits for those that were told.
-        if self.seat.settings.coherence == Coherence::Invalidate {
+        if self.context.settings.coherence == Coherence::Invalidate {
             held.clear();
         }
         if edges.is_empty() {
@@ -217,8 +217,8 @@ impl Origin {
         let held = self.held.get(&key).map_or(&[][..], Vec::as_slice);
         let oldest = held.iter().filter(|held| held.until > now);
         let oldest = oldest.map(|held| held.version).min().unwrap_or(u32::MAX);
-        let leases = self.seat.settings.coherence == Coherence::Lease;
-        let waits = leases && !self.seat.flawed(flaw::EARLY_ACK);
+        let leases = self.context.settings.coherence == Coherence::Lease;
+        let waits = leases && !self.context.flawed(flaw::EARLY_ACK);
         let done = |put: &Waiting| put.op.key == key && (!waits || oldest >= put.version);
         for put in self.puts.iter().filter(|put| done(put)) {
             out.send(put.from, Msg::Stored { op: put.op });
@@ -226,8 +226,8 @@ impl Origin {
         self.puts.retain(|put| !done(put));
     }
 
-    pub(super) fn sketch(&self) -> Sketch {
-        Sketch {
+    pub(super) fn sketch(&self) -> NodeSummary {
+        NodeSummary {
             phase: if self.puts.is_empty() {
                 text!("idle")
             } else {
@@ -235,11 +235,11 @@ impl Origin {
             },
             done: self.served,
             waiting: self.puts.len() as u32,
-            ..Sketch::default()
+            ..NodeSummary::default()
         }
     }
 
-    pub(super) fn portrait(&self) -> Portrait {
+    pub(super) fn portrait(&self) -> NodeDetails {
         let cell = |(key, object): (&u32, &Object)| {
             let (client, number) = object.write;
             Cell {
@@ -251,7 +251,7 @@ impl Origin {
             }
         };
         let copies = self.held.values().map(Vec::len).sum::<usize>();
-        Portrait {
+        NodeDetails {
             sketch: self.sketch(),
             log: self.disk.table.iter().map(cell).collect(),
             waiting: op_names(&mut self.puts.iter().map(|put| put.op)),
@@ -260,7 +260,7 @@ impl Origin {
                 counted(text!("changes"), self.disk.written),
                 counted("copies that it knows of", copies as u64),
             ],
-            ..Portrait::default()
+            ..NodeDetails::default()
         }
     }
 }

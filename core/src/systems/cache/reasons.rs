@@ -1,6 +1,6 @@
 //! Why a get takes the way that it takes, for whoever sees it for the first time.
 
-use crate::lesson::Reason;
+use crate::analysis::lesson::Reason;
 use crate::t;
 
 /// In the order in which an operation meets them.

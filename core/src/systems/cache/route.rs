@@ -1,11 +1,11 @@
 //! Which edge a client asks for a key: the nearest [1], or the one that has it [8].
 
 use super::{EDGES, ORIGIN};
-use crate::ascending::{ascending, by};
-use crate::cast::Cast;
-use crate::protocol::NodeId;
-use crate::rng::mix;
-use crate::time::Span;
+use crate::engine::base::rng::mix;
+use crate::engine::base::sorted::{ascending, by};
+use crate::engine::base::time::Span;
+use crate::engine::model::membership::Membership;
+use crate::engine::model::protocol::NodeId;
 use std::rc::Rc;
 
 /// Who has which key [8].
@@ -39,7 +39,11 @@ pub(super) fn hash(key: u32) -> u64 {
 
 /// The edges by how near they are to the client at a place among all of them; those as near as others
 /// take turns, so that each has as many clients [1].
-pub(super) fn by_distance(cast: &Cast, client: u16, way: impl Fn(NodeId) -> Span) -> Rc<[NodeId]> {
+pub(super) fn by_distance(
+    cast: &Membership,
+    client: u16,
+    way: impl Fn(NodeId) -> Span,
+) -> Rc<[NodeId]> {
     let edges = cast.nodes_of(EDGES);
     let (first, count) = (edges.start, edges.len() as u64);
     let order = |edge: u16| {

@@ -5,7 +5,7 @@
 //! with the first, [5] who is told of a change, [6] an old copy is better than none, [7] where a
 //! client turns whose edge is silent, [8] which edge has which key, [9] stale-while-revalidate.
 
-use crate::protocol::About::{Number, Request};
+use crate::engine::model::protocol::About::{Number, Request};
 use crate::systems::shared::rules::rules;
 use crate::text;
 

@@ -2,13 +2,13 @@
 
 mod lessons;
 mod metrics;
-mod promises;
+mod properties;
 mod settings;
 
 use super::{Cache, kinds, rules};
-use crate::behaviours::{DELAY, REPLAY, SILENT, WITHHOLD};
-use crate::cast::{Place, Role};
-use crate::spec::{Sentences, Spec, Stage, Words};
+use crate::engine::fault::behaviours::{DELAY, REPLAY, SILENT, WITHHOLD};
+use crate::engine::model::membership::{Place, Role};
+use crate::engine::model::spec::{Sentences, Spec, Stage, Words};
 use crate::text;
 
 pub(super) use lessons::LADDER as LESSONS;
@@ -40,7 +40,7 @@ pub const SPEC: &Spec = &Spec {
     behaviours: &[&SILENT, &WITHHOLD, &DELAY, &REPLAY],
     no_lies: "clients trust the edge caches, and edge caches trust the origin, so nothing is guaranteed \
         if one sends false messages",
-    promises: promises::ALL,
+    promises: properties::ALL,
     workload: settings::WORKLOAD,
     ..Spec::bare::<Cache>("cache")
 };

@@ -7,15 +7,15 @@ mod state;
 
 use super::route::Routing;
 use super::{Cache, EDGES, How, Msg, ORIGIN, Object, Settings};
-use crate::display::operations::{Operations, key_name};
-use crate::latency::{Latency, Regions};
-use crate::protocol::NodeId;
-use crate::say::capital;
-use crate::stage::{
-    Arrangement, Card, Flow, Group, Link, MessageLabel, Observer, Opening, Panel, Slot, Staging,
-    Text, duration,
+use crate::analysis::opening::{Opening, Panel};
+use crate::analysis::operations::{Operations, key_name};
+use crate::engine::model::protocol::NodeId;
+use crate::engine::model::stage::{
+    Arrangement, Card, Flow, Group, Link, MessageLabel, Observer, Slot, Staging, Text, duration,
 };
-use crate::trace::Transit;
+use crate::engine::network::latency::{Latency, Regions};
+use crate::engine::text::template::capital;
+use crate::engine::trace::Transit;
 use crate::{t, text};
 
 type Run<'a> = Observer<'a, Cache>;
@@ -53,9 +53,9 @@ const SHORT_REGION: usize = 7;
 
 fn settings<'a>(run: &Run<'a>) -> &'a Settings {
     match run.node(ORIGIN) {
-        Cache::Origin(origin) => &origin.seat.settings,
-        Cache::Edge(edge) => &edge.seat.settings,
-        Cache::Client(client) => &client.seat.settings,
+        Cache::Origin(origin) => &origin.context.settings,
+        Cache::Edge(edge) => &edge.context.settings,
+        Cache::Client(client) => &client.context.settings,
     }
 }
 

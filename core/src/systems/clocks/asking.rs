@@ -3,8 +3,8 @@
 use super::filter::{KEPT, Sample};
 use super::spec::SERVERS;
 use super::{Mode, Msg, Timepiece, Timer, flaw};
-use crate::protocol::{Moment, NodeId, Out};
-use crate::time::Span;
+use crate::engine::base::time::Span;
+use crate::engine::model::protocol::{Moment, NodeId, Out};
 
 /// A time server's reply.
 #[derive(Clone, Copy, Debug)]
@@ -30,9 +30,9 @@ pub(super) enum Obstacle {
 impl Timepiece {
     /// Asks every server, or the first.
     pub(super) fn ask(&mut self, moment: &Moment, out: &mut Out<Self>) {
-        let servers = self.seat.cast.nodes_of(SERVERS);
+        let servers = self.context.cast.nodes_of(SERVERS);
         let servers = servers.map(NodeId);
-        let count = match self.seat.settings.mode {
+        let count = match self.context.settings.mode {
             Mode::Ntp => usize::MAX,
             _ => 1,
         };
@@ -40,7 +40,7 @@ impl Timepiece {
         let sent = moment.local();
         (self.asked, self.asked_steady) = (Some(sent), moment.steady());
         self.held.clear();
-        if self.seat.settings.mode == Mode::Ntp {
+        if self.context.settings.mode == Mode::Ntp {
             self.samples.retain(|one| self.polls - one.poll < KEPT);
         }
         for server in servers.take(count) {
@@ -52,7 +52,7 @@ impl Timepiece {
     pub(super) fn asked(&mut self, from: NodeId, sent: i64, moment: &Moment, out: &mut Out<Self>) {
         self.open.retain(|(other, ..)| *other != from);
         self.open.push((from, sent, self.reading(moment)));
-        match self.seat.settings.process {
+        match self.context.settings.process {
             Span::ZERO => self.answer(from, moment, out),
             process => out.set_timer(Timer::Answer(from), process),
         }
@@ -79,7 +79,7 @@ impl Timepiece {
         if !self.awaits(&reply) {
             return;
         }
-        let settings = &self.seat.settings;
+        let settings = &self.context.settings;
         let turn = match settings.mode {
             Mode::Ntp => self.polls.saturating_sub(1) as usize,
             _ => self.samples.len(),
@@ -106,12 +106,12 @@ impl Timepiece {
     /// The time, as old as the way was long: half of both ways, for want of better knowledge.
     fn measure(&mut self, reply: Reply, moment: &Moment, out: &mut Out<Self>) {
         let (sent, (came, left), now) = (reply.sent, reply.server, moment.local());
-        let ntp = self.seat.settings.mode == Mode::Ntp;
+        let ntp = self.context.settings.mode == Mode::Ntp;
         let (offset, delay) = if ntp {
             // What the server needed is no part of the way [7].
             let both = (came - sent) + (left - now);
             let delay = (now - sent) - (left - came);
-            match self.seat.flawed(flaw::TAKES_DELAY) {
+            match self.context.flawed(flaw::TAKES_DELAY) {
                 true => (delay, delay),
                 false => (both.div_euclid(2), delay),
             }
@@ -137,7 +137,7 @@ impl Timepiece {
     /// Cristian: after the last try, the fastest reply counts. Those of an earlier synchronization,
     /// which was cut short, are out of date [6].
     fn follow_fastest(&mut self, moment: &Moment, out: &mut Out<Self>) {
-        if self.samples.len() < self.seat.settings.tries as usize {
+        if self.samples.len() < self.context.settings.tries as usize {
             return self.ask(moment, out);
         }
         self.asked = None;
@@ -146,7 +146,7 @@ impl Timepiece {
         if let Some(best) = recent.min_by_key(|one| one.delay) {
             self.round_trip = Some(Span(best.delay.unsigned_abs()));
             let half = best.half_delay().unsigned_abs();
-            let within = Span(half.saturating_sub(self.seat.settings.min_delay.0));
+            let within = Span(half.saturating_sub(self.context.settings.min_delay.0));
             self.set(best.offset, Some(within), moment, out);
         }
     }
@@ -169,7 +169,7 @@ impl Timepiece {
     /// Why its attempts to synchronize fail, once that is known; `now` is by its monotonic clock.
     pub(super) fn obstacle(&self, now: i64) -> Option<Obstacle> {
         let waited = self.polls > 1;
-        match self.seat.settings.mode {
+        match self.context.settings.mode {
             Mode::None => None,
             Mode::Cristian => (self.polls > self.answered + 1).then_some(Obstacle::NoReply),
             Mode::Berkeley => {
@@ -179,7 +179,7 @@ impl Timepiece {
             Mode::Ntp => {
                 let (heard, all) = (
                     self.candidates().len(),
-                    self.seat.cast.count(SERVERS).into(),
+                    self.context.cast.count(SERVERS).into(),
                 );
                 let failed = (waited || heard == all) && self.select(now).is_none();
                 failed.then_some(match heard {

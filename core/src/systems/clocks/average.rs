@@ -1,9 +1,9 @@
 //! Nobody knows the time, so all agree on the average of their clocks [8].
 
 use super::{Msg, Timepiece, Timer, flaw};
-use crate::ascending::ascending;
-use crate::protocol::{Moment, NodeId, Out};
-use crate::time::Span;
+use crate::engine::base::sorted::ascending;
+use crate::engine::base::time::Span;
+use crate::engine::model::protocol::{Moment, NodeId, Out};
 
 /// A poll that a node has answered.
 #[derive(Clone, Copy, Debug)]
@@ -53,12 +53,12 @@ impl Timepiece {
         self.round.clear();
         let sent = moment.local();
         self.asked = Some(sent);
-        for other in (0..self.seat.cast.total()).map(NodeId) {
-            if other != self.seat.id() {
+        for other in (0..self.context.cast.total()).map(NodeId) {
+            if other != self.context.id() {
                 out.send(other, Msg::Poll { sent });
             }
         }
-        out.set_timer(Timer::Close, Span(self.seat.settings.period.0 / 2));
+        out.set_timer(Timer::Close, Span(self.context.settings.period.0 / 2));
     }
 
     /// Another clock, as old as half of both ways.
@@ -75,11 +75,11 @@ impl Timepiece {
     /// Tells each how far it is from the average, and sets its own clock, too.
     pub(super) fn settle(&mut self, moment: &Moment, out: &mut Out<Self>) {
         let ahead: Vec<i64> = self.round.iter().map(|(_, ahead)| *ahead).collect();
-        let goal = average(&ahead, self.seat.settings.gamma);
+        let goal = average(&ahead, self.context.settings.gamma);
         let round = self.asked.take().unwrap_or_default();
         self.last_round = std::mem::take(&mut self.round);
         for &(node, ahead) in &self.last_round {
-            let by = match self.seat.flawed(flaw::SAME_FOR_ALL) {
+            let by = match self.context.flawed(flaw::SAME_FOR_ALL) {
                 true => goal,
                 false => goal - ahead,
             };

@@ -1,12 +1,12 @@
 //! What clocks show: how far each is off, which only those who watch can see.
 
 use super::spec::{WITHIN, error};
-use crate::chart::{Chart, Dial, Head, Plot, Shape, Source};
-use crate::language::decimal;
-use crate::protocol::NodeId;
+use crate::analysis::chart::{Chart, Dial, Head, Plot, Shape, Source};
+use crate::engine::base::time::Span;
+use crate::engine::model::protocol::NodeId;
+use crate::engine::text::language::decimal;
+use crate::engine::world::World;
 use crate::t;
-use crate::time::Span;
-use crate::world::World;
 
 /// In the order of tabs.
 pub(super) const ALL: &[&Chart] = &[&CLOCKS];

@@ -3,7 +3,7 @@
 
 use super::Timepiece;
 use super::spec::SERVERS;
-use crate::protocol::NodeId;
+use crate::engine::model::protocol::NodeId;
 
 /// What came of one request. Times are in microseconds.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -66,7 +66,7 @@ impl Timepiece {
 
     /// The best sample of each server that has replied.
     pub(super) fn candidates(&self) -> Vec<Sample> {
-        let servers = self.seat.cast.nodes_of(SERVERS).map(NodeId);
+        let servers = self.context.cast.nodes_of(SERVERS).map(NodeId);
         let best = servers.filter_map(|server| self.best_of(server));
         best.copied().collect()
     }
@@ -75,7 +75,7 @@ impl Timepiece {
     pub(super) fn select(&self, now: i64) -> Option<Selection> {
         let mut truechimers = self.candidates();
         let intervals: Vec<(i64, i64)> = truechimers.iter().map(|one| one.interval(now)).collect();
-        let interval = shared(&intervals, self.seat.cast.count(SERVERS).into())?;
+        let interval = shared(&intervals, self.context.cast.count(SERVERS).into())?;
         truechimers.retain(|one| {
             let (low, high) = one.interval(now);
             (low..=high).contains(&interval.0)

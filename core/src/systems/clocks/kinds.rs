@@ -1,7 +1,7 @@
 //! The kinds of message of clocks.
 
-use crate::protocol::About::Request;
-use crate::protocol::Kind;
+use crate::engine::model::protocol::About::Request;
+use crate::engine::model::protocol::Kind;
 use crate::systems::shared::kinds::kind;
 use crate::text;
 

@@ -1,6 +1,6 @@
 //! Why a node asks for the time, for whoever sees it for the first time.
 
-use crate::lesson::Reason;
+use crate::analysis::lesson::Reason;
 use crate::t;
 
 /// In the order in which one meets them.

@@ -3,7 +3,7 @@
 //! The numbers beside the code of this folder mean: [5] steps and slews, [6] Cristian, [7] NTP,
 //! [8] Berkeley, [9] what nobody can measure.
 
-use crate::protocol::About::View;
+use crate::engine::model::protocol::About::View;
 use crate::systems::shared::rules::rules;
 use crate::text;
 

@@ -2,13 +2,13 @@
 
 mod lessons;
 mod metrics;
-mod promises;
+mod properties;
 mod settings;
 
 use super::{Timepiece, kinds, rules};
-use crate::behaviours::{self, SILENT, WITHHOLD};
-use crate::cast::{Place, Role};
-use crate::spec::{Sentences, Spec, Uses, Words};
+use crate::engine::fault::behaviours::{self, SILENT, WITHHOLD};
+use crate::engine::model::membership::{Place, Role};
+use crate::engine::model::spec::{Sentences, Spec, Uses, Words};
 use crate::text;
 
 pub(super) use lessons::LADDER as LESSONS;
@@ -48,7 +48,7 @@ pub const SPEC: &Spec = &Spec {
     check: settings::check,
     behaviours: &[&SILENT, &WITHHOLD, &behaviours::DELAY],
     no_lies: "nodes trust the time server's messages, so nothing is guaranteed if one is falsified",
-    promises: promises::ALL,
+    promises: properties::ALL,
     workload: &[],
     uses: Uses {
         clock: true,

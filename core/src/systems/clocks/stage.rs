@@ -7,14 +7,15 @@ mod state;
 use super::asking::Obstacle;
 use super::spec::{Mode, SERVERS, SPEC};
 use super::{Config, Msg, Timepiece};
-use crate::protocol::NodeId;
-use crate::stage::{
-    Arrangement, Figure, Flow, Group, Headline, Link, MessageLabel, Observer, Opening, Panel,
-    Staging, Text, duration,
+use crate::analysis::opening::{Opening, Panel};
+use crate::engine::base::time::Span;
+use crate::engine::model::protocol::NodeId;
+use crate::engine::model::stage::{
+    Arrangement, Figure, Flow, Group, Headline, Link, MessageLabel, Observer, Staging, Text,
+    duration,
 };
+use crate::engine::trace::Transit;
 use crate::t;
-use crate::time::Span;
-use crate::trace::Transit;
 use std::ops::Range;
 
 pub(super) const STAGING: Staging<Timepiece> = Staging {
@@ -37,7 +38,7 @@ pub(in crate::systems) const OPENING: Opening = Opening {
 type Run<'a> = Observer<'a, Timepiece>;
 
 fn settings<'a>(run: &Run<'a>) -> &'a Config {
-    &run.node(NodeId(0)).seat.settings
+    &run.node(NodeId(0)).context.settings
 }
 
 /// The nodes from which the others take their time.
@@ -59,7 +60,7 @@ fn followers(run: &Run<'_>) -> Range<u16> {
 
 /// How far a clock is ahead of true time, in microseconds.
 fn offset(run: &Run<'_>, node: NodeId) -> i64 {
-    run.world.condition(node).ahead + run.node(node).offset
+    run.world.node_status(node).ahead + run.node(node).offset
 }
 
 /// How far a node believes its clock to be off at most, including what it has yet to slew away.
@@ -85,14 +86,14 @@ fn signed(micros: i64) -> String {
 
 /// The reading of a node's monotonic clock.
 fn steady(run: &Run<'_>, node: NodeId) -> i64 {
-    let condition = run.world.condition(node);
+    let condition = run.world.node_status(node);
     run.now().0 as i64 + condition.ahead - condition.set_ahead
 }
 
 /// Why a live node cannot synchronize, if it cannot.
 fn obstacle(run: &Run<'_>, node: NodeId) -> Option<Obstacle> {
     let obstacle = run.node(node).obstacle(steady(run, node));
-    obstacle.filter(|_| run.world.condition(node).up)
+    obstacle.filter(|_| run.world.node_status(node).up)
 }
 
 /// A clock reading as hours and minutes, `12:00`, and as seconds with this decimal sign, `:01.080`.
@@ -177,7 +178,7 @@ fn failing(run: &Run<'_>) -> Option<Text> {
         return Some(Text::from(full).or(t!("Stalled: no reply in time")));
     }
     let nodes = followers(run).map(NodeId);
-    let live = nodes.filter(|node| run.world.condition(*node).up);
+    let live = nodes.filter(|node| run.world.node_status(*node).up);
     let mut obstacles = live.map(|node| obstacle(run, node));
     let first = obstacles.next()??;
     let (full, short) = match first {
@@ -201,9 +202,9 @@ fn failing(run: &Run<'_>) -> Option<Text> {
 /// Why no node reaches a source of time, while none does.
 fn unreachable(run: &Run<'_>) -> Option<Text> {
     let (world, mode) = (run.world, settings(run).mode);
-    let live = |nodes: Range<u16>| nodes.map(NodeId).filter(|node| world.condition(*node).up);
+    let live = |nodes: Range<u16>| nodes.map(NodeId).filter(|node| world.node_status(*node).up);
     let exchanges = |a, b| {
-        let silent = world.condition(a).silent || world.condition(b).silent;
+        let silent = world.node_status(a).silent || world.node_status(b).silent;
         !silent && !world.severed(a, b) && !world.severed(b, a)
     };
     let reached = |source| live(followers(run)).any(|node| exchanges(source, node));

@@ -4,9 +4,9 @@ mod curve;
 mod gauge;
 
 use super::spec::suspicions;
-use crate::chart::{Chart, Head, Key, Lanes, Look, Matrix, Piece, Plot, Shape, Source};
-use crate::protocol::NodeId;
-use crate::world::World;
+use crate::analysis::chart::{Chart, Head, Key, Lanes, Look, Matrix, Piece, Plot, Shape, Source};
+use crate::engine::model::protocol::NodeId;
+use crate::engine::world::World;
 use crate::{t, text};
 
 /// In the order of tabs.
@@ -43,7 +43,7 @@ fn whom(world: &dyn World) -> Plot {
     let head = |node: &NodeId| Head {
         name: cast.short(*node),
         node: Some(*node),
-        note: if world.condition(*node).up {
+        note: if world.node_status(*node).up {
             ""
         } else {
             t!("down")
@@ -56,9 +56,9 @@ fn whom(world: &dyn World) -> Plot {
         let log = world.portrait(*by).log;
         let mut state = |node: &NodeId| {
             let cell = log.iter().find(|cell| cell.slot == u64::from(node.0) + 1)?;
-            let (suspects, up) = (cell.stage == Some(1), world.condition(*node).up);
-            wrong += u32::from(suspects && up && world.condition(*by).up);
-            right += u32::from(suspects && !up && world.condition(*by).up);
+            let (suspects, up) = (cell.stage == Some(1), world.node_status(*node).up);
+            wrong += u32::from(suspects && up && world.node_status(*by).up);
+            right += u32::from(suspects && !up && world.node_status(*by).up);
             Some(match (suspects, up) {
                 (false, true) => TRUSTS,
                 (false, false) => MISSES,

@@ -4,8 +4,8 @@
 //! and what is said of a higher one counts more (Das, Gupta & Motivala 2002, section 4).
 
 use super::{Monitor, Way, flaw, rules};
-use crate::json::object::object;
-use crate::protocol::{NodeId, Out};
+use crate::engine::base::json::object::object;
+use crate::engine::model::protocol::{NodeId, Out};
 use serde_json::Value;
 
 /// What is said of a node.
@@ -80,7 +80,7 @@ impl Monitor {
 
     pub(super) fn hear_news(&mut self, gossip: Gossip, out: &mut Out<Self>) {
         for news in gossip.into_iter().flatten() {
-            match news.node == self.seat.id() {
+            match news.node == self.context.id() {
                 true => self.hear_of_itself(news, out),
                 false => self.hear_of(news, out),
             }
@@ -89,7 +89,7 @@ impl Monitor {
 
     /// It is suspected: it denies that, in a higher incarnation.
     fn hear_of_itself(&mut self, news: News, out: &mut Out<Self>) {
-        let keeps = self.seat.flawed(flaw::OLD_INCARNATION);
+        let keeps = self.context.flawed(flaw::OLD_INCARNATION);
         let Way::Probes(probe) = &mut self.way else {
             return;
         };

@@ -1,6 +1,6 @@
 //! The prepared runs of detectors.
 
-use crate::presets::{Chapter, DropReason, Expect, Preset};
+use crate::analysis::preset::{Chapter, DropReason, Expect, Preset};
 
 /// In the order of the gallery.
 pub(super) const ALL: &[&Preset] = &[

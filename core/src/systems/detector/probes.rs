@@ -2,7 +2,7 @@
 
 use super::gossip::{Gossip, Life};
 use super::{Monitor, Msg, Timer, Way, flaw, rules};
-use crate::protocol::{NodeId, Out};
+use crate::engine::model::protocol::{NodeId, Out};
 
 /// The probe of the present period, and what is told beside it.
 #[derive(Clone, Debug)]
@@ -31,9 +31,9 @@ impl Probes {
 impl Monitor {
     /// The next one in a ring: in so many periods each is asked once.
     fn target(&self) -> Option<NodeId> {
-        let total = self.seat.cast.total();
+        let total = self.context.cast.total();
         let further = 1 + (self.count % u32::from(total.max(2) - 1)) as u16;
-        (total > 1).then(|| NodeId((self.seat.id().0 + further) % total))
+        (total > 1).then(|| NodeId((self.context.id().0 + further) % total))
     }
 
     /// Whom it asks in this period, as long as that one has not answered.
@@ -64,7 +64,7 @@ impl Monitor {
                 news,
             };
             out.send(target, ping);
-            out.set_timer(Timer::Ack, self.seat.settings.ack);
+            out.set_timer(Timer::Ack, self.context.settings.ack);
         }
     }
 
@@ -73,13 +73,13 @@ impl Monitor {
         let Some(whom) = self.silent() else {
             return;
         };
-        if self.seat.flawed(flaw::ASKS_NOBODY) {
+        if self.context.flawed(flaw::ASKS_NOBODY) {
             return self.accuse(whom, out);
         }
-        let (total, own) = (self.seat.cast.total(), self.seat.id());
+        let (total, own) = (self.context.cast.total(), self.context.id());
         let ring = (1..total).map(|further| NodeId((whom.0 + further) % total));
         let helpers = ring.filter(|other| *other != own);
-        let helpers: Vec<NodeId> = helpers.take(self.seat.settings.k as usize).collect();
+        let helpers: Vec<NodeId> = helpers.take(self.context.settings.k as usize).collect();
         if helpers.is_empty() {
             return;
         }
@@ -94,7 +94,7 @@ impl Monitor {
     }
 
     pub(super) fn hear_probe(&mut self, from: NodeId, msg: Msg, out: &mut Out<Self>) {
-        let own = self.seat.id();
+        let own = self.context.id();
         self.hear_news(msg.news(), out);
         match msg {
             Msg::Ping { period, by, .. } => {
@@ -132,7 +132,7 @@ impl Monitor {
 
     /// The one that it asked is there; an answer to an earlier question says nothing of now.
     fn hear_ack(&mut self, from: NodeId, period: u32, whom: NodeId, out: &mut Out<Self>) {
-        let late = period != self.count && !self.seat.flawed(flaw::OLD_ACKS);
+        let late = period != self.count && !self.context.flawed(flaw::OLD_ACKS);
         if late || self.silent() != Some(whom) {
             return;
         }
@@ -148,7 +148,7 @@ impl Monitor {
 
     /// What it tells a node beside a probe.
     fn gossip(&mut self, to: NodeId) -> Gossip {
-        let (own, suspects) = (self.seat.id(), &self.suspects);
+        let (own, suspects) = (self.context.id(), &self.suspects);
         match &mut self.way {
             Way::Probes(probe) => super::gossip::tell(&mut probe.lives, suspects, own, to),
             Way::Beats(_) => Gossip::default(),

@@ -1,7 +1,7 @@
 //! Why nodes say again and again that they are there, for whoever sees it for the first time.
 
 use super::spec::{self, Mode};
-use crate::lesson::Reason;
+use crate::analysis::lesson::Reason;
 use crate::t;
 
 /// In the order in which one meets them.

@@ -3,7 +3,7 @@
 //! The numbers beside the code of this folder mean: [13] completeness and accuracy, [14] heartbeats,
 //! [15] the price of patience, [16] patience that is learned, [17] probes.
 
-use crate::protocol::About::View;
+use crate::engine::model::protocol::About::View;
 use crate::systems::shared::rules::rules;
 use crate::text;
 

@@ -2,13 +2,13 @@
 
 mod lessons;
 mod metrics;
-mod promises;
+mod properties;
 mod settings;
 
 use super::{Monitor, kinds, rules};
-use crate::behaviours::{DELAY, SILENT, WITHHOLD};
-use crate::cast::Role;
-use crate::spec::{Sentences, Spec, Uses, Words};
+use crate::engine::fault::behaviours::{DELAY, SILENT, WITHHOLD};
+use crate::engine::model::membership::Role;
+use crate::engine::model::spec::{Sentences, Spec, Uses, Words};
 
 pub(super) use lessons::LADDER as LESSONS;
 pub(super) use metrics::{ALL as METRICS, mistakes_per_hour, suspicions};
@@ -39,7 +39,7 @@ pub const SPEC: &Spec = &Spec {
     check: settings::check,
     behaviours: &[&SILENT, &WITHHOLD, &DELAY],
     no_lies: "failure detectors trust every message, so nothing is guaranteed if one is falsified",
-    promises: promises::ALL,
+    promises: properties::ALL,
     workload: &[],
     uses: Uses {
         clock: true,

@@ -6,16 +6,17 @@ mod state;
 
 use super::spec::{Mode, SPEC};
 use super::{Monitor, Msg};
-use crate::history::Deed;
-use crate::protocol::NodeId;
-use crate::stage::{
-    Arrangement, Figure, Flow, Group, Headline, Hue, MessageLabel, Observer, Opening, Panel,
-    Staging, Text, Tone, duration,
+use crate::analysis::opening::{Opening, Panel};
+use crate::engine::base::time::{Span, Time};
+use crate::engine::model::protocol::NodeId;
+use crate::engine::model::stage::{
+    Arrangement, Figure, Flow, Group, Headline, Hue, MessageLabel, Observer, Staging, Text, Tone,
+    duration,
 };
+use crate::engine::trace::Transit;
+use crate::engine::trace::annotation::Annotation;
+use crate::engine::world::World;
 use crate::t;
-use crate::time::{Span, Time};
-use crate::trace::Transit;
-use crate::world::World;
 
 pub(super) const STAGING: Staging<Monitor> = Staging {
     arrangement,
@@ -50,22 +51,22 @@ fn quality(world: &dyn World) -> (Option<Span>, u64) {
     let recent = &history[history.len().saturating_sub(WINDOW)..];
     // Who was down when the window began: the present, with the window undone.
     let nodes = (0..world.scenario().cast.total()).map(NodeId);
-    let mut down: Vec<bool> = nodes.map(|node| !world.condition(node).up).collect();
+    let mut down: Vec<bool> = nodes.map(|node| !world.node_status(node).up).collect();
     for past in recent.iter().rev() {
-        if let Deed::Down | Deed::Up = past.deed {
-            down[past.node.index()] = past.deed == Deed::Up;
+        if let Annotation::Down | Annotation::Up = past.deed {
+            down[past.node.index()] = past.deed == Annotation::Up;
         }
     }
     let mut crashed_at: Vec<Option<Time>> = vec![None; down.len()];
     let (mut total, mut detections, mut false_positives) = (0, 0, 0);
     for past in recent {
         match past.deed {
-            Deed::Down | Deed::Up => {
-                down[past.node.index()] = past.deed == Deed::Down;
+            Annotation::Down | Annotation::Up => {
+                down[past.node.index()] = past.deed == Annotation::Down;
                 crashed_at[past.node.index()] = Some(past.at);
             }
-            Deed::Suspects(peer, true) if !down[peer.index()] => false_positives += 1,
-            Deed::Suspects(peer, true) => {
+            Annotation::Suspects(peer, true) if !down[peer.index()] => false_positives += 1,
+            Annotation::Suspects(peer, true) => {
                 if let Some(crash) = crashed_at[peer.index()] {
                     total += past.at.since(crash).0;
                     detections += 1;
@@ -78,7 +79,7 @@ fn quality(world: &dyn World) -> (Option<Span>, u64) {
 }
 
 fn headline(run: &Run<'_>) -> Headline {
-    let settings = &run.node(NodeId(0)).seat.settings;
+    let settings = &run.node(NodeId(0)).context.settings;
     let (variant, setting) = match settings.mode {
         Mode::Fixed => (
             t!("heartbeats"),
@@ -105,7 +106,7 @@ fn headline(run: &Run<'_>) -> Headline {
         false => t!("false positives"),
     };
     let mut nodes = (0..run.cast().total()).map(NodeId);
-    let stalled = nodes.all(|node| !run.world.condition(node).up);
+    let stalled = nodes.all(|node| !run.world.node_status(node).up);
     let system = t(SPEC.title);
     Headline {
         title: Text::from(format!("{system}: {variant}")).or(system),

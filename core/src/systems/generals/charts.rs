@@ -5,9 +5,9 @@ mod growth;
 mod told;
 mod tree;
 
-use crate::chart::{Chart, Key, Look};
-use crate::protocol::NodeId;
-use crate::world::World;
+use crate::analysis::chart::{Chart, Key, Look};
+use crate::engine::model::protocol::NodeId;
+use crate::engine::world::World;
 
 /// In the order of tabs.
 pub(super) const ALL: &[&Chart] = &[&told::TOLD, &tree::TREE, &growth::GROWTH];

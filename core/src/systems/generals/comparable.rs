@@ -1,6 +1,6 @@
 //! How the generals compare with other systems.
 
-use crate::comparison::{Attack, Comparable, Lie};
+use crate::analysis::comparable::{Attack, Comparable, Lie};
 
 pub(in crate::systems) const COMPARABLE: Comparable = Comparable {
     lies: &[

@@ -1,6 +1,6 @@
 //! The kinds of message: one for each order, whoever says it.
 
-use crate::protocol::{About, Kind};
+use crate::engine::model::protocol::{About, Kind};
 use crate::text;
 
 /// What is said where nothing goes wrong.

@@ -1,10 +1,10 @@
 //! What a traitor can say without forging the seal of a loyal general.
 
 use super::General;
+use super::algorithms::signed::sealed;
 use super::order::{Msg, Order, Seals};
 use super::path::Path;
-use super::signed::sealed;
-use crate::protocol::NodeId;
+use crate::engine::model::protocol::NodeId;
 
 /// Stands for a message that a loyal general would not send. Its empty list of signatures marks it,
 /// and it is never sent as it is.
@@ -92,8 +92,8 @@ fn forged(order: Order, genuine: &Seals, fellows: &[&General]) -> Option<Seals> 
     let mut seals: Seals = Seals::from([]);
     for seal in genuine.iter() {
         let mut fellows = fellows.iter();
-        let fellow = fellows.find(|fellow| fellow.seat.id() == seal.by())?;
-        seals = sealed(order, &seals, &fellow.seat);
+        let fellow = fellows.find(|fellow| fellow.context.id() == seal.by())?;
+        seals = sealed(order, &seals, &fellow.context);
     }
     Some(seals)
 }

@@ -2,8 +2,8 @@
 
 use super::order;
 use super::path::Path;
-use crate::json::object::object;
-use crate::protocol::{Label, Message, NodeId, Signed};
+use crate::engine::base::json::object::object;
+use crate::engine::model::protocol::{Label, Message, NodeId, Signed};
 use crate::text;
 use serde_json::Value;
 use std::fmt;

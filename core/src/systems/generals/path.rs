@@ -1,6 +1,6 @@
 //! By whose mouths an order came: the commander first, who said it last at the end.
 
-use crate::protocol::NodeId;
+use crate::engine::model::protocol::NodeId;
 use std::fmt;
 
 /// So many bits hold a name.

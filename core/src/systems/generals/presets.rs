@@ -1,6 +1,6 @@
 //! The prepared runs of the generals: the figures of the paper first.
 
-use crate::presets::Preset;
+use crate::analysis::preset::Preset;
 
 mod beyond;
 mod figures;

@@ -1,7 +1,7 @@
 //! Why generals pass on what they are told, for whoever sees it for the first time.
 
 use super::spec::{self, Algorithm};
-use crate::lesson::Reason;
+use crate::analysis::lesson::Reason;
 use crate::t;
 
 /// In the order in which an order meets them.

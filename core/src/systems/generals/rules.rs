@@ -4,7 +4,7 @@
 //! [11] weighing, [12] majority, [20] seals, [21] their deadline, [22] obeying under seals,
 //! [30] kings in three rounds, [31] kings in two.
 
-use crate::protocol::About::View;
+use crate::engine::model::protocol::About::View;
 use crate::systems::shared::rules::rules;
 use crate::text;
 

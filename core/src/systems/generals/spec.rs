@@ -3,14 +3,14 @@
 mod behaviours;
 mod lessons;
 mod metrics;
-mod promises;
+mod properties;
 mod settings;
 
 use super::path::{MOST_GENERALS, Path};
 use super::{General, kinds, rules};
-use crate::cast::Role;
-use crate::decision::Decision;
-use crate::spec::{Choice, Sentences, Spec, Stage, Words};
+use crate::engine::model::decision::Decision;
+use crate::engine::model::membership::Role;
+use crate::engine::model::spec::{Choice, Sentences, Spec, Stage, Words};
 use crate::{t, text};
 
 pub(super) use lessons::LADDER as LESSONS;
@@ -41,7 +41,7 @@ pub const SPEC: &Spec = &Spec {
     meant: settings::meant,
     check: settings::check,
     behaviours: behaviours::ALL,
-    promises: promises::ALL,
+    promises: properties::ALL,
     workload: &[],
     choices: CHOICES,
     tries: settings::tries,

@@ -4,16 +4,16 @@ mod cards;
 mod received;
 mod state;
 
-use super::kings::{self, Step};
+use super::algorithms::kings::{self, Step};
 use super::order::{Msg, Order};
 use super::{Algorithm, General, Setup};
-use crate::protocol::NodeId;
-use crate::stage::{
-    Arrangement, Figure, Flow, Group, Headline, MessageLabel, Observer, Opening, Panel, Staging,
-    Text,
+use crate::analysis::opening::{Opening, Panel};
+use crate::engine::model::protocol::NodeId;
+use crate::engine::model::stage::{
+    Arrangement, Figure, Flow, Group, Headline, MessageLabel, Observer, Staging, Text,
 };
+use crate::engine::trace::Transit;
 use crate::t;
-use crate::trace::Transit;
 
 type Run<'a> = Observer<'a, General>;
 
@@ -35,11 +35,11 @@ pub(in crate::systems) const OPENING: Opening = Opening {
 };
 
 fn settings<'a>(run: &Run<'a>) -> &'a Setup {
-    &run.node(NodeId(0)).seat.settings
+    &run.node(NodeId(0)).context.settings
 }
 
 fn is_loyal(run: &Run<'_>, node: NodeId) -> bool {
-    run.world.condition(node).honest
+    run.world.node_status(node).honest
 }
 
 /// The name of an order, or its initial for short.
@@ -114,7 +114,7 @@ fn loyal_decision(run: &Run<'_>) -> Text {
 
 /// Whether this decision goes against the order of a loyal commander who never crashed.
 fn disobeys(run: &Run<'_>, commander: NodeId, order: Order) -> bool {
-    let (settings, condition) = (settings(run), run.world.condition(commander));
+    let (settings, condition) = (settings(run), run.world.node_status(commander));
     let commands = settings.each || settings.starts.is_none();
     commands && condition.honest && condition.crashes == 0 && order != settings.order_of(commander)
 }

@@ -6,14 +6,16 @@ mod backups;
 use super::content::WORDS;
 use super::spec::settings;
 use super::{WORKERS, stages};
-use crate::chart::{Axis, Bars, Chart, Head, Key, Lanes, Look, Matrix, Piece, Plot, Shape, Source};
-use crate::history::{Deed, Task};
-use crate::knob::Among;
-use crate::metric::Unit;
-use crate::protocol::NodeId;
+use crate::analysis::chart::{
+    Axis, Bars, Chart, Head, Key, Lanes, Look, Matrix, Piece, Plot, Shape, Source,
+};
+use crate::analysis::metric::Unit;
+use crate::engine::base::time::Time;
+use crate::engine::model::knob::NodeFilter;
+use crate::engine::model::protocol::NodeId;
+use crate::engine::trace::annotation::{Annotation, Task};
+use crate::engine::world::World;
 use crate::systems::hadoop::master::team::rack;
-use crate::time::Time;
-use crate::world::World;
 use crate::{t, text};
 use litemap::LiteMap;
 
@@ -50,7 +52,7 @@ fn workers(world: &dyn World) -> impl Iterator<Item = Head> + '_ {
         name: cast.short(node),
         node: Some(node),
         group: rack(node.0 - first, count, racks),
-        note: if world.condition(node).up {
+        note: if world.node_status(node).up {
             ""
         } else {
             t!("down")
@@ -168,27 +170,27 @@ fn tasks(world: &dyn World) -> Plot {
             continue;
         };
         match past.deed {
-            Deed::Began(task) => open.push((Some(task), past.at)),
-            Deed::Ended(task, done) => {
+            Annotation::Began(task) => open.push((Some(task), past.at)),
+            Annotation::Ended(task, done) => {
                 if let Some(at) = open.iter().position(|(known, _)| *known == Some(task)) {
                     let (_, since) = open.remove(at);
                     pieces.push(piece(Some(task), (since, past.at), done));
                 }
             }
-            Deed::Down => {
+            Annotation::Down => {
                 let lost = open
                     .drain(..)
                     .map(|(task, since)| piece(task, (since, past.at), false));
                 pieces.extend(lost);
                 open.push((None, past.at));
             }
-            Deed::Up => {
+            Annotation::Up => {
                 let down = open
                     .drain(..)
                     .map(|(task, since)| piece(task, (since, past.at), true));
                 pieces.extend(down);
             }
-            Deed::Took(..) | Deed::Suspects(..) => {}
+            Annotation::Took(..) | Annotation::Suspects(..) => {}
         }
     }
     let running = open
@@ -262,13 +264,13 @@ fn shuffle(world: &dyn World) -> Plot {
     let (maps, reduces) = (settings.blocks as usize, settings.reduces as usize);
     let history = world.history().iter();
     let job = history.clone().rev().find_map(|past| match past.deed {
-        Deed::Began(task) => Some(task.job),
+        Annotation::Began(task) => Some(task.job),
         _ => None,
     });
     let mut states = vec![vec![None; maps]; reduces];
     for past in history {
         match past.deed {
-            Deed::Ended(task, true) if Some(task.job) == job && task.sort == 0 => {
+            Annotation::Ended(task, true) if Some(task.job) == job && task.sort == 0 => {
                 for state in states
                     .iter_mut()
                     .filter_map(|row| row.get_mut(task.number as usize))
@@ -277,12 +279,12 @@ fn shuffle(world: &dyn World) -> Plot {
                 }
             }
             // An attempt begins with nothing.
-            Deed::Began(task) if Some(task.job) == job && task.sort == 1 => {
+            Annotation::Began(task) if Some(task.job) == job && task.sort == 1 => {
                 if let Some(row) = states.get_mut(task.number as usize) {
                     row.iter_mut().for_each(|state| *state = state.map(|_| 0));
                 }
             }
-            Deed::Took(task, map) if Some(task.job) == job => {
+            Annotation::Took(task, map) if Some(task.job) == job => {
                 let row = states.get_mut(task.number as usize);
                 if let Some(state) = row.and_then(|row| row.get_mut(map as usize)) {
                     *state = Some(1);
@@ -333,9 +335,9 @@ fn words(world: &dyn World) -> Plot {
     let scenario = world.scenario();
     let settings = settings(&scenario.settings, &scenario.cast);
     // The client that was answered last, and what it was answered.
-    let clients = scenario.cast.those(Among::Asking);
+    let clients = scenario.cast.those(NodeFilter::Asking);
     let answers = clients.flat_map(|client| {
-        let asked = &world.chronicle().asked[client.index()][..world.asked(client)];
+        let asked = &world.event_log().asked[client.index()][..world.asked(client)];
         asked
             .iter()
             .filter_map(|asked| Some((asked.answered?.0, asked.op)))
@@ -385,8 +387,8 @@ fn words(world: &dyn World) -> Plot {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::scenario::Scenario;
-    use crate::world::open;
+    use crate::engine::scenario::Scenario;
+    use crate::engine::world::open;
 
     /// What the charts show of a course whose first worker dies while it maps.
     #[test]

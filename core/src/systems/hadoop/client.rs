@@ -5,10 +5,12 @@ use super::message::Nodes;
 use super::names::{Block, File, about_course, course};
 use super::spec::Standby;
 use super::tally::Tally;
-use super::{Hadoop, MASTERS, Msg, STANDBYS, Seat, Timer, rules, stages};
-use crate::protocol::{Claim, Input, Moment, NodeId, Op, Out, Portrait, Sketch};
+use super::{Hadoop, MASTERS, Msg, NodeContext, STANDBYS, Timer, rules, stages};
+use crate::engine::base::time::Span;
+use crate::engine::model::protocol::{
+    Claim, Input, Moment, NodeDetails, NodeId, NodeSummary, Op, Out,
+};
 use crate::systems::shared::deadlines::Deadlines;
-use crate::time::Span;
 use crate::{t, text};
 use std::rc::Rc;
 
@@ -74,7 +76,7 @@ struct Books {
 /// A client.
 #[derive(Clone, Debug)]
 pub struct Client {
-    pub(super) seat: Seat,
+    pub(super) context: NodeContext,
     /// The master that answered last.
     master: NodeId,
     pub(super) courses: Vec<Course>,
@@ -85,14 +87,14 @@ pub struct Client {
 }
 
 impl Client {
-    pub(super) fn new(seat: Seat) -> Self {
+    pub(super) fn new(context: NodeContext) -> Self {
         Self {
-            master: NodeId(seat.cast.nodes_of(MASTERS).start),
+            master: NodeId(context.cast.nodes_of(MASTERS).start),
             courses: Vec::new(),
             chart: None,
             deadlines: Deadlines::new(),
             books: Books::default(),
-            seat,
+            context,
         }
     }
 
@@ -102,7 +104,7 @@ impl Client {
             courses: self.courses.clone(),
             chart: self.chart.clone(),
             books: self.books,
-            ..Self::new(self.seat.clone())
+            ..Self::new(self.context.clone())
         }
     }
 
@@ -116,7 +118,7 @@ impl Client {
         match input {
             Input::Start => {
                 for place in 0..self.courses.len() {
-                    self.wait(place, now, self.seat.settings.ack);
+                    self.wait(place, now, self.context.settings.ack);
                 }
             }
             Input::Request(op) => {
@@ -161,7 +163,7 @@ impl Client {
 
     /// Does what its step asks for, and waits.
     fn act(&mut self, place: usize, now: i64, out: &mut Out<Hadoop>) {
-        let settings = &self.seat.settings;
+        let settings = &self.context.settings;
         let known = &self.courses[place];
         let (turn, name) = (known.turn, course(known.op));
         let (msg, patience) = match &known.step {
@@ -226,7 +228,7 @@ impl Client {
             Step::Placing { .. } | Step::Closing | Step::Counting
         );
         known.silences += 1;
-        if lost && known.silences >= PATIENCE && self.seat.settings.standby == Standby::Pair {
+        if lost && known.silences >= PATIENCE && self.context.settings.standby == Standby::Pair {
             known.anew += 1;
             known.silences = 0;
             known.place = 0;
@@ -240,12 +242,12 @@ impl Client {
 
     /// With two masters it asks the other one next time.
     fn turn_to_other(&mut self) {
-        let masters = self.seat.cast.count(MASTERS) + self.seat.cast.count(STANDBYS);
+        let masters = self.context.cast.count(MASTERS) + self.context.cast.count(STANDBYS);
         self.master = NodeId((self.master.0 + 1) % masters.max(1));
     }
 
     fn hear(&mut self, from: NodeId, msg: &Msg, now: i64, out: &mut Out<Hadoop>) {
-        let client = self.seat.id();
+        let client = self.context.id();
         let of = |number: u32| {
             move |known: &Course| (known.op.client, known.op.number) == (client, number)
         };
@@ -317,7 +319,7 @@ impl Client {
         let Some(first) = nodes.first() else {
             return;
         };
-        let settings = &self.seat.settings;
+        let settings = &self.context.settings;
         let known = &mut self.courses[place];
         let counts = settings.block(known.op, known.place);
         let patience = settings.ack.times(settings.replication.into());
@@ -353,7 +355,7 @@ impl Client {
         super::master::reached(stages::ACKNOWLEDGED, stored, 0, 0, out);
         let known = &mut self.courses[place];
         known.place += 1;
-        let step = match known.place < self.seat.settings.blocks {
+        let step = match known.place < self.context.settings.blocks {
             true => Step::Placing {
                 without: Vec::new(),
             },
@@ -383,7 +385,7 @@ impl Client {
         };
         if left.iter().any(|wanted| wanted.others.is_empty()) {
             self.courses[place].step = Step::Locating;
-            return self.wait(place, now, self.seat.settings.ack);
+            return self.wait(place, now, self.context.settings.ack);
         }
         for wanted in left {
             if let Some(next) = wanted.others.pop() {
@@ -391,7 +393,7 @@ impl Client {
                 out.send(next, Msg::Read { block });
             }
         }
-        self.wait(place, now, self.seat.settings.fetch);
+        self.wait(place, now, self.context.settings.fetch);
     }
 
     /// A block with counts comes.
@@ -440,21 +442,21 @@ impl Client {
         });
     }
 
-    pub(super) fn sketch(&self) -> Sketch {
+    pub(super) fn sketch(&self) -> NodeSummary {
         let step = self.courses.first().map(|known| match known.step {
             Step::Placing { .. } | Step::Storing { .. } | Step::Closing => text!("writing"),
             Step::Counting => "waiting for job",
             Step::Locating | Step::Reading { .. } => "reading output",
         });
-        Sketch {
+        NodeSummary {
             phase: step.unwrap_or(text!("idle")),
             done: self.books.shown.0,
             waiting: self.courses.len() as u32,
-            ..Sketch::default()
+            ..NodeSummary::default()
         }
     }
 
-    pub(super) fn portrait(&self) -> Portrait {
+    pub(super) fn portrait(&self) -> NodeDetails {
         let mean = |(count, sum): (u64, u64)| match count {
             0 => t!("none yet").to_owned(),
             count => (sum / count).to_string(),
@@ -465,7 +467,7 @@ impl Client {
             ("shown after, µs", mean(self.books.shown)),
         ];
         match &self.chart {
-            Some((_, sums)) if self.seat.settings.lines.is_empty() => {
+            Some((_, sums)) if self.context.settings.lines.is_empty() => {
                 let counts = WORDS.iter().zip(sums.drawn);
                 facts.extend(counts.map(|(word, count)| (*word, count.to_string())));
             }
@@ -476,7 +478,7 @@ impl Client {
             }
             None => {}
         }
-        Portrait {
+        NodeDetails {
             sketch: self.sketch(),
             waiting: self
                 .courses
@@ -484,7 +486,7 @@ impl Client {
                 .map(|known| known.op.to_string())
                 .collect(),
             facts,
-            ..Portrait::default()
+            ..NodeDetails::default()
         }
     }
 }

@@ -2,8 +2,8 @@
 
 use super::names::Attempt;
 use super::tally::{self, Given, Tally};
-use crate::protocol::Op;
-use crate::rng::{below, mix};
+use crate::engine::base::rng::{below, mix};
+use crate::engine::model::protocol::Op;
 use std::rc::Rc;
 
 /// The words of generated blocks, the most frequent first.
@@ -128,7 +128,7 @@ pub(super) fn digest(counts: &Counts) -> u64 {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::protocol::NodeId;
+    use crate::engine::model::protocol::NodeId;
 
     #[test]
     fn each_word_is_in_one_part_and_none_is_lost() {

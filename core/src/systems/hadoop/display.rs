@@ -1,7 +1,7 @@
 //! The standard terms that are shown for this system's identifiers.
 
 use super::SPEC;
-use crate::display::{DisplayNames, RoleName};
+use crate::engine::text::display_names::{DisplayNames, RoleName};
 use crate::text;
 
 pub(in crate::systems) const NAMES: DisplayNames = DisplayNames {

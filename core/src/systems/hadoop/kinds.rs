@@ -1,7 +1,7 @@
 //! The kinds of message of the team, as screens, reports and narration name them.
 
-use crate::protocol::About::{Number, Request, State, View};
-use crate::protocol::Kind;
+use crate::engine::model::protocol::About::{Number, Request, State, View};
+use crate::engine::model::protocol::Kind;
 use crate::systems::shared::kinds::kind;
 use crate::text;
 

@@ -5,7 +5,7 @@
 
 use super::Msg;
 use super::names::{Block, Course, File};
-use crate::rows::Rows;
+use crate::engine::base::persistent_list::PersistentList;
 use std::rc::Rc;
 
 /// A change of names and block lists; where copies are is never written [7].
@@ -42,7 +42,7 @@ pub struct Entry {
 pub(super) struct Ledger {
     /// The highest epoch that was heard of.
     pub(super) epoch: u32,
-    pub(super) log: Rows<Entry>,
+    pub(super) log: PersistentList<Entry>,
     /// Whether the log is that of this epoch; else it needs the whole of it.
     follows: bool,
 }
@@ -52,7 +52,7 @@ impl Ledger {
     pub(super) fn first() -> Self {
         Self {
             epoch: 1,
-            log: Rows::default(),
+            log: PersistentList::default(),
             follows: true,
         }
     }
@@ -140,7 +140,7 @@ impl Ledger {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::protocol::NodeId;
+    use crate::engine::model::protocol::NodeId;
 
     fn entries(epoch: u32, numbers: std::ops::Range<u32>) -> Vec<Entry> {
         let entry = |number| Entry {

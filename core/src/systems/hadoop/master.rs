@@ -1,25 +1,27 @@
 //! The master: it knows names, hears where copies are, and gives out work [3-7, 20-26, 30-32].
 
-mod backups;
-mod beats;
 mod catalog;
 mod copies;
 mod crew;
 mod early;
+mod heartbeats;
 mod jobs;
 pub(super) mod journal;
 mod place;
 mod racks;
+mod speculation;
 pub(super) mod team;
 mod waiting;
 
 use super::ledger::Change;
 use super::names::{Attempt, Block, Course, File, about_block};
 use super::spec::Standby;
-use super::{Hadoop, Msg, Seat, Timer, flaw, rules};
-use crate::protocol::{Claim, Input, Kept, Moment, NodeId, Out, Portrait, Sketch};
+use super::{Hadoop, Msg, NodeContext, Timer, flaw, rules};
+use crate::engine::model::protocol::{
+    Claim, DiskState, Input, Moment, NodeDetails, NodeId, NodeSummary, Out,
+};
 use crate::systems::shared::deadlines::Deadlines;
-use crate::systems::shared::line::Lines;
+use crate::systems::shared::deduplication::Lines;
 use crate::text;
 use catalog::{Catalog, State};
 use copies::{Copies, Mend};
@@ -53,7 +55,7 @@ struct Told {
 /// The master, or its standby.
 #[derive(Clone, Debug)]
 pub struct Master {
-    pub(super) seat: Seat,
+    pub(super) context: NodeContext,
     pub(super) journal: Journal,
     pub(super) catalog: Catalog,
     pub(super) copies: Copies,
@@ -83,14 +85,19 @@ struct Books {
 }
 
 impl Master {
-    pub(super) fn new(seat: Seat) -> Self {
-        let settings = &seat.settings;
-        let common = seat.flawed(flaw::ONE_KIND_OF_SLOT);
+    pub(super) fn new(context: NodeContext) -> Self {
+        let settings = &context.settings;
+        let common = context.flawed(flaw::ONE_KIND_OF_SLOT);
         Self {
-            journal: Journal::new(&seat),
+            journal: Journal::new(&context),
             catalog: Catalog::default(),
             copies: Copies::default(),
-            team: Team::new(&seat.cast, (settings.racks, settings.slots), common, true),
+            team: Team::new(
+                &context.cast,
+                (settings.racks, settings.slots),
+                common,
+                true,
+            ),
             jobs: Vec::new(),
             offers: 0,
             told: LiteMap::new(),
@@ -99,16 +106,16 @@ impl Master {
             watching: None,
             books: Books::default(),
             lines: Lines::default(),
-            seat,
+            context,
         }
     }
 
     /// Names are on its disk; where copies are it hears anew, and its jobs are lost [7].
-    pub(super) fn rebooted(&self, kept: Kept) -> Self {
-        let settings = &self.seat.settings;
-        let journal = self.journal.rebooted(&self.seat, kept);
+    pub(super) fn rebooted(&self, kept: DiskState) -> Self {
+        let settings = &self.context.settings;
+        let journal = self.journal.rebooted(&self.context, kept);
         let catalog = Catalog::of(journal.log());
-        let remembers = self.seat.flawed(flaw::PLACES_ON_DISK);
+        let remembers = self.context.flawed(flaw::PLACES_ON_DISK);
         Self {
             catalog,
             copies: if remembers {
@@ -117,16 +124,16 @@ impl Master {
                 Copies::default()
             },
             team: Team::new(
-                &self.seat.cast,
+                &self.context.cast,
                 (settings.racks, settings.slots),
-                self.seat.flawed(flaw::ONE_KIND_OF_SLOT),
+                self.context.flawed(flaw::ONE_KIND_OF_SLOT),
                 remembers,
             ),
             safe: !remembers,
             books: self.books,
             lines: self.lines.rebooted(),
             journal,
-            ..Self::new(self.seat.clone())
+            ..Self::new(self.context.clone())
         }
     }
 
@@ -160,7 +167,7 @@ impl Master {
     fn start(&mut self, now: i64, out: &mut Out<Hadoop>) {
         for worker in self.team.all() {
             self.deadlines
-                .set(now, self.seat.settings.dead_after, Due::Dead(worker));
+                .set(now, self.context.settings.dead_after, Due::Dead(worker));
         }
         self.watch(now);
         self.sign_of_life(out);
@@ -189,7 +196,10 @@ impl Master {
             }
             Due::Safe => {
                 if std::mem::take(&mut self.safe) {
-                    out.because(rules::SAFE, crate::protocol::Label::default());
+                    out.because(
+                        rules::SAFE,
+                        crate::engine::model::protocol::Label::default(),
+                    );
                     self.mend(now, moment, out);
                     self.schedule(out);
                 }
@@ -206,7 +216,7 @@ impl Master {
         if let Msg::Register { life, blocks } = msg {
             return self.register(from, (*life, blocks), moment, out);
         }
-        let worker = self.seat.cast.role_index(from) == super::WORKERS;
+        let worker = self.context.cast.role_index(from) == super::WORKERS;
         if worker && !self.team.hears(from, now) {
             // Whoever was taken for dead comes back as a new one [6].
             return out.send(from, Msg::RegisterAgain);
@@ -336,7 +346,7 @@ impl Master {
         match all {
             0 => self.come_out(out),
             _ => {
-                let extension = self.seat.settings.safe_extension;
+                let extension = self.context.settings.safe_extension;
                 self.deadlines.set(now, extension, Due::Safe);
             }
         }
@@ -353,9 +363,9 @@ impl Master {
         self.journal.answer(to, msg, out);
     }
 
-    pub(super) fn sketch(&self) -> Sketch {
+    pub(super) fn sketch(&self) -> NodeSummary {
         let running = self.jobs.iter().map(Work::running).sum::<usize>();
-        Sketch {
+        NodeSummary {
             leads: self.leads(),
             phase: match (self.leads(), self.safe, self.jobs.is_empty()) {
                 (false, ..) => "standing by",
@@ -366,12 +376,12 @@ impl Master {
             round: self.journal.epoch(),
             done: self.books.tasks,
             waiting: running as u32,
-            leader: self.leads().then(|| self.seat.id()),
-            ..Sketch::default()
+            leader: self.leads().then(|| self.context.id()),
+            ..NodeSummary::default()
         }
     }
 
-    pub(super) fn portrait(&self) -> Portrait {
+    pub(super) fn portrait(&self) -> NodeDetails {
         let count = |name, count: u64| (name, count.to_string());
         let Books {
             tasks,
@@ -390,21 +400,21 @@ impl Master {
             count("maps away from their block", remote),
             count("taken for dead", dead),
         ];
-        if self.seat.settings.standby != Standby::None {
+        if self.context.settings.standby != Standby::None {
             facts.push(count("changes written", self.journal.log().len() as u64));
         }
-        Portrait {
+        NodeDetails {
             sketch: self.sketch(),
             waiting: self.jobs.iter().flat_map(Work::names).collect(),
             facts,
-            ..Portrait::default()
+            ..NodeDetails::default()
         }
     }
 }
 
 /// Claims that a node has come so far with a block.
 pub(super) fn reached(stage: u8, block: Block, view: u32, digest: u64, out: &mut Out<Hadoop>) {
-    let label = crate::protocol::Label {
+    let label = crate::engine::model::protocol::Label {
         view,
         digest,
         ..about_block(block)

@@ -6,8 +6,8 @@ use super::names::{
     Attempt, Block, Course, File, Job, about_block, about_course, about_task, course,
 };
 use super::tally::Tally;
-use crate::json::object::object;
-use crate::protocol::{Label, Message, NodeId, Op};
+use crate::engine::base::json::object::object;
+use crate::engine::model::protocol::{Label, Message, NodeId, Op};
 use serde_json::{Value, json};
 use std::rc::Rc;
 

@@ -1,8 +1,8 @@
 //! What is called how: blocks, files, jobs, and the attempts at their tasks.
 
-use crate::history::Task;
-use crate::protocol::{Label, NodeId, Op};
-use crate::rng::mix;
+use crate::engine::base::rng::mix;
+use crate::engine::model::protocol::{Label, NodeId, Op};
+use crate::engine::trace::annotation::Task;
 
 /// A block by the number that the master gave it, from 1.
 pub type Block = u32;

@@ -1,6 +1,6 @@
 //! The presets of the team: one file for each story, most with its other side.
 
-use crate::presets::Preset;
+use crate::analysis::preset::Preset;
 
 mod disks;
 mod links;

@@ -6,7 +6,7 @@
 //! work, [24] unreachable output, [25] attempts, [26] backups, [30] a master alone, [31] a pair,
 //! [32] journals.
 
-use crate::protocol::About::{Number, Request, State, View};
+use crate::engine::model::protocol::About::{Number, Request, State, View};
 use crate::systems::shared::rules::rules;
 use crate::text;
 

@@ -2,15 +2,15 @@
 
 mod lessons;
 mod metrics;
-mod promises;
+mod properties;
 mod settings;
 
 use super::{Hadoop, WORKERS, kinds, rules};
-use crate::behaviours::{DELAY, REPLAY, SILENT, WITHHOLD};
-use crate::cast::{Place, Role};
-use crate::protocol::NodeId;
-use crate::scenario::Scenario;
-use crate::spec::{Machine, Sentences, Spec, Stage, Uses, Words};
+use crate::engine::fault::behaviours::{DELAY, REPLAY, SILENT, WITHHOLD};
+use crate::engine::model::membership::{Place, Role};
+use crate::engine::model::protocol::NodeId;
+use crate::engine::model::spec::{Machine, Sentences, Spec, Stage, Uses, Words};
+use crate::engine::scenario::Scenario;
 use crate::text;
 
 pub(super) use lessons::LADDER as LESSONS;
@@ -43,7 +43,7 @@ pub const SPEC: &Spec = &Spec {
     check: settings::check,
     behaviours: &[&SILENT, &WITHHOLD, &DELAY, &REPLAY],
     no_lies: "Hadoop nodes trust each other, so nothing is guaranteed if one sends false messages",
-    promises: promises::ALL,
+    promises: properties::ALL,
     workload: settings::WORKLOAD,
     uses: Uses {
         work: true,

@@ -12,9 +12,10 @@ use super::master::team::rack;
 use super::names::{Attempt, Block};
 use super::tally::Tally;
 use super::{Hadoop, STANDBYS, Settings, WORKERS};
-use crate::protocol::NodeId;
-use crate::stage::{
-    Arrangement, Figure, Flow, Group, Headline, Link, Observer, Opening, Panel, Staging, Text, Tone,
+use crate::analysis::opening::{Opening, Panel};
+use crate::engine::model::protocol::NodeId;
+use crate::engine::model::stage::{
+    Arrangement, Figure, Flow, Group, Headline, Link, Observer, Staging, Text, Tone,
 };
 use crate::t;
 
@@ -113,14 +114,14 @@ fn headline(run: &Run<'_>) -> Headline {
 
 fn settings<'a>(run: &Run<'a>) -> &'a Settings {
     match &run.nodes[0] {
-        Hadoop::Master(master) => &master.seat.settings,
-        Hadoop::Worker(worker) => &worker.seat.settings,
-        Hadoop::Client(client) => &client.seat.settings,
+        Hadoop::Master(master) => &master.context.settings,
+        Hadoop::Worker(worker) => &worker.context.settings,
+        Hadoop::Client(client) => &client.context.settings,
     }
 }
 
 fn is_up(run: &Run<'_>, node: NodeId) -> bool {
-    run.world.condition(node).up
+    run.world.node_status(node).up
 }
 
 /// The NameNode and its standby.

@@ -1,7 +1,7 @@
 //! Word counts of generated blocks or of a given text, as tasks partition and sum them [21, 22].
 
 use super::content::{self, Counts, WORDS};
-use crate::rng::mix;
+use crate::engine::base::rng::mix;
 use serde_json::{Map, Value};
 
 /// The words of a given text with their counts, sorted by word.

@@ -8,14 +8,16 @@ use super::content::Content;
 use super::ledger::Ledger;
 use super::message::{Beat, Input as Task};
 use super::names::{Attempt, Block, Job};
-use super::{Hadoop, MASTERS, Msg, STANDBYS, Seat, Timer, flaw, stages};
-use crate::history::Deed;
-use crate::pages::Pages;
-use crate::portrait::Cell;
-use crate::protocol::{Facts, Input, Kept, Moment, NodeId, Out, Portrait, Resource, Sketch, To};
+use super::{Hadoop, MASTERS, Msg, NodeContext, STANDBYS, Timer, flaw, stages};
+use crate::engine::base::persistent_map::PersistentMap;
+use crate::engine::base::time::Span;
+use crate::engine::model::node_view::Cell;
+use crate::engine::model::protocol::{
+    DiskState, Facts, Input, Moment, NodeDetails, NodeId, NodeSummary, Out, Resource, To,
+};
+use crate::engine::trace::annotation::Annotation;
 use crate::systems::shared::deadlines::Deadlines;
-use crate::systems::shared::line::Lines;
-use crate::time::Span;
+use crate::systems::shared::deduplication::Lines;
 use crate::{t, text};
 use litemap::LiteMap;
 use mapping::Mapping;
@@ -40,10 +42,10 @@ enum Due {
 /// A worker.
 #[derive(Clone, Debug)]
 pub struct Worker {
-    pub(super) seat: Seat,
+    pub(super) context: NodeContext,
     /// How often it has started.
     life: u32,
-    pub(super) disk: Pages<Block, Rc<Content>>,
+    pub(super) disk: PersistentMap<Block, Rc<Content>>,
     /// Blocks that it lost with its disk, to be told when it starts.
     lost: Vec<Block>,
     pipes: LiteMap<Block, Pipe>,
@@ -69,11 +71,11 @@ pub struct Worker {
 }
 
 impl Worker {
-    pub(super) fn new(seat: Seat) -> Self {
+    pub(super) fn new(context: NodeContext) -> Self {
         Self {
-            seat,
+            context,
             life: 1,
-            disk: Pages::default(),
+            disk: PersistentMap::default(),
             lost: Vec::new(),
             pipes: LiteMap::new(),
             maps: Vec::new(),
@@ -92,10 +94,10 @@ impl Worker {
     }
 
     /// Its disk keeps blocks; tasks and what they left are of no use to a worker that registers anew.
-    pub(super) fn rebooted(&self, kept: Kept) -> Self {
+    pub(super) fn rebooted(&self, kept: DiskState) -> Self {
         let keeps = match kept {
-            Kept::Nothing => 0,
-            Kept::AllBut(lost) => self.disk.len().saturating_sub(lost as usize),
+            DiskState::Nothing => 0,
+            DiskState::AllBut(lost) => self.disk.len().saturating_sub(lost as usize),
             _ => self.disk.len(),
         };
         let lost = self.disk.iter().map(|(block, _)| *block).skip(keeps);
@@ -108,13 +110,13 @@ impl Worker {
             lost,
             piece: self.piece,
             journal: match kept {
-                Kept::Nothing => Ledger::default(),
-                Kept::AllBut(lost) => self.journal.without_last(lost),
+                DiskState::Nothing => Ledger::default(),
+                DiskState::AllBut(lost) => self.journal.without_last(lost),
                 _ => self.journal.clone(),
             },
             tasks: self.tasks,
             lines: self.lines.rebooted(),
-            ..Self::new(self.seat.clone())
+            ..Self::new(self.context.clone())
         }
     }
 
@@ -154,7 +156,7 @@ impl Worker {
         if self.life > 1 {
             self.register(None, out);
         }
-        out.set_timer(Timer::Beat, self.seat.settings.heartbeat);
+        out.set_timer(Timer::Beat, self.context.settings.heartbeat);
     }
 
     /// The blocks on its disk.
@@ -177,7 +179,7 @@ impl Worker {
 
     /// The master that works and the one that stands by hear the same of workers [32].
     fn tell_masters(&self, msg: Msg, out: &mut Out<Hadoop>) {
-        if self.seat.cast.count(STANDBYS) > 0 {
+        if self.context.cast.count(STANDBYS) > 0 {
             out.send_to(To::Role(STANDBYS as u8), msg.clone());
         }
         out.send_to(To::Role(MASTERS as u8), msg);
@@ -185,7 +187,7 @@ impl Worker {
 
     /// Tells each master that it has a block.
     fn report(&mut self, block: Block, out: &mut Out<Hadoop>) {
-        let cast = &self.seat.cast;
+        let cast = &self.context.cast;
         for master in cast.nodes_of(MASTERS).chain(cast.nodes_of(STANDBYS)) {
             let line = self.lines.next(NodeId(master));
             out.send(NodeId(master), Msg::Received { block, line });
@@ -297,7 +299,7 @@ impl Worker {
         let maps = self.maps.drain(..).map(|map| map.attempt);
         let reduces = self.reduces.drain(..).map(|reduce| reduce.attempt);
         for attempt in maps.chain(reduces) {
-            out.note(Deed::Ended(attempt.told(), false));
+            out.note(Annotation::Ended(attempt.told(), false));
         }
         self.outputs = Rc::default();
         self.done = Rc::default();
@@ -309,7 +311,7 @@ impl Worker {
         self.maps.retain(|map| map.attempt != attempt);
         self.reduces.retain(|reduce| reduce.attempt != attempt);
         if self.maps.len() + self.reduces.len() < running {
-            out.note(Deed::Ended(attempt.told(), false));
+            out.note(Annotation::Ended(attempt.told(), false));
         }
         let done = self.done.len();
         Rc::make_mut(&mut self.done).retain(|(known, _)| *known != attempt);
@@ -342,9 +344,9 @@ impl Worker {
 
     /// Says that it is there, and what it does [4].
     fn beat(&mut self, out: &mut Out<Hadoop>) {
-        out.set_timer(Timer::Beat, self.seat.settings.heartbeat);
+        out.set_timer(Timer::Beat, self.context.settings.heartbeat);
         let busy = !self.maps.is_empty() || !self.reduces.is_empty();
-        if busy && self.seat.flawed(flaw::SILENT_AT_WORK) {
+        if busy && self.context.flawed(flaw::SILENT_AT_WORK) {
             return;
         }
         let maps = self.maps.iter().map(|map| (map.attempt, map.tenths));
@@ -364,11 +366,11 @@ impl Worker {
         self.tell_masters(Msg::Heartbeat { life, beat }, out);
     }
 
-    pub(super) fn sketch(&self) -> Sketch {
+    pub(super) fn sketch(&self) -> NodeSummary {
         let working = |tenths: &mut dyn Iterator<Item = u8>| tenths.max().is_some();
         let maps = working(&mut self.maps.iter().map(|map| map.tenths));
         let reduces = working(&mut self.reduces.iter().map(|reduce| reduce.tenths));
-        Sketch {
+        NodeSummary {
             phase: match (reduces, maps, self.pipes.is_empty()) {
                 (true, ..) => text!("reducing"),
                 (_, true, _) => text!("mapping"),
@@ -377,11 +379,11 @@ impl Worker {
             },
             done: self.tasks,
             waiting: (self.maps.len() + self.reduces.len()) as u32,
-            ..Sketch::default()
+            ..NodeSummary::default()
         }
     }
 
-    pub(super) fn portrait(&self) -> Portrait {
+    pub(super) fn portrait(&self) -> NodeDetails {
         let sort = |attempt: &Attempt| if attempt.reduce { "reduce" } else { "map" };
         let task = |attempt: &Attempt, tenths: u8| {
             format!("{} {}, {tenths}0 %", t(sort(attempt)), attempt.task + 1)
@@ -415,12 +417,12 @@ impl Worker {
             };
             log.insert(place, cell);
         }
-        Portrait {
+        NodeDetails {
             sketch: self.sketch(),
             log,
             waiting: maps.chain(reduces).collect(),
             facts: self.facts(),
-            ..Portrait::default()
+            ..NodeDetails::default()
         }
     }
 

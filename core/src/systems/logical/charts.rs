@@ -1,9 +1,9 @@
 //! What logical time shows: the stamp of each event, and how many pairs have an order.
 
 use super::spec::pairs;
-use crate::chart::{Chart, Head, Key, Look, Matrix, Plot, Shape, Source};
-use crate::protocol::{Cell, NodeId};
-use crate::world::World;
+use crate::analysis::chart::{Chart, Head, Key, Look, Matrix, Plot, Shape, Source};
+use crate::engine::model::protocol::{Cell, NodeId};
+use crate::engine::world::World;
 use crate::{t, text};
 
 /// In the order of tabs.

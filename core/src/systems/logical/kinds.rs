@@ -1,7 +1,7 @@
 //! The one kind of message: it brings the stamp of its sending.
 
-use crate::protocol::About::View;
-use crate::protocol::Kind;
+use crate::engine::model::protocol::About::View;
+use crate::engine::model::protocol::Kind;
 use crate::systems::shared::kinds::kind;
 use crate::text;
 

@@ -1,6 +1,6 @@
 //! The prepared runs of logical time.
 
-use crate::presets::{Chapter, Expect, Preset};
+use crate::analysis::preset::{Chapter, Expect, Preset};
 
 /// In the order of the gallery.
 pub(super) const ALL: &[&Preset] = &[&TELLS, &MISLEADS, &NAMED, &MULTICAST];

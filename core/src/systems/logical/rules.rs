@@ -7,7 +7,7 @@
 //! Lamport's rules IR1 and IR2 require only that the clock increases and exceeds a received timestamp;
 //! here it takes the least such value. A multicast is one send event.
 
-use crate::protocol::Rule;
+use crate::engine::model::protocol::Rule;
 
 /// A node does nothing here but by these, so none has a name of its own.
 pub(super) const ALL: &[&Rule] = &[];

@@ -2,13 +2,13 @@
 
 mod lessons;
 mod metrics;
-mod promises;
+mod properties;
 mod settings;
 
 use super::{Stamper, kinds, rules};
-use crate::behaviours::{DELAY, SILENT, WITHHOLD};
-use crate::cast::Role;
-use crate::spec::{Sentences, Spec, Stage, Uses, Words};
+use crate::engine::fault::behaviours::{DELAY, SILENT, WITHHOLD};
+use crate::engine::model::membership::Role;
+use crate::engine::model::spec::{Sentences, Spec, Stage, Uses, Words};
 use crate::text;
 
 pub(super) use lessons::LADDER as LESSONS;
@@ -41,7 +41,7 @@ pub const SPEC: &Spec = &Spec {
     check: settings::check,
     behaviours: &[&SILENT, &WITHHOLD, &DELAY],
     no_lies: "nodes trust each other's timestamps, so nothing is guaranteed with a Byzantine node",
-    promises: promises::ALL,
+    promises: properties::ALL,
     workload: &[],
     uses: Uses {
         events: true,

@@ -1,13 +1,14 @@
 //! How logical time appears on the stage: each node's two clocks, above the space-time diagram.
 
 use super::{Msg, Sort, Stamp, Stamper, state, written};
-use crate::protocol::NodeId;
-use crate::stage::{
+use crate::analysis::opening::{Opening, Panel};
+use crate::engine::model::protocol::NodeId;
+use crate::engine::model::stage::{
     Arrangement, Card, Cell, Cells, Figure, Fill, Flow, Group, Headline, Hue, MessageLabel,
-    Observer, Opening, Panel, Row, Staging, Text,
+    Observer, Row, Staging, Text,
 };
+use crate::engine::trace::Transit;
 use crate::t;
-use crate::trace::Transit;
 
 type Run<'a> = Observer<'a, Stamper>;
 

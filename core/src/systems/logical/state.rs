@@ -1,9 +1,9 @@
 //! A node's clocks and events for reports, and the names that the script gives events.
 
 use super::{Origin, Sort, Stamp, Stamper};
-use crate::json::object::object;
-use crate::protocol::{NodeId, ScriptedEvent};
-use crate::stage::Observer;
+use crate::engine::base::json::object::object;
+use crate::engine::model::protocol::{NodeId, ScriptedEvent};
+use crate::engine::model::stage::Observer;
 use serde_json::Value;
 
 type Run<'a> = Observer<'a, Stamper>;

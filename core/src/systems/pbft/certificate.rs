@@ -2,9 +2,9 @@
 
 use super::message::{Batch, digest, hex};
 use super::replica::primary;
-use crate::json::object::object;
-use crate::protocol::{Label, Voters, value_name};
-use crate::quorum::Quorums;
+use crate::engine::base::json::object::object;
+use crate::engine::base::quorum::Quorums;
+use crate::engine::model::protocol::{Label, Voters, value_name};
 use serde_json::Value;
 use std::rc::Rc;
 
@@ -141,7 +141,7 @@ fn describe(votes: &Votes) -> Value {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::protocol::{NodeId, Op, Stamp};
+    use crate::engine::model::protocol::{AuthenticatedSender, NodeId, Op};
     use serde_json::json;
     use std::rc::Rc;
 
@@ -150,7 +150,7 @@ mod tests {
     fn voters(ids: &[u16]) -> Voters {
         let mut voters = Voters::default();
         for id in ids {
-            voters.insert(Stamp::new(NodeId(*id)));
+            voters.insert(AuthenticatedSender::new(NodeId(*id)));
         }
         voters
     }

@@ -1,19 +1,21 @@
 //! The client: asks one, then all; believes f+1 (section 4.1).
 
 use super::message::Msg;
-use super::normal::request_label;
+use super::replica::normal::request_label;
 use super::replica::primary;
-use super::{Pbft, Seat, Timer, flaw, rules};
-use crate::ascending::few_ascending;
-use crate::protocol::Voters;
-use crate::protocol::{Claim, Input, Kept, NodeId, Op, Out, Portrait, Sketch, Stamp, Votes};
+use super::{NodeContext, Pbft, Timer, flaw, rules};
+use crate::engine::base::sorted::few_ascending;
+use crate::engine::model::protocol::Voters;
+use crate::engine::model::protocol::{
+    AuthenticatedSender, Claim, DiskState, Input, NodeDetails, NodeId, NodeSummary, Op, Out, Votes,
+};
 use crate::{t, text};
 use std::collections::VecDeque;
 
 /// A client of the service: one request at a time.
 #[derive(Clone, Debug)]
 pub struct Client {
-    seat: Seat,
+    context: NodeContext,
     /// The view in which it last heard f+1 replicas: whom it takes for the primary.
     view: u32,
     current: Option<Op>,
@@ -35,9 +37,9 @@ struct Answers {
 }
 
 impl Client {
-    pub(super) const fn new(seat: Seat) -> Self {
+    pub(super) const fn new(context: NodeContext) -> Self {
         Self {
-            seat,
+            context,
             view: 0,
             current: None,
             queue: VecDeque::new(),
@@ -78,7 +80,7 @@ impl Client {
 
     /// How many replicas it asks.
     pub(super) const fn replicas(&self) -> u32 {
-        self.seat.quorums.n
+        self.context.quorums.n
     }
 
     fn ask_next(&mut self, out: &mut Out<Pbft>) {
@@ -90,17 +92,17 @@ impl Client {
         };
         self.current = Some(op);
         self.tries = 1;
-        self.reading = op.read && self.seat.settings.read_only;
+        self.reading = op.read && self.context.settings.read_only;
         out.because(rules::ASK, request_label(op));
         if self.reading {
             out.multicast(Msg::Read(op));
-        } else if self.seat.settings.without_pre_prepare {
+        } else if self.context.settings.without_pre_prepare {
             out.multicast(Msg::Request(op));
         } else {
-            let leader = primary(self.view, self.seat.quorums.n);
+            let leader = primary(self.view, self.context.quorums.n);
             out.send(leader, Msg::Request(op));
         }
-        out.set_timer(Timer::Retry, self.seat.settings.client_timeout);
+        out.set_timer(Timer::Retry, self.context.settings.client_timeout);
     }
 
     /// No answer in time, or a restart in between: the request goes to all replicas.
@@ -112,12 +114,19 @@ impl Client {
         self.tries += 1;
         out.because(rules::ASK_ALL, request_label(op));
         out.multicast(Msg::Request(op));
-        out.set_timer(Timer::Retry, self.seat.settings.client_timeout);
+        out.set_timer(Timer::Retry, self.context.settings.client_timeout);
     }
 
     #[inline(never)]
-    fn hear(&mut self, from: Stamp, view: u32, result: u64, tentative: bool, out: &mut Out<Pbft>) {
-        if u32::from(from.sender().0) >= self.seat.quorums.n {
+    fn hear(
+        &mut self,
+        from: AuthenticatedSender,
+        view: u32,
+        result: u64,
+        tentative: bool,
+        out: &mut Out<Pbft>,
+    ) {
+        if u32::from(from.sender().0) >= self.context.quorums.n {
             return;
         }
         let known = self
@@ -148,9 +157,9 @@ impl Client {
 
     /// How many equal replies to an ordered request it believes.
     fn enough(&self) -> u32 {
-        let quorums = self.seat.quorums;
-        match self.seat.settings.reply_quorum {
-            _ if self.seat.flawed(flaw::BELIEVES_ONE) => 1,
+        let quorums = self.context.quorums;
+        match self.context.settings.reply_quorum {
+            _ if self.context.flawed(flaw::BELIEVES_ONE) => 1,
             true => quorums.quorum,
             false => quorums.weak(),
         }
@@ -158,8 +167,8 @@ impl Client {
 
     /// How many where some are tentative, or the request was not ordered (section 5.1).
     fn enough_of_any(&self) -> u32 {
-        let quorums = self.seat.quorums;
-        if self.reading && self.seat.flawed(flaw::READS_WEAK) {
+        let quorums = self.context.quorums;
+        if self.reading && self.context.flawed(flaw::READS_WEAK) {
             return quorums.weak();
         }
         quorums.quorum
@@ -178,7 +187,7 @@ impl Client {
             op,
             result,
             by,
-            early: self.seat.settings.tentative || self.seat.settings.read_only,
+            early: self.context.settings.tentative || self.context.settings.read_only,
         });
         self.forget_answers();
         self.ask_next(out);
@@ -190,7 +199,7 @@ impl Client {
             return;
         }
         let views = few_ascending(self.views.iter().map(|(_, view)| (*view).into()));
-        let vouched = views.iter().rev().nth(self.seat.quorums.f as usize);
+        let vouched = views.iter().rev().nth(self.context.quorums.f as usize);
         self.view = self.view.max(vouched.map_or(0, |view| *view as u32));
     }
 
@@ -200,9 +209,9 @@ impl Client {
     }
 
     /// A client keeps its timestamp and its request on disk, or starts afresh.
-    pub(super) fn rebooted(&self, kept: Kept) -> Self {
-        let mut fresh = Self::new(self.seat.clone());
-        if kept != Kept::Nothing {
+    pub(super) fn rebooted(&self, kept: DiskState) -> Self {
+        let mut fresh = Self::new(self.context.clone());
+        if kept != DiskState::Nothing {
             fresh.current = self.current;
             fresh.queue.clone_from(&self.queue);
             fresh.answered = self.answered;
@@ -210,14 +219,14 @@ impl Client {
         fresh
     }
 
-    pub(super) fn sketch(&self) -> Sketch {
+    pub(super) fn sketch(&self) -> NodeSummary {
         let best = self.answers.iter().map(|answer| answer.all.count()).max();
         let needed = if self.reading {
             self.enough_of_any()
         } else {
             self.enough()
         };
-        Sketch {
+        NodeSummary {
             phase: match (self.current, self.tries) {
                 (None, _) => text!("idle"),
                 (Some(_), 0..=1) => text!("waiting"),
@@ -231,12 +240,12 @@ impl Client {
                 needed,
             }),
             done: self.answered,
-            leader: Some(primary(self.view, self.seat.quorums.n)),
-            ..Sketch::default()
+            leader: Some(primary(self.view, self.context.quorums.n)),
+            ..NodeSummary::default()
         }
     }
 
-    pub(super) fn portrait(&self) -> Portrait {
+    pub(super) fn portrait(&self) -> NodeDetails {
         let waiting = self.current.iter().chain(&self.queue);
         let heard = self.answers.iter().map(|answer| {
             let who: Vec<String> = answer.all.iter().map(|id| id.to_string()).collect();
@@ -246,17 +255,17 @@ impl Client {
                 replicas = who.join(", ")
             )
         });
-        Portrait {
+        NodeDetails {
             sketch: self.sketch(),
             waiting: waiting.map(ToString::to_string).collect(),
             facts: std::iter::once((
                 "assumed primary",
-                primary(self.view, self.seat.quorums.n).to_string(),
+                primary(self.view, self.context.quorums.n).to_string(),
             ))
             .chain(heard.map(|fact| (text!("result"), fact)))
             .collect(),
             log: Vec::new(),
-            ..Portrait::default()
+            ..NodeDetails::default()
         }
     }
 }

@@ -1,7 +1,7 @@
 //! The kinds of message of pBFT, as screens, reports and narration name them.
 
-use crate::protocol::About::{Number, Request, State, View};
-use crate::protocol::{About, Kind};
+use crate::engine::model::protocol::About::{Number, Request, State, View};
+use crate::engine::model::protocol::{About, Kind};
 use crate::text;
 
 /// The words of a kind in sentences: its title, and one of them.

@@ -2,9 +2,9 @@
 
 use super::certificate::{CheckpointProof, Committed, Prepared};
 use super::kinds::KINDS;
-use crate::json::object::object;
-use crate::protocol::{Label, Message, NodeId, Op, Signed, value_name};
-use crate::rng::mix;
+use crate::engine::base::json::object::object;
+use crate::engine::base::rng::mix;
+use crate::engine::model::protocol::{Label, Message, NodeId, Op, Signed, value_name};
 use serde_json::Value;
 use std::rc::Rc;
 
@@ -133,7 +133,10 @@ impl Proposal {
 #[derive(Clone, Debug)]
 pub struct StateReply {
     /// The sender's last stable checkpoint, with its state if the asker lacks it.
-    pub stable: (CheckpointProof, Option<Rc<super::checkpoint::Image>>),
+    pub stable: (
+        CheckpointProof,
+        Option<Rc<super::replica::checkpoint::Image>>,
+    ),
     /// Committed certificates beyond it.
     pub committed: Vec<Committed>,
     /// The NEW-VIEW of the sender's view, if the asker is not in it.

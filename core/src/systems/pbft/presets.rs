@@ -1,6 +1,6 @@
 //! The prepared runs of pBFT, each with a story and a promise that a test holds.
 
-use crate::presets::{Chapter, DropReason, Expect, Preset};
+use crate::analysis::preset::{Chapter, DropReason, Expect, Preset};
 
 mod all_forget;
 mod corrupted_line;

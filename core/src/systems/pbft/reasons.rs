@@ -1,6 +1,6 @@
 //! Why each phase of pBFT is there, for whoever sees it for the first time.
 
-use crate::lesson::Reason;
+use crate::analysis::lesson::Reason;
 use crate::t;
 
 /// In the order in which a request meets them [4.2].

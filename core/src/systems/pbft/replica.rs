@@ -1,13 +1,26 @@
 //! A replica: its state, and which room handles what it is handed.
 
-use super::checkpoint::{Checkpoints, Image};
-use super::disk::Write;
-use super::log::Log;
+pub(super) mod catch_up;
+pub(super) mod checkpoint;
+pub(super) mod disk;
+pub(super) mod enter;
+pub(super) mod lies;
+pub(super) mod log;
+pub(super) mod normal;
+pub(super) mod reads;
+pub(super) mod status;
+pub(super) mod view_change;
+
 use super::message::{Msg, NewView, ViewChange};
-use super::{Pbft, Seat, Timer, flaw};
-use crate::protocol::{Claim, Input, Label, NodeId, Op, Out, Signed, Stamp, Voters};
-use crate::time::Span;
+use super::{NodeContext, Pbft, Timer, flaw};
+use crate::engine::base::time::Span;
+use crate::engine::model::protocol::{
+    AuthenticatedSender, Claim, Input, Label, NodeId, Op, Out, Signed, Voters,
+};
+use checkpoint::{Checkpoints, Image};
+use disk::Write;
 use litemap::LiteMap;
+use log::Log;
 use std::rc::Rc;
 
 /// The primary of a view: replica v mod n (section 4).
@@ -30,7 +43,7 @@ pub struct Record {
 /// The state of one replica.
 #[derive(Clone, Debug)]
 pub struct Replica {
-    pub(super) seat: Seat,
+    pub(super) context: NodeContext,
     pub(super) view: u32,
     /// Whether it takes part in its view, or waits for it to begin.
     pub(super) active: bool,
@@ -72,7 +85,7 @@ pub struct Replica {
     /// Whether the time of the new primary runs (section 4.5.2).
     pub(super) awaiting_view: bool,
     /// Messages of views not entered yet, or from beyond the window.
-    pub(super) early: Vec<(Stamp, Msg)>,
+    pub(super) early: Vec<(AuthenticatedSender, Msg)>,
     /// Whether the window moved, so that some of those may count now.
     pub(super) moved: bool,
     /// Whether it knows that it lacks something, and has a timer on it.
@@ -92,12 +105,12 @@ pub struct Replica {
 }
 
 impl Replica {
-    pub(super) fn new(seat: Seat) -> Self {
-        let clients = usize::from(seat.cast.clients());
+    pub(super) fn new(context: NodeContext) -> Self {
+        let clients = usize::from(context.cast.clients());
         Self {
             view: 0,
             active: true,
-            log: Log::new(seat.settings.window),
+            log: Log::new(context.settings.window),
             executed: 0,
             state: 0,
             records: vec![Record::default(); clients],
@@ -126,7 +139,7 @@ impl Replica {
             asked: 0,
             journal: Vec::new(),
             twisted: None,
-            seat,
+            context,
         }
     }
 
@@ -144,7 +157,7 @@ impl Replica {
     }
 
     #[inline(always)]
-    pub(super) fn receive(&mut self, from: Stamp, msg: &Msg, out: &mut Out<Pbft>) {
+    pub(super) fn receive(&mut self, from: AuthenticatedSender, msg: &Msg, out: &mut Out<Pbft>) {
         match msg {
             Msg::Prepare(label) if self.present(label) => self.on_prepare(from, *label, out),
             Msg::Commit(label) if self.present(label) => self.on_commit(from, *label, out),
@@ -154,7 +167,7 @@ impl Replica {
 
     /// The same for what comes seldom; apart, so that the common way stays short.
     #[inline(never)]
-    fn receive_other(&mut self, from: Stamp, msg: &Msg, out: &mut Out<Pbft>) {
+    fn receive_other(&mut self, from: AuthenticatedSender, msg: &Msg, out: &mut Out<Pbft>) {
         match msg {
             Msg::PrePrepare(label, batch) if self.present(label) => {
                 self.on_pre_prepare(from, *label, batch, out);
@@ -185,7 +198,8 @@ impl Replica {
             return false;
         }
         let given_up = !self.active && label.view + 1 == self.view;
-        (self.active && label.view == self.view) || (given_up && self.seat.flawed(flaw::VOTES_ON))
+        (self.active && label.view == self.view)
+            || (given_up && self.context.flawed(flaw::VOTES_ON))
     }
 
     #[inline(never)]
@@ -213,24 +227,24 @@ impl Replica {
     /// About how many bytes it takes.
     pub(super) fn bytes(&self) -> usize {
         size_of::<Self>()
-            + self.log.bytes(self.seat.quorums.n)
+            + self.log.bytes(self.context.quorums.n)
             + self.journal.capacity() * size_of::<Write>()
             + size_of_val(&*self.records)
             + size_of_val(&*self.early)
     }
 
     pub(super) const fn id(&self) -> NodeId {
-        self.seat.id()
+        self.context.id()
     }
 
     pub(super) const fn quorum(&self) -> u32 {
-        self.seat.quorums.quorum
+        self.context.quorums.quorum
     }
 
     /// The primary of the present view.
     #[inline(always)]
     pub(super) const fn primary(&self) -> NodeId {
-        primary(self.view, self.seat.quorums.n)
+        primary(self.view, self.context.quorums.n)
     }
 
     pub(super) fn is_primary(&self) -> bool {
@@ -239,19 +253,19 @@ impl Replica {
 
     /// Whether a sender is one of the replicas.
     pub(super) const fn is_replica(&self, who: NodeId) -> bool {
-        (who.0 as u32) < self.seat.quorums.n
+        (who.0 as u32) < self.context.quorums.n
     }
 
     /// A client's place in the records.
     pub(super) fn client_index(&self, op: Op) -> Option<usize> {
-        let index = u32::from(op.client.0).checked_sub(self.seat.quorums.n)?;
-        (index < self.seat.cast.clients().into()).then_some(index as usize)
+        let index = u32::from(op.client.0).checked_sub(self.context.quorums.n)?;
+        (index < self.context.cast.clients().into()).then_some(index as usize)
     }
 
     /// Patience: doubled with each view change in a row (section 4.5.2).
     pub(super) fn patience(&self) -> Span {
         let doublings = self.attempts.saturating_sub(1).min(20);
-        self.seat.settings.view_timeout.times(1 << doublings)
+        self.context.settings.view_timeout.times(1 << doublings)
     }
 
     /// The timer of section 4.4 runs while a backup waits for a request to execute.

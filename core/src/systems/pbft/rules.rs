@@ -1,6 +1,6 @@
 //! The rules of pBFT by name, as traces, lessons and narration cite them.
 
-use crate::protocol::About::{Number, Request, State, View};
+use crate::engine::model::protocol::About::{Number, Request, State, View};
 use crate::systems::shared::rules::rules;
 use crate::text;
 

@@ -2,16 +2,18 @@
 
 mod behaviours;
 mod lessons;
-mod promises;
+mod properties;
 mod settings;
 
 use super::{Pbft, kinds, rules};
-use crate::cast::{Place, Role};
-use crate::decision::Decision;
-use crate::spec::{Choice, Sentences, Spec, Stage, Uses, WRITE_AND_READ, Words, usual_machine};
+use crate::engine::model::decision::Decision;
+use crate::engine::model::membership::{Place, Role};
+use crate::engine::model::spec::{
+    Choice, Sentences, Spec, Stage, Uses, WRITE_AND_READ, Words, usual_machine,
+};
+use crate::engine::model::workload;
+use crate::engine::world;
 use crate::text;
-use crate::workload;
-use crate::world;
 
 pub(super) use lessons::LADDER as LESSONS;
 pub use settings::Settings;
@@ -72,7 +74,7 @@ pub const SPEC: &Spec = &Spec {
     quorums: Some(settings::quorums),
     behaviours: behaviours::ALL,
     no_lies: "",
-    promises: promises::ALL,
+    promises: properties::ALL,
     workload: workload::PLAIN,
     verbs: WRITE_AND_READ,
     uses: Uses::MESSAGES,

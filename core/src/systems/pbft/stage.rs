@@ -6,11 +6,12 @@ mod state;
 
 use super::Pbft;
 use super::message::{Msg, NULL};
-use crate::display::operations::Operations;
-use crate::protocol::Op;
-use crate::stage::{Hue, MessageLabel, Observer, Opening, Staging, Text};
+use crate::analysis::opening::Opening;
+use crate::analysis::operations::Operations;
+use crate::engine::model::protocol::Op;
+use crate::engine::model::stage::{Hue, MessageLabel, Observer, Staging, Text};
+use crate::engine::trace::Transit;
 use crate::systems::shared::stage::ring;
-use crate::trace::Transit;
 
 pub(super) const STAGING: Staging<Pbft> = Staging {
     arrangement: |run| ring(run.cast(), 170, 132),
@@ -77,7 +78,7 @@ fn voted_for(run: &Run<'_>, transit: &Transit) -> String {
     {
         return request_name(run, batch);
     }
-    match run.world.chronicle().value(digest) {
+    match run.world.event_log().value(digest) {
         Some(batch) => request_name(run, batch),
         None if digest == NULL => request_name(run, &[]),
         None => "?".into(),

@@ -2,13 +2,15 @@
 //! what others could have signed.
 
 use super::certificate::{CheckpointProof, Prepared};
-use super::checkpoint::Image;
 use super::message::{Batch, Msg, NewView, Proposal, StateReply, ViewChange, digest};
 use super::replica::Replica;
+use super::replica::checkpoint::Image;
 use super::{Pbft, Timer};
-use crate::protocol::{Effect, Input, Label, NodeId, Op, Signed, Stamp, Voters};
-use crate::systems::pbft::{Seat, Settings};
-use crate::time::Span;
+use crate::engine::base::time::Span;
+use crate::engine::model::protocol::{
+    AuthenticatedSender, Effect, Input, Label, NodeId, Op, Signed, Voters,
+};
+use crate::systems::pbft::{NodeContext, Settings};
 use std::rc::Rc;
 
 /// One of four replicas (f = 1, Q = 3) that serve one client, node 4.
@@ -17,18 +19,18 @@ pub(super) fn replica(id: u16) -> Replica {
 }
 
 pub(super) fn replica_with(id: u16, settings: Settings) -> Replica {
-    Replica::new(seat(id, settings))
+    Replica::new(context(id, settings))
 }
 
 /// One of four replicas that serve so many clients, nodes 4 and up.
 pub(super) fn replica_serving(clients: u16, id: u16) -> Replica {
-    let mut seat = seat(id, Settings::default());
-    seat.cast = seat.cast.with(1, clients);
-    Replica::new(seat)
+    let mut context = context(id, Settings::default());
+    context.cast = context.cast.with(1, clients);
+    Replica::new(context)
 }
 
-pub(super) fn seat(id: u16, settings: Settings) -> Seat {
-    Seat::among(id, 4, settings)
+pub(super) fn context(id: u16, settings: Settings) -> NodeContext {
+    NodeContext::among(id, 4, settings)
 }
 
 /// A checkpoint at every second sequence number, so that tests stay short.
@@ -56,8 +58,8 @@ pub(super) fn label(view: u32, sequence: u64, batch: &Batch) -> Label {
     }
 }
 
-pub(super) const fn stamp(id: u16) -> Stamp {
-    Stamp::new(NodeId(id))
+pub(super) const fn stamp(id: u16) -> AuthenticatedSender {
+    AuthenticatedSender::new(NodeId(id))
 }
 
 pub(super) fn voters(ids: &[u16]) -> Voters {
@@ -87,7 +89,7 @@ impl After {
 
     /// The kinds of message that it sends, in order.
     pub(super) fn kinds(&self) -> Vec<&'static str> {
-        use crate::protocol::Message;
+        use crate::engine::model::protocol::Message;
         let kinds = self.messages().into_iter().map(Message::kind);
         kinds.map(|kind| super::kinds::KINDS[kind].name).collect()
     }
@@ -207,7 +209,7 @@ pub(super) fn change(by: u16, view: u32) -> Signed<ViewChange> {
         stable: CheckpointProof::default(),
         prepared: Vec::new(),
     };
-    seat(by, Settings::default()).sign(body)
+    context(by, Settings::default()).sign(body)
 }
 
 pub(super) fn hear_change(replica: &mut Replica, change: &Signed<ViewChange>) -> After {
@@ -227,7 +229,7 @@ pub(super) fn new_view(
         changes: changes.to_vec(),
         proposals: proposals.to_vec(),
     };
-    seat(by, Settings::default()).sign(body)
+    context(by, Settings::default()).sign(body)
 }
 
 /// View 1 as its primary opens it, when nothing has to carry over.

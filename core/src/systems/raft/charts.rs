@@ -4,8 +4,8 @@ mod logs;
 mod terms;
 mod votes;
 
-use crate::chart::{Chart, Key, Look};
-use crate::charts::COST;
+use crate::analysis::chart::{Chart, Key, Look};
+use crate::analysis::common_charts::COST;
 
 /// In the order of tabs.
 pub(super) const ALL: &[&Chart] = &[&logs::LOGS, &terms::TERMS, &votes::VOTES, &COST];

@@ -2,15 +2,17 @@
 
 use super::message::Msg;
 use super::spec::Reads;
-use super::{Raft, Seat, Timer, label, rules};
-use crate::protocol::{Claim, Input, NodeId, Op, Out, Portrait, Sketch, counted};
+use super::{NodeContext, Raft, Timer, label, rules};
+use crate::engine::model::protocol::{
+    Claim, Input, NodeDetails, NodeId, NodeSummary, Op, Out, counted,
+};
 use crate::text;
 use std::collections::VecDeque;
 
 /// A client.
 #[derive(Clone, Debug)]
 pub struct Client {
-    seat: Seat,
+    context: NodeContext,
     /// Whom it takes for the leader.
     leader: NodeId,
     pub(super) current: Option<Op>,
@@ -24,9 +26,9 @@ pub struct Client {
 }
 
 impl Client {
-    pub(super) const fn new(seat: Seat) -> Self {
+    pub(super) const fn new(context: NodeContext) -> Self {
         Self {
-            seat,
+            context,
             leader: NodeId(0),
             current: None,
             queue: VecDeque::new(),
@@ -68,7 +70,7 @@ impl Client {
             // No answer in time, or a restart in between: the next server may know more.
             Input::Start | Input::Timer(Timer::Retry) => {
                 if let Some(op) = self.current {
-                    let servers = self.seat.cast.servers();
+                    let servers = self.context.cast.servers();
                     self.leader = NodeId((self.leader.0 + 1) % servers.max(1));
                     self.sent_on = 0;
                     out.because(rules::ASK_NEXT, label(op));
@@ -91,12 +93,13 @@ impl Client {
     fn ask(&mut self, op: Op, out: &mut Out<Raft>) {
         self.tries += 1;
         out.send(self.leader, Msg::Request(op));
-        out.set_timer(Timer::Retry, self.seat.settings.client_timeout);
+        out.set_timer(Timer::Retry, self.context.settings.client_timeout);
     }
 
     /// Another server leads, as the one says that it asked [30].
     fn turn_to(&mut self, from: NodeId, leader: NodeId, out: &mut Out<Raft>) {
-        let new = from == self.leader && leader != from && self.sent_on < self.seat.cast.servers();
+        let new =
+            from == self.leader && leader != from && self.sent_on < self.context.cast.servers();
         if let Some(op) = self.current.filter(|_| new) {
             self.leader = leader;
             self.sent_on += 1;
@@ -112,13 +115,13 @@ impl Client {
             result,
             by: 1,
             // What a leader knows needs no place in the log.
-            early: op.read && self.seat.settings.reads != Reads::Log,
+            early: op.read && self.context.settings.reads != Reads::Log,
         });
         self.next(out);
     }
 
-    pub(super) fn sketch(&self) -> Sketch {
-        Sketch {
+    pub(super) fn sketch(&self) -> NodeSummary {
+        NodeSummary {
             phase: if self.current.is_some() {
                 text!("waiting")
             } else {
@@ -127,20 +130,20 @@ impl Client {
             done: self.answered,
             waiting: (self.queue.len() + usize::from(self.current.is_some())) as u32,
             leader: Some(self.leader),
-            ..Sketch::default()
+            ..NodeSummary::default()
         }
     }
 
-    pub(super) fn portrait(&self) -> Portrait {
+    pub(super) fn portrait(&self) -> NodeDetails {
         let all = self.current.iter().chain(&self.queue);
-        Portrait {
+        NodeDetails {
             sketch: self.sketch(),
             waiting: all.map(ToString::to_string).collect(),
             facts: vec![
                 counted(text!("answered"), self.answered),
                 counted("requests sent", self.tries),
             ],
-            ..Portrait::default()
+            ..NodeDetails::default()
         }
     }
 }

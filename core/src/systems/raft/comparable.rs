@@ -1,6 +1,6 @@
 //! How Raft compares with other systems.
 
-use crate::comparison::{Attack, Comparable, Lie};
+use crate::analysis::comparable::{Attack, Comparable, Lie};
 use crate::text;
 
 pub(in crate::systems) const COMPARABLE: Comparable = Comparable {

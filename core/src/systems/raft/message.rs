@@ -1,10 +1,10 @@
 //! What servers and clients say.
 
 use super::kinds;
-use super::log::Sent;
 use super::server::Snapshot;
-use crate::json::object::object;
-use crate::protocol::{Label, Message, NodeId, Op, value_name};
+use super::server::log::Sent;
+use crate::engine::base::json::object::object;
+use crate::engine::model::protocol::{Label, Message, NodeId, Op, value_name};
 use serde_json::Value;
 use std::rc::Rc;
 

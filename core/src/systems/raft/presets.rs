@@ -1,6 +1,6 @@
 //! The presets of Raft: one file for each sort of story, many with their other side.
 
-use crate::presets::Preset;
+use crate::analysis::preset::Preset;
 
 mod figures;
 mod leaders;

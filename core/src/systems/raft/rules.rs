@@ -6,7 +6,7 @@
 //! Algorithm* (2014), whose §7 and §8 on compaction and clients are only in the extended version.
 //! "Raft thesis" is Ongaro, *Consensus: Bridging Theory and Practice* (2014).
 
-use crate::protocol::About::{Number, Request, View};
+use crate::engine::model::protocol::About::{Number, Request, View};
 use crate::systems::shared::rules::rules;
 use crate::text;
 

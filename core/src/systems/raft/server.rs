@@ -1,13 +1,24 @@
 //! A server: what it keeps, what it takes itself for, and whose term it is.
 
-use super::leader::Lead;
-use super::log::Log;
-use super::machine::Machine;
-use super::members::Members;
+pub(super) mod election;
+pub(super) mod follower;
+pub(super) mod leader;
+pub(super) mod lies;
+pub(super) mod log;
+pub(super) mod machine;
+pub(super) mod members;
+pub(super) mod reads;
+pub(super) mod reconfiguration;
+pub(super) mod snapshot;
+
 use super::message::Msg;
-use super::{Raft, Seat, Timer, of_term, rules};
-use crate::history::{Deed, Task};
-use crate::protocol::{Claim, Input, Label, Moment, NodeId, Op, Out, Voters};
+use super::{NodeContext, Raft, Timer, of_term, rules};
+use crate::engine::model::protocol::{Claim, Input, Label, Moment, NodeId, Op, Out, Voters};
+use crate::engine::trace::annotation::{Annotation, Task};
+use leader::Lead;
+use log::Log;
+use machine::Machine;
+use members::Members;
 use std::rc::Rc;
 
 /// How far a server is with an entry: it has written it.
@@ -49,7 +60,7 @@ pub(super) enum Role {
 /// A server.
 #[derive(Clone, Debug)]
 pub struct Server {
-    pub(super) seat: Seat,
+    pub(super) context: NodeContext,
     /// The highest term that it has heard of [1].
     pub(super) term: u32,
     /// For whom it voted in that term [3].
@@ -82,9 +93,9 @@ pub(super) struct News {
 }
 
 impl Server {
-    pub(super) fn new(seat: Seat) -> Self {
-        let me = seat.id();
-        let settings = Rc::clone(&seat.settings);
+    pub(super) fn new(context: NodeContext) -> Self {
+        let me = context.id();
+        let settings = Rc::clone(&context.settings);
         let members = Rc::clone(&settings.members);
         let mut log = Log::new();
         let nothing: Rc<[Op]> = Rc::new([]);
@@ -101,7 +112,7 @@ impl Server {
         Self {
             term: settings.term_of(me),
             vote: settings.vote_of(me),
-            seat,
+            context,
             log,
             members: vec![(0, members)],
             role: Role::Follower,
@@ -171,7 +182,7 @@ impl Server {
     }
 
     pub(super) fn takes_part(&self) -> bool {
-        self.members().contains(self.seat.id())
+        self.members().contains(self.context.id())
     }
 
     /// Whether it may start an election: it is a member, or its removal is not known to be committed.
@@ -179,7 +190,7 @@ impl Server {
     pub(super) fn may_stand(&self) -> bool {
         self.takes_part()
             || matches!(&self.members[..], [.., (_, before), (since, _)]
-                if *since > self.commit && before.contains(self.seat.id()))
+                if *since > self.commit && before.contains(self.context.id()))
     }
 
     pub(super) const fn leads(&self) -> bool {
@@ -188,9 +199,9 @@ impl Server {
 
     /// Starts the time anew that it waits for a leader, drawn anew [5, 6].
     pub(super) fn wait_for_leader(&self, moment: &Moment, out: &mut Out<Raft>) {
-        let settings = &self.seat.settings;
+        let settings = &self.context.settings;
         let drawn = moment.between(settings.election.0, settings.election.1, 0);
-        let span = settings.patience_of(self.seat.id()).unwrap_or(drawn);
+        let span = settings.patience_of(self.context.id()).unwrap_or(drawn);
         if self.may_stand() {
             out.set_timer(Timer::Election, span);
         }
@@ -220,13 +231,13 @@ impl Server {
         self.leader = leader;
         match std::mem::replace(&mut self.role, Role::Follower) {
             Role::Leader(lead) => {
-                out.note(Deed::Ended(task(lead.term, LEADS), true));
+                out.note(Annotation::Ended(task(lead.term, LEADS), true));
                 out.cancel_timer(Timer::Heartbeat);
                 out.cancel_timer(Timer::Majority);
                 // A leader waits for nobody, so its time begins now.
                 self.wait_for_leader(moment, out);
             }
-            Role::Candidate(_) => out.note(Deed::Ended(task(self.term, STANDS), false)),
+            Role::Candidate(_) => out.note(Annotation::Ended(task(self.term, STANDS), false)),
             Role::Follower | Role::Asking(_) => {}
         }
     }

@@ -3,15 +3,16 @@
 mod behaviours;
 mod lessons;
 mod metrics;
-mod promises;
+mod properties;
 mod settings;
 
-use super::{Raft, kinds, rules, snapshot};
-use crate::cast::Role;
-use crate::decision::Decision;
-use crate::spec::{Choice, Sentences, Spec, Stage, Uses, Words};
+use super::server::snapshot;
+use super::{Raft, kinds, rules};
+use crate::engine::model::decision::Decision;
+use crate::engine::model::membership::Role;
+use crate::engine::model::spec::{Choice, Sentences, Spec, Stage, Uses, Words};
+use crate::engine::model::workload;
 use crate::text;
-use crate::workload;
 
 pub(super) use lessons::LADDER as LESSONS;
 pub(super) use metrics::ALL as METRICS;
@@ -44,7 +45,7 @@ pub const SPEC: &Spec = &Spec {
     check: settings::check,
     quorums: Some(settings::quorums),
     behaviours: behaviours::ALL,
-    promises: promises::ALL,
+    promises: properties::ALL,
     workload: workload::KEYED,
     uses: Uses {
         commands: true,

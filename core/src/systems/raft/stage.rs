@@ -7,8 +7,9 @@ mod state;
 
 use super::Raft;
 use super::server::Server;
-use crate::protocol::NodeId;
-use crate::stage::{Observer, Opening, Panel, Staging};
+use crate::analysis::opening::{Opening, Panel};
+use crate::engine::model::protocol::NodeId;
+use crate::engine::model::stage::{Observer, Staging};
 use crate::systems::shared::stage::ring;
 
 pub(super) const STAGING: Staging<Raft> = Staging {
@@ -45,11 +46,11 @@ fn servers<'a>(run: &Run<'a>) -> impl Iterator<Item = &'a Server> + use<'a> {
 }
 
 fn is_up(run: &Run<'_>, node: NodeId) -> bool {
-    run.world.condition(node).up
+    run.world.node_status(node).up
 }
 
 /// The running leader with the highest term.
 fn leader<'a>(run: &Run<'a>) -> Option<&'a Server> {
-    let leaders = servers(run).filter(|server| server.leads() && is_up(run, server.seat.id()));
+    let leaders = servers(run).filter(|server| server.leads() && is_up(run, server.context.id()));
     leaders.max_by_key(|server| server.term)
 }

@@ -8,13 +8,15 @@ mod probes;
 mod scale;
 mod shown;
 
-use super::{Msg, SERVERS, Seat, Service, Timer, bits, label, rules};
-use crate::protocol::{Input, Moment, NodeId, Op, Out, Portrait, Rule, Sketch, counted, op_names};
+use super::{Msg, NodeContext, SERVERS, Service, Timer, bits, label, rules};
+use crate::engine::base::time::Span;
+use crate::engine::model::protocol::{
+    Input, Moment, NodeDetails, NodeId, NodeSummary, Op, Out, Rule, counted, op_names,
+};
 use crate::systems::shared::deadlines::Deadlines;
-use crate::systems::shared::line::Lines;
+use crate::systems::shared::deduplication::Lines;
 use crate::systems::shared::table::Table;
 use crate::text;
-use crate::time::Span;
 use choose::Pool;
 use probes::Probes;
 use scale::Scale;
@@ -54,7 +56,7 @@ struct Job {
 /// A balancer.
 #[derive(Clone, Debug)]
 pub struct Balancer {
-    pub(super) seat: Seat,
+    pub(super) context: NodeContext,
     asks: Table<u32, Ask>,
     jobs: Table<u32, Job>,
     pool: Pool,
@@ -83,9 +85,9 @@ pub(super) struct Books {
 }
 
 impl Balancer {
-    pub(super) fn new(seat: Seat) -> Self {
-        let servers = seat.cast.count(SERVERS);
-        let scale = Scale::new(&seat.settings, servers);
+    pub(super) fn new(context: NodeContext) -> Self {
+        let servers = context.cast.count(SERVERS);
+        let scale = Scale::new(&context.settings, servers);
         let mut balancer = Self {
             asks: Table::new(),
             jobs: Table::new(),
@@ -100,7 +102,7 @@ impl Balancer {
             counted_from: 0,
             review: None,
             books: Books::default(),
-            seat,
+            context,
         };
         balancer.refresh();
         balancer
@@ -108,7 +110,7 @@ impl Balancer {
 
     /// After a restart: numbers that were given are not given again, nor accepted twice.
     pub(super) fn rebooted(&self) -> Self {
-        let mut fresh = Self::new(self.seat.clone());
+        let mut fresh = Self::new(self.context.clone());
         fresh.lines = self.lines.clone();
         fresh.next_ask = self.next_ask;
         fresh.next_job = self.next_job;
@@ -169,15 +171,15 @@ impl Balancer {
     fn place(&self, server: NodeId) -> u16 {
         server
             .0
-            .saturating_sub(self.seat.cast.nodes_of(SERVERS).start)
+            .saturating_sub(self.context.cast.nodes_of(SERVERS).start)
     }
 
     /// Takes an attempt of a client, and gives it away as the policy says [11].
     fn take(&mut self, client: NodeId, (op, attempt): (Op, u32), now: i64, out: &mut Out<Service>) {
-        let policy = self.seat.settings.policy;
+        let policy = self.context.settings.policy;
         let all = self.pool.ready.len() as u16;
         let needs = match policy {
-            Policy::FanOut => self.seat.settings.wait_for.unwrap_or(all),
+            Policy::FanOut => self.context.settings.wait_for.unwrap_or(all),
             _ => 1,
         };
         let mut ask = Ask {
@@ -196,9 +198,9 @@ impl Balancer {
         self.next_ask += 1;
         match policy {
             Policy::Central => {
-                let room = self.seat.settings.queue;
+                let room = self.context.settings.queue;
                 let full = room.is_some_and(|room| self.queue.len() >= room as usize);
-                if full && self.pool.idle(self.seat.settings.cores).is_none() {
+                if full && self.pool.idle(self.context.settings.cores).is_none() {
                     return self.turn_away(&ask, rules::BUSY, out);
                 }
                 out.because(rules::LINE_UP, label(op));
@@ -214,8 +216,8 @@ impl Balancer {
             }
             _ => {
                 out.because(rules::CHOOSE, label(op));
-                let name = (attempt, self.seat.id().0);
-                if let Some(server) = self.pool.choose(&self.seat.settings, op, name, None) {
+                let name = (attempt, self.context.id().0);
+                if let Some(server) = self.pool.choose(&self.context.settings, op, name, None) {
                     self.dispatch(number, &mut ask, (server, server), now, out);
                 }
                 self.asks.insert(number, ask);
@@ -226,14 +228,14 @@ impl Balancer {
     /// Gives an idle server what has waited longest here [11].
     fn serve_queue(&mut self, now: i64, out: &mut Out<Service>) {
         while let Some(&(number, came)) = self.queue.front()
-            && let Some(server) = self.pool.idle(self.seat.settings.cores)
+            && let Some(server) = self.pool.idle(self.context.settings.cores)
         {
             self.queue.pop_front();
             let Some(mut ask) = self.asks.remove(number) else {
                 continue;
             };
             let waited = now.saturating_sub(came).max(0) as u64;
-            let most = self.seat.settings.drop_after;
+            let most = self.context.settings.drop_after;
             if most.is_some_and(|most| waited > most.0) {
                 self.turn_away(&ask, rules::TOO_OLD, out);
                 continue;
@@ -255,18 +257,18 @@ impl Balancer {
     ) {
         let job = self.next_job;
         self.next_job += 1;
-        let (op, settings) = (ask.op, &self.seat.settings);
+        let (op, settings) = (ask.op, &self.context.settings);
         // Where several servers work on one request, each takes its own time [16].
         let first = server == part;
         let work = match settings.policy {
-            Policy::FanOut => self.seat.effort.drawn(bits(op, (0, part), server)),
+            Policy::FanOut => self.context.effort.drawn(bits(op, (0, part), server)),
             _ if first => op.work,
             _ => self
-                .seat
+                .context
                 .effort
                 .drawn(bits(op, (ask.attempt, part), server)),
         };
-        let to = NodeId(self.seat.cast.nodes_of(SERVERS).start + server);
+        let to = NodeId(self.context.cast.nodes_of(SERVERS).start + server);
         let line = self.lines.next(to);
         out.send(
             to,
@@ -306,7 +308,7 @@ impl Balancer {
         let name = (ask.attempt, job.part);
         let other = self
             .pool
-            .choose(&self.seat.settings, ask.op, name, Some(job.server));
+            .choose(&self.context.settings, ask.op, name, Some(job.server));
         if let Some(other) = other {
             self.books.hedges += 1;
             out.because(rules::HEDGE, label(ask.op));
@@ -342,7 +344,7 @@ impl Balancer {
         ask.degraded |= degraded;
         ask.needs -= 1;
         if ask.needs > 0 {
-            if self.seat.settings.hedge.is_some() {
+            if self.context.settings.hedge.is_some() {
                 ask.done.push(job.part);
             }
             return;
@@ -387,28 +389,29 @@ impl Balancer {
 
     /// Which servers may be asked: those that are rented and ready, and not out.
     fn refresh(&mut self) {
-        let places = 0..self.seat.cast.count(SERVERS);
+        let places = 0..self.context.cast.count(SERVERS);
         let good = |place: &u16| self.scale.runs(*place) && !self.probes.out(*place);
         self.pool.ready = places.filter(good).collect();
     }
 
-    pub(super) fn sketch(&self) -> Sketch {
+    pub(super) fn sketch(&self) -> NodeSummary {
         let waits = self.queue.iter().filter_map(|(ask, _)| self.asks.get(*ask));
-        let first_out = (0..self.seat.cast.count(SERVERS)).find(|place| self.probes.out(*place));
-        Sketch {
+        let first_out = (0..self.context.cast.count(SERVERS)).find(|place| self.probes.out(*place));
+        NodeSummary {
             phase: match self.queue.is_empty() && self.pool.under_way.iter().all(|n| *n == 0) {
                 true => text!("idle"),
                 false => text!("waiting"),
             },
             done: self.books.answered,
-            suspects: first_out.map(|place| NodeId(self.seat.cast.nodes_of(SERVERS).start + place)),
+            suspects: first_out
+                .map(|place| NodeId(self.context.cast.nodes_of(SERVERS).start + place)),
             waiting: self.queue.len() as u32,
             work: Span(waits.map(|ask| ask.op.work.0).sum()),
-            ..Sketch::default()
+            ..NodeSummary::default()
         }
     }
 
-    pub(super) fn portrait(&self) -> Portrait {
+    pub(super) fn portrait(&self) -> NodeDetails {
         let under = self.pool.under_way.iter().map(ToString::to_string);
         let ready = self.pool.ready.len() as u64;
         let mut facts = vec![
@@ -421,11 +424,11 @@ impl Balancer {
             counted(text!("wasted"), self.books.wasted),
         ];
         facts.extend(self.scale.facts());
-        Portrait {
+        NodeDetails {
             sketch: self.sketch(),
             waiting: op_names(&mut self.asks.values().map(|ask| ask.op)),
             facts,
-            ..Portrait::default()
+            ..NodeDetails::default()
         }
     }
 }

@@ -6,15 +6,15 @@ mod scaling;
 use super::balancer::Policy;
 use super::spec::settings;
 use super::{PROVIDERS, SERVERS};
-use crate::chart::{Axis, Bars, Chart, Head, Key, Look, Plot, Shape, Source};
-use crate::charts::{AVERAGED_RATES, UPTIME, latencies};
-use crate::knob::Among;
-use crate::latency::Latency;
-use crate::metric::Unit;
-use crate::protocol::NodeId;
-use crate::scenario::Scenario;
-use crate::workload::{Arrivals, Workload};
-use crate::world::World;
+use crate::analysis::chart::{Axis, Bars, Chart, Head, Key, Look, Plot, Shape, Source};
+use crate::analysis::common_charts::{AVERAGED_RATES, UPTIME, latencies};
+use crate::analysis::metric::Unit;
+use crate::engine::model::knob::NodeFilter;
+use crate::engine::model::protocol::NodeId;
+use crate::engine::model::workload::{Arrivals, Workload};
+use crate::engine::network::latency::Latency;
+use crate::engine::scenario::Scenario;
+use crate::engine::world::World;
 use crate::{t, text};
 
 /// In the order of tabs.
@@ -47,7 +47,7 @@ const KEYS: [Key; 2] = [
 fn queues(world: &dyn World) -> Plot {
     let cast = &world.scenario().cast;
     let row = |node: NodeId| {
-        let (condition, sketch) = (world.condition(node), world.sketch(node));
+        let (condition, sketch) = (world.node_status(node), world.sketch(node));
         let head = Head {
             name: cast.short(node),
             node: Some(node),
@@ -96,7 +96,7 @@ const LATENCIES: Chart = Chart {
         Some(line) => latencies(world, Some((line.name, &|ms| line.longer(ms)))),
         None => latencies(world, None),
     }),
-    ..crate::charts::LATENCIES
+    ..crate::analysis::common_charts::LATENCIES
 };
 
 /// A queue of which theory knows how long it keeps a request: Poisson arrivals, exponential work,
@@ -118,7 +118,7 @@ impl Line {
         let Latency::Constant(hop) = scenario.latency else {
             return None;
         };
-        let clients = cast.those(Among::Asking).count() as u32;
+        let clients = cast.those(NodeFilter::Asking).count() as u32;
         let Arrivals::Poisson(rate) = Workload::new(&scenario.workload, &[], clients, 0).arrivals
         else {
             return None;

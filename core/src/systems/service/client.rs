@@ -2,10 +2,12 @@
 
 mod recent;
 
-use super::{BALANCERS, Msg, SERVERS, Seat, Service, Timer, flaw, label, result_of, rules};
-use crate::protocol::{Claim, Input, Moment, NodeId, Op, Out, Portrait, Sketch, counted, op_names};
+use super::{BALANCERS, Msg, NodeContext, SERVERS, Service, Timer, flaw, label, result_of, rules};
+use crate::engine::model::protocol::{
+    Claim, Input, Moment, NodeDetails, NodeId, NodeSummary, Op, Out, counted, op_names,
+};
 use crate::systems::shared::deadlines::Deadlines;
-use crate::systems::shared::line::Lines;
+use crate::systems::shared::deduplication::Lines;
 use crate::systems::shared::table::Table;
 use crate::text;
 use recent::Recent;
@@ -19,7 +21,7 @@ const MOST_TOKENS: u32 = 10 * TOKEN;
 /// A client.
 #[derive(Clone, Debug)]
 pub struct Client {
-    pub(super) seat: Seat,
+    pub(super) context: NodeContext,
     /// Whom it asks at present.
     pub(super) asks: NodeId,
     open: Table<u32, Open>,
@@ -53,17 +55,17 @@ struct Open {
 }
 
 impl Client {
-    pub(super) fn new(seat: Seat) -> Self {
-        let place = seat.id().0 - seat.cast.servers();
-        let role = match seat.settings.by_name {
+    pub(super) fn new(context: NodeContext) -> Self {
+        let place = context.id().0 - context.cast.servers();
+        let role = match context.settings.by_name {
             true => SERVERS,
             false => BALANCERS,
         };
         // Client i asks the one of number i mod n [10].
-        let known = seat.cast.nodes_of(role);
+        let known = context.cast.nodes_of(role);
         let asks = NodeId(known.start + place % known.len().max(1) as u16);
         Self {
-            seat,
+            context,
             asks,
             open: Table::new(),
             deadlines: Deadlines::new(),
@@ -80,7 +82,7 @@ impl Client {
             lines: self.lines.rebooted(),
             books: self.books,
             recent: self.recent.clone(),
-            ..Self::new(self.seat.clone())
+            ..Self::new(self.context.clone())
         }
     }
 
@@ -94,13 +96,13 @@ impl Client {
         match input {
             // It was down: what it waits for gets its time anew.
             Input::Start => {
-                let span = self.seat.settings.timeout;
+                let span = self.context.settings.timeout;
                 for (number, open) in self.open.iter_mut() {
                     open.due = self.deadlines.set(now, span, number);
                 }
             }
             Input::Request(op) => {
-                let earned = self.seat.settings.budget.unwrap_or(0);
+                let earned = self.context.settings.budget.unwrap_or(0);
                 self.tokens = (self.tokens + earned).min(MOST_TOKENS);
                 out.because(rules::ASK, label(op));
                 self.ask(op, 1, now, out);
@@ -126,7 +128,7 @@ impl Client {
         out.send(self.asks, Msg::Request { op, attempt, line });
         let due = self
             .deadlines
-            .set(now, self.seat.settings.timeout, op.number);
+            .set(now, self.context.settings.timeout, op.number);
         self.books.retries += u64::from(attempt > 1);
         let what = if attempt > 1 {
             Count::Retry
@@ -154,7 +156,7 @@ impl Client {
             return self.ask(open.op, open.attempt + 1, now, out);
         }
         // It leaves its balancer only for an attempt that went to that one [12].
-        if open.asked == self.asks || self.seat.flawed(flaw::ANY_TIMEOUT) {
+        if open.asked == self.asks || self.context.flawed(flaw::ANY_TIMEOUT) {
             self.turn(open.op, out);
         }
         self.next(open, now, out);
@@ -162,8 +164,8 @@ impl Client {
 
     /// From now on it asks the other balancer, if there are two.
     fn turn(&mut self, op: Op, out: &mut Out<Service>) {
-        let doors = self.seat.cast.nodes_of(BALANCERS);
-        if !self.seat.settings.by_name && doors.len() > 1 {
+        let doors = self.context.cast.nodes_of(BALANCERS);
+        if !self.context.settings.by_name && doors.len() > 1 {
             out.because(rules::OTHER_DOOR, label(op));
             self.asks = NodeId(doors.start + (self.asks.0 - doors.start + 1) % doors.len() as u16);
         }
@@ -181,12 +183,12 @@ impl Client {
     /// The next attempt, or none [13].
     fn next(&mut self, open: Open, now: i64, out: &mut Out<Service>) {
         let Open { op, attempt, .. } = open;
-        let settings = &self.seat.settings;
-        let limited = settings.budget.is_some() && !self.seat.flawed(flaw::NO_CAP);
-        let may = attempt < settings.attempts || self.seat.flawed(flaw::NO_CAP);
+        let settings = &self.context.settings;
+        let limited = settings.budget.is_some() && !self.context.flawed(flaw::NO_CAP);
+        let may = attempt < settings.attempts || self.context.flawed(flaw::NO_CAP);
         if !may || (limited && self.tokens < TOKEN) {
             self.open.remove(op.number);
-            if self.seat.flawed(flaw::FORGETS) {
+            if self.context.flawed(flaw::FORGETS) {
                 return;
             }
             self.books.failed += 1;
@@ -221,7 +223,7 @@ impl Client {
         let open = self.open.remove(op.number);
         if let Some(open) = open {
             self.deadlines.drop(open.due, op.number);
-        } else if !self.seat.flawed(flaw::COUNTS_TWICE) {
+        } else if !self.context.flawed(flaw::COUNTS_TWICE) {
             self.books.wasted += 1;
             return;
         }
@@ -252,9 +254,9 @@ impl Client {
         self.open.get(op.number).is_some()
     }
 
-    pub(super) fn sketch(&self) -> Sketch {
+    pub(super) fn sketch(&self) -> NodeSummary {
         let again = self.open.values().any(|open| open.attempt > 1);
-        Sketch {
+        NodeSummary {
             phase: match (self.open.is_empty(), again) {
                 (true, _) => text!("idle"),
                 (false, false) => text!("waiting"),
@@ -262,11 +264,11 @@ impl Client {
             },
             done: self.books.answered + self.books.degraded,
             waiting: self.open.len() as u32,
-            ..Sketch::default()
+            ..NodeSummary::default()
         }
     }
 
-    pub(super) fn portrait(&self) -> Portrait {
+    pub(super) fn portrait(&self) -> NodeDetails {
         let Books {
             answered,
             degraded,
@@ -274,11 +276,11 @@ impl Client {
             wasted,
             retries,
         } = self.books;
-        Portrait {
+        NodeDetails {
             sketch: self.sketch(),
             waiting: op_names(&mut self.open.values().map(|open| open.op)),
             facts: vec![
-                (text!("asks"), self.seat.cast.name(self.asks)),
+                (text!("asks"), self.context.cast.name(self.asks)),
                 counted(text!("answered"), answered),
                 counted(text!("degraded"), degraded),
                 counted(text!("failed"), failed),
@@ -286,7 +288,7 @@ impl Client {
                 counted(text!("retries"), retries),
                 counted(text!("wasted"), wasted),
             ],
-            ..Portrait::default()
+            ..NodeDetails::default()
         }
     }
 }

@@ -1,9 +1,9 @@
 //! What machines and clients say to each other.
 
 use super::{NOTHING, label};
-use crate::json::object::object;
-use crate::protocol::{Label, Message, Op};
-use crate::time::Span;
+use crate::engine::base::json::object::object;
+use crate::engine::base::time::Span;
+use crate::engine::model::protocol::{Label, Message, Op};
 use serde_json::Value;
 
 /// A message.

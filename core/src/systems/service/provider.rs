@@ -1,11 +1,11 @@
 //! A provider: it works on what servers ask of it, and answers [19].
 
 use super::workplace::Workplace;
-use super::{Msg, Seat, Service, label, rules};
-use crate::protocol::{Input, NodeId, Op, Out, Portrait, Sketch, counted};
-use crate::systems::shared::line::Lines;
+use super::{Msg, NodeContext, Service, label, rules};
+use crate::engine::base::time::Span;
+use crate::engine::model::protocol::{Input, NodeDetails, NodeId, NodeSummary, Op, Out, counted};
+use crate::systems::shared::deduplication::Lines;
 use crate::text;
-use crate::time::Span;
 
 /// A call: who asks, its number there, and what for.
 type Call = (NodeId, u32, Op);
@@ -13,17 +13,17 @@ type Call = (NodeId, u32, Op);
 /// A provider.
 #[derive(Clone, Debug)]
 pub struct Provider {
-    pub(super) seat: Seat,
+    pub(super) context: NodeContext,
     pub(super) work: Workplace<Call>,
     lines: Lines,
     done: u64,
 }
 
 impl Provider {
-    pub(super) fn new(seat: Seat) -> Self {
+    pub(super) fn new(context: NodeContext) -> Self {
         Self {
-            work: Workplace::new(seat.settings.cores),
-            seat,
+            work: Workplace::new(context.settings.cores),
+            context,
             lines: Lines::default(),
             done: 0,
         }
@@ -33,7 +33,7 @@ impl Provider {
         Self {
             lines: self.lines.rebooted(),
             done: self.done,
-            ..Self::new(self.seat.clone())
+            ..Self::new(self.context.clone())
         }
     }
 
@@ -63,13 +63,14 @@ impl Provider {
         while self.work.free()
             && let Some(call) = self.work.waiting.pop_front()
         {
-            self.work.begin(call, self.seat.settings.provider_work, out);
+            self.work
+                .begin(call, self.context.settings.provider_work, out);
         }
     }
 
-    pub(super) fn sketch(&self) -> Sketch {
+    pub(super) fn sketch(&self) -> NodeSummary {
         let all = self.work.all().count() as u64;
-        Sketch {
+        NodeSummary {
             phase: if all > 0 {
                 text!("working")
             } else {
@@ -77,18 +78,18 @@ impl Provider {
             },
             done: self.done,
             waiting: self.work.waiting.len() as u32,
-            work: Span(self.seat.settings.provider_work.0 * all),
-            ..Sketch::default()
+            work: Span(self.context.settings.provider_work.0 * all),
+            ..NodeSummary::default()
         }
     }
 
-    pub(super) fn portrait(&self) -> Portrait {
+    pub(super) fn portrait(&self) -> NodeDetails {
         let waiting = self.work.all().map(|(_, _, op)| op.to_string());
-        Portrait {
+        NodeDetails {
             sketch: self.sketch(),
             waiting: waiting.collect(),
             facts: vec![counted("calls answered", self.done)],
-            ..Portrait::default()
+            ..NodeDetails::default()
         }
     }
 }

@@ -1,6 +1,6 @@
 //! Why a request to a service takes the way that it takes, for whoever sees it for the first time.
 
-use crate::lesson::Reason;
+use crate::analysis::lesson::Reason;
 use crate::t;
 
 /// In the order in which a request meets them.

@@ -5,7 +5,7 @@
 //! one, [11] policies, [12] two balancers, [13] attempts, [14] queues, [15] probes, [16] hedges,
 //! [17] telling, [18] scaling, [19] delegation.
 
-use crate::protocol::About::{Request, View};
+use crate::engine::model::protocol::About::{Request, View};
 use crate::systems::shared::rules::rules;
 use crate::text;
 

@@ -3,12 +3,14 @@
 mod delegate;
 
 use super::workplace::Workplace;
-use super::{Msg, SERVERS, Seat, Service, Timer, flaw, label, rules};
-use crate::protocol::{Claim, Input, Moment, NodeId, Op, Out, Portrait, Sketch, counted};
+use super::{Msg, NodeContext, SERVERS, Service, Timer, flaw, label, rules};
+use crate::engine::base::time::Span;
+use crate::engine::model::protocol::{
+    Claim, Input, Moment, NodeDetails, NodeId, NodeSummary, Op, Out, counted,
+};
 use crate::systems::shared::deadlines::Deadlines;
-use crate::systems::shared::line::Lines;
+use crate::systems::shared::deduplication::Lines;
 use crate::text;
-use crate::time::Span;
 use delegate::Calls;
 
 pub(super) use delegate::Breaker;
@@ -42,7 +44,7 @@ pub(super) enum Task {
 /// A server.
 #[derive(Clone, Debug)]
 pub struct Server {
-    pub(super) seat: Seat,
+    pub(super) context: NodeContext,
     pub(super) work: Workplace<Task>,
     pub(super) calls: Calls,
     deadlines: Deadlines<u32>,
@@ -59,11 +61,11 @@ pub(super) struct Books {
 }
 
 impl Server {
-    pub(super) fn new(seat: Seat) -> Self {
+    pub(super) fn new(context: NodeContext) -> Self {
         Self {
-            work: Workplace::new(seat.settings.cores),
-            calls: Calls::new(seat.cast.count(super::PROVIDERS)),
-            seat,
+            work: Workplace::new(context.settings.cores),
+            calls: Calls::new(context.cast.count(super::PROVIDERS)),
+            context,
             deadlines: Deadlines::new(),
             lines: Lines::default(),
             books: Books::default(),
@@ -76,7 +78,7 @@ impl Server {
             // As with TCP, a copy of a message from before the crash is not accepted.
             lines: self.lines.clone(),
             books: self.books,
-            ..Self::new(self.seat.clone())
+            ..Self::new(self.context.clone())
         }
     }
 
@@ -140,7 +142,7 @@ impl Server {
 
     /// Whether a message that causes work comes for the first time.
     fn takes(&mut self, from: NodeId, line: u32) -> bool {
-        self.lines.hears(from, line) || self.seat.flawed(flaw::TAKES_COPIES)
+        self.lines.hears(from, line) || self.context.flawed(flaw::TAKES_COPIES)
     }
 
     /// Takes a request on, if it can begin or there is room for it to wait [14].
@@ -151,7 +153,7 @@ impl Server {
                 .filter(|task| matches!(task, Task::Serve(_)))
                 .count()
         };
-        let room = self.seat.settings.queue;
+        let room = self.context.settings.queue;
         if let Some(room) = room
             && !self.work.free()
             && waits() >= room as usize
@@ -188,8 +190,8 @@ impl Server {
     /// Whether a request waited longer than is worth while [14].
     fn too_late(&self, job: &Job, now: i64) -> bool {
         let waited = now.saturating_sub(job.came).max(0) as u64;
-        let settings = &self.seat.settings;
-        let left = self.seat.flawed(flaw::DROPS_LATE) && waited > settings.timeout.0;
+        let settings = &self.context.settings;
+        let left = self.context.flawed(flaw::DROPS_LATE) && waited > settings.timeout.0;
         left || settings.drop_after.is_some_and(|most| waited > most.0)
     }
 
@@ -197,8 +199,8 @@ impl Server {
     pub(super) fn span(&self, task: &Task) -> Span {
         match task {
             Task::Serve(job) => job.work,
-            Task::Hear { .. } => self.seat.settings.share_work,
-            Task::Boot(_) => self.seat.settings.boot,
+            Task::Hear { .. } => self.context.settings.share_work,
+            Task::Boot(_) => self.context.settings.boot,
         }
     }
 
@@ -208,13 +210,13 @@ impl Server {
                 self.books.worked += 1;
                 out.because(rules::WORKED, label(job.op));
                 out.claim(Claim::Worked { op: job.op });
-                if self.seat.settings.tells {
+                if self.context.settings.tells {
                     self.tell(job.op, true, out);
                 }
                 self.delegate(job, now, out);
             }
             Task::Hear { op, own } => {
-                if own && self.seat.settings.tells_all {
+                if own && self.context.settings.tells_all {
                     out.because(rules::TELL_ON, label(op));
                     self.tell(op, false, out);
                 }
@@ -228,8 +230,8 @@ impl Server {
 
     /// Tells each other server [17].
     fn tell(&self, op: Op, own: bool, out: &mut Out<Service>) {
-        let others = self.seat.cast.nodes_of(SERVERS).map(NodeId);
-        for other in others.filter(|other| *other != self.seat.id()) {
+        let others = self.context.cast.nodes_of(SERVERS).map(NodeId);
+        for other in others.filter(|other| *other != self.context.id()) {
             out.send(other, Msg::Share { op, own });
         }
     }
@@ -239,7 +241,7 @@ impl Server {
         let Job {
             asker, name, op, ..
         } = *job;
-        let msg = match self.seat.cast.is_client(asker) {
+        let msg = match self.context.cast.is_client(asker) {
             true => Msg::Answer { op, degraded },
             false => Msg::Result {
                 job: name,
@@ -250,10 +252,10 @@ impl Server {
         out.send(asker, msg);
     }
 
-    pub(super) fn sketch(&self) -> Sketch {
+    pub(super) fn sketch(&self) -> NodeSummary {
         let work = self.work.all().map(|task| self.span(task).0).sum();
         let calls = self.calls.open() as u32;
-        Sketch {
+        NodeSummary {
             phase: match (self.work.busy(), calls) {
                 (0, 0) => text!("idle"),
                 (0, _) => text!("waiting"),
@@ -262,11 +264,11 @@ impl Server {
             done: self.books.worked,
             waiting: self.work.waiting.len() as u32,
             work: Span(work),
-            ..Sketch::default()
+            ..NodeSummary::default()
         }
     }
 
-    pub(super) fn portrait(&self) -> Portrait {
+    pub(super) fn portrait(&self) -> NodeDetails {
         let waiting = self.work.all().filter_map(|task| match task {
             Task::Serve(job) => Some(job.op.to_string()),
             _ => None,
@@ -279,11 +281,11 @@ impl Server {
             counted("too old", self.books.dropped),
         ];
         facts.extend(self.calls.facts());
-        Portrait {
+        NodeDetails {
             sketch: self.sketch(),
             waiting: waiting.collect(),
             facts,
-            ..Portrait::default()
+            ..NodeDetails::default()
         }
     }
 }

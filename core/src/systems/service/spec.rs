@@ -4,15 +4,15 @@ mod behaviours;
 mod lessons;
 mod load;
 mod metrics;
-mod promises;
+mod properties;
 mod settings;
 
 use super::{SERVERS, Service, kinds, rules};
-use crate::cast::{Place, Role};
-use crate::protocol::NodeId;
-use crate::scenario::Scenario;
-use crate::spec::{Machine, Sentences, Spec, Uses, Words};
-use crate::workload;
+use crate::engine::model::membership::{Place, Role};
+use crate::engine::model::protocol::NodeId;
+use crate::engine::model::spec::{Machine, Sentences, Spec, Uses, Words};
+use crate::engine::model::workload;
+use crate::engine::scenario::Scenario;
 
 pub(super) use lessons::LADDER as LESSONS;
 pub(super) use metrics::ALL as METRICS;
@@ -39,7 +39,7 @@ pub const SPEC: &Spec = &Spec {
     check: settings::check,
     behaviours: behaviours::ALL,
     no_lies: "the nodes of this service trust every message, so nothing is guaranteed if one is falsified",
-    promises: promises::ALL,
+    promises: properties::ALL,
     workload: workload::WORKING,
     uses: Uses {
         work: true,

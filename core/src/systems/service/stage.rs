@@ -8,12 +8,13 @@ mod state;
 
 use super::balancer::Policy;
 use super::{BALANCERS, Msg, PROVIDERS, SERVERS, Service, Settings};
-use crate::protocol::{NodeId, Op};
-use crate::stage::{
-    Arrangement, Card, Cell, Cells, Fill, Flow, Group, Hue, Link, MessageLabel, Observer, Opening,
-    Panel, Slot, Staging, Text, Tone,
+use crate::analysis::opening::{Opening, Panel};
+use crate::engine::model::protocol::{NodeId, Op};
+use crate::engine::model::stage::{
+    Arrangement, Card, Cell, Cells, Fill, Flow, Group, Hue, Link, MessageLabel, Observer, Slot,
+    Staging, Text, Tone,
 };
-use crate::trace::Transit;
+use crate::engine::trace::Transit;
 use crate::{t, text};
 
 type Run<'a> = Observer<'a, Service>;
@@ -58,10 +59,10 @@ const MOST_CELLS: usize = 40;
 /// The settings, which all nodes share; node 0 is a load balancer or a server.
 fn settings<'a>(run: &Run<'a>) -> &'a Settings {
     match run.node(NodeId(0)) {
-        Service::Balancer(balancer) => &balancer.seat.settings,
-        Service::Server(server) => &server.seat.settings,
-        Service::Provider(provider) => &provider.seat.settings,
-        Service::Client(client) => &client.seat.settings,
+        Service::Balancer(balancer) => &balancer.context.settings,
+        Service::Server(server) => &server.context.settings,
+        Service::Provider(provider) => &provider.context.settings,
+        Service::Client(client) => &client.context.settings,
     }
 }
 

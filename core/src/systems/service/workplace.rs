@@ -1,8 +1,8 @@
 //! The cores of a machine and what waits for them, first come first served [1].
 
 use super::{Service, Timer};
-use crate::protocol::{Out, Resource};
-use crate::time::Span;
+use crate::engine::base::time::Span;
+use crate::engine::model::protocol::{Out, Resource};
 use std::collections::VecDeque;
 
 /// What a machine works on, and what waits.

@@ -3,8 +3,8 @@
 //! A node measures how long it waited by its own clock, as by a stopwatch.
 
 use super::table::Table;
-use crate::protocol::{Out, Protocol};
-use crate::time::Span;
+use crate::engine::base::time::Span;
+use crate::engine::model::protocol::{Out, Protocol};
 
 /// Deadlines by what they are for.
 #[derive(Clone, Debug)]

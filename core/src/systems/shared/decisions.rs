@@ -3,9 +3,11 @@
 //! The stages of such a system are: to begin with the first value or with the second, to decide the
 //! first or the second, and, where there is a third value, to begin with it and to decide it.
 
-use crate::promise::{Hearing, Judge, Settled, Settling, Witness};
-use crate::protocol::{Claim, NodeId};
-use crate::say::{Fields, say};
+use crate::engine::check::property::{
+    CheckContext, Checker, Evaluation, EvaluationContext, Witness,
+};
+use crate::engine::model::protocol::{Claim, NodeId};
+use crate::engine::text::template::{Fields, say};
 use crate::t;
 
 /// The slot of a claim of one of these stages, and the place of its stage among them.
@@ -52,29 +54,29 @@ impl OneValue {
     }
 }
 
-impl Judge for OneValue {
-    fn boxed(&self) -> Box<dyn Judge> {
+impl Checker for OneValue {
+    fn boxed(&self) -> Box<dyn Checker> {
         Box::new(self.clone())
     }
 
-    fn claim(&mut self, claim: &Claim, hearing: &mut Hearing<'_>) {
+    fn claim(&mut self, claim: &Claim, context: &mut CheckContext<'_>) {
         let Some((slot, value)) = decided(claim) else {
             return;
         };
-        let node = hearing.node;
+        let node = context.node;
         self.decisions.push((slot, node, value));
         let mut earlier = self.decisions.iter();
-        let first = earlier.find(|(other, by, _)| *other == slot && hearing.honest[by.index()]);
+        let first = earlier.find(|(other, by, _)| *other == slot && context.honest[by.index()]);
         let Some(first) = first.filter(|first| first.2 != value) else {
             return;
         };
-        let fields = Fields::new(&hearing.cast)
+        let fields = Fields::new(&context.cast)
             .node("first", first.1)
             .text("one", self.names[first.2])
             .node("second", node)
             .text("other", self.names[value]);
-        hearing.breaks.push(Witness {
-            at: hearing.now,
+        context.breaks.push(Witness {
+            at: context.now,
             nodes: vec![first.1, node],
             sequence: slot,
             values: [first.2, value]
@@ -84,8 +86,8 @@ impl Judge for OneValue {
         });
     }
 
-    fn settle(&mut self, _: &Settling<'_>) -> Option<Settled> {
-        Some(Settled {
+    fn settle(&mut self, _: &EvaluationContext<'_>) -> Option<Evaluation> {
+        Some(Evaluation {
             judged: !self.decisions.is_empty(),
             breaks: Vec::new(),
         })
@@ -125,17 +127,17 @@ impl Unanimity {
     }
 }
 
-impl Judge for Unanimity {
-    fn boxed(&self) -> Box<dyn Judge> {
+impl Checker for Unanimity {
+    fn boxed(&self) -> Box<dyn Checker> {
         Box::new(self.clone())
     }
 
-    fn claim(&mut self, claim: &Claim, hearing: &mut Hearing<'_>) {
+    fn claim(&mut self, claim: &Claim, context: &mut CheckContext<'_>) {
         if let Some((_, value)) = reached(claim, [0, 1, 4]) {
-            self.began.push((Some(hearing.node), value));
+            self.began.push((Some(context.node), value));
         }
         let began = self.began.iter();
-        let began = began.filter(|(node, _)| node.is_none_or(|node| hearing.honest[node.index()]));
+        let began = began.filter(|(node, _)| node.is_none_or(|node| context.honest[node.index()]));
         let mut began = began.map(|(_, value)| *value);
         let (Some((slot, value)), Some(wanted)) = (decided(claim), began.next()) else {
             return;
@@ -145,21 +147,21 @@ impl Judge for Unanimity {
         if self.mixed || value == wanted {
             return;
         }
-        let fields = Fields::new(&hearing.cast)
+        let fields = Fields::new(&context.cast)
             .text("wanted", self.names[wanted])
-            .node("who", hearing.node)
+            .node("who", context.node)
             .text("other", self.names[value]);
-        hearing.breaks.push(Witness {
-            at: hearing.now,
-            nodes: vec![hearing.node],
+        context.breaks.push(Witness {
+            at: context.now,
+            nodes: vec![context.node],
             sequence: slot,
             values: [wanted, value].map(|value| self.names[value].into()).into(),
             says: say(self.says, &fields).text,
         });
     }
 
-    fn settle(&mut self, _: &Settling<'_>) -> Option<Settled> {
-        Some(Settled {
+    fn settle(&mut self, _: &EvaluationContext<'_>) -> Option<Evaluation> {
+        Some(Evaluation {
             judged: self.judged,
             breaks: Vec::new(),
         })

@@ -1,6 +1,6 @@
 //! What a node keeps on its disk by key, and what is left of that after a restart.
 
-use crate::protocol::Kept;
+use crate::engine::model::protocol::DiskState;
 use litemap::LiteMap;
 use std::rc::Rc;
 
@@ -57,10 +57,10 @@ impl<T: Clone> Disk<T> {
     }
 
     /// What a restart finds; and if something is lost, the number of the last write that is not.
-    pub(in crate::systems) fn rebooted(&self, kept: Kept) -> (Self, Option<u64>) {
+    pub(in crate::systems) fn rebooted(&self, kept: DiskState) -> (Self, Option<u64>) {
         match kept {
-            Kept::Everything => (self.clone(), None),
-            Kept::AllBut(lost) => {
+            DiskState::Everything => (self.clone(), None),
+            DiskState::AllBut(lost) => {
                 let mut disk = self.clone();
                 let undone = disk.undo(lost as usize);
                 let left = disk.written.saturating_sub(undone).max(1);
@@ -92,14 +92,14 @@ mod tests {
         for (key, thing) in [(1, 'a'), (2, 'b'), (1, 'c')] {
             disk.put(key, Some(thing));
         }
-        let (found, lost) = disk.rebooted(Kept::AllBut(2));
+        let (found, lost) = disk.rebooted(DiskState::AllBut(2));
         assert_eq!(
             (found.get(1), found.get(2), lost),
             (Some('a'), None, Some(1))
         );
-        let (found, lost) = disk.rebooted(Kept::Nothing);
+        let (found, lost) = disk.rebooted(DiskState::Nothing);
         assert_eq!((found.get(1), lost), (None, Some(0)));
-        assert_eq!(disk.rebooted(Kept::Everything).1, None);
-        assert_eq!(Disk::<char>::new().rebooted(Kept::Nothing).1, None);
+        assert_eq!(disk.rebooted(DiskState::Everything).1, None);
+        assert_eq!(Disk::<char>::new().rebooted(DiskState::Nothing).1, None);
     }
 }

@@ -1,6 +1,6 @@
 //! A kind of message with what one of them is called, for systems whose messages are no news.
 
-use crate::protocol::{About, Kind};
+use crate::engine::model::protocol::{About, Kind};
 
 pub(in crate::systems) const fn kind(
     name: &'static str,

@@ -1,12 +1,12 @@
 //! What the stages of the consensus systems share: the ring, and whether a quorum is connected.
 
-use crate::cast::Cast;
-use crate::protocol::NodeId;
-use crate::stage::{Arrangement, Flow, Group};
-use crate::world::World;
+use crate::engine::model::membership::Membership;
+use crate::engine::model::protocol::NodeId;
+use crate::engine::model::stage::{Arrangement, Flow, Group};
+use crate::engine::world::World;
 
 /// The servers in a ring and the clients beside it, with cards of these widths.
-pub(in crate::systems) fn ring(cast: &Cast, server: u16, client: u16) -> Arrangement {
+pub(in crate::systems) fn ring(cast: &Membership, server: u16, client: u16) -> Arrangement {
     let clients = Group::clients(cast.servers()..cast.total(), client);
     let servers = Group::each(0..cast.servers(), server);
     Arrangement::new(Flow::Ring, vec![vec![clients], vec![servers]])
@@ -34,7 +34,7 @@ impl<'a> Connectivity<'a> {
     pub(in crate::systems) fn joins(&self, one: NodeId, other: NodeId) -> bool {
         let world = self.world;
         let sends = |from, to| {
-            let condition = world.condition(from);
+            let condition = world.node_status(from);
             let open = from == to || self.selective || !world.severed(from, to);
             condition.up && !condition.silent && open
         };

@@ -107,7 +107,7 @@ impl<K: Ord + Copy, T> Table<K, T> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::rng::mix;
+    use crate::engine::base::rng::mix;
     use std::collections::BTreeMap;
 
     #[test]

@@ -1,12 +1,12 @@
 //! What a store shows beside its replicas: which copy is how old, what clients were told, and
 //! whether any order of events explains it.
 
-use crate::chart::{Axis, Bars, Chart, Head, Key, Look, Matrix, Plot, Shape, Source};
-use crate::charts::{HISTORY, LATENCIES, RATES};
-use crate::consistency::{has_siblings, of_run, stale};
-use crate::metric::{Unit, asked};
-use crate::protocol::NodeId;
-use crate::world::World;
+use crate::analysis::chart::{Axis, Bars, Chart, Head, Key, Look, Matrix, Plot, Shape, Source};
+use crate::analysis::common_charts::{HISTORY, LATENCIES, RATES};
+use crate::analysis::metric::{Unit, asked};
+use crate::engine::check::consistency::{has_siblings, of_run, stale};
+use crate::engine::model::protocol::NodeId;
+use crate::engine::world::World;
 use crate::{t, text};
 
 /// In the order of tabs.
@@ -19,7 +19,7 @@ const CONSISTENCY: Chart = Chart {
 
 /// The history, without verdicts on registers once a read has returned siblings.
 fn consistency(world: &dyn World) -> Plot {
-    let mut plot = crate::charts::history::plot(world);
+    let mut plot = crate::analysis::common_charts::history::plot(world);
     let answers = asked(world).filter_map(|asked| asked.answered);
     let several = answers.filter(|(at, result)| *at <= world.now() && has_siblings(*result));
     if let count @ 1.. = several.count() {
@@ -55,8 +55,9 @@ const AGES: &[Key] = &[
 /// The versions that a replica keeps, by key.
 fn versions(world: &dyn World, node: NodeId) -> Vec<(u64, i32)> {
     let log = world.portrait(node).log;
-    let version =
-        |cell: &crate::portrait::Cell| Some((cell.slot, (cell.digest? as u32).cast_signed()));
+    let version = |cell: &crate::engine::model::node_view::Cell| {
+        Some((cell.slot, (cell.digest? as u32).cast_signed()))
+    };
     log.iter().filter_map(version).collect()
 }
 
@@ -85,7 +86,7 @@ fn copies(world: &dyn World) -> Plot {
         let state = |key: &u64| kept.iter().find(|(known, _)| known == key).map(&age);
         let states: Vec<Option<u8>> = keys.iter().map(state).collect();
         behind += usize::from(states.iter().any(|state| *state != Some(NEWEST)));
-        let up = world.condition(node).up;
+        let up = world.node_status(node).up;
         let head = Head {
             name: cast.short(node),
             node: Some(node),

@@ -4,15 +4,15 @@ mod vector;
 
 use super::siblings::{Clock, Siblings};
 use super::spec::Versioning;
-use super::{Msg, Packet, Seat, Store, Stored, Timer, Version, flaw, label, rules};
-use crate::ascending::by;
-use crate::consistency::{SIBLINGS, name_of};
-use crate::protocol::{
-    Claim, Input, Moment, NodeId, Op, Out, Portrait, Sketch, Votes, counted, op_names,
+use super::{Msg, NodeContext, Packet, Store, Stored, Timer, Version, flaw, label, rules};
+use crate::engine::base::rng::mix;
+use crate::engine::base::sorted::by;
+use crate::engine::check::consistency::{SIBLINGS, name_of};
+use crate::engine::model::protocol::{
+    Claim, Input, Moment, NodeDetails, NodeId, NodeSummary, Op, Out, Votes, counted, op_names,
 };
-use crate::rng::mix;
 use crate::systems::shared::deadlines::Deadlines;
-use crate::systems::shared::line::Lines;
+use crate::systems::shared::deduplication::Lines;
 use crate::systems::shared::table::Table;
 use crate::text;
 use litemap::LiteMap;
@@ -24,7 +24,7 @@ type Due = (u32, bool);
 /// A client.
 #[derive(Clone, Debug)]
 pub struct Client {
-    pub(super) seat: Seat,
+    pub(super) context: NodeContext,
     /// The highest count of a version that it has seen or used [21].
     seen: u32,
     /// By key, the vector clock of all versions that it has read or written [21].
@@ -94,9 +94,9 @@ fn timestamp(moment: &Moment) -> u32 {
 }
 
 impl Client {
-    pub(super) fn new(seat: Seat) -> Self {
+    pub(super) fn new(context: NodeContext) -> Self {
         Self {
-            seat,
+            context,
             seen: 0,
             contexts: Rc::default(),
             primary: NodeId(0),
@@ -116,7 +116,7 @@ impl Client {
             open: self.open.clone(),
             lines: self.lines.rebooted(),
             books: self.books,
-            ..Self::new(self.seat.clone())
+            ..Self::new(self.context.clone())
         }
     }
 
@@ -125,7 +125,7 @@ impl Client {
         match input {
             // It was down: what it waits for gets its time anew.
             Input::Start => {
-                let span = self.seat.settings.timeout;
+                let span = self.context.settings.timeout;
                 for (number, open) in self.open.iter_mut() {
                     open.due = self.deadlines.set(now, span, (number, false));
                     open.patient = None;
@@ -142,7 +142,7 @@ impl Client {
                 }
             }
             Input::Message { from, msg } => match msg.msg {
-                Msg::Value { op, .. } if self.seat.settings.vectors() => {
+                Msg::Value { op, .. } if self.context.settings.vectors() => {
                     self.hear_versions(from.sender(), op, msg, out);
                 }
                 Msg::Value { op, stored } => self.hear(from.sender(), op, stored, now, out),
@@ -158,7 +158,7 @@ impl Client {
     /// An operation begins: it asks first, unless it writes and knows a version by itself [21].
     fn begin(&mut self, op: Op, moment: &Moment, out: &mut Out<Store>) {
         let now = moment.steady();
-        let settings = Rc::clone(&self.seat.settings);
+        let settings = Rc::clone(&self.context.settings);
         let due = self
             .deadlines
             .set(now, settings.timeout, (op.number, false));
@@ -199,8 +199,8 @@ impl Client {
 
     /// The replicas that an operation turns to: all, or as many as must answer [20].
     fn chosen(&self, op: Op, count: u16, part: u64) -> Rc<[NodeId]> {
-        let mut all: Vec<usize> = (0..self.seat.settings.homes.into()).collect();
-        if self.seat.settings.exact {
+        let mut all: Vec<usize> = (0..self.context.settings.homes.into()).collect();
+        if self.context.settings.exact {
             all = by(all, &|node| {
                 [mix(op.ticket ^ mix((part << 16) | (node as u64 + 1))), 0]
             });
@@ -211,7 +211,7 @@ impl Client {
     }
 
     fn ask(&mut self, op: Op, out: &mut Out<Store>) {
-        let asked = self.chosen(op, self.seat.settings.r, 0);
+        let asked = self.chosen(op, self.context.settings.r, 0);
         out.because(rules::ASK, label(op));
         for replica in asked.iter() {
             out.send(*replica, Msg::Read { op }.into());
@@ -222,7 +222,7 @@ impl Client {
     }
 
     fn write(&mut self, op: Op, stored: Stored, now: i64, out: &mut Out<Store>) {
-        let asked = self.chosen(op, self.seat.settings.w, 1);
+        let asked = self.chosen(op, self.context.settings.w, 1);
         if !op.read {
             out.because(rules::WRITE, label(op));
         }
@@ -240,7 +240,7 @@ impl Client {
         if let Some(patient) = open.patient {
             self.deadlines.drop(patient, (op.number, true));
         }
-        let patient = self.seat.settings.hint.map(|span| {
+        let patient = self.context.settings.hint.map(|span| {
             let key = (op.number, true);
             self.deadlines.set(now, span, key)
         });
@@ -259,7 +259,7 @@ impl Client {
         now: i64,
         out: &mut Out<Store>,
     ) {
-        let settings = Rc::clone(&self.seat.settings);
+        let settings = Rc::clone(&self.context.settings);
         let Some(open) = self
             .open
             .get_mut(op.number)
@@ -274,7 +274,7 @@ impl Client {
         if settings.primary {
             return self.end(op, stored, 1, out);
         }
-        let enough = match self.seat.flawed(flaw::ALL_OR_NOTHING) {
+        let enough = match self.context.flawed(flaw::ALL_OR_NOTHING) {
             true => settings.homes,
             false => settings.r,
         };
@@ -285,13 +285,13 @@ impl Client {
         out.because(rules::NEWEST, label(op));
         let version =
             |(_, stored): &&(NodeId, Option<Stored>)| stored.map(|one| settings.rank(one));
-        let newest = match self.seat.flawed(flaw::FIRST_WINS) {
+        let newest = match self.context.flawed(flaw::FIRST_WINS) {
             true => heard.first(),
             false => heard.iter().max_by_key(version),
         };
         let newest = newest.and_then(|(_, stored)| *stored);
         let counter = newest.map_or(0, |stored| stored.version.counter);
-        self.seen = match self.seat.flawed(flaw::NUMBER_AGAIN) {
+        self.seen = match self.context.flawed(flaw::NUMBER_AGAIN) {
             true => counter,
             false => self.seen.max(counter),
         };
@@ -349,14 +349,14 @@ impl Client {
 
     /// A replica keeps what was written, or a stand-in does for it.
     fn kept(&mut self, home: NodeId, op: Op, out: &mut Out<Store>) {
-        let settings = &self.seat.settings;
+        let settings = &self.context.settings;
         let enough = match settings.primary {
             true => 1,
             false => usize::from(settings.w),
         };
         let enough = match enough {
-            some if self.seat.flawed(flaw::TOO_FEW) => (some - 1).max(1),
-            _ if self.seat.flawed(flaw::ALL_OR_NOTHING) => settings.homes.into(),
+            some if self.context.flawed(flaw::TOO_FEW) => (some - 1).max(1),
+            _ if self.context.flawed(flaw::ALL_OR_NOTHING) => settings.homes.into(),
             some => some,
         };
         let Some(open) = self
@@ -392,7 +392,7 @@ impl Client {
             let stored = self.next_version(op);
             return self.write(op, stored, now, out);
         };
-        let settings = &self.seat.settings;
+        let settings = &self.context.settings;
         let silent = |home: &&NodeId| !open.heard.iter().any(|(known, _)| known == *home);
         let silent: Vec<NodeId> = open.asked.iter().filter(silent).copied().collect();
         if silent.is_empty() {
@@ -417,9 +417,9 @@ impl Client {
         if let Some(patient) = open.patient {
             self.deadlines.drop(patient, (number, true));
         }
-        if self.seat.settings.primary {
+        if self.context.settings.primary {
             // Perhaps it is the primary that is silent: the next time another one is asked [24].
-            self.primary = NodeId((self.primary.0 + 1) % self.seat.settings.homes);
+            self.primary = NodeId((self.primary.0 + 1) % self.context.settings.homes);
         }
         self.books.failed += 1;
         out.because(rules::GIVE_UP, label(open.op));
@@ -486,7 +486,7 @@ impl Client {
 
     /// It is told who the primary is.
     fn turn_to(&mut self, primary: NodeId, op: Op, out: &mut Out<Store>) {
-        let most = self.seat.settings.homes;
+        let most = self.context.settings.homes;
         let open = self.open.get_mut(op.number);
         // A referral that comes twice must not send the write twice.
         let new = |open: &&mut Open| open.sent_on < most && *open.asked != [primary];
@@ -500,7 +500,7 @@ impl Client {
 
     /// The votes of the oldest operation that is under way.
     fn votes(&self) -> Option<Votes> {
-        let settings = &self.seat.settings;
+        let settings = &self.context.settings;
         let open = self.open.values().next()?;
         let (kind, needed) = match open.stored {
             _ if settings.primary => return None,
@@ -514,9 +514,9 @@ impl Client {
         })
     }
 
-    pub(super) fn sketch(&self) -> Sketch {
+    pub(super) fn sketch(&self) -> NodeSummary {
         let writes = self.open.values().any(|open| open.stored.is_some());
-        Sketch {
+        NodeSummary {
             phase: match (self.open.is_empty(), writes) {
                 (true, _) => text!("idle"),
                 (false, true) => text!("writing"),
@@ -525,25 +525,25 @@ impl Client {
             votes: self.votes(),
             done: self.books.answered,
             waiting: self.open.len() as u32,
-            ..Sketch::default()
+            ..NodeSummary::default()
         }
     }
 
-    pub(super) fn portrait(&self) -> Portrait {
-        let settings = &self.seat.settings;
+    pub(super) fn portrait(&self) -> NodeDetails {
+        let settings = &self.context.settings;
         let mut facts = vec![
             counted(text!("answered"), self.books.answered),
             counted(text!("failed"), self.books.failed),
             counted("replicas brought up to date", self.books.repairs),
         ];
         if settings.primary {
-            facts.push((text!("asks"), self.seat.cast.name(self.primary)));
+            facts.push((text!("asks"), self.context.cast.name(self.primary)));
         }
-        Portrait {
+        NodeDetails {
             sketch: self.sketch(),
             waiting: op_names(&mut self.open.values().map(|open| open.op)),
             facts,
-            ..Portrait::default()
+            ..NodeDetails::default()
         }
     }
 }

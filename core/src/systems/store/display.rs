@@ -1,6 +1,6 @@
 //! The standard terms that are shown for this system's identifiers.
 
-use crate::display::DisplayNames;
+use crate::engine::text::display_names::DisplayNames;
 use crate::text;
 
 pub(in crate::systems) const NAMES: DisplayNames = DisplayNames {

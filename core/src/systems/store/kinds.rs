@@ -1,7 +1,7 @@
 //! The kinds of message of a store, as screens, reports and narration name them.
 
-use crate::protocol::About::{Request, View};
-use crate::protocol::Kind;
+use crate::engine::model::protocol::About::{Request, View};
+use crate::engine::model::protocol::Kind;
 use crate::systems::shared::kinds::kind;
 use crate::text;
 

@@ -2,8 +2,8 @@
 
 use super::siblings::{Clock, Sibling};
 use super::{News, Stored, Table, label, of_epoch};
-use crate::json::object::object;
-use crate::protocol::{Label, Message, NodeId, Op};
+use crate::engine::base::json::object::object;
+use crate::engine::model::protocol::{Label, Message, NodeId, Op};
 use serde_json::Value;
 use std::rc::Rc;
 

@@ -1,6 +1,6 @@
 //! The presets of a store: one file for each story, most with its other side.
 
-use crate::presets::Preset;
+use crate::analysis::preset::Preset;
 
 mod copies;
 mod cut;

@@ -6,8 +6,10 @@
 
 use super::replica::Replica;
 use super::spec::Acks;
-use super::{Msg, News, Seat, Store, Stored, Table, Timer, Version, flaw, label, of_epoch, rules};
-use crate::protocol::{Claim, NodeId, Op, Out};
+use super::{
+    Msg, News, NodeContext, Store, Stored, Table, Timer, Version, flaw, label, of_epoch, rules,
+};
+use crate::engine::model::protocol::{Claim, NodeId, Op, Out};
 use std::collections::VecDeque;
 use std::rc::Rc;
 
@@ -54,12 +56,12 @@ struct Waiting {
 }
 
 impl Order {
-    pub(super) fn new(seat: &Seat) -> Self {
+    pub(super) fn new(context: &NodeContext) -> Self {
         Self {
             epoch: 0,
             primary: NodeId(0),
             has: (0, 0),
-            others: vec![Other::default(); seat.settings.homes.into()],
+            others: vec![Other::default(); context.settings.homes.into()],
             waiting: VecDeque::new(),
             votes: None,
         }
@@ -86,8 +88,8 @@ impl Replica {
     /// Whether it is the primary, as far as it knows.
     pub(super) fn leads(&self) -> bool {
         let order = &self.order;
-        let own = order.primary == self.seat.id() && order.has.0 == order.epoch;
-        self.seat.settings.primary && own && order.votes.is_none()
+        let own = order.primary == self.context.id() && order.has.0 == order.epoch;
+        self.context.settings.primary && own && order.votes.is_none()
     }
 
     /// The version of the oldest write that waits for backups, and how many replicas store it.
@@ -105,13 +107,13 @@ impl Replica {
 
     /// Whether it may answer a client: where one replica orders, only that one does.
     pub(super) fn may_answer(&self, client: NodeId, op: Op, out: &mut Out<Store>) -> bool {
-        if !self.seat.settings.primary || self.leads() {
+        if !self.context.settings.primary || self.leads() {
             return true;
         }
         out.because(rules::ELSEWHERE, label(op));
         let primary = self.order.primary;
         // Whoever wants to lead does not know yet who will.
-        if primary != self.seat.id() {
+        if primary != self.context.id() {
             out.send(client, Msg::Elsewhere { op, primary }.into());
         }
         false
@@ -129,7 +131,7 @@ impl Replica {
     }
 
     fn start_beats(&self, out: &mut Out<Store>) {
-        let settings = &self.seat.settings;
+        let settings = &self.context.settings;
         out.cancel_timer(Timer::Silence);
         out.set_timer(Timer::Beat, settings.beat);
         if settings.ship.0 > 0 {
@@ -139,9 +141,9 @@ impl Replica {
 
     /// The next one after the primary takes its place first, the others later [24].
     fn wait_for_primary(&self, out: &mut Out<Store>) {
-        let homes = self.seat.settings.homes;
-        let after = (self.seat.id().0 + homes - self.order.primary.0) % homes;
-        if let Some(silence) = self.seat.settings.failover {
+        let homes = self.context.settings.homes;
+        let after = (self.context.id().0 + homes - self.order.primary.0) % homes;
+        if let Some(silence) = self.context.settings.failover {
             out.set_timer(Timer::Silence, silence.times(after.max(1).into()));
         }
     }
@@ -151,7 +153,7 @@ impl Replica {
             Timer::Beat if self.leads() => self.beat(out),
             Timer::Ship if self.leads() => {
                 self.ship(out);
-                out.set_timer(Timer::Ship, self.seat.settings.ship);
+                out.set_timer(Timer::Ship, self.context.settings.ship);
             }
             Timer::Silence if !self.leads() => self.take_over(out),
             _ => {}
@@ -159,8 +161,8 @@ impl Replica {
     }
 
     fn others(&self) -> impl Iterator<Item = NodeId> + use<> {
-        let own = self.seat.id();
-        let homes = (0..self.seat.settings.homes).map(NodeId);
+        let own = self.context.id();
+        let homes = (0..self.context.settings.homes).map(NodeId);
         homes.filter(move |node| *node != own)
     }
 
@@ -179,10 +181,10 @@ impl Replica {
             }
             out.send(node, Msg::Beat { epoch }.into());
         }
-        if self.seat.settings.ship.0 == 0 {
+        if self.context.settings.ship.0 == 0 {
             self.ship(out);
         }
-        out.set_timer(Timer::Beat, self.seat.settings.beat);
+        out.set_timer(Timer::Beat, self.context.settings.beat);
     }
 
     /// A write gets its place in the order, and is acknowledged when enough keep it.
@@ -198,12 +200,12 @@ impl Replica {
         out.because(rules::ORDER, label(op));
         let version = Version {
             counter: place,
-            by: self.seat.id(),
+            by: self.context.id(),
         };
         self.keep(op.key, Stored { version, ..stored }, out);
         self.order.waiting.push_back(Waiting { place, client, op });
         self.acknowledge(out);
-        if self.seat.settings.ship.0 == 0 {
+        if self.context.settings.ship.0 == 0 {
             self.ship(out);
         }
     }
@@ -245,11 +247,11 @@ impl Replica {
 
     /// Acknowledges the writes that enough replicas keep.
     fn acknowledge(&mut self, out: &mut Out<Store>) {
-        let enough = match self.seat.flawed(flaw::EARLY_ACK) {
+        let enough = match self.context.flawed(flaw::EARLY_ACK) {
             true => 0,
-            false => usize::from(self.seat.settings.copies_needed()) - 1,
+            false => usize::from(self.context.settings.copies_needed()) - 1,
         };
-        let home = self.seat.id();
+        let home = self.context.id();
         while let Some(first) = self.order.waiting.front() {
             let have = self.order.others.iter();
             let have = have.filter(|other| other.has >= first.place).count();
@@ -308,7 +310,7 @@ impl Replica {
             self.hear_of(epoch, from, out);
         }
         self.wait_for_primary(out);
-        from != self.seat.id()
+        from != self.context.id()
     }
 
     /// A newer time has begun, and somebody else leads.
@@ -425,20 +427,20 @@ impl Replica {
 
     /// The replica that an epoch belongs to.
     fn owner(&self, epoch: u32) -> NodeId {
-        NodeId((epoch % u32::from(self.seat.settings.homes)) as u16)
+        NodeId((epoch % u32::from(self.context.settings.homes)) as u16)
     }
 
     /// It has not heard from the primary for too long, and wants to take its place: at once, or
     /// where a majority has what was acknowledged, once a majority says what it has.
     fn take_over(&mut self, out: &mut Out<Store>) {
-        let own = self.seat.id();
+        let own = self.context.id();
         let later = (self.order.epoch + 1..).find(|epoch| self.owner(*epoch) == own);
         let Some(epoch) = later else { return };
         self.order.epoch = epoch;
         self.order.primary = own;
         out.because(rules::TAKE_OVER, of_epoch(epoch));
         self.order.votes = Some(vec![(own, self.order.has, Rc::clone(&self.disk.table))]);
-        if self.seat.settings.acks == Acks::Majority {
+        if self.context.settings.acks == Acks::Majority {
             for node in self.others() {
                 out.send(node, Msg::TakeOver { epoch }.into());
             }
@@ -449,7 +451,7 @@ impl Replica {
     }
 
     fn lead_if_enough(&mut self, out: &mut Out<Store>) {
-        let settings = &self.seat.settings;
+        let settings = &self.context.settings;
         let needed = match settings.acks {
             Acks::Majority => usize::from(settings.homes / 2 + 1),
             Acks::One | Acks::All => 1,
@@ -469,7 +471,7 @@ impl Replica {
         self.order.others.fill(Other::default());
         out.claim(Claim::Entered {
             round: self.order.epoch,
-            leader: Some(self.seat.id()),
+            leader: Some(self.context.id()),
         });
         for node in self.others() {
             self.ship_all(node, out);

@@ -1,7 +1,7 @@
 //! Why operations of a store take the way that they take, for whoever sees it for the first time.
 
 use super::spec;
-use crate::lesson::Reason;
+use crate::analysis::lesson::Reason;
 use crate::t;
 
 /// In the order in which an operation meets them.

@@ -4,21 +4,24 @@ mod vector;
 
 use super::primary::Order;
 use super::siblings::{Clock, Siblings};
-use super::{Msg, News, Packet, Seat, Store, Stored, Table, Timer, flaw, label, of_epoch, rules};
-use crate::consistency::name_of;
-use crate::protocol::{
-    Cell, Claim, Input, Kept, NodeId, Op, Out, Portrait, Sketch, counted, op_names, value_name,
+use super::{
+    Msg, News, NodeContext, Packet, Store, Stored, Table, Timer, flaw, label, of_epoch, rules,
 };
-use crate::rng::mix;
+use crate::engine::base::rng::mix;
+use crate::engine::check::consistency::name_of;
+use crate::engine::model::protocol::{
+    Cell, Claim, DiskState, Input, NodeDetails, NodeId, NodeSummary, Op, Out, counted, op_names,
+    value_name,
+};
+use crate::systems::shared::deduplication::Lines;
 use crate::systems::shared::disk::Disk;
-use crate::systems::shared::line::Lines;
 use crate::{t, text};
 use std::rc::Rc;
 
 /// A replica.
 #[derive(Clone, Debug)]
 pub struct Replica {
-    pub(super) seat: Seat,
+    pub(super) context: NodeContext,
     pub(super) disk: Disk<Stored>,
     /// With vector clocks, all concurrent versions of each key; `disk` then has the highest of them.
     pub(super) siblings: Disk<Siblings>,
@@ -45,10 +48,10 @@ pub(super) struct Held {
 }
 
 impl Replica {
-    pub(super) fn new(seat: Seat) -> Self {
+    pub(super) fn new(context: NodeContext) -> Self {
         Self {
-            order: Order::new(&seat),
-            seat,
+            order: Order::new(&context),
+            context,
             disk: Disk::new(),
             siblings: Disk::new(),
             held: Vec::new(),
@@ -59,16 +62,16 @@ impl Replica {
         }
     }
 
-    pub(super) fn rebooted(&self, kept: Kept) -> Self {
+    pub(super) fn rebooted(&self, kept: DiskState) -> Self {
         let (disk, lost) = self.disk.rebooted(kept);
         let mut replica = match kept {
-            Kept::Everything | Kept::AllBut(_) => Self {
+            DiskState::Everything | DiskState::AllBut(_) => Self {
                 order: self.order.rebooted(),
                 ..self.clone()
             },
-            _ => Self::new(self.seat.clone()),
+            _ => Self::new(self.context.clone()),
         };
-        if let Kept::AllBut(_) = kept {
+        if let DiskState::AllBut(_) = kept {
             replica.order.goes_back(&disk.table);
         }
         Self {
@@ -102,7 +105,7 @@ impl Replica {
                 }
             }
         }
-        let settings = &self.seat.settings;
+        let settings = &self.context.settings;
         if let Some(every) = settings.compare.filter(|_| self.is_home()) {
             out.set_timer(Timer::Compare, every);
         }
@@ -117,11 +120,11 @@ impl Replica {
 
     /// Whether it keeps all keys; else it only stands in.
     pub(super) fn is_home(&self) -> bool {
-        self.seat.id().0 < self.seat.settings.homes
+        self.context.id().0 < self.context.settings.homes
     }
 
     fn receive(&mut self, from: NodeId, packet: &Packet, out: &mut Out<Store>) {
-        if self.seat.settings.vectors() && self.receive_versions(from, packet, out) {
+        if self.context.settings.vectors() && self.receive_versions(from, packet, out) {
             return;
         }
         let msg = &packet.msg;
@@ -130,14 +133,14 @@ impl Replica {
                 let stored = self.of(op.key);
                 out.send(from, Msg::Value { op: *op, stored }.into());
             }
-            Msg::Write { op, stored, line } if self.seat.settings.primary => {
+            Msg::Write { op, stored, line } if self.context.settings.primary => {
                 if self.lines.hears(from, *line) && self.may_answer(from, *op, out) {
                     self.give_place(from, *op, *stored, out);
                 }
             }
             Msg::Write { op, stored, .. } => {
                 self.keep(op.key, *stored, out);
-                let home = self.seat.id();
+                let home = self.context.id();
                 out.send(from, Msg::Ack { op: *op, home }.into());
             }
             Msg::Hint { op, stored, home } => {
@@ -179,11 +182,11 @@ impl Replica {
     /// Keeps a version if it is newer than what is there [21].
     pub(super) fn keep(&mut self, key: u32, stored: Stored, out: &mut Out<Store>) {
         let known = self.of(key);
-        let settings = &self.seat.settings;
+        let settings = &self.context.settings;
         let newer = known.is_none_or(|known| settings.rank(stored) > settings.rank(known));
         let op = stored.op(key);
         let other = known != Some(stored);
-        let wins = newer || (other && self.seat.flawed(flaw::LAST_WINS));
+        let wins = newer || (other && self.context.flawed(flaw::LAST_WINS));
         if !wins {
             if other {
                 out.because(rules::OLDER, label(op));
@@ -197,7 +200,7 @@ impl Replica {
 
     /// Takes what is new to it [22].
     fn take(&mut self, news: &News, out: &mut Out<Store>) {
-        if self.seat.flawed(flaw::COMPARES_ONLY) {
+        if self.context.flawed(flaw::COMPARES_ONLY) {
             return;
         }
         for (key, stored) in news.iter() {
@@ -207,17 +210,17 @@ impl Replica {
 
     /// It turns to each other replica in turn [22].
     fn compare(&mut self, out: &mut Out<Store>) {
-        let Some(every) = self.seat.settings.compare else {
+        let Some(every) = self.context.settings.compare else {
             return;
         };
         out.set_timer(Timer::Compare, every);
-        let homes = self.seat.settings.homes;
+        let homes = self.context.settings.homes;
         if homes < 2 {
             return;
         }
         let further = 1 + self.compared % (homes - 1);
         self.compared = (self.compared + 1) % (homes - 1);
-        let other = NodeId((self.seat.id().0 + further) % homes);
+        let other = NodeId((self.context.id().0 + further) % homes);
         out.because(rules::COMPARE, of_epoch(0));
         let table = Rc::clone(&self.disk.table);
         let all = self.siblings.table.iter();
@@ -227,7 +230,7 @@ impl Replica {
 
     /// Another one says all that it keeps: each takes from the other what is newer there.
     fn compared_with(&mut self, other: NodeId, table: &Table, out: &mut Out<Store>) {
-        let rank = |stored: &Stored| self.seat.settings.rank(*stored);
+        let rank = |stored: &Stored| self.context.settings.rank(*stored);
         let newer = |one: &Table, other: &Table| -> News {
             let known = |key| other.get(key).map(rank);
             let newer = one
@@ -248,7 +251,7 @@ impl Replica {
         let Held { op, home, .. } = held;
         if !self.held.contains(&held) {
             self.held.push(held);
-            let settings = &self.seat.settings;
+            let settings = &self.context.settings;
             out.set_timer(Timer::HandOver, settings.hint.unwrap_or(settings.timeout));
         }
         out.send(from, Msg::Ack { op, home }.into());
@@ -268,11 +271,11 @@ impl Replica {
             let msg = Msg::Write { op, stored, line };
             out.send(home, Packet::of(msg, op.key, stored, held.clock.as_ref()));
         }
-        let settings = &self.seat.settings;
+        let settings = &self.context.settings;
         out.set_timer(Timer::HandOver, settings.hint.unwrap_or(settings.timeout));
     }
 
-    pub(super) fn sketch(&self) -> Sketch {
+    pub(super) fn sketch(&self) -> NodeSummary {
         let leads = self.leads();
         let stored = |digest: u64, (key, stored): (&u32, &Stored)| {
             let (client, number) = stored.write;
@@ -281,7 +284,7 @@ impl Replica {
         let siblings = self.siblings.table.iter();
         let siblings =
             siblings.flat_map(|(key, all)| all.all().iter().map(move |one| (key, &one.stored)));
-        Sketch {
+        NodeSummary {
             leads,
             phase: if self.held.is_empty() {
                 text!("idle")
@@ -291,13 +294,13 @@ impl Replica {
             round: self.order.epoch,
             done: self.disk.written,
             state: self.disk.table.iter().chain(siblings).fold(0, stored),
-            leader: self.seat.settings.primary.then_some(self.order.primary),
+            leader: self.context.settings.primary.then_some(self.order.primary),
             waiting: self.held.len() as u32,
-            ..Sketch::default()
+            ..NodeSummary::default()
         }
     }
 
-    pub(super) fn portrait(&self) -> Portrait {
+    pub(super) fn portrait(&self) -> NodeDetails {
         let writes = |key: u32| -> Vec<Op> {
             let versions = self.versions(key).into_iter();
             versions.map(|stored| stored.op(key)).collect()
@@ -313,15 +316,15 @@ impl Replica {
             counted("versions stored", self.disk.written),
             counted("kept for others", self.held.len() as u64),
         ];
-        if self.seat.settings.primary {
+        if self.context.settings.primary {
             facts.push(counted(text!("epoch"), self.order.epoch.into()));
         }
-        Portrait {
+        NodeDetails {
             sketch: self.sketch(),
             log: self.disk.table.iter().map(cell).collect(),
             waiting: op_names(&mut self.held.iter().map(|held| held.op)),
             facts,
-            ..Portrait::default()
+            ..NodeDetails::default()
         }
     }
 }

@@ -3,7 +3,7 @@
 //! The numbers beside the code of this folder mean: [20] read from R and write to W, [21] versions,
 //! [22] repair, write-back and comparison, [23] stand-ins, [24] a primary.
 
-use crate::protocol::About::{Request, View};
+use crate::engine::model::protocol::About::{Request, View};
 use crate::systems::shared::rules::rules;
 use crate::text;
 

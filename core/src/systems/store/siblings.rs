@@ -5,8 +5,8 @@
 //! coordinate their own writes. Clocks are never truncated.
 
 use super::Stored;
-use crate::json::object::object;
-use crate::protocol::NodeId;
+use crate::engine::base::json::object::object;
+use crate::engine::model::protocol::NodeId;
 use litemap::LiteMap;
 use serde_json::Value;
 use std::rc::Rc;

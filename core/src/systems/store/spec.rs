@@ -3,12 +3,12 @@
 mod behaviours;
 mod lessons;
 mod metrics;
-mod promises;
+mod properties;
 mod settings;
 
 use super::{Store, kinds, rules};
-use crate::cast::Role;
-use crate::spec::{Sentences, Spec, Uses, Words};
+use crate::engine::model::membership::Role;
+use crate::engine::model::spec::{Sentences, Spec, Uses, Words};
 use crate::text;
 
 pub(super) use lessons::LADDER as LESSONS;
@@ -40,7 +40,7 @@ pub const SPEC: &Spec = &Spec {
     check: settings::check,
     behaviours: behaviours::ALL,
     no_lies: "the store's replicas trust each other, so one false message would void every guarantee",
-    promises: promises::ALL,
+    promises: properties::ALL,
     workload: settings::WORKLOAD,
     uses: Uses {
         clock: true,

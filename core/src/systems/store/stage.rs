@@ -11,15 +11,16 @@ mod state;
 use super::replica::Replica;
 use super::spec::{Acks, Versioning};
 use super::{Setup, Store, Stored};
-use crate::display::operations::{Operations, key_name};
-use crate::latency::Latency;
-use crate::protocol::NodeId;
-use crate::say::capital;
-use crate::stage::{
-    Arrangement, Card, Figure, Flow, Group, Headline, Hue, Observer, Opening, Panel, Staging, Text,
-    Tone,
+use crate::analysis::opening::{Opening, Panel};
+use crate::analysis::operations::{Operations, key_name};
+use crate::engine::model::protocol::NodeId;
+use crate::engine::model::stage::{
+    Arrangement, Card, Figure, Flow, Group, Headline, Hue, Observer, Staging, Text, Tone,
 };
-use crate::{t, workload};
+use crate::engine::model::workload;
+use crate::engine::network::latency::Latency;
+use crate::engine::text::template::capital;
+use crate::t;
 use recent::Recent;
 
 type Run<'a> = Observer<'a, Store>;
@@ -160,8 +161,8 @@ fn replicas<'a>(run: &Run<'a>) -> impl Iterator<Item = (NodeId, &'a Replica)> + 
 
 fn settings<'a>(run: &Run<'a>) -> &'a Setup {
     match &run.nodes[0] {
-        Store::Replica(replica) => &replica.seat.settings,
-        Store::Client(client) => &client.seat.settings,
+        Store::Replica(replica) => &replica.context.settings,
+        Store::Client(client) => &client.context.settings,
     }
 }
 
@@ -176,7 +177,7 @@ fn keys(run: &Run<'_>) -> u32 {
 }
 
 fn is_up(run: &Run<'_>, node: NodeId) -> bool {
-    run.world.condition(node).up
+    run.world.node_status(node).up
 }
 
 /// A card with the name of a node, and its region where the network has regions.

@@ -1,8 +1,8 @@
 //! What the vote shows beside its messages: what each is for in each round, and what could still win.
 
-use crate::chart::{Chart, Head, Key, Look, Matrix, Plot, Shape, Source};
-use crate::protocol::NodeId;
-use crate::world::World;
+use crate::analysis::chart::{Chart, Head, Key, Look, Matrix, Plot, Shape, Source};
+use crate::engine::model::protocol::NodeId;
+use crate::engine::world::World;
 use crate::{t, text};
 
 /// In the order of tabs.

@@ -1,7 +1,7 @@
 //! The kinds of message: one for each thing that a voter can say.
 
-use crate::protocol::About::View;
-use crate::protocol::Kind;
+use crate::engine::model::protocol::About::View;
+use crate::engine::model::protocol::Kind;
 use crate::systems::shared::kinds::kind;
 use crate::text;
 

@@ -1,7 +1,7 @@
 //! Why there are two halves to a round, for whoever sees it for the first time.
 
 use super::spec;
-use crate::lesson::Reason;
+use crate::analysis::lesson::Reason;
 use crate::t;
 
 /// In the order in which a vote meets them.

@@ -3,7 +3,7 @@
 //! The numbers beside the code of this folder mean: [18] rounds of reports and proposals, [19] the
 //! orders in which they may come, [20] what is impossible.
 
-use crate::protocol::About::View;
+use crate::engine::model::protocol::About::View;
 use crate::systems::shared::rules::rules;
 use crate::text;
 

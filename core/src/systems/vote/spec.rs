@@ -2,13 +2,13 @@
 
 mod lessons;
 mod metrics;
-mod promises;
+mod properties;
 mod settings;
 
 use super::{Voter, kinds, rules};
-use crate::behaviours::{DELAY, SILENT, WITHHOLD};
-use crate::cast::Role;
-use crate::spec::{Sentences, Spec, Stage, Uses, Words};
+use crate::engine::fault::behaviours::{DELAY, SILENT, WITHHOLD};
+use crate::engine::model::membership::Role;
+use crate::engine::model::spec::{Sentences, Spec, Stage, Uses, Words};
 use crate::text;
 
 pub(super) use lessons::LADDER as LESSONS;
@@ -42,7 +42,7 @@ pub const SPEC: &Spec = &Spec {
     meant: settings::meant,
     behaviours: &[&SILENT, &WITHHOLD, &DELAY],
     no_lies: "this algorithm tolerates only crash faults, so nothing is guaranteed with a Byzantine process",
-    promises: promises::ALL,
+    promises: properties::ALL,
     workload: &[],
     uses: Uses {
         untimed: true,

@@ -5,13 +5,14 @@ mod state;
 
 use super::charts::{BOTH, possible};
 use super::{Heard, Msg, Voter};
-use crate::protocol::{Message, NodeId, Voters};
-use crate::stage::{
+use crate::analysis::opening::{Opening, Panel};
+use crate::engine::model::protocol::{Message, NodeId, Voters};
+use crate::engine::model::stage::{
     Arrangement, Card, Cell, Cells, Figure, Fill, Flow, Group, Headline, Hue, MessageLabel,
-    Observer, Opening, Panel, Row, Staging, Text, Tone,
+    Observer, Row, Staging, Text, Tone,
 };
+use crate::engine::trace::Transit;
 use crate::t;
-use crate::trace::Transit;
 
 type Run<'a> = Observer<'a, Voter>;
 
@@ -40,7 +41,7 @@ impl Voter {
 
     /// How many reports or proposals it waits for, its own included.
     fn quorum(&self) -> u32 {
-        u32::from(self.seat.cast.total()) - self.seat.settings.f
+        u32::from(self.context.cast.total()) - self.context.settings.f
     }
 
     /// The reports or the proposals of its last round; until there are any, of the round before.
@@ -58,7 +59,7 @@ fn arrangement(run: &Run<'_>) -> Arrangement {
 }
 
 fn headline(run: &Run<'_>) -> Headline {
-    let coin = run.node(NodeId(0)).seat.settings.coin;
+    let coin = run.node(NodeId(0)).context.settings.coin;
     let title = match coin {
         true => Text::from(t!("Randomized consensus (Ben-Or)")).or("Ben-Or"),
         false => Text::from(t!("Asynchronous consensus (FLP)")).or("FLP"),
@@ -107,7 +108,7 @@ fn stall(run: &Run<'_>) -> Option<Text> {
     let (mut up, mut waiting) = (0, 0);
     for (node, voter) in (0..).map(NodeId).zip(run.nodes) {
         let lost_state = voter.round == u32::MAX && voter.decided.is_none();
-        if !run.world.condition(node).up || lost_state {
+        if !run.world.node_status(node).up || lost_state {
             continue;
         }
         // It is about to begin a round.
@@ -166,7 +167,7 @@ fn card(run: &Run<'_>, node: NodeId) -> Card {
 
 /// A cell for each report or proposal that a process needs, its own first.
 fn tally_row(voter: &Voter, proposes: bool) -> Row {
-    let (heard, needed, me) = (voter.tally(proposes), voter.quorum(), voter.seat.id());
+    let (heard, needed, me) = (voter.tally(proposes), voter.quorum(), voter.context.id());
     let (round, mut cells) = (heard.round, Vec::new());
     let earlier = round < voter.last_round();
     let fill = if earlier {
@@ -193,7 +194,7 @@ fn tally_row(voter: &Voter, proposes: bool) -> Row {
     let (some, all) = (heard.all(), needed);
     let missing = Cell::new(" ", Hue::SLATE, Fill::Empty, t!("nothing").into());
     cells.resize(cells.len().max(needed as usize), missing);
-    let majority = |senders: &Voters| 2 * senders.count() > u32::from(voter.seat.cast.total());
+    let majority = |senders: &Voters| 2 * senders.count() > u32::from(voter.context.cast.total());
     let note = match () {
         () if round == 0 => String::new(),
         () if earlier => t!("last round").into(),

@@ -16,11 +16,11 @@ mod reference;
 use proptest::collection::vec;
 use proptest::prelude::*;
 use proptest::test_runner::{Config, RngAlgorithm, TestError, TestRng, TestRunner};
-use quorumscope_core::protocol::NodeId;
-use quorumscope_core::scenario::Scenario;
+use quorumscope_core::engine::model::protocol::NodeId;
+use quorumscope_core::engine::scenario::Scenario;
+use quorumscope_core::engine::trace::{Event, EventKind, MessageId, Recipients};
+use quorumscope_core::engine::world::{World, open};
 use quorumscope_core::systems::raft::flaw;
-use quorumscope_core::trace::{Event, MessageId, Recipients, What};
-use quorumscope_core::world::{World, open};
 use quorumscope_tests::{read, replicas};
 use raft::eraftpb::Message;
 use reference::{Reference, State};
@@ -45,13 +45,13 @@ impl Cluster {
     /// What happened to a server of ours happens to the crate's.
     fn follow(&mut self, event: &Event, world: &dyn World) {
         match &event.what {
-            What::TimerFired { timer: "election" } => self.servers[event.node.index()].stand(),
-            What::Delivered(transit) => {
+            EventKind::TimerFired { timer: "election" } => self.servers[event.node.index()].stand(),
+            EventKind::Delivered(transit) => {
                 if let Some(message) = self.sent.get(&(transit.message, transit.to)) {
                     self.servers[transit.to.index()].hear(message.clone());
                 }
             }
-            What::Ordered(index) => {
+            EventKind::Ordered(index) => {
                 let order = &world.scenario().script[*index as usize];
                 if let ("restart", Some(node)) = (order.fault.name, order.args.node("node")) {
                     self.servers[node.index()].restart();
@@ -63,7 +63,7 @@ impl Cluster {
 
     /// What a server of ours sent, the crate's sends in its own words, if it has any.
     fn send(&mut self, event: &Event, world: &dyn World) -> Result<(), String> {
-        let What::Sent {
+        let EventKind::Sent {
             message, kind, to, ..
         } = &event.what
         else {
@@ -119,13 +119,13 @@ fn compare(scenario: &Scenario) -> Result<(), String> {
     let mut seen = 0;
     while world.step() {
         let (world, now) = (world.as_ref(), world.now());
-        let events = &world.chronicle().events[seen..];
+        let events = &world.event_log().events[seen..];
         seen += events.len();
         for event in events {
             cluster.follow(event, world);
         }
         let took_part = |node: &NodeId| events.iter().any(|event| event.node == *node);
-        for node in replicas(world).filter(|node| took_part(node) && world.condition(*node).up) {
+        for node in replicas(world).filter(|node| took_part(node) && world.node_status(*node).up) {
             let (ours, other) = (state(world, node), cluster.servers[node.index()].state());
             if ours != other {
                 return Err(format!(

@@ -1,6 +1,6 @@
 //! A server of the crate `raft` that has no clock and no network: it does what it is told to.
 
-use quorumscope_core::protocol::{NodeId, value_name};
+use quorumscope_core::engine::model::protocol::{NodeId, value_name};
 use raft::eraftpb::{Entry, Message, MessageType};
 use raft::storage::MemStorage;
 use raft::{Config, RawNode, StateRole};

@@ -1,9 +1,9 @@
 //! Stale-while-revalidate (RFC 5861), verdicts that cannot be given, and the reported state.
 
 use super::{ask, run};
-use quorumscope_core::protocol::NodeId;
-use quorumscope_core::verdict::{Status, verdicts};
-use quorumscope_core::world::World;
+use quorumscope_core::engine::check::verdict::{Status, verdicts};
+use quorumscope_core::engine::model::protocol::NodeId;
+use quorumscope_core::engine::world::World;
 use quorumscope_tests::judge::sent;
 use serde_json::{Value, json};
 
@@ -24,13 +24,13 @@ fn window(ms: u32) -> Value {
 
 /// The latencies of the answered operations in milliseconds, by client and number.
 fn latencies(world: &dyn World) -> Vec<f64> {
-    let asked = world.chronicle().asked.iter().flatten();
+    let asked = world.event_log().asked.iter().flatten();
     let spans = asked.filter_map(|asked| Some(asked.answered?.0.since(asked.at).ms()));
     spans.collect()
 }
 
 fn status(world: &dyn World, name: &str) -> Status {
-    let mut all = world.promises().iter().zip(verdicts(world));
+    let mut all = world.properties().iter().zip(verdicts(world));
     let found = all.find(|(standing, _)| standing.promise.name == name);
     found
         .unwrap_or_else(|| panic!("no property {name}"))

@@ -1,7 +1,7 @@
 //! Messages, times and shares of answers, as theory has them.
 
 use super::{ask, run};
-use quorumscope_core::world::World;
+use quorumscope_core::engine::world::World;
 use quorumscope_tests::judge::{metric, sent};
 use serde_json::json;
 

@@ -1,9 +1,9 @@
 //! Each preset keeps its promise: what breaks, how far it gets, and what it is there to show, with
 //! its own seed and with twenty others.
 
-use quorumscope_core::metric::asked;
+use quorumscope_core::analysis::metric::asked;
+use quorumscope_core::engine::world::World;
 use quorumscope_core::systems::cache;
-use quorumscope_core::world::World;
 use quorumscope_tests::judge::{hold_to_counterparts, hold_to_presets, metric, sent};
 
 /// The mean latency of gets that came in a stretch of time, in milliseconds.

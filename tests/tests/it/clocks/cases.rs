@@ -1,10 +1,10 @@
 //! Textbook exercises and the rules of RFC 5905, with their published results.
 
 use super::{off, run, state};
-use quorumscope_core::protocol::NodeId;
-use quorumscope_core::scenario::Scenario;
-use quorumscope_core::verdict::{Status, verdicts};
-use quorumscope_core::world::World;
+use quorumscope_core::engine::check::verdict::{Status, verdicts};
+use quorumscope_core::engine::model::protocol::NodeId;
+use quorumscope_core::engine::scenario::Scenario;
+use quorumscope_core::engine::world::World;
 use quorumscope_tests::broken;
 use quorumscope_tests::judge::{given, metric};
 use serde_json::{Value, json};

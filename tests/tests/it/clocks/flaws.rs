@@ -5,8 +5,8 @@ use quorumscope_core::systems::clocks::flaw;
 use quorumscope_tests::judge::catch;
 use serde_json::{Value, json};
 
-fn breaks(flaw: &'static str, promise: &str, fields: &Value) {
-    catch(flaw, promise, &scenario(fields));
+fn breaks(flaw: &'static str, property: &str, fields: &Value) {
+    catch(flaw, property, &scenario(fields));
 }
 
 #[test]

@@ -1,9 +1,9 @@
 //! Defaults, Akka's additions to phi accrual, and verdicts that say no more than a run shows.
 
 use super::run;
-use quorumscope_core::protocol::NodeId;
-use quorumscope_core::verdict::verdicts;
-use quorumscope_core::world::World;
+use quorumscope_core::engine::check::verdict::verdicts;
+use quorumscope_core::engine::model::protocol::NodeId;
+use quorumscope_core::engine::world::World;
 use quorumscope_tests::judge::{given, metric, sent};
 use serde_json::{Value, json};
 

@@ -1,7 +1,7 @@
 //! Each preset keeps its promise, with its own seed and with twenty others.
 
+use quorumscope_core::engine::world::World;
 use quorumscope_core::systems::detector;
-use quorumscope_core::world::World;
 use quorumscope_tests::judge::{hold_to_counterparts, hold_to_presets, metric};
 
 /// Whether a run shows what its preset is about.

@@ -1,8 +1,8 @@
 //! Times and messages, as the formulas have them.
 
 use super::run;
-use quorumscope_core::chart::Source;
-use quorumscope_core::sweep::Sweeping;
+use quorumscope_core::analysis::chart::Source;
+use quorumscope_core::analysis::chart::sweep::Sweeping;
 use quorumscope_tests::judge::metric;
 use serde_json::json;
 

@@ -1,13 +1,13 @@
 //! Textbook cases: strategy tables, a third order, a traitor's proposals, verdicts and final states.
 
 use super::run;
-use quorumscope_core::chart::Source;
-use quorumscope_core::protocol::NodeId;
-use quorumscope_core::scenario::Scenario;
+use quorumscope_core::analysis::chart::Source;
+use quorumscope_core::engine::base::time::Time;
+use quorumscope_core::engine::check::verdict::verdicts;
+use quorumscope_core::engine::model::protocol::NodeId;
+use quorumscope_core::engine::scenario::Scenario;
+use quorumscope_core::engine::world::{World, open};
 use quorumscope_core::systems::charts_of;
-use quorumscope_core::time::Time;
-use quorumscope_core::verdict::verdicts;
-use quorumscope_core::world::{World, open};
 use quorumscope_tests::judge::{metric, sent};
 use quorumscope_tests::{broken, systems};
 use serde_json::{Value, json};
@@ -119,7 +119,7 @@ fn three_different_orders_have_no_majority() {
     let Source::Picked(tree) = charts_of("generals")[1].plot else {
         panic!("the tree is of one general");
     };
-    let says = tree(&*world, quorumscope_core::chart::Pick::default()).says;
+    let says = tree(&*world, quorumscope_core::analysis::chart::Pick::default()).says;
     assert!(says.starts_with("No order has a majority"), "{says}");
 }
 

@@ -1,9 +1,9 @@
 //! Messages and rounds, as the formulas have them.
 
 use super::run;
+use quorumscope_core::engine::base::time::{Span, Time};
+use quorumscope_core::engine::world::World;
 use quorumscope_core::systems::generals::{Algorithm, messages};
-use quorumscope_core::time::{Span, Time};
-use quorumscope_core::world::World;
 use quorumscope_tests::broken;
 use serde_json::{Value, json};
 
@@ -72,7 +72,11 @@ fn all_decide_when_the_last_round_is_over() {
         let world = of(9, algorithm, 2);
         let last = Time::ZERO + Span::from_ms(100 * rounds);
         assert!(world.now() >= last, "{algorithm}");
-        let obeys = |node| world.sketch(quorumscope_core::protocol::NodeId(node)).phase;
+        let obeys = |node| {
+            world
+                .sketch(quorumscope_core::engine::model::protocol::NodeId(node))
+                .phase
+        };
         assert!((1..9).all(|node| obeys(node) == "ATTACK"), "{algorithm}");
         assert_eq!(broken(&*world), [""; 0]);
     }

@@ -1,8 +1,8 @@
 //! Each preset keeps its promise, with its own seed and with twenty others.
 
-use quorumscope_core::protocol::NodeId;
+use quorumscope_core::engine::model::protocol::NodeId;
+use quorumscope_core::engine::world::World;
 use quorumscope_core::systems::generals;
-use quorumscope_core::world::World;
 use quorumscope_tests::judge::{hold_to_counterparts, hold_to_presets, metric};
 
 fn obey(world: &dyn World, nodes: &[u16], order: &str) -> bool {

@@ -1,6 +1,6 @@
 //! What cannot be is refused, and the field is named.
 
-use quorumscope_core::scenario::Scenario;
+use quorumscope_core::engine::scenario::Scenario;
 use quorumscope_tests::systems;
 use serde_json::json;
 

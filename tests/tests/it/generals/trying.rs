@@ -1,8 +1,8 @@
 //! All that traitors who are played by hand could say is tried, with the same outcome as by tables.
 
 use super::scenario;
-use quorumscope_core::trying::{Prospect, Trying};
-use quorumscope_core::world::{World, open};
+use quorumscope_core::analysis::adversary::{AdversarySearch, SearchOutcome};
+use quorumscope_core::engine::world::{World, open};
 use serde_json::{Value, json};
 
 /// The run at the first question, with these traitors played by hand.
@@ -15,9 +15,9 @@ fn asked(fields: &Value, puppets: &[u16]) -> Box<dyn World> {
     world
 }
 
-fn tried(fields: &Value, puppets: &[u16]) -> Prospect {
+fn tried(fields: &Value, puppets: &[u16]) -> SearchOutcome {
     let world = asked(fields, puppets);
-    let mut trying = Trying::new(&*world).expect("somebody asks");
+    let mut trying = AdversarySearch::new(&*world).expect("somebody asks");
     trying.go_on(&mut || true);
     assert_eq!(trying.so_far().part, 1.0);
     trying.so_far()
@@ -47,7 +47,7 @@ fn every_way_is_tried_once() {
 fn the_run_itself_goes_on_as_if_nothing_had_been_tried() {
     let world = asked(&json!({}), &[3]);
     let before = (world.events(), world.trace_hash(), world.awaited().len());
-    let mut trying = Trying::new(&*world).expect("somebody asks");
+    let mut trying = AdversarySearch::new(&*world).expect("somebody asks");
     let mut slices = 2;
     trying.go_on(&mut || {
         slices -= 1;

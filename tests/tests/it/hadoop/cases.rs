@@ -1,12 +1,12 @@
 //! Known results: racks after the first placement, reduce outputs, restarts, given texts, early shuffle.
 
 use super::{followed, metric, recorded, sent};
-use quorumscope_core::chart::{Shape, Source};
-use quorumscope_core::history::Deed;
-use quorumscope_core::protocol::NodeId;
+use quorumscope_core::analysis::chart::{Shape, Source};
+use quorumscope_core::engine::check::verdict::{Status, verdicts};
+use quorumscope_core::engine::model::protocol::NodeId;
+use quorumscope_core::engine::trace::annotation::Annotation;
+use quorumscope_core::engine::world::World;
 use quorumscope_core::systems::charts_of;
-use quorumscope_core::verdict::{Status, verdicts};
-use quorumscope_core::world::World;
 use quorumscope_tests::broken;
 use serde_json::{Value, json};
 
@@ -18,7 +18,7 @@ pub(super) fn state(world: &dyn World, node: u16) -> Value {
 pub(super) fn overlaps(world: &dyn World) -> bool {
     let last_map = followed(world, "mapped").into_iter().fold(0.0, f64::max);
     let mut history = world.history().iter();
-    history.any(|past| matches!(past.deed, Deed::Took(..)) && past.at.ms() < last_map)
+    history.any(|past| matches!(past.deed, Annotation::Took(..)) && past.at.ms() < last_map)
         && followed(world, "shuffled").iter().all(|at| *at >= last_map)
 }
 

@@ -1,7 +1,7 @@
 //! Times and counts of messages that follow from the rules, for equal machines and one delay.
 
 use super::{followed, metric, recorded, sent};
-use quorumscope_core::world::World;
+use quorumscope_core::engine::world::World;
 use serde_json::{Value, json};
 
 /// A team, its text and its job; times in milliseconds.

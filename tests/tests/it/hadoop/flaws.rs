@@ -1,8 +1,8 @@
 //! Teams with one mistake: each is caught, by a promise or by a count that comes out wrong.
 
 use super::{followed, metric, scenario, sent};
+use quorumscope_core::engine::world::{World, open};
 use quorumscope_core::systems::hadoop::flaw;
-use quorumscope_core::world::{World, open};
 use quorumscope_tests::{broken, finish};
 use serde_json::{Value, json};
 
@@ -16,10 +16,10 @@ fn run(fields: &Value, flaw: Option<&'static str>) -> Box<dyn World> {
 }
 
 /// The promise that a mistake breaks, in a run in which nothing breaks without it.
-fn breaks(flaw: &'static str, promise: &str, fields: &Value) {
+fn breaks(flaw: &'static str, property: &str, fields: &Value) {
     assert_eq!(broken(&*run(fields, None)), [""; 0], "without {flaw}");
     let broken = broken(&*run(fields, Some(flaw)));
-    assert!(broken.contains(&promise), "{flaw}: broke {broken:?}");
+    assert!(broken.contains(&property), "{flaw}: broke {broken:?}");
 }
 
 /// A mistake that shows in a count: what it is without it, and with it.

@@ -2,11 +2,12 @@
 //! its own seed and with twenty others.
 
 use super::{followed, metric, sent};
-use quorumscope_core::presets::{Preset, find};
-use quorumscope_core::scenario::Scenario;
+use quorumscope_core::analysis::preset::Preset;
+use quorumscope_core::engine::base::time::Time;
+use quorumscope_core::engine::scenario::Scenario;
+use quorumscope_core::engine::world::{World, open};
 use quorumscope_core::systems::hadoop;
-use quorumscope_core::time::Time;
-use quorumscope_core::world::{World, open};
+use quorumscope_core::systems::presets::find;
 use quorumscope_tests::{broken, systems};
 
 const ALL: &[&Preset] = hadoop::SYSTEM.presets;
@@ -71,7 +72,7 @@ fn disappoints(preset: &Preset, seed: Option<u64>) -> Option<String> {
     if !(least..=most).contains(&answered) {
         return Some(format!("{answered} answers"));
     }
-    let lost = |reason: &&quorumscope_core::presets::DropReason| {
+    let lost = |reason: &&quorumscope_core::analysis::preset::DropReason| {
         world.stats().dropped[**reason as usize] == 0
     };
     if let Some(reason) = expects.drops.iter().find(lost) {

@@ -1,8 +1,8 @@
 //! Single rules, each in a run made for it.
 
 use super::{followed, metric, recorded, sent};
-use quorumscope_core::protocol::NodeId;
-use quorumscope_core::world::World;
+use quorumscope_core::engine::model::protocol::NodeId;
+use quorumscope_core::engine::world::World;
 use serde_json::{Value, json};
 
 /// The blocks that a worker has.

@@ -1,12 +1,12 @@
 //! Exam diagrams with known timestamps, named events, multicast, arrival times and verdicts.
 
-use quorumscope_core::presets::find;
-use quorumscope_core::protocol::NodeId;
-use quorumscope_core::scenario::Scenario;
-use quorumscope_core::time::Time;
-use quorumscope_core::trace::What;
-use quorumscope_core::verdict::{Status, verdicts};
-use quorumscope_core::world::{World, open};
+use quorumscope_core::engine::base::time::Time;
+use quorumscope_core::engine::check::verdict::{Status, verdicts};
+use quorumscope_core::engine::model::protocol::NodeId;
+use quorumscope_core::engine::scenario::Scenario;
+use quorumscope_core::engine::trace::EventKind;
+use quorumscope_core::engine::world::{World, open};
+use quorumscope_core::systems::presets::find;
 use quorumscope_tests::judge::metric;
 use quorumscope_tests::{read, systems};
 use serde_json::{Value, json};
@@ -61,8 +61,8 @@ pub(super) fn named(world: &dyn World) -> String {
 
 /// Recipient and time of each delivery.
 fn arrivals(world: &dyn World) -> Vec<(u16, f64)> {
-    let events = world.chronicle().events.iter();
-    let delivered = events.filter(|event| matches!(event.what, What::Delivered(_)));
+    let events = world.event_log().events.iter();
+    let delivered = events.filter(|event| matches!(event.what, EventKind::Delivered(_)));
     (delivered.map(|event| (event.node.0, event.at.ms()))).collect()
 }
 

@@ -1,12 +1,12 @@
 //! Every export of logical time has the events of the nodes, with their names and timestamps.
 
 use super::cases::{eleven_events, events, recorded, scripted};
+use quorumscope_core::analysis::logical_time::{LogicalTime, name_of};
+use quorumscope_core::engine::base::time::Time;
+use quorumscope_core::engine::model::protocol::NodeId;
+use quorumscope_core::engine::world::World;
 use quorumscope_core::export::{self, Piece, Stretch, Writing};
-use quorumscope_core::presets::find;
-use quorumscope_core::protocol::NodeId;
-use quorumscope_core::stamps::{Stamps, name_of};
-use quorumscope_core::time::Time;
-use quorumscope_core::world::World;
+use quorumscope_core::systems::presets::find;
 use quorumscope_tests::{read, systems};
 use serde_json::{Value, json};
 
@@ -69,11 +69,11 @@ fn all_exports_have_each_event_once_with_the_timestamps_of_its_node() {
 #[test]
 fn the_diagram_of_the_page_has_the_same_names_and_numbers() {
     for world in runs() {
-        let mut stamps = Stamps::default();
-        stamps.look(&world.chronicle().events, world.nodes());
+        let mut stamps = LogicalTime::default();
+        stamps.look(&world.event_log().events, world.nodes());
         let nodes = (0..world.nodes() as u16).map(NodeId);
         let shown = nodes.flat_map(|node| stamps.within(node, Time::ZERO, Time::NEVER));
-        let name = |stamp| name_of(stamp, world.chronicle(), world.scenario());
+        let name = |stamp| name_of(stamp, world.event_log(), world.scenario());
         let shown: Vec<Value> = (shown.map(|stamp| json!([name(stamp), stamp.number]))).collect();
         let own = |event: &Value| json!([event["name"], event["lamport"]]);
         assert_eq!(shown, Vec::from_iter(events(&*world).iter().map(own)));

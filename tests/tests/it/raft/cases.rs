@@ -1,8 +1,8 @@
 //! Published bugs and exam questions, with the results that are right.
 
 use super::{run, scenario, with};
-use quorumscope_core::report::report;
-use quorumscope_core::scenario::Scenario;
+use quorumscope_core::engine::scenario::Scenario;
+use quorumscope_core::export::report::report;
 use quorumscope_tests::judge::{given, metric, sent};
 use quorumscope_tests::{broken, systems};
 use serde_json::{Value, json};

@@ -1,12 +1,13 @@
 //! Figures 7 and 8 of the paper, to the entry.
 
 use super::{run, scenario};
-use quorumscope_core::presets::{Preset, find};
-use quorumscope_core::protocol::{Claim, NodeId};
-use quorumscope_core::scenario::Scenario;
-use quorumscope_core::time::{Span, Time};
-use quorumscope_core::trace::What;
-use quorumscope_core::world::{World, open};
+use quorumscope_core::analysis::preset::Preset;
+use quorumscope_core::engine::base::time::{Span, Time};
+use quorumscope_core::engine::model::protocol::{Claim, NodeId};
+use quorumscope_core::engine::scenario::Scenario;
+use quorumscope_core::engine::trace::EventKind;
+use quorumscope_core::engine::world::{World, open};
+use quorumscope_core::systems::presets::find;
 use quorumscope_tests::systems;
 use serde_json::json;
 
@@ -31,11 +32,11 @@ fn log(world: &dyn World, server: u16) -> String {
 
 /// How often each server refused entries.
 fn refusals(world: &dyn World) -> Vec<usize> {
-    let events = &world.chronicle().events;
+    let events = &world.event_log().events;
     let refused = |server| {
-        let refuses = |event: &&quorumscope_core::trace::Event| {
+        let refuses = |event: &&quorumscope_core::engine::trace::Event| {
             event.node == NodeId(server)
-                && matches!(event.what, What::Because(rule, _) if rule.name == "gap")
+                && matches!(event.what, EventKind::Because(rule, _) if rule.name == "gap")
         };
         events.iter().filter(refuses).count()
     };
@@ -72,9 +73,9 @@ fn figure_7_elects_whose_log_is_as_good_as_that_of_a_majority() {
         let mut document = preset("figure-7").scenario().to_value();
         document["script"] = json!([{ "at_ms": 100, "do": "time-out", "node": server }]);
         let world = at(&quorumscope_tests::read(&document), 200);
-        let votes = world.chronicle().events.iter().filter(|event| {
+        let votes = world.event_log().events.iter().filter(|event| {
             let voted = |claim: &Claim| matches!(claim, Claim::Voted { candidate, .. } if *candidate == NodeId(server));
-            matches!(&event.what, What::Claimed(claim) if voted(claim))
+            matches!(&event.what, EventKind::Claimed(claim) if voted(claim))
         });
         assert_eq!(votes.count(), expected, "server {server}");
         assert_eq!(

@@ -1,8 +1,8 @@
 //! Raft with one mistake: each is caught by a promise, in a schedule made for it.
 
 use super::{scenario, with};
-use quorumscope_core::presets::find;
-use quorumscope_core::scenario::Scenario;
+use quorumscope_core::engine::scenario::Scenario;
+use quorumscope_core::systems::presets::find;
 use quorumscope_core::systems::raft::flaw;
 use quorumscope_tests::judge::catch;
 use quorumscope_tests::systems;

@@ -1,7 +1,7 @@
 //! One liar is enough, whatever it lies about.
 
 use super::run;
-use quorumscope_core::world::World;
+use quorumscope_core::engine::world::World;
 use quorumscope_tests::broken;
 use quorumscope_tests::judge::metric;
 use serde_json::{Value, json};

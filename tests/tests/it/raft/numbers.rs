@@ -1,10 +1,10 @@
 //! How many messages and how long, as by the formulas; messages take ten milliseconds.
 
 use super::{run, scenario, with};
-use quorumscope_core::protocol::{Claim, NodeId};
-use quorumscope_core::time::{Span, Time};
-use quorumscope_core::trace::What;
-use quorumscope_core::world::{World, open};
+use quorumscope_core::engine::base::time::{Span, Time};
+use quorumscope_core::engine::model::protocol::{Claim, NodeId};
+use quorumscope_core::engine::trace::EventKind;
+use quorumscope_core::engine::world::{World, open};
 use quorumscope_tests::judge::{metric, sent};
 use serde_json::{Value, json};
 
@@ -20,7 +20,7 @@ fn led(nodes: u16, more: &Value) -> Value {
 
 /// When a client accepted its answers.
 fn answers(world: &dyn World, client: u16) -> Vec<f64> {
-    let asked = &world.chronicle().asked[usize::from(client)];
+    let asked = &world.event_log().asked[usize::from(client)];
     asked
         .iter()
         .filter_map(|asked| Some(asked.answered?.0.since(asked.at).ms()))
@@ -113,9 +113,10 @@ fn followers_apply_with_the_next_message_or_at_once_if_asked_to() {
         let mut world = open(&scenario(&led(3, &more)));
         world.record(true);
         quorumscope_tests::finish(world.as_mut());
-        let events = &world.chronicle().events;
+        let events = &world.event_log().events;
         let applied = events.iter().find(|event| {
-            event.node == NodeId(2) && matches!(event.what, What::Claimed(Claim::Applied { .. }))
+            event.node == NodeId(2)
+                && matches!(event.what, EventKind::Claimed(Claim::Applied { .. }))
         });
         let at = applied.unwrap().at.since(Time::ZERO + Span::from_ms(500));
         assert!(at <= Span::from_ms(after + D), "{tells}: {at}");

@@ -1,15 +1,15 @@
 //! Each preset keeps its promise: what breaks, how far it gets, and what it is there to show, with
 //! its own seed and with twenty others.
 
-use quorumscope_core::protocol::NodeId;
+use quorumscope_core::engine::model::protocol::NodeId;
+use quorumscope_core::engine::world::World;
 use quorumscope_core::systems::raft;
-use quorumscope_core::world::World;
 use quorumscope_tests::judge::{hold_to_counterparts, hold_to_presets, metric, sent};
 
 /// Whether all servers that are up have applied the same.
 fn same(world: &dyn World) -> bool {
     let up = (0..world.scenario().servers()).map(NodeId);
-    let up = up.filter(|node| world.condition(*node).up);
+    let up = up.filter(|node| world.node_status(*node).up);
     let states: Vec<u64> = up.map(|node| world.sketch(node).state).collect();
     states.windows(2).all(|pair| pair[0] == pair[1])
 }

@@ -1,6 +1,6 @@
 //! What cannot be is refused, with the field and what would be right.
 
-use quorumscope_core::scenario::Scenario;
+use quorumscope_core::engine::scenario::Scenario;
 use quorumscope_tests::systems;
 use serde_json::json;
 

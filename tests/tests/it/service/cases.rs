@@ -1,10 +1,10 @@
 //! Published cases and their relatives: recovery after an outage, lost jobs, and the reported state.
 
 use super::scenario;
-use quorumscope_core::protocol::NodeId;
-use quorumscope_core::time::{Span, Time};
-use quorumscope_core::verdict::{Status, Verdict, verdicts};
-use quorumscope_core::world::{World, open};
+use quorumscope_core::engine::base::time::{Span, Time};
+use quorumscope_core::engine::check::verdict::{Status, Verdict, verdicts};
+use quorumscope_core::engine::model::protocol::NodeId;
+use quorumscope_core::engine::world::{World, open};
 use quorumscope_tests::finish;
 use serde_json::{Value, json};
 
@@ -13,7 +13,7 @@ fn run(fields: &Value) -> Box<dyn World> {
 }
 
 fn verdict(world: &dyn World, name: &str) -> Verdict {
-    let mut all = world.promises().iter().zip(verdicts(world));
+    let mut all = world.properties().iter().zip(verdicts(world));
     let found = all.find(|(standing, _)| standing.promise.name == name);
     found.unwrap_or_else(|| panic!("no property {name}")).1
 }

@@ -1,9 +1,9 @@
 //! Long runs against what queueing theory and arithmetic say, with messages that take no time.
 
 use super::{latencies, metric, near, scenario, sent};
-use quorumscope_core::protocol::NodeId;
-use quorumscope_core::time::Time;
-use quorumscope_core::world::World;
+use quorumscope_core::engine::base::time::Time;
+use quorumscope_core::engine::model::protocol::NodeId;
+use quorumscope_core::engine::world::World;
 use quorumscope_tests::run;
 use serde_json::{Value, json};
 
@@ -197,7 +197,7 @@ fn a_storm_lasts_where_attempts_are_more_than_servers_can_do() {
             json!({ "timeout_ms": 100, "attempts": attempts }),
             json!(slow),
         ]);
-        let late = world.chronicle().asked.iter().flatten();
+        let late = world.event_log().asked.iter().flatten();
         let late: Vec<_> = late.filter(|asked| asked.at.ms() > 20_000.0).collect();
         let got = late.iter().filter(|asked| asked.answered.is_some()).count();
         got as f64 / late.len() as f64
@@ -237,7 +237,7 @@ fn all_of_n_are_up_as_often_as_one_is_to_the_power_of_n() {
         let mut whole = 0;
         for look in 1..=4000_u64 {
             world.run_until(Time(look * 500_000), u64::MAX);
-            let all = (0..n).all(|server| world.condition(NodeId(server)).up);
+            let all = (0..n).all(|server| world.node_status(NodeId(server)).up);
             whole += u32::from(all);
         }
         let up = 1000.0 / f64::from(1000 + mttr);

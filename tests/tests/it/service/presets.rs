@@ -2,25 +2,26 @@
 //! its own seed and with twenty others.
 
 use super::metric;
-use quorumscope_core::presets::{Preset, find};
-use quorumscope_core::protocol::NodeId;
-use quorumscope_core::scenario::Scenario;
+use quorumscope_core::analysis::preset::Preset;
+use quorumscope_core::engine::model::protocol::NodeId;
+use quorumscope_core::engine::scenario::Scenario;
+use quorumscope_core::engine::trace::DropReason;
+use quorumscope_core::engine::world::World;
+use quorumscope_core::systems::presets::find;
 use quorumscope_core::systems::service;
-use quorumscope_core::trace::DropReason;
-use quorumscope_core::world::World;
 use quorumscope_tests::{broken, run, systems};
 
 const ALL: &[&Preset] = service::SYSTEM.presets;
 
 /// How many requests of a client failed.
 fn failed(world: &dyn World, client: u16) -> usize {
-    let asked = &world.chronicle().asked[usize::from(client)];
+    let asked = &world.event_log().asked[usize::from(client)];
     asked.iter().filter(|asked| asked.failed.is_some()).count()
 }
 
 /// What share of the requests that came in a stretch of time was answered, in seconds.
 fn answered(world: &dyn World, from: f64, to: f64) -> f64 {
-    let asked = world.chronicle().asked.iter().flatten();
+    let asked = world.event_log().asked.iter().flatten();
     let within: Vec<_> = asked
         .filter(|asked| (from * 1000.0..to * 1000.0).contains(&asked.at.ms()))
         .collect();
@@ -30,7 +31,7 @@ fn answered(world: &dyn World, from: f64, to: f64) -> f64 {
 
 /// The mean latency of answers to requests that came in a stretch of time.
 fn latency(world: &dyn World, from: f64, to: f64) -> f64 {
-    let asked = world.chronicle().asked.iter().flatten();
+    let asked = world.event_log().asked.iter().flatten();
     let within = asked.filter(|asked| (from * 1000.0..to * 1000.0).contains(&asked.at.ms()));
     let spans: Vec<f64> = within
         .filter_map(|asked| Some(asked.answered?.0.since(asked.at).ms()))
@@ -50,7 +51,7 @@ fn shows(name: &str, world: &dyn World) -> bool {
         }
         "one-door" | "two-doors" => value("failed") == 0.0 && value("retries") > 0.0,
         "door-falls" => {
-            let up = (1..5).all(|server| world.condition(NodeId(server)).up);
+            let up = (1..5).all(|server| world.node_status(NodeId(server)).up);
             up && answered(world, 1.65, 20.0) == 0.0
         }
         "one-fast-machine" => within("latency_mean_ms", 9.0, 19.0),

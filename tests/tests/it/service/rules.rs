@@ -1,9 +1,9 @@
 //! The rules, one run by hand for each. Messages take a millisecond and work takes ten.
 
 use super::{followed, latencies, left, metric, near, recorded, sent};
-use quorumscope_core::protocol::{Claim, NodeId};
-use quorumscope_core::trace::What;
-use quorumscope_core::world::World;
+use quorumscope_core::engine::model::protocol::{Claim, NodeId};
+use quorumscope_core::engine::trace::EventKind;
+use quorumscope_core::engine::world::World;
 use serde_json::{Value, json};
 
 /// A request of each client, all within a few microseconds.
@@ -30,7 +30,7 @@ fn worked(world: &dyn World, node: u16) -> u64 {
 fn suspected(world: &dyn World, on: bool) -> Vec<f64> {
     super::when(
         world,
-        |event| matches!(event.what, What::Claimed(Claim::Suspects { on: is, .. }) if is == on),
+        |event| matches!(event.what, EventKind::Claimed(Claim::Suspects { on: is, .. }) if is == on),
     )
 }
 
@@ -94,8 +94,8 @@ fn even_arrivals_in_step_with_the_turn_bring_each_client_to_one_server() {
     let servers_of = |servers: u16| {
         let world = recorded(&json!({ "cast": { "servers": servers }, "workload": even(100, 40) }));
         let mut met = std::collections::BTreeSet::new();
-        for event in &world.chronicle().events {
-            if let What::Claimed(Claim::Worked { op }) = &event.what {
+        for event in &world.event_log().events {
+            if let EventKind::Claimed(Claim::Worked { op }) = &event.what {
                 met.insert((op.client, event.node));
             }
         }

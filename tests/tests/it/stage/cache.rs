@@ -1,13 +1,14 @@
 //! The cards, labels and figures of `cache` equal the state of its run.
 
-use quorumscope_core::chart::{Shape, Source};
-use quorumscope_core::consistency::{of_run, stale};
-use quorumscope_core::presets::find;
-use quorumscope_core::protocol::NodeId;
-use quorumscope_core::stage::{Card, Cell, Fill, Opening, Panel, Row, duration};
+use quorumscope_core::analysis::chart::{Shape, Source};
+use quorumscope_core::analysis::opening::{Opening, Panel};
+use quorumscope_core::engine::base::time::{Span, Time};
+use quorumscope_core::engine::check::consistency::{of_run, stale};
+use quorumscope_core::engine::model::protocol::NodeId;
+use quorumscope_core::engine::model::stage::{Card, Cell, Fill, Row, duration};
+use quorumscope_core::engine::world::{World, open};
 use quorumscope_core::systems::cache::SYSTEM;
-use quorumscope_core::time::{Span, Time};
-use quorumscope_core::world::{World, open};
+use quorumscope_core::systems::presets::find;
 use quorumscope_tests::judge::metric;
 use quorumscope_tests::{finish, systems};
 

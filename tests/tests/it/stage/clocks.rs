@@ -1,12 +1,13 @@
 //! The cards, labels and figures of `clocks` equal the state of its run.
 
-use quorumscope_core::chart::{Shape, Source};
-use quorumscope_core::presets;
-use quorumscope_core::protocol::NodeId;
-use quorumscope_core::stage::{Card, Dial, Fill, Opening, Row, Tone, duration};
+use quorumscope_core::analysis::chart::{Shape, Source};
+use quorumscope_core::analysis::opening::Opening;
+use quorumscope_core::engine::base::time::{Span, Time};
+use quorumscope_core::engine::model::protocol::NodeId;
+use quorumscope_core::engine::model::stage::{Card, Dial, Fill, Row, Tone, duration};
+use quorumscope_core::engine::world::{World, open};
+use quorumscope_core::systems::presets;
 use quorumscope_core::systems::{charts_of, clocks};
-use quorumscope_core::time::{Span, Time};
-use quorumscope_core::world::{World, open};
 use quorumscope_tests::judge::metric;
 use quorumscope_tests::{read, run};
 use serde_json::{Value, json};

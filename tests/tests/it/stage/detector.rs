@@ -1,11 +1,12 @@
 //! The cards, labels and figures of `detector` equal the state of its run.
 
-use quorumscope_core::presets;
-use quorumscope_core::protocol::NodeId;
-use quorumscope_core::stage::{Card, Hue, Opening, Row, Tone, duration};
+use quorumscope_core::analysis::opening::Opening;
+use quorumscope_core::engine::base::time::{Span, Time};
+use quorumscope_core::engine::model::protocol::NodeId;
+use quorumscope_core::engine::model::stage::{Card, Hue, Row, Tone, duration};
+use quorumscope_core::engine::world::{World, open};
+use quorumscope_core::systems::presets;
 use quorumscope_core::systems::{detector, metrics_of};
-use quorumscope_core::time::{Span, Time};
-use quorumscope_core::world::{World, open};
 use quorumscope_tests::judge::metric;
 use quorumscope_tests::{read, run};
 use serde_json::{Value, json};
@@ -56,7 +57,7 @@ fn cards_and_figures_equal_the_portraits_and_metrics_of_every_preset() {
         let end = world.scenario().until.0;
         for part in 1..=23 {
             world.run_until(Time(end * part / 23), u64::MAX);
-            let up = |node: u64| world.condition(NodeId(node as u16)).up;
+            let up = |node: u64| world.node_status(NodeId(node as u16)).up;
             for node in (0..world.nodes() as u16).filter(|node| up((*node).into())) {
                 let (card, log) = (card(&*world, node), world.portrait(NodeId(node)).log);
                 let suspects: Vec<bool> = log.iter().map(|cell| cell.stage == Some(1)).collect();

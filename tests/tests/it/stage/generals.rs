@@ -1,11 +1,12 @@
 //! The generals' cards show the orders that arrived and the decisions that were made.
 
-use quorumscope_core::presets::find;
-use quorumscope_core::protocol::NodeId;
-use quorumscope_core::stage::{Card, Cell, Fill, Opening, Row, Text, Tone};
+use quorumscope_core::analysis::opening::Opening;
+use quorumscope_core::engine::base::time::Time;
+use quorumscope_core::engine::model::protocol::NodeId;
+use quorumscope_core::engine::model::stage::{Card, Cell, Fill, Row, Text, Tone};
+use quorumscope_core::engine::world::{World, open};
 use quorumscope_core::systems::generals::{self, path::Path};
-use quorumscope_core::time::Time;
-use quorumscope_core::world::{World, open};
+use quorumscope_core::systems::presets::find;
 use quorumscope_tests::judge::metric;
 use quorumscope_tests::{broken, read, replicas, run, systems};
 use serde_json::json;
@@ -58,7 +59,7 @@ fn decisions_and_figures_agree_with_the_verdicts_of_every_preset() {
     for preset in generals::SYSTEM.presets {
         let world = run(&preset.scenario());
         let (name, all) = (preset.name, world.nodes());
-        let traitors = replicas(&*world).filter(|node| !world.condition(*node).honest);
+        let traitors = replicas(&*world).filter(|node| !world.node_status(*node).honest);
         let traitors = format!("{} of {all}", traitors.count());
         assert_eq!(figure(&*world, 1).full, traitors, "{name}");
         assert_eq!(world.visuals().headline().alert, None);

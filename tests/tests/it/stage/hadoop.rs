@@ -1,12 +1,13 @@
 //! The cards, labels and figures of `hadoop` equal the state of its run.
 
-use quorumscope_core::history::Deed;
-use quorumscope_core::presets;
-use quorumscope_core::protocol::NodeId;
-use quorumscope_core::stage::{Cells, Fill, Opening, Row};
+use quorumscope_core::analysis::opening::Opening;
+use quorumscope_core::engine::base::time::Time;
+use quorumscope_core::engine::model::protocol::NodeId;
+use quorumscope_core::engine::model::stage::{Cells, Fill, Row};
+use quorumscope_core::engine::trace::annotation::Annotation;
+use quorumscope_core::engine::world::{World, open};
 use quorumscope_core::systems::hadoop::SYSTEM;
-use quorumscope_core::time::Time;
-use quorumscope_core::world::{World, open};
+use quorumscope_core::systems::presets;
 use quorumscope_tests::judge::metric;
 use std::collections::BTreeMap;
 
@@ -91,7 +92,7 @@ fn a_datanode_shows_the_blocks_and_the_task_of_its_portrait() {
                 };
                 let task =
                     level.map(|level| format!("{}, {:02} %", label.full, (level * 100.0).round()));
-                let up = world.condition(NodeId(node)).up;
+                let up = world.node_status(NodeId(node)).up;
                 assert_eq!(task.as_ref(), portrait.waiting.first().filter(|_| up));
                 tasks += usize::from(task.is_some());
             }
@@ -209,7 +210,7 @@ fn the_opening_stores_its_blocks_and_starts_its_maps_within_ten_seconds() {
     let world = at(opening.preset.unwrap(), opening.speed.unwrap() as u64 * 10);
     assert_eq!(metric(world.as_ref(), "copies") as u32, 6);
     let history = world.history().iter();
-    let begun = history.filter(|past| matches!(past.deed, Deed::Began(_)));
+    let begun = history.filter(|past| matches!(past.deed, Annotation::Began(_)));
     assert_eq!(begun.count(), 3);
     assert!(at(opening.preset.unwrap(), opening.still_ms).in_flight_count() > 0);
 }

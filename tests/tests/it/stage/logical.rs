@@ -1,13 +1,14 @@
 //! The cards of logical time show each node's clocks, and the figures count pairs of events.
 
-use quorumscope_core::presets::find;
-use quorumscope_core::protocol::NodeId;
-use quorumscope_core::scenario::Scenario;
-use quorumscope_core::stage::{Opening, Panel, Row};
-use quorumscope_core::stamps::Stamps;
+use quorumscope_core::analysis::logical_time::LogicalTime;
+use quorumscope_core::analysis::opening::{Opening, Panel};
+use quorumscope_core::engine::base::time::Time;
+use quorumscope_core::engine::model::protocol::NodeId;
+use quorumscope_core::engine::model::stage::Row;
+use quorumscope_core::engine::scenario::Scenario;
+use quorumscope_core::engine::world::{World, open};
 use quorumscope_core::systems::logical;
-use quorumscope_core::time::Time;
-use quorumscope_core::world::{World, open};
+use quorumscope_core::systems::presets::find;
 use quorumscope_tests::judge::metric;
 use quorumscope_tests::{replicas, systems};
 
@@ -38,8 +39,8 @@ fn cards_agree_with_the_diagram_and_figures_with_the_metrics() {
     for scenario in presets.chain([Scenario::of(logical::SPEC)]) {
         for ms in [0, 21, 45, 130, 300, 2000] {
             let world = at(&scenario, ms);
-            let mut stamps = Stamps::default();
-            stamps.look(&world.chronicle().events, world.nodes());
+            let mut stamps = LogicalTime::default();
+            stamps.look(&world.event_log().events, world.nodes());
             for node in replicas(&*world) {
                 let lamport = stamps.number(node, world.events()).unwrap_or(0);
                 let vector = stamps.kept_vector(node, world.events());

@@ -1,9 +1,10 @@
 //! The cards, labels and figures of `pbft` equal the state of its run.
 
 use super::raft::{alert, at, slots, watch};
-use quorumscope_core::protocol::NodeId;
-use quorumscope_core::stage::{Fill, Opening, Row};
-use quorumscope_core::world::World;
+use quorumscope_core::analysis::opening::Opening;
+use quorumscope_core::engine::model::protocol::NodeId;
+use quorumscope_core::engine::model::stage::{Fill, Row};
+use quorumscope_core::engine::world::World;
 use quorumscope_tests::replicas;
 
 /// The labels of all messages in flight.
@@ -30,7 +31,7 @@ fn a_card_shows_the_votes_slots_and_view_of_the_portrait() {
                 let Row::Arc { held, of, .. } = card.rows[0] else {
                     panic!("the arc comes first");
                 };
-                let counts = world.condition(node).up && sketch.phase != "idle";
+                let counts = world.node_status(node).up && sketch.phase != "idle";
                 let votes = sketch.votes.filter(|_| counts);
                 assert_eq!(
                     (held, of),

@@ -1,10 +1,11 @@
 //! The cards, labels and figures of `raft` equal the state of its run.
 
-use quorumscope_core::presets;
-use quorumscope_core::protocol::NodeId;
-use quorumscope_core::stage::{Card, Cell, Fill, Hue, Opening, Row};
-use quorumscope_core::time::Time;
-use quorumscope_core::world::{World, open};
+use quorumscope_core::analysis::opening::Opening;
+use quorumscope_core::engine::base::time::Time;
+use quorumscope_core::engine::model::protocol::NodeId;
+use quorumscope_core::engine::model::stage::{Card, Cell, Fill, Hue, Row};
+use quorumscope_core::engine::world::{World, open};
+use quorumscope_core::systems::presets;
 use quorumscope_tests::replicas;
 
 /// The run of a preset at an instant.
@@ -89,7 +90,7 @@ fn the_second_row_counts_votes_and_copies_and_stops_in_a_crash() {
             let open = portrait.log.iter().find(|entry| {
                 entry.slot > portrait.sketch.done && entry.round == portrait.sketch.round
             });
-            if !world.condition(node).up {
+            if !world.node_status(node).up {
                 assert_eq!(*level, None);
                 seen[0] += 1;
             } else if let Some(votes) = portrait.sketch.votes {

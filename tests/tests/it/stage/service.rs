@@ -1,14 +1,15 @@
 //! The cards, labels and figures of `service` equal the state of its run.
 
-use quorumscope_core::chart::{Shape, Source};
-use quorumscope_core::chronicle::Asked;
-use quorumscope_core::metric::asked;
-use quorumscope_core::presets::find;
-use quorumscope_core::protocol::NodeId;
-use quorumscope_core::stage::{Card, Cells, Fill, Hue, Opening, Panel, Row, duration};
+use quorumscope_core::analysis::chart::{Shape, Source};
+use quorumscope_core::analysis::metric::asked;
+use quorumscope_core::analysis::opening::{Opening, Panel};
+use quorumscope_core::engine::base::time::{Span, Time};
+use quorumscope_core::engine::model::protocol::NodeId;
+use quorumscope_core::engine::model::stage::{Card, Cells, Fill, Hue, Row, duration};
+use quorumscope_core::engine::trace::event_log::Asked;
+use quorumscope_core::engine::world::{World, open};
+use quorumscope_core::systems::presets::find;
 use quorumscope_core::systems::service::SYSTEM;
-use quorumscope_core::time::{Span, Time};
-use quorumscope_core::world::{World, open};
 use quorumscope_tests::judge::metric;
 use quorumscope_tests::{finish, read, systems};
 use serde_json::{Value, json};

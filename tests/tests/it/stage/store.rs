@@ -1,12 +1,13 @@
 //! The cards, labels and figures of `store` equal the state of its run.
 
-use quorumscope_core::consistency::{of_run, stale};
-use quorumscope_core::display::operations::Operations;
-use quorumscope_core::presets;
-use quorumscope_core::protocol::NodeId;
-use quorumscope_core::stage::{Cells, Fill, Opening, Row};
-use quorumscope_core::time::Time;
-use quorumscope_core::world::{World, open};
+use quorumscope_core::analysis::opening::Opening;
+use quorumscope_core::analysis::operations::Operations;
+use quorumscope_core::engine::base::time::Time;
+use quorumscope_core::engine::check::consistency::{of_run, stale};
+use quorumscope_core::engine::model::protocol::NodeId;
+use quorumscope_core::engine::model::stage::{Cells, Fill, Row};
+use quorumscope_core::engine::world::{World, open};
+use quorumscope_core::systems::presets;
 use quorumscope_tests::judge::metric;
 use quorumscope_tests::{read, run};
 use serde_json::json;
@@ -96,7 +97,7 @@ fn a_client_shows_its_operation_and_its_quorum() {
         throughout(preset, |world| {
             for node in (3..6).filter(|node| world.asked(NodeId(*node)) > 0) {
                 let asked =
-                    world.chronicle().asked[usize::from(node)][world.asked(NodeId(node)) - 1];
+                    world.event_log().asked[usize::from(node)][world.asked(NodeId(node)) - 1];
                 let (names, says) = (Operations::of(world), says(world, node));
                 assert!(says.contains(&names.name(asked.op)), "{says}");
                 let cells = cells(world, node, 1).cells;
@@ -169,7 +170,7 @@ fn primary_backup_shows_roles_lag_and_lost_writes() {
     );
     assert_eq!(figure(before.as_ref(), "lost writes"), "0");
     let after = at("dies-with-the-primary", 20_000);
-    let mut promises = after.promises().iter();
+    let mut promises = after.properties().iter();
     assert!(
         !promises
             .find(|one| one.promise.name == "kept")

@@ -1,13 +1,14 @@
 //! The cards of the vote show each process's estimate, and the messages that it counts.
 
-use quorumscope_core::presets::find;
-use quorumscope_core::protocol::NodeId;
-use quorumscope_core::scenario::Scenario;
-use quorumscope_core::stage::{Fill, Opening, Row};
+use quorumscope_core::analysis::opening::Opening;
+use quorumscope_core::engine::base::time::Time;
+use quorumscope_core::engine::model::protocol::NodeId;
+use quorumscope_core::engine::model::stage::{Fill, Row};
+use quorumscope_core::engine::scenario::Scenario;
+use quorumscope_core::engine::trace::EventKind;
+use quorumscope_core::engine::world::{World, open};
+use quorumscope_core::systems::presets::find;
 use quorumscope_core::systems::vote;
-use quorumscope_core::time::Time;
-use quorumscope_core::trace::What;
-use quorumscope_core::world::{World, open};
 use quorumscope_tests::judge::metric;
 use quorumscope_tests::{read, replicas, run, systems};
 use serde_json::{Value, json};
@@ -28,10 +29,10 @@ fn figures(world: &dyn World) -> Vec<String> {
 /// The kinds of the first two reports or proposals of a round that a process sent or received.
 fn first_two(world: &dyn World, node: NodeId, round: u32, proposals: bool) -> Vec<u8> {
     let (mut own, mut other) = (None, None);
-    for event in world.chronicle().events.iter().filter(|e| e.node == node) {
+    for event in world.event_log().events.iter().filter(|e| e.node == node) {
         let (first, kind, label) = match &event.what {
-            What::Sent { kind, label, .. } => (&mut own, *kind, *label),
-            What::Delivered(transit) => (&mut other, transit.kind, transit.label),
+            EventKind::Sent { kind, label, .. } => (&mut own, *kind, *label),
+            EventKind::Delivered(transit) => (&mut other, transit.kind, transit.label),
             _ => continue,
         };
         if label.view == round && (kind >= 2) == proposals {

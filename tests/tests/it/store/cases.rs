@@ -1,12 +1,12 @@
 //! Textbook cases and published anomalies, with their known results.
 
 use super::run;
-use quorumscope_core::consistency::{self, Model, Verdict};
-use quorumscope_core::presets;
-use quorumscope_core::protocol::NodeId;
-use quorumscope_core::time::Time;
-use quorumscope_core::verdict::{Status, verdicts};
-use quorumscope_core::world::{World, open};
+use quorumscope_core::engine::base::time::Time;
+use quorumscope_core::engine::check::consistency::{self, Conformance, Model};
+use quorumscope_core::engine::check::verdict::{Status, verdicts};
+use quorumscope_core::engine::model::protocol::NodeId;
+use quorumscope_core::engine::world::{World, open};
+use quorumscope_core::systems::presets;
 use quorumscope_tests::broken;
 use quorumscope_tests::judge::{given, metric};
 use serde_json::{Value, json};
@@ -32,7 +32,7 @@ fn scripted(nodes: u16, settings: &Value, script: &[Value]) -> Box<dyn World> {
 }
 
 fn status(world: &dyn World, name: &str) -> Status {
-    let mut all = world.promises().iter().zip(verdicts(world));
+    let mut all = world.properties().iter().zip(verdicts(world));
     let found = all.find(|(standing, _)| standing.promise.name == name);
     found.expect("a property").1.status
 }
@@ -166,7 +166,7 @@ fn the_properties_agree_with_the_check_of_the_whole_history() {
         let history = consistency::of_run(&*world);
         let pairs = [("fresh", Model::Regular), ("atomic", Model::Atomic)];
         for ((name, model), count) in pairs.into_iter().zip(&mut violated) {
-            let fails = consistency::judge(&history, model) != Verdict::Holds;
+            let fails = consistency::judge(&history, model) != Conformance::Holds;
             assert_eq!(broken(&*world).contains(&name), fails, "{name}, {seed}");
             *count += usize::from(fails);
         }
@@ -228,7 +228,7 @@ fn setting_a_clock_moves_no_timeout() {
     let set = json!({ "at_ms": 150, "do": "set-clock", "node": 3, "offset_ms": 60_000 });
     let script = [crash(1), crash(2), write(100, 3), set, write(200, 3)];
     let world = scripted(3, &json!({ "stamp": "clock" }), &script);
-    let asked = world.chronicle().asked[3].iter();
+    let asked = world.event_log().asked[3].iter();
     let ends: Vec<Time> = asked.map(|asked| asked.failed.unwrap().0).collect();
     assert_eq!(ends, [Time(1_100_000), Time(1_200_000)]);
 }

@@ -1,7 +1,7 @@
 //! Times, messages, shares of old answers and of answers at all, as theory has them.
 
 use super::run;
-use quorumscope_core::world::World;
+use quorumscope_core::engine::world::World;
 use quorumscope_tests::judge::{metric, sent};
 use serde_json::{Value, json};
 

@@ -1,9 +1,9 @@
 //! Each preset keeps its promise: what breaks, how far it gets, and what it is there to show, with
 //! its own seed and with twenty others.
 
-use quorumscope_core::protocol::NodeId;
+use quorumscope_core::engine::model::protocol::NodeId;
+use quorumscope_core::engine::world::World;
 use quorumscope_core::systems::store;
-use quorumscope_core::world::World;
 use quorumscope_tests::judge::{failed, hold_to_counterparts, hold_to_presets, metric, sent};
 
 /// Whether all replicas that keep keys keep the same.

@@ -1,10 +1,10 @@
 //! The verdicts of runs that do not decide, and final states.
 
 use super::run;
-use quorumscope_core::presets::find;
-use quorumscope_core::protocol::NodeId;
-use quorumscope_core::verdict::{Status, verdicts};
-use quorumscope_core::world::World;
+use quorumscope_core::engine::check::verdict::{Status, verdicts};
+use quorumscope_core::engine::model::protocol::NodeId;
+use quorumscope_core::engine::world::World;
+use quorumscope_core::systems::presets::find;
 use quorumscope_tests::{broken, systems};
 use serde_json::json;
 

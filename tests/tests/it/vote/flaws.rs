@@ -1,15 +1,15 @@
 //! Votes with one mistake: each is caught by a promise.
 
 use super::scenario;
+use quorumscope_core::engine::world::open;
 use quorumscope_core::systems::vote::flaw;
-use quorumscope_core::world::open;
 use quorumscope_tests::broken;
 use quorumscope_tests::finish;
 use quorumscope_tests::judge::catch;
 use serde_json::json;
 
 /// Draws runs until one breaks the promise by this mistake.
-fn breaks(flaw: &'static str, promise: &str, nodes: u16) {
+fn breaks(flaw: &'static str, property: &str, nodes: u16) {
     let latency = json!({ "model": "uniform", "min_ms": 5, "max_ms": 100 });
     let drawn = (0..3000).map(|seed| {
         scenario(&json!({ "nodes": nodes, "seed": seed, "latency": latency, "until_ms": 5000, "settings": { "starts": [1, 2] } }))
@@ -19,11 +19,11 @@ fn breaks(flaw: &'static str, promise: &str, nodes: u16) {
         flawed.flaw = Some(flaw);
         let mut world = open(&flawed);
         finish(world.as_mut());
-        broken(&*world).contains(&promise)
+        broken(&*world).contains(&property)
     });
     catch(
         flaw,
-        promise,
+        property,
         &caught.unwrap_or_else(|| panic!("{flaw} breaks nothing")),
     );
 }

@@ -1,10 +1,10 @@
 //! In which order messages come decides what is decided, and whether anything ever is.
 
 use super::{outcome, run, scenario};
-use quorumscope_core::presets::find;
-use quorumscope_core::protocol::NodeId;
-use quorumscope_core::time::Time;
-use quorumscope_core::world::{World, open};
+use quorumscope_core::engine::base::time::Time;
+use quorumscope_core::engine::model::protocol::NodeId;
+use quorumscope_core::engine::world::{World, open};
+use quorumscope_core::systems::presets::find;
 use quorumscope_tests::judge::metric;
 use serde_json::{Value, json};
 

@@ -1,8 +1,8 @@
 //! Each preset keeps its promise, with its own seed and with twenty others.
 
 use super::outcome;
+use quorumscope_core::engine::world::World;
 use quorumscope_core::systems::vote;
-use quorumscope_core::world::World;
 use quorumscope_tests::judge::{hold_to_counterparts, hold_to_presets};
 
 /// Whether a run shows what its preset is about.

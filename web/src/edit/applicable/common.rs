@@ -4,13 +4,13 @@ use crate::edit::forms::Draft;
 use crate::edit::setup::typical;
 use crate::run::present::Actor;
 use crate::ui::Target;
-use quorumscope_core::fault::Fault;
-use quorumscope_core::faults;
-use quorumscope_core::protocol::NodeId;
-use quorumscope_core::scenario::Scenario;
-use quorumscope_core::stage::duration;
+use quorumscope_core::engine::base::time::Span;
+use quorumscope_core::engine::fault::Fault;
+use quorumscope_core::engine::fault::actions;
+use quorumscope_core::engine::model::protocol::NodeId;
+use quorumscope_core::engine::model::stage::duration;
+use quorumscope_core::engine::scenario::Scenario;
 use quorumscope_core::t;
-use quorumscope_core::time::Span;
 
 /// A fault with all its values chosen.
 #[derive(Clone, Debug)]
@@ -61,7 +61,7 @@ impl List<'_> {
             draft.set(knob, (*value).into());
         }
         self.all
-            .extend(faults::find(fault).map(|fault| CommonFault {
+            .extend(actions::find(fault).map(|fault| CommonFault {
                 title: title.into(),
                 says: says.into(),
                 fault,
@@ -200,12 +200,12 @@ mod tests {
     use crate::edit::forms::entry;
     use crate::edit::setup::orders;
     use crate::run::session::Session;
-    use quorumscope_core::fault::Order;
+    use quorumscope_core::engine::base::time::Time;
+    use quorumscope_core::engine::fault::FaultInjection;
+    use quorumscope_core::engine::trace::MessageId;
     use quorumscope_core::systems;
-    use quorumscope_core::time::Time;
-    use quorumscope_core::trace::MessageId;
 
-    fn order(common: &CommonFault, scenario: &Scenario) -> Vec<Order> {
+    fn order(common: &CommonFault, scenario: &Scenario) -> Vec<FaultInjection> {
         let entry = entry(common.fault, &common.draft, scenario.spec, Time::ZERO);
         let entry = entry.unwrap_or_else(|why| panic!("{}: {why:?}", common.title));
         orders(&[entry], scenario).unwrap_or_else(|why| panic!("{}: {why}", common.title))

@@ -2,9 +2,9 @@
 //! everything, and nobody who fills in a form means that.
 
 use super::{Draft, knobs, of_a_message};
-use quorumscope_core::fault::Fault;
-use quorumscope_core::knob::Knob;
-use quorumscope_core::spec::Spec;
+use quorumscope_core::engine::fault::Fault;
+use quorumscope_core::engine::model::knob::Knob;
+use quorumscope_core::engine::model::spec::Spec;
 use quorumscope_core::t;
 use serde_json::{Map, Value};
 
@@ -118,13 +118,13 @@ fn queue(entry: &Map<String, Value>) -> Result<(), (&'static str, String)> {
 #[cfg(test)]
 mod tests {
     use super::super::{Draft, begin, entry, knobs};
-    use quorumscope_core::faults;
-    use quorumscope_core::scenario::{Scenario, order_from_value};
-    use quorumscope_core::time::Time;
+    use quorumscope_core::engine::base::time::Time;
+    use quorumscope_core::engine::fault::actions;
+    use quorumscope_core::engine::scenario::{Scenario, order_from_value};
 
     /// The knob at which a form is refused, with this typed into it.
     fn refused(fault: &str, typed: &[(&'static str, &str)]) -> Option<&'static str> {
-        let fault = faults::find(fault).expect("a fault");
+        let fault = actions::find(fault).expect("a fault");
         let mut draft = begin(fault, None, &Scenario::default());
         for (knob, text) in typed {
             draft.set(knob, (*text).into());
@@ -174,7 +174,7 @@ mod tests {
 
     #[test]
     fn a_form_shows_what_has_a_meaning_and_leaves_out_the_rest() {
-        let fault = faults::find("restart").unwrap();
+        let fault = actions::find("restart").unwrap();
         let mut draft = begin(fault, None, &Scenario::default());
         let shown = |draft: &Draft| {
             knobs(fault, draft, quorumscope_core::systems::first())

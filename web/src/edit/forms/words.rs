@@ -2,8 +2,8 @@
 
 use super::LASTS;
 use crate::text::capital;
-use quorumscope_core::knob::{Among, Knob, Takes};
-use quorumscope_core::spec::Spec;
+use quorumscope_core::engine::model::knob::{Knob, KnobType, NodeFilter};
+use quorumscope_core::engine::model::spec::Spec;
 use quorumscope_core::{t, text};
 
 /// All that fields are called by their names in documents: listed for those who translate, as no
@@ -82,7 +82,7 @@ pub fn label(knob: &Knob) -> String {
         "sequence" => t!("Sequence number").into(),
         name => t(&capital(name.trim_end_matches("_ms")).replace('_', " ")).to_string(),
     };
-    let unit = if matches!(knob.takes, Takes::Span | Takes::Period) {
+    let unit = if matches!(knob.takes, KnobType::Span | KnobType::Period) {
         ", ms"
     } else {
         ""
@@ -126,7 +126,7 @@ pub fn title<'a>(choice: &'a str, spec: &Spec) -> &'a str {
 #[must_use]
 pub fn choices(knob: &Knob, spec: &Spec) -> Vec<(String, String)> {
     let names = match knob.takes {
-        Takes::Kinds | Takes::Behaviour => Vec::new(),
+        KnobType::Kinds | KnobType::Behaviour => Vec::new(),
         takes => spec.names(takes),
     };
     let names = names.into_iter();
@@ -160,10 +160,10 @@ pub fn flag(knob: &Knob) -> [(&'static str, &'static str); 2] {
 #[must_use]
 pub fn usual(knob: &Knob, spec: &Spec) -> String {
     match (knob.takes, knob.name) {
-        (Takes::NodeOrAll | Takes::Kinds, _) => t!("All").into(),
+        (KnobType::NodeOrAll | KnobType::Kinds, _) => t!("All").into(),
         (_, "cause") => t!("Queue overflow (default)").into(),
-        (Takes::Node(Among::Asking), _) if !knob.must() => t!("The first (default)").into(),
-        (Takes::Choice([_, ..]) | Takes::Disk, _) if !knob.must() => {
+        (KnobType::Node(NodeFilter::Asking), _) if !knob.must() => t!("The first (default)").into(),
+        (KnobType::Choice([_, ..]) | KnobType::Disk, _) if !knob.must() => {
             t!("{choice} (default)", choice = title(meant(knob), spec))
         }
         _ if !knob.must() => t!("Default").into(),
@@ -186,7 +186,7 @@ pub fn prefix(spec: &Spec) -> String {
 pub fn needs(knob: &Knob, spec: &Spec) -> String {
     match (knob.takes, knob.name) {
         (_, "message" | "to") => t!("Choose a message that is in flight.").into(),
-        (Takes::Node(Among::Corruptible), _) => {
+        (KnobType::Node(NodeFilter::Corruptible), _) => {
             let mut roles = spec.roles.iter().filter(|role| role.corruptible);
             let only = roles.next().filter(|_| roles.next().is_none());
             t!(
@@ -194,10 +194,10 @@ pub fn needs(knob: &Knob, spec: &Spec) -> String {
                 node = only.map_or(text!("node"), |role| role.noun())
             )
         }
-        (Takes::Node(_) | Takes::NodeOrAll, _) => t!("Choose a node.").into(),
-        (Takes::Span | Takes::Period, _) => t!("Type a number of milliseconds.").into(),
-        (Takes::Number { .. }, _) => t!("Type a whole number.").into(),
-        (Takes::Groups, _) => {
+        (KnobType::Node(_) | KnobType::NodeOrAll, _) => t!("Choose a node.").into(),
+        (KnobType::Span | KnobType::Period, _) => t!("Type a number of milliseconds.").into(),
+        (KnobType::Number { .. }, _) => t!("Type a whole number.").into(),
+        (KnobType::Groups, _) => {
             let letter = prefix(spec);
             let [a, b, c, d] = [0, 1, 2, 3].map(|node| format!("{letter}{node}"));
             t!(
@@ -224,12 +224,13 @@ pub fn refusal(message: &str) -> String {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use quorumscope_core::{faults, systems};
+    use quorumscope_core::engine::fault::actions;
+    use quorumscope_core::systems;
 
     #[test]
     fn every_choice_has_words_and_every_list_says_what_is_usual() {
         let spec = systems::first();
-        let knobs = faults::ALL.iter().flat_map(|fault| fault.knobs);
+        let knobs = actions::ALL.iter().flat_map(|fault| fault.knobs);
         let more = spec.behaviours.iter().flat_map(|behaviour| behaviour.knobs);
         for knob in knobs.chain(more) {
             for (name, title) in choices(knob, spec) {
@@ -246,7 +247,7 @@ mod tests {
 
     #[test]
     fn what_fields_are_called_is_listed_for_those_who_translate() {
-        let faults = faults::ALL.iter().flat_map(|fault| fault.knobs);
+        let faults = actions::ALL.iter().flat_map(|fault| fault.knobs);
         let behaviours = systems::known()
             .into_iter()
             .flat_map(|spec| spec.behaviours);
@@ -259,7 +260,7 @@ mod tests {
 
     #[test]
     fn what_is_usual_is_offered_once() {
-        let restart = faults::find("restart").unwrap();
+        let restart = actions::find("restart").unwrap();
         let keeps = restart.knobs.iter().find(|knob| knob.name == "keeps");
         let keeps = keeps.unwrap();
         let spec = systems::first();

@@ -1,10 +1,10 @@
 //! The fields of the Settings tab, and which of them come first in a system.
 
 use super::check;
-use quorumscope_core::knob::{self, Knob, Takes};
-use quorumscope_core::scenario::Scenario;
-use quorumscope_core::spec::Spec;
-use quorumscope_core::stage::Opening;
+use quorumscope_core::analysis::opening::Opening;
+use quorumscope_core::engine::model::knob::{self, Knob, KnobType};
+use quorumscope_core::engine::model::spec::Spec;
+use quorumscope_core::engine::scenario::Scenario;
 
 /// A field of the Settings tab, or several that belong together.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -90,13 +90,13 @@ impl Field {
 const fn has_field(knob: &Knob) -> bool {
     matches!(
         knob.takes,
-        Takes::Votes
-            | Takes::Number { .. }
-            | Takes::Span
-            | Takes::Period
-            | Takes::Flag
-            | Takes::Choice(_)
-            | Takes::Nodes
+        KnobType::Votes
+            | KnobType::Number { .. }
+            | KnobType::Span
+            | KnobType::Period
+            | KnobType::Flag
+            | KnobType::Choice(_)
+            | KnobType::Nodes
     )
 }
 
@@ -136,7 +136,7 @@ pub fn reconciled(scenario: Scenario, edited: &str) -> Scenario {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use quorumscope_core::knob::Value;
+    use quorumscope_core::engine::model::knob::Value;
     use quorumscope_core::systems;
 
     #[test]

@@ -1,7 +1,7 @@
 //! What a message looks like, written into the orders that name it by its number.
 
-use quorumscope_core::protocol::Kind;
-use quorumscope_core::trace::Transit;
+use quorumscope_core::engine::model::protocol::Kind;
+use quorumscope_core::engine::trace::Transit;
 use serde_json::{Value, json};
 
 /// Writes into an order of one message what that looks like, so that it is known again when
@@ -30,8 +30,8 @@ mod tests {
     use super::*;
     use crate::edit::setup::orders;
     use crate::run::session::Session;
-    use quorumscope_core::scenario::Scenario;
-    use quorumscope_core::time::{Span, Time};
+    use quorumscope_core::engine::base::time::{Span, Time};
+    use quorumscope_core::engine::scenario::Scenario;
 
     #[test]
     fn the_message_is_described_as_it_is_under_way() {

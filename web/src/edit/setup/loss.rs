@@ -1,10 +1,10 @@
 //! Loss everywhere and from the start: a standing order of the script, as a field of the set-up.
 
-use quorumscope_core::fault::Order;
-use quorumscope_core::faults;
-use quorumscope_core::knob::{Args, Value};
-use quorumscope_core::scenario::Scenario;
-use quorumscope_core::time::Time;
+use quorumscope_core::engine::base::time::Time;
+use quorumscope_core::engine::fault::FaultInjection;
+use quorumscope_core::engine::fault::actions;
+use quorumscope_core::engine::model::knob::{Args, Value};
+use quorumscope_core::engine::scenario::Scenario;
 
 /// How many of a thousand messages are lost on any link, from the start to the end.
 #[must_use]
@@ -30,22 +30,22 @@ pub fn with_loss(scenario: &Scenario, per_mille: u16) -> Scenario {
     changed
 }
 
-fn is_loss(order: &Order) -> bool {
+fn is_loss(order: &FaultInjection) -> bool {
     let often = order.args.0.keys().all(|knob| *knob == "per_mille");
     order.fault.name == "omit" && often && order.at == Time::ZERO && order.until.is_none()
 }
 
 /// The order that loses this share of messages; none for 0.
-fn standing(per_mille: u16) -> Option<Order> {
+fn standing(per_mille: u16) -> Option<FaultInjection> {
     if per_mille == 0 {
         return None;
     }
     let mut args = Args::default();
     args.0.insert("per_mille", Value::Number(per_mille.into()));
-    Some(Order {
+    Some(FaultInjection {
         at: Time::ZERO,
         until: None,
-        fault: faults::find("omit")?,
+        fault: actions::find("omit")?,
         args,
     })
 }
@@ -54,7 +54,7 @@ fn standing(per_mille: u16) -> Option<Order> {
 mod tests {
     use super::super::{check, orders, with_traitors};
     use super::*;
-    use quorumscope_core::link::read_query;
+    use quorumscope_core::export::link::read_query;
     use serde_json::json;
 
     #[test]

@@ -1,11 +1,11 @@
 //! What traitors do, in a few plain words: read off what a behaviour does to their messages.
 
-use quorumscope_core::conditions::ByzantineAct;
-use quorumscope_core::fault::{Behaviour, Scope};
-use quorumscope_core::knob::Args;
-use quorumscope_core::scenario::Scenario;
+use quorumscope_core::engine::base::time::Time;
+use quorumscope_core::engine::fault::{Behaviour, Scope};
+use quorumscope_core::engine::model::knob::Args;
+use quorumscope_core::engine::network::ByzantineAct;
+use quorumscope_core::engine::scenario::Scenario;
 use quorumscope_core::t;
-use quorumscope_core::time::Time;
 
 /// The sort of harm that a behaviour does, as a group of a list.
 #[must_use]

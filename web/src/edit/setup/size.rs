@@ -1,13 +1,13 @@
 //! Another number of nodes, and what of the script that leaves without a sense.
 
 use super::corrupts;
-use quorumscope_core::cast::Cast;
-use quorumscope_core::fault::Order;
-use quorumscope_core::knob::{Takes, Value};
-use quorumscope_core::latency::Latency;
-use quorumscope_core::protocol::NodeId;
-use quorumscope_core::scenario::Scenario;
-use quorumscope_core::time::Time;
+use quorumscope_core::engine::base::time::Time;
+use quorumscope_core::engine::fault::FaultInjection;
+use quorumscope_core::engine::model::knob::{KnobType, Value};
+use quorumscope_core::engine::model::membership::Membership;
+use quorumscope_core::engine::model::protocol::NodeId;
+use quorumscope_core::engine::network::latency::Latency;
+use quorumscope_core::engine::scenario::Scenario;
 use std::rc::Rc;
 
 /// What an order loses with the nodes that go, by its place in the script as it was.
@@ -37,11 +37,11 @@ pub fn with_nodes(scenario: &Scenario, nodes: u16) -> Scenario {
 
 /// What a script loses when its cluster gets this size.
 #[must_use]
-pub fn losses(scenario: &Scenario, cast: Cast) -> Vec<Loss> {
+pub fn losses(scenario: &Scenario, cast: Membership) -> Vec<Loss> {
     sized(scenario, cast).1
 }
 
-fn sized(scenario: &Scenario, cast: Cast) -> (Scenario, Vec<Loss>) {
+fn sized(scenario: &Scenario, cast: Membership) -> (Scenario, Vec<Loss>) {
     let moved = |node: NodeId| scenario.cast.moved(node, &cast);
     let mut changed = Scenario {
         cast,
@@ -53,7 +53,7 @@ fn sized(scenario: &Scenario, cast: Cast) -> (Scenario, Vec<Loss>) {
         .spec
         .knobs
         .iter()
-        .filter(|knob| knob.takes == Takes::Votes)
+        .filter(|knob| knob.takes == KnobType::Votes)
     {
         let votes = scenario.settings.number(knob.name);
         let most = i64::from(cast.servers().max(1));
@@ -87,12 +87,12 @@ fn settle(changed: &mut Scenario, scenario: &Scenario) {
 
 /// The script with its nodes renamed, and what it loses by that.
 fn renamed(
-    script: &[Order],
-    (cast, nodes): (Cast, u16),
+    script: &[FaultInjection],
+    (cast, nodes): (Membership, u16),
     moved: &impl Fn(NodeId) -> Option<NodeId>,
-) -> (Vec<Order>, Vec<Loss>) {
+) -> (Vec<FaultInjection>, Vec<Loss>) {
     let mut lost = Vec::new();
-    let mut kept: Vec<Option<Order>> = Vec::new();
+    let mut kept: Vec<Option<FaultInjection>> = Vec::new();
     for (index, order) in script.iter().enumerate() {
         let order = rename(order, moved);
         match &order {
@@ -115,25 +115,32 @@ fn renamed(
 
 /// The same behaviour at the last node that is no traitor yet.
 fn successor(
-    order: &Order,
+    order: &FaultInjection,
     nodes: u16,
-    kept: &[Option<Order>],
+    kept: &[Option<FaultInjection>],
     moved: &impl Fn(NodeId) -> Option<NodeId>,
-) -> Option<Order> {
+) -> Option<FaultInjection> {
     let taken = |node: NodeId| {
         let mut others = kept.iter().flatten();
         others.any(|order| order.at == Time::ZERO && order.corrupts(node).is_some())
     };
-    let seat = (0..nodes).rev().map(NodeId).find(|node| !taken(*node))?;
+    let context = (0..nodes).rev().map(NodeId).find(|node| !taken(*node))?;
     let was = order.args.node("node")?;
     rename(order, &|node| {
-        if node == was { Some(seat) } else { moved(node) }
+        if node == was {
+            Some(context)
+        } else {
+            moved(node)
+        }
     })
     .map(|(order, _)| order)
 }
 
 /// An order with its nodes renamed, and whether some are missing; `None` when it has lost what it was about.
-fn rename(order: &Order, moved: &impl Fn(NodeId) -> Option<NodeId>) -> Option<(Order, bool)> {
+fn rename(
+    order: &FaultInjection,
+    moved: &impl Fn(NodeId) -> Option<NodeId>,
+) -> Option<(FaultInjection, bool)> {
     let mut renamed = order.clone();
     let mut less = false;
     let mut list = |nodes: &mut Vec<NodeId>| {
@@ -165,7 +172,7 @@ fn rename(order: &Order, moved: &impl Fn(NodeId) -> Option<NodeId>) -> Option<(O
     }
     let needs = |name| {
         let mut knobs = order.fault.knobs.iter();
-        knobs.any(|knob| knob.name == name && knob.takes == Takes::Groups && knob.must())
+        knobs.any(|knob| knob.name == name && knob.takes == KnobType::Groups && knob.must())
     };
     for name in open {
         if needs(name) {
@@ -180,8 +187,8 @@ fn rename(order: &Order, moved: &impl Fn(NodeId) -> Option<NodeId>) -> Option<(O
 mod tests {
     use super::super::{check, orders, traitors, with_traitors};
     use super::*;
-    use quorumscope_core::latency::Regions;
-    use quorumscope_core::time::Span;
+    use quorumscope_core::engine::base::time::Span;
+    use quorumscope_core::engine::network::latency::Regions;
     use serde_json::{Value, json};
 
     fn plain(nodes: u16) -> Scenario {

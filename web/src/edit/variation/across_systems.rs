@@ -2,12 +2,13 @@
 
 use super::{Variation, Varied, varied};
 use crate::run::session::Session;
-use quorumscope_core::comparison::{Comparable, paired_with};
-use quorumscope_core::presets;
-use quorumscope_core::protocol::NodeId;
-use quorumscope_core::scenario::Scenario;
+use quorumscope_core::analysis::comparable::Comparable;
+use quorumscope_core::engine::base::time::Time;
+use quorumscope_core::engine::model::protocol::NodeId;
+use quorumscope_core::engine::scenario::Scenario;
 use quorumscope_core::systems;
-use quorumscope_core::time::Time;
+use quorumscope_core::systems::comparison::paired_with;
+use quorumscope_core::systems::presets;
 use serde_json::{Value, json};
 
 fn beside(document: &Value, system: &str) -> Varied {
@@ -23,7 +24,7 @@ fn liar(protocol: &str, node: u16, behaviour: &str) -> Value {
 fn by(scenario: &Scenario, until: Time) -> (Vec<&'static str>, u64) {
     let mut session = Session::open(scenario);
     session.advance(until, &mut || true);
-    let present = session.present(quorumscope_core::time::Span::ZERO);
+    let present = session.present(quorumscope_core::engine::base::time::Span::ZERO);
     let violated = present.promises.iter().filter(|one| !one.holds());
     let names = violated.map(|one| one.promise.name).collect();
     (names, present.asked_and_answered().1)

@@ -32,8 +32,8 @@ impl Announcer {
     }
 
     /// What somebody did to the run is the next to be announced, and stays until it was heard.
-    pub(super) fn note(&mut self, deed: String) {
-        self.deed = Some(deed);
+    pub(super) fn note(&mut self, annotation: String) {
+        self.deed = Some(annotation);
     }
 
     /// Time was moved: whatever was announced was heard.
@@ -43,13 +43,13 @@ impl Announcer {
 
     /// Announces what was done, and what broke: at once; true if there was anything.
     pub(super) fn tell_news(&mut self, wall: f64, breaks: &str) -> bool {
-        let deed = self.deed.take();
-        let says = [deed.as_deref().unwrap_or_default(), breaks].join(" ");
+        let annotation = self.deed.take();
+        let says = [annotation.as_deref().unwrap_or_default(), breaks].join(" ");
         if says.trim().is_empty() {
             return false;
         }
         self.interrupt(wall, says.trim().into());
-        self.firm = deed.is_some();
+        self.firm = annotation.is_some();
         true
     }
 

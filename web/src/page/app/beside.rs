@@ -9,13 +9,13 @@ use crate::run::board::Attention;
 use crate::run::memory;
 use crate::run::present::Present;
 use crate::run::session::Session;
-use quorumscope_core::chronicle::Chronicle;
-use quorumscope_core::comparison::{paired_with, short_title};
-use quorumscope_core::fault::Order;
-use quorumscope_core::presets::Preset;
-use quorumscope_core::problem::Problem;
-use quorumscope_core::scenario::Scenario;
-use quorumscope_core::time::{Span, Time};
+use quorumscope_core::analysis::preset::Preset;
+use quorumscope_core::engine::base::problem::Problem;
+use quorumscope_core::engine::base::time::{Span, Time};
+use quorumscope_core::engine::fault::FaultInjection;
+use quorumscope_core::engine::scenario::Scenario;
+use quorumscope_core::engine::trace::event_log::EventLog;
+use quorumscope_core::systems::comparison::{paired_with, short_title};
 use std::rc::Rc;
 
 /// So long a frame the run beside takes to keep up, in milliseconds.
@@ -28,7 +28,7 @@ pub(super) struct Beside {
     first: Rc<Scenario>,
     scenario: Rc<Scenario>,
     left: Rc<[(usize, String)]>,
-    changed: Rc<[(usize, Order)]>,
+    changed: Rc<[(usize, FaultInjection)]>,
     pub(super) session: Session,
     pub(super) present: Rc<Present>,
     shown: (u64, u64),
@@ -90,12 +90,12 @@ impl Beside {
     /// When the last answer comes, once the run is known to its end.
     fn last_answer(&self) -> Option<Time> {
         let (_, known) = self.session.horizon();
-        let answers = |run: &Chronicle| {
+        let answers = |run: &EventLog| {
             let asked = run.asked.iter().flatten();
             asked.filter_map(|op| Some(op.answered?.0)).max()
         };
         known.then(|| {
-            let last = self.session.reader().chronicle(answers);
+            let last = self.session.reader().event_log(answers);
             last.unwrap_or_default()
         })
     }
@@ -118,7 +118,7 @@ impl Beside {
 }
 
 /// The orders that one scenario has more than another, if they are all that differs and are yet to come.
-fn added(before: &Scenario, after: &Scenario, now: Time) -> Option<Vec<Order>> {
+fn added(before: &Scenario, after: &Scenario, now: Time) -> Option<Vec<FaultInjection>> {
     let new = after.script.strip_prefix(before.script.as_slice())?;
     let same = Scenario {
         script: before.script.clone(),

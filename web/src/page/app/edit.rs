@@ -6,10 +6,10 @@ use crate::page::actions::Edit;
 use crate::ui::Notice;
 use crate::ui::Target;
 use crate::words::narration::Narrator;
-use quorumscope_core::latency::Latency;
-use quorumscope_core::scenario::Scenario;
+use quorumscope_core::engine::base::time::Time;
+use quorumscope_core::engine::network::latency::Latency;
+use quorumscope_core::engine::scenario::Scenario;
 use quorumscope_core::t;
-use quorumscope_core::time::Time;
 use std::mem::discriminant;
 
 /// The most orders to name of those that are left out.

@@ -3,7 +3,7 @@
 use super::App;
 use crate::page::view::Harmless;
 use crate::words::futures::effect::harmless;
-use quorumscope_core::scenario::Scenario;
+use quorumscope_core::engine::scenario::Scenario;
 use std::rc::Rc;
 
 /// While time runs, the caption keeps the explanation for so many milliseconds of wall time.

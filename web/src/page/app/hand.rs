@@ -8,9 +8,9 @@ use crate::page::actions::{Action, Look};
 use crate::text::ms;
 use crate::ui::{Picture, Target};
 use crate::words::narration::Narrator;
-use quorumscope_core::fault::{Fault, Order};
-use quorumscope_core::faults;
-use quorumscope_core::scenario::Scenario;
+use quorumscope_core::engine::fault::actions;
+use quorumscope_core::engine::fault::{Fault, FaultInjection};
+use quorumscope_core::engine::scenario::Scenario;
 use quorumscope_core::t;
 use serde_json::Value;
 use std::rc::Rc;
@@ -21,7 +21,7 @@ const MOST_NAMED: usize = 3;
 impl App {
     /// The fault that is taken up is done, as its form stands, to the first of these that it fits.
     pub(super) fn strike(&mut self, hits: &[Target]) {
-        let Some(fault) = self.ui.fault.and_then(faults::find) else {
+        let Some(fault) = self.ui.fault.and_then(actions::find) else {
             return;
         };
         let scenario = Rc::clone(&self.track.scenario);
@@ -37,7 +37,7 @@ impl App {
 
     /// A fault was dropped on something: it is done if nothing is left to be said, else its form opens.
     pub(super) fn let_go(&mut self, fault: &'static str, place: Option<(f32, f32)>) {
-        let (Some(fault), Some((x, y))) = (faults::find(fault), place) else {
+        let (Some(fault), Some((x, y))) = (actions::find(fault), place) else {
             return;
         };
         let scale = self.ui.scale;
@@ -116,7 +116,7 @@ impl App {
             idle: &self.track.present.idle,
             again: &[],
         };
-        let alone = |order: &&Order| !other.script.contains(order);
+        let alone = |order: &&FaultInjection| !other.script.contains(order);
         let alone = one.script.iter().filter(alone).take(MOST_NAMED);
         let says: Vec<String> = alone.map(|order| narrator.ordered(order)).collect();
         (!says.is_empty()).then(|| says.join(" "))

@@ -6,7 +6,7 @@ use crate::browser::window::parent;
 use crate::embed::calls::{self, Refusal};
 use crate::embed::player;
 use js_sys::Reflect;
-use quorumscope_core::problem::Problem;
+use quorumscope_core::engine::base::problem::Problem;
 use quorumscope_core::t;
 use serde::{Deserialize, Serialize, Serializer};
 use serde_json::Value;

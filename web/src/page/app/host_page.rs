@@ -17,12 +17,12 @@ use crate::page::view::View;
 use crate::ui::Notice;
 use gloo_events::EventListener;
 use js_sys::Reflect;
+use quorumscope_core::engine::base::json;
+use quorumscope_core::engine::base::problem::Problem;
+use quorumscope_core::engine::base::time::Time;
+use quorumscope_core::engine::scenario::Scenario;
 use quorumscope_core::export::Stretch;
-use quorumscope_core::json;
-use quorumscope_core::problem::Problem;
-use quorumscope_core::scenario::Scenario;
 use quorumscope_core::t;
-use quorumscope_core::time::Time;
 use serde_json::{Value, json};
 use std::rc::Rc;
 use wasm_bindgen::closure::Closure;
@@ -94,7 +94,7 @@ impl HostPage {
     /// it is from now on.
     pub(super) fn greet(&mut self, notice: Option<&Notice>) {
         let line = &self.line;
-        let ready = json!({ "engine": quorumscope_core::link::ENGINE });
+        let ready = json!({ "engine": quorumscope_core::export::link::ENGINE });
         line.post(&calls::event("ready", &ready), &line.origin);
         let ready = player::ready(&window::address());
         let ready = player::tell("ready", ready, None).to_string();

@@ -4,7 +4,7 @@ use super::App;
 use crate::page::actions::{Action, Change, Look, Pointer, Tempo, Travel};
 use crate::ui::{Dialog, Mark, Unit, Way};
 use gloo_events::{EventListener, EventListenerOptions};
-use quorumscope_core::protocol::NodeId;
+use quorumscope_core::engine::model::protocol::NodeId;
 use std::cell::Cell;
 use std::rc::Rc;
 use wasm_bindgen::JsCast;
@@ -175,7 +175,7 @@ pub(super) fn meaning(key: &str) -> Option<Action> {
         "<" => Some(Action::Tempo(Tempo::Notch(Way::Back))),
         "e" | "E" => Some(Action::Tempo(Tempo::OtherPace)),
         "Home" => Some(Action::Travel(Travel::Seek(
-            quorumscope_core::time::Time::ZERO,
+            quorumscope_core::engine::base::time::Time::ZERO,
         ))),
         "End" => Some(Action::Travel(Travel::End)),
         "r" | "R" => Some(Action::Travel(Travel::Restart)),

@@ -14,8 +14,8 @@ use crate::scene::Scene;
 use crate::scene::spacetime::{Sources, Window};
 use crate::ui::{Deck, Notice};
 use crate::words::narration::caption::Broken;
-use quorumscope_core::chart::Plot;
-use quorumscope_core::scenario::Scenario;
+use quorumscope_core::analysis::chart::Plot;
+use quorumscope_core::engine::scenario::Scenario;
 #[cfg(feature = "split")]
 use quorumscope_core::systems;
 use quorumscope_core::t;

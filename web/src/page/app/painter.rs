@@ -14,8 +14,8 @@ use crate::scene::Scene;
 use crate::scene::ring_view::RingView;
 use crate::scene::spacetime::Sources;
 use crate::ui::{Deck, Picture, Target};
-use quorumscope_core::chart::Plot;
-use quorumscope_core::time::Time;
+use quorumscope_core::analysis::chart::Plot;
+use quorumscope_core::engine::base::time::Time;
 use std::rc::Rc;
 use web_sys::HtmlCanvasElement;
 use yew::NodeRef;
@@ -151,11 +151,11 @@ impl Painter {
         }
         let session = &track.session;
         let (ghost, parted) = (session.ghost(), session.parted());
-        let draw = |ghost: Option<&quorumscope_core::chronicle::Chronicle>| {
-            session.reader().chronicle(|chronicle| {
+        let draw = |ghost: Option<&quorumscope_core::engine::trace::event_log::EventLog>| {
+            session.reader().event_log(|event_log| {
                 let sources = Sources {
                     present: &track.present,
-                    chronicle,
+                    chronicle: event_log,
                     ghost,
                     now: session.now(),
                     marks: &track.marks,
@@ -171,7 +171,7 @@ impl Painter {
             })
         };
         self.diagram_scene = match ghost {
-            Some(ghost) => ghost.chronicle(|chronicle| draw(Some(chronicle))),
+            Some(ghost) => ghost.event_log(|event_log| draw(Some(event_log))),
             None => draw(None),
         };
         stage.paint(&self.diagram_scene, theme, theme.scale);

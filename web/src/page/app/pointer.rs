@@ -11,7 +11,7 @@ use crate::scene::cut;
 use crate::scene::layout::zoom;
 use crate::scene::spacetime::Window;
 use crate::ui::{Mark, Panel, Picture, Target, Touch};
-use quorumscope_core::protocol::NodeId;
+use quorumscope_core::engine::model::protocol::NodeId;
 
 /// Where all is one column, as the style sheet has it.
 const NARROW: &str = "(max-width: 60rem)";

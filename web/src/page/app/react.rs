@@ -16,8 +16,8 @@ use crate::run::playback::Pace;
 use crate::scene::spacetime::Window;
 use crate::study::Study;
 use crate::ui::{Panel, Target, Way};
+use quorumscope_core::engine::base::time::{Span, Time};
 use quorumscope_core::t;
-use quorumscope_core::time::{Span, Time};
 use std::rc::Rc;
 
 impl App {

@@ -25,16 +25,17 @@ use crate::scene::{Scene, chart, cut};
 use crate::study::Learn;
 use crate::ui::{Deck, Dialog, Notice};
 use crate::words::narration::caption::Broken;
-use quorumscope_core::chart::{Plot, Source};
-use quorumscope_core::chronicle::Chronicle;
-use quorumscope_core::presets::{self, Preset};
-use quorumscope_core::problem::Problem;
-use quorumscope_core::scenario::Scenario;
-use quorumscope_core::sweep::{Sweep, Sweeping};
+use quorumscope_core::analysis::adversary::AdversarySearch;
+use quorumscope_core::analysis::chart::sweep::{Sweep, Sweeping};
+use quorumscope_core::analysis::chart::{Plot, Source};
+use quorumscope_core::analysis::preset::Preset;
+use quorumscope_core::engine::base::problem::Problem;
+use quorumscope_core::engine::base::time::Span;
+use quorumscope_core::engine::scenario::Scenario;
+use quorumscope_core::engine::trace::event_log::EventLog;
+use quorumscope_core::systems::presets;
 use quorumscope_core::systems::{self, Absent};
 use quorumscope_core::t;
-use quorumscope_core::time::Span;
-use quorumscope_core::trying::Trying;
 use serde_json::Value;
 use std::cell::RefCell;
 use std::rc::Rc;
@@ -217,7 +218,7 @@ impl Later for Rest {
         }
         let events = track.present.events;
         if track.trying.as_ref().is_none_or(|(at, _)| *at != events) {
-            let trying = track.session.reader().look(Trying::new);
+            let trying = track.session.reader().look(AdversarySearch::new);
             track.trying = Some((events, trying));
         }
         if let Some((_, Some(trying))) = &mut track.trying {
@@ -485,8 +486,8 @@ impl App {
             return;
         }
         let reader = self.track.session.reader();
-        let left = |trail: Trail| reader.chronicle(|run| trail.left_by(&run.events));
-        let (then, now) = (seen.engine, quorumscope_core::link::ENGINE);
+        let left = |trail: Trail| reader.event_log(|run| trail.left_by(&run.events));
+        let (then, now) = (seen.engine, quorumscope_core::export::link::ENGINE);
         let mut text = t!(
             "This link was made with version {then}. In this version, {now}, the run turns out differently.",
             then,
@@ -510,10 +511,10 @@ impl App {
     /// Puts the run into the link; its end, too, and the way there, where that is known.
     fn write_link(&mut self) {
         let session = &self.track.session;
-        let trail = |run: &Chronicle| Trail::of(&run.events);
+        let trail = |run: &EventLog| Trail::of(&run.events);
         let end = session
             .end()
-            .map(|end| (end, session.reader().chronicle(trail)));
+            .map(|end| (end, session.reader().event_log(trail)));
         self.track.linked = end.is_some();
         let link = address::link(&self.track.scenario, end);
         if link.is_err() && !self.track.link.is_empty() {

@@ -5,10 +5,11 @@ use crate::page::actions::{Change, Travel};
 use crate::page::opening::fitting_speed;
 use crate::run::playback::Pace;
 use crate::ui::Panel;
-use quorumscope_core::presets::{self, Preset};
-use quorumscope_core::scenario::Scenario;
-use quorumscope_core::stage::Opening;
+use quorumscope_core::analysis::opening::Opening;
+use quorumscope_core::analysis::preset::Preset;
+use quorumscope_core::engine::scenario::Scenario;
 use quorumscope_core::systems;
+use quorumscope_core::systems::presets;
 use std::rc::Rc;
 
 impl App {

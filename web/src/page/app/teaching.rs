@@ -15,20 +15,20 @@ use crate::scene::spacetime::Window;
 use crate::study::{Learn, Phase, Spot, Study};
 use crate::ui::{Deck, Notice, Panel, Target};
 use crate::words::narration::Narrator;
-use quorumscope_core::chronicle::IdleOrders;
 use quorumscope_core::course::chapters::{self, LISTED, whole};
 use quorumscope_core::course::code;
 use quorumscope_core::course::progress::{Progress, Record, name_of};
-use quorumscope_core::course::trial::{Trial, Verdict};
+use quorumscope_core::course::trial::{AnswerKey, Trial};
 use quorumscope_core::course::xapi::statement;
 use quorumscope_core::course::{Step, Task};
-use quorumscope_core::json::parse;
-use quorumscope_core::link::{ENGINE, LinkExtras, encode};
-use quorumscope_core::protocol::NodeId;
-use quorumscope_core::scenario::Scenario;
+use quorumscope_core::engine::base::json::parse;
+use quorumscope_core::engine::base::time::Time;
+use quorumscope_core::engine::model::protocol::NodeId;
+use quorumscope_core::engine::scenario::Scenario;
+use quorumscope_core::engine::trace::EventId;
+use quorumscope_core::engine::trace::event_log::NoEffectActions;
+use quorumscope_core::export::link::{ENGINE, LinkExtras, encode};
 use quorumscope_core::t;
-use quorumscope_core::time::Time;
-use quorumscope_core::trace::EventId;
 use serde_json::json;
 use std::rc::Rc;
 use yew::Html;
@@ -300,7 +300,7 @@ impl App {
     }
 
     /// Where the run has come to what decides, it stands there, and that is lit.
-    fn arrive_at(&mut self, answer: usize, verdict: Verdict) {
+    fn arrive_at(&mut self, answer: usize, verdict: AnswerKey) {
         if self.track.session.busy() || self.track.session.now() < verdict.at {
             return;
         }
@@ -362,7 +362,7 @@ impl App {
         let reader = self.track.session.reader();
         let right = chosen.is_some_and(|(id, _)| {
             reader.look(|world| {
-                let event = world.chronicle().event(id);
+                let event = world.event_log().event(id);
                 event.is_some_and(|event| fits(world, event))
             })
         });
@@ -401,7 +401,7 @@ impl App {
             scenario: failed.scenario(),
             promises: &[],
             run: None,
-            idle: &IdleOrders::default(),
+            idle: &NoEffectActions::default(),
             again: &[],
         };
         let order = failed.scenario().script.first();

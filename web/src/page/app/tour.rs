@@ -4,7 +4,7 @@ use super::App;
 use crate::address;
 use crate::browser::window;
 use crate::ui::Tour;
-use quorumscope_core::lesson::Reason;
+use quorumscope_core::analysis::lesson::Reason;
 use quorumscope_core::systems;
 
 /// What is remembered of a system once its phases were explained, or nobody wanted to hear of them.

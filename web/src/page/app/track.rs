@@ -15,16 +15,16 @@ use crate::ui::{Level, Target};
 use crate::words::narration::caption::{Broken, Teller, broken, fallback};
 use crate::words::narration::story::Story;
 use crate::words::narration::{Line, Narrator, Tone};
-use quorumscope_core::chart::{Pick, Plot};
-use quorumscope_core::chronicle::Chronicle;
-use quorumscope_core::forecast::Forecast;
-use quorumscope_core::presets::Preset;
-use quorumscope_core::protocol::NodeId;
-use quorumscope_core::scenario::Scenario;
-use quorumscope_core::sweep::Sweeping;
-use quorumscope_core::time::{Span, Time};
-use quorumscope_core::trace::Event;
-use quorumscope_core::trying::{Prospect, Trying};
+use quorumscope_core::analysis::adversary::{AdversarySearch, SearchOutcome};
+use quorumscope_core::analysis::chart::sweep::Sweeping;
+use quorumscope_core::analysis::chart::{Pick, Plot};
+use quorumscope_core::analysis::forecast::Forecast;
+use quorumscope_core::analysis::preset::Preset;
+use quorumscope_core::engine::base::time::{Span, Time};
+use quorumscope_core::engine::model::protocol::NodeId;
+use quorumscope_core::engine::scenario::Scenario;
+use quorumscope_core::engine::trace::Event;
+use quorumscope_core::engine::trace::event_log::EventLog;
 use std::rc::Rc;
 
 /// The caption is one of this many last lines.
@@ -71,7 +71,7 @@ pub(super) struct Track {
     /// The runs beside this one that the open chart is made of, if it is.
     pub(super) sweeping: Option<(&'static str, Sweeping)>,
     /// What a traitor who asks could say, as far as it is tried, and at which event it asks.
-    pub(super) trying: Option<(u64, Option<Trying>)>,
+    pub(super) trying: Option<(u64, Option<AdversarySearch>)>,
     pub(super) teller: Teller,
     /// How many breaks of promises were announced.
     pub(super) announced_breaks: usize,
@@ -145,9 +145,9 @@ impl Track {
     }
 
     /// What comes of all that a traitor who asks could say, as far as it is tried.
-    pub(super) fn prospect(&self) -> Option<Prospect> {
+    pub(super) fn prospect(&self) -> Option<SearchOutcome> {
         let (_, trying) = self.trying.as_ref()?;
-        trying.as_ref().map(Trying::so_far)
+        trying.as_ref().map(AdversarySearch::so_far)
     }
 
     /// Whether more of it is to be tried.
@@ -199,7 +199,7 @@ impl Track {
     pub(super) fn light(&mut self, target: Option<Target>) {
         let flights = &self.present.flights;
         let reader = self.session.reader();
-        let focus = reader.chronicle(|chronicle| Focus::of(target, chronicle, flights));
+        let focus = reader.event_log(|event_log| Focus::of(target, event_log, flights));
         self.focus = (target, focus);
     }
 
@@ -207,7 +207,7 @@ impl Track {
     pub(super) fn selection(&self, selected: Option<Target>) -> Focus {
         let flights = &self.present.flights;
         let reader = self.session.reader();
-        reader.chronicle(|chronicle| Focus::of(selected, chronicle, flights))
+        reader.event_log(|event_log| Focus::of(selected, event_log, flights))
     }
 
     /// Hears what the node has heard that the run is seen through.
@@ -216,7 +216,7 @@ impl Track {
         self.heard = through.map(|node| {
             let present = &self.present;
             reader
-                .chronicle(|chronicle| last_heard(chronicle, present, node))
+                .event_log(|event_log| last_heard(event_log, present, node))
                 .into()
         });
     }
@@ -231,7 +231,7 @@ impl Track {
         let reader = self.session.reader();
         let events = self.present.events;
         let fresh =
-            reader.chronicle(|chronicle| MessageDetails::open(&focus, chronicle, events))?;
+            reader.event_log(|event_log| MessageDetails::open(&focus, event_log, events))?;
         // What it says does not change; to find it may take a look into the past.
         let known = self.details.as_ref().filter(|known| {
             known.transit == fresh.transit && known.contents.is_some() && known.sent == fresh.sent
@@ -249,8 +249,8 @@ impl Track {
     pub(super) fn tell(&mut self, telling: &Telling) -> Rc<[Broken]> {
         let so_far = self.present.events as usize;
         let &Telling { level, through, .. } = telling;
-        let (recent, step, mut breaks) = self.session.reader().chronicle(|chronicle| {
-            let narrator = self.narrator(chronicle);
+        let (recent, step, mut breaks) = self.session.reader().event_log(|event_log| {
+            let narrator = self.narrator(event_log);
             let secret = self.session.is_secret();
             let shown = |event: &Event| {
                 through.is_none_or(|node| knows(event, node)) && !(secret && gives_away(event))
@@ -284,7 +284,7 @@ impl Track {
         breaks.into()
     }
 
-    fn narrator<'a>(&'a self, run: &'a Chronicle) -> Narrator<'a> {
+    fn narrator<'a>(&'a self, run: &'a EventLog) -> Narrator<'a> {
         Narrator {
             scenario: &self.told,
             promises: &self.present.promises,

@@ -136,7 +136,7 @@ fn fault_under(event: &Event) -> Option<&'static str> {
         .closest("[data-fault]")
         .ok()??
         .get_attribute("data-fault")?;
-    quorumscope_core::faults::find(&name).map(|fault| fault.name)
+    quorumscope_core::engine::fault::actions::find(&name).map(|fault| fault.name)
 }
 
 /// What the page holds of the browser.

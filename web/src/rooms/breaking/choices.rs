@@ -3,12 +3,12 @@
 use crate::edit::forms::{Draft, of_a_message, words};
 use crate::page::view::View;
 use crate::run::questions::Awaited;
-use quorumscope_core::fault::{Family, Fault};
-use quorumscope_core::knob::{Among, Knob, Takes};
-use quorumscope_core::language::decimal;
-use quorumscope_core::protocol::NodeId;
+use quorumscope_core::engine::fault::{Family, Fault};
+use quorumscope_core::engine::model::knob::{Knob, KnobType, NodeFilter};
+use quorumscope_core::engine::model::protocol::NodeId;
+use quorumscope_core::engine::text::language::decimal;
+use quorumscope_core::engine::trace::Transit;
 use quorumscope_core::t;
-use quorumscope_core::trace::Transit;
 
 /// Lists to choose from are no longer than this.
 const MOST: usize = 200;
@@ -48,7 +48,7 @@ pub(super) fn offered(
         return Some(Options { all, now });
     }
     let mut all: Vec<(String, String)> = Vec::new();
-    if knob.takes != Takes::Flag {
+    if knob.takes != KnobType::Flag {
         all.push((String::new(), words::usual(knob, spec)));
     }
     all.extend(names(view, fault, knob, draft)?);
@@ -71,7 +71,7 @@ fn names(
     draft: &Draft,
 ) -> Option<Vec<(String, String)>> {
     let spec = view.scenario.spec;
-    let some = |among: Among| {
+    let some = |among: NodeFilter| {
         let nodes = view.scenario.cast.those(among).take(MOST);
         nodes
             .map(|id| (id.to_string(), view.name(id)))
@@ -79,30 +79,33 @@ fn names(
     };
     let own = |(key, title): (&str, &str)| (key.to_string(), title.to_string());
     Some(match knob.takes {
-        Takes::Node(among) => some(among),
-        Takes::NodeOrAll => some(Among::Any),
-        Takes::Choice([_, ..]) | Takes::Disk | Takes::Answer => match held(view, fault, draft) {
-            // A traitor that waits says itself what it could send.
-            Some(held) => {
-                let title = |choice: &&str| ((*choice).into(), words::title(choice, spec).into());
-                held.choices.iter().map(title).collect()
+        KnobType::Node(among) => some(among),
+        KnobType::NodeOrAll => some(NodeFilter::Any),
+        KnobType::Choice([_, ..]) | KnobType::Disk | KnobType::Answer => {
+            match held(view, fault, draft) {
+                // A traitor that waits says itself what it could send.
+                Some(held) => {
+                    let title =
+                        |choice: &&str| ((*choice).into(), words::title(choice, spec).into());
+                    held.choices.iter().map(title).collect()
+                }
+                None => words::choices(knob, spec),
             }
-            None => words::choices(knob, spec),
-        },
-        Takes::Behaviour => {
+        }
+        KnobType::Behaviour => {
             let (cast, node) = (&view.scenario.cast, draft.get("node").parse().map(NodeId));
-            let able = |by: Among| {
+            let able = |by: NodeFilter| {
                 node.as_ref()
-                    .map_or(by != Among::Asking, |node| cast.allows(*node, by))
+                    .map_or(by != NodeFilter::Asking, |node| cast.allows(*node, by))
             };
             let all = spec.behaviours.iter().filter(|known| able(known.by));
             all.map(|known| own((known.name, t(known.title)))).collect()
         }
-        Takes::Kinds => {
+        KnobType::Kinds => {
             let all = view.present.kinds.iter();
             all.map(|kind| own((kind.name, t(kind.title)))).collect()
         }
-        Takes::Flag => words::flag(knob).map(own).into(),
+        KnobType::Flag => words::flag(knob).map(own).into(),
         _ => return None,
     })
 }

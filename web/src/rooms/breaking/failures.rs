@@ -4,8 +4,8 @@ use super::super::Room;
 use super::super::widgets::folded;
 use crate::edit::setup::orders;
 use crate::page::actions::{Action, Change};
-use quorumscope_core::failures::{ALL, Failure};
-use quorumscope_core::protocol::NodeId;
+use quorumscope_core::engine::fault::classes::{ALL, Failure};
+use quorumscope_core::engine::model::protocol::NodeId;
 use quorumscope_core::t;
 use yew::prelude::*;
 

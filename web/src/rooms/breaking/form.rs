@@ -6,11 +6,11 @@ use crate::edit::forms::{Draft, LASTS, begin, entry, knobs, of_a_message, words}
 use crate::page::actions::{Action, Change, Look};
 use crate::page::view::View;
 use crate::ui::Target;
-use quorumscope_core::fault::Fault;
-use quorumscope_core::faults;
-use quorumscope_core::knob::{Knob, Takes};
-use quorumscope_core::language::decimal;
-use quorumscope_core::spec::Spec;
+use quorumscope_core::engine::fault::Fault;
+use quorumscope_core::engine::fault::actions;
+use quorumscope_core::engine::model::knob::{Knob, KnobType};
+use quorumscope_core::engine::model::spec::Spec;
+use quorumscope_core::engine::text::language::decimal;
 use quorumscope_core::{t, text};
 use std::rc::Rc;
 use wasm_bindgen::JsCast;
@@ -39,7 +39,7 @@ pub(super) fn FaultForm(props: &FormProps) -> Html {
         let fault = *fault;
         move || give_back(fault)
     });
-    let Some(fault) = faults::find(props.fault) else {
+    let Some(fault) = actions::find(props.fault) else {
         return html! { <form hidden=true></form> };
     };
     let view = &props.view;
@@ -133,7 +133,7 @@ fn read(view: &View, fault: &'static Fault, draft: &Draft) -> Result<serde_json:
 /// How long a lasting fault lasts.
 static LASTING: [Knob; 1] = [Knob::optional(
     LASTS,
-    Takes::Period,
+    KnobType::Period,
     text!("How long it lasts from now. Default: to the end of the run."),
 )];
 
@@ -210,11 +210,11 @@ fn list(
 fn example(knob: &Knob, spec: &Spec) -> String {
     let letter = words::prefix(spec);
     let nodes = match knob.takes {
-        Takes::Groups if !knob.must() => format!("{letter}0, {letter}1 | {letter}2"),
-        Takes::Paths => {
+        KnobType::Groups if !knob.must() => format!("{letter}0, {letter}1 | {letter}2"),
+        KnobType::Paths => {
             format!("{letter}0, {letter}3, {letter}1 | {letter}0, {letter}3, {letter}2")
         }
-        Takes::Nodes | Takes::Members => format!("{letter}0, {letter}1"),
+        KnobType::Nodes | KnobType::Members => format!("{letter}0, {letter}1"),
         _ => return String::new(),
     };
     t!("such as {nodes}", nodes)

@@ -6,7 +6,7 @@ use crate::page::actions::{Action, Change, Edit, Travel};
 use crate::page::view::View;
 use crate::run::sorting::arrange;
 use crate::text::ms;
-use quorumscope_core::scenario::{Scenario, order_to_value};
+use quorumscope_core::engine::scenario::{Scenario, order_to_value};
 use quorumscope_core::t;
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement};
@@ -84,7 +84,7 @@ fn entry(room: &Room, index: usize, take_out: Callback<MouseEvent>) -> Html {
     let (order, narrator) = (&view.scenario.script[index], view.narrator());
     let says = view
         .reader
-        .chronicle(|chronicle| narrator.among(chronicle).ordered(order));
+        .event_log(|event_log| narrator.among(event_log).ordered(order));
     let until = order.until.map(|until| t!("Until {at}.", at = ms(until)));
     let later = to_come(view, index);
     let idle = narrator.came_to_nothing(index as u32).filter(|_| !later);

@@ -13,9 +13,9 @@ use crate::scene::ring::ring;
 use crate::scene::ring_view::RingView;
 use crate::scene::svg::{self, svg};
 use js_sys::Array;
-use quorumscope_core::chronicle::Chronicle;
+use quorumscope_core::engine::base::time::Time;
+use quorumscope_core::engine::trace::event_log::EventLog;
 use quorumscope_core::export::Stretch;
-use quorumscope_core::time::Time;
 use quorumscope_core::{t, text};
 use std::rc::Rc;
 use wasm_bindgen::closure::Closure;
@@ -506,8 +506,8 @@ fn present(view: &View) -> Action {
     let now = view.present.now;
     let last = view.present.events.checked_sub(1);
     let last = last.filter(|id| {
-        let at = |chronicle: &Chronicle| chronicle.event(*id).map(|event| event.at);
-        view.reader.chronicle(at) == Some(now)
+        let at = |event_log: &EventLog| event_log.event(*id).map(|event| event.at);
+        view.reader.event_log(at) == Some(now)
     });
     last.map_or(Action::Travel(Travel::Seek(now)), |event| {
         Action::Travel(Travel::GoTo(event))

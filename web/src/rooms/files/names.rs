@@ -2,9 +2,9 @@
 
 use crate::edit::setup::traitors;
 use crate::page::view::View;
+use quorumscope_core::engine::base::time::Time;
+use quorumscope_core::engine::scenario::Scenario;
 use quorumscope_core::export::Stretch;
-use quorumscope_core::scenario::Scenario;
-use quorumscope_core::time::Time;
 
 /// The name of a file of this kind about this stretch, without its ending.
 pub(super) fn of(view: &View, kind: &str, stretch: Stretch) -> String {

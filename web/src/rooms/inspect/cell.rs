@@ -5,7 +5,7 @@ use super::target_button;
 use crate::text::digest;
 use crate::ui::Target;
 use crate::words::narration::cells::{self, Terms};
-use quorumscope_core::protocol::{Cell, NodeId};
+use quorumscope_core::engine::model::protocol::{Cell, NodeId};
 use quorumscope_core::t;
 use yew::prelude::*;
 

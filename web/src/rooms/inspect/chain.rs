@@ -6,9 +6,9 @@ use crate::run::exercise::gives_away;
 use crate::run::message_details::votes;
 use crate::ui::{Level, Target};
 use crate::words::narration::Line;
-use quorumscope_core::language::decimal;
+use quorumscope_core::engine::text::language::decimal;
+use quorumscope_core::engine::trace::EventId;
 use quorumscope_core::t;
-use quorumscope_core::trace::EventId;
 use yew::prelude::*;
 
 /// No more links of a chain of causes are shown.
@@ -16,14 +16,14 @@ const MOST_CAUSES: usize = 40;
 
 /// The chain of causes of an event, itself first, back to where it began.
 pub(super) fn chain(room: &Room, event: EventId) -> Html {
-    let causes = room.view.reader.chronicle(|chronicle| {
-        let told = chronicle.why(event).take(MOST_CAUSES);
+    let causes = room.view.reader.event_log(|event_log| {
+        let told = event_log.why(event).take(MOST_CAUSES);
         told.map(|event| event.id).collect::<Vec<_>>()
     });
     let votes = room
         .view
         .reader
-        .chronicle(|chronicle| votes(chronicle, event));
+        .event_log(|event_log| votes(event_log, event));
     html! {
         <>
             <h3 key="why">{ t!("Causal chain: why this happened") }</h3>
@@ -37,11 +37,11 @@ pub(super) fn chain(room: &Room, event: EventId) -> Html {
 /// Events as a list of steps.
 pub(super) fn events(room: &Room, ids: &[EventId]) -> Html {
     let view = &room.view;
-    let lines = view.reader.chronicle(|chronicle| {
-        let found = ids.iter().filter_map(|id| chronicle.event(*id));
+    let lines = view.reader.event_log(|event_log| {
+        let found = ids.iter().filter_map(|id| event_log.event(*id));
         let found = found.filter(|event| !(view.ui.secret && gives_away(event)));
         let told = found.filter_map(|event| {
-            let narrator = view.narrator().among(chronicle);
+            let narrator = view.narrator().among(event_log);
             narrator.tell(event, Level::Paper)
         });
         told.collect::<Vec<_>>()

@@ -4,10 +4,10 @@ use super::super::Room;
 use super::target_button;
 use crate::page::actions::Look;
 use crate::ui::Target;
-use quorumscope_core::conditions::Ill;
-use quorumscope_core::protocol::NodeId;
+use quorumscope_core::engine::model::protocol::NodeId;
+use quorumscope_core::engine::network::LinkFaultKind;
+use quorumscope_core::engine::trace::{EventKind, Transit, place};
 use quorumscope_core::t;
-use quorumscope_core::trace::{Transit, What, place};
 use yew::prelude::*;
 
 /// How many of the last messages over it are shown.
@@ -47,11 +47,11 @@ fn way(room: &Room, from: NodeId, to: NodeId) -> Html {
     for rule in present.impairments.iter().filter(|_| !hidden) {
         if rule.joins(from, to) {
             says.push(match rule.ill {
-                Ill::Cut => continue,
-                Ill::Lossy => t!("loses messages"),
-                Ill::Garbled => t!("corrupts messages"),
-                Ill::Slow => t!("slow"),
-                Ill::Doubled => t!("duplicates messages"),
+                LinkFaultKind::Cut => continue,
+                LinkFaultKind::Lossy => t!("loses messages"),
+                LinkFaultKind::Garbled => t!("corrupts messages"),
+                LinkFaultKind::Slow => t!("slow"),
+                LinkFaultKind::Doubled => t!("duplicates messages"),
             });
         }
     }
@@ -75,12 +75,12 @@ fn way(room: &Room, from: NodeId, to: NodeId) -> Html {
 /// The last messages that came, or were lost, over it.
 fn last(room: &Room, a: NodeId, b: NodeId) -> Vec<Transit> {
     let view = &room.view;
-    view.reader.chronicle(|chronicle| {
-        let so_far = place(&chronicle.events, view.present.events);
-        let past = chronicle.events[..so_far].iter().rev().take(DEPTH);
+    view.reader.event_log(|event_log| {
+        let so_far = place(&event_log.events, view.present.events);
+        let past = event_log.events[..so_far].iter().rev().take(DEPTH);
         past.filter(|event| view.shows(event))
             .filter_map(|event| match event.what {
-                What::Delivered(transit) | What::Dropped(transit, _) => Some(transit),
+                EventKind::Delivered(transit) | EventKind::Dropped(transit, _) => Some(transit),
                 _ => None,
             })
             .filter(|p| (p.from, p.to) == (a, b) || (p.from, p.to) == (b, a))

@@ -8,10 +8,10 @@ use crate::text::ms;
 use crate::ui::Target;
 use crate::words::narration::cells::Terms;
 use crate::words::narration::drop_reason;
-use quorumscope_core::language::decimal;
-use quorumscope_core::protocol::{Label, NodeId};
-use quorumscope_core::time::Time;
-use quorumscope_core::trace::{DropReason, EventId};
+use quorumscope_core::engine::base::time::Time;
+use quorumscope_core::engine::model::protocol::{Label, NodeId};
+use quorumscope_core::engine::text::language::decimal;
+use quorumscope_core::engine::trace::{DropReason, EventId};
 use quorumscope_core::{t, text};
 use yew::prelude::*;
 
@@ -111,9 +111,9 @@ fn fate(room: &Room, details: &MessageDetails) -> String {
         );
     }
     let came = details.came.and_then(|id| {
-        let at = |event: &quorumscope_core::trace::Event| event.at;
+        let at = |event: &quorumscope_core::engine::trace::Event| event.at;
         view.reader
-            .chronicle(|chronicle| chronicle.event(id).map(at))
+            .event_log(|event_log| event_log.event(id).map(at))
     });
     if let Some(at) = came {
         return t!(

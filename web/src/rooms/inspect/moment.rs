@@ -5,20 +5,20 @@ use super::{chain, json, target_button};
 use crate::page::actions::Travel;
 use crate::run::exercise::gives_away;
 use crate::ui::{Level, Target};
+use quorumscope_core::engine::trace::EventId;
+use quorumscope_core::export::trace_json;
 use quorumscope_core::t;
-use quorumscope_core::trace::EventId;
-use quorumscope_core::trace_json;
 use yew::prelude::*;
 
 pub(super) fn moment(room: &Room, event: EventId) -> Html {
     let view = &room.view;
-    let found = view.reader.chronicle(|chronicle| {
-        let event = chronicle.event(event)?;
+    let found = view.reader.event_log(|event_log| {
+        let event = event_log.event(event)?;
         if view.ui.secret && gives_away(event) {
             return None;
         }
         let raw = format!("{:#}", trace_json::event(event, view.scenario.spec));
-        let line = view.narrator().among(chronicle).tell(event, Level::Paper);
+        let line = view.narrator().among(event_log).tell(event, Level::Paper);
         Some((raw, event.node, line))
     });
     let Some((raw, node, line)) = found else {

@@ -6,11 +6,11 @@ use crate::page::actions::{Action, Look};
 use crate::text::ms;
 use crate::ui::Target;
 use crate::words::narration::cells::{self, Terms};
-use quorumscope_core::language::numeral;
-use quorumscope_core::protocol::{Cell, NodeId, Portrait};
-use quorumscope_core::say::{Fields, say};
-use quorumscope_core::spec::Words;
-use quorumscope_core::stage::Row;
+use quorumscope_core::engine::model::protocol::{Cell, NodeDetails, NodeId};
+use quorumscope_core::engine::model::spec::Words;
+use quorumscope_core::engine::model::stage::Row;
+use quorumscope_core::engine::text::language::numeral;
+use quorumscope_core::engine::text::template::{Fields, say};
 use quorumscope_core::{t, text};
 use yew::prelude::*;
 
@@ -105,7 +105,7 @@ fn card_rows(room: &Room, node: NodeId) -> Vec<String> {
     all.filter(|row| !row.is_empty()).collect()
 }
 
-fn facts(room: &Room, node: NodeId, portrait: &Portrait) -> Vec<(&'static str, String)> {
+fn facts(room: &Room, node: NodeId, portrait: &NodeDetails) -> Vec<(&'static str, String)> {
     let view = &room.view;
     let sketch = portrait.sketch;
     let words = view.present.spec.words;
@@ -121,7 +121,7 @@ fn facts(room: &Room, node: NodeId, portrait: &Portrait) -> Vec<(&'static str, S
         (text!("role"), Some(part(room, node, sketch.leads))),
         (
             text!("state"),
-            (!view.ui.secret).then(|| condition(room, node)),
+            (!view.ui.secret).then(|| node_status(room, node)),
         ),
         (
             words.round.unwrap_or_default(),
@@ -164,7 +164,7 @@ fn facts(room: &Room, node: NodeId, portrait: &Portrait) -> Vec<(&'static str, S
 }
 
 /// What a vote says that a node counts.
-fn counted(room: &Room, portrait: &Portrait) -> Option<String> {
+fn counted(room: &Room, portrait: &NodeDetails) -> Option<String> {
     let votes = portrait.sketch.votes?;
     let mut kinds = room.view.present.kinds.iter();
     let kind = kinds.find(|kind| kind.name == votes.kind)?;
@@ -172,7 +172,7 @@ fn counted(room: &Room, portrait: &Portrait) -> Option<String> {
 }
 
 /// From whom the votes are that a node counts, as far as its log says.
-fn voters(room: &Room, portrait: &Portrait) -> String {
+fn voters(room: &Room, portrait: &NodeDetails) -> String {
     let sketch = portrait.sketch;
     let cell = portrait.log.iter().find(|cell| cell.slot == sketch.slot);
     let Some((cell, counted)) = cell.zip(sketch.votes) else {
@@ -209,7 +209,7 @@ fn done(room: &Room, node: NodeId, words: Words) -> &'static str {
 }
 
 /// What the world does to it, in words; through its own eyes it knows nothing of that.
-fn condition(room: &Room, node: NodeId) -> String {
+fn node_status(room: &Room, node: NodeId) -> String {
     let actor = room.view.present.actors.get(node.index());
     let Some(actor) = actor.filter(|_| room.view.ui.through.is_none()) else {
         return t!("up").into();

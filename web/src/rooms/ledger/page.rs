@@ -3,8 +3,8 @@
 use crate::page::view::View;
 use crate::run::present::Actor;
 use crate::words::narration::cells::{self, Terms};
-use quorumscope_core::protocol::{Cell, NodeId, value_name};
-use quorumscope_core::spec::Stage;
+use quorumscope_core::engine::model::protocol::{Cell, NodeId, value_name};
+use quorumscope_core::engine::model::spec::Stage;
 use quorumscope_core::t;
 
 /// How many slots are shown at once.
@@ -143,7 +143,7 @@ fn broken(view: &View, first: u64, last: u64) -> Vec<(u64, String)> {
         return Vec::new();
     }
     let promises = view.present.promises.iter();
-    let witnesses = promises.flat_map(|promise| &promise.witnesses);
+    let witnesses = promises.flat_map(|property| &property.witnesses);
     let between = witnesses.filter(|witness| witness.nodes.len() > 1);
     let mut found: Vec<(u64, String)> = between
         .filter(|witness| (first..=last).contains(&witness.sequence))
@@ -189,8 +189,8 @@ fn row<'a>(view: &View, actor: &'a Actor, lag: u64, (first, last): (u64, u64)) -
     }
     row.state = state(view, actor, lag);
     let spec = view.present.spec;
-    view.reader.chronicle(|chronicle| {
-        let executed = chronicle.executed.get(actor.id.index());
+    view.reader.event_log(|event_log| {
+        let executed = event_log.executed.get(actor.id.index());
         let executed = executed.map_or(&[] as &[_], Vec::as_slice);
         let so_far = executed.partition_point(|entry| entry.at <= view.present.now);
         let shown = executed[..so_far].iter().rev();

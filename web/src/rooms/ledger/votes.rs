@@ -28,7 +28,7 @@ pub(super) fn sign(column: &Column, digest: Option<u64>) -> Html {
 /// One row of votes.
 pub(super) fn row(terms: Terms, kind: &'static str, votes: &Votes, column: &Column) -> Html {
     let each: Html = if votes.len() <= MOST_MARKS {
-        let mark = |(who, digest): &(quorumscope_core::protocol::NodeId, u64)| {
+        let mark = |(who, digest): &(quorumscope_core::engine::model::protocol::NodeId, u64)| {
             html! { <i class={classes!("mark", class(column, *digest))}>{ who.to_string() }</i> }
         };
         html! { <>{ for votes.iter().map(mark) }</> }

@@ -7,8 +7,8 @@ use crate::rooms::widgets::glossed;
 use crate::study::{Phase, Study};
 use crate::ui::Target;
 use quorumscope_core::course::{Step, Task};
+use quorumscope_core::engine::trace::EventId;
 use quorumscope_core::t;
-use quorumscope_core::trace::EventId;
 use yew::prelude::*;
 
 /// The reply of a step to what was done; it is heard by those who listen.

@@ -4,9 +4,9 @@ use crate::browser::icons::{icon, kind_sign};
 use crate::page::view::View;
 use crate::ui::Target;
 use crate::words::narration::{Line, Tone};
-use quorumscope_core::language::decimal;
-use quorumscope_core::protocol::Kind;
-use quorumscope_core::trace::EventId;
+use quorumscope_core::engine::model::protocol::Kind;
+use quorumscope_core::engine::text::language::decimal;
+use quorumscope_core::engine::trace::EventId;
 use yew::prelude::*;
 
 /// A line; the list hears its clicks, so that a line that stays costs little.

@@ -9,8 +9,8 @@ use crate::edit::setup::Field;
 use crate::page::actions::{Change, Look};
 use crate::text::capital;
 use crate::ui::Place;
-use quorumscope_core::fault::{Family, Fault};
-use quorumscope_core::knob::Takes;
+use quorumscope_core::engine::fault::{Family, Fault};
+use quorumscope_core::engine::model::knob::KnobType;
 use quorumscope_core::t;
 use yew::prelude::*;
 
@@ -110,7 +110,7 @@ impl Pages<'_> {
     fn variants(&self, offer: &ApplicableFault) -> Html {
         let (fault, spec) = (offer.fault, self.room.view.scenario.spec);
         // The variants of a restart are what survives it.
-        let disk = fault.knobs.iter().find(|knob| knob.takes == Takes::Disk);
+        let disk = fault.knobs.iter().find(|knob| knob.takes == KnobType::Disk);
         let says = disk.map_or(fault.says, |knob| knob.says);
         let mut items = Vec::new();
         for (name, draft) in &offer.ways {

@@ -7,7 +7,7 @@ use crate::scene::ring::ring;
 use crate::scene::ring_view::RingView;
 use crate::ui;
 use gloo_timers::callback::Timeout;
-use quorumscope_core::presets::Preset;
+use quorumscope_core::analysis::preset::Preset;
 use std::cell::RefCell;
 use std::rc::Rc;
 use yew::prelude::*;

@@ -1,7 +1,7 @@
 //! How large the run is going to be, said before anybody waits for it.
 
 use super::super::Room;
-use quorumscope_core::language::decimal;
+use quorumscope_core::engine::text::language::decimal;
 use quorumscope_core::{t, text};
 use yew::prelude::*;
 

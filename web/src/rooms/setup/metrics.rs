@@ -1,8 +1,8 @@
 //! What is measured of the run so far: the metrics that its system declares.
 
 use super::super::Room;
-use quorumscope_core::language::numeral;
-use quorumscope_core::metric::Metric;
+use quorumscope_core::analysis::metric::Metric;
+use quorumscope_core::engine::text::language::numeral;
 use quorumscope_core::systems;
 use quorumscope_core::t;
 use yew::prelude::*;

@@ -7,13 +7,13 @@ use super::{edit, ms};
 use crate::edit::setup::Field;
 use crate::page::actions::Look;
 use crate::text::capital;
-use quorumscope_core::knob::{self, Among, Args, Knob, Takes, Value};
-use quorumscope_core::protocol::NodeId;
-use quorumscope_core::scenario::Scenario;
-use quorumscope_core::spec::Spec;
+use quorumscope_core::engine::base::time::Time;
+use quorumscope_core::engine::model::knob::{self, Args, Knob, KnobType, NodeFilter, Value};
+use quorumscope_core::engine::model::protocol::NodeId;
+use quorumscope_core::engine::model::spec::Spec;
+use quorumscope_core::engine::model::workload::{self, ARRIVALS, RATE};
+use quorumscope_core::engine::scenario::Scenario;
 use quorumscope_core::t;
-use quorumscope_core::time::Time;
-use quorumscope_core::workload::{self, ARRIVALS, RATE};
 use std::rc::Rc;
 use web_sys::HtmlTextAreaElement;
 use yew::prelude::*;
@@ -102,7 +102,7 @@ impl Setting {
 
 /// What is among the folded fields, for somebody who looks for it.
 pub(super) fn names(spec: &Spec, fields: &[Field]) -> String {
-    let takes = |these: fn(Takes) -> bool| {
+    let takes = |these: fn(KnobType) -> bool| {
         let fits = |field| matches!(field, Field::System(index) if these(spec.knobs[index].takes));
         fields.iter().copied().any(fits)
     };
@@ -110,10 +110,10 @@ pub(super) fn names(spec: &Spec, fields: &[Field]) -> String {
         (t!("workload"), !spec.workload.is_empty()),
         (
             t!("timeouts"),
-            takes(|takes| matches!(takes, Takes::Period | Takes::Span)),
+            takes(|takes| matches!(takes, KnobType::Period | KnobType::Span)),
         ),
         (t!("seed"), true),
-        (t!("quorum"), takes(|takes| takes == Takes::Votes)),
+        (t!("quorum"), takes(|takes| takes == KnobType::Votes)),
     ];
     let there = names.iter().filter(|(_, there)| *there);
     capital(&there.map(|(name, _)| *name).collect::<Vec<_>>().join(", "))
@@ -124,7 +124,7 @@ pub(super) fn workload(room: &Room, knob: &'static Knob, leading: bool) -> Html 
     let scenario = &room.view.scenario;
     let applies = workload::applies(&scenario.workload, knob.name);
     match knob.takes {
-        Takes::Number { min, max } if knob.name == RATE.name && (applies || leading) => {
+        KnobType::Number { min, max } if knob.name == RATE.name && (applies || leading) => {
             rate(counted(scenario, Of::Workload, knob, (min, max)), applies).field(room)
         }
         _ if applies => field(room, Of::Workload, knob, leading),
@@ -257,28 +257,28 @@ fn field(room: &Room, of: Of, knob: &'static Knob, leading: bool) -> Html {
     let (scenario, name) = (&room.view.scenario, knob.name);
     let args = of.args(scenario);
     match knob.takes {
-        Takes::Votes => votes(scenario, knob).map_or_else(Html::default, |it| it.field(room)),
-        Takes::Number { min, max } => {
+        KnobType::Votes => votes(scenario, knob).map_or_else(Html::default, |it| it.field(room)),
+        KnobType::Number { min, max } => {
             let setting = counted(scenario, of, knob, (min, max));
             match leading && max > 1000 && !name.ends_with("per_mille") {
                 true => setting.wide(SLIDER_COUNT).field(room),
                 false => setting.field(room),
             }
         }
-        Takes::Span | Takes::Period => match leading {
+        KnobType::Span | KnobType::Period => match leading {
             true => lasting(scenario, of, knob).wide(SLIDER_MS).field(room),
             false => lasting(scenario, of, knob).field(room),
         },
-        Takes::Nodes => nodes(room, of, knob),
-        Takes::Flag => {
+        KnobType::Nodes => nodes(room, of, knob),
+        KnobType::Flag => {
             let options = [("false", t!("No")), ("true", t!("Yes"))];
             let options = options.map(|(value, title)| (value.into(), title.into()));
             let value = if args.flag(name) { "true" } else { "false" };
             let change = of.edit(room, name, |on: &String| Some(Value::Flag(on == "true")));
             choice(room, knob, options.into(), value, change)
         }
-        Takes::TEXT => free_text(room, of, knob),
-        Takes::Choice(names) => {
+        KnobType::TEXT => free_text(room, of, knob),
+        KnobType::Choice(names) => {
             let label = |value| scenario.spec.choice_label(name, value);
             let title = |value: &&'static str| ((*value).into(), label(value).into());
             let options = names.iter().map(title).collect();
@@ -325,10 +325,10 @@ fn nodes(room: &Room, of: Of, knob: &'static Knob) -> Html {
         Some(Value::Nodes(nodes)) => nodes,
         _ => Vec::new(),
     };
-    let all: Vec<NodeId> = scenario.cast.those(Among::Any).collect();
+    let all: Vec<NodeId> = scenario.cast.those(NodeFilter::Any).collect();
     let turn = Rc::new(move |scenario: &Scenario, node: NodeId| {
         let (now, mut changed) = (chosen(scenario), scenario.clone());
-        let others = scenario.cast.those(Among::Any);
+        let others = scenario.cast.those(NodeFilter::Any);
         let next: Vec<NodeId> = others
             .filter(|it| now.contains(it) != (*it == node))
             .collect();
@@ -389,7 +389,7 @@ fn counted(scenario: &Scenario, of: Of, knob: &'static Knob, (min, max): (i64, i
 /// A setting that is a length of time.
 fn lasting(scenario: &Scenario, of: Of, knob: &'static Knob) -> Setting {
     let name = knob.name;
-    let least = if knob.takes == Takes::Period {
+    let least = if knob.takes == KnobType::Period {
         0.001
     } else {
         0.0

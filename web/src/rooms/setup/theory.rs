@@ -6,16 +6,16 @@ use super::overlap::overlap;
 use crate::browser::icons::icon;
 use crate::edit::setup::Field;
 use crate::page::view::View;
-use quorumscope_core::outlook::Outlook;
-use quorumscope_core::promise::{Given, Standing};
+use quorumscope_core::engine::check::assumptions::FaultAssumptions;
+use quorumscope_core::engine::check::property::{Guarantee, PropertyStatus};
+use quorumscope_core::engine::check::verdict::{Status, Verdict, verdicts};
 use quorumscope_core::t;
-use quorumscope_core::verdict::{Status, Verdict, verdicts};
 use yew::prelude::*;
 
 /// Theory and run, side by side.
 pub(super) fn theory(room: &Room) -> Html {
     let view = &room.view;
-    let outlook = view.reader.outlook();
+    let assumptions = view.reader.assumptions();
     let verdicts = view.reader.look(verdicts);
     let formula = view.scenario.quorums().map(|votes| {
         t!(
@@ -38,22 +38,22 @@ pub(super) fn theory(room: &Room) -> Html {
                     { for view.present.promises.iter().zip(verdicts).map(|(standing, verdict)| row(view, standing, verdict)) }
                 </tbody>
             </table>
-            { warning(&outlook) }
+            { warning(&assumptions) }
         </section>
     }
 }
 
 /// One promise: whether theory gives it, and what became of it.
-fn row(view: &View, standing: &Standing, Verdict { status, given }: Verdict) -> Html {
+fn row(view: &View, standing: &PropertyStatus, Verdict { status, given }: Verdict) -> Html {
     let promise = standing.promise;
     let given = match given {
-        Given::Promised => verdict(Some(true), t!("guaranteed"), ""),
-        Given::NotNow(why) => because(
+        Guarantee::Promised => verdict(Some(true), t!("guaranteed"), ""),
+        Guarantee::NotNow(why) => because(
             promise.name,
             why,
             verdict(None, t!("assumption not met"), ""),
         ),
-        Given::Never(why) => because(
+        Guarantee::Never(why) => because(
             promise.name,
             why,
             verdict(Some(false), "", t!("not guaranteed")),
@@ -100,8 +100,8 @@ fn verdict(good: Option<bool>, yes: &str, no: &str) -> Html {
 }
 
 /// What may go wrong, in words, when theory gives less than everything.
-fn warning(outlook: &Outlook) -> Html {
-    let says = outlook.warnings();
-    let bad = !outlook.safe();
+fn warning(assumptions: &FaultAssumptions) -> Html {
+    let says = assumptions.warnings();
+    let bad = !assumptions.safe();
     html! { <p class={classes!("warning", bad.then_some("bad"))} role="status" hidden={says.is_empty()}>{ says.join(" ") }</p> }
 }

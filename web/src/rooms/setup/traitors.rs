@@ -5,9 +5,9 @@ use super::super::widgets::{Choice, NumberField};
 use super::edit;
 use crate::edit::setup::{manner, traitors, with_these_traitors, with_traitors};
 use crate::page::actions::{Change, Edit, Look};
-use quorumscope_core::knob::Among;
-use quorumscope_core::protocol::NodeId;
-use quorumscope_core::scenario::Scenario;
+use quorumscope_core::engine::model::knob::NodeFilter;
+use quorumscope_core::engine::model::protocol::NodeId;
+use quorumscope_core::engine::scenario::Scenario;
 use quorumscope_core::t;
 use std::rc::Rc;
 use yew::prelude::*;
@@ -18,7 +18,7 @@ const MOST_NAMED: usize = 128;
 /// Traitors, where any can be.
 pub(super) fn faulty(room: &Room) -> Html {
     let scenario = &room.view.scenario;
-    let corruptible: Vec<NodeId> = scenario.cast.those(Among::Serving).collect();
+    let corruptible: Vec<NodeId> = scenario.cast.those(NodeFilter::Serving).collect();
     if scenario.spec.behaviours.is_empty() || corruptible.is_empty() {
         return Html::default();
     }
@@ -85,7 +85,7 @@ fn what(room: &Room, found: &[(NodeId, &'static str)]) -> Html {
     let behaviour = found.first().map(|(_, behaviour)| *behaviour);
     let all = scenario.spec.behaviours.iter();
     let mut all: Vec<(&str, AttrValue, AttrValue)> = all
-        .filter(|behaviour| behaviour.by != Among::Asking)
+        .filter(|behaviour| behaviour.by != NodeFilter::Asking)
         .map(|behaviour| {
             let group = manner(behaviour, scenario);
             (group, behaviour.name.into(), t(behaviour.title).into())

@@ -4,9 +4,9 @@ use super::super::Room;
 use super::instant;
 use super::scrubber::whole;
 use crate::page::view::View;
+use quorumscope_core::engine::base::time::Time;
+use quorumscope_core::engine::trace::EventKind;
 use quorumscope_core::t;
-use quorumscope_core::time::Time;
-use quorumscope_core::trace::What;
 use yew::prelude::*;
 
 /// How many events back it looks for something to tell, and for a message.
@@ -31,9 +31,9 @@ pub fn bubble(room: &Room) -> Html {
 
 /// The last message and the last line of the story by an instant.
 fn around(view: &View, at: Time) -> (String, String) {
-    view.reader.chronicle(|chronicle| {
-        let events = &chronicle.events;
-        let narrator = view.narrator().among(chronicle);
+    view.reader.event_log(|event_log| {
+        let events = &event_log.events;
+        let narrator = view.narrator().among(event_log);
         let past = events[..events.partition_point(|event| event.at <= at)].iter();
         let past = past.filter(|event| view.shows(event));
         let transit = past
@@ -41,7 +41,7 @@ fn around(view: &View, at: Time) -> (String, String) {
             .rev()
             .take(DEPTH)
             .find_map(|event| match event.what {
-                What::Delivered(transit) | What::Dropped(transit, _) => Some(transit),
+                EventKind::Delivered(transit) | EventKind::Dropped(transit, _) => Some(transit),
                 _ => None,
             });
         let phase = transit.map(|transit| {

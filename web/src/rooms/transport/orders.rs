@@ -5,8 +5,8 @@ use super::instant;
 use super::scrubber::{THUMB, whole, x};
 use crate::edit::setup::with_order_at;
 use crate::page::actions::{Action, Change, Edit, Look, Pointer, Travel};
+use quorumscope_core::engine::base::time::{Span, Time};
 use quorumscope_core::t;
-use quorumscope_core::time::{Span, Time};
 use std::rc::Rc;
 use web_sys::Element;
 use yew::prelude::*;
@@ -33,7 +33,7 @@ pub fn Orders(room: &Room) -> Html {
         script.as_slice()
     };
     let narrator = view.narrator();
-    let handle = |(index, order): (usize, &quorumscope_core::fault::Order)| {
+    let handle = |(index, order): (usize, &quorumscope_core::engine::fault::FaultInjection)| {
         let moved = pulled.filter(|(which, _)| *which == index);
         let at = moved.map_or(order.at, |(_, at)| at);
         let says = narrator.ordered(order);

@@ -2,7 +2,7 @@
 //! or tap in the search dialog, which listens for `data-term`.
 
 use gloo_events::EventListener;
-use quorumscope_core::glossary::{Mentions, Term};
+use quorumscope_core::course::glossary::{Mentions, Term};
 use quorumscope_core::t;
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement};

@@ -1,12 +1,12 @@
 //! One way that a run goes, with its kept instants.
 
 use crate::run::snapshots::SnapshotCache;
-use quorumscope_core::budget::{Budget, under_way};
-use quorumscope_core::fault::Order;
-use quorumscope_core::scenario::Scenario;
-use quorumscope_core::time::Time;
-use quorumscope_core::trace::{Event, EventId, MessageId};
-use quorumscope_core::world::{Snapshot, World};
+use quorumscope_core::analysis::budget::{Budget, under_way};
+use quorumscope_core::engine::base::time::Time;
+use quorumscope_core::engine::fault::FaultInjection;
+use quorumscope_core::engine::scenario::Scenario;
+use quorumscope_core::engine::trace::{Event, EventId, MessageId};
+use quorumscope_core::engine::world::{Snapshot, World};
 use serde_json::Value;
 use std::cell::RefCell;
 use std::rc::Rc;
@@ -63,7 +63,7 @@ pub(super) struct Branch {
 
 impl Branch {
     pub(super) fn open(scenario: &Scenario, budget: Budget) -> Self {
-        let mut world = quorumscope_core::world::open(scenario);
+        let mut world = quorumscope_core::engine::world::open(scenario);
         world.remember(budget.events());
         world.record(true);
         Self::begin(
@@ -76,7 +76,7 @@ impl Branch {
     /// Another way from the present on, with these orders; at once, however long the past is.
     ///
     /// `None` if an order does not lie between the present and the end.
-    pub(super) fn fork(&self, orders: Vec<Order>) -> Option<Self> {
+    pub(super) fn fork(&self, orders: Vec<FaultInjection>) -> Option<Self> {
         let world = self.world.borrow().fork(orders)?;
         let snapshots = self.snapshots.until(world.events());
         Some(Self::begin(world, snapshots, self.budget))
@@ -120,7 +120,7 @@ impl Branch {
     pub(super) fn bytes(&self) -> usize {
         let world = self.world.borrow();
         // The nodes take about as much as their first kept instant.
-        let events = world.chronicle().events.len() * size_of::<Event>();
+        let events = world.event_log().events.len() * size_of::<Event>();
         events + under_way(world.as_ref()) + 2 * self.snapshots.bytes()
     }
 
@@ -201,7 +201,7 @@ impl Branch {
 
     /// Whether what happens next can be held without forgetting anything.
     pub(super) fn has_room(&self) -> bool {
-        self.world.borrow().chronicle().room() as u64 > CHUNK * CHUNK
+        self.world.borrow().event_log().room() as u64 > CHUNK * CHUNK
     }
 
     /// Whether a traitor may ask what it is to send.
@@ -270,7 +270,7 @@ impl Branch {
             return;
         };
         let past = kept.saturating_sub(PAST.min(self.budget.events() as u64 / 4));
-        let held = |id| world.chronicle().event(id).is_some();
+        let held = |id| world.event_log().event(id).is_some();
         let from = match held(past) && held(kept.saturating_sub(1)) {
             true => kept,
             false => past,
@@ -290,7 +290,7 @@ impl Branch {
             return under_way;
         }
         let (kept, _) = self.snapshots.by_events(sent)?;
-        let held = self.world.borrow().chronicle().event(kept).is_some();
+        let held = self.world.borrow().event_log().event(kept).is_some();
         if !held || sent - kept > FAR {
             return None;
         }

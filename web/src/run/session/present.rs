@@ -4,7 +4,7 @@ use super::*;
 use crate::run::board::{Attention, Board};
 use crate::run::exercise::veiled;
 use crate::run::present::thinned;
-use quorumscope_core::trace::{DropReason, place};
+use quorumscope_core::engine::trace::{DropReason, place};
 
 impl Session {
     /// What would be under way now on the way that the last change left, and is not on this one.
@@ -22,17 +22,17 @@ impl Session {
         let Some(ghost) = self.ghost() else {
             return Vec::new();
         };
-        ghost.chronicle(|chronicle| {
-            let events = &chronicle.events;
+        ghost.event_log(|event_log| {
+            let events = &event_log.events;
             let future = &events[events.partition_point(|event| event.at <= now)..];
             future
                 .iter()
                 .take(GHOST_DEPTH)
                 .filter_map(|event| match event.what {
-                    What::Delivered(transit) if transit.sent <= now => {
+                    EventKind::Delivered(transit) if transit.sent <= now => {
                         Some(on_its_way(transit, event.at, None))
                     }
-                    What::Dropped(transit, reason) if transit.sent <= now => {
+                    EventKind::Dropped(transit, reason) if transit.sent <= now => {
                         Some(on_its_way(transit, event.at, Some(reason)))
                     }
                     _ => None,
@@ -89,11 +89,11 @@ impl Session {
             flashes: flashes(world, recent),
             awaited: crate::run::questions::open(world),
             stats: world.stats().clone(),
-            promises: world.promises().into(),
+            promises: world.properties().into(),
             kinds: world.kinds(),
             impairments: world.impairments(),
             one_way: one_way(world),
-            idle: world.chronicle().idle.clone(),
+            idle: world.event_log().idle.clone(),
             board: Board::default(),
         };
         if self.secret {
@@ -119,7 +119,7 @@ const fn on_its_way(transit: Transit, lands: Time, lost: Option<DropReason>) -> 
 /// Links over which a partition lets messages pass one way: the way that is cut, while nodes are few.
 fn one_way(world: &dyn World) -> Vec<(NodeId, NodeId)> {
     let all = 0..world.nodes() as u16;
-    let parted = |node: &u16| world.condition(NodeId(*node)).side.is_some();
+    let parted = |node: &u16| world.node_status(NodeId(*node)).side.is_some();
     let named: Vec<NodeId> = all.filter(parted).map(NodeId).take(MOST_WAYS + 1).collect();
     let mut found = Vec::new();
     if named.len() > MOST_WAYS {
@@ -137,7 +137,7 @@ fn one_way(world: &dyn World) -> Vec<(NodeId, NodeId)> {
 
 fn actor(world: &dyn World, id: NodeId) -> Actor {
     let cast = &world.scenario().cast;
-    let mut condition = world.condition(id);
+    let mut condition = world.node_status(id);
     // Who lies from the start is a traitor before anything happened.
     if world.events() == 0 {
         condition.honest = world.scenario().behaviour_of(id, Time::ZERO).is_none();
@@ -153,18 +153,18 @@ fn actor(world: &dyn World, id: NodeId) -> Actor {
 }
 
 fn flashes(world: &dyn World, recent: Span) -> Vec<Flash> {
-    let events = &world.chronicle().events;
+    let events = &world.event_log().events;
     events[..place(events, world.events())]
         .iter()
         .rev()
         .take_while(|event| world.now().since(event.at) <= recent)
         .filter_map(|event| {
             let what = match &event.what {
-                What::Dropped(transit, reason) => Spark::Lost(*transit, *reason),
-                What::Claimed(Claim::Applied { .. } | Claim::Answered { .. }) => {
+                EventKind::Dropped(transit, reason) => Spark::Lost(*transit, *reason),
+                EventKind::Claimed(Claim::Applied { .. } | Claim::Answered { .. }) => {
                     Spark::Decided(event.node)
                 }
-                What::Broken { .. } => Spark::Broken(event.node),
+                EventKind::Broken { .. } => Spark::Broken(event.node),
                 _ => return None,
             };
             Some(Flash { at: event.at, what })

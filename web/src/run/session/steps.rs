@@ -2,9 +2,9 @@
 
 use super::branch::{Branch, Goal};
 use crate::ui::{Unit, Way};
-use quorumscope_core::protocol::{Claim, Label, Rule};
-use quorumscope_core::time::Time;
-use quorumscope_core::trace::{Event, EventId, What, place};
+use quorumscope_core::engine::base::time::Time;
+use quorumscope_core::engine::model::protocol::{Claim, Label, Rule};
+use quorumscope_core::engine::trace::{Event, EventId, EventKind, place};
 
 /// No single step goes further than this many turns without an event.
 const PATIENCE: u32 = 100_000;
@@ -79,7 +79,7 @@ impl Branch {
     /// Whether something happened that ends a step, since so many events had happened.
     fn counts_since(&self, before: u64, unit: Unit) -> bool {
         let world = self.world.borrow();
-        let events = &world.chronicle().events;
+        let events = &world.event_log().events;
         let mut fresh = place(events, before)..place(events, world.events());
         fresh.any(|place| counts(unit, events, place))
     }
@@ -157,7 +157,7 @@ impl Branch {
     /// those before it have to be looked at, too.
     fn last_before(&self, below: u64, unit: Unit) -> Option<(EventId, bool)> {
         let world = self.world.borrow();
-        let events = &world.chronicle().events;
+        let events = &world.event_log().events;
         let mut past = (0..place(events, below)).rev();
         let found = past.find(|place| counts(unit, events, *place));
         let first = events.first().filter(|first| first.id > 0);
@@ -171,21 +171,22 @@ impl Branch {
 fn counts(unit: Unit, events: &[Event], place: usize) -> bool {
     let event = &events[place];
     match (unit, &event.what) {
-        (Unit::Event, _) | (_, What::Broken { .. } | What::Ordered(_) | What::Lifted(_)) => true,
-        (Unit::Phase, What::Sent { kind, label, .. }) => {
+        (Unit::Event, _)
+        | (_, EventKind::Broken { .. } | EventKind::Ordered(_) | EventKind::Lifted(_)) => true,
+        (Unit::Phase, EventKind::Sent { kind, label, .. }) => {
             !sent_before(&events[..place], *kind, *label)
         }
-        (Unit::Phase, What::Claimed(claim)) => {
+        (Unit::Phase, EventKind::Claimed(claim)) => {
             matches!(claim, Claim::Answered { .. } | Claim::Entered { .. })
         }
-        (Unit::Phase, What::TimerFired { .. }) => true,
-        (Unit::Decision, What::Claimed(claim)) => matches!(
+        (Unit::Phase, EventKind::TimerFired { .. }) => true,
+        (Unit::Decision, EventKind::Claimed(claim)) => matches!(
             claim,
             Claim::Applied { .. } | Claim::Answered { .. } | Claim::Entered { .. }
         ),
-        (Unit::Turn, What::WornOut | What::Repaired) => true,
-        (Unit::Turn, What::Because(rule, _)) => rule.news && is_new(rule, &events[..place]),
-        (Unit::Turn, What::Claimed(claim)) => match claim {
+        (Unit::Turn, EventKind::WornOut | EventKind::Repaired) => true,
+        (Unit::Turn, EventKind::Because(rule, _)) => rule.news && is_new(rule, &events[..place]),
+        (Unit::Turn, EventKind::Claimed(claim)) => match claim {
             Claim::Entered { round, .. } => *round > 0,
             Claim::Suspects { .. } | Claim::RolledBack { .. } | Claim::Erased { .. } => true,
             _ => false,
@@ -198,7 +199,7 @@ fn counts(unit: Unit, events: &[Event], place: usize) -> bool {
 fn is_new(rule: &Rule, past: &[Event]) -> bool {
     /// So many events are long.
     const DEPTH: usize = 20_000;
-    let same = |event: &Event| matches!(event.what, What::Because(other, _) if other == rule);
+    let same = |event: &Event| matches!(event.what, EventKind::Because(other, _) if other == rule);
     !past.iter().rev().take(DEPTH).any(same)
 }
 
@@ -207,7 +208,7 @@ fn sent_before(past: &[Event], kind: u8, label: Label) -> bool {
     /// A phase takes no more events than this.
     const DEPTH: usize = 20_000;
     let same = |event: &Event| match event.what {
-        What::Sent {
+        EventKind::Sent {
             kind: other,
             label: about,
             ..

@@ -2,8 +2,9 @@
 
 use super::*;
 use crate::ui::Target;
-use quorumscope_core::spec::Spec;
-use quorumscope_core::trace::Event;
+use quorumscope_core::engine::model::spec::Spec;
+use quorumscope_core::engine::trace::Event;
+use quorumscope_core::systems::presets;
 use serde_json::{Value, json};
 
 fn open() -> Session {
@@ -72,14 +73,14 @@ fn ten_steps_back_at_once_are_ten_steps_back() {
 
 #[test]
 fn from_turning_point_to_turning_point_nothing_usual_stops_a_step() {
-    let preset = quorumscope_core::presets::find("crashed-primary").expect("a preset");
+    let preset = presets::find("crashed-primary").expect("a preset");
     let mut session = Session::open(&preset.scenario());
     let mut before = 0;
-    let mut next = |is: fn(&What) -> bool| {
+    let mut next = |is: fn(&EventKind) -> bool| {
         step(&mut session, Unit::Turn, Way::On, 1);
         let now = session.present(Span::ZERO).events;
-        session.reader().chronicle(|chronicle| {
-            let fresh = &chronicle.events[before as usize..now as usize];
+        session.reader().event_log(|event_log| {
+            let fresh = &event_log.events[before as usize..now as usize];
             before = now;
             assert!(
                 fresh.last().is_some_and(|last| fresh
@@ -89,8 +90,8 @@ fn from_turning_point_to_turning_point_nothing_usual_stops_a_step() {
             );
         });
     };
-    next(|what| matches!(what, What::Ordered(0)));
-    next(|what| matches!(what, What::Claimed(Claim::Entered { round: 1, .. })));
+    next(|what| matches!(what, EventKind::Ordered(0)));
+    next(|what| matches!(what, EventKind::Claimed(Claim::Entered { round: 1, .. })));
 }
 
 #[test]
@@ -130,7 +131,7 @@ fn what_a_long_run_forgot_comes_back_with_whoever_goes_there() {
     let end = to(&mut session, Time(1_000_000_000_000));
     let held = |session: &Session| {
         let reader = session.reader();
-        reader.chronicle(|chronicle| (chronicle.events[0].id, chronicle.events.len()))
+        reader.event_log(|event_log| (event_log.events[0].id, event_log.events.len()))
     };
     let (first, count) = held(&session);
     assert!(first > 0 && count <= 1000, "{first}, {count}");
@@ -294,13 +295,12 @@ fn time_stops_where_a_traitor_asks_what_to_send() {
 fn what_a_message_said_is_found_long_after_it_landed() {
     let mut session = open();
     let end = to(&mut session, Time(20_000_000));
-    let focus = session.reader().chronicle(|chronicle| {
-        let mut arrived = chronicle
-            .events
-            .iter()
-            .filter(|event| matches!(event.what, What::Delivered(transit) if transit.kind == 1));
+    let focus = session.reader().event_log(|event_log| {
+        let mut arrived = event_log.events.iter().filter(
+            |event| matches!(event.what, EventKind::Delivered(transit) if transit.kind == 1),
+        );
         let target = Target::Event(arrived.next().expect("a PRE-PREPARE").id);
-        Focus::of(Some(target), chronicle, &[])
+        Focus::of(Some(target), event_log, &[])
     });
     let contents = session.details(&focus).expect("a message").contents;
     assert_eq!(contents.expect("its contents")["value"], json!("c4#1"));
@@ -345,7 +345,7 @@ fn a_run_of_another_system_is_no_ghost() {
 #[test]
 fn a_run_from_the_gallery_leaves_no_ghost_and_a_change_of_it_does() {
     let mut session = open();
-    let preset = quorumscope_core::presets::find("crashed-primary");
+    let preset = presets::find("crashed-primary");
     session.replace(&preset.expect("a preset").scenario());
     assert!(session.ghost().is_none());
     order(&mut session, &[json!({ "do": "crash", "node": 2 })]);
@@ -359,12 +359,12 @@ fn only_what_a_traitor_says_otherwise_is_a_lie() {
     let scenario = crate::edit::setup::with_traitors(&Scenario::default(), 1, "double-vote");
     let mut session = Session::open(&scenario);
     session.explore(&mut || true);
-    let told = session.reader().chronicle(|chronicle| {
+    let told = session.reader().event_log(|event_log| {
         let came = |event: &Event| match event.what {
-            What::Delivered(transit) => Some((transit.from, transit.lie)),
+            EventKind::Delivered(transit) => Some((transit.from, transit.lie)),
             _ => None,
         };
-        chronicle.events.iter().filter_map(came).collect::<Vec<_>>()
+        event_log.events.iter().filter_map(came).collect::<Vec<_>>()
     });
     let liar = NodeId(3);
     assert!(told.iter().all(|(from, lie)| !lie || *from == liar));

@@ -7,7 +7,7 @@ use super::super::{Align, Ink, Scene};
 use super::Look;
 use super::rows::bar;
 use crate::geometry::{Rect, at, rect};
-use quorumscope_core::stage::{Cell, Cells, Fill, Text};
+use quorumscope_core::engine::model::stage::{Cell, Cells, Fill, Text};
 
 const HEIGHT: f32 = 20.0;
 const GAP: f32 = 3.0;

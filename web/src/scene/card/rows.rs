@@ -6,7 +6,7 @@ use super::super::shapes::{colour, on_circle};
 use super::super::{Align, Ink, Scene, Seg, node};
 use super::{FOOT, HEAD, Look, cells};
 use crate::geometry::{Point, Rect, at, rect};
-use quorumscope_core::stage::{Card, Dial, Row, Text};
+use quorumscope_core::engine::model::stage::{Card, Dial, Row, Text};
 use std::f32::consts::TAU;
 
 /// The least room between two texts of a row.

@@ -3,8 +3,8 @@
 use super::super::ring::witnesses;
 use super::super::ring_view::RingView;
 use crate::run::present::{Actor, Present};
-use quorumscope_core::protocol::NodeId;
-use quorumscope_core::stage::{Text, Tone};
+use quorumscope_core::engine::model::protocol::NodeId;
+use quorumscope_core::engine::model::stage::{Text, Tone};
 use quorumscope_core::t;
 
 /// The marks of a card that do not come from its system.

@@ -3,7 +3,7 @@
 use super::{Frame, SMALL, block, heads, legend, number, ticks};
 use crate::geometry::at;
 use crate::scene::{Align, Ink, Scene};
-use quorumscope_core::chart::Bars;
+use quorumscope_core::analysis::chart::Bars;
 
 /// The side of a mark that stands for one, and how far apart they are.
 const MARK: (f32, f32) = (9.0, 12.0);

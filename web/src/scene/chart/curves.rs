@@ -5,8 +5,8 @@ use super::{Frame, SMALL, across, aside, clipped, entry, ink, number, ticks};
 use crate::geometry::at;
 use crate::run::sorting::arrange;
 use crate::scene::{Align, Ink, Scene, Seg};
-use quorumscope_core::chart::{Curve, Curves, Stroke};
-use quorumscope_core::metric::Unit;
+use quorumscope_core::analysis::chart::{Curve, Curves, Stroke};
+use quorumscope_core::analysis::metric::Unit;
 use quorumscope_core::t;
 
 pub(super) fn draw(scene: &mut Scene, shape: &Curves, frame: Frame) {

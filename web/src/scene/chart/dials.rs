@@ -4,7 +4,7 @@ use super::{Frame, LINE, SMALL, number, wide};
 use crate::geometry::{Point, at, sin_cos};
 use crate::scene::{Align, Ink, Scene, Seg};
 use crate::ui::Target;
-use quorumscope_core::chart::{Dial, scale};
+use quorumscope_core::analysis::chart::{Dial, scale};
 use quorumscope_core::t;
 use std::f32::consts::TAU;
 

@@ -2,7 +2,7 @@
 
 use super::{LINE, curves, logs, matrix, wide};
 use crate::geometry::{Point, at};
-use quorumscope_core::chart::{Head, Key, Plot, Shape};
+use quorumscope_core::analysis::chart::{Head, Key, Plot, Shape};
 use quorumscope_core::t;
 
 /// Pictures narrower than this have narrow margins.

@@ -4,9 +4,9 @@ use super::{Frame, across, block, heads, inscribe, legend};
 use crate::geometry::at;
 use crate::scene::measure::SMALL;
 use crate::scene::{Ink, Scene};
-use quorumscope_core::chart::{Lanes, Piece};
-use quorumscope_core::metric::Unit;
-use quorumscope_core::time::Time;
+use quorumscope_core::analysis::chart::{Lanes, Piece};
+use quorumscope_core::analysis::metric::Unit;
+use quorumscope_core::engine::base::time::Time;
 
 /// The least width at which anybody sees a piece.
 const SEEN: f32 = 1.5;

@@ -3,8 +3,8 @@
 use super::{Frame, LINE, SMALL, aside, entry, heads, rectangle, wide};
 use crate::geometry::{Point, at};
 use crate::scene::{Align, Ink, Scene};
-use quorumscope_core::chart::{Log, Logs, Record};
-use quorumscope_core::stage::Hue;
+use quorumscope_core::analysis::chart::{Log, Logs, Record};
+use quorumscope_core::engine::model::stage::Hue;
 use quorumscope_core::t;
 
 /// A box is no larger than this, however few there are.

@@ -4,7 +4,7 @@ use super::{Frame, LINE, SMALL, block, ink, legend, wide};
 use crate::geometry::{Point, at};
 use crate::scene::{Align, Ink, Scene};
 use crate::ui::Target;
-use quorumscope_core::chart::{Map, Spot};
+use quorumscope_core::analysis::chart::{Map, Spot};
 use quorumscope_core::t;
 
 /// The side of a thing, and of one among many.

@@ -3,7 +3,7 @@
 use super::{Frame, SMALL, aside, block, heads, inscribe, legend, plain, rectangle, wide};
 use crate::geometry::at;
 use crate::scene::{Align, Ink, Scene};
-use quorumscope_core::chart::Matrix;
+use quorumscope_core::analysis::chart::Matrix;
 use quorumscope_core::t;
 
 /// A column is no wider than this, however few there are.

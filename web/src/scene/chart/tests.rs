@@ -3,12 +3,12 @@
 use super::*;
 use crate::geometry::Rect;
 use crate::scene::Mark;
-use quorumscope_core::chart::{Axis, Bars, Chart, Head, Pick, Source};
-use quorumscope_core::scenario::Scenario;
-use quorumscope_core::sweep::{Sweep, Sweeping};
+use quorumscope_core::analysis::chart::sweep::{Sweep, Sweeping};
+use quorumscope_core::analysis::chart::{Axis, Bars, Chart, Head, Pick, Source};
+use quorumscope_core::engine::base::time::Time;
+use quorumscope_core::engine::scenario::Scenario;
+use quorumscope_core::engine::world::{World, open};
 use quorumscope_core::systems;
-use quorumscope_core::time::Time;
-use quorumscope_core::world::{World, open};
 
 /// The chart of many runs, the more of them the more has happened in this one.
 fn some_of(sweep: Sweep, world: &dyn World) -> Plot {

@@ -4,7 +4,7 @@ use super::{Frame, LINE, SMALL, block, inscribe, legend};
 use crate::geometry::at;
 use crate::scene::{Align, Ink, Scene};
 use crate::ui::Target;
-use quorumscope_core::chart::Tree;
+use quorumscope_core::analysis::chart::Tree;
 
 pub(super) fn draw(scene: &mut Scene, shape: &Tree, frame: Frame) {
     legend(scene, shape.keys, frame);

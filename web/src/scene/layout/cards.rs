@@ -8,7 +8,7 @@ use super::super::card::steps;
 use super::{CardPlace, Layout, NodePlace, ring, tiers};
 use crate::geometry::{Point, Rect};
 use crate::run::board::Board;
-use quorumscope_core::stage::{Flow, Group, Slot};
+use quorumscope_core::engine::model::stage::{Flow, Group, Slot};
 
 /// No card is narrower.
 pub(super) const NARROWEST: f32 = 50.0;

@@ -4,7 +4,7 @@
 use super::{Layout, NAMED, NodePlace};
 use crate::geometry::{Point, at};
 use crate::scene::shapes::on_circle;
-use quorumscope_core::cast::{Cast, Place};
+use quorumscope_core::engine::model::membership::{Membership, Place};
 use quorumscope_core::text;
 use std::ops::Range;
 
@@ -23,7 +23,7 @@ const CORNERS: (f32, f32) = (34.0, 26.0);
 
 /// How much larger than usual the picture is on a stage of this size; many nodes leave it no room to grow.
 #[must_use]
-pub fn zoom(size: (f32, f32), cast: &Cast) -> f32 {
+pub fn zoom(size: (f32, f32), cast: &Membership) -> f32 {
     let stage = (size.0 / USUAL.0).min(size.1 / USUAL.1);
     if stage <= 1.0 {
         return 1.0;
@@ -36,7 +36,7 @@ pub fn zoom(size: (f32, f32), cast: &Cast) -> f32 {
 
 /// Where the nodes of a cast stand on a stage of this size.
 #[must_use]
-pub(in crate::scene) fn layout(size: (f32, f32), cast: &Cast) -> Layout {
+pub(in crate::scene) fn layout(size: (f32, f32), cast: &Membership) -> Layout {
     let (w, h) = (size.0.max(160.0), size.1.max(120.0));
     let aside = at_place(cast, Place::Beside).map(|nodes| nodes.len()).sum();
     let beside = beside(w, aside);
@@ -58,7 +58,7 @@ pub(in crate::scene) fn layout(size: (f32, f32), cast: &Cast) -> Layout {
 
 /// What the picture of a cast is called.
 #[must_use]
-pub fn shape(cast: &Cast) -> &'static str {
+pub fn shape(cast: &Membership) -> &'static str {
     if rows(cast).is_empty() {
         text!("ring")
     } else {
@@ -67,13 +67,13 @@ pub fn shape(cast: &Cast) -> &'static str {
 }
 
 /// The nodes of each role that stands at a place.
-fn at_place(cast: &Cast, place: Place) -> impl Iterator<Item = Range<u16>> + '_ {
+fn at_place(cast: &Membership, place: Place) -> impl Iterator<Item = Range<u16>> + '_ {
     let parts = cast.parts().filter(move |(role, _)| role.place == place);
     parts.map(|(_, nodes)| nodes)
 }
 
 /// The rows of a cast that stands in rows, from the top; a role without nodes takes no room.
-fn rows(cast: &Cast) -> Vec<Place> {
+fn rows(cast: &Membership) -> Vec<Place> {
     let mut tiers: Vec<u8> = Vec::new();
     for (role, nodes) in cast.parts() {
         if let Place::Tier(tier) = role.place
@@ -88,7 +88,7 @@ fn rows(cast: &Cast) -> Vec<Place> {
 }
 
 /// How many nodes stand on the ring, or in the longest row.
-fn standing(cast: &Cast) -> usize {
+fn standing(cast: &Membership) -> usize {
     let count = |place| at_place(cast, place).map(|nodes| nodes.len()).sum();
     let rows = rows(cast).into_iter().map(count);
     rows.chain([count(Place::Ring)]).max().unwrap_or(0)
@@ -96,14 +96,14 @@ fn standing(cast: &Cast) -> usize {
 
 impl Layout {
     /// Puts the nodes whose role stands here at these places, in order.
-    fn put(&mut self, cast: &Cast, at: Place, places: impl Iterator<Item = NodePlace>) {
+    fn put(&mut self, cast: &Membership, at: Place, places: impl Iterator<Item = NodePlace>) {
         for (node, place) in at_place(cast, at).flatten().zip(places) {
             self.nodes[usize::from(node)] = place;
         }
     }
 
     /// A ring, and what stands in its middle.
-    fn ring(&mut self, cast: &Cast) {
+    fn ring(&mut self, cast: &Membership) {
         let ((rx, ry), middle) = (self.reach, self.middle);
         let (turns, length) = even_turns(rx, ry, standing(cast));
         let radius = radius(length, standing(cast))
@@ -122,7 +122,7 @@ impl Layout {
     }
 
     /// Rows from the top, to the right of what stands beside them.
-    fn rows(&mut self, cast: &Cast, beside: f32) {
+    fn rows(&mut self, cast: &Membership, beside: f32) {
         let rows = rows(cast);
         let (top, under) = CORNERS;
         let (all, count) = (self.size.1 - top - under, rows.len() as f32);
@@ -140,7 +140,13 @@ impl Layout {
     }
 
     /// Nodes side by side, from one edge to another; the row has so much height around its middle.
-    fn row(&mut self, cast: &Cast, place: Place, (left, right): (f32, f32), (y, high): (f32, f32)) {
+    fn row(
+        &mut self,
+        cast: &Membership,
+        place: Place,
+        (left, right): (f32, f32),
+        (y, high): (f32, f32),
+    ) {
         let count: usize = at_place(cast, place).map(|nodes| nodes.len()).sum();
         let room = (right - left) / count.max(1) as f32;
         // A crown stands above whoever leads, and below whoever stands there, but a name needs its room.
@@ -237,13 +243,13 @@ fn even_turns(rx: f32, ry: f32, count: usize) -> (Vec<f32>, f32) {
 #[cfg(test)]
 pub(in crate::scene) mod tests {
     use super::*;
-    use quorumscope_core::cast::Role;
+    use quorumscope_core::engine::model::membership::Role;
     use quorumscope_core::systems;
 
     /// A cast of `ring` nodes in a ring and `beside` nodes beside it.
-    pub(in crate::scene) fn cast(ring: u16, beside: u16) -> Cast {
+    pub(in crate::scene) fn cast(ring: u16, beside: u16) -> Membership {
         let roles = systems::first().roles;
-        Cast::usual(roles).with(0, ring).with(1, beside)
+        Membership::usual(roles).with(0, ring).with(1, beside)
     }
 
     const fn role(name: &'static str, place: Place) -> Role {
@@ -289,12 +295,12 @@ pub(in crate::scene) mod tests {
             role("servers", Place::Ring),
         ];
         for size in [(880.0, 420.0), (390.0, 380.0), (640.0, 250.0)] {
-            let rows = layout(size, &Cast::usual(ROWS));
+            let rows = layout(size, &Membership::usual(ROWS));
             apart(&rows);
             let high = |node: usize| rows.nodes[node].at.y;
             assert!(high(3) < high(6) && high(6) < high(0), "{rows:?}");
             assert!(rows.nodes[9].at.x < rows.nodes[0].at.x);
-            apart(&layout(size, &Cast::usual(CENTRE).with(0, 1)));
+            apart(&layout(size, &Membership::usual(CENTRE).with(0, 1)));
         }
     }
 

@@ -3,7 +3,7 @@
 
 use super::cards::{Candidate, GAP, GROWTH, Need};
 use crate::geometry::{Rect, at, rect};
-use quorumscope_core::stage::Flow;
+use quorumscope_core::engine::model::stage::Flow;
 
 /// Cards are no further apart than this, across and down.
 const FURTHEST: (f32, f32) = (150.0, 120.0);

@@ -4,7 +4,7 @@
 
 use super::cards::{Candidate, GAP, GROWTH, NARROWEST, Need, Tier};
 use crate::geometry::{Rect, at, rect};
-use quorumscope_core::stage::Flow;
+use quorumscope_core::engine::model::stage::Flow;
 
 /// The room that a group's frame takes around its cards, and for its title above them.
 const FRAME: f32 = 6.0;

@@ -4,7 +4,7 @@ use super::super::Scene;
 use super::super::card::{Look, Status, draw};
 use super::{Entry, SIZE, entry};
 use crate::geometry::rect;
-use quorumscope_core::stage::{Card, Cell, Cells, Fill, Hue, Row, Text};
+use quorumscope_core::engine::model::stage::{Card, Cell, Cells, Fill, Hue, Row, Text};
 use quorumscope_core::{t, text};
 
 /// What makes a card look so.

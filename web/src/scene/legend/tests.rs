@@ -5,8 +5,8 @@ use crate::run::session::Session;
 use crate::scene::Mark;
 use crate::scene::layout::dots::layout;
 use crate::scene::ring::ring;
-use quorumscope_core::presets;
-use quorumscope_core::trace::What;
+use quorumscope_core::engine::trace::EventKind;
+use quorumscope_core::systems::presets;
 use std::collections::BTreeSet;
 
 /// The signs of a picture: texts that are no name, no number and no word.
@@ -29,13 +29,13 @@ fn explained(present: &Present) -> BTreeSet<String> {
 
 /// The instants after something was done to a run, broke in it, or led to a new round.
 fn telling(session: &Session) -> Vec<Time> {
-    let telling = |what: &What| {
+    let telling = |what: &EventKind| {
         matches!(
             what,
-            What::Ordered(_) | What::Broken { .. } | What::TimerFired { .. }
+            EventKind::Ordered(_) | EventKind::Broken { .. } | EventKind::TimerFired { .. }
         )
     };
-    session.reader().chronicle(|run| {
+    session.reader().event_log(|run| {
         let told = run.events.iter().filter(|event| telling(&event.what));
         told.map(|event| event.at + Span(30_000)).take(6).collect()
     })
@@ -67,7 +67,7 @@ fn every_sign_that_a_prepared_run_shows_is_explained() {
 
 #[test]
 fn no_two_marks_look_the_same() {
-    let session = Session::open(&quorumscope_core::scenario::Scenario::default());
+    let session = Session::open(&quorumscope_core::engine::scenario::Scenario::default());
     let present = session.present(Span::ZERO);
     let all: Vec<Entry> = nodes(&present)
         .into_iter()

@@ -7,11 +7,13 @@ use crate::run::session::Session;
 use crate::scene::layout::Need;
 use crate::scene::measure::SMALL;
 use crate::ui::{Target, Unit, Way};
-use quorumscope_core::presets;
-use quorumscope_core::scenario::Scenario;
-use quorumscope_core::stage::{Card, Opening, Row};
+use quorumscope_core::analysis::opening::Opening;
+use quorumscope_core::analysis::preset;
+use quorumscope_core::engine::base::time::{Span, Time};
+use quorumscope_core::engine::model::stage::{Card, Row};
+use quorumscope_core::engine::scenario::Scenario;
 use quorumscope_core::systems::LISTED;
-use quorumscope_core::time::{Span, Time};
+use quorumscope_core::systems::presets;
 
 /// The canvas in windows of 1280x800, 640x400 (a frame) and 390x844.
 const STAGES: [(f32, f32); 3] = [(912.0, 422.0), (640.0, 324.0), (390.0, 468.0)];
@@ -141,7 +143,7 @@ fn every_size_of_cluster_is_legible_and_only_small_ones_build_cards() {
 }
 
 /// The texts that the first row of a card must show, each in one of its forms.
-fn first_row(card: &Card) -> Vec<&quorumscope_core::stage::Text> {
+fn first_row(card: &Card) -> Vec<&quorumscope_core::engine::model::stage::Text> {
     match card.rows.first() {
         Some(Row::Line(text, _) | Row::Value(text, _) | Row::Arc { text, .. }) => vec![text],
         Some(Row::Dial(dial)) => vec![&dial.reading],
@@ -166,7 +168,7 @@ fn each_opening_run_is_drawn_as_cards_that_show_their_data_under_its_figures() {
     for listed in LISTED {
         let opening = Opening::of(listed.name);
         let preset = opening.preset.map(|name| presets::find(name).unwrap());
-        let scenario = preset.map_or_else(Scenario::default, presets::Preset::scenario);
+        let scenario = preset.map_or_else(Scenario::default, preset::Preset::scenario);
         assert_eq!(scenario.spec.name, listed.name);
         let present = seek(
             &mut Session::open(&scenario),

@@ -6,10 +6,11 @@ use super::*;
 use crate::run::present::Spark;
 use crate::run::session::Session;
 use crate::ui::{Unit, Way};
-use quorumscope_core::protocol::NodeId;
-use quorumscope_core::scenario::Scenario;
-use quorumscope_core::time::Span;
-use quorumscope_core::trace::{DropReason, Transit};
+use quorumscope_core::engine::base::time::Span;
+use quorumscope_core::engine::model::protocol::NodeId;
+use quorumscope_core::engine::scenario::Scenario;
+use quorumscope_core::engine::trace::{DropReason, Transit};
+use quorumscope_core::systems::presets;
 
 const SIZE: (f32, f32) = (912.0, 380.0);
 
@@ -21,7 +22,7 @@ fn drawn(present: &Present, layout: &Layout) -> Scene {
 /// The first instant of a preset at which something is so, and its picture.
 fn when(preset: &str, so: impl Fn(&Present) -> bool) -> (Present, Layout, Scene) {
     quorumscope_core::systems::add(quorumscope_core::systems::FIRST);
-    let preset = quorumscope_core::presets::find(preset).expect("a preset");
+    let preset = presets::find(preset).expect("a preset");
     let mut session = Session::open(&preset.scenario());
     for _ in 0..20_000 {
         session.step(Unit::Event, Way::On, 1);
@@ -173,7 +174,7 @@ fn among_many_nodes_messages_become_dots_sooner() {
     let dense = |nodes: u16, flights: usize| {
         let scenario = Scenario::parse(&format!(r#"{{ "nodes": {nodes} }}"#)).unwrap();
         let mut session = Session::open(&scenario);
-        session.seek(quorumscope_core::time::Time(70_000));
+        session.seek(quorumscope_core::engine::base::time::Time(70_000));
         session.pursue(&mut || true);
         let mut present = session.present(Span::ZERO);
         present.flights = vec![present.flights[0]; flights];

@@ -7,8 +7,8 @@ use super::{GUTTER, Sources};
 use crate::geometry::{Point, at};
 use crate::scene::shapes::{COLOURS, colour, star};
 use crate::ui::Target;
-use quorumscope_core::time::Time;
-use quorumscope_core::trace::DropReason;
+use quorumscope_core::engine::base::time::Time;
+use quorumscope_core::engine::trace::DropReason;
 
 /// With fewer arrows than this, each has a head.
 const HEADS: usize = 260;

@@ -7,8 +7,8 @@ use crate::geometry::at;
 use crate::run::sorting::arrange;
 use crate::scene::measure::width;
 use crate::scene::shapes::colour;
+use quorumscope_core::engine::base::time::Time;
 use quorumscope_core::t;
-use quorumscope_core::time::Time;
 
 /// With more phases in sight than this none can be told from the next.
 const MOST_BANDS: usize = 90;

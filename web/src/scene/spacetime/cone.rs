@@ -3,8 +3,8 @@
 use super::{GUTTER, Grid, Sources};
 use crate::geometry::at;
 use crate::scene::{Ink, Scene};
-use quorumscope_core::causality::{Cone, cone};
-use quorumscope_core::protocol::NodeId;
+use quorumscope_core::analysis::causality::{Cone, cone};
+use quorumscope_core::engine::model::protocol::NodeId;
 use quorumscope_core::text;
 
 /// What both lines mean.

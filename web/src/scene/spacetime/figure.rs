@@ -5,11 +5,11 @@ use super::{Grid, Sources, arrows, bands, signs};
 use crate::run::exercise::gives_away;
 use crate::run::knowledge::knows;
 use crate::run::marks::{some, stride};
-use quorumscope_core::chronicle::Chronicle;
-use quorumscope_core::protocol::NodeId;
-use quorumscope_core::space_time::{self, Kind, Sign};
-use quorumscope_core::time::Time;
-use quorumscope_core::trace::{DropReason, Event, Transit, What};
+use quorumscope_core::analysis::space_time::{self, Kind, Sign};
+use quorumscope_core::engine::base::time::Time;
+use quorumscope_core::engine::model::protocol::NodeId;
+use quorumscope_core::engine::trace::event_log::EventLog;
+use quorumscope_core::engine::trace::{DropReason, Event, EventKind, Transit};
 use std::ops::Range;
 
 /// No more events than this are looked at for one picture.
@@ -92,8 +92,8 @@ impl<'a> Figure<'a> {
     }
 
     /// Which events are in sight; what lands a little later was sent in sight.
-    fn window(&self, chronicle: &Chronicle) -> Range<usize> {
-        let events = &chronicle.events;
+    fn window(&self, event_log: &EventLog) -> Range<usize> {
+        let events = &event_log.events;
         let lanes = &self.grid.lanes;
         let from = Time(lanes.from as u64);
         let until = Time(lanes.end().0 + (lanes.span * 0.4) as u64);
@@ -103,13 +103,13 @@ impl<'a> Figure<'a> {
     }
 
     /// The other way from where the two part: its messages and decisions, faint and dashed.
-    fn otherwise(&mut self, ghost: &Chronicle) {
+    fn otherwise(&mut self, ghost: &EventLog) {
         let mut window = self.window(ghost);
         let parted = self.sources.parted;
         let after = ghost.events.partition_point(|event| event.at < parted);
         window.start = window.start.max(after).min(window.end);
         for event in some(&ghost.events, window, MOST_OTHER) {
-            if let What::Delivered(transit) = event.what {
+            if let EventKind::Delivered(transit) = event.what {
                 self.arrows.push(Arrow {
                     transit,
                     came: event.at,
@@ -143,12 +143,12 @@ impl<'a> Figure<'a> {
 
     /// Messages that arrived: some of them, where there are many.
     fn messages(&mut self) {
-        let chronicle = self.sources.chronicle;
-        let window = self.window(chronicle);
+        let event_log = self.sources.chronicle;
+        let window = self.window(event_log);
         let most = if window.len() > MOST { HAZE } else { MOST };
         self.every = stride(window.len(), most);
-        for event in some(&chronicle.events, window, most) {
-            if let (What::Delivered(transit), Some(alpha)) = (&event.what, self.alpha(event)) {
+        for event in some(&event_log.events, window, most) {
+            if let (EventKind::Delivered(transit), Some(alpha)) = (&event.what, self.alpha(event)) {
                 self.arrow(*transit, event.at, (None, true), alpha);
             }
         }
@@ -156,13 +156,13 @@ impl<'a> Figure<'a> {
 
     /// What is marked, and losses: all of it, while that can be told apart.
     fn marked(&mut self) {
-        let chronicle = self.sources.chronicle;
-        let window = self.window(chronicle);
-        let seen = &chronicle.events[window];
+        let event_log = self.sources.chronicle;
+        let window = self.window(event_log);
+        let seen = &event_log.events[window];
         let first = seen.first().map_or(0, |event| event.id);
         let after = first + seen.len() as u64;
         for id in self.sources.marks.within(first, after, MOST_SIGNS) {
-            let Some(event) = chronicle.event(id) else {
+            let Some(event) = event_log.event(id) else {
                 continue;
             };
             let Some(alpha) = self.alpha(event) else {
@@ -189,8 +189,8 @@ impl<'a> Figure<'a> {
         let scenario = self.sources.scenario;
         scenario.spec.uses.events
             && match event.what {
-                What::TimerFired { .. } => true,
-                What::Ordered(index) => {
+                EventKind::TimerFired { .. } => true,
+                EventKind::Ordered(index) => {
                     let action = scenario.script.get(index as usize);
                     action.is_some_and(|action| action.fault.name == "event")
                 }

@@ -8,7 +8,7 @@ use crate::geometry::{Point, Rect, at};
 use crate::scene::measure::width;
 use crate::scene::shapes::{polygon, star};
 use crate::ui::Target;
-use quorumscope_core::space_time::{self, Kind, Sign};
+use quorumscope_core::analysis::space_time::{self, Kind, Sign};
 
 /// The radius of the dot that every event has where events are all that a run is about; else 0.
 pub(super) fn event_radius(figure: &Figure<'_>) -> f32 {

@@ -5,12 +5,12 @@ use super::{GUTTER, Grid, Sources, bands};
 use crate::geometry::{Point, Rect, at};
 use crate::scene::measure::width;
 use crate::scene::{Align, Ink, Mark, Scene};
-use quorumscope_core::causality::cone;
-use quorumscope_core::protocol::NodeId;
-use quorumscope_core::stamps::{Stamp, Stamps, name_of, written};
+use quorumscope_core::analysis::causality::cone;
+use quorumscope_core::analysis::logical_time::{LamportTimestamp, LogicalTime, name_of, written};
+use quorumscope_core::engine::base::time::Time;
+use quorumscope_core::engine::model::protocol::NodeId;
+use quorumscope_core::engine::trace::{EventKind, Recipients};
 use quorumscope_core::t;
-use quorumscope_core::time::Time;
-use quorumscope_core::trace::{Recipients, What};
 
 /// More timestamps than this are a blur.
 const MOST: usize = 160;
@@ -84,12 +84,12 @@ impl Detail {
     }
 }
 
-fn in_sight<'a>(stamps: &'a Stamps, grid: &Grid, node: NodeId) -> &'a [Stamp] {
+fn in_sight<'a>(stamps: &'a LogicalTime, grid: &Grid, node: NodeId) -> &'a [LamportTimestamp] {
     stamps.within(node, Time(grid.lanes.from as u64), grid.end())
 }
 
 /// The vector clock of an event as it is written; empty if it is not at hand.
-fn kept(stamps: &Stamps, node: NodeId, stamp: &Stamp) -> String {
+fn kept(stamps: &LogicalTime, node: NodeId, stamp: &LamportTimestamp) -> String {
     let vector = stamps.kept_vector(node, stamp.event);
     vector.map_or_else(String::new, |vector| {
         written(&Vec::from_iter(vector.iter().map(|count| *count as usize)))
@@ -113,7 +113,7 @@ struct Label {
 }
 
 impl Label {
-    fn new(stamp: &Stamp, vector: String, grid: &Grid) -> Self {
+    fn new(stamp: &LamportTimestamp, vector: String, grid: &Grid) -> Self {
         Self {
             number: stamp.number.to_string(),
             stacked: !vector.is_empty() && grid.row() >= TWO_LINES,
@@ -203,7 +203,7 @@ pub(super) fn draw(
     let Some(stamps) = sources.stamps.filter(|_| detail != Detail::Unknown) else {
         return;
     };
-    let mut write = |node: NodeId, stamp: &Stamp, vector: String, ink: Ink| {
+    let mut write = |node: NodeId, stamp: &LamportTimestamp, vector: String, ink: Ink| {
         let place = &Place {
             event: grid.spot(stamp.at, node),
             offsets: match detail {
@@ -245,15 +245,20 @@ pub(super) fn draw(
 }
 
 /// Where a stamp may stand, the better first: away from the event's own arrow.
-fn offsets(sources: &Sources<'_>, grid: &Grid, node: NodeId, stamp: &Stamp) -> &'static [f32] {
+fn offsets(
+    sources: &Sources<'_>,
+    grid: &Grid,
+    node: NodeId,
+    stamp: &LamportTimestamp,
+) -> &'static [f32] {
     let event = sources.chronicle.event(stamp.event);
     let peer = match event.map(|event| &event.what) {
-        Some(What::Delivered(transit)) => transit.from,
-        Some(What::Sent {
+        Some(EventKind::Delivered(transit)) => transit.from,
+        Some(EventKind::Sent {
             to: Recipients::One(to),
             ..
         }) => *to,
-        Some(What::Sent {
+        Some(EventKind::Sent {
             to: Recipients::These(to),
             ..
         }) => to.iter().copied().max().unwrap_or(node),
@@ -271,14 +276,14 @@ fn offsets(sources: &Sources<'_>, grid: &Grid, node: NodeId, stamp: &Stamp) -> &
 fn selected<'a>(
     sources: &Sources<'_>,
     grid: &Grid,
-    stamps: &'a Stamps,
-) -> Option<(NodeId, &'a Stamp)> {
+    stamps: &'a LogicalTime,
+) -> Option<(NodeId, &'a LamportTimestamp)> {
     let focus = &sources.focus;
     let (id, _) = focus.event.filter(|_| focus.transit.is_none())?;
     let event = sources.chronicle.event(id)?;
     let step = match event.what {
-        What::Claimed(_) | What::Because(..) | What::TimerSet { .. } => event.cause,
-        What::Dropped(..) | What::Lifted(_) | What::Broken { .. } => return None,
+        EventKind::Claimed(_) | EventKind::Because(..) | EventKind::TimerSet { .. } => event.cause,
+        EventKind::Dropped(..) | EventKind::Lifted(_) | EventKind::Broken { .. } => return None,
         _ => id,
     };
     let mut lane = in_sight(stamps, grid, event.node).iter();

@@ -4,8 +4,9 @@ use super::*;
 use crate::geometry::Rect;
 use crate::run::session::Session;
 use crate::scene::{Mark, Seg};
-use quorumscope_core::trace::{Event, What};
-use quorumscope_core::{presets, systems};
+use quorumscope_core::engine::trace::{Event, EventKind};
+use quorumscope_core::systems;
+use quorumscope_core::systems::presets;
 
 /// The diagram on a desktop, in a frame and on a phone.
 const SIZES: [(f32, f32); 3] = [(912.0, 330.0), (640.0, 190.0), (390.0, 260.0)];
@@ -25,11 +26,11 @@ fn drawn(scenario: &Scenario, ms: u64, size: (f32, f32), select: fn(&Event) -> b
     let mut marks = Marks::default();
     marks.look(&session.reader());
     marks.stamp(present.actors.len(), true);
-    session.reader().chronicle(|chronicle| {
-        let selected = chronicle.events.iter().rfind(|event| select(event));
+    session.reader().event_log(|event_log| {
+        let selected = event_log.events.iter().rfind(|event| select(event));
         let sources = Sources {
             present: &present,
-            chronicle,
+            chronicle: event_log,
             ghost: None,
             now: present.now,
             stamps: marks.stamps.as_ref(),
@@ -49,7 +50,7 @@ fn drawn(scenario: &Scenario, ms: u64, size: (f32, f32), select: fn(&Event) -> b
 }
 
 fn claim(event: &Event) -> bool {
-    matches!(event.what, What::Claimed(_))
+    matches!(event.what, EventKind::Claimed(_))
 }
 
 /// Every text, with its colour and the room that it takes.

@@ -5,20 +5,20 @@ mod unchanged;
 
 use crate::text::ms;
 use crate::words::narration::Narrator;
-use quorumscope_core::fault::{Family, Order};
-use quorumscope_core::knob::Among;
-use quorumscope_core::protocol::NodeId;
+use quorumscope_core::engine::base::time::Time;
+use quorumscope_core::engine::fault::{Family, FaultInjection};
+use quorumscope_core::engine::model::knob::NodeFilter;
+use quorumscope_core::engine::model::protocol::NodeId;
+use quorumscope_core::engine::trace::{Event, EventKind};
+use quorumscope_core::engine::world::World;
 use quorumscope_core::t;
-use quorumscope_core::time::Time;
-use quorumscope_core::trace::{Event, What};
-use quorumscope_core::world::World;
 
 /// A run without a fault and with it. Both worlds stand where the fault begins, and their
 /// chronicles hold the future.
 struct Runs<'a> {
     without: &'a dyn World,
     with: &'a dyn World,
-    fault: &'a Order,
+    fault: &'a FaultInjection,
     /// What happens from the fault on, as far as both are known: without it, and with it.
     events: [&'a [Event]; 2],
     /// Until when both are known.
@@ -38,7 +38,7 @@ pub fn harmless(without: &dyn World, with: &dyn World, until: Time) -> Option<St
         scenario,
         promises: &[],
         run: None,
-        idle: &with.chronicle().idle,
+        idle: &with.event_log().idle,
         again: &[],
     };
     if let Some(idle) = narrator.came_to_nothing(before.len() as u32) {
@@ -74,7 +74,7 @@ pub fn harmless(without: &dyn World, with: &dyn World, until: Time) -> Option<St
 
 /// The events from one instant to another; `None` if the first of them are no longer held.
 fn between(world: &dyn World, from: Time, to: Time) -> Option<&[Event]> {
-    let events = &world.chronicle().events;
+    let events = &world.event_log().events;
     let held = events
         .first()
         .is_none_or(|first| first.id == 0 || first.at < from);
@@ -85,7 +85,8 @@ fn between(world: &dyn World, from: Time, to: Time) -> Option<&[Event]> {
 
 /// What nodes and the network do, without the script's own events.
 fn activity(events: &[Event]) -> impl Iterator<Item = &Event> {
-    let scripted = |event: &Event| matches!(event.what, What::Ordered(_) | What::Lifted(_));
+    let scripted =
+        |event: &Event| matches!(event.what, EventKind::Ordered(_) | EventKind::Lifted(_));
     events.iter().filter(move |event| !scripted(event))
 }
 
@@ -113,7 +114,7 @@ impl Runs<'_> {
     fn clients_reach_all(&self) -> Option<String> {
         let cast = &self.with.scenario().cast;
         let reaches = |client| {
-            let mut servers = cast.those(Among::Serving);
+            let mut servers = cast.those(NodeFilter::Serving);
             servers.all(|node| !self.with.severed(client, node) && !self.with.severed(node, client))
         };
         let mut clients = (cast.servers()..cast.total()).map(NodeId);

@@ -2,7 +2,7 @@
 
 use super::*;
 use crate::run::session::Session;
-use quorumscope_core::scenario::Scenario;
+use quorumscope_core::engine::scenario::Scenario;
 use serde_json::{Value, json};
 
 fn with(document: &Value) -> Scenario {
@@ -21,8 +21,8 @@ fn compared(document: &Value) -> Difference {
         (scenario, session.reader())
     });
     let [(old, older), (new, newer)] = &runs;
-    older.chronicle(|one| {
-        newer.chronicle(|other| {
+    older.event_log(|one| {
+        newer.event_log(|other| {
             let older = Way {
                 scenario: old,
                 run: one,

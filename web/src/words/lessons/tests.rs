@@ -2,8 +2,8 @@
 
 use super::*;
 use crate::run::session::Session;
+use quorumscope_core::engine::base::time::Time;
 use quorumscope_core::systems;
-use quorumscope_core::time::Time;
 
 /// Looks at a run as it stands at an instant.
 fn at<R>(scenario: &Scenario, time: Time, look: impl FnOnce(&dyn World) -> R) -> R {

@@ -3,10 +3,10 @@
 use super::Narrator;
 use super::crowd::Crowd;
 use crate::text::digest;
-use quorumscope_core::display::operations::Operations;
-use quorumscope_core::protocol::{About, Kind, Label, NodeId, Op, value_name};
-use quorumscope_core::say::{Fields, Said, say};
-use quorumscope_core::trace::Event;
+use quorumscope_core::analysis::operations::Operations;
+use quorumscope_core::engine::model::protocol::{About, Kind, Label, NodeId, Op, value_name};
+use quorumscope_core::engine::text::template::{Fields, Said, say};
+use quorumscope_core::engine::trace::Event;
 
 impl Narrator<'_> {
     /// The kind of message of this index.

@@ -4,9 +4,9 @@ use super::story::Story;
 use super::{Line, Narrator, Tone};
 use crate::edit::setup::typical;
 use crate::ui::Level;
-use quorumscope_core::promise::Standing;
-use quorumscope_core::time::{Span, Time};
-use quorumscope_core::trace::{Event, EventId, What, place};
+use quorumscope_core::engine::base::time::{Span, Time};
+use quorumscope_core::engine::check::property::PropertyStatus;
+use quorumscope_core::engine::trace::{Event, EventId, EventKind, place};
 
 /// The least milliseconds of wall time for which a line stays while time runs.
 const READ_MS: f64 = 1_200.0;
@@ -167,11 +167,11 @@ impl Broken {
 pub fn broken(narrator: &Narrator<'_>) -> Vec<Broken> {
     let all = narrator.promises.iter().enumerate();
     let mut found: Vec<Broken> = all
-        .filter_map(|(index, promise)| {
-            let line = first_break(narrator, index as u8, promise)?;
+        .filter_map(|(index, property)| {
+            let line = first_break(narrator, index as u8, property)?;
             Some(Broken {
                 promise: index as u8,
-                gravity: promise.promise.gravity,
+                gravity: property.promise.gravity,
                 line,
             })
         })
@@ -181,12 +181,12 @@ pub fn broken(narrator: &Narrator<'_>) -> Vec<Broken> {
 }
 
 /// The event at which a promise broke first, told; progress has none, for it is judged from outside.
-fn first_break(narrator: &Narrator<'_>, index: u8, promise: &Standing) -> Option<Line> {
-    let at = promise.witnesses.first()?.at;
+fn first_break(narrator: &Narrator<'_>, index: u8, property: &PropertyStatus) -> Option<Line> {
+    let at = property.witnesses.first()?.at;
     let events = narrator.events();
     let from = events.partition_point(|event| event.at < at);
     let mut at_once = events[from..].iter().take_while(|event| event.at == at);
-    let is = |what: &What| matches!(what, What::Broken { promise, .. } if *promise == index);
+    let is = |what: &EventKind| matches!(what, EventKind::Broken { promise: property, .. } if *property == index);
     narrator.tell(at_once.find(|event| is(&event.what))?, Level::First)
 }
 

@@ -1,8 +1,8 @@
 //! How the ledger and the inspector word what nodes hold, derived from each system's `Spec`.
 
-use quorumscope_core::display::operations::{Operations, key_name};
-use quorumscope_core::protocol::Cell;
-use quorumscope_core::spec::{Spec, Stage};
+use quorumscope_core::analysis::operations::{Operations, key_name};
+use quorumscope_core::engine::model::protocol::Cell;
+use quorumscope_core::engine::model::spec::{Spec, Stage};
 use quorumscope_core::t;
 
 /// The terms that apply to one system's cells.

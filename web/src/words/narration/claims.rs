@@ -2,11 +2,11 @@
 
 use super::crowd::Crowd;
 use super::{Narrator, Tone, Words};
-use quorumscope_core::protocol::{About, Claim, Label, Op};
-use quorumscope_core::say::{Fields, Said, say};
-use quorumscope_core::spec::Sentences;
+use quorumscope_core::engine::base::time::Span;
+use quorumscope_core::engine::model::protocol::{About, Claim, Label, Op};
+use quorumscope_core::engine::model::spec::Sentences;
+use quorumscope_core::engine::text::template::{Fields, Said, say};
 use quorumscope_core::text;
-use quorumscope_core::time::Span;
 
 const RETURNS: &str = text!("The read returns {result}.");
 

@@ -1,7 +1,7 @@
 //! Who does something alike: one node, or several that are told in one breath.
 
-use quorumscope_core::protocol::NodeId;
-use quorumscope_core::trace::{Event, Recipients, What};
+use quorumscope_core::engine::model::protocol::NodeId;
+use quorumscope_core::engine::trace::{Event, EventKind, Recipients};
 
 /// Some nodes, and whom they turn to.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -19,15 +19,15 @@ impl Crowd {
         for event in events {
             crowd.nodes.push(event.node);
             match &event.what {
-                What::Sent {
+                EventKind::Sent {
                     to: Recipients::One(to),
                     ..
                 } => crowd.to.push(*to),
-                What::Sent {
+                EventKind::Sent {
                     to: Recipients::These(some),
                     ..
                 } => crowd.to.extend(some.iter()),
-                What::Dropped(transit, _) => crowd.to.push(transit.to),
+                EventKind::Dropped(transit, _) => crowd.to.push(transit.to),
                 _ => {}
             }
         }

@@ -1,10 +1,10 @@
 //! Picking lines out of a story: by what they are about, by node, by words.
 
 use super::{Line, Member};
-use quorumscope_core::cast::Cast;
-use quorumscope_core::protocol::{Claim, NodeId};
-use quorumscope_core::say::Arg;
-use quorumscope_core::trace::{Event, Recipients, What};
+use quorumscope_core::engine::model::membership::Membership;
+use quorumscope_core::engine::model::protocol::{Claim, NodeId};
+use quorumscope_core::engine::text::template::Arg;
+use quorumscope_core::engine::trace::{Event, EventKind, Recipients};
 use quorumscope_core::{t, text};
 
 /// What a line may be about.
@@ -40,21 +40,25 @@ impl Sort {
 
     /// What an event is about.
     #[must_use]
-    pub const fn of(what: &What) -> Self {
+    pub const fn of(what: &EventKind) -> Self {
         match what {
-            What::Sent { .. } | What::Delivered(_) => Self::Messages,
-            What::Dropped(..) | What::Claimed(Claim::RolledBack { .. }) => Self::Losses,
-            What::TimerSet { .. }
-            | What::TimerCancelled { .. }
-            | What::TimerFired { .. }
-            | What::WorkBegun { .. }
-            | What::WorkDone { .. } => Self::Timers,
-            What::Ordered(_) | What::Lifted(_) | What::WornOut | What::Repaired => Self::Faults,
-            What::Broken { .. } => Self::Broken,
-            What::Claimed(Claim::Applied { .. } | Claim::Answered { .. }) => Self::Decisions,
-            What::Because(..) | What::Claimed(_) | What::Asked { .. } | What::Happened => {
-                Self::Steps
-            }
+            EventKind::Sent { .. } | EventKind::Delivered(_) => Self::Messages,
+            EventKind::Dropped(..) | EventKind::Claimed(Claim::RolledBack { .. }) => Self::Losses,
+            EventKind::TimerSet { .. }
+            | EventKind::TimerCancelled { .. }
+            | EventKind::TimerFired { .. }
+            | EventKind::WorkBegun { .. }
+            | EventKind::WorkDone { .. } => Self::Timers,
+            EventKind::Ordered(_)
+            | EventKind::Lifted(_)
+            | EventKind::WornOut
+            | EventKind::Repaired => Self::Faults,
+            EventKind::Broken { .. } => Self::Broken,
+            EventKind::Claimed(Claim::Applied { .. } | Claim::Answered { .. }) => Self::Decisions,
+            EventKind::Because(..)
+            | EventKind::Claimed(_)
+            | EventKind::Asked { .. }
+            | EventKind::Happened => Self::Steps,
         }
     }
 }
@@ -66,11 +70,11 @@ const COUNTS: [&str; 6] = ["votes", "by", "quorum", "prepares", "weak", "again"]
 #[must_use]
 pub fn concerns(event: &Event, node: NodeId) -> bool {
     let at_an_end = match event.what {
-        What::Sent {
+        EventKind::Sent {
             to: Recipients::One(to),
             ..
         } => to == node,
-        What::Delivered(transit) | What::Dropped(transit, _) => {
+        EventKind::Delivered(transit) | EventKind::Dropped(transit, _) => {
             transit.from == node || transit.to == node
         }
         _ => false,
@@ -81,7 +85,7 @@ pub fn concerns(event: &Event, node: NodeId) -> bool {
 /// Words to look for, in whatever order; `R2` and `replica 2` are the same.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Search {
-    cast: Cast,
+    cast: Membership,
     /// Words, and names of nodes by their letters.
     wanted: Vec<String>,
 }
@@ -89,7 +93,7 @@ pub struct Search {
 impl Search {
     /// What somebody typed, where these nodes take part.
     #[must_use]
-    pub fn new(text: &str, cast: Cast) -> Self {
+    pub fn new(text: &str, cast: Membership) -> Self {
         let (mut wanted, names) = read(text, &cast);
         wanted.extend(names);
         for word in &mut wanted {
@@ -154,7 +158,7 @@ impl Search {
 }
 
 /// The node that a word names by its role's one letter, as data files do: `b0` for `LB0`.
-fn by_letter(word: &str, cast: &Cast) -> Option<NodeId> {
+fn by_letter(word: &str, cast: &Membership) -> Option<NodeId> {
     let mut letters = word.chars();
     let letter = letters.next()?;
     let node = NodeId(letters.as_str().parse().ok()?);
@@ -162,7 +166,7 @@ fn by_letter(word: &str, cast: &Cast) -> Option<NodeId> {
 }
 
 /// The words of a text, and its nodes by their short names; what is a node's number is no word.
-fn read(text: &str, cast: &Cast) -> (Vec<String>, Vec<String>) {
+fn read(text: &str, cast: &Membership) -> (Vec<String>, Vec<String>) {
     let (mut words, mut names) = (Vec::new(), Vec::new());
     let mut letter = None;
     let mut text = text.to_lowercase();
@@ -215,8 +219,8 @@ fn read(text: &str, cast: &Cast) -> (Vec<String>, Vec<String>) {
 mod tests {
     use super::*;
     use crate::words::narration::Tone;
-    use quorumscope_core::scenario::Scenario;
-    use quorumscope_core::time::Time;
+    use quorumscope_core::engine::base::time::Time;
+    use quorumscope_core::engine::scenario::Scenario;
 
     fn line(text: &str) -> Line {
         let member = |node: u16| Member {
@@ -263,7 +267,7 @@ mod tests {
 
     #[test]
     fn every_node_is_found_by_its_name_its_short_name_and_its_letter() {
-        for preset in quorumscope_core::presets::known() {
+        for preset in quorumscope_core::systems::presets::known() {
             let cast = preset.scenario().cast;
             for (role, nodes) in cast.parts().filter(|(_, nodes)| !nodes.is_empty()) {
                 let node = NodeId(nodes.start);

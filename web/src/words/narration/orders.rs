@@ -1,9 +1,9 @@
 //! Orders of the script, in words.
 
 use super::Narrator;
-use quorumscope_core::fault::{Order, Sending, sentence};
-use quorumscope_core::say::Said;
-use quorumscope_core::trace::{Event, What};
+use quorumscope_core::engine::fault::{FaultInjection, Sending, sentence};
+use quorumscope_core::engine::text::template::Said;
+use quorumscope_core::engine::trace::{Event, EventKind};
 
 impl Narrator<'_> {
     pub(super) fn order(&self, index: u32, over: bool) -> Option<Said> {
@@ -19,11 +19,11 @@ impl Narrator<'_> {
 
     /// An order of the script in a sentence.
     #[must_use]
-    pub fn ordered(&self, order: &Order) -> String {
+    pub fn ordered(&self, order: &FaultInjection) -> String {
         self.phrase(order, false).text
     }
 
-    fn phrase(&self, order: &Order, over: bool) -> Said {
+    fn phrase(&self, order: &FaultInjection, over: bool) -> Said {
         let number = order.args.number("message");
         let sending = number.and_then(|number| sending(self.events(), number.unsigned_abs()));
         sentence(order, self.scenario, sending, over)
@@ -38,7 +38,7 @@ fn sending(events: &[Event], number: u64) -> Option<Sending> {
         let mut nearest = (low..=middle).rev().filter_map(|place| {
             let event = &events[place];
             match event.what {
-                What::Sent {
+                EventKind::Sent {
                     message,
                     kind,
                     label,

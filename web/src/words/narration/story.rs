@@ -5,9 +5,9 @@ mod many;
 use super::{Line, Narrator};
 use crate::edit::setup::typical;
 use crate::ui::Level;
-use quorumscope_core::protocol::{Claim, Label, NodeId};
-use quorumscope_core::time::Span;
-use quorumscope_core::trace::{Event, EventId, Recipients, What, place};
+use quorumscope_core::engine::base::time::Span;
+use quorumscope_core::engine::model::protocol::{Claim, Label, NodeId};
+use quorumscope_core::engine::trace::{Event, EventId, EventKind, Recipients, place};
 use std::collections::BTreeMap;
 
 /// Alike things are one as long as each follows another within as many deliveries.
@@ -110,7 +110,7 @@ impl<'a> Story<'a> {
         let mut open: BTreeMap<Key, usize> = BTreeMap::new();
         for event in events.take(self.depth) {
             // Among many nodes nearly all events are arrivals.
-            if matches!(event.what, What::Delivered(_)) && self.level != Level::Paper {
+            if matches!(event.what, EventKind::Delivered(_)) && self.level != Level::Paper {
                 continue;
             }
             let goes_on = |group: &Group<'_>| self.near(group, event) || self.beside(group, event);
@@ -198,15 +198,15 @@ impl<'a> Group<'a> {
 }
 
 /// Whether a step of a run begins with such an event.
-fn begins(what: &What) -> bool {
+fn begins(what: &EventKind) -> bool {
     matches!(
         what,
-        What::Delivered(_)
-            | What::Dropped(..)
-            | What::TimerFired { .. }
-            | What::Asked { .. }
-            | What::Ordered(_)
-            | What::Lifted(_)
+        EventKind::Delivered(_)
+            | EventKind::Dropped(..)
+            | EventKind::TimerFired { .. }
+            | EventKind::Asked { .. }
+            | EventKind::Ordered(_)
+            | EventKind::Lifted(_)
     )
 }
 
@@ -235,7 +235,7 @@ impl Story<'_> {
             });
         }
         Some(match &event.what {
-            What::Sent {
+            EventKind::Sent {
                 kind, label, to, ..
             } => {
                 let says = self.narrator.news_of(*kind).unwrap_or_default();
@@ -252,7 +252,7 @@ impl Story<'_> {
                     ..about
                 }
             }
-            What::Dropped(transit, reason) => {
+            EventKind::Dropped(transit, reason) => {
                 let Label {
                     sequence,
                     view,
@@ -264,11 +264,13 @@ impl Story<'_> {
                     ..key(reason.name(), sequence, view, digest)
                 }
             }
-            What::TimerFired { timer } => key(timer, 0, 0, 0),
+            EventKind::TimerFired { timer } => key(timer, 0, 0, 0),
             // Where a sentence names nothing that it is about, it is one for all who do it.
-            What::Because(rule, _) if !names_something(rule.says) => key(rule.name, 0, 0, 0),
-            What::Because(rule, label) => key(rule.name, label.sequence, label.view, label.digest),
-            What::Claimed(claim) => claimed(claim)?,
+            EventKind::Because(rule, _) if !names_something(rule.says) => key(rule.name, 0, 0, 0),
+            EventKind::Because(rule, label) => {
+                key(rule.name, label.sequence, label.view, label.digest)
+            }
+            EventKind::Claimed(claim) => claimed(claim)?,
             _ => return None,
         })
     }
@@ -286,10 +288,10 @@ impl Story<'_> {
             again: true,
         };
         Some(match &event.what {
-            What::Sent { kind, label, .. } => {
+            EventKind::Sent { kind, label, .. } => {
                 key("sent", *kind, (label.sequence, label.view, label.digest))
             }
-            What::TimerFired { timer } => key(timer, 0, (0, 0, 0)),
+            EventKind::TimerFired { timer } => key(timer, 0, (0, 0, 0)),
             _ => return None,
         })
     }

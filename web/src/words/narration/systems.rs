@@ -5,8 +5,8 @@ use super::cells::{self, Terms};
 use super::story::Story;
 use super::*;
 use crate::run::session::Session;
-use quorumscope_core::presets;
-use quorumscope_core::time::Span;
+use quorumscope_core::engine::base::time::Span;
+use quorumscope_core::systems::presets;
 use std::collections::BTreeSet;
 
 const LEVELS: [Level; 3] = [Level::First, Level::Steps, Level::Paper];
@@ -22,7 +22,7 @@ fn each_run(mut read: impl FnMut(&str, Narrator<'_>, &Session)) {
         session.seek(scenario.until);
         session.pursue(&mut || true);
         let present = session.present(Span::ZERO);
-        session.reader().chronicle(|run| {
+        session.reader().event_log(|run| {
             let narrator = Narrator {
                 scenario: &scenario,
                 promises: &present.promises,

@@ -2,24 +2,24 @@
 
 use super::*;
 use crate::run::session::Session;
-use quorumscope_core::presets;
-use quorumscope_core::scenario::Scenario;
+use quorumscope_core::engine::scenario::Scenario;
+use quorumscope_core::systems::presets;
 
 /// All lines of a whole run.
 fn told(scenario: &Scenario, level: Level) -> Vec<String> {
     let mut session = Session::open(scenario);
     session.explore(&mut || true);
-    let present = session.present(quorumscope_core::time::Span::ZERO);
+    let present = session.present(quorumscope_core::engine::base::time::Span::ZERO);
     let scenario = session.scenario();
-    session.reader().chronicle(|chronicle| {
+    session.reader().event_log(|event_log| {
         let narrator = Narrator {
             scenario: &scenario,
             idle: &Default::default(),
             again: &[],
             promises: &present.promises,
-            run: Some(chronicle),
+            run: Some(event_log),
         };
-        let lines = chronicle
+        let lines = event_log
             .events
             .iter()
             .filter_map(|e| narrator.tell(e, level));
@@ -108,9 +108,9 @@ fn whoever_asks_what_it_missed_is_not_said_to_lack_anything_and_an_end_is_no_beg
 fn a_message_that_was_tampered_with_is_called_by_its_kind_and_sender() {
     let mut session = Session::open(&Scenario::default());
     session.explore(&mut || true);
-    let (number, at, from) = session.reader().chronicle(|chronicle| {
-        let prepare = chronicle.events.iter().find_map(|event| match event.what {
-            What::Sent {
+    let (number, at, from) = session.reader().event_log(|event_log| {
+        let prepare = event_log.events.iter().find_map(|event| match event.what {
+            EventKind::Sent {
                 message, kind: 2, ..
             } => Some((message.0, event.at, event.node)),
             _ => None,

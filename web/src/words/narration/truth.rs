@@ -11,14 +11,14 @@ use super::*;
 use crate::run::marks::Marks;
 use crate::run::session::Session;
 use crate::text::{digest, ms};
-use quorumscope_core::chronicle::Chronicle;
-use quorumscope_core::fault::Behaviour;
-use quorumscope_core::knob::Value;
-use quorumscope_core::presets;
-use quorumscope_core::protocol::{About, Claim, value_name};
-use quorumscope_core::say::{capital, list, names};
-use quorumscope_core::time::Span;
-use quorumscope_core::trace::MessageId;
+use quorumscope_core::engine::base::time::Span;
+use quorumscope_core::engine::fault::Behaviour;
+use quorumscope_core::engine::model::knob::Value;
+use quorumscope_core::engine::model::protocol::{About, Claim, value_name};
+use quorumscope_core::engine::text::template::{capital, list, names};
+use quorumscope_core::engine::trace::MessageId;
+use quorumscope_core::engine::trace::event_log::EventLog;
+use quorumscope_core::systems::presets;
 use said::{claimed, says_the_same};
 use std::collections::BTreeSet;
 
@@ -36,12 +36,12 @@ fn with_run(scenario: &Scenario, read: impl FnOnce(Narrator<'_>)) {
     let scenario = session.scenario();
     let mut marks = Marks::default();
     marks.look(&session.reader());
-    session.reader().chronicle(|chronicle| {
+    session.reader().event_log(|event_log| {
         read(Narrator {
             scenario: &scenario,
             promises: &present.promises,
-            run: Some(chronicle),
-            idle: &chronicle.idle,
+            run: Some(event_log),
+            idle: &event_log.idle,
             again: marks.repeats.again(),
         });
     });
@@ -165,8 +165,12 @@ fn hold(narrator: &Narrator<'_>, line: &Line, preset: &str) {
         let one = format!(" 1 {} ", role.nouns());
         assert!(!format!(" {} ", line.text).contains(&one), "{at}");
     }
-    if let What::Broken { promise, witness } = first.what {
-        return show(narrator, line, promise, witness, &at);
+    if let EventKind::Broken {
+        promise: property,
+        witness,
+    } = first.what
+    {
+        return show(narrator, line, property, witness, &at);
     }
     // All numbers are values that were told.
     let mut text = format!("{} {}", line.text, line.why.as_deref().unwrap_or_default());
@@ -189,8 +193,8 @@ fn hold(narrator: &Narrator<'_>, line: &Line, preset: &str) {
 }
 
 /// A broken promise is told with the nodes, the number and the values of its witness.
-fn show(narrator: &Narrator<'_>, line: &Line, promise: u8, witness: u32, at: &str) {
-    let witness = &narrator.promises[usize::from(promise)].witnesses[witness as usize];
+fn show(narrator: &Narrator<'_>, line: &Line, property: u8, witness: u32, at: &str) {
+    let witness = &narrator.promises[usize::from(property)].witnesses[witness as usize];
     let says = line.why.as_deref().unwrap_or_default().to_lowercase();
     let all = names(&witness.nodes, &narrator.scenario.cast).to_lowercase();
     let one = |node: &NodeId| says.contains(&narrator.scenario.cast.name(*node).to_lowercase());
@@ -220,14 +224,16 @@ fn known(narrator: &Narrator<'_>, events: &[&Event], name: &str) -> Vec<Arg> {
         }
     };
     match (name, &events[0].what) {
-        (_, What::Ordered(index) | What::Lifted(index)) => ordered(narrator, *index, name),
+        (_, EventKind::Ordered(index) | EventKind::Lifted(index)) => {
+            ordered(narrator, *index, name)
+        }
         ("who", _) => vec![who],
         ("count", _) => {
             let named = |event: &&&Event| operation(narrator, event, label(narrator, event));
             let all: BTreeSet<String> = events.iter().filter_map(|event| named(&event)).collect();
             vec![Arg::Number(all.len() as u64)]
         }
-        ("to", What::Sent { .. } | What::Dropped(..)) => {
+        ("to", EventKind::Sent { .. } | EventKind::Dropped(..)) => {
             let to = events.iter().flat_map(|event| recipients(event));
             // All recipients are those of each sender, or there is but one sender.
             let senders: BTreeSet<NodeId> = events.iter().map(|event| sender(event)).collect();
@@ -235,7 +241,7 @@ fn known(narrator: &Narrator<'_>, events: &[&Event], name: &str) -> Vec<Arg> {
             vec![set(to.collect())]
         }
         // What it is about is still the request that was done before.
-        ("value", What::Claimed(Claim::Applied { label, ops, .. }))
+        ("value", EventKind::Claimed(Claim::Applied { label, ops, .. }))
             if ops.is_empty() && label.digest != 0 =>
         {
             let about = value(narrator, narrator.run.expect("a run"), label.digest);
@@ -248,16 +254,18 @@ fn known(narrator: &Narrator<'_>, events: &[&Event], name: &str) -> Vec<Arg> {
         ("about", _) => about(narrator, events[0]),
         ("quorum" | "prepares" | "weak", _) => vec![Arg::Number(counted(narrator, name))],
         // How often it was said before, by the last of them.
-        ("again", What::Sent { .. }) => {
+        ("again", EventKind::Sent { .. }) => {
             let last = events[events.len() - 1];
             let same = |event: &&Event| says_the_same(event, last);
             let before = narrator.events()[..last.id as usize].iter();
             vec![Arg::Number(before.filter(same).count() as u64)]
         }
-        ("again", What::TimerFired { timer }) => {
+        ("again", EventKind::TimerFired { timer }) => {
             let last = events[events.len() - 1];
             let same = |event: &&Event| match event.what {
-                What::TimerFired { timer: other } => (event.node, other) == (last.node, *timer),
+                EventKind::TimerFired { timer: other } => {
+                    (event.node, other) == (last.node, *timer)
+                }
                 _ => false,
             };
             let before = narrator.events()[..last.id as usize].iter();
@@ -270,22 +278,22 @@ fn known(narrator: &Narrator<'_>, events: &[&Event], name: &str) -> Vec<Arg> {
 
 fn recipients(event: &Event) -> Vec<NodeId> {
     match &event.what {
-        What::Sent {
+        EventKind::Sent {
             to: Recipients::One(to),
             ..
         } => vec![*to],
-        What::Sent {
+        EventKind::Sent {
             to: Recipients::These(some),
             ..
         } => some.to_vec(),
-        What::Delivered(transit) | What::Dropped(transit, _) => vec![transit.to],
+        EventKind::Delivered(transit) | EventKind::Dropped(transit, _) => vec![transit.to],
         _ => Vec::new(),
     }
 }
 
 fn sender(event: &Event) -> NodeId {
     match event.what {
-        What::Delivered(transit) | What::Dropped(transit, _) => transit.from,
+        EventKind::Delivered(transit) | EventKind::Dropped(transit, _) => transit.from,
         _ => event.node,
     }
 }
@@ -300,15 +308,15 @@ fn ends(event: &Event) -> impl Iterator<Item = NodeId> {
 fn label(narrator: &Narrator<'_>, event: &Event) -> Option<(About, Label)> {
     let kinds = narrator.scenario.spec.kinds;
     match &event.what {
-        What::Sent { kind, label, .. } => Some((kinds[usize::from(*kind)].about, *label)),
-        What::Delivered(transit) | What::Dropped(transit, _) => {
+        EventKind::Sent { kind, label, .. } => Some((kinds[usize::from(*kind)].about, *label)),
+        EventKind::Delivered(transit) | EventKind::Dropped(transit, _) => {
             Some((kinds[usize::from(transit.kind)].about, transit.label))
         }
-        What::Because(rule, label) => Some((rule.about, *label)),
-        What::Claimed(
+        EventKind::Because(rule, label) => Some((rule.about, *label)),
+        EventKind::Claimed(
             Claim::Reached { label, .. } | Claim::Applied { label, .. } | Claim::Erased { label },
         ) => Some((About::Number, *label)),
-        What::Claimed(Claim::TookOver { label }) => Some((About::State, *label)),
+        EventKind::Claimed(Claim::TookOver { label }) => Some((About::State, *label)),
         _ => None,
     }
 }
@@ -337,7 +345,7 @@ fn fact(narrator: &Narrator<'_>, event: &Event, name: &str) -> Option<Arg> {
     let one = |node: NodeId| Some(Arg::Nodes(vec![node]));
     let (labelled, names) = (label(narrator, event), narrator.operations());
     let kind = |kind: u8| narrator.scenario.spec.kinds[usize::from(kind)];
-    if let What::Claimed(claim) = &event.what
+    if let EventKind::Claimed(claim) = &event.what
         && let Some(said) = claimed(name, claim)
     {
         return Some(said);
@@ -347,58 +355,71 @@ fn fact(narrator: &Narrator<'_>, event: &Event, name: &str) -> Option<Arg> {
         ("round", _) => number(labelled?.1.view.into()),
         ("digest", _) => text(&digest(labelled?.1.digest)),
         ("number", _) => number(labelled?.1.sequence),
-        ("value", What::Claimed(Claim::Applied { ops, .. })) if !ops.is_empty() => {
+        ("value", EventKind::Claimed(Claim::Applied { ops, .. })) if !ops.is_empty() => {
             text(&names.resolve(&value_name(ops)))
         }
         ("value", _) => text(&value(narrator, narrator.run?, labelled?.1.digest)?),
-        ("votes", What::Claimed(Claim::Reached { votes, .. })) => {
+        ("votes", EventKind::Claimed(Claim::Reached { votes, .. })) => {
             // What came too early was kept, and is counted one by one.
             let most = vouching(narrator, event);
             let enough = narrator.scenario.votes().quorum.min(most);
             assert!((enough..=most).contains(votes), "{event:?}, of {most}");
             number((*votes).into())
         }
-        ("by", What::Claimed(Claim::Answered { by, .. })) => {
+        ("by", EventKind::Claimed(Claim::Answered { by, .. })) => {
             assert_eq!(*by, answering(narrator, event), "{event:?}");
             number((*by).into())
         }
         ("op", _) => text(&names.resolve(&operation(narrator, event, labelled)?)),
-        ("result", What::Claimed(Claim::Answered { op, result, .. })) => {
+        ("result", EventKind::Claimed(Claim::Answered { op, result, .. })) => {
             text(&names.result(*op, *result)?)
         }
-        ("from", What::Delivered(transit) | What::Dropped(transit, _)) => one(transit.from),
-        ("message", What::Sent { kind: index, .. }) => text(kind(*index).one),
-        ("kind", What::Sent { kind: index, .. }) => text(kind(*index).title),
-        ("message", What::Delivered(transit) | What::Dropped(transit, _)) => {
+        ("from", EventKind::Delivered(transit) | EventKind::Dropped(transit, _)) => {
+            one(transit.from)
+        }
+        ("message", EventKind::Sent { kind: index, .. }) => text(kind(*index).one),
+        ("kind", EventKind::Sent { kind: index, .. }) => text(kind(*index).title),
+        ("message", EventKind::Delivered(transit) | EventKind::Dropped(transit, _)) => {
             text(kind(transit.kind).one)
         }
         (
             "servers",
-            What::Sent {
+            EventKind::Sent {
                 to: Recipients::Role { role, .. },
                 ..
             },
         ) => text(narrator.scenario.cast.roles()[usize::from(*role)].nouns()),
-        ("rule", What::Because(rule, _)) => text(rule.name),
-        ("source", What::Because(rule, _)) => text(rule.source),
+        ("rule", EventKind::Because(rule, _)) => text(rule.name),
+        ("source", EventKind::Because(rule, _)) => text(rule.source),
         (
             "timer",
-            What::TimerSet { timer, .. }
-            | What::TimerCancelled { timer }
-            | What::TimerFired { timer },
+            EventKind::TimerSet { timer, .. }
+            | EventKind::TimerCancelled { timer }
+            | EventKind::TimerFired { timer },
         ) => text(narrator.word(timer)),
-        ("piece", What::WorkBegun { piece, .. } | What::WorkDone { piece }) => {
+        ("piece", EventKind::WorkBegun { piece, .. } | EventKind::WorkDone { piece }) => {
             text(narrator.word(piece))
         }
-        ("until", What::TimerSet { until, .. } | What::WorkBegun { until, .. }) => {
+        ("until", EventKind::TimerSet { until, .. } | EventKind::WorkBegun { until, .. }) => {
             text(&ms(*until))
         }
-        ("witness", What::Broken { promise, witness }) => {
-            let promise = &narrator.promises[usize::from(*promise)];
-            text(&names.witness(&promise.witnesses[*witness as usize]))
+        (
+            "witness",
+            EventKind::Broken {
+                promise: property,
+                witness,
+            },
+        ) => {
+            let property = &narrator.promises[usize::from(*property)];
+            text(&names.witness(&property.witnesses[*witness as usize]))
         }
-        ("promise", What::Broken { promise, .. }) => {
-            let name = narrator.promises[usize::from(*promise)].promise.name;
+        (
+            "promise",
+            EventKind::Broken {
+                promise: property, ..
+            },
+        ) => {
+            let name = narrator.promises[usize::from(*property)].promise.name;
             text(&narrator.scenario.spec.property_title(name))
         }
         _ => None,
@@ -412,10 +433,10 @@ fn operation(
     labelled: Option<(About, Label)>,
 ) -> Option<String> {
     let (client, number) = match &event.what {
-        What::Claimed(
+        EventKind::Claimed(
             Claim::Answered { op, .. } | Claim::Failed { op, .. } | Claim::Worked { op },
         ) => return Some(op.to_string()),
-        What::Asked { number } => (event.node, u64::from(*number)),
+        EventKind::Asked { number } => (event.node, u64::from(*number)),
         _ => {
             let client = ends(event).find(|node| narrator.scenario.cast.is_client(*node));
             (client?, labelled?.1.sequence)
@@ -435,7 +456,7 @@ fn about(narrator: &Narrator<'_>, event: &Event) -> Vec<Arg> {
 }
 
 /// The value behind a digest, as a message that brought it said; or by those who executed it.
-fn value(narrator: &Narrator<'_>, run: &Chronicle, digest: u64) -> Option<String> {
+fn value(narrator: &Narrator<'_>, run: &EventLog, digest: u64) -> Option<String> {
     let null = || Some(narrator.scenario.spec.sentences.null.into());
     if digest == 0 {
         return null();
@@ -453,7 +474,7 @@ fn value(narrator: &Narrator<'_>, run: &Chronicle, digest: u64) -> Option<String
 /// How many vouch for what a replica holds, by the votes that were delivered to it: itself and
 /// the primary's proposal included.
 fn vouching(narrator: &Narrator<'_>, event: &Event) -> u32 {
-    let What::Claimed(Claim::Reached { stage, label, .. }) = event.what else {
+    let EventKind::Claimed(Claim::Reached { stage, label, .. }) = event.what else {
         return 0;
     };
     let name = narrator.scenario.spec.stages[usize::from(stage)].name;
@@ -474,7 +495,7 @@ fn vouching(narrator: &Narrator<'_>, event: &Event) -> u32 {
 
 /// How many gave a client the result that it accepted, by the replies that were delivered to it.
 fn answering(narrator: &Narrator<'_>, event: &Event) -> u32 {
-    let What::Claimed(Claim::Answered { op, result, .. }) = event.what else {
+    let EventKind::Claimed(Claim::Answered { op, result, .. }) = event.what else {
         return 0;
     };
     let same = |label: Label| label.sequence == u64::from(op.number) && label.digest == result;
@@ -492,7 +513,7 @@ fn delivered<'a>(
     let kinds = narrator.scenario.spec.kinds;
     let past = &narrator.events()[..event.id as usize];
     past.iter().filter_map(move |other| match other.what {
-        What::Delivered(transit) if other.node == event.node => {
+        EventKind::Delivered(transit) if other.node == event.node => {
             let named = kinds[usize::from(transit.kind)].name == kind;
             (named && wanted(transit.label)).then_some(transit.from)
         }
@@ -506,11 +527,11 @@ fn ordered(narrator: &Narrator<'_>, index: u32, name: &str) -> Vec<Arg> {
     let number = order.args.number("message").map(i64::unsigned_abs);
     let is = |message: MessageId| Some(message.0) == number;
     let mut events = narrator.events().iter();
-    let sent = events.find(|e| matches!(e.what, What::Sent { message, .. } if is(message)));
+    let sent = events.find(|e| matches!(e.what, EventKind::Sent { message, .. } if is(message)));
     let known = sent.and_then(|sent| match (name, &sent.what) {
         ("from", _) => Some(Arg::Nodes(vec![sent.node])),
-        ("kind", What::Sent { kind, .. }) => Some(Arg::Text(narrator.kind(*kind)?.one.into())),
-        ("about", What::Sent { label, .. }) => Some(Arg::Text(format!(
+        ("kind", EventKind::Sent { kind, .. }) => Some(Arg::Text(narrator.kind(*kind)?.one.into())),
+        ("about", EventKind::Sent { label, .. }) => Some(Arg::Text(format!(
             "number {} in view {}",
             label.sequence, label.view
         ))),
@@ -530,7 +551,9 @@ fn ordered(narrator: &Narrator<'_>, index: u32, name: &str) -> Vec<Arg> {
             }
         });
         let args: Vec<String> = args.collect();
-        return vec![Arg::Text(quorumscope_core::say::list(&args))];
+        return vec![Arg::Text(quorumscope_core::engine::text::template::list(
+            &args,
+        ))];
     }
     let own = order
         .args

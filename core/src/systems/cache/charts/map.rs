@@ -1,14 +1,16 @@
 //! Where the origin, the edges and the clients are, and how far apart.
 
 use super::key;
-use crate::chart::{Chart, Head, Line, Look, Map, Plot, Shape, Source, Spot, places, round};
-use crate::latency::{Latency, Regions};
-use crate::metric::asked;
-use crate::protocol::NodeId;
-use crate::say::{filled, list};
+use crate::analysis::chart::{
+    Chart, Head, Line, Look, Map, Plot, Shape, Source, Spot, places, round,
+};
+use crate::analysis::metric::asked;
+use crate::engine::base::time::Span;
+use crate::engine::model::protocol::NodeId;
+use crate::engine::network::latency::{Latency, Regions};
+use crate::engine::text::template::{filled, list};
+use crate::engine::world::World;
 use crate::systems::cache::{EDGES, How, ORIGIN};
-use crate::time::Span;
-use crate::world::World;
 use crate::{t, text};
 
 pub(super) const MAP: Chart = Chart {
@@ -21,7 +23,7 @@ pub(super) const MAP: Chart = Chart {
 const HERE: u8 = 0;
 const NONE: u8 = 1;
 const DOWN: u8 = 2;
-const KEYS: &[crate::chart::Key] = &[
+const KEYS: &[crate::analysis::chart::Key] = &[
     key(text!("cache or origin"), Look::Main),
     key("clients only", Look::Faint),
     key(text!("down"), Look::Bad),
@@ -75,7 +77,7 @@ fn spot(world: &dyn World, regions: &Regions, place: usize, at: (f64, f64)) -> S
     let serves = || (0..cast.servers()).map(NodeId).filter(|node| here(*node));
     let names: Vec<String> = serves().map(|node| cast.short(node)).collect();
     let mean = latency(world, &here).map(|mean| t!("latency {mean}", mean));
-    let up = serves().any(|node| world.condition(node).up);
+    let up = serves().any(|node| world.node_status(node).up);
     Spot {
         at,
         state: match (names.is_empty(), up) {
@@ -98,7 +100,11 @@ fn everywhere_alike(world: &dyn World) -> Plot {
     let count = usize::from(cast.count(EDGES));
     let spot = |node: NodeId, at| Spot {
         at,
-        state: if world.condition(node).up { HERE } else { DOWN },
+        state: if world.node_status(node).up {
+            HERE
+        } else {
+            DOWN
+        },
         head: Head {
             name: cast.short(node),
             node: Some(node),

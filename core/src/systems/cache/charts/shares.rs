@@ -2,14 +2,14 @@
 
 use super::key;
 use super::theory::{self, Theory};
-use crate::chart::{Axis, Chart, Curve, Curves, Look, Plot, Shape, Source, Stroke, step};
-use crate::chronicle::Asked;
-use crate::consistency::{of_run, stale};
-use crate::metric::{Unit, asked};
-use crate::say::{filled, list};
+use crate::analysis::chart::{Axis, Chart, Curve, Curves, Look, Plot, Shape, Source, Stroke, step};
+use crate::analysis::metric::{Unit, asked};
+use crate::engine::base::time::Time;
+use crate::engine::check::consistency::{of_run, stale};
+use crate::engine::text::template::{filled, list};
+use crate::engine::trace::event_log::Asked;
+use crate::engine::world::World;
 use crate::systems::cache::How;
-use crate::time::Time;
-use crate::world::World;
 use crate::{t, text};
 use std::iter;
 

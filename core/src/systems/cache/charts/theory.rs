@@ -5,13 +5,13 @@
 //! there is no room for them, Che's approximation (Che, Tung & Wang, Hierarchical web caching
 //! systems, IEEE JSAC 2002).
 
-use crate::latency::Latency;
-use crate::protocol::NodeId;
-use crate::scenario::Scenario;
+use crate::engine::base::time::Span;
+use crate::engine::model::protocol::NodeId;
+use crate::engine::network::latency::Latency;
+use crate::engine::scenario::Scenario;
 use crate::systems::cache::EDGES;
 use crate::systems::cache::route::{Routing, by_distance};
 use crate::systems::cache::spec::settings;
-use crate::time::Span;
 
 /// Shares of gets, where theory knows them.
 #[derive(Clone, Copy, Debug)]

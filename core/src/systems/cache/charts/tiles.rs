@@ -1,12 +1,12 @@
 //! On each edge its copies as tiles: how old they are, and which were replaced since.
 
 use super::key;
-use crate::ascending::ascending;
-use crate::chart::{Chart, Head, Look, Matrix, Plot, Shape, Source};
-use crate::protocol::NodeId;
+use crate::analysis::chart::{Chart, Head, Look, Matrix, Plot, Shape, Source};
+use crate::engine::base::sorted::ascending;
+use crate::engine::base::time::Span;
+use crate::engine::model::protocol::NodeId;
+use crate::engine::world::World;
 use crate::systems::cache::{EDGES, ORIGIN, spec};
-use crate::time::Span;
-use crate::world::World;
 use crate::{t, text};
 
 pub(super) const TILES: Chart = Chart {
@@ -23,7 +23,7 @@ const YOUNG: u8 = 0;
 const AGING: u8 = 1;
 const OVER: u8 = 2;
 const REPLACED: u8 = 3;
-const AGES: &[crate::chart::Key] = &[
+const AGES: &[crate::analysis::chart::Key] = &[
     key(text!("fresh entry"), Look::Main),
     key("past half its lifetime", Look::Warn),
     key(text!("expired entry"), Look::Faint),
@@ -65,7 +65,7 @@ fn plot(world: &dyn World) -> Plot {
         let head = Head {
             name: cast.short(edge),
             node: Some(edge),
-            note: if world.condition(edge).up {
+            note: if world.node_status(edge).up {
                 ""
             } else {
                 t!("down")

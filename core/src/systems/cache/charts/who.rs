@@ -1,14 +1,14 @@
 //! Which edge has which key where edges share them, and what moves when one of them goes.
 
 use super::key;
-use crate::chart::{Chart, Head, Line, Look, Map, Plot, Shape, Source, Spot, round};
-use crate::protocol::NodeId;
-use crate::say::list;
+use crate::analysis::chart::{Chart, Head, Line, Look, Map, Plot, Shape, Source, Spot, round};
+use crate::engine::model::protocol::NodeId;
+use crate::engine::text::template::list;
+use crate::engine::world::World;
 use crate::systems::cache::EDGES;
 use crate::systems::cache::Settings;
 use crate::systems::cache::route::{Routing, hash, owner};
 use crate::systems::cache::spec::settings;
-use crate::world::World;
 use crate::{t, text};
 
 pub(super) const WHO: Chart = Chart {
@@ -24,7 +24,7 @@ const MOST: u32 = 60;
 const EDGE: u8 = 0;
 const STAYS: u8 = 1;
 const MOVES: u8 = 2;
-const KEYS: &[crate::chart::Key] = &[
+const KEYS: &[crate::analysis::chart::Key] = &[
     key(text!("edge cache"), Look::Second),
     key("key that stays", Look::Faint),
     key("key that moves", Look::Warn),
@@ -64,7 +64,7 @@ fn plot(world: &dyn World) -> Plot {
     let down = edges
         .iter()
         .copied()
-        .filter(|edge| !world.condition(*edge).up);
+        .filter(|edge| !world.node_status(*edge).up);
     let down: Vec<NodeId> = down.collect();
     let all_up = down.is_empty();
     let owners = Owners {
@@ -133,7 +133,7 @@ fn edge_spots(world: &dyn World, edges: &[NodeId]) -> Vec<Spot> {
         head: Head {
             name: world.scenario().cast.short(*edge),
             node: Some(*edge),
-            note: if world.condition(*edge).up {
+            note: if world.node_status(*edge).up {
                 ""
             } else {
                 t!("down")

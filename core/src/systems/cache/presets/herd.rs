@@ -1,6 +1,6 @@
 //! Many who want the same at once.
 
-use crate::presets::{Chapter, Expect, Preset};
+use crate::analysis::preset::{Chapter, Expect, Preset};
 
 pub(super) const HERD: Preset = Preset {
     name: "thundering-herd",

@@ -1,6 +1,6 @@
 //! What becomes of copies when the origin changes.
 
-use crate::presets::{Chapter, DropReason, Expect, Preset};
+use crate::analysis::preset::{Chapter, DropReason, Expect, Preset};
 
 pub(super) const YESTERDAY: Preset = Preset {
     name: "yesterdays-news",

@@ -1,6 +1,6 @@
 //! When an edge goes dark, or the origin.
 
-use crate::presets::{Chapter, DropReason, Expect, Preset};
+use crate::analysis::preset::{Chapter, DropReason, Expect, Preset};
 
 pub(super) const DARK: Preset = Preset {
     name: "tokyo-goes-dark",

@@ -1,6 +1,6 @@
 //! An expired entry is served while it is refreshed.
 
-use crate::presets::{Chapter, Expect, Preset};
+use crate::analysis::preset::{Chapter, Expect, Preset};
 
 pub(super) const REVALIDATE: Preset = Preset {
     name: "stale-while-revalidate",

@@ -1,6 +1,6 @@
 //! What copies near the users are worth.
 
-use crate::presets::{Chapter, Expect, Preset};
+use crate::analysis::preset::{Chapter, Expect, Preset};
 
 pub(super) const FIRST: Preset = Preset {
     name: "hit-miss-stale",

@@ -1,9 +1,9 @@
 //! What to try with caches, from one that works to one that is alone.
 
 use super::settings;
-use crate::lesson::{Lesson, asked_and_answered};
+use crate::analysis::lesson::{Lesson, asked_and_answered};
+use crate::engine::base::time::Time;
 use crate::t;
-use crate::time::Time;
 use serde_json::json;
 
 /// When things go wrong in a lesson where they do, in milliseconds.

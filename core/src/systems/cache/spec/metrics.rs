@@ -1,11 +1,11 @@
 //! What is measured of caches.
 
 use super::super::How;
-use crate::metric::{
+use crate::analysis::metric::{
     ANSWERED, ASKED, DROPPED, FAILED, LATENCY_MEAN, LATENCY_P50, LATENCY_P90, LATENCY_P99,
     MESSAGES_PER_ANSWER, Metric, STALE, THROUGHPUT, Unit, asked,
 };
-use crate::world::World;
+use crate::engine::world::World;
 
 /// In the order of reports.
 pub(in crate::systems::cache) const ALL: &[&Metric] = &[

@@ -2,11 +2,11 @@
 
 use super::super::EDGES;
 use super::super::route::{Points, Routing, points};
-use crate::cast::Cast;
-use crate::knob::{Args, Knob, Misfit, Takes, Usual, Value};
-use crate::protocol::NodeId;
-use crate::time::Span;
-use crate::workload;
+use crate::engine::base::time::Span;
+use crate::engine::model::knob::{Args, DefaultValue, Knob, KnobType, ValidationError, Value};
+use crate::engine::model::membership::Membership;
+use crate::engine::model::protocol::NodeId;
+use crate::engine::model::workload;
 use crate::{t, text};
 
 /// What is done so that copies are not too old [5].
@@ -95,30 +95,30 @@ impl Settings {
     }
 }
 
-const fn count(min: i64, max: i64) -> Takes {
-    Takes::Number { min, max }
+const fn count(min: i64, max: i64) -> KnobType {
+    KnobType::Number { min, max }
 }
 
 /// What is asked: gets of a few popular keys.
 pub(super) const WORKLOAD: &[Knob] = &[
     Knob {
-        usual: Usual::Number(20),
+        usual: DefaultValue::Number(20),
         ..workload::REQUESTS
     },
     workload::GAP,
     Knob {
-        usual: Usual::Number(1000),
+        usual: DefaultValue::Number(1000),
         ..workload::READS
     },
     workload::ARRIVALS,
     workload::RATE,
     Knob {
         takes: count(1, 10_000),
-        usual: Usual::Number(10),
+        usual: DefaultValue::Number(10),
         ..workload::KEYS
     },
     Knob {
-        usual: Usual::Number(800),
+        usual: DefaultValue::Number(800),
         ..workload::ZIPF
     },
 ];
@@ -131,12 +131,12 @@ pub(super) const KNOBS: &[Knob] = &[
         "How caches learn of writes. TTL only: entries simply expire. Invalidation: the origin \
             notifies the edge caches that may hold the key. Leases: it also delays the PUT ack until no \
             older entry is valid.",
-        Takes::Choice(&["ttl", text!("invalidate"), text!("lease")]),
-        Usual::Name("ttl"),
+        KnobType::Choice(&["ttl", text!("invalidate"), text!("lease")]),
+        DefaultValue::Name("ttl"),
     ),
     Knob::optional(
         "ttl_ms",
-        Takes::Period,
+        KnobType::Period,
         "Time to live: how long a cache entry is valid, from the start of its fetch. Default: 10 s \
             with TTL only, otherwise unlimited.",
     )
@@ -152,26 +152,26 @@ pub(super) const KNOBS: &[Knob] = &[
         "coalesce",
         "Request coalescing",
         "Concurrent cache misses for the same key share one origin fetch. Otherwise, each causes its own.",
-        Takes::Flag,
-        Usual::Flag(true),
+        KnobType::Flag,
+        DefaultValue::Flag(true),
     ),
     Knob::setting(
         "lease_ms",
         "Lease duration",
         "With leases: how long an edge cache may serve an entry before it must fetch it again.",
-        Takes::Period,
-        Usual::Ms(10_000),
+        KnobType::Period,
+        DefaultValue::Ms(10_000),
     ),
     Knob::setting(
         "stale_if_error_ms",
         "Stale-if-error",
         "How long after expiry an edge cache may still serve an entry if the origin does not respond.",
-        Takes::Span,
-        Usual::Ms(0),
+        KnobType::Span,
+        DefaultValue::Ms(0),
     ),
     Knob::optional(
         "stale_while_revalidate_ms",
-        Takes::Span,
+        KnobType::Span,
         "How long after expiry an edge cache still serves an entry at once, while it fetches the key \
             in the background. Default: not at all.",
     )
@@ -180,29 +180,29 @@ pub(super) const KNOBS: &[Knob] = &[
         "fetch_timeout_ms",
         "Origin timeout",
         "How long an edge cache waits for the origin's reply.",
-        Takes::Period,
-        Usual::Ms(500),
+        KnobType::Period,
+        DefaultValue::Ms(500),
     ),
     Knob::setting(
         "timeout_ms",
         "Client timeout",
         "How long a client waits for a response before it fails over or gives up.",
-        Takes::Period,
-        Usual::Ms(1000),
+        KnobType::Period,
+        DefaultValue::Ms(1000),
     ),
     Knob::setting(
         "fallback",
         "Fallback",
         "Where a client sends a GET when its edge cache times out: to the next edge cache, or to the origin.",
-        Takes::Choice(&[text!("edge"), text!("origin")]),
-        Usual::Name("edge"),
+        KnobType::Choice(&[text!("edge"), text!("origin")]),
+        DefaultValue::Name("edge"),
     ),
     Knob::setting(
         "retry_ms",
         "Retry cache after",
         "How long a client avoids an edge cache after a timeout.",
-        Takes::Period,
-        Usual::Ms(10_000),
+        KnobType::Period,
+        DefaultValue::Ms(10_000),
     ),
     Knob::setting(
         "routing",
@@ -210,8 +210,8 @@ pub(super) const KNOBS: &[Knob] = &[
         "Which edge cache a GET goes to. Nearest cache: the one closest to the client. Modulo \
             hashing: the key modulo the number of caches. Consistent hashing: the next cache on a hash \
             ring.",
-        Takes::Choice(&[text!("near"), "mod", text!("ring")]),
-        Usual::Name("near"),
+        KnobType::Choice(&[text!("near"), "mod", text!("ring")]),
+        DefaultValue::Name("near"),
     ),
     Knob::setting(
         "points",
@@ -219,7 +219,7 @@ pub(super) const KNOBS: &[Knob] = &[
         "How many positions each edge cache has on the hash ring. More virtual nodes spread the keys \
             more evenly.",
         count(1, 1000),
-        Usual::Number(100),
+        DefaultValue::Number(100),
     ),
 ];
 
@@ -227,7 +227,7 @@ pub(super) const KNOBS: &[Knob] = &[
 const USUAL_TTL: Span = Span::from_ms(10_000);
 
 /// The settings of a scenario, whose defaults are filled in.
-pub(in crate::systems::cache) fn read(args: &Args, cast: &Cast) -> Settings {
+pub(in crate::systems::cache) fn read(args: &Args, cast: &Membership) -> Settings {
     let span = |name| args.span(name).unwrap_or_default();
     let coherence = match args.name("coherence") {
         Some("invalidate") => Coherence::Invalidate,
@@ -260,13 +260,13 @@ pub(in crate::systems::cache) fn read(args: &Args, cast: &Cast) -> Settings {
 }
 
 /// How long a copy counts where that is left out.
-pub(super) fn meant(name: &str, args: &Args, cast: &Cast) -> Option<Value> {
+pub(super) fn meant(name: &str, args: &Args, cast: &Membership) -> Option<Value> {
     let ttl = read(args, cast).ttl.filter(|_| name == "ttl_ms");
     ttl.map(Value::Span)
 }
 
 /// Refuses what would have no effect beside the rest.
-pub(super) fn check(args: &Args, _: &Cast) -> Result<(), Misfit> {
+pub(super) fn check(args: &Args, _: &Membership) -> Result<(), ValidationError> {
     let set = |name: &str| {
         let knob = KNOBS.iter().find(|knob| knob.name == name);
         let usual = knob.and_then(|knob| knob.default(args));
@@ -274,13 +274,13 @@ pub(super) fn check(args: &Args, _: &Cast) -> Result<(), Misfit> {
     };
     let is = |name, value| args.name(name) == Some(value);
     if set("lease_ms") && !is("coherence", "lease") {
-        return Err(Misfit::new(
+        return Err(ValidationError::new(
             "lease_ms",
             t!("applies only to leases: set coherence to \"lease\""),
         ));
     }
     if set("points") && !is("routing", "ring") {
-        return Err(Misfit::new(
+        return Err(ValidationError::new(
             "points",
             t!("applies only to consistent hashing: set routing to \"ring\""),
         ));
@@ -291,11 +291,11 @@ pub(super) fn check(args: &Args, _: &Cast) -> Result<(), Misfit> {
         }
         if is("coherence", "lease") {
             let message = "must be 0 with coherence \"lease\", which guarantees no stale reads";
-            return Err(Misfit::new(name, t(message)));
+            return Err(ValidationError::new(name, t(message)));
         }
         if is("coherence", "invalidate") && args.span("ttl_ms").is_none() {
             let message = "needs a ttl_ms: without a TTL, entries never expire";
-            return Err(Misfit::new(name, t(message)));
+            return Err(ValidationError::new(name, t(message)));
         }
     }
     Ok(())

@@ -2,12 +2,12 @@
 
 use super::super::{Cache, EDGES, How, ORIGIN};
 use super::{Run, home, located, outcome, region, settings, versioned};
-use crate::chronicle::Asked;
-use crate::display::operations::key_name;
-use crate::promises::{times, write_of};
-use crate::protocol::{NodeId, Op};
-use crate::stage::{Card, Row, Text, Tone, duration};
-use crate::time::Time;
+use crate::analysis::operations::key_name;
+use crate::engine::base::time::Time;
+use crate::engine::check::common_properties::{times, write_of};
+use crate::engine::model::protocol::{NodeId, Op};
+use crate::engine::model::stage::{Card, Row, Text, Tone, duration};
+use crate::engine::trace::event_log::Asked;
 use crate::{t, text};
 
 /// When a request completed, if it has, and its result unless it failed.
@@ -23,7 +23,7 @@ pub(super) fn is_stale(run: &Run<'_>, get: &Asked, result: u64) -> bool {
         return false;
     };
     let (read, now) = (write_of(result), run.now());
-    let times = |write| times(run.world.chronicle(), write, now);
+    let times = |write| times(run.world.event_log(), write, now);
     let acknowledged = read.map(|write| times(write).and_then(|(_, ended)| ended));
     let newer = origin.versions(get.op.key).map(|object| object.write);
     let mut newer = newer
@@ -63,13 +63,13 @@ fn activity(run: &Run<'_>, nodes: &[NodeId]) -> Card {
         let Cache::Client(client) = run.node(node) else {
             continue;
         };
-        if run.world.condition(node).up {
+        if run.world.node_status(node).up {
             open += client.open();
             oldest = oldest.or(client.oldest());
         }
         let (number, version) = client.last;
         let asked =
-            run.world.chronicle().asked[node.index()].get((number as usize).wrapping_sub(1));
+            run.world.event_log().asked[node.index()].get((number as usize).wrapping_sub(1));
         if let Some(asked) = asked
             && let Some((at, result)) = completion(asked, run.now())
             && last.is_none_or(|(latest, ..)| latest <= at)
@@ -98,7 +98,7 @@ fn activity(run: &Run<'_>, nodes: &[NodeId]) -> Card {
     }
     // A request that outlasts an origin fetch matters more than the one before it.
     if let Some(op) = oldest
-        && let Some((began, _)) = times(run.world.chronicle(), (op.client, op.number), run.now())
+        && let Some((began, _)) = times(run.world.event_log(), (op.client, op.number), run.now())
         && run.now().since(began) > settings(run).fetch_timeout
     {
         let text = format!("{} … · {}", name(op), duration(run.now().since(began)));

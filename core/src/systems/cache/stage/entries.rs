@@ -6,12 +6,13 @@ use super::super::origin::Origin;
 use super::super::spec::Coherence;
 use super::super::{Cache, ORIGIN};
 use super::{Run, located, region, settings, versioned};
-use crate::display::operations::key_name;
-use crate::protocol::NodeId;
-use crate::say::capital;
-use crate::stage::{Card, Cell, Cells, Fill, Hue, Row, Text, Tone, duration};
-use crate::time::Span;
-use crate::{t, text, workload};
+use crate::analysis::operations::key_name;
+use crate::engine::base::time::Span;
+use crate::engine::model::protocol::NodeId;
+use crate::engine::model::stage::{Card, Cell, Cells, Fill, Hue, Row, Text, Tone, duration};
+use crate::engine::model::workload;
+use crate::engine::text::template::capital;
+use crate::{t, text};
 
 /// Up to this many keys, each has a fixed place in every cache.
 const FIXED_KEYS: u32 = 3;
@@ -48,7 +49,7 @@ pub(super) fn origin(run: &Run<'_>, origin: &Origin) -> Card {
     let count = worked.len() - worked.partition_point(|at| *at + SECOND <= now);
     let load = Text::from(t!("load {count} /s", count)).or(format!("{count} /s"));
     let waiting = match origin.waiting_puts() {
-        count @ 1.. if run.world.condition(ORIGIN).up => {
+        count @ 1.. if run.world.node_status(ORIGIN).up => {
             Text::from(t!("{count:# put waits|# puts wait}", count)).toned(Tone::Warn)
         }
         _ => Text::default(),
@@ -67,7 +68,7 @@ pub(super) fn origin(run: &Run<'_>, origin: &Origin) -> Card {
 }
 
 pub(super) fn edge(run: &Run<'_>, node: NodeId, edge: &Edge) -> Card {
-    let (settings, condition) = (settings(run), run.world.condition(node));
+    let (settings, condition) = (settings(run), run.world.node_status(node));
     let now = run.now().0 as i64 + condition.ahead;
     let mut entries = Cells {
         levels: settings.counts().is_some(),

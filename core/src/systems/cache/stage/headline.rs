@@ -4,12 +4,13 @@ use super::super::route::Routing;
 use super::super::{EDGES, How, ORIGIN, SPEC};
 use super::clients::{completion, is_stale};
 use super::{Run, settings};
-use crate::ascending::few_ascending;
-use crate::protocol::NodeId;
-use crate::stage::{Figure, Headline, Text, Tone, duration};
+use crate::engine::base::sorted::few_ascending;
+use crate::engine::base::time::Span;
+use crate::engine::model::protocol::NodeId;
+use crate::engine::model::stage::{Figure, Headline, Text, Tone, duration};
+use crate::engine::model::workload;
 use crate::systems::shared::stage::Connectivity;
-use crate::time::Span;
-use crate::{t, text, workload};
+use crate::{t, text};
 
 /// The figures are those of about this many GETs, the same number from each client.
 const WINDOW: usize = 240;
@@ -37,7 +38,7 @@ fn recent(run: &Run<'_>) -> Recent {
         .number(workload::REQUESTS.name);
     let each = WINDOW.div_ceil(cast.clients().max(1).into());
     for node in (cast.servers()..cast.total()).map(NodeId) {
-        let asked = &run.world.chronicle().asked[node.index()][..run.world.asked(node)];
+        let asked = &run.world.event_log().asked[node.index()][..run.world.asked(node)];
         sum.unserved |= (asked.len() as i64) < planned.unwrap_or(0);
         sum.partial |= asked.len() > each * SEARCHED;
         let mut left = each;
@@ -109,7 +110,7 @@ fn title(run: &Run<'_>) -> Text {
 
 /// Clients fall back to the origin, so only its loss stalls anything.
 fn alert(run: &Run<'_>) -> Option<Text> {
-    let (cast, origin) = (run.cast(), run.world.condition(ORIGIN));
+    let (cast, origin) = (run.cast(), run.world.node_status(ORIGIN));
     let network = Connectivity::of(run.world);
     let reached = (1..cast.total()).any(|node| network.joins(ORIGIN, NodeId(node)));
     let full = match (origin.up, cast.count(EDGES)) {

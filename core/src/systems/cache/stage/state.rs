@@ -4,13 +4,13 @@ use super::super::copies::Copy;
 use super::super::edge::Edge;
 use super::super::{Cache, Object};
 use super::Run;
-use crate::json::object::object;
-use crate::protocol::{NodeId, Op};
-use crate::time::Span;
+use crate::engine::base::json::object::object;
+use crate::engine::base::time::Span;
+use crate::engine::model::protocol::{NodeId, Op};
 use serde_json::Value;
 
 pub(super) fn state(run: &Run<'_>, node: NodeId) -> Value {
-    let condition = run.world.condition(node);
+    let condition = run.world.node_status(node);
     let now = run.now().0 as i64 + condition.ahead;
     match run.node(node) {
         Cache::Origin(origin) => {

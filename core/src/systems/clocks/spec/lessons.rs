@@ -1,8 +1,8 @@
 //! What to try with clocks: set them, and let one run away.
 
-use crate::lesson::Lesson;
+use crate::analysis::lesson::Lesson;
+use crate::engine::base::time::Time;
 use crate::t;
-use crate::time::Time;
 use serde_json::json;
 
 /// The ladder.

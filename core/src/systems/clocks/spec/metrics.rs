@@ -1,10 +1,10 @@
 //! What is measured of clocks: how wrong they are, which no node can know.
 
 use super::OFFSET;
-use crate::metric::{DROPPED, Metric, Unit};
-use crate::protocol::NodeId;
-use crate::time::Span;
-use crate::world::World;
+use crate::analysis::metric::{DROPPED, Metric, Unit};
+use crate::engine::base::time::Span;
+use crate::engine::model::protocol::NodeId;
+use crate::engine::world::World;
 
 /// In the order of reports.
 pub(in crate::systems::clocks) const ALL: &[&Metric] =
@@ -16,7 +16,7 @@ pub(in crate::systems::clocks) fn error(world: &dyn World, node: NodeId) -> i64 
         .portrait(node)
         .fact(OFFSET)
         .and_then(|text| text.parse().ok());
-    world.condition(node).ahead + added.unwrap_or(0i64)
+    world.node_status(node).ahead + added.unwrap_or(0i64)
 }
 
 fn errors(world: &dyn World) -> Vec<i64> {

@@ -1,8 +1,8 @@
 //! What may be set about clocks: the knobs, and their values as nodes read them.
 
-use crate::cast::Cast;
-use crate::knob::{Args, Knob, Misfit, Takes, Usual, Value};
-use crate::time::Span;
+use crate::engine::base::time::Span;
+use crate::engine::model::knob::{Args, DefaultValue, Knob, KnobType, ValidationError, Value};
+use crate::engine::model::membership::Membership;
 use crate::{t, text};
 use std::ops::Deref;
 
@@ -70,19 +70,19 @@ pub(super) const KNOBS: &[Knob] = &[
         "Cristian's algorithm: query one time server. NTP: query all time servers and filter the \
             samples. Berkeley: average all clocks, with no external time source. None: no \
             synchronization.",
-        Takes::Choice(&[text!("none"), "cristian", "ntp", "berkeley"]),
-        Usual::Name("cristian"),
+        KnobType::Choice(&[text!("none"), "cristian", "ntp", "berkeley"]),
+        DefaultValue::Name("cristian"),
     ),
     Knob::setting(
         "period_ms",
         "Sync interval",
         "How often the clocks are synchronized.",
-        Takes::Period,
-        Usual::Ms(1000),
+        KnobType::Period,
+        DefaultValue::Ms(1000),
     ),
     Knob::optional(
         "round_trips",
-        Takes::TEXT,
+        KnobType::TEXT,
         "The round-trip times of successive time requests in ms, such as 22, 25, 20. A reply that \
             arrives earlier is held back until then, so choose a latency of at most half the shortest.",
     )
@@ -92,54 +92,54 @@ pub(super) const KNOBS: &[Knob] = &[
         "Samples",
         "Cristian's algorithm: how many time requests a node sends per synchronization. It uses the \
             reply with the shortest round-trip time. Default: one, or one for each given round-trip time.",
-        Takes::Number {
+        KnobType::Number {
             min: 1,
             max: MOST_TRIES,
         },
-        Usual::Of(one_for_each_round_trip),
+        DefaultValue::Of(one_for_each_round_trip),
     ),
     Knob::setting(
         "min_delay_ms",
         "Minimum delay",
         "Cristian's algorithm: the shortest one-way delay that a node assumes. Its error bound is \
             half the round-trip time minus this.",
-        Takes::Span,
-        Usual::Ms(0),
+        KnobType::Span,
+        DefaultValue::Ms(0),
     ),
     Knob::setting(
         "gamma_ms",
         "Outlier threshold",
         "Berkeley algorithm: only the largest group of clocks within this distance of each other is \
             averaged; 0 averages all.",
-        Takes::Span,
-        Usual::Ms(0),
+        KnobType::Span,
+        DefaultValue::Ms(0),
     ),
     Knob::setting(
         "slew",
         "Slewing",
         "A clock that is ahead runs 0.05 % slower until it is on time. Without slewing, it is \
             stepped back at once. Real NTP slews only offsets of up to 125 ms, and steps larger ones.",
-        Takes::Flag,
-        Usual::Flag(true),
+        KnobType::Flag,
+        DefaultValue::Flag(true),
     ),
     Knob::setting(
         "process_ms",
         "Server processing time",
         "How long a time server takes to reply. NTP subtracts this from the round-trip time.",
-        Takes::Span,
-        Usual::Ms(0),
+        KnobType::Span,
+        DefaultValue::Ms(0),
     ),
     Knob::setting(
         "spread_ms",
         "Initial offset",
         "Each clock starts behind by between half of this and all of it. Time servers start on time, \
             except with the Berkeley algorithm.",
-        Takes::Span,
-        Usual::Ms(500),
+        KnobType::Span,
+        DefaultValue::Ms(500),
     ),
     Knob::optional(
         "time_of_day",
-        Takes::TEXT,
+        KnobType::TEXT,
         "The true time of day at which the run starts, such as 10:54:28.285. Default: noon.",
     )
     .titled("Time of day"),
@@ -211,18 +211,21 @@ pub(in crate::systems::clocks) fn read(args: &Args) -> Config {
 }
 
 /// Refuses what floods the network, and texts that cannot be read.
-pub(super) fn check(args: &Args, _: &Cast) -> Result<(), Misfit> {
+pub(super) fn check(args: &Args, _: &Membership) -> Result<(), ValidationError> {
     let config = read(args);
     if config.period < Span::from_ms(10) {
-        return Err(Misfit::new("period_ms", t!("must be at least 10 ms")));
+        return Err(ValidationError::new(
+            "period_ms",
+            t!("must be at least 10 ms"),
+        ));
     }
     if args.name("round_trips").is_some() && config.round_trips.is_empty() {
         let message = t!("must be 1 to 20 times in ms, each at most 60000, such as 22, 25, 20");
-        return Err(Misfit::new("round_trips", message));
+        return Err(ValidationError::new("round_trips", message));
     }
     if args.name("time_of_day").is_some() && config.time_of_day.is_none() {
         let message = t!("must be a time from 00:00 to 23:59:59.999, such as 10:54:28.285");
-        return Err(Misfit::new("time_of_day", message));
+        return Err(ValidationError::new("time_of_day", message));
     }
     Ok(())
 }

@@ -3,22 +3,22 @@
 use super::{
     Run, error_bound, followers, obstacle, offset, out_of_bounds, signed, sources, time_of_day,
 };
-use crate::language::numeral;
-use crate::protocol::NodeId;
-use crate::stage::{Card, Cell, Cells, Dial, Fill, Hue, Row, Text, Tone, duration};
+use crate::engine::base::time::Span;
+use crate::engine::model::protocol::NodeId;
+use crate::engine::model::stage::{Card, Cell, Cells, Dial, Fill, Hue, Row, Text, Tone, duration};
+use crate::engine::text::language::numeral;
 use crate::systems::clocks::Timepiece;
 use crate::systems::clocks::asking::Obstacle;
 use crate::systems::clocks::average::{average, counted};
 use crate::systems::clocks::spec::{Mode, SERVERS};
 use crate::t;
-use crate::time::Span;
 
 pub(super) fn card(run: &Run<'_>, id: NodeId) -> Card {
     let node = run.node(id);
     let mut card = run.card(id);
     card.central = sources(run).contains(&id.0);
     card.rows.push(dial(run, id));
-    match (node.seat.settings.mode, node.serves()) {
+    match (node.context.settings.mode, node.serves()) {
         (Mode::Berkeley, _) if card.central => {
             card.tag = Text::from(t!("coordinator")).or(t!("coord."));
             card.rows.extend(poll(run, node));
@@ -34,7 +34,7 @@ pub(super) fn card(run: &Run<'_>, id: NodeId) -> Card {
             let bound = error_bound(node).map(|bound| format!("± {}", duration(bound)));
             let bound = bound.unwrap_or_default().into();
             card.rows.push(Row::Line(correction(node), bound));
-            if node.seat.settings.time_of_day.is_some() {
+            if node.context.settings.time_of_day.is_some() {
                 card.rows.push(Row::line(estimate(run, node)));
             }
         }
@@ -57,7 +57,7 @@ fn angle(micros: i64) -> f32 {
 /// The face is seen from the node, which knows only its own reading: the hand is the origin, and
 /// true time lies within the wedge exactly if the error bound holds.
 fn dial(run: &Run<'_>, id: NodeId) -> Row {
-    let (offset, up) = (offset(run, id), run.world.condition(id).up);
+    let (offset, up) = (offset(run, id), run.world.node_status(id).up);
     let note = match offset {
         0 => Text::from(t!("on time")).toned(Tone::Good),
         _ => {
@@ -92,7 +92,7 @@ fn estimate(run: &Run<'_>, node: &Timepiece) -> Text {
 }
 
 fn status(run: &Run<'_>, id: NodeId) -> Text {
-    let (node, up) = (run.node(id), run.world.condition(id).up);
+    let (node, up) = (run.node(id), run.world.node_status(id).up);
     let answered = |sent| node.samples.iter().any(|sample| sample.sent == sent);
     if !up {
         Text::default()
@@ -132,7 +132,7 @@ fn correction(node: &Timepiece) -> Text {
 
 /// NTP's round-trip delays in milliseconds: of each server, the sample with the smallest error bound counts.
 fn samples(node: &Timepiece) -> Row {
-    let cast = &node.seat.cast;
+    let cast = &node.context.cast;
     let several = cast.count(SERVERS) > 1;
     let mut cells = Vec::new();
     for server in cast.nodes_of(SERVERS).map(NodeId) {
@@ -166,7 +166,7 @@ fn poll(run: &Run<'_>, node: &Timepiece) -> [Row; 2] {
     let open = node.asked.is_some();
     let round = if open { &node.round } else { &node.last_round };
     let ahead: Vec<i64> = round.iter().map(|(_, ahead)| *ahead).collect();
-    let gamma = node.seat.settings.gamma;
+    let gamma = node.context.settings.gamma;
     let counted = counted(&ahead, gamma);
     let cell = |peer: NodeId| {
         let name = run.cast().short(peer);
@@ -191,7 +191,7 @@ fn poll(run: &Run<'_>, node: &Timepiece) -> [Row; 2] {
         }
     };
     let result = match open {
-        true if run.world.condition(node.seat.id()).up => t!("polling offsets (ms)").into(),
+        true if run.world.node_status(node.context.id()).up => t!("polling offsets (ms)").into(),
         true => String::new(),
         false => t!("average {by}", by = signed(average(&ahead, gamma))),
     };

@@ -1,11 +1,11 @@
 //! A clock's state in reports: its reading, its error, and what it has measured.
 
 use super::{Run, clock_face, error_bound, obstacle, offset, sources, steady};
-use crate::json::object::object;
-use crate::protocol::NodeId;
+use crate::engine::base::json::object::object;
+use crate::engine::base::time::Span;
+use crate::engine::model::protocol::NodeId;
 use crate::systems::clocks::asking::Obstacle;
 use crate::systems::clocks::spec::Mode;
-use crate::time::Span;
 use serde_json::Value;
 
 fn ms(micros: i64) -> f64 {
@@ -28,7 +28,7 @@ pub(super) fn state(run: &Run<'_>, id: NodeId) -> Value {
         "set_to": node.estimate.map(time_of_day),
         "error_bound_ms": error_bound(node).map(Span::ms),
     });
-    match (node.seat.settings.mode, node.serves()) {
+    match (node.context.settings.mode, node.serves()) {
         (Mode::Cristian, false) => state["round_trip_ms"] = node.round_trip.map(Span::ms).into(),
         (Mode::Ntp, false) => state["servers"] = servers(run, id),
         (Mode::Berkeley, _) if id.0 == 0 => {
@@ -44,7 +44,7 @@ pub(super) fn state(run: &Run<'_>, id: NodeId) -> Value {
 
 fn status(run: &Run<'_>, id: NodeId) -> &'static str {
     let node = run.node(id);
-    let reference = node.seat.settings.mode != Mode::Berkeley && sources(run).contains(&id.0);
+    let reference = node.context.settings.mode != Mode::Berkeley && sources(run).contains(&id.0);
     match obstacle(run, id) {
         Some(Obstacle::NoReply) => "no-reply",
         Some(Obstacle::NoMajority) => "no-majority",

@@ -1,13 +1,13 @@
 //! What patience costs: the longer a node waits, the later it notices a crash, and the less often it is wrong.
 
 use super::key;
-use crate::chart::{Axis, Chart, Curve, Curves, Look, Plot, Shape, Source, Stroke};
-use crate::knob::Value;
-use crate::metric::Unit;
-use crate::scenario::{Scenario, order_from_value};
-use crate::sweep::{Sweep, Turn, valid};
+use crate::analysis::chart::sweep::{Sweep, Turn, valid};
+use crate::analysis::chart::{Axis, Chart, Curve, Curves, Look, Plot, Shape, Source, Stroke};
+use crate::analysis::metric::Unit;
+use crate::engine::base::time::{Span, Time};
+use crate::engine::model::knob::Value;
+use crate::engine::scenario::{Scenario, order_from_value};
 use crate::systems::detector::spec::{self, mistakes_per_hour};
-use crate::time::{Span, Time};
 use crate::{t, text};
 use serde_json::json;
 

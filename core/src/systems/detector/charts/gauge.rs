@@ -1,14 +1,14 @@
 //! How close each node is to being suspected: phi as a gauge that fills.
 
 use super::key;
-use crate::chart::{Axis, Bars, Chart, Head, Look, Plot, Shape, Source};
-use crate::metric::Unit;
-use crate::portrait::Rhythm;
-use crate::protocol::NodeId;
-use crate::systems::detector::beats::phi;
+use crate::analysis::chart::{Axis, Bars, Chart, Head, Look, Plot, Shape, Source};
+use crate::analysis::metric::Unit;
+use crate::engine::model::node_view::ArrivalStats;
+use crate::engine::model::protocol::NodeId;
+use crate::engine::world::World;
+use crate::systems::detector::heartbeats::phi;
 use crate::systems::detector::spec::{self, Mode};
 use crate::t;
-use crate::world::World;
 
 pub(super) const GAUGE: Chart = Chart {
     name: "phi",
@@ -77,8 +77,8 @@ fn plot(world: &dyn World) -> Plot {
 }
 
 /// For how long `by` has not heard the other one, in microseconds of its own clock.
-fn silence(world: &dyn World, by: NodeId, rhythm: &Rhythm) -> f64 {
-    let condition = world.condition(by);
+fn silence(world: &dyn World, by: NodeId, rhythm: &ArrivalStats) -> f64 {
+    let condition = world.node_status(by);
     let now = world.now().0 as i64 + condition.ahead - condition.set_ahead;
     (now - rhythm.last) as f64
 }

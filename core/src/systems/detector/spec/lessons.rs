@@ -1,10 +1,10 @@
 //! What to try with detectors: a crash, and what only looks like one.
 
-use crate::history::Deed;
-use crate::lesson::Lesson;
+use crate::analysis::lesson::Lesson;
+use crate::engine::base::time::Time;
+use crate::engine::trace::annotation::Annotation;
+use crate::engine::world::World;
 use crate::t;
-use crate::time::Time;
-use crate::world::World;
 use serde_json::json;
 
 /// When things go wrong, in milliseconds.
@@ -13,7 +13,7 @@ const WRONG_MS: u64 = 1000;
 /// Whether anybody was suspected since then.
 fn suspected(world: &dyn World) -> bool {
     let mut past = world.history().iter();
-    past.any(|past| matches!(past.deed, Deed::Suspects(_, true)))
+    past.any(|past| matches!(past.deed, Annotation::Suspects(_, true)))
 }
 
 /// The ladder.

@@ -1,11 +1,11 @@
 //! What is measured of a detector: how soon it notices, and how often it is wrong.
 
-use crate::ascending::ascending;
-use crate::history::Deed;
-use crate::metric::{DROPPED, Metric, Unit, rank};
-use crate::protocol::NodeId;
-use crate::time::{Span, Time};
-use crate::world::World;
+use crate::analysis::metric::{DROPPED, Metric, Unit, rank};
+use crate::engine::base::sorted::ascending;
+use crate::engine::base::time::{Span, Time};
+use crate::engine::model::protocol::NodeId;
+use crate::engine::trace::annotation::Annotation;
+use crate::engine::world::World;
 
 /// In the order of reports.
 pub(in crate::systems::detector) const ALL: &[&Metric] = &[
@@ -41,9 +41,9 @@ pub(in crate::systems::detector) fn suspicions(world: &dyn World) -> Vec<Suspici
     for past in world.history() {
         let place = |node: NodeId| past.node.index() * total + node.index();
         match past.deed {
-            Deed::Down => down[past.node.index()] = Some(past.at),
-            Deed::Up => down[past.node.index()] = None,
-            Deed::Suspects(node, true) => {
+            Annotation::Down => down[past.node.index()] = Some(past.at),
+            Annotation::Up => down[past.node.index()] = None,
+            Annotation::Suspects(node, true) => {
                 open[place(node)] = Some(all.len());
                 all.push(Suspicion {
                     by: past.node,
@@ -53,7 +53,7 @@ pub(in crate::systems::detector) fn suspicions(world: &dyn World) -> Vec<Suspici
                     down: down[node.index()],
                 });
             }
-            Deed::Suspects(node, false) => {
+            Annotation::Suspects(node, false) => {
                 if let Some(known) = open[place(node)].take() {
                     all[known].until = Some(past.at);
                 }

@@ -1,8 +1,8 @@
 //! What may be set about detectors: the knobs, and their values as nodes read them.
 
-use crate::cast::Cast;
-use crate::knob::{Args, Knob, Misfit, Takes, Usual, Value};
-use crate::time::Span;
+use crate::engine::base::time::Span;
+use crate::engine::model::knob::{Args, DefaultValue, Knob, KnobType, ValidationError, Value};
+use crate::engine::model::membership::Membership;
 use crate::{t, text};
 use std::ops::Deref;
 
@@ -86,84 +86,84 @@ pub(super) const KNOBS: &[Knob] = &[
         "Detector",
         "Fixed: a constant heartbeat timeout. Adaptive: the timeout grows with each false positive. \
             Phi accrual: it is estimated from past heartbeats. SWIM: pings, indirect probes and gossip.",
-        Takes::Choice(&[text!("fixed"), text!("adaptive"), "phi", "swim"]),
-        Usual::Name("fixed"),
+        KnobType::Choice(&[text!("fixed"), text!("adaptive"), "phi", "swim"]),
+        DefaultValue::Name("fixed"),
     ),
     Knob::setting(
         "beat_ms",
         "Heartbeat interval",
         "How often each node sends a heartbeat; in SWIM, the length of a protocol period, which should \
             be at least three round-trip times. Default: 100 ms, or 375 ms for SWIM.",
-        Takes::Period,
-        Usual::Of(usual_period),
+        KnobType::Period,
+        DefaultValue::Of(usual_period),
     ),
     Knob::setting(
         "timeout_ms",
         "Timeout",
         "How long a node may go without a heartbeat before it is suspected. For the adaptive and phi \
             accrual detectors, the initial value.",
-        Takes::Period,
-        Usual::Ms(250),
+        KnobType::Period,
+        DefaultValue::Ms(250),
     ),
     Knob::setting(
         "adapt_ms",
         "Timeout step",
         "Adaptive detector: how much each false positive adds to the timeout.",
-        Takes::Span,
-        Usual::Ms(50),
+        KnobType::Span,
+        DefaultValue::Ms(50),
     ),
     Knob::setting(
         "phi",
         "Phi threshold",
         "Phi accrual: the suspicion level at which a node is suspected. A threshold of 3 aims at one \
             false positive in 1,000 heartbeats.",
-        Takes::Number { min: 1, max: 16 },
-        Usual::Number(8),
+        KnobType::Number { min: 1, max: 16 },
+        DefaultValue::Number(8),
     ),
     Knob::setting(
         "window",
         "Window size",
         "Phi accrual: how many recent heartbeat inter-arrival times the estimate uses.",
-        Takes::Number { min: 1, max: 1000 },
-        Usual::Number(100),
+        KnobType::Number { min: 1, max: 1000 },
+        DefaultValue::Number(100),
     ),
     Knob::setting(
         "min_sigma_ms",
         "Minimum deviation",
         "Phi accrual: the lower limit for the estimated jitter, the standard deviation of \
             inter-arrival times.",
-        Takes::Period,
-        Usual::Ms(10),
+        KnobType::Period,
+        DefaultValue::Ms(10),
     ),
     Knob::setting(
         "pause_ms",
         "Acceptable pause",
         "Phi accrual: a pause in heartbeats that is tolerated, such as for garbage collection. It is \
             added to the mean inter-arrival time, as in Akka.",
-        Takes::Span,
-        Usual::Ms(0),
+        KnobType::Span,
+        DefaultValue::Ms(0),
     ),
     Knob::setting(
         "skip_outages",
         "Ignore outages",
         "Phi accrual: a gap that led to a suspicion is left out of the heartbeat history, as in Akka.",
-        Takes::Flag,
-        Usual::Flag(false),
+        KnobType::Flag,
+        DefaultValue::Flag(false),
     ),
     Knob::setting(
         "ack_ms",
         "Ping timeout",
         "SWIM: how long a node waits for an ack before it starts indirect probes. Default: 125 ms \
             with the default period, otherwise 50 ms.",
-        Takes::Period,
-        Usual::Of(usual_ack),
+        KnobType::Period,
+        DefaultValue::Of(usual_ack),
     ),
     Knob::setting(
         "k",
         "Indirect probes",
         "SWIM: how many other nodes receive a ping-req (k).",
-        Takes::Number { min: 0, max: 10 },
-        Usual::Number(3),
+        KnobType::Number { min: 0, max: 10 },
+        DefaultValue::Number(3),
     ),
 ];
 
@@ -201,15 +201,15 @@ pub(in crate::systems::detector) fn read(args: &Args) -> Config {
 const SHORTEST: Span = Span::from_ms(1);
 
 /// Refuses what floods the network, and an answer that is waited for longer than the period lasts.
-pub(super) fn check(args: &Args, _: &Cast) -> Result<(), Misfit> {
+pub(super) fn check(args: &Args, _: &Membership) -> Result<(), ValidationError> {
     let settings = read(args);
     if settings.beat < SHORTEST {
-        return Err(Misfit::new("beat_ms", t!("must be at least 1 ms")));
+        return Err(ValidationError::new("beat_ms", t!("must be at least 1 ms")));
     }
     if settings.mode == Mode::Swim && settings.ack >= settings.beat {
         let message =
             "must be less than beat_ms, the protocol period, to leave time for indirect probes";
-        return Err(Misfit::new("ack_ms", t(message)));
+        return Err(ValidationError::new("ack_ms", t(message)));
     }
     Ok(())
 }

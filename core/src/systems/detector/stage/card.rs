@@ -1,10 +1,10 @@
 //! A node's card: how close each peer is to being suspected, and whether its suspicions are right.
 
 use super::Run;
-use crate::language::decimal;
-use crate::protocol::NodeId;
-use crate::stage::{Card, Cell, Cells, Fill, Hue, Row, Text, Tone, duration};
-use crate::systems::detector::beats::{Beats, phi};
+use crate::engine::model::protocol::NodeId;
+use crate::engine::model::stage::{Card, Cell, Cells, Fill, Hue, Row, Text, Tone, duration};
+use crate::engine::text::language::decimal;
+use crate::systems::detector::heartbeats::{Beats, phi};
 use crate::systems::detector::probes::Probes;
 use crate::systems::detector::spec::Mode;
 use crate::systems::detector::{Monitor, Way};
@@ -27,7 +27,7 @@ struct View<'a> {
 }
 
 pub(super) fn card(run: &Run<'_>, id: NodeId) -> Card {
-    let condition = run.world.condition(id);
+    let condition = run.world.node_status(id);
     let now = run.now().0 as i64 + condition.ahead - condition.set_ahead;
     let all = (0..run.cast().total()).map(NodeId);
     let view = View {
@@ -56,7 +56,7 @@ impl View<'_> {
     }
 
     fn is_up(&self, peer: NodeId) -> bool {
-        self.run.world.condition(peer).up
+        self.run.world.node_status(peer).up
     }
 
     /// The peers that pass a test, as `N1, N3` or `N1 +4`; `None` if there are none.
@@ -77,7 +77,7 @@ impl View<'_> {
             return text.or(t!("suspects")).toned(Tone::Bad);
         }
         let number = match &self.node.way {
-            Way::Probes(probes) => probes.lives[self.node.seat.id().index()].incarnation,
+            Way::Probes(probes) => probes.lives[self.node.context.id().index()].incarnation,
             Way::Beats(_) => 0,
         };
         match number {
@@ -122,7 +122,7 @@ impl View<'_> {
         let Some(now) = self.now else {
             return Row::meter(label, None);
         };
-        let settings = &self.node.seat.settings;
+        let settings = &self.node.context.settings;
         let silence = beats.silence(peer, now);
         let level = self.level(beats, peer);
         // Jitter alone seldom delays a heartbeat by half its interval.
@@ -205,7 +205,7 @@ impl View<'_> {
         let Some((now, target)) = self.now.zip(probes.target) else {
             return Row::meter("", None);
         };
-        let (cast, settings) = (self.run.cast(), &self.node.seat.settings);
+        let (cast, settings) = (self.run.cast(), &self.node.context.settings);
         let waited = (now - self.node.period_start).max(0).unsigned_abs();
         let (note, tone) = match (probes.acked_by, probes.helpers) {
             (Some(node), _) if node == target => (t!("ack").into(), Tone::Good),

@@ -1,8 +1,8 @@
 //! A detector's state in reports: whom it suspects, and what it knows of each peer.
 
 use super::Run;
-use crate::json::object::object;
-use crate::protocol::NodeId;
+use crate::engine::base::json::object::object;
+use crate::engine::model::protocol::NodeId;
 use crate::systems::detector::Way;
 use serde_json::Value;
 
@@ -19,7 +19,7 @@ pub(super) fn state(run: &Run<'_>, id: NodeId) -> Value {
                 entry["incarnation"] = probes.lives[peer.index()].incarnation.into();
             }
             Way::Beats(beats) => {
-                let config = &node.seat.settings;
+                let config = &node.context.settings;
                 entry["timeout_ms"] = beats.patience(peer).ms().into();
                 if let Some(rhythm) = beats.rhythm(peer, config) {
                     let ms = |micros: f64| libm::round(micros) / 1000.0;

@@ -1,12 +1,12 @@
 //! How many messages it takes the more traitors there may be: counted in runs, with the formulas beside it.
 
 use super::key;
-use crate::chart::{Axis, Chart, Curve, Curves, Look, Plot, Shape, Source, Stroke};
-use crate::knob::Value;
-use crate::metric::Unit;
-use crate::scenario::Scenario;
-use crate::spec::Spec;
-use crate::sweep::{Sweep, valid};
+use crate::analysis::chart::sweep::{Sweep, valid};
+use crate::analysis::chart::{Axis, Chart, Curve, Curves, Look, Plot, Shape, Source, Stroke};
+use crate::analysis::metric::Unit;
+use crate::engine::model::knob::Value;
+use crate::engine::model::spec::Spec;
+use crate::engine::scenario::Scenario;
 use crate::systems::generals::spec::{self, Algorithm, messages};
 use crate::{t, text};
 

@@ -1,14 +1,14 @@
 //! What each was told, side by side; of three generals, in the other story, too.
 
 use super::{key, obeys, state};
-use crate::chart::{Chart, Head, Key, Look, Matrix, Plot, Shape, Source};
-use crate::fault::Order;
-use crate::protocol::NodeId;
-use crate::scenario::{Scenario, order_from_value};
+use crate::analysis::chart::{Chart, Head, Key, Look, Matrix, Plot, Shape, Source};
+use crate::engine::base::time::Time;
+use crate::engine::fault::FaultInjection;
+use crate::engine::model::protocol::NodeId;
+use crate::engine::scenario::{Scenario, order_from_value};
+use crate::engine::world::{World, open};
 use crate::systems::generals::path::Path;
 use crate::systems::generals::spec::{self, Algorithm};
-use crate::time::Time;
-use crate::world::{World, open};
 use crate::{t, text};
 use serde_json::json;
 
@@ -77,7 +77,7 @@ fn by_mouth(world: &dyn World) -> Plot {
     if let Some(other) = &other {
         let his = heard(other.as_ref(), NodeId(1), &all);
         let same = rows.first().is_some_and(|(_, heard)| *heard == his);
-        let name = if world.condition(NodeId(0)).honest {
+        let name = if world.node_status(NodeId(0)).honest {
             t!("if G0 is the traitor")
         } else {
             t!("if G2 is the traitor")
@@ -111,7 +111,7 @@ fn by_mouth(world: &dyn World) -> Plot {
 /// What all obey by now, in a sentence.
 fn summary(world: &dyn World) -> String {
     let all = (0..world.scenario().cast.total()).map(NodeId);
-    let loyal = all.filter(|node| world.condition(*node).honest);
+    let loyal = all.filter(|node| world.node_status(*node).honest);
     let orders: Vec<&str> = loyal.filter_map(|node| obeys(world, node)).collect();
     let attack = orders.iter().filter(|order| **order == "ATTACK").count();
     let hold = orders.iter().filter(|order| **order == "HOLD").count();
@@ -140,8 +140,8 @@ fn summary(world: &dyn World) -> String {
 fn other_story(world: &dyn World) -> Option<Box<dyn World>> {
     let scenario = world.scenario();
     let (commander, second) = (NodeId(0), NodeId(2));
-    let liar = |node: NodeId| !world.condition(node).honest;
-    if scenario.cast.total() != 3 || !world.condition(NodeId(1)).honest {
+    let liar = |node: NodeId| !world.node_status(node).honest;
+    if scenario.cast.total() != 3 || !world.node_status(NodeId(1)).honest {
         return None;
     }
     let order = match (liar(commander), liar(second)) {
@@ -149,7 +149,7 @@ fn other_story(world: &dyn World) -> Option<Box<dyn World>> {
         (true, false) => json!({ "do": "corrupt", "node": 2, "behaviour": "flip" }),
         _ => return None,
     };
-    let order: Order = order_from_value(&order, scenario, "").ok()?;
+    let order: FaultInjection = order_from_value(&order, scenario, "").ok()?;
     let other = Scenario {
         script: vec![order],
         ..scenario.clone()
@@ -164,7 +164,7 @@ fn other_story(world: &dyn World) -> Option<Box<dyn World>> {
 fn by(
     world: &dyn World,
     what: &'static str,
-    name: fn(&crate::portrait::Cell) -> Option<String>,
+    name: fn(&crate::engine::model::node_view::Cell) -> Option<String>,
 ) -> Plot {
     let cast = world.scenario().cast;
     let logs = (0..cast.total()).map(|node| (NodeId(node), world.portrait(NodeId(node)).log));
@@ -175,7 +175,7 @@ fn by(
             columns.push(column);
         }
     }
-    let row = |(node, log): &(NodeId, Vec<crate::portrait::Cell>)| {
+    let row = |(node, log): &(NodeId, Vec<crate::engine::model::node_view::Cell>)| {
         let cell = |column: &String| {
             let mut log = log.iter();
             let cell = log.find(|cell| name(cell).as_ref() == Some(column))?;

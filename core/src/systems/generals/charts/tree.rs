@@ -1,13 +1,13 @@
 //! Why a general obeys what he obeys: what he was told by way of whom, weighed from the bottom up.
 
 use super::{NOTHING, key, obeys, state};
-use crate::chart::{Branch, Chart, Head, Key, Look, Pick, Plot, Shape, Source, Tree};
-use crate::portrait::Cell;
-use crate::protocol::NodeId;
+use crate::analysis::chart::{Branch, Chart, Head, Key, Look, Pick, Plot, Shape, Source, Tree};
+use crate::engine::model::node_view::Cell;
+use crate::engine::model::protocol::NodeId;
+use crate::engine::world::World;
 use crate::systems::generals::order::Order;
 use crate::systems::generals::path::Path;
 use crate::systems::generals::spec::{self, Algorithm};
-use crate::world::World;
 use crate::{t, text};
 
 pub(super) const TREE: Chart = Chart {
@@ -136,7 +136,7 @@ fn by_mouth(world: &dyn World, log: &[Cell], reveal: bool) -> Vec<Vec<Branch>> {
     let mut rows: Vec<Vec<Branch>> = Vec::new();
     let lies = |path: Path| {
         path.last()
-            .is_some_and(|node| !world.condition(node).honest)
+            .is_some_and(|node| !world.node_status(node).honest)
     };
     let mut rest = log;
     while let Some(length) = rest.first().map(|cell| Path::from_number(cell.slot).len()) {

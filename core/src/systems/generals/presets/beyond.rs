@@ -1,7 +1,7 @@
 //! One way more to break a tie, one round more, one round too few.
 
 use super::figures::HOLDS;
-use crate::presets::{Chapter, Expect, Preset};
+use crate::analysis::preset::{Chapter, Expect, Preset};
 
 pub(super) const TIE_HELPS: Preset = Preset {
     name: "tie-for-the-commander",

@@ -1,6 +1,6 @@
 //! The figures of the paper.
 
-use crate::presets::{Chapter, Expect, Preset};
+use crate::analysis::preset::{Chapter, Expect, Preset};
 
 pub(super) const HOLDS: Expect = Expect {
     breaks: &[],

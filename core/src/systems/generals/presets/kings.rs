@@ -1,7 +1,7 @@
 //! Kings, each in turn, and a traitor that is played by hand.
 
 use super::figures::HOLDS;
-use crate::presets::{Chapter, Expect, Preset};
+use crate::analysis::preset::{Chapter, Expect, Preset};
 
 pub(super) const FOUR: Preset = Preset {
     name: "a-loyal-king",

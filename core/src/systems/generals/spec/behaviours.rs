@@ -1,10 +1,10 @@
 //! What traitors among the generals do: their lies, and whom they tell them.
 
-use crate::behaviours::{DELAY, KINDS, PUPPET, SILENT, TO, WITHHOLD, rule};
-use crate::conditions::{ByzantineAct, ByzantinePlan, ByzantineRule};
-use crate::fault::{Behaviour, Scope};
-use crate::knob::{Among, Knob, Takes};
-use crate::protocol::NodeId;
+use crate::engine::fault::behaviours::{DELAY, KINDS, PUPPET, SILENT, TO, WITHHOLD, rule};
+use crate::engine::fault::{Behaviour, Scope};
+use crate::engine::model::knob::{Knob, KnobType, NodeFilter};
+use crate::engine::model::protocol::NodeId;
+use crate::engine::network::{ByzantineAct, ByzantinePlan, ByzantineRule};
 use crate::systems::generals::path::Path;
 
 /// In the order of menus.
@@ -23,7 +23,7 @@ const fn says(
         name,
         title,
         says,
-        by: Among::Corruptible,
+        by: NodeFilter::Corruptible,
         knobs: &[TO],
         plan,
     }
@@ -64,16 +64,16 @@ const SPLIT: Behaviour = Behaviour {
     name: "split",
     title: "Conflicting orders",
     says: "Equivocates: sends ATTACK to some generals and RETREAT to the others.",
-    by: Among::Corruptible,
+    by: NodeFilter::Corruptible,
     knobs: &[
         Knob::optional(
             "attack",
-            Takes::Nodes,
+            KnobType::Nodes,
             "The generals who receive ATTACK. Default: those with odd numbers.",
         ),
         Knob::optional(
             "hold",
-            Takes::Nodes,
+            KnobType::Nodes,
             "The generals who receive a third order, HOLD, instead. Default: none.",
         ),
     ],
@@ -98,11 +98,11 @@ const SLEEPER: Behaviour = Behaviour {
     name: "sleeper",
     title: "Loyal at first",
     says: "Acts loyally at first, then sends the opposite order.",
-    by: Among::Corruptible,
+    by: NodeFilter::Corruptible,
     knobs: &[
         Knob::optional(
             "from_round",
-            Takes::Number { min: 1, max: 100 },
+            KnobType::Number { min: 1, max: 100 },
             "The first round in which he lies. Default: 3.",
         ),
         KINDS,
@@ -118,23 +118,23 @@ const TABLE: Behaviour = Behaviour {
     name: "table",
     title: "Strategy table",
     says: "Sends the order that a table lists for each path and recipient, and nothing otherwise.",
-    by: Among::Corruptible,
+    by: NodeFilter::Corruptible,
     knobs: &[
         Knob::optional(
             "attack",
-            Takes::Paths,
+            KnobType::Paths,
             "The paths on which he sends ATTACK. Each starts with the commander and ends with the \
                 traitor and the recipient; for phase king it is only those two. With signed messages, a \
                 path applies only if he relays an order on it.",
         ),
         Knob::optional(
             "retreat",
-            Takes::Paths,
+            KnobType::Paths,
             "The paths on which he sends RETREAT. A path in several lists gets each of their orders.",
         ),
         Knob::optional(
             "hold",
-            Takes::Paths,
+            KnobType::Paths,
             "The paths on which he sends a third order, HOLD.",
         ),
     ],

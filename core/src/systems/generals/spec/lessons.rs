@@ -2,17 +2,17 @@
 
 use super::settings;
 use super::settings::Algorithm;
-use crate::lesson::Lesson;
-use crate::scenario::Scenario;
+use crate::analysis::lesson::Lesson;
+use crate::engine::scenario::Scenario;
+use crate::engine::world::World;
 use crate::t;
-use crate::world::World;
 use serde_json::json;
 
 /// Whether all loyal generals have decided.
 fn decided(world: &dyn World) -> bool {
-    let nodes = (0..world.scenario().cast.total()).map(crate::protocol::NodeId);
+    let nodes = (0..world.scenario().cast.total()).map(crate::engine::model::protocol::NodeId);
     let mut lieutenants = nodes.skip(1);
-    lieutenants.all(|node| !world.condition(node).honest || world.sketch(node).done > 0)
+    lieutenants.all(|node| !world.node_status(node).honest || world.sketch(node).done > 0)
 }
 
 /// How the order is spread, and for how many traitors that is made.

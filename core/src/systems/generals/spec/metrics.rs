@@ -1,11 +1,11 @@
 //! What is measured of the generals.
 
-use crate::metric::{DROPPED, Metric, Unit};
-use crate::protocol::NodeId;
+use crate::analysis::metric::{DROPPED, Metric, Unit};
+use crate::engine::model::protocol::NodeId;
+use crate::engine::world::World;
 use crate::systems::generals::order::Order;
 use crate::systems::generals::spec::settings;
 use crate::systems::generals::spec::settings::messages;
-use crate::world::World;
 
 /// In the order of reports.
 pub(in crate::systems::generals) const ALL: &[&Metric] = &[
@@ -48,7 +48,7 @@ const FOOLED: Metric = Metric {
     measure: |world| {
         let scenario = world.scenario();
         let settings = settings::read(&scenario.settings, &scenario.cast);
-        let loyal = world.condition(NodeId(0)).honest && settings.starts.is_none();
+        let loyal = world.node_status(NodeId(0)).honest && settings.starts.is_none();
         let counts = Order::ALL.map(|order| obeying(world, order.name()));
         let right = match loyal {
             true => counts[settings.order.index()],
@@ -84,7 +84,7 @@ const HOLD: Metric = Metric {
 
 fn obeying(world: &dyn World, order: &str) -> f64 {
     let nodes = (0..world.scenario().cast.total()).map(NodeId);
-    let loyal = nodes.filter(|node| world.condition(*node).honest);
+    let loyal = nodes.filter(|node| world.node_status(*node).honest);
     loyal
         .filter(|node| world.sketch(*node).phase == order)
         .count() as f64

@@ -3,10 +3,10 @@
 use super::super::order::Order;
 use super::super::path::MOST_NAMES;
 use super::super::{Setup, message};
-use crate::cast::Cast;
-use crate::knob::{Args, Knob, Misfit, Takes, Usual, Value};
-use crate::protocol::NodeId;
-use crate::time::Span;
+use crate::engine::base::time::Span;
+use crate::engine::model::knob::{Args, DefaultValue, Knob, KnobType, ValidationError, Value};
+use crate::engine::model::membership::Membership;
+use crate::engine::model::protocol::NodeId;
 use crate::{t, text};
 
 /// How an order is spread.
@@ -96,12 +96,12 @@ pub(super) const KNOBS: &[Knob] = &[
             orders carry unforgeable signatures. Phase king: generals exchange values, and a rotating \
             king decides for those without a strong majority. It needs n > 3m with three rounds per \
             phase, n > 4m with two.",
-        Takes::Choice(&["om", "sm", "king3", "king2"]),
-        Usual::Name("om"),
+        KnobType::Choice(&["om", "sm", "king3", "king2"]),
+        DefaultValue::Name("om"),
     ),
     Knob::optional(
             "m",
-            Takes::Number {
+            KnobType::Number {
                 min: 0,
                 max: MOST_NAMES as i64 - 1,
             },
@@ -114,27 +114,27 @@ pub(super) const KNOBS: &[Knob] = &[
         "order",
         "Commander's order",
         "The order that the commander sends if he is loyal.",
-        Takes::Choice(ORDERS),
-        Usual::Name("attack"),
+        KnobType::Choice(ORDERS),
+        DefaultValue::Name("attack"),
     ),
     Knob::setting(
         "tie",
         "Tie-break",
         "What a lieutenant decides when no order has a majority: the default, RETREAT, as in the \
             paper, or the order that he received directly.",
-        Takes::Choice(&[text!("retreat"), text!("own")]),
-        Usual::Name("retreat"),
+        KnobType::Choice(&[text!("retreat"), text!("own")]),
+        DefaultValue::Name("retreat"),
     ),
     Knob::setting(
         "round_ms",
         "Round length",
         "The length of one synchronous round. A message that arrives later is treated as missing.",
-        Takes::Period,
-        Usual::Ms(100),
+        KnobType::Period,
+        DefaultValue::Ms(100),
     ),
     Knob::optional(
             "rounds",
-            Takes::Number {
+            KnobType::Number {
                 min: 1,
                 max: MOST_NAMES as i64,
             },
@@ -146,12 +146,12 @@ pub(super) const KNOBS: &[Knob] = &[
         "Commander",
         "General 0 alone, or each general in turn, so that all agree on a vector of everyone's \
             values (interactive consistency).",
-        Takes::Choice(&[text!("first"), text!("each")]),
-        Usual::Name("first"),
+        KnobType::Choice(&[text!("first"), text!("each")]),
+        DefaultValue::Name("first"),
     ),
     Knob::optional(
             "starts",
-            Takes::Nodes,
+            KnobType::Nodes,
             "The generals whose initial value is ATTACK; the others start with RETREAT. Applies to phase \
                 king, or when each commands in turn. Default: the commander's order is used.",
     )
@@ -191,7 +191,7 @@ fn usual_m(algorithm: Algorithm, generals: u16) -> u32 {
 }
 
 /// The settings of a scenario, whose defaults are filled in.
-pub(in crate::systems::generals) fn read(args: &Args, cast: &Cast) -> Setup {
+pub(in crate::systems::generals) fn read(args: &Args, cast: &Membership) -> Setup {
     let number = |name| args.number(name).map(|number| number.unsigned_abs() as u32);
     let algorithm = match args.name("algorithm") {
         Some("sm") => Algorithm::Sm,
@@ -222,7 +222,7 @@ pub(in crate::systems::generals) fn read(args: &Args, cast: &Cast) -> Setup {
 }
 
 /// How many traitors it is made for, and how many rounds there are, where that is left out.
-pub(super) fn meant(name: &str, args: &Args, cast: &Cast) -> Option<Value> {
+pub(super) fn meant(name: &str, args: &Args, cast: &Membership) -> Option<Value> {
     let settings = read(args, cast);
     match name {
         "m" => Some(Value::Number(settings.m.into())),
@@ -234,7 +234,7 @@ pub(super) fn meant(name: &str, args: &Args, cast: &Cast) -> Option<Value> {
 }
 
 /// By word of mouth, to say nothing is to say RETREAT.
-pub(super) fn tries(args: &Args, cast: &Cast) -> &'static [&'static str] {
+pub(super) fn tries(args: &Args, cast: &Membership) -> &'static [&'static str] {
     match read(args, cast).algorithm {
         Algorithm::Om => &["genuine", "attack", "retreat"],
         _ => &["genuine", "attack", "retreat", "withhold"],
@@ -245,11 +245,11 @@ pub(super) fn tries(args: &Args, cast: &Cast) -> &'static [&'static str] {
 const MOST_MESSAGES: u64 = 250_000;
 
 /// Refuses what cannot be, and what would have no effect beside the rest.
-pub(super) fn check(args: &Args, cast: &Cast) -> Result<(), Misfit> {
+pub(super) fn check(args: &Args, cast: &Membership) -> Result<(), ValidationError> {
     let settings = read(args, cast);
     if let Some(traitor) = args.node("node") {
         let checked = check_path(&settings, traitor, args.nodes("path"));
-        return checked.map_err(|message| Misfit::new("path", message));
+        return checked.map_err(|message| ValidationError::new("path", message));
     }
     let n = cast.total();
     let kings = settings.algorithm.phase() > 1;
@@ -274,19 +274,19 @@ pub(super) fn check(args: &Args, cast: &Cast) -> Result<(), Misfit> {
             n,
             most = MOST_MESSAGES
         );
-        return Err(Misfit::new(name, message));
+        return Err(ValidationError::new(name, message));
     }
     if kings && settings.each {
         let message =
             "must be \"first\" for phase king, where all generals send their values at once";
-        return Err(Misfit::new("commanders", t(message)));
+        return Err(ValidationError::new("commanders", t(message)));
     }
     if settings.starts.is_some() && !kings && !settings.each {
         let message = "applies only to phase king, or with commanders set to \"each\"";
-        return Err(Misfit::new("starts", t(message)));
+        return Err(ValidationError::new("starts", t(message)));
     }
     if settings.tie == Tie::Own && settings.algorithm != Algorithm::Om {
-        return Err(Misfit::new(
+        return Err(ValidationError::new(
             "tie",
             t!("applies only to oral messages: set algorithm to \"om\""),
         ));
@@ -297,7 +297,7 @@ pub(super) fn check(args: &Args, cast: &Cast) -> Result<(), Misfit> {
             n,
             phases
         );
-        return Err(Misfit::new("rounds", message));
+        return Err(ValidationError::new("rounds", message));
     }
     Ok(())
 }

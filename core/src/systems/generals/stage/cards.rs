@@ -1,11 +1,12 @@
 //! The card of a general: the commander's order, or what a lieutenant received and decides.
 
+use super::super::algorithms::kings;
 use super::super::order::Order;
-use super::super::{General, Mind, kings};
+use super::super::{General, Mind};
 use super::received::{self, Received, order_cell};
 use super::{Run, disobeys, is_loyal};
-use crate::protocol::NodeId;
-use crate::stage::{Card, Cell, Cells, Row, Text};
+use crate::engine::model::protocol::NodeId;
+use crate::engine::model::stage::{Card, Cell, Cells, Row, Text};
 use crate::t;
 
 /// Among more generals than this a card may keep only one row, and the decision comes first.
@@ -13,7 +14,7 @@ const DETAILED: u16 = 5;
 
 pub(super) fn card(run: &Run<'_>, node: NodeId) -> Card {
     let (general, mut card) = (run.node(node), run.card(node));
-    let each = general.seat.settings.each;
+    let each = general.context.settings.each;
     let kings = matches!(general.mind, Mind::King(_));
     let commands = general.commands() && !kings;
     card.central = run.world.sketch(node).leads;
@@ -39,7 +40,7 @@ pub(super) fn card(run: &Run<'_>, node: NodeId) -> Card {
     card.rows = match received {
         Some(received) => lieutenant_rows(general, received),
         None => {
-            let (order, what) = (general.seat.settings.order_of(node), t!("own value"));
+            let (order, what) = (general.context.settings.order_of(node), t!("own value"));
             let own = Cell {
                 heading: what.into(),
                 ..order_cell(Some(order), true, what)
@@ -69,7 +70,7 @@ fn decision(general: &General, commander: NodeId) -> Option<Order> {
 }
 
 fn tag(run: &Run<'_>, general: &General, leads: bool) -> Text {
-    let (settings, commander) = (&general.seat.settings, general.commander);
+    let (settings, commander) = (&general.context.settings, general.commander);
     let wrong = decision(general, commander).is_some_and(|order| disobeys(run, commander, order));
     match &general.mind {
         _ if general.round == 0 => Text::from(t!("not participating")).or(t!("out")),
@@ -78,7 +79,7 @@ fn tag(run: &Run<'_>, general: &General, leads: bool) -> Text {
             _ => t!("king").into(),
         },
         _ if leads && settings.each => t!("commander").into(),
-        _ if wrong && is_loyal(run, general.seat.id()) => {
+        _ if wrong && is_loyal(run, general.context.id()) => {
             Text::from(t!("disobeys")).bad_if(true).observed()
         }
         _ => Text::default(),
@@ -86,7 +87,7 @@ fn tag(run: &Run<'_>, general: &General, leads: bool) -> Text {
 }
 
 fn order_row(commander: &General) -> Row {
-    let order = commander.seat.settings.order_of(commander.seat.id());
+    let order = commander.context.settings.order_of(commander.context.id());
     let order = t(order.name());
     Row::value(Text::from(t!("orders {order}", order)).or(order))
 }
@@ -106,11 +107,11 @@ fn lieutenant_rows(general: &General, received: Received) -> Vec<Row> {
 
 /// Whom a traitorous commander has told another order than his own.
 fn betrayal(run: &Run<'_>, commander: &General) -> Text {
-    let me = commander.seat.id();
+    let me = commander.context.id();
     if is_loyal(run, me) {
         return Text::default();
     }
-    let own = commander.seat.settings.order_of(me);
+    let own = commander.context.settings.order_of(me);
     let others = Order::ALL.into_iter().filter(|order| *order != own);
     let mut lies: Vec<_> = others
         .map(|order| (t(order.name()), told(run, commander, order)))
@@ -141,7 +142,7 @@ fn betrayal(run: &Run<'_>, commander: &General) -> Text {
 
 /// The generals to whom a commander has sent this order.
 fn told(run: &Run<'_>, commander: &General, order: Order) -> Vec<NodeId> {
-    let me = commander.seat.id();
+    let me = commander.context.id();
     let mut recipients: Vec<NodeId> = Vec::new();
     for general in run.nodes.iter().filter(|general| general.commander == me) {
         let told = match &general.mind {
@@ -152,7 +153,7 @@ fn told(run: &Run<'_>, commander: &General, order: Order) -> Vec<NodeId> {
             }
             Mind::King(_) => false,
         };
-        recipients.extend(told.then_some(general.seat.id()));
+        recipients.extend(told.then_some(general.context.id()));
     }
     // Later rounds have thousands of messages, and none from the commander.
     if commander.round == 1 {
@@ -169,9 +170,9 @@ fn told(run: &Run<'_>, commander: &General, order: Order) -> Vec<NodeId> {
 
 /// Interactive consistency: the value that a general holds for each commander.
 fn vector_row(run: &Run<'_>, general: &General) -> Row {
-    let me = general.seat.id();
+    let me = general.context.id();
     let cell = |commander: NodeId| {
-        let own = (commander == me).then(|| general.seat.settings.order_of(me));
+        let own = (commander == me).then(|| general.context.settings.order_of(me));
         let what = t!("order of general {commander}", commander);
         Cell {
             key: Some(commander.0.into()),

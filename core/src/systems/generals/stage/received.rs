@@ -1,13 +1,13 @@
 //! The orders that a general received, as cells, and the order that they amount to so far.
 
-use super::super::kings::{self, Step, Subject};
-use super::super::oral::Tree;
+use super::super::algorithms::kings::{self, Step, Subject};
+use super::super::algorithms::oral::Tree;
+use super::super::algorithms::signed::Orders;
 use super::super::order::Order;
-use super::super::signed::Orders;
 use super::super::{General, Mind};
 use super::{Run, is_loyal, named};
-use crate::protocol::NodeId;
-use crate::stage::{Cell, Cells, Fill, Hue, Text};
+use crate::engine::model::protocol::NodeId;
+use crate::engine::model::stage::{Cell, Cells, Fill, Hue, Text};
 use crate::{t, text};
 
 /// Among more generals than this, a cell has room only for the initial of an order.
@@ -64,7 +64,7 @@ fn lie(run: &Run<'_>, sender: NodeId, said: Option<Order>, due: Option<Order>) -
 /// What a loyal general in the place of `sender` says of a commander's order, as far as it is known.
 fn due_from(sender: &General, commander: NodeId) -> Option<Order> {
     match &sender.mind {
-        _ if sender.seat.id() == commander => Some(sender.seat.settings.order_of(commander)),
+        _ if sender.context.id() == commander => Some(sender.context.settings.order_of(commander)),
         Mind::Oral(tree) if sender.round > 0 && sender.commander == commander => {
             Some(tree.told[0][0].unwrap_or(Order::Retreat))
         }
@@ -83,7 +83,7 @@ fn with_headings(cells: Vec<Cell>) -> Cells {
 /// The commander's order and what each other lieutenant relayed of it. Where relays are relayed in
 /// turn, a cell is tentative until the majority of those replaces it.
 pub(super) fn oral(run: &Run<'_>, general: &General, tree: &Tree) -> Received {
-    let (me, commander, generals) = (general.seat.id(), general.commander, run.cast().total());
+    let (me, commander, generals) = (general.context.id(), general.commander, run.cast().total());
     let others = (0..generals).map(NodeId);
     let others = others.filter(|other| *other != me && *other != commander);
     let told = tree.told.iter().take(2).flatten();
@@ -188,7 +188,7 @@ pub(super) fn signed(orders: &Orders) -> Received {
 
 /// What each general who speaks in the present round has said, and the general's own value.
 pub(super) fn king(run: &Run<'_>, general: &General, subject: &Subject) -> Received {
-    let (step, king) = kings::step(&general.seat.settings, general.round.max(1));
+    let (step, king) = kings::step(&general.context.settings, general.round.max(1));
     let speakers = match step {
         Step::Order | Step::King => king.0..king.0 + 1,
         Step::Values | Step::Proposals => 0..run.cast().total(),
@@ -214,10 +214,10 @@ pub(super) fn king(run: &Run<'_>, general: &General, subject: &Subject) -> Recei
     };
     let so_far = match step {
         Step::King if subject.firm => Text::from(t!("strong majority")).or(t!("firm")),
-        Step::King if king != general.seat.id() => t!("follows king").into(),
+        Step::King if king != general.context.id() => t!("follows king").into(),
         _ => t!("so far").into(),
     };
-    let unordered = step == Step::Order && king != general.seat.id();
+    let unordered = step == Step::Order && king != general.context.id();
     let value = match unordered {
         true => subject.said(king),
         false => Some(subject.value),

@@ -1,17 +1,18 @@
 //! The state of a general in reports: what he received, and what he decided.
 
-use super::super::oral::Tree;
+use super::super::algorithms::kings;
+use super::super::algorithms::oral::Tree;
+use super::super::algorithms::signed::Orders;
 use super::super::order::Order;
-use super::super::signed::Orders;
-use super::super::{General, Mind, kings};
+use super::super::{General, Mind};
 use super::Run;
-use crate::json::object::object;
-use crate::protocol::{NodeId, Signed};
+use crate::engine::base::json::object::object;
+use crate::engine::model::protocol::{NodeId, Signed};
 use serde_json::Value;
 
 pub(super) fn state(run: &Run<'_>, node: NodeId) -> Value {
     let general = run.node(node);
-    let settings = &general.seat.settings;
+    let settings = &general.context.settings;
     let kings = matches!(general.mind, Mind::King(_));
     let has_own = settings.each || node == NodeId(0) || settings.starts.is_some();
     let own = has_own.then(|| settings.order_of(node).name());

@@ -1,14 +1,14 @@
 //! What backups bring: the same job over many seeds, with second attempts and without.
 
 use super::super::spec::METRICS;
-use crate::chart::{Axis, Chart, Curve, Curves, Key, Look, Plot, Shape, Source, Stroke};
-use crate::knob::Value;
-use crate::language::decimal;
-use crate::metric::{Unit, asked};
-use crate::scenario::Scenario;
-use crate::sweep::{Sweep, valid};
+use crate::analysis::chart::sweep::{Sweep, valid};
+use crate::analysis::chart::{Axis, Chart, Curve, Curves, Key, Look, Plot, Shape, Source, Stroke};
+use crate::analysis::metric::{Unit, asked};
+use crate::engine::model::knob::Value;
+use crate::engine::scenario::Scenario;
+use crate::engine::text::language::decimal;
+use crate::engine::world::World;
 use crate::t;
-use crate::world::World;
 
 pub(super) const BACKUPS: Chart = Chart {
     name: "backups",

@@ -2,7 +2,7 @@
 
 use super::super::ledger::{Change, Entry};
 use super::super::names::{Block, Course, File};
-use crate::rows::Rows;
+use crate::engine::base::persistent_list::PersistentList;
 use litemap::LiteMap;
 use std::rc::Rc;
 
@@ -34,7 +34,7 @@ pub(in super::super) struct Catalog {
 
 impl Catalog {
     /// What these changes come to, for a master that forgot its jobs: their outputs are nobody's.
-    pub(in super::super) fn of(log: &Rows<Entry>) -> Self {
+    pub(in super::super) fn of(log: &PersistentList<Entry>) -> Self {
         let mut catalog = Self::default();
         let mut outputs = Vec::new();
         for Entry { change, .. } in log.iter() {

@@ -1,8 +1,8 @@
 //! Where copies of blocks are, as far as the master has heard [7], and which of them are missing [5].
 
 use super::super::names::Block;
-use crate::protocol::NodeId;
-use crate::rows::Rows;
+use crate::engine::base::persistent_list::PersistentList;
+use crate::engine::model::protocol::NodeId;
 use std::collections::BTreeSet;
 
 /// The most workers that are known to hold one block.
@@ -58,7 +58,7 @@ pub(in super::super) struct Mend {
 #[derive(Clone, Debug, Default)]
 pub(in super::super) struct Copies {
     /// By block.
-    of: Rows<Holders>,
+    of: PersistentList<Holders>,
     /// Blocks with fewer copies than wanted: how many they have, and which.
     /// Each is a count of copies above a block: all ordered sets here are of `u64`, and compiled once.
     short: BTreeSet<u64>,

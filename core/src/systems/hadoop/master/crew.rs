@@ -1,7 +1,7 @@
 //! Sets of workers, as bits: to draw one of a thousand takes a look at a few words.
 
-use crate::protocol::NodeId;
-use crate::rng::below;
+use crate::engine::base::rng::below;
+use crate::engine::model::protocol::NodeId;
 use std::ops::Range;
 
 /// Some of the workers, by their place among all.
@@ -84,7 +84,7 @@ impl Crew {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::rng::mix;
+    use crate::engine::base::rng::mix;
 
     /// The same by going through all of them.
     fn slowly(nodes: &[u16], bits: u64) -> Option<NodeId> {

@@ -5,7 +5,7 @@ use super::super::names::Attempt;
 use super::super::{Hadoop, Msg};
 use super::Master;
 use super::jobs::Phase;
-use crate::protocol::{NodeId, Out};
+use crate::engine::model::protocol::{NodeId, Out};
 use std::rc::Rc;
 
 /// The share of maps that must be done: the default of `mapreduce.job.reduce.slowstart.completedmaps`.
@@ -17,7 +17,7 @@ const IDLE_BEATS: u32 = 3;
 impl Master {
     /// Whether reduces may begin although maps still run.
     pub(super) fn shuffles_early(&self, maps: &Phase) -> bool {
-        self.seat.settings.early_shuffle && maps.done * 100 >= maps.tasks.len() * PERCENT_DONE
+        self.context.settings.early_shuffle && maps.done * 100 >= maps.tasks.len() * PERCENT_DONE
     }
 
     /// A beat names an attempt without progress: an early reduce is told all its sources again [4].

@@ -9,8 +9,8 @@ use super::super::{Hadoop, Msg, flaw, rules, stages};
 use super::team::Hand;
 use super::waiting::Waiting;
 use super::{Master, kill, reached};
-use crate::protocol::{Moment, NodeId, Out};
-use crate::rows::Rows;
+use crate::engine::base::persistent_list::PersistentList;
+use crate::engine::model::protocol::{Moment, NodeId, Out};
 use crate::t;
 use std::rc::Rc;
 
@@ -54,7 +54,7 @@ pub(in super::super) struct Done {
 /// The maps or the reduces of a job.
 #[derive(Clone, Debug, Default)]
 pub(in super::super) struct Phase {
-    pub(in super::super) tasks: Rows<Task>,
+    pub(in super::super) tasks: PersistentList<Task>,
     pub(in super::super) waiting: Waiting,
     pub(in super::super) done: usize,
 }
@@ -180,7 +180,7 @@ impl Master {
             client: from,
             sources: vec![PENDING; input.len()].into(),
             input,
-            phases: [Phase::new(maps), Phase::new(self.seat.settings.reduces)],
+            phases: [Phase::new(maps), Phase::new(self.context.settings.reduces)],
             assigned: 0,
         });
         self.schedule(out);
@@ -209,9 +209,9 @@ impl Master {
     /// Whether tasks of a phase may begin: reduces do when all maps are done, or early [22].
     fn may_begin(&self, work: &Work, reduce: bool) -> bool {
         let maps = &work.phases[0];
-        let early = self.seat.flawed(flaw::REDUCES_EARLY) && maps.done + 1 >= maps.tasks.len();
+        let early = self.context.flawed(flaw::REDUCES_EARLY) && maps.done + 1 >= maps.tasks.len();
         let early = early || self.shuffles_early(maps);
-        !reduce || maps.finished() || early || self.seat.flawed(flaw::ONE_KIND_OF_SLOT)
+        !reduce || maps.finished() || early || self.context.flawed(flaw::ONE_KIND_OF_SLOT)
     }
 
     fn any_waiting(&self, reduce: bool) -> bool {
@@ -363,7 +363,7 @@ impl Master {
     ) {
         self.team.give_back(from, attempt);
         self.told.remove(&File::Output(attempt));
-        let twice = self.seat.flawed(flaw::COUNTS_BOTH);
+        let twice = self.context.flawed(flaw::COUNTS_BOTH);
         let Some(work) = self.work(attempt.job) else {
             return self.schedule(out);
         };
@@ -478,7 +478,7 @@ impl Master {
     /// own disk. What its reduces wrote is in the file system, and stays [23].
     pub(super) fn lose_work_of(&mut self, worker: NodeId, out: &mut Out<Hadoop>) {
         self.offers += 1;
-        let keeps = self.seat.flawed(flaw::KEEPS_LOST_MAPS);
+        let keeps = self.context.flawed(flaw::KEEPS_LOST_MAPS);
         let hand = self.team.hand(worker);
         let lost: Vec<Attempt> = hand.into_iter().flat_map(Hand::all).collect();
         for attempt in lost {

@@ -1,13 +1,13 @@
 //! The master that works, its standby, and the journals between them [30-32].
 
 use super::super::ledger::{Change, Entry, Ledger};
-use super::super::{Hadoop, MASTERS, Msg, STANDBYS, Seat, Timer, WORKERS, rules, stages};
+use super::super::{Hadoop, MASTERS, Msg, NodeContext, STANDBYS, Timer, WORKERS, rules, stages};
 use super::{Catalog, Due, Master, reached};
-use crate::ascending::ascending;
-use crate::protocol::{Claim, Kept, Label, Moment, NodeId, Out};
-use crate::rows::Rows;
+use crate::engine::base::persistent_list::PersistentList;
+use crate::engine::base::sorted::ascending;
+use crate::engine::base::time::Span;
+use crate::engine::model::protocol::{Claim, DiskState, Label, Moment, NodeId, Out};
 use crate::systems::hadoop::spec::Standby;
-use crate::time::Span;
 use std::collections::VecDeque;
 use std::rc::Rc;
 
@@ -43,8 +43,8 @@ pub(in super::super) struct Journal {
 }
 
 impl Journal {
-    pub(super) fn new(seat: &Seat) -> Self {
-        let first = seat.cast.nodes_of(MASTERS).contains(&seat.id().0);
+    pub(super) fn new(context: &NodeContext) -> Self {
+        let first = context.cast.nodes_of(MASTERS).contains(&context.id().0);
         Self {
             ledger: if first {
                 Ledger::first()
@@ -52,28 +52,28 @@ impl Journal {
                 Ledger::default()
             },
             active: first,
-            standby: seat.settings.standby,
+            standby: context.settings.standby,
             peers: Vec::new(),
             counted: 0,
             waiting: VecDeque::new(),
             promised: Vec::new(),
             wanted: 0,
         }
-        .with_peers(seat)
+        .with_peers(context)
     }
 
     /// Whom it tells: the other master, and the journals, if there are any.
-    fn with_peers(mut self, seat: &Seat) -> Self {
-        let masters = seat
+    fn with_peers(mut self, context: &NodeContext) -> Self {
+        let masters = context
             .cast
             .nodes_of(MASTERS)
-            .chain(seat.cast.nodes_of(STANDBYS));
-        let others = masters.filter(|node| *node != seat.id().0);
+            .chain(context.cast.nodes_of(STANDBYS));
+        let others = masters.filter(|node| *node != context.id().0);
         let journals = match self.standby {
             Standby::Quorum => JOURNALS,
             _ => 0,
         };
-        let journals = seat.cast.nodes_of(WORKERS).take(journals.into());
+        let journals = context.cast.nodes_of(WORKERS).take(journals.into());
         let peer = |node, journal| Peer {
             node: NodeId(node),
             journal,
@@ -87,17 +87,17 @@ impl Journal {
         self
     }
 
-    pub(super) fn rebooted(&self, seat: &Seat, kept: Kept) -> Self {
+    pub(super) fn rebooted(&self, context: &NodeContext, kept: DiskState) -> Self {
         let ledger = match kept {
-            Kept::Nothing => Ledger::default(),
-            Kept::AllBut(lost) => self.ledger.without_last(lost),
+            DiskState::Nothing => Ledger::default(),
+            DiskState::AllBut(lost) => self.ledger.without_last(lost),
             _ => self.ledger.clone(),
         };
         let alone = self.standby == Standby::None;
         let mut journal = Self {
             ledger,
             active: alone,
-            ..Self::new(seat)
+            ..Self::new(context)
         };
         if alone {
             let epoch = journal.ledger.epoch.max(1);
@@ -115,7 +115,7 @@ impl Journal {
         self.ledger.epoch
     }
 
-    pub(in super::super) const fn log(&self) -> &Rows<Entry> {
+    pub(in super::super) const fn log(&self) -> &PersistentList<Entry> {
         &self.ledger.log
     }
 
@@ -236,24 +236,28 @@ impl Journal {
 impl Master {
     /// With a standby, the one that works shows that it does; the other one watches.
     pub(super) fn sign_of_life(&mut self, out: &mut Out<Hadoop>) {
-        if self.seat.settings.standby == Standby::None {
+        if self.context.settings.standby == Standby::None {
             return;
         }
         if self.leads() {
             self.journal.again();
             self.journal.hand_on(true, out);
         }
-        out.set_timer(Timer::Beat, Span(self.seat.settings.failover.0 / 4));
+        out.set_timer(Timer::Beat, Span(self.context.settings.failover.0 / 4));
     }
 
     /// Waits for the other master's silence, if it does not work itself.
     pub(super) fn watch(&mut self, now: i64) {
-        if self.leads() || self.seat.settings.standby == Standby::None {
+        if self.leads() || self.context.settings.standby == Standby::None {
             return;
         }
         // The first master, back from a crash, lets the standby go first.
-        let first = self.seat.cast.nodes_of(MASTERS).contains(&self.seat.id().0);
-        let patience = self.seat.settings.failover.times(1 + u64::from(first));
+        let first = self
+            .context
+            .cast
+            .nodes_of(MASTERS)
+            .contains(&self.context.id().0);
+        let patience = self.context.settings.failover.times(1 + u64::from(first));
         if let Some(due) = self.watching.take() {
             self.deadlines.drop(due, Due::Failover);
         }
@@ -324,10 +328,10 @@ impl Master {
         }
         // No two masters ever ask for one epoch: they take turns.
         let least = self.journal.wanted.max(self.journal.epoch()) + 1;
-        let epoch = least + (least + u32::from(self.seat.id().0) + 1) % 2;
+        let epoch = least + (least + u32::from(self.context.id().0) + 1) % 2;
         self.journal.wanted = epoch;
         out.because(rules::TAKE_OVER, about(epoch));
-        if self.seat.settings.standby == Standby::Quorum {
+        if self.context.settings.standby == Standby::Quorum {
             self.journal.promised.clear();
             let journals = self.journal.peers.iter().filter(|peer| peer.journal);
             journals.for_each(|peer| out.send(peer.node, Msg::Epoch { epoch }));
@@ -343,7 +347,7 @@ impl Master {
         self.catalog = Catalog::of(self.journal.log());
         out.claim(Claim::Entered {
             round: epoch,
-            leader: Some(self.seat.id()),
+            leader: Some(self.context.id()),
         });
         self.journal.hand_on(true, out);
         self.journal.count(out);

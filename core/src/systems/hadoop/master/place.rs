@@ -5,7 +5,7 @@ use super::super::spec::Placement;
 use super::super::{flaw, rules};
 use super::crew::Crew;
 use super::{Due, Master, Mend, State};
-use crate::protocol::{Moment, NodeId, Out};
+use crate::engine::model::protocol::{Moment, NodeId, Out};
 use crate::systems::hadoop::{Hadoop, Msg, names::about_block};
 use std::rc::Rc;
 
@@ -28,11 +28,11 @@ impl Master {
             .filter(|node| open.has(*node))
             .collect();
         let workers = self.team.all().count() as u32;
-        for turn in 0..self.seat.settings.replication {
-            if chosen.len() >= self.seat.settings.replication as usize {
+        for turn in 0..self.context.settings.replication {
+            if chosen.len() >= self.context.settings.replication as usize {
                 break;
             }
-            let next = match self.seat.settings.placement {
+            let next = match self.context.settings.placement {
                 Placement::InTurn => {
                     let from = chosen.last().map_or(place % workers.max(1), |last| {
                         u32::from(last.0 - self.first_worker().0) + 1
@@ -61,8 +61,8 @@ impl Master {
         let rack = |node: &NodeId| self.team.rack(*node);
         // A rack, and whether it is to be on that one.
         let near = match held {
-            _ if self.seat.settings.placement != Placement::RackAware => None,
-            [first, ..] if self.seat.flawed(flaw::ONE_RACK) => Some((first, true)),
+            _ if self.context.settings.placement != Placement::RackAware => None,
+            [first, ..] if self.context.flawed(flaw::ONE_RACK) => Some((first, true)),
             [only] => Some((only, false)),
             [first, second, ..] if rack(first) == rack(second) => Some((first, false)),
             [_, second] => Some((second, true)),
@@ -76,7 +76,7 @@ impl Master {
 
     /// Orders copies of blocks that have too few, and then of those that are in one rack [5].
     pub(super) fn mend(&mut self, now: i64, moment: &Moment, out: &mut Out<Hadoop>) {
-        if !self.leads() || self.safe && !self.seat.flawed(flaw::MENDS_AT_ONCE) {
+        if !self.leads() || self.safe && !self.context.flawed(flaw::MENDS_AT_ONCE) {
             return;
         }
         let short = self.copies.short();
@@ -105,8 +105,8 @@ impl Master {
         let Mend { block, from, to } = mend;
         out.send(from, Msg::Replicate { block, to });
         self.copies.mends.push(mend);
-        let patience = self.seat.settings.ack.times(5);
-        if !self.seat.flawed(flaw::WAITS_FOR_EVER) {
+        let patience = self.context.settings.ack.times(5);
+        if !self.context.flawed(flaw::WAITS_FOR_EVER) {
             self.deadlines.set(now, patience, Due::Mend(block, to));
         }
     }
@@ -132,7 +132,7 @@ impl Master {
             mends.filter(|mend| mend.from == node).count()
         };
         let holders = self.good(block).map(|node| (streams(node), node));
-        let free = holders.filter(|(busy, _)| *busy < self.seat.settings.streams as usize);
+        let free = holders.filter(|(busy, _)| *busy < self.context.settings.streams as usize);
         free.min().map(|(_, node)| node)
     }
 
@@ -145,7 +145,7 @@ impl Master {
             .chain(self.coming(block))
             .collect();
         let open = self.team.living();
-        let to = match self.seat.settings.placement {
+        let to = match self.context.settings.placement {
             Placement::InTurn => {
                 let highest = held.iter().max()?;
                 let from = u32::from(highest.0 - self.first_worker().0) + 1;
@@ -195,7 +195,7 @@ impl Master {
 
     /// Too many copies: a bad one goes, else one from the rack that has the most [5, 8].
     fn thin_out(&mut self, block: Block, out: &mut Out<Hadoop>) {
-        let wanted = self.seat.settings.replication as usize;
+        let wanted = self.context.settings.replication as usize;
         while self.copies.count(block) > wanted {
             let bad = self.copies.bad.iter().find(|(known, _)| *known == block);
             let Some(node) = bad.map(|(_, at)| *at).or_else(|| self.surplus(block)) else {
@@ -246,7 +246,7 @@ impl Master {
     fn wanted(&self, block: Block) -> usize {
         let bad = self.copies.bad.iter().filter(|(known, _)| *known == block);
         match self.catalog.state(block) {
-            State::Whole => self.seat.settings.replication as usize + bad.count(),
+            State::Whole => self.context.settings.replication as usize + bad.count(),
             _ => 0,
         }
     }
@@ -269,6 +269,6 @@ impl Master {
     }
 
     fn first_worker(&self) -> NodeId {
-        NodeId(self.seat.cast.nodes_of(super::super::WORKERS).start)
+        NodeId(self.context.cast.nodes_of(super::super::WORKERS).start)
     }
 }

@@ -4,16 +4,16 @@ use super::super::flaw;
 use super::super::names::Block;
 use super::super::spec::Placement;
 use super::Master;
-use crate::protocol::NodeId;
+use crate::engine::model::protocol::NodeId;
 
 impl Master {
     /// The rack of these workers, if they are all in one and the placement policy asks for two.
     pub(super) fn only_rack(&self, nodes: impl Iterator<Item = NodeId>) -> Option<u32> {
-        let settings = &self.seat.settings;
+        let settings = &self.context.settings;
         let spreads = settings.placement == Placement::RackAware
             && settings.replication > 1
             && settings.racks > 1
-            && !self.seat.flawed(flaw::ONE_RACK);
+            && !self.context.flawed(flaw::ONE_RACK);
         let mut racks = nodes.map(|node| self.team.rack(node));
         let first = racks.next().filter(|_| spreads)?;
         racks.all(|rack| rack == first).then_some(first)

@@ -2,8 +2,8 @@
 
 use super::super::names::{Attempt, Block, Job};
 use super::crew::Crew;
-use crate::cast::Cast;
-use crate::protocol::NodeId;
+use crate::engine::model::membership::Membership;
+use crate::engine::model::protocol::NodeId;
 use std::collections::BTreeSet;
 use std::ops::Range;
 use std::rc::Rc;
@@ -72,7 +72,7 @@ pub(in super::super) struct Team {
 impl Team {
     /// A team of which nobody is known yet, or one that has worked together before.
     pub(in super::super) fn new(
-        cast: &Cast,
+        cast: &Membership,
         (racks, slots): (u32, u32),
         common: bool,
         known: bool,

@@ -1,6 +1,6 @@
 //! Copies, and how many of them are lost at once.
 
-use crate::presets::{Chapter, DropReason, Expect, Preset};
+use crate::analysis::preset::{Chapter, DropReason, Expect, Preset};
 
 pub(super) const TWO_OF_THREE: Preset = Preset {
     name: "two-of-three",

@@ -1,6 +1,6 @@
 //! Workers that are there and cannot be heard.
 
-use crate::presets::{Chapter, DropReason, Expect, Preset};
+use crate::analysis::preset::{Chapter, DropReason, Expect, Preset};
 
 pub(super) const CUT_OFF: Preset = Preset {
     name: "cut-off-but-alive",

@@ -1,6 +1,6 @@
 //! The master, alone or not.
 
-use crate::presets::{Chapter, DropReason, Expect, Preset};
+use crate::analysis::preset::{Chapter, DropReason, Expect, Preset};
 
 pub(super) const FALLS: Preset = Preset {
     name: "master-falls",

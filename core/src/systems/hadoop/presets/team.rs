@@ -1,6 +1,6 @@
 //! A team at work, and what twice as many machines are worth.
 
-use crate::presets::{Chapter, Expect, Preset};
+use crate::analysis::preset::{Chapter, Expect, Preset};
 
 pub(super) const OF_FOUR: Preset = Preset {
     name: "team-of-four",

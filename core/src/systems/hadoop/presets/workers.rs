@@ -1,6 +1,6 @@
 //! Workers that die, blink and lag.
 
-use crate::presets::{Chapter, Expect, Preset};
+use crate::analysis::preset::{Chapter, Expect, Preset};
 
 pub(super) const DIES_MAPPING: Preset = Preset {
     name: "worker-dies-mapping",

@@ -1,11 +1,11 @@
 //! What to try with a team, from one that works to one that nobody leads.
 
 use super::super::WORKERS;
-use crate::lesson::{Lesson, asked_and_answered, unbroken};
-use crate::protocol::NodeId;
+use crate::analysis::lesson::{Lesson, asked_and_answered, unbroken};
+use crate::engine::base::time::Time;
+use crate::engine::model::protocol::NodeId;
+use crate::engine::world::World;
 use crate::t;
-use crate::time::Time;
-use crate::world::World;
 use serde_json::json;
 
 /// When something goes wrong in a lesson where it does, in milliseconds.
@@ -68,7 +68,7 @@ pub(in crate::systems::hadoop) const LADDER: &[Lesson] = &[
             t!("The NameNode crashes. Watch whether the DataNodes can finish the job without it.")
                 .into()
         },
-        shown: |world| !world.condition(NodeId(0)).up && world.now() > Time(12_000_000),
+        shown: |world| !world.node_status(NodeId(0)).up && world.now() > Time(12_000_000),
         taught: |_| {
             t!("The blocks are intact, but only a NameNode can locate them. Without a standby, it is a \
                 single point of failure.")

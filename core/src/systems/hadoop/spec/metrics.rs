@@ -1,10 +1,10 @@
 //! What is measured of a team.
 
 use super::super::{STANDBYS, WORKERS};
-use crate::metric::{ANSWERED, ASKED, DROPPED, Metric, Unit};
-use crate::portrait;
-use crate::protocol::NodeId;
-use crate::world::World;
+use crate::analysis::metric::{ANSWERED, ASKED, DROPPED, Metric, Unit};
+use crate::engine::model::node_view;
+use crate::engine::model::protocol::NodeId;
+use crate::engine::world::World;
 use std::ops::Range;
 
 /// In the order of reports.
@@ -138,5 +138,5 @@ fn mean_of(world: &dyn World, name: &str) -> Option<f64> {
 
 fn fact(world: &dyn World, node: NodeId, name: &str) -> Option<f64> {
     let facts = world.facts(node);
-    Some(portrait::fact(&facts, name)?.parse::<u64>().ok()? as f64)
+    Some(node_view::fact(&facts, name)?.parse::<u64>().ok()? as f64)
 }

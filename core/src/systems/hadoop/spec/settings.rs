@@ -2,11 +2,11 @@
 
 use super::super::tally::Tally;
 use super::super::{STANDBYS, WORKERS, content};
-use crate::cast::Cast;
-use crate::knob::{Args, Knob, Misfit, Takes, Usual, Value};
-use crate::protocol::Op;
-use crate::time::Span;
-use crate::workload;
+use crate::engine::base::time::Span;
+use crate::engine::model::knob::{Args, DefaultValue, Knob, KnobType, ValidationError, Value};
+use crate::engine::model::membership::Membership;
+use crate::engine::model::protocol::Op;
+use crate::engine::model::workload;
 use crate::{t, text};
 use std::rc::Rc;
 
@@ -126,13 +126,13 @@ impl Settings {
     }
 }
 
-const fn count(min: i64, max: i64) -> Takes {
-    Takes::Number { min, max }
+const fn count(min: i64, max: i64) -> KnobType {
+    KnobType::Number { min, max }
 }
 
 /// One text is written and counted; more by order.
 const REQUESTS: Knob = Knob {
-    usual: Usual::Number(1),
+    usual: DefaultValue::Number(1),
     ..workload::REQUESTS
 };
 
@@ -146,25 +146,25 @@ pub(super) const KNOBS: &[Knob] = &[
         "Blocks",
         "The number of blocks in the input file. Each block gets one map task.",
         count(1, 100_000),
-        Usual::Number(USUAL_BLOCKS),
+        DefaultValue::Number(USUAL_BLOCKS),
     ),
     Knob::setting(
         "reduces",
         "Reduce tasks",
         "The number of reduce tasks. Each sums the counts for one partition of the words.",
         count(1, 1000),
-        Usual::Number(2),
+        DefaultValue::Number(2),
     ),
     Knob::setting(
         "words",
         "Words per block",
         "The number of words in each input block.",
         count(1, 10_000),
-        Usual::Number(USUAL_WORDS),
+        DefaultValue::Number(USUAL_WORDS),
     ),
     Knob::optional(
         "text",
-        Takes::TEXT,
+        KnobType::TEXT,
         "The input file, instead of generated words. Each line that is not blank is one block. As in \
             Hadoop's WordCount, white space separates words, and case and punctuation are kept. \
             Limits: 2000 characters, 100 distinct words, 24 characters per word.",
@@ -172,7 +172,7 @@ pub(super) const KNOBS: &[Knob] = &[
     .titled("Input text"),
     Knob::optional(
         "early_shuffle",
-        Takes::Flag,
+        KnobType::Flag,
         "Reduce tasks start once 5 % of the map tasks have finished, as in Hadoop, and fetch each map \
             output when it is ready. They still sum only after the last one. Default: they start \
             after the last map task.",
@@ -190,15 +190,15 @@ pub(super) const KNOBS: &[Knob] = &[
         "Replica placement",
         "Rack-aware: the second replica goes to another rack, the third to the same rack as the \
             second, and a block that is left in one rack is copied to another. Random: any DataNodes. Round robin: consecutive DataNodes.",
-        Takes::Choice(&[text!("rack-aware"), text!("random"), text!("in-turn")]),
-        Usual::Name("rack-aware"),
+        KnobType::Choice(&[text!("rack-aware"), text!("random"), text!("in-turn")]),
+        DefaultValue::Name("rack-aware"),
     ),
     Knob::setting(
         "racks",
         "Racks",
         "The number of racks over which the DataNodes are spread.",
         count(1, 1000),
-        Usual::Number(2),
+        DefaultValue::Number(2),
     ),
     Knob::setting(
         "slots",
@@ -206,90 +206,90 @@ pub(super) const KNOBS: &[Knob] = &[
         "Each DataNode runs up to this many map tasks and this many reduce tasks at once, each on \
             its own core.",
         count(1, 16),
-        Usual::Number(1),
+        DefaultValue::Number(1),
     ),
     Knob::setting(
         "speeds_per_mille",
         "DataNode speeds (‰)",
         "The speed of each DataNode, where 1000 is normal speed. The list repeats if there are more \
             DataNodes.",
-        Takes::Numbers {
+        KnobType::Numbers {
             min: 1,
             max: 100_000,
         },
-        Usual::Of(|_| Value::Numbers(vec![1000])),
+        DefaultValue::Of(|_| Value::Numbers(vec![1000])),
     ),
     Knob::setting(
         "map_ms",
         "Map task time",
         "The CPU time of one map task at normal speed.",
-        Takes::Span,
-        Usual::Ms(1000),
+        KnobType::Span,
+        DefaultValue::Ms(1000),
     ),
     Knob::setting(
         "reduce_ms",
         "Reduce task time",
         "The CPU time of one reduce task at normal speed.",
-        Takes::Span,
-        Usual::Ms(1000),
+        KnobType::Span,
+        DefaultValue::Ms(1000),
     ),
     Knob::setting(
         "store_ms",
         "Block write time",
         "The time to write one block to disk.",
-        Takes::Span,
-        Usual::Ms(10),
+        KnobType::Span,
+        DefaultValue::Ms(10),
     ),
     Knob::setting(
         "ack_ms",
         "Ack timeout",
         "How long a node waits for a response. For a block write, it waits this long per DataNode in \
             the pipeline.",
-        Takes::Period,
-        Usual::Ms(500),
+        KnobType::Period,
+        DefaultValue::Ms(500),
     ),
     Knob::setting(
         "fetch_ms",
         "Read timeout",
         "How long a reader waits for a block or a map output before it retries or tries another replica.",
-        Takes::Period,
-        Usual::Ms(500),
+        KnobType::Period,
+        DefaultValue::Ms(500),
     ),
     Knob::setting(
         "heartbeat_ms",
         "Heartbeat interval",
         "The time between a DataNode's heartbeats. HDFS default: 3000 ms.",
-        Takes::Period,
-        Usual::Ms(500),
+        KnobType::Period,
+        DefaultValue::Ms(500),
     ),
     Knob::setting(
         "dead_after_ms",
         "Heartbeat timeout",
         "A DataNode is declared dead after this long without a heartbeat. HDFS default: 630000 ms.",
-        Takes::Period,
-        Usual::Ms(2000),
+        KnobType::Period,
+        DefaultValue::Ms(2000),
     ),
     Knob::setting(
         "streams",
         "Replication streams",
         "How many blocks a DataNode sends at once during re-replication.",
         count(1, 100),
-        Usual::Number(2),
+        DefaultValue::Number(2),
     ),
     Knob::setting(
         "safe_extension_ms",
         "Safe mode extension",
         "How long a starting NameNode stays in safe mode after it has learned the block locations. \
             HDFS default: 30000 ms.",
-        Takes::Span,
-        Usual::Ms(1000),
+        KnobType::Span,
+        DefaultValue::Ms(1000),
     ),
     Knob::setting(
         "job_timeout_ms",
         "Job timeout",
         "How long a client waits for its job to finish before it resubmits it.",
-        Takes::Period,
-        Usual::Ms(6000),
+        KnobType::Period,
+        DefaultValue::Ms(6000),
     ),
     Knob::setting(
         "backups",
@@ -298,12 +298,12 @@ pub(super) const KNOBS: &[Knob] = &[
             that started first. Progress gap: one that is over 20 percentage points behind the mean. \
             LATE: the one with the longest estimated time left. Off by default here, but on in Hadoop \
             (mapreduce.map.speculative).",
-        Takes::Choice(&[text!("none"), text!("near-end"), text!("gap"), text!("late")]),
-        Usual::Name("none"),
+        KnobType::Choice(&[text!("none"), text!("near-end"), text!("gap"), text!("late")]),
+        DefaultValue::Name("none"),
     ),
     Knob::optional(
         "standby",
-        Takes::Choice(&[text!("none"), text!("pair"), text!("quorum")]),
+        KnobType::Choice(&[text!("none"), text!("pair"), text!("quorum")]),
         "High availability (HA) for the NameNode. Standby pair: the standby receives every edit, \
             without fencing. Quorum journal: the first three DataNodes also act as JournalNodes and \
             accept edits from one NameNode only. Default with a standby: quorum journal, or standby \
@@ -314,8 +314,8 @@ pub(super) const KNOBS: &[Knob] = &[
         "failover_ms",
         "Failover timeout",
         "The standby takes over after this long without a message from the active NameNode.",
-        Takes::Period,
-        Usual::Ms(1500),
+        KnobType::Period,
+        DefaultValue::Ms(1500),
     ),
 ];
 
@@ -327,7 +327,7 @@ const USUAL_COPIES: u32 = 3;
 const JOURNALS: u32 = 3;
 
 /// The settings of a scenario, whose defaults are filled in.
-pub(in crate::systems::hadoop) fn read(args: &Args, cast: &Cast) -> Settings {
+pub(in crate::systems::hadoop) fn read(args: &Args, cast: &Membership) -> Settings {
     let workers = u32::from(cast.count(WORKERS));
     let span = |name| args.span(name).unwrap_or_default();
     let count = |name| args.number(name).unwrap_or(1).unsigned_abs().max(1) as u32;
@@ -397,7 +397,7 @@ const MOST_WORDS: usize = 100;
 const LONGEST_WORD: usize = 24;
 
 /// Refuses a given text beyond the limits, and settings that it would override.
-fn check_text(args: &Args, settings: &Settings) -> Result<(), Misfit> {
+fn check_text(args: &Args, settings: &Settings) -> Result<(), ValidationError> {
     let (words, lines) = (settings.given().given, settings.blocks);
     let (count, mut all) = (words.len(), words.iter());
     if count > MOST_WORDS {
@@ -407,12 +407,12 @@ fn check_text(args: &Args, settings: &Settings) -> Result<(), Misfit> {
             count,
             most
         );
-        return Err(Misfit::new("text", why));
+        return Err(ValidationError::new("text", why));
     }
     if all.any(|(word, _)| word.chars().count() > LONGEST_WORD) {
         let most = LONGEST_WORD;
         let why = t!("has a word of more than {most} characters", most);
-        return Err(Misfit::new("text", why));
+        return Err(ValidationError::new("text", why));
     }
     let blocks = args.number("blocks").unwrap_or(USUAL_BLOCKS);
     if blocks != USUAL_BLOCKS && blocks != i64::from(lines) {
@@ -420,11 +420,11 @@ fn check_text(args: &Args, settings: &Settings) -> Result<(), Misfit> {
             "must be left out, or be {lines}: each line of the input text is one block",
             lines
         );
-        return Err(Misfit::new("blocks", why));
+        return Err(ValidationError::new("blocks", why));
     }
     if i64::from(settings.words) != USUAL_WORDS {
         let why = t!("must be left out: the input text gives the words of each block");
-        return Err(Misfit::new("words", why));
+        return Err(ValidationError::new("words", why));
     }
     Ok(())
 }
@@ -433,10 +433,10 @@ fn check_text(args: &Args, settings: &Settings) -> Result<(), Misfit> {
 ///
 /// # Errors
 /// Names the knob, and what would be right.
-pub(super) fn check(args: &Args, cast: &Cast) -> Result<(), Misfit> {
+pub(super) fn check(args: &Args, cast: &Membership) -> Result<(), ValidationError> {
     let settings = read(args, cast);
     let workers = u32::from(cast.count(WORKERS));
-    let misfit = |name, why: String| Err(Misfit::new(name, why));
+    let misfit = |name, why: String| Err(ValidationError::new(name, why));
     if !settings.lines.is_empty() {
         check_text(args, &settings)?;
     }

@@ -5,8 +5,8 @@ use super::super::content::{WORDS, word_at};
 use super::super::tally::{Tally, hash};
 use super::super::{Hadoop, Settings};
 use super::{MOST, Run, settings};
-use crate::protocol::{NodeId, Op};
-use crate::stage::{Card, Cell, Cells, Fill, Hue, Row, Text, Tone};
+use crate::engine::model::protocol::{NodeId, Op};
+use crate::engine::model::stage::{Card, Cell, Cells, Fill, Hue, Row, Text, Tone};
 use crate::t;
 
 /// A file of at most this many blocks has a line for each; a longer one has one line.

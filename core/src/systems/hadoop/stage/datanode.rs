@@ -3,8 +3,8 @@
 use super::super::names::{Attempt, Block};
 use super::super::worker::{PIECES, Worker};
 use super::{MOST, Run, attempt_name, block_name, counts_text, in_charge, is_up};
-use crate::protocol::NodeId;
-use crate::stage::{Card, Cell, Cells, Fill, Hue, Row, Text, Tone};
+use crate::engine::model::protocol::NodeId;
+use crate::engine::model::stage::{Card, Cell, Cells, Fill, Hue, Row, Text, Tone};
 use crate::t;
 
 pub(super) fn card(run: &Run<'_>, node: NodeId, worker: &Worker) -> Card {
@@ -30,7 +30,7 @@ pub(super) fn card(run: &Run<'_>, node: NodeId, worker: &Worker) -> Card {
         .iter()
         .map(|task| (task.attempt, task.tenths));
     let mut tasks = maps.chain(reduces).filter(|_| up);
-    let meters = worker.seat.settings.slots.min(2);
+    let meters = worker.context.settings.slots.min(2);
     for meter in 1..=meters {
         let task = tasks.next();
         let others = if meter == meters {
@@ -67,7 +67,7 @@ fn blocks(run: &Run<'_>, worker: &Worker, up: bool) -> Row {
         let description = t!("block {block}, being written", block);
         cells.push(cell(block, Fill::Tentative, description));
     }
-    let settings = &worker.seat.settings;
+    let settings = &worker.context.settings;
     let replicas = (settings.blocks + settings.reduces) * settings.replication;
     let share = replicas.div_ceil(run.cast().count(super::WORKERS).into());
     Row::Cells(Cells {

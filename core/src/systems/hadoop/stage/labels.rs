@@ -3,9 +3,9 @@
 use super::super::Msg;
 use super::super::message::Input;
 use super::{Run, attempt_name, block_name, counts_text, task_name};
-use crate::stage::{Hue, MessageLabel, Text};
+use crate::engine::model::stage::{Hue, MessageLabel, Text};
+use crate::engine::trace::Transit;
 use crate::t;
-use crate::trace::Transit;
 
 pub(super) fn label(run: &Run<'_>, transit: &Transit, msg: &Msg) -> MessageLabel {
     let kind = run.world.default_label(transit).text;

@@ -4,8 +4,8 @@ use super::super::STANDBYS;
 use super::super::ledger::Change;
 use super::super::master::Master;
 use super::{MOST, Run, block_name, is_up, task_name};
-use crate::protocol::NodeId;
-use crate::stage::{Card, Cell, Cells, Fill, Hue, Row, Text, Tone};
+use crate::engine::model::protocol::NodeId;
+use crate::engine::model::stage::{Card, Cell, Cells, Fill, Hue, Row, Text, Tone};
 use crate::t;
 
 /// Up to this many tasks of a phase are numbered in their cells.
@@ -42,7 +42,7 @@ pub(super) fn progress(master: &Master, reduce: bool) -> (usize, usize) {
         let phase = &job.phases[usize::from(reduce)];
         return (phase.done, phase.tasks.len());
     }
-    let settings = &master.seat.settings;
+    let settings = &master.context.settings;
     let all = if reduce {
         settings.reduces
     } else {
@@ -114,7 +114,7 @@ fn storage(run: &Run<'_>, master: &Master, up: bool) -> Row {
         let text = Text::from(t!("{live} of {all} block reports", live, all));
         return Row::line(text.or(format!("{live}/{all}")));
     }
-    let (count, replicas) = (master.catalog.in_use(), master.seat.settings.replication);
+    let (count, replicas) = (master.catalog.in_use(), master.context.settings.replication);
     let blocks = t!("{count:# block|# blocks}", count);
     let text = match master.copies.mends.first().filter(|_| up) {
         Some(mend) => {

@@ -8,8 +8,8 @@ use super::super::names::{Block, course};
 use super::super::spec::Standby;
 use super::super::{Hadoop, WORKERS};
 use super::{MOST, Run, block_name, is_up, namenodes};
-use crate::protocol::NodeId;
-use crate::stage::Text;
+use crate::engine::model::protocol::NodeId;
+use crate::engine::model::stage::Text;
 use crate::t;
 
 /// The cause that holds up the first client whose job is held up.
@@ -32,7 +32,7 @@ fn stalled(cause: &str, short: &str) -> Text {
 
 /// Whether a request from one node gets a response from another.
 fn reaches(run: &Run<'_>, from: NodeId, to: NodeId) -> bool {
-    let (world, condition) = (run.world, run.world.condition(to));
+    let (world, condition) = (run.world, run.world.node_status(to));
     let cut = world.severed(from, to) || world.severed(to, from);
     condition.up && (from == to || !(condition.silent || cut))
 }
@@ -74,7 +74,7 @@ fn cause(run: &Run<'_>, client: NodeId, job: &Course) -> Option<Text> {
             t!("no DataNode"),
         ));
     }
-    if master.seat.settings.standby == Standby::Quorum && master.journal.holds_answers() {
+    if master.context.settings.standby == Standby::Quorum && master.journal.holds_answers() {
         let journals = workers().take(JOURNALS.into());
         let count = journals.filter(|one| reaches(run, node, *one)).count();
         if count < ENOUGH {

@@ -7,8 +7,8 @@ use super::super::names::{Attempt, Block};
 use super::super::worker::{PIECES, Worker};
 use super::super::{Hadoop, WORKERS};
 use super::Run;
-use crate::json::object::object;
-use crate::protocol::NodeId;
+use crate::engine::base::json::object::object;
+use crate::engine::model::protocol::NodeId;
 use serde_json::Value;
 
 pub(super) fn state(run: &Run<'_>, node: NodeId) -> Value {
@@ -65,9 +65,9 @@ fn datanode(node: NodeId, worker: &Worker) -> Value {
         .map(|one| task(one.attempt, one.tenths));
     let blocks = worker.disk.iter().map(|(block, _)| *block);
     let corrupted = worker.disk.iter().filter(|(_, content)| !content.good());
-    let all = worker.seat.cast.nodes_of(WORKERS);
+    let all = worker.context.cast.nodes_of(WORKERS);
     object!({
-        "rack": rack(node.0 - all.start, all.len() as u32, worker.seat.settings.racks) + 1,
+        "rack": rack(node.0 - all.start, all.len() as u32, worker.context.settings.racks) + 1,
         "blocks": blocks.collect::<Vec<_>>(),
         "corrupted_blocks": corrupted.map(|(block, _)| *block).collect::<Vec<_>>(),
         "running_tasks": maps.chain(reduces).collect::<Vec<_>>(),

@@ -5,9 +5,9 @@ use super::super::message::Nodes;
 use super::super::names::{Attempt, Block, about_task};
 use super::super::{Hadoop, Msg, rules};
 use super::{Due, PIECES, Worker};
-use crate::ascending::ascending;
-use crate::history::Deed;
-use crate::protocol::{NodeId, Out};
+use crate::engine::base::sorted::ascending;
+use crate::engine::model::protocol::{NodeId, Out};
+use crate::engine::trace::annotation::Annotation;
 use crate::systems::hadoop::master::team::rack;
 use std::rc::Rc;
 
@@ -46,12 +46,12 @@ impl Worker {
             tenths: 0,
             piece: 0,
         });
-        out.note(Deed::Began(attempt.told()));
+        out.note(Annotation::Began(attempt.told()));
         let place = self.maps.len() - 1;
         match self.disk.get(block).map(Rc::clone) {
             Some(own) if own.good() => self.begin(place, own, out),
             own => {
-                let at = self.seat.id();
+                let at = self.context.id();
                 if own.is_some() {
                     out.send(master, Msg::BadCopy { block, at });
                 }
@@ -62,11 +62,11 @@ impl Worker {
 
     /// The others that have a block: the farthest first, and of those as far the highest number [8].
     fn by_distance(&self, holders: &Nodes) -> Vec<NodeId> {
-        let workers = self.seat.cast.nodes_of(super::super::WORKERS);
-        let racks = self.seat.settings.racks;
+        let workers = self.context.cast.nodes_of(super::super::WORKERS);
+        let racks = self.context.settings.racks;
         let rack = |node: NodeId| rack(node.0 - workers.start, workers.len() as u32, racks);
-        let own = rack(self.seat.id());
-        let others = holders.iter().filter(|node| **node != self.seat.id());
+        let own = rack(self.context.id());
+        let others = holders.iter().filter(|node| **node != self.context.id());
         let far = |node: &NodeId| u64::from(rack(*node) != own) << 16 | u64::from(node.0);
         let nearest_first = ascending(others.map(far)).into_iter();
         nearest_first
@@ -85,13 +85,13 @@ impl Worker {
         let Some(next) = map.others.pop() else {
             out.because(rules::NO_BLOCK, about_task(attempt.task));
             out.send(map.master, Msg::MapFailed { attempt });
-            out.note(Deed::Ended(attempt.told(), false));
+            out.note(Annotation::Ended(attempt.told(), false));
             self.maps.remove(place);
             return;
         };
         let due = self
             .deadlines
-            .set(now, self.seat.settings.fetch, Due::Data(attempt));
+            .set(now, self.context.settings.fetch, Due::Data(attempt));
         map.asked = Some((next, due));
         out.send(next, Msg::Read { block });
     }
@@ -131,7 +131,7 @@ impl Worker {
     }
 
     fn begin(&mut self, place: usize, content: Rc<Content>, out: &mut Out<Hadoop>) {
-        let piece = self.work_on(self.seat.settings.map, 0, out);
+        let piece = self.work_on(self.context.settings.map, 0, out);
         let map = &mut self.maps[place];
         map.content = Some(content);
         map.piece = piece;
@@ -142,7 +142,7 @@ impl Worker {
         self.maps[place].tenths += 1;
         let tenths = self.maps[place].tenths;
         if tenths < PIECES {
-            self.maps[place].piece = self.work_on(self.seat.settings.map, tenths, out);
+            self.maps[place].piece = self.work_on(self.context.settings.map, tenths, out);
             return;
         }
         let map = self.maps.remove(place);
@@ -154,7 +154,7 @@ impl Worker {
         self.tasks += 1;
         Rc::make_mut(&mut self.done).push((attempt, 0));
         out.because(rules::MAPPED, about_task(attempt.task));
-        out.note(Deed::Ended(attempt.told(), true));
+        out.note(Annotation::Ended(attempt.told(), true));
         out.send(map.master, Msg::MapDone { attempt });
     }
 }

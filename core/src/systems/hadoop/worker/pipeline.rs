@@ -5,7 +5,7 @@ use super::super::message::Nodes;
 use super::super::names::{Attempt, Block, about_block};
 use super::super::{Hadoop, Msg, Timer, flaw, rules, stages};
 use super::{Due, Worker};
-use crate::protocol::{NodeId, Out, Resource};
+use crate::engine::model::protocol::{NodeId, Out, Resource};
 use std::rc::Rc;
 
 /// Who hears that a block is stored here and behind.
@@ -82,8 +82,8 @@ impl Worker {
             };
             out.send(*next, msg);
             let behind = nodes.len() - usize::from(place) - 1;
-            let patience = self.seat.settings.ack.times(behind as u64);
-            match self.seat.flawed(flaw::PATIENT_PIPELINE) {
+            let patience = self.context.settings.ack.times(behind as u64);
+            match self.context.flawed(flaw::PATIENT_PIPELINE) {
                 true => i64::MAX,
                 false => self.deadlines.set(now, patience, Due::Ack(block)),
             }
@@ -97,7 +97,7 @@ impl Worker {
         self.pipes.insert(block, pipe);
         out.work(
             Timer::Store(block),
-            self.seat.settings.store,
+            self.context.settings.store,
             Resource::Disk,
         );
     }

@@ -7,9 +7,9 @@ use super::super::tally::Tally;
 use super::super::{Hadoop, Msg, flaw, rules};
 use super::pipeline::Upstream;
 use super::{Due, PIECES, Worker};
-use crate::history::Deed;
-use crate::protocol::{NodeId, Out};
-use crate::time::Span;
+use crate::engine::base::time::Span;
+use crate::engine::model::protocol::{NodeId, Out};
+use crate::engine::trace::annotation::Annotation;
 use std::collections::BTreeSet;
 use std::rc::Rc;
 
@@ -56,8 +56,9 @@ impl Worker {
         out: &mut Out<Hadoop>,
     ) {
         // The output of a map that is not done is at the master's, which has none.
-        let there =
-            |map: &u64| !self.seat.flawed(flaw::REDUCES_EARLY) || sources[*map as usize] != master;
+        let there = |map: &u64| {
+            !self.context.flawed(flaw::REDUCES_EARLY) || sources[*map as usize] != master
+        };
         // Not `collect`, which brings a sort of its own.
         let mut missing = BTreeSet::new();
         missing.extend((0..sources.len() as u64).filter(there));
@@ -79,10 +80,10 @@ impl Worker {
             asks: false,
             due: None,
         });
-        out.note(Deed::Began(attempt.told()));
+        out.note(Annotation::Began(attempt.told()));
         let place = self.reduces.len() - 1;
         self.fetch(place, out);
-        self.wait(place, now, Some(self.seat.settings.fetch));
+        self.wait(place, now, Some(self.context.settings.fetch));
         self.add_up(place, now, out);
     }
 
@@ -96,13 +97,13 @@ impl Worker {
     fn fetch_one(&mut self, place: usize, map: u32, out: &mut Out<Hadoop>) {
         let reduce = &mut self.reduces[place];
         let (attempt, source) = (reduce.attempt, reduce.sources[map as usize]);
-        if source != self.seat.id() {
+        if source != self.context.id() {
             out.send(source, Msg::Fetch { attempt, map });
         } else if let Some(output) = self.outputs.get(&(attempt.job, map)) {
-            let reduces = self.seat.settings.reduces;
+            let reduces = self.context.settings.reduces;
             reduce.sums.add(&output.tally().part(attempt.task, reduces));
             reduce.missing.remove(&map.into());
-            out.note(Deed::Took(attempt.told(), map));
+            out.note(Annotation::Took(attempt.told(), map));
         }
     }
 
@@ -137,7 +138,7 @@ impl Worker {
         if let Some(output) = self.outputs.get(&(attempt.job, map)) {
             let words = output
                 .tally()
-                .part(attempt.task, self.seat.settings.reduces);
+                .part(attempt.task, self.context.settings.reduces);
             out.send(from, Msg::partition(attempt, map, words));
         }
     }
@@ -157,7 +158,7 @@ impl Worker {
         let reduce = &mut self.reduces[place];
         if reduce.missing.remove(&map.into()) {
             reduce.sums.add(words);
-            out.note(Deed::Took(attempt.told(), map));
+            out.note(Annotation::Took(attempt.told(), map));
             self.add_up(place, now, out);
         }
     }
@@ -185,7 +186,7 @@ impl Worker {
             let attempt = reduce.attempt;
             out.because(rules::SHUFFLED, about_task(attempt.task));
             self.wait(place, now, None);
-            self.reduces[place].piece = self.work_on(self.seat.settings.reduce, 0, out);
+            self.reduces[place].piece = self.work_on(self.context.settings.reduce, 0, out);
         }
     }
 
@@ -224,7 +225,7 @@ impl Worker {
         }
         self.fetch(place, out);
         self.reduces[place].fresh.clear();
-        self.wait(place, now, Some(self.seat.settings.fetch));
+        self.wait(place, now, Some(self.context.settings.fetch));
         self.add_up(place, now, out);
     }
 
@@ -236,12 +237,12 @@ impl Worker {
         now: i64,
         out: &mut Out<Hadoop>,
     ) {
-        if self.seat.settings.early_shuffle {
+        if self.context.settings.early_shuffle {
             Rc::make_mut(&mut self.located).insert((job, map), to);
         }
         for place in 0..self.reduces.len() {
             let reduce = &mut self.reduces[place];
-            let (attempt, own) = (reduce.attempt, to == self.seat.id());
+            let (attempt, own) = (reduce.attempt, to == self.context.id());
             if attempt.job != job || reduce.sources.len() <= map as usize {
                 continue;
             }
@@ -270,7 +271,7 @@ impl Worker {
         reduce.tenths += 1;
         let tenths = reduce.tenths;
         if tenths < PIECES {
-            self.reduces[place].piece = self.work_on(self.seat.settings.reduce, tenths, out);
+            self.reduces[place].piece = self.work_on(self.context.settings.reduce, tenths, out);
             return;
         }
         reduce.piece = u32::MAX;
@@ -291,7 +292,7 @@ impl Worker {
                 without: [].into(),
             },
         );
-        self.wait(place, now, Some(self.seat.settings.ack));
+        self.wait(place, now, Some(self.context.settings.ack));
     }
 
     /// The master says where the output of a reduce goes: the first copy here.
@@ -327,7 +328,7 @@ impl Worker {
         self.tasks += 1;
         Rc::make_mut(&mut self.done).push((attempt, block));
         out.because(rules::REDUCED, about_task(attempt.task));
-        out.note(Deed::Ended(attempt.told(), true));
+        out.note(Annotation::Ended(attempt.told(), true));
         out.send(reduce.master, Msg::ReduceDone { attempt, block });
     }
 }

@@ -1,7 +1,7 @@
 //! What to try with logical time: numbers, and what they do not tell.
 
 use super::pairs;
-use crate::lesson::Lesson;
+use crate::analysis::lesson::Lesson;
 use crate::t;
 use serde_json::json;
 

@@ -1,8 +1,8 @@
 //! What is measured of logical time: how many pairs of events have an order.
 
-use crate::metric::{Metric, Unit};
-use crate::protocol::NodeId;
-use crate::world::World;
+use crate::analysis::metric::{Metric, Unit};
+use crate::engine::model::protocol::NodeId;
+use crate::engine::world::World;
 use std::collections::BTreeMap;
 
 /// In the order of reports.

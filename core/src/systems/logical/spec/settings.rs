@@ -1,8 +1,8 @@
 //! What may be set about logical time: how much happens by itself.
 
-use crate::cast::Cast;
-use crate::knob::{Args, Knob, Misfit, Takes, Usual};
-use crate::time::Span;
+use crate::engine::base::time::Span;
+use crate::engine::model::knob::{Args, DefaultValue, Knob, KnobType, ValidationError};
+use crate::engine::model::membership::Membership;
 
 /// The settings of one run.
 #[derive(Clone, Debug)]
@@ -19,15 +19,15 @@ pub(super) const KNOBS: &[Knob] = &[
         "events",
         "Events per node",
         "How many local or send events each node generates. Actions can add more.",
-        Takes::Number { min: 0, max: 1000 },
-        Usual::Number(5),
+        KnobType::Number { min: 0, max: 1000 },
+        DefaultValue::Number(5),
     ),
     Knob::setting(
         "gap_ms",
         "Event interval",
         "The mean time between the events that a node generates.",
-        Takes::Period,
-        Usual::Ms(60),
+        KnobType::Period,
+        DefaultValue::Ms(60),
     ),
 ];
 
@@ -40,6 +40,6 @@ pub(in crate::systems::logical) fn read(args: &Args) -> Settings {
 }
 
 /// All goes with all.
-pub(super) const fn check(_: &Args, _: &Cast) -> Result<(), Misfit> {
+pub(super) const fn check(_: &Args, _: &Membership) -> Result<(), ValidationError> {
     Ok(())
 }

@@ -1,11 +1,11 @@
 //! Which answers a client believes, what it does in vain, and how observers see it.
 
-use super::super::tests::{After, hand_client, op, seat, stamp};
+use super::super::tests::{After, context, hand_client, op, stamp};
 use super::*;
 use crate::systems::pbft::Settings;
 
 fn client() -> Client {
-    Client::new(seat(4, Settings::default()))
+    Client::new(context(4, Settings::default()))
 }
 
 fn reply(client: &mut Client, from: u16, op: Op, result: u64) -> After {
@@ -58,15 +58,15 @@ fn a_restarted_client_asks_again_for_what_its_disk_remembers() {
         let mut again = client.rebooted(kept);
         hand_client(&mut again, Input::Start).rules()
     };
-    assert_eq!(start(Kept::Everything), ["ask-all"]);
-    assert_eq!(start(Kept::Nothing), [""; 0]);
+    assert_eq!(start(DiskState::Everything), ["ask-all"]);
+    assert_eq!(start(DiskState::Nothing), [""; 0]);
 }
 
 #[test]
 fn a_client_is_seen_idle_waiting_and_retrying() {
     let mut client = client();
     let seen = |client: &Client| {
-        let Sketch {
+        let NodeSummary {
             leads,
             phase,
             slot,
@@ -124,7 +124,10 @@ fn a_client_sends_to_the_primary_of_the_view_that_f_plus_1_have_reached() {
     assert_eq!(client.sketch().round, 1);
     let after = ask(&mut client, op(2));
     let sent = after.effects().iter().find_map(|effect| match effect {
-        crate::protocol::Effect::Send(crate::protocol::To::One(to), _) => Some(to.0),
+        crate::engine::model::protocol::Effect::Send(
+            crate::engine::model::protocol::To::One(to),
+            _,
+        ) => Some(to.0),
         _ => None,
     });
     assert_eq!(sent, Some(1));
@@ -144,7 +147,7 @@ fn where_reads_are_not_ordered_every_answer_takes_a_quorum_of_replies() {
             reply_quorum,
             ..Settings::default()
         };
-        let mut client = Client::new(seat(4, settings));
+        let mut client = Client::new(context(4, settings));
         ask(&mut client, op(1));
         let heard = (0..4).take_while(|from| {
             reply(&mut client, *from, op(1), 7);

@@ -1,10 +1,10 @@
 //! Digests, what a message says to those who read it, and what a bad line makes of it.
 
 use super::super::tests::{
-    batch, change, image, label, new_view, op, prepared, proof, seat, supply, view_one,
+    batch, change, context, image, label, new_view, op, prepared, proof, supply, view_one,
 };
 use super::*;
-use crate::protocol::NodeId;
+use crate::engine::model::protocol::NodeId;
 use crate::systems::pbft::Settings;
 use serde_json::json;
 use std::collections::BTreeSet;
@@ -127,7 +127,7 @@ fn contents_of_a_view_change_and_a_new_view_show_what_they_prove() {
         stable: proof(&image(2)),
         prepared: vec![prepared(0, 3, 3)],
     };
-    let signed = seat(2, Settings::default()).sign(body);
+    let signed = context(2, Settings::default()).sign(body);
     let certificate = prepared(0, 3, 3).label();
     let change = json!({ "from": 2, "view": 1,
         "stable": { "sequence": 2, "state": hex(image(2).digest()), "voters": [0, 2, 3] },

@@ -14,8 +14,8 @@ mod slow_primary;
 mod two_requests;
 mod unverifiable;
 
-use crate::behaviours::{DELAY, PUPPET, REPLAY, SILENT, TWO_FACED, WITHHOLD};
-use crate::fault::Behaviour;
+use crate::engine::fault::Behaviour;
+use crate::engine::fault::behaviours::{DELAY, PUPPET, REPLAY, SILENT, TWO_FACED, WITHHOLD};
 pub(super) use unverifiable::UNVERIFIABLE;
 
 /// All that a traitor can do here, in the order of menus.

@@ -1,12 +1,12 @@
 //! What to try with pBFT, from a run in which all goes well to a network that splits.
 
-use crate::lesson::{Lesson, asked_and_answered, unbroken};
-use crate::promises::AGREEMENT;
-use crate::protocol::NodeId;
-use crate::scenario::Scenario;
+use crate::analysis::lesson::{Lesson, asked_and_answered, unbroken};
+use crate::engine::base::time::Time;
+use crate::engine::check::common_properties::AGREEMENT;
+use crate::engine::model::protocol::NodeId;
+use crate::engine::scenario::Scenario;
+use crate::engine::world::World;
 use crate::t;
-use crate::time::Time;
-use crate::world::World;
 use serde_json::{Value, json};
 
 /// When things go wrong in a lesson where they do, and when they are over, in milliseconds.
@@ -148,7 +148,7 @@ fn too_many(bare: &Scenario) -> u16 {
 
 /// Whether honest replicas executed different requests at one number.
 fn disagreed(world: &dyn World) -> bool {
-    let promises = world.promises();
+    let promises = world.properties();
     let broken = promises.iter().filter(|standing| !standing.holds());
     let mut names = broken.map(|standing| standing.promise.name);
     names.any(|name| name == AGREEMENT.name)

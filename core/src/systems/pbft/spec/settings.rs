@@ -1,13 +1,13 @@
 //! What may be set about pBFT: the knobs, and their values as the replicas read them.
 
 use super::behaviours::UNVERIFIABLE;
-use crate::cast::Cast;
-use crate::fault::Order;
-use crate::knob::{Args, Knob, Misfit, Takes, Usual, Value};
-use crate::quorum::Quorums;
-use crate::scenario::Scenario;
+use crate::engine::base::quorum::Quorums;
+use crate::engine::base::time::Span;
+use crate::engine::fault::FaultInjection;
+use crate::engine::model::knob::{Args, DefaultValue, Knob, KnobType, ValidationError, Value};
+use crate::engine::model::membership::Membership;
+use crate::engine::scenario::Scenario;
 use crate::t;
-use crate::time::Span;
 
 /// The settings of one run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -45,7 +45,7 @@ impl Default for Settings {
 /// The longest interval, window and batch.
 const MOST: i64 = 1_000_000;
 
-const COUNT: Takes = Takes::Number { min: 1, max: MOST };
+const COUNT: KnobType = KnobType::Number { min: 1, max: MOST };
 
 /// What may be set, in the order of forms.
 pub(super) const KNOBS: &[Knob] = &[
@@ -54,29 +54,29 @@ pub(super) const KNOBS: &[Knob] = &[
         "Quorum",
         "Matching votes needed to prepare and to commit. Default: the smallest safe quorum, 2f + 1 \
             when n = 3f + 1.",
-        Takes::Votes,
-        Usual::Nothing,
+        KnobType::Votes,
+        DefaultValue::Nothing,
     ),
     Knob::setting(
         "view_timeout_ms",
         "View-change timeout",
         "How long a backup waits for a request to execute before it starts a view change.",
-        Takes::Period,
-        Usual::Ms(500),
+        KnobType::Period,
+        DefaultValue::Ms(500),
     ),
     Knob::setting(
         "client_timeout_ms",
         "Client timeout",
         "How long a client waits for a result before it broadcasts its request to all replicas.",
-        Takes::Period,
-        Usual::Ms(1000),
+        KnobType::Period,
+        DefaultValue::Ms(1000),
     ),
     Knob::setting(
         "checkpoint_interval",
         "Checkpoint interval (K)",
         "Replicas take a checkpoint every K sequence numbers. A stable checkpoint lets them truncate the log.",
         COUNT,
-        Usual::Number(10),
+        DefaultValue::Number(10),
     ),
     Knob::setting(
         "window",
@@ -84,28 +84,28 @@ pub(super) const KNOBS: &[Knob] = &[
         "The distance from the low watermark (the last stable checkpoint) to the high watermark: at \
             least K. Default: 2K.",
         COUNT,
-        Usual::Of(twice_the_interval),
+        DefaultValue::Of(twice_the_interval),
     ),
     Knob::setting(
         "batch",
         "Batch size",
         "The most requests that the primary orders under one sequence number.",
         COUNT,
-        Usual::Number(1),
+        DefaultValue::Number(1),
     ),
     Knob::setting(
         "tentative",
         "Tentative execution",
         "Execute when prepared, before commit (section 5.1).",
-        Takes::Flag,
-        Usual::Flag(false),
+        KnobType::Flag,
+        DefaultValue::Flag(false),
     ),
     Knob::setting(
         "read_only",
         "Read-only requests",
         "Answer reads without ordering them, once what they reflect is committed (section 5.1).",
-        Takes::Flag,
-        Usual::Flag(false),
+        KnobType::Flag,
+        DefaultValue::Flag(false),
     ),
     Knob::setting(
         "reply_quorum",
@@ -113,16 +113,16 @@ pub(super) const KNOBS: &[Knob] = &[
         "Clients wait for a quorum of matching replies instead of f + 1, so a read-only request sees \
             every completed write. The cost is waiting for slower replicas. Default: on with read-only \
             requests.",
-        Takes::Flag,
-        Usual::Of(as_reads),
+        KnobType::Flag,
+        DefaultValue::Of(as_reads),
     ),
     Knob::setting(
         "status_ms",
         "STATUS interval",
         "How often replicas report their progress, so that a lagging replica learns what it missed \
             (TOCS 2002). 0: never.",
-        Takes::Span,
-        Usual::Ms(0),
+        KnobType::Span,
+        DefaultValue::Ms(0),
     ),
     Knob::breaking(
         "without_commit",
@@ -174,7 +174,7 @@ pub(in crate::systems::pbft) fn read(args: &Args) -> Settings {
 }
 
 /// Refuses a window in which no checkpoint fits.
-pub(super) fn check(args: &Args, _: &Cast) -> Result<(), Misfit> {
+pub(super) fn check(args: &Args, _: &Membership) -> Result<(), ValidationError> {
     let Settings {
         checkpoint_interval,
         window,
@@ -189,7 +189,7 @@ pub(super) fn check(args: &Args, _: &Cast) -> Result<(), Misfit> {
         interval = checkpoint_interval,
         window
     );
-    Err(Misfit::new("window", message))
+    Err(ValidationError::new("window", message))
 }
 
 /// How long an answer may take once faults are over: four client timeouts, and the timeouts of
@@ -203,13 +203,13 @@ pub(super) fn answers_within(scenario: &Scenario) -> Option<Span> {
     let views = settings
         .view_timeout
         .times(4u64 << scenario.votes().f.min(8));
-    let spoilt = |order: &Order| order.args.name("behaviour") == Some(UNVERIFIABLE.name);
+    let spoilt = |order: &FaultInjection| order.args.name("behaviour") == Some(UNVERIFIABLE.name);
     let in_time = synchronous && !scenario.script.iter().any(spoilt);
     in_time.then(|| settings.client_timeout.times(4) + views)
 }
 
 /// The votes that decide.
-pub(super) fn quorums(args: &Args, cast: &Cast) -> Quorums {
+pub(super) fn quorums(args: &Args, cast: &Membership) -> Quorums {
     let set = args.number("quorum").map(|quorum| quorum as u32);
     Quorums::byzantine(cast.servers().into()).overridden(set)
 }

@@ -1,12 +1,12 @@
 //! The cards of replicas and clients.
 
 use super::{Run, request_name};
-use crate::display::operations::Operations;
-use crate::protocol::{NodeId, Op, value_name};
-use crate::stage::{Card, Cell, Cells, Fill, Hue, Row, Text, Tone};
+use crate::analysis::operations::Operations;
+use crate::engine::model::protocol::{NodeId, Op, value_name};
+use crate::engine::model::stage::{Card, Cell, Cells, Fill, Hue, Row, Text, Tone};
 use crate::systems::pbft::Pbft;
-use crate::systems::pbft::log::{Slot, Stage};
 use crate::systems::pbft::replica::Replica;
+use crate::systems::pbft::replica::log::{Slot, Stage};
 use crate::t;
 
 /// A card holds this many sequence numbers up to the last one executed, and this many after it.
@@ -21,7 +21,7 @@ pub(super) fn card(run: &Run<'_>, node: NodeId) -> Card {
 }
 
 fn replica_card(run: &Run<'_>, node: NodeId, replica: &Replica) -> Card {
-    let (up, view) = (run.world.condition(node).up, replica.view);
+    let (up, view) = (run.world.node_status(node).up, replica.view);
     let (role, tone) = match (replica.active, replica.is_primary()) {
         (false, _) => ("→", Tone::Warn),
         (true, true) => (t!("primary"), Tone::Good),
@@ -56,7 +56,7 @@ fn replica_card(run: &Run<'_>, node: NodeId, replica: &Replica) -> Card {
 /// The vote arc, with another text while the node counts no votes.
 fn votes(run: &Run<'_>, node: NodeId, text: Text) -> Row {
     match run.world.votes_row(node) {
-        row @ Row::Arc { of: 1.., .. } if run.world.condition(node).up => row,
+        row @ Row::Arc { of: 1.., .. } if run.world.node_status(node).up => row,
         _ => Row::Arc {
             held: 0,
             of: 0,
@@ -121,7 +121,7 @@ fn slot_cell(run: &Run<'_>, replica: &Replica, sequence: u64, slot: &Slot) -> Ce
     };
     let request = Operations::of(run.world).resolve(&value_name(batch));
     let description = format!("{sequence}: {request}, {phase}");
-    let decided = run.world.chronicle().decided.get(&sequence);
+    let decided = run.world.event_log().decided.get(&sequence);
     let other = decided.filter(|decided| decided.at <= run.now() && decided.digest != digest);
     Cell {
         flag: other.map(|other| {

@@ -1,8 +1,8 @@
 //! The view, the requests executed and the quorum, and why nothing executes while nothing can.
 
 use super::Run;
-use crate::protocol::NodeId;
-use crate::stage::{Figure, Headline, Text, Tone};
+use crate::engine::model::protocol::NodeId;
+use crate::engine::model::stage::{Figure, Headline, Text, Tone};
 use crate::systems::pbft::Pbft;
 use crate::systems::pbft::replica::{Replica, primary};
 use crate::systems::shared::stage::Connectivity;
@@ -21,7 +21,7 @@ pub(super) fn headline(run: &Run<'_>) -> Headline {
     let Some(first) = replicas.first() else {
         return run.world.default_headline();
     };
-    let (quorums, settings) = (first.seat.quorums, first.seat.settings);
+    let (quorums, settings) = (first.context.quorums, first.context.settings);
     let (mut leaving, mut next) = (0, u32::MAX);
     for replica in &replicas {
         if !replica.active && replica.view > view {
@@ -56,9 +56,9 @@ pub(super) fn headline(run: &Run<'_>) -> Headline {
 
 /// Why no request can execute in the view of this primary, which may be giving way to the next.
 fn stall(run: &Run<'_>, primary: &Replica, next: Option<u32>) -> Option<Text> {
-    let (world, cast, id) = (run.world, run.cast(), primary.seat.id());
+    let (world, cast, id) = (run.world, run.cast(), primary.context.id());
     let replicas: Vec<NodeId> = (0..cast.servers()).map(NodeId).collect();
-    let (all, needed) = (replicas.len(), primary.seat.quorums.quorum as usize);
+    let (all, needed) = (replicas.len(), primary.context.quorums.quorum as usize);
     let network = Connectivity::of(world);
     if let Some(connected) = network.short_of(needed, &replicas) {
         let full = t!(
@@ -80,7 +80,7 @@ fn stall(run: &Run<'_>, primary: &Replica, next: Option<u32>) -> Option<Text> {
         return None;
     } else if next.is_some() {
         t!("Stalled until the view change ends").into()
-    } else if !world.condition(id).up {
+    } else if !world.node_status(id).up {
         t!("Stalled: primary {name} has crashed", name)
     } else if network.reach(id, &replicas) < needed {
         t!("Stalled: primary {name} cannot reach a quorum", name)
@@ -88,7 +88,7 @@ fn stall(run: &Run<'_>, primary: &Replica, next: Option<u32>) -> Option<Text> {
         return None;
     } else if primary.executed >= primary.log.high() {
         t!("Stalled: log full, no stable checkpoint").into()
-    } else if !world.condition(id).honest {
+    } else if !world.node_status(id).honest {
         t!("Stalled: primary {name} is Byzantine", name)
     } else {
         return None;

@@ -1,8 +1,8 @@
 //! The state of replicas and clients in reports.
 
 use super::Run;
-use crate::json::object::object;
-use crate::protocol::NodeId;
+use crate::engine::base::json::object::object;
+use crate::engine::model::protocol::NodeId;
 use crate::systems::pbft::Pbft;
 use crate::systems::pbft::message::hex;
 use serde_json::Value;
@@ -21,6 +21,6 @@ pub(super) fn state(run: &Run<'_>, node: NodeId) -> Value {
         "low_watermark": replica.log.low(),
         "high_watermark": replica.log.high(),
         "pending_requests": replica.waiting.len() as u64,
-        "view_timeout_ms": crate::json::ms(replica.patience()),
+        "view_timeout_ms": crate::engine::base::json::ms(replica.patience()),
     })
 }

@@ -1,10 +1,10 @@
 //! The logs of all servers side by side.
 
-use crate::chart::{Chart, Head, Log, Logs, Plot, Record, Shape, Source};
-use crate::display::operations::Operations;
-use crate::portrait::{Cell, Portrait};
-use crate::protocol::NodeId;
-use crate::world::World;
+use crate::analysis::chart::{Chart, Head, Log, Logs, Plot, Record, Shape, Source};
+use crate::analysis::operations::Operations;
+use crate::engine::model::node_view::{Cell, NodeDetails};
+use crate::engine::model::protocol::NodeId;
+use crate::engine::world::World;
 use crate::{t, text};
 
 pub(super) const LOGS: Chart = Chart {
@@ -20,10 +20,11 @@ const COLUMNS: u64 = 16;
 
 fn plot(world: &dyn World) -> Plot {
     let cast = &world.scenario().cast;
-    let servers: Vec<(NodeId, Portrait)> = (0..cast.servers().min(ROWS))
+    let servers: Vec<(NodeId, NodeDetails)> = (0..cast.servers().min(ROWS))
         .map(|server| (NodeId(server), world.portrait(NodeId(server))))
         .collect();
-    let last = |(_, portrait): &(NodeId, Portrait)| portrait.log.last().map_or(0, |cell| cell.slot);
+    let last =
+        |(_, portrait): &(NodeId, NodeDetails)| portrait.log.last().map_or(0, |cell| cell.slot);
     let last = servers.iter().map(last).max().unwrap_or(0);
     let first = (last + 1).saturating_sub(COLUMNS).max(1);
     let count = (last + 1 - first).max(8) as usize;
@@ -74,16 +75,16 @@ fn plot(world: &dyn World) -> Plot {
     }
 }
 
-fn note(world: &dyn World, server: NodeId, portrait: &Portrait) -> String {
+fn note(world: &dyn World, server: NodeId, portrait: &NodeDetails) -> String {
     let term = format!("T{}", portrait.sketch.round);
-    match world.condition(server).up {
+    match world.node_status(server).up {
         false => t!("down").into(),
         true if portrait.sketch.leads => t!("leader, {term}", term),
         true => term,
     }
 }
 
-fn record(names: &Operations<'_>, portrait: &Portrait, index: u64) -> Option<Record> {
+fn record(names: &Operations<'_>, portrait: &NodeDetails, index: u64) -> Option<Record> {
     let place = portrait
         .log
         .binary_search_by_key(&index, |cell: &Cell| cell.slot);

@@ -1,12 +1,12 @@
 //! Terms as a time line, and what each server was in them.
 
 use super::key;
-use crate::chart::{Chart, Head, Key, Lanes, Look, Piece, Plot, Shape, Source};
-use crate::history::Deed;
-use crate::protocol::NodeId;
+use crate::analysis::chart::{Chart, Head, Key, Lanes, Look, Piece, Plot, Shape, Source};
+use crate::engine::base::time::Time;
+use crate::engine::model::protocol::NodeId;
+use crate::engine::trace::annotation::Annotation;
+use crate::engine::world::World;
 use crate::systems::raft::server::{LEADS, STANDS};
-use crate::time::Time;
-use crate::world::World;
 use crate::{t, text};
 
 pub(super) const TERMS: Chart = Chart {
@@ -82,7 +82,7 @@ fn plot(world: &dyn World) -> Plot {
 fn terms(world: &dyn World) -> Vec<Term> {
     let mut terms: Vec<Term> = Vec::new();
     for past in world.history() {
-        let Deed::Began(task) = past.deed else {
+        let Annotation::Began(task) = past.deed else {
             continue;
         };
         let place = terms.partition_point(|term| term.number < task.job);
@@ -124,11 +124,11 @@ fn lane(world: &dyn World, server: NodeId) -> Vec<Piece> {
     let mut open: Option<Piece> = None;
     for past in world.history().iter().filter(|past| past.node == server) {
         let state = match past.deed {
-            Deed::Began(task) if task.sort == LEADS => Some((LEADER, task.job)),
-            Deed::Began(task) if task.sort == STANDS => Some((CANDIDATE, task.job)),
-            Deed::Ended(task, _) if task.sort <= LEADS => None,
-            Deed::Down => Some((DOWN, 0)),
-            Deed::Up => None,
+            Annotation::Began(task) if task.sort == LEADS => Some((LEADER, task.job)),
+            Annotation::Began(task) if task.sort == STANDS => Some((CANDIDATE, task.job)),
+            Annotation::Ended(task, _) if task.sort <= LEADS => None,
+            Annotation::Down => Some((DOWN, 0)),
+            Annotation::Up => None,
             _ => continue,
         };
         if let Some(mut piece) = open.take() {

@@ -1,11 +1,11 @@
 //! Who voted for whom, and why not for another.
 
 use super::key;
-use crate::chart::{Chart, Head, Key, Look, Matrix, Plot, Shape, Source};
-use crate::history::Deed;
-use crate::protocol::NodeId;
+use crate::analysis::chart::{Chart, Head, Key, Look, Matrix, Plot, Shape, Source};
+use crate::engine::model::protocol::NodeId;
+use crate::engine::trace::annotation::Annotation;
+use crate::engine::world::World;
 use crate::systems::raft::server::VOTES as VOTE;
-use crate::world::World;
 use crate::{t, text};
 
 pub(super) const VOTES: Chart = Chart {
@@ -34,7 +34,7 @@ fn plot(world: &dyn World) -> Plot {
     let mut asked: Vec<(u32, u32)> = Vec::new();
     let mut answers: Vec<(usize, NodeId, u8)> = Vec::new();
     for past in world.history() {
-        let Deed::Ended(task, _) = past.deed else {
+        let Annotation::Ended(task, _) = past.deed else {
             continue;
         };
         if task.sort != VOTE {

@@ -1,6 +1,6 @@
 //! Runs that start from given logs, and figures 7 and 8 of the paper.
 
-use crate::presets::{Chapter, DropReason, Expect, Preset};
+use crate::analysis::preset::{Chapter, DropReason, Expect, Preset};
 
 const AS_PRINTED: Expect = Expect {
     breaks: &[],

@@ -1,6 +1,6 @@
 //! Who leads, and how many may be missing.
 
-use crate::presets::{Chapter, DropReason, Expect, Preset};
+use crate::analysis::preset::{Chapter, DropReason, Expect, Preset};
 
 const GOES_WELL: Expect = Expect {
     breaks: &[],

@@ -1,6 +1,6 @@
 //! Logs that get shorter, and clusters that change while they run.
 
-use crate::presets::{Chapter, DropReason, Expect, Preset};
+use crate::analysis::preset::{Chapter, DropReason, Expect, Preset};
 
 const GOES_WELL: Expect = Expect {
     breaks: &[],

@@ -1,6 +1,6 @@
 //! Leaders that are cut off, and servers that come back from where nobody heard them.
 
-use crate::presets::{Chapter, DropReason, Expect, Preset};
+use crate::analysis::preset::{Chapter, DropReason, Expect, Preset};
 
 const CUT: Expect = Expect {
     breaks: &[],

@@ -1,6 +1,6 @@
 //! What Raft does not withstand: servers that forget, and servers that lie.
 
-use crate::presets::{Chapter, DropReason, Expect, Preset};
+use crate::analysis::preset::{Chapter, DropReason, Expect, Preset};
 
 const BREAKS: Expect = Expect {
     breaks: &[],

@@ -1,10 +1,10 @@
 //! What traitors do among servers that believe everything: one of them is enough.
 
-use crate::behaviours::{DELAY, PER_MILLE, PUPPET, SILENT, TO, WITHHOLD, rule};
-use crate::conditions::{ByzantineAct, ByzantinePlan};
-use crate::fault::{Behaviour, Scope};
-use crate::knob::{Among, Knob, Takes};
-use crate::time::Span;
+use crate::engine::base::time::Span;
+use crate::engine::fault::behaviours::{DELAY, PER_MILLE, PUPPET, SILENT, TO, WITHHOLD, rule};
+use crate::engine::fault::{Behaviour, Scope};
+use crate::engine::model::knob::{Knob, KnobType, NodeFilter};
+use crate::engine::network::{ByzantineAct, ByzantinePlan};
 
 /// In the order of menus.
 pub(super) const ALL: &[&Behaviour] = &[
@@ -32,7 +32,7 @@ const fn lies(
         name,
         title,
         says,
-        by: Among::Serving,
+        by: NodeFilter::Serving,
         knobs: &[TO, PER_MILLE],
         plan,
     }
@@ -41,7 +41,7 @@ const fn lies(
 /// How often one stands for election that does not wait.
 const EVERY: Knob = Knob::optional(
     "every_ms",
-    Takes::Period,
+    KnobType::Period,
     "How often it starts a new term. Default: every 1000 ms.",
 );
 

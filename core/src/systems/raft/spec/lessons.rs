@@ -1,12 +1,12 @@
 //! What to try with Raft, from a run in which nothing goes wrong to one that has to wait.
 
-use crate::history::Deed;
-use crate::lesson::{Lesson, asked_and_answered, unbroken};
-use crate::scenario::Scenario;
+use crate::analysis::lesson::{Lesson, asked_and_answered, unbroken};
+use crate::engine::base::time::Time;
+use crate::engine::scenario::Scenario;
+use crate::engine::trace::annotation::Annotation;
+use crate::engine::world::World;
 use crate::systems::raft::server::LEADS;
 use crate::t;
-use crate::time::Time;
-use crate::world::World;
 use serde_json::{Value, json};
 
 /// When things go wrong in a lesson where they do, in milliseconds.
@@ -14,7 +14,7 @@ const WRONG_MS: u64 = 2000;
 
 /// How many leaders there were after a time.
 fn leaders_since(world: &dyn World, ms: u64) -> usize {
-    let leads = |deed: &Deed| matches!(deed, Deed::Began(task) if task.sort == LEADS);
+    let leads = |annotation: &Annotation| matches!(annotation, Annotation::Began(task) if task.sort == LEADS);
     let all = world.history().iter();
     all.filter(|past| leads(&past.deed) && past.at > Time(ms * 1000))
         .count()

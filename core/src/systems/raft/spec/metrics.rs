@@ -1,13 +1,13 @@
 //! What is measured of a run of Raft.
 
-use crate::history::Deed;
-use crate::metric::{
+use crate::analysis::metric::{
     ANSWERED, ASKED, DROPPED, LATENCY_MEAN, LATENCY_P50, LATENCY_P90, LATENCY_P99,
     MESSAGES_PER_ANSWER, Metric, THROUGHPUT, Unit,
 };
+use crate::engine::base::time::Time;
+use crate::engine::trace::annotation::Annotation;
+use crate::engine::world::World;
 use crate::systems::raft::server::{LEADS, STANDS};
-use crate::time::Time;
-use crate::world::World;
 
 /// In the order of reports.
 pub(in crate::systems::raft) const ALL: &[&Metric] = &[
@@ -31,7 +31,7 @@ fn began(world: &dyn World, sort: u8) -> impl Iterator<Item = (u32, Time)> {
         .history()
         .iter()
         .filter_map(move |past| match past.deed {
-            Deed::Began(task) if task.sort == sort => Some((task.job, past.at)),
+            Annotation::Began(task) if task.sort == sort => Some((task.job, past.at)),
             _ => None,
         })
 }

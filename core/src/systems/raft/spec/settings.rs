@@ -1,12 +1,12 @@
 //! What may be set about Raft: the knobs, and their values as servers and clients read them.
 
-use crate::cast::Cast;
-use crate::knob::{Args, Knob, Misfit, Takes, Usual};
-use crate::protocol::NodeId;
-use crate::quorum::Quorums;
-use crate::scenario::Scenario;
-use crate::systems::raft::members::Members;
-use crate::time::Span;
+use crate::engine::base::quorum::Quorums;
+use crate::engine::base::time::Span;
+use crate::engine::model::knob::{Args, DefaultValue, Knob, KnobType, ValidationError};
+use crate::engine::model::membership::Membership;
+use crate::engine::model::protocol::NodeId;
+use crate::engine::scenario::Scenario;
+use crate::systems::raft::server::members::Members;
 use crate::{t, text};
 use std::rc::Rc;
 
@@ -97,11 +97,11 @@ impl Settings {
 }
 
 const fn flag(name: &'static str, title: &'static str, says: &'static str, usual: bool) -> Knob {
-    Knob::setting(name, title, says, Takes::Flag, Usual::Flag(usual))
+    Knob::setting(name, title, says, KnobType::Flag, DefaultValue::Flag(usual))
 }
 
 const fn period(name: &'static str, title: &'static str, says: &'static str, ms: u64) -> Knob {
-    Knob::setting(name, title, says, Takes::Period, Usual::Ms(ms))
+    Knob::setting(name, title, says, KnobType::Period, DefaultValue::Ms(ms))
 }
 
 /// What may be set, in the order of forms.
@@ -110,8 +110,8 @@ pub(super) const KNOBS: &[Knob] = &[
         "quorum",
         "Quorum size",
         "Servers needed to elect a leader or commit an entry. Default: a majority.",
-        Takes::Votes,
-        Usual::Nothing,
+        KnobType::Votes,
+        DefaultValue::Nothing,
     ),
     period(
         "election_min_ms",
@@ -171,8 +171,8 @@ pub(super) const KNOBS: &[Knob] = &[
         "Through the log: a read is committed like a write. ReadIndex: the leader confirms its \
             leadership with a majority, then reads its state. Local read: it replies at once, and the \
             value may be stale.",
-        Takes::Choice(&[text!("log"), text!("index"), text!("local")]),
-        Usual::Name("log"),
+        KnobType::Choice(&[text!("log"), text!("index"), text!("local")]),
+        DefaultValue::Name("log"),
     ),
     flag(
         "by_term",
@@ -191,29 +191,29 @@ pub(super) const KNOBS: &[Knob] = &[
         "Snapshot interval",
         "Log compaction: after this many entries a server takes a snapshot and discards the log up \
             to it. 0 turns it off.",
-        Takes::Number {
+        KnobType::Number {
             min: 0,
             max: 1_000_000,
         },
-        Usual::Number(0),
+        DefaultValue::Number(0),
     ),
     Knob::setting(
         "change",
         "Membership change",
         "Joint consensus: the transition needs majorities of both the old and the new configuration. \
             Single server: one server is added or removed at a time.",
-        Takes::Choice(&[text!("joint"), text!("single")]),
-        Usual::Name("joint"),
+        KnobType::Choice(&[text!("joint"), text!("single")]),
+        DefaultValue::Name("joint"),
     ),
     Knob::optional(
         "voters",
-        Takes::Votes,
+        KnobType::Votes,
         "How many servers are in the initial configuration; the others can be added later. Default: all.",
     )
     .titled("Initial members"),
     Knob::optional(
         "timeouts_ms",
-        Takes::Numbers {
+        KnobType::Numbers {
             min: 1,
             max: 100_000_000,
         },
@@ -222,14 +222,14 @@ pub(super) const KNOBS: &[Knob] = &[
     .titled("Fixed election timeouts"),
     Knob::optional(
         "logs",
-        Takes::SEQUENCES,
+        KnobType::SEQUENCES,
         "The initial log of each server, as a list of the terms of its entries, such as [1, 1, 10]. \
             A number has one digit per entry: 112 means [1, 1, 2]. Default: all are empty.",
     )
     .titled("Initial logs"),
     Knob::optional(
         "terms",
-        Takes::Numbers {
+        KnobType::Numbers {
             min: 0,
             max: 1_000_000,
         },
@@ -238,14 +238,14 @@ pub(super) const KNOBS: &[Knob] = &[
     .titled("Initial terms"),
     Knob::optional(
         "votes",
-        Takes::Numbers { min: -1, max: 1023 },
+        KnobType::Numbers { min: -1, max: 1023 },
         "Each server's votedFor in its initial term: a server number, or -1 for none. Default: none.",
     )
     .titled("Initial votes"),
 ];
 
 /// The settings of a scenario, whose defaults are filled in.
-pub(in crate::systems::raft) fn read(args: &Args, cast: &Cast) -> Settings {
+pub(in crate::systems::raft) fn read(args: &Args, cast: &Membership) -> Settings {
     let span = |name| args.span(name).unwrap_or_default();
     let number = |name| args.number(name).map(i64::unsigned_abs);
     let voters = number("voters").unwrap_or_else(|| cast.servers().into());
@@ -299,10 +299,10 @@ const LISTS: &[&str] = &["timeouts_ms", "logs", "terms", "votes"];
 const SHORTEST: Span = Span::from_ms(1);
 
 /// Refuses what cannot be.
-pub(super) fn check(args: &Args, cast: &Cast) -> Result<(), Misfit> {
+pub(super) fn check(args: &Args, cast: &Membership) -> Result<(), ValidationError> {
     let (least, most) = (args.span("election_min_ms"), args.span("election_max_ms"));
     if most < least {
-        return Err(Misfit::new(
+        return Err(ValidationError::new(
             "election_max_ms",
             t!("must be at least election_min_ms"),
         ));
@@ -314,7 +314,7 @@ pub(super) fn check(args: &Args, cast: &Cast) -> Result<(), Misfit> {
         "client_timeout_ms",
     ] {
         if args.span(name).is_some_and(|span| span < SHORTEST) {
-            return Err(Misfit::new(name, t!("must be at least 1 ms")));
+            return Err(ValidationError::new(name, t!("must be at least 1 ms")));
         }
     }
     for name in LISTS {
@@ -322,19 +322,22 @@ pub(super) fn check(args: &Args, cast: &Cast) -> Result<(), Misfit> {
         let servers = cast.servers();
         if count > usize::from(servers) {
             let message = t!("has {count} entries for {servers} servers", count, servers);
-            return Err(Misfit::new(name, message));
+            return Err(ValidationError::new(name, message));
         }
     }
     let servers = i64::from(cast.servers());
     if let Some(vote) = args.numbers("votes").iter().find(|vote| **vote >= servers) {
-        return Err(Misfit::new("votes", t!("there is no server {vote}", vote)));
+        return Err(ValidationError::new(
+            "votes",
+            t!("there is no server {vote}", vote),
+        ));
     }
     check_logs(&read(args, cast), cast)
 }
 
 /// Refuses logs that no run could have led to.
-fn check_logs(settings: &Settings, cast: &Cast) -> Result<(), Misfit> {
-    let misfit = |name, message: &str| Err(Misfit::new(name, t(message)));
+fn check_logs(settings: &Settings, cast: &Membership) -> Result<(), ValidationError> {
+    let misfit = |name, message: &str| Err(ValidationError::new(name, t(message)));
     for log in &settings.logs {
         if log.contains(&0) || !log.is_sorted() {
             return misfit(
@@ -387,7 +390,7 @@ pub(super) fn answers_within(scenario: &Scenario) -> Option<Span> {
 }
 
 /// The votes that decide.
-pub(super) fn quorums(args: &Args, cast: &Cast) -> Quorums {
+pub(super) fn quorums(args: &Args, cast: &Membership) -> Quorums {
     let voters = args.number("voters").map(|voters| voters as u32);
     let set = args.number("quorum").map(|quorum| quorum as u32);
     Quorums::majority(voters.unwrap_or_else(|| cast.servers().into())).overridden(set)

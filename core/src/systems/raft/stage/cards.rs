@@ -2,13 +2,13 @@
 
 use super::labels::outcome;
 use super::{Run, is_up, leader};
-use crate::display::operations::Operations;
-use crate::protocol::{NodeId, Voters};
-use crate::stage::{Card, Cell, Cells, Fill, Hue, Row, Text, Tone};
+use crate::analysis::operations::Operations;
+use crate::engine::model::protocol::{NodeId, Voters};
+use crate::engine::model::stage::{Card, Cell, Cells, Fill, Hue, Row, Text, Tone};
 use crate::systems::raft::Raft;
 use crate::systems::raft::client::Client;
-use crate::systems::raft::leader::Lead;
-use crate::systems::raft::log::Entry;
+use crate::systems::raft::server::leader::Lead;
+use crate::systems::raft::server::log::Entry;
 use crate::systems::raft::server::{Role, Server};
 use crate::t;
 
@@ -132,7 +132,7 @@ fn election_timer(run: &Run<'_>, server: &Server, voters: Option<&Voters>) -> Ro
         }
         (None, None) => Text::default(),
     };
-    let level = run.timeout_left(server.seat.id());
+    let level = run.timeout_left(server.context.id());
     let low = level.is_some_and(|level| level < LOW);
     Row::Meter {
         label: level.map_or("", |_| t!("timeout")).into(),
@@ -155,7 +155,7 @@ fn replication(server: &Server, lead: &Lead) -> Row {
         false => last,
     };
     let stores =
-        |node: NodeId| node == server.seat.id() || lead.peers[node.index()].matched >= index;
+        |node: NodeId| node == server.context.id() || lead.peers[node.index()].matched >= index;
     let (held, needed) = tally(server, &stores);
     let note = match own || held < needed {
         true => {
@@ -201,7 +201,7 @@ fn configuration(server: &Server) -> Row {
 fn client_card(run: &Run<'_>, node: NodeId, client: &Client) -> Card {
     let mut card = run.world.default_card(node);
     let sketch = client.sketch();
-    let asked = run.world.chronicle().asked.get(node.index());
+    let asked = run.world.event_log().asked.get(node.index());
     let last = asked.and_then(|asked| asked.get((sketch.done as usize).checked_sub(1)?));
     let response = last.and_then(|last| Some(outcome(run, last.op, last.answered?.1)));
     let value = match (client.current, response) {

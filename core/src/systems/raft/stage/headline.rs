@@ -1,10 +1,10 @@
 //! The term, the commit index and the quorum, and why no entry can commit while none can.
 
 use super::{Run, is_up, leader, servers};
-use crate::protocol::NodeId;
-use crate::stage::{Figure, Headline, Text};
-use crate::systems::raft::members::Members;
+use crate::engine::model::protocol::NodeId;
+use crate::engine::model::stage::{Figure, Headline, Text};
 use crate::systems::raft::server::Server;
+use crate::systems::raft::server::members::Members;
 use crate::systems::shared::stage::Connectivity;
 use crate::t;
 
@@ -58,10 +58,10 @@ fn no_quorum(run: &Run<'_>, members: &Members) -> Option<Text> {
 
 /// Why no leader can commit although a quorum is connected. A first election is no stall.
 fn no_leader(run: &Run<'_>, members: &Members, term: u32) -> Option<Text> {
-    let name = |server: &Server| run.cast().short(server.seat.id());
+    let name = |server: &Server| run.cast().short(server.context.id());
     if let Some(leader) = leader(run) {
         let network = Connectivity::of(run.world);
-        if members.agree(|node| network.joins(leader.seat.id(), node)) {
+        if members.agree(|node| network.joins(leader.context.id(), node)) {
             return None;
         }
         let full = t!(
@@ -72,14 +72,15 @@ fn no_leader(run: &Run<'_>, members: &Members, term: u32) -> Option<Text> {
     }
     // The term of the last leader that anybody's log tells of.
     let led = servers(run).map(|server| server.log.last_term()).max()?;
-    let crashed = |server: &&Server| server.leads() && !is_up(run, server.seat.id());
+    let crashed = |server: &&Server| server.leads() && !is_up(run, server.context.id());
     let full = match servers(run)
         .filter(crashed)
         .find(|server| server.term >= led)
     {
         Some(server) => t!("No leader: {name} has crashed", name = name(server)),
         None => {
-            let initial = servers(run).map(|server| server.seat.settings.term_of(server.seat.id()));
+            let initial =
+                servers(run).map(|server| server.context.settings.term_of(server.context.id()));
             let undecided = term > led.max(initial.max()?).saturating_add(1);
             undecided.then(|| t!("No leader elected in term {term}", term))?
         }

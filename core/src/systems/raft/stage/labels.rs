@@ -1,13 +1,13 @@
 //! What the messages in flight say.
 
 use super::Run;
-use crate::consistency::value_of;
-use crate::display::operations::{Operations, key_name};
-use crate::protocol::{NodeId, Op};
-use crate::stage::{Hue, MessageLabel, Text};
+use crate::analysis::operations::{Operations, key_name};
+use crate::engine::check::consistency::value_of;
+use crate::engine::model::protocol::{NodeId, Op};
+use crate::engine::model::stage::{Hue, MessageLabel, Text};
+use crate::engine::trace::Transit;
 use crate::systems::raft::message::{Append, Msg, Vote};
 use crate::t;
-use crate::trace::Transit;
 
 pub(super) fn label(run: &Run<'_>, _: &Transit, msg: &Msg) -> MessageLabel {
     match msg {

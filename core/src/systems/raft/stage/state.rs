@@ -1,10 +1,10 @@
 //! The state of servers and clients in reports.
 
 use super::Run;
-use crate::display::operations::{Operations, key_name};
-use crate::protocol::NodeId;
+use crate::analysis::operations::{Operations, key_name};
+use crate::engine::model::protocol::NodeId;
 use crate::systems::raft::Raft;
-use crate::systems::raft::log::Entry;
+use crate::systems::raft::server::log::Entry;
 use crate::systems::raft::server::{Role, Server};
 use serde_json::{Map, Value, json};
 

@@ -3,8 +3,8 @@
 //! A balancer draws nothing: chance comes with the request [2].
 
 use super::super::{Settings, bits};
-use crate::protocol::Op;
-use crate::rng::below;
+use crate::engine::base::rng::below;
+use crate::engine::model::protocol::Op;
 use crate::text;
 
 /// How a balancer chooses.

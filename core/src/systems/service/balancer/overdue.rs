@@ -4,7 +4,7 @@
 //! kept, so a late result is still forwarded.
 
 use super::{Balancer, Job};
-use crate::time::Span;
+use crate::engine::base::time::Span;
 
 /// The deadline at which the central queue looks for overdue jobs; no job has this number.
 pub(super) const REVIEW: u32 = u32::MAX;
@@ -12,7 +12,7 @@ pub(super) const REVIEW: u32 = u32::MAX;
 impl Balancer {
     /// How long a job still counts. A clock that was set back does not prolong this indefinitely.
     fn time_left(&self, job: &Job, now: i64) -> Span {
-        let timeout = self.seat.settings.timeout;
+        let timeout = self.context.settings.timeout;
         Span(timeout.0.saturating_sub(now.abs_diff(job.left)))
     }
 

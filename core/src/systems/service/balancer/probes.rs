@@ -2,7 +2,7 @@
 
 use super::super::{NOTHING, Timer, flaw};
 use super::{Balancer, Msg, SERVERS, Service, rules};
-use crate::protocol::{Claim, Label, NodeId, Out, To};
+use crate::engine::model::protocol::{Claim, Label, NodeId, Out, To};
 
 /// What probes have shown of the servers, by place.
 #[derive(Clone, Debug)]
@@ -40,11 +40,11 @@ impl Probes {
 impl Balancer {
     /// A probe leaves for each server; one that was not answered before is missed.
     pub(super) fn beat(&mut self, out: &mut Out<Service>) {
-        let Some(every) = self.seat.settings.probe else {
+        let Some(every) = self.context.settings.probe else {
             return;
         };
         let last = self.probes.beat;
-        let trusts = self.seat.flawed(flaw::TRUSTS_SILENCE);
+        let trusts = self.context.flawed(flaw::TRUSTS_SILENCE);
         let mut fallen = Vec::new();
         for (place, health) in (0..).zip(&mut self.probes.of) {
             if last == 0 || health.heard == last || trusts {
@@ -52,7 +52,7 @@ impl Balancer {
             }
             health.hits = 0;
             health.misses += 1;
-            if !health.out && health.misses >= self.seat.settings.fall {
+            if !health.out && health.misses >= self.context.settings.fall {
                 health.out = true;
                 fallen.push(place);
             }
@@ -75,7 +75,7 @@ impl Balancer {
 
     /// A server answers a probe.
     pub(super) fn alive(&mut self, place: u16, beat: u32, out: &mut Out<Service>) {
-        let rise = self.seat.settings.rise;
+        let rise = self.context.settings.rise;
         let Some(health) = self.probes.of.get_mut(usize::from(place)) else {
             return;
         };
@@ -85,7 +85,7 @@ impl Balancer {
         health.heard = beat;
         health.misses = 0;
         health.hits += 1;
-        if health.out && health.hits >= rise && !self.seat.flawed(flaw::NEVER_IN) {
+        if health.out && health.hits >= rise && !self.context.flawed(flaw::NEVER_IN) {
             health.out = false;
             self.says(place, rules::IN, false, out);
         }
@@ -106,12 +106,12 @@ impl Balancer {
     fn says(
         &mut self,
         place: u16,
-        why: &'static crate::protocol::Rule,
+        why: &'static crate::engine::model::protocol::Rule,
         on: bool,
         out: &mut Out<Service>,
     ) {
         out.because(why, NOTHING);
-        let node = NodeId(self.seat.cast.nodes_of(SERVERS).start + place);
+        let node = NodeId(self.context.cast.nodes_of(SERVERS).start + place);
         out.claim(Claim::Suspects { node, on });
         self.refresh();
     }

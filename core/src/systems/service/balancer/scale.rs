@@ -2,9 +2,9 @@
 
 use super::super::{NOTHING, Settings, Timer};
 use super::{Balancer, Msg, SERVERS, Service, rules};
-use crate::protocol::{NodeId, Out, counted};
+use crate::engine::base::time::Span;
+use crate::engine::model::protocol::{NodeId, Out, counted};
 use crate::text;
-use crate::time::Span;
 use std::collections::VecDeque;
 
 /// The rented servers, by place, and why there are so many.
@@ -101,7 +101,7 @@ impl Balancer {
         let Some(every) = self.scale.every else {
             return;
         };
-        let settings = &self.seat.settings;
+        let settings = &self.context.settings;
         let kept = settings.cool.0.div_ceil(every.0.max(1)).max(1) as usize;
         let scale = &mut self.scale;
         let present = scale.rented;
@@ -125,8 +125,8 @@ impl Balancer {
 
     /// Repeats the start of a server that is overdue: a message was lost, or it crashed while booting.
     fn start_again(&mut self, every: Span, out: &mut Out<Service>) {
-        let most = self.seat.settings.boot + self.seat.settings.timeout;
-        let first = self.seat.cast.nodes_of(SERVERS).start;
+        let most = self.context.settings.boot + self.context.settings.timeout;
+        let first = self.context.cast.nodes_of(SERVERS).start;
         for place in 0..self.scale.rented {
             if self.scale.runs(place) {
                 continue;
@@ -142,7 +142,7 @@ impl Balancer {
 
     fn grow(&mut self, to: u16, out: &mut Out<Service>) {
         out.because(rules::GROW, NOTHING);
-        let first = self.seat.cast.nodes_of(SERVERS).start;
+        let first = self.context.cast.nodes_of(SERVERS).start;
         for place in self.scale.rented..to {
             self.scale.waited[usize::from(place)] = Span::ZERO;
             out.send(NodeId(first + place), Msg::Start);

@@ -1,7 +1,7 @@
 //! What the stage reads of a load balancer.
 
 use super::Balancer;
-use crate::protocol::Op;
+use crate::engine::model::protocol::Op;
 
 /// What a load balancer knows of a server.
 #[derive(Clone, Copy, Debug)]

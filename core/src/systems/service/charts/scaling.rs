@@ -1,12 +1,12 @@
 //! What one more server brings: the same scenario with fewer and with more of them.
 
 use super::super::SERVERS;
-use crate::chart::{Axis, Chart, Curve, Curves, Key, Look, Plot, Shape, Source, Stroke};
-use crate::metric::{Unit, asked};
-use crate::scenario::Scenario;
-use crate::sweep::{Sweep, valid};
-use crate::time::Time;
-use crate::world::World;
+use crate::analysis::chart::sweep::{Sweep, valid};
+use crate::analysis::chart::{Axis, Chart, Curve, Curves, Key, Look, Plot, Shape, Source, Stroke};
+use crate::analysis::metric::{Unit, asked};
+use crate::engine::base::time::Time;
+use crate::engine::scenario::Scenario;
+use crate::engine::world::World;
 use crate::{t, text};
 
 pub(super) const SCALING: Chart = Chart {

@@ -1,6 +1,6 @@
 //! Machines that break and are repaired, over and over.
 
-use crate::presets::{Chapter, DropReason, Expect, Preset};
+use crate::analysis::preset::{Chapter, DropReason, Expect, Preset};
 
 pub(super) const ALWAYS: Preset = Preset {
     name: "always-broken",

@@ -1,6 +1,6 @@
 //! Machines known by their names, and machines behind a door.
 
-use crate::presets::{Chapter, DropReason, Expect, Preset};
+use crate::analysis::preset::{Chapter, DropReason, Expect, Preset};
 
 pub(super) const FOUR_TILLS: Preset = Preset {
     name: "four-tills",

@@ -1,6 +1,6 @@
 //! Machines that must tell each other what they did.
 
-use crate::presets::{Chapter, Expect, Preset};
+use crate::analysis::preset::{Chapter, Expect, Preset};
 
 pub(super) const WORSE: Preset = Preset {
     name: "more-makes-it-worse",

@@ -1,6 +1,6 @@
 //! One fast machine or several slow ones, one queue or several.
 
-use crate::presets::{Chapter, Expect, Preset};
+use crate::analysis::preset::{Chapter, Expect, Preset};
 
 pub(super) const ONE_SLOW: Preset = Preset {
     name: "one-slow-server",

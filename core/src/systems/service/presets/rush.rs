@@ -1,6 +1,6 @@
 //! More requests than servers, for a while.
 
-use crate::presets::{Chapter, Expect, Preset};
+use crate::analysis::preset::{Chapter, Expect, Preset};
 
 pub(super) const RUSH_HOUR: Preset = Preset {
     name: "rush-hour",

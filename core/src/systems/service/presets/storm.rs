@@ -1,6 +1,6 @@
 //! A service that was slow for two seconds.
 
-use crate::presets::{Chapter, Expect, Preset};
+use crate::analysis::preset::{Chapter, Expect, Preset};
 
 pub(super) const STORM: Preset = Preset {
     name: "retry-storm",

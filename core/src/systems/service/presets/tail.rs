@@ -1,6 +1,6 @@
 //! Requests that are as slow as the slowest of a hundred servers.
 
-use crate::presets::{Chapter, Expect, Preset};
+use crate::analysis::preset::{Chapter, Expect, Preset};
 
 pub(super) const SLOWEST: Preset = Preset {
     name: "slowest-of-a-hundred",

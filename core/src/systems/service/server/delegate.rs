@@ -3,7 +3,7 @@
 
 use super::super::{PROVIDERS, label, rules};
 use super::{Job, Msg, Server, Service, refuse};
-use crate::protocol::{NodeId, Out, counted};
+use crate::engine::model::protocol::{NodeId, Out, counted};
 use crate::systems::shared::table::Table;
 use crate::{t, text};
 
@@ -101,7 +101,7 @@ impl Server {
             return self.do_without(job, out);
         };
         self.calls.next += 1;
-        let to = NodeId(self.seat.cast.nodes_of(PROVIDERS).start + provider);
+        let to = NodeId(self.context.cast.nodes_of(PROVIDERS).start + provider);
         let line = self.lines.next(to);
         out.because(rules::CALL, label(job.op));
         out.send(
@@ -112,7 +112,7 @@ impl Server {
                 line,
             },
         );
-        let span = self.seat.settings.call_timeout;
+        let span = self.context.settings.call_timeout;
         let due = self.deadlines.set(now, span, number);
         let call = Call { job, provider, due };
         self.calls.open.insert(number, call);
@@ -154,7 +154,7 @@ impl Server {
             return;
         };
         self.calls.silences += 1;
-        let settings = &self.seat.settings;
+        let settings = &self.context.settings;
         let until = now.saturating_add_unsigned(settings.open.0);
         let breaker = &mut self.calls.breakers[usize::from(call.provider)];
         let opens = match breaker {
@@ -174,7 +174,7 @@ impl Server {
 
     /// No provider is there: a default, or nothing.
     fn do_without(&mut self, job: Job, out: &mut Out<Service>) {
-        if self.seat.settings.fallback {
+        if self.context.settings.fallback {
             self.calls.degraded += 1;
             out.because(rules::FALL_BACK, label(job.op));
             self.reply(&job, true, out);

@@ -1,12 +1,12 @@
 //! What to try with a service, from one that works to one that nothing single can stop.
 
 use super::super::BALANCERS;
-use crate::lesson::{Lesson, asked_and_answered, unbroken};
-use crate::protocol::NodeId;
-use crate::scenario::Scenario;
+use crate::analysis::lesson::{Lesson, asked_and_answered, unbroken};
+use crate::engine::base::time::Time;
+use crate::engine::model::protocol::NodeId;
+use crate::engine::scenario::Scenario;
+use crate::engine::world::World;
 use crate::t;
-use crate::time::Time;
-use crate::world::World;
 use serde_json::json;
 
 /// When things go wrong in a lesson where they do, and when they are over, in milliseconds.
@@ -67,7 +67,7 @@ pub(in crate::systems::service) const LADDER: &[Lesson] = &[
             _ => t!("There is no load balancer here: a server crashes instead.").into(),
         },
         shown: |world| {
-            let down = !world.condition(NodeId(0)).up;
+            let down = !world.node_status(NodeId(0)).up;
             down && world.now() > Time(OVER_MS * 1000)
         },
         taught: |bare| {
@@ -110,6 +110,6 @@ fn through_a_door(bare: &Scenario) -> bool {
 
 /// Whether a request that came after an instant was answered.
 fn answered_since(world: &dyn World, ms: u64) -> bool {
-    let mut all = crate::metric::asked(world).filter(|asked| asked.at > Time(ms * 1000));
+    let mut all = crate::analysis::metric::asked(world).filter(|asked| asked.at > Time(ms * 1000));
     all.any(|asked| asked.answered.is_some_and(|(at, _)| at <= world.now()))
 }

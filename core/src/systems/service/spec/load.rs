@@ -3,17 +3,17 @@
 use super::super::balancer::Policy;
 use super::super::{BALANCERS, PROVIDERS, SERVERS};
 use super::settings::{self, Settings};
-use crate::cast::Cast;
-use crate::knob::{Among, Args};
+use crate::engine::base::time::Span;
+use crate::engine::model::knob::{Args, NodeFilter};
+use crate::engine::model::membership::Membership;
+use crate::engine::model::workload::{Arrivals, ServiceTime, WORK, Workload};
 use crate::t;
-use crate::time::Span;
-use crate::workload::{Arrivals, Effort, WORK, Workload};
 
 /// The demand on a service and its capacity.
 #[derive(Debug)]
 pub(super) struct Load {
     pub(super) settings: Settings,
-    pub(super) cast: Cast,
+    pub(super) cast: Membership,
     /// Requests a second; none where each client waits for its answer.
     rate: Option<f64>,
     clients: f64,
@@ -30,20 +30,25 @@ pub(super) struct Load {
 
 impl Load {
     /// The load of a set-up.
-    pub(super) fn new(settings: &Args, workload: &Args, cast: &Cast) -> Self {
+    pub(super) fn new(settings: &Args, workload: &Args, cast: &Membership) -> Self {
         Self::with_servers(settings, workload, cast, cast.count(SERVERS))
     }
 
     /// The same with so many servers.
-    pub(super) fn with_servers(args: &Args, workload: &Args, cast: &Cast, servers: u16) -> Self {
+    pub(super) fn with_servers(
+        args: &Args,
+        workload: &Args,
+        cast: &Membership,
+        servers: u16,
+    ) -> Self {
         let settings = settings::read(args, cast);
-        let clients = cast.those(Among::Asking).count() as u32;
+        let clients = cast.those(NodeFilter::Asking).count() as u32;
         let arrivals = Workload::new(workload, &[], clients, 0).arrivals;
         let rate = match arrivals {
             Arrivals::Closed(_) => None,
             Arrivals::Even(rate) | Arrivals::Poisson(rate) => Some(f64::from(rate)),
         };
-        let work = Effort::new(workload).mean() / 1e6;
+        let work = ServiceTime::new(workload).mean() / 1e6;
         let n = f64::from(servers.max(1));
         let told = settings.share_work.0 as f64 / 1e6;
         let demand = match settings.policy {

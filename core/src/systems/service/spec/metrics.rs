@@ -2,12 +2,12 @@
 
 use super::super::SERVERS;
 use super::settings;
-use crate::metric::{
+use crate::analysis::metric::{
     ANSWERED, ASKED, DROPPED, LATENCY_MEAN, LATENCY_P50, LATENCY_P90, LATENCY_P99,
     MESSAGES_PER_ANSWER, Metric, THROUGHPUT, Unit, asked,
 };
-use crate::protocol::NodeId;
-use crate::world::World;
+use crate::engine::model::protocol::NodeId;
+use crate::engine::world::World;
 
 /// In the order of reports.
 pub(in crate::systems::service) const ALL: &[&Metric] = &[
@@ -104,7 +104,7 @@ const IN_SYSTEM: Metric = Metric {
     unit: Unit::Count,
     measure: |world| {
         let (now, all) = (world.now(), world.now().0);
-        let stay = |asked: &crate::chronicle::Asked| {
+        let stay = |asked: &crate::engine::trace::event_log::Asked| {
             let ends = [
                 asked.answered.map(|end| end.0),
                 asked.failed.map(|end| end.0),
@@ -143,7 +143,7 @@ const CRASHES: Metric = Metric {
     unit: Unit::Count,
     measure: |world| {
         let serving = (0..world.scenario().servers()).map(NodeId);
-        let crashes = serving.map(|node| f64::from(world.condition(node).crashes));
+        let crashes = serving.map(|node| f64::from(world.node_status(node).crashes));
         Some(crashes.sum())
     },
 };
@@ -156,7 +156,7 @@ const AVAILABILITY: Metric = Metric {
     measure: |world| {
         let servers = world.scenario().cast.nodes_of(SERVERS);
         let time = world.now().ms() * servers.len() as f64;
-        let down = servers.map(|node| world.condition(NodeId(node)).down.ms());
+        let down = servers.map(|node| world.node_status(NodeId(node)).down.ms());
         (time > 0.0).then(|| 1.0 - down.sum::<f64>() / time)
     },
 };

@@ -2,9 +2,9 @@
 
 use super::super::balancer::Policy;
 use super::super::{BALANCERS, PROVIDERS, SERVERS};
-use crate::cast::Cast;
-use crate::knob::{Args, Knob, Misfit, Takes, Usual, Value};
-use crate::time::Span;
+use crate::engine::base::time::Span;
+use crate::engine::model::knob::{Args, DefaultValue, Knob, KnobType, ValidationError, Value};
+use crate::engine::model::membership::Membership;
 use crate::{t, text};
 use std::rc::Rc;
 
@@ -90,8 +90,8 @@ impl Settings {
     }
 }
 
-const fn count(min: i64, max: i64) -> Takes {
-    Takes::Number { min, max }
+const fn count(min: i64, max: i64) -> KnobType {
+    KnobType::Number { min, max }
 }
 
 /// What may be set, in the order of forms.
@@ -102,8 +102,8 @@ pub(super) const KNOBS: &[Knob] = &[
         "Which server gets a request. Direct: each client addresses one server by name. Central \
             queue: requests wait at the load balancer for an idle server. Fan-out: each request goes to \
             all servers.",
-        Takes::Choice(Policy::NAMES),
-        Usual::Name("round-robin"),
+        KnobType::Choice(Policy::NAMES),
+        DefaultValue::Name("round-robin"),
     ),
     Knob::optional(
         "wait_for",
@@ -116,40 +116,40 @@ pub(super) const KNOBS: &[Knob] = &[
         "Cores",
         "How many requests each server processes in parallel. Adding cores is vertical scaling.",
         count(1, 64),
-        Usual::Number(1),
+        DefaultValue::Number(1),
     ),
     Knob::setting(
         "speeds_per_mille",
         "Server speeds",
         "The speed of each server, in thousandths of normal speed; the list repeats. Raising it is \
             vertical scaling.",
-        Takes::Numbers {
+        KnobType::Numbers {
             min: 1,
             max: 100_000,
         },
-        Usual::Of(|_| Value::Numbers(vec![1000])),
+        DefaultValue::Of(|_| Value::Numbers(vec![1000])),
     ),
     Knob::setting(
         "timeout_ms",
         "Timeout",
         "How long a client waits for the response to one attempt.",
-        Takes::Period,
-        Usual::Ms(1000),
+        KnobType::Period,
+        DefaultValue::Ms(1000),
     ),
     Knob::setting(
         "attempts",
         "Attempts",
         "How many times a client sends a request before it gives up; 1 means no retries.",
         count(1, 20),
-        Usual::Number(1),
+        DefaultValue::Number(1),
     ),
     Knob::setting(
         "backoff_ms",
         "Exponential backoff",
         "The delay before the first retry; it doubles with each further retry. No jitter (random \
             variation) is added.",
-        Takes::Span,
-        Usual::Ms(0),
+        KnobType::Span,
+        DefaultValue::Ms(0),
     ),
     Knob::optional(
         "budget_per_mille",
@@ -166,7 +166,7 @@ pub(super) const KNOBS: &[Knob] = &[
     .titled("Queue capacity"),
     Knob::optional(
         "drop_after_ms",
-        Takes::Span,
+        KnobType::Span,
         "A request that has waited longer is rejected when it reaches the head of the queue. \
             Default: no limit.",
     )
@@ -175,103 +175,103 @@ pub(super) const KNOBS: &[Knob] = &[
         "probe_ms",
         "Health check interval",
         "How often a load balancer checks that each server is alive; 0 turns health checks off.",
-        Takes::Span,
-        Usual::Ms(0),
+        KnobType::Span,
+        DefaultValue::Ms(0),
     ),
     Knob::setting(
         "fall",
         "Fall threshold",
         "A server is taken out of rotation after this many consecutive missed health checks.",
         count(1, 100),
-        Usual::Number(3),
+        DefaultValue::Number(3),
     ),
     Knob::setting(
         "rise",
         "Rise threshold",
         "A server returns to rotation after this many consecutive successful health checks.",
         count(1, 100),
-        Usual::Number(2),
+        DefaultValue::Number(2),
     ),
     Knob::setting(
         "hedge_ms",
         "Hedging delay",
         "After this long without a result, the load balancer sends a hedged request to another \
             server; 0 turns hedging off.",
-        Takes::Span,
-        Usual::Ms(0),
+        KnobType::Span,
+        DefaultValue::Ms(0),
     ),
     Knob::setting(
         "share",
         "Coordination",
         "One-to-all: after each request, the server sends a state update to all others. All-to-all: \
             each of them also relays it to all others.",
-        Takes::Choice(&[text!("none"), text!("tell"), text!("tell-all")]),
-        Usual::Name("none"),
+        KnobType::Choice(&[text!("none"), text!("tell"), text!("tell-all")]),
+        DefaultValue::Name("none"),
     ),
     Knob::setting(
         "share_ms",
         "Coordination cost",
         "How long a server takes to process one state update.",
-        Takes::Span,
-        Usual::Ms(1),
+        KnobType::Span,
+        DefaultValue::Ms(1),
     ),
     Knob::setting(
         "scale_every_ms",
         "Autoscaling interval",
         "How often the load balancer adjusts the number of servers to the request rate (horizontal \
             scaling); 0 keeps all servers running.",
-        Takes::Span,
-        Usual::Ms(0),
+        KnobType::Span,
+        DefaultValue::Ms(0),
     ),
     Knob::setting(
         "target",
         "Target rate per server",
         "How many requests per second autoscaling aims to give each server.",
         count(1, 100_000),
-        Usual::Number(50),
+        DefaultValue::Number(50),
     ),
     Knob::setting(
         "boot_ms",
         "Boot time",
         "How long a newly added server takes to become ready.",
-        Takes::Span,
-        Usual::Ms(2000),
+        KnobType::Span,
+        DefaultValue::Ms(2000),
     ),
     Knob::setting(
         "cool_ms",
         "Scale-in cooldown",
         "Autoscaling keeps the largest number of servers that it needed within this time.",
-        Takes::Span,
-        Usual::Ms(10_000),
+        KnobType::Span,
+        DefaultValue::Ms(10_000),
     ),
     Knob::setting(
         "start_servers",
         "Initial servers",
         "How many servers run when autoscaling starts.",
         count(1, 900),
-        Usual::Number(1),
+        DefaultValue::Number(1),
     ),
     Knob::setting(
         "provider_ms",
         "Provider service time",
         "How long an external provider takes to process one call.",
-        Takes::Span,
-        Usual::Ms(1),
+        KnobType::Span,
+        DefaultValue::Ms(1),
     ),
     Knob::setting(
         "call_timeout_ms",
         "Provider timeout",
         "How long a server waits for a provider.",
-        Takes::Period,
-        Usual::Ms(200),
+        KnobType::Period,
+        DefaultValue::Ms(200),
     ),
     Knob::setting(
         "fallback",
         "Fallback",
         "If no provider replies, clients get a fallback response instead of a rejection (graceful \
             degradation).",
-        Takes::Flag,
-        Usual::Flag(false),
+        KnobType::Flag,
+        DefaultValue::Flag(false),
     ),
     Knob::setting(
         "breaker",
@@ -279,19 +279,19 @@ pub(super) const KNOBS: &[Knob] = &[
         "After this many consecutive timeouts the circuit breaker opens, and the server stops \
             calling that provider for a while; 0 turns it off.",
         count(0, 1000),
-        Usual::Number(5),
+        DefaultValue::Number(5),
     ),
     Knob::setting(
         "open_ms",
         "Breaker open time",
         "How long the circuit breaker stays open before it lets one trial call through.",
-        Takes::Period,
-        Usual::Ms(1000),
+        KnobType::Period,
+        DefaultValue::Ms(1000),
     ),
 ];
 
 /// The settings of a scenario, whose defaults are filled in.
-pub(in crate::systems::service) fn read(args: &Args, cast: &Cast) -> Settings {
+pub(in crate::systems::service) fn read(args: &Args, cast: &Membership) -> Settings {
     let span = |name| args.span(name).unwrap_or_default();
     let some = |name| Some(span(name)).filter(|span| span.0 > 0);
     let count = |name| args.number(name).unwrap_or(0).unsigned_abs() as u32;
@@ -339,7 +339,10 @@ pub(in crate::systems::service) fn read(args: &Args, cast: &Cast) -> Settings {
 const SHORTEST: Span = Span::from_ms(1);
 
 /// What must be there for a knob to do anything.
-type Needs = (&'static [&'static str], fn(&Args, &Cast) -> Option<String>);
+type Needs = (
+    &'static [&'static str],
+    fn(&Args, &Membership) -> Option<String>,
+);
 
 const NEEDS: &[Needs] = &[
     (&["wait_for"], |args, _| match args.name("policy") {
@@ -394,11 +397,11 @@ const NEEDS: &[Needs] = &[
 ];
 
 /// Refuses what cannot be, and what would have no effect beside the rest.
-pub(super) fn check(args: &Args, cast: &Cast) -> Result<(), Misfit> {
+pub(super) fn check(args: &Args, cast: &Membership) -> Result<(), ValidationError> {
     let servers = i64::from(cast.count(SERVERS));
     let policy = args.name("policy").unwrap_or_default();
     if cast.count(BALANCERS) == 0 && !matches!(policy, "by-name" | "round-robin") {
-        return Err(Misfit::new(
+        return Err(ValidationError::new(
             "cast.balancers",
             t!(
                 "must be 1 or 2 for the policy {policy}, not 0",
@@ -415,7 +418,7 @@ pub(super) fn check(args: &Args, cast: &Cast) -> Result<(), Misfit> {
         if let Some(knob) = KNOBS.iter().find(idle)
             && let Some(why) = needs(args, cast)
         {
-            return Err(Misfit::new(knob.name, why));
+            return Err(ValidationError::new(knob.name, why));
         }
     }
     for name in ["wait_for", "start_servers"] {
@@ -426,17 +429,20 @@ pub(super) fn check(args: &Args, cast: &Cast) -> Result<(), Misfit> {
                 servers,
                 count
             );
-            return Err(Misfit::new(name, message));
+            return Err(ValidationError::new(name, message));
         }
     }
     for name in ["probe_ms", "scale_every_ms"] {
         let period = args.span(name).unwrap_or_default();
         if period.0 > 0 && period < SHORTEST {
-            return Err(Misfit::new(name, t!("must be 0, or at least 1 ms")));
+            return Err(ValidationError::new(
+                name,
+                t!("must be 0, or at least 1 ms"),
+            ));
         }
     }
     if args.span("scale_every_ms").is_some_and(|every| every.0 > 0) && cast.count(BALANCERS) > 1 {
-        return Err(Misfit::new(
+        return Err(ValidationError::new(
             "scale_every_ms",
             t!("needs exactly one load balancer: with two, neither sees the whole request rate"),
         ));

@@ -4,8 +4,8 @@ use super::super::balancer::{Balancer, Policy, Rotation};
 use super::super::{BALANCERS, SERVERS, SPEC};
 use super::machines::load;
 use super::{MOST_CELLS, Run, queue, settings, waiting_request};
-use crate::protocol::NodeId;
-use crate::stage::{Card, Cell, Cells, Fill, Hue, Row, Text, Tone};
+use crate::engine::model::protocol::NodeId;
+use crate::engine::model::stage::{Card, Cell, Cells, Fill, Hue, Row, Text, Tone};
 use crate::{t, text};
 
 /// The cells of more servers than this have no room for names.
@@ -21,7 +21,7 @@ pub(super) fn card(run: &Run<'_>, node: NodeId, balancer: &Balancer) -> Card {
         return card;
     }
     card.central = true;
-    let up = run.world.condition(node).up;
+    let up = run.world.node_status(node).up;
     if settings.policy == Policy::Central {
         let length = if up { balancer.queue.len() } else { 0 };
         let cell = |(op, attempt)| waiting_request(run, op, attempt);

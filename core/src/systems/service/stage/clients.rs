@@ -3,8 +3,8 @@
 use super::super::Service;
 use super::super::client::{Books, Count};
 use super::{Run, per_second, settings};
-use crate::protocol::NodeId;
-use crate::stage::{Card, Row, Text, Tone};
+use crate::engine::model::protocol::NodeId;
+use crate::engine::model::stage::{Card, Row, Text, Tone};
 use crate::{t, text};
 
 /// The sums over some clients.
@@ -28,7 +28,7 @@ impl Traffic {
             let Service::Client(client) = run.node(node) else {
                 continue;
             };
-            let condition = run.world.condition(node);
+            let condition = run.world.node_status(node);
             let now = run.now().0 as i64 + condition.ahead;
             sum.first += client.recent.rate(Count::First, now);
             sum.retries += client.recent.rate(Count::Retry, now);

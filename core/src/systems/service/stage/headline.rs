@@ -5,13 +5,14 @@ use super::super::{BALANCERS, PROVIDERS, SERVERS, Service};
 use super::balancer::policy;
 use super::clients::Traffic;
 use super::{Run, per_second, settings};
-use crate::ascending::few_ascending;
-use crate::metric::rank;
-use crate::protocol::NodeId;
-use crate::stage::{Figure, Headline, Text, Tone, duration};
+use crate::analysis::metric::rank;
+use crate::engine::base::sorted::few_ascending;
+use crate::engine::base::time::Span;
+use crate::engine::model::protocol::NodeId;
+use crate::engine::model::stage::{Figure, Headline, Text, Tone, duration};
+use crate::engine::model::workload;
 use crate::systems::shared::stage::Connectivity;
-use crate::time::Span;
-use crate::{t, workload};
+use crate::t;
 
 /// The latency figure looks at about this many requests at most.
 const SAMPLE: usize = 512;
@@ -74,7 +75,7 @@ fn p99(run: &Run<'_>, clients: &[NodeId]) -> Option<Span> {
         let Service::Client(client) = run.node(node) else {
             continue;
         };
-        let asked = &run.world.chronicle().asked[node.index()];
+        let asked = &run.world.event_log().asked[node.index()];
         for number in client
             .recent
             .completed()
@@ -174,7 +175,7 @@ fn overload(run: &Run<'_>, traffic: &Traffic) -> Option<(String, &'static str)> 
             Service::Balancer(balancer) => !balancer.queue.is_empty(),
             _ => false,
         };
-        waits && run.world.condition(NodeId(node)).up
+        waits && run.world.node_status(NodeId(node)).up
     };
     if traffic.goodput > 0.0 || traffic.failures == 0.0 || !(0..).zip(run.nodes).any(queues) {
         return None;

@@ -3,10 +3,10 @@
 use super::super::server::{Breaker, Server, Task};
 use super::super::{PROVIDERS, SERVERS, Service, provider::Provider};
 use super::{MOST_CELLS, Run, queue, settings, waiting, waiting_request};
-use crate::language::decimal;
-use crate::protocol::NodeId;
-use crate::stage::{Card, Cell, Cells, Hue, Row, Text, Tone};
-use crate::time::Span;
+use crate::engine::base::time::Span;
+use crate::engine::model::protocol::NodeId;
+use crate::engine::model::stage::{Card, Cell, Cells, Hue, Row, Text, Tone};
+use crate::engine::text::language::decimal;
 use crate::{t, text};
 
 /// A queue of this length is worth a warning.
@@ -26,7 +26,7 @@ pub(super) fn server(run: &Run<'_>, node: NodeId, server: &Server) -> Card {
         card.title.full = format!("{} {factor}", card.title.full);
         card.title.short = format!("{} {factor}", card.title.short);
     }
-    if !run.world.condition(node).up {
+    if !run.world.node_status(node).up {
         card.rows = down(note);
         return card;
     }
@@ -65,7 +65,7 @@ pub(super) fn server(run: &Run<'_>, node: NodeId, server: &Server) -> Card {
 pub(super) fn provider(run: &Run<'_>, node: NodeId, provider: &Provider) -> Card {
     let title = Text::from(t!("Provider {number}", number = node.0));
     let mut card = Card::titled(title.or(run.cast().short(node)));
-    if !run.world.condition(node).up {
+    if !run.world.node_status(node).up {
         card.rows = down(Text::default());
         return card;
     }

@@ -4,14 +4,14 @@ use super::super::balancer::{Balancer, Rotation};
 use super::super::server::{Breaker, Server};
 use super::super::{SERVERS, Service};
 use super::Run;
-use crate::json::object::object;
-use crate::protocol::{Kept, NodeId, Protocol};
+use crate::engine::base::json::object::object;
+use crate::engine::model::protocol::{DiskState, NodeId, Protocol};
 use serde_json::Value;
 
 pub(super) fn state(run: &Run<'_>, node: NodeId) -> Value {
-    let condition = run.world.condition(node);
+    let condition = run.world.node_status(node);
     // A crash loses everything but the counters and a client's outstanding requests.
-    let restarted = (!condition.up).then(|| run.node(node).rebooted(Kept::Everything));
+    let restarted = (!condition.up).then(|| run.node(node).rebooted(DiskState::Everything));
     match restarted.as_ref().unwrap_or_else(|| run.node(node)) {
         Service::Balancer(state) => balancer(state, run.now().0 as i64 + condition.ahead),
         Service::Server(state) => server(state),
@@ -33,7 +33,7 @@ pub(super) fn state(run: &Run<'_>, node: NodeId) -> Value {
 }
 
 fn balancer(balancer: &Balancer, now: i64) -> Value {
-    let first = balancer.seat.cast.nodes_of(SERVERS).start;
+    let first = balancer.context.cast.nodes_of(SERVERS).start;
     let server = |(place, outstanding): (u16, u32)| {
         let status = match balancer.rotation(place) {
             Rotation::In => "in-rotation",

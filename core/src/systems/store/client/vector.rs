@@ -2,7 +2,7 @@
 //! supersedes them [21].
 
 use super::{Client, Clock, Packet, Siblings, Store, Stored, label, rules, stamped};
-use crate::protocol::{NodeId, Op, Out};
+use crate::engine::model::protocol::{NodeId, Op, Out};
 use std::rc::Rc;
 
 impl Client {
@@ -44,7 +44,7 @@ impl Client {
         open.heard.push((from, reply.highest()));
         open.replies.push(reply);
         let count = open.heard.len();
-        if count < usize::from(self.seat.settings.r) {
+        if count < usize::from(self.context.settings.r) {
             return;
         }
         let siblings = open.siblings.clone();
@@ -56,7 +56,7 @@ impl Client {
             _ => rules::SIBLINGS,
         };
         out.because(rule, label(op));
-        if self.seat.settings.repair && !behind.is_empty() {
+        if self.context.settings.repair && !behind.is_empty() {
             out.because(rules::REPAIR, label(op));
             self.books.repairs += behind.len() as u64;
             for node in behind {

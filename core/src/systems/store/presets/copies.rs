@@ -1,6 +1,6 @@
 //! How many copies must answer, and what comes of it if there are too few.
 
-use crate::presets::{Chapter, DropReason, Expect, Preset};
+use crate::analysis::preset::{Chapter, DropReason, Expect, Preset};
 
 pub(super) const TWO_OF_THREE: Preset = Preset {
     name: "majority-answers",

@@ -1,6 +1,6 @@
 //! A network in two pieces: each side answers, or does not, and what that costs.
 
-use crate::presets::{Chapter, DropReason, Expect, Preset};
+use crate::analysis::preset::{Chapter, DropReason, Expect, Preset};
 
 pub(super) const THREE_OF_FIVE: Preset = Preset {
     name: "cut-three-of-five",

@@ -1,6 +1,6 @@
 //! Which of two writes is newer, and who may see it when.
 
-use crate::presets::{Chapter, Expect, Preset};
+use crate::analysis::preset::{Chapter, Expect, Preset};
 
 pub(super) const INVERSION: Preset = Preset {
     name: "now-you-see-it",

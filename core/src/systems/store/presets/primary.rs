@@ -1,6 +1,6 @@
 //! One replica orders all writes: what dies with it, and what happens if there are two.
 
-use crate::presets::{Chapter, DropReason, Expect, Preset};
+use crate::analysis::preset::{Chapter, DropReason, Expect, Preset};
 
 pub(super) const DIES_WITH_IT: Preset = Preset {
     name: "dies-with-the-primary",

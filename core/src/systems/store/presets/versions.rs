@@ -1,6 +1,6 @@
 //! Versions from clocks: physical timestamps lose a write that vector clocks keep.
 
-use crate::presets::{Chapter, Expect, Preset};
+use crate::analysis::preset::{Chapter, Expect, Preset};
 
 pub(super) const SKEWED: Preset = Preset {
     name: "skewed-timestamps",

@@ -2,7 +2,7 @@
 
 use super::super::siblings::Sibling;
 use super::{Msg, Packet, Replica, Store, flaw, label, rules};
-use crate::protocol::{Claim, NodeId, Out};
+use crate::engine::model::protocol::{Claim, NodeId, Out};
 
 impl Replica {
     /// Handles a message whose meaning depends on vector clocks; `false` for any other.
@@ -24,7 +24,7 @@ impl Replica {
                 for (key, version) in versions {
                     self.keep_version(*key, version, out);
                 }
-                let home = self.seat.id();
+                let home = self.context.id();
                 out.send(from, Msg::Ack { op, home }.into());
             }
             Msg::Repair { .. } => self.take_versions(versions, out),
@@ -51,7 +51,7 @@ impl Replica {
 
     /// Takes those of another replica's versions that are new to it [22].
     fn take_versions(&mut self, versions: &[(u32, Sibling)], out: &mut Out<Store>) {
-        if self.seat.flawed(flaw::COMPARES_ONLY) {
+        if self.context.flawed(flaw::COMPARES_ONLY) {
             return;
         }
         for (key, version) in versions {

@@ -1,7 +1,7 @@
 //! What a traitor can do in a store: what needs no lie, for nobody here checks what another says.
 
-use crate::behaviours::{DELAY, REPLAY, SILENT, WITHHOLD};
-use crate::fault::Behaviour;
+use crate::engine::fault::Behaviour;
+use crate::engine::fault::behaviours::{DELAY, REPLAY, SILENT, WITHHOLD};
 
 /// In the order of menus.
 pub(super) const ALL: &[&Behaviour] = &[&SILENT, &WITHHOLD, &DELAY, &REPLAY];

@@ -1,10 +1,10 @@
 //! What to try with a store, from one that works to one that has to choose.
 
 use super::{Acks, settings};
-use crate::lesson::{Lesson, asked_and_answered, unbroken};
-use crate::scenario::Scenario;
+use crate::analysis::lesson::{Lesson, asked_and_answered, unbroken};
+use crate::engine::base::time::Time;
+use crate::engine::scenario::Scenario;
 use crate::t;
-use crate::time::Time;
 use serde_json::json;
 
 /// When things go wrong in a lesson where they do, in milliseconds.

@@ -1,6 +1,6 @@
 //! What is measured of a store.
 
-use crate::metric::{
+use crate::analysis::metric::{
     ANSWERED, ASKED, DROPPED, FAILED, LATENCY_MEAN, LATENCY_P50, LATENCY_P90, LATENCY_P99,
     MESSAGES_PER_ANSWER, Metric, STALE, THROUGHPUT,
 };

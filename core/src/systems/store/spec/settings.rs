@@ -1,11 +1,11 @@
 //! What may be set about a store: the knobs, and their values as nodes read them.
 
-use crate::cast::Cast;
-use crate::knob::{Args, Knob, Misfit, Takes, Usual, Value};
-use crate::protocol::NodeId;
+use crate::engine::base::time::Span;
+use crate::engine::model::knob::{Args, DefaultValue, Knob, KnobType, ValidationError, Value};
+use crate::engine::model::membership::Membership;
+use crate::engine::model::protocol::NodeId;
+use crate::engine::model::workload;
 use crate::systems::store::{Stored, Version};
-use crate::time::Span;
-use crate::workload;
 use crate::{t, text};
 use std::ops::Deref;
 
@@ -118,8 +118,8 @@ impl Setup {
     }
 }
 
-const fn count(min: i64, max: i64) -> Takes {
-    Takes::Number { min, max }
+const fn count(min: i64, max: i64) -> KnobType {
+    KnobType::Number { min, max }
 }
 
 /// What is asked of a store: some reads, some writes, of few keys.
@@ -127,7 +127,7 @@ pub(super) const WORKLOAD: &[Knob] = &[
     workload::REQUESTS,
     workload::GAP,
     Knob {
-        usual: Usual::Number(500),
+        usual: DefaultValue::Number(500),
         ..workload::READS
     },
     workload::ARRIVALS,
@@ -146,8 +146,8 @@ pub(super) const KNOBS: &[Knob] = &[
         "Replication mode",
         "Quorum: clients write to W replicas and read from R. Primary-backup: the primary orders all \
             writes and replicates them to the backups.",
-        Takes::Choice(&[text!("quorum"), text!("primary")]),
-        Usual::Name("quorum"),
+        KnobType::Choice(&[text!("quorum"), text!("primary")]),
+        DefaultValue::Name("quorum"),
     ),
     Knob::optional(
         "r",
@@ -166,15 +166,15 @@ pub(super) const KNOBS: &[Knob] = &[
         "Fan-out",
         "All replicas: a request goes to all, and the first R or W replies count. Exact quorum: it \
             goes to only R or W replicas, chosen at random.",
-        Takes::Choice(&[text!("all"), text!("exact")]),
-        Usual::Name("all"),
+        KnobType::Choice(&[text!("all"), text!("exact")]),
+        DefaultValue::Name("all"),
     ),
     Knob::setting(
         "timeout_ms",
         "Timeout",
         "How long a client waits before an operation fails.",
-        Takes::Period,
-        Usual::Ms(1000),
+        KnobType::Period,
+        DefaultValue::Ms(1000),
     ),
     Knob::setting(
         "stamp",
@@ -184,34 +184,34 @@ pub(super) const KNOBS: &[Knob] = &[
             seen itself. Timestamp: the client's clock in whole milliseconds; the last write wins. Vector \
             clock: a write supersedes what its client has read or written, and concurrent versions stay as \
             siblings.",
-        Takes::Choice(&[
+        KnobType::Choice(&[
             text!("read-first"),
             text!("own"),
             text!("clock"),
             text!("vector"),
         ]),
-        Usual::Name("read-first"),
+        DefaultValue::Name("read-first"),
     ),
     Knob::setting(
         "repair",
         "Read repair",
         "After a read, the client sends the latest version to the replicas that returned a stale one.",
-        Takes::Flag,
-        Usual::Flag(false),
+        KnobType::Flag,
+        DefaultValue::Flag(false),
     ),
     Knob::setting(
         "write_back",
         "Write-back (ABD)",
         "Before a read returns, the client writes its value back to W replicas.",
-        Takes::Flag,
-        Usual::Flag(false),
+        KnobType::Flag,
+        DefaultValue::Flag(false),
     ),
     Knob::setting(
         "anti_entropy_ms",
         "Anti-entropy interval",
         "How often each replica reconciles all its keys with another replica; 0 for never.",
-        Takes::Span,
-        Usual::Ms(0),
+        KnobType::Span,
+        DefaultValue::Ms(0),
     ),
     Knob::setting(
         "sloppy",
@@ -219,56 +219,56 @@ pub(super) const KNOBS: &[Knob] = &[
         "Sloppy quorum: how many of the replicas store no keys of their own, but accept writes for \
             unresponsive replicas.",
         count(0, 63),
-        Usual::Number(0),
+        DefaultValue::Number(0),
     ),
     Knob::setting(
         "hint_ms",
         "Hint timeout",
         "How long a client waits for a replica's ack before it writes to a fallback replica, and for a \
             read quorum before it writes without one. Hinted handoff is retried at the same interval.",
-        Takes::Period,
-        Usual::Ms(200),
+        KnobType::Period,
+        DefaultValue::Ms(200),
     ),
     Knob::setting(
         "ack",
         "Write acks",
         "When the primary acknowledges a write: at once (asynchronous replication), or once a \
             majority or all replicas store it (synchronous).",
-        Takes::Choice(&[text!("one"), text!("majority"), text!("all")]),
-        Usual::Name("majority"),
+        KnobType::Choice(&[text!("one"), text!("majority"), text!("all")]),
+        DefaultValue::Name("majority"),
     ),
     Knob::setting(
         "ship_ms",
         "Replication interval",
         "How often the primary sends new writes to the backups; 0 for at once.",
-        Takes::Span,
-        Usual::Ms(0),
+        KnobType::Span,
+        DefaultValue::Ms(0),
     ),
     Knob::setting(
         "failover",
         "Failover",
         "On timeout: when the primary's heartbeats stop, the next backup becomes the primary.",
-        Takes::Choice(&[text!("none"), text!("timeout")]),
-        Usual::Name("none"),
+        KnobType::Choice(&[text!("none"), text!("timeout")]),
+        DefaultValue::Name("none"),
     ),
     Knob::setting(
         "failover_ms",
         "Failover timeout",
         "How long the next backup waits without a heartbeat before it takes over.",
-        Takes::Period,
-        Usual::Ms(500),
+        KnobType::Period,
+        DefaultValue::Ms(500),
     ),
     Knob::setting(
         "beat_ms",
         "Heartbeat interval",
         "How often the primary sends a heartbeat.",
-        Takes::Period,
-        Usual::Ms(100),
+        KnobType::Period,
+        DefaultValue::Ms(100),
     ),
 ];
 
 /// The settings of a scenario, whose defaults are filled in.
-pub(in crate::systems::store) fn read(args: &Args, cast: &Cast) -> Setup {
+pub(in crate::systems::store) fn read(args: &Args, cast: &Membership) -> Setup {
     let span = |name| args.span(name).unwrap_or_default();
     let some = |name| Some(span(name)).filter(|span| span.0 > 0);
     let number = |name| args.number(name).map(|count| count.unsigned_abs() as u16);
@@ -310,7 +310,7 @@ pub(in crate::systems::store) fn read(args: &Args, cast: &Cast) -> Setup {
 }
 
 /// What R and W are where they are left out.
-pub(super) fn meant(name: &str, args: &Args, cast: &Cast) -> Option<Value> {
+pub(super) fn meant(name: &str, args: &Args, cast: &Membership) -> Option<Value> {
     let settings = read(args, cast);
     match name {
         "r" => Some(Value::Number(settings.r.into())),
@@ -337,7 +337,7 @@ const OF_QUORUM: &[&str] = &[
 const SHORTEST: Span = Span::from_ms(1);
 
 /// Refuses what cannot be, and what would have no effect beside the rest.
-pub(super) fn check(args: &Args, cast: &Cast) -> Result<(), Misfit> {
+pub(super) fn check(args: &Args, cast: &Membership) -> Result<(), ValidationError> {
     let settings = read(args, cast);
     let set = |name: &&&str| {
         let knob = KNOBS.iter().find(|knob| knob.name == **name);
@@ -350,7 +350,7 @@ pub(super) fn check(args: &Args, cast: &Cast) -> Result<(), Misfit> {
     };
     if let Some(name) = idle.iter().find(set) {
         let message = t!("applies only to mode {mode}", mode = format!("{mode:?}"));
-        return Err(Misfit::new(name, message));
+        return Err(ValidationError::new(name, message));
     }
     let (homes, nodes) = (i64::from(settings.homes), i64::from(cast.servers()));
     let stand_ins = args.number("sloppy").unwrap_or(0);
@@ -360,7 +360,7 @@ pub(super) fn check(args: &Args, cast: &Cast) -> Result<(), Misfit> {
             most = nodes - 1,
             stand_ins
         );
-        return Err(Misfit::new("sloppy", message));
+        return Err(ValidationError::new("sloppy", message));
     }
     for name in ["r", "w"] {
         if let Some(count) = args.number(name).filter(|count| *count > homes) {
@@ -369,11 +369,11 @@ pub(super) fn check(args: &Args, cast: &Cast) -> Result<(), Misfit> {
                 homes,
                 count
             );
-            return Err(Misfit::new(name, message));
+            return Err(ValidationError::new(name, message));
         }
     }
     if stand_ins == 0 && set(&&"hint_ms") {
-        return Err(Misfit::new(
+        return Err(ValidationError::new(
             "hint_ms",
             t!("applies only to a sloppy quorum: set sloppy to 1 or more"),
         ));
@@ -381,10 +381,10 @@ pub(super) fn check(args: &Args, cast: &Cast) -> Result<(), Misfit> {
     if settings.vectors() && settings.write_back {
         let message =
             t!("cannot be combined with stamp \"vector\": ABD needs totally ordered versions");
-        return Err(Misfit::new("write_back", message));
+        return Err(ValidationError::new("write_back", message));
     }
     if settings.failover.is_none() && set(&&"failover_ms") {
-        return Err(Misfit::new(
+        return Err(ValidationError::new(
             "failover_ms",
             t!("applies only to failover \"timeout\""),
         ));
@@ -394,12 +394,12 @@ pub(super) fn check(args: &Args, cast: &Cast) -> Result<(), Misfit> {
         .is_some_and(|silence| settings.beat.times(2) > silence)
     {
         let message = "must be at most half of failover_ms, or a live primary will be suspected";
-        return Err(Misfit::new("beat_ms", t(message)));
+        return Err(ValidationError::new("beat_ms", t(message)));
     }
     check_periods(args)
 }
 
-fn check_periods(args: &Args) -> Result<(), Misfit> {
+fn check_periods(args: &Args) -> Result<(), ValidationError> {
     for name in [
         "anti_entropy_ms",
         "ship_ms",
@@ -409,7 +409,10 @@ fn check_periods(args: &Args) -> Result<(), Misfit> {
     ] {
         let period = args.span(name).unwrap_or_default();
         if period.0 > 0 && period < SHORTEST {
-            return Err(Misfit::new(name, t!("must be 0, or at least 1 ms")));
+            return Err(ValidationError::new(
+                name,
+                t!("must be 0, or at least 1 ms"),
+            ));
         }
     }
     Ok(())

@@ -4,9 +4,9 @@ use super::super::client::{Client, Open, Outcome};
 use super::super::{Settings, Store};
 use super::recent::Recent;
 use super::{NULL, Run, entry, hue, is_up, named_card, settings, siblings, value, version};
-use crate::display::operations::{Operations, key_name};
-use crate::protocol::NodeId;
-use crate::stage::{Card, Cell, Cells, Fill, Hue, Row, Text, Tone};
+use crate::analysis::operations::{Operations, key_name};
+use crate::engine::model::protocol::NodeId;
+use crate::engine::model::stage::{Card, Cell, Cells, Fill, Hue, Row, Text, Tone};
 use crate::t;
 
 /// Up to this many replies or acks are named in their cells.

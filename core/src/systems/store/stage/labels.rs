@@ -2,10 +2,10 @@
 
 use super::super::{Msg, News, Packet};
 use super::{Run, entry, siblings, version};
-use crate::display::operations::{Operations, key_name};
-use crate::stage::{MessageLabel, Text};
+use crate::analysis::operations::{Operations, key_name};
+use crate::engine::model::stage::{MessageLabel, Text};
+use crate::engine::trace::Transit;
 use crate::t;
-use crate::trace::Transit;
 
 pub(super) fn label(run: &Run<'_>, transit: &Transit, packet: &Packet) -> MessageLabel {
     let kind = run.world.default_label(transit).text.full;

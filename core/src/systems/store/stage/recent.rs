@@ -2,9 +2,9 @@
 
 use super::super::replica::Replica;
 use super::Run;
-use crate::chronicle::Asked;
-use crate::consistency::{Operation, has_siblings, stale};
-use crate::protocol::NodeId;
+use crate::engine::check::consistency::{Operation, has_siblings, stale};
+use crate::engine::model::protocol::NodeId;
+use crate::engine::trace::event_log::Asked;
 
 /// About this many operations are examined, however long the run is.
 const WINDOW: usize = 400;
@@ -67,7 +67,7 @@ impl Recent {
 
 /// The operations that a client has issued so far.
 fn issued<'a>(run: &Run<'a>, client: NodeId) -> &'a [Asked] {
-    &run.world.chronicle().asked[client.index()][..run.world.asked(client)]
+    &run.world.event_log().asked[client.index()][..run.world.asked(client)]
 }
 
 fn write(run: &Run<'_>, (client, number): (NodeId, u32)) -> Option<Operation> {

@@ -6,9 +6,9 @@ use super::{
     NULL, Run, entry, hue, is_up, keys, latest_primary, named_card, replicas, siblings, value,
     version,
 };
-use crate::display::operations::key_name;
-use crate::protocol::NodeId;
-use crate::stage::{Card, Cell, Cells, Fill, Hue, Row, Text, Tone, duration};
+use crate::analysis::operations::key_name;
+use crate::engine::model::protocol::NodeId;
+use crate::engine::model::stage::{Card, Cell, Cells, Fill, Hue, Row, Text, Tone, duration};
 use crate::t;
 
 /// Up to this many keys have a fixed cell each; of more, the latest writes are shown.
@@ -25,7 +25,7 @@ pub(super) fn card(run: &Run<'_>, node: NodeId, replica: &Replica) -> Card {
         return card;
     }
     card.rows = match keys(run) {
-        keys if replica.seat.settings.vectors() => siblings::rows(run, replica, keys),
+        keys if replica.context.settings.vectors() => siblings::rows(run, replica, keys),
         1 => one_key(run, replica),
         keys @ ..=FIXED_KEYS => {
             let cells = (0..keys).map(|key| key_cell(run, replica, key));
@@ -33,7 +33,7 @@ pub(super) fn card(run: &Run<'_>, node: NodeId, replica: &Replica) -> Card {
         }
         _ => many_keys(run, replica),
     };
-    if replica.seat.settings.primary {
+    if replica.context.settings.primary {
         let role = match replica.leads() {
             true => t!("primary"),
             false if replica.order.primary == node => t!("candidate"),
@@ -60,7 +60,7 @@ fn references<'a>(run: &Run<'a>) -> Vec<&'a Replica> {
 
 /// What is wrong with a replica's copy of a key: a newer version exists, or the primary lacks it.
 fn flag(run: &Run<'_>, replica: &Replica, key: u32) -> Option<&'static str> {
-    let settings = &replica.seat.settings;
+    let settings = &replica.context.settings;
     let of = |replica: &Replica| replica.of(key).map(|stored| settings.rank(stored));
     let current = references(run).into_iter().map(of).max().flatten();
     match of(replica) {
@@ -149,7 +149,7 @@ pub(super) fn with_headings(cells: Vec<Cell>, more: usize, if_empty: &str) -> Ro
 /// The keys with the highest versions, and how many keys there are.
 fn many_keys(run: &Run<'_>, replica: &Replica) -> Vec<Row> {
     let table = &replica.disk.table;
-    let rank = |stored| replica.seat.settings.rank(stored);
+    let rank = |stored| replica.context.settings.rank(stored);
     let mut latest: Vec<(u32, Stored)> = Vec::new();
     for (key, stored) in table.iter() {
         let place = latest.partition_point(|(_, other)| rank(*other) <= rank(*stored));
@@ -203,7 +203,7 @@ fn hints(run: &Run<'_>, replica: &Replica) -> Row {
 fn replication(run: &Run<'_>, node: NodeId, replica: &Replica) -> Text {
     if !replica.leads() {
         let primary = run.cast().short(replica.order.primary);
-        return match run.world.condition(node).waits {
+        return match run.world.node_status(node).waits {
             _ if replica.order.primary == node => {
                 Text::from(t!("collecting state")).toned(Tone::Active)
             }
@@ -215,7 +215,7 @@ fn replication(run: &Run<'_>, node: NodeId, replica: &Replica) -> Text {
         };
     }
     if let Some((version, held)) = replica.unacknowledged() {
-        let needed = replica.seat.settings.copies_needed();
+        let needed = replica.context.settings.copies_needed();
         let text = t!(
             "v{version} on {held} of {needed} needed",
             version,

@@ -4,9 +4,9 @@ use super::super::replica::Replica;
 use super::super::siblings::{Clock, Sibling};
 use super::replica::{warning, with_headings};
 use super::{NULL, Run, entry, hue, replicas, value};
-use crate::display::operations::key_name;
-use crate::protocol::NodeId;
-use crate::stage::{Cell, Fill, Row, Text};
+use crate::analysis::operations::key_name;
+use crate::engine::model::protocol::NodeId;
+use crate::engine::model::stage::{Cell, Fill, Row, Text};
 use crate::t;
 
 /// No more versions have a cell.

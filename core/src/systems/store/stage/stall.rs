@@ -3,9 +3,10 @@
 use super::super::Store;
 use super::super::client::Client;
 use super::{Run, is_up, replicas, settings};
-use crate::protocol::NodeId;
-use crate::stage::Text;
-use crate::{t, workload};
+use crate::engine::model::protocol::NodeId;
+use crate::engine::model::stage::Text;
+use crate::engine::model::workload;
+use crate::t;
 
 /// No more clients than this are examined.
 const EXAMINED: usize = 16;
@@ -67,7 +68,7 @@ fn demand(run: &Run<'_>, node: NodeId, client: &Client) -> Option<Demand> {
 
 /// Whether a request from one node gets a response from another.
 fn reaches(run: &Run<'_>, from: NodeId, to: NodeId) -> bool {
-    let (world, condition) = (run.world, run.world.condition(to));
+    let (world, condition) = (run.world, run.world.node_status(to));
     let cut = world.severed(from, to) || world.severed(to, from);
     condition.up && (from == to || !(condition.silent || cut))
 }

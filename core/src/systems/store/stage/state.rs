@@ -6,9 +6,9 @@ use super::super::siblings::{Clock, Sibling};
 use super::super::spec::Versioning;
 use super::super::{Store, Stored};
 use super::{Run, settings, value};
-use crate::display::operations::key_name;
-use crate::json::object::object;
-use crate::protocol::NodeId;
+use crate::analysis::operations::key_name;
+use crate::engine::base::json::object::object;
+use crate::engine::model::protocol::NodeId;
 use serde_json::Value;
 
 pub(super) fn state(run: &Run<'_>, node: NodeId) -> Value {
@@ -57,7 +57,7 @@ fn of_replica(run: &Run<'_>, replica: &Replica) -> Value {
     let (order, ordered) = (&replica.order, settings(run).primary);
     let role = match ordered {
         true if replica.leads() => "primary",
-        true if order.primary == replica.seat.id() => "candidate",
+        true if order.primary == replica.context.id() => "candidate",
         true => "backup",
         false if replica.is_home() => "replica",
         false => "fallback",

@@ -1,16 +1,16 @@
 //! What to try with the vote: from one that ends to one that does not.
 
-use crate::lesson::Lesson;
-use crate::protocol::NodeId;
+use crate::analysis::lesson::Lesson;
+use crate::engine::base::time::Time;
+use crate::engine::model::protocol::NodeId;
+use crate::engine::world::World;
 use crate::t;
-use crate::time::Time;
-use crate::world::World;
 use serde_json::{Value, json};
 
 /// Whether all that are up have decided.
 fn decided(world: &dyn World) -> bool {
     let mut nodes = (0..world.scenario().cast.total()).map(NodeId);
-    nodes.all(|node| !world.condition(node).up || world.sketch(node).done > 0)
+    nodes.all(|node| !world.node_status(node).up || world.sketch(node).done > 0)
 }
 
 /// The links that are slow so that nobody ever decides [19].

@@ -1,7 +1,7 @@
 //! What is measured of the vote.
 
-use crate::metric::{DROPPED, Metric, Unit};
-use crate::protocol::NodeId;
+use crate::analysis::metric::{DROPPED, Metric, Unit};
+use crate::engine::model::protocol::NodeId;
 
 /// In the order of reports.
 pub(in crate::systems::vote) const ALL: &[&Metric] = &[&ROUNDS, &DECIDED, &MESSAGES, &DROPPED];

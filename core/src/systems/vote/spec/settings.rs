@@ -1,8 +1,8 @@
 //! What may be set about the vote: the knobs, and their values as nodes read them.
 
-use crate::cast::Cast;
-use crate::knob::{Args, Knob, Misfit, Takes, Usual, Value};
-use crate::protocol::NodeId;
+use crate::engine::model::knob::{Args, DefaultValue, Knob, KnobType, ValidationError, Value};
+use crate::engine::model::membership::Membership;
+use crate::engine::model::protocol::NodeId;
 
 /// The settings of one run.
 #[derive(Clone, Debug)]
@@ -32,19 +32,19 @@ pub(super) const KNOBS: &[Knob] = &[
         "Coin toss",
         "Ben-Or's algorithm: a process that receives no proposed value picks its next value at \
             random. Off: it picks 0, a deterministic variant that is not in his paper.",
-        Takes::Flag,
-        Usual::Flag(false),
+        KnobType::Flag,
+        DefaultValue::Flag(false),
     ),
     Knob::optional(
         "starts",
-        Takes::Nodes,
+        KnobType::Nodes,
         "The processes that start with 1; all others start with 0. Default: all but the first.",
     )
     .titled("Initial values"),
 ];
 
 /// The settings of a scenario, whose defaults are filled in.
-pub(in crate::systems::vote) fn read(args: &Args, cast: &Cast) -> Settings {
+pub(in crate::systems::vote) fn read(args: &Args, cast: &Membership) -> Settings {
     let starts = args.nodes("starts");
     Settings {
         f: u32::from(cast.total().saturating_sub(1) / 2),
@@ -54,11 +54,11 @@ pub(in crate::systems::vote) fn read(args: &Args, cast: &Cast) -> Settings {
 }
 
 /// The processes that start with 1, where the scenario names none.
-pub(super) fn meant(name: &str, _: &Args, cast: &Cast) -> Option<Value> {
+pub(super) fn meant(name: &str, _: &Args, cast: &Membership) -> Option<Value> {
     (name == "starts").then(|| Value::Nodes((1..cast.total()).map(NodeId).collect()))
 }
 
 /// All goes with all.
-pub(super) const fn check(_: &Args, _: &Cast) -> Result<(), Misfit> {
+pub(super) const fn check(_: &Args, _: &Membership) -> Result<(), ValidationError> {
     Ok(())
 }

@@ -1,8 +1,8 @@
 //! The state of a process in reports: its estimates and its decision.
 
 use super::Run;
-use crate::json::object::object;
-use crate::protocol::NodeId;
+use crate::engine::base::json::object::object;
+use crate::engine::model::protocol::NodeId;
 use serde_json::Value;
 
 pub(super) fn state(run: &Run<'_>, node: NodeId) -> Value {
@@ -13,7 +13,7 @@ pub(super) fn state(run: &Run<'_>, node: NodeId) -> Value {
         (_, true) => Some("propose"),
     };
     object!({
-        "initial_value": u8::from(voter.seat.settings.starts_with(node)),
+        "initial_value": u8::from(voter.context.settings.starts_with(node)),
         "estimate": u8::from(voter.x),
         "decision": voter.decided.map(u8::from),
         "round": voter.last_round(),

@@ -3,12 +3,12 @@
 use super::harmless;
 use crate::edit::setup::orders;
 use crate::run::session::Session;
-use quorumscope_core::presets;
-use quorumscope_core::scenario::Scenario;
-use quorumscope_core::spec::Spec;
-use quorumscope_core::stage::Opening;
+use quorumscope_core::analysis::opening::Opening;
+use quorumscope_core::engine::base::time::Time;
+use quorumscope_core::engine::model::spec::Spec;
+use quorumscope_core::engine::scenario::Scenario;
 use quorumscope_core::systems;
-use quorumscope_core::time::Time;
+use quorumscope_core::systems::presets;
 use serde_json::{Value, json};
 
 /// The session after a fault was injected at an instant, as the page does it.
@@ -177,8 +177,8 @@ fn in_every_system_what_is_said_agrees_with_how_both_runs_end() {
                 session.seek(session.scenario().until);
                 session.pursue(&mut || true);
                 session.reader().look(|world| {
-                    let violated = world.promises().iter().filter(|one| !one.holds());
-                    let asked = world.chronicle().asked.iter().flatten();
+                    let violated = world.properties().iter().filter(|one| !one.holds());
+                    let asked = world.event_log().asked.iter().flatten();
                     let open = asked.filter(|op| op.answered.is_none());
                     (violated.count(), open.count(), world.stats().total_sent())
                 })

@@ -2,24 +2,24 @@
 
 use super::super::{ms, outcome};
 use super::Runs;
-use quorumscope_core::fault::Family;
-use quorumscope_core::outlook::Outlook;
-use quorumscope_core::promise::Promise;
-use quorumscope_core::protocol::{Claim, NodeId};
+use quorumscope_core::engine::check::assumptions::FaultAssumptions;
+use quorumscope_core::engine::check::property::Property;
+use quorumscope_core::engine::fault::Family;
+use quorumscope_core::engine::model::protocol::{Claim, NodeId};
+use quorumscope_core::engine::model::workload::ARRIVALS;
+use quorumscope_core::engine::trace::{Event, EventKind};
+use quorumscope_core::engine::world::World;
 use quorumscope_core::t;
-use quorumscope_core::trace::{Event, What};
-use quorumscope_core::workload::ARRIVALS;
-use quorumscope_core::world::World;
 
 /// What is said of it; `None` if it does harm, or is a recovery.
 pub(super) fn verdict(runs: &Runs<'_>) -> Option<String> {
     let recovers = runs.fault.fault.name == "restart"
-        && (runs.subject()).is_some_and(|node| !runs.without.condition(node).up);
+        && (runs.subject()).is_some_and(|node| !runs.without.node_status(node).up);
     if recovers || violates_more(runs) {
         return None;
     }
     let scenario = runs.with.scenario();
-    let outlook = Outlook::of(runs.with);
+    let assumptions = FaultAssumptions::of(runs.with);
     let holds = if scenario.clients() > 0 {
         if let Some(says) = nothing_to_answer(runs) {
             return Some(says.into());
@@ -32,7 +32,7 @@ pub(super) fn verdict(runs: &Runs<'_>) -> Option<String> {
     };
     // Lies, and any fault where nodes only decide, may exceed what theory guarantees.
     let risky = runs.fault.fault.family == Family::Byzantine || scenario.clients() == 0;
-    let lapsed = gravest(runs).filter(|promise| risky && !(promise.given)(&outlook).promised());
+    let lapsed = gravest(runs).filter(|promise| risky && !(promise.given)(&assumptions).promised());
     let says = if let Some(lapsed) = lapsed {
         let property = scenario.spec.property_title(lapsed.name);
         t!(
@@ -40,9 +40,9 @@ pub(super) fn verdict(runs: &Runs<'_>) -> Option<String> {
             holds,
             property
         )
-    } else if let Some(why) = because(runs, &outlook) {
+    } else if let Some(why) = because(runs, &assumptions) {
         t!("Tolerated: {holds}, because {why}.", holds, why)
-    } else if let lost @ 1.. = more(runs, |what| matches!(what, What::Dropped(..))) {
+    } else if let lost @ 1.. = more(runs, |what| matches!(what, EventKind::Dropped(..))) {
         t!(
             "Tolerated: {holds}, although {lost:one message is|# messages are} lost.",
             holds,
@@ -55,24 +55,24 @@ pub(super) fn verdict(runs: &Runs<'_>) -> Option<String> {
 }
 
 /// How many more such events there are with the fault.
-fn more(runs: &Runs<'_>, counts: impl Fn(&What) -> bool) -> usize {
+fn more(runs: &Runs<'_>, counts: impl Fn(&EventKind) -> bool) -> usize {
     let count = |events: &[Event]| events.iter().filter(|event| counts(&event.what)).count();
     count(runs.events[1]).saturating_sub(count(runs.events[0]))
 }
 
 fn violates_more(runs: &Runs<'_>) -> bool {
-    let mut properties = 0..runs.with.promises().len() as u8;
+    let mut properties = 0..runs.with.properties().len() as u8;
     properties.any(|index| {
         let violation =
-            |what: &What| matches!(what, What::Broken { promise, .. } if *promise == index);
+            |what: &EventKind| matches!(what, EventKind::Broken { promise, .. } if *promise == index);
         more(runs, violation) > 0
     })
 }
 
 /// Neither run answers anything from the fault on.
 fn nothing_to_answer(runs: &Runs<'_>) -> Option<&'static str> {
-    let before = outcome(runs.with.chronicle(), runs.fault.at);
-    let [without, with] = [runs.without, runs.with].map(|run| outcome(run.chronicle(), runs.until));
+    let before = outcome(runs.with.event_log(), runs.fault.at);
+    let [without, with] = [runs.without, runs.with].map(|run| outcome(run.event_log(), runs.until));
     if without.answered.max(with.answered) > before.answered
         || runs.until < runs.with.scenario().until
     {
@@ -88,10 +88,10 @@ fn nothing_to_answer(runs: &Runs<'_>) -> Option<&'static str> {
 
 /// That the clients get as many responses as without the fault, if they do.
 fn answered(runs: &Runs<'_>) -> Option<String> {
-    let before = outcome(runs.with.chronicle(), runs.fault.at);
-    let [without, with] = [runs.without, runs.with].map(|run| outcome(run.chronicle(), runs.until));
+    let before = outcome(runs.with.event_log(), runs.fault.at);
+    let [without, with] = [runs.without, runs.with].map(|run| outcome(run.event_log(), runs.until));
     let failed = |run: &dyn World| {
-        let asked = run.chronicle().asked.iter().flatten();
+        let asked = run.event_log().asked.iter().flatten();
         let failed = asked.filter(|op| op.failed.is_some_and(|(at, _)| at <= runs.until));
         failed.count()
     };
@@ -115,8 +115,8 @@ fn deciders(run: &dyn World) -> Vec<NodeId> {
     let spec = run.scenario().spec;
     let decides = spec.promises.iter().any(|one| one.name == "agreement");
     let mut all = Vec::new();
-    for event in run.chronicle().events.iter().filter(|_| decides) {
-        if let What::Claimed(Claim::Reached { stage, .. }) = event.what
+    for event in run.event_log().events.iter().filter(|_| decides) {
+        if let EventKind::Claimed(Claim::Reached { stage, .. }) = event.what
             && (spec.stages.get(usize::from(stage))).is_some_and(|stage| stage.firm)
         {
             all.push(event.node);
@@ -129,7 +129,7 @@ fn deciders(run: &dyn World) -> Vec<NodeId> {
 fn decided(runs: &Runs<'_>, without: &[NodeId]) -> Option<&'static str> {
     let with = deciders(runs.with);
     let faulty = |node: &NodeId| {
-        let condition = runs.with.condition(*node);
+        let condition = runs.with.node_status(*node);
         !condition.up || !condition.honest
     };
     let all = (without.iter()).all(|node| faulty(node) || with.contains(node));
@@ -137,13 +137,13 @@ fn decided(runs: &Runs<'_>, without: &[NodeId]) -> Option<&'static str> {
 }
 
 /// The gravest property of the system.
-fn gravest(runs: &Runs<'_>) -> Option<&'static Promise> {
+fn gravest(runs: &Runs<'_>) -> Option<&'static Property> {
     let all = runs.with.scenario().spec.promises.iter().copied();
     all.max_by_key(|promise| promise.gravity)
 }
 
 /// What keeps the system going, as a clause.
-fn because(runs: &Runs<'_>, outlook: &Outlook) -> Option<String> {
+fn because(runs: &Runs<'_>, assumptions: &FaultAssumptions) -> Option<String> {
     let (scenario, fault) = (runs.with.scenario(), runs.fault);
     let (cast, name) = (&scenario.cast, fault.fault.name);
     match name {
@@ -161,12 +161,16 @@ fn because(runs: &Runs<'_>, outlook: &Outlook) -> Option<String> {
         "slow" | "reorder" => return Some(t!("messages are only delayed, not lost").into()),
         _ => {}
     }
-    let (together, votes, nodes) = (outlook.together, outlook.quorums, outlook.names.1);
-    let before = Outlook::of(runs.without);
+    let (together, votes, nodes) = (
+        assumptions.together,
+        assumptions.quorums,
+        assumptions.names.1,
+    );
+    let before = FaultAssumptions::of(runs.without);
     let fewer = together < before.together;
-    if outlook.by_votes && fewer && votes.live_with(together) {
+    if assumptions.by_votes && fewer && votes.live_with(together) {
         let all = votes.n;
-        return Some(match together < outlook.left {
+        return Some(match together < assumptions.left {
             true => t!(
                 "{together} of {all} {nodes} still reach each other and form a quorum",
                 together,
@@ -187,11 +191,11 @@ fn because(runs: &Runs<'_>, outlook: &Outlook) -> Option<String> {
             until = crate::text::ms(until)
         ));
     }
-    if outlook.by_votes {
+    if assumptions.by_votes {
         return None;
     }
     if cast.clients() == 0 {
-        return within_threshold(runs, outlook, &before);
+        return within_threshold(runs, assumptions, &before);
     }
     // Where servers have several roles, a request needs more than its way to one of them.
     let one_role = cast.count(0) == cast.servers();
@@ -200,13 +204,17 @@ fn because(runs: &Runs<'_>, outlook: &Outlook) -> Option<String> {
 }
 
 /// That one more faulty node takes no guarantee away.
-fn within_threshold(runs: &Runs<'_>, outlook: &Outlook, before: &Outlook) -> Option<String> {
+fn within_threshold(
+    runs: &Runs<'_>,
+    assumptions: &FaultAssumptions,
+    before: &FaultAssumptions,
+) -> Option<String> {
     let mut properties = runs.with.scenario().spec.promises.iter();
-    let kept =
-        properties.all(|one| (one.given)(outlook).promised() || !(one.given)(before).promised());
-    let (all, nodes) = (outlook.quorums.n, outlook.names.1);
-    let faulty = all - outlook.left;
-    (kept && outlook.left < before.left).then(|| {
+    let kept = properties
+        .all(|one| (one.given)(assumptions).promised() || !(one.given)(before).promised());
+    let (all, nodes) = (assumptions.quorums.n, assumptions.names.1);
+    let faulty = all - assumptions.left;
+    (kept && assumptions.left < before.left).then(|| {
         t!(
             "the algorithm withstands {faulty:one fault|# faults} among {all} {nodes}",
             faulty,
@@ -220,7 +228,7 @@ fn within_threshold(runs: &Runs<'_>, outlook: &Outlook, before: &Outlook) -> Opt
 fn others(runs: &Runs<'_>) -> Option<String> {
     let (subject, cast) = (runs.subject()?, &runs.with.scenario().cast);
     let works = |node: NodeId| {
-        let condition = runs.with.condition(node);
+        let condition = runs.with.node_status(node);
         condition.up && condition.honest && !condition.silent
     };
     let peers = cast.nodes_of(cast.role_index(subject));
@@ -238,7 +246,7 @@ fn others(runs: &Runs<'_>) -> Option<String> {
 
 /// The price, where mean latency rises by a tenth or more.
 fn slowdown(runs: &Runs<'_>) -> Option<String> {
-    let latency = |run: &dyn World| outcome(run.chronicle(), runs.until).latency;
+    let latency = |run: &dyn World| outcome(run.event_log(), runs.until).latency;
     let (without, with) = (latency(runs.without)?, latency(runs.with)?);
     let says = t!(
         "Mean latency rises from {before} to {after}.",

@@ -1,10 +1,10 @@
 //! Why a run is the same with a fault and without it, event for event.
 
 use super::{Runs, activity};
-use quorumscope_core::comparison::Comparable;
-use quorumscope_core::protocol::{Claim, NodeId};
+use quorumscope_core::analysis::comparable::Comparable;
+use quorumscope_core::engine::model::protocol::{Claim, NodeId};
+use quorumscope_core::engine::trace::{EventKind, Transit};
 use quorumscope_core::t;
-use quorumscope_core::trace::{Transit, What};
 
 /// The reason, as a clause.
 pub(super) fn why(runs: &Runs<'_>) -> String {
@@ -13,7 +13,7 @@ pub(super) fn why(runs: &Runs<'_>) -> String {
         return t!("the run had already ended").into();
     }
     let ends = ["node", "from", "to"].map(|end| runs.fault.args.node(end));
-    let down = |node: &NodeId| !runs.without.condition(*node).up;
+    let down = |node: &NodeId| !runs.without.node_status(*node).up;
     if let Some(node) = ends.into_iter().flatten().find(down) {
         return t!("{node} was already down", node = scenario.cast.name(node));
     }
@@ -30,7 +30,7 @@ fn surge(runs: &Runs<'_>) -> &'static str {
     let mut events = runs.events[0].iter();
     if runs.fault.args.number("per_mille") == Some(1000) {
         t!("100 % is the normal request rate")
-    } else if !events.any(|event| matches!(event.what, What::Asked { .. })) {
+    } else if !events.any(|event| matches!(event.what, EventKind::Asked { .. })) {
         t!("the clients have no more requests to send")
     } else if runs.fault.until.is_some() {
         t!("the load spike ends before another request is scheduled")
@@ -51,11 +51,11 @@ fn node(runs: &Runs<'_>) -> Option<String> {
         return None;
     }
     let lasts = |at| runs.fault.until.is_none_or(|until| at < until);
-    if !own().any(|event| lasts(event.at) && matches!(event.what, What::Sent { .. })) {
+    if !own().any(|event| lasts(event.at) && matches!(event.what, EventKind::Sent { .. })) {
         return Some(t!("{node} has no message to send", node));
     }
     let lie = Comparable::of(scenario.spec).lie(behaviour?);
-    let takes_over = |what: &What| matches!(what, What::Claimed(Claim::Entered { leader, .. }) if *leader == Some(subject));
+    let takes_over = |what: &EventKind| matches!(what, EventKind::Claimed(Claim::Entered { leader, .. }) if *leader == Some(subject));
     let leads = runs.with.sketch(subject).leads || own().any(|event| takes_over(&event.what));
     Some(match lie.is_some_and(|lie| lie.leader_only) && !leads {
         true => t!(
@@ -70,8 +70,8 @@ fn network(runs: &Runs<'_>) -> Option<String> {
     let (mut delivered, mut lost) = (0_u64, 0_u64);
     for event in runs.events[0] {
         match &event.what {
-            What::Delivered(transit) if concerns(runs, transit) => delivered += 1,
-            What::Dropped(transit, _) if concerns(runs, transit) => lost += 1,
+            EventKind::Delivered(transit) if concerns(runs, transit) => delivered += 1,
+            EventKind::Dropped(transit, _) if concerns(runs, transit) => lost += 1,
             _ => {}
         }
     }

@@ -2,8 +2,8 @@
 
 use super::*;
 use crate::words::narration::Tone;
-use quorumscope_core::presets;
-use quorumscope_core::time::Span;
+use quorumscope_core::engine::base::time::Span;
+use quorumscope_core::systems::presets;
 
 fn line(id: u64) -> Line {
     Line {
@@ -104,13 +104,13 @@ fn breaks_come_from_the_run_and_agreement_weighs_most() {
     session.pursue(&mut || true);
     let present = session.present(Span::ZERO);
     let scenario = session.scenario();
-    let found = session.reader().chronicle(|chronicle| {
+    let found = session.reader().event_log(|event_log| {
         broken(&Narrator {
             scenario: &scenario,
             idle: &Default::default(),
             again: &[],
             promises: &present.promises,
-            run: Some(chronicle),
+            run: Some(event_log),
         })
     });
     assert_eq!(found.len(), 3);

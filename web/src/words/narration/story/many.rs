@@ -3,14 +3,14 @@
 
 use crate::words::narration::crowd::Crowd;
 use crate::words::narration::{Narrator, Tone, Words};
-use quorumscope_core::chart::step;
-use quorumscope_core::knob::Among;
-use quorumscope_core::protocol::Claim;
-use quorumscope_core::say::say;
-use quorumscope_core::scenario::Scenario;
+use quorumscope_core::analysis::chart::step;
+use quorumscope_core::engine::base::time::Span;
+use quorumscope_core::engine::model::knob::NodeFilter;
+use quorumscope_core::engine::model::protocol::Claim;
+use quorumscope_core::engine::scenario::Scenario;
+use quorumscope_core::engine::text::template::say;
+use quorumscope_core::engine::trace::{Event, EventKind};
 use quorumscope_core::text;
-use quorumscope_core::time::Span;
-use quorumscope_core::trace::{Event, What};
 use std::collections::BTreeSet;
 
 /// Fewer operations than this are told one by one.
@@ -23,7 +23,7 @@ pub(super) fn stretch(scenario: &Scenario, hop: Span) -> Option<u64> {
     let (cast, workload) = (&scenario.cast, &scenario.workload);
     let number = |name| workload.number(name).unwrap_or(0).unsigned_abs();
     let span = |name| workload.span(name).unwrap_or_default().0;
-    let clients = cast.those(Among::Asking).count() as u64;
+    let clients = cast.those(NodeFilter::Asking).count() as u64;
     if number("requests") * clients < MANY {
         return None;
     }
@@ -36,14 +36,14 @@ pub(super) fn stretch(scenario: &Scenario, hop: Span) -> Option<u64> {
 }
 
 /// What is told together with all of its sort; nothing of what is rare.
-pub(super) fn sort(what: &What) -> Option<&'static str> {
+pub(super) fn sort(what: &EventKind) -> Option<&'static str> {
     Some(match what {
-        What::Asked { .. } => "asked",
-        What::Claimed(Claim::Answered { .. }) => "answered",
-        What::Claimed(Claim::Failed { degraded: true, .. }) => "degraded",
-        What::Claimed(Claim::Failed { .. }) => "failed",
-        What::Claimed(Claim::Worked { .. }) => "worked",
-        What::Because(rule, _) => rule.name,
+        EventKind::Asked { .. } => "asked",
+        EventKind::Claimed(Claim::Answered { .. }) => "answered",
+        EventKind::Claimed(Claim::Failed { degraded: true, .. }) => "degraded",
+        EventKind::Claimed(Claim::Failed { .. }) => "failed",
+        EventKind::Claimed(Claim::Worked { .. }) => "worked",
+        EventKind::Because(rule, _) => rule.name,
         _ => return None,
     })
 }
@@ -51,8 +51,8 @@ pub(super) fn sort(what: &What) -> Option<&'static str> {
 /// How many operations these events are about: several nodes may have done the work of one.
 fn operations(events: &[&Event]) -> u64 {
     let name = |event: &&Event| match &event.what {
-        What::Asked { number } => Some((event.node, *number)),
-        What::Claimed(
+        EventKind::Asked { number } => Some((event.node, *number)),
+        EventKind::Claimed(
             Claim::Answered { op, .. } | Claim::Failed { op, .. } | Claim::Worked { op },
         ) => Some((op.client, op.number)),
         _ => None,

@@ -2,8 +2,8 @@
 
 use super::*;
 use crate::run::session::Session;
-use quorumscope_core::scenario::Scenario;
-use quorumscope_core::time::Time;
+use quorumscope_core::engine::base::time::Time;
+use quorumscope_core::engine::scenario::Scenario;
 
 /// The story of the usual run.
 fn with<R>(read: impl FnOnce(Story<'_>, &[Event]) -> R) -> R {
@@ -11,17 +11,17 @@ fn with<R>(read: impl FnOnce(Story<'_>, &[Event]) -> R) -> R {
     session.explore(&mut || true);
     let present = session.present(Span::ZERO);
     let scenario = session.scenario();
-    session.reader().chronicle(|chronicle| {
+    session.reader().event_log(|event_log| {
         let narrator = Narrator {
             scenario: &scenario,
             idle: &Default::default(),
             again: &[],
             promises: &present.promises,
-            run: Some(chronicle),
+            run: Some(event_log),
         };
         read(
             Story::new(narrator, Level::First, &|_| true),
-            &chronicle.events,
+            &event_log.events,
         )
     })
 }
@@ -55,7 +55,7 @@ fn the_story_of_a_request_is_told_in_a_line_for_each_step() {
 fn a_line_grows_as_more_do_the_same_and_keeps_its_place() {
     with(|story, events| {
         let prepares = events.iter().filter(
-            |event| matches!(event.what, What::Sent { kind: 2, label, .. } if label.sequence == 1),
+            |event| matches!(event.what, EventKind::Sent { kind: 2, label, .. } if label.sequence == 1),
         );
         let ids: Vec<u64> = prepares.map(|event| event.id).collect();
         let at = |happened: u64| {
@@ -82,7 +82,7 @@ fn what_is_known_to_come_begins_where_the_past_ends() {
 #[test]
 fn a_step_is_all_that_came_of_one_thing() {
     with(|story, events| {
-        let arrival = |event: &&Event| matches!(event.what, What::Delivered(_));
+        let arrival = |event: &&Event| matches!(event.what, EventKind::Delivered(_));
         let second = events.iter().filter(arrival).nth(1).expect("an arrival");
         let after = events[second.id as usize + 1..]
             .iter()

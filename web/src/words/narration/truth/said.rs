@@ -1,14 +1,14 @@
 //! What single events say, for those who hold sentences against them.
 
-use quorumscope_core::protocol::{Claim, NodeId};
-use quorumscope_core::say::Arg;
-use quorumscope_core::time::Span;
-use quorumscope_core::trace::{Event, Recipients, What};
+use quorumscope_core::engine::base::time::Span;
+use quorumscope_core::engine::model::protocol::{Claim, NodeId};
+use quorumscope_core::engine::text::template::Arg;
+use quorumscope_core::engine::trace::{Event, EventKind, Recipients};
 
 /// Whether two messages say the same; who hears them among several makes no difference.
 pub(super) fn says_the_same(one: &Event, other: &Event) -> bool {
     let said = |event: &Event| match &event.what {
-        What::Sent {
+        EventKind::Sent {
             kind, label, to, ..
         } => {
             let whom = match to {

@@ -1,15 +1,15 @@
 //! The traitor answers clients with a wrong result.
 
-use crate::behaviours::{PER_MILLE, TO, rule};
-use crate::conditions::ByzantineAct;
-use crate::fault::Behaviour;
-use crate::knob::Among;
+use crate::engine::fault::Behaviour;
+use crate::engine::fault::behaviours::{PER_MILLE, TO, rule};
+use crate::engine::model::knob::NodeFilter;
+use crate::engine::network::ByzantineAct;
 
 pub(super) const CORRUPT_REPLY: Behaviour = Behaviour {
     name: "corrupt-reply",
     title: "Corrupt reply",
     says: "Replies to clients with a wrong result.",
-    by: Among::Serving,
+    by: NodeFilter::Serving,
     knobs: &[TO, PER_MILLE],
     plan: |scope| rule(scope, ByzantineAct::Lie("corrupt-reply")),
 };

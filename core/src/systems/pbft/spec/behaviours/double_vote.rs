@@ -1,15 +1,15 @@
 //! The traitor votes for whatever is on offer.
 
-use crate::behaviours::{PER_MILLE, TO, rule};
-use crate::conditions::ByzantineAct;
-use crate::fault::Behaviour;
-use crate::knob::Among;
+use crate::engine::fault::Behaviour;
+use crate::engine::fault::behaviours::{PER_MILLE, TO, rule};
+use crate::engine::model::knob::NodeFilter;
+use crate::engine::network::ByzantineAct;
 
 pub(super) const DOUBLE_VOTE: Behaviour = Behaviour {
     name: "double-vote",
     title: "Double vote",
     says: "Votes twice at one sequence number, for different values.",
-    by: Among::Serving,
+    by: NodeFilter::Serving,
     knobs: &[TO, PER_MILLE],
     plan: |scope| rule(scope, ByzantineAct::Lie("double-vote")),
 };

@@ -1,15 +1,15 @@
 //! The traitor proposes twice, to everyone.
 
-use crate::behaviours::{PER_MILLE, TO, rule};
-use crate::conditions::ByzantineAct;
-use crate::fault::Behaviour;
-use crate::knob::Among;
+use crate::engine::fault::Behaviour;
+use crate::engine::fault::behaviours::{PER_MILLE, TO, rule};
+use crate::engine::model::knob::NodeFilter;
+use crate::engine::network::ByzantineAct;
 
 pub(super) const EQUIVOCATE: Behaviour = Behaviour {
     name: "equivocate",
     title: "Double proposal",
     says: "Sends every recipient two conflicting PRE-PREPAREs for one sequence number, as primary.",
-    by: Among::Serving,
+    by: NodeFilter::Serving,
     knobs: &[TO, PER_MILLE],
     plan: |scope| rule(scope, ByzantineAct::Lie("equivocate")),
 };

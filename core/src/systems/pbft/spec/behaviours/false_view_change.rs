@@ -1,24 +1,24 @@
 //! The traitor calls for view changes without need.
 
-use crate::conditions::{ByzantineAct, ByzantinePlan, ByzantineRule};
-use crate::fault::Behaviour;
-use crate::knob::{Among, Knob, Takes};
-use crate::time::Span;
+use crate::engine::base::time::Span;
+use crate::engine::fault::Behaviour;
+use crate::engine::model::knob::{Knob, KnobType, NodeFilter};
+use crate::engine::network::{ByzantineAct, ByzantinePlan, ByzantineRule};
 
 pub(super) const FALSE_VIEW_CHANGE: Behaviour = Behaviour {
     name: "false-view-change",
     title: "Spurious view change",
     says: "Repeatedly sends VIEW-CHANGE messages although the primary works.",
-    by: Among::Serving,
+    by: NodeFilter::Serving,
     knobs: &[
         Knob::optional(
             "every_ms",
-            Takes::Period,
+            KnobType::Period,
             "How often. Default: every 500 ms.",
         ),
         Knob::optional(
             "ahead",
-            Takes::Number {
+            KnobType::Number {
                 min: 1,
                 max: 1_000_000,
             },

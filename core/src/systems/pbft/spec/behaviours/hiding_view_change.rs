@@ -1,15 +1,15 @@
 //! The traitor hides what it had prepared.
 
-use crate::behaviours::{PER_MILLE, TO, rule};
-use crate::conditions::ByzantineAct;
-use crate::fault::Behaviour;
-use crate::knob::Among;
+use crate::engine::fault::Behaviour;
+use crate::engine::fault::behaviours::{PER_MILLE, TO, rule};
+use crate::engine::model::knob::NodeFilter;
+use crate::engine::network::ByzantineAct;
 
 pub(super) const HIDING_VIEW_CHANGE: Behaviour = Behaviour {
     name: "hiding-view-change",
     title: "Hidden certificates",
     says: "Omits its prepared certificates from its VIEW-CHANGE.",
-    by: Among::Serving,
+    by: NodeFilter::Serving,
     knobs: &[TO, PER_MILLE],
     plan: |scope| rule(scope, ByzantineAct::Lie("hidden-prepared")),
 };

@@ -1,21 +1,22 @@
 //! The traitor leaves one client out.
 
-use crate::conditions::ByzantinePlan;
-use crate::fault::Behaviour;
-use crate::knob::{Among, Knob, Takes};
+use crate::engine::fault::Behaviour;
+use crate::engine::model::knob::{Knob, KnobType, NodeFilter};
+use crate::engine::network::ByzantinePlan;
 
 pub(super) const IGNORED_CLIENT: Behaviour = Behaviour {
     name: "ignored-client",
     title: "Censor a client",
     says: "Ignores one client and serves the others.",
-    by: Among::Serving,
+    by: NodeFilter::Serving,
     knobs: &[Knob::optional(
         "client",
-        Takes::Node(Among::Asking),
+        KnobType::Node(NodeFilter::Asking),
         "The client that it ignores. Default: the first.",
     )],
     plan: |scope| ByzantinePlan {
-        ignores: (scope.args.node("client")).or_else(|| scope.cast.those(Among::Asking).next()),
+        ignores: (scope.args.node("client"))
+            .or_else(|| scope.cast.those(NodeFilter::Asking).next()),
         ..ByzantinePlan::default()
     },
 };

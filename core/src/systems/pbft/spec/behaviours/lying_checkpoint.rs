@@ -1,16 +1,16 @@
 //! The traitor states that its state is another one.
 
-use crate::behaviours::{PER_MILLE, TO, rule};
-use crate::conditions::ByzantineAct;
-use crate::fault::Behaviour;
-use crate::knob::Among;
+use crate::engine::fault::Behaviour;
+use crate::engine::fault::behaviours::{PER_MILLE, TO, rule};
+use crate::engine::model::knob::NodeFilter;
+use crate::engine::network::ByzantineAct;
 
 pub(super) const LYING_CHECKPOINT: Behaviour = Behaviour {
     name: "lying-checkpoint",
     title: "Wrong checkpoints",
     says: "Sends CHECKPOINTs with the digest of a wrong state. Several such replicas collude: they \
         report the same wrong state and withhold the proof of the correct one.",
-    by: Among::Serving,
+    by: NodeFilter::Serving,
     knobs: &[TO, PER_MILLE],
     plan: |scope| rule(scope, ByzantineAct::Lie("lying-checkpoint")),
 };

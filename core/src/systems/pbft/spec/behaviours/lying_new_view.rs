@@ -1,15 +1,15 @@
 //! The traitor, as new primary, lies about what was prepared.
 
-use crate::behaviours::{PER_MILLE, TO, rule};
-use crate::conditions::ByzantineAct;
-use crate::fault::Behaviour;
-use crate::knob::Among;
+use crate::engine::fault::Behaviour;
+use crate::engine::fault::behaviours::{PER_MILLE, TO, rule};
+use crate::engine::model::knob::NodeFilter;
+use crate::engine::network::ByzantineAct;
 
 pub(super) const LYING_NEW_VIEW: Behaviour = Behaviour {
     name: "lying-new-view",
     title: "Invalid NEW-VIEW",
     says: "Omits prepared requests from its NEW-VIEW.",
-    by: Among::Serving,
+    by: NodeFilter::Serving,
     knobs: &[TO, PER_MILLE],
     plan: |scope| rule(scope, ByzantineAct::Lie("lying-new-view")),
 };

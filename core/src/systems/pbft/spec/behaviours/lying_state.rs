@@ -1,19 +1,19 @@
 //! The traitor gives those that fell behind a state that is not theirs.
 
-use crate::behaviours::{PER_MILLE, TO, rule};
-use crate::conditions::ByzantineAct;
-use crate::fault::Behaviour;
-use crate::knob::{Among, Knob, Takes};
+use crate::engine::fault::Behaviour;
+use crate::engine::fault::behaviours::{PER_MILLE, TO, rule};
+use crate::engine::model::knob::{Knob, KnobType, NodeFilter};
+use crate::engine::network::ByzantineAct;
 
 pub(super) const LYING_STATE: Behaviour = Behaviour {
     name: "lying-state",
     title: "Wrong state",
     says: "Sends a wrong or stale state during state transfer.",
-    by: Among::Serving,
+    by: NodeFilter::Serving,
     knobs: &[
         Knob::optional(
             "state",
-            Takes::Choice(&["wrong-state", "old-state"]),
+            KnobType::Choice(&["wrong-state", "old-state"]),
             "A wrong state with a valid certificate, or the initial state. Default: a wrong state.",
         ),
         TO,

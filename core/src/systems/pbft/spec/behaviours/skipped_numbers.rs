@@ -1,20 +1,20 @@
 //! The primary leaves sequence numbers out.
 
-use crate::behaviours::{PER_MILLE, rule};
-use crate::conditions::ByzantineAct;
-use crate::fault::Behaviour;
-use crate::knob::{Among, Knob, Takes};
+use crate::engine::fault::Behaviour;
+use crate::engine::fault::behaviours::{PER_MILLE, rule};
+use crate::engine::model::knob::{Knob, KnobType, NodeFilter};
+use crate::engine::network::ByzantineAct;
 
 pub(super) const SKIPPED_NUMBERS: Behaviour = Behaviour {
     name: "skipped-numbers",
     title: "Skipped sequence numbers",
     says: "Skips sequence numbers as primary. Nothing after a gap can be executed, and with large \
            steps all numbers would soon be used up.",
-    by: Among::Serving,
+    by: NodeFilter::Serving,
     knobs: &[
         Knob::optional(
             "ahead",
-            Takes::Number {
+            KnobType::Number {
                 min: 1,
                 max: 1_000_000,
             },

@@ -1,18 +1,18 @@
 //! The traitor leads as slowly as it can without being replaced.
 
-use crate::conditions::{ByzantineAct, ByzantinePlan, ByzantineRule};
-use crate::fault::Behaviour;
-use crate::knob::{Among, Knob, Takes};
-use crate::time::Span;
+use crate::engine::base::time::Span;
+use crate::engine::fault::Behaviour;
+use crate::engine::model::knob::{Knob, KnobType, NodeFilter};
+use crate::engine::network::{ByzantineAct, ByzantinePlan, ByzantineRule};
 
 pub(super) const SLOW_PRIMARY: Behaviour = Behaviour {
     name: "slow-primary",
     title: "Slow primary",
     says: "Proposes late when it is primary: just under the timeout, so that nobody replaces it.",
-    by: Among::Serving,
+    by: NodeFilter::Serving,
     knobs: &[Knob::optional(
         "delay_ms",
-        Takes::Span,
+        KnobType::Span,
         "How late each proposal leaves. Default: 300 ms.",
     )],
     plan: |scope| {

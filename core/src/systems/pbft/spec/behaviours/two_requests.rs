@@ -1,19 +1,19 @@
 //! A client gives two requests one timestamp.
 
-use crate::behaviours::PER_MILLE;
-use crate::conditions::{ByzantineAct, ByzantinePlan, ByzantineRule};
-use crate::fault::Behaviour;
-use crate::knob::{Among, Knob, Takes};
+use crate::engine::fault::Behaviour;
+use crate::engine::fault::behaviours::PER_MILLE;
+use crate::engine::model::knob::{Knob, KnobType, NodeFilter};
+use crate::engine::network::{ByzantineAct, ByzantinePlan, ByzantineRule};
 
 pub(super) const TWO_REQUESTS: Behaviour = Behaviour {
     name: "two-requests",
     title: "Conflicting requests",
     says: "Sends two different requests with the same timestamp: one to some replicas, the other to the rest.",
-    by: Among::Asking,
+    by: NodeFilter::Asking,
     knobs: &[
         Knob::optional(
             "to",
-            Takes::Nodes,
+            KnobType::Nodes,
             "Who gets the other request. Default: every second replica.",
         ),
         PER_MILLE,
@@ -22,7 +22,7 @@ pub(super) const TWO_REQUESTS: Behaviour = Behaviour {
         let to = match scope.args.nodes("to") {
             [] => scope
                 .cast
-                .those(Among::Serving)
+                .those(NodeFilter::Serving)
                 .skip(1)
                 .step_by(2)
                 .collect(),

@@ -1,21 +1,21 @@
 //! A client whose requests only some replicas can verify.
 
-use crate::behaviours::{PER_MILLE, rule};
-use crate::conditions::ByzantineAct;
-use crate::fault::Behaviour;
-use crate::knob::{Among, Knob, Takes};
-use crate::systems::pbft::lies::half;
+use crate::engine::fault::Behaviour;
+use crate::engine::fault::behaviours::{PER_MILLE, rule};
+use crate::engine::model::knob::{Knob, KnobType, NodeFilter};
+use crate::engine::network::ByzantineAct;
+use crate::systems::pbft::replica::lies::half;
 
 pub(in crate::systems::pbft::spec) const UNVERIFIABLE: Behaviour = Behaviour {
     name: "unverifiable",
     title: "Unverifiable requests",
     says: "Authenticates its requests so that only some replicas can verify them; the others reject \
         them. MAC authenticators allow this attack (Clement et al., NSDI 2009).",
-    by: Among::Asking,
+    by: NodeFilter::Asking,
     knobs: &[
         Knob::optional(
             "unverified_by",
-            Takes::Nodes,
+            KnobType::Nodes,
             "Who cannot verify them, among the first 16 replicas. Default: half of the replicas, from \
              replica 1 on.",
         ),

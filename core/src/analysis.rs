@@ -1,0 +1,19 @@
+//! Analysis: what can be measured, plotted or searched in a run of any system.
+//!
+//! It reads a [`World`](crate::engine::world::World) and never changes a trace. Systems build their
+//! metrics, charts, presets and lessons from the types here.
+
+pub mod adversary;
+pub mod budget;
+pub mod causality;
+pub mod chart;
+pub mod common_charts;
+pub mod comparable;
+pub mod forecast;
+pub mod lesson;
+pub mod logical_time;
+pub mod metric;
+pub mod opening;
+pub mod operations;
+pub mod preset;
+pub mod space_time;

@@ -1,0 +1,101 @@
+//! When each machine was up, and for which share of the time.
+
+use crate::analysis::chart::{Chart, Head, Key, Lanes, Look, Piece, Plot, Shape, Source};
+use crate::engine::base::time::Time;
+use crate::engine::model::protocol::NodeId;
+use crate::engine::text::language::decimal;
+use crate::engine::text::template::list;
+use crate::engine::trace::annotation::Annotation;
+use crate::engine::world::World;
+use crate::{t, text};
+
+/// Up and down, machine by machine.
+pub const UPTIME: Chart = Chart {
+    name: "uptime",
+    title: "Uptime",
+    asks: "Which nodes were up, and for how long?",
+    plot: Source::Run(plot),
+};
+
+const UP: u8 = 0;
+const DOWN: u8 = 1;
+const STATES: &[Key] = &[
+    Key {
+        name: text!("up"),
+        look: Look::Good,
+    },
+    Key {
+        name: text!("down"),
+        look: Look::Bad,
+    },
+];
+
+fn plot(world: &dyn World) -> Plot {
+    let (cast, now) = (&world.scenario().cast, world.now());
+    let mut lanes = vec![(Vec::new(), Time::ZERO, UP); cast.servers().into()];
+    for past in world.history() {
+        let state = match past.deed {
+            Annotation::Down => DOWN,
+            Annotation::Up => UP,
+            _ => continue,
+        };
+        if let Some(lane) = lanes.get_mut(past.node.index()) {
+            turn(lane, past.at, state);
+        }
+    }
+    let rows = (0..).map(NodeId).zip(lanes).map(|(node, mut lane)| {
+        turn(&mut lane, now, UP);
+        let down = world.node_status(node).down.ms();
+        let share = 100.0 * (1.0 - down / now.ms().max(0.001));
+        let head = Head {
+            name: cast.short(node),
+            node: Some(node),
+            group: cast.role_index(node) as u32,
+            note: format!("{} %", decimal(share, 1)),
+        };
+        (head, lane.0)
+    });
+    Plot {
+        says: says(world),
+        shape: Shape::Lanes(Lanes {
+            until: now,
+            states: STATES,
+            rows: rows.collect(),
+        }),
+    }
+}
+
+/// A machine's pieces so far, since when it is as it is, and how.
+type Lane = (Vec<Piece>, Time, u8);
+
+/// It is something else from now on.
+fn turn((pieces, since, is): &mut Lane, at: Time, state: u8) {
+    if at > *since {
+        pieces.push(Piece {
+            from: *since,
+            to: at,
+            state: *is,
+            name: t(STATES[usize::from(*is)].name).into(),
+            ticks: Vec::new(),
+        });
+    }
+    (*since, *is) = (at, state);
+}
+
+fn says(world: &dyn World) -> String {
+    /// So many are named.
+    const NAMED: usize = 4;
+    let cast = &world.scenario().cast;
+    let serving = (0..cast.servers()).map(NodeId);
+    let down: Vec<NodeId> = serving
+        .filter(|node| !world.node_status(*node).up)
+        .collect();
+    match down.len() {
+        0 => t!("All machines are up.").into(),
+        many if many > NAMED => t!("{many} machines are down.", many),
+        many => {
+            let names: Vec<String> = down.iter().map(|node| cast.name(*node)).collect();
+            t!("{Names} {many:is|are} down.", names = list(&names), many)
+        }
+    }
+}

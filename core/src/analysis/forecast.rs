@@ -1,0 +1,258 @@
+//! How large a run is going to be, told before it runs.
+//!
+//! It is worked out from small runs like it. What an operation costs grows with the square of
+//! a role's nodes at most, so three small numbers of them tell what it costs with many. The
+//! script is left out: this is the run in which nothing goes wrong.
+
+use crate::engine::base::time::{Span, Time};
+use crate::engine::model::knob::{self, Value};
+use crate::engine::model::membership::Membership;
+use crate::engine::model::workload::{ARRIVALS, RATE, REQUESTS};
+use crate::engine::scenario::Scenario;
+use crate::engine::trace::event_log::Asked;
+use crate::engine::world::{World, open};
+
+/// About how large a run is going to be.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Forecast {
+    /// How many events it has.
+    pub events: u64,
+    /// How many messages are under way at once, at the most.
+    pub under_way: u64,
+}
+
+/// So many nodes of a role are tried out where there are more; with a traitor for every three
+/// others to spare, whatever is decided by votes needs the same part of them.
+const TRIED: [u16; 3] = [10, 19, 31];
+/// So many operations are tried out beside the first.
+const OPERATIONS: usize = 10;
+/// No operation is waited for longer than so many steps: four times what it takes of the largest
+/// where all goes well.
+const PATIENCE: u32 = 8_000;
+/// Nor is a trial gone on with that has so many messages under way: it has said enough.
+const ENOUGH: usize = 100_000;
+
+/// What one operation costs, on average.
+#[derive(Clone, Copy, Debug, Default)]
+struct Cost {
+    events: i128,
+    under_way: i128,
+    /// From its beginning to that of the next, and to its answer, in microseconds.
+    period: i128,
+    latency: i128,
+}
+
+/// Works out how large a run is going to be.
+#[must_use]
+pub fn forecast(scenario: &Scenario) -> Forecast {
+    let cost = cost(scenario);
+    let whole = i128::from(scenario.until.0);
+    let number = |name| scenario.workload.number(name).unwrap_or(0);
+    let clients = i128::from(scenario.clients());
+    let asked = i128::from(number(REQUESTS.name)) * clients;
+    let (operations, at_once) = match scenario.workload.name(ARRIVALS.name) {
+        None | Some("closed") => (clients * (whole / cost.period.max(1) + 1), clients),
+        _ => {
+            let rate = i128::from(number(RATE.name));
+            let within = |span: i128| rate * span / 1_000_000 + 1;
+            (within(whole), within(cost.latency))
+        }
+    };
+    let sized = |count: i128| u64::try_from(count).unwrap_or(0);
+    Forecast {
+        events: sized(operations.min(asked) * cost.events),
+        under_way: sized(at_once.min(asked) * cost.under_way),
+    }
+}
+
+/// What an operation costs in this scenario.
+fn cost(scenario: &Scenario) -> Cost {
+    let cast = scenario.cast;
+    let largest = (0..cast.roles().len())
+        .filter(|role| cast.roles()[*role].serves)
+        .max_by_key(|role| cast.count(*role));
+    let most = largest.map_or(0, |role| cast.count(role));
+    let Some(role) = largest.filter(|_| most > TRIED[2]) else {
+        return try_out(scenario, cast);
+    };
+    let tried = TRIED.map(|count| try_out(scenario, cast.with(role, count)));
+    let grown = |part: fn(&Cost) -> i128| extended(tried.each_ref().map(part), most.into());
+    Cost {
+        events: grown(|cost| cost.events),
+        under_way: grown(|cost| cost.under_way),
+        period: tried[2].period,
+        latency: tried[2].latency,
+    }
+}
+
+/// The parabola through what was found for the numbers of nodes that were tried, at another number.
+fn extended(found: [i128; 3], at: i128) -> i128 {
+    let [a, b, c] = TRIED.map(i128::from);
+    let [x, y, z] = found;
+    // Each quotient is exact but for what is lost in one division at the end.
+    let (ab, ac, bc) = (b - a, c - a, c - b);
+    let over = ab * ac * bc;
+    let sum =
+        x * (at - b) * (at - c) * bc - y * (at - a) * (at - c) * ac + z * (at - a) * (at - b) * ab;
+    (sum / over).max(0)
+}
+
+/// Runs a few operations of one client with these servers.
+fn try_out(scenario: &Scenario, cast: Membership) -> Cost {
+    let client = usize::from(cast.servers());
+    let mut world = open(&alone(scenario, cast));
+    let (mut peak, mut first) = (0, 0);
+    let (mut answers, mut waited) = (0, 0);
+    while waited < PATIENCE && peak < ENOUGH {
+        peak = peak.max(world.in_flight_count());
+        let done = asked_by(world.as_ref(), client)
+            .iter()
+            .filter(|asked| ended(asked).is_some())
+            .count();
+        if done == 0 {
+            first = world.events();
+        }
+        if done > OPERATIONS || !world.step() {
+            break;
+        }
+        waited = if done > answers { 0 } else { waited + 1 };
+        answers = done;
+    }
+    let asked = asked_by(world.as_ref(), client);
+    let done: Vec<(Time, Time)> = asked
+        .iter()
+        .filter_map(|asked| Some((asked.at, ended(asked)?)))
+        .collect();
+    let (Some((begun, _)), Some((last, answered))) = (done.first(), done.last()) else {
+        // Not one was answered: all that happened was for the first, and may go on as it began.
+        let so_far = i128::from(world.events());
+        let passed = i128::from(world.now().0.max(1));
+        let events = match world.ended() {
+            true => so_far,
+            false => so_far * i128::from(scenario.until.0).max(passed) / passed,
+        };
+        return Cost {
+            events,
+            under_way: peak as i128,
+            period: i128::MAX,
+            latency: 0,
+        };
+    };
+    let more = (done.len() as i128 - 1).max(1);
+    Cost {
+        events: i128::from(world.events() - first) / more,
+        under_way: peak as i128,
+        period: i128::from(last.since(*begun).0) / more,
+        latency: answered.since(*last).0.into(),
+    }
+}
+
+/// What a client has asked for.
+fn asked_by(world: &dyn World, client: usize) -> &[Asked] {
+    world
+        .event_log()
+        .asked
+        .get(client)
+        .map_or(&[], Vec::as_slice)
+}
+
+/// When a client was done with an operation.
+fn ended(asked: &Asked) -> Option<Time> {
+    let (answered, failed) = (
+        asked.answered.map(|(at, _)| at),
+        asked.failed.map(|(at, _)| at),
+    );
+    answered.or(failed)
+}
+
+/// The same scenario with these servers, one client that waits for its answers, and nothing that goes wrong.
+fn alone(scenario: &Scenario, mut cast: Membership) -> Scenario {
+    for (index, role) in cast.roles().iter().enumerate() {
+        if !role.serves {
+            cast = cast.with(index, 1);
+        }
+    }
+    let spec = scenario.spec;
+    let asked = Some(Value::Number(OPERATIONS as i64 + 1));
+    let workload = knob::with(spec.workload, &scenario.workload, REQUESTS.name, asked);
+    Scenario {
+        cast,
+        workload: knob::with(spec.workload, &workload, ARRIVALS.name, None),
+        settings: spec.with(&scenario.settings, "quorum", None),
+        script: Vec::new(),
+        until: Time::ZERO + Span(u64::MAX / 4),
+        ..scenario.clone()
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use serde_json::json;
+
+    fn read(document: &serde_json::Value) -> Scenario {
+        Scenario::from_value(document).expect("a sound scenario")
+    }
+
+    /// How large a run really is.
+    fn size(scenario: &Scenario) -> Forecast {
+        let mut world = open(scenario);
+        let mut peak = 0;
+        while world.step() {
+            peak = peak.max(world.in_flight_count());
+        }
+        Forecast {
+            events: world.events(),
+            under_way: peak as u64,
+        }
+    }
+
+    /// Whether a number is within a half of another.
+    fn near(told: u64, real: u64) -> bool {
+        told * 2 >= real && told <= real * 3 / 2 + 100
+    }
+
+    #[test]
+    fn runs_are_about_as_large_as_they_were_said_to_be() {
+        let documents = [
+            json!({}),
+            json!({ "nodes": 7, "clients": 3, "workload": { "requests": 40 } }),
+            json!({ "nodes": 64, "workload": { "requests": 12 } }),
+            json!({ "nodes": 100, "quorum": 90, "workload": { "requests": 3 } }),
+            json!({ "nodes": 150, "clients": 2, "workload": { "requests": 2, "gap_ms": 0 } }),
+            json!({ "workload": { "requests": 1_000_000, "gap_ms": 0 }, "until_ms": 60_000 }),
+            json!({ "workload": { "requests": 1000, "arrivals": "even", "rate_per_s": 2 }, "until_ms": 10_000 }),
+        ];
+        for document in documents {
+            let scenario = read(&document);
+            let (told, real) = (forecast(&scenario), size(&scenario));
+            assert!(
+                near(told.events, real.events),
+                "{document}: {told:?}, {real:?}"
+            );
+            assert!(
+                near(told.under_way, real.under_way),
+                "{document}: {told:?}, {real:?}"
+            );
+        }
+    }
+
+    #[test]
+    fn a_run_in_which_nothing_is_answered_is_known_to_go_on_and_on() {
+        let timeouts = json!({ "view_timeout_ms": 0.001, "client_timeout_ms": 0.001 });
+        let endless =
+            |until: u32| read(&json!({ "clients": 3, "settings": timeouts, "until_ms": until }));
+        let (told, real) = (forecast(&endless(20)), size(&endless(20)));
+        assert!(told.events > real.events / 4, "{told:?}, {real:?}");
+        assert!(forecast(&endless(100_000)).events > 1000 * told.events);
+    }
+
+    #[test]
+    fn a_parabola_is_extended_as_it_is() {
+        let square = |n: i128| 2 * n * n - 3 * n + 5;
+        assert_eq!(
+            extended(TRIED.map(|n| square(n.into())), 1000),
+            square(1000)
+        );
+    }
+}

@@ -1,0 +1,205 @@
+//! The events of a system whose runs consist of local, send and receive events, read from its trace.
+//!
+//! The trace has several records for each such event. Exports take names and timestamps from here, so
+//! that they agree with each other and with the nodes.
+
+use crate::engine::base::problem::Problem;
+use crate::engine::base::time::Time;
+use crate::engine::model::protocol::{NodeId, ScriptedEvent};
+use crate::engine::scenario::Scenario;
+use crate::engine::trace::{Event, EventId, EventKind, MessageId, Recipients};
+use crate::engine::world::World;
+use std::collections::{BTreeMap, BTreeSet};
+
+/// What an event does.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) enum Action {
+    Local,
+    /// Sends one message to these nodes.
+    Send(Vec<NodeId>),
+    /// Receives a message from this node.
+    Receive(NodeId),
+}
+
+/// One event with its timestamps.
+#[derive(Clone, Debug)]
+pub(crate) struct NodeEvent {
+    /// The record of the trace that starts it: an action, a timer or a delivery.
+    pub(crate) trigger: EventId,
+    pub(crate) at: Time,
+    pub(crate) node: NodeId,
+    pub(crate) action: Action,
+    pub(crate) name: Option<&'static str>,
+    /// The name of the message that it sends or receives; no two messages share one.
+    pub(crate) message: String,
+    pub(crate) lamport: u32,
+    pub(crate) vector: Vec<usize>,
+    scripted: Option<ScriptedEvent>,
+}
+
+/// The events of a run, as far as its trace was read.
+#[derive(Clone, Debug, Default)]
+pub(crate) struct Timeline {
+    /// In the order of the trace.
+    pub(crate) events: Vec<NodeEvent>,
+    /// By node, the index of its latest event.
+    latest: Vec<Option<usize>>,
+    /// By message, the index of its send event.
+    sends: BTreeMap<MessageId, usize>,
+    /// The index in the script of the latest action.
+    action: usize,
+    /// The names in the script, which generated names avoid.
+    reserved: BTreeSet<&'static str>,
+    /// How many messages have asked for each name; under `None`, for a generated one.
+    requests: BTreeMap<Option<&'static str>, u32>,
+}
+
+impl Timeline {
+    /// An empty timeline, if the system has events of its own.
+    pub(crate) fn new(scenario: &Scenario) -> Option<Self> {
+        let scripted = scenario.script.iter();
+        let names = scripted.flat_map(|order| {
+            let event = ScriptedEvent::of(&order.args);
+            let own = event.name.into_iter().chain(event.message_name);
+            own.chain(event.received_as)
+        });
+        scenario.spec.uses.events.then(|| Self {
+            latest: vec![None; scenario.total_nodes().into()],
+            reserved: names.collect(),
+            ..Self::default()
+        })
+    }
+
+    /// The timeline of a recorded run, if the system has events of its own.
+    pub(crate) fn of(world: &dyn World) -> Result<Option<Self>, Problem> {
+        let Some(mut timeline) = Self::new(world.scenario()) else {
+            return Ok(None);
+        };
+        let events = &world.event_log().events;
+        if events.first().is_some_and(|first| first.id > 0) {
+            return Err(forgotten());
+        }
+        for event in events {
+            timeline.read(event, world.scenario());
+        }
+        Ok(Some(timeline))
+    }
+
+    /// Takes the next record of the trace.
+    pub(crate) fn read(&mut self, record: &Event, scenario: &Scenario) {
+        match &record.what {
+            EventKind::Ordered(index) => self.action = *index as usize,
+            EventKind::Happened => {
+                let order = scenario.script.get(self.action);
+                self.add(record, order.map(|order| ScriptedEvent::of(&order.args)));
+            }
+            EventKind::TimerFired { .. } | EventKind::WorkDone { .. } | EventKind::Delivered(_) => {
+                self.add(record, None);
+            }
+            EventKind::Sent { message, to, .. } => {
+                let to = match to {
+                    Recipients::One(node) => vec![*node],
+                    Recipients::These(nodes) => nodes.to_vec(),
+                    Recipients::Role { role, .. } => {
+                        let all = scenario.cast.nodes_of((*role).into()).map(NodeId);
+                        all.filter(|node| *node != record.node).collect()
+                    }
+                };
+                self.send(record, *message, &to);
+            }
+            // A message that its sender's fault suppresses has no record of being sent.
+            EventKind::Dropped(transit, _) if !self.sends.contains_key(&transit.message) => {
+                self.send(record, transit.message, &[transit.to]);
+            }
+            _ => {}
+        }
+    }
+
+    /// The latest event of a node.
+    pub(crate) fn latest(&self, node: NodeId) -> Option<&NodeEvent> {
+        Some(&self.events[self.latest[node.index()]?])
+    }
+
+    /// The event that sent a message.
+    pub(crate) fn send_of(&self, message: MessageId) -> Option<&NodeEvent> {
+        Some(&self.events[*self.sends.get(&message)?])
+    }
+
+    /// The event that a record of the trace starts.
+    pub(crate) fn started_by(&self, record: EventId) -> Option<&NodeEvent> {
+        let found = (self.events).binary_search_by_key(&record, |event| event.trigger);
+        Some(&self.events[found.ok()?])
+    }
+
+    fn add(&mut self, record: &Event, scripted: Option<ScriptedEvent>) {
+        let mut event = NodeEvent {
+            trigger: record.id,
+            at: record.at,
+            node: record.node,
+            action: Action::Local,
+            name: scripted.as_ref().and_then(|scripted| scripted.name),
+            message: String::new(),
+            lamport: 0,
+            vector: vec![0; self.latest.len()],
+            scripted,
+        };
+        let send = match &record.what {
+            EventKind::Delivered(transit) => self.send_of(transit.message),
+            _ => None,
+        };
+        if let Some(send) = send {
+            event.action = Action::Receive(send.node);
+            event.message.clone_from(&send.message);
+            event.name = (send.scripted.as_ref()).and_then(|send| send.receive_name(record.node));
+        }
+        for before in self.latest(record.node).into_iter().chain(send) {
+            event.lamport = event.lamport.max(before.lamport);
+            for (own, known) in event.vector.iter_mut().zip(&before.vector) {
+                *own = (*own).max(*known);
+            }
+        }
+        event.lamport += 1;
+        event.vector[record.node.index()] += 1;
+        self.latest[record.node.index()] = Some(self.events.len());
+        self.events.push(event);
+    }
+
+    /// The latest event of the record's node sends a message.
+    fn send(&mut self, record: &Event, message: MessageId, to: &[NodeId]) {
+        let Some(index) = self.latest[record.node.index()] else {
+            return;
+        };
+        self.sends.insert(message, index);
+        if self.events[index].action == Action::Local {
+            let scripted = self.events[index].scripted.as_ref();
+            let name = self.unique(scripted.and_then(|scripted| scripted.message_name));
+            self.events[index].message = name;
+            self.events[index].action = Action::Send(Vec::new());
+        }
+        if let Action::Send(recipients) = &mut self.events[index].action {
+            recipients.extend(to);
+        }
+    }
+
+    /// A name that no other message has: `m1`, `m2`, or the wanted one, numbered from its second use.
+    fn unique(&mut self, wanted: Option<&'static str>) -> String {
+        let count = self.requests.entry(wanted).or_default();
+        loop {
+            *count += 1;
+            let name = match wanted {
+                Some(name) if *count == 1 => return name.into(),
+                Some(name) => format!("{name} ({count})"),
+                None => format!("m{count}"),
+            };
+            if !self.reserved.contains(name.as_str()) {
+                return name;
+            }
+        }
+    }
+}
+
+/// The refusal of timestamps for a run whose first records are gone.
+pub(crate) fn forgotten() -> Problem {
+    let message = "logical clocks count from the start of the run, which is no longer in memory";
+    Problem::new("span", message)
+}

@@ -1,0 +1,164 @@
+//! A list whose copies share what none of them has changed since: a kept instant of a long run takes
+//! little more than what happened after the one before it.
+
+use std::rc::Rc;
+
+/// So many things make a page, and so many pages a book: they are copied when one thing changes.
+const PAGE: usize = 32;
+const BOOK: usize = PAGE * PAGE;
+
+type Page<T> = Rc<[T]>;
+
+/// Things by their place: full books, full pages after them, and the rest.
+#[derive(Clone, Debug)]
+pub(crate) struct PersistentList<T> {
+    books: Vec<Rc<[Page<T>]>>,
+    pages: Vec<Page<T>>,
+    rest: Vec<T>,
+    /// How many things stand before the rest.
+    paged: usize,
+}
+
+impl<T> Default for PersistentList<T> {
+    fn default() -> Self {
+        Self {
+            books: Vec::new(),
+            pages: Vec::new(),
+            rest: Vec::new(),
+            paged: 0,
+        }
+    }
+}
+
+impl<T: Clone> PersistentList<T> {
+    pub(crate) fn len(&self) -> usize {
+        self.paged + self.rest.len()
+    }
+
+    pub(crate) fn get(&self, place: usize) -> Option<&T> {
+        if place >= self.paged {
+            return self.rest.get(place - self.paged);
+        }
+        let pages = self
+            .books
+            .get(place / BOOK)
+            .map_or(&*self.pages, |book| book);
+        pages.get(place / PAGE % PAGE)?.get(place % PAGE)
+    }
+
+    pub(crate) fn get_mut(&mut self, place: usize) -> Option<&mut T> {
+        if place >= self.paged {
+            return self.rest.get_mut(place - self.paged);
+        }
+        let pages = self
+            .books
+            .get_mut(place / BOOK)
+            .map_or(&mut *self.pages, Rc::make_mut);
+        Rc::make_mut(pages.get_mut(place / PAGE % PAGE)?).get_mut(place % PAGE)
+    }
+
+    pub(crate) fn last(&self) -> Option<&T> {
+        self.get(self.len().checked_sub(1)?)
+    }
+
+    pub(crate) fn push(&mut self, thing: T) {
+        self.rest.push(thing);
+        if self.rest.len() == PAGE {
+            self.pages.push(self.rest.drain(..).collect());
+            self.paged += PAGE;
+        }
+        if self.pages.len() == PAGE {
+            self.books.push(self.pages.drain(..).collect());
+        }
+    }
+
+    /// Makes the list as long as this at least, with such things.
+    pub(crate) fn reach(&mut self, len: usize, thing: &T) {
+        (self.len()..len).for_each(|_| self.push(thing.clone()));
+    }
+
+    pub(crate) fn truncate(&mut self, len: usize) {
+        if let Some(book) = self.books.get(len / BOOK) {
+            self.pages = book.to_vec();
+            self.books.truncate(len / BOOK);
+        }
+        let pages = len / PAGE - self.books.len() * PAGE;
+        if let Some(page) = self.pages.get(pages) {
+            self.rest = page.to_vec();
+            self.pages.truncate(pages);
+        }
+        self.paged = self.books.len() * BOOK + self.pages.len() * PAGE;
+        self.rest.truncate(len - self.paged);
+    }
+
+    /// All things from a place on, in order.
+    pub(crate) fn since(&self, place: usize) -> impl Iterator<Item = &T> + Clone {
+        (place..self.len()).filter_map(|place| self.get(place))
+    }
+
+    /// All things, in order.
+    pub(crate) fn iter(&self) -> impl Iterator<Item = &T> + Clone {
+        self.since(0)
+    }
+}
+
+impl<T: Clone> FromIterator<T> for PersistentList<T> {
+    fn from_iter<I: IntoIterator<Item = T>>(things: I) -> Self {
+        let mut rows = Self::default();
+        things.into_iter().for_each(|thing| rows.push(thing));
+        rows
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::engine::base::rng::mix;
+
+    #[test]
+    fn it_is_a_list_and_copies_keep_what_they_had() {
+        let (mut rows, mut list) = (PersistentList::default(), Vec::new());
+        let mut kept = Vec::new();
+        for step in 0..9000_u64 {
+            let place = mix(step) as usize % (list.len() + 1);
+            match step % 9 {
+                0 => {
+                    list.get_mut(place).into_iter().for_each(|at| *at = step);
+                    rows.get_mut(place).into_iter().for_each(|at| *at = step);
+                }
+                1 if step % 500 == 1 => {
+                    list.truncate(place);
+                    rows.truncate(place);
+                }
+                _ => {
+                    list.push(step);
+                    rows.push(step);
+                }
+            }
+            assert_eq!((rows.len(), rows.last()), (list.len(), list.last()));
+            if step % 300 == 0 {
+                kept.push((rows.clone(), list.clone()));
+            }
+        }
+        kept.push((rows, list));
+        for (rows, list) in kept {
+            assert!(rows.iter().eq(&list));
+            (0..list.len() + 70).for_each(|place| assert_eq!(rows.get(place), list.get(place)));
+        }
+    }
+
+    #[test]
+    fn a_copy_shares_what_did_not_change() {
+        let mut rows: PersistentList<usize> = (0..5 * BOOK).collect();
+        let before = rows.clone();
+        rows.get_mut(2 * BOOK).into_iter().for_each(|at| *at = 7);
+        rows.reach(5 * BOOK + 9, &0);
+        let apart = |one: &Rc<[Page<usize>]>, other: &Rc<[Page<usize>]>| {
+            let pages = one.iter().zip(other.iter());
+            pages.filter(|(one, other)| !Rc::ptr_eq(one, other)).count()
+        };
+        let books = before.books.iter().zip(&rows.books);
+        let apart: Vec<usize> = books.map(|(one, other)| apart(one, other)).collect();
+        assert_eq!(apart, [0, 0, 1, 0, 0]);
+    }
+}

@@ -1,0 +1,221 @@
+//! A sorted map whose copies share what none of them has changed since: a kept instant of a long
+//! run takes little more than what happened after the one before it.
+
+use crate::engine::base::copy_on_write::own;
+use std::rc::Rc;
+
+/// No more things than this stand on a page.
+const PAGE: usize = 64;
+
+/// What stands on a page, by key.
+type Page<K, T> = Rc<Vec<(K, T)>>;
+
+/// Things by key, in pages; the first key of each stands beside it.
+#[derive(Clone, Debug)]
+pub(crate) struct PersistentMap<K, T> {
+    pages: Vec<(K, Page<K, T>)>,
+    len: usize,
+}
+
+impl<K, T> Default for PersistentMap<K, T> {
+    fn default() -> Self {
+        Self {
+            pages: Vec::new(),
+            len: 0,
+        }
+    }
+}
+
+impl<K: Copy + Ord, T: Clone> PersistentMap<K, T> {
+    pub(crate) const fn len(&self) -> usize {
+        self.len
+    }
+
+    /// The page on which a key stands or would stand, and its place there.
+    #[inline]
+    fn find(&self, key: K) -> (usize, Result<usize, usize>) {
+        // Most of what is looked for was put there last.
+        if let [before @ .., (_, things)] = &self.pages[..]
+            && let [older @ .., (last, _)] = &things[..]
+            && *last == key
+        {
+            return (before.len(), Ok(older.len()));
+        }
+        self.search(key)
+    }
+
+    #[inline(never)]
+    fn search(&self, key: K) -> (usize, Result<usize, usize>) {
+        let page = match self.pages.last() {
+            // Most of the rest is new.
+            Some((first, _)) if *first <= key => self.pages.len() - 1,
+            _ => {
+                self.pages
+                    .partition_point(|(first, _)| *first <= key)
+                    .max(1)
+                    - 1
+            }
+        };
+        let things = self.pages.get(page).map_or(&[][..], |(_, things)| things);
+        let place = match things {
+            [.., (last, _)] if *last < key => Err(things.len()),
+            [.., (before, _), (last, _)] if *before < key && key < *last => Err(things.len() - 1),
+            _ => things.binary_search_by(|(known, _)| known.cmp(&key)),
+        };
+        (page, place)
+    }
+
+    pub(crate) fn get(&self, key: K) -> Option<&T> {
+        let (page, place) = self.find(key);
+        let place = place.ok()?;
+        Some(&self.pages[page].1[place].1)
+    }
+
+    /// The thing with this key, which is put there if there is none.
+    pub(crate) fn get_or(&mut self, key: K, new: impl FnOnce() -> T) -> &mut T {
+        let (page, place) = match self.find(key) {
+            (page, Ok(place)) => (page, place),
+            (page, Err(place)) => {
+                let (page, place) = self.room(page, place, key);
+                let (first, things) = &mut self.pages[page];
+                *first = key.min(*first);
+                Rc::make_mut(things).insert(place, (key, new()));
+                self.len += 1;
+                (page, place)
+            }
+        };
+        &mut own(&mut self.pages[page].1)[place].1
+    }
+
+    /// Puts a thing under a key, in place of what was there.
+    pub(crate) fn insert(&mut self, key: K, thing: T) {
+        match self.find(key) {
+            (page, Ok(place)) => Rc::make_mut(&mut self.pages[page].1)[place].1 = thing,
+            _ => {
+                self.get_or(key, || thing);
+            }
+        }
+    }
+
+    /// Lets go all that is not to stay; pages from which nothing goes stay shared.
+    pub(crate) fn retain(&mut self, stays: impl Fn(&K, &T) -> bool) {
+        for (first, things) in &mut self.pages {
+            if !things.iter().all(|(key, thing)| stays(key, thing)) {
+                Rc::make_mut(things).retain(|(key, thing)| stays(key, thing));
+                *first = things.first().map_or(*first, |(key, _)| *key);
+            }
+        }
+        self.pages.retain(|(_, things)| !things.is_empty());
+        self.len = self.pages.iter().map(|(_, things)| things.len()).sum();
+    }
+
+    /// Where there is room for one more: on a new page after a full last one, or on half of a full one.
+    fn room(&mut self, page: usize, place: usize, key: K) -> (usize, usize) {
+        let Some((_, things)) = self.pages.get_mut(page) else {
+            self.pages.push((key, Rc::default()));
+            return (0, 0);
+        };
+        if things.len() < PAGE {
+            return (page, place);
+        }
+        if place == PAGE {
+            // What stands on the full page stays shared.
+            self.pages.insert(page + 1, (key, Rc::default()));
+            return (page + 1, 0);
+        }
+        let half = PAGE / 2;
+        let rest = Rc::make_mut(things).split_off(half);
+        self.pages.insert(page + 1, (rest[0].0, Rc::new(rest)));
+        match place > half {
+            true => (page + 1, place - half),
+            false => (page, place),
+        }
+    }
+
+    /// All things from a key on, in order.
+    pub(crate) fn since(&self, key: K) -> impl Iterator<Item = &(K, T)> {
+        let (page, place) = self.find(key);
+        let (Ok(place) | Err(place)) = place;
+        let pages = self.pages.get(page..).unwrap_or_default();
+        pages.iter().flat_map(|(_, things)| &**things).skip(place)
+    }
+
+    /// All things, in order.
+    pub(crate) fn iter(&self) -> impl Iterator<Item = &(K, T)> {
+        self.pages.iter().flat_map(|(_, things)| &**things)
+    }
+
+    /// The first key of the later half.
+    pub(crate) fn middle(&self) -> Option<K> {
+        Some(self.pages.get(self.pages.len() / 2)?.0)
+    }
+
+    /// Forgets all that stands before a key.
+    pub(crate) fn forget_before(&mut self, key: K) {
+        let (page, place) = self.find(key);
+        let (Ok(place) | Err(place)) = place;
+        self.pages.drain(..page);
+        if let Some((first, things)) = self.pages.first_mut() {
+            let things = Rc::make_mut(things);
+            things.drain(..place);
+            match things.first() {
+                Some((next, _)) => *first = *next,
+                None => drop(self.pages.remove(0)),
+            }
+        }
+        self.len = self.pages.iter().map(|(_, things)| things.len()).sum();
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::engine::base::rng::mix;
+    use std::collections::BTreeMap;
+
+    #[test]
+    fn it_holds_what_a_tree_holds_and_copies_keep_what_they_had() {
+        let (mut pages, mut tree) = (PersistentMap::default(), BTreeMap::new());
+        let mut kept = Vec::new();
+        for step in 0..3000_u64 {
+            // Mostly newer ones, and some anywhere.
+            let key = if step % 3 == 0 {
+                mix(step) % 4000
+            } else {
+                step + 1000
+            };
+            *pages.get_or(key, || 0) += step;
+            *tree.entry(key).or_insert(0) += step;
+            if step % 500 == 0 {
+                kept.push((pages.clone(), tree.clone()));
+            }
+            if step % 1100 == 1099 {
+                let middle = pages.middle().expect("not empty");
+                pages.forget_before(middle + 3);
+                tree = tree.split_off(&(middle + 3));
+            }
+            assert_eq!(pages.len(), tree.len());
+        }
+        kept.push((pages, tree));
+        for (pages, tree) in kept {
+            assert!(pages.iter().map(|(key, sum)| (key, sum)).eq(&tree));
+            for key in 0..4100 {
+                assert_eq!(pages.get(key), tree.get(&key));
+            }
+            let later = pages.since(2000).map(|(key, sum)| (key, sum));
+            assert!(later.eq(tree.range(2000..)));
+        }
+    }
+
+    #[test]
+    fn a_copy_shares_what_did_not_change() {
+        let mut pages = PersistentMap::default();
+        (0..1024).for_each(|key| *pages.get_or(key, || 0) = key);
+        let before = pages.clone();
+        *pages.get_or(500, || 0) = 7;
+        (1024..1034).for_each(|key| *pages.get_or(key, || 0) = key);
+        let both = before.pages.iter().zip(&pages.pages);
+        let shared = both.filter(|(one, other)| Rc::ptr_eq(&one.1, &other.1));
+        assert_eq!((shared.count(), before.pages.len()), (15, 16));
+    }
+}

@@ -1,0 +1,8 @@
+//! Property checking: what must hold in a run, when theory guarantees it, and the verdict.
+
+pub mod assumptions;
+pub mod common_properties;
+pub mod consistency;
+pub(crate) mod monitor;
+pub mod property;
+pub mod verdict;

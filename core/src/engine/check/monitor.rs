@@ -1,0 +1,190 @@
+//! The promises of one run and their judges: what honest nodes claim is heard here.
+//!
+//! The monitor sees more than any node can, and decides nothing for them: nodes
+//! never hear of it. Traitors are not judged.
+
+use crate::engine::base::time::{Span, Time};
+use crate::engine::check::common_properties::MOST_WITNESSES;
+use crate::engine::check::property::{
+    CheckContext, Checker, ClaimFilter, EnvironmentChange, EvaluationContext, Property,
+    PropertyStatus, Witness,
+};
+use crate::engine::model::membership::Membership;
+use crate::engine::model::protocol::{Claim, NodeId, Op};
+use crate::engine::scenario::Scenario;
+use crate::engine::trace::event_log::{EventLog, Executed};
+use std::ops::Range;
+
+/// All promises of one run, and what they are judged by.
+#[derive(Clone, Debug)]
+pub(crate) struct Monitor {
+    standings: Vec<PropertyStatus>,
+    /// How many witnesses of each came with claims; those after them hold for the present only.
+    by_claims: Vec<usize>,
+    judges: Vec<Box<dyn Checker>>,
+    /// By sort of claim, the judges that listen to it.
+    listeners: [Vec<u8>; ClaimFilter::COUNT],
+    /// The promises that broke by the last claim, and their witnesses' numbers.
+    pub(crate) broken: Vec<(u8, u32)>,
+    honest: Vec<bool>,
+    cast: Membership,
+    last_change: Time,
+}
+
+impl Monitor {
+    pub(crate) fn new(scenario: &Scenario) -> Self {
+        let promises = scenario.spec.promises.iter();
+        let standing = |property: &&'static Property| PropertyStatus {
+            promise: property,
+            judged: false,
+            witnesses: Vec::new(),
+        };
+        let mut listeners: [Vec<u8>; ClaimFilter::COUNT] = Default::default();
+        for (index, property) in scenario.spec.promises.iter().enumerate() {
+            for sort in property.hears {
+                listeners[*sort as usize].push(index as u8);
+            }
+        }
+        Self {
+            standings: promises.clone().map(standing).collect(),
+            judges: promises
+                .map(|property| (property.judge)(scenario))
+                .collect(),
+            by_claims: vec![0; scenario.spec.promises.len()],
+            listeners,
+            broken: Vec::new(),
+            honest: vec![true; scenario.total_nodes().into()],
+            cast: scenario.cast,
+            last_change: Time::ZERO,
+        }
+    }
+
+    pub(crate) fn standings(&self) -> &[PropertyStatus] {
+        &self.standings
+    }
+
+    pub(crate) fn why_unchecked(&self, property: usize) -> Option<String> {
+        self.judges.get(property)?.why_unchecked()
+    }
+
+    /// A node has turned traitor: it is judged no more, and is nobody's witness.
+    pub(crate) fn mark_faulty(&mut self, node: NodeId) {
+        if let Some(honest) = self.honest.get_mut(node.index()) {
+            *honest = false;
+        }
+    }
+
+    /// A node begins anew.
+    pub(crate) fn restarted(&mut self, node: NodeId) {
+        for checker in &mut self.judges {
+            checker.restarted(node);
+        }
+    }
+
+    /// An order began or ended: the time of progress counts anew.
+    pub(crate) fn changed(&mut self, change: &EnvironmentChange<'_>) {
+        self.last_change = change.now;
+        for checker in &mut self.judges {
+            checker.changed(change);
+        }
+    }
+
+    /// When an order last began or ended.
+    pub(crate) const fn last_change(&self) -> Time {
+        self.last_change
+    }
+
+    /// A node was asked to have this executed.
+    pub(crate) fn asked(&mut self, op: Op, now: Time) {
+        for &index in &self.listeners[ClaimFilter::Asked as usize] {
+            self.judges[usize::from(index)].asked(op, now);
+        }
+    }
+
+    /// Judges a claim of an honest node; what breaks is left in [`Self::broken`].
+    ///
+    /// `standing` is what the node executed and has not lost; only a rollback needs it.
+    #[inline(always)]
+    pub(crate) fn judge(
+        &mut self,
+        now: Time,
+        node: NodeId,
+        claim: &Claim,
+        standing: &[Executed],
+        event_log: &mut EventLog,
+    ) {
+        let mut context = CheckContext {
+            now,
+            node,
+            cast: self.cast,
+            honest: &self.honest,
+            standing,
+            chronicle: event_log,
+            breaks: Vec::new(),
+        };
+        let judges = self.judges.as_mut_slice();
+        let standings = &mut self.standings[..judges.len()];
+        for &index in &self.listeners[ClaimFilter::of(claim) as usize] {
+            let place = usize::from(index);
+            standings[place].judged = true;
+            judges[place].claim(claim, &mut context);
+            if !context.breaks.is_empty() {
+                let new = note(
+                    &mut standings[place],
+                    &mut self.by_claims[place],
+                    &mut context.breaks,
+                );
+                new.for_each(|number| self.broken.push((index, number as u32)));
+            }
+        }
+    }
+
+    /// Holds the promises that do not break by claims against the present.
+    ///
+    /// `asked` says how many operations each node was asked for, or none for one that is down
+    /// and waits for nothing; `waiting` how much waits at each.
+    pub(crate) fn settle(
+        &mut self,
+        (now, bound): (Time, Option<Span>),
+        (asked, waiting): (&[u32], &[u32]),
+        event_log: &EventLog,
+    ) {
+        let present = EvaluationContext {
+            now,
+            cast: self.cast,
+            last_change: self.last_change,
+            bound,
+            asked,
+            waiting,
+            chronicle: event_log,
+        };
+        let all = self.standings.iter_mut().zip(&mut self.judges);
+        for ((standing, checker), kept) in all.zip(&self.by_claims) {
+            if let Some(settled) = checker.settle(&present) {
+                // To have heard claims is not to have judged them.
+                standing.judged = settled.judged || *kept > 0;
+                standing.witnesses.truncate(*kept);
+                standing.witnesses.extend(settled.breaks);
+            }
+        }
+    }
+}
+
+/// Takes witnesses, as far as there is room for them: their numbers among those of their promise.
+#[cold]
+#[inline(never)]
+fn note(
+    standing: &mut PropertyStatus,
+    kept: &mut usize,
+    witnesses: &mut Vec<Witness>,
+) -> Range<usize> {
+    let first = *kept;
+    for witness in std::mem::take(witnesses) {
+        if *kept < MOST_WITNESSES {
+            standing.witnesses.truncate(*kept);
+            standing.witnesses.push(witness);
+            *kept += 1;
+        }
+    }
+    first..*kept
+}

@@ -1,0 +1,150 @@
+//! What a script may order: one line and one file each.
+
+mod input;
+mod network;
+mod node;
+
+use crate::engine::base::json::MAX_WHOLE;
+use crate::engine::fault::{Fault, Scope};
+use crate::engine::model::knob::{Knob, KnobType, NodeFilter};
+use crate::engine::model::protocol::NodeId;
+use crate::engine::network::{LinkEffect, LinkRule, MessagePattern, Network};
+
+/// Everything that can be ordered, in the order of menus.
+pub const ALL: &[&Fault] = &[
+    &node::crash::CRASH,
+    &node::restart::RESTART,
+    &node::wear::WEAR,
+    &node::silence::SILENCE,
+    &network::omit::OMIT,
+    &network::duplicate::DUPLICATE,
+    &network::reorder::REORDER,
+    &network::tamper::TAMPER,
+    &network::slow::SLOW,
+    &node::drift::DRIFT,
+    &node::time_out::TIME_OUT,
+    &node::set_clock::SET_CLOCK,
+    &node::weaken::WEAKEN,
+    &network::partition::PARTITION,
+    &network::cut::CUT,
+    &network::corrupt::CORRUPT,
+    &node::dictate::DICTATE,
+    &input::request::REQUEST,
+    &input::surge::SURGE,
+    &input::event::EVENT,
+    &input::hand_over::HAND_OVER,
+    &input::members::MEMBERS,
+    &network::heal::HEAL,
+];
+
+/// The fault of this name.
+#[must_use]
+pub fn find(name: &str) -> Option<&'static Fault> {
+    ALL.iter().copied().find(|fault| fault.name == name)
+}
+
+/// Who is told something about the cluster.
+const LEADER: Knob = Knob::optional(
+    "node",
+    KnobType::Node(NodeFilter::Serving),
+    "The node that receives the command. Default: the leader.",
+);
+
+const FROM: Knob = Knob::optional(
+    "from",
+    KnobType::NodeOrAll,
+    "The sender. Default: every node.",
+);
+const TO: Knob = Knob::optional(
+    "to",
+    KnobType::NodeOrAll,
+    "The recipient. Default: every node.",
+);
+const BOTH: Knob = Knob::optional("both", KnobType::Flag, "Affects both directions.");
+const KINDS: Knob = Knob::optional(
+    "kinds",
+    KnobType::Kinds,
+    "Message types affected. Default: all.",
+);
+const PER_MILLE: Knob = Knob::optional(
+    "per_mille",
+    KnobType::Number { min: 0, max: 1000 },
+    "Fraction of messages affected. Default: all.",
+);
+
+/// Knobs that say of one message what it looks like, so that it is known when its number has changed.
+const SENDER: Knob = Knob::optional(
+    "from",
+    KnobType::Node(NodeFilter::Any),
+    "The message's sender, used to find it again if its number changes. Default: any.",
+);
+const KIND: Knob = Knob::optional("kinds", KnobType::Kinds, "The message type. Default: any.");
+const VIEW: Knob = Knob::optional(
+    "view",
+    KnobType::Number {
+        min: 0,
+        max: u32::MAX as i64,
+    },
+    "The message's round number (view, term or epoch). Default: any.",
+);
+const SEQUENCE: Knob = Knob::optional(
+    "sequence",
+    KnobType::Number {
+        min: 0,
+        max: MAX_WHOLE,
+    },
+    "The message's sequence number or index. Default: any.",
+);
+
+/// What [`SENDER`], [`KIND`], [`VIEW`] and [`SEQUENCE`] say.
+fn likeness(scope: &Scope<'_>) -> MessagePattern {
+    let number = |name| scope.args.number(name).map(i64::unsigned_abs);
+    let named = !scope.args.names("kinds").is_empty();
+    MessagePattern {
+        from: scope.args.node("from"),
+        kinds: named.then(|| scope.kind_mask("kinds")),
+        view: number("view").map(|view| view as u32),
+        sequence: number("sequence"),
+    }
+}
+
+/// The share of cases that an order asks for.
+fn per_mille(scope: &Scope<'_>) -> u32 {
+    scope.args.number("per_mille").unwrap_or(1000) as u32
+}
+
+/// Lays an effect over the links that [`FROM`], [`TO`] and [`BOTH`] name.
+fn lay(scope: &Scope<'_>, network: &mut Network, effect: LinkEffect) {
+    let (from, to) = (scope.args.node("from"), scope.args.node("to"));
+    lay_over(scope, network, (from, to), effect);
+    if scope.args.flag("both") && from != to {
+        lay_over(scope, network, (to, from), effect);
+    }
+}
+
+/// Lays an effect over the links from one end to the other.
+fn lay_over(
+    scope: &Scope<'_>,
+    network: &mut Network,
+    (from, to): (Option<NodeId>, Option<NodeId>),
+    effect: LinkEffect,
+) {
+    network.lay(LinkRule {
+        order: scope.order,
+        from,
+        to,
+        kinds: scope.kind_mask("kinds"),
+        per_mille: per_mille(scope),
+        effect,
+    });
+}
+
+/// For orders whose knobs say all there is to check.
+const fn fine(
+    _: &crate::engine::model::knob::Args,
+) -> Result<(), crate::engine::model::knob::ValidationError> {
+    Ok(())
+}
+
+#[cfg(test)]
+mod tests;

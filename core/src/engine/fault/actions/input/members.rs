@@ -1,0 +1,33 @@
+//! Not a failure: others are to take part.
+
+use crate::engine::fault::actions::{LEADER, fine};
+use crate::engine::fault::{Family, Fault};
+use crate::engine::model::knob::{Knob, KnobType};
+use crate::engine::model::protocol::Command;
+use crate::engine::network::NodeAction;
+
+pub(crate) const MEMBERS: Fault = Fault {
+    name: "members",
+    title: "Change membership",
+    noun: "the membership change",
+    says: "The leader is asked to change which nodes are members of the cluster.",
+    tells: |_| "{Node|The leader} is asked to change the membership to {members}.",
+    ends: |_| "",
+    family: Family::Control,
+    knobs: &[
+        Knob::required(
+            "members",
+            KnobType::Members,
+            "All members of the new configuration.",
+        ),
+        LEADER,
+    ],
+    lasts: false,
+    fits: |spec| spec.uses.commands,
+    check: fine,
+    apply: |scope, _| {
+        let members = scope.args.nodes("members").into();
+        let command = Command::Members(members);
+        Some(NodeAction::Command(scope.args.node("node"), command))
+    },
+};

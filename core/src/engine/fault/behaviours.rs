@@ -1,0 +1,56 @@
+//! What a traitor may do in any system: one line and one file each.
+//!
+//! A [`Spec`](crate::engine::model::spec::Spec) names those that make sense for it, beside its own.
+
+use crate::engine::fault::Scope;
+use crate::engine::model::knob::{Knob, KnobType};
+use crate::engine::network::{ByzantineAct, ByzantinePlan, ByzantineRule};
+
+mod delay;
+mod puppet;
+mod replay;
+mod silent;
+mod two_faced;
+mod withhold;
+
+pub use delay::DELAY;
+pub use puppet::PUPPET;
+pub use replay::REPLAY;
+pub use silent::SILENT;
+pub use two_faced::TWO_FACED;
+pub use withhold::WITHHOLD;
+
+/// The recipients that a rule concerns.
+pub const TO: Knob = Knob::optional(
+    "to",
+    KnobType::Nodes,
+    "Affects only these recipients. Default: all.",
+);
+/// The kinds of message that a rule concerns.
+pub const KINDS: Knob = Knob::optional(
+    "kinds",
+    KnobType::Kinds,
+    "Message types affected. Default: all.",
+);
+/// The share of messages that a rule concerns.
+pub const PER_MILLE: Knob = Knob::optional(
+    "per_mille",
+    KnobType::Number { min: 0, max: 1000 },
+    "Fraction of messages affected. Default: all.",
+);
+
+/// One rule for the packets that [`TO`], [`KINDS`] and [`PER_MILLE`] name.
+#[must_use]
+pub fn rule(scope: &Scope<'_>, act: ByzantineAct) -> ByzantinePlan {
+    let rule = ByzantineRule {
+        to: scope.args.nodes("to").to_vec(),
+        kinds: scope.kind_mask("kinds"),
+        sequence: None,
+        per_mille: scope.args.number("per_mille").unwrap_or(1000) as u32,
+        act,
+    };
+    ByzantinePlan {
+        rules: vec![rule],
+        ..ByzantinePlan::default()
+    }
+}

@@ -1,0 +1,29 @@
+//! The traitor takes its time.
+
+use super::{KINDS, PER_MILLE, TO, rule};
+use crate::engine::base::time::Span;
+use crate::engine::fault::Behaviour;
+use crate::engine::model::knob::{Knob, KnobType, NodeFilter};
+use crate::engine::network::ByzantineAct;
+
+/// See its `says`.
+pub const DELAY: Behaviour = Behaviour {
+    name: "delay",
+    title: "Delay",
+    says: "Sends some of its messages late.",
+    by: NodeFilter::Corruptible,
+    knobs: &[
+        KINDS,
+        TO,
+        PER_MILLE,
+        Knob::optional(
+            "delay_ms",
+            KnobType::Span,
+            "The added delay. Default: 300 ms.",
+        ),
+    ],
+    plan: |scope| {
+        let delay = scope.args.span("delay_ms").unwrap_or(Span::from_ms(300));
+        rule(scope, ByzantineAct::Delay(delay))
+    },
+};

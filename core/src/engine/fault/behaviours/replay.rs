@@ -1,0 +1,29 @@
+//! The traitor repeats old messages.
+
+use super::{KINDS, PER_MILLE, TO, rule};
+use crate::engine::base::time::Span;
+use crate::engine::fault::Behaviour;
+use crate::engine::model::knob::{Knob, KnobType, NodeFilter};
+use crate::engine::network::ByzantineAct;
+
+/// See its `says`.
+pub const REPLAY: Behaviour = Behaviour {
+    name: "replay",
+    title: "Replay",
+    says: "Sends its old messages a second time.",
+    by: NodeFilter::Corruptible,
+    knobs: &[
+        KINDS,
+        TO,
+        PER_MILLE,
+        Knob::optional(
+            "after_ms",
+            KnobType::Span,
+            "The delay before a message is replayed. Default: 1000 ms.",
+        ),
+    ],
+    plan: |scope| {
+        let after = scope.args.span("after_ms").unwrap_or(Span::from_ms(1000));
+        rule(scope, ByzantineAct::Replay(after))
+    },
+};

@@ -1,0 +1,16 @@
+//! The traitor sends nothing.
+
+use super::rule;
+use crate::engine::fault::Behaviour;
+use crate::engine::model::knob::NodeFilter;
+use crate::engine::network::ByzantineAct;
+
+/// See its `says`.
+pub const SILENT: Behaviour = Behaviour {
+    name: "silent",
+    title: "Silent",
+    says: "Sends nothing at all.",
+    by: NodeFilter::Corruptible,
+    knobs: &[],
+    plan: |scope| rule(scope, ByzantineAct::Withhold),
+};

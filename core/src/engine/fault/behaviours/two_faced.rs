@@ -1,0 +1,23 @@
+//! The traitor tells each camp another story.
+
+use crate::engine::fault::Behaviour;
+use crate::engine::model::knob::{Knob, KnobType, NodeFilter};
+use crate::engine::network::ByzantinePlan;
+
+/// See its `says`.
+pub const TWO_FACED: Behaviour = Behaviour {
+    name: "two-faced",
+    title: "Two-faced",
+    says: "Equivocates, showing each group of correct nodes a different but self-consistent behaviour. \
+        Several two-faced nodes collude.",
+    by: NodeFilter::Serving,
+    knobs: &[Knob::optional(
+        "camps",
+        KnobType::Groups,
+        "The groups that receive conflicting messages. Default: two halves.",
+    )],
+    plan: |scope| ByzantinePlan {
+        camps: Some(scope.args.groups("camps").to_vec()),
+        ..ByzantinePlan::default()
+    },
+};

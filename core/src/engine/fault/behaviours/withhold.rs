@@ -1,0 +1,16 @@
+//! The traitor keeps some of its messages to itself.
+
+use super::{KINDS, PER_MILLE, TO, rule};
+use crate::engine::fault::Behaviour;
+use crate::engine::model::knob::NodeFilter;
+use crate::engine::network::ByzantineAct;
+
+/// See its `says`.
+pub const WITHHOLD: Behaviour = Behaviour {
+    name: "withhold",
+    title: "Withhold",
+    says: "Omits some of the messages it should send.",
+    by: NodeFilter::Corruptible,
+    knobs: &[KINDS, TO, PER_MILLE],
+    plan: |scope| rule(scope, ByzantineAct::Withhold),
+};

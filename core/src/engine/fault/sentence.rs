@@ -1,0 +1,208 @@
+//! An order of the script in a sentence, made from its fault's own template.
+//!
+//! The fields of the template are the order's values, by the names of their knobs.
+//! Beside them are `{kind}`, one message of the first kind that it names; `{about}`, the numbers
+//! that a message of it has; and `{settings}`, what is set of a behaviour. Where the
+//! message that an order means is known, its sender and its numbers are told too,
+//! and its `{message}` number is not.
+
+use super::{Behaviour, FaultInjection};
+use crate::engine::model::knob::Value;
+use crate::engine::model::protocol::{About, Kind, Label, NodeId};
+use crate::engine::model::spec::Spec;
+use crate::engine::scenario::Scenario;
+use crate::engine::text::language::numeral;
+use crate::engine::text::template::{Arg, Fields, Said, capital, list, say};
+use crate::{t, text};
+
+/// A message that was sent, as far as sentences tell of it.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Sending {
+    /// Who sent it.
+    pub from: NodeId,
+    /// Index of its kind.
+    pub kind: u8,
+    /// What it is about.
+    pub label: Label,
+}
+
+/// An order of a scenario in a sentence, or that it is over; `sending` is the message that it
+/// names by its number, if that is known.
+#[must_use]
+pub fn sentence(
+    order: &FaultInjection,
+    scenario: &Scenario,
+    sending: Option<Sending>,
+    over: bool,
+) -> Said {
+    let template = if over {
+        (order.fault.ends)(&order.args)
+    } else {
+        (order.fault.tells)(&order.args)
+    };
+    say(template, &fields(order, scenario, sending))
+}
+
+fn fields<'a>(
+    order: &FaultInjection,
+    scenario: &'a Scenario,
+    sending: Option<Sending>,
+) -> Fields<'a> {
+    let (spec, args) = (scenario.spec, &order.args);
+    let known = |name: &str| order.fault.knobs.iter().any(|knob| knob.name == name);
+    let mut fields = Fields::new(&scenario.cast);
+    let mut settings = Vec::new();
+    for (name, value) in &args.0 {
+        match arg(name, value, scenario) {
+            Some(arg) if known(name) => fields = fields.with(name, arg),
+            Some(arg) => settings.push(set(name, &arg, scenario)),
+            None => {}
+        }
+    }
+    let named = |name: &&'static str| spec.kinds.iter().find(|kind| kind.name == *name);
+    let kind = args.names("kinds").first().and_then(named);
+    let found = sending.map(|sending| (sending.from, sending.kind, sending.label));
+    let kind = kind.or_else(|| spec.kinds.get(usize::from(found?.1)));
+    if let Some((from, ..)) = found {
+        fields = fields.node("from", from);
+    }
+    let label = found.map(|(.., label)| label).or_else(|| looks(order));
+    let about = kind
+        .zip(label)
+        .map(|(kind, label)| about(scenario, kind, label));
+    let about = about.filter(|about| !about.is_empty());
+    let settings = Some(list(&settings)).filter(|all| !all.is_empty());
+    let fields = fields.maybe("about", about).maybe("settings", settings);
+    match kind {
+        Some(kind) if kind.one == kind.name => fields.without("message").text("kind", kind.title),
+        Some(kind) => fields.without("message").text("kind", kind.one),
+        None => fields,
+    }
+}
+
+/// The numbers by which an order of one message knows it.
+fn looks(order: &FaultInjection) -> Option<Label> {
+    let number = |name| order.args.number(name).map(i64::unsigned_abs);
+    Some(Label {
+        view: u32::try_from(number("view")?).ok()?,
+        sequence: number("sequence")?,
+        digest: 0,
+    })
+}
+
+/// What a message of a kind is about, if it can be said without its client.
+fn about(scenario: &Scenario, kind: &Kind, label: Label) -> String {
+    match kind.about {
+        About::Request => String::new(),
+        about => {
+            let fields = scenario
+                .spec
+                .labelled(Fields::new(&scenario.cast), about, label);
+            say(scenario.spec.sentences.about(about), &fields).text
+        }
+    }
+}
+
+/// The value of a knob in a sentence; a flag that is not set has none.
+fn arg(knob: &str, value: &Value, scenario: &Scenario) -> Option<Arg> {
+    let spec = scenario.spec;
+    let title = |name: &str| {
+        let kind = spec.kinds.iter().find(|kind| kind.name == name);
+        t(kind.map_or(name, |kind| kind.title)).to_string()
+    };
+    let percent = |share: f64| numeral(&format!("{share} %"));
+    Some(match value {
+        Value::Node(node) => Arg::Nodes(vec![*node]),
+        Value::Nodes(nodes) => Arg::Nodes(nodes.clone()),
+        Value::Groups(groups) => Arg::Sides(groups.clone()),
+        Value::Span(span) => Arg::Text(span.to_string()),
+        Value::Number(number) => match knob {
+            "per_mille" => Arg::Text(percent(*number as f64 / 10.0)),
+            "ppm" => Arg::Text(percent(number.unsigned_abs() as f64 / 1e4)),
+            _ => Arg::Number(number.unsigned_abs()),
+        },
+        Value::Numbers(numbers) => {
+            let numbers: Vec<String> = numbers.iter().map(ToString::to_string).collect();
+            Arg::Text(list(&numbers))
+        }
+        Value::Name(name) => Arg::Text(match knob {
+            "behaviour" => spec.behaviour(name).map_or((*name).into(), Behaviour::does),
+            "choice" => spec.title_of(name).unwrap_or(name).into(),
+            "keeps" => spec
+                .title_of(name)
+                .map_or_else(|| plain(name), |title| lower(t(title))),
+            "cause" => plain(name),
+            "name" | "message_name" | "received_as" => (*name).into(),
+            _ => choice(spec, knob, name),
+        }),
+        Value::Names(names) => {
+            let titles: Vec<String> = names.iter().map(|name| title(name)).collect();
+            Arg::Text(list(&titles))
+        }
+        Value::Flag(true) => Arg::Text(text!("yes").into()),
+        Value::Flag(false) => return None,
+    })
+}
+
+/// The label of a setting's value, or its identifier in plain words if it has no label.
+fn choice(spec: &Spec, knob: &str, name: &str) -> String {
+    let label = spec.choice_label(knob, name);
+    match label == capital(t(name)) {
+        true => plain(name),
+        false => label,
+    }
+}
+
+/// What is set of a behaviour, with its name, unless it says by itself what it is: `client 5`, and
+/// who hears which story.
+fn set(name: &str, arg: &Arg, scenario: &Scenario) -> String {
+    let (value, cast) = (arg.text(&scenario.cast), &scenario.cast);
+    let says_it = match arg {
+        Arg::Sides(_) => true,
+        Arg::Nodes(nodes) => nodes
+            .first()
+            .is_some_and(|node| cast.role(*node).name == name),
+        _ => false,
+    };
+    match name {
+        _ if says_it => value,
+        "to" => t!("to {value}", value),
+        "kinds" => t!("types {value}", value),
+        "per_mille" => t!("fraction {value}", value),
+        "delay_ms" => t!("delay {value}", value),
+        "after_ms" => t!("after {value}", value),
+        "every_ms" => t!("every {value}", value),
+        "ahead" => t!("ahead {value}", value),
+        "state" => t!("state {value}", value),
+        "attack" => t!("attack {value}", value),
+        "from_round" => t!("from round {value}", value),
+        "unverified_by" => t!("unverified by {value}", value),
+        _ => format!("{} {value}", plain(name)),
+    }
+}
+
+/// A title within a sentence, in the alphabets of Western Europe.
+pub(super) fn lower(title: &str) -> String {
+    let mut letters = title.chars();
+    let first = letters.next().map(|letter| match letter {
+        // Latin-1 has its small letters 32 places after.
+        'À'..='Ö' | 'Ø'..='Þ' => char::from(letter as u8 + 32),
+        _ => letter.to_ascii_lowercase(),
+    });
+    first.into_iter().chain(letters).collect()
+}
+
+/// A name of a document in plain words. Those that sentences tell stand here, to be translated.
+fn plain(name: &str) -> String {
+    match name {
+        "corruption" => text!("corruption").into(),
+        "router-queue-overflow" => "router queue overflow".into(),
+        "receive-buffer-overflow" => "receive buffer overflow".into(),
+        "wrong-state" => "wrong state".into(),
+        "old-state" => "old state".into(),
+        name => name.trim_end_matches("_ms").replace(['_', '-'], " "),
+    }
+}
+
+#[cfg(test)]
+mod tests;

@@ -1,0 +1,11 @@
+//! The contract that a system implements: its state machine, its description and its parameters.
+
+pub mod decision;
+pub mod knob;
+pub mod membership;
+pub mod node_view;
+pub mod protocol;
+pub mod spec;
+pub mod stage;
+pub mod voters;
+pub mod workload;

@@ -1,0 +1,210 @@
+//! An entry of the script, read and written by the fault's own description.
+
+use super::Scenario;
+use super::knob::{read_value, write_value};
+use crate::engine::base::json::{self, Field, Object, quoted};
+use crate::engine::base::problem::Problem;
+use crate::engine::base::time::Time;
+use crate::engine::fault::actions;
+use crate::engine::fault::{Fault, FaultInjection};
+use crate::engine::model::knob::{Args, Knob, KnobType, ValidationError};
+use crate::engine::model::membership::Membership;
+use crate::engine::model::protocol::ScriptedEvent;
+use crate::engine::model::spec::Spec;
+use crate::{t, text};
+use serde_json::{Map, Value};
+
+/// What orders may name: the nodes that take part, and what the system offers.
+#[derive(Clone, Copy, Debug)]
+pub(super) struct Setting {
+    pub(super) cast: Membership,
+    pub(super) spec: &'static Spec,
+}
+
+/// Reads an order for a scenario, such as one made by hand on a page.
+///
+/// # Errors
+/// Refuses what the reader of scenarios would refuse; paths begin with `path`.
+pub fn order_from_value(
+    value: &Value,
+    of: &Scenario,
+    path: &str,
+) -> Result<FaultInjection, Problem> {
+    let setting = Setting {
+        cast: of.cast,
+        spec: of.spec,
+    };
+    read_order(Field::new(value, path), &setting, &of.settings)
+}
+
+pub(super) fn read_order(
+    field: Field<'_>,
+    setting: &Setting,
+    settings: &Args,
+) -> Result<FaultInjection, Problem> {
+    let from = field.object()?;
+    let what = from.need("do", "the action, such as \"crash\"")?;
+    let fault = what.name(text!("action"), actions::ALL.iter().map(|fault| fault.name))?;
+    let fault = actions::find(fault).ok_or_else(|| what.refuse(t!("is not known")))?;
+    if !(fault.fits)(setting.spec) {
+        let (order, system) = (quoted(fault.name), setting.spec.name);
+        return Err(what.refuse(t!("{order} has no effect in {system}", order, system)));
+    }
+    let mut reading = Reading {
+        from: &from,
+        setting,
+        args: Args::default(),
+        known: vec!["at_ms", "do"],
+    };
+    if fault.lasts {
+        reading.known.push("until_ms");
+    }
+    reading.read(fault.knobs)?;
+    let Reading { args, known, .. } = reading;
+    refuse_strangers(&from, fault, &known)?;
+    refuse_who_cannot(&from, &args, setting)?;
+    refuse_paths(&from, &args, setting, settings)?;
+    let misfit =
+        |misfit: ValidationError| Problem::new(from.path_to(misfit.knob), t(&misfit.message));
+    (fault.check)(&args).map_err(misfit)?;
+    let at = from.or("at_ms", Time::ZERO, |f| Ok(Time::ZERO + f.span()?))?;
+    refuse_early_arrival(&from, &args, at)?;
+    Ok(FaultInjection {
+        at,
+        until: from.or("until_ms", None, |f| end(&f, at).map(Some))?,
+        fault,
+        args,
+    })
+}
+
+/// Refuses a behaviour that the node's role knows nothing of.
+fn refuse_who_cannot(from: &Object<'_>, args: &Args, setting: &Setting) -> Result<(), Problem> {
+    let named = args.name("behaviour");
+    let behaviour = named.and_then(|name| setting.spec.behaviour(name));
+    let (Some(behaviour), Some(node)) = (behaviour, args.node("node")) else {
+        return Ok(());
+    };
+    if setting.cast.allows(node, behaviour.by) {
+        return Ok(());
+    }
+    let (name, roles) = (quoted(behaviour.name), setting.cast.role(node).nouns());
+    let says = t!("{name} is not a behaviour of {roles}", name, roles);
+    Err(Problem::new(from.path_to("behaviour"), says))
+}
+
+/// Refuses a message that would arrive before it is sent.
+fn refuse_early_arrival(from: &Object<'_>, args: &Args, at: Time) -> Result<(), Problem> {
+    let arrivals = ScriptedEvent::of(args).arrivals;
+    if arrivals.iter().all(|arrival| *arrival >= at) {
+        return Ok(());
+    }
+    let message = t!("must not be earlier than at_ms, which is {at}", at);
+    Err(Problem::new(from.path_to("arrives_ms"), message))
+}
+
+/// Refuses a path that no message of the Byzantine node can take with these settings.
+fn refuse_paths(
+    from: &Object<'_>,
+    args: &Args,
+    setting: &Setting,
+    settings: &Args,
+) -> Result<(), Problem> {
+    let named = args.name("behaviour");
+    let behaviour = named.and_then(|name| setting.spec.behaviour(name));
+    let (Some(behaviour), Some(node)) = (behaviour, args.node("node")) else {
+        return Ok(());
+    };
+    let knobs = behaviour.knobs.iter();
+    for knob in knobs.filter(|knob| knob.takes == KnobType::Paths) {
+        for (place, path) in args.groups(knob.name).iter().enumerate() {
+            let mut asked = settings.clone();
+            let path = crate::engine::model::knob::Value::Nodes(path.clone());
+            asked
+                .0
+                .insert("node", crate::engine::model::knob::Value::Node(node));
+            asked.0.insert("path", path);
+            (setting.spec.check)(&asked, &setting.cast).map_err(|misfit| {
+                let field = format!("{}[{place}]", from.path_to(knob.name));
+                Problem::new(field, misfit.message)
+            })?;
+        }
+    }
+    Ok(())
+}
+
+fn refuse_strangers(
+    from: &Object<'_>,
+    fault: &Fault,
+    known: &[&'static str],
+) -> Result<(), Problem> {
+    if let Some(until) = from.get("until_ms")
+        && !fault.lasts
+    {
+        let order = quoted(fault.name);
+        let message = t!("does not apply to {order}, which has no duration", order);
+        return Err(until.refuse(message));
+    }
+    from.only(known)
+}
+
+fn end(field: &Field<'_>, at: Time) -> Result<Time, Problem> {
+    let until = Time::ZERO + field.span()?;
+    if until > at {
+        return Ok(until);
+    }
+    Err(field.refuse(t!("must be later than at_ms, which is {at}", at)))
+}
+
+/// The values of an order as they come together.
+struct Reading<'a> {
+    from: &'a Object<'a>,
+    setting: &'a Setting,
+    args: Args,
+    /// The fields that belong to this order.
+    known: Vec<&'static str>,
+}
+
+impl Reading<'_> {
+    /// Reads these knobs, and those of the behaviour that one of them names.
+    fn read(&mut self, knobs: &[Knob]) -> Result<(), Problem> {
+        for knob in knobs {
+            self.known.push(knob.name);
+            let given = self.from.get(knob.name);
+            let all = |field: &Field<'_>| knob.takes == KnobType::NodeOrAll && field.is_null();
+            let field = match given.filter(|field| !all(field)) {
+                Some(field) => field,
+                None if !knob.must() => continue,
+                None => self.from.need(knob.name, knob.says)?,
+            };
+            let value = read_value(field, knob.takes, self.setting)?;
+            self.args.0.insert(knob.name, value);
+            if knob.takes == KnobType::Behaviour {
+                let named = self
+                    .args
+                    .name(knob.name)
+                    .and_then(|name| self.setting.spec.behaviour(name));
+                self.read(named.map_or(&[], |behaviour| behaviour.knobs))?;
+            }
+        }
+        Ok(())
+    }
+}
+
+/// An order as a script spells it.
+#[must_use]
+pub fn order_to_value(order: &FaultInjection) -> Value {
+    let mut entry = Map::new();
+    entry.insert("at_ms".into(), json::ms(order.at.since(Time::ZERO)));
+    entry.insert("do".into(), order.fault.name.into());
+    if let Some(until) = order.until {
+        entry.insert("until_ms".into(), json::ms(until.since(Time::ZERO)));
+    }
+    let everyone = order.fault.knobs.iter();
+    for knob in everyone.filter(|knob| knob.takes == KnobType::NodeOrAll) {
+        entry.insert(knob.name.into(), Value::Null);
+    }
+    for (name, value) in &order.args.0 {
+        entry.insert((*name).into(), write_value(value));
+    }
+    Value::Object(entry)
+}

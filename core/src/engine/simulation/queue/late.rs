@@ -1,0 +1,64 @@
+//! What comes for the bucket at hand while it is at hand: it is younger than all that was sorted in.
+
+use super::{Entry, INSTANTS, Word};
+use crate::engine::base::time::Time;
+use std::collections::VecDeque;
+
+/// What is due in one bucket, first-in first-out for each of its instants.
+#[derive(Debug)]
+pub(super) struct Late {
+    instants: Vec<VecDeque<Entry>>,
+    occupied: [u64; INSTANTS / 64],
+    pub(super) waiting: usize,
+}
+
+impl Clone for Late {
+    /// Mostly nothing waits here, and a copy needs no room.
+    fn clone(&self) -> Self {
+        match self.waiting {
+            0 => Self::new(),
+            _ => Self {
+                instants: self.instants.clone(),
+                ..*self
+            },
+        }
+    }
+}
+
+impl Late {
+    pub(super) const fn new() -> Self {
+        Self {
+            instants: Vec::new(),
+            occupied: [0; INSTANTS / 64],
+            waiting: 0,
+        }
+    }
+
+    pub(super) fn push(&mut self, at: Time, word: Word) {
+        let instant = at.0 as usize % INSTANTS;
+        if self.instants.is_empty() {
+            self.instants.resize_with(INSTANTS, VecDeque::new);
+        }
+        self.instants[instant].push_back((at, word));
+        self.occupied[instant / 64] |= 1 << (instant % 64);
+        self.waiting += 1;
+    }
+
+    /// Takes the first entry out, if it is `due`.
+    pub(super) fn pop_if(&mut self, due: impl Fn(Time) -> bool) -> Option<Entry> {
+        let word = self.occupied.iter().position(|word| *word != 0)?;
+        let instant = word * 64 + self.occupied[word].trailing_zeros() as usize;
+        let queue = &mut self.instants[instant];
+        let first = *queue.front().filter(|(at, _)| due(*at))?;
+        queue.pop_front();
+        if queue.is_empty() {
+            self.occupied[word] &= !(1 << (instant % 64));
+        }
+        self.waiting -= 1;
+        Some(first)
+    }
+
+    pub(super) fn iter(&self) -> impl Iterator<Item = &Entry> {
+        self.instants.iter().flatten()
+    }
+}

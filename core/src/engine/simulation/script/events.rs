@@ -1,0 +1,51 @@
+//! The `event` action: a node takes a step, and its message arrives when the script says.
+
+use crate::engine::base::time::Time;
+use crate::engine::model::knob::Args;
+use crate::engine::model::protocol::{NodeId, ScriptedEvent};
+use crate::engine::network::MessagePattern;
+use crate::engine::simulation::counters::Tag;
+use crate::engine::simulation::item::Item;
+use crate::engine::simulation::nodes::{Handed, Nodes};
+use crate::engine::simulation::run::Run;
+use crate::engine::trace::event_log::NoEffectReason;
+use crate::engine::trace::{EventId, EventKind, MessageId};
+use std::rc::Rc;
+
+impl Run {
+    /// Lets the event occur, or says why it cannot.
+    pub(crate) fn scripted_event(
+        &mut self,
+        nodes: &mut dyn Nodes,
+        node: NodeId,
+        args: &Args,
+        cause: EventId,
+    ) -> Option<NoEffectReason> {
+        if !self.state.nodes[node.index()].up {
+            return Some(NoEffectReason::Down);
+        }
+        let happened = self.count(Tag::Happened, node, 0, 0);
+        if self.recording {
+            self.write(happened, node, cause, EventKind::Happened);
+        }
+        let event = Rc::new(ScriptedEvent::of(args));
+        let first = self.state.counters.messages + 1;
+        self.step_all(nodes, node, &Handed::Event(Rc::clone(&event)), happened);
+        for message in (first..=self.state.counters.messages).map(MessageId) {
+            for &to in &event.recipients {
+                if let Some(at) = event.arrival(to) {
+                    self.arrive_at(message, to, at);
+                }
+            }
+        }
+        None
+    }
+
+    /// Moves the arrival of a copy in flight. One that is lost or held back stays so.
+    fn arrive_at(&mut self, message: MessageId, to: NodeId, at: Time) {
+        if let Some((_, word)) = self.pick((message, MessagePattern::default()), to) {
+            self.state.live -= 1;
+            self.schedule(at.max(self.state.now), Item::of(word));
+        }
+    }
+}

@@ -1,0 +1,100 @@
+//! Machines that break and are repaired, over and over, while an order lasts.
+//!
+//! How long each runs and how long its repair takes is drawn in the name of the
+//! order, the node and the count.
+
+use crate::engine::base::rng::{Rng, Stream};
+use crate::engine::base::time::Span;
+use crate::engine::model::knob::NodeFilter;
+use crate::engine::model::protocol::{DiskState, NodeId};
+use crate::engine::network::latency::exponential;
+use crate::engine::simulation::counters::Tag;
+use crate::engine::simulation::item::Item;
+use crate::engine::simulation::nodes::Nodes;
+use crate::engine::simulation::run::Run;
+use crate::engine::trace::{EventKind, NO_CAUSE};
+
+/// One machine under one order.
+#[derive(Clone, Copy, Debug)]
+pub(crate) struct Worn {
+    order: u32,
+    node: NodeId,
+    /// How long it runs and how long its repair takes, on average.
+    runs: Span,
+    repair: Span,
+    /// How often it broke or was repaired.
+    count: u32,
+    /// Whether it is down by this.
+    down: bool,
+}
+
+impl Run {
+    /// Machines begin to wear: one, or those of all nodes that serve.
+    pub(crate) fn begin_wear(
+        &mut self,
+        order: u32,
+        only: Option<NodeId>,
+        runs: Span,
+        repair: Span,
+    ) {
+        let cast = self.scenario.cast;
+        let all = cast
+            .those(NodeFilter::Any)
+            .filter(|node| !cast.is_client(*node));
+        let nodes: Vec<NodeId> = match only {
+            Some(node) => vec![node],
+            None => all.collect(),
+        };
+        for node in nodes {
+            let place = self.state.worn.len() as u32;
+            let worn = Worn {
+                order,
+                node,
+                runs,
+                repair,
+                count: 0,
+                down: false,
+            };
+            self.state.worn.push(worn);
+            self.schedule(self.state.now + self.until_next(&worn), Item::Wear(place));
+        }
+    }
+
+    /// How long it takes until a machine breaks, or is repaired.
+    fn until_next(&self, worn: &Worn) -> Span {
+        let mean = if worn.down { worn.repair } else { worn.runs };
+        let rng = Rng::new(self.scenario.seed, Stream::Wear);
+        let bits = rng.draw(worn.order, worn.node.0.into(), worn.count.into());
+        // At least a microsecond, so that time goes on.
+        Span(exponential(mean, bits).0.max(1))
+    }
+
+    /// A machine breaks, or is repaired.
+    pub(crate) fn wear(&mut self, nodes: &mut dyn Nodes, place: u32) {
+        let mut worn = self.state.worn[place as usize];
+        let (node, lasts) = (worn.node, self.state.conditions.wears(worn.order));
+        worn.count += 1;
+        if worn.down {
+            worn.down = false;
+            if !self.state.nodes[node.index()].up {
+                let event = self.count(Tag::Repaired, node, 0, 0);
+                if self.recording {
+                    self.write(event, node, NO_CAUSE, EventKind::Repaired);
+                }
+                self.restart(nodes, node, DiskState::Everything, event);
+            }
+        } else if lasts && self.state.nodes[node.index()].up {
+            worn.down = true;
+            let event = self.count(Tag::WornOut, node, 0, 0);
+            if self.recording {
+                self.write(event, node, NO_CAUSE, EventKind::WornOut);
+            }
+            self.crash(nodes, node, event);
+        }
+        self.state.worn[place as usize] = worn;
+        self.changed(nodes);
+        if lasts || worn.down {
+            self.schedule(self.state.now + self.until_next(&worn), Item::Wear(place));
+        }
+    }
+}

@@ -1,0 +1,5 @@
+//! Text for people: translation, sentence templates and display names.
+
+pub mod display_names;
+pub mod language;
+pub mod template;

@@ -1,0 +1,44 @@
+//! The charts of a system as tables, one after another, for spreadsheets.
+
+use super::events_csv::cell;
+use crate::analysis::chart::{Pick, Source};
+use crate::engine::base::problem::Problem;
+use crate::engine::world::World;
+use crate::export::{Format, Stretch, Way};
+use crate::systems::charts_of;
+use serde_json::Value;
+
+pub(crate) const CHARTS_CSV: Format = Format {
+    name: "charts-csv",
+    title: "Charts (CSV)",
+    says: "The system's chart data at the end of the time range, for spreadsheets.",
+    mime: "text/csv",
+    extension: "csv",
+    write: Way::Whole(write),
+};
+
+fn write(world: &dyn World, _: Stretch) -> Result<String, Problem> {
+    let charts = charts_of(world.scenario().spec.name);
+    let mut text = String::new();
+    if charts.is_empty() {
+        // A system without charts has an empty table.
+        text.push_str("chart\r\n");
+    }
+    for chart in charts {
+        let plot = match chart.plot {
+            Source::Run(plot) => plot(world),
+            Source::Picked(plot) => plot(world, Pick::default()),
+            Source::Sweep(_) => continue,
+        };
+        let table = plot.table();
+        for row in std::iter::once(&table.head).chain(&table.rows) {
+            text.push_str(chart.name);
+            for value in row {
+                text.push(',');
+                text.push_str(&cell(&Value::String(value.clone())));
+            }
+            text.push_str("\r\n");
+        }
+    }
+    Ok(text)
+}

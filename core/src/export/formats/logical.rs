@@ -1,0 +1,88 @@
+//! What diagrams of logical time show, in the order of the trace: events, losses and faults.
+
+use crate::analysis::logical_time::timeline::{Action, NodeEvent, Timeline};
+use crate::analysis::logical_time::written;
+use crate::engine::base::time::Time;
+use crate::engine::model::protocol::Claim;
+use crate::engine::trace::{DropReason, Event, EventId, EventKind, Transit};
+use crate::engine::world::World;
+use crate::export::Stretch;
+use crate::export::writing::signs::{self, Sign};
+use crate::export::writing::{arrows, names};
+
+/// One thing in a diagram.
+pub(crate) enum Item<'a> {
+    /// An event; with the copy that it receives, if it does.
+    Event(&'a NodeEvent, Option<&'a Transit>),
+    /// A copy of a message is lost.
+    Loss(&'a Transit, DropReason),
+    /// A fault, or a violated property.
+    Sign(Sign),
+}
+
+/// An item with its record in the trace.
+pub(crate) struct Entry<'a> {
+    pub(crate) record: EventId,
+    pub(crate) at: Time,
+    pub(crate) item: Item<'a>,
+}
+
+/// The entries of a stretch.
+pub(crate) fn entries<'a>(
+    world: &'a dyn World,
+    timeline: &'a Timeline,
+    stretch: Stretch,
+) -> Vec<Entry<'a>> {
+    let entry = |record: &'a Event| {
+        Some(Entry {
+            record: record.id,
+            at: record.at,
+            item: item(world, timeline, record)?,
+        })
+    };
+    let records = arrows::events(world, stretch).iter();
+    records.filter_map(entry).collect()
+}
+
+fn item<'a>(world: &dyn World, timeline: &'a Timeline, record: &'a Event) -> Option<Item<'a>> {
+    let places_event = |index: u32| {
+        let order = world.scenario().script.get(index as usize);
+        order.is_some_and(|order| order.fault.name == "event")
+    };
+    Some(match (&record.what, timeline.started_by(record.id)) {
+        (EventKind::Delivered(transit), Some(event)) => Item::Event(event, Some(transit)),
+        (_, Some(event)) => Item::Event(event, None),
+        (EventKind::Dropped(transit, reason), _) => Item::Loss(transit, *reason),
+        (EventKind::Claimed(Claim::Reached { .. }), _) => return None,
+        (EventKind::Ordered(index), _) if places_event(*index) => return None,
+        _ => Item::Sign(signs::sign(world, record)?),
+    })
+}
+
+/// The name of the message of which this is a copy.
+pub(crate) fn message<'a>(timeline: &'a Timeline, transit: &Transit) -> &'a str {
+    let send = timeline.send_of(transit.message);
+    send.map_or("", |send| &send.message)
+}
+
+/// The timestamps of an event: `L=2 [2,0,0]`.
+pub(crate) fn stamps(event: &NodeEvent) -> String {
+    format!("L={} {}", event.lamport, written(&event.vector))
+}
+
+/// What an event does: `b: sends m1 to n1`. Names from the script go through `escape`.
+pub(crate) fn words(world: &dyn World, event: &NodeEvent, escape: fn(&str) -> String) -> String {
+    let message = escape(&event.message);
+    let does = match &event.action {
+        Action::Local => "local event".into(),
+        Action::Send(to) => {
+            let to: Vec<String> = to.iter().map(|node| names::short(world, *node)).collect();
+            format!("sends {message} to {}", to.join(", "))
+        }
+        Action::Receive(from) => format!("receives {message} from {}", names::short(world, *from)),
+    };
+    match event.name {
+        Some(name) => format!("{}: {does}", escape(name)),
+        None => does,
+    }
+}

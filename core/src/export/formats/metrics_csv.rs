@@ -1,0 +1,26 @@
+//! Metrics as a table of three columns, ready for pivoting.
+
+use super::events_csv::cell;
+use crate::engine::base::problem::Problem;
+use crate::engine::world::World;
+use crate::export::writing::metrics;
+use crate::export::{Format, Stretch, Way};
+use serde_json::Value;
+
+pub(crate) const METRICS_CSV: Format = Format {
+    name: "metrics-csv",
+    title: "Metrics (CSV)",
+    says: "Message counts and response latencies, for spreadsheets.",
+    mime: "text/csv",
+    extension: "csv",
+    write: Way::Whole(write),
+};
+
+fn write(world: &dyn World, stretch: Stretch) -> Result<String, Problem> {
+    let mut text = String::from("metric,of,value\r\n");
+    for (metric, of, value) in metrics::rows(world, stretch) {
+        let of = cell(&Value::String(of));
+        text.push_str(&format!("{metric},{of},{}\r\n", cell(&value)));
+    }
+    Ok(text)
+}

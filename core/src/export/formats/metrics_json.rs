@@ -1,0 +1,29 @@
+//! Metrics as JSON: by what is measured, then by what it is measured of.
+
+use crate::engine::base::problem::Problem;
+use crate::engine::world::World;
+use crate::export::writing::metrics;
+use crate::export::{Format, Stretch, Way};
+use serde_json::{Map, Value, json};
+
+pub(crate) const METRICS_JSON: Format = Format {
+    name: "metrics-json",
+    title: "Metrics (JSON)",
+    says: "Message counts and response latencies, for programs.",
+    mime: "application/json",
+    extension: "json",
+    write: Way::Whole(write),
+};
+
+fn write(world: &dyn World, stretch: Stretch) -> Result<String, Problem> {
+    Ok(format!("{:#}\n", value(world, stretch)))
+}
+
+/// The metrics of a stretch.
+pub(crate) fn value(world: &dyn World, stretch: Stretch) -> Value {
+    let mut metrics = Map::new();
+    for (metric, of, value) in metrics::rows(world, stretch) {
+        metrics.entry(metric).or_insert_with(|| json!({}))[of] = value;
+    }
+    Value::Object(metrics)
+}

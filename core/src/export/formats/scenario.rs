@@ -1,0 +1,18 @@
+//! The scenario as a document: open it again, here or on the command line.
+
+use crate::engine::base::problem::Problem;
+use crate::engine::world::World;
+use crate::export::{Format, Stretch, Way};
+
+pub(crate) const SCENARIO: Format = Format {
+    name: "scenario",
+    title: "Scenario (JSON)",
+    says: "The scenario document, from which Quorumscope reproduces the run.",
+    mime: "application/json",
+    extension: "json",
+    write: Way::Whole(write),
+};
+
+fn write(world: &dyn World, _: Stretch) -> Result<String, Problem> {
+    Ok(format!("{:#}\n", world.scenario().to_value()))
+}

@@ -1,0 +1,75 @@
+//! Logical time in the picture: a number over each thing that a node does, and its vector clock.
+
+use super::paper::Paper;
+use crate::analysis::causality::cone;
+use crate::analysis::logical_time::timeline::forgotten;
+use crate::analysis::logical_time::{LogicalTime, written};
+use crate::engine::base::problem::Problem;
+use crate::engine::base::time::Time;
+use crate::engine::model::protocol::NodeId;
+use crate::engine::world::World;
+use crate::export::{Stretch, at_most};
+use std::fmt::Write;
+
+/// More of them than this nobody can read.
+pub(super) const MOST: usize = 400;
+/// Among more nodes than this a vector is too long to be written.
+const MOST_NODES: usize = 10;
+
+/// The stamp of something that a node did.
+pub(super) struct Written {
+    at: Time,
+    node: NodeId,
+    number: u32,
+    /// Its vector clock, if there is room for it.
+    vector: Option<String>,
+}
+
+/// The stamps of a stretch.
+pub(super) fn of(world: &dyn World, stretch: Stretch) -> Result<Vec<Written>, Problem> {
+    let (events, nodes) = (&world.event_log().events, world.nodes());
+    let mut stamps = LogicalTime::default();
+    stamps.look(events, nodes);
+    if !stamps.whole() {
+        return Err(forgotten());
+    }
+    let all = (0..nodes as u16).map(NodeId).flat_map(|node| {
+        let own = stamps.within(node, stretch.from, stretch.to).iter();
+        own.map(move |stamp| (node, stamp))
+    });
+    let all: Vec<_> = all.collect();
+    let mut instants: Vec<Time> = all.iter().map(|(_, stamp)| stamp.at).collect();
+    instants.sort_unstable();
+    at_most(MOST, "node events", &instants, stretch)?;
+    let vector = |event| {
+        let cone = cone(events, event, nodes).filter(|_| nodes <= MOST_NODES)?;
+        Some(written(&stamps.vector(&cone)))
+    };
+    let written = all.into_iter().map(|(node, stamp)| Written {
+        at: stamp.at,
+        node,
+        number: stamp.number,
+        vector: vector(stamp.event),
+    });
+    Ok(written.collect())
+}
+
+/// The number above the line, the vector below it and aslant, for it is long.
+pub(super) fn draw(svg: &mut String, paper: &Paper<'_>, stamp: &Written) {
+    let (x, y) = (paper.x(stamp.at), paper.y(stamp.node));
+    let _ = writeln!(
+        svg,
+        "<circle cx=\"{x:.1}\" cy=\"{y:.1}\" r=\"2\"/>\
+         <text x=\"{x:.1}\" y=\"{:.1}\" font-size=\"9\" font-weight=\"bold\" text-anchor=\"middle\">{}</text>",
+        y - 5.0,
+        stamp.number
+    );
+    if let Some(vector) = &stamp.vector {
+        let _ = writeln!(
+            svg,
+            "<text transform=\"translate({:.1} {:.1}) rotate(35)\" font-size=\"7\" fill=\"#555555\">{vector}</text>",
+            x + 1.0,
+            y + 9.0
+        );
+    }
+}

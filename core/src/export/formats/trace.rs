@@ -1,0 +1,25 @@
+//! A recorded trace: its scenario and its hash on the first line, then everything that happened.
+//!
+//! `recorded` reads it again and holds it against a replay.
+
+use super::events_jsonl;
+use crate::engine::world::World;
+use crate::export::link::ENGINE;
+use crate::export::report::trace_hash;
+use crate::export::{Format, Way};
+use serde_json::json;
+
+pub(crate) const TRACE: Format = Format {
+    name: "trace",
+    title: "Recorded trace (JSON lines)",
+    says: "The scenario and every event; when opened, it is compared with a replay.",
+    mime: "application/jsonl",
+    extension: "jsonl",
+    write: Way::Lines(head, events_jsonl::line),
+};
+
+fn head(world: &dyn World) -> String {
+    let head = json!({ "engine": ENGINE, "scenario": world.scenario().to_value(),
+        "events": world.stats().events(), "lines": world.events(), "trace_hash": trace_hash(world) });
+    format!("{head}\n")
+}

@@ -1,0 +1,210 @@
+//! A run as a link: the scenario, packed into the text of an address.
+//!
+//! The full form is `#s=1.<code>`: the digit names the codec, the code is the
+//! scenario's canonical document, deflated and in base64url. The link's own
+//! fields stand beside the document's: `moment_ms`, `engine`, `trace`, `view`.
+//! A link that names its engine ends with a checksum, which older pages pass over.
+//! The readable form, for links made by hand, is a query: see [`read_query`].
+
+use crate::engine::base::json::{self, Field};
+use crate::engine::base::problem::Problem;
+use crate::engine::base::time::Time;
+use crate::engine::scenario::Scenario;
+use crate::t;
+use base64::Engine as _;
+use base64::alphabet::URL_SAFE;
+use base64::engine::{DecodePaddingMode, GeneralPurpose, GeneralPurposeConfig};
+use miniz_oxide::deflate::compress_to_vec_zlib;
+use miniz_oxide::inflate::{
+    TINFLStatus, decompress_to_vec_with_limit, decompress_to_vec_zlib_with_limit,
+};
+use serde_json::{Map, Value};
+
+mod address;
+mod query;
+
+pub use address::{find_in, is_link, query_of};
+pub use query::{is_parameter, read_query};
+
+/// The longest code that is read, and handed out, in letters.
+pub const MAX_CODE: usize = 65_536;
+
+/// The version of the engine that runs scenarios here.
+pub const ENGINE: &str = env!("CARGO_PKG_VERSION");
+
+const CODEC: &str = "1";
+const MAX_INFLATED: usize = 1_000_000;
+/// What stands before deflated data in the format of zlib, and how many bytes of checksum after it.
+const ZLIB_HEAD: [u8; 2] = [0x78, 0x01];
+const CHECK: usize = 4;
+const BASE64: GeneralPurpose = GeneralPurpose::new(
+    &URL_SAFE,
+    GeneralPurposeConfig::new()
+        .with_encode_padding(false)
+        .with_decode_padding_mode(DecodePaddingMode::Indifferent),
+);
+
+/// What a link carries besides the scenario.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct LinkExtras {
+    /// The instant to show first.
+    pub moment: Option<Time>,
+    /// The version of the engine that made the link.
+    pub engine: Option<String>,
+    /// The first half of the trace hash at the scenario's end, to tell a run that differs.
+    pub trace: Option<u32>,
+    /// What the screen shows; the core does not look into it.
+    pub view: Option<Value>,
+}
+
+/// The code of a scenario: what follows `#s=` in a link.
+#[must_use]
+pub fn encode(scenario: &Scenario, extras: &LinkExtras) -> String {
+    let mut document = scenario.canonical();
+    if let Some(fields) = document.as_object_mut() {
+        extras.write(fields);
+    }
+    packed(&document, extras.engine.is_some())
+}
+
+/// Any document as a code, with its checksum.
+pub(crate) fn pack(document: &Value) -> String {
+    packed(document, true)
+}
+
+fn packed(document: &Value, checked: bool) -> String {
+    let zlib = compress_to_vec_zlib(document.to_string().as_bytes(), 9);
+    let unchecked = if checked { 0 } else { CHECK };
+    let packed = &zlib[ZLIB_HEAD.len()..zlib.len() - unchecked];
+    format!("{CODEC}.{}", BASE64.encode(packed))
+}
+
+/// The link to hand out, from `#s=` on.
+///
+/// # Errors
+/// Refuses a run whose link nobody would read: it is a file then.
+pub fn fragment(scenario: &Scenario, extras: &LinkExtras) -> Result<String, Problem> {
+    let code = encode(scenario, extras);
+    if code.len() <= MAX_CODE {
+        return Ok(format!("#s={code}"));
+    }
+    let message = t!(
+        "would have {letters} characters, and the limit is {most}: share the scenario as a file",
+        letters = code.len(),
+        most = MAX_CODE
+    );
+    Err(Problem::new("link", message))
+}
+
+/// What was packed, if it is whole; links without a checksum are read for ever.
+fn unpack(packed: &[u8]) -> Option<String> {
+    let zlib = [&ZLIB_HEAD, packed].concat();
+    let text = match decompress_to_vec_zlib_with_limit(&zlib, MAX_INFLATED) {
+        Err(error) if error.status == TINFLStatus::Adler32Mismatch => return None,
+        Err(_) => decompress_to_vec_with_limit(packed, MAX_INFLATED).ok()?,
+        Ok(text) => text,
+    };
+    String::from_utf8(text).ok()
+}
+
+/// Reads a code.
+///
+/// # Errors
+/// Says in words whether the link is damaged, comes from a newer version, or
+/// holds a scenario that is refused.
+pub fn decode(code: &str) -> Result<(Scenario, LinkExtras), Problem> {
+    let mut document = read_packed(code)?;
+    let extras = match document.as_object_mut() {
+        Some(fields) => LinkExtras::take(fields)?,
+        None => LinkExtras::default(),
+    };
+    Ok((Scenario::from_value(&document)?, extras))
+}
+
+/// The document in a code, whatever it is; refuses what is damaged, or of a newer version.
+pub(crate) fn read_packed(code: &str) -> Result<Value, Problem> {
+    let refuse = |message: &str| Problem::new("link", t(message));
+    if code.len() > MAX_CODE {
+        return Err(refuse("is too long: at most 64 kB are read"));
+    }
+    let code: String = code.chars().filter(|c| !c.is_whitespace()).collect();
+    let packed = match code.split_once('.') {
+        Some((CODEC, packed)) => packed,
+        Some((codec, _)) if codec.parse::<u16>().is_ok_and(|codec| codec > 1) => {
+            return Err(refuse(
+                "was made by a newer Quorumscope than this one: open it there, or update this one",
+            ));
+        }
+        _ => {
+            return Err(refuse(
+                "is not a Quorumscope link: it should begin with \"1.\"",
+            ));
+        }
+    };
+    let damaged = || refuse("is damaged or cut short: copy it again, in full");
+    let packed = BASE64.decode(packed).map_err(|_| damaged())?;
+    json::parse(&unpack(&packed).ok_or_else(damaged)?)
+}
+
+/// Opens whatever somebody pasted: an address in either form, or a bare code.
+///
+/// # Errors
+/// Refuses what [`decode`] refuses, and the first bad value of a readable link.
+pub fn open(text: &str) -> Result<(Scenario, LinkExtras), Problem> {
+    if let Some(code) = find_in(text) {
+        return decode(code);
+    }
+    let query = query_of(text);
+    if !query.iter().any(|(name, _)| is_parameter(name)) {
+        let message =
+            t!("is not a link to a run: it has neither a scenario code nor a scenario parameter");
+        return Err(Problem::new("link", message));
+    }
+    let (scenario, notices) = read_query(&query);
+    match notices.into_iter().next() {
+        Some(notice) => Err(notice),
+        None => Ok((scenario, LinkExtras::default())),
+    }
+}
+
+impl LinkExtras {
+    fn write(&self, fields: &mut Map<String, Value>) {
+        let moment = self.moment.map(|moment| json::ms(moment.since(Time::ZERO)));
+        let given = [
+            ("moment_ms", moment),
+            ("engine", self.engine.clone().map(Value::from)),
+            ("trace", self.trace.map(Value::from)),
+            ("view", self.view.clone()),
+        ];
+        for (name, value) in given {
+            if let Some(value) = value {
+                fields.insert(name.into(), value);
+            }
+        }
+    }
+
+    /// Takes the link's own fields out of a document.
+    fn take(fields: &mut Map<String, Value>) -> Result<Self, Problem> {
+        const OWN: [&str; 4] = ["moment_ms", "engine", "trace", "view"];
+        let mut own = [const { None }; OWN.len()];
+        for (name, value) in std::mem::take(fields) {
+            match OWN.iter().position(|own| *own == name) {
+                Some(place) => own[place] = Some(value),
+                None => drop(fields.insert(name, value)),
+            }
+        }
+        let [moment, engine, trace, view] = own;
+        let moment = moment.map(|value| Field::new(&value, "moment_ms").span());
+        let engine = engine.map(|value| Field::new(&value, "engine").text().map(String::from));
+        let trace = trace.map(|value| Field::new(&value, "trace").whole(0, u32::MAX.into()));
+        Ok(Self {
+            moment: moment.transpose()?.map(|moment| Time::ZERO + moment),
+            engine: engine.transpose()?,
+            trace: trace.transpose()?.map(|trace| trace as u32),
+            view,
+        })
+    }
+}
+
+#[cfg(test)]
+mod tests;

@@ -1,0 +1,350 @@
+//! A run that somebody recorded: read from a file, replayed, and held against what happens here.
+//!
+//! A scenario document, a report and a trace are all told apart by what is in
+//! them. A recording that differs from its replay is no mistake of the reader's:
+//! the difference is what one wants to see, and where it begins.
+
+use crate::engine::base::json::{self, Field};
+use crate::engine::base::problem::Problem;
+use crate::engine::base::time::Time;
+use crate::engine::scenario::Scenario;
+use crate::engine::trace::EventId;
+use crate::engine::world::{World, open};
+use crate::export::foreign;
+use crate::export::report::{report, trace_hash};
+use crate::export::trace_json;
+use crate::t;
+use serde_json::Value;
+
+/// Longer files are not read.
+pub const MOST_BYTES: usize = 64_000_000;
+/// Longer documents are not read.
+const MOST_DOCUMENT: usize = 1_000_000;
+/// Longer runs are not replayed.
+pub const MOST_EVENTS: u64 = 3_000_000;
+
+/// What was read.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Recorded {
+    /// Its scenario.
+    pub scenario: Scenario,
+    /// How the replay went; `None` for a scenario alone.
+    pub verdict: Option<ReplayComparison>,
+}
+
+/// How a recording compares with its replay.
+#[derive(Clone, Debug, PartialEq)]
+pub struct ReplayComparison {
+    /// Whether they are the same in all that was recorded.
+    pub same: bool,
+    /// What is the same, or where the difference begins, in words.
+    pub says: String,
+    /// The first event that differs.
+    pub event: Option<EventId>,
+}
+
+/// Reads a scenario, a report or a trace.
+///
+/// A trace without a scenario is held against a run of `present`.
+///
+/// # Errors
+/// Says in words what cannot be read, and where it stands.
+pub fn read(text: &str, present: &Scenario) -> Result<Recorded, Problem> {
+    if text.len() > MOST_BYTES {
+        return Err(Problem::new(
+            "",
+            t!("is longer than 64 MB: record a shorter time range"),
+        ));
+    }
+    match head(text) {
+        Some(head) if head.get("event").is_some_and(Value::is_u64) => trace(None, text, present),
+        Some(head) if head.get("trace_hash").is_some() && head.get("messages").is_none() => {
+            trace(Some(&head), text, present)
+        }
+        _ if text.len() > MOST_DOCUMENT => {
+            let message =
+                t!("is longer than 1 MB and not a recorded trace; scenarios are shorter than that");
+            Err(Problem::new("", message))
+        }
+        _ if foreign::may_be_document(text) => document(&json::parse(text)?),
+        _ => Err(foreign::refusal(text)),
+    }
+}
+
+/// The scenario in a text: a document, or that of a report or a recorded trace.
+///
+/// # Errors
+/// Says in words what cannot be read, and where it stands.
+pub fn scenario(text: &str) -> Result<Scenario, Problem> {
+    match head(text).filter(|head| head.get("scenario").is_some()) {
+        Some(head) => scenario_of(&head),
+        None if foreign::may_be_document(text) => scenario_of(&json::parse(text)?),
+        None => Err(foreign::refusal(text)),
+    }
+}
+
+/// The first line that is not empty, if it is JSON.
+fn head(text: &str) -> Option<Value> {
+    let first = text.lines().find(|line| !line.trim().is_empty())?;
+    json::parse(first).ok()
+}
+
+fn document(document: &Value) -> Result<Recorded, Problem> {
+    let scenario = scenario_of(document)?;
+    let verdict = match (document.get("scenario"), document.get("trace_hash")) {
+        (Some(_), Some(_)) => Some(against_report(document, &scenario)?),
+        _ => None,
+    };
+    Ok(Recorded { scenario, verdict })
+}
+
+/// The scenario that a document is, or that a report holds.
+fn scenario_of(document: &Value) -> Result<Scenario, Problem> {
+    match document.get("scenario") {
+        Some(own) => inside(own),
+        None if Scenario::resembles(document) => Scenario::from_value(document),
+        None => Err(foreign::seems(foreign::JSON)),
+    }
+}
+
+/// The scenario that a recording holds.
+fn inside(own: &Value) -> Result<Scenario, Problem> {
+    Scenario::from_value(own).map_err(|problem| {
+        let path = format!("scenario.{}", problem.path);
+        Problem::new(path.trim_end_matches('.'), &problem.message)
+    })
+}
+
+fn replay(scenario: &Scenario, record: bool, until: Time) -> Result<Box<dyn World>, Problem> {
+    let mut world = open(scenario);
+    world.record(record);
+    while !world.run_until(until, 1 << 16) {
+        if world.events() > MOST_EVENTS {
+            let message = t!(
+                "has more than {most} events: too long to be replayed",
+                most = MOST_EVENTS
+            );
+            return Err(Problem::new("scenario", message));
+        }
+    }
+    Ok(world)
+}
+
+fn against_report(recorded: &Value, scenario: &Scenario) -> Result<ReplayComparison, Problem> {
+    let world = replay(scenario, false, Time::NEVER)?;
+    let here = report(world.as_ref());
+    let differs = difference(recorded, &here, "");
+    Ok(ReplayComparison {
+        same: differs.is_none(),
+        says: match differs {
+            Some(found) => t!("the report differs from its replay here: {found}", found),
+            None => t!(
+                "the report and its replay are the same, trace hash {hash}",
+                hash = trace_hash(world.as_ref())
+            ),
+        },
+        event: None,
+    })
+}
+
+fn trace(head: Option<&Value>, text: &str, present: &Scenario) -> Result<Recorded, Problem> {
+    let scenario = match head {
+        Some(head) => inside(head.get("scenario").unwrap_or(&Value::Null))?,
+        None => present.clone(),
+    };
+    let world = replay(&scenario, true, last_instant(text))?;
+    let missing = || Problem::new("event", t!("is missing: its number"));
+    let mut next = None;
+    let mut count = 0;
+    let lines = text
+        .lines()
+        .enumerate()
+        .filter(|(_, line)| !line.trim().is_empty());
+    for (at, line) in lines.skip(usize::from(head.is_some())) {
+        let recorded = json::parse(line).map_err(|problem| on_line(at, &problem))?;
+        let id = recorded.get("event").and_then(Value::as_u64);
+        let id = id.ok_or_else(|| on_line(at, &missing()))?;
+        let verdict = against_event(&recorded, id, next, world.as_ref());
+        if let Some(verdict) = verdict {
+            return Ok(Recorded {
+                scenario,
+                verdict: Some(verdict),
+            });
+        }
+        next = Some(id + 1);
+        count += 1;
+    }
+    let verdict = Some(at_the_end(head, count, next, world.as_ref()));
+    Ok(Recorded { scenario, verdict })
+}
+
+/// When the last recorded event happened: what came after it needs no replay.
+fn last_instant(text: &str) -> Time {
+    let last = text.lines().rev().find(|line| !line.trim().is_empty());
+    let last = last.and_then(|line| json::parse(line).ok());
+    let at = last.and_then(|last| Field::new(&last["at_ms"], "at_ms").span().ok());
+    at.map_or(Time::NEVER, |at| Time::ZERO + at)
+}
+
+/// The place of a problem in a file of lines.
+fn on_line(at: usize, problem: &Problem) -> Problem {
+    let message = problem.message.replace(" at line 1 column ", " at column ");
+    let path = format!("{} {}", t!("line {line}", line = at + 1), problem.path);
+    Problem::new(path.trim_end(), message)
+}
+
+/// How an event differs from its replay, if it does.
+fn against_event(
+    recorded: &Value,
+    id: EventId,
+    next: Option<EventId>,
+    world: &dyn World,
+) -> Option<ReplayComparison> {
+    let differs = |event, says| {
+        Some(ReplayComparison {
+            same: false,
+            says,
+            event,
+        })
+    };
+    if let Some(next) = next.filter(|next| *next != id) {
+        return differs(
+            Some(next),
+            t!(
+                "the recorded trace goes from event {last} to event {id}",
+                last = next - 1,
+                id
+            ),
+        );
+    }
+    let Some(event) = world.event_log().event(id) else {
+        let says = t!(
+            "the recorded trace goes on with event {id}, and its replay ends with event {last}",
+            id,
+            last = world.events().saturating_sub(1)
+        );
+        return differs(None, says);
+    };
+    let here = trace_json::event(event, world.scenario().spec);
+    let found = difference(recorded, &here, "")?;
+    differs(
+        Some(id),
+        t!(
+            "the recorded trace differs from its replay, first in event {id} at {at}: {found}",
+            id,
+            at = event.at,
+            found
+        ),
+    )
+}
+
+/// All lines are the same: whether that is all there is to compare.
+fn at_the_end(
+    head: Option<&Value>,
+    count: u64,
+    next: Option<EventId>,
+    world: &dyn World,
+) -> ReplayComparison {
+    let here = trace_hash(world);
+    let seen = head
+        .and_then(|head| head.get("trace_hash"))
+        .and_then(Value::as_str);
+    let whole = next == Some(world.events()) && world.ended();
+    // The hash of a trace that was written before the end is that of its last instant.
+    let other = seen.filter(|seen| *seen != here && ends_with(head, world));
+    ReplayComparison {
+        same: other.is_none(),
+        says: match other {
+            Some(seen) => t!(
+                "{count} recorded {count:event is|events are} the same in the replay, but the trace \
+                 hash was recorded as {seen} and is {here}",
+                count,
+                seen,
+                here
+            ),
+            None if whole => t!(
+                "{count} recorded {count:event is|events are} the same in the replay, to the end, \
+                 trace hash {here}",
+                count,
+                here
+            ),
+            None => t!(
+                "{count} recorded {count:event is|events are} the same in the replay; the run goes on \
+                 after them",
+                count
+            ),
+        },
+        event: None,
+    }
+}
+
+/// Whether a trace was written where its replay stands now, as far as it says.
+fn ends_with(head: Option<&Value>, world: &dyn World) -> bool {
+    // Traces of earlier versions have their lines under "events".
+    let lines = head.and_then(|head| head.get("lines").or(head.get("events")));
+    let lines = lines.and_then(Value::as_u64);
+    let here = world.events();
+    lines.is_none_or(|lines| lines == here || lines > here && world.ended())
+}
+
+/// Where two values first differ, in words; numbers are equal however they are written.
+fn difference(recorded: &Value, here: &Value, path: &str) -> Option<String> {
+    match (recorded, here) {
+        (Value::Object(then), Value::Object(now)) => {
+            let mut names: Vec<&String> = then.keys().chain(now.keys()).collect();
+            names.sort();
+            names.dedup();
+            // What broke a promise is told in the language of whoever recorded it.
+            names.retain(|name| *name != "says");
+            names.into_iter().find_map(|name| {
+                let path = if path.is_empty() {
+                    name.clone()
+                } else {
+                    format!("{path}.{name}")
+                };
+                part(then.get(name), now.get(name), &path)
+            })
+        }
+        (Value::Array(then), Value::Array(now)) => {
+            let most = then.len().max(now.len());
+            (0..most).find_map(|at| part(then.get(at), now.get(at), &format!("{path}[{at}]")))
+        }
+        (Value::Number(then), Value::Number(now)) if then.as_f64() == now.as_f64() => None,
+        _ if recorded == here => None,
+        _ => Some(t!(
+            "{path} was recorded as {then} and is {now}",
+            path,
+            then = clipped(recorded),
+            now = clipped(here)
+        )),
+    }
+}
+
+fn part(recorded: Option<&Value>, here: Option<&Value>, path: &str) -> Option<String> {
+    match (recorded, here) {
+        (Some(recorded), Some(here)) => difference(recorded, here, path),
+        (Some(recorded), None) => Some(t!(
+            "{path} was recorded as {then} and is not there",
+            path,
+            then = clipped(recorded)
+        )),
+        (None, Some(here)) => Some(t!(
+            "{path} was not recorded and is {now}",
+            path,
+            now = clipped(here)
+        )),
+        (None, None) => None,
+    }
+}
+
+/// A value in so few letters that a sentence can hold it.
+fn clipped(value: &Value) -> String {
+    let text = value.to_string();
+    match text.char_indices().nth(60) {
+        Some((end, _)) => format!("{}…", &text[..end]),
+        None => text,
+    }
+}
+
+#[cfg(test)]
+mod tests;

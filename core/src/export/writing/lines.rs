@@ -1,0 +1,53 @@
+//! Formats with a line for each event, written as the trace grows.
+
+use crate::analysis::logical_time::timeline::Timeline;
+use crate::engine::scenario::Scenario;
+use crate::engine::trace::{EventId, place};
+use crate::engine::world::World;
+use crate::export::formats::events_csv;
+use crate::export::{Format, Stretch, Way};
+
+/// How far such a format is written.
+pub(crate) struct Lines {
+    way: Way,
+    /// The first event that is not read yet.
+    next: EventId,
+    /// Where the lines carry logical time, and no event was missed.
+    timeline: Option<Timeline>,
+}
+
+impl Lines {
+    pub(crate) fn new(format: &Format, scenario: &Scenario) -> Self {
+        let stamped = format.name == events_csv::EVENTS_CSV.name;
+        Self {
+            way: format.write,
+            next: 0,
+            timeline: Timeline::new(scenario).filter(|_| stamped),
+        }
+    }
+
+    /// The lines of the events that are new since the last call and lie in the stretch.
+    pub(crate) fn more(&mut self, world: &dyn World, stretch: Stretch) -> String {
+        let mut text = String::new();
+        let Way::Lines(_, line) = self.way else {
+            return text;
+        };
+        let (events, scenario) = (&world.event_log().events, world.scenario());
+        if events.first().is_some_and(|first| first.id > self.next) {
+            self.timeline = None;
+        }
+        for event in &events[place(events, self.next)..] {
+            self.next = event.id + 1;
+            if let Some(timeline) = &mut self.timeline {
+                timeline.read(event, scenario);
+            }
+            if stretch.holds(event.at) {
+                text += &match &self.timeline {
+                    Some(timeline) => events_csv::stamped_line(event, scenario.spec, timeline),
+                    None => line(event, scenario.spec),
+                };
+            }
+        }
+        text
+    }
+}

@@ -1,0 +1,45 @@
+//! What nodes are called in files, and in which order they stand.
+
+use crate::engine::model::protocol::NodeId;
+use crate::engine::text::language::t;
+use crate::engine::world::World;
+
+/// Nodes from top to bottom or left to right: clients first, as papers draw them.
+pub(crate) fn order(world: &dyn World) -> Vec<NodeId> {
+    world.scenario().cast.lanes().collect()
+}
+
+/// The place of a node in that order.
+pub(crate) fn place(world: &dyn World, node: NodeId) -> usize {
+    world.scenario().cast.lane(node).into()
+}
+
+/// An identifier of one word, such as `r0` or `c4`; it never follows a display name.
+pub(crate) fn short(world: &dyn World, node: NodeId) -> String {
+    format!("{}{node}", world.scenario().cast.role(node).letter).to_ascii_lowercase()
+}
+
+/// The key of a node in data files, such as `balancer 0`.
+pub(crate) fn key(world: &dyn World, node: NodeId) -> String {
+    format!("{} {node}", t(world.scenario().cast.role(node).name))
+}
+
+/// A name for reading, such as `replica 0`.
+pub(crate) fn long(world: &dyn World, node: NodeId) -> String {
+    world.scenario().cast.name(node)
+}
+
+/// What a picture of the run is called: system, size and seed.
+pub(crate) fn title(world: &dyn World) -> String {
+    let scenario = world.scenario();
+    let parts = scenario.cast.parts();
+    let parts: Vec<String> = parts
+        .map(|(role, nodes)| role.counted(nodes.len() as u16))
+        .collect();
+    format!(
+        "{}, {}, seed {}",
+        t(scenario.spec.title),
+        parts.join(", "),
+        scenario.seed
+    )
+}

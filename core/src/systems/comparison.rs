@@ -1,0 +1,277 @@
+//! The faults of one run, carried over to a run of another system.
+
+use super::{generals, pbft, raft};
+use crate::analysis::comparable::Comparable;
+use crate::engine::base::time::Time;
+use crate::engine::fault::FaultInjection;
+use crate::engine::model::knob::{KnobType, Value};
+use crate::engine::model::membership::Membership;
+use crate::engine::model::protocol::NodeId;
+use crate::engine::model::spec::Spec;
+use crate::engine::scenario::{Scenario, order_from_value, order_to_value};
+use crate::engine::world::{World, open};
+use crate::t;
+use std::ops::Range;
+
+/// No more events than this are simulated to find out who leads; beyond, nodes keep their numbers.
+const MOST_EVENTS: u64 = 100_000;
+
+/// What systems tell those who compare them, here or not; the others have nothing to tell.
+const COMPARABLE: &[(&str, Comparable)] = &[
+    (pbft::SPEC.name, pbft::comparable::COMPARABLE),
+    (raft::SPEC.name, raft::comparable::COMPARABLE),
+    (generals::SPEC.name, generals::comparable::COMPARABLE),
+];
+
+impl Comparable {
+    /// That of a system.
+    #[must_use]
+    pub fn of(spec: &Spec) -> Self {
+        let mut all = COMPARABLE.iter();
+        let own = all.find(|(name, _)| *name == spec.name);
+        own.map_or(Self::NONE, |(_, comparable)| *comparable)
+    }
+}
+
+/// The system that a preset opens side by side with, if any.
+#[must_use]
+pub fn paired_with(preset: &str) -> Option<&'static str> {
+    let all = COMPARABLE.iter();
+    let mut pairings = all.flat_map(|(_, comparable)| comparable.pairings);
+    let found = pairings.find(|(name, _)| *name == preset);
+    found.map(|(_, system)| *system)
+}
+
+/// A system's name where two are told apart: the abbreviation in its title, or the title's first part.
+#[must_use]
+pub fn short_title(spec: &Spec) -> &'static str {
+    let title = t(spec.title);
+    let abbreviation = title
+        .strip_suffix(')')
+        .and_then(|rest| rest.split_once('('));
+    match abbreviation {
+        Some((_, abbreviation)) => abbreviation,
+        None => title.split([',', ':']).next().unwrap_or(title),
+    }
+}
+
+/// What became of one action of a script.
+#[derive(Clone, Debug, PartialEq)]
+pub enum Carried {
+    /// The other run has it as it is.
+    Same,
+    /// The other run has this in its place: other nodes, or that system's version of the lie.
+    As(FaultInjection),
+    /// The other run cannot have it, for this reason: a clause without a full stop.
+    Not(String),
+}
+
+/// Adds to `other` what is comparable to each action of `first`, and says what became of each.
+///
+/// The leader stands for the leader, and a node keeps its counterpart for the whole script. What
+/// becomes of an action depends on none that is added after it.
+pub fn carry_over(first: &Scenario, other: &mut Scenario) -> Vec<Carried> {
+    let mut carrier = Carrier {
+        first: Scenario {
+            script: Vec::new(),
+            ..first.clone()
+        },
+        other,
+        pairs: Vec::new(),
+        budget: MOST_EVENTS,
+    };
+    let mut all = Vec::new();
+    for order in &first.script {
+        all.push(match carrier.carry(order) {
+            Ok(carried) => {
+                carrier.other.script.push(carried.clone());
+                match carried == *order {
+                    true => Carried::Same,
+                    false => Carried::As(carried),
+                }
+            }
+            Err(why) => Carried::Not(why),
+        });
+        carrier.first.script.push(order.clone());
+    }
+    all
+}
+
+/// Both runs, with their scripts as far as they are carried over.
+struct Carrier<'a> {
+    first: Scenario,
+    other: &'a mut Scenario,
+    /// Nodes of the first run, each with its counterpart.
+    pairs: Vec<(NodeId, NodeId)>,
+    budget: u64,
+}
+
+impl Carrier<'_> {
+    fn carry(&mut self, order: &FaultInjection) -> Result<FaultInjection, String> {
+        let (spec, mut order) = (self.other.spec, order.clone());
+        let system = short_title(spec);
+        if !(order.fault.fits)(spec) {
+            return Err(t!("this fault does not apply to {system}", system));
+        }
+        if order.args.0.contains_key("message") {
+            return Err(t!("it concerns one message that exists only in this run").into());
+        }
+        let needs_lead = self.change_behaviour(&mut order)?;
+        let named = order.args.names("kinds");
+        let lacks = |name: &str| !spec.kinds.iter().any(|kind| kind.name == name);
+        let mut kinds = self.first.spec.kinds.iter();
+        if let Some(kind) = kinds.find(|kind| named.contains(&kind.name) && lacks(kind.name)) {
+            let kind = kind.title;
+            return Err(t!("{system} has no {kind} messages", system, kind));
+        }
+        self.change_nodes(&mut order, needs_lead)?;
+        order_from_value(&order_to_value(&order), self.other, "")
+            .map_err(|_| t!("{system} has no equivalent of it", system))
+    }
+
+    /// Puts the other system's version of a lie in its place. True if only a leader can tell that,
+    /// although any node can tell the original.
+    fn change_behaviour(&self, order: &mut FaultInjection) -> Result<bool, String> {
+        let (from, to) = (self.first.spec, self.other.spec);
+        let Some(name) = order.args.name("behaviour") else {
+            return Ok(false);
+        };
+        if name == crate::engine::fault::behaviours::PUPPET.name {
+            return Err(t!("you can play a Byzantine node only in this run").into());
+        }
+        if to.behaviour(name).is_some() {
+            return Ok(false);
+        }
+        let comparable = Comparable::of(from).lie(name).and_then(|ours| {
+            let mut lies = Comparable::of(to).lies.iter();
+            let theirs = lies.find(|lie| lie.attack == ours.attack)?;
+            let needs_lead = theirs.leader_only && !ours.leader_only;
+            Some((to.behaviour(theirs.behaviour)?, needs_lead))
+        });
+        let Some((behaviour, needs_lead)) = comparable else {
+            return Err(t!(
+                "no comparable Byzantine behaviour is modelled for {system}",
+                system = short_title(to)
+            ));
+        };
+        let knobs = || order.fault.knobs.iter().chain(behaviour.knobs);
+        let args = &mut order.args.0;
+        args.retain(|name, _| {
+            knobs().any(|knob| knob.name == *name && knob.takes != KnobType::Paths)
+        });
+        args.insert("behaviour", Value::Name(behaviour.name));
+        Ok(needs_lead)
+    }
+
+    /// Puts their counterparts in place of the nodes that an action names.
+    fn change_nodes(&mut self, order: &mut FaultInjection, needs_lead: bool) -> Result<(), String> {
+        let (at, subject) = (order.at, order.args.node("node"));
+        let mut named: Vec<&mut NodeId> = Vec::new();
+        for (_, value) in order.args.0.iter_mut() {
+            match value {
+                Value::Node(node) => named.push(node),
+                Value::Nodes(nodes) => named.extend(nodes),
+                Value::Groups(groups) => named.extend(groups.iter_mut().flatten()),
+                _ => {}
+            }
+        }
+        let new = |node: NodeId| !self.first.cast.is_client(node) && self.paired(node).is_none();
+        let mut leaders = None;
+        if named.iter().any(|node| new(**node)) {
+            let ours = match needs_lead {
+                true => subject,
+                false => leader(&self.first, at, &mut self.budget),
+            };
+            leaders = ours.and_then(|ours| Some((ours, leader(self.other, at, &mut self.budget)?)));
+        }
+        if let Some((ours, theirs)) = leaders
+            && named.iter().any(|node| **node == ours)
+            && self.paired(ours).is_none()
+            && self.is_free(theirs)
+        {
+            self.pairs.push((ours, theirs));
+        }
+        for node in named {
+            *node = self.counterpart(*node, leaders).ok_or_else(|| {
+                t!(
+                    "{node} has no counterpart in {system}",
+                    node = self.first.cast.name(*node),
+                    system = short_title(self.other.spec)
+                )
+            })?;
+        }
+        Ok(())
+    }
+
+    fn paired(&self, node: NodeId) -> Option<NodeId> {
+        let found = self.pairs.iter().find(|(ours, _)| *ours == node);
+        found.map(|(_, theirs)| *theirs)
+    }
+
+    fn is_free(&self, theirs: NodeId) -> bool {
+        !self.pairs.iter().any(|(_, taken)| *taken == theirs)
+    }
+
+    /// The node at the same place among its peers; another if that one leads or is taken.
+    fn counterpart(&mut self, node: NodeId, leaders: Option<(NodeId, NodeId)>) -> Option<NodeId> {
+        if let Some(known) = self.paired(node) {
+            return Some(known);
+        }
+        let client = self.first.cast.is_client(node);
+        let [ours, theirs] = [&self.first.cast, &self.other.cast].map(|cast| peers(cast, client));
+        let same_place = |node: NodeId| {
+            let place = ours.contains(&node.0).then(|| node.0 - ours.start)?;
+            let number = theirs.start + place;
+            theirs.contains(&number).then_some(NodeId(number))
+        };
+        let (our_leader, their_leader) = leaders.unzip();
+        let preferred = [Some(same_place(node)?), our_leader.and_then(same_place)];
+        let candidates = preferred.into_iter().flatten();
+        let followers = candidates
+            .chain(theirs.clone().map(NodeId))
+            .filter(|one| Some(*one) != their_leader);
+        let found = followers
+            .chain(their_leader)
+            .find(|one| self.is_free(*one))?;
+        self.pairs.push((node, found));
+        Some(found)
+    }
+}
+
+/// The clients, or the most numerous of the roles that serve.
+fn peers(cast: &Membership, clients: bool) -> Range<u16> {
+    if clients {
+        return cast.servers()..cast.total();
+    }
+    let serving = cast.parts().filter(|(role, _)| role.serves);
+    let most = serving.map(|(_, nodes)| nodes).max_by_key(Range::len);
+    most.unwrap_or_default()
+}
+
+/// Who leads at an instant, or is the next to lead if nobody does.
+fn leader(scenario: &Scenario, at: Time, budget: &mut u64) -> Option<NodeId> {
+    /// So many steps lie between two looks at the budget and at the nodes.
+    const STEPS: u64 = 16;
+    scenario.spec.words.leads?;
+    let mut world = open(scenario);
+    world.record(false);
+    let mut found = None;
+    while world.events() < *budget {
+        if world.now() <= at && !world.run_until(at, STEPS) {
+            continue;
+        }
+        found = leading(world.as_ref());
+        if found.is_some() || !(0..STEPS).all(|_| world.step()) {
+            break;
+        }
+    }
+    *budget = budget.saturating_sub(world.events());
+    found
+}
+
+/// The running node that leads in the latest round.
+fn leading(world: &dyn World) -> Option<NodeId> {
+    let servers = (0..world.scenario().servers()).map(NodeId);
+    let leaders = servers.filter(|node| world.node_status(*node).up && world.sketch(*node).leads);
+    leaders.max_by_key(|node| world.sketch(*node).round)
+}
