@@ -22,7 +22,7 @@ use std::path::{Path, PathBuf};
 
 /// The stages of a desktop, a frame and a phone. The style picks the nearest and scales it.
 const STAGES: [(&str, (f32, f32)); 3] = [
-    ("desk", (912.0, 422.0)),
+    ("roomy", (912.0, 422.0)),
     ("low", (640.0, 324.0)),
     ("narrow", (390.0, 468.0)),
 ];
@@ -31,8 +31,8 @@ const STYLE: &str = "<style>
 .coming .stage { container-type: size; }
 .still { position: absolute; inset: 0; width: 100%; height: 100%; font-variant-numeric: normal; stroke-linecap: round; stroke-linejoin: round; }
 .still.low, .still.narrow, .otherwise .stills { display: none; }
-@container (height < 370px) { .still.desk { display: none; } .still.low { display: block; } }
-@container (width < 500px) { .still.desk, .still.low { display: none; } .still.narrow { display: block; } }
+@container (height < 370px) { .still.roomy { display: none; } .still.low { display: block; } }
+@container (width < 500px) { .still.roomy, .still.low { display: none; } .still.narrow { display: block; } }
 @container (height < 220px) { .stills { display: none; } }
 </style>";
 
