@@ -13,7 +13,8 @@ mod presets;
 mod run;
 mod soak;
 
-use clap::{Parser, Subcommand};
+use clap::error::ErrorKind;
+use clap::{CommandFactory, Parser, Subcommand};
 use std::io::{self, BufWriter, Write};
 use std::process::ExitCode;
 
@@ -63,7 +64,7 @@ pub(crate) enum Command {
 }
 
 impl Command {
-    pub(crate) fn perform(self) -> Outcome {
+    fn perform(self, allocated: fn() -> usize) -> Outcome {
         match self {
             Self::Run(args) => args.perform(),
             Self::Presets(args) => args.perform(),
@@ -74,11 +75,47 @@ impl Command {
             Self::Export(args) => args.perform(),
             Self::Link(args) => args.perform(),
             Self::Soak(args) => args.perform(),
-            Self::Fuzz(args) => args.perform(),
+            Self::Fuzz(args) => args.perform(allocated),
             Self::Completions(args) => args.perform(),
             Self::Man(args) => args.perform(),
         }
     }
+}
+
+/// The definition of every command and argument, from which `docs/cli.md` is generated.
+#[must_use]
+pub fn definition() -> clap::Command {
+    Cli::command()
+}
+
+/// Parses the process's arguments and runs the command that they name.
+///
+/// `allocated` returns the bytes in use on the heap, which only the binary's allocator can count.
+#[must_use]
+pub fn run(allocated: fn() -> usize) -> ExitCode {
+    let outcome = match Cli::try_parse() {
+        Ok(cli) => cli.command.perform(allocated),
+        Err(error) => match error.kind() {
+            ErrorKind::DisplayHelp
+            | ErrorKind::DisplayVersion
+            | ErrorKind::DisplayHelpOnMissingArgumentOrSubcommand => error.exit(),
+            _ => Err(in_one_line(&error.to_string())),
+        },
+    };
+    outcome.unwrap_or_else(|refusal| {
+        eprintln!("{}", refusal.replace('\n', " "));
+        ExitCode::from(2)
+    })
+}
+
+/// What the parser says without its usage, which `--help` prints.
+fn in_one_line(said: &str) -> String {
+    let lines = said.lines().map(str::trim);
+    let told = lines.take_while(|line| {
+        !line.starts_with("Usage:") && !line.starts_with("For more information")
+    });
+    let words: Vec<&str> = told.filter(|line| !line.is_empty()).collect();
+    words.join(" ").trim_start_matches("error: ").to_owned()
 }
 
 /// Prints on standard output; whoever reads may stop reading at any time.

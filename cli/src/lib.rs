@@ -1,5 +1,6 @@
-//! What the command line and the tests share: random scenarios and hostile links, and what must hold for them.
+//! The command line as a library: its commands, and the scenario generators and fuzzers behind them.
 
+pub mod commands;
 pub mod fuzz;
 pub mod soak;
 

@@ -1,9 +1,8 @@
 //! `quorumscope fuzz`: hostile links by the million, and heavy scenarios by the thousand.
 
 use super::{Outcome, print};
-use crate::MEMORY;
-use quorumscope::fuzz::heavy::{self, heavy};
-use quorumscope::fuzz::{Seeds, fuzz, input, read_now};
+use crate::fuzz::heavy::{self, heavy};
+use crate::fuzz::{Seeds, fuzz, input, read_now};
 use quorumscope_core::analysis::budget::Budget;
 use std::process::ExitCode;
 use std::thread::available_parallelism;
@@ -32,9 +31,9 @@ pub(crate) struct Args {
 const STEPS: u64 = 2_000_000;
 
 impl Args {
-    pub(super) fn perform(self) -> Outcome {
+    pub(super) fn perform(self, allocated: fn() -> usize) -> Outcome {
         if self.heavy {
-            return play(self.from, self.inputs, self.show);
+            return play(self.from, self.inputs, self.show, Budget::new(allocated));
         }
         let corpus = self.corpus.as_ref().map_or(Ok(String::new()), |file| {
             std::fs::read_to_string(file).map_err(|error| format!("{file}: {error}"))
@@ -56,8 +55,7 @@ fn show(seeds: &Seeds, from: u64, count: u64) -> Outcome {
 }
 
 /// Plays heavy scenarios until one takes more than it may, or all were played.
-fn play(from: u64, count: u64, show: bool) -> Outcome {
-    let budget = Budget::new(|| MEMORY.allocated());
+fn play(from: u64, count: u64, show: bool, budget: Budget) -> Outcome {
     let (mut slowest, mut longest) = ((Duration::ZERO, 0), (Duration::ZERO, 0));
     let mut outcomes = Vec::new();
     for number in from..from.saturating_add(count) {

@@ -1,8 +1,8 @@
 //! `quorumscope soak`: random scenarios by the million.
 
 use super::{Outcome, print};
+use crate::soak::{Plan, search};
 use clap::builder::{PossibleValuesParser, TypedValueParser};
-use quorumscope::soak::{Plan, search};
 use quorumscope_core::engine::model::spec::Spec;
 use quorumscope_core::systems;
 use std::process::ExitCode;
