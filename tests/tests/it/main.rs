@@ -28,6 +28,7 @@ mod presets;
 mod properties;
 mod puppets;
 mod raft;
+mod reference;
 mod scenarios;
 mod search;
 mod service;

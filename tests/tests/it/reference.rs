@@ -1,0 +1,49 @@
+//! The reference pages are current: `docs/scenario.md`, `docs/cli.md` and `docs/systems/`.
+//!
+//! `UPDATE_GOLDENS=1 cargo test --test it reference::` rewrites them from the registries, the clap
+//! definition and the templates in `reference/`. `docs/reports.md` is written by hand, and tested
+//! against real reports.
+
+mod actions;
+mod cli;
+mod examples;
+mod knobs;
+mod markdown;
+mod reports;
+mod rules;
+mod scenario;
+mod system_pages;
+
+use quorumscope_core::engine::model::spec::Spec;
+use quorumscope_core::systems;
+use quorumscope_tests::files::root;
+use std::fs;
+
+const UPDATE: &str = "UPDATE_GOLDENS=1 cargo test --test it reference::";
+
+/// The core's systems. `systems::known` would also return those that other tests register.
+fn specs() -> impl Iterator<Item = &'static Spec> {
+    systems::ALL.iter().map(|system| system.spec)
+}
+
+/// Links to the pages of the systems that satisfy `test`, for a page in `docs/`.
+fn systems_where(test: impl Fn(&Spec) -> bool) -> String {
+    let link = |spec: &Spec| format!("[{0}](systems/{0}.md)", spec.name);
+    let (those, others): (Vec<&Spec>, Vec<&Spec>) = specs().partition(|spec| test(spec));
+    match others.as_slice() {
+        [] => "all".into(),
+        [other] => format!("all except {}", link(other)),
+        _ => markdown::commas(those.into_iter().map(link)),
+    }
+}
+
+/// Fails unless `file` contains `page`; with `UPDATE_GOLDENS` set, writes it instead.
+fn assert_current(file: &str, page: &str) {
+    let path = root().join(file);
+    if fs::read_to_string(&path).is_ok_and(|text| text == page) {
+        return;
+    }
+    let update = std::env::var_os("UPDATE_GOLDENS").is_some();
+    assert!(update, "{file} is out of date: run {UPDATE}");
+    fs::write(path, page).unwrap_or_else(|error| panic!("{file}: {error}"));
+}

@@ -1,0 +1,134 @@
+//! The script actions and Byzantine behaviours, from their registries.
+
+use super::knobs::{self, default_and_meaning, type_of};
+use super::markdown::{code, codes, plain, table};
+use super::{specs, systems_where};
+use quorumscope_core::engine::fault::{Behaviour, Fault, actions};
+use quorumscope_core::engine::model::spec::Spec;
+use quorumscope_core::systems;
+
+/// One entry of a script for each action. An action without one is documented without an example.
+const EXAMPLES: &str = include_str!("actions.jsonl");
+
+/// What the registry does not say about an action: mostly how its fields combine.
+const NOTES: [(&str, &str); 8] = [
+    ("restart", "`lost_writes` requires `\"keeps\": \"stale\"`."),
+    (
+        "omit",
+        "`checksum` requires `\"cause\": \"corruption\"`. `capacity` and `service_ms` must be given \
+         together, and exclude `per_mille`, `peer` and `kinds`.",
+    ),
+    (
+        "tamper",
+        "`extra_ms` is required with `\"how\": \"delay\"`, and rejected otherwise. \
+         `quorumscope run --trace` shows the message numbers.",
+    ),
+    (
+        "slow",
+        "A `tail` requires `spread_ms`; `even` is the uniform distribution.",
+    ),
+    ("drift", "`ppm` is in parts per million: 50000 is 5 % fast."),
+    (
+        "corrupt",
+        "The fields of the [behaviour](#byzantine-behaviours) go into the same object.",
+    ),
+    (
+        "dictate",
+        "The sender must have the behaviour `puppet`, which holds its messages back. If no held \
+         message has this number, the first that matches `from`, `kinds`, `view` and `sequence` is \
+         taken, provided that one of them is given.",
+    ),
+    ("event", "`to` and `recipients` exclude each other."),
+];
+
+/// One row for each action, with a link to its section.
+pub(super) fn overview() -> String {
+    let row = |action: &&Fault| {
+        [
+            format!("[`{0}`](#{0})", action.name),
+            plain(action.title),
+            if action.lasts { "yes" } else { "no" }.into(),
+            systems_where(action.fits),
+        ]
+    };
+    let head = ["`do`", "label", "takes `until_ms`", "systems"];
+    table(head, actions::ALL.iter().map(row))
+}
+
+/// One section for each action.
+pub(super) fn sections() -> String {
+    actions::ALL.iter().copied().map(section).collect()
+}
+
+fn section(action: &Fault) -> String {
+    let Fault { name, says, .. } = action;
+    let until = match action.lasts {
+        true => "Lasts until `until_ms`, if given.",
+        false => "Takes no `until_ms`.",
+    };
+    let (says, accepted) = (plain(says), systems_where(action.fits));
+    let mut text = format!("### `{name}`\n\n{says}\n\n{until} Systems: {accepted}.\n\n");
+    text += &knobs::fields(systems::first(), action.knobs);
+    if let Some((_, note)) = NOTES.iter().find(|(of, _)| of == name) {
+        text += &format!("{note}\n\n");
+    }
+    let named = format!("\"do\": \"{name}\"");
+    if let Some(example) = EXAMPLES.lines().find(|line| line.contains(&named)) {
+        text += &format!("```json\n{example}\n```\n\n");
+    }
+    text
+}
+
+/// The behaviours that more than one system offers, and their fields.
+pub(super) fn shared_behaviours() -> String {
+    let offers = |spec: &Spec, one: &Behaviour| {
+        let own = spec.behaviour(one.name);
+        own.is_some_and(|own| own.says == one.says)
+    };
+    let mut shared: Vec<&Behaviour> = Vec::new();
+    for one in specs().flat_map(|spec| spec.behaviours) {
+        let offered = specs().filter(|spec| offers(spec, one)).count();
+        if offered > 1 && shared.iter().all(|other| other.name != one.name) {
+            shared.push(one);
+        }
+    }
+    let offered_by = |one: &Behaviour| systems_where(|spec| offers(spec, one));
+    behaviours(systems::first(), &shared, "systems", offered_by)
+}
+
+/// A table of behaviours with one column of the caller's, then a table of their fields.
+pub(super) fn behaviours(
+    spec: &Spec,
+    all: &[&Behaviour],
+    column: &str,
+    cell: impl Fn(&Behaviour) -> String,
+) -> String {
+    let row = |one: &&Behaviour| {
+        let fields = codes(one.knobs.iter().map(|knob| knob.name));
+        let (label, effect) = (plain(one.title), plain(one.says));
+        [code(one.name), label, effect, fields, cell(one)]
+    };
+    let head = ["`behaviour`", "label", "effect", "fields", column];
+    table(head, all.iter().map(row)) + &behaviour_fields(spec, all)
+}
+
+/// One row for each distinct field, with the behaviours that take it.
+fn behaviour_fields(spec: &Spec, all: &[&Behaviour]) -> String {
+    let mut fields: Vec<([String; 4], Vec<&str>)> = Vec::new();
+    for one in all {
+        for knob in one.knobs {
+            let [default, meaning] = default_and_meaning(knob, one.knobs);
+            let cells = [code(knob.name), type_of(spec, knob), default, meaning];
+            match fields.iter_mut().find(|(known, _)| *known == cells) {
+                Some((_, owners)) => owners.push(one.name),
+                None => fields.push((cells, vec![one.name])),
+            }
+        }
+    }
+    fields.sort();
+    let rows = fields.into_iter().map(|(cells, owners)| {
+        let [name, takes, default, meaning] = cells;
+        [name, takes, default, meaning, codes(owners)]
+    });
+    table(["field", "type", "default", "meaning", "behaviours"], rows)
+}

@@ -1,0 +1,96 @@
+//! Writes and reads the little Markdown that the reference pages use.
+
+use super::UPDATE;
+use std::fmt::Display;
+
+/// The comment that opens a generated page; `what` names the generated part and its source.
+pub(super) fn banner(what: &str) -> String {
+    format!("<!-- {what}. Do not edit it here; run {UPDATE} -->\n\n")
+}
+
+pub(super) fn code(text: impl Display) -> String {
+    format!("`{text}`")
+}
+
+pub(super) fn commas(items: impl IntoIterator<Item = String>) -> String {
+    items.into_iter().collect::<Vec<_>>().join(", ")
+}
+
+/// Identifiers as a list: `` `a`, `b` ``.
+pub(super) fn codes(names: impl IntoIterator<Item = impl Display>) -> String {
+    commas(names.into_iter().map(code))
+}
+
+/// Plain text, with the characters escaped that Markdown would interpret.
+pub(super) fn plain(text: &str) -> String {
+    text.replace('*', "\\*").replace('<', "\\<")
+}
+
+/// A table followed by a blank line; nothing if it has no rows.
+pub(super) fn table<const N: usize>(
+    head: [&str; N],
+    rows: impl IntoIterator<Item = [String; N]>,
+) -> String {
+    let line = |cells: [String; N]| {
+        let cells = cells.map(|cell| cell.replace('|', "\\|").replace('\n', " "));
+        format!("| {} |\n", cells.join(" | "))
+    };
+    let body: String = rows.into_iter().map(line).collect();
+    if body.is_empty() {
+        return body;
+    }
+    let (head, rule) = (line(head.map(String::from)), "---|".repeat(N));
+    format!("{head}|{rule}\n{body}\n")
+}
+
+/// A second-level section; nothing if its body is empty.
+pub(super) fn section(title: &str, introduction: &str, body: &str) -> String {
+    match (introduction, body) {
+        (_, "") => String::new(),
+        ("", _) => format!("## {title}\n\n{body}"),
+        _ => format!("## {title}\n\n{introduction}\n\n{body}"),
+    }
+}
+
+/// Replaces each `{{name}}` in a template.
+pub(super) fn fill(template: &str, parts: &[(&str, String)]) -> String {
+    let mut page = template.to_owned();
+    for (name, part) in parts {
+        let placeholder = format!("{{{{{name}}}}}");
+        assert!(page.contains(&placeholder), "no {placeholder}");
+        page = page.replace(&placeholder, part.trim_end());
+    }
+    assert!(!page.contains("{{"), "a placeholder was not filled in");
+    page
+}
+
+/// The bodies of the fenced blocks in a language.
+pub(super) fn blocks<'a>(page: &'a str, language: &'a str) -> impl Iterator<Item = &'a str> {
+    let fenced = page.split("```").skip(1).step_by(2);
+    fenced.filter_map(move |block| block.strip_prefix(language)?.strip_prefix('\n'))
+}
+
+/// The code spans outside fenced blocks.
+pub(super) fn spans(page: &str) -> impl Iterator<Item = &str> {
+    let prose = page.split("```").step_by(2);
+    prose.flat_map(|part| part.split('`').skip(1).step_by(2))
+}
+
+/// The cells of each row of the first table after a heading.
+pub(super) fn rows_under<'a>(page: &'a str, heading: &str) -> Vec<Vec<&'a str>> {
+    let lines = page.lines().skip_while(|line| *line != heading);
+    let table = lines.skip_while(|line| !line.starts_with('|')).skip(2);
+    let rows = table.map_while(|line| line.strip_prefix("| ")?.strip_suffix(" |"));
+    let rows: Vec<Vec<&str>> = rows.map(|row| row.split(" | ").collect()).collect();
+    assert!(!rows.is_empty(), "no table under {heading}");
+    rows
+}
+
+#[test]
+fn a_cell_cannot_break_its_table() {
+    let text = table(["a", "b"], [["1|2".into(), plain("x\n<y> *z*")]]);
+    assert_eq!(
+        text,
+        "| a | b |\n|---|---|\n| 1\\|2 | x \\<y> \\*z\\* |\n\n"
+    );
+}

@@ -1,0 +1,109 @@
+//! A system's rules: the named ones of its traces, and the numbered ones that its comments cite.
+
+use super::markdown::{code, plain, section, table};
+use super::specs;
+use quorumscope_core::engine::model::membership::Membership;
+use quorumscope_core::engine::model::protocol::Rule;
+use quorumscope_core::engine::model::spec::Spec;
+use quorumscope_core::engine::text::template::{Fields, say};
+use quorumscope_tests::files::{root, sources};
+
+/// The fields of a rule's template, each with the symbol that stands for it and its meaning.
+const SYMBOLS: [(&str, &str, &str); 6] = [
+    ("slot", "*s*", "*s* is a position in the log"),
+    (
+        "round",
+        "*r*",
+        "*r* is a round number (view, term or epoch)",
+    ),
+    ("op", "*op*", "*op* is an operation"),
+    ("quorum", "*Q*", "*Q* is the quorum size"),
+    ("prepares", "*Q* − 1", ""),
+    ("weak", "*f* + 1", "*f* is the number of faults tolerated"),
+];
+
+/// A rule as a sentence, with symbols for the values of a run.
+fn sentence(spec: &Spec, rule: &Rule) -> String {
+    // A template chooses plural forms by number, so each field is a number until it is filled in.
+    let numbered = SYMBOLS.into_iter().zip(900_001_u32..);
+    let cast = Membership::usual(spec.roles);
+    let mut fields = Fields::new(&cast).text("who", "the node");
+    for ((field, ..), number) in numbered.clone() {
+        fields = fields.number(field, number);
+    }
+    let text = plain(&say(rule.says, &fields).text);
+    numbered.fold(text, |text, ((_, symbol, _), number)| {
+        text.replace(&number.to_string(), symbol)
+    })
+}
+
+/// The section of a system's page that lists its named rules.
+pub(super) fn trace_rules(spec: &Spec) -> String {
+    let row = |rule: &&Rule| [code(rule.name), sentence(spec, rule), plain(rule.source)];
+    let rules = table(["rule", "step", "source"], spec.rules.iter().map(row));
+    let used = SYMBOLS
+        .iter()
+        .filter(|(_, symbol, meaning)| !meaning.is_empty() && rules.contains(symbol));
+    let legend: Vec<&str> = used.map(|(.., meaning)| *meaning).collect();
+    let mut introduction =
+        String::from("The protocol steps that a trace records by name, and the page explains.");
+    if !legend.is_empty() {
+        introduction += &format!(" Here {}.", legend.join("; "));
+    }
+    section("Trace rules", &introduction, &rules)
+}
+
+/// The rule numbers that a line's comment cites: `[12]`, `[3, 5]`, or the ends of `[20-26]`.
+fn cited(line: &str) -> Vec<u32> {
+    let comment = line.split_once("//").map_or("", |(_, comment)| comment);
+    let prose = comment.split('`').step_by(2);
+    let brackets = prose.flat_map(|part| part.split('[').skip(1));
+    let lists = brackets.filter_map(|rest| rest.split_once(']')?.0.split(';').next());
+    let numbers = |list: &str| -> Option<Vec<u32>> {
+        let items = list.split([',', '-', '–']);
+        items.map(|item| item.trim().parse().ok()).collect()
+    };
+    lists.filter_map(numbers).flatten().collect()
+}
+
+#[test]
+fn citations_are_whole_numbers_in_the_prose_of_comments() {
+    assert_eq!(cited("a[1] // [12], [3, 5] [20-26]"), [12, 3, 5, 20, 26]);
+    assert_eq!(cited("/// [4.2] [course] `[2,1]` [19; Nygard]"), [19]);
+}
+
+#[test]
+fn every_rule_number_in_a_comment_is_specified() {
+    let (mut citations, mut missing) = (0, Vec::new());
+    let all = sources(&["core/src/systems"]);
+    for Spec { name, .. } in specs() {
+        let page = root().join(format!("docs/systems/{name}.md"));
+        let page = std::fs::read_to_string(page).unwrap_or_default();
+        let own = all.iter().filter(|source| {
+            let rest = source.path.trim_start_matches("core/src/systems/");
+            rest.split(['/', '.']).next() == Some(*name)
+        });
+        for source in own {
+            for number in source.text.lines().flat_map(cited) {
+                citations += 1;
+                if !page.contains(&format!("\n- **[{number}]**")) {
+                    missing.push(format!("{} cites [{number}]", source.path));
+                }
+            }
+        }
+    }
+    assert!(citations > 0);
+    assert!(missing.is_empty(), "not in docs/systems/: {missing:#?}");
+}
+
+/// `say` leaves out a field that has no value, which would leave a gap in the sentence.
+#[test]
+fn every_field_of_a_rule_has_a_symbol() {
+    for rule in specs().flat_map(|spec| spec.rules) {
+        for rest in rule.says.to_lowercase().split('{').skip(1) {
+            let field = rest.split([':', '|', '}']).next().unwrap();
+            let known = field == "who" || SYMBOLS.iter().any(|symbol| symbol.0 == field);
+            assert!(known, "{}: {field}", rule.name);
+        }
+    }
+}

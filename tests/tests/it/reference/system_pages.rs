@@ -1,0 +1,197 @@
+//! Generates the index of `docs/systems/`, and each system's page down to its specification.
+
+use super::markdown::{banner, code, codes, commas, plain, section, table};
+use super::{actions, assert_current, knobs, rules, specs};
+use quorumscope_core::engine::fault::{self, Behaviour};
+use quorumscope_core::engine::model::membership::Membership;
+use quorumscope_core::engine::model::spec::{Choice, Spec};
+use quorumscope_core::engine::text::template::capital;
+use quorumscope_core::systems::{self, System};
+use quorumscope_tests::files::root;
+
+/// The first line of the hand-written part of a page.
+const SPECIFICATION: &str = "## Specification";
+
+pub(super) fn index() -> String {
+    let row = |spec: &Spec| {
+        let link = format!("[{}]({}.md)", plain(spec.title), spec.name);
+        [link, code(spec.name), plain(spec.says)]
+    };
+    banner("This page is generated from the registry of systems")
+        + "# Systems\n\nEach page lists what a [scenario](../scenario.md) can set and what a \
+           [report](../reports.md) contains, then specifies the algorithm and its simplifications.\n\n"
+        + table(["system", "`protocol`", "summary"], specs().map(row)).trim_end()
+        + "\n"
+}
+
+/// The generated part of a system's page.
+pub(super) fn head(system: &System) -> String {
+    let spec = system.spec;
+    let [title, says, source] = [spec.title, spec.says, spec.source].map(plain);
+    let name = spec.name;
+    let parts = [
+        banner("This page is generated from the system's Spec, down to the heading Specification"),
+        format!("# {title}\n\n{says}\n\nSource: {source}.\n\n"),
+        format!(
+            "Select it with `{{ \"protocol\": \"{name}\" }}` in a [scenario](../scenario.md), or \
+             `?protocol={name}` in a link. See also the [other systems](README.md).\n\n"
+        ),
+        roles(spec),
+        settings(spec),
+        section(
+            "Workload",
+            "The fields of the scenario's [`workload`](../scenario.md#workload).",
+            &knobs::settings(spec, spec.workload),
+        ),
+        properties(spec),
+        script(spec),
+        behaviours(spec),
+        kinds(spec),
+        metrics(system),
+        presets(system),
+        rules::trace_rules(spec),
+    ];
+    parts.concat()
+}
+
+fn roles(spec: &Spec) -> String {
+    let cast = Membership::usual(spec.roles);
+    let rows = cast.parts().map(|(role, nodes)| {
+        let count = match role.bounds {
+            (min, max) if min == max => min.to_string(),
+            (min, max) => format!("{min} to {max}"),
+        };
+        let numbers = match nodes.len() {
+            0 => "none".into(),
+            1 => nodes.start.to_string(),
+            _ => format!("{} to {}", nodes.start, nodes.end - 1),
+        };
+        let (noun, default) = (capital(role.noun()), role.usual.to_string());
+        [noun, code(role.plural), count, default, numbers]
+    });
+    let head = [
+        "role",
+        "field in `cast`",
+        "count",
+        "default",
+        "default node numbers",
+    ];
+    section("Roles", "", &table(head, rows))
+}
+
+fn settings(spec: &Spec) -> String {
+    let mut introduction = String::from("The fields of the scenario's `settings`.");
+    if spec.knobs.iter().any(|knob| knob.name == "quorum") {
+        introduction += " Only `quorum` goes at the top level of the scenario instead.";
+    }
+    let settings = knobs::settings(spec, spec.knobs);
+    section("Settings", &introduction, &settings)
+}
+
+fn properties(spec: &Spec) -> String {
+    let rows = spec.promises.iter().map(|one| {
+        let title = plain(&spec.property_title(one.name));
+        [code(one.name), title, plain(one.says), plain(one.source)]
+    });
+    section(
+        "Properties",
+        "A report gives a [verdict](../reports.md#properties) on each.",
+        &table(["identifier", "name", "statement", "source"], rows),
+    )
+}
+
+/// The actions that the system accepts, and the values that only it gives to their fields.
+fn script(spec: &Spec) -> String {
+    let accepted = fault::actions::ALL.iter().filter(|one| (one.fits)(spec));
+    let links = accepted.map(|one| format!("[`{0}`](../scenario.md#{0})", one.name));
+    let mut body = format!("{}.\n\n", commas(links));
+    let values = [
+        ("Further values of `keeps` in `restart`", spec.disks),
+        ("Values of `choice` in `dictate`", spec.choices),
+    ];
+    for (what, choices) in values.into_iter().filter(|(_, all)| !all.is_empty()) {
+        let named = |one: &Choice| format!("`{}` ({})", one.name, plain(one.title));
+        body += &format!("{what}: {}.\n\n", commas(choices.iter().map(named)));
+    }
+    section("Script actions", "", &body)
+}
+
+fn behaviours(spec: &Spec) -> String {
+    let mut introduction = String::from(
+        "The action [`corrupt`](../scenario.md#corrupt) takes a `behaviour` and its fields.",
+    );
+    if !spec.no_lies.is_empty() {
+        introduction += &format!(" None of them forges messages: {}.", plain(spec.no_lies));
+    }
+    let roles = |one: &Behaviour| {
+        let able = spec.roles.iter();
+        let able = able.filter(|role| role.corruptible && role.allows(one.by));
+        codes(able.map(|role| role.plural))
+    };
+    let tables = actions::behaviours(spec, spec.behaviours, "roles", roles);
+    section("Byzantine behaviours", &introduction, &tables)
+}
+
+fn kinds(spec: &Spec) -> String {
+    let rows = spec.kinds.iter().map(|kind| {
+        let purpose = format!("{}.", plain(&capital(kind.story)));
+        [code(kind.name), plain(kind.title), purpose]
+    });
+    section(
+        "Message kinds",
+        "An action's `kinds` and a report's `messages` use these identifiers.",
+        &table(["identifier", "name", "purpose"], rows),
+    )
+}
+
+fn metrics(system: &System) -> String {
+    let rows = system.metrics.iter();
+    let rows = rows.map(|one| [code(one.name), plain(one.title), plain(one.says)]);
+    section(
+        "Metrics",
+        "The fields of a report's `metrics`.",
+        &table(["identifier", "name", "meaning"], rows),
+    )
+}
+
+fn presets(system: &System) -> String {
+    let rows = system.presets.iter();
+    let rows = rows.map(|one| [code(one.name), plain(one.title), plain(one.watch)]);
+    let Some(first) = system.presets.first() else {
+        return String::new();
+    };
+    let introduction = format!(
+        "Open one with a link such as `?preset={0}`, or run it with `quorumscope run --preset {0}`.",
+        first.name
+    );
+    let presets = table(["name", "title", "what to watch"], rows);
+    section("Presets", &introduction, &presets)
+}
+
+/// `head`, followed by the hand-written part of the `old` page if it has one.
+fn with_head(head: &str, old: &str) -> String {
+    let lines = old.split_inclusive('\n');
+    let tail = lines.skip_while(|line| line.trim_end() != SPECIFICATION);
+    match tail.collect::<String>().as_str() {
+        "" => format!("{}\n", head.trim_end()),
+        tail => format!("{head}{tail}"),
+    }
+}
+
+#[test]
+fn the_hand_written_part_is_preserved() {
+    let tail = "## Specification\r\n\n  text \n\n\n";
+    let old = format!("# Old\n\nSee ## Specification\n\n{tail}");
+    assert_eq!(with_head("# New\n\n", &old), format!("# New\n\n{tail}"));
+    assert_eq!(with_head("# New\n\n", ""), "# New\n");
+}
+
+#[test]
+fn the_pages_are_current() {
+    assert_current("docs/systems/README.md", &index());
+    for system in systems::ALL {
+        let file = format!("docs/systems/{}.md", system.spec.name);
+        let old = std::fs::read_to_string(root().join(&file)).unwrap_or_default();
+        assert_current(&file, &with_head(&head(system), &old));
+    }
+}
