@@ -1,7 +1,7 @@
-//! The course: chapters in which a learner predicts, breaks and points at what decided, as data.
+//! The interactive course as data: chapters of prediction, fault injection and diagnosis tasks.
 //!
-//! Each chapter is a file in `course/chapters/`. What is right is never written down: it is read
-//! off the runs of a step, and so is the event that decides it.
+//! Each chapter is a file in `course/chapters/`. Correct answers are never hard-coded: they are
+//! computed from the runs of a step, and so is the deciding event.
 
 pub mod chapters;
 pub mod code;
@@ -25,124 +25,124 @@ use std::fmt::{self, Debug};
 /// A chapter of the course.
 #[derive(Clone, Copy, Debug)]
 pub struct Chapter {
-    /// Its name in addresses.
+    /// Its identifier in URLs.
     pub name: &'static str,
     /// Its title.
     pub title: &'static str,
     /// How many minutes it takes.
     pub minutes: u8,
-    /// What of a course on distributed operating systems it is about.
+    /// The topics of a distributed operating systems syllabus that it covers.
     pub covers: &'static [&'static str],
-    /// What it is about, in a sentence or two.
+    /// A summary of one or two sentences.
     pub story: &'static str,
     /// Its steps, in order.
     pub steps: &'static [Step],
-    /// What is to be answered in one's own words at its end.
+    /// The free-text question at its end.
     pub explain: &'static str,
-    /// What is to be kept of it.
+    /// The key points to remember.
     pub recap: [&'static str; 3],
-    /// What a teacher should know: which mistake to listen for, when to vote, what is simplified.
+    /// Notes for teachers: which misconception to listen for, when to vote, what is simplified.
     pub teacher: &'static str,
 }
 
-/// One thing to do.
+/// One exercise of a chapter.
 #[derive(Clone, Copy)]
 pub struct Step {
-    /// The runs that it is about: the first is on stage, the others are made beside it.
+    /// Its runs: the first is displayed, and the others run in the background.
     pub runs: &'static [Run],
-    /// Where the run on stage stands while the step is open, in milliseconds.
+    /// The time at which the displayed run is paused while the step is open, in milliseconds.
     pub from_ms: u32,
-    /// What is asked, or is to be done.
+    /// The question or instruction.
     pub asks: &'static str,
-    /// The reason, told afterwards.
+    /// The explanation, shown afterwards.
     pub why: &'static str,
-    /// What sort of step it is.
+    /// The type of exercise.
     pub task: Task,
-    /// What the runs have shown, in numbers: told with the answer, where the run on stage does not show it.
+    /// Measured results to show with the answer, if the displayed run does not show them.
     pub shows: fn(&[&dyn World]) -> String,
-    /// Whether it is so with the seed of its runs only, and may be otherwise with another.
+    /// Whether the outcome depends on the seed of its runs, and may differ with another.
     pub own_seed: bool,
-    /// The node through whose eyes the run is seen until the answer: nothing is shown that it cannot know.
+    /// The node to whose local knowledge the display is restricted until the learner answers.
     pub through: Option<NodeId>,
 }
 
 /// A scenario of a step.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Run {
-    /// A prepared run, by its name.
+    /// A preset, by name.
     Named(&'static str),
-    /// A document.
+    /// An inline scenario document.
     Written(&'static str),
 }
 
-/// An answer that can be given, and the idea behind it if it is wrong.
+/// A multiple-choice answer and, if it is wrong, the misconception behind it.
 pub type Answer = (&'static str, &'static str);
 
-/// The event that decided something, in one of these runs.
+/// Finds the deciding event in one of these runs.
 pub type Decided = for<'a> fn(&[&'a dyn World]) -> Option<&'a Event>;
 
-/// The sorts of step.
+/// The types of exercise.
 #[derive(Clone, Copy)]
 pub enum Task {
-    /// One of three answers is chosen before the run shows which is right.
+    /// The learner picks one of three answers before the run shows which is correct.
     Predict {
         /// The answers, in the order in which they are shown.
         answers: [Answer; 3],
-        /// Which of them the runs confirm, by its place.
+        /// The index of the answer that the runs confirm.
         right: fn(&[&dyn World]) -> Option<usize>,
-        /// The event of the run on stage that decides it.
+        /// The deciding event of the displayed run.
         decides: Decided,
     },
-    /// The run is changed until it reaches a goal.
+    /// The learner changes the run until it reaches a goal.
     Do {
-        /// The event with which the learner's run has reached it.
+        /// The event at which the learner's run reaches the goal.
         reached: Decided,
-        /// A document that reaches it.
+        /// A scenario document that reaches it.
         solved: &'static str,
-        /// What it takes.
+        /// What the learner may change.
         by: Means,
-        /// How good a run is that reached it, if some are better than others.
+        /// How a solution is scored, if solutions differ in quality.
         score: Option<Score>,
     },
-    /// A set-up is made that must hold in many runs.
+    /// The learner builds a configuration that must pass many runs.
     Build {
-        /// The runs in which a set-up is tried.
+        /// The runs in which a configuration is tested.
         trials: fn(&Scenario) -> Vec<Scenario>,
-        /// Whether one of them went well.
+        /// Whether one of those runs passed.
         holds: fn(&dyn World) -> bool,
-        /// A document that holds.
+        /// A scenario document that passes.
         solved: &'static str,
-        /// How good it is.
+        /// How a solution is scored.
         score: Option<Score>,
     },
-    /// The event is selected that decided it.
+    /// The learner selects the deciding event.
     Point {
-        /// What helps who has selected another.
+        /// The hint shown after a wrong selection.
         hint: &'static str,
-        /// Whether it is one of those that are meant.
+        /// Whether an event is a correct selection.
         fits: fn(&dyn World, &Event) -> bool,
     },
 }
 
-/// What it takes to reach a goal.
+/// What a learner may change to reach a goal.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Means {
-    /// The run has to be played.
+    /// Nothing: the run only has to be played.
     Play,
-    /// Something is done to the run; its set-up stays.
+    /// Faults may be injected; the configuration is fixed.
     Faults,
-    /// The set-up may be changed, too.
+    /// The configuration may be changed too.
     SetUp,
 }
 
-/// What the stars of a goal are counted from.
+/// The scoring rule of a goal.
 #[derive(Clone, Copy, Debug)]
 pub struct Score {
     /// What is counted, such as `crashes`: the fewer, the better.
     pub counts: &'static str,
     /// Counts it in a scenario.
     pub of: fn(&Scenario) -> u32,
-    /// At most this much for three stars, and for two.
+    /// The highest count that earns three stars, and the highest that earns two.
     pub stars: [u32; 2],
 }
 
@@ -169,7 +169,7 @@ impl Debug for Task {
 }
 
 impl Task {
-    /// Its name in codes and files.
+    /// Its identifier in submission codes and files.
     #[must_use]
     pub const fn name(&self) -> &'static str {
         match self {
@@ -185,7 +185,7 @@ impl Run {
     /// The scenario.
     ///
     /// # Errors
-    /// Says which system has to be fetched first, if one has.
+    /// Names the system that must be loaded first, if there is one.
     pub fn scenario(self) -> Result<Scenario, Problem> {
         let document = match self {
             Self::Written(document) => document,
@@ -195,7 +195,7 @@ impl Run {
             },
         };
         let scenario = Scenario::parse(document)?;
-        // What is measured of a run comes with all that there is to see of its system.
+        // A system's metrics are loaded together with its presets and charts.
         match systems::unseen(scenario.spec.name) {
             Some(absent) => Err(missing(scenario.spec.name, Some(absent))),
             None => Ok(scenario),
@@ -204,15 +204,16 @@ impl Run {
 }
 
 impl Step {
-    /// The scenarios of all its runs, the one on stage first.
+    /// The scenarios of all its runs, the displayed one first.
     ///
     /// # Errors
-    /// Says which system has to be fetched first, if one has.
+    /// Names the system that must be loaded first, if there is one.
     pub fn scenarios(&self) -> Result<Vec<Scenario>, Problem> {
         self.runs.iter().map(|run| run.scenario()).collect()
     }
 
-    /// Whether a run is one of this step: where the set-up is given, another one has another goal.
+    /// Whether a scenario is valid for this step: if the configuration is fixed, only the script
+    /// and the seed may differ.
     #[must_use]
     pub fn admits(&self, scenario: &Scenario) -> bool {
         let fixed = matches!(self.task, Task::Do { by, .. } if by != Means::SetUp);

@@ -1,7 +1,8 @@
-//! What leaves a recorded run as a file: one file for each format, and its line here.
+//! Export and import of runs: file formats, reports, links and recorded traces.
 //!
-//! Every export is a pure function of what the chronicle holds and of a stretch
-//! of time, so the page and the command line write the same bytes.
+//! Each format is a file in `export/formats/` and an entry in [`ALL`]. Every export is a pure
+//! function of the event log and a time range, so the page and the command line write the same
+//! bytes.
 
 use crate::engine::base::problem::Problem;
 use crate::engine::base::time::Time;
@@ -20,7 +21,7 @@ mod writing;
 pub use formats::space_time::escape;
 pub use writing::{Piece, Writing};
 
-/// Every format, in the order of menus.
+/// Every format, in menu order.
 pub const ALL: &[&Format] = &[
     &formats::space_time::SVG,
     &formats::space_time::STAMPS,
@@ -36,7 +37,7 @@ pub const ALL: &[&Format] = &[
     &formats::scenario::SCENARIO,
 ];
 
-/// The names of all formats, for those who do not write them.
+/// The names of all formats, for callers that do not need the writers.
 pub const NAMES: [&str; 12] = [
     "svg",
     "svg-stamps",
@@ -58,43 +59,43 @@ pub fn find(name: &str) -> Option<&'static Format> {
     ALL.iter().copied().find(|format| format.name == name)
 }
 
-/// A form in which a run, or a stretch of it, can be handed on.
+/// A file format for a run, or for a time range of it.
 #[derive(Clone, Copy, Debug)]
 pub struct Format {
     /// Its name on the command line.
     pub name: &'static str,
     /// A title for menus.
     pub title: &'static str,
-    /// What it is good for, in a sentence.
+    /// A one-sentence description of its use.
     pub says: &'static str,
     /// Its MIME type.
     pub mime: &'static str,
-    /// How the names of such files end.
+    /// Its file name extension.
     pub extension: &'static str,
-    /// Writes it.
+    /// Its writer.
     pub write: Way,
 }
 
 /// How a format is written.
 #[derive(Clone, Copy, Debug)]
 pub enum Way {
-    /// As a whole, which refuses a stretch that is too long.
+    /// All at once; the writer rejects a time range that is too long.
     Whole(fn(&dyn World, Stretch) -> Result<String, Problem>),
-    /// As many events as there are: what stands before them, and each of them.
+    /// Streamed, without a size limit: one function for the header and one for each event's line.
     Lines(fn(&dyn World) -> String, fn(&Event, &Spec) -> String),
 }
 
-/// A stretch of a run, both ends included.
+/// A time range of a run, inclusive at both ends.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Stretch {
     /// Its first instant.
     pub from: Time,
-    /// Its last.
+    /// Its last instant.
     pub to: Time,
 }
 
 impl Stretch {
-    /// From the beginning on, for ever.
+    /// The whole run.
     pub const ALL: Self = Self {
         from: Time::ZERO,
         to: Time::NEVER,
@@ -106,7 +107,7 @@ impl Stretch {
         self.from <= at && at <= self.to
     }
 
-    /// Refuses one that ends before it begins.
+    /// Rejects a range that ends before it begins.
     fn check(self) -> Result<(), Problem> {
         if self.from <= self.to {
             return Ok(());
@@ -116,7 +117,7 @@ impl Stretch {
         Err(Problem::new("span", message))
     }
 
-    /// The part of it of which something is known: up to the last event, or the present.
+    /// The range clamped to the simulated part: up to the last event or the current time.
     fn known(self, world: &dyn World) -> Self {
         let last = world.event_log().events.last();
         let known = last.map_or(Time::ZERO, |event| event.at).max(world.now());
@@ -127,10 +128,10 @@ impl Stretch {
     }
 }
 
-/// Writes a stretch of a run that was recorded from its beginning.
+/// Exports a time range of a run that was recorded from its start.
 ///
 /// # Errors
-/// Says in words if nothing was recorded, or if the stretch is too long for this format.
+/// Fails if the range is reversed, is too long for the format, or needs events that were evicted.
 pub fn export(format: &Format, world: &dyn World, stretch: Stretch) -> Result<String, Problem> {
     stretch.check()?;
     match format.write {
@@ -142,7 +143,7 @@ pub fn export(format: &Format, world: &dyn World, stretch: Stretch) -> Result<St
     }
 }
 
-/// Refuses more than a format can carry, and says how far it would reach.
+/// Rejects more items than a format supports, and says where the range would have to end.
 fn at_most(most: usize, what: &str, instants: &[Time], stretch: Stretch) -> Result<(), Problem> {
     let Some(first_too_many) = instants.get(most) else {
         return Ok(());

@@ -1,46 +1,47 @@
-//! Whether a traitor that is played by hand can still win: all that it could say is tried.
+//! Exhaustive adversary search: whether a hand-played Byzantine node can still violate a property.
 //!
-//! Each choice is made in a run of its own, from an instant that is kept, so nothing here knows
-//! more of a system than its name for the choices that are worth trying.
+//! A depth-first search that backtracks by restoring snapshots. All it knows of a system is the
+//! names of the choices that are worth trying.
 
 use crate::engine::world::{Snapshot, World};
 
-/// More ways than this are not tried.
+/// The search stops after this many executions.
 const MOST: u64 = 100_000;
 
-/// A message that was held back, and what of its choices is still to be tried.
+/// A branch point: an intercepted message, and the choices for it that remain to be tried.
 struct Fork {
     before: Snapshot,
     choices: Vec<&'static str>,
     next: usize,
 }
 
-/// All that traitors who wait to be told could say, as far as it is tried.
+/// A resumable search over everything that the hand-played Byzantine nodes could send.
 pub struct AdversarySearch {
     world: Box<dyn World>,
     /// The choices that are worth trying.
     worth: &'static [&'static str],
-    /// The promises that were broken as it began.
+    /// How many properties were already violated when the search began.
     broken: usize,
     forks: Vec<Fork>,
     so_far: SearchOutcome,
 }
 
-/// What came of it so far.
+/// The result of a search so far.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
 pub struct SearchOutcome {
-    /// How many ways were tried to the end.
+    /// How many executions were run to the end.
     pub tried: u64,
-    /// In how many of them a promise breaks.
+    /// How many of them violate a further property.
     pub won: u64,
-    /// How much of all is tried, from 0 to 1.
+    /// The explored fraction of the search tree, from 0 to 1.
     pub part: f64,
-    /// Whether it goes no further; with less than all of it tried there are too many ways.
+    /// Whether the search has stopped; if `part` is below 1, it reached the execution limit.
     pub over: bool,
 }
 
 impl AdversarySearch {
-    /// From the present of a run on, if somebody waits there, and can be tried out.
+    /// Starts from the current state of a run. `None` unless a message awaits a choice, the system
+    /// names choices to try, and the run can be forked.
     #[must_use]
     pub fn new(world: &dyn World) -> Option<Self> {
         let scenario = world.scenario();
@@ -59,13 +60,13 @@ impl AdversarySearch {
         })
     }
 
-    /// What came of it so far.
+    /// The result so far.
     #[must_use]
     pub const fn so_far(&self) -> SearchOutcome {
         self.so_far
     }
 
-    /// Tries on, until all is tried or `more` says that there is no more time.
+    /// Continues the search until it ends or `more` returns `false`.
     pub fn go_on(&mut self, more: &mut dyn FnMut() -> bool) {
         while !self.so_far.over {
             self.finish();
@@ -76,7 +77,7 @@ impl AdversarySearch {
         }
     }
 
-    /// Makes the first choice at each message, to the end of the run.
+    /// Runs to the end, taking the first choice at each intercepted message.
     fn finish(&mut self) {
         loop {
             if self.world.awaited().is_empty() {
@@ -98,7 +99,7 @@ impl AdversarySearch {
         self.so_far.won += u64::from(broken(&*self.world) > self.broken);
     }
 
-    /// What the first message that is held back could be that is worth trying.
+    /// The choices worth trying for the first intercepted message.
     fn choices(&self) -> Vec<&'static str> {
         let mut choices = self.world.awaited().swap_remove(0).choices;
         choices.retain(|choice| self.worth.contains(choice));
@@ -108,7 +109,7 @@ impl AdversarySearch {
         choices
     }
 
-    /// Goes back to the last message at which there is something else to say.
+    /// Backtracks to the latest message that has an untried choice, and takes that choice.
     fn back(&mut self) {
         while self
             .forks
@@ -128,7 +129,7 @@ impl AdversarySearch {
         fork.next += 1;
     }
 
-    /// How much of all ways lies behind the present one.
+    /// The fraction of the search tree that precedes the current path.
     fn part(&self) -> f64 {
         if self.forks.is_empty() {
             return 1.0;
@@ -144,7 +145,7 @@ impl AdversarySearch {
     }
 }
 
-/// How many promises are broken.
+/// How many properties are violated.
 fn broken(world: &dyn World) -> usize {
     let standings = world.properties().iter();
     standings.filter(|standing| !standing.holds()).count()

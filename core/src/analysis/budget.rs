@@ -1,28 +1,28 @@
-//! How much memory a run may take: who plays one looks here, and stops it before nothing is left.
+//! The memory budget of a run, so that a caller can stop it before memory runs out.
 
 use crate::engine::world::World;
 
-/// What may be taken where the device does not say that it has little. A module's memory has
-/// gaps and never shrinks, and what grows is copied: this leaves room for both in a gigabyte.
+/// The default, unless the device reports little memory. WebAssembly memory fragments and never
+/// shrinks, and growing buffers are copied: this leaves room for both in a gigabyte.
 const USUAL: usize = 384 << 20;
-/// Of a device with little memory, this part may be taken.
+/// The fraction of a small device's memory that may be used.
 const PART: f64 = 1.0 / 8.0;
-/// An event takes about a hundred bytes: all that are held take about a quarter of the budget.
+/// An event takes about 100 bytes, so a full event log takes about a quarter of the budget.
 const BYTES_FOR_EACH_EVENT: usize = 384;
 
-/// A message under way takes about so many: its envelope, its contents, its place in the queue.
+/// The approximate size of a message in flight: envelope, payload and queue entry.
 const BYTES_FOR_EACH_MESSAGE: usize = 144;
 
-/// What may be taken by a run and by all else in the same memory.
+/// A memory limit for a run and everything else in the same heap.
 #[derive(Clone, Copy, Debug)]
 pub struct Budget {
     bytes: usize,
-    /// How many bytes are taken now.
+    /// Returns how many bytes are allocated now.
     taken: fn() -> usize,
 }
 
 impl Budget {
-    /// The usual budget; `taken` says how many bytes are taken at any time.
+    /// The default budget; `taken` returns how many bytes are currently allocated.
     #[must_use]
     pub const fn new(taken: fn() -> usize) -> Self {
         Self {
@@ -31,52 +31,52 @@ impl Budget {
         }
     }
 
-    /// The same on a device with so many gigabytes of memory, if it says how many.
+    /// The budget for a device with this many gigabytes of memory, if that is known.
     #[must_use]
     pub fn on_device(self, gigabytes: Option<f64>) -> Self {
         let part = gigabytes.map(|gigabytes| (gigabytes * PART * f64::from(1 << 30)) as usize);
         self.of(part.unwrap_or(USUAL).min(USUAL))
     }
 
-    /// The same with so many bytes.
+    /// The budget with a limit of `bytes`.
     #[must_use]
     pub const fn of(self, bytes: usize) -> Self {
         Self { bytes, ..self }
     }
 
-    /// How many bytes it is.
+    /// The limit in bytes.
     #[must_use]
     pub const fn bytes(&self) -> usize {
         self.bytes
     }
 
-    /// Whether all of it is taken.
+    /// Whether the budget is exhausted.
     #[must_use]
     pub fn is_spent(&self) -> bool {
         !self.has(0)
     }
 
-    /// Whether so many more bytes can be taken.
+    /// Whether `bytes` more can be allocated.
     #[must_use]
     pub fn has(&self, bytes: usize) -> bool {
         (self.taken)().saturating_add(bytes) < self.bytes
     }
 
-    /// Whether a run has room to go on: what is under way has to fit in once more, since whoever
-    /// goes back and forth copies it, and what grows is moved.
+    /// Whether a run can continue. Its messages in flight must fit a second time, because seeking
+    /// copies them and growing buffers are reallocated.
     #[must_use]
     pub fn has_room_for(&self, world: &dyn World) -> bool {
         self.has(under_way(world))
     }
 
-    /// How many events a run may hold in it.
+    /// How many events a run may keep in its event log.
     #[must_use]
     pub const fn events(&self) -> usize {
         self.bytes / BYTES_FOR_EACH_EVENT
     }
 }
 
-/// About how much memory the messages under way take, in bytes.
+/// The approximate memory use of the messages in flight, in bytes.
 #[must_use]
 pub fn under_way(world: &dyn World) -> usize {
     world.in_flight_count() * BYTES_FOR_EACH_MESSAGE

@@ -1,27 +1,26 @@
-//! What may have caused an event, and what it may have caused: happened before, in any system.
+//! The happened-before relation: the causal past and future of an event, in any system.
 //!
-//! An event happened before another if it came earlier at the same node, or if a message went from
-//! the one to the other, or both in any number of steps (Lamport, Time, clocks, and the ordering of
-//! events in a distributed system, CACM 1978). All else happened at the same time, as far as any node
-//! can ever tell.
+//! An event happened before another if it came earlier at the same node, or sent the message that
+//! the other receives, or by transitivity (Lamport, Time, clocks, and the ordering of events in a
+//! distributed system, CACM 1978). All other events are concurrent.
 
 use crate::engine::base::time::Time;
 use crate::engine::model::protocol::NodeId;
 use crate::engine::trace::{Event, EventId, EventKind, place};
 
-/// No more events than this are looked at on each side.
+/// At most this many events are scanned in each direction.
 const MOST: usize = 40_000;
 
-/// What lies before and after an event, node by node.
+/// The causal past and future of an event, per node.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Cone {
-    /// By node, the last event that happened before it, and when.
+    /// Per node, the last event that happened before it, with its time.
     pub past: Vec<Option<(EventId, Time)>>,
-    /// By node, the first event that it happened before, and when.
+    /// Per node, the first event that it happened before, with its time.
     pub future: Vec<Option<(EventId, Time)>>,
 }
 
-/// Whether something happened at a node; what only observers see has no place in any order.
+/// Whether an event occurs at a node; events that only an observer sees have no causal order.
 const fn at_node(what: &EventKind) -> bool {
     !matches!(
         what,
@@ -32,8 +31,8 @@ const fn at_node(what: &EventKind) -> bool {
     )
 }
 
-/// What happened before an event of a run with so many nodes, and after it; `None` where the event is
-/// not at hand or is none of any node.
+/// The causal cone of an event in a run of `nodes` nodes; `None` if the event is not in `events` or
+/// does not occur at a node.
 #[must_use]
 pub fn cone(events: &[Event], id: EventId, nodes: usize) -> Option<Cone> {
     let at = place(events, id);
@@ -74,7 +73,7 @@ pub fn cone(events: &[Event], id: EventId, nodes: usize) -> Option<Cone> {
     Some(cone)
 }
 
-/// Who sent the message that arrives with an event, if one does.
+/// The sender of the message, if the event is a delivery.
 const fn sender(event: &Event) -> Option<NodeId> {
     match &event.what {
         EventKind::Delivered(transit) => Some(transit.from),
@@ -83,7 +82,7 @@ const fn sender(event: &Event) -> Option<NodeId> {
 }
 
 impl Cone {
-    /// Whether an event happened before the one whose cone this is: 1, after it: 2, or neither: 0.
+    /// 1 if `event` is in the causal past, 2 if it is in the causal future, and otherwise 0.
     #[must_use]
     pub fn side(&self, event: &Event) -> u8 {
         let node = event.node.index();
@@ -103,7 +102,7 @@ mod tests {
     use crate::engine::scenario::Scenario;
     use crate::engine::world::open;
 
-    /// By event, its vector clock: what it knows of each node, by the numbers of events there.
+    /// The vector clock of each event: how many events of each node it knows of.
     fn vectors(events: &[Event], nodes: usize) -> Vec<Vec<usize>> {
         let mut now = vec![vec![0; nodes]; nodes];
         let mut all: Vec<Vec<usize>> = Vec::new();

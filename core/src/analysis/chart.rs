@@ -1,8 +1,8 @@
-//! Charts of a run, as data: a system brings its own, and pages and files draw them all alike.
+//! Charts as data: systems define them, and the page and the exports render them.
 //!
-//! A [`Chart`] names the question that it answers and makes a [`Plot`] of the run so far: curves
-//! over time or over a quantity, bars, a matrix, or lanes. Nothing in one is drawn that was not
-//! computed, and each has a [`Table`] that says the same in words and numbers.
+//! A [`Chart`] names the question that it answers and computes a [`Plot`] of the run so far: curves
+//! over time or over a quantity, bars, a matrix, or lanes. A plot shows only computed values, and
+//! its [`Table`] gives the same data as text.
 
 mod dial;
 mod logs;
@@ -25,27 +25,27 @@ pub use map::{Line, Map, Spot, places, round};
 pub use table::Table;
 pub use tree::{Branch, Pick, Tree};
 
-/// A chart that a system brings.
+/// A chart that a system defines.
 #[derive(Clone, Copy)]
 pub struct Chart {
-    /// Its name in links and files.
+    /// Its identifier in links and files.
     pub name: &'static str,
-    /// Its name on screen.
+    /// Its display name.
     pub title: &'static str,
     /// The question that it answers.
     pub asks: &'static str,
-    /// What it is made of.
+    /// Its data source.
     pub plot: Source,
 }
 
-/// What a chart is made of.
+/// The data source of a chart.
 #[derive(Clone, Copy)]
 pub enum Source {
     /// The run so far.
     Run(fn(&dyn World) -> Plot),
-    /// The run so far, as one node sees it, or with what no node can know.
+    /// The run so far, from one node's point of view or with global knowledge.
     Picked(fn(&dyn World, Pick) -> Plot),
-    /// Many runs beside it.
+    /// A parameter sweep: many additional runs.
     Sweep(Sweep),
 }
 
@@ -55,159 +55,159 @@ impl Debug for Chart {
     }
 }
 
-/// How something looks, by what it means.
+/// The semantic style of a chart element.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Look {
-    /// What the chart is about.
+    /// The primary series.
     Main,
-    /// A second thing beside it.
+    /// A secondary series.
     Second,
-    /// What went well.
+    /// Success.
     Good,
-    /// What went wrong.
+    /// Failure.
     Bad,
-    /// What to look out for.
+    /// A warning.
     Warn,
-    /// What matters less.
+    /// Background information.
     Faint,
 }
 
-/// What something is called, and how it looks.
+/// A legend entry.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Key {
     /// Its name in the legend.
     pub name: &'static str,
-    /// Its look.
+    /// Its style.
     pub look: Look,
 }
 
 /// A chart of a run so far.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Plot {
-    /// What it shows now, in a sentence or two.
+    /// A caption of one or two sentences.
     pub says: String,
-    /// What is drawn.
+    /// The data to draw.
     pub shape: Shape,
 }
 
-/// The forms that charts have.
+/// The chart types.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Shape {
     /// Lines over an axis.
     Curves(Curves),
-    /// A bar for each of some things, side by side or in pieces.
+    /// A bar chart, grouped or stacked.
     Bars(Bars),
-    /// Rows by columns, each place in a state.
+    /// A grid of cells, each in a state.
     Matrix(Matrix),
-    /// A lane for each of some things, with what lasted there.
+    /// Timelines of intervals, one lane per item.
     Lanes(Lanes),
-    /// Things in their places, and lines between them.
+    /// Positioned items and the lines between them.
     Map(Map),
-    /// What one node was told by way of others.
+    /// The tree of relayed messages that one node received.
     Tree(Tree),
-    /// Hands that should point up.
+    /// Dials that show deviations from zero.
     Dials(Vec<Dial>),
     /// Logs side by side.
     Logs(Logs),
 }
 
-/// What an axis measures.
+/// An axis of a chart.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Axis {
-    /// What it says.
+    /// Its label.
     pub title: &'static str,
-    /// In what it is measured.
+    /// Its unit.
     pub unit: Unit,
 }
 
 /// How a line is drawn.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Stroke {
-    /// Each value lasts until the next: what was counted.
+    /// A step function, for counts: each value holds until the next.
     Steps,
-    /// From value to value: what was measured at these places.
+    /// A polyline, for samples.
     Joined,
-    /// From value to value, dashed: what theory says.
+    /// A dashed polyline, for theoretical predictions.
     Theory,
 }
 
 /// A line of a chart.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Curve {
-    /// What it is, and its look.
+    /// Its legend entry.
     pub key: Key,
     /// How it is drawn.
     pub stroke: Stroke,
-    /// Where it goes, from left to right, in the units of the axes.
+    /// Its points from left to right, in the units of the axes.
     pub points: Vec<(f64, f64)>,
 }
 
 /// Lines over an axis.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Curves {
-    /// Across.
+    /// The horizontal axis.
     pub x: Axis,
-    /// Up.
+    /// The vertical axis.
     pub y: Axis,
-    /// Whether each step up is ten times as much as the one before.
+    /// Whether the vertical axis is logarithmic (base 10).
     pub tenfold: bool,
     /// The lines.
     pub curves: Vec<Curve>,
-    /// Places on the axis across that have a name.
+    /// Labelled positions on the horizontal axis.
     pub marks: Vec<(f64, String)>,
 }
 
-/// A thing that has a bar, a row or a lane.
+/// The header of a bar, a row or a lane.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Head {
-    /// What it is called.
+    /// Its label.
     pub name: String,
-    /// The node that it is, if it is one.
+    /// The node that it represents, if any.
     pub node: Option<NodeId>,
-    /// Things of one group stand together, apart from others.
+    /// Headers of one group are drawn together, apart from the others.
     pub group: u32,
-    /// What else is to be said of it.
+    /// An additional note; may be empty.
     pub note: String,
 }
 
-/// A bar for each of some things.
+/// A bar chart.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Bars {
-    /// What is measured.
+    /// The value axis.
     pub axis: Axis,
-    /// What each piece of a bar is.
+    /// The legend entry of each segment of a bar.
     pub keys: Vec<Key>,
-    /// Whether pieces follow each other; else they stand side by side.
+    /// Whether segments are stacked, rather than side by side.
     pub stacked: bool,
     /// The bars, with a value for each key.
     pub rows: Vec<(Head, Vec<f64>)>,
 }
 
-/// Rows by columns.
+/// A grid of cells, each in a state.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Matrix {
-    /// What rows and columns are: one of each.
+    /// The singular nouns for a row and for a column.
     pub of: (&'static str, &'static str),
-    /// The states that a place can be in.
+    /// The states that a cell can be in.
     pub states: &'static [Key],
-    /// The rows, with the state of each place that has one, by column.
+    /// The rows, each with one optional index into `states` per column.
     pub rows: Vec<(Head, Vec<Option<u8>>)>,
     /// The columns.
     pub columns: Vec<Head>,
 }
 
-/// Something that lasted.
+/// An interval in a lane.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Piece {
-    /// Its beginning.
+    /// Its start.
     pub from: Time,
-    /// Its end, or the present.
+    /// Its end, or the current time if it is still open.
     pub to: Time,
-    /// What it was, an index into the states.
+    /// An index into [`Lanes::states`].
     pub state: u8,
-    /// What it is called.
+    /// Its label.
     pub name: String,
-    /// Instants in it that matter, such as answers that it waited for.
+    /// Notable instants within it, such as the arrival of responses.
     pub ticks: Vec<Time>,
 }
 
@@ -216,15 +216,15 @@ pub struct Piece {
 pub struct Lanes {
     /// The end of the axis.
     pub until: Time,
-    /// What can last.
+    /// The states that an interval can have.
     pub states: &'static [Key],
-    /// The lanes, with what lasted there in order.
+    /// The lanes, each with its intervals in order.
     pub rows: Vec<(Head, Vec<Piece>)>,
 }
 
-/// How often something happened, in steps of time: a curve of so many a second.
+/// Bins instants by time and returns the rate per second as a step curve.
 ///
-/// `instants` are in order. There are at most `most` steps, each of a round length.
+/// `instants` must be sorted. There are at most `most` bins, of a round width.
 #[must_use]
 pub fn rate(instants: impl Iterator<Item = Time>, now: Time, most: u64) -> Vec<(f64, f64)> {
     let step = step(now.0.max(1), most);
@@ -232,7 +232,7 @@ pub fn rate(instants: impl Iterator<Item = Time>, now: Time, most: u64) -> Vec<(
     for at in instants.filter(|at| *at <= now) {
         counts[(at.0 / step) as usize] += 1;
     }
-    // The last step is not over: what it counts is too little.
+    // The last bin is incomplete and would undercount.
     if counts.len() > 1 {
         counts.pop();
     }
@@ -247,7 +247,7 @@ pub fn rate(instants: impl Iterator<Item = Time>, now: Time, most: u64) -> Vec<(
     points
 }
 
-/// The least round number by which a length makes at most so many steps: 1, 2 or 5 with noughts.
+/// The smallest round step (1, 2 or 5 times a power of ten) that covers `length` in `most` steps.
 #[must_use]
 pub fn step(length: u64, most: u64) -> u64 {
     let least = length.div_ceil(most.max(1)).max(1);

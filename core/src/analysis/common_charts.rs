@@ -1,4 +1,4 @@
-//! Charts that many systems can bring; each is a file in this folder, and a system's own stand beside it.
+//! Charts that several systems share; a system's own charts are in its module.
 
 mod cost;
 pub(crate) mod history;

@@ -1,34 +1,33 @@
-//! What makes runs of two systems comparable: which Byzantine behaviours are the same attack, and
-//! which node of one stands for which node of the other.
+//! Metadata for comparing two systems: which Byzantine behaviours are the same attack.
 
-/// What a Byzantine behaviour does, whatever a system calls it.
+/// A class of Byzantine behaviour, independent of the system.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Attack {
-    /// Tells different nodes conflicting things.
+    /// Sends conflicting messages to different nodes.
     Equivocation,
     /// Votes for conflicting proposals or candidates.
     DoubleVoting,
     /// Gives clients wrong results.
     WrongReplies,
-    /// Tries to depose a leader that works.
+    /// Tries to depose a working leader.
     Disruption,
-    /// Misreports its log while the leader changes.
+    /// Misreports its log during a leader change.
     FalseLog,
 }
 
-/// A behaviour of one system as an attack that other systems know, too.
+/// A system's Byzantine behaviour, classified as an [`Attack`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Lie {
     /// The name of the behaviour.
     pub behaviour: &'static str,
-    /// What it does.
+    /// Its class.
     pub attack: Attack,
-    /// Whether it does nothing unless the node leads.
+    /// Whether it has an effect only while the node is the leader.
     pub leader_only: bool,
 }
 
 impl Lie {
-    /// A lie that any node can tell.
+    /// A behaviour that any node can show.
     #[must_use]
     pub const fn by_any(behaviour: &'static str, attack: Attack) -> Self {
         Self {
@@ -38,7 +37,7 @@ impl Lie {
         }
     }
 
-    /// A lie that only a leader can tell.
+    /// A behaviour that only a leader can show.
     #[must_use]
     pub const fn by_leader(behaviour: &'static str, attack: Attack) -> Self {
         Self {
@@ -48,11 +47,12 @@ impl Lie {
     }
 }
 
-/// What a system tells those who compare it with another. Behaviours that two systems share by
-/// name, such as silence, need no entry.
+/// A system's metadata for comparisons. Behaviours that two systems share by name, such as silence,
+/// need no entry.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Comparable {
-    /// Its lies; the first of each attack stands in for that attack of any other system.
+    /// Its classified behaviours; the first of each attack substitutes for that attack of any other
+    /// system.
     pub lies: &'static [Lie],
     /// What its message count and latency include besides the work for requests; may be empty.
     pub overhead: &'static str,
@@ -61,14 +61,14 @@ pub struct Comparable {
 }
 
 impl Comparable {
-    /// Nothing beyond what names tell.
+    /// No metadata: behaviours are matched by name only.
     pub const NONE: Self = Self {
         lies: &[],
         overhead: "",
         pairings: &[],
     };
 
-    /// What the behaviour of this name does, if the system says.
+    /// The classification of the behaviour with this name, if there is one.
     #[must_use]
     pub fn lie(&self, behaviour: &str) -> Option<Lie> {
         let mut lies = self.lies.iter();

@@ -1,8 +1,8 @@
-//! How large a run is going to be, told before it runs.
+//! Run size estimation: predicts the number of events and of messages in flight before a run.
 //!
-//! It is worked out from small runs like it. What an operation costs grows with the square of
-//! a role's nodes at most, so three small numbers of them tell what it costs with many. The
-//! script is left out: this is the run in which nothing goes wrong.
+//! The estimate is extrapolated from small trial runs. The cost of an operation is at most
+//! quadratic in a role's node count, so three small counts determine it. The script is ignored: the
+//! estimate is for a fault-free run.
 
 use crate::engine::base::time::{Span, Time};
 use crate::engine::model::knob::{self, Value};
@@ -12,24 +12,23 @@ use crate::engine::scenario::Scenario;
 use crate::engine::trace::event_log::Asked;
 use crate::engine::world::{World, open};
 
-/// About how large a run is going to be.
+/// The estimated size of a run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Forecast {
-    /// How many events it has.
+    /// The total number of events.
     pub events: u64,
-    /// How many messages are under way at once, at the most.
+    /// The peak number of messages in flight.
     pub under_way: u64,
 }
 
-/// So many nodes of a role are tried out where there are more; with a traitor for every three
-/// others to spare, whatever is decided by votes needs the same part of them.
+/// The node counts of the trial runs for a larger role. Each is 3f + 1, so a quorum is about the
+/// same fraction of each.
 const TRIED: [u16; 3] = [10, 19, 31];
-/// So many operations are tried out beside the first.
+/// The number of operations in a trial run, after the first.
 const OPERATIONS: usize = 10;
-/// No operation is waited for longer than so many steps: four times what it takes of the largest
-/// where all goes well.
+/// The step limit per operation: four times what the largest trial needs without faults.
 const PATIENCE: u32 = 8_000;
-/// Nor is a trial gone on with that has so many messages under way: it has said enough.
+/// A trial run also stops at this many messages in flight, which is enough for an estimate.
 const ENOUGH: usize = 100_000;
 
 /// What one operation costs, on average.
@@ -37,12 +36,12 @@ const ENOUGH: usize = 100_000;
 struct Cost {
     events: i128,
     under_way: i128,
-    /// From its beginning to that of the next, and to its answer, in microseconds.
+    /// The time from its start to that of the next, and to its response, in microseconds.
     period: i128,
     latency: i128,
 }
 
-/// Works out how large a run is going to be.
+/// Estimates the size of a run.
 #[must_use]
 pub fn forecast(scenario: &Scenario) -> Forecast {
     let cost = cost(scenario);
@@ -85,11 +84,11 @@ fn cost(scenario: &Scenario) -> Cost {
     }
 }
 
-/// The parabola through what was found for the numbers of nodes that were tried, at another number.
+/// Quadratic (Lagrange) extrapolation from the values at the [`TRIED`] node counts to `at`.
 fn extended(found: [i128; 3], at: i128) -> i128 {
     let [a, b, c] = TRIED.map(i128::from);
     let [x, y, z] = found;
-    // Each quotient is exact but for what is lost in one division at the end.
+    // A common denominator limits rounding to one division at the end.
     let (ab, ac, bc) = (b - a, c - a, c - b);
     let over = ab * ac * bc;
     let sum =
@@ -124,7 +123,8 @@ fn try_out(scenario: &Scenario, cast: Membership) -> Cost {
         .filter_map(|asked| Some((asked.at, ended(asked)?)))
         .collect();
     let (Some((begun, _)), Some((last, answered))) = (done.first(), done.last()) else {
-        // Not one was answered: all that happened was for the first, and may go on as it began.
+        // No operation completed: charge all events to the first, and assume that their rate
+        // continues.
         let so_far = i128::from(world.events());
         let passed = i128::from(world.now().0.max(1));
         let events = match world.ended() {
@@ -147,7 +147,7 @@ fn try_out(scenario: &Scenario, cast: Membership) -> Cost {
     }
 }
 
-/// What a client has asked for.
+/// The requests that a client has issued.
 fn asked_by(world: &dyn World, client: usize) -> &[Asked] {
     world
         .event_log()
@@ -156,7 +156,7 @@ fn asked_by(world: &dyn World, client: usize) -> &[Asked] {
         .map_or(&[], Vec::as_slice)
 }
 
-/// When a client was done with an operation.
+/// When an operation completed or failed.
 fn ended(asked: &Asked) -> Option<Time> {
     let (answered, failed) = (
         asked.answered.map(|(at, _)| at),
@@ -165,7 +165,7 @@ fn ended(asked: &Asked) -> Option<Time> {
     answered.or(failed)
 }
 
-/// The same scenario with these servers, one client that waits for its answers, and nothing that goes wrong.
+/// The scenario with these servers, one closed-loop client, and no faults.
 fn alone(scenario: &Scenario, mut cast: Membership) -> Scenario {
     for (index, role) in cast.roles().iter().enumerate() {
         if !role.serves {
@@ -194,7 +194,7 @@ mod tests {
         Scenario::from_value(document).expect("a sound scenario")
     }
 
-    /// How large a run really is.
+    /// The measured size of a run.
     fn size(scenario: &Scenario) -> Forecast {
         let mut world = open(scenario);
         let mut peak = 0;
@@ -207,7 +207,7 @@ mod tests {
         }
     }
 
-    /// Whether a number is within a half of another.
+    /// Whether an estimate is within about 50 % of the real value.
     fn near(told: u64, real: u64) -> bool {
         told * 2 >= real && told <= real * 3 / 2 + 100
     }

@@ -1,7 +1,7 @@
-//! What to try next with a system: a ladder of runs, each with one thing wrong, as data.
+//! Guided lessons: a sequence of experiments with a system, each of which injects one fault.
 //!
-//! What a run teaches is claimed only once it has shown it; until then it is
-//! said what to watch for.
+//! A lesson states its conclusion only once the run has shown it; until then it says what to watch
+//! for.
 
 use crate::engine::model::protocol::NodeId;
 use crate::engine::scenario::Scenario;
@@ -9,22 +9,22 @@ use crate::engine::world::World;
 use serde_json::Value;
 use std::fmt;
 
-/// One rung of the ladder: a cluster as it is, with one thing wrong.
+/// One experiment: the current cluster with one fault injected.
 ///
-/// All that it says is said of a scenario with nothing in its script.
+/// Its functions take a scenario with an empty script.
 #[derive(Clone, Copy)]
 pub struct Lesson {
     /// The question that leads to it.
     pub asks: &'static str,
-    /// What the button says that opens it.
+    /// The label of the button that opens it.
     pub button: &'static str,
-    /// What is done to the run: entries of its script.
+    /// The script actions that it adds.
     pub script: fn(&Scenario) -> Vec<Value>,
     /// What to watch for.
     pub watch: fn(&Scenario) -> String,
-    /// Whether a run has shown by now what it is about.
+    /// Whether the run has shown the effect yet.
     pub shown: fn(&dyn World) -> bool,
-    /// What it has shown then.
+    /// The conclusion, displayed once it has.
     pub taught: fn(&Scenario) -> String,
 }
 
@@ -34,12 +34,12 @@ impl fmt::Debug for Lesson {
     }
 }
 
-/// Why a phase is there: told to newcomers when the first message of its kind leaves.
+/// The purpose of a protocol phase, shown to beginners when its first message is sent.
 #[derive(Clone, Copy)]
 pub struct Reason {
     /// The kind of message, by its name.
     pub kind: &'static str,
-    /// The reason, in a run of this scenario.
+    /// The explanation for this scenario.
     pub says: fn(&Scenario) -> String,
 }
 
@@ -49,7 +49,7 @@ impl fmt::Debug for Reason {
     }
 }
 
-/// How many operations were asked for so far, and how many were answered.
+/// How many requests have been issued so far, and how many have been answered.
 #[must_use]
 pub fn asked_and_answered(world: &dyn World) -> (u64, u64) {
     let cast = &world.scenario().cast;
@@ -62,7 +62,7 @@ pub fn asked_and_answered(world: &dyn World) -> (u64, u64) {
     })
 }
 
-/// Whether no promise broke so far, but those that are held against the end.
+/// Whether no property is violated so far, ignoring those evaluated on demand, not on claims.
 #[must_use]
 pub fn unbroken(world: &dyn World) -> bool {
     let promises = world.properties();

@@ -1,9 +1,9 @@
-//! Logical time of any run: a number for everything that nodes do, and vector clocks.
+//! Lamport timestamps and vector clocks, computed from the trace of any run.
 //!
-//! What counts is what a node sends, what it receives, and what it does of itself, such as when a
-//! timer runs out. A number is one more than that of what came before it at the node, and than that
-//! of the sending of what is received (Lamport, Time, clocks, and the ordering of events in a
-//! distributed system, CACM 1978). Nodes know nothing of these numbers.
+//! Sends, receives and local events, such as timer expiries, are counted. An event's timestamp is
+//! one more than the maximum of its node's previous timestamp and, for a receive, that of the send
+//! (Lamport, Time, clocks, and the ordering of events in a distributed system, CACM 1978). The
+//! nodes themselves do not see these timestamps.
 
 pub(crate) mod timeline;
 
@@ -14,44 +14,44 @@ use crate::engine::scenario::Scenario;
 use crate::engine::trace::event_log::EventLog;
 use crate::engine::trace::{Event, EventId, EventKind, place};
 
-/// No more than this is numbered.
+/// Timestamping stops after this many events.
 const MOST: usize = 1_000_000;
 
-/// Among no more nodes than this, vector clocks are kept as well.
+/// Vector clocks are stored too for runs with at most this many nodes.
 const VECTOR_NODES: usize = 6;
-/// Of so many stamps, from the start of the run.
+/// They are stored only for this many events from the start of the run.
 const MOST_VECTORS: usize = 50_000;
 
-/// Something that a node did, and its number.
+/// An event of a node with its Lamport timestamp.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct LamportTimestamp {
-    /// Which event.
+    /// The event.
     pub event: EventId,
-    /// When.
+    /// Its simulated time.
     pub at: Time,
-    /// Its number.
+    /// Its Lamport timestamp.
     pub number: u32,
-    /// Whether the node did it of itself, and has sent nothing with it so far.
+    /// Whether it is a local event that has sent no message so far.
     alone: bool,
 }
 
-/// The numbers of a run, as far as it was looked through.
+/// The logical timestamps of a run, computed incrementally.
 #[derive(Clone, Debug, Default)]
 pub struct LogicalTime {
     by: Vec<Vec<LamportTimestamp>>,
-    /// The vector clocks of the first of them.
+    /// Per node, the vector clocks of its first events.
     vectors: Vec<Vec<[u32; VECTOR_NODES]>>,
-    /// The event that is looked at next.
+    /// The next event to process.
     next: EventId,
     count: usize,
-    /// Whether something was missed: numbers after that would be wrong.
+    /// Whether events were missed, which would make later timestamps wrong.
     torn: bool,
-    /// The latest event that the script placed at a node. All that it sends is part of it.
+    /// The latest event that the script placed at a node. Its sends are part of the same event.
     scripted: Option<EventId>,
 }
 
 impl LogicalTime {
-    /// Goes on through the events of a run with so many nodes, from where it stopped.
+    /// Processes the events that are new since the last call, for a run of `nodes` nodes.
     pub fn look(&mut self, events: &[Event], nodes: usize) {
         self.by.resize(nodes, Vec::new());
         self.vectors.resize(nodes, Vec::new());
@@ -79,7 +79,7 @@ impl LogicalTime {
                     return;
                 }
                 if with.is_some() {
-                    // It sends this as what it does: that is one thing.
+                    // A local event and the send that it causes count as one event.
                     self.by[event.node.index()].pop();
                     self.count -= 1;
                 }
@@ -104,7 +104,7 @@ impl LogicalTime {
         }
     }
 
-    /// Gives the last stamp of the event's node its vector clock.
+    /// Stores the vector clock for the latest timestamp of the event's node.
     fn add_vector(&mut self, event: &Event) {
         let node = event.node.index();
         let count = self.by[node].len();
@@ -120,8 +120,8 @@ impl LogicalTime {
         self.vectors[node].push(vector);
     }
 
-    /// The vector clock of an event, or of what its node did last by then, without a search through
-    /// its past; `None` among many nodes, and late in a long run.
+    /// The stored vector clock of an event, or of its node's latest event before it. This needs no
+    /// search of the causal past, but is `None` with many nodes or late in a long run.
     #[must_use]
     pub fn kept_vector(&self, node: NodeId, event: EventId) -> Option<&[u32]> {
         let last = self.known(node, event).checked_sub(1)?;
@@ -129,13 +129,13 @@ impl LogicalTime {
         vector.get(..self.by.len())
     }
 
-    /// Whether every number is known, from the beginning of the run on.
+    /// Whether all timestamps from the start of the run are known.
     #[must_use]
     pub const fn whole(&self) -> bool {
         !self.torn && self.count <= MOST
     }
 
-    /// What a node did between two instants, both included.
+    /// The timestamps of a node between two instants, inclusive.
     #[must_use]
     pub fn within(&self, node: NodeId, from: Time, to: Time) -> &[LamportTimestamp] {
         let all = self.by.get(node.index()).map_or(&[][..], Vec::as_slice);
@@ -144,7 +144,7 @@ impl LogicalTime {
         &all[first..after.max(first)]
     }
 
-    /// The number of an event, or of what its node did last by then.
+    /// The Lamport timestamp of an event, or of its node's latest event before it.
     #[must_use]
     pub fn number(&self, node: NodeId, event: EventId) -> Option<u32> {
         let known = self.known(node, event);
@@ -152,7 +152,7 @@ impl LogicalTime {
         stamp.map(|stamp| stamp.number)
     }
 
-    /// The vector clock of the event whose past this is: how much is known of each node.
+    /// The vector clock of the event with this causal cone.
     #[must_use]
     pub fn vector(&self, cone: &Cone) -> Vec<usize> {
         let past = (0..).map(NodeId).zip(&cone.past);
@@ -160,14 +160,14 @@ impl LogicalTime {
         known.collect()
     }
 
-    /// How much a node had done by an event.
+    /// How many timestamped events a node has up to and including `event`.
     fn known(&self, node: NodeId, event: EventId) -> usize {
         let all = self.by.get(node.index()).map_or(&[][..], Vec::as_slice);
         all.partition_point(|stamp| stamp.event <= event)
     }
 }
 
-/// The name that the script gives the event of a stamp, if it gives one.
+/// The name that the script gives to a timestamped event, if any.
 #[must_use]
 pub fn name_of(
     stamp: &LamportTimestamp,
@@ -192,7 +192,7 @@ pub fn name_of(
     }
 }
 
-/// A vector as papers write it.
+/// A vector clock in the usual notation: `[2,0,1]`.
 #[must_use]
 pub fn written(vector: &[usize]) -> String {
     let parts: Vec<String> = vector.iter().map(ToString::to_string).collect();
@@ -221,7 +221,7 @@ mod tests {
         let world = run(&find("vector-tells").expect("a preset").scenario());
         let events = &world.event_log().events;
         let mut stamps = LogicalTime::default();
-        // In pieces, as a run grows.
+        // Incrementally, as in a growing run.
         stamps.look(&events[..20], world.nodes());
         stamps.look(events, world.nodes());
         for node in (0..world.nodes() as u16).map(NodeId) {

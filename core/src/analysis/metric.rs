@@ -1,8 +1,7 @@
-//! What is measured of a run, as data: a name, a unit, a sentence, and how it is found.
+//! Metrics as data: each has a name, a unit, a description and a function that measures it.
 //!
-//! General metrics are here; a system names those that say something about it in
-//! its [`System`](crate::systems::System), beside its own. Reports, files and pages loop
-//! over them.
+//! This module has the general metrics. A system lists those that apply to it, and its own, in its
+//! [`System`](crate::systems::System). Reports, exports and the page iterate over that list.
 
 use crate::engine::base::sorted::ascending;
 use crate::engine::base::time::{Span, Time};
@@ -11,18 +10,18 @@ use crate::engine::world::World;
 pub use crate::engine::world::asked;
 use std::fmt::{self, Debug};
 
-/// One number that is measured of a run so far.
+/// A numeric measurement of a run so far.
 #[derive(Clone, Copy)]
 pub struct Metric {
-    /// Its name in reports, with its unit at the end where it has one.
+    /// Its identifier in reports, with its unit as a suffix if it has one.
     pub name: &'static str,
-    /// Its name on screen.
+    /// Its display name.
     pub title: &'static str,
-    /// What it says, in a sentence.
+    /// A one-sentence description.
     pub says: &'static str,
-    /// What it is counted in.
+    /// Its unit.
     pub unit: Unit,
-    /// Finds it; `None` where there is nothing to measure yet.
+    /// Computes it; `None` if there is nothing to measure yet.
     pub measure: fn(&dyn World) -> Option<f64>,
 }
 
@@ -32,21 +31,21 @@ impl Debug for Metric {
     }
 }
 
-/// What a metric is counted in.
+/// The unit of a metric.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Unit {
-    /// A number of things.
+    /// A count.
     Count,
     /// Milliseconds.
     Ms,
-    /// Things a second.
+    /// A rate per second.
     PerSecond,
-    /// A share of 1.
+    /// A fraction from 0 to 1, displayed as a percentage.
     Share,
 }
 
 impl Unit {
-    /// What stands behind the number on screen.
+    /// The unit symbol displayed after a number.
     #[must_use]
     pub const fn sign(self) -> &'static str {
         match self {
@@ -57,7 +56,7 @@ impl Unit {
         }
     }
 
-    /// The number as screens show it, without its sign.
+    /// Formats a value for display, without the unit symbol.
     #[must_use]
     pub fn shown(self, value: f64) -> String {
         match self {
@@ -70,7 +69,7 @@ impl Unit {
     }
 }
 
-/// How many operations were asked for.
+/// The number of requests issued.
 pub const ASKED: Metric = Metric {
     name: "asked",
     title: "Requests",
@@ -79,7 +78,7 @@ pub const ASKED: Metric = Metric {
     measure: |world| Some(asked(world).count() as f64),
 };
 
-/// How many operations were answered.
+/// The number of requests answered.
 pub const ANSWERED: Metric = Metric {
     name: "answered",
     title: "Responses",
@@ -88,7 +87,7 @@ pub const ANSWERED: Metric = Metric {
     measure: |world| Some(took(world).count() as f64),
 };
 
-/// How many operations came to nothing.
+/// The number of requests that failed.
 pub const FAILED: Metric = Metric {
     name: "failed",
     title: "Failed",
@@ -101,7 +100,7 @@ pub const FAILED: Metric = Metric {
     },
 };
 
-/// How many reads were answered with old data, where results name the write that was read.
+/// The fraction of stale reads, for systems whose results identify the write that was read.
 pub const STALE: Metric = Metric {
     name: "stale",
     title: "Stale reads",
@@ -116,7 +115,7 @@ pub const STALE: Metric = Metric {
     },
 };
 
-/// How many answers a second.
+/// Responses per second.
 pub const THROUGHPUT: Metric = Metric {
     name: "answered_per_s",
     title: "Throughput",
@@ -128,7 +127,7 @@ pub const THROUGHPUT: Metric = Metric {
     },
 };
 
-/// The mean time to an answer.
+/// The mean response latency.
 pub const LATENCY_MEAN: Metric = Metric {
     name: "latency_mean_ms",
     title: "Mean latency",
@@ -141,7 +140,7 @@ pub const LATENCY_MEAN: Metric = Metric {
     },
 };
 
-/// Half of the answers took no longer.
+/// The median response latency.
 pub const LATENCY_P50: Metric = Metric {
     name: "latency_p50_ms",
     title: "Median latency",
@@ -150,7 +149,7 @@ pub const LATENCY_P50: Metric = Metric {
     measure: |world| percentile(world, 50),
 };
 
-/// Nine of ten answers took no longer.
+/// The 90th percentile of response latency.
 pub const LATENCY_P90: Metric = Metric {
     name: "latency_p90_ms",
     title: "p90 latency",
@@ -159,7 +158,7 @@ pub const LATENCY_P90: Metric = Metric {
     measure: |world| percentile(world, 90),
 };
 
-/// 99 of a hundred answers took no longer.
+/// The 99th percentile of response latency.
 pub const LATENCY_P99: Metric = Metric {
     name: "latency_p99_ms",
     title: "p99 latency",
@@ -168,7 +167,7 @@ pub const LATENCY_P99: Metric = Metric {
     measure: |world| percentile(world, 99),
 };
 
-/// How many messages were sent for each answer.
+/// Messages sent per response.
 pub const MESSAGES_PER_ANSWER: Metric = Metric {
     name: "messages_per_answer",
     title: "Messages per response",
@@ -180,7 +179,7 @@ pub const MESSAGES_PER_ANSWER: Metric = Metric {
     },
 };
 
-/// How many messages were lost or not taken.
+/// The number of messages lost in transit or discarded on arrival.
 pub const DROPPED: Metric = Metric {
     name: "dropped",
     title: "Messages lost",
@@ -189,7 +188,7 @@ pub const DROPPED: Metric = Metric {
     measure: |world| Some(world.stats().dropped.iter().sum::<u64>() as f64),
 };
 
-/// What most systems that answer clients measure.
+/// The default metrics of a system that serves clients.
 pub const USUAL: &[&Metric] = &[
     &ASKED,
     &ANSWERED,
@@ -202,7 +201,7 @@ pub const USUAL: &[&Metric] = &[
     &DROPPED,
 ];
 
-/// How long each answer took that was accepted so far.
+/// The latency of each response accepted so far.
 pub(crate) fn took(world: &dyn World) -> impl Iterator<Item = Span> {
     let now = world.now();
     asked(world).filter_map(move |asked| {
@@ -211,27 +210,27 @@ pub(crate) fn took(world: &dyn World) -> impl Iterator<Item = Span> {
     })
 }
 
-/// How long each answer took that was accepted so far, shortest first.
+/// The latency of each response accepted so far, in ascending order.
 #[must_use]
 pub fn latencies(world: &dyn World) -> Vec<Span> {
     let all = ascending(took(world).map(|took| took.0));
     all.into_iter().map(Span).collect()
 }
 
-/// The least latency that `per_cent` of a hundred answers do not exceed, in milliseconds.
+/// A percentile of response latency, in milliseconds.
 fn percentile(world: &dyn World, per_cent: usize) -> Option<f64> {
     let mut all: Vec<Span> = took(world).collect();
     let place = place(all.len(), per_cent);
     (place < all.len()).then(|| all.select_nth_unstable(place).1.ms())
 }
 
-/// The least of sorted values that `per_cent` of a hundred do not exceed; `None` of nothing.
+/// The nearest-rank percentile of sorted values; `None` if there are none.
 #[must_use]
 pub fn rank(sorted: &[Span], per_cent: usize) -> Option<Span> {
     sorted.get(place(sorted.len(), per_cent)).copied()
 }
 
-/// The place of that value among `count` in order.
+/// The index of the nearest-rank percentile among `count` sorted values.
 fn place(count: usize, per_cent: usize) -> usize {
     (count * per_cent).div_ceil(100).max(1) - 1
 }

@@ -1,30 +1,30 @@
-//! How the page opens a system: with which run, which chart, and which settings first.
+//! A system's initial view on the page: its preset, speed, panel and main settings.
 
-/// What the page shows first of a system. Scenarios and links mean what they mean without it.
+/// The initial view of a system. It does not affect the meaning of scenarios or links.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Opening {
     /// The preset that the system switcher opens; without one, the default scenario.
     pub preset: Option<&'static str>,
-    /// Its speed in simulated milliseconds per second, where the page's own choice would not show
-    /// the system's idea within ten seconds.
+    /// The playback speed in simulated milliseconds per second, if the page's default would not
+    /// show the system's main idea within ten seconds.
     pub speed: Option<f64>,
-    /// A telling instant of it, in milliseconds, for the picture in the switcher.
+    /// A representative instant, in milliseconds, for the thumbnail in the switcher.
     pub still_ms: u64,
-    /// What lies below the stage.
+    /// The panel below the stage.
     pub panel: Panel,
-    /// The settings that come first, by name: a knob of the system or of its workload, the plural
-    /// of a role for its count, `latency`, `loss`, or `byzantine` for who lies and how.
+    /// The settings listed first, by name: a knob of the system or of its workload, the plural of a
+    /// role for its count, `latency`, `loss`, or `byzantine` for the Byzantine nodes and behaviour.
     pub settings: &'static [&'static str],
 }
 
-/// What lies below the stage until somebody chooses.
+/// The panel shown below the stage until the user picks another.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Panel {
     /// The space-time diagram.
     SpaceTime,
-    /// The same as the main picture, with more room than the stage.
+    /// The space-time diagram as the main view, larger than the stage.
     LargeSpaceTime,
-    /// The chart at this place among the system's charts.
+    /// The system's chart with this index.
     Chart(u8),
 }
 

@@ -1,7 +1,7 @@
 //! Display names of operations: `put x = 7`, `get x`, `request 3 of C5` or `job 1 of C5`.
 //!
-//! Reports, traces, witnesses and portraits identify an operation as `c5#3`. [`Operations`] replaces
-//! such identifiers in any text, using the verb and the key that the run issued.
+//! Reports, traces, witnesses and node details identify an operation as `c5#3`. [`Operations`]
+//! replaces such identifiers in any text, using the verb and the key that the run issued.
 
 use crate::engine::check::consistency::{has_siblings, value_of};
 use crate::engine::check::property::Witness;
@@ -18,7 +18,7 @@ use crate::t;
 /// The names of the first keys; the others are numbered.
 const KEYS: [&str; 3] = ["x", "y", "z"];
 
-/// What a key is called: `x`, `y`, `z`, then `k3`.
+/// The display name of a key: `x`, `y`, `z`, then `k3`.
 #[must_use]
 pub fn key_name(key: u32) -> String {
     let letter = KEYS.get(key as usize);
@@ -34,7 +34,7 @@ impl Spec {
     }
 }
 
-/// How much room an operation's name has.
+/// The long or short form of an operation's name.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Form {
     /// In a sentence: `put x = 7`, `request 3 of C5`.
@@ -100,7 +100,7 @@ impl<'a> Operations<'a> {
         })
     }
 
-    /// A text with the name of each operation in place of its identifier.
+    /// Replaces each operation identifier in a text with its display name.
     #[must_use]
     pub fn resolve(&self, text: &str) -> String {
         self.replace(text, |_| Form::Full)
@@ -112,8 +112,8 @@ impl<'a> Operations<'a> {
         self.replace(text, |_| Form::Compact)
     }
 
-    /// What a witness says. The writes that it lists beside another operation are values that this
-    /// one saw, so they read `x = 7`.
+    /// The text of a witness. Writes that it lists beside another operation are values which that
+    /// operation observed, so they read `x = 7`.
     #[must_use]
     pub fn witness(&self, witness: &Witness) -> String {
         let listed = |op: Op| witness.values.contains(&op.to_string());
@@ -128,7 +128,7 @@ impl<'a> Operations<'a> {
         }))
     }
 
-    /// A text that calls keys what operations call them: `key x` for `key 0`.
+    /// Replaces key numbers in a text with their display names: `key x` for `key 0`.
     #[must_use]
     pub fn with_keys(&self, text: String) -> String {
         if !self.spec.stores_keys() {

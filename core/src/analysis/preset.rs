@@ -1,4 +1,4 @@
-//! Named scenarios, each with a story and a promise that a test holds. Each system brings its own.
+//! Presets: named scenarios, each with a description and an expected outcome that a test checks.
 
 use crate::engine::scenario::Scenario;
 pub use crate::engine::trace::DropReason;
@@ -12,34 +12,34 @@ pub struct Preset {
     pub title: &'static str,
     /// The chapter of the gallery in which it stands.
     pub chapter: Chapter,
-    /// What it is about, in a sentence or two.
+    /// A description of one or two sentences.
     pub story: &'static str,
     /// What to watch for, in a line.
     pub watch: &'static str,
     /// The scenario document.
     pub document: &'static str,
-    /// The preset that shows the other side: safe where this one breaks, or the reverse.
+    /// The contrasting preset: safe where this one violates a property, or the reverse.
     pub counterpart: Option<&'static str>,
-    /// What the run shows.
+    /// The expected outcome.
     pub expects: Expect,
 }
 
 /// The chapters of the gallery.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Chapter {
-    /// Nothing goes wrong.
+    /// Fault-free operation.
     Normal,
-    /// Nodes stop and come back.
+    /// Nodes crash and restart.
     Crashes,
     /// Messages are lost.
     Omissions,
-    /// Things take too long.
+    /// Delays and timing failures.
     Timing,
-    /// The network falls apart.
+    /// Network partitions.
     Partitions,
-    /// Traitors that the protocol withstands.
+    /// Byzantine faults that the protocol tolerates.
     Traitors,
-    /// More than the protocol withstands.
+    /// More faults than the protocol tolerates.
     BeyondTheBound,
 }
 
@@ -59,23 +59,23 @@ impl Chapter {
     }
 }
 
-/// What a run shows, for the test that holds a preset to it.
+/// The expected outcome of a preset, which a test checks.
 #[derive(Clone, Copy, Debug)]
 pub struct Expect {
-    /// The promises that break; all others hold.
+    /// The properties that are violated; all others hold.
     pub breaks: &'static [&'static str],
-    /// How many requests are answered: at least, and at most.
+    /// The minimum and maximum number of requests answered.
     pub answered: (usize, usize),
-    /// The view that honest replicas reach: at least, and at most.
+    /// The minimum and maximum view that correct replicas reach.
     pub view: (u32, u32),
-    /// Reasons for which messages are lost in this run, among others.
+    /// Drop reasons that must occur in the run; others may occur too.
     pub drops: &'static [DropReason],
 }
 
 impl Preset {
     /// The scenario.
     ///
-    /// A test reads each document, so the default stands for one that cannot be read.
+    /// Falls back to the default scenario if the document is invalid, which a test rules out.
     #[must_use]
     pub fn scenario(&self) -> Scenario {
         Scenario::parse(self.document).unwrap_or_default()

@@ -1,7 +1,7 @@
-//! What a space-time diagram shows and where, the same in the page and in files.
+//! The layout and content of a space-time diagram, shared by the page and the exports.
 //!
-//! Time runs to the right and each node has a lane. A message slants from lane to lane, and what
-//! happens at a node is a sign on its lane. Pictures choose colours and shapes by themselves.
+//! Time runs to the right and each node has a lane. A message is an arrow between lanes, and an
+//! event at a node is a marker ([`Sign`]) on its lane. Renderers choose colours and shapes.
 
 use crate::engine::base::time::Time;
 use crate::engine::check::property::PropertyStatus;
@@ -17,33 +17,33 @@ const MINUTE: f64 = 6e7;
 /// The steps between ticks further apart than 20 seconds, in minutes.
 const MINUTES: [f64; 10] = [0.5, 1.0, 2.0, 5.0, 10.0, 15.0, 30.0, 60.0, 120.0, 360.0];
 
-/// How instants and lanes lie over a picture, in the picture's own unit of length.
+/// Maps instants and lanes to coordinates, in the renderer's unit of length.
 #[derive(Clone, Copy, Debug)]
 pub struct Grid {
     /// The instant at the left edge, in microseconds.
     pub from: f64,
     /// The time from there to the right edge, in microseconds.
     pub span: f64,
-    /// Where the left edge is.
+    /// The x coordinate of the left edge.
     pub left: f64,
-    /// How far the right edge is from it.
+    /// The distance from the left edge to the right edge.
     pub width: f64,
-    /// Where the first lane is.
+    /// The y coordinate of the first lane.
     pub top: f64,
-    /// How far one lane is from the next.
+    /// The distance between adjacent lanes.
     pub gap: f64,
-    /// Whose lanes these are.
+    /// The nodes, which determine the order of the lanes.
     pub cast: Membership,
 }
 
 impl Grid {
-    /// How far to the right an instant is.
+    /// The x coordinate of an instant.
     #[must_use]
     pub fn x(&self, at: Time) -> f64 {
         self.left + (at.0 as f64 - self.from) / self.span * self.width
     }
 
-    /// How far down the lane of a node is.
+    /// The y coordinate of a node's lane.
     #[must_use]
     pub fn y(&self, node: NodeId) -> f64 {
         self.top + f64::from(self.cast.lane(node)) * self.gap
@@ -55,7 +55,8 @@ impl Grid {
         Time((self.from + self.span) as u64)
     }
 
-    /// Round instants that are at least `apart` from each other, and the step between them in microseconds.
+    /// The step between axis ticks in microseconds, and the ticks: round instants drawn at least
+    /// `apart` from each other.
     pub fn ticks(&self, apart: f64) -> (u64, impl Iterator<Item = Time> + use<>) {
         let step = round_step(self.span / self.width * apart) as u64;
         let (from, end) = (self.from as u64, self.from + self.span);
@@ -66,7 +67,7 @@ impl Grid {
     }
 }
 
-/// The least round number of microseconds that is no less.
+/// The smallest round number of microseconds that is at least `least`.
 fn round_step(least: f64) -> f64 {
     let minutes = MINUTES.iter().map(|minutes| minutes * MINUTE);
     if least > 2e7
@@ -85,7 +86,7 @@ fn round_step(least: f64) -> f64 {
     }
 }
 
-/// One copy of a message and what became of it.
+/// One copy of a message, delivered or lost.
 #[derive(Clone, Copy, Debug)]
 pub struct Arrow {
     /// The copy.
@@ -97,7 +98,7 @@ pub struct Arrow {
 }
 
 impl Arrow {
-    /// The arrow that an event is the end of.
+    /// The arrow that ends at an event, if that is a delivery or a drop.
     #[must_use]
     pub fn of(event: &Event) -> Option<Self> {
         let (transit, lost) = match &event.what {
@@ -113,26 +114,26 @@ impl Arrow {
     }
 }
 
-/// What a sign stands for.
+/// The kind of event that a marker represents.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Kind {
-    /// A stage that may still change.
+    /// A tentative stage, which may still change.
     Reached(&'static str),
-    /// A stage that can no longer change.
+    /// A final stage, which can no longer change.
     Firm(&'static str),
-    /// A value executed; in the system's word for it.
+    /// A value was executed; holds the system's term for that.
     Executed(&'static str),
-    /// An answer accepted.
+    /// A client accepted a response.
     Answered,
-    /// A new round; in the system's word for it.
+    /// A new round began; holds the system's term for a round.
     Entered(&'static str),
-    /// A timer that ran out.
+    /// A timer expired.
     Timeout,
-    /// An order of the script, or its end.
+    /// A script action started or ended.
     Order,
-    /// A promise that broke.
+    /// A property was violated.
     Broken,
-    /// Anything else that a node says of itself, such as whom it suspects; files have no words for it.
+    /// Any other claim of a node, such as a suspicion; exports have no text for it.
     Noted,
 }
 
@@ -151,30 +152,30 @@ impl Kind {
         }
     }
 
-    /// Whether it is worth a note where there is room for few.
+    /// Whether it deserves a note in diagrams that have space for only a few.
     #[must_use]
     pub const fn notable(self) -> bool {
         !matches!(self, Self::Reached(_) | Self::Firm(_) | Self::Noted)
     }
 }
 
-/// Something that happens at a node, or to all of them.
+/// A marker for an event at one node or at all of them.
 #[derive(Clone, Copy, Debug)]
 pub struct Sign {
-    /// Which event.
+    /// The event.
     pub event: EventId,
-    /// When.
+    /// Its time.
     pub at: Time,
-    /// At which node; `None` for what concerns all of them.
+    /// Its node; `None` if it concerns all nodes.
     pub node: Option<NodeId>,
-    /// What it stands for.
+    /// Its kind.
     pub kind: Kind,
-    /// Whether it is the end of an order.
+    /// Whether it marks the end of a script action.
     pub over: bool,
 }
 
 impl Sign {
-    /// The sign that an event is worth.
+    /// The marker for an event, if it has one.
     #[must_use]
     pub fn of(event: &Event, scenario: &Scenario) -> Option<Self> {
         let mut node = Some(event.node);
@@ -226,9 +227,9 @@ fn claimed(claim: &Claim, scenario: &Scenario) -> Option<Kind> {
     })
 }
 
-/// What is written at the sign of an event, and what it says in a few words.
+/// The label of an event's marker, and a short description.
 ///
-/// Operations keep their identifiers, as only the run knows what they are.
+/// Operations keep their identifiers, because resolving them needs the run.
 #[must_use]
 pub fn words(
     event: &Event,
@@ -237,7 +238,7 @@ pub fn words(
 ) -> Option<(String, String)> {
     let title = |index: u32| {
         let title = scenario.script.get(index as usize)?.fault.title;
-        // Other languages write some words with a capital wherever they stand.
+        // Translations keep their case: some languages capitalize nouns anywhere in a sentence.
         Some(match t(title) {
             english if english == title => {
                 let (first, rest) = title.split_at_checked(1)?;

@@ -1,4 +1,4 @@
-//! The chapters, in the order of the course: one file and one line each.
+//! The registry of course chapters, in order: one file and one list entry each.
 //!
 //! They are compiled in with the feature `every-system`; a page that loads the course on demand
 //! registers them with [`add`], and until then has only [`LISTED`].
@@ -26,26 +26,26 @@ use std::sync::{PoisonError, RwLock};
 #[deprecated(note = "the page loads all chapters at once")]
 pub const TOGETHER: usize = 3;
 
-/// What is known of a chapter that is not here.
+/// The metadata of a chapter, available before it is loaded.
 #[derive(Clone, Copy, Debug)]
 pub struct Listed {
-    /// Its name in addresses and codes.
+    /// Its identifier in URLs and submission codes.
     pub name: &'static str,
     /// Its title.
     pub title: &'static str,
-    /// What it is about.
+    /// Its summary.
     pub story: &'static str,
-    /// How long it takes, more or less.
+    /// Its approximate duration.
     pub minutes: u8,
     /// How many steps it has.
     pub steps: usize,
-    /// The name of its file, without what comes after the dot.
+    /// Its file name without the extension.
     pub file: &'static str,
 }
 
 macro_rules! list {
     ($($chapter:ident,)*) => {
-        /// All chapters, here or not.
+        /// The metadata of all chapters, loaded or not.
         pub const LISTED: &[Listed] = &[$(Listed {
             name: $chapter::CHAPTER.name,
             title: $chapter::CHAPTER.title,
@@ -55,7 +55,7 @@ macro_rules! list {
             file: stringify!($chapter),
         }),*];
 
-        /// All chapters, whole.
+        /// All chapters with their content.
         pub const ALL: &[&Chapter] = &[$(&$chapter::CHAPTER),*];
     };
 }
@@ -85,13 +85,13 @@ const BUILT_IN: &[&Chapter] = &[];
 
 static ADDED: RwLock<Vec<&Chapter>> = RwLock::new(Vec::new());
 
-/// Adds a chapter that was fetched.
+/// Registers a chapter that was loaded on demand.
 pub fn add(chapter: &'static Chapter) {
     let mut added = ADDED.write().unwrap_or_else(PoisonError::into_inner);
     added.push(chapter);
 }
 
-/// The chapter at a place of the course, if it is here.
+/// The chapter with this index, if it is loaded.
 #[must_use]
 pub fn whole(place: usize) -> Option<&'static Chapter> {
     let name = LISTED.get(place)?.name;
@@ -100,7 +100,7 @@ pub fn whole(place: usize) -> Option<&'static Chapter> {
     all.find(|chapter| chapter.name == name).copied()
 }
 
-/// The place of the chapter of this name, or of this number from 1.
+/// The index of the chapter with this name or 1-based number.
 #[must_use]
 pub fn find(name: &str) -> Option<usize> {
     let number = name.parse::<usize>().ok();
@@ -111,7 +111,7 @@ pub fn find(name: &str) -> Option<usize> {
         .or_else(by_name)
 }
 
-/// A step by its name in codes: the chapter's name, a dot, and its number from 1.
+/// Looks up a step by its identifier: the chapter's name, a dot, and its 1-based number.
 #[must_use]
 pub fn step(name: &str) -> Option<&'static Step> {
     let (chapter, number) = name.rsplit_once('.')?;
@@ -120,7 +120,7 @@ pub fn step(name: &str) -> Option<&'static Step> {
     whole(place)?.steps.get(number.checked_sub(1)?)
 }
 
-/// What a step is until it says more of itself: one that is played, not written.
+/// The default values of a step's fields.
 const PLAIN: Step = Step {
     runs: &[],
     from_ms: 0,

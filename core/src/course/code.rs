@@ -1,7 +1,7 @@
-//! What a learner hands in: their progress as a code, and what of it can be reproduced.
+//! Submission codes: a learner's progress encoded as text, and its verification by replay.
 //!
-//! A code proves that its runs reach their goals, and nothing more: not who made them, when, or how
-//! often it was tried. Predictions are claims.
+//! A code proves only that its runs reach their goals: not who made them, when, or in how many
+//! attempts. Predictions cannot be verified.
 
 use super::chapters;
 use super::progress::{Progress, Record};
@@ -11,21 +11,21 @@ use crate::export::link::{self, ENGINE};
 use crate::text;
 use serde_json::Value;
 
-/// What stands before a code in an address.
+/// The prefix of a code in a URL.
 pub const MARK: &str = "#r=";
 
-/// What came of holding a step against its run.
+/// The result of verifying a step by replaying its run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Finding {
-    /// The run reaches the goal, with so many stars where those are given.
+    /// The run reaches the goal, with its stars if the step is scored.
     Reproduced(Option<u8>),
-    /// It does, but with another seed than this learner has: the run is somebody else's.
+    /// The run reaches the goal, but not with this learner's seed: it is somebody else's.
     OtherSeed,
-    /// It does not.
+    /// The run does not reach the goal.
     NotReproduced,
-    /// It does not, and another version of the engine made it.
+    /// The run does not reach the goal, and was made by another version of the engine.
     OtherVersion,
-    /// A prediction, or a goal without its run: nothing can be held against it.
+    /// A prediction, or a goal without its run: it cannot be verified.
     Claimed,
     /// This course has no such step.
     Unknown,
@@ -46,7 +46,7 @@ impl Finding {
     }
 }
 
-/// The code of what was done, without what was written in own words.
+/// Encodes progress as a code, without the free-text answers.
 #[must_use]
 pub fn encode(progress: &Progress) -> String {
     let mut document = progress.to_value();
@@ -57,10 +57,10 @@ pub fn encode(progress: &Progress) -> String {
     link::pack(&document)
 }
 
-/// Reads a code, or an address that ends with one; also says which version of the engine made it.
+/// Decodes a code, or a URL that ends with one; also returns the engine version that made it.
 ///
 /// # Errors
-/// Says in words what is wrong with it.
+/// Describes why the code is invalid.
 pub fn decode(text: &str) -> Result<(Progress, String), Problem> {
     let code = text.split_once(MARK).map_or(text, |(_, code)| code);
     let document = link::read_packed(code)?;
@@ -69,7 +69,7 @@ pub fn decode(text: &str) -> Result<(Progress, String), Problem> {
     Ok((Progress::from_value(&document)?, engine))
 }
 
-/// Runs again what a learner says of a step, and holds it against its goal.
+/// Replays the run that a learner submitted for a step, and checks it against the step's goal.
 #[must_use]
 pub fn check(progress: &Progress, name: &str, record: &Record, engine: &str) -> Finding {
     let Some(step) = chapters::step(name) else {

@@ -1,4 +1,4 @@
-//! What the course reads off runs: events, counts and times, each by a question in a line.
+//! Queries over runs for course chapters: events, counts and times.
 
 use crate::analysis::metric;
 use crate::engine::base::time::{Span, Time};
@@ -13,24 +13,24 @@ use crate::engine::world::World;
 use crate::systems;
 use crate::t;
 
-/// What happened so far, as far as it is remembered.
+/// The events so far that are still in the event log.
 #[must_use]
 pub fn events(world: &dyn World) -> &[Event] {
     let events = &world.event_log().events;
     &events[..place(events, world.events())]
 }
 
-/// The first event that is so.
+/// The first event that satisfies a predicate.
 pub fn first<'a>(world: &'a dyn World, so: &dyn Fn(&Event) -> bool) -> Option<&'a Event> {
     events(world).iter().find(|event| so(event))
 }
 
-/// The last event that is so.
+/// The last event that satisfies a predicate.
 pub fn last<'a>(world: &'a dyn World, so: &dyn Fn(&Event) -> bool) -> Option<&'a Event> {
     events(world).iter().rfind(|event| so(event))
 }
 
-/// How many events are so.
+/// How many events satisfy a predicate.
 pub fn count(world: &dyn World, so: &dyn Fn(&Event) -> bool) -> usize {
     events(world).iter().filter(|event| so(event)).count()
 }
@@ -41,13 +41,13 @@ pub const fn ms(ms: u64) -> Time {
     Time(ms * 1000)
 }
 
-/// Whether a client accepts an answer.
+/// Whether a client accepts a response.
 #[must_use]
 pub const fn answers(event: &Event) -> bool {
     matches!(event.what, EventKind::Claimed(Claim::Answered { .. }))
 }
 
-/// Whether a client gives up on an operation, or takes a default for it.
+/// Whether a client gives up on an operation, or uses a fallback.
 #[must_use]
 pub const fn fails(event: &Event) -> bool {
     matches!(event.what, EventKind::Claimed(Claim::Failed { .. }))
@@ -59,19 +59,19 @@ pub const fn executes(event: &Event) -> bool {
     matches!(event.what, EventKind::Claimed(Claim::Applied { .. }))
 }
 
-/// Whether a message leaves.
+/// Whether a message is sent.
 #[must_use]
 pub const fn sends(event: &Event) -> bool {
     matches!(event.what, EventKind::Sent { .. })
 }
 
-/// Whether a node's timer of this name runs out.
+/// Whether the timer with this name expires.
 #[must_use]
 pub fn runs_out(event: &Event, name: &str) -> bool {
     matches!(event.what, EventKind::TimerFired { timer } if timer == name)
 }
 
-/// Whether a node takes another one for faulty.
+/// Whether a node starts to suspect another.
 #[must_use]
 pub const fn suspects(event: &Event) -> bool {
     matches!(
@@ -80,7 +80,7 @@ pub const fn suspects(event: &Event) -> bool {
     )
 }
 
-/// Whether a node gets to the stage of this name.
+/// Whether a node reaches the stage with this name.
 #[must_use]
 pub fn reaches(world: &dyn World, event: &Event, name: &str) -> bool {
     let EventKind::Claimed(Claim::Reached { stage, .. }) = event.what else {
@@ -92,7 +92,7 @@ pub fn reaches(world: &dyn World, event: &Event, name: &str) -> bool {
         .is_some_and(|stage| stage.name == name)
 }
 
-/// Whether a message of the kind of this name leaves.
+/// Whether a message of the kind with this name is sent.
 #[must_use]
 pub fn sends_kind(world: &dyn World, event: &Event, name: &str) -> bool {
     let EventKind::Sent { kind, .. } = event.what else {
@@ -104,7 +104,7 @@ pub fn sends_kind(world: &dyn World, event: &Event, name: &str) -> bool {
         .is_some_and(|kind| kind.name == name)
 }
 
-/// The how many-th answer that a client accepts, from 1.
+/// The `nth` response that any client accepts, counting from 1.
 #[must_use]
 pub fn answer(world: &dyn World, nth: usize) -> Option<&Event> {
     events(world)
@@ -113,19 +113,19 @@ pub fn answer(world: &dyn World, nth: usize) -> Option<&Event> {
         .nth(nth - 1)
 }
 
-/// The last answer so far.
+/// The last response so far.
 #[must_use]
 pub fn last_answer(world: &dyn World) -> Option<&Event> {
     last(world, &answers)
 }
 
-/// The first answer after an instant.
+/// The first response after an instant.
 #[must_use]
 pub fn answer_after(world: &dyn World, after: Time) -> Option<&Event> {
     first(world, &|event| event.at > after && answers(event))
 }
 
-/// How many answers clients accept between two instants.
+/// How many responses clients accept between two instants, inclusive.
 #[must_use]
 pub fn answered_within(world: &dyn World, from: Time, to: Time) -> usize {
     count(world, &|event| {
@@ -133,13 +133,13 @@ pub fn answered_within(world: &dyn World, from: Time, to: Time) -> usize {
     })
 }
 
-/// How many milliseconds each answer took, in the order in which they were asked for, client by client.
+/// The latency of each response in milliseconds, by client and then in request order.
 #[must_use]
 pub fn took(world: &dyn World) -> Vec<f64> {
     metric::took(world).map(Span::ms).collect()
 }
 
-/// The answer that took longest.
+/// The response with the highest latency.
 #[must_use]
 pub fn slowest(world: &dyn World) -> Option<&Event> {
     let slowest = took(world).into_iter().fold(0.0, f64::max);
@@ -154,7 +154,7 @@ pub fn slowest(world: &dyn World) -> Option<&Event> {
     )
 }
 
-/// What the system measures under this name; 0 where there is nothing to measure.
+/// The value of the metric with this name; 0 if there is nothing to measure.
 #[must_use]
 pub fn measured(world: &dyn World, name: &str) -> f64 {
     let mut metrics = systems::metrics_of(world.scenario().spec.name).iter();
@@ -164,7 +164,7 @@ pub fn measured(world: &dyn World, name: &str) -> f64 {
         .unwrap_or(0.0)
 }
 
-/// The event with which the promise of this name breaks, if it does.
+/// The first violation of the property with this name, if any.
 #[must_use]
 pub fn broke<'a>(world: &'a dyn World, name: &str) -> Option<&'a Event> {
     let promises = world.properties();
@@ -176,7 +176,7 @@ pub fn broke<'a>(world: &'a dyn World, name: &str) -> Option<&'a Event> {
     })
 }
 
-/// The event with which the first promise breaks, if one does.
+/// The first violation of any property.
 #[must_use]
 pub fn breaks(world: &dyn World) -> Option<&Event> {
     first(world, &|event| {
@@ -184,7 +184,7 @@ pub fn breaks(world: &dyn World) -> Option<&Event> {
     })
 }
 
-/// Whether every operation that will ever be asked for was answered.
+/// Whether every request of the workload has been answered.
 #[must_use]
 pub fn all_answered(world: &dyn World) -> bool {
     let scenario = world.scenario();
@@ -193,7 +193,7 @@ pub fn all_answered(world: &dyn World) -> bool {
     all > 0 && took(world).len() as i64 == all
 }
 
-/// Whether something has waited for its answer for so long by now.
+/// Whether any request has waited at least `long` for its response.
 #[must_use]
 pub fn waits(world: &dyn World, long: Span) -> bool {
     let now = world.now();
@@ -203,33 +203,33 @@ pub fn waits(world: &dyn World, long: Span) -> bool {
     })
 }
 
-/// How many orders of the script are a fault of this name.
+/// How many script actions inject the fault with this name.
 #[must_use]
 pub fn orders(scenario: &Scenario, fault: &str) -> u32 {
     let orders = scenario.script.iter();
     orders.filter(|order| order.fault.name == fault).count() as u32
 }
 
-/// Whether nothing but faults of these names was ordered.
+/// Whether the script has only the named faults and control actions.
 #[must_use]
 pub fn only(scenario: &Scenario, faults: &[&str]) -> bool {
     let mut orders = scenario.script.iter();
     orders.all(|order| faults.contains(&order.fault.name) || order.fault.family == Family::Control)
 }
 
-/// The nodes that an order of the script turns into traitors.
+/// How many nodes the script makes Byzantine.
 #[must_use]
 pub fn traitors(scenario: &Scenario) -> u32 {
     scenario.traitors_by(Time::NEVER).count() as u32
 }
 
-/// The last order that took effect so far.
+/// The last script action that has taken effect.
 #[must_use]
 pub fn last_order(world: &dyn World) -> Option<&Event> {
     last(world, &|event| matches!(event.what, EventKind::Ordered(_)))
 }
 
-/// To whom a message goes, if it goes to one node.
+/// The recipient of a unicast send.
 #[must_use]
 pub const fn recipient(event: &Event) -> Option<NodeId> {
     match event.what {
@@ -241,7 +241,7 @@ pub const fn recipient(event: &Event) -> Option<NodeId> {
     }
 }
 
-/// What is said of each run, with its name before it.
+/// Describes each run with `says`, prefixed with its name.
 #[must_use]
 pub fn each(runs: &[&dyn World], names: &[&str], says: &dyn Fn(&dyn World) -> String) -> String {
     let each = names.iter().zip(runs);
@@ -251,7 +251,7 @@ pub fn each(runs: &[&dyn World], names: &[&str], says: &dyn Fn(&dyn World) -> St
     format!("{}.", each.join("; "))
 }
 
-/// What the system measures under this name in each run: `says` is a template with its `{value}`.
+/// Describes a metric for each run; `says` is a template with a `{value}` placeholder.
 #[must_use]
 pub fn compared(runs: &[&dyn World], names: &[&str], metric: &str, says: &str) -> String {
     each(runs, names, &|run| {
@@ -260,7 +260,7 @@ pub fn compared(runs: &[&dyn World], names: &[&str], metric: &str, says: &str) -
     })
 }
 
-/// How long the slowest answer took in each run.
+/// Describes the maximum latency of each run.
 #[must_use]
 pub fn waited(runs: &[&dyn World], names: &[&str]) -> String {
     let slowest = |run: &dyn World| took(run).into_iter().fold(0.0, f64::max);
@@ -281,16 +281,16 @@ pub fn by_kind(world: &dyn World) -> String {
     t!("{kinds}: {count} in all.", kinds, count)
 }
 
-/// Which of these numbers it is, by its place.
+/// The index of `value` among the options.
 #[must_use]
 pub fn one_of(value: u64, options: [u64; 3]) -> Option<usize> {
     options.iter().position(|option| *option == value)
 }
 
-/// Which of these numbers comes closest, by the ratio of the two; none of them is negative.
+/// The index of the option closest to `value` by ratio. No number may be negative.
 #[must_use]
 pub fn closest(value: f64, options: [f64; 3]) -> Option<usize> {
-    /// So little is nothing.
+    /// An epsilon that keeps ratios with zero finite.
     const NOTHING: f64 = 1e-3;
     let far = |option: f64| libm::log((value + NOTHING) / (option + NOTHING)).abs();
     let places = 0..options.len();

@@ -18,7 +18,7 @@ pub use mentions::Mentions;
 /// One term. Its texts are English, and are translated where they are shown.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Term {
-    /// Its identifier in addresses: `?term=split-brain`.
+    /// Its identifier in URLs: `?term=split-brain`.
     pub id: &'static str,
     /// The term as a heading: `Split brain`.
     pub name: &'static str,
@@ -35,7 +35,7 @@ pub struct Term {
 }
 
 impl Term {
-    /// Its name and its synonyms, in English and in the language that is spoken.
+    /// Its name and its synonyms, in English and in the current language.
     pub fn names(&self) -> impl Iterator<Item = &'static str> + use<> {
         let synonyms = [self.synonyms, t(self.synonyms)].into_iter();
         let synonyms = synonyms.flat_map(|list| list.split(',').map(str::trim));

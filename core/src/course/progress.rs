@@ -1,4 +1,4 @@
-//! What a learner has answered and reached, step by step.
+//! A learner's progress: answers and reached goals per step, and their JSON form.
 
 use super::Task;
 use super::chapters::{self, LISTED};
@@ -8,39 +8,39 @@ use crate::t;
 use litemap::LiteMap;
 use serde_json::{Map, Value, json};
 
-/// So many steps can be kept: more than there are.
+/// The maximum number of stored steps, which is more than the course has.
 const MOST: usize = 1000;
-/// The longest name, and the longest answer in one's own words, in letters.
+/// The maximum lengths of a name and of a free-text answer, in characters.
 const NAME: usize = 80;
 const WORDS: usize = 4000;
 
-/// How far a learner is.
+/// A learner's progress through the course.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Progress {
-    /// Who it is, as they call themselves; empty if they do not.
+    /// The learner's self-chosen name; may be empty.
     pub who: String,
-    /// The word of their course, if it has one: with it, each learner's goals have a seed of their own.
+    /// The course key; may be empty. If it is set, each learner's goals get their own seeds.
     pub course: String,
-    /// What came of each step, by its name.
+    /// The result of each step, by its identifier.
     pub steps: LiteMap<String, Record>,
-    /// What they wrote in their own words, by chapter.
+    /// The free-text answers, by chapter.
     pub words: LiteMap<String, String>,
 }
 
-/// What came of one step.
+/// The result of one step.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Record {
-    /// The answer that was given first, by its place.
+    /// The index of the first answer given.
     pub first: Option<u8>,
-    /// Whether that was right, or the goal was reached.
+    /// Whether that answer was correct, or the goal was reached.
     pub right: bool,
-    /// How often it was tried.
+    /// The number of attempts.
     pub tries: u32,
-    /// The code of a run that reached the goal.
+    /// The link code of a run that reached the goal.
     pub run: Option<String>,
 }
 
-/// The name of a step, by the places of its chapter and its own.
+/// The identifier of a step, from the indices of its chapter and of the step.
 #[must_use]
 pub fn name_of(chapter: usize, step: usize) -> String {
     let chapter = LISTED.get(chapter).map_or("", |chapter| chapter.name);
@@ -48,16 +48,16 @@ pub fn name_of(chapter: usize, step: usize) -> String {
 }
 
 impl Progress {
-    /// What came of a step, if it was tried.
+    /// The result of a step, if it was attempted.
     #[must_use]
     pub fn of(&self, chapter: usize, step: usize) -> Option<&Record> {
         self.steps.get(&name_of(chapter, step))
     }
 
-    /// The seed that the runs of a goal have for this learner, if the course has a word.
+    /// This learner's seed for the runs of a goal, if a course key is set.
     #[must_use]
     pub fn seed(&self, step: &str) -> Option<u64> {
-        /// FNV-1a of 64 bits, cut to what every reader of JSON keeps.
+        /// 64-bit FNV-1a, truncated to the integers that every JSON parser preserves.
         const BASIS: u64 = 0xcbf2_9ce4_8422_2325;
         const PRIME: u64 = 0x0100_0000_01b3;
         let words = format!("{}\n{}\n{step}", self.course, self.who);
@@ -66,7 +66,7 @@ impl Progress {
         (!self.course.is_empty()).then_some(hash & MAX_WHOLE as u64)
     }
 
-    /// Notes an answer; the first one stays.
+    /// Records an answer; only the first one is graded.
     pub fn answer(&mut self, chapter: usize, step: usize, answer: usize, right: bool) {
         let record = self.record(chapter, step);
         record.tries += 1;
@@ -75,7 +75,7 @@ impl Progress {
         }
     }
 
-    /// Notes a try at a goal, and the run that reached it if it did.
+    /// Records an attempt at a goal, and its run if it succeeded.
     pub fn attempt(&mut self, chapter: usize, step: usize, reached: bool, run: Option<String>) {
         let record = self.record(chapter, step);
         record.tries += 1;
@@ -90,7 +90,7 @@ impl Progress {
         if !self.steps.contains_key(&name) {
             self.steps.insert(name.clone(), Record::default());
         }
-        // It was put there a line above.
+        // The entry was inserted above.
         self.steps.get_mut(&name).unwrap_or_else(|| unreachable!())
     }
 
@@ -105,7 +105,7 @@ impl Progress {
         (0..steps).filter(done).count()
     }
 
-    /// The document that keeps it.
+    /// Serializes the progress as JSON.
     #[must_use]
     pub fn to_value(&self) -> Value {
         let steps = self.steps.iter();
@@ -119,10 +119,10 @@ impl Progress {
         json!({ "version": 1, "who": self.who, "course": self.course, "steps": steps, "words": words })
     }
 
-    /// Reads such a document.
+    /// Parses the JSON that [`Self::to_value`] writes.
     ///
     /// # Errors
-    /// Refuses what is none, and names the field. Steps that this course does not have are kept.
+    /// Rejects an invalid document, naming the field. Steps unknown to this course are kept.
     pub fn from_value(document: &Value) -> Result<Self, Problem> {
         let document = Field::new(document, "").object()?;
         document.only(&["version", "who", "course", "steps", "words", "engine"])?;
@@ -143,7 +143,7 @@ impl Progress {
     }
 }
 
-/// The fields of an object with names of its own.
+/// The entries of an object with arbitrary keys.
 fn entries(field: Option<Field<'_>>) -> Result<Vec<(String, Field<'_>)>, Problem> {
     let Some(field) = field else {
         return Ok(Vec::new());
@@ -197,7 +197,7 @@ impl Record {
         })
     }
 
-    /// Whether it can be held against a run: predictions are claims.
+    /// Whether the step can be verified by replay, which predictions and selections cannot.
     #[must_use]
     pub fn is_checked(&self, name: &str) -> bool {
         let step = chapters::step(name);

@@ -1,7 +1,7 @@
 //! One search over glossary terms, systems, presets, chapters and settings.
 //!
-//! It matches English and the language that is spoken, and tolerates synonyms, plurals and typos.
-//! Presets and settings are those of the systems that are registered.
+//! It matches English and the current language, and tolerates synonyms, plurals and typos. Presets
+//! and settings are those of the systems that are registered.
 
 pub(crate) mod words;
 
@@ -15,7 +15,7 @@ use std::cmp::Reverse;
 
 /// Characters of a query beyond this many are ignored.
 pub const MAX_QUERY: usize = 100;
-/// Words that a query may contain and a result need not.
+/// Stop words, which are ignored in queries and names.
 const FILLERS: [&str; 14] = [
     "a", "an", "and", "the", "of", "in", "what", "is", "der", "die", "und", "el", "la", "de",
 ];
@@ -38,15 +38,15 @@ pub enum Entry {
 /// How well an entry matches, from worst to best.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Match {
-    /// Its description has the words.
+    /// Its description contains the query's words.
     Mention,
-    /// A name of it has the words, with a typo; or is a part of the query.
+    /// One of its names contains the words with a typo, or is part of the query.
     Similar,
-    /// A name of it has the words.
+    /// One of its names contains the words.
     Partial,
-    /// A name of it is the query, with a typo.
+    /// One of its names equals the query except for a typo.
     Typo,
-    /// A name of it is the query.
+    /// One of its names equals the query.
     Exact,
 }
 
@@ -77,7 +77,7 @@ impl Entry {
         }
     }
 
-    /// The match, and by how many words the name that gave it differs from the query in length.
+    /// The best match, and the difference in word count between the matching name and the query.
     fn rate(self, query: &[String]) -> Option<(Match, Reverse<usize>)> {
         let names = self.names().into_iter().map(significant);
         let by_name = names.filter_map(|name| {
@@ -160,12 +160,12 @@ fn of_name(query: &[String], name: &[String]) -> Option<Match> {
     }
 }
 
-/// Whether `word` is `own` or, unless it is short, its beginning.
+/// Whether `word` equals `own` or, unless it is short, is a prefix of it.
 fn begins(own: &str, word: &str) -> bool {
     own == word || word.len() > 3 && own.starts_with(word)
 }
 
-/// One slip in a word of five letters or more, two from ten; swapped letters count as one.
+/// Allows one edit in a word of five letters or more, two from ten; a transposition counts as one.
 fn is_typo(own: &str, word: &str) -> bool {
     let allowed = (word.len() / 5).min(2);
     own.len().abs_diff(word.len()) <= allowed && strsim::osa_distance(own, word) <= allowed

@@ -1,4 +1,4 @@
-//! The runs of a step, made to their end piece by piece, and what they decide.
+//! Executes the runs of a course step incrementally, and computes the answer from them.
 
 use super::{Step, Task};
 use crate::engine::base::time::Time;
@@ -6,26 +6,26 @@ use crate::engine::scenario::Scenario;
 use crate::engine::trace::EventId;
 use crate::engine::world::{World, open};
 
-/// So many steps lie between two looks at whether there is time for more.
+/// The number of simulation steps between two checks of the time budget.
 const SLICE: u64 = 2_000;
-/// A run that brings more events than this is judged where it is.
+/// A run is cut off and evaluated once it exceeds this many events.
 const LONGEST: u64 = 3_000_000;
 
-/// Runs beside the one on stage.
+/// Runs that execute in the background.
 pub struct Trial {
     worlds: Vec<Box<dyn World>>,
-    /// How many of them are over.
+    /// How many of them have finished.
     over: usize,
 }
 
-/// What the runs of a prediction say.
+/// The correct answer to a prediction, computed from its runs.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct AnswerKey {
-    /// Which answer is right, by its place.
+    /// The index of the correct answer.
     pub right: usize,
-    /// When the run on stage decides it.
+    /// The time of the deciding event in the displayed run.
     pub at: Time,
-    /// With which event.
+    /// The deciding event.
     pub event: EventId,
 }
 
@@ -34,7 +34,7 @@ pub struct AnswerKey {
 pub type Verdict = AnswerKey;
 
 impl Trial {
-    /// Nothing has run yet.
+    /// Prepares the runs without executing them.
     #[must_use]
     pub fn new(scenarios: &[Scenario]) -> Self {
         let begun = |scenario: &Scenario| {
@@ -48,13 +48,13 @@ impl Trial {
         }
     }
 
-    /// Whether all runs are over.
+    /// Whether all runs have finished.
     #[must_use]
     pub fn is_over(&self) -> bool {
         self.over == self.worlds.len()
     }
 
-    /// Runs on, until all are over or `more` says that there is no more time.
+    /// Continues until all runs have finished or `more` returns `false`.
     pub fn go_on(&mut self, more: &mut dyn FnMut() -> bool) {
         while let Some(world) = self.worlds.get_mut(self.over) {
             let over = world.run_until(Time::NEVER, SLICE);
@@ -67,13 +67,14 @@ impl Trial {
         }
     }
 
-    /// The runs, as far as they are.
+    /// The runs in their current state.
     #[must_use]
     pub fn worlds(&self) -> Vec<&dyn World> {
         self.worlds.iter().map(|world| &**world).collect()
     }
 
-    /// What they say of a prediction; nothing before they are over, or of another sort of step.
+    /// The answer to a prediction; `None` until all runs have finished, or for another type of
+    /// step.
     #[must_use]
     pub fn verdict(&self, step: &Step) -> Option<AnswerKey> {
         let Task::Predict { right, decides, .. } = step.task else {
@@ -92,7 +93,7 @@ impl Trial {
     }
 }
 
-/// Whether a scenario reaches the goal of a step, with its stars where those are given.
+/// `Some` if a scenario reaches the goal of a step, with its stars if the step is scored.
 #[must_use]
 pub fn reaches(step: &Step, scenario: &Scenario) -> Option<Option<u8>> {
     if !step.admits(scenario) {

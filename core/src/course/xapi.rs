@@ -1,4 +1,4 @@
-//! What a learner did as statements of the Experience API (ADL, xAPI 1.0.3): who answered what, and how.
+//! Exports a learner's progress as Experience API statements (ADL, xAPI 1.0.3).
 
 use super::Task;
 use super::chapters::{LISTED, whole};
@@ -7,10 +7,10 @@ use serde_json::{Value, json};
 
 const ANSWERED: &str = "http://adlnet.gov/expapi/verbs/answered";
 const INTERACTION: &str = "http://adlnet.gov/expapi/activities/cmi.interaction";
-/// The answers of a question by their places.
+/// The identifiers of a question's answers, by index.
 const LETTERS: [&str; 3] = ["a", "b", "c"];
 
-/// The statement about one step, if it was tried; `home` is the address of the page.
+/// The statement about one step, if it was attempted; `home` is the URL of the page.
 #[must_use]
 pub fn statement(progress: &Progress, chapter: usize, at: usize, home: &str) -> Option<Value> {
     let record = progress.of(chapter, at)?;
@@ -38,7 +38,7 @@ pub fn statement(progress: &Progress, chapter: usize, at: usize, home: &str) -> 
     }))
 }
 
-/// A statement about each step that was tried, in the order of the course, as far as its chapter is here.
+/// A statement for each attempted step of the loaded chapters, in course order.
 #[must_use]
 pub fn statements(progress: &Progress, home: &str) -> Vec<Value> {
     let all = LISTED.iter().enumerate();

@@ -1,16 +1,16 @@
-//! What a text seems to be that is nothing of ours, so that its refusal can say so.
+//! File type detection for unsupported input, so that the error can say what the file is.
 
 use crate::engine::base::problem::Problem;
 use crate::{t, text};
 
-/// What a page opens, for a refusal.
+/// The inputs that the page can open, for error messages.
 pub const RUNS: &str = "a scenario or a report (JSON), a recorded trace (JSON lines), or a link";
-/// JSON that has nothing of a scenario in it.
+/// The description of JSON that contains no scenario.
 pub(crate) const JSON: &str = "JSON without a scenario";
 
-/// How files of other programs begin, in the order in which they are tried, and what they are.
+/// File signatures with their descriptions, in the order in which they are tried.
 ///
-/// Bytes that are no text stand here as the replacement character that a reader makes of them.
+/// Bytes that are not valid UTF-8 appear as the replacement character, as after lossy decoding.
 const BEGINNINGS: [(&str, &str); 20] = [
     ("<svg", "an SVG image"),
     ("<!doctype html", "a web page"),
@@ -34,16 +34,16 @@ const BEGINNINGS: [(&str, &str); 20] = [
     ("---\n", "YAML"),
 ];
 
-/// So many letters of a text are looked at.
+/// Only this many characters are examined.
 const LOOKED_AT: usize = 4_000;
 
-/// Refuses a text that is none of ours, in words that say what it seems to be and what can be opened.
+/// The error for unsupported input: what it seems to be, and what can be opened instead.
 #[must_use]
 pub fn refusal(text: &str) -> Problem {
     seems(kind(text))
 }
 
-/// Refuses what seems to be of this kind.
+/// The error for input of the given kind.
 pub(crate) fn seems(kind: &str) -> Problem {
     let message = t!(
         "it seems to be {kind}; what can be opened is {runs}",
@@ -53,7 +53,7 @@ pub(crate) fn seems(kind: &str) -> Problem {
     Problem::new("", message)
 }
 
-/// Whether a text may be a document: JSON, and not in lines.
+/// Whether a text may be a single JSON document, as opposed to JSON Lines.
 #[must_use]
 pub fn may_be_document(text: &str) -> bool {
     let text = text.trim_start();
@@ -64,7 +64,7 @@ pub fn may_be_document(text: &str) -> bool {
     (text.starts_with('{') || list) && !in_lines
 }
 
-/// What a text seems to be, with its article.
+/// Guesses the file type, as a noun phrase with its article.
 fn kind(text: &str) -> &'static str {
     let text: String = text.trim_start().chars().take(LOOKED_AT).collect();
     let start = text.to_lowercase();
@@ -102,12 +102,12 @@ fn is_object(line: &str) -> bool {
     line.starts_with('{') && line.trim_end().ends_with('}')
 }
 
-/// Whether a line is an event as traces have it.
+/// Whether a line looks like an event of a trace.
 fn is_event(line: &str) -> bool {
     is_object(line) && line.contains("\"event\":") && line.contains("\"at_ms\":")
 }
 
-/// Whether a line begins with the time of an entry, such as 12:34.
+/// Whether a line has a log timestamp, such as 12:34, near its start.
 fn has_time(line: &str) -> bool {
     let start = &line.as_bytes()[..line.len().min(32)];
     let digits = |pair: &[u8]| pair.iter().all(u8::is_ascii_digit);
@@ -116,7 +116,7 @@ fn has_time(line: &str) -> bool {
         .any(|five| digits(&five[..2]) && five[2] == b':' && digits(&five[3..]))
 }
 
-/// Whether lines have several columns, and all of them as many; a mark in quotes parts none.
+/// Whether all lines have the same number of columns, at least two; quoted separators are ignored.
 fn is_table(lines: &[&str], mark: char) -> bool {
     let parts = |line: &&str| -> usize {
         let outside = line.split('"').step_by(2);

@@ -1,10 +1,10 @@
-//! A run as a link: the scenario, packed into the text of an address.
+//! Shareable links: a scenario encoded in a URL.
 //!
-//! The full form is `#s=1.<code>`: the digit names the codec, the code is the
-//! scenario's canonical document, deflated and in base64url. The link's own
-//! fields stand beside the document's: `moment_ms`, `engine`, `trace`, `view`.
-//! A link that names its engine ends with a checksum, which older pages pass over.
-//! The readable form, for links made by hand, is a query: see [`read_query`].
+//! The full form is `#s=1.<code>`: the digit names the codec, and the code is the scenario's
+//! canonical document, deflated and in base64url. The link's own fields are stored beside the
+//! document's: `moment_ms`, `engine`, `trace`, `view`. A link that names its engine ends with a
+//! checksum, which older pages ignore. The readable form, for hand-written links, is a query
+//! string: see [`read_query`].
 
 use crate::engine::base::json::{self, Field};
 use crate::engine::base::problem::Problem;
@@ -26,15 +26,15 @@ mod query;
 pub use address::{find_in, is_link, query_of};
 pub use query::{is_parameter, read_query};
 
-/// The longest code that is read, and handed out, in letters.
+/// The maximum length of a code that is read or generated, in characters.
 pub const MAX_CODE: usize = 65_536;
 
-/// The version of the engine that runs scenarios here.
+/// The version of this engine.
 pub const ENGINE: &str = env!("CARGO_PKG_VERSION");
 
 const CODEC: &str = "1";
 const MAX_INFLATED: usize = 1_000_000;
-/// What stands before deflated data in the format of zlib, and how many bytes of checksum after it.
+/// The zlib header before the deflated data, and the length of the checksum after it.
 const ZLIB_HEAD: [u8; 2] = [0x78, 0x01];
 const CHECK: usize = 4;
 const BASE64: GeneralPurpose = GeneralPurpose::new(
@@ -51,9 +51,9 @@ pub struct LinkExtras {
     pub moment: Option<Time>,
     /// The version of the engine that made the link.
     pub engine: Option<String>,
-    /// The first half of the trace hash at the scenario's end, to tell a run that differs.
+    /// The first half of the final trace hash, to detect a run that diverges.
     pub trace: Option<u32>,
-    /// What the screen shows; the core does not look into it.
+    /// The page's view state, which is opaque to the core.
     pub view: Option<Value>,
 }
 
@@ -67,7 +67,7 @@ pub fn encode(scenario: &Scenario, extras: &LinkExtras) -> String {
     packed(&document, extras.engine.is_some())
 }
 
-/// Any document as a code, with its checksum.
+/// Encodes any document as a code, with a checksum.
 pub(crate) fn pack(document: &Value) -> String {
     packed(document, true)
 }
@@ -79,10 +79,10 @@ fn packed(document: &Value, checked: bool) -> String {
     format!("{CODEC}.{}", BASE64.encode(packed))
 }
 
-/// The link to hand out, from `#s=` on.
+/// The URL fragment to share, starting with `#s=`.
 ///
 /// # Errors
-/// Refuses a run whose link nobody would read: it is a file then.
+/// Fails if the code would exceed [`MAX_CODE`]; such a scenario must be shared as a file.
 pub fn fragment(scenario: &Scenario, extras: &LinkExtras) -> Result<String, Problem> {
     let code = encode(scenario, extras);
     if code.len() <= MAX_CODE {
@@ -96,7 +96,7 @@ pub fn fragment(scenario: &Scenario, extras: &LinkExtras) -> Result<String, Prob
     Err(Problem::new("link", message))
 }
 
-/// What was packed, if it is whole; links without a checksum are read for ever.
+/// Inflates the data if it is intact; links without a checksum remain supported indefinitely.
 fn unpack(packed: &[u8]) -> Option<String> {
     let zlib = [&ZLIB_HEAD, packed].concat();
     let text = match decompress_to_vec_zlib_with_limit(&zlib, MAX_INFLATED) {
@@ -107,11 +107,10 @@ fn unpack(packed: &[u8]) -> Option<String> {
     String::from_utf8(text).ok()
 }
 
-/// Reads a code.
+/// Decodes a code.
 ///
 /// # Errors
-/// Says in words whether the link is damaged, comes from a newer version, or
-/// holds a scenario that is refused.
+/// Reports whether the link is corrupted, comes from a newer version, or holds an invalid scenario.
 pub fn decode(code: &str) -> Result<(Scenario, LinkExtras), Problem> {
     let mut document = read_packed(code)?;
     let extras = match document.as_object_mut() {
@@ -121,7 +120,7 @@ pub fn decode(code: &str) -> Result<(Scenario, LinkExtras), Problem> {
     Ok((Scenario::from_value(&document)?, extras))
 }
 
-/// The document in a code, whatever it is; refuses what is damaged, or of a newer version.
+/// Decodes any document from a code; rejects corrupted codes and those of a newer version.
 pub(crate) fn read_packed(code: &str) -> Result<Value, Problem> {
     let refuse = |message: &str| Problem::new("link", t(message));
     if code.len() > MAX_CODE {
@@ -146,10 +145,10 @@ pub(crate) fn read_packed(code: &str) -> Result<Value, Problem> {
     json::parse(&unpack(&packed).ok_or_else(damaged)?)
 }
 
-/// Opens whatever somebody pasted: an address in either form, or a bare code.
+/// Opens pasted text: a URL in either form, or a bare code.
 ///
 /// # Errors
-/// Refuses what [`decode`] refuses, and the first bad value of a readable link.
+/// Fails as [`decode`] does, or with the first invalid value of a readable link.
 pub fn open(text: &str) -> Result<(Scenario, LinkExtras), Problem> {
     if let Some(code) = find_in(text) {
         return decode(code);

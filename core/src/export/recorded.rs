@@ -1,8 +1,7 @@
-//! A run that somebody recorded: read from a file, replayed, and held against what happens here.
+//! Import of recorded runs: reads a file, replays its scenario and compares the two.
 //!
-//! A scenario document, a report and a trace are all told apart by what is in
-//! them. A recording that differs from its replay is no mistake of the reader's:
-//! the difference is what one wants to see, and where it begins.
+//! Scenario documents, reports and traces are distinguished by their content. A recording that
+//! differs from its replay is not an error: the result says where the two diverge.
 
 use crate::engine::base::json::{self, Field};
 use crate::engine::base::problem::Problem;
@@ -16,28 +15,28 @@ use crate::export::trace_json;
 use crate::t;
 use serde_json::Value;
 
-/// Longer files are not read.
+/// The maximum size of a file.
 pub const MOST_BYTES: usize = 64_000_000;
-/// Longer documents are not read.
+/// The maximum size of a scenario document or a report.
 const MOST_DOCUMENT: usize = 1_000_000;
-/// Longer runs are not replayed.
+/// The maximum number of events in a replay.
 pub const MOST_EVENTS: u64 = 3_000_000;
 
-/// What was read.
+/// An imported file.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Recorded {
     /// Its scenario.
     pub scenario: Scenario,
-    /// How the replay went; `None` for a scenario alone.
+    /// The comparison with the replay; `None` for a plain scenario.
     pub verdict: Option<ReplayComparison>,
 }
 
 /// How a recording compares with its replay.
 #[derive(Clone, Debug, PartialEq)]
 pub struct ReplayComparison {
-    /// Whether they are the same in all that was recorded.
+    /// Whether the replay matches everything that was recorded.
     pub same: bool,
-    /// What is the same, or where the difference begins, in words.
+    /// A description of what matches, or of the first difference.
     pub says: String,
     /// The first event that differs.
     pub event: Option<EventId>,
@@ -45,10 +44,10 @@ pub struct ReplayComparison {
 
 /// Reads a scenario, a report or a trace.
 ///
-/// A trace without a scenario is held against a run of `present`.
+/// A trace without a scenario is compared with a run of `present`.
 ///
 /// # Errors
-/// Says in words what cannot be read, and where it stands.
+/// Describes what is invalid, and where.
 pub fn read(text: &str, present: &Scenario) -> Result<Recorded, Problem> {
     if text.len() > MOST_BYTES {
         return Err(Problem::new(
@@ -74,7 +73,7 @@ pub fn read(text: &str, present: &Scenario) -> Result<Recorded, Problem> {
 /// The scenario in a text: a document, or that of a report or a recorded trace.
 ///
 /// # Errors
-/// Says in words what cannot be read, and where it stands.
+/// Describes what is invalid, and where.
 pub fn scenario(text: &str) -> Result<Scenario, Problem> {
     match head(text).filter(|head| head.get("scenario").is_some()) {
         Some(head) => scenario_of(&head),
@@ -98,7 +97,7 @@ fn document(document: &Value) -> Result<Recorded, Problem> {
     Ok(Recorded { scenario, verdict })
 }
 
-/// The scenario that a document is, or that a report holds.
+/// The scenario of a scenario document or of a report.
 fn scenario_of(document: &Value) -> Result<Scenario, Problem> {
     match document.get("scenario") {
         Some(own) => inside(own),
@@ -178,7 +177,7 @@ fn trace(head: Option<&Value>, text: &str, present: &Scenario) -> Result<Recorde
     Ok(Recorded { scenario, verdict })
 }
 
-/// When the last recorded event happened: what came after it needs no replay.
+/// The time of the last recorded event, after which the replay can stop.
 fn last_instant(text: &str) -> Time {
     let last = text.lines().rev().find(|line| !line.trim().is_empty());
     let last = last.and_then(|line| json::parse(line).ok());
@@ -186,7 +185,7 @@ fn last_instant(text: &str) -> Time {
     at.map_or(Time::NEVER, |at| Time::ZERO + at)
 }
 
-/// The place of a problem in a file of lines.
+/// Adds the line number to a problem in a JSON Lines file.
 fn on_line(at: usize, problem: &Problem) -> Problem {
     let message = problem.message.replace(" at line 1 column ", " at column ");
     let path = format!("{} {}", t!("line {line}", line = at + 1), problem.path);
@@ -238,7 +237,7 @@ fn against_event(
     )
 }
 
-/// All lines are the same: whether that is all there is to compare.
+/// The result once all recorded lines have matched: compares the trace hashes if possible.
 fn at_the_end(
     head: Option<&Value>,
     count: u64,
@@ -250,7 +249,7 @@ fn at_the_end(
         .and_then(|head| head.get("trace_hash"))
         .and_then(Value::as_str);
     let whole = next == Some(world.events()) && world.ended();
-    // The hash of a trace that was written before the end is that of its last instant.
+    // A trace that was exported mid-run has the hash of its last instant.
     let other = seen.filter(|seen| *seen != here && ends_with(head, world));
     ReplayComparison {
         same: other.is_none(),
@@ -278,7 +277,7 @@ fn at_the_end(
     }
 }
 
-/// Whether a trace was written where its replay stands now, as far as it says.
+/// Whether the trace was exported at the replay's current position, as far as its header tells.
 fn ends_with(head: Option<&Value>, world: &dyn World) -> bool {
     // Traces of earlier versions have their lines under "events".
     let lines = head.and_then(|head| head.get("lines").or(head.get("events")));
@@ -287,14 +286,14 @@ fn ends_with(head: Option<&Value>, world: &dyn World) -> bool {
     lines.is_none_or(|lines| lines == here || lines > here && world.ended())
 }
 
-/// Where two values first differ, in words; numbers are equal however they are written.
+/// Describes the first difference between two JSON values; numbers are compared by value.
 fn difference(recorded: &Value, here: &Value, path: &str) -> Option<String> {
     match (recorded, here) {
         (Value::Object(then), Value::Object(now)) => {
             let mut names: Vec<&String> = then.keys().chain(now.keys()).collect();
             names.sort();
             names.dedup();
-            // What broke a promise is told in the language of whoever recorded it.
+            // The text of a violation is in the language of whoever recorded it.
             names.retain(|name| *name != "says");
             names.into_iter().find_map(|name| {
                 let path = if path.is_empty() {
@@ -337,7 +336,7 @@ fn part(recorded: Option<&Value>, here: Option<&Value>, path: &str) -> Option<St
     }
 }
 
-/// A value in so few letters that a sentence can hold it.
+/// A value truncated to fit into a message.
 fn clipped(value: &Value) -> String {
     let text = value.to_string();
     match text.char_indices().nth(60) {

@@ -1,4 +1,4 @@
-//! What a run came to, as the JSON object that other programs rely on.
+//! The JSON report of a run: a stable format that other programs rely on.
 
 use crate::engine::check::property::{Property, PropertyStatus, Witness};
 use crate::engine::check::verdict::{Stall, Verdict, stall, verdicts};
@@ -43,14 +43,14 @@ pub fn trace_hash(world: &dyn World) -> String {
     format!("{:016x}", world.trace_hash())
 }
 
-/// What the system measures: a number for each name, `null` where there is nothing to measure.
+/// The system's metrics by name; `null` if there is nothing to measure.
 fn metrics(world: &dyn World) -> Value {
     let all = systems::metrics_of(world.scenario().spec.name).iter();
     let named = all.map(|metric| (metric.name.to_owned(), number((metric.measure)(world))));
     Value::Object(named.collect())
 }
 
-/// A whole number is written as one.
+/// A JSON number, written as an integer if it is whole.
 pub(crate) fn number(value: Option<f64>) -> Value {
     match value {
         Some(value) if value == libm::trunc(value) && value.abs() < 1e15 => json!(value as i64),
@@ -73,7 +73,7 @@ fn messages(world: &dyn World) -> Value {
     json!({ "sent": sent, "total": stats.total_sent(), "dropped": dropped })
 }
 
-/// What became of a node: what one that serves has executed, what one that asks was answered.
+/// A node's outcome: what it executed if it is a server, and its requests if it is a client.
 fn node(world: &dyn World, id: NodeId, role: &Role) -> Value {
     let mut node = json!({ "id": id });
     if role.serves {

@@ -1,4 +1,4 @@
-//! What users of the files rely on.
+//! Tests of the export formats.
 
 use super::*;
 use crate::engine::scenario::Scenario;

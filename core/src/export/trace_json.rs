@@ -1,4 +1,4 @@
-//! Events as lines of JSON, for programs and for reading.
+//! JSON serialization of trace events, one object per event.
 
 use crate::engine::model::protocol::{Claim, Label, value_name};
 use crate::engine::model::spec::Spec;
@@ -85,7 +85,7 @@ fn transit(name: &str, transit: &Transit, spec: &Spec) -> Value {
     )
 }
 
-/// A claim; the names of versions that were released never change.
+/// Serializes a claim; names that have been released never change.
 fn claim(claim: &Claim, spec: &Spec) -> Value {
     match claim {
         Claim::Reached { stage, label, .. } => {

@@ -1,5 +1,4 @@
-//! A run written as a file while it is computed: piece by piece, so that whoever waits for it can
-//! be told how far it is, and can give it up.
+//! Incremental export: writes a file while the run is simulated, with progress and cancellation.
 
 pub(super) mod arrows;
 pub(super) mod lines;
@@ -14,11 +13,11 @@ use crate::engine::scenario::Scenario;
 use crate::engine::world::{World, open};
 use lines::Lines;
 
-/// No more steps of a run are taken at once than their events can be held.
+/// The steps per call are limited so that their events fit into the event log.
 const MOST_STEPS: u64 = 1 << 12;
 const MOST_HELD: usize = 1 << 20;
 
-/// A file of a run that is being written.
+/// An export in progress.
 pub struct Writing {
     world: Box<dyn World>,
     format: &'static Format,
@@ -26,20 +25,20 @@ pub struct Writing {
     lines: Lines,
 }
 
-/// What came of a while of writing.
+/// The output of one call to [`Writing::go_on`].
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Piece {
     /// The next part of the text; more is to come.
     More(String),
-    /// The last part of it, and what stands before all others.
+    /// The last part of the text, and the header that goes before all parts.
     Last(String, String),
 }
 
 impl Writing {
-    /// Begins to write a stretch of a run.
+    /// Starts the export of a time range of a run.
     ///
     /// # Errors
-    /// Refuses a stretch that ends before it begins.
+    /// Rejects a range that ends before it begins.
     pub fn new(
         scenario: &Scenario,
         format: &'static Format,
@@ -49,7 +48,7 @@ impl Writing {
         let mut world = open(scenario);
         world.record(true);
         if let Way::Lines(..) = format.write {
-            // What is written need not be remembered.
+            // Events that have been written can be evicted.
             world.remember(MOST_HELD);
         }
         Ok(Self {
@@ -60,10 +59,10 @@ impl Writing {
         })
     }
 
-    /// Goes on for so many steps of the run, or fewer.
+    /// Advances the run by at most `steps` steps.
     ///
     /// # Errors
-    /// Refuses what the format cannot hold.
+    /// Fails if the format cannot hold the time range.
     pub fn go_on(&mut self, steps: u64) -> Result<Piece, Problem> {
         let over = self.world.run_until(self.stretch.to, steps.min(MOST_STEPS));
         let Way::Lines(head, _) = self.format.write else {
@@ -79,13 +78,13 @@ impl Writing {
         })
     }
 
-    /// Goes on to the end, without a record: what is written of a stretch bears the name of the whole run.
+    /// Runs on to the end without recording: the export of a range carries the whole run's hash.
     fn ends(&mut self, steps: u64) -> bool {
         self.world.record(false);
         self.world.run_until(Time::NEVER, steps)
     }
 
-    /// How much of the stretch is done, from 0 to 1.
+    /// The progress through the time range, from 0 to 1.
     #[must_use]
     pub fn part(&self) -> f64 {
         let end = self.stretch.to.min(self.world.scenario().until);

@@ -1,4 +1,4 @@
-//! The faults of one run, carried over to a run of another system.
+//! Side-by-side comparison: maps the fault script of one system's run onto another system.
 
 use super::{generals, pbft, raft};
 use crate::analysis::comparable::Comparable;
@@ -13,10 +13,10 @@ use crate::engine::world::{World, open};
 use crate::t;
 use std::ops::Range;
 
-/// No more events than this are simulated to find out who leads; beyond, nodes keep their numbers.
+/// The event budget for finding leaders; once it is spent, nodes are matched by position only.
 const MOST_EVENTS: u64 = 100_000;
 
-/// What systems tell those who compare them, here or not; the others have nothing to tell.
+/// The comparison metadata of the systems that have any, loaded or not.
 const COMPARABLE: &[(&str, Comparable)] = &[
     (pbft::SPEC.name, pbft::comparable::COMPARABLE),
     (raft::SPEC.name, raft::comparable::COMPARABLE),
@@ -24,7 +24,7 @@ const COMPARABLE: &[(&str, Comparable)] = &[
 ];
 
 impl Comparable {
-    /// That of a system.
+    /// The comparison metadata of a system.
     #[must_use]
     pub fn of(spec: &Spec) -> Self {
         let mut all = COMPARABLE.iter();
@@ -42,7 +42,7 @@ pub fn paired_with(preset: &str) -> Option<&'static str> {
     found.map(|(_, system)| *system)
 }
 
-/// A system's name where two are told apart: the abbreviation in its title, or the title's first part.
+/// A system's short name in comparisons: the abbreviation in its title, or the title's first part.
 #[must_use]
 pub fn short_title(spec: &Spec) -> &'static str {
     let title = t(spec.title);
@@ -55,21 +55,21 @@ pub fn short_title(spec: &Spec) -> &'static str {
     }
 }
 
-/// What became of one action of a script.
+/// How one script action maps onto the other run.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Carried {
-    /// The other run has it as it is.
+    /// It applies unchanged.
     Same,
-    /// The other run has this in its place: other nodes, or that system's version of the lie.
+    /// It is replaced by this action, with other nodes or that system's equivalent behaviour.
     As(FaultInjection),
-    /// The other run cannot have it, for this reason: a clause without a full stop.
+    /// It has no equivalent, for this reason: a clause without a full stop.
     Not(String),
 }
 
-/// Adds to `other` what is comparable to each action of `first`, and says what became of each.
+/// Appends the equivalent of each action of `first` to `other`, and returns how each was mapped.
 ///
-/// The leader stands for the leader, and a node keeps its counterpart for the whole script. What
-/// becomes of an action depends on none that is added after it.
+/// The leader maps to the leader, and a node keeps its counterpart for the whole script. An
+/// action's mapping does not depend on the actions added after it.
 pub fn carry_over(first: &Scenario, other: &mut Scenario) -> Vec<Carried> {
     let mut carrier = Carrier {
         first: Scenario {
@@ -129,8 +129,8 @@ impl Carrier<'_> {
             .map_err(|_| t!("{system} has no equivalent of it", system))
     }
 
-    /// Puts the other system's version of a lie in its place. True if only a leader can tell that,
-    /// although any node can tell the original.
+    /// Substitutes the other system's equivalent Byzantine behaviour. Returns `true` if that needs
+    /// a leader although the original does not.
     fn change_behaviour(&self, order: &mut FaultInjection) -> Result<bool, String> {
         let (from, to) = (self.first.spec, self.other.spec);
         let Some(name) = order.args.name("behaviour") else {
@@ -163,7 +163,7 @@ impl Carrier<'_> {
         Ok(needs_lead)
     }
 
-    /// Puts their counterparts in place of the nodes that an action names.
+    /// Replaces the nodes that an action names with their counterparts.
     fn change_nodes(&mut self, order: &mut FaultInjection, needs_lead: bool) -> Result<(), String> {
         let (at, subject) = (order.at, order.args.node("node"));
         let mut named: Vec<&mut NodeId> = Vec::new();
@@ -212,7 +212,7 @@ impl Carrier<'_> {
         !self.pairs.iter().any(|(_, taken)| *taken == theirs)
     }
 
-    /// The node at the same place among its peers; another if that one leads or is taken.
+    /// The node with the same index among its peers, or another if that one leads or is taken.
     fn counterpart(&mut self, node: NodeId, leaders: Option<(NodeId, NodeId)>) -> Option<NodeId> {
         if let Some(known) = self.paired(node) {
             return Some(known);
@@ -248,9 +248,9 @@ fn peers(cast: &Membership, clients: bool) -> Range<u16> {
     most.unwrap_or_default()
 }
 
-/// Who leads at an instant, or is the next to lead if nobody does.
+/// The leader at an instant or, if there is none, the next node to become leader.
 fn leader(scenario: &Scenario, at: Time, budget: &mut u64) -> Option<NodeId> {
-    /// So many steps lie between two looks at the budget and at the nodes.
+    /// The number of simulation steps between two checks of the budget and the nodes.
     const STEPS: u64 = 16;
     scenario.spec.words.leads?;
     let mut world = open(scenario);

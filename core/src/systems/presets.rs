@@ -3,7 +3,7 @@
 use super::registry;
 use crate::analysis::preset::Preset;
 
-/// Those that are known, in the order of systems and of the gallery.
+/// The loaded presets, by system and in gallery order.
 #[must_use]
 pub fn known() -> Vec<&'static Preset> {
     registry::presets()

@@ -14,25 +14,25 @@ use crate::engine::model::spec::Spec;
 use crate::engine::text::display_names::DisplayNames;
 use std::sync::{PoisonError, RwLock};
 
-/// A system as a whole: what runs it, and what there is to see.
+/// A complete system: its specification, with its presets, lessons, metrics and charts.
 #[derive(Clone, Copy, Debug)]
 pub struct System {
-    /// What it says about itself.
+    /// Its specification.
     pub spec: &'static Spec,
-    /// Its prepared runs, in the order of the gallery.
+    /// Its presets, in gallery order.
     pub presets: &'static [&'static Preset],
-    /// What to try with it, one after another.
+    /// Its lessons, in order.
     pub lessons: &'static [Lesson],
-    /// What is measured of its runs, in the order of reports.
+    /// Its metrics, in report order.
     pub metrics: &'static [&'static Metric],
-    /// What it shows of its runs beside ring and diagram, in the order of tabs.
+    /// Its charts, in tab order.
     pub charts: &'static [&'static Chart],
-    /// Why its phases are there, in the order in which an operation meets them.
+    /// The purpose of each protocol phase, in the order in which an operation passes them.
     pub reasons: &'static [Reason],
 }
 
 impl System {
-    /// What it takes to run a system; what there is to see is put in place of what stands here.
+    /// A system with only its specification and the default metrics; a base for struct updates.
     #[must_use]
     pub const fn bare(spec: &'static Spec) -> Self {
         Self {
@@ -46,7 +46,7 @@ impl System {
     }
 }
 
-/// What is known of a system before it is here.
+/// The metadata of a system, available before it is loaded.
 #[derive(Clone, Copy, Debug)]
 pub struct Listed {
     /// Its name.
@@ -55,18 +55,18 @@ pub struct Listed {
     pub title: &'static str,
     /// The question that it answers.
     pub asks: &'static str,
-    /// Where pictures put each of its roles, how many nodes usually play it, and whether those only ask.
+    /// For each role: its place in pictures, its default node count, and whether it is client-only.
     pub roles: &'static [(Place, u16, bool)],
-    /// The names of its prepared runs.
+    /// The names of its presets.
     pub presets: &'static [&'static str],
 }
 
-/// Lists systems, in the order of menus; the first is the one of a scenario that names none.
+/// Lists the systems in menu order; the first is the default.
 macro_rules! list {
     ($($system:ident,)*) => {
         use super::{$($system),*};
 
-        /// What is known of each system, here or not.
+        /// The metadata of every system, loaded or not.
         pub const LISTED: &[Listed] = &[$(Listed {
             name: $system::SYSTEM.spec.name,
             title: $system::SYSTEM.spec.title,
@@ -75,11 +75,11 @@ macro_rules! list {
             presets: &names_of::<{ $system::SYSTEM.presets.len() }>($system::SYSTEM.presets),
         }),*];
 
-        /// The display names of each system, here or not.
+        /// The display names of every system, loaded or not.
         pub(crate) const DISPLAY_NAMES: &[(&str, &DisplayNames)] =
             &[$(($system::SYSTEM.spec.name, &$system::display::NAMES)),*];
 
-        /// How the page opens each system, here or not.
+        /// The initial view of every system, loaded or not.
         const OPENINGS: &[(&str, Opening)] =
             &[$(($system::SYSTEM.spec.name, $system::stage::OPENING)),*];
 
@@ -90,18 +90,18 @@ macro_rules! list {
 
 crate::for_each_system!(list);
 
-/// The system of a scenario that names none, with its prepared runs.
+/// The default system, with its presets.
 pub const FIRST: System = pbft::SYSTEM;
 
 #[cfg(feature = "every-system")]
 const BUILT_IN: &[System] = ALL;
 
-/// The first alone, and its prepared runs are added when they are wanted.
+/// Only the default system; its presets are loaded on demand.
 #[cfg(not(feature = "every-system"))]
 const BUILT_IN: &[System] = &[System::bare(pbft::SPEC)];
 
 impl Opening {
-    /// That of the system of this name, whether it is loaded or not.
+    /// The initial view of the system with this name, loaded or not.
     #[must_use]
     pub fn of(system: &str) -> Self {
         let own = OPENINGS.iter().find(|(name, _)| *name == system);
@@ -109,7 +109,7 @@ impl Opening {
     }
 }
 
-/// What a picture needs of roles, and no more.
+/// Only the parts of roles that a picture needs.
 const fn roles_of<const COUNT: usize>(roles: &[Role]) -> [(Place, u16, bool); COUNT] {
     let mut all = [(Place::Ring, 0, false); COUNT];
     let mut at = 0;
@@ -120,7 +120,7 @@ const fn roles_of<const COUNT: usize>(roles: &[Role]) -> [(Place, u16, bool); CO
     all
 }
 
-/// Names alone, so that who knows them need not have the runs.
+/// Only the names, so that listing presets does not link in their content.
 const fn names_of<const COUNT: usize>(presets: &[&Preset]) -> [&'static str; COUNT] {
     let mut names = [""; COUNT];
     let mut at = 0;
@@ -131,10 +131,10 @@ const fn names_of<const COUNT: usize>(presets: &[&Preset]) -> [&'static str; COU
     names
 }
 
-/// Those that were added.
+/// The systems registered at run time.
 static ADDED: RwLock<Vec<System>> = RwLock::new(Vec::new());
 
-/// Makes a system and its prepared runs known to readers and menus; what is known already stays.
+/// Registers a system and its presets, unless it is already loaded with at least as many presets.
 pub fn add(system: System) {
     let knows = |known: &System| known.spec.name == system.spec.name;
     let mut added = ADDED.write().unwrap_or_else(PoisonError::into_inner);
@@ -148,7 +148,7 @@ pub fn add(system: System) {
     }
 }
 
-/// The systems that are known, in the order of menus.
+/// The loaded systems, in the order in which they were registered.
 #[must_use]
 pub fn known() -> Vec<&'static Spec> {
     let mut known: Vec<&'static Spec> = Vec::new();
@@ -160,13 +160,13 @@ pub fn known() -> Vec<&'static Spec> {
     known
 }
 
-/// The names of all that are known or listed, in the order of menus.
+/// The names of all loaded or listed systems, in menu order.
 #[must_use]
 pub fn names() -> Vec<&'static str> {
     titles().into_iter().map(|(name, _)| name).collect()
 }
 
-/// The names and titles of all that are known or listed, in the order of menus.
+/// The names and titles of all loaded or listed systems, in menu order.
 #[must_use]
 pub fn titles() -> Vec<(&'static str, &'static str)> {
     let listed = LISTED.iter().map(|listed| (listed.name, listed.title));
@@ -179,14 +179,14 @@ pub fn titles() -> Vec<(&'static str, &'static str)> {
     titles
 }
 
-/// What is to be fetched to run a system, if it is listed and not here.
+/// What must be loaded to run a system, if it is listed but not loaded.
 #[must_use]
 pub fn absent(name: &str) -> Option<Absent> {
     let listed = LISTED.iter().find(|listed| listed.name == name)?;
     find(name).is_none().then_some(Absent::System(listed.name))
 }
 
-/// What is to be fetched for all that there is to see of a system, if it is listed and not here.
+/// What must be loaded for a listed system's presets, metrics and charts, if they are missing.
 #[must_use]
 pub fn unseen(name: &str) -> Option<Absent> {
     let listed = LISTED.iter().find(|listed| listed.name == name)?;
@@ -194,7 +194,7 @@ pub fn unseen(name: &str) -> Option<Absent> {
     (!here).then_some(Absent::Whole(listed.name))
 }
 
-/// All that is here of a system: what was added last brought most.
+/// The latest registration of a system, which is the most complete one.
 fn here(name: &str) -> Option<System> {
     let mut here = None;
     each(|system| {
@@ -205,37 +205,37 @@ fn here(name: &str) -> Option<System> {
     here
 }
 
-/// The prepared runs that are known of one system, in the order of the gallery.
+/// The loaded presets of a system, in gallery order.
 #[must_use]
 pub fn presets_of(name: &str) -> &'static [&'static Preset] {
     here(name).map_or(&[], |system| system.presets)
 }
 
-/// Why the phases of one system are there; nothing where it does not say.
+/// The explanations of a system's phases; empty if it has none.
 #[must_use]
 pub fn reasons_of(name: &str) -> &'static [Reason] {
     here(name).map_or(&[], |system| system.reasons)
 }
 
-/// What to try with one system, one after another.
+/// The lessons of a system, in order.
 #[must_use]
 pub fn lessons_of(name: &str) -> &'static [Lesson] {
     here(name).map_or(&[], |system| system.lessons)
 }
 
-/// What is measured of runs of one system, in the order of reports.
+/// The metrics of a system, in report order.
 #[must_use]
 pub fn metrics_of(name: &str) -> &'static [&'static Metric] {
     here(name).map_or(metric::USUAL, |system| system.metrics)
 }
 
-/// What one system shows of its runs beside ring and diagram, in the order of tabs.
+/// The charts of a system, in tab order.
 #[must_use]
 pub fn charts_of(name: &str) -> &'static [&'static Chart] {
     here(name).map_or(&[], |system| system.charts)
 }
 
-/// The prepared runs that are known, system by system.
+/// All loaded presets, by system.
 pub(crate) fn presets() -> Vec<&'static Preset> {
     let mut known = Vec::new();
     each(|system| known.extend(system.presets));
@@ -247,13 +247,13 @@ fn each(mut visit: impl FnMut(&System)) {
     BUILT_IN.iter().chain(added.iter()).for_each(&mut visit);
 }
 
-/// The system of this name.
+/// The loaded system with this name.
 #[must_use]
 pub fn find(name: &str) -> Option<&'static Spec> {
     known().into_iter().find(|spec| spec.name == name)
 }
 
-/// The system of a scenario that names none.
+/// The default system, used by a scenario that names none.
 #[must_use]
 pub const fn first() -> &'static Spec {
     pbft::SPEC

@@ -1,4 +1,4 @@
-//! What nodes of several systems are made of: bookkeeping that knows no system.
+//! Protocol-independent data structures and helpers that several systems share.
 
 pub(super) mod chain;
 pub(super) mod deadlines;

@@ -1,27 +1,27 @@
-//! Hands that should point up, and how far each is off.
+//! Dial charts: each dial shows a deviation from zero, such as a clock's offset.
 
 use super::Head;
 
-/// A value that should be nothing.
+/// A value that should be zero.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Dial {
-    /// Whose it is.
+    /// Its label.
     pub head: Head,
-    /// How far it is off, in milliseconds.
+    /// The deviation, in milliseconds.
     pub value: f64,
-    /// How far off it believes to be at most, if it believes anything.
+    /// The error bound that the node itself assumes, if it has one.
     pub within: Option<f64>,
 }
 
 impl Dial {
-    /// The part of a half turn by which its hand is off, where the whole is worth `most`.
+    /// The deflection of the hand for `value`, in turns: half a turn at `most`, and never more.
     #[must_use]
     pub fn turn(value: f64, most: f64) -> f64 {
         (value / most.max(1e-9)).clamp(-1.0, 1.0) / 2.0
     }
 }
 
-/// A round value that no dial exceeds: what half a turn is worth.
+/// The full-scale value: a round number that no dial exceeds.
 #[must_use]
 pub fn scale(dials: &[Dial]) -> f64 {
     let most = dials

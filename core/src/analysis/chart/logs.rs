@@ -1,16 +1,16 @@
-//! Logs side by side: what stands at each place of each.
+//! Log charts: replicated logs side by side, aligned by index.
 
 use super::Head;
 use crate::t;
 
-/// Logs over the same places.
+/// Logs over a common range of indices.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Logs {
-    /// What a place is called, and what says how its record looks: one of each.
+    /// The singular nouns for an index and for a record's round.
     pub of: (&'static str, &'static str),
-    /// The first place that is shown.
+    /// The first index shown.
     pub first: u64,
-    /// How many are shown.
+    /// How many indices are shown.
     pub count: usize,
     /// The logs.
     pub rows: Vec<(Head, Log)>,
@@ -19,25 +19,25 @@ pub struct Logs {
 /// One log.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Log {
-    /// What stands at each place that is shown.
+    /// The record at each index shown, if any.
     pub records: Vec<Option<Record>>,
-    /// The last place that another one knows it to have, and the next one that it will be sent.
+    /// The leader's view of this log: the last index known to match, and the next index to send.
     pub known: Option<(u64, u64)>,
 }
 
-/// What stands at a place.
+/// A log entry.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Record {
-    /// The round that it is from; records of one round look alike.
+    /// The round in which it was created; records of one round share a style.
     pub round: u32,
-    /// What it is called.
+    /// Its label.
     pub name: String,
-    /// Whether it can no longer change.
+    /// Whether it is committed.
     pub firm: bool,
 }
 
 impl Logs {
-    /// A record in words.
+    /// Describes a record.
     pub(super) fn told(&self, record: Option<&Record>) -> String {
         let Some(record) = record else {
             return String::new();
@@ -49,7 +49,7 @@ impl Logs {
         }
     }
 
-    /// What stands at a place of a row, in words.
+    /// Describes the cell at a row and column.
     pub(super) fn read(&self, row: usize, column: usize) -> Option<String> {
         let (head, log) = self.rows.get(row)?;
         let place = self.first + column as u64;

@@ -1,43 +1,43 @@
-//! Things in their places: on a map of the world, or around a circle.
+//! Map charts: items positioned on a world map or around a circle.
 
 use super::{Head, Key};
 use crate::engine::model::protocol::NodeId;
 
-/// Things in their places, and lines between them.
+/// Positioned items and the lines between them.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Map {
-    /// What things and lines can be.
+    /// The states that spots and lines can have.
     pub keys: &'static [Key],
-    /// The things.
+    /// The items.
     pub spots: Vec<Spot>,
     /// The lines.
     pub lines: Vec<Line>,
 }
 
-/// A thing in its place.
+/// An item on a map.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Spot {
-    /// What it is.
+    /// Its label.
     pub head: Head,
-    /// Where: across and down, from 0 to 1.
+    /// Its position as (x, y) from the top left, each from 0 to 1.
     pub at: (f64, f64),
-    /// What state it is in, an index into the keys.
+    /// An index into [`Map::keys`].
     pub state: u8,
 }
 
-/// A line between two things.
+/// A line between two spots.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Line {
-    /// The things, by their places in the list.
+    /// Its ends, as indices into [`Map::spots`].
     pub ends: (usize, usize),
     /// Its state, if it has one.
     pub state: Option<u8>,
-    /// What it says, if anything.
+    /// Its label; may be empty.
     pub says: String,
 }
 
 impl Map {
-    /// The thing that is nearest to a place.
+    /// The spot nearest to a position.
     pub(super) fn nearest(&self, (x, y): (f64, f64)) -> Option<&Spot> {
         let far = |spot: &Spot| {
             let (dx, dy) = (spot.at.0 - x, spot.at.1 - y);
@@ -48,14 +48,15 @@ impl Map {
             .min_by(|one, other| far(one).total_cmp(&far(other)))
     }
 
-    /// The node that a thing is.
+    /// The node that the spot at this index represents.
     #[must_use]
     pub fn node(&self, place: usize) -> Option<NodeId> {
         self.spots.get(place)?.head.node
     }
 }
 
-/// A point on a circle around the middle: a part of the turn from the top, and of the radius.
+/// A point around the centre: `turn` is the fraction of a full turn clockwise from the top, and
+/// `radius` the fraction of the full radius.
 #[must_use]
 pub fn round(turn: f64, radius: f64) -> (f64, f64) {
     let angle = turn * std::f64::consts::TAU;
@@ -65,7 +66,7 @@ pub fn round(turn: f64, radius: f64) -> (f64, f64) {
     )
 }
 
-/// Where places are on a map of the world, by degrees east and north; others stand on a circle.
+/// The longitude and latitude of known regions, in degrees.
 const KNOWN: [(&str, f64, f64); 8] = [
     ("virginia", -78.0, 38.0),
     ("oregon", -121.0, 45.0),
@@ -77,7 +78,7 @@ const KNOWN: [(&str, f64, f64); 8] = [
     ("sydney", 151.0, -34.0),
 ];
 
-/// Where these places stand on a map.
+/// The positions of these regions on the world map, or on a circle if any of them is unknown.
 #[must_use]
 pub fn places(names: &[String]) -> Vec<(f64, f64)> {
     let known = |name: &String| {

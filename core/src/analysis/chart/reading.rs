@@ -1,4 +1,4 @@
-//! What stands at a place of a chart, in words: for a pointer, a finger and the keyboard.
+//! Chart readouts: the text for a position chosen by mouse, touch or keyboard.
 
 use super::{Bars, Curves, Head, Lanes, Matrix, Piece, Plot, Shape};
 use crate::analysis::metric::Unit;
@@ -7,7 +7,7 @@ use crate::engine::text::language::numeral;
 use crate::t;
 
 impl Curves {
-    /// The ends of both axes; they begin at nothing.
+    /// The maxima of both axes, which start at zero.
     #[must_use]
     pub fn extent(&self) -> (f64, f64) {
         let points = self.curves.iter().flat_map(|curve| &curve.points);
@@ -20,10 +20,10 @@ impl Curves {
 }
 
 impl Plot {
-    /// Into how many places, across and down, a keyboard divides it.
+    /// The number of columns and rows for keyboard navigation.
     #[must_use]
     pub fn places(&self) -> (usize, usize) {
-        /// Steps over an axis that has no places of its own.
+        /// The number of steps along a continuous axis.
         const STEPS: usize = 40;
         let (across, down) = match &self.shape {
             Shape::Curves(curves) => {
@@ -41,7 +41,7 @@ impl Plot {
         (across.max(1), down.max(1))
     }
 
-    /// What stands at a part of its width and height, each from 0 to 1.
+    /// The readout at a position, given as fractions of the width and height.
     #[must_use]
     pub fn read(&self, (x, y): (f64, f64)) -> Option<String> {
         match &self.shape {
@@ -67,7 +67,7 @@ impl Plot {
     }
 }
 
-/// The one of several that lies at a part of their length.
+/// The element at a fraction of a slice's length.
 fn at<T>(all: &[T], part: f64) -> Option<&T> {
     let place = (part.clamp(0.0, 1.0) * all.len() as f64) as usize;
     all.get(place).or(all.last())
@@ -139,7 +139,7 @@ fn of_lanes(lanes: &Lanes, (x, y): (f64, f64)) -> Option<String> {
         .map(|piece| {
             let state = t(lanes.states[usize::from(piece.state)].name);
             let Piece { name, from, to, .. } = piece;
-            // Both are in the language that is spoken: nothing is said twice.
+            // Both are translated already; omit the state if the name starts with it.
             match name.starts_with(state) {
                 true => t!("{name}, {from} to {to}", name, from, to),
                 false => t!("{name}, {state}, {from} to {to}", name, state, from, to),

@@ -1,5 +1,4 @@
-//! Charts of many runs beside the one that is open: the same scenario with other seeds, or of
-//! another size.
+//! Parameter sweeps: charts computed from variants of a scenario, such as other seeds or sizes.
 
 use crate::analysis::chart::Plot;
 use crate::engine::base::time::{Span, Time};
@@ -7,32 +6,32 @@ use crate::engine::scenario::Scenario;
 use crate::engine::world::{World, open};
 use std::fmt::{self, Debug};
 
-/// So many steps lie between two looks at whether there is time for more.
+/// The number of simulation steps between two checks of the time budget.
 const SLICE: u64 = 2_000;
-/// A run that brings more events than this is measured where it is.
+/// A run is cut off and measured once it exceeds this many events.
 const LONGEST: u64 = 3_000_000;
 
-/// A question that one run cannot answer: which others to make, and what to take from them.
+/// A parameter sweep: which runs to make, what to measure in each, and how to plot the results.
 #[derive(Clone, Copy)]
 pub struct Sweep {
-    /// What may be turned beside the chart: the setting in which its runs differ.
+    /// The setting that the runs vary, if the user can adjust it beside the chart.
     pub turn: Option<Turn>,
     /// The runs to make for a scenario.
     pub runs: fn(&Scenario) -> Vec<Scenario>,
-    /// Whether a run that is under way has shown enough: it goes no further then.
+    /// Whether a run in progress can stop early.
     pub enough: fn(&dyn World) -> bool,
-    /// What is taken from each.
+    /// The measurement taken from each run.
     pub measure: fn(&dyn World) -> f64,
-    /// Makes the chart of a scenario, of all runs, and of what was taken so far, in their order.
+    /// Builds the plot from the scenario, all runs, and the measurements so far in the same order.
     pub plot: fn(&Scenario, &[Scenario], &[f64]) -> Plot,
 }
 
-/// A length of time among the settings, changed where one sees what it does.
+/// A duration setting that the user can adjust beside the chart.
 #[derive(Clone, Copy)]
 pub struct Turn {
     /// The setting.
     pub knob: &'static str,
-    /// The least and the most that the chart is about.
+    /// The minimum and maximum that the chart covers.
     pub reach: fn(&Scenario) -> [Span; 2],
 }
 
@@ -42,20 +41,20 @@ impl Debug for Sweep {
     }
 }
 
-/// The runs of a sweep, as far as they have come.
+/// A sweep in progress.
 pub struct Sweeping {
     sweep: Sweep,
     scenario: Scenario,
     runs: Vec<Scenario>,
-    /// The run that is under way.
+    /// The current run.
     world: Option<Box<dyn World>>,
     taken: Vec<f64>,
-    /// How many of them the last chart had.
+    /// How many measurements the last plot included.
     shown: Option<usize>,
 }
 
 impl Sweeping {
-    /// Nothing has run yet.
+    /// Prepares the sweep without running anything.
     #[must_use]
     pub fn new(sweep: Sweep, scenario: &Scenario) -> Self {
         Self {
@@ -68,13 +67,13 @@ impl Sweeping {
         }
     }
 
-    /// Whether it is of this scenario.
+    /// Whether the sweep belongs to this scenario.
     #[must_use]
     pub fn is_of(&self, scenario: &Scenario) -> bool {
         self.scenario == *scenario
     }
 
-    /// Makes it one of another scenario, if that asks for the same runs; whether it does.
+    /// Switches to another scenario if that needs the same runs, and returns whether it does.
     pub fn follow(&mut self, scenario: &Scenario) -> bool {
         let same = self.is_of(scenario) || (self.sweep.runs)(scenario) == self.runs;
         if same && !self.is_of(scenario) {
@@ -83,19 +82,19 @@ impl Sweeping {
         same
     }
 
-    /// Whether all runs are over.
+    /// Whether all runs have finished.
     #[must_use]
     pub fn is_over(&self) -> bool {
         self.taken.len() == self.runs.len()
     }
 
-    /// Whether the last chart has all that there is to see.
+    /// Whether the last plot included all runs.
     #[must_use]
     pub fn is_shown(&self) -> bool {
         self.shown == Some(self.runs.len())
     }
 
-    /// Runs on, until all are over or `more` says that there is no more time.
+    /// Continues until all runs have finished or `more` returns `false`.
     pub fn go_on(&mut self, more: &mut dyn FnMut() -> bool) {
         while !self.is_over() {
             self.slice();
@@ -120,14 +119,14 @@ impl Sweeping {
         }
     }
 
-    /// The chart of what is known so far.
+    /// The plot of the measurements so far.
     pub fn plot(&mut self) -> Plot {
         self.shown = Some(self.taken.len());
         (self.sweep.plot)(&self.scenario, &self.runs, &self.taken)
     }
 }
 
-/// The scenarios among these that can be: another size may not go with the settings.
+/// Keeps only the valid scenarios: another cluster size may conflict with the settings.
 pub fn valid(scenarios: impl Iterator<Item = Scenario>) -> impl Iterator<Item = Scenario> {
     scenarios.filter(|run| (run.spec.check)(&run.settings, &run.cast).is_ok())
 }

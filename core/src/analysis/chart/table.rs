@@ -1,20 +1,20 @@
-//! A chart as a table: the same for who cannot see it, and for spreadsheets.
+//! Charts as data tables, for screen readers and spreadsheets.
 
 use super::{Bars, Curves, Dial, Head, Lanes, Logs, Map, Matrix, Plot, Shape, Tree};
 use crate::analysis::metric::Unit;
 use crate::t;
 
-/// Rows of text under a head.
+/// Rows of text under a header.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Table {
-    /// What the columns are.
+    /// The column titles.
     pub head: Vec<String>,
-    /// The rows, each as long as the head.
+    /// The rows, each as long as the header.
     pub rows: Vec<Vec<String>>,
 }
 
 impl Plot {
-    /// All that it shows, as a table.
+    /// The plot's data as a table.
     #[must_use]
     pub fn table(&self) -> Table {
         match &self.shape {
@@ -38,7 +38,7 @@ fn titled(title: &str, unit: Unit) -> String {
     }
 }
 
-/// One row for each place across at which any line has a value.
+/// One row for each x at which any curve has a point.
 fn of_curves(curves: &Curves) -> Table {
     let lines = &curves.curves;
     let mut places: Vec<f64> = Vec::new();
@@ -108,7 +108,7 @@ fn of_matrix(matrix: &Matrix) -> Table {
     }
 }
 
-/// One row for each thing that lasted.
+/// One row for each interval.
 fn of_lanes(lanes: &Lanes) -> Table {
     let pieces = lanes.rows.iter().flat_map(|(head, pieces)| {
         pieces.iter().map(move |piece| {
@@ -184,7 +184,7 @@ fn of_tree(tree: &Tree) -> Table {
     }
 }
 
-/// One row for each thing, then one for each line that says something.
+/// One row for each spot, then one for each labelled line.
 fn of_map(map: &Map) -> Table {
     let spots = map.spots.iter().map(|spot| {
         let Head { name, note, .. } = &spot.head;

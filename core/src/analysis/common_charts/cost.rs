@@ -1,4 +1,4 @@
-//! How many messages one decision takes as a cluster grows, beside other systems that are here.
+//! Message complexity chart: messages per decision by cluster size, across the loaded systems.
 
 use crate::analysis::chart::sweep::Sweep;
 use crate::analysis::chart::{Axis, Chart, Curve, Curves, Key, Look, Plot, Shape, Source, Stroke};
@@ -8,7 +8,7 @@ use crate::engine::registry;
 use crate::engine::scenario::Scenario;
 use crate::{t, text};
 
-/// For systems that say what a decision is.
+/// Message complexity, for systems that define a decision.
 pub const COST: Chart = Chart {
     name: "cost",
     title: "Message complexity",
@@ -22,11 +22,11 @@ pub const COST: Chart = Chart {
     }),
 };
 
-/// The sizes that are tried.
+/// The cluster sizes to measure.
 const SIZES: [u16; 7] = [4, 7, 10, 13, 19, 25, 31];
 const LOOKS: [Look; 4] = [Look::Main, Look::Bad, Look::Second, Look::Warn];
 
-/// The system that runs first, then others that are here.
+/// The scenario's system, followed by other loaded systems that define a decision.
 fn deciding(scenario: &Scenario) -> Vec<&'static Spec> {
     let mut all = registry::known();
     all.retain(|spec| spec.decision.is_some() && spec.name != scenario.spec.name);
@@ -35,7 +35,7 @@ fn deciding(scenario: &Scenario) -> Vec<&'static Spec> {
     all
 }
 
-/// Two runs for each system and size: with a decision in it, and without.
+/// Two runs for each system and size: one with a decision, and a baseline without.
 fn runs(scenario: &Scenario) -> Vec<Scenario> {
     let of = |spec: &'static Spec| {
         let runs = |nodes| spec.decision?.runs(nodes);

@@ -1,5 +1,6 @@
-//! The reads and writes of all clients in real time, or those few that no order explains, and what
-//! that says of their consistency.
+//! Consistency chart: the history of reads and writes, and the consistency models it satisfies.
+//!
+//! If a model is violated, only the operations of the counterexample are shown.
 
 use crate::analysis::chart::{Chart, Head, Key, Lanes, Look, Piece, Plot, Shape, Source};
 use crate::analysis::operations::Operations;
@@ -11,7 +12,7 @@ use crate::engine::trace::{Event, EventKind};
 use crate::engine::world::World;
 use crate::{t, text};
 
-/// Whether any order of events explains what clients saw.
+/// The clients' history, checked against each consistency model.
 pub const HISTORY: Chart = Chart {
     name: "history",
     title: "Consistency",
@@ -69,7 +70,7 @@ pub(crate) fn plot(world: &dyn World) -> Plot {
     }
 }
 
-/// The operations that show why the weakest model does not hold that does not: it says most.
+/// The counterexample to the weakest violated model, which is the most informative one.
 fn shown(verdicts: &[(Model, Conformance)]) -> Option<Vec<usize>> {
     verdicts
         .iter()
@@ -80,7 +81,7 @@ fn shown(verdicts: &[(Model, Conformance)]) -> Option<Vec<usize>> {
         })
 }
 
-/// What an operation wrote or read, in few words.
+/// A short label of what an operation wrote or read.
 fn named(names: Operations<'_>, history: &[Operation], one: &Operation) -> String {
     let op = names.name(Op::plain(one.client, one.number, !one.writes));
     if one.writes {
@@ -94,9 +95,9 @@ fn named(names: Operations<'_>, history: &[Operation], one: &Operation) -> Strin
     }
 }
 
-/// When its client heard of it, as far as that is still remembered.
+/// When the client received responses to an operation, as far as the event log still has them.
 fn answers(world: &dyn World, one: &Operation) -> Vec<Time> {
-    /// So many of the last events are looked through.
+    /// Only this many of the latest events are searched.
     const RECENT: usize = 20_000;
     let events = &world.event_log().events;
     let recent = &events[events.len().saturating_sub(RECENT)..];
@@ -117,7 +118,7 @@ fn answers(world: &dyn World, one: &Operation) -> Vec<Time> {
         .collect()
 }
 
-/// Which models hold, and why the strongest that does not hold does not.
+/// The caption: which models hold, and an explanation of the counterexample.
 fn says(
     history: &[Operation],
     verdicts: &[(Model, Conformance)],
@@ -165,8 +166,8 @@ mod tests {
 
     #[test]
     fn what_is_shown_is_what_is_said() {
-        // Of key 0 a new value is read, then the old one, while it is written; of key 1 one is read
-        // that had been replaced.
+        // Key 0: during a write, one read returns the new value and a later one the old value. Key
+        // 1: a read returns a value that had been overwritten.
         let rows = [
             (0, 0, true, 1, 10, 90),
             (1, 0, false, 1, 20, 30),

@@ -1,4 +1,4 @@
-//! How long answers took: their shares, three percentiles, and what theory says where it knows.
+//! Latency chart: a histogram with three percentiles and, optionally, a theoretical prediction.
 
 use crate::analysis::chart::{
     Axis, Chart, Curve, Curves, Key, Look, Plot, Shape, Source, Stroke, step,
@@ -9,10 +9,10 @@ use crate::engine::text::language::decimal;
 use crate::engine::world::World;
 use crate::{t, text};
 
-/// So many steps at most up to the slowest hundredth.
+/// The maximum number of bins up to the 99th percentile.
 const STEPS: u64 = 40;
 
-/// The latencies of answers.
+/// The distribution of response latencies.
 pub const LATENCIES: Chart = Chart {
     name: "latencies",
     title: "Latency",
@@ -20,10 +20,10 @@ pub const LATENCIES: Chart = Chart {
     plot: Source::Run(|world| latencies(world, None)),
 };
 
-/// The share of answers that take longer than so many milliseconds, by theory, and what it is called.
+/// A theoretical model: its name, and the fraction of responses slower than a latency in ms.
 pub type Theory<'a> = (&'static str, &'a dyn Fn(f64) -> f64);
 
-/// The latencies of answers, beside what theory says of them.
+/// The latency histogram, with a theoretical prediction if one is given.
 pub fn latencies(world: &dyn World, theory: Option<Theory<'_>>) -> Plot {
     let all = metric::latencies(world);
     let most = rank(&all, 99).unwrap_or_default();
@@ -82,7 +82,7 @@ pub fn latencies(world: &dyn World, theory: Option<Theory<'_>>) -> Plot {
     }
 }
 
-/// The share of answers in each step up to the slowest that are shown.
+/// The fraction of responses in each bin, up to the latency `most`.
 fn shares(sorted: &[Span], width: u64, most: Span) -> Vec<f64> {
     let mut counts = vec![0u32; (most.0 / width + 1) as usize];
     for span in sorted.iter().take_while(|span| **span <= most) {

@@ -1,4 +1,4 @@
-//! What was asked, worked and answered, over time: whether a system keeps up.
+//! Load chart: offered load, work done, throughput and failures over time.
 
 use crate::analysis::chart::{
     Axis, Chart, Curve, Curves, Key, Look, Plot, Shape, Source, Stroke, rate,
@@ -8,14 +8,14 @@ use crate::engine::base::time::Time;
 use crate::engine::world::World;
 use crate::{t, text};
 
-/// So many steps at the least and at the most.
+/// The range of the bin limit.
 const STEPS: (u64, u64) = (10, 60);
-/// A step is so long that about so many requests fall into it: a shorter one shows chance, not load.
+/// The target number of requests per bin; narrower bins would show noise rather than load.
 const IN_A_STEP: u64 = 4;
-/// Among so many requests, one more or less hardly shows.
+/// Requests per moving average: enough that a single one hardly shows.
 const IN_AN_AVERAGE: usize = 30;
 
-/// Offered, worked, answered and failed, a second.
+/// Requests, work done, responses and failures per second.
 pub const RATES: Chart = Chart {
     name: "rates",
     title: "Load",
@@ -23,7 +23,7 @@ pub const RATES: Chart = Chart {
     plot: Source::Run(plot),
 };
 
-/// The same as moving averages over about `IN_AN_AVERAGE` requests, where steps hold fewer.
+/// The same as moving averages over about `IN_AN_AVERAGE` requests, if bins hold fewer.
 pub(crate) const AVERAGED_RATES: Chart = Chart {
     plot: Source::Run(averaged),
     ..RATES
@@ -36,7 +36,7 @@ fn averaged(world: &dyn World) -> Plot {
     };
     let requests = asked(world).count().max(1);
     for curve in curves.iter_mut() {
-        // Each point begins a step, and the last ends one.
+        // Each point starts a bin, except the last, which ends one.
         let steps = &curve.points;
         let reach = (IN_AN_AVERAGE * (steps.len() - 1)).div_ceil(requests);
         if reach > 1 {
@@ -101,7 +101,7 @@ fn plot(world: &dyn World) -> Plot {
     }
 }
 
-/// The newest value of each line.
+/// The caption: the latest value of each curve.
 fn says(curves: &[Curve]) -> String {
     let newest = curves.iter().filter_map(|curve| {
         let (_, value) = curve.points.last()?;
@@ -135,7 +135,7 @@ mod tests {
             let lines = curves.curves.iter().map(|line| line.points.len());
             lines.max().unwrap_or(0)
         };
-        // The last step has two ends.
+        // The last bin contributes two points.
         assert!((4..=11).contains(&most(20)), "{}", most(20));
         assert!((20..=61).contains(&most(400)), "{}", most(400));
     }

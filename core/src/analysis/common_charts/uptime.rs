@@ -1,4 +1,4 @@
-//! When each machine was up, and for which share of the time.
+//! Uptime chart: when each server was up, and for what fraction of the time.
 
 use crate::analysis::chart::{Chart, Head, Key, Lanes, Look, Piece, Plot, Shape, Source};
 use crate::engine::base::time::Time;
@@ -9,7 +9,7 @@ use crate::engine::trace::annotation::Annotation;
 use crate::engine::world::World;
 use crate::{t, text};
 
-/// Up and down, machine by machine.
+/// The up and down intervals of each server.
 pub const UPTIME: Chart = Chart {
     name: "uptime",
     title: "Uptime",
@@ -65,10 +65,10 @@ fn plot(world: &dyn World) -> Plot {
     }
 }
 
-/// A machine's pieces so far, since when it is as it is, and how.
+/// A node's closed intervals, the start of its open interval, and its current state.
 type Lane = (Vec<Piece>, Time, u8);
 
-/// It is something else from now on.
+/// Closes the open interval at `at` and opens one in `state`.
 fn turn((pieces, since, is): &mut Lane, at: Time, state: u8) {
     if at > *since {
         pieces.push(Piece {
@@ -83,7 +83,7 @@ fn turn((pieces, since, is): &mut Lane, at: Time, state: u8) {
 }
 
 fn says(world: &dyn World) -> String {
-    /// So many are named.
+    /// At most this many nodes are listed by name.
     const NAMED: usize = 4;
     let cast = &world.scenario().cast;
     let serving = (0..cast.servers()).map(NodeId);

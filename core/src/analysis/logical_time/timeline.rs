@@ -1,7 +1,7 @@
-//! The events of a system whose runs consist of local, send and receive events, read from its trace.
+//! The local, send and receive events of a logical clock system, reconstructed from its trace.
 //!
-//! The trace has several records for each such event. Exports take names and timestamps from here, so
-//! that they agree with each other and with the nodes.
+//! The trace has several records for each such event. Exports take names and timestamps from here,
+//! so that they agree with each other and with the nodes.
 
 use crate::engine::base::problem::Problem;
 use crate::engine::base::time::Time;
@@ -50,12 +50,12 @@ pub(crate) struct Timeline {
     action: usize,
     /// The names in the script, which generated names avoid.
     reserved: BTreeSet<&'static str>,
-    /// How many messages have asked for each name; under `None`, for a generated one.
+    /// How often each message name was requested; `None` counts the generated names.
     requests: BTreeMap<Option<&'static str>, u32>,
 }
 
 impl Timeline {
-    /// An empty timeline, if the system has events of its own.
+    /// An empty timeline, if the system supports scripted events.
     pub(crate) fn new(scenario: &Scenario) -> Option<Self> {
         let scripted = scenario.script.iter();
         let names = scripted.flat_map(|order| {
@@ -70,7 +70,7 @@ impl Timeline {
         })
     }
 
-    /// The timeline of a recorded run, if the system has events of its own.
+    /// The timeline of a recorded run, if the system supports scripted events.
     pub(crate) fn of(world: &dyn World) -> Result<Option<Self>, Problem> {
         let Some(mut timeline) = Self::new(world.scenario()) else {
             return Ok(None);
@@ -85,7 +85,7 @@ impl Timeline {
         Ok(Some(timeline))
     }
 
-    /// Takes the next record of the trace.
+    /// Processes the next record of the trace.
     pub(crate) fn read(&mut self, record: &Event, scenario: &Scenario) {
         match &record.what {
             EventKind::Ordered(index) => self.action = *index as usize,
@@ -181,7 +181,7 @@ impl Timeline {
         }
     }
 
-    /// A name that no other message has: `m1`, `m2`, or the wanted one, numbered from its second use.
+    /// A unique message name: `m1`, `m2`, or the wanted one, numbered from its second use.
     fn unique(&mut self, wanted: Option<&'static str>) -> String {
         let count = self.requests.entry(wanted).or_default();
         loop {
@@ -198,7 +198,7 @@ impl Timeline {
     }
 }
 
-/// The refusal of timestamps for a run whose first records are gone.
+/// The error for a run whose first records were evicted, so that timestamps cannot be computed.
 pub(crate) fn forgotten() -> Problem {
     let message = "logical clocks count from the start of the run, which is no longer in memory";
     Problem::new("span", message)

@@ -1,4 +1,4 @@
-//! Availability against reliability: answers most of the time, or none that contradict.
+//! Chapter on availability and reliability: uptime, consistency and the CAP theorem.
 
 use super::{Chapter, PLAIN, Step, Task};
 use crate::course::Run::{Named, Written};

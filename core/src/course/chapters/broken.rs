@@ -1,4 +1,4 @@
-//! High availability and fault tolerance: something is always breaking.
+//! Chapter on high availability and fault tolerance: partial failure and redundancy.
 
 use super::{Chapter, PLAIN, Step, Task};
 use crate::analysis::metric;

@@ -1,4 +1,4 @@
-//! Practical Byzantine fault tolerance: agreement in spite of liars, at the speed of a network.
+//! Chapter on Byzantine consensus with Practical Byzantine Fault Tolerance (pBFT).
 
 use super::{Chapter, PLAIN, Step, Task};
 use crate::course::Run::{Named, Written};

@@ -1,4 +1,4 @@
-//! Challenges: goals alone, with stars for who needs least; theory says how little that can be.
+//! Challenges: goals scored by how little a solution needs, against the theoretical minimum.
 
 use super::{Chapter, PLAIN, Step, Task};
 use crate::course::Run::Written;

@@ -1,4 +1,4 @@
-//! What programs on one machine take for granted: a system, a memory and a clock in common.
+//! Chapter on the lack of a shared operating system, memory and clock.
 
 use super::{Chapter, PLAIN, Step, Task};
 use crate::course::Run::{Named, Written};

@@ -1,4 +1,4 @@
-//! Delegation: infrastructure and operations that somebody else runs.
+//! Chapter on delegated infrastructure: cloud providers as dependencies.
 
 use super::{Chapter, PLAIN, Step, Task};
 use crate::course::Run::{Named, Written};

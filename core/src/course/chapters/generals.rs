@@ -1,4 +1,4 @@
-//! The Byzantine generals: loyal ones must do the same, whatever traitors say.
+//! Chapter on Byzantine failures and the Byzantine generals problem.
 
 use super::{Chapter, PLAIN, Step, Task};
 use crate::course::Run::{Named, Written};

@@ -1,4 +1,4 @@
-//! Detection by timeouts: silence is all that there is, and nobody can be sure.
+//! Chapter on timeouts and failure detection: a slow node looks like a crashed one.
 
 use super::{Chapter, PLAIN, Step, Task};
 use crate::course::Run::{Named, Written};

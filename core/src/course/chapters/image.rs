@@ -1,4 +1,4 @@
-//! Network operating systems and distributed ones: many systems, or one that they look like.
+//! Chapter on network and distributed operating systems, and the single system image.
 
 use super::{Chapter, PLAIN, Step, Task};
 use crate::analysis::metric;

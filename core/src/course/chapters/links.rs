@@ -1,4 +1,4 @@
-//! Omission and partition: all machines are well, and the network is not.
+//! Chapter on network failures: omissions and partitions.
 
 use super::{Chapter, PLAIN, Step, Task};
 use crate::course::Run::{Named, Written};

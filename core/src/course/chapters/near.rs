@@ -1,4 +1,4 @@
-//! Latency: distance, and copies near the user.
+//! Chapter on latency and caching.
 
 use super::{Chapter, PLAIN, Step, Task};
 use crate::course::Run::{Named, Written};

@@ -1,4 +1,4 @@
-//! Scaling out and up: more machines, or a faster one.
+//! Chapter on scalability: horizontal and vertical scaling.
 
 use super::{Chapter, PLAIN, Step, Task};
 use crate::course::Run::{Named, Written};

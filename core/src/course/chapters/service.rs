@@ -1,4 +1,4 @@
-//! What a distributed system is: independent computers that work for one goal.
+//! Introductory chapter: what a distributed system is.
 
 use super::{Chapter, PLAIN, Step, Task};
 use crate::course::Run::{Named, Written};

@@ -1,4 +1,4 @@
-//! Nodes that stop: fail-stop, fail-silent, and back with a stale state.
+//! Chapter on node failures: fail-stop, fail-silent, and restart with stale state.
 
 use super::{Chapter, PLAIN, Step, Task};
 use crate::course::Run::{Named, Written};

@@ -1,4 +1,4 @@
-//! Hadoop: commodity computers, organized into a team.
+//! Chapter on Hadoop and MapReduce on commodity hardware.
 
 use super::{Chapter, PLAIN, Step, Task};
 use crate::course::Run::{Named, Written};

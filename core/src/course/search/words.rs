@@ -1,8 +1,8 @@
-//! Splits a text into words that compare equal across letter case, accents and plurals.
+//! Search tokenizer: splits text into words, normalizing letter case, accents and plurals.
 
 use std::ops::Range;
 
-/// The words of a text in their normal form, each with its place in the text.
+/// The normalized words of a text, each with its byte range.
 pub(crate) fn placed(text: &str) -> Vec<(Range<usize>, String)> {
     let mut words = Vec::new();
     let mut start = 0;
@@ -16,7 +16,7 @@ pub(crate) fn placed(text: &str) -> Vec<(Range<usize>, String)> {
     words
 }
 
-/// The words of a text in their normal form.
+/// The normalized words of a text.
 pub(crate) fn of(text: &str) -> Vec<String> {
     placed(text).into_iter().map(|(_, word)| word).collect()
 }

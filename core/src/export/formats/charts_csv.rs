@@ -1,4 +1,4 @@
-//! The charts of a system as tables, one after another, for spreadsheets.
+//! CSV export of a system's charts, one table after another.
 
 use super::events_csv::cell;
 use crate::analysis::chart::{Pick, Source};

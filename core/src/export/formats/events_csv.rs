@@ -1,5 +1,6 @@
-//! Events as a table: the fields of the JSON lines, a column each, and then logical time
-//! where the system has events of its own.
+//! CSV export of events: one column for each field of the JSON Lines export.
+//!
+//! Systems with scripted events also fill the columns for logical time.
 
 use crate::analysis::logical_time::timeline::Timeline;
 use crate::analysis::logical_time::written;
@@ -64,7 +65,7 @@ fn line(event: &Event, spec: &Spec) -> String {
     row(&trace_json::event(event, spec))
 }
 
-/// The same with logical time. Of the records of one event, the node's own claim has its timestamps.
+/// A line with logical time. Of the records of one event, the node's claim carries the timestamps.
 pub(crate) fn stamped_line(event: &Event, spec: &Spec, timeline: &Timeline) -> String {
     let mut fields = trace_json::event(event, spec);
     let about = match &event.what {
@@ -90,7 +91,7 @@ fn row(fields: &Value) -> String {
     COLUMNS.map(|column| cell(&fields[column])).join(",") + "\r\n"
 }
 
-/// A user's text, which a spreadsheet must not take for a formula.
+/// Escapes user text so that a spreadsheet does not evaluate it as a formula.
 fn inert(text: &str) -> String {
     match text.starts_with(['=', '+', '-', '@']) {
         true => format!("'{text}"),
@@ -98,7 +99,7 @@ fn inert(text: &str) -> String {
     }
 }
 
-/// A value as a cell of a table; nothing for what is absent.
+/// A JSON value as a CSV cell; `null` becomes an empty cell.
 pub(crate) fn cell(value: &Value) -> String {
     match value {
         Value::Null => String::new(),

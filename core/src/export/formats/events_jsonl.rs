@@ -1,4 +1,4 @@
-//! Events as lines of JSON, as `quorumscope run --trace` prints them.
+//! JSON Lines export of events, as `quorumscope run --trace` prints them.
 
 use crate::engine::model::spec::Spec;
 use crate::engine::trace::Event;

@@ -1,4 +1,4 @@
-//! What diagrams of logical time show, in the order of the trace: events, losses and faults.
+//! The content of logical time diagrams, in trace order: events, message losses and faults.
 
 use crate::analysis::logical_time::timeline::{Action, NodeEvent, Timeline};
 use crate::analysis::logical_time::written;
@@ -10,9 +10,9 @@ use crate::export::Stretch;
 use crate::export::writing::signs::{self, Sign};
 use crate::export::writing::{arrows, names};
 
-/// One thing in a diagram.
+/// One element of a diagram.
 pub(crate) enum Item<'a> {
-    /// An event; with the copy that it receives, if it does.
+    /// An event, with the message copy that it receives, if any.
     Event(&'a NodeEvent, Option<&'a Transit>),
     /// A copy of a message is lost.
     Loss(&'a Transit, DropReason),
@@ -27,7 +27,7 @@ pub(crate) struct Entry<'a> {
     pub(crate) item: Item<'a>,
 }
 
-/// The entries of a stretch.
+/// The entries in a time range.
 pub(crate) fn entries<'a>(
     world: &'a dyn World,
     timeline: &'a Timeline,

@@ -1,7 +1,7 @@
-//! A sequence diagram in Mermaid, which many wikis and Markdown readers draw.
+//! Mermaid export: a sequence diagram that many wikis and Markdown viewers render.
 //!
-//! Mermaid gives each message a line of its own. Lines stand in the order of
-//! arrival, so that no effect is drawn above its cause.
+//! Mermaid gives each message its own row. Rows are in order of arrival, so that no effect is drawn
+//! above its cause.
 
 use super::logical::{self, Entry, Item};
 use crate::analysis::logical_time::timeline::Timeline;
@@ -24,9 +24,9 @@ pub(crate) const MERMAID: Format = Format {
     write: Way::Whole(write),
 };
 
-/// Mermaid draws nothing above 50,000 letters; a line takes about forty.
+/// Mermaid renders at most 50,000 characters; a line takes about forty.
 const MOST: usize = 800;
-/// The letters that are left for lines with names and vectors.
+/// The character budget for lines with names and vector clocks.
 const MOST_LETTERS: usize = 48_000;
 
 fn write(world: &dyn World, stretch: Stretch) -> Result<String, Problem> {
@@ -140,7 +140,7 @@ fn escape(text: &str) -> String {
     plain
 }
 
-/// A user's text: any punctuation could be markup, a comment or a directive.
+/// Escapes user text, in which any punctuation could be markup, a comment or a directive.
 fn escape_name(name: &str) -> String {
     let letter = |letter: char| match letter.is_ascii_punctuation() && !"()".contains(letter) {
         true => format!("#{};", u32::from(letter)),

@@ -1,4 +1,4 @@
-//! Metrics as a table of three columns, ready for pivoting.
+//! CSV export of metrics, in long format (three columns) for pivot tables.
 
 use super::events_csv::cell;
 use crate::engine::base::problem::Problem;

@@ -1,4 +1,4 @@
-//! Metrics as JSON: by what is measured, then by what it is measured of.
+//! JSON export of metrics, keyed by metric and then by subject.
 
 use crate::engine::base::problem::Problem;
 use crate::engine::world::World;
@@ -19,7 +19,7 @@ fn write(world: &dyn World, stretch: Stretch) -> Result<String, Problem> {
     Ok(format!("{:#}\n", value(world, stretch)))
 }
 
-/// The metrics of a stretch.
+/// The metrics of a time range.
 pub(crate) fn value(world: &dyn World, stretch: Stretch) -> Value {
     let mut metrics = Map::new();
     for (metric, of, value) in metrics::rows(world, stretch) {

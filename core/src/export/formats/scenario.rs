@@ -1,4 +1,4 @@
-//! The scenario as a document: open it again, here or on the command line.
+//! JSON export of the scenario, which the page and the command line can open again.
 
 use crate::engine::base::problem::Problem;
 use crate::engine::world::World;

@@ -1,8 +1,7 @@
-//! A log with vector clocks, for ShiViz: its first line says how to read the rest.
+//! ShiViz export: a log with vector clocks, whose first line is the regex that parses it.
 //!
-//! A node counts its own events from the beginning of the stretch, and learns
-//! from each message what its sender knew when it sent it. What was sent before
-//! the stretch carries nothing into it. A system with events of its own has one entry for each.
+//! Vector clocks count from the start of the time range, so a message sent before it carries no
+//! clock. A system with scripted events has one entry per event.
 
 use super::logical;
 use crate::analysis::logical_time::timeline::Timeline;
@@ -26,9 +25,9 @@ pub(crate) const SHIVIZ: Format = Format {
     write: Way::Whole(write),
 };
 
-/// The expression that reads the log; the empty line says that it is one execution.
+/// The parsing regex; the empty line after it declares a single execution.
 const HEAD: &str = "(?<host>\\S*) (?<clock>{.*})\\n(?<event>.*)\n\n";
-/// No more numbers than this in all clocks together.
+/// The maximum number of components in all vector clocks together.
 const MOST: usize = 1_000_000;
 
 type Clock = BTreeMap<NodeId, u64>;
@@ -68,7 +67,7 @@ fn write(world: &dyn World, stretch: Stretch) -> Result<String, Problem> {
     Ok(text)
 }
 
-/// ShiViz requires clocks that start at 1, so the text of an entry has the timestamps of the whole run.
+/// ShiViz requires clocks that start at 1, so the timestamps of the whole run go in the entry text.
 fn write_own_events(
     world: &dyn World,
     timeline: &Timeline,
@@ -107,7 +106,7 @@ fn json(world: &dyn World, clock: &Clock) -> String {
     format!("{{{}}}", entries.join(","))
 }
 
-/// What happened, if it is something that happened at a node.
+/// Describes an event, if it occurred at a node.
 fn tell(world: &dyn World, event: &Event) -> Option<String> {
     let name = |kind: u8| -> &Kind { &world.kinds()[usize::from(kind)] };
     let what = match &event.what {

@@ -1,7 +1,7 @@
-//! The space-time diagram as SVG: a line for each node, time to the right, ready for print.
+//! SVG export of the space-time diagram: one line per node, time to the right, fit for print.
 //!
-//! The picture needs nothing from outside: no font, no style sheet, no script.
-//! Kinds of message differ by colour, shape and letter.
+//! The image is self-contained: no external font, style sheet or script. Message kinds differ by
+//! colour, shape and letter.
 
 use crate::analysis::logical_time::timeline::Timeline;
 use crate::analysis::space_time::Kind;
@@ -42,7 +42,7 @@ pub(crate) const STAMPS: Format = Format {
     write: Way::Whole(write_with_stamps),
 };
 
-/// Beyond this a picture shows nothing any more.
+/// With more messages than this, the diagram is unreadable.
 const MOST: usize = 6_000;
 
 fn write(world: &dyn World, stretch: Stretch) -> Result<String, Problem> {
@@ -86,7 +86,7 @@ fn draw(
     Ok(svg)
 }
 
-/// The head of the file, the title and the lines of the nodes.
+/// The SVG header, the title and the node lines.
 fn begin(paper: &Paper<'_>, legend: &Legend, arrows: &[Arrow], description: &str) -> String {
     let (width, height) = (paper.width(), paper.foot() + legend.height);
     let mut svg = format!(
@@ -137,7 +137,7 @@ fn draw_arrow(svg: &mut String, paper: &Paper<'_>, arrow: &Arrow) {
             transit.kind
         ),
         Some(reason) => {
-            // What is lost at once has no slope of its own.
+            // A message that is dropped at once has no duration, so give it a minimum slope.
             let (x, y) = (
                 x1 + (x2 - x1).max(paper.grid.gap * 0.4) * 0.7,
                 y1 + (y2 - y1) * 0.7,
@@ -159,7 +159,7 @@ fn draw_arrow(svg: &mut String, paper: &Paper<'_>, arrow: &Arrow) {
     );
 }
 
-/// Text as it may stand between tags or quotes of SVG and HTML.
+/// Escapes text for element content and double-quoted attributes in SVG and HTML.
 #[must_use]
 pub fn escape(text: &str) -> String {
     let mut plain = String::with_capacity(text.len());
@@ -169,7 +169,7 @@ pub fn escape(text: &str) -> String {
             '<' => plain.push_str("&lt;"),
             '>' => plain.push_str("&gt;"),
             '"' => plain.push_str("&quot;"),
-            // XML has no place for these, escaped or not.
+            // XML forbids these characters, even when escaped.
             letter if letter.is_control() => plain.push(' '),
             '\u{fffe}' | '\u{ffff}' => plain.push(' '),
             _ => plain.push(letter),

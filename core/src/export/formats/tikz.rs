@@ -1,8 +1,7 @@
-//! A sequence diagram in TikZ, as a document of its own that `\input` takes as well.
+//! TikZ export: a sequence diagram as a standalone document that also works with `\input`.
 //!
-//! Time runs downwards: every instant at which something is sent or arrives has
-//! its own height, in order, so arrows slant as they should and nothing is
-//! drawn where nothing happens.
+//! Time runs downwards. Each instant at which a message is sent or arrives gets its own row, so
+//! arrows slant correctly and idle periods take no space.
 
 use crate::analysis::logical_time::timeline::Timeline;
 use crate::engine::base::problem::Problem;
@@ -70,7 +69,7 @@ fn write(world: &dyn World, stretch: Stretch) -> Result<String, Problem> {
     Ok(text)
 }
 
-/// Where things stand on the paper.
+/// The layout of the diagram.
 struct Sheet<'a> {
     world: &'a dyn World,
     from: Time,
@@ -171,7 +170,7 @@ impl<'a> Sheet<'a> {
     }
 }
 
-/// What TeX would take for a command.
+/// Escapes TeX's special characters.
 fn escape(text: &str) -> String {
     let mut plain = String::with_capacity(text.len());
     for letter in text.chars() {

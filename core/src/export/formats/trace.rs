@@ -1,6 +1,6 @@
-//! A recorded trace: its scenario and its hash on the first line, then everything that happened.
+//! Recorded trace export: the scenario and trace hash on the first line, then every event.
 //!
-//! `recorded` reads it again and holds it against a replay.
+//! [`recorded`](crate::export::recorded) reads it back and compares it with a replay.
 
 use super::events_jsonl;
 use crate::engine::world::World;

@@ -1,6 +1,6 @@
-//! Addresses: where the code stands in one, and what its query says.
+//! URL parsing for links: finds the scenario code and decodes the query string.
 
-/// The code in an address (`#s=` or `?s=`), or the text itself if it is a bare code.
+/// The code in a URL (`#s=` or `?s=`), or the text itself if it is a bare code.
 #[must_use]
 pub fn find_in(text: &str) -> Option<&str> {
     let text = text.trim();
@@ -14,9 +14,9 @@ pub fn find_in(text: &str) -> Option<&str> {
     (digits && !text.contains(['/', '?', '='])).then_some(text)
 }
 
-/// Whether this text is an address or a code: all of it, and not only somewhere in it.
+/// Whether the whole text is a URL or a code, rather than merely containing one.
 ///
-/// A code may be broken into lines, as mails do.
+/// A code may be wrapped over several lines, as in email.
 #[must_use]
 pub fn is_link(text: &str) -> bool {
     let text = text.trim();
@@ -28,7 +28,7 @@ pub fn is_link(text: &str) -> bool {
     whole && code.chars().all(letters) && (address || !code.is_empty())
 }
 
-/// The names and values in an address's query, decoded; a name alone has an empty value.
+/// The decoded names and values of a URL's query string; a bare name has an empty value.
 #[must_use]
 pub fn query_of(address: &str) -> Vec<(String, String)> {
     let query = address.split_once('?').map_or("", |(_, query)| query);

@@ -11,7 +11,7 @@ use crate::systems::{self, Absent, LISTED};
 use crate::{t, text};
 use serde_json::{Value, json};
 
-/// Changes a document as a parameter says, or says what the value should be.
+/// Applies a parameter's value to a document, or returns why the value is invalid.
 type Edit<'a> = dyn Fn(&mut Value, &str) -> Result<(), String> + 'a;
 
 /// Parameters in the order in which they are applied.
@@ -25,7 +25,7 @@ type Edit<'a> = dyn Fn(&mut Value, &str) -> Result<(), String> + 'a;
 /// | `requests`, `gap`, `until` | as in the document, times in ms |
 /// | `timeout` | the first timeout among the system's settings, in ms |
 /// | `loss` | per cent of all messages |
-/// | `f` | how many nodes are traitors, from the first that can be one |
+/// | `f` | how many nodes are Byzantine, from the first that can be |
 /// | `behaviour` | what they do; `silent` if left out |
 ///
 /// After these, each knob of the system and of its workload by its own name, such as `batch`.
@@ -56,9 +56,9 @@ const PARAMETERS: [(&str, &Edit<'static>); 15] = [
     ("behaviour", &|to, text| behaviour(to, text)),
 ];
 
-/// Reads names and values, such as those of an address; names that mean nothing are passed over.
+/// Builds a scenario from query parameters; unknown names are ignored.
 ///
-/// A bad value leaves things as they were, and a notice names the parameter.
+/// An invalid value is skipped, and yields a notice that names the parameter.
 #[must_use]
 pub fn read_query(pairs: &[(String, String)]) -> (Scenario, Vec<Problem>) {
     let mut reading = Reading {
@@ -79,17 +79,17 @@ pub fn read_query(pairs: &[(String, String)]) -> (Scenario, Vec<Problem>) {
     (reading.scenario, reading.notices)
 }
 
-/// A query as far as it is read.
+/// The state of parsing a query.
 struct Reading<'a> {
     pairs: &'a [(String, String)],
-    /// What was asked for, and nothing else: what follows from it follows.
+    /// Only the fields that were given explicitly, so that dependent defaults still apply.
     document: Value,
     scenario: Scenario,
     notices: Vec<Problem>,
 }
 
 impl Reading<'_> {
-    /// Makes the change that the last parameter of this name asks for, if there is one.
+    /// Applies the last parameter with this name, if there is one.
     fn apply(&mut self, name: &str, edit: &Edit<'_>) {
         let given = |pair: &&(String, String)| pair.0.eq_ignore_ascii_case(name);
         let Some((_, text)) = self.pairs.iter().rfind(given) else {
@@ -104,7 +104,7 @@ impl Reading<'_> {
     }
 }
 
-/// What a parameter may be waiting for.
+/// The system that must be loaded before a parameter can be applied, if any.
 fn absent(name: &str, text: &str) -> Option<Absent> {
     match name {
         "preset" if presets::find(text).is_none() => {
@@ -123,13 +123,13 @@ fn knobs(spec: &'static Spec) -> impl Iterator<Item = (&'static str, &'static Kn
     settings.chain(spec.workload.iter().map(|knob| ("workload", knob)))
 }
 
-/// Whether every system knows a parameter of this name.
+/// Whether a parameter with this name is common to all systems.
 fn is_general(name: &str) -> bool {
     let mut known = PARAMETERS.iter().map(|(known, _)| known);
     known.any(|known| known.eq_ignore_ascii_case(name))
 }
 
-/// Whether a parameter of this name says something about the run.
+/// Whether a parameter with this name affects the scenario.
 #[must_use]
 pub fn is_parameter(name: &str) -> bool {
     let systems = systems::known().into_iter();
@@ -137,7 +137,7 @@ pub fn is_parameter(name: &str) -> bool {
     is_general(name) || knobs.any(|(_, knob)| knob.name.eq_ignore_ascii_case(name))
 }
 
-/// The document with a change, and what it says then.
+/// The edited document and its parsed scenario.
 fn edited(document: &Value, edit: &Edit<'_>, text: &str) -> Result<(Value, Scenario), String> {
     let mut document = document.clone();
     edit(&mut document, text)?;
@@ -155,7 +155,7 @@ fn set(document: &mut Value, pointer: &str, value: Value) -> Result<(), String> 
     Ok(())
 }
 
-/// What was given, as a refusal quotes it.
+/// A value as error messages quote it.
 fn given(text: &str) -> String {
     quoted(&clipped(text))
 }
@@ -171,7 +171,7 @@ fn number(text: &str) -> Result<Value, String> {
     })
 }
 
-/// A setting as its knob takes it.
+/// Parses a value according to its knob's type.
 fn value(takes: KnobType, text: &str) -> Result<Value, String> {
     match takes {
         KnobType::Span | KnobType::Period | KnobType::Number { .. } | KnobType::Votes => {
@@ -208,7 +208,7 @@ fn latency(text: &str) -> Result<Value, String> {
     }
 }
 
-/// The names of all presets, here or not.
+/// The names of all presets, loaded or not.
 fn preset_names() -> Vec<&'static str> {
     let listed = LISTED.iter().flat_map(|listed| listed.presets);
     let mut names: Vec<&'static str> = listed.copied().collect();
@@ -227,7 +227,7 @@ fn preset(document: &mut Value, text: &str) -> Result<(), String> {
     Ok(())
 }
 
-/// Adds an order to the script.
+/// Appends an action to the script.
 fn order(document: &mut Value, order: Value) {
     let script = &mut document["script"];
     if script.is_null() {
@@ -255,7 +255,7 @@ fn loss(document: &mut Value, text: &str) -> Result<(), String> {
     Ok(())
 }
 
-/// Those who can be traitors, and what they do if nothing is said.
+/// The nodes that can be made Byzantine, and their default behaviour.
 fn corruptible(document: &Value) -> Result<(Vec<NodeId>, &'static str), String> {
     let scenario = read(document)?;
     let nodes = scenario.cast.those(NodeFilter::Serving).collect();
@@ -289,7 +289,7 @@ fn traitors(document: &mut Value, text: &str) -> Result<(), String> {
     Ok(())
 }
 
-/// Gives the traitors this behaviour; makes one if there is none.
+/// Gives the Byzantine nodes this behaviour; adds one such node if there is none.
 fn behaviour(document: &mut Value, text: &str) -> Result<(), String> {
     let (nodes, _) = corruptible(document)?;
     let traitor = |node: &Value| json!({ "do": "corrupt", "node": node, "behaviour": text });

@@ -1,4 +1,4 @@
-//! What people who share links rely on.
+//! Tests of link encoding, decoding and query parameters.
 
 use super::*;
 use crate::engine::base::time::Span;

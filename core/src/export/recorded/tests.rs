@@ -1,4 +1,4 @@
-//! What people rely on who open a recorded run.
+//! Tests of importing recorded runs and comparing them with their replays.
 
 use super::*;
 use crate::export::{Piece, Stretch, Writing, export, find};

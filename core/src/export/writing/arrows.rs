@@ -1,11 +1,11 @@
-//! Messages of a stretch: each copy from where it was sent to where it came.
+//! The events and message arrows in a time range.
 
 pub(crate) use crate::analysis::space_time::Arrow;
 use crate::engine::trace::Event;
 use crate::engine::world::World;
 use crate::export::Stretch;
 
-/// The events of a stretch.
+/// The events in a time range.
 pub(crate) fn events(world: &dyn World, stretch: Stretch) -> &[Event] {
     let events = &world.event_log().events;
     let first = events.partition_point(|event| event.at < stretch.from);
@@ -13,13 +13,13 @@ pub(crate) fn events(world: &dyn World, stretch: Stretch) -> &[Event] {
     &events[first..after.max(first)]
 }
 
-/// The messages that ended in a stretch, in the order in which they did.
+/// The messages that were delivered or lost in a time range, in that order.
 pub(crate) fn ended(world: &dyn World, stretch: Stretch) -> Vec<Arrow> {
     let arrows = events(world, stretch).iter().filter_map(Arrow::of);
     arrows.collect()
 }
 
-/// The messages that were under way at some instant of a stretch.
+/// The messages that were in flight at some instant of a time range.
 pub(crate) fn seen(world: &dyn World, stretch: Stretch) -> Vec<Arrow> {
     let events = &world.event_log().events;
     let first = events.partition_point(|event| event.at < stretch.from);

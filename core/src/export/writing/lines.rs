@@ -1,4 +1,4 @@
-//! Formats with a line for each event, written as the trace grows.
+//! Streaming writer for the formats with one line per event.
 
 use crate::analysis::logical_time::timeline::Timeline;
 use crate::engine::scenario::Scenario;
@@ -7,12 +7,12 @@ use crate::engine::world::World;
 use crate::export::formats::events_csv;
 use crate::export::{Format, Stretch, Way};
 
-/// How far such a format is written.
+/// The state of a streaming export.
 pub(crate) struct Lines {
     way: Way,
     /// The first event that is not read yet.
     next: EventId,
-    /// Where the lines carry logical time, and no event was missed.
+    /// Present if the lines carry logical time and no event was missed.
     timeline: Option<Timeline>,
 }
 
@@ -26,7 +26,7 @@ impl Lines {
         }
     }
 
-    /// The lines of the events that are new since the last call and lie in the stretch.
+    /// The lines of the events that are new since the last call and lie in the time range.
     pub(crate) fn more(&mut self, world: &dyn World, stretch: Stretch) -> String {
         let mut text = String::new();
         let Way::Lines(_, line) = self.way else {

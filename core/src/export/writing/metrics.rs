@@ -1,4 +1,4 @@
-//! What is counted in a stretch: messages, timeouts, decisions, and how long answers took.
+//! Metrics of a time range: messages, timeouts, executions and response latencies.
 
 use super::{arrows, names};
 use crate::analysis::metric::rank;
@@ -13,10 +13,10 @@ use crate::systems;
 use serde_json::{Value, json};
 use std::collections::BTreeMap;
 
-/// One number: what it measures, of what, and its value; `null` where there is none.
+/// A metric, its subject and its value; `null` if there is none.
 pub(crate) type Row = (&'static str, String, Value);
 
-/// The numbers of a stretch, in reading order.
+/// The metrics of a time range, in output order.
 pub(crate) fn rows(world: &dyn World, stretch: Stretch) -> Vec<Row> {
     let mut rows = vec![
         ("span_ms", "from".into(), json!(stretch.from.ms())),
@@ -74,7 +74,7 @@ fn counted(world: &dyn World, stretch: Stretch, rows: &mut Vec<Row>) {
     }));
 }
 
-/// Latencies of the requests that were made or answered in the stretch.
+/// Latencies of the requests that were outstanding at some instant of the time range.
 fn answered(world: &dyn World, stretch: Stretch, rows: &mut Vec<Row>) {
     let asked = world.event_log().asked.iter().flatten();
     let known = |asked: &&Asked| asked.at <= stretch.to;

@@ -1,4 +1,4 @@
-//! What nodes are called in files, and in which order they stand.
+//! The names and order of nodes in exported files.
 
 use crate::engine::model::protocol::NodeId;
 use crate::engine::text::language::t;
@@ -9,12 +9,12 @@ pub(crate) fn order(world: &dyn World) -> Vec<NodeId> {
     world.scenario().cast.lanes().collect()
 }
 
-/// The place of a node in that order.
+/// The index of a node in that order.
 pub(crate) fn place(world: &dyn World, node: NodeId) -> usize {
     world.scenario().cast.lane(node).into()
 }
 
-/// An identifier of one word, such as `r0` or `c4`; it never follows a display name.
+/// A one-word identifier, such as `r0` or `c4`, which is independent of display names.
 pub(crate) fn short(world: &dyn World, node: NodeId) -> String {
     format!("{}{node}", world.scenario().cast.role(node).letter).to_ascii_lowercase()
 }
@@ -24,12 +24,12 @@ pub(crate) fn key(world: &dyn World, node: NodeId) -> String {
     format!("{} {node}", t(world.scenario().cast.role(node).name))
 }
 
-/// A name for reading, such as `replica 0`.
+/// The display name, such as `replica 0`.
 pub(crate) fn long(world: &dyn World, node: NodeId) -> String {
     world.scenario().cast.name(node)
 }
 
-/// What a picture of the run is called: system, size and seed.
+/// The title of a diagram: system, size and seed.
 pub(crate) fn title(world: &dyn World) -> String {
     let scenario = world.scenario();
     let parts = scenario.cast.parts();

@@ -1,4 +1,4 @@
-//! The signs of a stretch in words, for pictures and texts.
+//! Event markers with their labels, for exported diagrams.
 
 use super::arrows;
 use crate::analysis::operations::Operations;
@@ -9,26 +9,26 @@ use crate::engine::trace::Event;
 use crate::engine::world::World;
 use crate::export::Stretch;
 
-/// One sign, in words.
+/// A marker with its texts.
 #[derive(Clone, Debug)]
 pub(crate) struct Sign {
     pub(crate) at: Time,
-    /// Where; `None` for what concerns all nodes.
+    /// Its node; `None` if it concerns all nodes.
     pub(crate) node: Option<NodeId>,
     pub(crate) kind: Kind,
-    /// In a word or a number, for pictures.
+    /// A label of one word or number.
     pub(crate) word: String,
-    /// In a few words.
+    /// A short description.
     pub(crate) says: String,
 }
 
-/// The signs of a stretch, in the order of their events.
+/// The markers in a time range, in event order.
 pub(crate) fn of(world: &dyn World, stretch: Stretch) -> Vec<Sign> {
     let events = arrows::events(world, stretch).iter();
     events.filter_map(|event| sign(world, event)).collect()
 }
 
-/// The sign that an event is worth.
+/// The marker for an event, if it has one.
 pub(crate) fn sign(world: &dyn World, event: &Event) -> Option<Sign> {
     let scenario = world.scenario();
     let sign = space_time::Sign::of(event, scenario)?;

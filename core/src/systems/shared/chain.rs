@@ -1,20 +1,20 @@
-//! A list that grows at its end, of which copies and beginnings cost nothing.
+//! A persistent append-only list, whose clones and prefixes share their structure.
 //!
-//! Each thing knows the one before it and one far before it, so that any place is found in
-//! logarithmic time (Myers, *An applicative random-access stack*, IPL 1983). A log that is kept by
-//! many nodes, sent in messages and copied with each instant of a run is there once.
+//! Each link points to its predecessor and has a jump pointer, so that any index is found in
+//! logarithmic time (Myers, *An applicative random-access stack*, IPL 1983). A log that many nodes
+//! hold, that messages carry and that every snapshot copies is stored once.
 
 use std::fmt::{self, Debug};
 use std::rc::Rc;
 
-/// Things in order, from place 1 on; or from a later place, if it began there.
+/// A list indexed from 1, or from a later index if it was started there.
 pub(in crate::systems) struct Chain<T>(Option<Rc<Link<T>>>);
 
 struct Link<T> {
     thing: T,
     place: u64,
     before: Chain<T>,
-    /// One of those before, so far away that few leaps lead anywhere.
+    /// The jump pointer: an earlier link, chosen so that any link is a few jumps away.
     far: Chain<T>,
 }
 
@@ -30,7 +30,7 @@ impl<T> Debug for Chain<T> {
     }
 }
 
-/// Link by link: a long chain that went at once would need as deep a stack.
+/// Drops iteratively: recursion would overflow the stack on a long chain.
 impl<T> Drop for Link<T> {
     fn drop(&mut self) {
         self.far = Chain::new();
@@ -46,7 +46,7 @@ impl<T> Chain<T> {
         Self(None)
     }
 
-    /// A chain of which nothing before this thing is known.
+    /// A chain that starts at index `place`, without the elements before it.
     pub(in crate::systems) fn from(place: u64, thing: T) -> Self {
         Self(Some(Rc::new(Link {
             thing,
@@ -56,7 +56,7 @@ impl<T> Chain<T> {
         })))
     }
 
-    /// The last place; 0 where there is nothing.
+    /// The last index; 0 if the chain is empty.
     pub(in crate::systems) fn len(&self) -> u64 {
         self.0.as_ref().map_or(0, |link| link.place)
     }
@@ -84,12 +84,12 @@ impl<T> Chain<T> {
         })));
     }
 
-    /// The place that its last link leaps to.
+    /// The index that the last link's jump pointer leads to.
     fn farther(&self) -> u64 {
         self.0.as_ref().map_or(0, |link| link.far.len())
     }
 
-    /// The chain up to a place.
+    /// The prefix up to and including an index.
     pub(in crate::systems) fn upto(&self, place: u64) -> &Self {
         let mut at = self;
         while let Some(link) = at.0.as_ref().filter(|link| link.place > place) {
@@ -98,13 +98,13 @@ impl<T> Chain<T> {
         at
     }
 
-    /// The thing at a place.
+    /// The element at an index.
     pub(in crate::systems) fn get(&self, place: u64) -> Option<&T> {
         let link = self.upto(place).0.as_ref()?;
         (link.place == place).then_some(&link.thing)
     }
 
-    /// The place of the last thing that `later` is not true of; it is true of all after some place.
+    /// The index of the last element for which `later` is false; it must be true for just a suffix.
     pub(in crate::systems) fn last_before(&self, later: impl Fn(&T) -> bool) -> u64 {
         let mut at = self;
         while let Some(link) = at.0.as_ref().filter(|link| later(&link.thing)) {
@@ -115,7 +115,7 @@ impl<T> Chain<T> {
 }
 
 impl<T> Link<T> {
-    /// A step back, or a leap.
+    /// Follows the jump pointer if `leaps`, and otherwise the predecessor.
     const fn back(&self, leaps: bool) -> &Chain<T> {
         if leaps { &self.far } else { &self.before }
     }

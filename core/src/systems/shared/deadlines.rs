@@ -1,16 +1,16 @@
-//! All that a node waits for, on one timer for the next deadline.
+//! A deadline queue that multiplexes all of a node's timeouts onto one timer.
 //!
-//! A node measures how long it waited by its own clock, as by a stopwatch.
+//! Deadlines are measured on the node's local clock.
 
 use super::table::Table;
 use crate::engine::base::time::Span;
 use crate::engine::model::protocol::{Out, Protocol};
 
-/// Deadlines by what they are for.
+/// Pending deadlines, each with a key that identifies its purpose.
 #[derive(Clone, Debug)]
 pub(in crate::systems) struct Deadlines<K> {
     all: Table<(i64, K), ()>,
-    /// The deadline that the timer runs for, if it runs.
+    /// The deadline for which the timer is set, if any.
     armed: Option<i64>,
 }
 
@@ -22,25 +22,26 @@ impl<K: Ord + Copy> Deadlines<K> {
         }
     }
 
-    /// Waits for a span from now on: the deadline, by which it can be dropped.
+    /// Adds a deadline `span` after `now`, and returns it for use with [`Self::drop`].
     pub(in crate::systems) fn set(&mut self, now: i64, span: Span, key: K) -> i64 {
         let due = now.saturating_add_unsigned(span.0);
         self.all.insert((due, key), ());
         due
     }
 
-    /// Waits no longer.
+    /// Cancels a deadline.
     pub(in crate::systems) fn drop(&mut self, due: i64, key: K) {
         self.all.remove((due, key));
     }
 
-    /// The timer ran out: what it was for is due, whatever the clock says. The instant to go by.
+    /// Handles the timer's expiry and returns the time to pass to [`Self::due`]. The deadline that
+    /// the timer was set for is due, whatever the clock says.
     pub(in crate::systems) fn fired(&mut self, now: i64) -> i64 {
         let armed = self.armed.take();
         armed.map_or(now, |armed| armed.max(now))
     }
 
-    /// Takes something that is due.
+    /// Removes the earliest deadline if it is due, and returns its key.
     pub(in crate::systems) fn due(&mut self, now: i64) -> Option<K> {
         let (due, key) = self.all.first()?;
         if due > now {
@@ -50,8 +51,8 @@ impl<K: Ord + Copy> Deadlines<K> {
         Some(key)
     }
 
-    /// Lets `timer` run for the next deadline. One that runs for an earlier deadline, which was
-    /// dropped, is left to run out.
+    /// Sets `timer` for the next deadline. A timer that is set for an earlier, cancelled deadline
+    /// is left to expire.
     pub(in crate::systems) fn arm<P: Protocol>(
         &mut self,
         now: i64,

@@ -1,7 +1,7 @@
-//! Nodes that end with one of a few values: what they decide, and what may be held against it.
+//! Agreement and unanimity checkers for systems whose nodes decide one of two or three values.
 //!
-//! The stages of such a system are: to begin with the first value or with the second, to decide the
-//! first or the second, and, where there is a third value, to begin with it and to decide it.
+//! The stages of such a system are, in order: start with the first value, start with the second,
+//! decide the first, decide the second and, if there is a third value, start with it and decide it.
 
 use crate::engine::check::property::{
     CheckContext, Checker, Evaluation, EvaluationContext, Witness,
@@ -10,7 +10,7 @@ use crate::engine::model::protocol::{Claim, NodeId};
 use crate::engine::text::template::{Fields, say};
 use crate::t;
 
-/// The slot of a claim of one of these stages, and the place of its stage among them.
+/// If a claim reaches one of these stages, its slot and the stage's index among them.
 fn reached(claim: &Claim, stages: [u8; 3]) -> Option<(u64, usize)> {
     let Claim::Reached { stage, label, .. } = claim else {
         return None;
@@ -19,7 +19,7 @@ fn reached(claim: &Claim, stages: [u8; 3]) -> Option<(u64, usize)> {
     Some((label.sequence, value))
 }
 
-/// What a claim says that its node decided, and about which slot; nothing if it says something else.
+/// The slot and the value that a claim decides; `None` if it is not a decision.
 pub(in crate::systems) fn decided(claim: &Claim) -> Option<(u64, usize)> {
     reached(claim, [2, 3, 5])
 }
@@ -29,12 +29,12 @@ pub(in crate::systems) fn no_decision() -> String {
     t!("No correct node has decided.").into()
 }
 
-/// Holds that all honest nodes decide for the same value.
+/// Checks agreement: all correct nodes decide the same value.
 #[derive(Clone, Debug)]
 pub(in crate::systems) struct OneValue {
-    /// What the values are called.
+    /// The names of the values.
     names: &'static [&'static str],
-    /// What is done with one: a template for who, and the value.
+    /// The template of the violation message, with both nodes and their values.
     says: &'static str,
     /// Each decision: its slot, its node and its value.
     decisions: Vec<(u64, NodeId, usize)>,
@@ -98,12 +98,12 @@ impl Checker for OneValue {
     }
 }
 
-/// Holds that those who all begin with one value decide for it.
+/// Checks unanimity: if all initial values are equal, that value is decided.
 #[derive(Clone, Debug)]
 pub(in crate::systems) struct Unanimity {
     names: &'static [&'static str],
     says: &'static str,
-    /// The initial values; one that has a node counts only while that node is honest.
+    /// The initial values; one that has a node counts only while that node is correct.
     began: Vec<(Option<NodeId>, usize)>,
     /// Whether a decision followed equal initial values, and whether one followed mixed ones.
     judged: bool,

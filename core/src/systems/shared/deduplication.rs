@@ -1,32 +1,34 @@
-//! Messages that cause work are numbered on their way, as by TCP: a copy that the network or a
-//! traitor sends again is not taken twice.
+//! Duplicate suppression with per-peer sequence numbers, as in TCP.
+//!
+//! A message that causes work is processed once, even if the network duplicates it or a Byzantine
+//! node replays it.
 
 use super::numbers::Numbers;
 use crate::engine::model::protocol::NodeId;
 
-/// The lines between a node and the others.
+/// A node's sequence number state for each peer.
 #[derive(Clone, Debug, Default)]
 pub(in crate::systems) struct Lines {
-    /// How many messages went to each node.
+    /// How many messages were sent to each node.
     sent: Vec<u32>,
-    /// Which numbers came from each.
+    /// The sequence numbers received from each node.
     heard: Vec<Numbers>,
 }
 
 impl Lines {
-    /// The number of the next message to a node.
+    /// Allocates the sequence number of the next message to a node.
     pub(in crate::systems) fn next(&mut self, to: NodeId) -> u32 {
         let sent = at(&mut self.sent, to);
         *sent += 1;
         *sent - 1
     }
 
-    /// Whether a message of this number comes from a node for the first time.
+    /// Records a received sequence number, and returns whether it is new.
     pub(in crate::systems) fn hears(&mut self, from: NodeId, number: u32) -> bool {
         at(&mut self.heard, from).insert(number)
     }
 
-    /// The lines after a restart: numbers that were given are not given again.
+    /// The state after a restart: sent numbers are not reused, and received ones are forgotten.
     pub(in crate::systems) fn rebooted(&self) -> Self {
         Self {
             sent: self.sent.clone(),
@@ -35,7 +37,7 @@ impl Lines {
     }
 }
 
-/// The entry of a node, made where there is none yet.
+/// The entry of a node, created if it is missing.
 fn at<T: Clone + Default>(list: &mut Vec<T>, node: NodeId) -> &mut T {
     if node.index() >= list.len() {
         list.resize(node.index() + 1, T::default());

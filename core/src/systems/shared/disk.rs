@@ -1,20 +1,20 @@
-//! What a node keeps on its disk by key, and what is left of that after a restart.
+//! Simulated stable storage: a key-value map that can lose its latest writes in a restart.
 
 use crate::engine::model::protocol::DiskState;
 use litemap::LiteMap;
 use std::rc::Rc;
 
-/// So many of its last writes a disk can lose and still have those before them.
+/// At least this many of the latest writes can be undone.
 const UNDOABLE: usize = 256;
 
-/// Things by key.
+/// A node's stored values by key.
 #[derive(Clone, Debug)]
 pub(in crate::systems) struct Disk<T> {
-    /// A copy of all of it costs nothing.
+    /// The contents; copy-on-write, so clones are cheap.
     pub(in crate::systems) table: Rc<LiteMap<u32, T>>,
-    /// What its last writes replaced, by key.
+    /// The undo log: the key and previous value of each recent write.
     replaced: Vec<(u32, Option<T>)>,
-    /// How often it was written to.
+    /// The total number of writes.
     pub(in crate::systems) written: u64,
 }
 
@@ -31,13 +31,13 @@ impl<T: Clone> Disk<T> {
         self.table.get(&key).cloned()
     }
 
-    /// What its last writes to a key replaced, newest first.
+    /// The values that recent writes to a key replaced, newest first.
     pub(in crate::systems) fn earlier(&self, key: u32) -> impl Iterator<Item = T> {
         let replaced = self.replaced.iter().rev();
         replaced.filter_map(move |(written, before)| before.clone().filter(|_| *written == key))
     }
 
-    /// Writes a thing in place of what was there, or nothing.
+    /// Writes a value, or deletes the key if given `None`.
     pub(in crate::systems) fn put(&mut self, key: u32, thing: Option<T>) {
         let before = self.get(key);
         self.set(key, thing);
@@ -56,7 +56,7 @@ impl<T: Clone> Disk<T> {
         };
     }
 
-    /// What a restart finds; and if something is lost, the number of the last write that is not.
+    /// The disk after a restart and, if writes were lost, the number of the last surviving write.
     pub(in crate::systems) fn rebooted(&self, kept: DiskState) -> (Self, Option<u64>) {
         match kept {
             DiskState::Everything => (self.clone(), None),
@@ -70,7 +70,7 @@ impl<T: Clone> Disk<T> {
         }
     }
 
-    /// Takes its last writes back: how many there were.
+    /// Undoes up to `lost` of the latest writes, and returns how many it undid.
     fn undo(&mut self, lost: usize) -> u64 {
         let from = self.replaced.len().saturating_sub(lost);
         let undone = self.replaced.split_off(from);

@@ -1,4 +1,4 @@
-//! A kind of message with what one of them is called, for systems whose messages are no news.
+//! A constructor for message kinds that also sets the name of a single message.
 
 use crate::engine::model::protocol::{About, Kind};
 

@@ -1,20 +1,20 @@
-//! A set of numbers most of which come in order: those below the first gap cost nothing.
+//! A compact set of sequence numbers that mostly arrive in order.
 
-/// Numbers from 0, as bits from the first word with a gap on.
+/// A bitset of numbers from 0, stored only from the first word that has a gap.
 ///
 /// A node keeps one for each other node, so where nothing is out of order nothing is allocated.
 #[derive(Clone, Debug, Default)]
 pub(in crate::systems) struct Numbers {
-    /// How many full words lie before the first one with a gap.
+    /// How many full words precede the first one with a gap.
     full: u32,
-    /// That word.
+    /// The first word with a gap.
     word: u64,
-    /// Those after it, up to the last number.
+    /// The words after it, up to the highest number.
     more: Vec<u64>,
 }
 
 impl Numbers {
-    /// Whether a number is there.
+    /// Whether the set contains a number.
     pub(in crate::systems) fn contains(&self, number: u32) -> bool {
         let Some(word) = (number / 64).checked_sub(self.full) else {
             return true;
@@ -26,7 +26,7 @@ impl Numbers {
         word >> (number % 64) & 1 == 1
     }
 
-    /// Adds a number: whether it was not there before.
+    /// Adds a number, and returns whether it is new.
     pub(in crate::systems) fn insert(&mut self, number: u32) -> bool {
         let Some(word) = (number / 64).checked_sub(self.full) else {
             return false;
@@ -45,7 +45,7 @@ impl Numbers {
         new
     }
 
-    /// Goes on to the next word with a gap.
+    /// Advances to the next word with a gap.
     fn close(&mut self) {
         let closed = self.more.iter().take_while(|word| **word == u64::MAX);
         let closed = closed.count();

@@ -1,4 +1,4 @@
-//! What the stages of the consensus systems share: the ring, and whether a quorum is connected.
+//! Stage helpers for the consensus systems: the ring layout and quorum connectivity.
 
 use crate::engine::model::membership::Membership;
 use crate::engine::model::protocol::NodeId;
@@ -12,11 +12,11 @@ pub(in crate::systems) fn ring(cast: &Membership, server: u16, client: u16) -> A
     Arrangement::new(Flow::Ring, vec![vec![clients], vec![servers]])
 }
 
-/// Which nodes can talk to each other at present.
+/// Which nodes can currently communicate.
 pub(in crate::systems) struct Connectivity<'a> {
     world: &'a dyn World,
-    /// Whether a cut blocks only some message types. [`World::severed`] cannot tell it from a full
-    /// one, so all links count as working meanwhile.
+    /// Whether a link failure blocks only some message kinds. [`World::severed`] cannot tell it
+    /// from a total one, so all links count as working meanwhile.
     selective: bool,
 }
 

@@ -1,15 +1,15 @@
-//! Things by key, most of which come in the order of their keys and go soon.
+//! A sorted map for short-lived entries whose keys mostly arrive in ascending order.
 
-/// A map in one list: what goes leaves a gap, and gaps are closed once they are most of it.
+/// A map in a sorted vector. Removal leaves a tombstone; they are compacted once they dominate.
 #[derive(Debug)]
 pub(in crate::systems) struct Table<K, T> {
     rows: Vec<(K, Option<T>)>,
-    /// Where the first thing is; the end where there is none.
+    /// The index of the first live entry, or the end if there is none.
     first: usize,
     len: usize,
 }
 
-/// A copy has no gaps.
+/// A clone has no tombstones.
 impl<K: Clone, T: Clone> Clone for Table<K, T> {
     fn clone(&self) -> Self {
         let mut rows = Vec::with_capacity(self.len);
@@ -32,7 +32,7 @@ impl<K: Ord + Copy, T> Table<K, T> {
         }
     }
 
-    /// How many things are there.
+    /// The number of live entries.
     pub(in crate::systems) const fn len(&self) -> usize {
         self.len
     }
@@ -41,7 +41,7 @@ impl<K: Ord + Copy, T> Table<K, T> {
         self.len == 0
     }
 
-    /// Where a key stands, or would stand.
+    /// The index of a key, or its insertion point.
     fn find(&self, key: K) -> Result<usize, usize> {
         self.rows.binary_search_by(|row| row.0.cmp(&key))
     }
@@ -55,7 +55,7 @@ impl<K: Ord + Copy, T> Table<K, T> {
         self.rows[at].1.as_mut()
     }
 
-    /// Puts a thing under a key, in place of what was there.
+    /// Inserts a value, replacing any previous one.
     pub(in crate::systems) fn insert(&mut self, key: K, thing: T) {
         let at = self.find(key).unwrap_or_else(|at| {
             self.rows.insert(at, (key, None));
@@ -66,7 +66,7 @@ impl<K: Ord + Copy, T> Table<K, T> {
         self.rows[at].1 = Some(thing);
     }
 
-    /// Takes a thing out.
+    /// Removes and returns a value.
     pub(in crate::systems) fn remove(&mut self, key: K) -> Option<T> {
         let at = self.find(key).ok()?;
         let gone = self.rows[at].1.take()?;
@@ -86,18 +86,18 @@ impl<K: Ord + Copy, T> Table<K, T> {
         Some(self.rows.get(self.first)?.0)
     }
 
-    /// All things with their keys, in the order of these.
+    /// The entries in key order.
     pub(in crate::systems) fn iter(&self) -> impl Iterator<Item = (K, &T)> {
         let rows = self.rows.iter();
         rows.filter_map(|(key, thing)| Some((*key, thing.as_ref()?)))
     }
 
-    /// All things, in the order of their keys.
+    /// The values in key order.
     pub(in crate::systems) fn values(&self) -> impl Iterator<Item = &T> {
         self.iter().map(|(_, thing)| thing)
     }
 
-    /// All things with their keys, in the order of these.
+    /// The entries in key order, with mutable values.
     pub(in crate::systems) fn iter_mut(&mut self) -> impl Iterator<Item = (K, &mut T)> {
         let rows = self.rows.iter_mut();
         rows.filter_map(|(key, thing)| Some((*key, thing.as_mut()?)))
@@ -115,7 +115,7 @@ mod tests {
         let (mut table, mut map) = (Table::new(), BTreeMap::new());
         for step in 0..20_000_u64 {
             let bits = mix(step);
-            // Keys rise with time, and some are late.
+            // Keys rise with time, and some arrive late.
             let key = step / 4 + bits % 64;
             if bits >> 32 & 1 == 0 {
                 table.insert(key, step);

@@ -1,7 +1,7 @@
-//! The space-time diagram of a system with events of its own: a dot for each, with name and timestamps.
+//! SVG space-time diagram of scripted events: a dot for each, with its name and timestamps.
 //!
-//! Events stand in the order of the trace and as far apart as their labels need, so time is not to
-//! scale, and labels stay legible even for events of one instant.
+//! Events are placed in trace order and as far apart as their labels need, so time is not to scale,
+//! and labels stay legible even for simultaneous events.
 
 use super::super::logical::{self, Entry, Item};
 use super::paper::{NARROWEST, Paper};
@@ -22,18 +22,18 @@ use std::fmt::Write;
 /// The height of a line of text, and the distance of a label from its dot.
 const LINE: f64 = 13.0;
 const CLEAR: f64 = 7.0;
-/// The least distance across between instants, between labels, and between the ends of an arrow.
+/// The minimum horizontal distance between instants, between labels, and between an arrow's ends.
 const STEP: f64 = 12.0;
 const APART: f64 = 12.0;
 const SLANT: f64 = 48.0;
-/// The least distance between ticks of the axis.
+/// The minimum distance between axis ticks.
 const TICKS_APART: f64 = 56.0;
 
 const LOCAL: &str = "<circle r=\"3.5\" fill=\"#ffffff\" stroke=\"#1a1a1a\" stroke-width=\"1.3\"/>";
 const SEND: &str = "<circle r=\"3.5\"/>";
 const RECEIVE: &str = "<path d=\"M0 -4.8L4.8 0L0 4.8L-4.8 0Z\"/>";
 
-/// Draws a stretch, with or without timestamps.
+/// Draws a time range, with or without timestamps.
 pub(super) fn draw(
     world: &dyn World,
     timeline: &Timeline,
@@ -78,7 +78,7 @@ pub(super) fn draw(
     Ok(picture.svg + &picture.texts + &dots + &legend.svg + "</svg>\n")
 }
 
-/// About how wide a text is; letters beyond ASCII may be full-width.
+/// Estimates the width of a text; non-ASCII characters may be full-width.
 fn width(text: &str) -> f64 {
     let letter = |letter: char| match letter {
         ',' | '[' | ']' | ' ' | ':' => 3.4,
@@ -88,7 +88,7 @@ fn width(text: &str) -> f64 {
     text.chars().map(letter).sum()
 }
 
-/// What is written at an event, on the side away from its arrows.
+/// The label of an event, placed on the side away from its arrows.
 struct Label {
     /// From top to bottom, each with its SVG attributes.
     lines: Vec<(String, &'static str)>,
@@ -115,7 +115,7 @@ impl Label {
         let down = peers.iter().any(|peer| *peer > event.node);
         let wide = lines.iter().map(|(text, _)| width(text));
         let wide = wide.fold(0.0, f64::max);
-        // Arrows that leave to both sides leave room only behind the event.
+        // With arrows going both up and down, the only free space is left of the event.
         let right = if up && down { 0.0 } else { wide / 2.0 };
         Self {
             lines,
@@ -126,7 +126,7 @@ impl Label {
     }
 }
 
-/// How far from the left edge of the field each entry stands, by its record, and the field's width.
+/// The x offset of each entry in the plot area, by trace record, and the width of that area.
 fn lay_out(
     world: &dyn World,
     timeline: &Timeline,
@@ -194,7 +194,7 @@ fn keys(entries: &[Entry<'_>], stamped: bool) -> Vec<(String, String)> {
 /// Left, top, right and bottom.
 type Area = [f64; 4];
 
-/// The picture while it is drawn.
+/// The diagram under construction.
 struct Picture<'a> {
     svg: String,
     /// Labels, which are drawn over all arrows.
@@ -211,7 +211,7 @@ impl Picture<'_> {
         Some(self.paper.left() + self.places.get(&record)?)
     }
 
-    /// Marks the instants of entries, as far as there is room.
+    /// Draws axis ticks at the instants of entries, as space permits.
     fn axis(&mut self, entries: &[Entry<'_>]) {
         let mut ticks: Vec<(f64, Time)> = Vec::new();
         for entry in entries {
@@ -224,7 +224,7 @@ impl Picture<'_> {
         self.paper.ticks(&mut self.svg, &mut ticks.into_iter());
     }
 
-    /// Writes the labels of events and the signs of faults, and returns the dots.
+    /// Writes the event labels, and returns the SVG of the dots and fault markers.
     fn dots(&mut self, entries: &[Entry<'_>], stamped: bool) -> String {
         let mut dots = String::new();
         for entry in entries {
@@ -260,7 +260,7 @@ impl Picture<'_> {
         dots
     }
 
-    /// Writes a text around a point, on a ground that hides arrows.
+    /// Writes a text centred on a point, on a background that hides arrows.
     fn text(&mut self, text: &str, (x, y): (f64, f64), style: &str) {
         let area = around(text, (x, y));
         let [left, top, right, _] = area;
@@ -275,7 +275,7 @@ impl Picture<'_> {
         );
     }
 
-    /// Draws the copies that end in the stretch, and those that are in flight at its end.
+    /// Draws the message copies that end in the time range, and those in flight at its end.
     fn arrows(&mut self, entries: &[Entry<'_>], seen: &[Arrow], named: bool) {
         let ends = entries.iter().filter_map(|entry| match entry.item {
             Item::Event(_, Some(_)) | Item::Loss(..) => self.x(entry.record),
@@ -293,7 +293,7 @@ impl Picture<'_> {
         let send = self.timeline.send_of(transit.message);
         let start = send.and_then(|send| self.x(send.trigger));
         let (from, to) = (paper.y(transit.from), paper.y(transit.to));
-        // An end that lies outside the stretch is cut off between the lines.
+        // An end outside the time range is cut off between the node lines.
         let cut = |share: f64| from + (to - from) * share;
         let (x1, y1) = start.map_or((paper.left(), cut(0.3)), |x| (x, from));
         let (x2, y2) = match end {

@@ -1,4 +1,4 @@
-//! The sign of each kind of message: a shape, a colour and a letter.
+//! The SVG glyph of each message kind: a shape, a colour and a letter.
 
 use super::escape;
 use super::paper::Paper;
@@ -6,12 +6,12 @@ use crate::export::writing::arrows::Arrow;
 use std::collections::BTreeSet;
 use std::fmt::Write;
 
-/// Colours that colour-blind people tell apart, dark enough for thin lines on white.
+/// A colour-blind-safe palette, dark enough for thin lines on white.
 const COLOURS: [&str; 8] = [
     "#2a8fc7", "#c98500", "#0072b2", "#009e73", "#b0578a", "#5d6874", "#d55e00", "#9a8f00",
 ];
 
-/// The outlines, around the origin, in SVG's words.
+/// The outlines as SVG path data, centred on the origin.
 const SHAPES: [&str; 8] = [
     "M-6 0A6 6 0 1 1 6 0A6 6 0 1 1 -6 0Z",
     "M-5.3 -5.3H5.3V5.3H-5.3Z",
@@ -33,7 +33,7 @@ pub(super) fn kinds(arrows: &[Arrow]) -> BTreeSet<u8> {
     arrows.iter().map(|arrow| arrow.transit.kind).collect()
 }
 
-/// What the picture uses again and again: heads of arrows, signs of kinds, the cross of a loss.
+/// Writes the shared `<defs>`: arrowheads, glyphs, and the cross that marks a loss.
 pub(super) fn define(svg: &mut String, paper: &Paper<'_>, arrows: &[Arrow]) {
     svg.push_str("<defs>\n");
     for kind in kinds(arrows) {

@@ -1,4 +1,4 @@
-//! What the signs mean: only those that occur, wrapped into the width of the picture.
+//! The legend of the SVG diagram: only the symbols that occur, wrapped to the image width.
 
 use super::paper::Paper;
 use super::{escape, glyph, marks};

@@ -1,4 +1,4 @@
-//! Marks on the lines of nodes: a shape for each kind, a word where one is needed.
+//! Event markers in the SVG diagram: a shape for each kind, and a label where one is needed.
 
 use super::escape;
 use super::paper::Paper;
@@ -6,7 +6,7 @@ use crate::analysis::space_time::Kind;
 use crate::export::writing::signs::Sign;
 use std::fmt::Write;
 
-/// Draws one mark so far to the right.
+/// Draws one marker at `x`.
 pub(super) fn draw(svg: &mut String, paper: &Paper<'_>, sign: &Sign, x: f64) {
     let Some(node) = sign.node else {
         everywhere(svg, paper, sign, x);
@@ -22,7 +22,7 @@ pub(super) fn draw(svg: &mut String, paper: &Paper<'_>, sign: &Sign, x: f64) {
     );
 }
 
-/// The shape of a mark, around the origin.
+/// The shape of a marker, centred on the origin.
 pub(super) const fn shape(kind: Kind) -> &'static str {
     match kind {
         Kind::Reached(_) | Kind::Noted => {
@@ -42,7 +42,7 @@ pub(super) const fn shape(kind: Kind) -> &'static str {
     }
 }
 
-/// What is written at a mark; the shape says the rest.
+/// The label of a marker, if its shape is not enough.
 fn word(sign: &Sign) -> String {
     let (dx, dy) = match sign.kind {
         Kind::Reached(_) | Kind::Firm(_) | Kind::Timeout | Kind::Noted => return String::new(),
@@ -57,7 +57,7 @@ fn word(sign: &Sign) -> String {
     )
 }
 
-/// What concerns all nodes is a line through all of them.
+/// Draws an event that concerns all nodes as a vertical line.
 fn everywhere(svg: &mut String, paper: &Paper<'_>, sign: &Sign, x: f64) {
     let (top, bottom) = (paper.top() - 10.0, paper.foot() - 38.0);
     let _ = writeln!(

@@ -1,4 +1,4 @@
-//! Where things stand: an instant's place across, a node's place down; lines and axis.
+//! The canvas of the SVG diagram: coordinates of instants and nodes, node lines and time axis.
 
 use super::escape;
 use crate::analysis::space_time::Grid;
@@ -11,19 +11,19 @@ use crate::export::writing::arrows::Arrow;
 use crate::export::writing::names;
 use std::fmt::Write;
 
-/// Space for the names, above the field, and to its right.
+/// The margins of the plot area; the left one holds the node names.
 const LEFT: f64 = 84.0;
 const TOP: f64 = 74.0;
 const RIGHT: f64 = 40.0;
-/// The width of a message that takes the median time.
+/// The drawn width of a message with the median latency.
 const WIDE: f64 = 76.0;
-/// The field is never narrower or wider.
+/// The minimum and maximum width of the plot area.
 pub(super) const NARROWEST: f64 = 560.0;
 const WIDEST: f64 = 9_000.0;
-/// Between two ticks of the axis, at least.
+/// The minimum distance between axis ticks.
 const TICKS_APART: f64 = 80.0;
 
-/// The sheet that is drawn on.
+/// The canvas and its geometry.
 pub(super) struct Paper<'a> {
     pub(super) world: &'a dyn World,
     pub(super) stretch: Stretch,
@@ -58,7 +58,7 @@ impl<'a> Paper<'a> {
         }
     }
 
-    /// The same with a field of this width, and room for labels of this height on both sides of each line.
+    /// Sets the width of the plot area, and makes room for labels of this height around each line.
     pub(super) fn with_labels(mut self, width: f64, height: f64) -> Self {
         self.grid.width = width;
         self.grid.gap = 2.0 * height + 44.0;
@@ -105,7 +105,7 @@ impl<'a> Paper<'a> {
         )
     }
 
-    /// Everything that is there before anything happens.
+    /// Draws the static parts: the title, the engine version and the node lines.
     pub(super) fn draw(&self, svg: &mut String) {
         let (left, right) = (LEFT, LEFT + self.grid.width);
         let trace = match self.world.ended() {
@@ -141,7 +141,7 @@ impl<'a> Paper<'a> {
         self.ticks(svg, &mut instants.map(|at| (self.x(at), at)));
     }
 
-    /// Marks instants on the axis, each so far to the right.
+    /// Draws axis ticks, each given by its x coordinate and its instant.
     pub(super) fn ticks(&self, svg: &mut String, ticks: &mut dyn Iterator<Item = (f64, Time)>) {
         let y = self.bottom() + 28.0;
         let _ = writeln!(svg, "<g fill=\"#555555\" stroke=\"none\" font-size=\"9\">");

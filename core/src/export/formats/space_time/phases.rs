@@ -1,4 +1,4 @@
-//! Where each phase begins: the first message of its kind for a sequence number in a view.
+//! Phase boundaries in the SVG diagram: the first message of each kind, view and sequence number.
 
 use super::escape;
 use super::paper::Paper;
@@ -11,7 +11,7 @@ use std::fmt::Write;
 /// About the width of a letter.
 const LETTER: f64 = 6.0;
 
-/// Names the phases above the lines, as far as there is room.
+/// Draws the boundaries, and labels them above the node lines as space permits.
 pub(super) fn draw(svg: &mut String, paper: &Paper<'_>) {
     let mut begun = BTreeSet::new();
     let mut free = paper.left();

@@ -1,4 +1,4 @@
-//! Logical time in the picture: a number over each thing that a node does, and its vector clock.
+//! Lamport timestamps and vector clocks in the SVG diagram.
 
 use super::paper::Paper;
 use crate::analysis::causality::cone;
@@ -11,12 +11,12 @@ use crate::engine::world::World;
 use crate::export::{Stretch, at_most};
 use std::fmt::Write;
 
-/// More of them than this nobody can read.
+/// More timestamps than this are unreadable.
 pub(super) const MOST: usize = 400;
-/// Among more nodes than this a vector is too long to be written.
+/// With more nodes than this, vector clocks are too long to print.
 const MOST_NODES: usize = 10;
 
-/// The stamp of something that a node did.
+/// The timestamps of one event.
 pub(super) struct Written {
     at: Time,
     node: NodeId,
@@ -25,7 +25,7 @@ pub(super) struct Written {
     vector: Option<String>,
 }
 
-/// The stamps of a stretch.
+/// The timestamps in a time range.
 pub(super) fn of(world: &dyn World, stretch: Stretch) -> Result<Vec<Written>, Problem> {
     let (events, nodes) = (&world.event_log().events, world.nodes());
     let mut stamps = LogicalTime::default();
@@ -54,7 +54,7 @@ pub(super) fn of(world: &dyn World, stretch: Stretch) -> Result<Vec<Written>, Pr
     Ok(written.collect())
 }
 
-/// The number above the line, the vector below it and aslant, for it is long.
+/// Draws the Lamport timestamp above the line, and the longer vector clock slanted below it.
 pub(super) fn draw(svg: &mut String, paper: &Paper<'_>, stamp: &Written) {
     let (x, y) = (paper.x(stamp.at), paper.y(stamp.node));
     let _ = writeln!(

@@ -1,4 +1,4 @@
-//! Logical time in TikZ: a row for each event, with its name and its timestamps beside it.
+//! TikZ diagram of logical time: a row for each event, with its name and timestamps.
 
 use super::super::logical::{self, Entry, Item};
 use super::{APART, HEAD, TAIL, escape};
@@ -74,7 +74,7 @@ fn label(event: &NodeEvent) -> String {
     name.unwrap_or_default() + &logical::stamps(event)
 }
 
-/// Where things stand on the paper.
+/// The layout of the diagram.
 struct Sheet<'a> {
     world: &'a dyn World,
     timeline: &'a Timeline,
@@ -88,7 +88,7 @@ impl Sheet<'_> {
         names::place(self.world, node) as f64 * self.apart
     }
 
-    /// Draws a copy that ends in a row; one that was sent before the stretch starts at the top.
+    /// Draws a message copy that ends in a row; one sent before the time range starts at the top.
     fn arrow(&self, text: &mut String, transit: &Transit, row: usize, lost: bool) {
         let send = self.timeline.send_of(transit.message).and_then(|send| {
             let found = (self.entries).binary_search_by_key(&send.trigger, |entry| entry.record);
