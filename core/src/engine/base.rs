@@ -1,4 +1,4 @@
-//! Building blocks with no knowledge of a run: time, randomness, collections, JSON and quorum sizes.
+//! Building blocks that know nothing of a run: time, randomness, collections, JSON, quorum sizes.
 
 pub(crate) mod copy_on_write;
 pub mod json;

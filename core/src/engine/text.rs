@@ -1,4 +1,4 @@
-//! Text for people: translation, sentence templates and display names.
+//! User-facing text: translation, sentence templates and display names.
 
 pub mod display_names;
 pub mod language;

@@ -1,9 +1,8 @@
-//! What happened: the events that screens, promises, goldens and narration read.
+//! The execution trace: the events that the UI, checkers, golden tests and narration read.
 //!
-//! Events are numbered in the order in which they happened; each names the
-//! event that caused it, so that any of them leads back to a client's request or
-//! to an order of the script. The trace hash is drawn over all of them, recorded
-//! or not.
+//! Events are numbered in execution order. Each names the event that caused it, so any of them can
+//! be traced back to a client's request or a script action. The trace hash covers all events,
+//! recorded or not.
 
 pub mod annotation;
 pub mod event_log;
@@ -15,13 +14,13 @@ use crate::engine::model::protocol::{Claim, Label, NodeId, Rule};
 use serde::Serialize;
 use std::rc::Rc;
 
-/// An event's place in the order of all events of the run.
+/// An event's index in the total order of the run's events.
 pub type EventId = u64;
 
-/// The cause of an event that nothing caused.
+/// The `cause` of an event that has none.
 pub const NO_CAUSE: EventId = u64::MAX;
 
-/// The name of one send: all copies of a multicast share it.
+/// The ID of one send; all copies of a multicast share it.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize)]
 #[serde(transparent)]
 pub struct MessageId(pub u64);
@@ -29,7 +28,7 @@ pub struct MessageId(pub u64);
 /// Something that happened at a node.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Event {
-    /// Its number.
+    /// Its ID.
     pub id: EventId,
     /// When.
     pub at: Time,
@@ -41,8 +40,7 @@ pub struct Event {
     pub what: EventKind,
 }
 
-/// Where the event of this number stands among events that follow each other without a gap, or
-/// would stand: at their beginning or end, if it came before or after all of them.
+/// The index of event `id` in a slice of consecutive events, clamped to `0..=events.len()`.
 #[must_use]
 pub fn place(events: &[Event], id: EventId) -> usize {
     let first = events.first().map_or(id, |first| first.id);
@@ -54,32 +52,32 @@ pub fn place(events: &[Event], id: EventId) -> usize {
 pub enum EventKind {
     /// A message left the node, in one copy for each recipient.
     Sent {
-        /// Its name.
+        /// Its ID.
         message: MessageId,
         /// Index of its kind.
         kind: u8,
-        /// What it is about.
+        /// Its view, sequence number and digest.
         label: Label,
         /// Its recipients.
         to: Recipients,
     },
     /// A message arrived and was handed to the node.
     Delivered(Transit),
-    /// A message will not arrive, or arrived and was not taken.
+    /// A message was lost in transit or discarded on arrival.
     Dropped(Transit, DropReason),
     /// A timer was set.
     TimerSet {
         /// Its name.
         timer: &'static str,
-        /// When it will run out.
+        /// When it will expire.
         until: Time,
     },
-    /// A timer was stopped before its time.
+    /// A timer was cancelled before it expired.
     TimerCancelled {
         /// Its name.
         timer: &'static str,
     },
-    /// A timer ran out.
+    /// A timer expired.
     TimerFired {
         /// Its name.
         timer: &'static str,
@@ -88,7 +86,7 @@ pub enum EventKind {
     WorkBegun {
         /// Its name.
         piece: &'static str,
-        /// When it would be done at the machine's present speed.
+        /// When it would complete at the machine's current speed.
         until: Time,
     },
     /// A piece of work is done.
@@ -96,54 +94,54 @@ pub enum EventKind {
         /// Its name.
         piece: &'static str,
     },
-    /// Something happens at the node by order.
+    /// A scripted event occurred at the node.
     Happened,
-    /// The node's machine broke: it is down.
+    /// The node's machine failed in a random crash.
     WornOut,
-    /// The node's machine was repaired: it is back.
+    /// The node's machine was repaired and is up again.
     Repaired,
     /// A rule of the protocol applied.
     Because(&'static Rule, Label),
     /// The node asserts something about itself.
     Claimed(Claim),
-    /// An order of the script took effect: its index there.
+    /// The script action at this index took effect.
     Ordered(u32),
-    /// An order of the script ran out or was healed: its index there.
+    /// The script action at this index expired or was healed.
     Lifted(u32),
     /// A client was handed a request of its workload.
     Asked {
         /// The request's number.
         number: u32,
     },
-    /// A promise broke: its index among the promises, and its witness there.
+    /// A property was violated.
     Broken {
-        /// Index of the promise.
+        /// Index of the property.
         promise: u8,
-        /// Index of the witness among that promise's breaks.
+        /// Index of the witness among that property's violations.
         witness: u32,
     },
 }
 
-/// One copy of a message on its way.
+/// One copy of a message in transit.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Transit {
-    /// The message's name.
+    /// The message's ID.
     pub message: MessageId,
     /// Who sent it.
     pub from: NodeId,
-    /// For whom it is.
+    /// Its recipient.
     pub to: NodeId,
     /// Index of its kind.
     pub kind: u8,
-    /// What it is about.
+    /// Its view, sequence number and digest.
     pub label: Label,
-    /// When it left.
+    /// When it was sent.
     pub sent: Time,
-    /// Whether a traitor says something else in it than the protocol has it say.
+    /// Whether a Byzantine sender made it differ from what the protocol prescribes.
     pub lie: bool,
 }
 
-/// To whom a message goes.
+/// The recipients of a message.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Recipients {
     /// One node.
@@ -170,7 +168,7 @@ impl Recipients {
         }
     }
 
-    /// What they are called by the role that they all play, or else together.
+    /// The plural noun of their role for a multicast to a role; `nodes` otherwise.
     #[must_use]
     pub fn plural(&self, cast: &Membership) -> &'static str {
         match self {
@@ -187,21 +185,21 @@ impl Recipients {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum DropReason {
-    /// The recipient is down, or was when it was under way.
+    /// The recipient is down, or was while the message was in flight.
     Crashed,
     /// The sender is silenced.
     Silent,
-    /// A partition or a cut link lies between.
+    /// A partition or a failed link separates sender and recipient.
     Partition,
     /// The router's queue was full.
     RouterQueueOverflow,
-    /// It was damaged, and the checksum told.
+    /// It was corrupted, and the checksum detected it.
     Corruption,
     /// The recipient's buffer was full.
     ReceiveBufferOverflow,
-    /// It was picked out by hand.
+    /// A script action dropped this specific message.
     Chosen,
-    /// A traitor kept it to itself.
+    /// A Byzantine sender withheld it.
     Withheld,
 }
 
@@ -218,7 +216,7 @@ impl DropReason {
         Self::Withheld,
     ];
 
-    /// Where on its way a message is lost for this reason: 0 at its sender, 1 at its recipient.
+    /// Where along the link such a loss occurs: 0 at the sender, 1 at the recipient.
     #[must_use]
     pub const fn place(self) -> f32 {
         match self {

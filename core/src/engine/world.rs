@@ -1,7 +1,7 @@
-//! The door to a running simulation, the same for every protocol.
+//! The protocol-independent interface to a running simulation.
 //!
-//! A page, a command line and a test hold a `Box<dyn World>` and need not know
-//! which protocol is behind it.
+//! The web page, the command line and tests hold a `Box<dyn World>` and need not know which
+//! protocol is behind it.
 
 use crate::engine::base::time::{Span, Time};
 use crate::engine::check::property::PropertyStatus;
@@ -17,66 +17,66 @@ use std::rc::Rc;
 
 pub use crate::engine::simulation::{Start, start};
 
-/// A copy of a message under way, for drawing.
+/// A copy of a message in flight, for drawing.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct InFlight {
     /// Which message, from whom, to whom, sent when.
     pub transit: Transit,
     /// When it will arrive; [`Time::NEVER`] while something holds it back.
     pub lands: Time,
-    /// Why it will not arrive, but be lost by then.
+    /// Why it will be lost at that time instead of delivered, if it will.
     pub lost: Option<DropReason>,
-    /// Whether it has come, and waits in its recipient's buffer to be taken.
+    /// Whether it has arrived and is queued in the recipient's receive buffer.
     pub waits: bool,
 }
 
-/// A message that a traitor holds back until it is told what to send.
+/// A message that a manually controlled Byzantine node holds until it is told what to send.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Awaited {
     /// The message as the protocol would send it.
     pub transit: Transit,
-    /// What its recipient could get, by the names that an order of `dictate` takes.
+    /// What its recipient could get, by the names that a `dictate` action takes.
     pub choices: Vec<&'static str>,
 }
 
-/// A node as an observer sees it from outside, whatever the protocol.
+/// A node's protocol-independent status: its faults, queues, load and clock.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct NodeStatus {
-    /// Whether it runs.
+    /// Whether it is up.
     pub up: bool,
-    /// The event with which it went down, while it is.
+    /// The event of its crash, while it is down.
     pub crashed: Option<EventId>,
-    /// How often it went down so far.
+    /// How many times it has crashed.
     pub crashes: u32,
-    /// How long it was down in all.
+    /// Its total downtime.
     pub down: Span,
-    /// Whether it never was a traitor.
+    /// Whether it has never been Byzantine.
     pub honest: bool,
-    /// Whether it is kept from sending.
+    /// Whether it is silenced: all that it sends is dropped.
     pub silent: bool,
-    /// Whether it was restarted with less than it had.
+    /// Whether it lost state in a restart.
     pub stale: bool,
-    /// How much its messages are delayed by orders, in microseconds.
+    /// The extra delay that injected faults add to its messages, in microseconds.
     pub slow: u64,
-    /// How many messages its router's queue holds, and how many find room there; none if it has no bounds.
+    /// The length and capacity of its router queue; `None` if it is unbounded.
     pub leaving: Option<(u64, u64)>,
     /// The same for its receive buffer.
     pub arriving: Option<(u64, u64)>,
-    /// How many pieces of work its machine does at present, and how many wait.
+    /// How many pieces of work its machine is running, and how many are queued.
     pub load: (u32, u32),
-    /// Its side of the newest partition, if there is one and it is named there.
+    /// Its side of the newest partition that names it, if any.
     pub side: Option<u8>,
     /// How far its clock is ahead of true time, in microseconds.
     pub ahead: i64,
-    /// How much of that comes from setting it.
+    /// The part of that offset that comes from setting the clock.
     pub set_ahead: i64,
-    /// How many faces it has: 1, or one for each camp that it deceives.
+    /// How many copies of it run: 1, or one for each group that it equivocates to.
     pub faces: u8,
-    /// Since when it waits for something, and when it will have waited too long, if it does wait.
+    /// The start and the deadline of its pending timeout, if any.
     pub waits: Option<(Time, Time)>,
 }
 
-/// The whole state of a run at an instant; cheap enough to keep many, and a copy costs nothing.
+/// The complete state of a run at an instant; small enough to keep many, and cheap to clone.
 #[derive(Clone)]
 pub struct Snapshot {
     /// When it was taken.
@@ -88,13 +88,13 @@ pub struct Snapshot {
     pub(crate) state: Rc<dyn Any>,
 }
 
-/// Opens a run of a scenario, at its very beginning.
+/// Starts a run of a scenario at time zero.
 #[must_use]
 pub fn open(scenario: &Scenario) -> Box<dyn World> {
     scenario.spec.start.run(scenario)
 }
 
-/// The operations that were asked for so far.
+/// All requests issued so far, grouped by node.
 pub fn asked(world: &dyn World) -> impl Iterator<Item = &Asked> {
     let nodes = (0..world.nodes()).map(|index| NodeId(index as u16));
     nodes.flat_map(|node| &world.event_log().asked[node.index()][..world.asked(node)])
@@ -102,21 +102,21 @@ pub fn asked(world: &dyn World) -> impl Iterator<Item = &Asked> {
 
 /// A running simulation.
 pub trait World: Any {
-    /// The scenario, with all that was ordered so far in its script.
+    /// The scenario; its script includes all actions injected so far.
     fn scenario(&self) -> &Scenario;
 
-    /// The present instant.
+    /// The current virtual time.
     fn now(&self) -> Time;
 
-    /// When the next thing happens; `None` when nothing is left or the run is over.
+    /// The time of the next step; `None` when nothing is left or the run is over.
     fn due(&self) -> Option<Time>;
 
-    /// Lets the next thing happen; false when nothing is left before the end.
+    /// Executes the next step; false when nothing is left before the end.
     fn step(&mut self) -> bool;
 
-    /// Lets everything up to and including `until` happen, at most `most` steps.
+    /// Runs up to and including `until`, for at most `most` steps.
     ///
-    /// True when `until` was reached; the present is then `until`, or the end.
+    /// True when `until` was reached; the current time is then `until`, or the end of the run.
     fn run_until(&mut self, until: Time, most: u64) -> bool;
 
     /// Whether nothing is left to happen before the scenario's end.
@@ -124,22 +124,22 @@ pub trait World: Any {
         self.due().is_none()
     }
 
-    /// The protocol's kinds of message.
+    /// The protocol's message kinds.
     fn kinds(&self) -> &'static [Kind];
 
     /// How many nodes there are, clients included.
     fn nodes(&self) -> usize;
 
-    /// The short form of a node's state; of face 0 where it has several.
+    /// A node's summary; of its first copy if it equivocates.
     fn sketch(&self, node: NodeId) -> NodeSummary;
 
-    /// All that can be seen of a node's state; of face 0 where it has several.
+    /// A node's full observable state; of its first copy if it equivocates.
     fn portrait(&self, node: NodeId) -> NodeDetails;
 
-    /// The facts of that alone, which may be had much sooner.
+    /// Only the facts of that state, which can be much cheaper to compute.
     fn facts(&self, node: NodeId) -> Facts;
 
-    /// What the world does to a node at present.
+    /// A node's current status: its faults, queues, load and clock.
     fn node_status(&self, node: NodeId) -> NodeStatus {
         #[expect(deprecated)]
         self.condition(node)
@@ -154,38 +154,38 @@ pub trait World: Any {
         None
     }
 
-    /// Whether a message from one node to another would be cut off at present.
+    /// Whether a partition or link failure currently blocks messages from `from` to `to`.
     fn severed(&self, from: NodeId, to: NodeId) -> bool;
 
-    /// What lies over links at present, in the order in which it was ordered.
+    /// The active link faults, in the order in which they were injected.
     fn impairments(&self) -> Vec<Impairment>;
 
-    /// Visits every message under way, in no order that means anything.
+    /// Visits every message in flight, in unspecified order.
     fn in_flight(&self, visit: &mut dyn FnMut(InFlight)) {
         self.some_in_flight(0, visit);
     }
 
-    /// Visits about one of 2 to the power of `thin` messages under way; whichever is one of them
-    /// stays so until it lands.
+    /// Visits a sample of about one in 2^`thin` messages in flight. A sampled message stays in the
+    /// sample until it arrives.
     fn some_in_flight(&self, thin: u32, visit: &mut dyn FnMut(InFlight));
 
-    /// How many messages are under way.
+    /// How many messages are in flight.
     fn in_flight_count(&self) -> usize;
 
-    /// How many messages of each kind are under way, by its index.
+    /// How many messages are in flight, by kind index.
     fn in_flight_by_kind(&self) -> Vec<usize>;
 
-    /// The messages that traitors hold back until they are told what to send, oldest first.
+    /// The messages that manually controlled Byzantine nodes are holding, oldest first.
     fn awaited(&self) -> Vec<Awaited>;
 
-    /// Has a traitor send this choice in place of the first message that it holds back, without an
-    /// order: for who looks what would come of it.
+    /// Sends `choice` in place of the first held message without adding a script action, to explore
+    /// its consequences.
     fn answer(&mut self, choice: &str);
 
-    /// What a message that is under way says; `None` once all its copies arrived.
+    /// The contents of a message in flight; `None` once all its copies have arrived.
     fn contents(&self, message: MessageId) -> Option<serde_json::Value>;
 
-    /// What happened so far: events (if recorded), executions, answers.
+    /// The history so far: events (if recorded), executions, requests and their results.
     fn event_log(&self) -> &EventLog {
         #[expect(deprecated)]
         self.chronicle()
@@ -198,8 +198,8 @@ pub trait World: Any {
     /// Starts or stops the recording of events; executions are always kept.
     fn record(&mut self, on: bool);
 
-    /// Holds no more events than this in the chronicle from now on: when there are more, the
-    /// older half goes. They are recorded anew when the run comes by again.
+    /// Limits the event log to `most` events; on overflow the older half is evicted. Evicted events
+    /// are recorded again when that part of the run is replayed.
     fn remember(&mut self, most: usize);
 
     /// How many events have happened.
@@ -211,7 +211,7 @@ pub trait World: Any {
     /// Counts of messages, drops and events.
     fn stats(&self) -> &Stats;
 
-    /// The promises, and what broke them so far.
+    /// The properties, with their violations so far.
     fn properties(&self) -> &[PropertyStatus] {
         #[expect(deprecated)]
         self.promises()
@@ -221,26 +221,27 @@ pub trait World: Any {
     #[deprecated(since = "0.4.0", note = "call `properties`")]
     fn promises(&self) -> &[PropertyStatus];
 
-    /// Why the property at this index is not checked at present, if its judge says.
+    /// Why the property at this index is not currently checked, if its checker gives a reason.
     fn why_unchecked(&self, _promise: usize) -> Option<String> {
         None
     }
 
-    /// What replica `node` has executed so far and not lost again, in order.
+    /// What replica `node` has executed so far and not rolled back, in order.
     fn executed(&self, node: NodeId) -> Vec<&Executed>;
 
     /// How many requests client `node` has made so far.
     fn asked(&self, node: NodeId) -> usize;
 
-    /// When work of an operation was done so far, in order.
+    /// The times at which operations were processed so far, in order.
     fn worked(&self) -> &[Time];
 
-    /// What nodes have noted so far for pictures of the run, in order.
+    /// The annotations recorded so far for whole-run charts, in order.
     fn history(&self) -> &[TimedAnnotation];
 
-    /// Keeps the present.
+    /// Takes a snapshot of the current state.
     fn save(&self) -> Snapshot;
 
-    /// Goes to a kept instant of this run, or of one that it was forked from. The chronicle keeps what came after.
+    /// Restores a snapshot of this run or of one that it was forked from. The event log keeps its
+    /// later entries.
     fn load(&mut self, snapshot: &Snapshot);
 }

@@ -1,12 +1,13 @@
-//! Echo: clients say something, servers say it again. A whole system, as small as one can be.
+//! Echo: a minimal request-response system, to copy as the starting point for a new one.
 //!
-//! Clients ask the servers in turn, and the next one where no echo comes in time.
+//! Clients send requests to the servers round-robin, and retry at the next server on a timeout.
+//! This file has the state machine; `spec.rs` has the roles, settings and property.
 
 mod spec;
 
 pub use spec::SPEC;
 
-/// Echo, without prepared runs.
+/// The system to register: Echo, without presets.
 pub const SYSTEM: System = System::bare(SPEC);
 
 use quorumscope_core::engine::base::rng::mix;
@@ -22,12 +23,12 @@ use quorumscope_core::systems::System;
 use serde_json::{Value, json};
 use std::collections::BTreeMap;
 
-/// What nodes say: a word, and its echo.
+/// The messages: a request and its response.
 #[derive(Clone, Debug)]
 pub enum Msg {
-    /// Asks for an echo.
+    /// A request for an echo.
     Ping(Op),
-    /// The echo of what was asked; of something else, if it lies.
+    /// The response with the echoed value; a Byzantine server may send a wrong one.
     Pong(Op, u64),
 }
 
@@ -63,9 +64,9 @@ pub struct Settings {
 #[derive(Clone, Debug)]
 pub struct Echo {
     context: NodeContext<Settings>,
-    /// What a client waits for, with how often it asked.
+    /// A client's outstanding requests, with the number of attempts for each.
     open: BTreeMap<Op, u32>,
-    /// How many pings a server answered, or how many echoes a client heard.
+    /// How many requests a server has answered, or how many responses a client has accepted.
     done: u64,
 }
 
@@ -138,7 +139,7 @@ impl Protocol for Echo {
 }
 
 impl Echo {
-    /// A client asks the server whose turn it is; the next one each time that it asks again.
+    /// Sends a request to the next server in turn and starts its timeout; a retry moves on by one.
     fn ask(&mut self, op: Op, out: &mut Out<Self>) {
         let tries = self.open.entry(op).or_default();
         let first = if self.context.settings.in_turn {
@@ -182,7 +183,7 @@ impl Echo {
     }
 }
 
-/// What an honest server says to an operation.
+/// The response of a correct server to an operation.
 fn echo_of(op: Op) -> u64 {
     mix(u64::from(op.client.0) << 32 | u64::from(op.number))
 }

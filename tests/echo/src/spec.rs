@@ -1,4 +1,4 @@
-//! What Echo says about itself: whatever is left out is as in most systems.
+//! The description of Echo: roles, message kinds, settings, a Byzantine behaviour and a property.
 
 use super::{Echo, echo_of};
 use quorumscope_core::engine::check::property::{
@@ -14,10 +14,10 @@ use quorumscope_core::engine::model::protocol::{About, Claim, Kind, Rule};
 use quorumscope_core::engine::model::spec::{Spec, Words};
 use quorumscope_core::engine::network::ByzantineAct;
 
-/// The index of the role that answers.
+/// The index of the server role.
 pub(super) const SERVERS: usize = 0;
 
-/// Echo: clients say something, servers say it again.
+/// The spec of Echo; omitted fields take their defaults from [`Spec::bare`].
 pub const SPEC: &Spec = &Spec {
     title: "Echo",
     says: "Clients say something, and servers say it again.",

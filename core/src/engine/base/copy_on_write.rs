@@ -1,8 +1,8 @@
-//! What a run shares with its kept instants is copied when it first changes.
+//! Copy-on-write helpers for state that a run shares with its snapshots.
 
 use std::rc::Rc;
 
-/// [`Rc::make_mut`] for what changes with every message: no call is made while nobody shares it.
+/// [`Rc::make_mut`] for state that changes with every message: makes no call while it is unshared.
 #[inline(always)]
 pub(crate) fn own<T: Clone>(shared: &mut Rc<T>) -> &mut T {
     if Rc::get_mut(shared).is_none() {
@@ -17,8 +17,8 @@ fn copied<T: Clone>(shared: &mut Rc<T>) -> &mut T {
     Rc::make_mut(shared)
 }
 
-/// Makes room for one more in a list that kept instants hold, spare room and all: by an eighth, where
-/// it would double.
+/// Reserves space for one more element, growing by an eighth instead of doubling, because snapshots
+/// retain the spare capacity too.
 pub(crate) fn grow_gently<T>(list: &mut Vec<T>) {
     if list.len() == list.capacity() {
         list.reserve_exact(list.len() / 8 + 1);

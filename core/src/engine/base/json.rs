@@ -1,4 +1,4 @@
-//! JSON by field: a refusal can say where, and what would be right.
+//! Validating JSON reader: each error gives the path of the field and what was expected.
 
 use crate::engine::base::problem::Problem;
 use crate::engine::base::time::Span;
@@ -12,19 +12,19 @@ mod strict;
 pub(crate) use closest::closest;
 pub use strict::parse;
 
-/// The largest whole number that every reader of JSON keeps: 2^53 - 1.
+/// The largest integer that every JSON parser represents exactly: 2^53 - 1.
 pub const MAX_WHOLE: i64 = 9_007_199_254_740_991;
 
-/// A value in a document, and the way to it.
+/// A value in a document, with its path.
 #[derive(Clone, Debug)]
 pub struct Field<'a> {
     /// The value.
     pub value: &'a Value,
-    /// Where it stands, such as `script[2].node`.
+    /// Its path, such as `script[2].node`.
     pub path: String,
 }
 
-/// An object in a document, and the way to it.
+/// An object in a document, with its path.
 #[derive(Clone, Debug)]
 pub struct Object<'a> {
     fields: &'a Map<String, Value>,
@@ -40,12 +40,12 @@ impl<'a> Field<'a> {
         }
     }
 
-    /// A refusal of this value.
+    /// An error at this value's path.
     pub fn refuse(&self, message: impl Into<String>) -> Problem {
         Problem::new(&self.path, message)
     }
 
-    /// A refusal that says what this value must be, and what it is.
+    /// An error that gives the expected and the actual value.
     pub fn must_be(&self, what: &str) -> Problem {
         let value = shown(self.value);
         self.refuse(t!("must be {what}, not {value}", what, value))
@@ -56,7 +56,7 @@ impl<'a> Field<'a> {
         self.value.is_null()
     }
 
-    /// An object with its fields.
+    /// Reads an object.
     pub fn object(self) -> Result<Object<'a>, Problem> {
         match self.value.as_object() {
             Some(fields) => Ok(Object {
@@ -67,7 +67,7 @@ impl<'a> Field<'a> {
         }
     }
 
-    /// A list of at most `most` entries.
+    /// Reads a list of at most `most` entries.
     pub fn list(self, most: usize) -> Result<Vec<Field<'a>>, Problem> {
         let Some(entries) = self.value.as_array() else {
             return Err(self.must_be("a list"));
@@ -85,28 +85,28 @@ impl<'a> Field<'a> {
         Ok(entries.iter().enumerate().map(entry).collect())
     }
 
-    /// A whole number within bounds.
+    /// Reads an integer in `min..=max`.
     pub fn whole(&self, min: i64, max: i64) -> Result<i64, Problem> {
         self.number()
             .filter(|number| (min..=max).contains(number))
             .ok_or_else(|| self.must_be(&t!("a whole number from {min} to {max}", min, max)))
     }
 
-    /// A whole number that may be written with a decimal point.
+    /// Reads an integer, which may be written with a decimal point.
     fn number(&self) -> Option<i64> {
         let exact = |float: &f64| *float == libm::trunc(*float) && float.abs() <= MAX_WHOLE as f64;
         let written = self.value.as_f64().filter(exact).map(|float| float as i64);
         self.value.as_i64().or(written)
     }
 
-    /// Milliseconds with up to three decimals.
+    /// Reads milliseconds with up to three decimals.
     pub fn span(&self) -> Result<Span, Problem> {
         let ms = self.value.as_f64();
         let ms = ms.ok_or_else(|| self.must_be("a number of milliseconds"))?;
         Span::try_from_ms(ms).map_err(|message| self.refuse(message))
     }
 
-    /// Milliseconds with up to three decimals, more than none.
+    /// Reads milliseconds with up to three decimals, greater than zero.
     pub fn period(&self) -> Result<Span, Problem> {
         match self.span()? {
             Span::ZERO => Err(self.refuse(t!("must be more than 0 ms"))),
@@ -114,21 +114,21 @@ impl<'a> Field<'a> {
         }
     }
 
-    /// True or false.
+    /// Reads a boolean.
     pub fn flag(&self) -> Result<bool, Problem> {
         self.value
             .as_bool()
             .ok_or_else(|| self.must_be("true or false"))
     }
 
-    /// Any text.
+    /// Reads a string.
     pub fn text(&self) -> Result<&'a str, Problem> {
         self.value
             .as_str()
             .ok_or_else(|| self.must_be(text!("text")))
     }
 
-    /// One of these names; `what` says what they are names of.
+    /// Reads one of `names`; `what` describes them in the error message.
     pub fn name(
         &self,
         what: &str,
@@ -146,7 +146,7 @@ impl<'a> Field<'a> {
 }
 
 impl<'a> Object<'a> {
-    /// Refuses fields that are not among `names`.
+    /// Rejects fields that are not among `names`.
     pub fn only(&self, names: &[&'static str]) -> Result<(), Problem> {
         let stranger = self.fields.keys().find(|key| !names.contains(&&***key));
         match stranger {
@@ -158,19 +158,19 @@ impl<'a> Object<'a> {
         }
     }
 
-    /// The field of this name, if it is there.
+    /// The field `name`, if present.
     pub fn get(&self, name: &str) -> Option<Field<'a>> {
         let value = self.fields.get(name)?;
         Some(Field::new(value, self.path_to(name)))
     }
 
-    /// The field of this name; `what` says what belongs there.
+    /// The required field `name`; `what` describes it in the error message.
     pub fn need(&self, name: &str, what: &str) -> Result<Field<'a>, Problem> {
         let missing = || Problem::new(self.path_to(name), t!("is missing: {what}", what));
         self.get(name).ok_or_else(missing)
     }
 
-    /// What `read` makes of the field of this name, or `default` where it is absent.
+    /// Parses the field `name` with `read`, or returns `default` if it is absent.
     pub fn or<T>(
         &self,
         name: &str,
@@ -180,7 +180,7 @@ impl<'a> Object<'a> {
         self.get(name).map_or(Ok(default), read)
     }
 
-    /// The path of the field of this name.
+    /// The path of the field `name`.
     pub fn path_to(&self, name: &str) -> String {
         if self.path.is_empty() {
             return name.into();
@@ -189,7 +189,7 @@ impl<'a> Object<'a> {
     }
 }
 
-/// A length of time as documents have it: milliseconds, whole where they are.
+/// A duration as a JSON number of milliseconds; an integer if possible.
 pub(crate) fn ms(span: Span) -> Value {
     if span.0.is_multiple_of(1000) {
         return (span.0 / 1000).into();
@@ -197,7 +197,7 @@ pub(crate) fn ms(span: Span) -> Value {
     span.ms().into()
 }
 
-/// A sentence that refuses a name and offers others.
+/// The error message for an unknown name, with the closest match or a list of the known names.
 pub(crate) fn unknown(what: &str, text: &str, names: &[&'static str]) -> String {
     let name = quoted(&clipped(text));
     match closest(text, names) {
@@ -222,12 +222,12 @@ pub(crate) fn unknown(what: &str, text: &str, names: &[&'static str]) -> String 
     }
 }
 
-/// A name or a text of a document, for a sentence: in its quotes nothing of it is translated.
+/// Quotes a string from a document for a message; quoted text is never translated.
 pub(crate) fn quoted(text: &str) -> String {
     format!("\"{text}\"")
 }
 
-/// Names in a row, for a sentence: where they are very many, the first of them.
+/// A comma-separated list of names for a message, truncated if it is very long.
 pub(crate) fn listed(names: &[&'static str]) -> String {
     const MOST: usize = 40;
     match names.len().checked_sub(MOST) {
@@ -239,7 +239,7 @@ pub(crate) fn listed(names: &[&'static str]) -> String {
     }
 }
 
-/// A value as a refusal quotes it.
+/// A value as it appears in an error message.
 fn shown(value: &Value) -> String {
     match value {
         Value::Array(_) => "a list".into(),
@@ -249,7 +249,7 @@ fn shown(value: &Value) -> String {
     }
 }
 
-/// The beginning of a text that may be very long, for a sentence that quotes it.
+/// Truncates a text to 40 characters and an ellipsis, for quoting in a message.
 #[must_use]
 pub fn clipped(text: &str) -> String {
     let mut rest = text.chars();

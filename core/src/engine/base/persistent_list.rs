@@ -1,21 +1,23 @@
-//! A list whose copies share what none of them has changed since: a kept instant of a long run takes
-//! little more than what happened after the one before it.
+//! A persistent list with structural sharing, for cheap snapshots.
+//!
+//! Clones share all unchanged pages, so a snapshot of a long run costs little more than the changes
+//! since the previous one.
 
 use std::rc::Rc;
 
-/// So many things make a page, and so many pages a book: they are copied when one thing changes.
+/// Elements per page, and pages per book. A write copies one page and one book's page pointers.
 const PAGE: usize = 32;
 const BOOK: usize = PAGE * PAGE;
 
 type Page<T> = Rc<[T]>;
 
-/// Things by their place: full books, full pages after them, and the rest.
+/// An indexed list stored as full books, then full pages, then an unshared tail.
 #[derive(Clone, Debug)]
 pub(crate) struct PersistentList<T> {
     books: Vec<Rc<[Page<T>]>>,
     pages: Vec<Page<T>>,
     rest: Vec<T>,
-    /// How many things stand before the rest.
+    /// The number of elements before the tail, `rest`.
     paged: usize,
 }
 
@@ -72,7 +74,7 @@ impl<T: Clone> PersistentList<T> {
         }
     }
 
-    /// Makes the list as long as this at least, with such things.
+    /// Pads the list with clones of `thing` to a length of at least `len`.
     pub(crate) fn reach(&mut self, len: usize, thing: &T) {
         (self.len()..len).for_each(|_| self.push(thing.clone()));
     }
@@ -91,12 +93,12 @@ impl<T: Clone> PersistentList<T> {
         self.rest.truncate(len - self.paged);
     }
 
-    /// All things from a place on, in order.
+    /// The elements from index `place` on, in order.
     pub(crate) fn since(&self, place: usize) -> impl Iterator<Item = &T> + Clone {
         (place..self.len()).filter_map(|place| self.get(place))
     }
 
-    /// All things, in order.
+    /// All elements, in order.
     pub(crate) fn iter(&self) -> impl Iterator<Item = &T> + Clone {
         self.since(0)
     }

@@ -1,16 +1,18 @@
-//! A sorted map whose copies share what none of them has changed since: a kept instant of a long
-//! run takes little more than what happened after the one before it.
+//! A persistent sorted map with structural sharing, for cheap snapshots.
+//!
+//! Clones share all unchanged pages, so a snapshot of a long run costs little more than the changes
+//! since the previous one.
 
 use crate::engine::base::copy_on_write::own;
 use std::rc::Rc;
 
-/// No more things than this stand on a page.
+/// The maximum number of entries in a page.
 const PAGE: usize = 64;
 
-/// What stands on a page, by key.
+/// A page of entries, sorted by key.
 type Page<K, T> = Rc<Vec<(K, T)>>;
 
-/// Things by key, in pages; the first key of each stands beside it.
+/// A sorted map stored in pages, each indexed by its first key.
 #[derive(Clone, Debug)]
 pub(crate) struct PersistentMap<K, T> {
     pages: Vec<(K, Page<K, T>)>,
@@ -31,10 +33,10 @@ impl<K: Copy + Ord, T: Clone> PersistentMap<K, T> {
         self.len
     }
 
-    /// The page on which a key stands or would stand, and its place there.
+    /// The page that holds or would hold `key`, and the key's position in it.
     #[inline]
     fn find(&self, key: K) -> (usize, Result<usize, usize>) {
-        // Most of what is looked for was put there last.
+        // Fast path: most lookups are for the last key.
         if let [before @ .., (_, things)] = &self.pages[..]
             && let [older @ .., (last, _)] = &things[..]
             && *last == key
@@ -47,7 +49,7 @@ impl<K: Copy + Ord, T: Clone> PersistentMap<K, T> {
     #[inline(never)]
     fn search(&self, key: K) -> (usize, Result<usize, usize>) {
         let page = match self.pages.last() {
-            // Most of the rest is new.
+            // Most other lookups are for recent keys, on the last page.
             Some((first, _)) if *first <= key => self.pages.len() - 1,
             _ => {
                 self.pages
@@ -71,7 +73,7 @@ impl<K: Copy + Ord, T: Clone> PersistentMap<K, T> {
         Some(&self.pages[page].1[place].1)
     }
 
-    /// The thing with this key, which is put there if there is none.
+    /// The value for `key`, inserted with `new` if it is absent.
     pub(crate) fn get_or(&mut self, key: K, new: impl FnOnce() -> T) -> &mut T {
         let (page, place) = match self.find(key) {
             (page, Ok(place)) => (page, place),
@@ -87,7 +89,7 @@ impl<K: Copy + Ord, T: Clone> PersistentMap<K, T> {
         &mut own(&mut self.pages[page].1)[place].1
     }
 
-    /// Puts a thing under a key, in place of what was there.
+    /// Inserts a value, replacing any previous one.
     pub(crate) fn insert(&mut self, key: K, thing: T) {
         match self.find(key) {
             (page, Ok(place)) => Rc::make_mut(&mut self.pages[page].1)[place].1 = thing,
@@ -97,7 +99,7 @@ impl<K: Copy + Ord, T: Clone> PersistentMap<K, T> {
         }
     }
 
-    /// Lets go all that is not to stay; pages from which nothing goes stay shared.
+    /// Removes the entries for which `stays` is false; unaffected pages remain shared.
     pub(crate) fn retain(&mut self, stays: impl Fn(&K, &T) -> bool) {
         for (first, things) in &mut self.pages {
             if !things.iter().all(|(key, thing)| stays(key, thing)) {
@@ -109,7 +111,8 @@ impl<K: Copy + Ord, T: Clone> PersistentMap<K, T> {
         self.len = self.pages.iter().map(|(_, things)| things.len()).sum();
     }
 
-    /// Where there is room for one more: on a new page after a full last one, or on half of a full one.
+    /// The page and position for a new entry. A full page is split in half, unless the entry goes
+    /// after its end: then it starts a new page.
     fn room(&mut self, page: usize, place: usize, key: K) -> (usize, usize) {
         let Some((_, things)) = self.pages.get_mut(page) else {
             self.pages.push((key, Rc::default()));
@@ -119,7 +122,7 @@ impl<K: Copy + Ord, T: Clone> PersistentMap<K, T> {
             return (page, place);
         }
         if place == PAGE {
-            // What stands on the full page stays shared.
+            // The full page remains shared.
             self.pages.insert(page + 1, (key, Rc::default()));
             return (page + 1, 0);
         }
@@ -132,7 +135,7 @@ impl<K: Copy + Ord, T: Clone> PersistentMap<K, T> {
         }
     }
 
-    /// All things from a key on, in order.
+    /// The entries from `key` on, in order.
     pub(crate) fn since(&self, key: K) -> impl Iterator<Item = &(K, T)> {
         let (page, place) = self.find(key);
         let (Ok(place) | Err(place)) = place;
@@ -140,17 +143,17 @@ impl<K: Copy + Ord, T: Clone> PersistentMap<K, T> {
         pages.iter().flat_map(|(_, things)| &**things).skip(place)
     }
 
-    /// All things, in order.
+    /// All entries, in order.
     pub(crate) fn iter(&self) -> impl Iterator<Item = &(K, T)> {
         self.pages.iter().flat_map(|(_, things)| &**things)
     }
 
-    /// The first key of the later half.
+    /// The first key of the middle page: approximately the median.
     pub(crate) fn middle(&self) -> Option<K> {
         Some(self.pages.get(self.pages.len() / 2)?.0)
     }
 
-    /// Forgets all that stands before a key.
+    /// Removes all entries with keys less than `key`.
     pub(crate) fn forget_before(&mut self, key: K) {
         let (page, place) = self.find(key);
         let (Ok(place) | Err(place)) = place;
@@ -178,7 +181,7 @@ mod tests {
         let (mut pages, mut tree) = (PersistentMap::default(), BTreeMap::new());
         let mut kept = Vec::new();
         for step in 0..3000_u64 {
-            // Mostly newer ones, and some anywhere.
+            // Mostly ascending keys, and some random ones.
             let key = if step % 3 == 0 {
                 mix(step) % 4000
             } else {

@@ -1,31 +1,32 @@
-//! What is wrong with an input, and where.
+//! Input validation errors: the path of the invalid field and a message.
 
 use std::fmt;
 use std::ops::{Deref, DerefMut};
 
-/// A refusal: the field's path and what would be right.
+/// A validation error: the field's path and what was expected.
 ///
-/// It is one word wide, since every `?` of a reader moves it, in code that a link waits for.
+/// It is boxed to one word because every `?` in a parser moves it, and that code must be downloaded
+/// before a link can open.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Problem(Box<Details>);
 
-/// What a [`Problem`] says.
+/// The contents of a [`Problem`].
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Details {
     /// The field, such as `script[2].groups[0]`; empty for the whole document.
     pub path: String,
-    /// What is wrong and what would be right, in words.
+    /// What is wrong and what was expected.
     pub message: String,
-    /// What is listed but not here, if that is what is wrong: whoever fetches it may try again.
+    /// A registered system that is not loaded, if that is the cause: load it and retry.
     pub absent: Option<Absent>,
 }
 
-/// What a program that fetches systems may have to fetch before it can read something.
+/// What a program that loads systems lazily must fetch before it can parse an input.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Absent {
-    /// The system of this name, to run it.
+    /// The code that runs the named system.
     System(&'static str),
-    /// All of the system of this name, its prepared runs and lessons, too.
+    /// All of the named system, including its presets and lessons.
     Whole(&'static str),
 }
 
@@ -39,7 +40,7 @@ impl Problem {
         }))
     }
 
-    /// The same, which may go away once this is fetched.
+    /// Marks the problem as one that may be resolved by fetching `absent`.
     #[must_use]
     pub fn lacking(mut self, absent: Option<Absent>) -> Self {
         self.absent = absent;

@@ -1,26 +1,25 @@
-//! The only place where a quorum is computed.
+//! Quorum sizes: Byzantine, majority and read/write. No other module computes them.
 //!
-//! f is the number of faults that n replicas tolerate (Castro & Liskov, OSDI
-//! 1999, section 3: n = 3f + 1 is the least n for f). For an n in between, a
-//! quorum must be large enough that two of them share f + 1 replicas, and so an
-//! honest one: Q = ceil((n + f + 1) / 2). Only where n = 3f + 1 is that 2f + 1.
+//! f is the number of faults that n replicas tolerate (Castro & Liskov, OSDI 1999, section 3:
+//! n = 3f + 1 is the least n for f). For an n in between, any two quorums must intersect in f + 1
+//! replicas, and so in a correct one: Q = ceil((n + f + 1) / 2). That is 2f + 1 only if n = 3f + 1.
 
-/// How many nodes answer a write and how many a read, of those that keep a copy.
+/// Read and write quorum sizes for a replicated value.
 ///
-/// A read sees the last write for certain where the two groups share a node: r + w > n
-/// (Gifford, *Weighted voting for replicated data*, SOSP 1979).
+/// A read is guaranteed to see the last write if the two quorums intersect: r + w > n (Gifford,
+/// *Weighted voting for replicated data*, SOSP 1979).
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct ReadWrite {
-    /// How many nodes keep a copy.
+    /// The number of replicas.
     pub n: u32,
-    /// How many must answer a read.
+    /// The read quorum: how many replicas must respond to a read.
     pub read: u32,
-    /// How many must confirm a write.
+    /// The write quorum: how many replicas must acknowledge a write.
     pub write: u32,
 }
 
 impl ReadWrite {
-    /// Groups of `read` and `write` among `n`; each at least 1 and at most `n`.
+    /// Quorums of `read` and `write` among `n` replicas, each clamped to `1..=n`.
     #[must_use]
     pub fn of(n: u32, read: u32, write: u32) -> Self {
         Self {
@@ -30,32 +29,32 @@ impl ReadWrite {
         }
     }
 
-    /// Whether each read shares a node with each write.
+    /// Whether every read quorum intersects every write quorum.
     #[must_use]
     pub const fn reads_see_writes(self) -> bool {
         self.read + self.write > self.n
     }
 
-    /// Whether any two writes share a node, so that one of them is known to be later.
+    /// Whether any two write quorums intersect, so that writes can be ordered.
     #[must_use]
     pub const fn writes_are_ordered(self) -> bool {
         2 * self.write > self.n
     }
 }
 
-/// The vote counts that a cluster is configured with.
+/// The quorum configuration of a cluster.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Quorums {
-    /// How many replicas there are.
+    /// The number of replicas.
     pub n: u32,
-    /// How many arbitrary faults n replicas tolerate by design.
+    /// How many faulty replicas the cluster tolerates by design.
     pub f: u32,
-    /// How many matching votes decide.
+    /// How many matching votes a decision needs.
     pub quorum: u32,
 }
 
 impl Quorums {
-    /// For replicas of which some may lie: the quorums that theory asks of `n`, at least 1.
+    /// Byzantine quorums for `n` replicas; the quorum is at least 1.
     #[must_use]
     pub const fn byzantine(n: u32) -> Self {
         let f = n.saturating_sub(1) / 3;
@@ -66,10 +65,10 @@ impl Quorums {
         }
     }
 
-    /// For nodes that may stop but do not lie: a majority of `n`, at least 1.
+    /// Majority quorums for `n` nodes with crash faults only; the quorum is at least 1.
     ///
-    /// f = ceil(n / 2) - 1 of them may be down (Lamport, *The part-time parliament*,
-    /// TOCS 1998; Ongaro & Ousterhout, USENIX ATC 2014, section 5.1).
+    /// f = ceil(n / 2) - 1 of them may be down (Lamport, *The part-time parliament*, TOCS 1998;
+    /// Ongaro & Ousterhout, USENIX ATC 2014, section 5.1).
     #[must_use]
     pub const fn majority(n: u32) -> Self {
         Self {
@@ -79,7 +78,7 @@ impl Quorums {
         }
     }
 
-    /// Where nothing is decided by counting: all of `n` nodes.
+    /// A quorum of all `n` nodes, for systems that do not vote.
     #[must_use]
     pub const fn unanimous(n: u32) -> Self {
         Self { n, f: 0, quorum: n }
@@ -94,19 +93,20 @@ impl Quorums {
         }
     }
 
-    /// The smallest set that holds an honest replica, if at most f are not: f + 1.
+    /// The size of a weak certificate, f + 1: it includes a correct replica if at most f are
+    /// faulty.
     #[must_use]
     pub const fn weak(self) -> u32 {
         self.f + 1
     }
 
-    /// The PREPAREs from backups that go with a pre-prepare: Q - 1 (section 4.2).
+    /// The PREPAREs from backups that must match a PRE-PREPARE: Q - 1 (section 4.2).
     #[must_use]
     pub const fn prepares(self) -> u32 {
         self.quorum.saturating_sub(1)
     }
 
-    /// How many replicas two quorums share at least; negative means they may be apart.
+    /// The minimum intersection of two quorums; zero or less means that they may be disjoint.
     #[must_use]
     pub const fn overlap(self) -> i64 {
         2 * self.quorum as i64 - self.n as i64
@@ -114,25 +114,25 @@ impl Quorums {
 
     /// Whether agreement is guaranteed with `traitors` Byzantine replicas.
     ///
-    /// Two quorums must share more replicas than can lie.
+    /// Two quorums must intersect in more replicas than are Byzantine.
     #[must_use]
     pub const fn safe_with(self, traitors: u32) -> bool {
         self.overlap() > traitors as i64
     }
 
-    /// Whether f + 1 replicas that say the same are guaranteed to have an honest one among them.
+    /// Whether any f + 1 replicas include a correct one, with `traitors` Byzantine replicas.
     #[must_use]
     pub const fn vouches_with(self, traitors: u32) -> bool {
         self.weak() > traitors
     }
 
-    /// Whether a quorum is guaranteed to hold f + 1 honest replicas.
+    /// Whether every quorum includes f + 1 correct replicas, with `traitors` Byzantine replicas.
     #[must_use]
     pub const fn keeps_with(self, traitors: u32) -> bool {
         self.quorum as i64 - traitors as i64 >= self.weak() as i64
     }
 
-    /// Whether `responsive` replicas that follow the protocol can decide on their own.
+    /// Whether `responsive` correct replicas can form a quorum on their own.
     #[must_use]
     pub const fn live_with(self, responsive: u32) -> bool {
         responsive >= self.quorum

@@ -1,35 +1,34 @@
-//! Chance, drawn by name and not by turn.
+//! Counter-based pseudo-random numbers: each draw is a pure function of its coordinates.
 //!
-//! The k-th draw on link i-j is a function of (seed, stream, i, j, k) and of
-//! nothing else, so adding one fault changes only what follows from it, and a
-//! forked run keeps the luck of the run that it left. The mixer is the
-//! finaliser of SplitMix64 (Steele, Lea & Flood, *Fast Splittable Pseudorandom
-//! Number Generators*, OOPSLA 2014). Links of past years depend on these very
-//! numbers: the golden vectors below may never change.
+//! The k-th draw on link i-j depends only on (seed, stream, i, j, k), so adding a fault changes
+//! only its consequences, and a forked run draws the same numbers as its parent. The mixer is the
+//! finaliser of SplitMix64 (Steele, Lea & Flood, *Fast Splittable Pseudorandom Number Generators*,
+//! OOPSLA 2014). Published links depend on these exact numbers: the golden vectors below must never
+//! change.
 
-/// What a draw is for; each purpose has numbers of its own.
+/// The purpose of a draw; each purpose has an independent stream.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[repr(u64)]
 pub enum Stream {
-    /// How long a message takes.
+    /// Message latency.
     Latency = 1,
-    /// Whether a message is lost; the fault's number is mixed in.
+    /// Random link faults, such as message loss; the fault's index is mixed in.
     Loss = 2,
-    /// Whether a message is duplicated, reordered or corrupted.
+    /// Reserved for duplication, reordering and corruption; the engine does not draw from it.
     Mangle = 3,
-    /// What a traitor does when it may choose.
+    /// Random choices of Byzantine nodes.
     Byzantine = 4,
-    /// Variation in what clients do.
+    /// Client arrivals and the attributes of their requests.
     Workload = 5,
-    /// What nodes draw for themselves.
+    /// Random choices of the protocol at each node.
     Nodes = 6,
-    /// When machines break and are repaired; the fault's number is mixed in.
+    /// Times of random crashes and repairs; the fault's index is mixed in.
     Wear = 7,
 }
 
 const GOLDEN: u64 = 0x9E37_79B9_7F4A_7C15;
 
-/// The SplitMix64 finaliser: every input bit reaches every output bit.
+/// The SplitMix64 finaliser: every input bit affects every output bit.
 #[must_use]
 pub const fn mix(mut z: u64) -> u64 {
     z = (z ^ (z >> 30)).wrapping_mul(0xBF58_476D_1CE4_E5B9);
@@ -37,14 +36,14 @@ pub const fn mix(mut z: u64) -> u64 {
     z ^ (z >> 31)
 }
 
-/// The source of all chance in a run.
+/// A stateless generator: the source of all randomness in a run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Rng {
     key: u64,
 }
 
 impl Rng {
-    /// The generator of one seed and purpose.
+    /// The generator for one seed and stream.
     #[must_use]
     pub const fn new(seed: u64, stream: Stream) -> Self {
         Self {
@@ -52,7 +51,7 @@ impl Rng {
         }
     }
 
-    /// The `k`-th 64 random bits named `(i, j)`.
+    /// The `k`-th 64 random bits of the sequence `(i, j)`.
     #[must_use]
     pub const fn draw(self, i: u32, j: u32, k: u64) -> u64 {
         let name = ((i as u64) << 32) | j as u64;
@@ -61,10 +60,10 @@ impl Rng {
     }
 }
 
-/// Maps 64 random bits onto `0..bound`, evenly; 0 when `bound` is 0.
+/// Maps 64 random bits uniformly onto `0..bound`; 0 when `bound` is 0.
 #[must_use]
 pub const fn below(bits: u64, bound: u64) -> u64 {
-    // wasm has no wide product, and half of one will do for most bounds.
+    // wasm has no 128-bit multiplication; two 64-bit products suffice for a 32-bit bound.
     if cfg!(target_family = "wasm") && bound >> 32 == 0 {
         return ((bits >> 32) * bound + ((bits as u32 as u64 * bound) >> 32)) >> 32;
     }
@@ -77,7 +76,7 @@ pub fn unit(bits: u64) -> f64 {
     ((bits >> 11) as f64 + 0.5) * (1.0 / 9_007_199_254_740_992.0)
 }
 
-/// True in `per_mille` of a thousand cases.
+/// A Bernoulli trial: true with probability `per_mille` / 1000.
 #[must_use]
 pub const fn happens(bits: u64, per_mille: u32) -> bool {
     below(bits, 1000) < per_mille as u64

@@ -1,7 +1,7 @@
-//! Numbers in ascending order, and places by the numbers that belong to them.
+//! Shared sorting routines for integers, which keep the wasm binary small.
 //!
-//! Sorting is compiled anew for each type, at 4 kB for every visitor of the page.
-//! What can be sorted as plain numbers is sorted here, once for all.
+//! The standard sort is monomorphized for each element type, at 4 kB of download each. Anything
+//! that can be sorted by integer keys is sorted here instead.
 
 use std::collections::BinaryHeap;
 
@@ -12,9 +12,9 @@ pub(crate) fn ascending(numbers: impl Iterator<Item = u64>) -> Vec<u64> {
     all
 }
 
-/// Places by what `key` says of each; those of which it says the same stay as they are.
+/// Sorts indices by `key`. The sort is stable.
 pub(crate) fn by(places: Vec<usize>, key: &dyn Fn(usize) -> [u64; 2]) -> Vec<usize> {
-    // Heapsort takes a tenth of the code of the usual sort.
+    // Heapsort takes a tenth of the code of the standard sort.
     let keyed = places
         .into_iter()
         .enumerate()
@@ -23,12 +23,12 @@ pub(crate) fn by(places: Vec<usize>, key: &dyn Fn(usize) -> [u64; 2]) -> Vec<usi
     sorted.iter().map(|(.., place)| *place).collect()
 }
 
-/// The numbers in ascending order, by heapsort too: for what the first picture waits for.
+/// The numbers in ascending order, by heapsort: for code that loads before the first frame.
 pub(crate) fn few_ascending(numbers: impl Iterator<Item = u64>) -> Vec<u64> {
     BinaryHeap::from_iter(numbers).into_sorted_vec()
 }
 
-/// How many different numbers there are.
+/// The number of distinct values.
 pub(crate) fn distinct(numbers: impl Iterator<Item = u64>) -> usize {
     let mut all = few_ascending(numbers);
     all.dedup();

@@ -1,7 +1,7 @@
 //! Virtual time: integer microseconds, so that a run is the same on every machine.
 //!
-//! Documents and screens speak of milliseconds with up to three decimals; the
-//! conversion in both directions is exact, and anything finer is refused.
+//! Documents and the UI use milliseconds with up to three decimals. The conversion is exact in both
+//! directions, and finer values are rejected.
 
 use crate::t;
 use serde::Serialize;
@@ -15,23 +15,23 @@ pub const MAX_MS: f64 = 1e9;
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Time(pub u64);
 
-/// A length of time, in microseconds.
+/// A duration, in microseconds.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize)]
 pub struct Span(pub u64);
 
 impl Time {
     /// The start of every run.
     pub const ZERO: Self = Self(0);
-    /// Later than anything that happens.
+    /// Later than any event.
     pub const NEVER: Self = Self(u64::MAX);
 
-    /// This instant in milliseconds, for documents and screens.
+    /// This instant in milliseconds, for documents and the UI.
     #[must_use]
     pub fn ms(self) -> f64 {
         self.0 as f64 / 1000.0
     }
 
-    /// The time that has passed since `earlier`; zero if it has not come yet.
+    /// The time elapsed since `earlier`; zero if `earlier` is in the future.
     #[must_use]
     pub fn since(self, earlier: Self) -> Span {
         Span(self.0.saturating_sub(earlier.0))
@@ -39,9 +39,9 @@ impl Time {
 }
 
 impl Span {
-    /// No time at all.
+    /// The zero duration.
     pub const ZERO: Self = Self(0);
-    /// The longest that a scenario may name.
+    /// The longest duration that a scenario may specify.
     pub const MAX: Self = Self(MAX_MS as u64 * 1000);
 
     /// A whole number of milliseconds.
@@ -50,29 +50,29 @@ impl Span {
         Self(ms * 1000)
     }
 
-    /// This span in milliseconds, for documents and screens.
+    /// This span in milliseconds, for documents and the UI.
     #[must_use]
     pub fn ms(self) -> f64 {
         self.0 as f64 / 1000.0
     }
 
-    /// This span with as many digits as matter to a reader: whole milliseconds from ten on.
+    /// This span rounded for display: to 0.1 ms below 10 ms, and to 1 ms otherwise.
     #[must_use]
     pub const fn about(self) -> Self {
         let fine = if self.0 < 10_000 { 100 } else { 1000 };
         Self((self.0 + fine / 2) / fine * fine)
     }
 
-    /// This span `times` over, held at the largest span there is.
+    /// Saturating multiplication by `times`.
     #[must_use]
     pub fn times(self, times: u64) -> Self {
         Self(self.0.saturating_mul(times))
     }
 
-    /// Reads milliseconds with at most three decimals.
+    /// Converts milliseconds with at most three decimals.
     ///
     /// # Errors
-    /// Says in words what is wrong with a negative, unbounded or too fine number.
+    /// Returns a message if the number is negative, too large or finer than a microsecond.
     pub fn try_from_ms(ms: f64) -> Result<Self, String> {
         if !(0.0..=MAX_MS).contains(&ms) {
             let (most, given) = (MAX_MS as u64, written(ms));
@@ -94,8 +94,8 @@ impl Span {
     }
 }
 
-/// A number as documents have it. Where an address or a document is read, nothing else writes
-/// numbers with a point: it would take nine more kilobytes.
+/// Formats a float as JSON does. Code that parses links and documents uses no other float
+/// formatter, because that would add 9 kB to the download.
 #[must_use]
 pub fn written(number: f64) -> String {
     serde_json::Number::from_f64(number)
@@ -138,7 +138,7 @@ impl fmt::Display for Time {
 impl fmt::Display for Span {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self.0 {
-            // Nobody reads so long a time in milliseconds, if none are left over.
+            // Whole seconds from 10 s on are easier to read as seconds.
             10_000_000.. if self.0.is_multiple_of(1_000_000) => {
                 write!(f, "{} s", self.0 / 1_000_000)
             }
@@ -147,7 +147,7 @@ impl fmt::Display for Span {
     }
 }
 
-/// Microseconds as milliseconds, with as many decimals as it takes, in the language that is spoken.
+/// Writes microseconds as milliseconds, without trailing zeros, in the current language.
 fn ms(micros: u64, f: &mut fmt::Formatter<'_>) -> fmt::Result {
     let (whole, micros, point) = (micros / 1000, micros % 1000, t!("."));
     match micros {

@@ -1,45 +1,45 @@
-//! What it costs to agree on one thing: messages and delays, by how many take part.
+//! The cost of one consensus decision: message complexity and message delays by cluster size.
 //!
-//! A system that decides says how to make a calm run with one decision in it, and what theory
-//! expects of it. What is measured is the difference that the decision makes to such a run.
+//! A consensus system supplies a fault-free scenario with one decision, and the theoretical message
+//! count. The measured count is the difference between runs with and without the decision.
 
 use crate::engine::base::time::{Span, Time};
 use crate::engine::scenario::Scenario;
 use crate::engine::world::{World, open};
 
-/// Each message takes so long in these runs.
+/// The constant message latency in these runs.
 pub const DELAY: Span = Span::from_ms(10);
 
-/// One decision of a system.
+/// How to measure one decision of a system.
 #[derive(Debug)]
 pub struct Decision {
-    /// The document of a calm run among so many nodes, with a decision in it or without; nothing where
-    /// there can be no such run, or it would be too long.
+    /// The JSON of a fault-free scenario with this many nodes, with or without a decision; `None`
+    /// if no such run exists or it would be too long.
     pub run: fn(u16, bool) -> Option<String>,
-    /// How many messages theory expects.
+    /// The theoretical message count for this many nodes.
     pub messages: fn(u16) -> f64,
-    /// The same as a formula.
+    /// The same count as a formula, for display.
     pub formula: &'static str,
 }
 
-/// What a decision came to in a run.
+/// The measured cost of a decision.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Cost {
     /// How many messages it took.
     pub messages: f64,
-    /// How many delays lie between its beginning and its end.
+    /// Its latency, in message delays.
     pub delays: f64,
 }
 
 impl Decision {
-    /// The two runs that are held against each other, if there are any: with the decision, and without.
+    /// The two scenarios to compare, if they exist: with the decision, and without.
     #[must_use]
     pub fn runs(&self, nodes: u16) -> Option<[Scenario; 2]> {
         let run = |decides| Scenario::parse(&(self.run)(nodes, decides)?).ok();
         Some([run(true)?, run(false)?])
     }
 
-    /// What the decision costs among so many nodes, if there can be so many.
+    /// Measures the decision with this many nodes, if the system supports that size.
     #[must_use]
     pub fn cost(&self, nodes: u16) -> Option<Cost> {
         let [with, without] = self.runs(nodes)?.map(|scenario| {
@@ -56,7 +56,7 @@ impl Decision {
     }
 }
 
-/// How long the decision took: until its client had the answer, or until nobody had more to say.
+/// The decision's latency: until the client had its response, or else until the run ended.
 fn took(world: &dyn World) -> Span {
     let asked = &mut world.event_log().asked.iter().flatten();
     let answered = asked.find_map(|asked| Some(asked.answered?.0.since(asked.at)));

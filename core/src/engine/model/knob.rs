@@ -1,33 +1,33 @@
-//! What may be set about anything: a fault, a behaviour of traitors, a system, a workload.
+//! Typed parameters (knobs) of faults, Byzantine behaviours, systems and workloads.
 //!
-//! A [`Knob`] describes one field: its name, what it takes, what it means, and
-//! what holds where it is left out. Readers, writers, forms, query links,
-//! random scenarios and shrinking loop over knobs, so a new one is a line.
+//! A [`Knob`] declares one field: its name, type, description and default. Parsers, serializers,
+//! forms, query links, random scenarios and shrinking all iterate over knobs, so a new parameter
+//! needs only its declaration.
 
 use crate::engine::base::time::Span;
 use crate::engine::model::protocol::NodeId;
 use litemap::LiteMap;
 use std::sync::{Mutex, PoisonError};
 
-/// One thing that may be set.
+/// The declaration of one parameter.
 #[derive(Clone, Copy, Debug)]
 pub struct Knob {
     /// Its field in the scenario.
     pub name: &'static str,
-    /// What forms call it; empty where they call it by its name.
+    /// Its label in forms; if empty, forms use its name.
     pub title: &'static str,
-    /// What it means, and what leaving it out means.
+    /// What it means, and what omitting it means.
     pub says: &'static str,
-    /// What it takes.
+    /// Its type.
     pub takes: KnobType,
-    /// What holds where it is left out.
+    /// Its default.
     pub usual: DefaultValue,
-    /// Why nothing is promised where it is true; empty where theory stands.
+    /// Why setting this flag voids the system's guarantees; empty if it does not.
     pub breaks: &'static str,
 }
 
 impl Knob {
-    /// One that must be given.
+    /// A required parameter.
     #[must_use]
     pub const fn required(name: &'static str, takes: KnobType, says: &'static str) -> Self {
         Self {
@@ -40,7 +40,7 @@ impl Knob {
         }
     }
 
-    /// One that may be left out.
+    /// An optional parameter without a default.
     #[must_use]
     pub const fn optional(name: &'static str, takes: KnobType, says: &'static str) -> Self {
         Self {
@@ -53,7 +53,7 @@ impl Knob {
         }
     }
 
-    /// One with a title and a value that holds where it is left out.
+    /// A parameter with a title and a default.
     #[must_use]
     pub const fn setting(
         name: &'static str,
@@ -72,7 +72,8 @@ impl Knob {
         }
     }
 
-    /// A flag that makes another protocol, which promises nothing: a lesson in what is left out.
+    /// A flag that selects an unsound variant of the protocol, to show why a mechanism is needed.
+    /// It voids all guarantees.
     #[must_use]
     pub const fn breaking(
         name: &'static str,
@@ -86,19 +87,19 @@ impl Knob {
         }
     }
 
-    /// The same, under this title in forms.
+    /// Sets its label in forms.
     #[must_use]
     pub const fn titled(self, title: &'static str) -> Self {
         Self { title, ..self }
     }
 
-    /// Whether it must be given.
+    /// Whether it is required.
     #[must_use]
     pub const fn must(&self) -> bool {
         matches!(self.usual, DefaultValue::Required)
     }
 
-    /// The value that holds where it is left out beside `args`, if any does.
+    /// Its default value given the other `args`, if it has one.
     #[must_use]
     pub fn default(&self, args: &Args) -> Option<Value> {
         match self.usual {
@@ -112,82 +113,83 @@ impl Knob {
     }
 }
 
-/// What holds where a knob is left out.
+/// The default of a knob.
 #[derive(Clone, Copy, Debug)]
 pub enum DefaultValue {
-    /// It may not be left out.
+    /// No default: it must be given.
     Required,
-    /// Its absence has a meaning of its own, which the knob says.
+    /// No default: its absence has a meaning of its own, which the description gives.
     Nothing,
     /// This number.
     Number(i64),
-    /// So many milliseconds.
+    /// This many milliseconds.
     Ms(u64),
-    /// Yes or no.
+    /// This boolean.
     Flag(bool),
     /// This name.
     Name(&'static str),
-    /// A value that follows from those before it.
+    /// A value computed from the knobs declared before it.
     Of(fn(&Args) -> Value),
 }
 
-/// Which nodes may be named.
+/// Which nodes a parameter accepts.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum NodeFilter {
     /// Any node.
     Any,
-    /// Those whose role can be corrupted.
+    /// Nodes whose role can be made Byzantine.
     Corruptible,
-    /// Those of them that serve.
+    /// Nodes whose role can be made Byzantine and is not a pure client.
     Serving,
-    /// Those whose role asks for operations.
+    /// Nodes whose role issues requests.
     Asking,
 }
 
-/// What a knob takes.
+/// The type of a knob.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum KnobType {
-    /// A node of these.
+    /// A node that passes this filter.
     Node(NodeFilter),
     /// Any node; `null` for all.
     NodeOrAll,
-    /// A list of different nodes.
+    /// A list of distinct nodes.
     Nodes,
-    /// A list of different nodes that serve.
+    /// A list of distinct nodes that pass [`NodeFilter::Serving`].
     Members,
-    /// Lists of nodes, none of which is in two of them.
+    /// Disjoint lists of nodes.
     Groups,
-    /// Ways of a message: lists of nodes, from who said it first to who hears it last.
+    /// Relay paths of a message: lists of nodes, from the originator to the last recipient.
     Paths,
     /// Milliseconds with up to three decimals.
     Span,
-    /// The same, more than zero.
+    /// Like [`KnobType::Span`], but greater than zero.
     Period,
-    /// A whole number within bounds.
+    /// An integer within inclusive bounds.
     Number {
-        /// Least.
+        /// The minimum.
         min: i64,
-        /// Most.
+        /// The maximum.
         max: i64,
     },
-    /// Whole numbers within bounds, one or several.
+    /// One or more integers within inclusive bounds.
     Numbers {
-        /// Least.
+        /// The minimum.
         min: i64,
-        /// Most.
+        /// The maximum.
         max: i64,
     },
-    /// So many of the nodes that do not ask, from 1 to all of them; `null` leaves it out.
+    /// A vote count, from 1 to the number of servers; `null` omits it.
     Votes,
     /// One of these names.
     Choice(&'static [&'static str]),
-    /// One of the choices that the system offers a traitor who is told what to send.
+    /// One of the system's choices for a manually controlled Byzantine node.
     Answer,
-    /// What a disk brings back: `everything`, `stale`, an image that the system keeps, `nothing`.
+    /// The disk state after a restart: `everything`, `stale`, one of the system's images,
+    /// `nothing`.
     Disk,
-    /// Kinds of message of the system, by name.
+    /// Message kinds of the system, by name.
     Kinds,
-    /// A behaviour of a traitor, by name, with that behaviour's own knobs beside it.
+    /// A Byzantine behaviour, by name; its own knobs are sibling fields.
     Behaviour,
     /// True or false.
     Flag,
@@ -196,28 +198,29 @@ pub enum KnobType {
 impl KnobType {
     /// Free text of 1 to [`MOST_CHARACTERS`] characters: a choice that lists no names.
     ///
-    /// Its value is a [`Value::Name`], made by [`Value::text`] and read by [`Args::name`]. A `match`
-    /// names it before [`KnobType::Choice`]. Narrower limits belong in the `check` of the knob's owner.
+    /// Its value is a [`Value::Name`], made by [`Value::text`] and read by [`Args::name`]. A
+    /// `match` must list it before [`KnobType::Choice`]. Narrower limits belong in the `check` of
+    /// the knob's owner.
     pub const TEXT: Self = Self::Choice(&[]);
 
     /// Sequences of small numbers, read by [`Args::sequences`]. Each is a list, or a number whose
     /// digits are its items.
     ///
-    /// Its value is a [`Value::Numbers`] if all are written as digits, else a [`Value::Groups`] whose
-    /// items name no nodes. A `match` names it before [`KnobType::Numbers`].
+    /// Its value is a [`Value::Numbers`] if all are written as digits, else a [`Value::Groups`]
+    /// whose items are not nodes. A `match` must list it before [`KnobType::Numbers`].
     pub const SEQUENCES: Self = Self::Numbers {
         min: 0,
         max: MOST_DIGITS,
     };
 }
 
-/// The most characters that a [`KnobType::TEXT`] takes.
+/// The maximum length of a [`KnobType::TEXT`], in characters.
 pub const MOST_CHARACTERS: usize = 2000;
 
-/// The longest sequence that a number can spell: fifteen digits.
+/// The largest number that encodes a sequence: fifteen digits.
 pub(crate) const MOST_DIGITS: i64 = 999_999_999_999_999;
 
-/// The digits of a number, the first one first; none for 0.
+/// The decimal digits of a number, most significant first; none for 0.
 pub(crate) fn digits(mut number: i64) -> Vec<u32> {
     let mut digits = Vec::new();
     while number > 0 {
@@ -227,26 +230,26 @@ pub(crate) fn digits(mut number: i64) -> Vec<u32> {
     digits
 }
 
-/// A value that was set, checked already.
+/// The validated value of a knob.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Value {
     /// One node.
     Node(NodeId),
-    /// Some nodes, or groups of one kind.
+    /// A list of nodes.
     Nodes(Vec<NodeId>),
     /// Groups of nodes.
     Groups(Vec<Vec<NodeId>>),
-    /// A length of time.
+    /// A duration.
     Span(Span),
     /// A number.
     Number(i64),
     /// Numbers, at least one.
     Numbers(Vec<i64>),
-    /// A name out of a list.
+    /// One name from a list of choices.
     Name(&'static str),
-    /// Names out of a list.
+    /// Several names from a list of choices.
     Names(Vec<&'static str>),
-    /// Yes or no.
+    /// A boolean.
     Flag(bool),
 }
 
@@ -258,7 +261,7 @@ impl Value {
     }
 }
 
-/// The same text for the lifetime of the program. Each distinct text is stored once and never freed.
+/// Interns a string: each distinct text is stored once and never freed.
 pub(crate) fn interned(text: &str) -> &'static str {
     static SORTED: Mutex<Vec<&'static str>> = Mutex::new(Vec::new());
     let mut known = SORTED.lock().unwrap_or_else(PoisonError::into_inner);
@@ -269,12 +272,12 @@ pub(crate) fn interned(text: &str) -> &'static str {
     known[place]
 }
 
-/// Values by knob; left-out knobs are absent unless a default was filled in.
+/// Values by knob name; omitted knobs are absent unless a default was filled in.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Args(pub LiteMap<&'static str, Value>);
 
 impl Args {
-    /// Puts the default of `knob` in where nothing is set and a default holds.
+    /// Inserts the default of `knob`, if it is unset and has one.
     pub fn fill(&mut self, knob: &Knob) {
         if !self.0.contains_key(knob.name)
             && let Some(value) = knob.default(self)
@@ -283,7 +286,7 @@ impl Args {
         }
     }
 
-    /// The node under `name`; `None` when absent, which stands for all where all is meant.
+    /// The node under `name`; `None` when absent, which means all for [`KnobType::NodeOrAll`].
     #[must_use]
     pub fn node(&self, name: &str) -> Option<NodeId> {
         match self.0.get(name) {
@@ -378,7 +381,7 @@ pub fn filled(knobs: &[Knob]) -> Args {
     args
 }
 
-/// The values with one of them changed, or as usual for `None`; what was as usual beside it stays so.
+/// Sets one value, or resets it for `None`. Values that were at their defaults are recomputed.
 #[must_use]
 pub fn with(knobs: &[Knob], args: &Args, name: &'static str, value: Option<Value>) -> Args {
     let mut changed = args.clone();
@@ -394,17 +397,17 @@ pub fn with(knobs: &[Knob], args: &Args, name: &'static str, value: Option<Value
     changed
 }
 
-/// A value that does not go with the others: which one, and why.
+/// A value that is inconsistent with the others: which one, and why.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ValidationError {
     /// The knob.
     pub knob: &'static str,
-    /// What would be right.
+    /// What was expected.
     pub message: String,
 }
 
 impl ValidationError {
-    /// Says of a knob what would be right.
+    /// An error for `knob`.
     #[must_use]
     pub fn new(knob: &'static str, message: impl Into<String>) -> Self {
         Self {

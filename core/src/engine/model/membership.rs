@@ -1,4 +1,4 @@
-//! Who takes part: how many nodes play each role of a system.
+//! Cluster membership: the roles of a system and the number of nodes in each.
 
 use crate::engine::model::knob::NodeFilter;
 use crate::engine::model::protocol::NodeId;
@@ -8,33 +8,33 @@ use std::ops::Range;
 /// The most roles that a system may have.
 pub const MOST_ROLES: usize = 6;
 
-/// One part that nodes can play.
+/// A role that nodes can have, such as replica or client.
 #[derive(Clone, Copy, Debug)]
 pub struct Role {
     /// Its identifier, such as `replica`; people see [`Role::noun`].
     pub name: &'static str,
-    /// What several are called on screen, such as `Replicas`.
+    /// Its plural label in the UI, such as `Replicas`.
     pub title: &'static str,
     /// The field of the scenario that counts them; people see [`Role::nouns`].
     pub plural: &'static str,
     /// The letter before its number, unless a display name gives another [`Role::prefix`].
     pub letter: char,
-    /// Where pictures put it.
+    /// Its position in the layout.
     pub place: Place,
-    /// The fewest and the most there may be.
+    /// The minimum and maximum number of nodes.
     pub bounds: (u16, u16),
-    /// How many there are where the scenario does not say.
+    /// The default number of nodes.
     pub usual: u16,
-    /// Whether it asks for the operations of the workload.
+    /// Whether it issues the requests of the workload.
     pub asks: bool,
-    /// Whether it does more than ask; who only asks is numbered after all who serve.
+    /// Whether it is a server, that is, not a pure client. Clients are numbered after all servers.
     pub serves: bool,
-    /// Whether it can be corrupted.
+    /// Whether it can be made Byzantine.
     pub corruptible: bool,
 }
 
 impl Role {
-    /// A role that serves and can be corrupted, but for its names, its place and its numbers.
+    /// A server role that can be made Byzantine; override its names, place and counts.
     pub const SERVES: Self = Self {
         name: text!("node"),
         title: "Nodes",
@@ -48,7 +48,7 @@ impl Role {
         corruptible: true,
     };
 
-    /// Clients: they ask, and do nothing else.
+    /// Pure clients: they only issue requests.
     pub const CLIENT: Self = Self {
         name: text!("client"),
         title: "Clients",
@@ -62,7 +62,7 @@ impl Role {
         corruptible: false,
     };
 
-    /// Whether its nodes may be named where only some may.
+    /// Whether its nodes pass the filter.
     #[must_use]
     pub const fn allows(&self, among: NodeFilter) -> bool {
         match among {
@@ -73,7 +73,7 @@ impl Role {
         }
     }
 
-    /// So many of them: `1 replica`, `4 replicas`.
+    /// A count with the role's noun: `1 replica`, `4 replicas`.
     #[must_use]
     pub fn counted(&self, count: u16) -> String {
         match count {
@@ -83,7 +83,7 @@ impl Role {
     }
 }
 
-/// Where pictures put the nodes of a role.
+/// The position of a role's nodes in the layout.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Place {
     /// On the ring.
@@ -96,7 +96,7 @@ pub enum Place {
     Tier(u8),
 }
 
-/// How many nodes play each role; they are numbered in the order of the roles.
+/// The number of nodes in each role; node IDs are assigned in role order.
 #[derive(Clone, Copy, Debug)]
 pub struct Membership {
     roles: &'static [Role],
@@ -112,7 +112,7 @@ impl PartialEq for Membership {
 }
 
 impl Membership {
-    /// Of no system, and nobody in it.
+    /// The empty membership: no roles and no nodes.
     pub const NOBODY: Self = Self {
         roles: &[],
         counts: [0; MOST_ROLES],
@@ -120,7 +120,7 @@ impl Membership {
         total: 0,
     };
 
-    /// As many of each role as are usual.
+    /// The default number of nodes in each role.
     #[must_use]
     pub fn usual(roles: &'static [Role]) -> Self {
         let mut counts = [0; MOST_ROLES];
@@ -142,7 +142,7 @@ impl Membership {
         }
     }
 
-    /// The same with `count` nodes in the role at `index`; other indices change nothing.
+    /// Sets the node count of the role at `index`; an index out of range changes nothing.
     #[must_use]
     pub fn with(self, index: usize, count: u16) -> Self {
         let mut counts = self.counts;
@@ -160,20 +160,20 @@ impl Membership {
         self.roles
     }
 
-    /// How many nodes play the role at `index`.
+    /// The number of nodes in the role at `index`.
     #[must_use]
     pub fn count(&self, index: usize) -> u16 {
         self.counts.get(index).copied().unwrap_or(0)
     }
 
-    /// The nodes that play the role at `index`.
+    /// The node IDs of the role at `index`.
     #[must_use]
     pub fn nodes_of(&self, index: usize) -> Range<u16> {
         let first: u16 = self.counts.iter().take(index).sum();
         first..first + self.count(index)
     }
 
-    /// The roles with the nodes that play them.
+    /// Each role with its node IDs.
     pub fn parts(&self) -> impl Iterator<Item = (&'static Role, Range<u16>)> + '_ {
         let nodes = (0..self.roles.len()).map(|index| self.nodes_of(index));
         self.roles.iter().zip(nodes)
@@ -185,32 +185,32 @@ impl Membership {
         self.total
     }
 
-    /// How many nodes do more than ask; they come first.
+    /// The number of servers: nodes that are not pure clients. They have the lowest IDs.
     #[must_use]
     pub const fn servers(&self) -> u16 {
         self.servers
     }
 
-    /// How many nodes only ask.
+    /// The number of pure clients.
     #[must_use]
     pub const fn clients(&self) -> u16 {
         self.total - self.servers
     }
 
-    /// The index of the role that a node plays; the last role for a node that is not there.
+    /// The index of a node's role; the last role for an ID out of range.
     #[must_use]
     pub fn role_index(&self, node: NodeId) -> usize {
         let found = (0..self.roles.len()).find(|index| self.nodes_of(*index).contains(&node.0));
         found.unwrap_or(self.roles.len().saturating_sub(1))
     }
 
-    /// The role that a node plays.
+    /// The role of a node.
     #[must_use]
     pub fn role(&self, node: NodeId) -> &'static Role {
         &self.roles[self.role_index(node)]
     }
 
-    /// The number that a node has in a cast of another size, if it is still there.
+    /// The ID of a node in the resized membership `to`, if it still exists there.
     #[must_use]
     pub fn moved(&self, node: NodeId, to: &Self) -> Option<NodeId> {
         let role = self.role_index(node);
@@ -219,13 +219,13 @@ impl Membership {
         (place < to.count(role)).then(|| NodeId(nodes.start + place))
     }
 
-    /// Whether a node only asks.
+    /// Whether a node is a pure client.
     #[must_use]
     pub const fn is_client(&self, node: NodeId) -> bool {
         node.0 >= self.servers
     }
 
-    /// The lane of a node where each has one: clients come first, as papers draw them.
+    /// A node's lane in a space-time diagram: clients come first, as papers draw them.
     #[must_use]
     pub const fn lane(&self, node: NodeId) -> u16 {
         match node.0.checked_sub(self.servers) {
@@ -240,21 +240,20 @@ impl Membership {
         clients.chain(0..self.servers).map(NodeId)
     }
 
-    /// Whether a node may be named where only some may.
+    /// Whether a node exists and passes the filter.
     #[must_use]
     pub fn allows(&self, node: NodeId, among: NodeFilter) -> bool {
         node.0 < self.total() && self.role(node).allows(among)
     }
 
-    /// The nodes that may be named where only some may.
+    /// The nodes that pass the filter.
     pub fn those(&self, among: NodeFilter) -> impl Iterator<Item = NodeId> + '_ {
         (0..self.total())
             .map(NodeId)
             .filter(move |node| self.allows(*node, among))
     }
 
-    /// What one that does more than ask is called, and what several are: nodes, if they play
-    /// different roles.
+    /// The singular and plural noun for the servers: `node` and `nodes` if they have several roles.
     #[must_use]
     pub fn serving(&self) -> (&'static str, &'static str) {
         let mut serving = self.roles.iter().filter(|role| role.serves);
@@ -270,7 +269,7 @@ impl Membership {
         format!("{} {node}", t(self.role(node).noun()))
     }
 
-    /// What a node is called where there is little room: `R2`.
+    /// A node's short name: `R2`.
     #[must_use]
     pub fn short(&self, node: NodeId) -> String {
         format!("{}{node}", self.role(node).prefix())

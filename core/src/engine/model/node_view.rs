@@ -1,75 +1,75 @@
-//! What observers see of a node: a sketch of every one at once, a portrait of each in full.
+//! Observable node state: a cheap summary of every node, and full details of one.
 //!
-//! Both speak of rounds, slots and stages; what a system calls them stands in
-//! its [`Spec`](crate::engine::model::spec::Spec).
+//! Both use generic rounds, slots and stages. A system's own terms for them are in its
+//! [`Spec`](crate::engine::model::spec::Spec).
 
 use crate::engine::base::time::Span;
 use crate::engine::model::protocol::{NodeId, Op};
 use serde::Serialize;
 
-/// What a screen shows of every node at once; cheap to make.
+/// The state that the UI shows for all nodes at once; cheap to compute.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]
 pub struct NodeSummary {
-    /// Whether it leads at present.
+    /// Whether it is currently a leader.
     pub leads: bool,
-    /// What it is doing, in the system's word for it, such as `prepared`; `idle` if nothing.
+    /// Its phase in the system's own terms, such as `prepared`; `idle` if none.
     pub phase: &'static str,
     /// The round it is in, or moving to; 0 where there are none.
     pub round: u32,
     /// The slot it is working on; 0 when idle.
     pub slot: u64,
-    /// The matching votes that it counts for its next step; none where it needs none.
+    /// The matching votes collected for its next step; `None` if it needs none.
     pub votes: Option<Votes>,
-    /// The last slot that it is done with; for one that asks, its operations answered.
+    /// Its last completed slot; for a client, the number of answered requests.
     pub done: u64,
     /// The digest of its state: equal states, equal digests.
     pub state: u64,
-    /// Whether it knows that it lacks something that others have.
+    /// Whether it knows that it lags behind other nodes.
     pub behind: bool,
-    /// Whom it takes for the leader, if there is one.
+    /// The node that it believes to be the leader, if any.
     pub leader: Option<NodeId>,
-    /// Whom it takes for faulty at present, if anyone: it waits for another in that node's place.
+    /// The node that it currently suspects and waits to have replaced, if any.
     pub suspects: Option<NodeId>,
-    /// How much waits at it: work that has not begun; for one that asks, operations without an end.
+    /// Its queue length: work not yet started; for a client, outstanding requests.
     pub waiting: u32,
-    /// The work that waits at it or is under way there, at the usual speed.
+    /// The total service time of its queued and running work, at normal speed.
     pub work: Span,
 }
 
-/// Matching votes, as far as a node has them.
+/// A node's progress towards a quorum of matching votes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub struct Votes {
-    /// The kind of message that brings them, by name; also the name of their row in a [`Cell`].
+    /// The message kind that carries them, by name; also the name of their row in a [`Cell`].
     pub kind: &'static str,
     /// How many it has.
     pub held: u32,
-    /// How many it takes.
+    /// How many it needs.
     pub needed: u32,
 }
 
-/// All that an observer may see of one node.
+/// The full observable state of one node.
 #[derive(Clone, Debug, Default, PartialEq, Serialize)]
 pub struct NodeDetails {
-    /// The short form.
+    /// Its summary.
     pub sketch: NodeSummary,
     /// Its log by slot, oldest first.
     pub log: Vec<Cell>,
-    /// Operations it waits for, by name.
+    /// Its pending operations, by name.
     pub waiting: Vec<String>,
     /// Anything else, as name and value, in reading order.
     pub facts: Facts,
-    /// How far it knows others to be, where it leads them by their logs.
+    /// The replication progress of its followers, if it is a leader that tracks it.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub knows: Vec<Progress>,
 }
 
-/// What is known of a node beside its log, as name and value, in reading order.
+/// A node's state other than its log, as name-value pairs in reading order.
 pub type Facts = Vec<(&'static str, String)>;
 
-/// How far one node knows another to be.
+/// A leader's record of one follower's replication progress.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub struct Progress {
-    /// The other one.
+    /// The follower.
     pub node: NodeId,
     /// The last slot that it is known to have.
     pub has: u64,
@@ -92,53 +92,54 @@ pub fn fact<'a>(facts: &'a [(&'static str, String)], name: &str) -> Option<&'a s
     found.map(|(_, value)| value.as_str())
 }
 
-/// A number as a fact of a portrait.
+/// A numeric entry of [`Facts`].
 #[must_use]
 #[inline(never)]
 pub fn counted(name: &'static str, count: u64) -> (&'static str, String) {
     (name, count.to_string())
 }
 
-/// The names of operations that wait; compiled once, however they are found.
+/// The names of pending operations. Takes a `dyn` iterator so that it is compiled only once.
 #[must_use]
 pub fn op_names(ops: &mut dyn Iterator<Item = Op>) -> Vec<String> {
     ops.map(|op| op.to_string()).collect()
 }
 
-/// One slot at one node.
+/// One log slot at one node.
 #[derive(Clone, Debug, Default, PartialEq, Serialize)]
 pub struct Cell {
     /// The slot.
     pub slot: u64,
-    /// What the slot is called, where its number says too little: a file, a key.
+    /// The slot's display name, if its number is not meaningful: a file, a key.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub name: Option<String>,
-    /// The round of what it accepted there.
+    /// The round of the accepted value.
     pub round: u32,
-    /// How far it is: an index into [`Spec::stages`](crate::engine::model::spec::Spec::stages); none while it accepted nothing.
+    /// An index into [`Spec::stages`](crate::engine::model::spec::Spec::stages); `None` until a
+    /// value is accepted.
     pub stage: Option<u8>,
-    /// How much of its time is over, in thousandths, where it counts for a time only.
+    /// The elapsed fraction of its lifetime, in thousandths, if it expires.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub age: Option<u16>,
-    /// How regularly the one it is about is heard, where that is measured.
+    /// Inter-arrival statistics for the node that this slot monitors, if they are measured.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub rhythm: Option<ArrivalStats>,
-    /// Digest of what it accepted, if it did.
+    /// The digest of the accepted value, if any.
     pub digest: Option<u64>,
-    /// The value by name; `None` while it accepted nothing, `null` for a value without operations.
+    /// The value's name; `None` until one is accepted, `null` for a value without operations.
     pub value: Option<String>,
     /// Votes by row, such as `prepare` and `commit`: who, and for which digest.
     pub votes: Vec<(&'static str, Vec<(NodeId, u64)>)>,
 }
 
-/// How regularly something is heard.
+/// Inter-arrival statistics of messages, such as heartbeats.
 #[derive(Clone, Copy, Debug, PartialEq, Serialize)]
 pub struct ArrivalStats {
-    /// The mean gap, in microseconds.
+    /// The mean interval, in microseconds.
     pub mean: f64,
-    /// How much gaps vary: their standard deviation, in microseconds.
+    /// The standard deviation of the intervals, in microseconds.
     pub sigma: f64,
-    /// When it was heard last, by a clock that nobody sets, in microseconds.
+    /// The last arrival on the monotonic clock, in microseconds.
     pub last: i64,
 }
 

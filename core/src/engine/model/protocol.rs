@@ -1,13 +1,12 @@
-//! The sans-I/O contract between a protocol and whatever runs it.
+//! The sans-I/O interface between a protocol and the simulator.
 //!
-//! A protocol is a state machine: it is handed an [`Input`], changes its own
-//! state, and leaves [`Effect`]s behind. The reading of its clock and its chance
-//! are handed to it as a [`Moment`], and it does no I/O, so it can be replayed, cloned and run in two copies at once.
+//! A protocol is a state machine: it receives an [`Input`], updates its own state, and emits
+//! [`Effect`]s. It gets its clock reading and its randomness from a [`Moment`] and does no I/O, so
+//! it can be replayed, cloned and run in two copies at once.
 //!
-//! Signatures are modelled by types. A [`AuthenticatedSender`] (who sent this message) is
-//! made by the simulation alone; a [`Signed`] body is made with the signer's own
-//! [`NodeContext`]; a set of [`Voters`] grows only by stamps. So a certificate cannot be
-//! forged, only left out, whoever writes the protocol.
+//! Signatures are modelled by types. An [`AuthenticatedSender`] for another node comes only from
+//! the simulation; a [`Signed`] body needs the signer's own [`NodeContext`]; a set of [`Voters`]
+//! accepts only authenticated senders. So no protocol code can forge a certificate, only omit it.
 
 use crate::engine::base::rng::{Rng, below};
 use crate::engine::base::time::Span;
@@ -33,13 +32,13 @@ mod context;
 mod effects;
 mod scripted;
 
-/// A node of the run: replicas are 0..n, clients come after them.
+/// A node's ID: servers are 0..n, and clients follow.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize)]
 #[serde(transparent)]
 pub struct NodeId(pub u16);
 
 impl NodeId {
-    /// This node's place in lists of nodes.
+    /// This node's index in per-node lists.
     #[must_use]
     pub const fn index(self) -> usize {
         self.0 as usize
@@ -55,38 +54,40 @@ impl fmt::Display for NodeId {
 /// One operation of one client: its name is `c<client>#<number>`.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize)]
 pub struct Op {
-    /// The client that asks.
+    /// The client that issues it.
     pub client: NodeId,
-    /// Its timestamp: rises with each request of that client, from 1.
+    /// Its timestamp: increases with each request of that client, from 1.
     pub number: u32,
-    /// Whether it only reads.
+    /// Whether it is read-only.
     pub read: bool,
-    /// What is to be done: index into [`Spec::verbs`].
+    /// The operation type: an index into [`Spec::verbs`].
     #[serde(skip)]
     pub verb: u8,
-    /// What it is about, where operations have keys.
+    /// Its key, if operations have keys.
     #[serde(skip)]
     pub key: u32,
-    /// How long it keeps a machine of usual speed busy, where operations are work.
+    /// Its service time on a machine of normal speed, if the system models work.
     #[serde(skip)]
     pub work: Span,
-    /// Chance that comes with it: who must choose for it mixes this with what it chooses for.
+    /// Random bits fixed per operation. To make a random choice for it, mix them with a value that
+    /// identifies the choice.
     #[serde(skip)]
     pub ticket: u64,
-    /// Which of the operations that its client gave this number; 0 where that is honest.
+    /// Distinguishes operations that a Byzantine client gave the same number; 0 for a correct
+    /// client.
     #[serde(skip)]
     pub variant: u8,
-    /// Those of the first sixteen nodes who cannot verify that its client asked for it, as bits; none
-    /// where that is honest.
+    /// A bit mask of those of the first sixteen nodes that cannot authenticate the request; 0 for a
+    /// correct client.
     #[serde(skip)]
     pub unverified_by: u16,
 }
 
 impl Op {
-    /// Of so many nodes, the first ones, it can be said that they cannot verify an operation.
+    /// How many nodes, from ID 0, [`Op::unverified_by`] can mark.
     pub const MARKED: u16 = 16;
 
-    /// A plain operation, for tests and for what needs no more.
+    /// An operation without key, service time or random bits, for tests and simple uses.
     #[must_use]
     pub const fn plain(client: NodeId, number: u32, read: bool) -> Self {
         Self {
@@ -102,7 +103,7 @@ impl Op {
         }
     }
 
-    /// Whether `node` can verify that its client asked for it.
+    /// Whether `node` can authenticate the request as its client's.
     #[must_use]
     pub const fn verified_by(&self, node: NodeId) -> bool {
         node.0 >= Self::MARKED || self.unverified_by >> node.0 & 1 == 0
@@ -119,18 +120,18 @@ impl fmt::Display for Op {
     }
 }
 
-/// What one message is about, in numbers that every protocol has.
+/// The protocol-independent header of a message: view, sequence number and digest.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]
 pub struct Label {
     /// View, round or term.
     pub view: u32,
     /// Sequence number or slot; for a client's request, its number.
     pub sequence: u64,
-    /// Digest of the value it speaks for; 0 is the null request or none.
+    /// The digest of the value that it refers to; 0 is the null request or none.
     pub digest: u64,
 }
 
-/// What the numbers of a [`Label`] mean beside a kind of message or a rule.
+/// How to interpret the [`Label`] of a message kind or a rule.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum About {
@@ -138,37 +139,37 @@ pub enum About {
     Request,
     /// A sequence number in a view.
     Number,
-    /// All that was executed up to a sequence number, whatever the view.
+    /// The state after executing up to a sequence number, in any view.
     State,
     /// A view, and no sequence number.
     View,
 }
 
-/// A kind of message, as screens and reports name it.
+/// A message type, with its names for the UI and reports.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub struct Kind {
     /// Its name in reports, such as `pre-prepare`.
     pub name: &'static str,
     /// Its name in sentences, such as `PRE-PREPARE`.
     pub title: &'static str,
-    /// One of them in a sentence: `a PRE-PREPARE`.
+    /// Its name with the indefinite article: `a PRE-PREPARE`.
     pub one: &'static str,
     /// The letter that stands for it on screen.
     pub letter: char,
     /// What it does, in a sentence that starts with a verb.
     pub story: &'static str,
-    /// What it is about.
+    /// How to interpret its label.
     pub about: About,
-    /// What it means that it is sent, told to a newcomer; empty if that is not worth telling.
+    /// The narration for beginners when it is sent; empty if it is not narrated.
     ///
-    /// A template of [`say`](crate::engine::text::template::say): `{who}` are the senders and `{to}` the recipients, but
-    /// for those who send to all others; `{slot}` and `{round}` are the numbers and `{value}` is
-    /// what stands there, if that is known.
+    /// A template for [`say`](crate::engine::text::template::say): `{who}` are the senders and
+    /// `{to}` the recipients, except in a broadcast; `{slot}` and `{round}` come from the label,
+    /// and `{value}` is the value in that slot, if known.
     pub news: &'static str,
 }
 
 impl Kind {
-    /// A kind whose sending is not told to newcomers.
+    /// A kind without narration.
     #[must_use]
     pub const fn new(name: &'static str, letter: char, about: About, story: &'static str) -> Self {
         Self {
@@ -182,7 +183,7 @@ impl Kind {
         }
     }
 
-    /// The same with a display name, where its name in reports is not the standard term.
+    /// Sets a display name, for a kind whose name in reports is not the standard term.
     #[must_use]
     pub const fn titled(self, title: &'static str) -> Self {
         Self { title, ..self }
@@ -191,76 +192,77 @@ impl Kind {
 
 /// A message of a protocol.
 pub trait Message: Clone + Debug + 'static {
-    /// Its kind, an index into [`Protocol::KINDS`].
+    /// Its kind, an index into [`Spec::kinds`].
     fn kind(&self) -> usize;
-    /// What it is about.
+    /// Its view, sequence number and digest.
     fn label(&self) -> Label;
-    /// All that it says, for those who read it.
+    /// Its full contents as JSON, for inspection.
     fn contents(&self) -> serde_json::Value;
-    /// This message as a line without a checksum would deliver it: changed by `bits`.
+    /// This message after undetected corruption, as on a link without checksums; `bits` are random.
     ///
-    /// `None` if no change of it could pass for a message at all, as by default.
+    /// `None`, the default, if no corrupted form would parse as a message.
     fn garbled(&self, _bits: u64) -> Option<Self> {
         None
     }
-    /// Who asks for the operation that it asks for or passes on, if it does either.
+    /// The client whose request it carries or forwards, if any.
     fn asker(&self) -> Option<NodeId> {
         None
     }
-    /// The operations behind the digest of its label, if it brings them.
+    /// The operations that its label's digest stands for, if it carries them.
     fn value(&self) -> Option<&Rc<[Op]>> {
         None
     }
 }
 
-/// A rule of a protocol, in the words of its source.
+/// A rule of a protocol, as its source states it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub struct Rule {
     /// A short name that never changes, such as `prepared`.
     pub name: &'static str,
-    /// What a node did by it: a template of [`say`](crate::engine::text::template::say), whose `{who}` is the node;
-    /// `{slot}`, `{round}` and `{op}` are what it is about. Where votes decide, `{quorum}` is how
-    /// many, `{prepares}` one fewer, and `{weak}` how many have an honest one among them.
+    /// The narration when a node applies it: a template for
+    /// [`say`](crate::engine::text::template::say). `{who}` is the node; `{slot}`, `{round}` and
+    /// `{op}` come from the label. In a voting system, `{quorum}` is the quorum size, `{prepares}`
+    /// one fewer, and `{weak}` is f + 1.
     pub says: &'static str,
     /// Paper and section.
     pub source: &'static str,
-    /// What it is about.
+    /// How to interpret its label.
     pub about: About,
-    /// Whether a newcomer is told; then `{who}` may be several.
+    /// Whether it is narrated for beginners; `{who}` may then be several nodes.
     pub news: bool,
 }
 
-/// What a node may be handed.
+/// An input to a node's state machine.
 #[derive(Debug)]
 pub enum Input<'a, P: Protocol> {
-    /// The node begins, or begins again after a restart.
+    /// The node starts or restarts.
     Start,
     /// A message arrived.
     Message {
         /// Who sent it.
         from: AuthenticatedSender,
-        /// What it says; shared with its other recipients.
+        /// The message, shared with its other recipients.
         msg: &'a P::Msg,
     },
-    /// A timer that was set and not cancelled ran out.
+    /// A timer expired.
     Timer(P::Timer),
-    /// A client is asked to have this executed.
+    /// The workload tells a client to issue this operation.
     Request(Op),
-    /// A piece of work that was left with [`Effects::work`] is done.
+    /// Work submitted with [`Effects::work`] has completed.
     Done(P::Timer),
-    /// Something happens at the node by order: it sends to `to`, or to nobody.
+    /// A scripted event: a send to `to`, or a local event.
     Event {
         /// The recipient.
         to: Option<NodeId>,
     },
-    /// Whoever runs the cluster tells it what to do with it.
+    /// An administrative command from the cluster's operator.
     Command(&'a Command),
 }
 
-/// What a node is handed with each input beside it: the reading of its own clock, and chance.
+/// The environment of one step: the node's clock readings and its randomness.
 ///
-/// No node sees true time. Chance is drawn in the name of the node and of the
-/// count of its steps, so a fault elsewhere changes none of it.
+/// No node sees true time. Random draws are keyed by the node and its step count, so a fault
+/// elsewhere does not shift them.
 #[derive(Clone, Copy, Debug)]
 pub struct Moment {
     local: i64,
@@ -271,7 +273,7 @@ pub struct Moment {
 }
 
 impl Moment {
-    /// The moment of a node's step of this number.
+    /// The environment for a node's step number `step`.
     pub(crate) const fn new(
         (local, steady): (i64, i64),
         rng: Rng,
@@ -293,7 +295,7 @@ impl Moment {
         self.local
     }
 
-    /// The reading of a clock that nobody sets, in microseconds: for how long something took.
+    /// The node's monotonic clock, in microseconds: it is never set, so use it for durations.
     #[must_use]
     pub const fn steady(&self) -> i64 {
         self.steady
@@ -305,7 +307,7 @@ impl Moment {
         self.rng.draw(self.node.0 as u32, k, self.step)
     }
 
-    /// A span from `least` to `most`, evenly, drawn as the `k`-th of this step.
+    /// A uniformly random span in `least..=most`, from the `k`-th draw of this step.
     #[must_use]
     pub const fn between(&self, least: Span, most: Span, k: u32) -> Span {
         let width = most.0.saturating_sub(least.0).saturating_add(1);
@@ -313,18 +315,18 @@ impl Moment {
     }
 }
 
-/// To whom a message goes.
+/// The destination of a message.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum To {
-    /// One node; to the sender itself it is lost.
+    /// One node; a message to the sender itself is discarded.
     One(NodeId),
-    /// All nodes of the role of this index but the sender.
+    /// All nodes of the role at this index, except the sender.
     Role(u8),
-    /// These nodes but the sender.
+    /// These nodes, except the sender.
     These(Rc<[NodeId]>),
 }
 
-/// What of a machine a piece of work takes; each serves its pieces in the order in which they came.
+/// The machine resource that a piece of work occupies; each has a FIFO queue.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Resource {
     /// One of its cores.
@@ -346,45 +348,47 @@ impl<P: Protocol> Copy for Input<'_, P> {}
 pub enum DiskState {
     /// All that it had written.
     Everything,
-    /// All but its last so many writes.
+    /// All but this many of its most recent writes.
     AllBut(u32),
-    /// The last image of this name that it had kept, such as a checkpoint.
+    /// Its latest saved image of this name, such as a checkpoint.
     Image(&'static str),
     /// An empty disk.
     Nothing,
 }
 
-/// Offers a node a message: whether it took it in. It may only where [`Protocol::step`] would leave no
-/// effect, and must then change as by that; otherwise it stays as it was, and takes the step.
+/// A fast path for message delivery; returns whether it handled the message.
+///
+/// It may do so only if [`Protocol::step`] would emit no effect, and must then make the same state
+/// change. Otherwise it must leave the node unchanged, and the normal step follows.
 pub type Absorb<P> = fn(&mut P, AuthenticatedSender, &<P as Protocol>::Msg) -> bool;
 
 /// A protocol: one state machine for replicas and clients alike.
 ///
-/// Kept instants hold clones of all nodes. One whose state stands behind an `Rc` costs nothing there
-/// until it takes its next step.
+/// Snapshots hold clones of all nodes. A node whose state is behind an `Rc` adds no cost to a
+/// snapshot until its next step.
 pub trait Protocol: Clone + Debug + 'static {
     /// Its messages.
     type Msg: Message;
-    /// Its timers, by name.
+    /// Its timer identifiers.
     type Timer: Copy + Ord + Debug + 'static;
-    /// Its settings, typed once when a run begins.
+    /// Its settings, parsed once at the start of a run.
     type Settings: Clone + Debug + 'static;
-    /// All that readers, menus, pictures and tests need of it.
+    /// Its static description, for parsers, menus, charts and tests.
     const SPEC: &'static Spec;
 
-    /// A short cut for what comes in masses and mostly decides nothing, as votes do. No system needs one.
+    /// An optional fast path for high-volume messages that rarely have effects, such as votes.
     const ABSORB: Option<Absorb<Self>> = None;
 
     /// How it appears on the stage: cards, their arrangement, labels of messages and figures.
     const STAGING: Staging<Self> = Staging::DEFAULT;
 
-    /// The settings of a scenario, whose defaults are filled in.
+    /// Converts a scenario's settings, which have their defaults filled in.
     fn settings(args: &Args, cast: &Membership) -> Self::Settings;
 
-    /// The node at `seat`, before it has seen anything.
+    /// The initial state of the node that `context` identifies.
     fn new(context: NodeContext<Self::Settings>) -> Self;
 
-    /// The one transition.
+    /// The transition function: handles one input and emits effects to `out`.
     fn step(&mut self, input: Input<'_, Self>, moment: &Moment, out: &mut Out<Self>);
 
     /// The step for an `event` action. The default takes one [`Input::Event`] for each recipient.
@@ -395,14 +399,14 @@ pub trait Protocol: Clone + Debug + 'static {
         }
     }
 
-    /// The node as its disk brings it back.
+    /// The node's state after a restart, recovered from what its disk retained.
     #[must_use]
     fn rebooted(&self, kept: DiskState) -> Self;
 
-    /// What a screen shows of every node at once.
+    /// The summary that the UI shows for all nodes at once.
     fn sketch(&self) -> NodeSummary;
 
-    /// All that an observer may see of one node; by default no more than its sketch.
+    /// The node's full observable state; by default only its summary.
     fn portrait(&self) -> NodeDetails {
         NodeDetails {
             sketch: self.sketch(),
@@ -410,30 +414,31 @@ pub trait Protocol: Clone + Debug + 'static {
         }
     }
 
-    /// The facts of its portrait alone: who asks this of a thousand nodes waits for no log.
+    /// Only the facts of its details. Override it to avoid building the logs of thousands of nodes.
     fn facts(&self) -> Facts {
         self.portrait().facts
     }
 
-    /// About how many bytes its state takes beyond its own size: what a kept instant holds of it once
-    /// it has gone on.
+    /// The approximate heap size of its state in bytes: what a snapshot retains once the node has
+    /// changed.
     fn bytes(&self) -> usize {
         4096
     }
 
     /// What the node adds to its machine's clock, in microseconds, if it synchronizes that clock.
-    /// The simulation then keeps its [`World::worst_clock_error`](crate::engine::world::World::worst_clock_error).
+    /// The simulation then tracks its
+    /// [`World::worst_clock_error`](crate::engine::world::World::worst_clock_error).
     fn clock_correction(&self) -> Option<i64> {
         None
     }
 
-    /// How a timer, or a piece of work, is called on screen.
+    /// The display name of a timer or a piece of work.
     fn timer_name(timer: Self::Timer) -> &'static str;
 
-    /// What a traitor sends to `to` in place of `msg`: nobody's voice but its own.
+    /// What a Byzantine node sends to `to` in place of `msg`; it cannot impersonate a correct node.
     ///
-    /// An empty answer withholds the message. `bits` are chance, or a number that was set about the
-    /// lie. The default lets it pass.
+    /// An empty result withholds the message. `bits` are random, or a number configured for the
+    /// lie. The default sends `msg` unchanged.
     fn lie(
         &self,
         _lie: &str,
@@ -445,7 +450,7 @@ pub trait Protocol: Clone + Debug + 'static {
         vec![msg.clone()]
     }
 
-    /// Another message that a traitor could sign in place of `msg`, by the name of the choice.
+    /// Another message that a Byzantine node could sign in place of `msg`, by choice name.
     fn alternative(
         &self,
         _choice: &str,
@@ -456,25 +461,26 @@ pub trait Protocol: Clone + Debug + 'static {
     }
 
     /// A message that a correct node does not send after this step, although recipients would count
-    /// it. Only a traitor's [`Self::lie`] or [`Self::alternative`] for it is ever sent.
+    /// it. Only a Byzantine node's [`Self::lie`] or [`Self::alternative`] for it is ever sent.
     fn unsent(&self, _input: Input<'_, Self>) -> Option<(To, Self::Msg)> {
         None
     }
 
-    /// The step of a second copy that tells other camps another genuine story.
+    /// The step of an equivocating node's second copy (its twin), which sends valid but conflicting
+    /// messages to another group of nodes.
     ///
-    /// The default tells the same one.
+    /// The default behaves like the first copy.
     fn step_as_twin(&mut self, input: Input<'_, Self>, moment: &Moment, out: &mut Out<Self>) {
         self.step(input, moment, out);
     }
 
-    /// The timer whose running out makes a traitor disturb the others, if any.
+    /// The timer that a Byzantine node fires early to disrupt the others, if any.
     fn provocation() -> Option<Self::Timer> {
         None
     }
 
-    /// Where membership changes: each group of nodes that must have a quorum for progress at present,
-    /// with the size of that quorum. Empty where the scenario's own quorum applies.
+    /// For dynamic membership: each configuration that currently needs a quorum for progress, with
+    /// the size of that quorum. Empty if the scenario's own quorum applies.
     #[must_use]
     fn configurations(_nodes: &[Self]) -> Vec<(Rc<[NodeId]>, usize)> {
         Vec::new()

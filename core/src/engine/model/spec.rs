@@ -1,7 +1,7 @@
-//! What a system says about itself, for readers, menus, pictures, words and tests.
+//! The static description of a system, for parsers, menus, charts, narration and tests.
 //!
-//! A [`Spec`] is data. Whoever reads or writes a scenario, draws a run or tells
-//! it looks here and knows no system by its name.
+//! A [`Spec`] is data. Code that parses or serializes a scenario, or draws or narrates a run,
+//! consults it and refers to no system by name.
 
 use crate::engine::base::quorum::Quorums;
 use crate::engine::base::time::Span;
@@ -19,94 +19,95 @@ use crate::engine::world::{self, Start};
 use crate::text;
 use std::fmt;
 
-/// One system: everything about it but its state machine.
+/// The description of one system: everything except its state machine.
 pub struct Spec {
     /// Its name in scenarios.
     pub name: &'static str,
     /// Its name on screen.
     pub title: &'static str,
-    /// What it is, in a sentence.
+    /// A one-sentence description.
     pub says: &'static str,
-    /// The question that it answers, for who chooses among systems.
+    /// The question that it answers, shown when choosing a system.
     pub asks: &'static str,
     /// The paper or the manual that it follows.
     pub source: &'static str,
-    /// The parts that nodes play, in the order of their numbers; those who only ask come last.
+    /// Its roles, in node ID order; pure clients come last.
     pub roles: &'static [Role],
-    /// Its kinds of message, in the order in which an operation meets them.
+    /// Its message kinds, in the order in which an operation uses them.
     pub kinds: &'static [Kind],
-    /// Those of them, by name, that an operation meets where nothing goes wrong.
+    /// The message kinds of the normal case (no faults), by name.
     pub path: &'static [&'static str],
-    /// Its rules, in the order in which an operation meets them.
+    /// Its rules, in the order in which an operation triggers them.
     pub rules: &'static [&'static Rule],
-    /// Its timers, by name, whose running out is news: something did not come in time. Others
-    /// only wake a node for what is due.
+    /// The timers that are timeouts, by name: their expiry is narrated. Other timers only schedule
+    /// routine work.
     pub alarms: &'static [&'static str],
-    /// How far a node can be with a slot, in order; the first is that something is proposed there.
+    /// The stages of a slot, in order; the first means that a value is proposed.
     pub stages: &'static [Stage],
-    /// What it calls what every system has.
+    /// Its terms for generic concepts, such as round and leader.
     pub words: Words,
-    /// How it tells what every system does.
+    /// Its narration templates for generic events.
     pub sentences: Sentences,
-    /// What may be set about it.
+    /// Its settings.
     pub knobs: &'static [Knob],
-    /// What holds where this setting is left out, if that follows from who takes part.
+    /// The effective value of an omitted setting, if it depends on the membership.
     pub meant: fn(&str, &Args, &Membership) -> Option<Value>,
-    /// Refuses settings that are fine each by itself and do not go together. It is also asked about
-    /// each path that a behaviour lists, with `node` and `path` beside the settings.
+    /// Rejects settings that are valid individually but inconsistent together. It is also called
+    /// for each path that a behaviour lists, with `node` and `path` added to the settings.
     pub check: fn(&Args, &Membership) -> Result<(), ValidationError>,
-    /// The votes that decide, if it decides by votes.
+    /// Its quorum sizes, if it decides by voting.
     pub quorums: Option<fn(&Args, &Membership) -> Quorums>,
-    /// What its traitors can do, in the order of menus.
+    /// Its Byzantine behaviours, in menu order.
     pub behaviours: &'static [&'static Behaviour],
-    /// Why its traitors tell no lies, if they tell none; empty if they do.
+    /// Why its Byzantine nodes cannot send false messages; empty if they can.
     pub no_lies: &'static str,
-    /// What it promises, in the order of reports.
+    /// Its properties, in report order.
     pub promises: &'static [&'static Property],
-    /// What may be set about its workload; none where nobody asks.
+    /// Its workload settings; empty if no role issues requests.
     pub workload: &'static [Knob],
-    /// What operations can do.
+    /// Its operation types.
     pub verbs: &'static [Verb],
-    /// What its nodes make use of, for faults that would do nothing without.
+    /// The simulator features that its nodes use; some faults have no effect without them.
     pub uses: Uses,
     /// The machine that a node runs on.
     pub machine: fn(&Scenario, NodeId) -> Machine,
-    /// The facts of portraits, by name, that reports give for each node: numbers.
+    /// The numeric facts, by name, that reports include for each node.
     pub reported: &'static [&'static str],
-    /// How long an answer may take once faults are over, in a run in which theory promises one.
+    /// The bound on response time after faults end, in a run in which liveness is guaranteed.
     pub answers_within: fn(&Scenario) -> Option<Span>,
-    /// What a traitor who is told what to send can send in place of a message.
+    /// What a manually controlled Byzantine node can send in place of a message.
     pub choices: &'static [Choice],
-    /// Those of them that are worth trying, where all that a traitor could say is tried.
+    /// The choices that the exhaustive adversary search explores.
     pub tries: fn(&Args, &Membership) -> &'static [&'static str],
-    /// What a disk can bring back beside everything, all but the last writes, and nothing.
+    /// The disk images that a restart can recover, besides `everything`, `stale` and `nothing`.
     pub disks: &'static [Choice],
-    /// What the slot of this number is called, where the number says nothing.
+    /// The display name of a slot, if its number is not meaningful.
     pub names_slot: fn(u64) -> Option<String>,
-    /// What one decision is, if it is a system that decides.
+    /// How to measure one decision, if it is a consensus system.
     pub decision: Option<&'static Decision>,
     /// Starts a run.
     pub start: Start,
 }
 
-/// How far a node is with a slot.
+/// A stage in the progress of a slot at a node.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Stage {
     /// Its name, such as `prepared`.
     pub name: &'static str,
-    /// That nodes reached it: a template of [`say`](crate::engine::text::template::say) with `{who}`, `{slot}`,
-    /// `{round}` and `{votes}`, those who vouch for it.
+    /// The narration when nodes reach it: a template for
+    /// [`say`](crate::engine::text::template::say) with `{who}`, `{slot}`, `{round}` and `{votes}`,
+    /// the number of supporting votes.
     pub says: &'static str,
-    /// Whether what reached it can no longer change.
+    /// Whether a value at this stage is final.
     pub firm: bool,
 }
 
-/// What an operation can do.
+/// An operation type.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Verb {
     /// Its name, such as `write`.
     pub name: &'static str,
-    /// Whether it only reads.
+    /// Whether it is read-only.
     pub reads: bool,
 }
 
@@ -122,23 +123,23 @@ pub const WRITE_AND_READ: &[Verb] = &[
     },
 ];
 
-/// What nodes make use of, beside messages and timers.
+/// The simulator features that nodes use, besides messages and timers.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Uses {
-    /// They leave work to their machines.
+    /// They submit work to their machines.
     pub work: bool,
     /// They read their clocks.
     pub clock: bool,
-    /// They act on events that are ordered.
+    /// They handle scripted events.
     pub events: bool,
-    /// They wait for nothing but messages.
+    /// They use no timeouts and wait only for messages.
     pub untimed: bool,
-    /// They have a leader who is told who is to lead, and who is to take part.
+    /// Their leader accepts commands for leadership transfer and membership change.
     pub commands: bool,
 }
 
 impl Uses {
-    /// Nothing beside messages and timers.
+    /// Only messages and timers.
     pub const MESSAGES: Self = Self {
         work: false,
         clock: false,
@@ -148,16 +149,16 @@ impl Uses {
     };
 }
 
-/// A machine that nodes leave work to.
+/// The machine that executes a node's work.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Machine {
-    /// How many pieces it works on at once; each beyond waits.
+    /// How many pieces of work it runs in parallel; the rest are queued.
     pub cores: u16,
-    /// Its speed, in thousandths of the usual.
+    /// Its speed, in thousandths of normal speed.
     pub speed_per_mille: u32,
 }
 
-/// One core of usual speed.
+/// One core of normal speed.
 #[must_use]
 pub const fn usual_machine(_: &Scenario, _: NodeId) -> Machine {
     Machine {
@@ -166,23 +167,23 @@ pub const fn usual_machine(_: &Scenario, _: NodeId) -> Machine {
     }
 }
 
-/// What a system calls what every system has; `None` where it has no such thing.
+/// A system's terms for generic concepts; `None` if it lacks the concept.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Words {
     /// A period with one leader: `view`, `term`.
     pub round: Option<&'static str>,
-    /// A place in the order of values: `number`, `index`.
+    /// A position in the log: `number`, `index`.
     pub slot: Option<&'static str>,
-    /// The one that leads: `primary`, `leader`.
+    /// The leader: `primary`, `leader`.
     pub leads: Option<&'static str>,
-    /// Those that do not lead, where they have a name for that: `backup`, `follower`.
+    /// A node that is not the leader, if there is a term for it: `backup`, `follower`.
     pub follows: Option<&'static str>,
-    /// What a node has done with a value in the end: `executed`, `applied`.
+    /// The final state of a value at a node: `executed`, `applied`.
     pub done: &'static str,
 }
 
 impl Words {
-    /// No rounds, no order of values, no leader.
+    /// No rounds, no log, no leader.
     pub const NONE: Self = Self {
         round: None,
         slot: None,
@@ -192,67 +193,67 @@ impl Words {
     };
 }
 
-/// How a system tells what nodes of every system do: templates of [`say`](crate::engine::text::template::say).
+/// Narration of generic events: templates for [`say`](crate::engine::text::template::say).
 ///
-/// `{who}` are the nodes. A field has no value where a run does not tell.
+/// `{who}` are the nodes. A field has no value if the run does not provide one.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Sentences {
-    /// A node is asked for the operation `{op}`.
+    /// A client issues the operation `{op}`.
     pub asked: &'static str,
     /// They executed `{value}` at `{slot}`.
     pub applied: &'static str,
-    /// They took over the state at `{slot}`.
+    /// They installed the transferred state at `{slot}`.
     pub took_over: &'static str,
     /// They lost what they executed after `{slot}`.
     pub rolled_back: &'static str,
-    /// They give up on their round and ask for `{round}`, for the time is up.
+    /// They time out and request `{round}`.
     pub gave_up: &'static str,
-    /// They ask for `{round}`, as others do.
+    /// They join others in requesting `{round}`.
     pub joined: &'static str,
-    /// They work in `{round}` now, with `{leader}` as its leader.
+    /// They enter `{round}`, with `{leader}` as its leader.
     pub entered: &'static str,
     /// They accept the result of `{op}`, which `{by}` nodes gave.
     pub answered: &'static str,
     /// They give up on `{op}`.
     pub failed: &'static str,
-    /// They take a default in place of the answer to `{op}`.
+    /// They use a fallback response for `{op}`.
     pub degraded: &'static str,
-    /// They did the work of `{op}`.
+    /// They processed `{op}`.
     pub worked: &'static str,
     /// They set their clock by `{by}`, `{back}` if it goes back.
     pub set_clock: &'static str,
-    /// They take `{node}` for faulty.
+    /// They suspect `{node}`.
     pub suspects: &'static str,
-    /// They no longer do.
+    /// They no longer suspect `{node}`.
     pub trusts: &'static str,
     /// They vote for `{node}` to lead in `{round}`.
     pub voted: &'static str,
-    /// They delete what they had from `{slot}` on.
+    /// They truncate their logs from `{slot}` on.
     pub erased: &'static str,
-    /// What a message about `{op}` is about, or the operation's `{number}` if its client is not
-    /// known; each of the following may add the `{digest}`.
+    /// The subject of a message about `{op}`, or about request `{number}` if its client is unknown.
+    /// This and the next three templates may also use `{digest}`.
     pub request: &'static str,
-    /// The same about a `{slot}` in a `{round}`, with the `{value}` proposed there.
+    /// The subject of a message about `{slot}` in `{round}`, with the proposed `{value}`.
     pub slot: &'static str,
-    /// The same about the state at `{slot}`, which is none where nothing was executed yet.
+    /// The subject of a message about the state at `{slot}`, which is unset before any execution.
     pub state: &'static str,
-    /// The same about a `{round}`.
+    /// The subject of a message about `{round}`.
     pub round: &'static str,
     /// A value without operations.
     pub null: &'static str,
 }
 
-/// A name in a scenario, with its words on screen.
+/// An option: its identifier in scenarios and its label.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Choice {
     /// Its name in the scenario.
     pub name: &'static str,
-    /// Its words in menus.
+    /// Its label in menus.
     pub title: &'static str,
 }
 
 impl Sentences {
-    /// Plain words, for a system that has none of its own.
+    /// The default templates, for a system that has none of its own.
     pub const PLAIN: Self = Self {
         asked: "{Who} {who:issues|issue} {op}.",
         applied: "{Who} {who:completes|complete} {value}[ at {slot}].",
@@ -277,7 +278,7 @@ impl Sentences {
         null: text!("nothing"),
     };
 
-    /// The template that says what a message or a rule is about.
+    /// The template for the subject of a message or a rule.
     #[must_use]
     pub const fn about(&self, about: About) -> &'static str {
         match about {
@@ -304,9 +305,9 @@ impl fmt::Debug for Spec {
 }
 
 impl Spec {
-    /// A system of which nothing is said yet but its name and its state machine.
+    /// A minimal spec: a name, a state machine, and defaults for everything else.
     ///
-    /// What it says is put in place of what stands here: `Spec { roles: …, ..Spec::bare::<P>("…") }`.
+    /// Override fields with struct update syntax: `Spec { roles: …, ..Spec::bare::<P>("…") }`.
     #[must_use]
     pub const fn bare<P: Protocol>(name: &'static str) -> Self {
         Self {
@@ -345,33 +346,33 @@ impl Spec {
         }
     }
 
-    /// The settings with which a scenario that names none runs.
+    /// The default settings.
     #[must_use]
     pub fn usual(&self) -> Args {
         knob::filled(self.knobs)
     }
 
-    /// The settings with one of them changed, or as usual for `None`; what was as usual beside it
-    /// stays so.
+    /// Sets one setting, or resets it for `None`. Settings that were at their defaults are
+    /// recomputed.
     #[must_use]
     pub fn with(&self, args: &Args, name: &'static str, value: Option<Value>) -> Args {
         knob::with(self.knobs, args, name, value)
     }
 
-    /// The fields that a label fills in, with what the system calls its slot.
+    /// Adds a label's template fields, using the system's name for the slot.
     #[must_use]
     pub fn labelled<'a>(&self, fields: Fields<'a>, about: About, label: Label) -> Fields<'a> {
         let name = (about == About::Number).then(|| (self.names_slot)(label.sequence));
         fields.maybe("slot", name.flatten()).label(about, label)
     }
 
-    /// How far a node is with a slot; `None` while it accepted nothing there.
+    /// The stage of a slot; `None` until a value is accepted.
     #[must_use]
     pub fn stage(&self, cell: &Cell) -> Option<&'static Stage> {
         self.stages.get(usize::from(cell.stage?))
     }
 
-    /// The behaviour of this name, if its traitors can do that.
+    /// The Byzantine behaviour of this name, if the system supports it.
     #[must_use]
     pub fn behaviour(&self, name: &str) -> Option<&'static Behaviour> {
         self.behaviours
@@ -380,7 +381,7 @@ impl Spec {
             .find(|behaviour| behaviour.name == name)
     }
 
-    /// The names that a knob takes; none if it takes no names.
+    /// The names that a knob of this type accepts; empty if it takes no names.
     #[must_use]
     pub fn names(&self, takes: KnobType) -> Vec<&'static str> {
         match takes {
@@ -401,7 +402,7 @@ impl Spec {
             .map(|choice| choice.title)
     }
 
-    /// What a restarted node's disk can have kept, by name.
+    /// The names of all disk states that a node can restart with.
     pub fn disk_names(&self) -> impl Iterator<Item = &'static str> + '_ {
         let images = self.disks.iter().map(|disk| disk.name);
         [text!("everything"), text!("stale")]
@@ -410,7 +411,7 @@ impl Spec {
             .chain([text!("nothing")])
     }
 
-    /// These kinds of message as a bit mask over their indices, as far as it has them.
+    /// The named message kinds as a bit mask over their indices; unknown names are ignored.
     #[must_use]
     pub fn mask_of(&self, names: &[&str]) -> u64 {
         let bit = |name: &&str| self.kinds.iter().position(|kind| kind.name == *name);

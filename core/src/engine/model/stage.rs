@@ -1,5 +1,4 @@
-//! What the stage shows of a system, as data: a card for each node, where the cards stand, a label
-//! for each message, and the headline figures.
+//! The view model of the stage (the main visualization): cards, layout, labels and figures.
 //!
 //! A system gives its [`Staging`] as [`Protocol::STAGING`]; what it leaves out has a default. The
 //! page draws the data with a few generic widgets and knows no system by name. Nothing in a run
@@ -21,9 +20,9 @@ use crate::engine::trace::Transit;
 use crate::engine::world::World;
 use serde_json::Value;
 
-/// The stage of a run at its present instant, whatever the system.
+/// The stage of a run at the current time, for any system.
 pub trait Visuals {
-    /// Where the cards stand; the same at every instant of a run.
+    /// The layout of the cards; constant throughout a run.
     fn arrangement(&self) -> Arrangement;
     /// The title and the figures.
     fn headline(&self) -> Headline;
@@ -42,7 +41,7 @@ pub trait Visuals {
 /// The page calls these functions in every frame, so none may read the whole history of a long run.
 #[derive(Clone, Copy, Debug)]
 pub struct Staging<P: Protocol> {
-    /// Where the cards stand. It may depend on the scenario alone.
+    /// The layout of the cards. It must depend only on the scenario.
     pub arrangement: fn(&Observer<'_, P>) -> Arrangement,
     /// The title and two to four figures.
     pub headline: fn(&Observer<'_, P>) -> Headline,
@@ -58,7 +57,7 @@ pub struct Staging<P: Protocol> {
 }
 
 impl<P: Protocol> Staging<P> {
-    /// What any system can show, from its roles and the sketches of its nodes.
+    /// Defaults for any system, derived from its roles and node summaries.
     pub const DEFAULT: Self = Self {
         arrangement: |run| Arrangement::of_roles(run.cast()),
         headline: |run| run.world.default_headline(),
@@ -69,13 +68,13 @@ impl<P: Protocol> Staging<P> {
     };
 }
 
-/// A run as its observer sees it: the state of every node, and the world around them.
+/// The global view of a run: the state of every node, and the world around them.
 ///
-/// What a card takes from anything but its own node must be marked, as by [`Text::observed`].
+/// Card data that the card's own node cannot know must be marked, as by [`Text::observed`].
 pub struct Observer<'a, P> {
     /// The run.
     pub world: &'a dyn World,
-    /// Every node, by its number.
+    /// Every node, indexed by ID.
     pub nodes: &'a [P],
 }
 
@@ -86,7 +85,7 @@ impl<'a, P> Observer<'a, P> {
         &self.nodes[node.index()]
     }
 
-    /// Who takes part.
+    /// The cluster's membership.
     #[must_use]
     pub fn cast(&self) -> &'a Membership {
         &self.world.scenario().cast
@@ -104,7 +103,7 @@ impl<'a, P> Observer<'a, P> {
         Card::of(self.cast(), node)
     }
 
-    /// The fraction that is left of the timeout that a node waits for, if it waits for one.
+    /// The remaining fraction of a node's pending timeout, if it has one.
     #[must_use]
     pub fn timeout_left(&self, node: NodeId) -> Option<f32> {
         self.world.timeout_left(node)
@@ -140,7 +139,7 @@ impl Figure {
     }
 }
 
-/// What a message in flight says on the stage.
+/// The label of a message in flight on the stage.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct MessageLabel {
     /// What it carries: `put x = 7`.

@@ -1,15 +1,15 @@
-//! Sets of replicas that said the same thing: bit sets that only stamps can fill.
+//! Vote sets: bit sets of replicas that accept only authenticated senders.
 
 use crate::engine::model::protocol::{AuthenticatedSender, NodeId};
 
-/// Who voted.
+/// The replicas that cast a matching vote.
 #[derive(Clone, Debug, Default)]
 pub struct Voters {
     bits: Bits,
     count: u32,
 }
 
-/// A bit for each replica: the first 128 take no memory of their own.
+/// One bit per replica; the first 128 need no allocation.
 #[derive(Clone, Debug)]
 enum Bits {
     Few([u64; 2]),
@@ -23,7 +23,7 @@ impl Default for Bits {
 }
 
 impl Voters {
-    /// How many bytes a set takes beyond its own size, among so many replicas.
+    /// The heap size of a set for `n` replicas, in bytes.
     pub(crate) const fn bytes_among(n: u32) -> usize {
         if n > 128 {
             n.next_power_of_two() as usize / 8
@@ -43,8 +43,8 @@ impl Voters {
         };
         let before = *word;
         *word |= 1u64 << (index % 64);
-        // Not `before & bit == 0`: rustc 1.95 loses a comparison with a constant that is counted and
-        // then branched on (rust-lang/rust#158206).
+        // Not `before & bit == 0`: rustc 1.95 loses a comparison with a constant that is counted
+        // and then branched on (rust-lang/rust#158206).
         let new = *word != before;
         self.count += u32::from(new);
         new
@@ -80,7 +80,7 @@ impl Voters {
         self.words().get(word).is_some_and(|bits| bits & bit != 0)
     }
 
-    /// Forgets all votes.
+    /// Removes all votes.
     pub fn clear(&mut self) {
         *self = Self::default();
     }

@@ -1,8 +1,8 @@
-//! What is asked of a system: when operations come, and what each of them is.
+//! Workload generation: the arrival process, and each operation's type, key and service time.
 //!
-//! Chance comes with the operation: its verb, key, work and ticket are drawn in
-//! the name of (seed, client, number), so a system that must choose mixes the
-//! ticket with whatever it chooses for, and a retry is the same operation.
+//! An operation's verb, key, work and ticket are drawn from (seed, client, number), so a retry is
+//! the same operation. A system that needs a random choice for an operation mixes the ticket with a
+//! value that identifies the choice.
 
 use crate::engine::base::rng::{Rng, Stream, below};
 use crate::engine::base::time::Span;
@@ -13,14 +13,14 @@ use crate::engine::network::latency::exponential;
 use crate::t;
 use std::rc::Rc;
 
-/// The most operations that each client asks for.
+/// The maximum number of requests per client.
 const MOST_REQUESTS: i64 = 1_000_000;
-/// The most keys; their popularity is kept as a table.
+/// The maximum number of keys; their popularity is stored in a table.
 const MOST_KEYS: i64 = 100_000;
 
 const PER_MILLE: KnobType = KnobType::Number { min: 0, max: 1000 };
 
-/// How many operations each client asks for.
+/// The number of requests per client.
 pub const REQUESTS: Knob = Knob::setting(
     "requests",
     "Requests per client",
@@ -32,7 +32,7 @@ pub const REQUESTS: Knob = Knob::setting(
     DefaultValue::Number(5),
 );
 
-/// The pause of a closed loop.
+/// The think time of a closed loop.
 pub const GAP: Knob = Knob::setting(
     "gap_ms",
     "Think time",
@@ -41,7 +41,7 @@ pub const GAP: Knob = Knob::setting(
     DefaultValue::Ms(400),
 );
 
-/// The share of operations that only read.
+/// The fraction of operations that are reads.
 pub const READS: Knob = Knob::setting(
     "reads_per_mille",
     "Reads",
@@ -50,7 +50,7 @@ pub const READS: Knob = Knob::setting(
     DefaultValue::Number(0),
 );
 
-/// When operations come.
+/// The arrival process.
 pub const ARRIVALS: Knob = Knob::setting(
     "arrivals",
     "Arrivals",
@@ -60,7 +60,7 @@ pub const ARRIVALS: Knob = Knob::setting(
     DefaultValue::Name("closed"),
 );
 
-/// The rate of an open workload.
+/// The arrival rate of an open-loop workload.
 pub const RATE: Knob = Knob::setting(
     "rate_per_s",
     "Arrival rate",
@@ -84,7 +84,7 @@ pub const KEYS: Knob = Knob::setting(
     DefaultValue::Number(1),
 );
 
-/// How much more popular the first keys are.
+/// The Zipf exponent of key popularity.
 pub const ZIPF: Knob = Knob::setting(
     "zipf_per_mille",
     "Key skew (Zipf)",
@@ -93,7 +93,7 @@ pub const ZIPF: Knob = Knob::setting(
     DefaultValue::Number(0),
 );
 
-/// How the work of operations is spread.
+/// The service time distribution.
 pub const WORK: Knob = Knob::setting(
     "work",
     "Service distribution",
@@ -102,7 +102,7 @@ pub const WORK: Knob = Knob::setting(
     DefaultValue::Name("constant"),
 );
 
-/// The work of one operation.
+/// The service time of an operation; the mean, if it is exponential.
 pub const WORK_MS: Knob = Knob::setting(
     "work_ms",
     "Service time",
@@ -111,7 +111,7 @@ pub const WORK_MS: Knob = Knob::setting(
     DefaultValue::Ms(10),
 );
 
-/// The work of a slow operation.
+/// The service time of a slow operation.
 pub const SLOW_MS: Knob = Knob::setting(
     "slow_ms",
     "Slow service time",
@@ -129,13 +129,13 @@ pub const SLOW_PER_MILLE: Knob = Knob::setting(
     DefaultValue::Number(10),
 );
 
-/// The workload of a system whose clients ask, and whose operations differ in nothing but reads.
+/// The workload settings of a system whose operations are plain reads and writes.
 pub const PLAIN: &[Knob] = &[REQUESTS, GAP, READS, ARRIVALS, RATE];
 
-/// The same for a system whose operations have keys.
+/// The workload settings of a system whose operations have keys.
 pub const KEYED: &[Knob] = &[REQUESTS, GAP, READS, ARRIVALS, RATE, KEYS, ZIPF];
 
-/// The same for a system whose machines work for operations.
+/// The workload settings of a system whose operations have keys and service times.
 pub const WORKING: &[Knob] = &[
     REQUESTS,
     GAP,
@@ -150,10 +150,10 @@ pub const WORKING: &[Knob] = &[
     SLOW_PER_MILLE,
 ];
 
-/// Refuses what would have no effect beside the rest.
+/// Rejects settings that would have no effect given the others.
 ///
 /// # Errors
-/// Names the knob, and what it goes with.
+/// Names the knob, and the setting that it requires.
 pub fn check(args: &Args) -> Result<(), ValidationError> {
     let idle = |knob: &Knob| {
         let set = args.0.get(knob.name);
@@ -174,7 +174,7 @@ pub fn check(args: &Args) -> Result<(), ValidationError> {
     Ok(())
 }
 
-/// Whether a knob of a workload has a meaning beside the others.
+/// Whether a workload knob has an effect given the others.
 #[must_use]
 pub fn applies(args: &Args, name: &str) -> bool {
     let closed = args.name(ARRIVALS.name) == Some("closed");
@@ -188,18 +188,18 @@ pub fn applies(args: &Args, name: &str) -> bool {
     }
 }
 
-/// When operations come.
+/// The arrival process.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Arrivals {
-    /// So long after the answer to the one before.
+    /// Closed loop: the next request follows this long after the previous response.
     Closed(Span),
-    /// At even distances; all clients together ask so often in a second.
+    /// Constant rate, in requests per second from all clients together.
     Even(u32),
-    /// At exponential distances, with the same mean.
+    /// Poisson process, with this mean rate from all clients together.
     Poisson(u32),
 }
 
-/// How the work of operations is spread.
+/// The shape of the service time distribution.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Spread {
     Constant,
@@ -207,7 +207,7 @@ enum Spread {
     TwoPoint { slow: Span, per_mille: u32 },
 }
 
-/// How much work an operation is: what it is drawn from.
+/// The service time distribution of operations.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct ServiceTime {
     work: Span,
@@ -215,7 +215,7 @@ pub struct ServiceTime {
 }
 
 impl ServiceTime {
-    /// The effort of a workload, whose defaults are filled in; none where nothing is work.
+    /// The distribution of a workload whose defaults are filled in; zero if it has no service time.
     #[must_use]
     pub fn new(args: &Args) -> Self {
         let span = |knob: &Knob| args.span(knob.name).unwrap_or_default();
@@ -232,7 +232,7 @@ impl ServiceTime {
         }
     }
 
-    /// The work that these bits stand for.
+    /// Samples a service time from 64 random bits.
     #[must_use]
     pub fn drawn(self, bits: u64) -> Span {
         match self.spread {
@@ -260,25 +260,25 @@ impl ServiceTime {
     }
 }
 
-/// What is asked of one run, with its settings typed.
+/// The parsed workload of one run.
 #[derive(Clone, Debug)]
 pub struct Workload {
-    /// How many operations each client asks for.
+    /// The number of requests per client.
     pub requests: u32,
-    /// When they come.
+    /// The arrival process.
     pub arrivals: Arrivals,
     reads_per_mille: u32,
     effort: ServiceTime,
     keys: u32,
-    /// The cumulative weights of the keys, where they are not alike.
+    /// The cumulative weights of the keys; empty if they are uniform.
     popularity: Rc<[u64]>,
     verbs: &'static [Verb],
-    /// How many nodes ask; a rate is that of all of them together.
+    /// The number of nodes that issue requests; the arrival rate is their total.
     clients: u32,
     rng: Rng,
 }
 
-/// What of an operation is drawn; part of the name of each draw, so numbers never change.
+/// The attribute being drawn. It is a coordinate of each draw, so the numbers must never change.
 #[derive(Clone, Copy)]
 #[repr(u32)]
 enum Of {
@@ -318,7 +318,7 @@ impl Workload {
         self.rng.draw(client.0.into(), of as u32, number.into())
     }
 
-    /// The operation of this number of this client; `read` says whether it only reads, if not chance.
+    /// A client's operation `number`; `read` overrides the random choice of read or write.
     #[must_use]
     pub fn op(&self, client: NodeId, number: u32, read: Option<bool>) -> Op {
         let bits = |of| self.bits(client, of, number);
@@ -337,7 +337,7 @@ impl Workload {
         }
     }
 
-    /// One of the verbs that read, or of those that do not.
+    /// A random verb among the reads, or among the writes.
     fn verb(&self, read: bool, bits: u64) -> u8 {
         let fitting = || {
             (0..)
@@ -359,7 +359,7 @@ impl Workload {
         }
     }
 
-    /// How long after the start a client asks first that is at `place` among the clients.
+    /// The time of the first request of the client with index `place` among the clients.
     #[must_use]
     pub fn first(&self, client: NodeId, place: u32) -> Span {
         match self.arrivals {
@@ -369,12 +369,11 @@ impl Workload {
         }
     }
 
-    /// How long after its operation before a client asks for the one of this number, where it does
-    /// not wait for the answer.
+    /// The inter-arrival time before a client's request `number`; `None` in a closed loop.
     #[must_use]
     pub fn distance(&self, client: NodeId, number: u32) -> Option<Span> {
         let clients = u64::from(self.clients.max(1));
-        // The k-th of a client is due then, whatever is lost in rounding before it.
+        // The due time of a client's k-th request, computed from zero to avoid rounding drift.
         let due = |k: u32, rate: u32| u64::from(k) * clients * 1_000_000 / u64::from(rate);
         match self.arrivals {
             Arrivals::Closed(_) => None,
@@ -390,7 +389,7 @@ impl Workload {
     }
 }
 
-/// Cumulative weights of the keys in units of a millionth of the first key's; empty if all are alike.
+/// Cumulative Zipf weights, in millionths of the first key's weight; empty if uniform.
 fn popularity(keys: u32, skew_per_mille: u32) -> Rc<[u64]> {
     if skew_per_mille == 0 || keys < 2 {
         return Rc::new([]);

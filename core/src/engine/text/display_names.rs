@@ -1,7 +1,7 @@
 //! Display names: the standard terms that people see for identifiers that programs rely on.
 //!
-//! An identifier in a scenario, a link or a report never changes, so a better name stands beside
-//! it here. Each system has a [`DisplayNames`] table; what it leaves out is shown by its identifier.
+//! An identifier in a scenario, a link or a report never changes, so a better name is mapped to it
+//! here. Each system has a [`DisplayNames`] table; anything it omits is shown by its identifier.
 //! All names are English, and are translated where they are shown.
 
 use crate::engine::model::membership::Role;
@@ -21,7 +21,7 @@ pub struct DisplayNames {
     pub properties: &'static [(&'static str, &'static str)],
     /// Values of settings: the setting, the value and its label.
     pub choices: &'static [(&'static str, &'static str, &'static str)],
-    /// Timers, kinds of work, stages and facts of portraits: identifier and name, in lower case.
+    /// Timers, kinds of work, stages and node facts: identifier and name, in lower case.
     pub words: &'static [(&'static str, &'static str)],
 }
 
@@ -35,7 +35,7 @@ impl DisplayNames {
     };
 }
 
-/// Names that hold in every system that does not give its own.
+/// Fallback names for every system that does not give its own.
 const SHARED: DisplayNames = DisplayNames {
     properties: &[
         ("agreement", text!("Agreement")),
@@ -93,7 +93,7 @@ type Table = (&'static str, &'static DisplayNames);
 
 static ADDED: RwLock<Vec<Table>> = RwLock::new(Vec::new());
 
-/// Gives a system from outside the core its display names.
+/// Registers the display names of a system defined outside the core.
 pub fn add(system: &'static str, names: &'static DisplayNames) {
     let mut added = ADDED.write().unwrap_or_else(PoisonError::into_inner);
     added.retain(|(known, _)| *known != system);
@@ -124,7 +124,7 @@ impl Role {
         self.display_name().map_or(self.plural, |name| name.many)
     }
 
-    /// What stands before a node's number where there is little room: `LB`.
+    /// The prefix of a node's number in its short name: `LB`.
     #[must_use]
     pub fn prefix(&self) -> String {
         let own = self.display_name();

@@ -1,22 +1,21 @@
-//! The language in which everything is said. English stands in the code; what it is in another
-//! language stands in a catalogue, which is found by the English.
+//! Localization: gettext-style message catalogues, keyed by the English source text.
 //!
-//! [`t`] is the text in the language that is spoken. A program that speaks English has no
-//! catalogue, and says what stands in its code. The macro [`t!`](crate::t!) does the same with values.
+//! [`t`] translates a text into the current language. English needs no catalogue: the source text
+//! is used as it is. The macro [`t!`](crate::t!) also interpolates values.
 
 mod encode;
 
 pub use encode::{catalogue, digest};
 use std::cell::RefCell;
 
-/// The bytes of a number in a catalogue.
+/// The size of an integer in a catalogue, in bytes.
 const WIDTH: usize = 4;
 
 thread_local! {
     static SPOKEN: RefCell<Language> = const { RefCell::new(Language::ENGLISH) };
 }
 
-/// A language, with what is known of it.
+/// A language's plural rule and loaded catalogues.
 struct Language {
     plurals: Plurals,
     catalogues: Vec<Catalogue>,
@@ -29,12 +28,12 @@ impl Language {
     };
 }
 
-/// By which rule a language chooses a form of a word by a count.
+/// A language's plural rule: how a count selects the form of a word.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Plurals {
-    /// One thing, or others: English, German.
+    /// The forms "one" and "other": English, German.
     One,
-    /// One thing, others, or whole millions: Spanish.
+    /// The forms "one", "other" and one for whole millions: Spanish.
     Millions,
 }
 
@@ -48,7 +47,7 @@ impl Plurals {
         }
     }
 
-    /// Which form goes with a count: 0 for one thing, 1 for others, 2 for whole millions.
+    /// The index of the plural form for a count: 0 for one, 1 for other, 2 for whole millions.
     #[must_use]
     pub const fn form(self, count: u64) -> usize {
         match self {
@@ -59,8 +58,8 @@ impl Plurals {
     }
 }
 
-/// Texts by their English: how many there are, the digests of the English in ascending order, where
-/// each text ends, all texts. Numbers have four bytes, the lowest first.
+/// A binary message catalogue: the entry count, the sorted hashes of the English texts, the end
+/// offset of each translation, then all translations. Integers are 32-bit little-endian.
 #[derive(Clone, Copy, Debug)]
 struct Catalogue {
     keys: &'static [u8],
@@ -103,10 +102,10 @@ fn number(bytes: &[u8], place: usize) -> Option<u32> {
     Some(u32::from_le_bytes(*bytes))
 }
 
-/// From now on a language is spoken on this thread, as far as this catalogue knows it; one of the
-/// same language adds to those before. False if the bytes are no catalogue.
+/// Sets this thread's language and loads a catalogue for it, in addition to those already loaded.
+/// Returns false if the bytes are not a valid catalogue.
 pub fn speak(code: &str, bytes: Vec<u8>) -> bool {
-    // It is wanted for as long as the program runs.
+    // Leaked, because translations are borrowed for the lifetime of the program.
     let found = Catalogue::read(bytes.leak());
     SPOKEN.with_borrow_mut(|spoken| {
         spoken.plurals = Plurals::of(code);
@@ -115,7 +114,7 @@ pub fn speak(code: &str, bytes: Vec<u8>) -> bool {
     found.is_some()
 }
 
-/// A text in the language that is spoken; as it stands if no catalogue has it.
+/// Translates a text into the current language; returns the English if no catalogue has it.
 #[must_use]
 pub fn t(english: &str) -> &str {
     SPOKEN.with_borrow(|spoken| {
@@ -132,25 +131,25 @@ fn without_context(english: &str) -> &str {
         .map_or(english, |(_, text)| text)
 }
 
-/// A number in the language that is spoken: each has a sign of its own before the decimals.
+/// Replaces the decimal point of a formatted number with the current language's separator.
 #[must_use]
 pub fn numeral(written: &str) -> String {
     written.replace('.', t("."))
 }
 
-/// A number with so many decimals, in the language that is spoken.
+/// Formats a number with `digits` decimals in the current language.
 #[must_use]
 pub fn decimal(value: f64, digits: usize) -> String {
     numeral(&format!("{value:.digits$}"))
 }
 
-/// Which form of a word goes with a count in the language that is spoken.
+/// The index of the plural form for a count in the current language.
 #[must_use]
 pub fn form(count: u64) -> usize {
     SPOKEN.with_borrow(|spoken| spoken.plurals.form(count))
 }
 
-/// A text in the language that is spoken, filled in with values as [`say`](crate::engine::text::template::say) does it:
+/// Translates a template and interpolates values, like [`say`](crate::engine::text::template::say):
 /// `t!("{count:one message|# messages} to {node}", count, node = name)`.
 #[macro_export]
 macro_rules! t {
@@ -168,7 +167,7 @@ macro_rules! t {
     };
 }
 
-/// A text that is looked up only where it is said: a mark for those who collect what there is to translate.
+/// Marks a text for extraction without translating it yet, like gettext's `N_`.
 ///
 /// Where one English word has two meanings, a message context (gettext's `msgctxt`) keeps their
 /// translations apart: `text!("verb" | "Crash")`. Such a text must be shown through [`t`].
@@ -238,7 +237,7 @@ mod tests {
         ] {
             assert!(!speak("de", bytes.to_vec()));
         }
-        // A text that ends beyond the last.
+        // An end offset beyond the end of the data.
         assert!(speak(
             "de",
             [

@@ -1,30 +1,30 @@
-//! One way to make a sentence: a whole template, filled in with values.
+//! Sentence templates: interpolation, plural forms and optional parts.
 //!
-//! A template is the whole sentence, so that it can be put into another language as
-//! a whole; no code adds endings, articles or full stops to it. In it
+//! A template is a whole sentence, so that it can be translated as a whole; no code adds endings,
+//! articles or full stops to it. The syntax:
 //!
-//! - `{who}` is the value of a field, and `{Who}` the same at the start of a sentence;
-//! - `{node|each node}` says what stands there if the field has no value;
-//! - `{votes:one replica agrees|# replicas agree}` chooses a form by the count of a field,
-//!   and `#` is the number. [`form`] is the rule of the language that is spoken;
-//! - `[ to {peer}]` is left out if a field in it has no value, and `{?both}` in it asks
-//!   for a value and says nothing.
+//! - `{who}` is the value of a field, and `{Who}` the same capitalized;
+//! - `{node|each node}` gives a fallback text for a field without a value;
+//! - `{votes:one replica agrees|# replicas agree}` chooses a plural form by the count of a field,
+//!   and `#` is the number. [`form`] is the plural rule of the current language;
+//! - `[ to {peer}]` is omitted if a field in it has no value, and `{?both}` in it requires
+//!   a value but prints nothing.
 //!
-//! A template is looked up in the language that is spoken, and so is a name that is filled in.
-//! What is told comes back beside the text, so that it can be held against what happened.
+//! Both the template and interpolated names are translated. The interpolated values are returned
+//! with the text, so that tests can check the narration against the trace.
 
 use crate::engine::model::membership::Membership;
 use crate::engine::model::protocol::{About, Label, NodeId};
 use crate::engine::text::language::{form, t};
 use std::fmt::Display;
 
-/// More pieces of a list of nodes than this are told by their count.
+/// A node list with more items or ranges than this is truncated, with a count of the rest.
 const MOST_PIECES: usize = 6;
 
 /// A value in a sentence.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Arg {
-    /// Nodes, by what they are called; counted by how many they are.
+    /// Nodes, printed by name; their number selects the plural form.
     Nodes(Vec<NodeId>),
     /// Groups of nodes.
     Sides(Vec<Vec<NodeId>>),
@@ -41,37 +41,37 @@ pub struct Fields<'a> {
     values: Vec<(&'static str, Arg)>,
 }
 
-/// A sentence, and the values that it tells.
+/// A rendered sentence, and the values interpolated into it.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Said {
     /// The sentence.
     pub text: String,
-    /// The fields that stand in it, in order, with their values.
+    /// The fields that appear in it, in order, with their values.
     pub told: Vec<(&'static str, Arg)>,
 }
 
 impl<'a> Fields<'a> {
-    /// No values yet; `cast` knows what nodes are called.
+    /// An empty set of fields; `cast` provides the node names.
     #[must_use]
     pub const fn new(cast: &'a Membership) -> Self {
         let values = Vec::new();
         Self { cast, values }
     }
 
-    /// The same with one more value; the first of a name counts.
+    /// Adds a value; if a name is added twice, the first value wins.
     #[must_use]
     pub fn with(mut self, name: &'static str, value: Arg) -> Self {
         self.values.push((name, value));
         self
     }
 
-    /// With a node.
+    /// Adds a node.
     #[must_use]
     pub fn node(self, name: &'static str, node: NodeId) -> Self {
         self.with(name, Arg::Nodes(vec![node]))
     }
 
-    /// With nodes, if there are any.
+    /// Adds nodes, unless there are none.
     #[must_use]
     pub fn nodes(self, name: &'static str, nodes: &[NodeId]) -> Self {
         match nodes {
@@ -80,19 +80,19 @@ impl<'a> Fields<'a> {
         }
     }
 
-    /// With a number.
+    /// Adds a number.
     #[must_use]
     pub fn number(self, name: &'static str, number: impl Into<u64>) -> Self {
         self.with(name, Arg::Number(number.into()))
     }
 
-    /// With a text.
+    /// Adds a text.
     #[must_use]
     pub fn text(self, name: &'static str, text: impl Into<String>) -> Self {
         self.with(name, Arg::Text(text.into()))
     }
 
-    /// With a text, if there is one.
+    /// Adds a text, if there is one.
     #[must_use]
     pub fn maybe(self, name: &'static str, text: Option<impl Into<String>>) -> Self {
         match text {
@@ -101,8 +101,8 @@ impl<'a> Fields<'a> {
         }
     }
 
-    /// With the numbers of a label: `slot` and `round`, or the `number` of a request whose `op` is
-    /// not known. A state before the first slot has none.
+    /// Adds a label's numbers: `slot` and `round`, or the `number` of a request whose `op` is
+    /// unknown. A state before the first slot adds none.
     #[must_use]
     pub fn label(self, about: About, label: Label) -> Self {
         let Label { view, sequence, .. } = label;
@@ -115,21 +115,21 @@ impl<'a> Fields<'a> {
         }
     }
 
-    /// Without the value of a field.
+    /// Removes the value of a field.
     #[must_use]
     pub fn without(mut self, name: &str) -> Self {
         self.values.retain(|(known, _)| *known != name);
         self
     }
 
-    /// The value of a field, whose first letter may be a capital.
+    /// Looks up a field, ignoring case.
     fn get(&self, name: &str) -> Option<&(&'static str, Arg)> {
         let mut all = self.values.iter();
         all.find(|(known, _)| known.eq_ignore_ascii_case(name))
     }
 }
 
-/// Fills in a template.
+/// Translates and renders a template.
 #[must_use]
 pub fn say(template: &str, fields: &Fields<'_>) -> Said {
     let mut said = Said::default();
@@ -148,7 +148,7 @@ pub fn say(template: &str, fields: &Fields<'_>) -> Said {
     said
 }
 
-/// A text with values of no run in it, as the macro [`t!`](crate::t!) hands them over.
+/// Renders a template whose values are independent of any run; used by [`t!`](crate::t!).
 #[must_use]
 pub fn filled(template: &str, values: &[(&'static str, &dyn Display)]) -> String {
     let mut fields = Fields::new(&Membership::NOBODY);
@@ -165,7 +165,7 @@ pub fn filled(template: &str, values: &[(&'static str, &dyn Display)]) -> String
 }
 
 impl Said {
-    /// Adds a part without optional ones: whether all its fields have values.
+    /// Appends a fragment that has no optional parts; returns whether all its fields have values.
     fn add(&mut self, mut part: &str, fields: &Fields<'_>) -> bool {
         let mut complete = true;
         while let Some((before, field)) = part.split_once('{') {
@@ -178,7 +178,7 @@ impl Said {
         complete
     }
 
-    /// Adds a field: whether it has a value, or a text in place of one.
+    /// Appends a field; returns whether it has a value or a fallback.
     fn fill(&mut self, field: &str, fields: &Fields<'_>) -> bool {
         let end = field.find([':', '|']).unwrap_or(field.len());
         let (name, more) = field.split_at(end);
@@ -194,7 +194,7 @@ impl Said {
             Some(forms) => {
                 let count = value.count();
                 let mut forms = forms.split('|');
-                // A language with a form for few counts may do without it.
+                // A translation may omit a rare plural form; its last form is used instead.
                 let chosen = forms.clone().nth(form(count)).or(forms.next_back());
                 let chosen = chosen.unwrap_or_default();
                 if chosen.contains('#') {
@@ -224,7 +224,7 @@ impl Arg {
         }
     }
 
-    /// How it stands in a sentence.
+    /// The value as it appears in a sentence.
     #[must_use]
     pub fn text(&self, cast: &Membership) -> String {
         match self {
@@ -239,21 +239,21 @@ impl Arg {
     }
 }
 
-/// The same with a capital letter, in the alphabets of Western Europe.
+/// Capitalizes the first letter; supports ASCII and Latin-1 only.
 ///
-/// The standard library knows all alphabets, by a table of 12 kB that each visitor would load.
+/// The standard library's full Unicode case table would add 12 kB to the download.
 #[must_use]
 pub fn capital(text: &str) -> String {
     let mut letters = text.chars();
     let first = letters.next().map(|letter| match letter {
-        // Latin-1 has its capitals 32 places before.
+        // Latin-1 capitals are 32 code points lower.
         'à'..='ö' | 'ø'..='þ' => char::from(letter as u8 - 32),
         _ => letter.to_ascii_uppercase(),
     });
     first.into_iter().chain(letters).collect()
 }
 
-/// Things in a row: `a, b and c`.
+/// Joins items into a list: `a, b and c`.
 #[must_use]
 pub fn list(things: &[String]) -> String {
     match things {
@@ -263,7 +263,7 @@ pub fn list(things: &[String]) -> String {
     }
 }
 
-/// What nodes are called together: `replica 1`, `replicas 0 and 1 and client 4`.
+/// Names a list of nodes: `replica 1`, `replicas 0 and 1 and client 4`.
 #[must_use]
 pub fn names(nodes: &[NodeId], cast: &Membership) -> String {
     let alike = |one: &NodeId, other: &NodeId| cast.role_index(*one) == cast.role_index(*other);
@@ -277,7 +277,7 @@ pub fn names(nodes: &[NodeId], cast: &Membership) -> String {
     list(&named)
 }
 
-/// The numbers of several nodes: `0, 1 and 3`, or `0 to 6 and 9`, or `0, 2, 4, 6, 8 and 7 others`.
+/// Lists node IDs: `0, 1 and 3`, or `0 to 6 and 9`, or `0, 2, 4, 6, 8 and 7 others`.
 fn numbers(nodes: &[NodeId]) -> String {
     let all: Vec<String> = nodes.iter().map(ToString::to_string).collect();
     if all.len() <= MOST_PIECES {

@@ -1,47 +1,47 @@
-//! What lasts or is counted over a whole run, for pictures of all of it.
+//! Annotations: compact records of tasks, downtime and suspicions for whole-run charts.
 //!
-//! It takes few bytes and is never forgotten, as events may be. Nothing in a run depends on it.
+//! Unlike events, they are never evicted. Nothing in a run depends on them.
 
 use crate::engine::base::time::Time;
 use crate::engine::model::protocol::NodeId;
 
-/// A piece of work that a node tells of.
+/// The identity of a task that a node reports.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Task {
-    /// Whose it is: tasks of different jobs have nothing to do with each other.
+    /// Its job; tasks of different jobs are unrelated.
     pub job: u32,
-    /// Which sort of task, by the system's own count.
+    /// Its type, as numbered by the system.
     pub sort: u8,
-    /// Its number among those, from 0.
+    /// Its index among the tasks of that type, from 0.
     pub number: u32,
-    /// The how many-th attempt at it, from 1.
+    /// The attempt number, from 1.
     pub attempt: u16,
 }
 
-/// What a node tells of itself for pictures of the run.
+/// A record about a node, for whole-run charts.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Annotation {
     /// It is down from now on.
     Down,
     /// It is up again.
     Up,
-    /// It begins with a task.
+    /// It starts a task.
     Began(Task),
-    /// Its task has what it needed of another task, of this number.
+    /// Its task has fetched the output of the task with this number.
     Took(Task, u32),
-    /// It takes a node for faulty from now on, or no longer.
+    /// It starts (`true`) or stops suspecting a node.
     Suspects(NodeId, bool),
-    /// Its task is done, or it has dropped it.
+    /// Its task completed (`true`) or was abandoned.
     Ended(Task, bool),
 }
 
-/// A deed, by whom and when.
+/// An annotation with its node and time.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct TimedAnnotation {
     /// When.
     pub at: Time,
-    /// By whom.
+    /// At which node.
     pub node: NodeId,
-    /// What.
+    /// The annotation.
     pub deed: Annotation,
 }

@@ -1,11 +1,11 @@
-//! The memory of a run that snapshots need not copy: it only ever grows.
+//! The event log: the append-only history of a run, which snapshots need not copy.
 //!
-//! Entries are written by index. Going back in time leaves the future in place;
-//! coming by again finds the same entries there, because a run is a
-//! pure function of its scenario. A fork leaves the future out.
+//! Entries are written by index. Rewinding leaves later entries in place, and replaying writes the
+//! same entries again, because a run is a pure function of its scenario. A fork drops the later
+//! entries.
 //!
-//! Events alone may be forgotten: who keeps instants of a run can compute them again, and
-//! says how many are to be held ([`World::remember`](crate::engine::world::World::remember)).
+//! Only events may be evicted: a caller that holds snapshots can recompute them, and sets the limit
+//! with [`World::remember`](crate::engine::world::World::remember).
 
 use crate::engine::base::persistent_map::PersistentMap;
 use crate::engine::base::time::Time;
@@ -31,20 +31,20 @@ pub struct Executed {
     pub ops: Rc<[Op]>,
 }
 
-/// A request that a client was handed.
+/// A client's request and its outcome.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Asked {
     /// The request.
     pub op: Op,
     /// When the client sent it first.
     pub at: Time,
-    /// When it accepted which result, if it did.
+    /// When it accepted a result, and the result, if it did.
     pub answered: Option<(Time, u64)>,
-    /// When it was done with it without that, if it was, and whether it took a default then.
+    /// When it gave up without a result, if it did, and whether it used a fallback.
     pub failed: Option<(Time, bool)>,
 }
 
-/// The first execution of a sequence number by an honest replica.
+/// The first execution of a sequence number by a correct replica.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Decided {
     /// The value's digest.
@@ -57,20 +57,20 @@ pub struct Decided {
     pub ops: Rc<[Op]>,
 }
 
-/// Why an order of the script came to nothing.
+/// Why a script action had no effect.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum NoEffectReason {
-    /// No such message was under way.
+    /// No such message was in flight.
     NotUnderWay,
-    /// No traitor waited to be told what to send there.
+    /// No Byzantine node was waiting for that choice.
     NotAsked,
     /// The node was down.
     Down,
-    /// Nothing was there to be healed.
+    /// There was nothing to heal.
     Whole,
-    /// The node waited for nothing.
+    /// The node had no timeout pending.
     Patient,
-    /// Nobody led.
+    /// There was no leader.
     Leaderless,
 }
 
@@ -89,39 +89,39 @@ impl NoEffectReason {
     }
 }
 
-/// Orders that came to nothing, by their index in the script.
+/// Script actions that had no effect, by their index in the script.
 pub type NoEffectActions = LiteMap<u32, NoEffectReason>;
 
-/// What happened in a run.
+/// The recorded history of a run.
 #[derive(Clone, Debug)]
 pub struct EventLog {
-    /// The events in order and without a gap, while recording is on: from the first, or the last
-    /// of them if only so many are held. [`place`] finds one by its number.
+    /// Consecutive events, while recording is on: all of them, or the most recent if there is a
+    /// limit. [`place`] finds one by its ID.
     pub events: Vec<Event>,
-    /// No more events are held than this.
+    /// The maximum number of events retained.
     pub(crate) most: usize,
-    /// What each node executed, in order; what it lost and executed anew stands there twice.
+    /// What each node executed, in order; a value re-executed after a rollback appears twice.
     pub executed: Vec<Vec<Executed>>,
-    /// What each node was asked to have executed, in order.
+    /// The requests that each node issued, in order.
     pub asked: Vec<Vec<Asked>>,
-    /// When work of an operation was done, in order.
+    /// The times at which operations were processed, in order.
     pub worked: Vec<Time>,
-    /// What nodes noted for pictures of the run, in order.
+    /// The annotations for whole-run charts, in order.
     pub history: Vec<TimedAnnotation>,
-    /// By sequence number, what was executed there first.
+    /// The first execution of each sequence number.
     pub decided: LiteMap<u64, Decided>,
-    /// The operations behind a digest, as far as a message that was sent brought them.
+    /// The operations for each digest, as far as sent messages carried them.
     pub(crate) values: PersistentMap<u64, Rc<[Op]>>,
-    /// Orders that came to nothing, by their index in the script.
+    /// Script actions that had no effect, by their index in the script.
     pub idle: NoEffectActions,
 }
 
-/// How much of the chronicle of one replica's executions has happened by an instant.
+/// The prefix of one replica's execution log that exists at a given time.
 #[derive(Clone, Copy, Debug, Default)]
 pub(crate) struct Extent {
-    /// So many entries were written.
+    /// The number of entries written.
     pub(crate) written: u32,
-    /// The last sequence number that was not lost again.
+    /// The last sequence number that was not rolled back.
     pub(crate) upto: u64,
 }
 
@@ -134,7 +134,7 @@ pub(crate) fn note<T>(list: &mut Vec<T>, index: usize, entry: T) {
     }
 }
 
-/// What of a list in order is so.
+/// The prefix of a sorted list that satisfies `so`.
 fn until<T: Clone>(list: &[T], so: impl FnMut(&T) -> bool) -> Vec<T> {
     list[..list.partition_point(so)].to_vec()
 }
@@ -154,10 +154,10 @@ impl EventLog {
         }
     }
 
-    /// The memory of a run that goes another way after `now`: what it holds of the time until then.
+    /// The log for a run forked at `now`: a copy of the history up to that time.
     ///
-    /// So many events had happened, each node had executed and was asked so much, and these
-    /// orders had begun.
+    /// The arguments give the state at the fork: the event count, each node's executions and
+    /// request count, and the script actions that had started.
     pub(crate) fn as_of(
         &self,
         (now, events): (Time, u64),
@@ -200,7 +200,7 @@ impl EventLog {
         }
     }
 
-    /// What a replica executed by an instant, without what it had lost again by then.
+    /// What a replica executed within `extent`, excluding rolled-back entries.
     pub(crate) fn standing(&self, replica: NodeId, extent: Extent) -> Vec<&Executed> {
         let written = &self.executed[replica.index()][..extent.written as usize];
         let mut standing: Vec<&Executed> = Vec::with_capacity(written.len());
@@ -215,7 +215,7 @@ impl EventLog {
         standing
     }
 
-    /// Holds no more events than this from now on, and gives back the room that is not used.
+    /// Limits the log to `most` events and frees unused capacity.
     pub(crate) fn hold(&mut self, most: usize) {
         self.most = most.max(1);
         let surplus = self.events.len().saturating_sub(self.most);
@@ -223,7 +223,7 @@ impl EventLog {
         self.events.shrink_to_fit();
     }
 
-    /// Whether the event of this number is not held yet; then there is room for it at the end.
+    /// Whether event `id` is not yet in the log; if so, makes space to append it.
     #[inline(always)]
     pub(crate) fn lacks(&mut self, id: EventId) -> bool {
         let first = self.events.first().map_or(id, |first| first.id);
@@ -237,7 +237,7 @@ impl EventLog {
         true
     }
 
-    /// Makes room for the next event, or for one that lies apart from all that are held.
+    /// Makes space for the next event; clears the log if the event is not contiguous with it.
     #[cold]
     #[inline(never)]
     fn make_room(&mut self, apart: bool) {
@@ -251,8 +251,8 @@ impl EventLog {
         }
     }
 
-    /// For how many events there is to be room once so many are held. To grow is to copy them all, so
-    /// where there is a limit it goes by quarters of that: a third of them is copied at most.
+    /// The capacity to reserve for `held` events. Growing copies them all, so with a limit the
+    /// capacity grows fourfold up to it: at most a third of the limit is copied in total.
     fn room_for(&self, held: usize) -> usize {
         let step = if self.most == usize::MAX { 2 } else { 4 };
         let mut room = self.most;
@@ -262,10 +262,10 @@ impl EventLog {
         room
     }
 
-    /// Lets the older half of the events go, and what stood for operations of long before them.
+    /// Evicts the older half of the events, and the digest entries of old operations.
     #[cold]
     fn forget(&mut self) {
-        /// So many operations are recent, of all clients together.
+        /// How many operations count as recent, over all clients.
         const RECENT: usize = 20_000;
         self.events.drain(..self.events.len().div_ceil(2));
         let asked = &self.asked;
@@ -277,26 +277,26 @@ impl EventLog {
         self.values.retain(|_, ops| ops.iter().any(recent));
     }
 
-    /// How many more events can be held before the oldest go.
+    /// How many more events fit before the oldest are evicted.
     #[must_use]
     pub fn room(&self) -> usize {
         self.most.saturating_sub(self.events.len())
     }
 
-    /// The operations behind a digest, if a message that was recorded brought them.
+    /// The operations for a digest, if a recorded message carried them.
     #[must_use]
     pub fn value(&self, digest: u64) -> Option<&Rc<[Op]>> {
         self.values.get(digest)
     }
 
-    /// The event with this number, if it is held.
+    /// The event with this ID, if it is retained.
     #[must_use]
     pub fn event(&self, id: EventId) -> Option<&Event> {
         let found = self.events.get(place(&self.events, id))?;
         (found.id == id).then_some(found)
     }
 
-    /// The chain of causes of an event, itself first, back to where it began.
+    /// The causal chain of an event, from the event itself back to its root cause.
     pub fn why(&self, id: u64) -> impl Iterator<Item = &Event> + '_ {
         std::iter::successors(self.event(id), |event| self.event(event.cause))
     }

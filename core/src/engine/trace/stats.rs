@@ -1,8 +1,8 @@
-//! Counts that a run keeps of its messages.
+//! Message and event counters of a run.
 
 use crate::engine::trace::DropReason;
 
-/// How many messages there were, by kind and by fate. A multicast to k is k messages.
+/// Message counts by kind and outcome. A multicast to k nodes counts as k messages.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Stats {
     /// Messages sent, by index of kind.
@@ -11,12 +11,12 @@ pub struct Stats {
     pub delivered: Vec<u64>,
     /// Messages lost, by reason, in the order of [`DropReason::ALL`].
     pub dropped: [u64; DropReason::ALL.len()],
-    /// Timers that ran out and orders that took effect.
+    /// Expired timers and script actions that took effect.
     pub other: u64,
 }
 
 impl Stats {
-    /// All counts at zero, for a protocol with so many kinds of message.
+    /// All counts at zero, for a protocol with `kinds` message kinds.
     #[must_use]
     pub fn new(kinds: usize) -> Self {
         Self {
@@ -32,7 +32,7 @@ impl Stats {
         self.sent.iter().sum()
     }
 
-    /// Everything that came to pass: sends, arrivals, losses, timers and orders.
+    /// The total of sends, deliveries, losses, expired timers and script actions.
     #[must_use]
     pub fn events(&self) -> u64 {
         let arrived: u64 = self.delivered.iter().sum();

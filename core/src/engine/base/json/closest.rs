@@ -1,6 +1,6 @@
-//! Finds the name that somebody probably meant.
+//! "Did you mean" suggestions by Levenshtein distance.
 
-/// The known name nearest to `text`, if one is near enough to be a slip.
+/// The known name nearest to `text`, if one is near enough to be a typo.
 pub(crate) fn closest<'a>(text: &str, names: &[&'a str]) -> Option<&'a str> {
     let text: String = text
         .chars()

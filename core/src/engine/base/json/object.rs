@@ -1,10 +1,12 @@
-//! Writes flat JSON objects with little code: `json!` takes a hundred bytes and more for each field,
-//! and what a message says is loaded with its system.
+//! Builds flat JSON objects with a small code size.
+//!
+//! `json!` compiles to 100 bytes or more per field, and the code that serializes a message is
+//! downloaded with its system.
 
 use serde::Serialize;
 use serde_json::{Map, Value};
 
-/// What can be the value of a field.
+/// An object-safe conversion to a field's value.
 pub(crate) trait ToValue {
     fn to_value(&self) -> Value;
 }
@@ -15,7 +17,7 @@ impl<T: Serialize> ToValue for T {
     }
 }
 
-/// The object with these values under these names.
+/// Builds an object from parallel lists of names and values.
 #[inline(never)]
 pub(crate) fn of(names: &[&str], values: &[&dyn ToValue]) -> Value {
     let mut fields = Map::new();
@@ -25,7 +27,7 @@ pub(crate) fn of(names: &[&str], values: &[&dyn ToValue]) -> Value {
     Value::Object(fields)
 }
 
-/// As `json!({ "name": value })`, where each value is an expression.
+/// Like `json!({ "name": value })`, where each value is an expression.
 macro_rules! object {
     ({ $($name:tt: $value:expr),* $(,)? }) => {
         $crate::engine::base::json::object::of(&[$($name),*], &[$(&$value),*])

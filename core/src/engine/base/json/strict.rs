@@ -1,4 +1,4 @@
-//! Text to JSON, bounded, and with every name in an object only once.
+//! Strict JSON parser: limits the input size and rejects duplicate keys.
 
 use super::clipped;
 use crate::engine::base::problem::Problem;
@@ -7,13 +7,13 @@ use serde::de::{self, Deserialize, Deserializer, MapAccess, SeqAccess, Visitor};
 use serde_json::{Map, Value};
 use std::fmt;
 
-/// The longest text that is read, in bytes.
+/// The maximum input size, in bytes.
 pub(super) const MAX_TEXT: usize = 1_000_000;
 
-/// Reads a JSON text.
+/// Parses a JSON text.
 ///
 /// # Errors
-/// Refuses what is too long, is not JSON, or names a field twice.
+/// Fails if the text is too long, is not JSON, or has a duplicate key.
 pub fn parse(text: &str) -> Result<Value, Problem> {
     if text.len() > MAX_TEXT {
         let message = t!("is longer than {most} bytes", most = MAX_TEXT);
@@ -25,7 +25,7 @@ pub fn parse(text: &str) -> Result<Value, Problem> {
         .map_err(refuse)
 }
 
-/// A JSON value none of whose objects names a field twice.
+/// A JSON value without duplicate keys in any object.
 struct Strict(Value);
 
 impl<'de> Deserialize<'de> for Strict {

@@ -1,22 +1,22 @@
-//! What a node says of itself, and what those who run a cluster say to it.
+//! Claims that a node reports about its own state, and operator commands to a cluster.
 
 use super::{Label, NodeId, Op};
 use crate::engine::base::time::Span;
 use smallvec::SmallVec;
 use std::rc::Rc;
 
-/// A fact about itself that a node asserts; promises judge the honest ones.
+/// A fact that a node asserts about itself; checkers evaluate the claims of correct nodes.
 ///
-/// What is told of a run is told from these, so each carries all that its sentence needs.
+/// Narration is generated from claims, so each carries all the data that its sentence needs.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Claim {
-    /// It got so far with a slot.
+    /// A slot reached a stage at this node.
     Reached {
         /// Index into [`Spec::stages`](crate::engine::model::spec::Spec::stages).
         stage: u8,
         /// The slot, and the value there.
         label: Label,
-        /// How many nodes vouch for it, itself included.
+        /// How many nodes voted for it, itself included.
         votes: u32,
     },
     /// It executed the value at a slot: no operations means null.
@@ -28,31 +28,31 @@ pub enum Claim {
         /// The results, in the same order.
         results: Results,
     },
-    /// It took over the state at a slot instead of executing up to it.
+    /// It installed the state at a slot by state transfer, instead of executing up to it.
     TookOver {
         /// Last slot that the state contains, and the state's digest.
         label: Label,
     },
     /// It has lost what it executed after this slot.
     RolledBack {
-        /// The last slot that still stands.
+        /// The last slot that it retains.
         to: u64,
     },
-    /// It gave up its round for this later one.
+    /// It abandoned its round and requested a later one, as in a view change.
     GaveUp {
-        /// The round that it asks for.
+        /// The requested round.
         round: u32,
-        /// Whether its own time ran out; else it joined others.
+        /// Whether its own timer expired; otherwise it joined other nodes.
         alone: bool,
     },
-    /// It works in this round now.
+    /// It entered a round.
     Entered {
         /// The round.
         round: u32,
-        /// Whom it takes for its leader, if there is one.
+        /// The node that it believes to be the leader, if any.
         leader: Option<NodeId>,
     },
-    /// It accepted the result of an operation that it asked for.
+    /// It accepted the result of its own request.
     Answered {
         /// The operation.
         op: Op,
@@ -60,31 +60,31 @@ pub enum Claim {
         result: u64,
         /// How many nodes gave it that result.
         by: u32,
-        /// Whether they may have given it before the operation is executed for good.
+        /// Whether the replies may be tentative: sent before the operation was committed.
         early: bool,
     },
-    /// It is done with an operation that it asked for, without its answer.
+    /// It ended its own request without a response.
     Failed {
         /// The operation.
         op: Op,
-        /// Whether it took a default in place of the answer; else it gave up.
+        /// Whether it used a fallback response; otherwise it gave up.
         degraded: bool,
     },
-    /// It did the work of an operation.
+    /// It processed an operation.
     Worked {
         /// The operation.
         op: Op,
     },
-    /// It sets its clock, which counts microseconds.
+    /// It set its clock; readings are in microseconds.
     SetClock {
         /// What it read before.
         before: i64,
         /// What it reads now.
         after: i64,
-        /// How far off it may be then, if the node knows.
+        /// The error bound of the new reading, if the node knows it.
         within: Option<Span>,
     },
-    /// It takes a node for faulty from now on, or no longer.
+    /// It started or stopped suspecting a node.
     Suspects {
         /// The node.
         node: NodeId,
@@ -93,26 +93,26 @@ pub enum Claim {
     },
     /// It votes for a leader.
     Voted {
-        /// The round that is to be led.
+        /// The round of the election.
         round: u32,
-        /// For whom.
+        /// The candidate that it votes for.
         candidate: NodeId,
     },
-    /// It deletes what it had from a slot on.
+    /// It truncated its log from a slot on.
     Erased {
-        /// Round, slot and digest of the first that goes.
+        /// Round, slot and digest of the first deleted entry.
         label: Label,
     },
 }
 
-/// The results of operations that were executed together; a single one takes no memory of its own.
+/// The results of a batch of operations; a single result needs no allocation.
 pub type Results = SmallVec<[u64; 1]>;
 
-/// What those who run a cluster tell its leader to do with it.
+/// An administrative command from the operator to the cluster's leader.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Command {
-    /// To let this node lead in its place.
+    /// Transfer leadership to this node.
     HandOver(NodeId),
-    /// To go on with these members.
+    /// Change the membership to these nodes.
     Members(Rc<[NodeId]>),
 }

@@ -1,4 +1,4 @@
-//! A node's place in the cluster, and what only it can sign.
+//! A node's identity and configuration, and the types that model authentication and signatures.
 
 use super::NodeId;
 use crate::engine::base::quorum::Quorums;
@@ -9,12 +9,12 @@ use crate::engine::network::latency::{Latency, Regions};
 use crate::engine::scenario::Scenario;
 use std::rc::Rc;
 
-/// The authenticated sender of a message: proof that it said what it said.
+/// The authenticated sender of a message: proof of who sent it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct AuthenticatedSender(NodeId);
 
 impl AuthenticatedSender {
-    /// Only the simulation stamps senders, and a seat its own votes.
+    /// Crate-private, so that a protocol cannot forge another node's identity.
     pub(crate) const fn new(sender: NodeId) -> Self {
         Self(sender)
     }
@@ -26,7 +26,7 @@ impl AuthenticatedSender {
     }
 }
 
-/// A body with its author's signature; anyone may pass it on, nobody may alter it.
+/// A body with its author's signature; any node may forward it, and none can alter it.
 #[derive(Clone, Debug)]
 pub struct Signed<T> {
     by: NodeId,
@@ -47,26 +47,26 @@ impl<T> Signed<T> {
     }
 }
 
-/// A node's place in the cluster, and what it is told about it.
+/// A node's identity and its static knowledge of the cluster.
 #[derive(Clone, Debug)]
 pub struct NodeContext<S> {
     id: NodeId,
-    /// Who takes part.
+    /// The cluster's membership.
     pub cast: Membership,
-    /// Sizes that count as enough.
+    /// The quorum sizes.
     pub quorums: Quorums,
     /// The system's settings from the scenario.
     pub settings: S,
-    /// What the work of operations is drawn from, for parts of one that are drawn apart.
+    /// The service time distribution, for subtasks whose times are drawn separately.
     pub effort: ServiceTime,
-    /// Where nodes are, if that is known: a node is told how far others are, it does not measure it.
+    /// The nodes' regions, if any: a node is given its distance to others and does not measure it.
     regions: Option<Rc<Regions>>,
     #[cfg(feature = "flaws")]
     flaw: Option<&'static str>,
 }
 
 impl<S> NodeContext<S> {
-    /// A seat for node `id` in a run of `scenario`; the simulation hands out one each.
+    /// The context of node `id` in a run of `scenario`; the simulation creates one per node.
     pub(crate) fn new(id: NodeId, scenario: &Scenario, settings: S) -> Self {
         Self {
             id,
@@ -83,7 +83,7 @@ impl<S> NodeContext<S> {
         }
     }
 
-    /// The seat of node `id` among so many nodes of the first role, for tests of one node alone.
+    /// The context of node `id` among `nodes` nodes of the first role, for single-node tests.
     #[cfg(test)]
     pub(crate) fn among(id: u16, nodes: u16, settings: S) -> Self {
         let usual = Scenario::default();
@@ -94,20 +94,20 @@ impl<S> NodeContext<S> {
         Self::new(NodeId(id), &scenario, settings)
     }
 
-    /// The node that sits here.
+    /// This node's ID.
     #[must_use]
     pub const fn id(&self) -> NodeId {
         self.id
     }
 
-    /// How long a message to another node takes at least; nothing where no place is nearer than another.
+    /// The minimum latency to another node; zero unless the latency model has regions.
     #[must_use]
     pub fn way(&self, to: NodeId) -> Span {
         let regions = self.regions.as_ref();
         regions.map_or(Span::ZERO, |regions| regions.way(self.id, to))
     }
 
-    /// The stamp under this node's own votes.
+    /// This node as an authenticated sender, for counting its own votes.
     #[must_use]
     pub const fn stamp(&self) -> AuthenticatedSender {
         AuthenticatedSender(self.id)
@@ -122,14 +122,14 @@ impl<S> NodeContext<S> {
         }
     }
 
-    /// Whether the protocol is to make this mistake here; never outside of tests.
+    /// Whether the named deliberate bug is enabled; always false outside tests.
     #[cfg(feature = "flaws")]
     #[must_use]
     pub fn flawed(&self, name: &str) -> bool {
         self.flaw == Some(name)
     }
 
-    /// Whether the protocol is to make this mistake here; never outside of tests.
+    /// Whether the named deliberate bug is enabled; always false outside tests.
     #[cfg(not(feature = "flaws"))]
     #[must_use]
     #[inline]
@@ -137,7 +137,7 @@ impl<S> NodeContext<S> {
         false
     }
 
-    /// Whether this node does more than ask.
+    /// Whether this node is a server, that is, not a pure client.
     #[must_use]
     pub const fn serves(&self) -> bool {
         !self.cast.is_client(self.id)

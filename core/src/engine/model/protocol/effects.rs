@@ -1,34 +1,34 @@
-//! What a step leaves behind, and where. A node learns nothing by leaving it.
+//! The effects of a protocol step, and the write-only sink that receives them.
 
 use super::{Claim, Label, NodeId, Protocol, Resource, Rule, To};
 use crate::engine::base::time::Span;
 use crate::engine::trace::annotation::Annotation;
 
-/// What a node leaves behind after a step, in order.
+/// An output of a step; effects are applied in the order emitted.
 #[derive(Clone, Debug)]
 pub enum Effect<P: Protocol> {
-    /// One message, in one copy for each recipient.
+    /// Send a message, one copy to each recipient.
     Send(To, P::Msg),
-    /// Start, or start again, this timer.
+    /// Start or restart this timer.
     SetTimer(P::Timer, Span),
-    /// Stop this timer, if it runs.
+    /// Cancel this timer, if it is running.
     CancelTimer(P::Timer),
-    /// A piece of work that keeps a resource of usual speed busy so long.
+    /// Work that occupies a resource for this long at normal speed.
     Work(P::Timer, Span, Resource),
-    /// Something that promises are held against.
+    /// A claim for the property checkers.
     Claim(Claim),
-    /// The rule that made the step, and what it was applied to.
+    /// The rule that caused the step, and what it was applied to.
     Because(&'static Rule, Label),
-    /// Something for pictures of the whole run; nothing follows from it.
+    /// An annotation for whole-run charts; it does not affect the run.
     Note(Annotation),
 }
 
-/// Where a step leaves its effects: the engine carries them out, and a `Vec<Effect<P>>` keeps them.
+/// The sink for a step's effects: the engine executes them, and a `Vec<Effect<P>>` records them.
 pub type Out<'a, P> = dyn Effects<P> + 'a;
 
-/// What a node can do; each is one [`Effect`].
+/// The actions available to a node; each emits one [`Effect`].
 pub trait Effects<P: Protocol> {
-    /// Sends `msg` to whom `to` names.
+    /// Sends `msg` to the destination `to`.
     fn send_to(&mut self, to: To, msg: P::Msg);
 
     /// Sends `msg` to one node.
@@ -36,15 +36,15 @@ pub trait Effects<P: Protocol> {
         self.send_to(To::One(to), msg);
     }
 
-    /// Sends `msg` to each node of the first role but the sender.
+    /// Sends `msg` to all nodes of the first role, except the sender.
     fn multicast(&mut self, msg: P::Msg) {
         self.send_to(To::Role(0), msg);
     }
 
-    /// Leaves a piece of work to the machine; [`Input::Done`](super::Input::Done) says that it is done.
+    /// Submits work to the machine; [`Input::Done`](super::Input::Done) signals its completion.
     fn work(&mut self, piece: P::Timer, span: Span, on: Resource);
 
-    /// Starts `timer`, again if it runs.
+    /// Starts `timer`, or restarts it if it is running.
     fn set_timer(&mut self, timer: P::Timer, span: Span);
 
     /// Stops `timer`.
@@ -53,10 +53,10 @@ pub trait Effects<P: Protocol> {
     /// Asserts a fact about the node itself.
     fn claim(&mut self, claim: Claim);
 
-    /// Names the rule that made this step.
+    /// Records the rule that caused this step.
     fn because(&mut self, rule: &'static Rule, label: Label);
 
-    /// Notes something for pictures of the whole run. It is no event, and changes nothing.
+    /// Records an annotation for whole-run charts. It is not an event and does not affect the run.
     fn note(&mut self, annotation: Annotation);
 }
 
@@ -91,7 +91,7 @@ impl<P: Protocol> Effects<P> for Vec<Effect<P>> {
 }
 
 impl<P: Protocol> Effect<P> {
-    /// Leaves what was kept somewhere else.
+    /// Replays a recorded effect into `out`.
     pub(crate) fn leave(self, out: &mut Out<P>) {
         match self {
             Self::Send(to, msg) => out.send_to(to, msg),

@@ -1,4 +1,4 @@
-//! An event that the script places at a node: its names, its recipients and their arrival times.
+//! Scripted events: the names, recipients and arrival times of an `event` action.
 
 use super::NodeId;
 use crate::engine::base::time::{Span, Time};

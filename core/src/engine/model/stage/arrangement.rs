@@ -1,4 +1,4 @@
-//! Where a system's cards stand in relation to each other; the page fits that to its stage.
+//! The logical layout of a system's cards: tiers, groups and links, which the page fits to size.
 
 use crate::engine::model::membership::{Membership, Place};
 use crate::engine::model::protocol::NodeId;
@@ -7,7 +7,7 @@ use std::ops::Range;
 /// More clients than this share one card.
 const SEPARATE_CLIENTS: usize = 2;
 
-/// The places of all cards. Every node is in exactly one [`Slot`].
+/// The layout of all cards. Every node is in exactly one [`Slot`].
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Arrangement {
     /// How the tiers follow each other.
@@ -18,10 +18,10 @@ pub struct Arrangement {
     pub links: Option<Vec<Link>>,
 }
 
-/// How tiers follow each other. The page turns them where the other direction shows more.
+/// The direction of the tiers. The page rotates them if the other direction shows more.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Flow {
-    /// The last tier is a ring, and the others stand beside it.
+    /// The last tier is a ring, and the others are beside it.
     #[default]
     Ring,
     /// From left to right.
@@ -30,7 +30,7 @@ pub enum Flow {
     Down,
 }
 
-/// Cards that stand together.
+/// Cards that are placed together.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Group {
     /// The name on a frame around them, such as `rack 1`; without one there is no frame.
@@ -39,12 +39,12 @@ pub struct Group {
     pub slots: Vec<Slot>,
 }
 
-/// The place of one card.
+/// The position of one card.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Slot {
     /// One node, or several that share the card until it is opened.
     pub nodes: Vec<NodeId>,
-    /// The width in pixels at which all its texts fit: 16 of padding, and about 6.5 for a character.
+    /// The width in pixels that fits all its texts: 16 of padding, and about 6.5 per character.
     pub width: u16,
 }
 
@@ -53,7 +53,7 @@ pub struct Slot {
 pub struct Link {
     /// Its ends.
     pub ends: (NodeId, NodeId),
-    /// What stands at it, such as its latency; may be empty.
+    /// Its label, such as its latency; may be empty.
     pub label: String,
 }
 
@@ -111,7 +111,7 @@ impl Arrangement {
         Self { flow, tiers, links }
     }
 
-    /// What the [`Place`] of each role says: a ring if any stands in one, and rows otherwise.
+    /// The layout given by each role's [`Place`]: a ring if any role uses one, and rows otherwise.
     #[must_use]
     pub fn of_roles(cast: &Membership) -> Self {
         const WIDTH: u16 = 150;

@@ -40,20 +40,20 @@ impl Card {
     }
 }
 
-/// One widget of a card. A text that has nothing to say is empty.
+/// One widget of a card. Unused texts are empty.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Row {
     /// A line of small text, and a note at its right end.
     Line(Text, Text),
     /// A value in large type, such as `x = 7`, and a note at its right end.
     Value(Text, Text),
-    /// Log entries, blocks, keys or places in a queue.
+    /// Log entries, blocks, keys or queue positions.
     Cells(Cells),
     /// A bar: a timeout, a time to live, progress, suspicion.
     Meter {
         /// What it measures, at its left.
         label: Text,
-        /// How full it is, from 0 to 1; `None` while it does not run.
+        /// How full it is, from 0 to 1; `None` while it is inactive.
         level: Option<f32>,
         /// The colour of the bar.
         tone: Tone,
@@ -118,37 +118,37 @@ impl Row {
     }
 }
 
-/// A row of cells. Those that find no room are counted: `+12`.
+/// A row of cells. Those that do not fit are shown as a count: `+12`.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Cells {
-    /// What they are, at their left; it is left out where there is no room.
+    /// The label at their left; omitted if it does not fit.
     pub label: Text,
     /// The cells, in order. A hundred are more than any card shows.
     pub cells: Vec<Cell>,
     /// How many more there are, which `cells` leaves out.
     pub more: usize,
-    /// A note at their right; it stands alone while there are no cells: `empty`.
+    /// A note at their right; shown alone while there are no cells: `empty`.
     pub note: Text,
     /// How many lines they take beyond the first.
     pub extra_lines: u8,
     /// Whether the last cells matter most, as in a log, and not the first, as in a queue.
     pub keep_last: bool,
-    /// Whether there is room above the cells for their [`Cell::heading`].
+    /// Whether to reserve space above the cells for their [`Cell::heading`].
     pub headings: bool,
-    /// Whether there is room below the cells for their [`Cell::level`].
+    /// Whether to reserve space below the cells for their [`Cell::level`].
     pub levels: bool,
 }
 
-/// One log entry, block, key or place in a queue.
+/// One log entry, block, key or queue position.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Cell {
-    /// What stands in it, in a few characters. Cells without a text are narrow.
+    /// Its content, in a few characters. Cells without a text are narrow.
     pub text: Text,
     /// What it is, for screen readers and the inspector: `entry 4, term 2, committed`.
     pub description: String,
     /// Its colour.
     pub hue: Hue,
-    /// How firm it is.
+    /// Whether it is final, tentative or empty.
     pub fill: Fill,
     /// What identifies it in its row. A cell that has a key is highlighted when it changes.
     pub key: Option<u64>,
@@ -161,7 +161,7 @@ pub struct Cell {
 }
 
 impl Cell {
-    /// A cell with a text in it, and what that means.
+    /// A cell with a text and a description.
     #[must_use]
     pub fn new(text: impl Into<Text>, hue: Hue, fill: Fill, description: String) -> Self {
         Self {
@@ -174,7 +174,7 @@ impl Cell {
     }
 }
 
-/// How firm the content of a cell is.
+/// Whether the content of a cell is final, tentative or empty.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Fill {
     /// Filled with its colour: committed, stored, done.
@@ -230,7 +230,7 @@ pub struct Dial {
     pub note: Text,
 }
 
-/// A few words on the stage.
+/// A short text on the stage.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Text {
     /// The words. Where they do not fit, clauses after ` · ` are dropped from the end.
@@ -300,7 +300,7 @@ impl From<&str> for Text {
     }
 }
 
-/// What the colour of a text or a bar says.
+/// The semantic colour of a text or a bar.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Tone {
     /// Nothing special.

@@ -1,4 +1,4 @@
-//! What the stage shows of a system that says nothing about it: the sketches of its nodes.
+//! The default stage of a system without its own visuals, derived from node summaries.
 
 use super::{Arrangement, Card, Figure, Headline, Hue, MessageLabel, Row, Text, Tone, Visuals};
 use crate::engine::model::protocol::NodeId;
@@ -8,7 +8,7 @@ use crate::t;
 use serde_json::Value;
 
 impl dyn World {
-    /// The facts of a node's portrait as an object, with `_` for the spaces in their names.
+    /// A node's facts as a JSON object, with `_` for the spaces in their names.
     #[must_use]
     pub fn default_state(&self, node: NodeId) -> Value {
         let field = |(name, fact): (&str, String)| {
@@ -81,7 +81,7 @@ impl dyn World {
         Card::titled(Text::from(role.counted(count)).or(short))
     }
 
-    /// The votes that a node holds of those it needs for its next step, in the colour of their type.
+    /// A node's votes out of those needed for its next step, in the colour of their message type.
     #[must_use]
     pub fn votes_row(&self, node: NodeId) -> Row {
         let (sketch, kinds) = (self.sketch(node), self.kinds());
@@ -124,7 +124,7 @@ impl dyn World {
     }
 }
 
-/// The stage of a world whose nodes cannot be seen.
+/// The default stage, for a world whose typed node state is not accessible.
 impl Visuals for &dyn World {
     fn arrangement(&self) -> Arrangement {
         Arrangement::of_roles(&self.scenario().cast)

@@ -1,4 +1,4 @@
-//! Cards and figures in words, for screen readers and the inspector.
+//! Text alternatives for cards and figures, for screen readers and the inspector.
 
 use super::{Card, Cell, Cells, Headline, Row, Text};
 use crate::engine::base::time::Span;
@@ -19,7 +19,7 @@ pub fn duration(span: Span) -> String {
     format!("{} {unit}", decimal(value, digits))
 }
 
-/// The parts that say something, with a separator between them.
+/// Joins the non-empty parts with a separator.
 fn joined(parts: &[&str], separator: &str) -> String {
     let mut parts = parts.to_vec();
     parts.retain(|part| !part.is_empty());

@@ -1,4 +1,4 @@
-//! Workloads are drawn by name, keep to their rates, and skew as they say.
+//! Tests of workload generation: reproducible draws, arrival rates and key skew.
 
 use super::*;
 use crate::engine::model::knob::Value;

@@ -3,17 +3,17 @@
 //! `xtask` includes this file by its path, so that it need not compile the core. It must therefore
 //! use nothing but the standard library.
 
-/// By what a catalogue knows an English text: FNV-1a, 32 bits.
+/// The catalogue key of an English text: its 32-bit FNV-1a hash.
 #[must_use]
 pub fn digest(english: &str) -> u32 {
     let mix = |digest: u32, byte: u8| (digest ^ u32::from(byte)).wrapping_mul(0x0100_0193);
     english.bytes().fold(0x811c_9dc5, mix)
 }
 
-/// A catalogue as `speak` takes it, of pairs of English and what it is in another language.
+/// Encodes pairs of English text and translation as a catalogue for `speak`.
 ///
 /// # Errors
-/// Names two English texts that cannot be told apart.
+/// Names two English texts whose hashes collide.
 pub fn catalogue(pairs: &[(&str, &str)]) -> Result<Vec<u8>, String> {
     let mut sorted: Vec<_> = pairs.iter().map(|pair| (digest(pair.0), pair)).collect();
     sorted.sort_unstable_by_key(|(key, _)| *key);

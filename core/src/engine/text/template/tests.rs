@@ -1,4 +1,4 @@
-//! Templates are filled in, and what is told comes back.
+//! Tests of template rendering and of the values that it reports.
 
 use super::*;
 use crate::engine::scenario::Scenario;
