@@ -20,7 +20,7 @@ pub(super) const SERVERS: usize = 0;
 /// The spec of Echo; omitted fields take their defaults from [`Spec::bare`].
 pub const SPEC: &Spec = &Spec {
     title: "Echo",
-    says: "Clients say something, and servers say it again.",
+    says: "Clients send a value, and servers send it back.",
     source: "Postel, Echo protocol, RFC 862, 1983",
     roles: &[
         Role {
@@ -36,8 +36,8 @@ pub const SPEC: &Spec = &Spec {
         Role::CLIENT,
     ],
     kinds: &[
-        Kind::new("ping", 'P', About::Request, "asks for an echo"),
-        Kind::new("pong", 'E', About::Request, "says again what was asked"),
+        Kind::new("ping", 'P', About::Request, "requests an echo"),
+        Kind::new("pong", 'E', About::Request, "returns the requested value"),
     ],
     rules: &[&ASK, &ECHO, &ACCEPT],
     words: Words {
@@ -48,14 +48,14 @@ pub const SPEC: &Spec = &Spec {
         Knob::setting(
             "timeout_ms",
             "Timeout",
-            "How long a client waits for an echo before it asks the next server.",
+            "How long a client waits for an echo before it retries with the next server.",
             KnobType::Period,
             DefaultValue::Ms(300),
         ),
         Knob::setting(
             "in_turn",
             "In turn",
-            "Each request begins at the next server; if not, all begin at the first.",
+            "Round robin: each request starts at the next server. If off, all start at the first.",
             KnobType::Flag,
             DefaultValue::Flag(true),
         ),
@@ -67,7 +67,7 @@ pub const SPEC: &Spec = &Spec {
 
 pub(super) const ASK: Rule = Rule {
     name: "ask",
-    says: "{Who} asks the server whose turn it is, and the next where no echo comes in time.",
+    says: "{Who} sends its request to a server, and to the next one after a timeout.",
     source: "Echo",
     about: About::Request,
     news: false,
@@ -75,7 +75,7 @@ pub(super) const ASK: Rule = Rule {
 
 pub(super) const ECHO: Rule = Rule {
     name: "echo",
-    says: "{Who} says again what it is asked.",
+    says: "{Who} returns the value that it received.",
     source: "RFC 862",
     about: About::Request,
     news: false,
@@ -83,7 +83,7 @@ pub(super) const ECHO: Rule = Rule {
 
 pub(super) const ACCEPT: Rule = Rule {
     name: "accept",
-    says: "{Who} takes the first echo that it hears.",
+    says: "{Who} accepts the first echo that it receives.",
     source: "Echo",
     about: About::Request,
     news: false,
@@ -92,7 +92,7 @@ pub(super) const ACCEPT: Rule = Rule {
 const WRONG_ECHO: Behaviour = Behaviour {
     name: "wrong-echo",
     title: "Wrong echo",
-    says: "Says something else than it was asked.",
+    says: "Returns a wrong value.",
     by: NodeFilter::Serving,
     knobs: &[TO, PER_MILLE],
     plan: |scope| rule(scope, ByzantineAct::Lie("wrong-echo")),
@@ -100,14 +100,12 @@ const WRONG_ECHO: Behaviour = Behaviour {
 
 const TRUE_ECHO: Property = Property {
     name: "true-echo",
-    says: "What a client accepts is what it asked.",
+    says: "A client accepts only the value that it sent.",
     source: "RFC 862",
     gravity: 8,
     given: |assumptions| match assumptions.liars {
         0 => Guarantee::Promised,
-        _ => {
-            Guarantee::NotNow("A client believes the first echo, and a traitor may give it.".into())
-        }
+        _ => Guarantee::NotNow("A Byzantine server may send the first echo.".into()),
     },
     hears: &[ClaimFilter::Answered],
     judge: |_| Box::new(TrueEcho),
@@ -132,7 +130,7 @@ impl Checker for TrueEcho {
                 sequence: 0,
                 values: vec![op.to_string()],
                 says: format!(
-                    "{} took something else for the echo of {op}",
+                    "{} accepted a wrong echo for {op}",
                     context.cast.name(op.client)
                 ),
             });
