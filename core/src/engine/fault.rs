@@ -1,9 +1,9 @@
-//! What can go wrong, as data: the forms of orders, and how a scenario spells them.
+//! Fault injection: script actions and Byzantine behaviours, described as data.
 //!
-//! A [`Fault`] describes itself: its name, its knobs, what they mean and what it
-//! does. Scenario reader, forms on screen, links and tests read this
-//! description, so a new fault is one file in `faults/` and its line in the
-//! registry. A [`Behaviour`] is the same for what a traitor does.
+//! A [`Fault`] describes itself: its name, its knobs (parameters), their meaning and its effect.
+//! The scenario parser, forms, links and tests all read this description, so a new fault is one
+//! file in `fault/actions/` and one line in [`actions::ALL`]. A [`Behaviour`] does the same for
+//! what a Byzantine node does.
 
 pub mod actions;
 pub mod behaviours;
@@ -20,7 +20,7 @@ use crate::t;
 pub use crate::engine::network::{Network, NodeAction};
 pub use sentence::{Sending, sentence};
 
-/// One thing that can be ordered at an instant.
+/// A type of script action: a fault, or an input such as a request.
 #[derive(Debug)]
 pub struct Fault {
     /// Its name in the script's `do`.
@@ -29,63 +29,64 @@ pub struct Fault {
     pub title: &'static str,
     /// The same as a noun: "the crash".
     pub noun: &'static str,
-    /// What it does to the run, in a sentence.
+    /// Its effect on the run, in one sentence.
     pub says: &'static str,
-    /// An order of it, by its values: a template of [`say`](crate::engine::text::template::say), whose fields are the
-    /// knobs; [`sentence`] says which others there are.
+    /// The sentence for an action with these arguments: a template for
+    /// [`say`](crate::engine::text::template::say). Its fields are the knobs, and a few more that
+    /// [`sentence()`] adds.
     pub tells: fn(&Args) -> &'static str,
-    /// That such an order is over; empty if it does not last.
+    /// The template for the end of such an action; empty if it has no duration.
     pub ends: fn(&Args) -> &'static str,
     /// Which family it belongs to.
     pub family: Family,
-    /// What may be set about it.
+    /// Its parameters.
     pub knobs: &'static [Knob],
-    /// Whether it lasts, so that it may be given an end and be healed.
+    /// Whether it has a duration, so that it can be given an end time and be healed.
     pub lasts: bool,
-    /// Whether it can do anything to a system; readers refuse it and menus hide it where it cannot.
+    /// Whether it applies to a system; if not, the parser rejects it and menus hide it.
     pub fits: fn(&Spec) -> bool,
-    /// Refuses values that are fine each by itself and do not go together.
+    /// Rejects arguments that are valid individually but not in combination.
     pub check: fn(&Args) -> Result<(), ValidationError>,
-    /// Carries it out.
+    /// Applies it to the network, and returns what the simulation must do to nodes.
     pub apply: fn(&Scope<'_>, &mut Network) -> Option<NodeAction>,
 }
 
-/// The families of failure, as courses name them.
+/// The families of failure, as textbooks name them.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Family {
-    /// A node stops, comes back, or says nothing.
+    /// A node crashes, restarts or falls silent.
     Node,
     /// Messages are lost.
     Omission,
-    /// Things take too long.
+    /// Messages, clocks or processors violate their timing.
     Timing,
-    /// The network falls apart.
+    /// The network is partitioned, or a link fails.
     Partition,
-    /// A node lies.
+    /// A node deviates from the protocol arbitrarily.
     Byzantine,
     /// Not a failure: a request, or the end of failures.
     Control,
 }
 
-/// What a traitor does.
+/// A behaviour of a Byzantine node.
 #[derive(Debug)]
 pub struct Behaviour {
     /// Its name in the scenario.
     pub name: &'static str,
     /// A title for menus.
     pub title: &'static str,
-    /// What the traitor does, in a sentence.
+    /// What the Byzantine node does, in one sentence.
     pub says: &'static str,
-    /// Who can do it, of those that can be corrupted.
+    /// Which of the corruptible nodes can have it.
     pub by: NodeFilter,
-    /// What may be set about it.
+    /// Its parameters.
     pub knobs: &'static [Knob],
-    /// Turns the settings into what the simulation carries out.
+    /// Turns the arguments into a plan that the simulation executes.
     pub plan: fn(&Scope<'_>) -> crate::engine::network::ByzantinePlan,
 }
 
 impl Behaviour {
-    /// What the traitor does, to be said after "it".
+    /// What the Byzantine node does, as a phrase that follows "it".
     #[must_use]
     pub fn does(&self) -> String {
         let first = t(self.says).split(". ").next().unwrap_or_default();
@@ -93,16 +94,16 @@ impl Behaviour {
     }
 }
 
-/// What an order may know when it is carried out.
+/// The context in which a script action is applied.
 #[derive(Clone, Copy, Debug)]
 pub struct Scope<'a> {
-    /// Its values.
+    /// Its arguments.
     pub args: &'a Args,
     /// Its index in the script.
     pub order: u32,
-    /// Who takes part.
+    /// The nodes and their roles.
     pub cast: &'a Membership,
-    /// When it is carried out.
+    /// The current time.
     pub now: Time,
     /// The system that runs, to turn names into indices.
     pub spec: &'static Spec,
@@ -119,28 +120,28 @@ impl Scope<'_> {
     }
 }
 
-/// An entry of the script: what is done, when, and until when.
+/// A script action: a fault with its arguments, start time and optional end time.
 #[derive(Clone, Debug)]
 pub struct FaultInjection {
     /// When it takes effect.
     pub at: Time,
-    /// When it is undone, if ever.
+    /// When it ends, if ever.
     pub until: Option<Time>,
-    /// What it is.
+    /// Its type.
     pub fault: &'static Fault,
-    /// With which values.
+    /// Its arguments.
     pub args: Args,
 }
 
 impl FaultInjection {
-    /// What it makes `node` do as a traitor, if it does.
+    /// The name of the Byzantine behaviour that it gives to `node`, if any.
     #[must_use]
     pub fn corrupts(&self, node: NodeId) -> Option<&'static str> {
         let behaviour = self.args.name("behaviour")?;
         (self.args.node("node") == Some(node)).then_some(behaviour)
     }
 
-    /// Whether it damages messages of any node, and no checksum shows it: then anybody may seem to lie.
+    /// Whether it corrupts all nodes' messages without a checksum, so that any may seem Byzantine.
     #[must_use]
     pub fn spoils_all(&self) -> bool {
         let unchecked = self.args.0.contains_key("checksum") && !self.args.flag("checksum");

@@ -1,9 +1,9 @@
-//! The state of the world between nodes: which faults lie over which links now.
+//! The network model: the link, clock and machine faults in effect, and the fate of each packet.
 //!
-//! Faults lay rules here; the network asks for a verdict on every packet. All of
-//! it is plain data, so that a snapshot is a clone. Chance is named by the order
-//! that rolls the dice, the link, and the packet's number there: one fault's
-//! dice do not depend on another's.
+//! Faults install rules here, and the simulation asks for the fate of every packet. All state is
+//! plain data, so a snapshot is a clone. Random draws are keyed by the script action, the link and
+//! the packet's number on that link, so one fault's draws do not depend on another's. Fields and
+//! parameters named `order` hold the index of an action in the script.
 
 use crate::engine::base::rng::{Rng, Stream, mix};
 use crate::engine::base::time::{Span, Time};
@@ -24,7 +24,7 @@ pub use node_action::{MessagePattern, NodeAction, Tampering};
 pub use partitions::Partition;
 pub use queues::{Queue, QueueAt};
 
-/// A packet at the moment when a verdict on it is asked for.
+/// A packet whose fate is to be decided.
 #[derive(Clone, Copy, Debug)]
 pub struct Packet {
     /// Sender.
@@ -33,73 +33,73 @@ pub struct Packet {
     pub to: NodeId,
     /// Index of its kind.
     pub kind: u8,
-    /// How many packets went this way before it.
+    /// How many packets preceded it on this link.
     pub count: u32,
 }
 
-/// What becomes of a packet as it leaves.
+/// The fate of a packet, decided when it is sent.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct PacketFate {
     /// Why it is lost, if it is.
     pub lost: Option<DropReason>,
-    /// How much later it comes.
+    /// Its added delay.
     pub extra: Span,
-    /// A second copy, that much later.
+    /// If it is duplicated, the duplicate's further delay.
     pub duplicate: Option<Span>,
-    /// Held by this order until it ends.
+    /// The script action that holds it until that action ends, if any.
     pub held_by: Option<u32>,
-    /// Random bits to damage it with, where no checksum tells.
+    /// Random bits to corrupt it with, if it is corrupted undetected.
     pub garble: Option<u64>,
 }
 
-/// What becomes of a packet as it arrives.
+/// The fate of a packet on arrival.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Arrival {
-    /// The node takes it now.
+    /// It is delivered now.
     Taken,
-    /// It waits in the node's buffer until this instant.
+    /// It waits in the receive buffer until this instant.
     Waits(Time),
     /// It is lost.
     Lost(DropReason),
 }
 
-/// Everything that lies between the nodes at present.
+/// The network, clock, machine and load faults currently in effect.
 #[derive(Clone, Debug)]
 pub struct Network {
     seed: u64,
     fault_free: bool,
     buffers: bool,
     rules: Vec<LinkRule>,
-    /// The dice of each rule: those of its order.
+    /// Per rule, the random number generator of its script action.
     dice: Vec<Rng>,
     partitions: Vec<Partition>,
     queues: Vec<Queue>,
-    /// Who is silenced, by which order.
+    /// Fail-silent nodes: script action and node.
     silenced: Vec<(u32, NodeId)>,
-    /// Whose clock runs too fast by how many millionths, by which order.
+    /// Clock drifts: script action, node, and rate in parts per million.
     drifts: Vec<(u32, NodeId, i64)>,
-    /// Clocks that ever were off.
+    /// The clocks that have ever drifted or been set.
     clocks: Vec<Clock>,
-    /// Whose machine runs at so many per mille of its speed, by which order.
+    /// Slow CPUs: script action, node, and speed in thousandths.
     weakened: Vec<(u32, NodeId, u32)>,
-    /// So many per mille as fast do operations come, by which order.
+    /// Load spikes: script action, and arrival rate in thousandths.
     surges: Vec<(u32, u32)>,
-    /// Orders under which machines break and are repaired.
+    /// The script actions that are causing random crashes.
     wears: Vec<u32>,
 }
 
-/// What a clock read at an instant; it goes on from there at its speed.
+/// A clock's reading at an instant, from which it advances at its own rate.
 #[derive(Clone, Copy, Debug, PartialEq)]
 struct Clock {
     node: NodeId,
     since: Time,
     reading: i64,
-    /// How far it was set ahead in all.
+    /// The sum of the offsets by which it was set.
     set: i64,
 }
 
 impl Clock {
-    /// What it reads now, at so many microseconds a second.
+    /// Its reading at `now`, given a rate in microseconds per second.
     const fn reading(&self, now: Time, speed: i64) -> i64 {
         let passed = now.0.saturating_sub(self.since.0) as i128 * speed as i128 / 1_000_000;
         self.reading.saturating_add(passed as i64)
@@ -127,14 +127,14 @@ impl Network {
         }
     }
 
-    /// Whether no verdict can be anything but a plain passage; asked before every multicast.
+    /// Whether no fault can affect a packet as it is sent; checked before every multicast.
     #[inline]
     #[must_use]
     pub const fn is_fault_free(&self) -> bool {
         self.fault_free
     }
 
-    /// Whether nothing lies over network, clocks, machines or arrivals.
+    /// Whether no network, clock, machine or load fault is active.
     #[must_use]
     pub fn quiet(&self) -> bool {
         self.fault_free
@@ -145,20 +145,20 @@ impl Network {
             && self.wears.is_empty()
     }
 
-    /// Whether arrivals need a verdict at all; asked before every delivery.
+    /// Whether any node has a finite receive buffer; checked before every delivery.
     #[inline]
     #[must_use]
     pub const fn buffers(&self) -> bool {
         self.buffers
     }
 
-    /// Lays a rule over some links.
+    /// Adds a link rule.
     pub fn lay(&mut self, rule: LinkRule) {
         self.rules.push(rule);
         self.settle();
     }
 
-    /// Lays a partition over the network; several may lie there at once.
+    /// Adds a partition; several may be active at once.
     pub fn part(&mut self, partition: Partition) {
         self.partitions.push(partition);
         self.settle();
@@ -170,45 +170,45 @@ impl Network {
         self.settle();
     }
 
-    /// Keeps a node from sending.
+    /// Makes a node fail-silent: it sends nothing.
     pub fn silence(&mut self, order: u32, node: NodeId) {
         self.silenced.push((order, node));
         self.settle();
     }
 
-    /// Lets a node's clock run too fast by so many millionths from now on; too slow if negative.
+    /// Makes a node's clock run fast by `millionths` from now on; slow if negative.
     pub fn drift(&mut self, order: u32, node: NodeId, millionths: i64, now: Time) {
         self.rebase(node, now, 0);
         self.drifts.push((order, node, millionths));
     }
 
-    /// Sets a node's clock ahead by so many microseconds; back if negative.
+    /// Sets a node's clock forward by `ahead` microseconds; back if negative.
     pub fn set_clock(&mut self, node: NodeId, ahead: i64, now: Time) {
         self.rebase(node, now, ahead);
     }
 
-    /// Lets a machine run at so many per mille of its speed.
+    /// Scales a machine's speed by `per_mille` thousandths.
     pub fn weaken(&mut self, order: u32, node: NodeId, per_mille: u32) {
         self.weakened.push((order, node, per_mille));
     }
 
-    /// Lets operations come so many per mille as fast.
+    /// Scales the arrival rate of requests by `per_mille` thousandths.
     pub fn surge(&mut self, order: u32, per_mille: u32) {
         self.surges.push((order, per_mille));
     }
 
-    /// Lets machines break and be repaired until the order ends.
+    /// Enables random crashes until the script action ends.
     pub fn wear(&mut self, order: u32) {
         self.wears.push(order);
     }
 
-    /// Whether machines still break under an order.
+    /// Whether a script action still causes random crashes.
     #[must_use]
     pub fn wears(&self, order: u32) -> bool {
         self.wears.contains(&order)
     }
 
-    /// The speed of a node's machine, in thousandths of its own.
+    /// The speed of a node's machine, in thousandths of its normal speed.
     #[must_use]
     pub fn strength(&self, node: NodeId) -> u64 {
         let own = self.weakened.iter().filter(|(_, who, _)| *who == node);
@@ -217,7 +217,7 @@ impl Network {
         })
     }
 
-    /// A distance between operations, as short as surges make it.
+    /// Scales an inter-arrival time by the active load spikes.
     #[must_use]
     pub fn hurried(&self, distance: Span) -> Span {
         let shorter = |span: u64, (_, per_mille): &(u32, u32)| {
@@ -234,7 +234,7 @@ impl Network {
         clock.map_or(now.0 as i64, |clock| clock.reading(now, self.speed(node)))
     }
 
-    /// That reading, and the one of a clock of the same speed that nobody sets.
+    /// A node's clock reading, and that of a monotonic clock: same rate, but never set.
     #[inline(always)]
     pub(crate) fn readings(&self, node: NodeId, now: Time) -> (i64, i64) {
         match self.clocks.is_empty() {
@@ -249,13 +249,13 @@ impl Network {
         (local, local.saturating_sub(self.set_ahead(node)))
     }
 
-    /// How far a node's clock was set ahead in all, in microseconds.
+    /// The sum of the offsets by which a node's clock was set, in microseconds.
     pub fn set_ahead(&self, node: NodeId) -> i64 {
         let clock = self.clocks.iter().find(|clock| clock.node == node);
         clock.map_or(0, |clock| clock.set)
     }
 
-    /// Goes on from a clock's present reading, `ahead` of it by so many microseconds.
+    /// Restarts a clock from its current reading plus `ahead` microseconds.
     fn rebase(&mut self, node: NodeId, now: Time, ahead: i64) {
         let reading = self.reading(node, now).saturating_add(ahead);
         let set = self.set_ahead(node).saturating_add(ahead);
@@ -276,7 +276,7 @@ impl Network {
         (MILLION + fast).max(1)
     }
 
-    /// Keeps what is asked before every message up to date.
+    /// Recomputes the cached flags and generators that are read for every message.
     fn settle(&mut self) {
         let dice = |order| Rng::new(mix(self.seed ^ mix(u64::from(order) + 1)), Stream::Loss);
         self.dice = self.rules.iter().map(|rule| dice(rule.order)).collect();
@@ -289,10 +289,10 @@ impl Network {
             && !leaving;
     }
 
-    /// The verdict on a packet that leaves now.
+    /// Decides the fate of a packet that is sent now.
     ///
-    /// It passes its sender's router first, then partitions, then link rules in
-    /// the order in which they were laid; the first loss decides.
+    /// It passes its sender's router first, then partitions, then link rules in the order in which
+    /// they were added; the first loss decides.
     pub fn judge(&mut self, now: Time, packet: &Packet) -> PacketFate {
         let mut verdict = PacketFate::default();
         if self.silent(packet.from) {
@@ -323,9 +323,9 @@ impl Network {
         verdict
     }
 
-    /// The first of these recipients whose next packet may get another verdict than a plain passage,
-    /// or their end. The sender is none of them, and not silenced; `count` says how many packets it
-    /// has sent to each.
+    /// The first recipient in `to` whose next packet a fault may affect, or the end of the range.
+    /// The sender is skipped and must not be silenced; `count` gives the number of packets that it
+    /// has sent to each recipient.
     #[inline(never)]
     pub(crate) fn first_touched(
         &self,
@@ -360,7 +360,7 @@ impl Network {
         others.find(touched).map_or(to.end, |first| first.0)
     }
 
-    /// How many messages a node's queue holds at `now`, and how many find room there; of several, the fullest.
+    /// The length and capacity of a node's queue at `now`; of several queues, the fullest.
     #[must_use]
     pub fn queue(&self, node: NodeId, at: QueueAt, now: Time) -> Option<(u64, u64)> {
         let own = self.queues.iter().filter(|queue| queue.holds(node, at));
@@ -368,7 +368,7 @@ impl Network {
         held.min_by_key(|(inside, capacity)| capacity - inside)
     }
 
-    /// The verdict on a packet that arrives now; `waited` if it was in the buffer already.
+    /// Decides the fate of a packet that arrives now; `waited` if it comes out of the buffer.
     pub fn arrive(&mut self, now: Time, packet: &Packet, waited: bool) -> Arrival {
         if waited {
             return Arrival::Taken;
@@ -387,7 +387,7 @@ impl Network {
         Arrival::Taken
     }
 
-    /// Whether a partition or a cut lies between two nodes.
+    /// Whether a partition, a link failure or total loss blocks the link from `from` to `to`.
     #[must_use]
     pub fn severed(&self, from: NodeId, to: NodeId) -> bool {
         self.partitions
@@ -396,19 +396,19 @@ impl Network {
             || self.rules.iter().any(|rule| rule.severs(from, to))
     }
 
-    /// What lies over links at present, oldest first; partitions are told by [`Self::side`].
+    /// The active link faults, oldest first; for partitions see [`Self::side`].
     #[must_use]
     pub fn impairments(&self) -> Vec<Impairment> {
         self.rules.iter().map(LinkRule::impairment).collect()
     }
 
-    /// Whether a node is kept from sending.
+    /// Whether a node is fail-silent.
     #[must_use]
     pub fn silent(&self, node: NodeId) -> bool {
         self.silenced.iter().any(|(_, who)| *who == node)
     }
 
-    /// How much later a node's messages leave, at least.
+    /// The minimum delay added to a node's outgoing messages.
     #[must_use]
     pub fn slowness(&self, node: NodeId) -> Span {
         let slowed = self.rules.iter().filter_map(|rule| rule.slows(node));
@@ -424,7 +424,7 @@ impl Network {
             .next()
     }
 
-    /// How long a span that a node's own clock measures takes in truth.
+    /// Converts a span on a node's own clock to real time.
     #[must_use]
     pub fn by_clock_of(&self, node: NodeId, span: Span) -> Span {
         if self.drifts.is_empty() {
@@ -435,7 +435,7 @@ impl Network {
         Span(u64::try_from(micros).unwrap_or(u64::MAX))
     }
 
-    /// Undoes one order, now.
+    /// Ends the faults of one script action.
     pub fn lift(&mut self, order: u32, now: Time) {
         self.keep_readings(now, |by| by == order);
         self.weakened.retain(|(by, _, _)| *by != order);
@@ -449,7 +449,7 @@ impl Network {
         self.settle();
     }
 
-    /// Clocks whose drift ends go on from what they read now.
+    /// Rebases the clocks whose drift ends, so that they continue from their current reading.
     fn keep_readings(&mut self, now: Time, ends: impl Fn(u32) -> bool) {
         let drifting: Vec<NodeId> = self
             .drifts
@@ -462,7 +462,7 @@ impl Network {
             .for_each(|node| self.rebase(node, now, 0));
     }
 
-    /// Ends all that lasts, now; the orders that ended, oldest first.
+    /// Ends all ongoing faults, and returns the indices of their script actions, ascending.
     pub fn heal(&mut self, now: Time) -> Vec<u32> {
         self.keep_readings(now, |_| true);
         let rules = self.rules.drain(..).map(|rule| rule.order);
@@ -489,7 +489,7 @@ impl Network {
 }
 
 impl PacketFate {
-    /// A cut lies on the way; `hold` keeps the packet until the cut ends.
+    /// Blocks the packet at a partition or failed link; with `hold` it waits until that fault ends.
     const fn cut_off(&mut self, order: u32, hold: bool) {
         match hold {
             true if self.held_by.is_none() => self.held_by = Some(order),

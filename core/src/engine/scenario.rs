@@ -1,4 +1,4 @@
-//! The scenario document: all that decides a run.
+//! The scenario document: the JSON input that fully determines a run.
 //!
 //! | field | means | left out |
 //! |---|---|---|
@@ -7,19 +7,19 @@
 //! | `cast` | how many nodes play each role, by the role's plural; numbered in the order of the roles | as the system says |
 //! | `nodes` | short for the one role that serves, where there is but one: pBFT's replicas, 1 to 1024 | 4 |
 //! | `clients` | short for the clients, 0 to 64; they come after all others | 1 |
-//! | `seed` | what all chance is drawn from, 0 to 2^53-1 | 1 |
+//! | `seed` | the random seed, 0 to 2^53-1 | 1 |
 //! | `quorum` | the votes that decide, 1 to n, in place of those of theory; a setting, for systems that have it | `null` |
-//! | `latency` | how long messages take: see `latency/document.rs` | uniform, 20 to 60 ms |
-//! | `workload` | what is asked: those knobs of `workload.rs` that the system takes | as the knobs say |
+//! | `latency` | how long messages take: see `network/latency/document.rs` | uniform, 20 to 60 ms |
+//! | `workload` | what is asked: those knobs of `model/workload.rs` that the system takes | as the knobs say |
 //! | `settings` | what may be set about the system: its knobs, which `quorumscope describe` prints | as the knobs say |
-//! | `script` | what is done to the run: see `faults/` | nothing |
+//! | `script` | what is done to the run: see `fault/actions/` | nothing |
 //! | `script[].at_ms` | when it is done | 0 |
 //! | `script[].do` | what is done; its own fields stand beside it | |
 //! | `script[].until_ms` | when it ends, if it is something that lasts | never |
 //! | `until_ms` | when the run ends at the latest | 20000 |
 //!
-//! Times are milliseconds with up to three decimals. Anything else is refused.
-//! A reader of a later version reads this one for ever.
+//! Times are milliseconds with up to three decimals. Anything else is rejected. Every later version
+//! of the parser must accept this version.
 
 use crate::engine::base::json;
 use crate::engine::base::problem::Problem;
@@ -45,26 +45,26 @@ pub use knob::write_value;
 /// The version of the document that is written.
 pub const VERSION: i64 = 1;
 
-/// A scenario, checked and with its defaults filled in.
+/// A validated scenario, with defaults filled in.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Scenario {
     /// The system that runs.
     pub spec: &'static Spec,
     /// How many nodes play each of its roles.
     pub cast: Membership,
-    /// What all chance is drawn from; at most 2^53 - 1, so that every reader of JSON keeps it.
+    /// The random seed; at most 2^53 - 1, so that every JSON parser represents it exactly.
     pub seed: u64,
-    /// How long messages take.
+    /// The latency model.
     pub latency: Latency,
-    /// What is asked, with its defaults filled in.
+    /// The workload, with defaults filled in.
     pub workload: Args,
-    /// The system's settings, with its defaults filled in.
+    /// The system's settings, with defaults filled in.
     pub settings: Args,
-    /// What is done to the run, in the order in which it was written.
+    /// The script actions, in document order.
     pub script: Vec<FaultInjection>,
     /// When the run ends at the latest.
     pub until: Time,
-    /// A mistake made on purpose, by name: tests must see it caught.
+    /// The name of a deliberately injected bug, which tests must detect.
     #[cfg(feature = "flaws")]
     pub flaw: Option<&'static str>,
 }
@@ -76,7 +76,7 @@ impl Default for Scenario {
 }
 
 impl Scenario {
-    /// A run of a system with all else as usual.
+    /// The default scenario of a system.
     #[must_use]
     pub fn of(spec: &'static Spec) -> Self {
         Self {
@@ -96,7 +96,7 @@ impl Scenario {
     /// Reads a document.
     ///
     /// # Errors
-    /// Refuses what is not JSON or not a scenario, and names the field.
+    /// Rejects invalid JSON or an invalid scenario, and names the field.
     pub fn parse(text: &str) -> Result<Self, Problem> {
         Self::from_value(&json::parse(text)?)
     }
@@ -104,12 +104,12 @@ impl Scenario {
     /// Reads a document that is JSON already.
     ///
     /// # Errors
-    /// Refuses what is not a scenario, and names the field.
+    /// Rejects an invalid scenario, and names the field.
     pub fn from_value(document: &Value) -> Result<Self, Problem> {
         read::scenario(document)
     }
 
-    /// Whether most fields of a document are a scenario's, or slips of those.
+    /// Whether at least half of a document's fields are scenario fields or misspellings of them.
     pub(crate) fn resembles(document: &Value) -> bool {
         read::resembles(document)
     }
@@ -120,13 +120,13 @@ impl Scenario {
         write::scenario(self, false)
     }
 
-    /// The document with its defaults left out: equal scenarios, equal text.
+    /// The canonical document, without defaults: equal scenarios give equal text.
     #[must_use]
     pub fn canonical(&self) -> Value {
         write::scenario(self, true)
     }
 
-    /// The vote counts in force, if the system decides by votes.
+    /// The quorum sizes in force, if the system uses quorums.
     #[must_use]
     pub fn quorums(&self) -> Option<Quorums> {
         self.spec
@@ -134,16 +134,16 @@ impl Scenario {
             .map(|count| count(&self.settings, &self.cast))
     }
 
-    /// The vote counts that its nodes are told: all of them where nothing is decided by votes.
+    /// The quorum sizes given to the nodes; unanimity if the system uses no quorums.
     #[must_use]
     pub fn votes(&self) -> Quorums {
         let all = || Quorums::unanimous(self.servers().into());
         self.quorums().unwrap_or_else(all)
     }
 
-    /// What a node does as a traitor by an instant, if it is one by then.
+    /// A node's Byzantine behaviour, if the script has given it one by an instant.
     ///
-    /// Of several behaviours one that is more than silence.
+    /// Of several behaviours, one other than `silent` is preferred.
     #[must_use]
     pub fn behaviour_of(&self, node: NodeId, by: Time) -> Option<&'static str> {
         let orders = self.script.iter().filter(|order| order.at <= by);
@@ -152,25 +152,25 @@ impl Scenario {
         Some(behaviours.find(|name| *name != "silent").unwrap_or(first))
     }
 
-    /// The nodes that the script turns into traitors by an instant, in the order of their numbers.
+    /// The nodes that the script has made Byzantine by an instant, in ascending order.
     pub fn traitors_by(&self, by: Time) -> impl Iterator<Item = NodeId> + '_ {
         let nodes = (0..self.total_nodes()).map(NodeId);
         nodes.filter(move |node| self.behaviour_of(*node, by).is_some())
     }
 
-    /// How many nodes do more than ask; they come first.
+    /// The number of servers, that is, of nodes other than clients; they are numbered first.
     #[must_use]
     pub const fn servers(&self) -> u16 {
         self.cast.servers()
     }
 
-    /// How many nodes only ask.
+    /// The number of clients.
     #[must_use]
     pub const fn clients(&self) -> u16 {
         self.cast.clients()
     }
 
-    /// How many nodes there are.
+    /// The total number of nodes.
     #[must_use]
     pub const fn total_nodes(&self) -> u16 {
         self.cast.total()

@@ -1,10 +1,11 @@
-//! The run itself: one queue, one step, every node on its own.
+//! The discrete-event simulator: one event queue, one step at a time, no state shared by nodes.
 //!
-//! What happens at one instant happens in this order: orders of the script that
-//! end, orders that begin (both in script order), and then queue entries in the
-//! order in which they were scheduled. Traces, hashes and links depend on it.
+//! Events at the same instant run in this order: script actions that end, script actions that begin
+//! (both in script order), and then queue entries in the order in which they were scheduled.
+//! Traces, hashes and links depend on it.
 //!
-//! All of it is compiled once; only [`nodes_of`], [`outlet`] and half of [`absorb`] are for each protocol.
+//! The engine is compiled once; only `nodes::typed`, `nodes::outlet`, `visuals` and half of
+//! `messages::absorb` are instantiated for each protocol.
 
 mod counters;
 mod item;
@@ -28,15 +29,16 @@ use run::Run;
 struct Simulation {
     run: Run,
     nodes: Box<dyn Nodes>,
-    /// Makes the nodes as they are at the beginning.
+    /// Creates the nodes in their initial state.
     open: fn(&Scenario) -> Box<dyn Nodes>,
 }
 
-/// Starts runs of a system: all that is compiled for it lies behind this.
+/// The factory for runs of a system; all code instantiated for its protocol is behind it.
 #[derive(Clone, Copy)]
 pub struct Start(fn(&Scenario) -> Box<dyn Nodes>);
 
-/// Starts runs under one protocol; what [`Spec::start`](crate::engine::model::spec::Spec) of each system is.
+/// The factory for protocol `P`: the value of a system's
+/// [`Spec::start`](crate::engine::model::spec::Spec::start).
 #[must_use]
 pub const fn start<P: Protocol>() -> Start {
     Start(TypedNodes::<P>::open)

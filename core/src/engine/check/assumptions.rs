@@ -1,6 +1,6 @@
-//! What can be expected of a run as it stands: who lies, forgets, is left, is together.
+//! Fault assumptions: which nodes are Byzantine, have lost state, are available and are connected.
 //!
-//! Promises say from this when theory gives them, and pages say why not.
+//! Properties derive from this whether theory guarantees them, and the page explains why not.
 
 use crate::engine::base::quorum::Quorums;
 use crate::engine::base::time::{Span, Time};
@@ -15,71 +15,71 @@ use crate::engine::text::template::{Fields, say};
 use crate::engine::world::World;
 use crate::{t, text};
 
-/// Among more nodes than this, only the sides of a partition are looked at.
+/// With more nodes than this, connectivity is derived from partition sides, not from each link.
 const MOST_PAIRS: usize = 128;
 
-/// Why theory gives nothing where messages of any node may be damaged and pass for true.
+/// Why nothing is guaranteed if any node's messages may be corrupted undetected.
 const SPOILT: &str =
     "Messages are corrupted in transit, and no checksum detects it: any node may appear Byzantine.";
 
-/// What may be hoped for of progress.
+/// Whether liveness is guaranteed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum LivenessExpectation {
-    /// It is promised.
+    /// Guaranteed.
     Promised,
-    /// Not as long as the network is cut.
+    /// Not guaranteed while the network is partitioned.
     NotWhileCut,
-    /// It is not promised.
+    /// Not guaranteed.
     None,
 }
 
-/// The nodes that serve by what can be expected of them, and what follows.
+/// The faults among the servers of a run, and the guarantees that remain.
 #[derive(Clone, Debug, PartialEq)]
 pub struct FaultAssumptions {
-    /// The vote counts; all nodes where nothing is decided by votes.
+    /// The quorum sizes; all nodes if the system uses no quorums.
     pub quorums: Quorums,
-    /// Whether anything is decided by votes: where nothing is, theory takes nothing back for them.
+    /// Whether the system uses quorums. If not, no guarantee depends on them.
     pub by_votes: bool,
-    /// What one of the nodes that serve is called, and several.
+    /// The noun for a server, singular and plural.
     pub names: (&'static str, &'static str),
-    /// Traitors that do more than say nothing.
+    /// Byzantine servers that are not merely silent.
     pub liars: u32,
-    /// All traitors, those that say nothing with them.
+    /// All Byzantine servers, silent ones included.
     pub traitors: u32,
-    /// Honest ones that were restarted with less than they had.
+    /// Servers that lost persistent state in a restart and are not among the `liars`.
     pub forgetful: u32,
-    /// Which ones those are.
+    /// The servers that `forgetful` counts.
     pub forgot: Vec<NodeId>,
-    /// Whether any node was restarted with less than it had, those that lie by now among them.
+    /// Whether any server lost persistent state in a restart, Byzantine ones included.
     pub lost: bool,
-    /// Honest ones that are down.
+    /// Non-Byzantine servers that are down.
     pub gone: u32,
-    /// Whether anything but traitors and crashes has come over the run: what was lost stays lost.
+    /// Whether any fault other than crashes and Byzantine nodes has occurred, even if it has ended.
     pub disturbed: bool,
-    /// Whether others take part than at the start.
+    /// Whether the script has requested a membership change.
     pub changed: bool,
-    /// The longest that a message takes where nothing slows it; none if there is no longest.
+    /// The upper bound on message latency without faults; `None` if it is unbounded.
     pub slowest: Option<Span>,
-    /// How many clocks do not show the time: they ran too fast or too slow, or were set.
+    /// How many servers have a clock that has drifted or was set.
     pub adrift: u32,
-    /// Those that follow the protocol and can be heard.
+    /// Correct servers that are up, not silenced, and have lost no state.
     pub left: u32,
-    /// The most of those that all reach one another.
+    /// The largest group found among those in which all can communicate.
     pub together: u32,
-    /// What those who only ask do as traitors, by name.
+    /// The names of the behaviours of Byzantine clients.
     pub askers_lie: Vec<&'static str>,
-    /// Who takes part.
+    /// The nodes and their roles.
     pub cast: Membership,
-    /// The system's settings, their defaults filled in.
+    /// The system's settings, with defaults filled in.
     pub settings: Args,
-    /// What is asked, its defaults filled in.
+    /// The workload, with defaults filled in.
     pub workload: Args,
-    /// Why theory gives nothing to the protocol as it is set, if that is so.
+    /// Why the settings void all guarantees of the protocol, if they do.
     pub broken: Option<&'static str>,
 }
 
 impl FaultAssumptions {
-    /// Looks at a run as it stands.
+    /// The assumptions for the current state of a run.
     #[must_use]
     pub fn of(world: &dyn World) -> Self {
         let (scenario, now) = (world.scenario(), world.now());
@@ -135,7 +135,7 @@ impl FaultAssumptions {
         }
     }
 
-    /// What is to be expected where so many nodes lie and all others can be heard.
+    /// The assumptions with `liars` Byzantine servers and no other fault.
     #[must_use]
     pub fn with_liars(scenario: &Scenario, liars: u32) -> Self {
         let quorums = scenario.votes();
@@ -164,7 +164,7 @@ impl FaultAssumptions {
         }
     }
 
-    /// Whether theory gives a promise here.
+    /// Whether theory guarantees a property under these assumptions.
     #[must_use]
     pub fn gives(&self, property: &Property) -> Guarantee {
         match self.broken {
@@ -173,19 +173,19 @@ impl FaultAssumptions {
         }
     }
 
-    /// How many nodes may contradict what they said.
+    /// How many servers may contradict their earlier messages.
     #[must_use]
     pub const fn unreliable(&self) -> u32 {
         self.liars + self.forgetful
     }
 
-    /// Whether agreement is promised.
+    /// Whether agreement is guaranteed.
     #[must_use]
     pub const fn safe(&self) -> bool {
         !self.by_votes || self.quorums.safe_with(self.unreliable())
     }
 
-    /// What may be hoped for of progress.
+    /// Whether liveness is guaranteed.
     #[must_use]
     pub const fn progress(&self) -> LivenessExpectation {
         if !self.by_votes {
@@ -198,7 +198,7 @@ impl FaultAssumptions {
         }
     }
 
-    /// What may go wrong, in words, where theory gives less than everything.
+    /// One sentence for each guarantee that does not apply.
     #[must_use]
     pub fn warnings(&self) -> Vec<String> {
         let mut says = Vec::new();
@@ -211,7 +211,7 @@ impl FaultAssumptions {
         says
     }
 
-    /// Whether theory gives agreement.
+    /// Whether theory guarantees agreement, and if not, why.
     #[must_use]
     pub fn agreement(&self) -> Guarantee {
         match self.danger() {
@@ -221,20 +221,20 @@ impl FaultAssumptions {
         }
     }
 
-    /// Whether theory gives that clients accept only what an honest node computed.
+    /// Whether theory guarantees that clients accept only results that a correct node computed.
     #[must_use]
     pub fn answer(&self) -> Guarantee {
         self.bought().map_or(Guarantee::Promised, Guarantee::NotNow)
     }
 
-    /// Whether theory gives that all who ask are answered.
+    /// Whether theory guarantees that every request gets a response.
     #[must_use]
     pub fn progress_given(&self) -> Guarantee {
         let why = self.danger().or_else(|| self.standstill());
         why.map_or(Guarantee::Promised, Guarantee::NotNow)
     }
 
-    /// Why honest nodes may execute different requests.
+    /// Why correct nodes may execute different requests.
     fn danger(&self) -> Option<String> {
         let apart = self.quorums.overlap() <= 0;
         if self.safe() || !apart && self.unreliable() == 0 {
@@ -252,15 +252,15 @@ impl FaultAssumptions {
         Some(self.told(template))
     }
 
-    /// Why a client may believe what no honest node computed.
+    /// Why a client may accept a result that no correct node computed.
     fn bought(&self) -> Option<String> {
         let template = "A client accepts {answers:# reply|# matching replies}, and the Byzantine nodes alone can \
             send that many.";
         (self.by_votes && !self.quorums.vouches_with(self.liars)).then(|| self.told(template))
     }
 
-    /// That two quorums may share none but those who may contradict what they said, where there are
-    /// no more of them than theory allows.
+    /// The warning that two quorums may overlap only in unreliable nodes, although standard
+    /// Byzantine quorums would tolerate that many.
     const fn may_share(&self) -> &'static str {
         match (self.quorums.overlap(), self.liars, self.forgetful) {
             (1, 1, 0) => {
@@ -296,7 +296,7 @@ impl FaultAssumptions {
         }
     }
 
-    /// The same where there are more of them than theory allows.
+    /// The same warning if there are more unreliable nodes than standard quorums tolerate.
     const fn have_in_common(&self) -> &'static str {
         match (self.liars, self.forgetful) {
             (_, 0) => {
@@ -315,7 +315,7 @@ impl FaultAssumptions {
         }
     }
 
-    /// Why nothing may be decided.
+    /// Why liveness is not guaranteed.
     fn standstill(&self) -> Option<String> {
         let template = match self.progress() {
             LivenessExpectation::Promised => return None,
@@ -334,7 +334,7 @@ impl FaultAssumptions {
         Some(self.told(template))
     }
 
-    /// A sentence about this run.
+    /// Fills a template with the numbers of this run.
     fn told(&self, template: &str) -> String {
         let (one, many) = self.names;
         let forgot = if self.forgetful == 1 { one } else { many };
@@ -355,7 +355,7 @@ impl FaultAssumptions {
     }
 }
 
-/// Why the protocol as it is set is another one, which promises nothing.
+/// Why a setting turns the protocol into a variant without guarantees, if one does.
 fn broken(scenario: &Scenario) -> Option<&'static str> {
     let mut knobs = scenario.spec.knobs.iter();
     let set = knobs.find(|knob| !knob.breaks.is_empty() && scenario.settings.flag(knob.name));
@@ -375,25 +375,25 @@ fn clock_changed(scenario: &Scenario, node: NodeId, now: Time) -> bool {
     })
 }
 
-/// Whether an order does more than stop a node, or turn it traitor.
+/// Whether a script action is a fault other than a crash or a Byzantine node.
 fn disturbs(order: &FaultInjection) -> bool {
     let fault = order.fault;
     match fault.family {
         Family::Byzantine | Family::Control => false,
-        // What lasts is over some time, and who comes back has missed something.
+        // A fault with a duration ends eventually, and a restarted node has missed messages.
         Family::Node => fault.lasts || fault.knobs.iter().any(|knob| knob.takes == KnobType::Disk),
         _ => true,
     }
 }
 
-/// What one node that serves is called, and several.
+/// The noun for a server, singular and plural.
 fn names(scenario: &Scenario) -> (&'static str, &'static str) {
     let serving = scenario.spec.roles.iter().find(|role| role.serves);
     let nodes = (text!("node"), text!("nodes"));
     serving.map_or(nodes, |role| (role.noun(), role.nouns()))
 }
 
-/// The most of these nodes that all reach one another, as far as a look from each of them finds.
+/// The size of the largest fully connected group that a greedy search from up to 8 nodes finds.
 fn together(world: &dyn World, good: &[NodeId]) -> u32 {
     let side = |node: &NodeId| world.node_status(*node).side;
     let mut ills = world.impairments().into_iter();

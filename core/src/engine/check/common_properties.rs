@@ -1,7 +1,7 @@
-//! Promises that many systems give: one file each.
+//! Properties that several systems share, one per file.
 //!
-//! A system names those that it gives in its [`Spec`](crate::engine::model::spec::Spec), with
-//! the place in its own source that gives them: see [`from`].
+//! A system lists its properties in its [`Spec`](crate::engine::model::spec::Spec), each with a
+//! citation from its own literature: see [`from`].
 
 mod agreement;
 mod answer;
@@ -26,17 +26,17 @@ pub use progress::PROGRESS;
 pub(crate) use progress::Unbounded;
 pub use validity::VALIDITY;
 
-/// A general promise with the paper and section that give it for one system.
+/// A common property with the paper and section that state it for one system.
 #[must_use]
 pub const fn from(property: Property, source: &'static str) -> Property {
     Property { source, ..property }
 }
 
-/// Theory gives what each node sees to by itself among any number of traitors.
+/// The guarantee of a property that each node ensures locally, however many others are Byzantine.
 #[must_use]
 pub const fn always(_: &FaultAssumptions) -> Guarantee {
     Guarantee::Promised
 }
 
-/// The most witnesses of one promise that are kept.
+/// The maximum number of witnesses stored per property.
 pub(crate) const MOST_WITNESSES: usize = 8;

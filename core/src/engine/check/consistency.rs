@@ -1,11 +1,11 @@
-//! What a history of reads and writes shows of its consistency, key by key.
+//! Consistency checks of a read/write history, key by key: from linearizable to eventual.
 //!
-//! Every write writes a value of its own, so a read says which write it saw, and the operations of
-//! a key fall into blocks: a write, and all reads of it. An order of all operations that explains
-//! the history keeps each block together; so there is one if and only if no blocks have to come
-//! before one another in a circle (Gibbons & Korach, Testing shared memories, SIAM Journal on
-//! Computing 1997). That is decided in the time of sorting, where a search through the orders of a
-//! history with operations of any kind takes exponential time (Wing & Gong, JPDC 1993).
+//! Every write has a unique value, so a read identifies the write that it saw, and the operations
+//! of a key form blocks: a write and all reads of it. A legal total order keeps each block
+//! contiguous, so one exists if and only if the precedence graph of the blocks has no cycle
+//! (Gibbons & Korach, Testing shared memories, SIAM Journal on Computing 1997). Deciding that costs
+//! as much as sorting, whereas searching the orders of a history of arbitrary operations takes
+//! exponential time (Wing & Gong, JPDC 1993).
 
 mod blocks;
 mod order;
@@ -19,22 +19,22 @@ use crate::engine::world::asked;
 use crate::text;
 use blocks::Blocks;
 
-/// A read or a write, from its call to its return.
+/// A read or a write, from invocation to response.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Operation {
-    /// Who asked for it.
+    /// The client that invoked it.
     pub client: NodeId,
     /// Its number among those of its client.
     pub number: u32,
-    /// What it is about.
+    /// The key that it accesses.
     pub key: u32,
-    /// Whether it writes; else it reads.
+    /// Whether it is a write rather than a read.
     pub writes: bool,
-    /// What it wrote, unlike any other write, or what it read; 0 is what was there at the start.
+    /// The unique value written, or the value read; 0 is the initial value.
     pub value: u64,
-    /// When it was asked for.
+    /// The invocation time.
     pub called: Time,
-    /// When it was answered; a write without an answer may have been carried out, or may yet be.
+    /// The response time. A write without a response may have taken effect, or may yet do so.
     pub returned: Option<Time>,
 }
 
@@ -57,8 +57,8 @@ impl Operation {
         }
     }
 
-    /// Whether it was over when another began: earlier, or at the instant at which its client
-    /// issued its next operation.
+    /// Whether it precedes `other`: it completed earlier, or at the instant at which its client
+    /// invoked `other` as its next operation.
     pub(crate) fn before(&self, other: &Self) -> bool {
         let next = self.client == other.client && self.number.checked_add(1) == Some(other.number);
         let at_once = next && self.returned == Some(other.called) && self.called < other.called;
@@ -70,24 +70,24 @@ impl Operation {
     }
 }
 
-/// What a history may hold to, the strongest first.
+/// A consistency model; the strongest comes first.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Model {
-    /// Each operation seems to happen at one instant between its call and its return: linearizable
-    /// (Herlihy & Wing, TOPLAS 1990).
+    /// Linearizability: each operation appears to take effect at one instant between its invocation
+    /// and its response (Herlihy & Wing, TOPLAS 1990).
     Atomic,
-    /// All operations seem to happen one after another, those of each client in its own order
-    /// (Lamport, IEEE Transactions on Computers 1979); of one key, not of all together.
+    /// Sequential consistency: some total order respects each client's program order (Lamport, IEEE
+    /// Transactions on Computers 1979). Checked per key, not across keys.
     Sequential,
-    /// No read returns what had been replaced before it was asked for (Lamport, On interprocess
-    /// communication, Distributed Computing 1986).
+    /// Regular register: no read returns a value overwritten before its invocation (Lamport, On
+    /// interprocess communication, Distributed Computing 1986).
     Regular,
-    /// Once nobody writes any more, all come to read the same (Vogels, CACM 2009).
+    /// Eventual consistency: once writes stop, all reads converge (Vogels, CACM 2009).
     Eventual,
 }
 
 impl Model {
-    /// All of them, in the order of what they ask.
+    /// All models, strongest first.
     pub const ALL: [Self; 4] = [
         Self::Atomic,
         Self::Sequential,
@@ -107,18 +107,18 @@ impl Model {
     }
 }
 
-/// Whether a history holds to a model.
+/// Whether a history satisfies a consistency model.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Conformance {
     /// It does.
     Holds,
-    /// It does not, and these operations alone show it: their places in the history, in order.
+    /// It does not. These operations are a counterexample: indices into the history, by invocation.
     Fails(Vec<usize>),
-    /// Time will tell: the last reads differ, or there are none since the last write.
+    /// Undecided: the last reads differ, or there are none since the last write.
     NotYet,
 }
 
-/// Whether each key of a history holds to a model; of several that do not, one is shown.
+/// Checks each key of a history against a model; of several violations, one is reported.
 #[must_use]
 pub fn judge(history: &[Operation], model: Model) -> Conformance {
     let places = by_key(history);
@@ -128,7 +128,7 @@ pub fn judge(history: &[Operation], model: Model) -> Conformance {
         match of_key(history, key, model) {
             Conformance::Holds => {}
             Conformance::NotYet => open = true,
-            // The fewest show it best.
+            // The smallest counterexample is the clearest.
             Conformance::Fails(witness) => {
                 if shown
                     .as_ref()
@@ -151,7 +151,7 @@ pub fn judge(history: &[Operation], model: Model) -> Conformance {
     }
 }
 
-/// The same of one key, whose operations stand at these places in the order of their calls.
+/// Checks one key; `places` holds the indices of its operations in invocation order.
 fn of_key(history: &[Operation], places: &[usize], model: Model) -> Conformance {
     if model == Model::Eventual {
         return eventual(history, places);
@@ -172,7 +172,7 @@ fn of_key(history: &[Operation], places: &[usize], model: Model) -> Conformance 
     witness.map_or(Conformance::Holds, Conformance::Fails)
 }
 
-/// The reads of what had been replaced when they were asked for, each after the two writes that show it.
+/// The stale reads, each listed after the write that it returned and the one that overwrote it.
 fn replaced<'a>(
     history: &'a [Operation],
     places: &'a [usize],
@@ -181,7 +181,7 @@ fn replaced<'a>(
     let done = |place: &usize| history[*place].writes && history[*place].returned.is_some();
     let returned = |place: usize| [0, history[place].returned.map_or(0, |at| at.0)];
     let writes = by(places.iter().copied().filter(done).collect(), &returned);
-    // Of the writes up to each, the one that was called last.
+    // For each prefix of `writes`, the write that was invoked last.
     let mut newest: Vec<usize> = Vec::with_capacity(writes.len());
     for write in &writes {
         let last = newest.last().copied().unwrap_or(*write);
@@ -198,7 +198,7 @@ fn replaced<'a>(
         let called = history[read].called;
         let before = writes.partition_point(|write| history[*write].over_before(called));
         let wrote = blocks.writer(history[read].value);
-        // Without think time, only a client's own order puts its operations in sequence.
+        // Without think time, only program order puts a client's operations in sequence.
         let neighbour = |place: usize, step: i64| {
             let [client, number] = name(place);
             let wanted = [client, number.checked_add_signed(step)?];
@@ -225,7 +225,7 @@ fn eventual(history: &[Operation], places: &[usize]) -> Conformance {
     for write in writes {
         match history[*write].returned {
             Some(returned) => quiet = quiet.max(returned),
-            // It may be carried out at any time.
+            // A pending write may take effect at any time.
             None => return Conformance::NotYet,
         }
     }
@@ -247,19 +247,19 @@ fn eventual(history: &[Operation], places: &[usize]) -> Conformance {
     }
 }
 
-/// What a write is called as the value of a key, where reads return it: unlike any other.
+/// The unique value that identifies a write, and that reads of it return.
 #[must_use]
 pub const fn name_of(client: NodeId, number: u32) -> u64 {
     (client.0 as u64) << 32 | number as u64
 }
 
-/// The part of a result that names a write. Systems may say above it how an answer came about.
+/// The low 48 bits of a result, which identify a write. Systems may use the rest for metadata.
 #[must_use]
 pub const fn value_of(result: u64) -> u64 {
     result & ((1 << 48) - 1)
 }
 
-/// Above the name of a write in the result of a read: the read returned concurrent versions too.
+/// Marks, in the high bits of a read's result, that the read also returned concurrent versions.
 pub(crate) const SIBLINGS: u64 = 0x1f << 48;
 
 /// Whether a read returned several concurrent versions, of which its result names one.
@@ -267,11 +267,11 @@ pub(crate) const fn has_siblings(result: u64) -> bool {
     result ^ value_of(result) == SIBLINGS
 }
 
-/// The reads and writes of a run so far, where the result of a write is what later reads return.
+/// The history of a run so far, for systems where a write's result is what later reads return.
 ///
-/// What a write without an answer wrote is not known everywhere: reads of what nobody is known to
-/// have written are left out as long as there is such a write. Reads that returned siblings are
-/// left out too, because the models are those of a register with one value.
+/// The value of a pending write is not known in every system, so while there is one, reads of
+/// unknown values are omitted. Reads that returned siblings are omitted too, because the models
+/// describe a single-valued register.
 #[must_use]
 pub fn of_run(world: &dyn World) -> Vec<Operation> {
     let now = world.now();
@@ -289,7 +289,7 @@ pub fn of_run(world: &dyn World) -> Vec<Operation> {
     history
 }
 
-/// The reads that returned what had been replaced before they were asked for.
+/// The indices of the stale reads: those whose value was overwritten before their invocation.
 #[must_use]
 pub fn stale(history: &[Operation]) -> Vec<usize> {
     let mut stale = Vec::new();
@@ -301,7 +301,7 @@ pub fn stale(history: &[Operation]) -> Vec<usize> {
     stale
 }
 
-/// The places of all operations, key by key, in the order of their calls.
+/// The indices of all operations, sorted by key and then by invocation time.
 fn by_key(history: &[Operation]) -> Vec<usize> {
     let called = |place: usize| [history[place].key.into(), history[place].called.0];
     by((0..history.len()).collect(), &called)

@@ -1,7 +1,7 @@
-//! The promises of one run and their judges: what honest nodes claim is heard here.
+//! Runtime monitor: dispatches the claims of correct nodes to the checkers of a run's properties.
 //!
-//! The monitor sees more than any node can, and decides nothing for them: nodes
-//! never hear of it. Traitors are not judged.
+//! The monitor is a global observer: it sees more than any node can, and has no influence on the
+//! nodes. Byzantine nodes are not checked.
 
 use crate::engine::base::time::{Span, Time};
 use crate::engine::check::common_properties::MOST_WITNESSES;
@@ -15,16 +15,17 @@ use crate::engine::scenario::Scenario;
 use crate::engine::trace::event_log::{EventLog, Executed};
 use std::ops::Range;
 
-/// All promises of one run, and what they are judged by.
+/// The properties of one run, with their checkers.
 #[derive(Clone, Debug)]
 pub(crate) struct Monitor {
     standings: Vec<PropertyStatus>,
-    /// How many witnesses of each came with claims; those after them hold for the present only.
+    /// Per property, how many witnesses came from claims; any later ones are from the last
+    /// evaluation.
     by_claims: Vec<usize>,
     judges: Vec<Box<dyn Checker>>,
-    /// By sort of claim, the judges that listen to it.
+    /// Per kind of claim, the checkers that subscribe to it.
     listeners: [Vec<u8>; ClaimFilter::COUNT],
-    /// The promises that broke by the last claim, and their witnesses' numbers.
+    /// The properties that the last claim violated, with their witnesses' indices.
     pub(crate) broken: Vec<(u8, u32)>,
     honest: Vec<bool>,
     cast: Membership,
@@ -67,21 +68,21 @@ impl Monitor {
         self.judges.get(property)?.why_unchecked()
     }
 
-    /// A node has turned traitor: it is judged no more, and is nobody's witness.
+    /// Marks a node as Byzantine: it is no longer checked, and its claims count against no other.
     pub(crate) fn mark_faulty(&mut self, node: NodeId) {
         if let Some(honest) = self.honest.get_mut(node.index()) {
             *honest = false;
         }
     }
 
-    /// A node begins anew.
+    /// Notifies the checkers of a restart.
     pub(crate) fn restarted(&mut self, node: NodeId) {
         for checker in &mut self.judges {
             checker.restarted(node);
         }
     }
 
-    /// An order began or ended: the time of progress counts anew.
+    /// Notifies the checkers of an environment change; the liveness bound counts from it.
     pub(crate) fn changed(&mut self, change: &EnvironmentChange<'_>) {
         self.last_change = change.now;
         for checker in &mut self.judges {
@@ -89,19 +90,19 @@ impl Monitor {
         }
     }
 
-    /// When an order last began or ended.
+    /// When the environment last changed.
     pub(crate) const fn last_change(&self) -> Time {
         self.last_change
     }
 
-    /// A node was asked to have this executed.
+    /// Notifies the checkers of a client request.
     pub(crate) fn asked(&mut self, op: Op, now: Time) {
         for &index in &self.listeners[ClaimFilter::Asked as usize] {
             self.judges[usize::from(index)].asked(op, now);
         }
     }
 
-    /// Judges a claim of an honest node; what breaks is left in [`Self::broken`].
+    /// Checks a claim of a correct node; violations are left in [`Self::broken`].
     ///
     /// `standing` is what the node executed and has not lost; only a rollback needs it.
     #[inline(always)]
@@ -139,10 +140,10 @@ impl Monitor {
         }
     }
 
-    /// Holds the promises that do not break by claims against the present.
+    /// Evaluates the properties that depend on the current state rather than on claims.
     ///
-    /// `asked` says how many operations each node was asked for, or none for one that is down
-    /// and waits for nothing; `waiting` how much waits at each.
+    /// `asked` holds each node's number of requests, or 0 if it is down or Byzantine and so awaits
+    /// no response; `waiting` holds each node's queue length.
     pub(crate) fn settle(
         &mut self,
         (now, bound): (Time, Option<Span>),
@@ -161,7 +162,7 @@ impl Monitor {
         let all = self.standings.iter_mut().zip(&mut self.judges);
         for ((standing, checker), kept) in all.zip(&self.by_claims) {
             if let Some(settled) = checker.settle(&present) {
-                // To have heard claims is not to have judged them.
+                // Receiving claims does not by itself make the property checked.
                 standing.judged = settled.judged || *kept > 0;
                 standing.witnesses.truncate(*kept);
                 standing.witnesses.extend(settled.breaks);
@@ -170,7 +171,7 @@ impl Monitor {
     }
 }
 
-/// Takes witnesses, as far as there is room for them: their numbers among those of their promise.
+/// Stores witnesses up to the limit, and returns their indices among those of the property.
 #[cold]
 #[inline(never)]
 fn note(

@@ -1,9 +1,10 @@
-//! What should hold in a run, as data: a sentence, a source, when theory gives it, and a judge.
+//! Safety and liveness properties as data: statement, source, guarantee and checker.
 //!
-//! A [`Property`] describes itself. General ones are in `promises/`, a system's
-//! own stand beside the system; a [`Spec`](crate::engine::model::spec::Spec) names those that
-//! it gives. A [`Checker`] hears what honest nodes claim while a run goes, sees
-//! more than any node can, and decides nothing for them.
+//! A [`Property`] describes itself. Shared ones are in
+//! [`common_properties`](super::common_properties), and a system's own are in its module; a
+//! [`Spec`](crate::engine::model::spec::Spec) lists those that apply. A [`Checker`] observes the
+//! claims of correct nodes during a run. It sees more than any node can, and has no influence on
+//! the nodes.
 
 use crate::engine::base::time::{Span, Time};
 use crate::engine::check::assumptions::FaultAssumptions;
@@ -13,27 +14,27 @@ use crate::engine::scenario::Scenario;
 use crate::engine::trace::event_log::{EventLog, Executed};
 use std::fmt::{self, Debug};
 
-/// Something that a system should see to.
+/// A safety or liveness property that a system should satisfy.
 #[derive(Clone, Copy)]
 pub struct Property {
     /// Its name, such as `agreement`.
     pub name: &'static str,
-    /// What it promises, in a sentence.
+    /// Its statement, in one sentence.
     pub says: &'static str,
     /// Paper and section.
     pub source: &'static str,
-    /// How bad it is if it breaks: of several that break at once, the gravest is told first.
+    /// Severity: of several simultaneous violations, the highest is reported first.
     pub gravity: u8,
-    /// Whether theory gives it as a run stands.
+    /// Whether theory guarantees it under the given fault assumptions.
     pub given: fn(&FaultAssumptions) -> Guarantee,
-    /// What its judge listens to.
+    /// The claims that its checker subscribes to.
     pub hears: &'static [ClaimFilter],
-    /// Makes its judge for a run.
+    /// Creates its checker for a run.
     pub judge: fn(&Scenario) -> Box<dyn Checker>,
 }
 
 impl Property {
-    /// Whether it is held against the present from outside, and never breaks by a claim.
+    /// Whether it is only evaluated against the current state, and never violated by a claim.
     #[must_use]
     pub const fn settles(&self) -> bool {
         self.hears.is_empty()
@@ -46,25 +47,25 @@ impl Debug for Property {
     }
 }
 
-/// Whether theory gives a promise.
+/// Whether theory guarantees a property.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Guarantee {
-    /// It does.
+    /// Guaranteed.
     Promised,
-    /// Not as the run stands now; why not.
+    /// Not guaranteed under the faults of this run, with the reason.
     NotNow(String),
-    /// Not with this set-up, whatever happens; why not.
+    /// Not guaranteed with these settings, even without faults, with the reason.
     Never(String),
 }
 
 impl Guarantee {
-    /// Whether theory gives it.
+    /// Whether the property is guaranteed.
     #[must_use]
     pub const fn promised(&self) -> bool {
         matches!(self, Self::Promised)
     }
 
-    /// Why theory does not give it, if it does not.
+    /// Why the property is not guaranteed, if it is not.
     #[must_use]
     pub fn why_not(&self) -> Option<&str> {
         match self {
@@ -74,7 +75,7 @@ impl Guarantee {
     }
 }
 
-/// What a judge may listen to: each sort of claim, and requests.
+/// What a checker can subscribe to: each kind of claim, and client requests.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum ClaimFilter {
     /// [`Claim::Reached`].
@@ -103,15 +104,15 @@ pub enum ClaimFilter {
     Voted,
     /// [`Claim::Erased`].
     Erased,
-    /// No claim: a node is asked for an operation, which [`Checker::asked`] hears.
+    /// Not a claim: a client request, passed to [`Checker::asked`].
     Asked,
 }
 
 impl ClaimFilter {
-    /// How many of these there are.
+    /// The number of variants.
     pub(crate) const COUNT: usize = Self::Asked as usize + 1;
 
-    /// The sort of a claim.
+    /// The filter that matches a claim.
     #[must_use]
     pub const fn of(claim: &Claim) -> Self {
         match claim {
@@ -132,94 +133,95 @@ impl ClaimFilter {
     }
 }
 
-/// What a judge may look at while it hears a claim.
+/// What a checker can access while it checks a claim.
 #[derive(Debug)]
 pub struct CheckContext<'a> {
-    /// When.
+    /// The current time.
     pub now: Time,
-    /// Who claims.
+    /// The node that makes the claim.
     pub node: NodeId,
-    /// Who takes part, and what nodes are called.
+    /// The nodes, their roles and their names.
     pub cast: Membership,
-    /// Which nodes are honest so far, by index.
+    /// Per node, whether it is correct (not Byzantine) so far.
     pub honest: &'a [bool],
     /// What the claimant executed and has not lost, in order; only with [`Claim::RolledBack`].
     pub standing: &'a [Executed],
-    /// The memory of the run.
+    /// The event log of the run.
     pub chronicle: &'a mut EventLog,
-    /// Where breaks are put.
+    /// Output: the violations found.
     pub breaks: Vec<Witness>,
 }
 
 impl CheckContext<'_> {
-    /// The claimant's stamp, so that judges can count voters as nodes do.
+    /// The claimant as an authenticated sender, so that checkers can count votes as nodes do.
     #[must_use]
     pub const fn stamp(&self) -> AuthenticatedSender {
         AuthenticatedSender::new(self.node)
     }
 }
 
-/// What lies over a run from an instant on.
+/// The faults and the load in effect from an instant on.
 #[derive(Clone, Copy, Debug)]
 pub struct EnvironmentChange<'a> {
-    /// When.
+    /// The time of the change.
     pub now: Time,
-    /// Whether nothing lies over network, clocks, machines or arrivals, and no node is a traitor.
+    /// Whether no network, clock, machine or load fault is active, and no node is Byzantine.
     pub quiet: bool,
-    /// The nodes that serve and are down.
+    /// The servers that are down.
     pub down: &'a [NodeId],
-    /// The work that waits at nodes or is under way there, where nodes work.
+    /// The total work queued or in progress at nodes, in systems that model work.
     pub work: Span,
 }
 
-/// What a judge may look at when it holds its promise against the present.
+/// What a checker can access when it evaluates its property against the current state.
 #[derive(Debug)]
 pub struct EvaluationContext<'a> {
-    /// When.
+    /// The current time.
     pub now: Time,
-    /// Who takes part, and what nodes are called.
+    /// The nodes, their roles and their names.
     pub cast: Membership,
-    /// When an order last began or ended.
+    /// The time of the last [`EnvironmentChange`].
     pub last_change: Time,
-    /// How long an answer may take from the last change on, where theory promises one.
+    /// The bound on response time from the last change on, if theory guarantees one.
     pub bound: Option<Span>,
-    /// How many operations each node was asked for; none for one that is down.
+    /// Each node's number of requests; 0 for one that is down or Byzantine.
     pub asked: &'a [u32],
-    /// How much waits at each node, as its sketch says, where nodes work.
+    /// Each node's queue length according to its summary, in systems that model work.
     pub waiting: &'a [u32],
-    /// The memory of the run.
+    /// The event log of the run.
     pub chronicle: &'a EventLog,
 }
 
-/// Holds one promise against one run.
+/// Checks one property in one run.
 ///
-/// It is copied with every snapshot, so it keeps little.
+/// It is cloned with every snapshot, so its state should be small.
 pub trait Checker {
-    /// A copy of it.
+    /// A boxed clone.
     fn boxed(&self) -> Box<dyn Checker>;
 
-    /// A node was asked for an operation, and the promise listens to [`ClaimFilter::Asked`].
+    /// Called for each client request, if the property subscribes to [`ClaimFilter::Asked`].
     fn asked(&mut self, _op: Op, _now: Time) {}
 
-    /// An order began or ended, or a machine broke or was repaired.
+    /// Called when a script action begins or ends, and on a random crash or repair.
     fn changed(&mut self, _change: &EnvironmentChange<'_>) {}
 
-    /// A node begins anew, with what its disk kept.
+    /// Called when a node restarts from the state on its disk.
     fn restarted(&mut self, _node: NodeId) {}
 
-    /// An honest node claims something that the promise listens to.
+    /// Called for each claim of a correct node that the property subscribes to.
     fn claim(&mut self, _claim: &Claim, _hearing: &mut CheckContext<'_>) {}
 
-    /// Holds the promise against the present: what breaks it now.
+    /// Evaluates the property against the current state, and returns the current violations.
     ///
-    /// `None` for those that break only by claims. What breaks by claims stays broken beside it.
+    /// `None` for properties that only claims violate. Violations by claims remain in either case.
     fn settle(&mut self, _present: &EvaluationContext<'_>) -> Option<Evaluation> {
         None
     }
 
     /// Why the property is not checked at present, as a translated sentence.
     ///
-    /// It is asked only of a judge that has heard nothing, or whose last [`Evaluation`] was not judged.
+    /// Called only if the checker has received no claim, or its last [`Evaluation`] checked
+    /// nothing.
     fn why_unchecked(&self) -> Option<String> {
         None
     }
@@ -237,49 +239,49 @@ impl Clone for Box<dyn Checker> {
     }
 }
 
-/// What came of holding a promise against the present.
+/// The result of evaluating a property against the current state.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Evaluation {
-    /// Whether there was anything to judge.
+    /// Whether there was anything to check.
     pub judged: bool,
-    /// What breaks it.
+    /// The violations.
     pub breaks: Vec<Witness>,
 }
 
-/// How a promise was broken.
+/// Evidence of one violation of a property.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Witness {
-    /// When it broke.
+    /// The time of the violation.
     pub at: Time,
-    /// The nodes that show it.
+    /// The nodes involved.
     pub nodes: Vec<NodeId>,
     /// The sequence number concerned; 0 where there is none.
     pub sequence: u64,
-    /// The values that should have been one, by name.
+    /// The names of the conflicting values.
     pub values: Vec<String>,
-    /// What happened, in a clause without its capital and its full stop.
+    /// What happened, as a clause without initial capital or full stop.
     pub says: String,
 }
 
-/// A promise and what became of it in a run.
+/// A property and its status in a run.
 #[derive(Clone, Debug)]
 pub struct PropertyStatus {
-    /// The promise.
+    /// The property.
     pub promise: &'static Property,
-    /// Whether it was judged: one that was not is neither kept nor broken.
+    /// Whether it was checked; an unchecked property is neither satisfied nor violated.
     pub judged: bool,
-    /// What broke it, the first first; at most a few are kept.
+    /// Its violations, earliest first; only a few are stored.
     pub witnesses: Vec<Witness>,
 }
 
 impl PropertyStatus {
-    /// Whether nothing broke it so far; true too where it was not judged.
+    /// Whether it has no violation so far; also true if it was not checked.
     #[must_use]
     pub fn holds(&self) -> bool {
         self.witnesses.is_empty()
     }
 
-    /// Whether it was judged and nothing broke it.
+    /// Whether it was checked and has no violation.
     #[must_use]
     pub fn kept(&self) -> bool {
         self.judged && self.holds()

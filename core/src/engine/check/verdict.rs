@@ -1,4 +1,4 @@
-//! What a run says about each property, what theory says about it, and whether the run stalled.
+//! Verdicts: the outcome and the guarantee of each property in a run, and stall detection.
 
 use crate::engine::base::time::{Span, Time};
 use crate::engine::check::assumptions::FaultAssumptions;
@@ -7,7 +7,7 @@ use crate::engine::model::protocol::NodeId;
 use crate::engine::world::World;
 use crate::t;
 
-/// What became of a property in a run.
+/// The outcome of a property in a run.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Status {
     /// It was checked, and nothing violated it.
@@ -48,7 +48,7 @@ pub struct Verdict {
     pub given: Guarantee,
 }
 
-/// The verdict on each property, in the order of [`World::promises`].
+/// The verdict on each property, in the order of [`World::properties`].
 #[must_use]
 pub fn verdicts(world: &dyn World) -> Vec<Verdict> {
     let assumptions = FaultAssumptions::of(world);
@@ -67,7 +67,7 @@ pub fn verdicts(world: &dyn World) -> Vec<Verdict> {
     world.properties().iter().enumerate().map(verdict).collect()
 }
 
-/// Why a property is not checked, where its judge does not say.
+/// Why a property is not checked, if its checker gives no reason.
 fn usual_reason(standing: &PropertyStatus, given: &Guarantee) -> String {
     match given.why_not().filter(|_| standing.promise.settles()) {
         Some(why) => why.into(),
@@ -101,7 +101,7 @@ impl Stall {
 /// A shorter wait may be an election or a retry that the end of the run cuts short.
 const SHORTEST_STALL: Span = Span::from_ms(2_000);
 
-/// Whether a run has stalled for good: it is over, and operations of live, honest nodes still wait.
+/// Detects a permanent stall: the run has ended, and requests of live, correct nodes are pending.
 ///
 /// A run that reaches its time limit must also have gone without a response for longer than its
 /// system allows, or for two seconds while the system cannot make progress.

@@ -1,4 +1,4 @@
-//! What a script may order: one line and one file each.
+//! The registry of script actions: one file and one line each.
 
 mod input;
 mod network;
@@ -10,7 +10,7 @@ use crate::engine::model::knob::{Knob, KnobType, NodeFilter};
 use crate::engine::model::protocol::NodeId;
 use crate::engine::network::{LinkEffect, LinkRule, MessagePattern, Network};
 
-/// Everything that can be ordered, in the order of menus.
+/// All script actions, in menu order.
 pub const ALL: &[&Fault] = &[
     &node::crash::CRASH,
     &node::restart::RESTART,
@@ -43,7 +43,7 @@ pub fn find(name: &str) -> Option<&'static Fault> {
     ALL.iter().copied().find(|fault| fault.name == name)
 }
 
-/// Who is told something about the cluster.
+/// The node that receives an operator command.
 const LEADER: Knob = Knob::optional(
     "node",
     KnobType::Node(NodeFilter::Serving),
@@ -72,7 +72,7 @@ const PER_MILLE: Knob = Knob::optional(
     "Fraction of messages affected. Default: all.",
 );
 
-/// Knobs that say of one message what it looks like, so that it is known when its number has changed.
+/// The first of the knobs that describe a message, to find it even if its number has changed.
 const SENDER: Knob = Knob::optional(
     "from",
     KnobType::Node(NodeFilter::Any),
@@ -96,7 +96,7 @@ const SEQUENCE: Knob = Knob::optional(
     "The message's sequence number or index. Default: any.",
 );
 
-/// What [`SENDER`], [`KIND`], [`VIEW`] and [`SEQUENCE`] say.
+/// The message pattern given by [`SENDER`], [`KIND`], [`VIEW`] and [`SEQUENCE`].
 fn likeness(scope: &Scope<'_>) -> MessagePattern {
     let number = |name| scope.args.number(name).map(i64::unsigned_abs);
     let named = !scope.args.names("kinds").is_empty();
@@ -108,12 +108,12 @@ fn likeness(scope: &Scope<'_>) -> MessagePattern {
     }
 }
 
-/// The share of cases that an order asks for.
+/// The fraction of messages that an action affects, in thousandths.
 fn per_mille(scope: &Scope<'_>) -> u32 {
     scope.args.number("per_mille").unwrap_or(1000) as u32
 }
 
-/// Lays an effect over the links that [`FROM`], [`TO`] and [`BOTH`] name.
+/// Applies an effect to the links that [`FROM`], [`TO`] and [`BOTH`] select.
 fn lay(scope: &Scope<'_>, network: &mut Network, effect: LinkEffect) {
     let (from, to) = (scope.args.node("from"), scope.args.node("to"));
     lay_over(scope, network, (from, to), effect);
@@ -122,7 +122,7 @@ fn lay(scope: &Scope<'_>, network: &mut Network, effect: LinkEffect) {
     }
 }
 
-/// Lays an effect over the links from one end to the other.
+/// Applies an effect to the links from one endpoint to the other.
 fn lay_over(
     scope: &Scope<'_>,
     network: &mut Network,
@@ -139,7 +139,7 @@ fn lay_over(
     });
 }
 
-/// For orders whose knobs say all there is to check.
+/// The check for actions whose knobs need no validation in combination.
 const fn fine(
     _: &crate::engine::model::knob::Args,
 ) -> Result<(), crate::engine::model::knob::ValidationError> {

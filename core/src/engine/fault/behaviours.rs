@@ -1,6 +1,6 @@
-//! What a traitor may do in any system: one line and one file each.
+//! Protocol-independent Byzantine behaviours, one per file.
 //!
-//! A [`Spec`](crate::engine::model::spec::Spec) names those that make sense for it, beside its own.
+//! A [`Spec`](crate::engine::model::spec::Spec) lists those that apply to it, along with its own.
 
 use crate::engine::fault::Scope;
 use crate::engine::model::knob::{Knob, KnobType};
@@ -20,26 +20,26 @@ pub use silent::SILENT;
 pub use two_faced::TWO_FACED;
 pub use withhold::WITHHOLD;
 
-/// The recipients that a rule concerns.
+/// The recipients that a rule applies to.
 pub const TO: Knob = Knob::optional(
     "to",
     KnobType::Nodes,
     "Affects only these recipients. Default: all.",
 );
-/// The kinds of message that a rule concerns.
+/// The message kinds that a rule applies to.
 pub const KINDS: Knob = Knob::optional(
     "kinds",
     KnobType::Kinds,
     "Message types affected. Default: all.",
 );
-/// The share of messages that a rule concerns.
+/// The fraction of messages that a rule applies to.
 pub const PER_MILLE: Knob = Knob::optional(
     "per_mille",
     KnobType::Number { min: 0, max: 1000 },
     "Fraction of messages affected. Default: all.",
 );
 
-/// One rule for the packets that [`TO`], [`KINDS`] and [`PER_MILLE`] name.
+/// A plan with one rule, for the packets that [`TO`], [`KINDS`] and [`PER_MILLE`] select.
 #[must_use]
 pub fn rule(scope: &Scope<'_>, act: ByzantineAct) -> ByzantinePlan {
     let rule = ByzantineRule {

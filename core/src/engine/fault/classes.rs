@@ -1,4 +1,4 @@
-//! The ways in which nodes and networks fail, as textbooks class them, each with an order of it.
+//! The textbook failure models of nodes and networks, each with a script action that causes it.
 //!
 //! The classes are those of Cristian, *Understanding fault-tolerant distributed systems*, CACM
 //! 1991, and Tanenbaum & van Steen, *Distributed systems*, chapter 8. An omission has three causes.
@@ -15,13 +15,13 @@ pub struct Failure {
     pub title: &'static str,
     /// What happens.
     pub says: &'static str,
-    /// How others tell it apart from the other classes, or that they cannot.
+    /// How other nodes can distinguish it from the other classes, if at all.
     pub told_apart: &'static str,
-    /// An order of a scenario that causes it at a node; none where a system cannot fail like that.
+    /// A script action that causes it at a node; `None` if the system cannot fail this way.
     pub order: fn(NodeId, &Membership, &Spec) -> Option<Value>,
 }
 
-/// All classes, from the mildest to the worst.
+/// All classes, from the mildest to the most severe.
 pub const ALL: &[Failure] = &[
     Failure {
         title: "Fail-stop",
@@ -81,9 +81,9 @@ pub const ALL: &[Failure] = &[
     },
 ];
 
-/// How late messages come that come too late.
+/// The added latency of a timing failure.
 const LATE_MS: u64 = 1_000;
-/// The share of messages that an omission loses, in thousandths.
+/// The fraction of messages that an omission loses, in thousandths.
 const LOST: u64 = 300;
 
 fn omission(node: NodeId, cause: &str, direction: &str) -> Value {
@@ -91,7 +91,7 @@ fn omission(node: NodeId, cause: &str, direction: &str) -> Value {
         "per_mille": LOST })
 }
 
-/// Two halves of the nodes that serve.
+/// Splits the servers into two halves.
 fn partition(_: NodeId, cast: &Membership, _: &Spec) -> Option<Value> {
     let all: Vec<u16> = cast.those(NodeFilter::Serving).map(|node| node.0).collect();
     let (left, right) = all.split_at(all.len() / 2);
@@ -99,7 +99,7 @@ fn partition(_: NodeId, cast: &Membership, _: &Spec) -> Option<Value> {
     split.then(|| json!({ "do": "partition", "groups": [left, right] }))
 }
 
-/// The first node that serves lies, where traitors can: it leads, where one does.
+/// Makes the first server Byzantine, if the system allows it. That is the leader, if there is one.
 fn byzantine(_: NodeId, cast: &Membership, spec: &Spec) -> Option<Value> {
     let node = cast.those(NodeFilter::Serving).next()?;
     let all = spec.behaviours;

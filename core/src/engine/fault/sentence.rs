@@ -1,10 +1,9 @@
-//! An order of the script in a sentence, made from its fault's own template.
+//! Describes a script action in one sentence, from its fault's template.
 //!
-//! The fields of the template are the order's values, by the names of their knobs.
-//! Beside them are `{kind}`, one message of the first kind that it names; `{about}`, the numbers
-//! that a message of it has; and `{settings}`, what is set of a behaviour. Where the
-//! message that an order means is known, its sender and its numbers are told too,
-//! and its `{message}` number is not.
+//! The template's fields are the action's arguments, by knob name. In addition there are `{kind}`,
+//! one message of the first kind named; `{about}`, that message's view and sequence numbers; and
+//! `{settings}`, the arguments of a behaviour. If the message that an action refers to is known,
+//! the sentence gives its sender and those numbers instead of its `{message}` number.
 
 use super::{Behaviour, FaultInjection};
 use crate::engine::model::knob::Value;
@@ -15,19 +14,19 @@ use crate::engine::text::language::numeral;
 use crate::engine::text::template::{Arg, Fields, Said, capital, list, say};
 use crate::{t, text};
 
-/// A message that was sent, as far as sentences tell of it.
+/// The parts of a sent message that sentences mention.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Sending {
-    /// Who sent it.
+    /// The sender.
     pub from: NodeId,
     /// Index of its kind.
     pub kind: u8,
-    /// What it is about.
+    /// Its view, sequence number and digest.
     pub label: Label,
 }
 
-/// An order of a scenario in a sentence, or that it is over; `sending` is the message that it
-/// names by its number, if that is known.
+/// Describes a script action, or its end if `over`. `sending` is the message that the action refers
+/// to by number, if known.
 #[must_use]
 pub fn sentence(
     order: &FaultInjection,
@@ -80,7 +79,7 @@ fn fields<'a>(
     }
 }
 
-/// The numbers by which an order of one message knows it.
+/// The view and sequence number by which an action identifies a single message.
 fn looks(order: &FaultInjection) -> Option<Label> {
     let number = |name| order.args.number(name).map(i64::unsigned_abs);
     Some(Label {
@@ -90,7 +89,7 @@ fn looks(order: &FaultInjection) -> Option<Label> {
     })
 }
 
-/// What a message of a kind is about, if it can be said without its client.
+/// What a message of a kind is about; empty if that would need its client.
 fn about(scenario: &Scenario, kind: &Kind, label: Label) -> String {
     match kind.about {
         About::Request => String::new(),
@@ -103,7 +102,7 @@ fn about(scenario: &Scenario, kind: &Kind, label: Label) -> String {
     }
 }
 
-/// The value of a knob in a sentence; a flag that is not set has none.
+/// Formats a knob's value for a sentence; `None` for an unset flag.
 fn arg(knob: &str, value: &Value, scenario: &Scenario) -> Option<Arg> {
     let spec = scenario.spec;
     let title = |name: &str| {
@@ -153,8 +152,8 @@ fn choice(spec: &Spec, knob: &str, name: &str) -> String {
     }
 }
 
-/// What is set of a behaviour, with its name, unless it says by itself what it is: `client 5`, and
-/// who hears which story.
+/// A behaviour's argument with its name, unless it is self-explanatory, as `client 5` and the
+/// groups of an equivocation are.
 fn set(name: &str, arg: &Arg, scenario: &Scenario) -> String {
     let (value, cast) = (arg.text(&scenario.cast), &scenario.cast);
     let says_it = match arg {
@@ -181,18 +180,18 @@ fn set(name: &str, arg: &Arg, scenario: &Scenario) -> String {
     }
 }
 
-/// A title within a sentence, in the alphabets of Western Europe.
+/// Lowercases a title's first letter, for use within a sentence; covers Latin-1 only.
 pub(super) fn lower(title: &str) -> String {
     let mut letters = title.chars();
     let first = letters.next().map(|letter| match letter {
-        // Latin-1 has its small letters 32 places after.
+        // In Latin-1, a lowercase letter is 32 code points after its capital.
         'À'..='Ö' | 'Ø'..='Þ' => char::from(letter as u8 + 32),
         _ => letter.to_ascii_lowercase(),
     });
     first.into_iter().chain(letters).collect()
 }
 
-/// A name of a document in plain words. Those that sentences tell stand here, to be translated.
+/// A scenario identifier as words. Those used in sentences are listed here to be translated.
 fn plain(name: &str) -> String {
     match name {
         "corruption" => text!("corruption").into(),

@@ -1,42 +1,42 @@
-//! What a traitor does, in a form that fits every protocol.
+//! Byzantine plans: protocol-independent rules for how a node deviates.
 
 use crate::engine::base::time::Span;
 use crate::engine::model::protocol::NodeId;
 
-/// What a traitor does, in a form that fits every protocol.
+/// How a Byzantine node deviates, independent of the protocol.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct ByzantinePlan {
-    /// What happens to packets that it sends, first match first.
+    /// The rules for its outgoing packets; the first match applies.
     pub rules: Vec<ByzantineRule>,
-    /// The camps that it tells different stories, if it has two faces or more.
+    /// The groups between which it equivocates, if it does.
     ///
-    /// An empty list stands for two halves of the honest replicas: only the
-    /// simulation knows who is honest.
+    /// An empty list stands for two halves of the correct replicas: only the simulation knows which
+    /// are correct.
     pub camps: Option<Vec<Vec<NodeId>>>,
-    /// Makes its disturbing timer run out this often.
+    /// The period at which its disruptive timer is fired early.
     pub provoke: Option<Span>,
-    /// Sends to all who serve what it would send to one node.
+    /// Whether it sends each unicast message to all servers.
     pub spreads: bool,
-    /// Acts as if it had not heard what this node asks for.
+    /// The client whose requests it ignores.
     pub ignores: Option<NodeId>,
 }
 
-/// What a traitor does with some of its packets.
+/// What a Byzantine node does with some of its packets.
 #[derive(Clone, Debug, PartialEq)]
 pub struct ByzantineRule {
-    /// Recipients concerned; empty means all.
+    /// The recipients affected; empty means all.
     pub to: Vec<NodeId>,
-    /// Mask of the kinds concerned.
+    /// Bit mask of the message kinds affected.
     pub kinds: u64,
-    /// The sequence number of those concerned, if not all are.
+    /// The sequence number affected; `None` for all.
     pub sequence: Option<u64>,
-    /// In how many of a thousand cases.
+    /// The probability, in thousandths.
     pub per_mille: u32,
     /// What it does with them.
     pub act: ByzantineAct,
 }
 
-/// The lies and delays of a traitor.
+/// What a Byzantine node can do with a message.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum ByzantineAct {
     /// Sends nothing.
@@ -45,10 +45,10 @@ pub enum ByzantineAct {
     Delay(Span),
     /// Sends it, and again after this time.
     Replay(Span),
-    /// Sends what the protocol's own lie of this name makes of it.
+    /// Sends a forgery instead, made by the protocol's lie of this name.
     Lie(&'static str),
-    /// The same, where the lie is handed this number in place of chance.
+    /// The same, but the lie gets this number instead of random bits.
     LieWith(&'static str, u64),
-    /// Waits to be told what to send.
+    /// Holds it until the user decides what to send.
     Await,
 }

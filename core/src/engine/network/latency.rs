@@ -1,8 +1,8 @@
-//! How long messages take: models of latency, drawn in integer microseconds.
+//! Latency models: distributions of message delay, sampled in integer microseconds.
 //!
-//! A draw turns 64 random bits into a span; logarithms and the like come from
-//! `libm`, so that every platform draws the same. Links of past years depend on
-//! these very numbers: the golden vectors below may never change.
+//! A draw turns 64 random bits into a span. Logarithms and the like come from `libm`, so that every
+//! platform draws the same values. Published links depend on these exact numbers: the golden
+//! vectors in the tests must never change.
 
 use crate::engine::base::rng::{below, mix, unit};
 use crate::engine::base::time::{MAX_MS, Span};
@@ -17,47 +17,47 @@ pub use document::MODELS;
 pub(crate) use document::{read, write};
 pub use regions::{PLACES, Regions};
 
-/// A model of the time that a message takes on any link.
+/// The distribution of message latency on every link.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Latency {
-    /// Always the same.
+    /// A fixed latency.
     Constant(Span),
-    /// Evenly between two spans, both included.
+    /// Uniform between two spans, both included.
     Uniform {
-        /// Least.
+        /// Minimum.
         min: Span,
-        /// Most.
+        /// Maximum.
         max: Span,
     },
-    /// The bell curve, cut off below zero.
+    /// Normal, truncated at zero.
     Normal {
-        /// Mean of the whole curve.
+        /// Mean before truncation.
         mean: Span,
-        /// Its standard deviation.
+        /// Standard deviation before truncation.
         sd: Span,
     },
-    /// A least span, and on top of it one that is memoryless.
+    /// A minimum plus an exponentially distributed part.
     Exponential {
-        /// Least.
+        /// Minimum.
         min: Span,
-        /// Mean of what comes on top.
+        /// Mean of the exponential part.
         mean: Span,
     },
-    /// A heavy tail: few messages take very much longer than most.
+    /// Pareto, a heavy tail: a few messages take much longer than most.
     Pareto {
-        /// Least.
+        /// Minimum.
         min: Span,
-        /// How fast the tail thins out, in thousandths; the lower, the heavier.
+        /// The shape parameter, in thousandths; the lower, the heavier the tail.
         shape: u32,
-        /// Most; longer ones are cut down to it.
+        /// Maximum; longer draws are clamped to it.
         max: Span,
     },
-    /// Half the round trip between the places where two nodes are.
+    /// Half the round-trip time between the regions of the two nodes.
     Regions(Rc<Regions>),
 }
 
 impl Default for Latency {
-    /// Evenly between 20 and 60 ms.
+    /// Uniform between 20 and 60 ms.
     fn default() -> Self {
         Self::Uniform {
             min: Span::from_ms(20),
@@ -66,14 +66,14 @@ impl Default for Latency {
     }
 }
 
-/// Evenly from one span to another, both included.
+/// A uniform sample from `min` to `max`, both included.
 #[inline(always)]
 pub(crate) const fn uniform(min: Span, max: Span, bits: u64) -> Span {
     Span(min.0 + below(bits, max.0 - min.0 + 1))
 }
 
 impl Latency {
-    /// The latency that these 64 random bits stand for.
+    /// Samples a latency from 64 random bits.
     #[inline(always)]
     #[must_use]
     pub fn draw(&self, from: NodeId, to: NodeId, bits: u64) -> Span {
@@ -87,7 +87,7 @@ impl Latency {
         }
     }
 
-    /// The one latency that every message has, if there is but one.
+    /// The latency of every message, if it is constant.
     #[must_use]
     pub fn constant(&self) -> Option<Span> {
         match self {
@@ -97,7 +97,7 @@ impl Latency {
         }
     }
 
-    /// The longest that a message takes where nothing slows it; none if there is no longest.
+    /// The upper bound on latency without faults; `None` if it is unbounded.
     #[must_use]
     pub fn longest(&self) -> Option<Span> {
         match self {
@@ -115,12 +115,12 @@ impl Latency {
     }
 }
 
-/// A span of so many microseconds, held between zero and the longest there is.
+/// Rounds microseconds to a span, clamped between zero and the maximum.
 fn rounded(micros: f64) -> Span {
     Span(libm::round(micros.clamp(0.0, MAX_MS * 1000.0)) as u64)
 }
 
-/// Box and Muller's transform; a draw below zero is drawn again.
+/// A normal sample by the Box-Muller transform; a negative one is redrawn.
 #[inline(never)]
 fn normal(mean: Span, sd: Span, mut bits: u64) -> Span {
     const TURN: f64 = 2.0 * std::f64::consts::PI;
@@ -136,13 +136,13 @@ fn normal(mean: Span, sd: Span, mut bits: u64) -> Span {
     mean
 }
 
-/// A memoryless span.
+/// An exponential sample.
 #[inline(never)]
 pub(crate) fn exponential(mean: Span, bits: u64) -> Span {
     rounded(mean.0 as f64 * -libm::log(unit(bits)))
 }
 
-/// A span with a heavy tail: `min` over the `shape`-th root of chance.
+/// A Pareto sample: `min` divided by the `shape`-th root of a uniform variate.
 #[inline(never)]
 pub(crate) fn pareto(min: Span, shape: u32, bits: u64) -> Span {
     let power = -1000.0 / f64::from(shape.max(1));

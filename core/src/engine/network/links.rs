@@ -1,4 +1,4 @@
-//! Rules over links: loss, delay, duplication, damage, cuts.
+//! Link faults: loss, delay, duplication, corruption and link failure.
 
 use super::{Packet, PacketFate};
 use crate::engine::base::rng::{Rng, below, happens, mix};
@@ -7,18 +7,18 @@ use crate::engine::model::protocol::NodeId;
 use crate::engine::network::latency::{exponential, pareto};
 use crate::engine::trace::DropReason;
 
-/// What one order lays over some links.
+/// The effect of one script action on a set of links.
 #[derive(Clone, Debug, PartialEq)]
 pub struct LinkRule {
-    /// The order that laid it; ends with it.
+    /// The index of the script action that added it; the rule ends with that action.
     pub order: u32,
-    /// Sender concerned; `None` for all.
+    /// The sender affected; `None` for all.
     pub from: Option<NodeId>,
-    /// Recipient concerned; `None` for all.
+    /// The recipient affected; `None` for all.
     pub to: Option<NodeId>,
-    /// Mask of the kinds concerned.
+    /// Bit mask of the message kinds affected.
     pub kinds: u64,
-    /// In how many of a thousand cases.
+    /// The probability, in thousandths.
     pub per_mille: u32,
     /// What it does.
     pub effect: LinkEffect,
@@ -27,56 +27,56 @@ pub struct LinkRule {
 /// What a link rule does to a packet.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum LinkEffect {
-    /// Loses it.
+    /// Drops it.
     Lose(DropReason),
-    /// Cuts the link; `hold` keeps packets until the cut ends.
+    /// Fails the link; with `hold`, packets wait until it recovers.
     Cut {
         /// Whether packets wait instead of being lost.
         hold: bool,
     },
-    /// Makes it later.
+    /// Delays it.
     Delay {
-        /// The least that it adds.
+        /// The fixed added delay.
         extra: Span,
-        /// About what it adds on top of that, as `tail` says.
+        /// The scale of a further random delay.
         spread: Span,
-        /// How what comes on top is distributed.
+        /// The distribution of the random delay.
         tail: Tail,
     },
-    /// Lets a second copy follow within this span.
+    /// Delivers a duplicate within this span.
     Duplicate(Span),
-    /// Damages it and lets it through.
+    /// Delivers it corrupted.
     Garble,
 }
 
-/// What observers are told of a rule: which links it lies over, and what kind of ill it is.
+/// A link rule as observers see it: the links affected and the kind of fault.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Impairment {
-    /// Sender concerned; `None` for all.
+    /// The sender affected; `None` for all.
     pub from: Option<NodeId>,
-    /// Recipient concerned; `None` for all.
+    /// The recipient affected; `None` for all.
     pub to: Option<NodeId>,
-    /// What it does to messages there.
+    /// The kind of fault.
     pub ill: LinkFaultKind,
 }
 
-/// The kinds of ill that a link may have.
+/// The kinds of link fault.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum LinkFaultKind {
     /// Nothing gets through.
     Cut,
     /// Some messages are lost.
     Lossy,
-    /// Messages come damaged.
+    /// Messages arrive corrupted.
     Garbled,
-    /// Messages come later.
+    /// Messages are delayed.
     Slow,
-    /// Messages come twice.
+    /// Messages are duplicated.
     Doubled,
 }
 
 impl Impairment {
-    /// Whether it lies over the link from one node to another.
+    /// Whether it affects the link from one node to another.
     #[must_use]
     pub fn joins(&self, from: NodeId, to: NodeId) -> bool {
         self.from.is_none_or(|node| node == from) && self.to.is_none_or(|node| node == to)
@@ -86,17 +86,17 @@ impl Impairment {
 /// How an extra delay is distributed.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Tail {
-    /// Evenly, from nothing up to the spread.
+    /// Uniform, from zero to the spread.
     #[default]
     Even,
-    /// Memoryless, with the spread as its mean.
+    /// Exponential, with the spread as its mean.
     Exponential,
-    /// Heavy: half of it is less than 0.6 spreads, and one in a thousand over 100.
+    /// Pareto: the median is about 0.6 times the spread, the 99.9th percentile about 100 times.
     Pareto,
 }
 
 impl Tail {
-    /// A span that these random bits stand for.
+    /// Samples a delay from 64 random bits.
     fn draw(self, spread: Span, bits: u64) -> Span {
         match self {
             Self::Even => Span(below(bits, spread.0 + 1)),
@@ -107,7 +107,7 @@ impl Tail {
 }
 
 impl LinkRule {
-    /// What its dice show for a packet, if it does something to that.
+    /// The rule's random bits for a packet, if it affects that packet.
     #[inline(always)]
     pub(super) fn hits(&self, dice: Rng, packet: &Packet) -> Option<u64> {
         if !self.joins(packet.from, packet.to) || self.kinds >> packet.kind & 1 == 0 {
@@ -125,7 +125,7 @@ impl LinkRule {
         self.from.is_none_or(|node| node == from) && self.to.is_none_or(|node| node == to)
     }
 
-    /// What observers are told of it.
+    /// The rule as observers see it.
     pub(super) fn impairment(&self) -> Impairment {
         let ill = match self.effect {
             LinkEffect::Cut { .. } => LinkFaultKind::Cut,
@@ -141,7 +141,7 @@ impl LinkRule {
         }
     }
 
-    /// Whether it cuts this link, or loses all that goes over it.
+    /// Whether it fails this link, or drops everything on it.
     pub(super) fn severs(&self, from: NodeId, to: NodeId) -> bool {
         let nothing_passes = match self.effect {
             LinkEffect::Cut { .. } => true,
@@ -151,7 +151,7 @@ impl LinkRule {
         nothing_passes && self.joins(from, to)
     }
 
-    /// How much later it makes all that a node sends, at least.
+    /// The minimum delay that it adds to a node's messages, if it covers all recipients.
     pub(super) fn slows(&self, node: NodeId) -> Option<Span> {
         match self.effect {
             LinkEffect::Delay { extra, .. } if self.from == Some(node) && self.to.is_none() => {
@@ -161,7 +161,7 @@ impl LinkRule {
         }
     }
 
-    /// Adds to the verdict on a packet.
+    /// Applies the rule to a packet's fate.
     pub(super) fn judge(&self, dice: Rng, packet: &Packet, verdict: &mut PacketFate) {
         let Some(bits) = self.hits(dice, packet).map(mix) else {
             return;

@@ -1,101 +1,101 @@
-//! What an order does to nodes and messages, for the simulation to carry out.
+//! Effects of script actions on nodes and single messages, which the simulation applies.
 
 use super::ByzantinePlan;
 use crate::engine::base::time::Span;
 use crate::engine::model::protocol::{Command, DiskState, Label, NodeId};
 
-/// What an order does to nodes; the simulation carries it out.
+/// The effect of a script action on nodes; the simulation applies it.
 #[derive(Clone, Debug, PartialEq)]
 pub enum NodeAction {
-    /// Stops a node for good, or until it is restarted.
+    /// Crashes a node; it stays down unless it is restarted.
     Crash(NodeId),
-    /// Starts a node again from what its disk kept.
+    /// Restarts a node from the state on its disk.
     Restart(NodeId, DiskState),
-    /// Turns a node into a traitor.
+    /// Makes a node Byzantine.
     Corrupt(NodeId, ByzantinePlan),
-    /// Hands a client one more request.
+    /// Makes a client issue one more request.
     Request {
         /// The client.
         client: NodeId,
-        /// Whether it only reads.
+        /// Whether it is a read.
         read: bool,
-        /// The key it is about, if not one drawn by chance.
+        /// Its key; `None` for a random one.
         key: Option<u32>,
-        /// How long it keeps a machine busy, if not as the workload says.
+        /// Its service time; `None` for that of the workload.
         work: Option<Span>,
     },
-    /// Lets something happen at a node.
+    /// Triggers a scripted event at a node.
     Event {
         /// The node.
         node: NodeId,
-        /// To whom it is to send, if to anybody.
+        /// The recipient, if the event is a send.
         to: Option<NodeId>,
     },
-    /// Lets the time run out in which a node waits for something.
+    /// Forces a node's pending timeout to expire.
     Expire(NodeId),
-    /// Tells a node what to do with the cluster; the one that leads if none is named.
+    /// Gives an operator command to a node; to the leader if none is named.
     Command(Option<NodeId>, Command),
-    /// Lets machines break and be repaired, over and over.
+    /// Starts random crashes and repairs.
     Wear {
-        /// The order, which names the draws.
+        /// The index of the script action, which keys the random draws.
         order: u32,
-        /// The node; every node that serves if none.
+        /// The node; `None` for all but the clients.
         node: Option<NodeId>,
-        /// How long a machine runs until it breaks, on average.
+        /// Mean time to failure.
         runs: Span,
-        /// How long its repair takes, on average.
+        /// Mean time to repair.
         repair: Span,
     },
-    /// Ends all that lies between the nodes.
+    /// Ends all ongoing faults.
     Heal,
-    /// Does something to one message in flight.
+    /// Drops, delays or duplicates one message in flight.
     Tamper {
-        /// The message's name.
+        /// The message's number.
         message: u64,
-        /// Which copy.
+        /// The recipient whose copy is affected.
         to: NodeId,
-        /// What it looks like.
+        /// A pattern that the message must match.
         like: MessagePattern,
-        /// What.
+        /// What to do with it.
         how: Tampering,
     },
-    /// Says what a traitor that does as it is told sends to one recipient.
+    /// Decides what a user-controlled Byzantine node sends to one recipient.
     Dictate {
-        /// The message that it holds back.
+        /// The number of the held message.
         message: u64,
         /// The recipient.
         to: NodeId,
-        /// What it looks like.
+        /// A pattern that the message must match.
         like: MessagePattern,
         /// One of the choices that the protocol offers.
         choice: &'static str,
     },
 }
 
-/// What a message looks like that an order names by its number.
+/// Attributes of a message that a script action refers to by number.
 ///
-/// A number is that of one run: when something before it changes, another
-/// message may have it, or none. Whoever writes the order down can say more.
+/// A number is specific to one run: if anything earlier changes, it may belong to another message,
+/// or to none. The pattern lets the action find the intended message again.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct MessagePattern {
-    /// Who sends it.
+    /// Its sender.
     pub from: Option<NodeId>,
     /// Its kind, as a bit mask over their indices.
     pub kinds: Option<u64>,
-    /// The view that it is about.
+    /// Its view.
     pub view: Option<u32>,
-    /// The sequence number that it is about.
+    /// Its sequence number.
     pub sequence: Option<u64>,
 }
 
 impl MessagePattern {
-    /// Whether nothing is known but the number.
+    /// Whether the pattern is empty, so that only the number identifies the message.
     #[must_use]
     pub fn is_blank(&self) -> bool {
         *self == Self::default()
     }
 
-    /// Whether a message looks like this.
+    /// Whether a message matches.
     #[must_use]
     pub fn fits(&self, from: NodeId, kind: u8, label: Label) -> bool {
         self.from.is_none_or(|wanted| wanted == from)
@@ -108,10 +108,10 @@ impl MessagePattern {
 /// What can be done to one message in flight.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Tampering {
-    /// Lose it.
+    /// Drop it.
     Drop,
-    /// Let it come later.
+    /// Delay it by this span.
     Delay(Span),
-    /// Let it come twice.
+    /// Deliver it twice.
     Duplicate,
 }

@@ -1,4 +1,4 @@
-//! Partitions: groups of nodes that do not reach one another.
+//! Network partitions: groups of nodes that cannot communicate.
 
 use crate::engine::model::protocol::NodeId;
 use std::rc::Rc;
@@ -13,7 +13,7 @@ pub struct Partition {
     sides: Rc<[u8]>,
     /// Whether earlier groups still reach later ones.
     one_way: bool,
-    /// Whether messages across wait until it ends.
+    /// Whether messages between groups are held until it ends.
     pub(super) hold: bool,
 }
 
@@ -21,10 +21,10 @@ impl Partition {
     /// The most groups that one partition may have.
     pub const MOST_GROUPS: usize = 64;
 
-    /// Parts `groups` in a run of `nodes` nodes.
+    /// A partition into `groups`, in a run of `nodes` nodes.
     ///
-    /// With `one_way`, messages from an earlier group to a later one pass; only
-    /// those the other way round are cut off.
+    /// With `one_way`, messages from an earlier group to a later one pass; only the opposite
+    /// direction is blocked.
     #[must_use]
     pub fn new(order: u32, nodes: u16, groups: &[Vec<NodeId>], one_way: bool, hold: bool) -> Self {
         let mut sides = vec![NOWHERE; nodes.into()];
@@ -43,7 +43,7 @@ impl Partition {
         }
     }
 
-    /// Whether it keeps messages from one node from another.
+    /// Whether it blocks messages from `from` to `to`.
     pub(super) fn parts(&self, from: NodeId, to: NodeId) -> bool {
         match (self.side(from), self.side(to)) {
             (Some(from), Some(to)) if self.one_way => from > to,

@@ -1,18 +1,18 @@
-//! Finite queues: loss that comes from load, not from dice.
+//! Finite router queues and receive buffers: tail drop under load, rather than random loss.
 
 use crate::engine::base::time::{Span, Time};
 use crate::engine::model::protocol::NodeId;
 
-/// Where a queue stands.
+/// The location of a queue.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum QueueAt {
-    /// At a node's router: what the node sends passes it.
+    /// The node's router, which outgoing messages pass.
     Exit,
-    /// At a node's receive buffer: what arrives passes it.
+    /// The node's receive buffer, which incoming messages pass.
     Entrance,
 }
 
-/// A queue with one server: messages leave in order, each after the same service.
+/// A single-server FIFO queue with a constant service time.
 ///
 /// As the service time is fixed, the instant when the server will be idle says
 /// how many messages are inside; no list of them is needed.
@@ -40,18 +40,18 @@ impl Queue {
         }
     }
 
-    /// Whether it is this node's queue at this place.
+    /// Whether this is the queue of `node` at `at`.
     pub(super) fn holds(&self, node: NodeId, at: QueueAt) -> bool {
         self.node == node && self.at == at
     }
 
-    /// How many messages are inside at `now`, and how many find room there.
+    /// Its length at `now`, and its capacity.
     pub(super) fn held(&self, now: Time) -> (u64, u64) {
         let inside = self.idle_at.since(now).0.div_ceil(self.service.0.max(1));
         (inside.min(self.capacity), self.capacity)
     }
 
-    /// A message comes at `now`: when it leaves, or `None` if the queue is full.
+    /// Enqueues a message at `now`; returns its departure time, or `None` if the queue is full.
     pub(super) fn enter(&mut self, now: Time) -> Option<Time> {
         let (inside, capacity) = self.held(now);
         if inside >= capacity {

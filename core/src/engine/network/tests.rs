@@ -1,4 +1,4 @@
-//! Verdicts on packets, as orders of a script bring them about.
+//! Tests of packet fates under each network fault.
 
 use super::*;
 

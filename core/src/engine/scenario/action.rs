@@ -1,4 +1,4 @@
-//! An entry of the script, read and written by the fault's own description.
+//! Reads and writes script actions, driven by each fault's description.
 
 use super::Scenario;
 use super::knob::{read_value, write_value};
@@ -14,17 +14,17 @@ use crate::engine::model::spec::Spec;
 use crate::{t, text};
 use serde_json::{Map, Value};
 
-/// What orders may name: the nodes that take part, and what the system offers.
+/// What script actions may refer to: the nodes and the system's specification.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Setting {
     pub(super) cast: Membership,
     pub(super) spec: &'static Spec,
 }
 
-/// Reads an order for a scenario, such as one made by hand on a page.
+/// Reads one script action for a scenario, such as one entered on the page.
 ///
 /// # Errors
-/// Refuses what the reader of scenarios would refuse; paths begin with `path`.
+/// Rejects what the scenario parser would reject; paths begin with `path`.
 pub fn order_from_value(
     value: &Value,
     of: &Scenario,
@@ -77,7 +77,7 @@ pub(super) fn read_order(
     })
 }
 
-/// Refuses a behaviour that the node's role knows nothing of.
+/// Rejects a behaviour that the node's role cannot have.
 fn refuse_who_cannot(from: &Object<'_>, args: &Args, setting: &Setting) -> Result<(), Problem> {
     let named = args.name("behaviour");
     let behaviour = named.and_then(|name| setting.spec.behaviour(name));
@@ -92,7 +92,7 @@ fn refuse_who_cannot(from: &Object<'_>, args: &Args, setting: &Setting) -> Resul
     Err(Problem::new(from.path_to("behaviour"), says))
 }
 
-/// Refuses a message that would arrive before it is sent.
+/// Rejects a message that would arrive before it is sent.
 fn refuse_early_arrival(from: &Object<'_>, args: &Args, at: Time) -> Result<(), Problem> {
     let arrivals = ScriptedEvent::of(args).arrivals;
     if arrivals.iter().all(|arrival| *arrival >= at) {
@@ -102,7 +102,7 @@ fn refuse_early_arrival(from: &Object<'_>, args: &Args, at: Time) -> Result<(), 
     Err(Problem::new(from.path_to("arrives_ms"), message))
 }
 
-/// Refuses a path that no message of the Byzantine node can take with these settings.
+/// Rejects a path that no message of the Byzantine node can take with these settings.
 fn refuse_paths(
     from: &Object<'_>,
     args: &Args,
@@ -155,12 +155,12 @@ fn end(field: &Field<'_>, at: Time) -> Result<Time, Problem> {
     Err(field.refuse(t!("must be later than at_ms, which is {at}", at)))
 }
 
-/// The values of an order as they come together.
+/// The arguments of a script action while they are parsed.
 struct Reading<'a> {
     from: &'a Object<'a>,
     setting: &'a Setting,
     args: Args,
-    /// The fields that belong to this order.
+    /// The field names that this action accepts.
     known: Vec<&'static str>,
 }
 
@@ -190,7 +190,7 @@ impl Reading<'_> {
     }
 }
 
-/// An order as a script spells it.
+/// A script action as scenario JSON.
 #[must_use]
 pub fn order_to_value(order: &FaultInjection) -> Value {
     let mut entry = Map::new();

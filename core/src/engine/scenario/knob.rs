@@ -1,4 +1,4 @@
-//! The values that orders are given: one way to read and write each.
+//! Reads and writes knob values in scenario JSON, by knob type.
 
 use super::action::Setting;
 use crate::engine::base::json::{self, Field, quoted};
@@ -13,7 +13,7 @@ use crate::{t, text};
 use serde_json::json;
 use std::ops::Range;
 
-/// Reads what a knob takes.
+/// Reads a value of a knob type.
 pub(super) fn read_value(
     field: Field<'_>,
     takes: KnobType,
@@ -74,7 +74,7 @@ fn free_text<'a>(field: &Field<'a>) -> Result<&'a str, Problem> {
     Ok(text)
 }
 
-/// Says why a behaviour is not offered that takes a lie in another system.
+/// Rejects, with the reason, another system's behaviour that needs forged messages.
 fn refuse_lies(field: &Field<'_>, spec: &Spec) -> Result<(), Problem> {
     let name = field.value.as_str().unwrap_or_default();
     let elsewhere = || {
@@ -93,7 +93,7 @@ fn refuse_lies(field: &Field<'_>, spec: &Spec) -> Result<(), Problem> {
     )))
 }
 
-/// A node out of those that may be named.
+/// Reads a node that passes the filter `among`.
 fn node(field: &Field<'_>, setting: &Setting, among: NodeFilter) -> Result<NodeId, Problem> {
     let cast = &setting.cast;
     let named = field.whole(0, i64::from(u16::MAX)).ok();
@@ -139,7 +139,7 @@ fn listed(parts: &[(&'static Role, Range<u16>)]) -> String {
     parts.iter().map(part).collect::<Vec<_>>().join("; ")
 }
 
-/// Different nodes, none of which is `taken` already.
+/// Reads distinct nodes, none of which is in `taken` already.
 fn nodes(
     field: Field<'_>,
     setting: &Setting,
@@ -206,10 +206,10 @@ fn sequences(field: Field<'_>) -> Result<Value, Problem> {
     Ok(Value::Groups(sequences))
 }
 
-/// The most ways of messages in a list.
+/// The most message paths in a list.
 const MOST_PATHS: usize = 1024;
 
-/// Lists of nodes: groups, which share none, or `paths`, which may share all.
+/// Reads lists of nodes: disjoint groups, or `paths`, which may overlap.
 fn groups(field: Field<'_>, setting: &Setting, paths: bool) -> Result<Vec<Vec<NodeId>>, Problem> {
     let empty = field.refuse(t!("is empty: it must name at least one group"));
     let most = if paths {
@@ -243,7 +243,7 @@ fn kinds(field: Field<'_>, setting: &Setting) -> Result<Vec<&'static str>, Probl
     Ok(kinds)
 }
 
-/// Writes a value as scenarios spell it.
+/// A knob value as scenario JSON.
 #[must_use]
 pub fn write_value(value: &Value) -> serde_json::Value {
     match value {

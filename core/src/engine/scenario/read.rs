@@ -19,7 +19,7 @@ const FIELDS: [&str; 12] = [
     "version", "protocol", "cast", "nodes", "clients", "seed", "quorum", "latency", "workload",
     "settings", "script", "until_ms",
 ];
-/// The one setting that stands beside the others' object, since version 1 put it there.
+/// The only setting at the top level instead of in `settings`, because version 1 put it there.
 pub(super) const AT_TOP: &str = "quorum";
 const MOST_ORDERS: usize = 10_000;
 
@@ -115,7 +115,7 @@ pub(super) fn short_form(spec: &Spec, index: usize) -> Option<&'static str> {
     }
 }
 
-/// A later document is told from a wrong one.
+/// Rejects a document of a newer version with its own error, not as an invalid one.
 fn version(from: &Object<'_>) -> Result<(), Problem> {
     let Some(field) = from.get("version") else {
         return Ok(());
@@ -138,7 +138,7 @@ fn workload(from: &Object<'_>, setting: &Setting) -> Result<Args, Problem> {
     Ok(args)
 }
 
-/// The values of an object's knobs, with their defaults filled in; `apart` stands elsewhere.
+/// Reads an object's knobs and fills in defaults; the knob `apart` is read from elsewhere.
 fn knobs(
     given: Option<&Object<'_>>,
     knobs: &[Knob],
@@ -168,7 +168,7 @@ fn knobs(
     Ok(args)
 }
 
-/// A misfit of an object's knobs, by its path.
+/// Turns a validation error in an object's knobs into a problem with the field's path.
 fn refuse(
     from: &Object<'_>,
     name: &str,

@@ -1,4 +1,4 @@
-//! What an author of scenarios relies on: defaults, refusals, round trips.
+//! Tests of the scenario format: defaults, parse errors and round trips.
 
 use super::*;
 use serde_json::json;

@@ -10,7 +10,7 @@ use crate::engine::model::knob::{self, Args, Knob};
 use crate::engine::registry;
 use serde_json::{Map, Value, json};
 
-/// An object that may leave out what is as usual.
+/// Builds a JSON object, optionally omitting default values.
 struct Writer {
     brief: bool,
     fields: Map<String, Value>,
@@ -24,7 +24,7 @@ impl Writer {
         }
     }
 
-    /// Writes a field, unless it is as usual and the writer is brief.
+    /// Writes a field, unless it has its default value and the writer is brief.
     fn put(&mut self, name: &str, value: impl Into<Value>, usual: impl Into<Value>) {
         let value = value.into();
         if !self.brief || value != usual.into() {
@@ -67,7 +67,7 @@ pub(super) fn scenario(of: &Scenario, brief: bool) -> Value {
     to.done()
 }
 
-/// An order; a brief one leaves out what reading puts back.
+/// A script action; `brief` omits defaults.
 fn entry(of: &FaultInjection, brief: bool) -> Value {
     let mut entry = order_to_value(of);
     if let Some(fields) = entry.as_object_mut()
@@ -79,13 +79,13 @@ fn entry(of: &FaultInjection, brief: bool) -> Value {
     entry
 }
 
-/// The values of knobs, but for the one that stands elsewhere.
+/// The values of knobs, except the one at the top level.
 fn knobs(knobs: &[Knob], args: &Args, brief: bool) -> Value {
     let mut to = Writer::new(brief);
     for knob in knobs.iter().filter(|knob| knob.name != AT_TOP) {
         let value = |value: Option<&knob::Value>| value.map_or(Value::Null, write_value);
         let (is, usual) = (args.0.get(knob.name), knob.default(args));
-        // What makes another protocol is said only where it is so.
+        // A setting that voids the protocol's guarantees is written only if it is changed.
         if !knob.breaks.is_empty() && is == usual.as_ref() {
             continue;
         }
@@ -94,7 +94,7 @@ fn knobs(knobs: &[Knob], args: &Args, brief: bool) -> Value {
     to.done()
 }
 
-/// The counts of roles: in short where that says it all.
+/// Writes the node count of each role, in the short form where there is one.
 fn cast(of: &Scenario, to: &mut Writer) {
     let mut long = Writer::new(to.brief);
     for (index, role) in of.spec.roles.iter().enumerate() {

@@ -1,4 +1,4 @@
-//! Numbers that the run keeps about itself: event numbers, the hash, counts.
+//! Run counters: event and message numbers, statistics and the trace hash.
 
 use super::messages::envelopes::Envelope;
 use crate::engine::base::time::Time;
@@ -7,7 +7,7 @@ use crate::engine::trace::event_log::Extent;
 use crate::engine::trace::stats::Stats;
 use crate::engine::trace::{EventId, MessageId};
 
-/// The running numbers of a run.
+/// The counters of a run.
 #[derive(Clone, Debug)]
 pub(super) struct Counters {
     pub(super) hash: u64,
@@ -16,15 +16,15 @@ pub(super) struct Counters {
     pub(super) stats: Stats,
     /// How much each replica has executed.
     pub(super) executed: Vec<Extent>,
-    /// How much each client has been asked.
+    /// How many requests each client has issued.
     pub(super) asked: Vec<u32>,
-    /// How often work of an operation was done.
+    /// How many times work on an operation was claimed.
     pub(super) worked: u32,
-    /// How much nodes have noted for pictures of the run.
+    /// How many annotations nodes have recorded.
     pub(super) noted: u32,
 }
 
-/// What sort of event is hashed; numbers of released versions never change.
+/// The kind of a hashed event; released values must never change.
 #[derive(Clone, Copy, Debug)]
 #[repr(u64)]
 pub(super) enum Tag {
@@ -75,7 +75,7 @@ impl Counters {
         id
     }
 
-    /// Counts that a copy reached its recipient.
+    /// Counts the delivery of one copy.
     #[inline(always)]
     pub(super) fn delivered(&mut self, at: Time, envelope: &Envelope, to: NodeId) -> EventId {
         self.stats.delivered.as_mut_slice()[usize::from(envelope.kind)] += 1;

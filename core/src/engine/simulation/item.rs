@@ -1,34 +1,34 @@
-//! What waits in the queue, and how it is packed into one word there.
+//! Items of the event queue, and their packing into one word.
 
 use crate::engine::model::protocol::NodeId;
 use crate::engine::simulation::queue::Word;
 
-/// What waits in the queue.
+/// A scheduled event.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Item {
-    /// A node begins.
+    /// A node starts.
     Start(NodeId),
     /// A client's next request is due.
     Ask(NodeId),
-    /// A copy in an envelope arrives.
+    /// One copy of a message arrives.
     Arrive { envelope: u32, to: NodeId },
-    /// Copies arrive at one instant, with nothing between them.
+    /// Several copies of a multicast arrive consecutively at one instant.
     ArriveAll(Fan),
-    /// A copy that waited in the receive buffer is taken.
+    /// A copy leaves the receive buffer and is delivered.
     Take { envelope: u32, to: NodeId },
-    /// A copy is lost where it would have arrived: index of the reason.
+    /// A copy is dropped at the time it would have arrived; `why` is the index of the reason.
     Lose { envelope: u32, to: NodeId, why: u8 },
-    /// The timer of this number may run out, if it was not stopped since.
+    /// The timer with this number expires, unless it was stopped.
     Expire(u32),
-    /// A traitor disturbs.
+    /// A Byzantine node's disruptive timer fires early.
     FireEarly(NodeId),
-    /// A piece of work may be done, if this is the entry that its machine awaits.
+    /// A piece of work completes, unless `serial` is stale.
     Finish { node: NodeId, serial: u32 },
-    /// A worn machine breaks or is repaired, by its place among those.
+    /// A random crash or repair, by index into `State::worn`.
     Wear(u32),
 }
 
-/// Copies of a multicast for nodes that follow each other, but for its sender.
+/// Copies of a multicast to consecutive nodes, skipping the sender.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) struct Fan {
     pub(super) envelope: u32,
@@ -41,7 +41,7 @@ pub(super) struct Fan {
 impl Fan {
     pub(super) const MOST: u8 = u8::MAX - FANS;
 
-    /// What is left after so many copies from this sender.
+    /// The remainder after the first `copies` copies; `from` is the sender.
     #[inline(always)]
     pub(super) const fn after(self, copies: u8, from: NodeId) -> Self {
         let passes_sender = from.0.wrapping_sub(self.to.0) <= copies as u16;
@@ -58,9 +58,9 @@ impl Fan {
     }
 }
 
-/// The tag of an item is a byte. From here on it holds the reason of a loss,
+/// An item's tag is one byte. Tags from this value on encode a drop reason.
 const LOSSES: u8 = 8;
-/// and from here on how many copies arrive.
+/// Tags from this value on encode a number of copies.
 const FANS: u8 = 32;
 
 impl Item {

@@ -1,7 +1,7 @@
-//! What the engine asks of the nodes, without knowing which protocol they run.
+//! The type-erased interface between the engine and the nodes of any protocol.
 //!
-//! The engine is compiled once. Whatever depends on a protocol's own types (states,
-//! bodies of messages, names of timers) lies behind [`Nodes`] and is known by number.
+//! The engine is compiled once. Whatever depends on a protocol's own types (states, message bodies,
+//! timer names) is behind [`Nodes`] and is referred to by number.
 
 pub(super) mod effects;
 pub(super) mod machines;
@@ -21,91 +21,93 @@ use crate::engine::trace::EventId;
 use serde_json::Value;
 use std::rc::Rc;
 
-/// One twin of one node: who speaks, who hears. Twin 0 is the node itself.
+/// A node and one of its twins ("faces"). An equivocating node runs one twin, a copy of its state
+/// machine, for each group ("camp") that it deceives. Twin 0 is the node itself.
 pub(super) type Speaker = (NodeId, u8);
 
-/// The body of a message: its number, and what the engine reads of it.
+/// A handle to a message body: its number, and the fields that the engine reads.
 ///
-/// A number is good until [`Bodies::discard`], and may be given to another body then.
+/// A number is valid until [`Bodies::discard`], and may be reused after that.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Body {
     pub(super) number: u32,
     pub(super) kind: u8,
     pub(super) label: Label,
-    /// Whether it says something else than the protocol has it say.
+    /// Whether it differs from what the protocol would send.
     pub(super) lie: bool,
 }
 
-/// What a node is handed.
+/// The input of a node's step.
 #[derive(Clone, Debug)]
 pub(super) enum Handed {
-    /// The node begins, or begins again after a restart.
+    /// The node starts or restarts.
     Start,
-    /// A message from this node arrived, by the number of its body.
+    /// A message arrived: its sender and body number.
     Message(NodeId, u32),
-    /// The timer of this number ran out.
+    /// The timer with this number expired.
     Timer(u32),
-    /// The timer that disturbs the others runs out, though it was not set.
+    /// A Byzantine node's disruptive timer fires, although it was not set.
     EarlyTimer,
-    /// A client is asked to have this executed.
+    /// A client is to issue this request.
     Request(Op),
     /// The piece of work of this number is done.
     Done(u32),
     /// The script places an event at the node.
     Event(Rc<ScriptedEvent>),
-    /// Whoever runs the cluster tells it what to do with it.
+    /// An operator command.
     Command(Rc<Command>),
 }
 
-/// The bodies of messages under way.
+/// The bodies of messages in flight.
 pub(super) trait Bodies {
-    /// Forgets a body.
+    /// Frees a body.
     fn discard(&mut self, body: u32);
 
-    /// What a line without a checksum makes of a body; `None` if nothing that could pass for one.
+    /// A corrupted version of a body; `None` if the result could not pass for a message.
     fn garbled(&mut self, body: u32, bits: u64) -> Option<Body>;
 
-    /// The operations behind the digest of a body's label, if it brings them.
+    /// The operations behind the digest in a body's label, if the body carries them.
     fn value(&self, body: u32) -> Option<&Rc<[Op]>>;
 }
 
-/// The nodes of one run, and the bodies of their messages under way.
+/// The nodes of one run, and the bodies of their messages in flight.
 pub(super) trait Nodes {
-    /// The same nodes in the same states.
+    /// A boxed clone.
     fn copied(&self) -> Box<dyn Nodes>;
 
-    /// A copy arrives, and after it those that [`Run::next_arrival`] gives by `limit`, up to so many in
-    /// all: how many did. No node may have a receive buffer.
+    /// Delivers `first`, then the copies that [`Run::next_arrival`] yields by `limit`, up to `most`
+    /// in all; returns how many. No node may have a receive buffer.
     fn deliver(&mut self, run: &mut Run, first: (u32, NodeId), limit: Time, most: u64) -> u64;
 
-    /// Copies that share an entry arrive one after the other. No node may have a receive buffer.
+    /// Delivers the copies of one entry in order. No node may have a receive buffer.
     fn deliver_in_turn(&mut self, run: &mut Run, fan: Fan);
 
-    /// One twin takes a step; what the step leaves behind is carried out by `run`, caused by event `cause`.
+    /// Runs one step of a twin, caused by event `cause`; `run` applies its effects.
     fn step(&mut self, run: &mut Run, who: Speaker, handed: Handed, cause: EventId);
 
-    /// A node comes back as its disk brings it back, its twins too, and no timer runs.
+    /// Restarts a node and its twins from disk, with no timer running.
     fn reboot(&mut self, node: NodeId, kept: DiskState);
 
-    /// Makes a node `faces` copies of itself, whatever twins there were.
+    /// Replaces a node's twins so that it has `faces` identical copies, itself included.
     fn set_faces(&mut self, node: NodeId, faces: u8);
 
-    /// The timers that run for the node itself, by name.
+    /// The numbers of twin 0's running timers, ordered by name.
     fn running(&self, node: NodeId) -> Vec<u32>;
 
-    /// Another twin has set the timer of number `like` as number `number`.
+    /// Registers timer `number` for another twin as a copy of timer `like`.
     fn timer_copied(&mut self, who: Speaker, like: u32, number: u32);
 
     /// All timers of a node were stopped.
     fn timers_stopped(&mut self, node: NodeId);
 
-    /// Another body that says the same.
+    /// A second handle to the same content.
     fn copy(&mut self, body: &Body) -> Body;
 
     /// The bodies of their messages.
     fn bodies(&mut self) -> &mut dyn Bodies;
 
-    /// What a traitor sends in place of a body, by the name of the lie and chance; its fellows help.
+    /// The forgeries that a Byzantine node sends in place of a body, given the lie's name and
+    /// random bits; `fellows` collude.
     fn lies(
         &mut self,
         who: Speaker,
@@ -115,7 +117,7 @@ pub(super) trait Nodes {
         fellows: &[NodeId],
     ) -> Vec<Body>;
 
-    /// What a traitor could send in place of a body, by the name of the choice.
+    /// What a Byzantine node could send in place of a body, by the name of the choice.
     fn alternative(
         &mut self,
         who: Speaker,
@@ -127,13 +129,13 @@ pub(super) trait Nodes {
     /// Whether there is an alternative of this name.
     fn offers(&self, node: NodeId, choice: &str, body: u32, fellows: &[NodeId]) -> bool;
 
-    /// The name of the timer whose running out makes a traitor disturb the others, if there is one.
+    /// The name of the timer that a Byzantine node fires early to disrupt others, if any.
     fn early_timer(&self) -> Option<&'static str>;
 
-    /// Who asks for the operation that a body passes on, if it does.
+    /// The client whose request a body carries, if any.
     fn asker(&self, body: u32) -> Option<NodeId>;
 
-    /// What a body says, for those who read it.
+    /// A body's contents as JSON, for display.
     fn contents(&self, body: u32) -> Option<Value>;
 
     /// The groups that must each have a quorum, and its size, where membership changes.
@@ -142,21 +144,22 @@ pub(super) trait Nodes {
     /// The largest error so far of a node's synchronized clock, the present one included.
     fn worst_clock_error(&self, run: &Run, node: NodeId) -> Option<Span>;
 
-    /// Records the error of every synchronized clock, before and after anything may change one.
+    /// Records the error of every synchronized clock; call before and after anything may change
+    /// one.
     fn watch_clocks(&mut self, run: &Run);
 
-    /// The short form of a node's state.
+    /// A summary of a node's state.
     fn sketch(&self, node: NodeId) -> NodeSummary;
 
-    /// All that can be seen of a node's state.
+    /// A node's full observable state.
     fn portrait(&self, node: NodeId) -> NodeDetails;
 
-    /// The facts of that alone.
+    /// Only the facts of that state.
     fn facts(&self, node: NodeId) -> Facts;
 
     /// What the stage shows of the nodes, which are those of `world`.
     fn visuals<'a>(&'a self, world: &'a Simulation) -> Box<dyn Visuals + 'a>;
 
-    /// About how many bytes a copy of all this takes.
+    /// The approximate size of a clone in bytes.
     fn bytes(&self) -> usize;
 }

@@ -1,4 +1,4 @@
-//! The run as observers see it: the [`World`] of this simulation.
+//! The simulation's implementation of [`World`]: stepping, inspection, snapshots and forks.
 
 use super::Simulation;
 use super::item::{Fan, Item};
@@ -142,7 +142,7 @@ impl World for Simulation {
                 Item::Lose { envelope, to, why } => (envelope, to, Some(why), false),
                 _ => return,
             };
-            // Of a million, most are passed over right here.
+            // With a million in flight, sampling skips most of them here.
             if chosen(envelope, to, thin) {
                 let lost = why.and_then(|why| DropReason::ALL.get(usize::from(why)).copied());
                 show((envelope, to), at, lost, waits);
@@ -265,14 +265,14 @@ impl World for Simulation {
     }
 }
 
-// Not among the methods of the trait: all of those come with the first picture, which forks nothing.
+// Not a trait method: those all load with the page's first frame, which needs no fork.
 impl dyn World {
-    /// Another run, at the same instant: it shares its past with this one, and has these orders
-    /// at the end of its script.
+    /// Forks the run at the current instant: the fork shares its past, and has `orders` appended to
+    /// its script.
     ///
-    /// It is the run that [`open`](crate::engine::world::open) makes of its scenario. `None` if this one was
-    /// not made by that, or an order does not lie between the present and the end: then the past
-    /// would be another.
+    /// It equals the run that [`open`](crate::engine::world::open) creates from its scenario.
+    /// `None` if this run was not created that way, or an action does not lie between the present
+    /// and the end: the past would then differ.
     #[must_use]
     pub fn fork(&self, orders: Vec<FaultInjection>) -> Option<Box<dyn World>> {
         (self as &dyn Any)
@@ -304,8 +304,7 @@ impl Simulation {
     }
 }
 
-/// Whether a copy is one of the few that stand for all: by a hash of what it is called, one of
-/// 2 to the power of `thin`.
+/// Whether a copy is in the sample: one in 2^`thin`, by a hash of its envelope and recipient.
 #[inline]
 fn chosen(envelope: u32, to: NodeId, thin: u32) -> bool {
     let mixed = envelope.wrapping_mul(0x9E37_79B1) ^ u32::from(to.0);
@@ -313,7 +312,7 @@ fn chosen(envelope: u32, to: NodeId, thin: u32) -> bool {
 }
 
 impl Run {
-    /// Everything up to `limit` has happened: time goes there if anything is still to come.
+    /// After all events up to `limit`: advances time there if any remain, and evaluates properties.
     fn conclude(&mut self, nodes: &dyn Nodes, limit: Time) {
         if self.state.live > 0 || self.next_change < Time::NEVER {
             self.state.now = limit.max(self.state.now);
@@ -321,7 +320,7 @@ impl Run {
         self.settle(nodes);
     }
 
-    /// Holds the promises that do not break by claims against the present.
+    /// Evaluates the properties that depend on the current state rather than on claims.
     fn settle(&mut self, open: &dyn Nodes) {
         let bound = self.progress_bound(open).ok();
         let works = self.scenario.spec.uses.work;
@@ -342,13 +341,12 @@ impl Run {
         monitor.settle((*now, bound), (&asked, &waiting), &self.chronicle);
     }
 
-    /// How long a request may take from now on, where theory promises an answer at all; else why
-    /// it does not.
+    /// The bound on a request's response time from now on, or why theory gives none.
     ///
-    /// It does if nothing lies between the nodes, at most f replicas are down or lie, the rest
-    /// forms a quorum, and delays are short against the timeouts. Where membership changes, each
-    /// configuration in use needs its quorum. Timeouts double while nothing executes, so they may
-    /// have grown to the order of the time since the beginning.
+    /// A bound exists if the network is fault-free, at most f replicas are crashed or Byzantine,
+    /// the rest form a quorum, and delays are short relative to the timeouts. Where membership
+    /// changes, each configuration in use needs its quorum. Timeouts double while nothing executes,
+    /// so they may have grown to the order of the time since the start.
     fn progress_bound(&self, nodes: &dyn Nodes) -> Result<Span, Unbounded> {
         let within = self.answers_within.ok_or(Unbounded::Timing)?;
         let quorums = self.scenario.votes();

@@ -1,7 +1,6 @@
-//! The same nodes on the plainest engine there is: a binary heap, and nothing beside it. No faults, no
-//! promises, no trace, no way back.
+//! A minimal reference simulator on a binary heap: no faults, properties, trace or snapshots.
 //!
-//! Tests hold the real engine against it, and benchmarks say what all the rest costs.
+//! Tests compare the real engine with it, and benchmarks measure the real engine's overhead.
 
 use crate::engine::base::rng::{Rng, Stream};
 use crate::engine::base::time::{Span, Time};
@@ -16,7 +15,7 @@ use std::cmp::Reverse;
 use std::collections::{BinaryHeap, VecDeque};
 use std::rc::Rc;
 
-/// A run under protocol `P` of a scenario without a script, which would be left out.
+/// A run of protocol `P`; the scenario's script is ignored.
 #[derive(Debug)]
 pub struct Plain<P: Protocol> {
     scenario: Scenario,
@@ -24,9 +23,9 @@ pub struct Plain<P: Protocol> {
     latency: Rng,
     chance: Rng,
     now: Time,
-    /// What is to come by when, and then by how many came before it.
+    /// Pending events by time, then by sequence number.
     heap: BinaryHeap<Reverse<(Time, u64)>>,
-    /// The things themselves, by that number; those that happened are gone.
+    /// The events by sequence number, from `first` on; `None` once they have run.
     items: VecDeque<Option<Item<P>>>,
     first: u64,
     places: Vec<Place<P>>,
@@ -34,7 +33,7 @@ pub struct Plain<P: Protocol> {
     sent: u64,
 }
 
-/// What is to come.
+/// A pending event.
 #[derive(Debug)]
 enum Item<P: Protocol> {
     Start(NodeId),
@@ -44,7 +43,7 @@ enum Item<P: Protocol> {
     Done(NodeId, P::Timer, Resource),
 }
 
-/// Pieces of work that wait for a resource, and how many more it has room for.
+/// The pieces of work that wait for a resource, and its free capacity.
 #[derive(Debug)]
 struct Lane<P: Protocol> {
     waiting: VecDeque<(P::Timer, Span)>,
@@ -58,9 +57,9 @@ struct Place<P: Protocol> {
     steps: u64,
     /// How many messages went to each node.
     sent: Vec<u32>,
-    /// The timers that run, and which entry is theirs.
+    /// Its running timers, each with the sequence number of its event.
     timers: Vec<(P::Timer, u64)>,
-    /// The speed of its machine, in thousandths of the usual.
+    /// The speed of its machine, in thousandths of the standard speed.
     speed: u64,
     /// Its cores, and its disk.
     lanes: [Lane<P>; 2],
@@ -139,7 +138,7 @@ impl<P: Protocol> Plain<P> {
         number
     }
 
-    /// Lets the next thing happen; false if there is none within the scenario's time.
+    /// Runs the next event; returns false if there is none within the scenario's time limit.
     pub fn step(&mut self) -> bool {
         let Some(Reverse((at, number))) = self.heap.pop() else {
             return false;
@@ -152,7 +151,7 @@ impl<P: Protocol> Plain<P> {
             self.items.pop_front();
             self.first += 1;
         }
-        // A timer that was stopped is no thing that happens, and takes no time.
+        // A stopped timer is no event, and does not advance time.
         if let Some(Item::Expire(node, timer)) = item {
             let running = &mut self.places[node.index()].timers;
             let Some(place) = running
@@ -242,7 +241,7 @@ impl<P: Protocol> Plain<P> {
         self.push(span, Item::Arrive(from, to, Rc::clone(msg)));
     }
 
-    /// Lets pieces of work begin, as long as there is room.
+    /// Starts waiting pieces of work while the resource has free capacity.
     fn work(&mut self, node: NodeId, on: Resource) {
         let place = &mut self.places[node.index()];
         let (speed, lane) = (place.speed, &mut place.lanes[on as usize]);
@@ -272,7 +271,7 @@ impl<P: Protocol> Plain<P> {
         }
     }
 
-    /// In a closed workload the next request follows an answer.
+    /// In a closed-loop workload, schedules the next request after a response.
     fn ended(&mut self, client: NodeId, op: Op) {
         let place = &self.places[client.index()];
         if let Arrivals::Closed(gap) = self.workload.arrivals

@@ -1,12 +1,14 @@
-//! The queue of what is to come, in three tiers as in a ladder queue (Tang, Goh & Thng, TOMACS 2005):
-//! a sorted list of what comes soon, a ring of short buckets after it, and pages of what is far.
+//! The event queue: a stable three-tier priority queue, like a ladder queue.
 //!
-//! Where little waits, or all comes in order, the list reaches as far as the ring would, and nothing
-//! is ever sorted. Where much waits, the list is one slot of the ring.
+//! The tiers are a sorted list of imminent entries, a ring of short buckets after it, and pages of
+//! far-future entries (Tang, Goh & Thng, TOMACS 2005).
 //!
-//! Order is part of the contract: entries come out by time, and those of one instant in the order in
-//! which they were put in. It holds because an instant belongs to one tier at a time, and goes from
-//! one to another whole and in order; only [`Late`] shares instants with the list, and is younger.
+//! If few entries wait, or all arrive in order, the list covers the ring's range and nothing is
+//! ever sorted. If many wait, the list holds one slot of the ring.
+//!
+//! Order is part of the contract: entries come out by time, and first-in first-out within an
+//! instant. This holds because an instant belongs to one tier at a time, and moves between tiers
+//! whole and in order; only [`Late`] shares instants with the list, and its entries are newer.
 
 mod late;
 mod ring;
@@ -22,32 +24,32 @@ const WIDTH: u32 = 8;
 const INSTANTS: usize = 1 << WIDTH;
 /// A page is 2^8 buckets; list and ring hold the present page and the next.
 const PAGE: u32 = 8;
-/// No more entries than this move aside in the list for one that comes before them.
+/// The most entries that an insertion into the list may shift.
 const FEW: usize = 24;
 
-/// What waits, packed into the lower 52 bits.
+/// An item, packed into the lower 52 bits.
 pub(crate) type Word = u64;
-/// What waits, and until when.
+/// A due time and its item.
 pub(crate) type Entry = (Time, Word);
 
 /// A queue by time, first-in first-out within an instant. Buckets are counted from time zero.
 #[derive(Clone, Debug)]
 pub(crate) struct Queue {
-    /// The bucket at hand: that of the last entry that was taken out.
+    /// The current bucket: that of the last entry popped.
     bucket: u64,
-    /// What is due before the horizon, in order: from `next` on.
+    /// The entries due before the horizon, sorted, from `next` on.
     list: Vec<Entry>,
     next: usize,
-    /// What came for the bucket at hand, and would have had to pass too many in the list.
+    /// Entries for the current bucket that would have shifted too many in the list.
     late: Late,
-    /// The first bucket that belongs to the ring; it lies after the one at hand.
+    /// The first bucket that belongs to the ring; it is after the current one.
     horizon: u64,
     ring: Ring,
-    /// The first bucket that is far.
+    /// The first bucket of the far tier.
     end: u64,
-    /// What is far, by page.
+    /// The far tier, by page.
     far: LiteMap<u64, Vec<Entry>>,
-    /// The room that such a page had, for the next one.
+    /// An emptied page's allocation, for reuse.
     spare: Vec<Entry>,
 }
 
@@ -70,13 +72,13 @@ impl Queue {
         }
     }
 
-    /// About how many bytes a copy of the queue takes.
+    /// The approximate size of a clone in bytes.
     pub(crate) fn bytes(&self) -> usize {
         let far: usize = self.far.values().map(Vec::len).sum();
         self.ring.bytes() + (self.list.len() + self.late.waiting + far) * size_of::<Entry>()
     }
 
-    /// Puts `word` behind all that is due at `at` already.
+    /// Enqueues `word` after all entries already due at `at`.
     #[inline(always)]
     pub(crate) fn push(&mut self, at: Time, word: Word) {
         if bucket_of(at) < self.horizon {
@@ -102,14 +104,14 @@ impl Queue {
         insert(&mut self.list, self.next, (at, word));
     }
 
-    /// Forgets what was taken out, and leaves room for as much again as waits.
+    /// Discards popped entries, and reserves capacity for as many again as remain.
     #[cold]
     fn make_room(&mut self) {
         self.list.drain(..std::mem::take(&mut self.next));
         self.list.reserve(self.list.len() + 4 * FEW);
     }
 
-    /// Puts in what lies before the horizon, and has no place near the end of the list.
+    /// Enqueues an entry that is due before the horizon but does not belong near the list's end.
     #[inline(never)]
     fn push_aside(&mut self, at: Time, word: Word) {
         let bucket = bucket_of(at);
@@ -121,12 +123,12 @@ impl Queue {
             all.push((at, word));
             match bucket < self.bucket {
                 true => self.bucket = bucket,
-                // Where things come this soon, a slot would be sorted anew for each of its buckets.
+                // With delays this short, a slot would be re-sorted for each of its buckets.
                 false => self.ring.grain = 1,
             }
             self.replace(&all);
         } else {
-            // Too much waits for a list: the ring takes over from here on.
+            // Too many entries for the list: the ring takes over from this bucket on.
             self.horizon = bucket;
             let stay = self
                 .listed()
@@ -149,9 +151,9 @@ impl Queue {
         self.far.insert(page, entries);
     }
 
-    /// Takes the first entry out that comes to something, if it is due by `limit`.
+    /// Pops the first live entry, if it is due by `limit`.
     ///
-    /// An entry that is `over` comes to nothing any more, and goes as soon as it is in the way.
+    /// Entries for which `over` holds are stale, and are discarded lazily.
     #[inline(always)]
     pub(crate) fn pop(&mut self, limit: Time, mut over: impl FnMut(Word) -> bool) -> Option<Entry> {
         loop {
@@ -172,7 +174,7 @@ impl Queue {
         }
     }
 
-    /// The first entry, if it is due by `limit` and need not be looked for.
+    /// The first entry, if it is due by `limit` and ready at the head of the list.
     #[inline(always)]
     pub(crate) fn at_hand(&self, limit: Time) -> Option<Entry> {
         match self.list.get(self.next) {
@@ -181,7 +183,7 @@ impl Queue {
         }
     }
 
-    /// The first entries, in order, as far as they need not be looked for.
+    /// The entries that are ready at the head of the list, in order.
     #[inline(always)]
     pub(crate) fn all_at_hand(&self) -> &[Entry] {
         match self.late.waiting {
@@ -190,7 +192,7 @@ impl Queue {
         }
     }
 
-    /// Takes out so many entries that are at hand, the last one due at this instant: by [`Self::page_end`].
+    /// Pops `entries` ready entries; the last is due at `at`, no later than [`Self::page_end`].
     #[inline(always)]
     pub(crate) fn take(&mut self, entries: usize, at: Time) {
         debug_assert!(at <= self.page_end());
@@ -198,13 +200,13 @@ impl Queue {
         self.bucket = bucket_of(at);
     }
 
-    /// The last instant of the present page.
+    /// The last instant of the current page.
     #[inline(always)]
     pub(crate) const fn page_end(&self) -> Time {
         Time(self.bucket << WIDTH | ((1 << (WIDTH + PAGE)) - 1))
     }
 
-    /// The first entry where the list is empty, or something came late.
+    /// The slow path of `pop`: the list is empty, or there are late entries.
     #[inline(never)]
     fn pop_elsewhere(&mut self, limit: Time, over: &mut impl FnMut(Word) -> bool) -> Option<Entry> {
         while self.listed().is_empty() && self.late.waiting == 0 {
@@ -230,7 +232,7 @@ impl Queue {
         late.or(listed)
     }
 
-    /// The bucket at hand is on another page: what was far comes near.
+    /// Moves far entries to the nearer tiers when the current bucket enters a new page.
     #[inline(never)]
     fn turn_page(&mut self, over: &mut impl FnMut(Word) -> bool) {
         let end = end_from(self.bucket);
@@ -280,7 +282,7 @@ impl Queue {
         soon.min().or_else(near).or_else(far)
     }
 
-    /// Shows entries, those of one instant in order, until `found` holds for one: whether it did.
+    /// Whether `found` holds for any entry; those of one instant are visited in order.
     pub(crate) fn any(&self, found: &mut dyn FnMut(Time, Word) -> bool) -> bool {
         let mut found = |(at, word): Entry| found(at, word);
         let mut near = self.ring.occupied(self.horizon..self.end);
@@ -293,7 +295,7 @@ impl Queue {
             || self.far.values().flatten().copied().any(found)
     }
 
-    /// Shows every entry; those of one instant in order.
+    /// Visits every entry; those of one instant in order.
     pub(crate) fn each(&self, mut visit: impl FnMut(Time, Word)) {
         self.any(&mut |at, word| {
             visit(at, word);
@@ -308,7 +310,7 @@ impl Queue {
         all
     }
 
-    /// Takes out the first entry found for which `chosen` holds; slow, for use by hand.
+    /// Removes the first entry found for which `chosen` holds; slow, meant for script actions.
     pub(crate) fn extract(&mut self, chosen: impl Fn(Word) -> bool) -> Option<Entry> {
         let mut all = self.entries();
         let found = all.remove(all.iter().position(|(_, word)| chosen(*word))?);
@@ -316,7 +318,7 @@ impl Queue {
         Some(found)
     }
 
-    /// Puts these in place of all that is there; those of one instant are in order.
+    /// Replaces all entries; those of one instant must be given in order.
     pub(crate) fn replace(&mut self, entries: &[Entry]) {
         *self = Self::starting(self.bucket, self.ring.grain);
         for &(at, word) in entries {
@@ -330,12 +332,12 @@ const fn bucket_of(at: Time) -> u64 {
     at.0 >> WIDTH
 }
 
-/// The first bucket that is far from this one.
+/// The first bucket of the far tier, given the current bucket.
 const fn end_from(bucket: u64) -> u64 {
     ((bucket >> PAGE) + 2) << PAGE
 }
 
-/// Puts an entry into a list that is in order from `first` on, behind those of its instant.
+/// Stable insertion into a list that is sorted from `first` on.
 #[inline(always)]
 fn insert(list: &mut Vec<Entry>, first: usize, entry: Entry) {
     let place = list.len();
@@ -343,7 +345,7 @@ fn insert(list: &mut Vec<Entry>, first: usize, entry: Entry) {
     sink(list, first, place, entry);
 }
 
-/// The same for the entry at a place of a list that is in order up to there.
+/// One insertion sort step for the entry at `place`; the list is sorted up to there.
 #[inline(always)]
 fn sink(list: &mut [Entry], first: usize, mut place: usize, entry: Entry) {
     while place > first && list[place - 1].0 > entry.0 {

@@ -1,4 +1,4 @@
-//! All of a run but its nodes: the queue, and what happens next.
+//! The event loop, and all state of a run except its nodes.
 
 use super::counters::Counters;
 use super::item::{Fan, Item};
@@ -26,61 +26,61 @@ use std::rc::Rc;
 /// All of a run but its nodes.
 pub(super) struct Run {
     pub(super) scenario: Scenario,
-    /// Indices of the script's orders by time, then by place in the script.
+    /// Indices of the script actions, sorted by time and then by position in the script.
     pub(super) agenda: Vec<u32>,
-    /// When the next order begins or ends; [`Run::look_ahead`] keeps it up to date.
+    /// When the next script action begins or ends; [`Run::look_ahead`] keeps it up to date.
     pub(super) next_change: Time,
     pub(super) state: State,
     pub(super) chronicle: EventLog,
     pub(super) recording: bool,
     pub(super) latency_rng: Rng,
-    /// What nodes draw for themselves.
+    /// The source of the nodes' own random draws.
     node_rng: Rng,
     pub(super) workload: Workload,
-    /// How long an answer may take once faults are over, where theory promises one.
+    /// The bound on response time once faults have ended, if theory guarantees one.
     pub(super) answers_within: Option<Span>,
 }
 
-/// What a snapshot must copy of it.
+/// The part of a run that a snapshot copies.
 #[derive(Clone, Debug)]
 pub(super) struct State {
     pub(super) now: Time,
     pub(super) queue: Queue,
-    /// What is left of an entry that copies share, once the first of them arrived: it is due now.
+    /// The undelivered remainder of a multicast entry; it is due now.
     pub(super) rest: Option<Fan>,
-    /// Queue entries that are not stopped timers.
+    /// The number of pending events, without stopped timers and stale completions.
     pub(super) live: usize,
     pub(super) nodes: Vec<NodeState>,
     pub(super) gates: Box<[Gate]>,
     pub(super) timers: Timers,
     pub(super) machines: Machines,
-    /// Machines that break and are repaired.
+    /// The machines subject to random crashes.
     pub(super) worn: Vec<Worn>,
     pub(super) envelopes: Envelopes,
     /// How many packets went from each node to each other one.
     pub(super) links: Links,
     pub(super) conditions: Network,
     pub(super) held: Vec<Held>,
-    /// What traitors hold back until they are told what to send.
+    /// The messages that user-controlled Byzantine nodes hold until the user decides.
     pub(super) awaited: Vec<Awaited>,
     pub(super) next_order: usize,
-    /// Orders that will end, by time and index, soonest last.
+    /// The end times and indices of script actions, soonest last.
     pub(super) endings: Vec<(Time, u32)>,
-    /// The camp of each node, once some traitor has two faces.
+    /// The group of each node, once some Byzantine node equivocates.
     pub(super) camps: Option<Rc<[u8]>>,
-    /// When the camps were made by halving the honest replicas, if they were.
+    /// When the groups were formed by halving the correct replicas, if they were.
     pub(super) halved: Option<Time>,
     pub(super) counters: Counters,
     pub(super) monitor: Monitor,
 }
 
-/// A node without a camp: it hears every face.
+/// Marks a node in no group: every twin receives its messages.
 pub(super) const NO_CAMP: u8 = u8::MAX;
 
-/// A traitor with several faces: what one says, the same face of another hears.
+/// Marks an equivocating node: each of its twins talks to the same twin of another such node.
 pub(super) const TRAITOR: u8 = u8::MAX - 1;
 
-/// A copy that an order holds back.
+/// A copy that a partition or link failure holds back.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Held {
     pub(super) order: u32,
@@ -111,7 +111,7 @@ impl Run {
         run
     }
 
-    /// The run of the same past with these further orders, all after the present.
+    /// A run with the same past and these additional script actions, all in the future.
     pub(super) fn fork(&self, orders: Vec<FaultInjection>) -> Self {
         let mut scenario = self.scenario.clone();
         scenario.script.extend(orders);
@@ -132,7 +132,7 @@ impl Run {
         run
     }
 
-    /// Lets up to so many things happen that are due by `limit`: how many did; none if nothing is.
+    /// Runs up to `most` events that are due by `limit`; returns how many, 0 if none is due.
     pub(super) fn advance(&mut self, nodes: &mut dyn Nodes, limit: Time, most: u64) -> u64 {
         let order = self.next_change;
         if let Some(before) = order.0.checked_sub(1) {
@@ -149,7 +149,7 @@ impl Run {
         1
     }
 
-    /// The same for what waits in the queue.
+    /// The same for queue entries only, without script actions.
     fn pop_and_run(&mut self, nodes: &mut dyn Nodes, limit: Time, most: u64) -> u64 {
         let mut left = most;
         if self.state.rest.is_some() && self.state.now > limit {
@@ -174,7 +174,7 @@ impl Run {
         most - left
     }
 
-    /// What waited happens, if it is no arrival; apart, so that the common way stays short.
+    /// Runs an entry that is not an arrival. Not inlined, to keep the hot path short.
     #[inline(never)]
     fn run_other(&mut self, nodes: &mut dyn Nodes, word: Word) {
         match Item::of(word) {
@@ -190,7 +190,7 @@ impl Run {
         }
     }
 
-    /// What a node is handed with its next step.
+    /// The clock readings and randomness for a node's next step; counts that step.
     #[inline(always)]
     pub(super) fn moment(&mut self, node: NodeId) -> Moment {
         let steps = &mut self.state.gates[node.index()].steps;
@@ -204,7 +204,7 @@ impl Run {
         self.state.push(at, item.packed(), 1);
     }
 
-    /// Whether this entry is still to come to something.
+    /// Whether an entry is live rather than stale.
     fn counts(&self, word: Word) -> bool {
         match Item::of(word) {
             Item::Expire(timer) => self.state.timers.get(timer).running,
@@ -213,7 +213,7 @@ impl Run {
         }
     }
 
-    /// When the next thing happens, within the scenario's time.
+    /// The time of the next event, if it is within the scenario's time limit.
     pub(super) fn next_due(&self) -> Option<Time> {
         let queued = match self.state.live {
             0 => None,
@@ -224,8 +224,7 @@ impl Run {
         (next <= self.scenario.until).then_some(next)
     }
 
-    /// Whether nothing happens any more within the scenario's time; found out sooner than when the
-    /// next thing does.
+    /// Whether no event remains within the scenario's time limit; cheaper than [`Self::next_due`].
     pub(super) fn is_over(&self) -> bool {
         let until = self.scenario.until;
         let mut comes = |at, word| at <= until && self.counts(word);
@@ -235,7 +234,7 @@ impl Run {
 }
 
 impl State {
-    /// The beginning of a run.
+    /// The initial state of a run.
     pub(super) fn new(scenario: &Scenario, workload: &Workload) -> Self {
         let (n, total) = (scenario.servers(), scenario.total_nodes());
         let mut state = Self {
@@ -272,20 +271,20 @@ impl State {
         state
     }
 
-    /// Changes whether a node is up or honest.
+    /// Changes whether a node is up or Byzantine, and updates its [`Gate`].
     pub(super) fn change(&mut self, node: NodeId, change: impl FnOnce(&mut NodeState)) {
         let state = &mut self.nodes[node.index()];
         change(state);
         self.gates[node.index()].plain_from = state.plain_from();
     }
 
-    /// Puts an entry into the queue that stands for so many things to come.
+    /// Enqueues an entry that stands for `things` events.
     pub(super) fn push(&mut self, at: Time, word: Word, things: u8) {
         self.live += usize::from(things);
         self.queue.push(at, word);
     }
 
-    /// Takes what comes next out of the queue if it is due by `limit`, and goes to its instant.
+    /// Pops the next entry if it is due by `limit`, and advances time to it.
     #[inline(always)]
     fn pop(&mut self, limit: Time) -> Option<Word> {
         if self.live == 0 {
@@ -304,7 +303,7 @@ impl State {
         Some(word)
     }
 
-    /// About how many bytes a copy takes.
+    /// The approximate size of a clone in bytes.
     pub(super) fn bytes(&self) -> usize {
         self.nodes.len() * size_of::<(NodeState, Gate)>()
             + self.queue.bytes()
@@ -314,7 +313,7 @@ impl State {
     }
 }
 
-/// The orders of a script by time, those of one instant as they stand there.
+/// The indices of the script actions, sorted stably by time.
 fn agenda(scenario: &Scenario) -> Vec<u32> {
     let at = |order: u32| scenario.script[order as usize].at;
     let mut agenda: Vec<u32> = Vec::with_capacity(scenario.script.len());

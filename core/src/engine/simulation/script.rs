@@ -1,4 +1,4 @@
-//! The script at work: orders that begin, orders that end, what they do to nodes.
+//! Script execution: starts and ends script actions, and applies their effects to nodes.
 
 pub(super) mod byzantine;
 pub(super) mod events;
@@ -23,7 +23,7 @@ use crate::engine::trace::{DropReason, EventId, EventKind, MessageId, NO_CAUSE};
 use std::rc::Rc;
 
 impl Run {
-    /// Finds out when the next order begins or ends: to be called when the script or the state is another.
+    /// Recomputes when the next action begins or ends; call it after the script or state changes.
     pub(super) fn look_ahead(&mut self) {
         let ending = self.state.endings.last().map_or(Time::NEVER, |end| end.0);
         let next = self.agenda.get(self.state.next_order);
@@ -33,7 +33,7 @@ impl Run {
         self.next_change = ending.min(beginning);
     }
 
-    /// Carries out the one order that ends or begins next, at `at`.
+    /// Runs the next end or start of a script action, due at `at`.
     pub(super) fn run_order(&mut self, nodes: &mut dyn Nodes, at: Time) {
         nodes.watch_clocks(self);
         match self.state.endings.pop_if(|(end, _)| *end == at) {
@@ -78,7 +78,7 @@ impl Run {
         self.changed(nodes);
     }
 
-    /// Tells the promises what lies over the run from now on.
+    /// Tells the checkers which faults are in effect from now on.
     pub(super) fn changed(&mut self, nodes: &dyn Nodes) {
         let State {
             now,
@@ -103,7 +103,7 @@ impl Run {
         });
     }
 
-    /// Ends what one order laid over the network.
+    /// Ends the faults of one script action.
     fn lift(&mut self, nodes: &mut dyn Nodes, order: u32) {
         self.state.conditions.lift(order, self.state.now);
         let event = self.count(Tag::Lifted, NodeId(0), order.into(), 0);
@@ -115,7 +115,7 @@ impl Run {
         self.changed(nodes);
     }
 
-    /// Lets go what an order held back: it leaves anew, and meets what still lies on its way.
+    /// Resends the copies that an action held back; faults that are still active apply to them.
     fn release_held(&mut self, nodes: &mut dyn Nodes, order: u32) {
         let held = std::mem::take(&mut self.state.held);
         let (freed, kept): (Vec<Held>, Vec<Held>) =
@@ -128,7 +128,7 @@ impl Run {
         }
     }
 
-    /// Carries an action out, or says why it comes to nothing.
+    /// Applies an action; returns the reason if it has no effect.
     fn perform(
         &mut self,
         nodes: &mut dyn Nodes,
@@ -196,7 +196,7 @@ impl Run {
         }
     }
 
-    /// The first of a node's alarms runs out now.
+    /// Forces a node's earliest timeout to expire now.
     fn expire_early(
         &mut self,
         nodes: &mut dyn Nodes,
@@ -215,7 +215,7 @@ impl Run {
         None
     }
 
-    /// Orders at time 0 precede the start of the nodes: this one starts now, and sets its timers.
+    /// Actions at time 0 precede the start of the nodes: starts this one now, to set its timers.
     fn start_first(&mut self, nodes: &mut dyn Nodes, node: NodeId) {
         let starts = |word| matches!(Item::of(word), Item::Start(other) if other == node);
         if self.state.now == Time::ZERO && self.state.queue.extract(starts).is_some() {
@@ -224,7 +224,7 @@ impl Run {
         }
     }
 
-    /// The timer that runs out first of those by which a node notices that something did not come.
+    /// A node's earliest running timeout: a timer that detects a missing message.
     fn first_alarm(&self, nodes: &dyn Nodes, node: NodeId) -> Option<u32> {
         let timers = &self.state.timers;
         let alarms = self.scenario.spec.alarms;
@@ -233,13 +233,13 @@ impl Run {
         alarms.min_by_key(|number| timers.get(*number).due)
     }
 
-    /// Since when a node waits for something, and when it will have waited too long.
+    /// When a node's earliest timeout was set, and when it expires.
     pub(super) fn alarm(&self, nodes: &dyn Nodes, node: NodeId) -> Option<(Time, Time)> {
         let timer = self.state.timers.get(self.first_alarm(nodes, node)?);
         Some((timer.since, timer.due))
     }
 
-    /// Hands a node a command; if none is named, the one that leads in the latest round.
+    /// Gives a command to a node; by default to the leader of the latest round.
     fn command(
         &mut self,
         nodes: &mut dyn Nodes,
@@ -283,7 +283,7 @@ impl Run {
         self.drop_work(node);
     }
 
-    /// Brings a node back with what its disk kept; one that runs is stopped first.
+    /// Restarts a node from the state on its disk; a running node crashes first.
     pub(super) fn restart(
         &mut self,
         nodes: &mut dyn Nodes,
@@ -297,7 +297,7 @@ impl Run {
         let now = self.state.now;
         self.state.change(node, |state| state.comes_up(now));
         let state = &mut self.state.nodes[node.index()];
-        // What it once said and lost is not unsaid by a later restart that keeps the rest.
+        // State lost once stays lost, even if a later restart keeps the disk intact.
         state.stale |= kept != DiskState::Everything;
         let missed = std::mem::take(&mut state.missed);
         self.note((node, 0), Annotation::Up);
@@ -328,7 +328,7 @@ impl Run {
         self.state.monitor.mark_faulty(node);
     }
 
-    /// A new face is a copy of the first, so its timers run on, too.
+    /// A new twin is a copy of the first, so it inherits the running timers.
     fn copy_timers(&mut self, nodes: &mut dyn Nodes, node: NodeId, face: u8) {
         for like in nodes.running(node) {
             let timer = *self.state.timers.get(like);
@@ -343,10 +343,12 @@ impl Run {
         }
     }
 
-    /// The camps that all two-faced traitors share: those named first, or two halves of the rest.
+    /// The groups that all equivocating nodes share: the first ones given, or two halves of the
+    /// rest.
     ///
-    /// Halves are made anew while traitors join at one instant; who joins later finds them made.
-    /// Who will join is not known: a run by hand and its recording must part the same way.
+    /// Halves are recomputed while nodes turn Byzantine at one instant; later ones use them as they
+    /// are. Future actions are not consulted: an interactive run and its recording must split the
+    /// same way.
     fn camps(&mut self, node: NodeId, wanted: &[Vec<NodeId>]) -> Rc<[u8]> {
         let made = self.state.camps.take();
         let mut camps = match &made {
@@ -366,8 +368,8 @@ impl Run {
         camps.into()
     }
 
-    /// Takes one copy under way out of the queue: the one with this number if it looks like that,
-    /// or else the first that does.
+    /// Removes one copy in flight from the queue: the one with this number if it matches the
+    /// pattern, or else the first that matches.
     pub(super) fn pick(
         &mut self,
         (message, like): (MessageId, MessagePattern),
@@ -409,7 +411,7 @@ impl Run {
         self.state.queue.replace(&entries);
     }
 
-    /// Does something to one copy under way; false if it has arrived.
+    /// Drops, delays or duplicates one copy in flight; returns false if it is not in flight.
     fn tamper(
         &mut self,
         nodes: &mut dyn Nodes,
@@ -438,7 +440,7 @@ impl Run {
     }
 }
 
-/// Parts all but the traitors into two camps.
+/// Splits all but the equivocating nodes into two groups.
 fn halve(camps: &mut [u8]) {
     let honest = |camp: &&mut u8| **camp != TRAITOR;
     let half = camps.iter_mut().filter(honest).count().div_ceil(2);

@@ -1,4 +1,4 @@
-//! Timers, by a node that never uses a name twice.
+//! Tests of timers, with a node that never reuses a timer name.
 
 mod work;
 

@@ -1,4 +1,6 @@
-//! The stage of a run: a system's [`Staging`](crate::engine::model::stage::Staging), applied to its nodes.
+//! Visualization of a run: applies a system's staging functions to its nodes.
+//!
+//! See [`Staging`](crate::engine::model::stage::Staging).
 
 use super::Simulation;
 use crate::engine::model::protocol::{NodeId, Protocol};

@@ -1,4 +1,4 @@
-//! What theory promises while things go wrong, and in which words.
+//! Tests of the guarantees that remain under faults, and of the warnings' wording.
 
 use super::*;
 use crate::engine::base::time::Time;

@@ -1,4 +1,4 @@
-//! No two honest nodes execute different values at one place in the order.
+//! Agreement: no two correct nodes execute different values at the same log position.
 
 use crate::engine::check::assumptions::FaultAssumptions;
 use crate::engine::check::property::{CheckContext, Checker, ClaimFilter, Property, Witness};
@@ -8,7 +8,7 @@ use crate::engine::trace::event_log::Decided;
 use crate::text;
 use std::rc::Rc;
 
-/// Agreement, the heart of safety.
+/// Agreement, the central safety property.
 pub const AGREEMENT: Property = Property {
     name: text!("agreement"),
     says: "No two correct nodes execute different values at the same log position.",
@@ -19,7 +19,7 @@ pub const AGREEMENT: Property = Property {
     judge: |_| Box::new(Agreement),
 };
 
-/// The first execution of each number is in the chronicle, so nothing is kept here.
+/// Stateless: the event log holds the first execution of each sequence number.
 #[derive(Clone, Debug)]
 struct Agreement;
 
@@ -35,10 +35,10 @@ impl Checker for Agreement {
     }
 }
 
-/// Holds an execution against the first one of its number.
+/// Compares an execution with the first one of the same sequence number.
 fn hold(label: Label, ops: &Rc<[Op]>, context: &mut CheckContext<'_>) {
     let (now, node) = (context.now, context.node);
-    // Most claims are about the newest place, and agree: there is nothing to look for.
+    // Fast path: most claims are about the newest position, and agree.
     let newest = context.chronicle.decided.last();
     let newest = newest.filter(|(place, _)| **place == label.sequence);
     if newest.is_some_and(|(_, first)| first.at <= now && first.digest == label.digest) {
@@ -55,7 +55,7 @@ fn hold(label: Label, ops: &Rc<[Op]>, context: &mut CheckContext<'_>) {
         return;
     };
     let first = decided.entry(place).or_insert_with(|| mine.clone());
-    // The chronicle keeps the future when a run goes back in time.
+    // The event log keeps later entries when a run is rewound.
     if first.at > now {
         *first = mine;
         return;
@@ -91,7 +91,7 @@ fn hold(label: Label, ops: &Rc<[Op]>, context: &mut CheckContext<'_>) {
     });
 }
 
-/// A value as sentences have it.
+/// A value as it appears in a sentence.
 fn told(ops: &[Op]) -> String {
     match ops {
         [] => "a no-op".into(),

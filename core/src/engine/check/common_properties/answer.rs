@@ -1,4 +1,4 @@
-//! Clients accept only what an honest node computed.
+//! Correct replies: clients accept only results that a correct node computed.
 
 use crate::engine::check::assumptions::FaultAssumptions;
 use crate::engine::check::property::{CheckContext, Checker, ClaimFilter, Property, Witness};
@@ -6,7 +6,7 @@ use crate::engine::model::protocol::{Claim, NodeId, Op};
 use crate::engine::text::template::{Fields, say};
 use crate::text;
 
-/// A true answer, where an answer rests on results that were computed before it is accepted.
+/// Correct replies, for systems that compute a result before a client accepts it.
 pub const ANSWER: Property = Property {
     name: text!("answer"),
     says: "A client accepts only a result that a correct node computed. Tentative replies and \
@@ -18,7 +18,7 @@ pub const ANSWER: Property = Property {
     judge: |_| Box::new(Answer::default()),
 };
 
-/// Of each client's last request that an honest node executed: number and results.
+/// Per client, the number and the results of its last request that a correct node executed.
 #[derive(Clone, Debug, Default)]
 struct Answer {
     results: Vec<(NodeId, u32, Vec<u64>)>,
@@ -43,7 +43,7 @@ impl Checker for Answer {
 }
 
 impl Answer {
-    /// An honest node computed these results.
+    /// Records results that a correct node computed.
     fn computed(&mut self, ops: &[Op], results: &[u64]) {
         for (op, result) in ops.iter().zip(results) {
             let known = self.results.iter_mut().find(|known| known.0 == op.client);
@@ -62,8 +62,8 @@ impl Answer {
         }
     }
 
-    /// A client accepts a result: an honest node must have come to it, unless the answer may
-    /// come before the request is executed for good, or needed no order.
+    /// Checks that a correct node computed the accepted result. Tentative replies and reads that
+    /// bypass the log are exempt.
     fn answered(&self, op: Op, result: u64, early: bool, context: &mut CheckContext<'_>) {
         let computed = self.results.iter().find(|known| known.0 == op.client);
         let computed = computed

@@ -1,4 +1,4 @@
-//! Nothing is executed twice at one node.
+//! At-most-once execution: no correct node executes an operation twice.
 
 use super::always;
 use crate::engine::base::copy_on_write::own;
@@ -8,7 +8,7 @@ use crate::engine::text::template::{Fields, say};
 use crate::text;
 use std::rc::Rc;
 
-/// Exactly once.
+/// At-most-once execution.
 pub const EXACTLY_ONCE: Property = Property {
     name: text!("exactly-once"),
     says: "No correct node executes the same operation twice.",
@@ -23,7 +23,7 @@ pub const EXACTLY_ONCE: Property = Property {
     },
 };
 
-/// At each node, the last number of each client that it executed.
+/// Per node and client, the number of the last executed request.
 #[derive(Clone, Debug)]
 struct ExactlyOnce {
     last: Vec<Rc<Vec<(NodeId, u32)>>>,

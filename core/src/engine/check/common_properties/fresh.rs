@@ -1,4 +1,4 @@
-//! No read returns a value that was overwritten before the read began.
+//! No stale reads: no read returns a value that was overwritten before the read began.
 
 use super::always;
 use crate::engine::base::time::{Span, Time};
@@ -10,8 +10,9 @@ use crate::engine::trace::event_log::EventLog;
 use crate::text;
 use litemap::LiteMap;
 
-/// For systems whose reads return what [`name_of`](crate::engine::check::consistency::name_of) calls a write. Each says
-/// when theory gives it, and how long its reads take at most.
+/// No stale reads, for systems whose reads return a write's
+/// [`name_of`](crate::engine::check::consistency::name_of). Each system supplies its own guarantee
+/// and the longest duration of a read.
 pub const FRESH: Property = Property {
     name: text!("fresh"),
     says: "No read returns a value that an acknowledged write had overwritten before the read began.",
@@ -22,16 +23,16 @@ pub const FRESH: Property = Property {
     judge: |_| Fresh::judge(Span::MAX),
 };
 
-/// A write, by its client and its number there.
+/// A write, identified by its client and request number.
 pub(crate) type Write = (NodeId, u32);
 
-/// The write that a result names; none of what was there at the start.
+/// The write that a result identifies; `None` for the initial value.
 pub(crate) fn write_of(result: u64) -> Option<Write> {
     let value = value_of(result);
     (value > 0).then_some((NodeId((value >> 32) as u16), value as u32))
 }
 
-/// When an operation was asked for, and when it was answered, if it was by now.
+/// An operation's invocation time, and its response time if it has completed by `now`.
 pub(crate) fn times(
     event_log: &EventLog,
     (client, number): Write,
@@ -84,7 +85,7 @@ pub(super) fn overwriter(
     candidates.find(|name| find(*name).is_some_and(overwrites))
 }
 
-/// A write in words.
+/// A write as it appears in a sentence.
 pub(crate) fn told(write: Option<Write>) -> String {
     match write {
         Some((client, number)) => Op::plain(client, number, false).to_string(),
@@ -92,15 +93,15 @@ pub(crate) fn told(write: Option<Write>) -> String {
     }
 }
 
-/// By key, the writes that were acknowledged: of all up to each, the one that began last.
+/// Per key, the acknowledged writes in order, omitting any that began no later than an earlier one.
 #[derive(Clone, Debug)]
 pub(crate) struct Fresh {
     done: LiteMap<u32, Vec<Done>>,
-    /// How long it remembers a write; for a slower read it searches the chronicle.
+    /// How long a write is retained; a slower read searches the event log.
     longest: Span,
 }
 
-/// Up to an instant, the write that began last of those that ended.
+/// The write that began last among those that had completed by `ended`.
 #[derive(Clone, Copy, Debug)]
 struct Done {
     ended: Time,
@@ -109,13 +110,13 @@ struct Done {
 }
 
 impl Fresh {
-    /// A judge of a system whose reads rarely take longer than this.
+    /// A checker for a system whose reads rarely take longer than `longest`.
     pub(crate) fn judge(longest: Span) -> Box<dyn Checker> {
         let done = LiteMap::new();
         Box::new(Self { done, longest })
     }
 
-    /// A write was acknowledged.
+    /// Records an acknowledged write.
     fn wrote(&mut self, op: Op, began: Time, now: Time) {
         if !self.done.contains_key(&op.key) {
             self.done.insert(op.key, Vec::new());

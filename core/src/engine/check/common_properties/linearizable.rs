@@ -1,7 +1,7 @@
 //! Linearizability of registers, checked as operations complete.
 //!
-//! Every write has a value of its own, so a history is linearizable if and only if each read returns
-//! a write that had begun, and no two values must each precede the other (Gibbons & Korach, Testing
+//! Every write has a unique value, so a history is linearizable if and only if each read returns a
+//! write that had begun, and no two values must each precede the other (Gibbons & Korach, Testing
 //! shared memories, SIAM Journal on Computing 1997).
 
 use super::always;
@@ -15,8 +15,8 @@ use crate::text;
 use litemap::LiteMap;
 use std::rc::Rc;
 
-/// For systems whose reads return what [`name_of`](crate::engine::check::consistency::name_of) calls a write. Each
-/// says when theory gives it.
+/// Linearizability, for systems whose reads return a write's
+/// [`name_of`](crate::engine::check::consistency::name_of). Each system supplies its own guarantee.
 pub const ATOMIC: Property = Property {
     name: text!("atomic"),
     says: "Each read and write appears to take effect at one instant between its invocation and its \

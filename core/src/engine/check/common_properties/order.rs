@@ -1,4 +1,4 @@
-//! What is executed is executed in order, without gaps.
+//! In-order execution: correct nodes execute the log in order, without gaps.
 
 use super::always;
 use crate::engine::check::property::{CheckContext, Checker, ClaimFilter, Property, Witness};
@@ -6,7 +6,7 @@ use crate::engine::model::protocol::{Claim, value_name};
 use crate::engine::text::template::{Fields, say};
 use crate::text;
 
-/// Order.
+/// In-order execution.
 pub const ORDER: Property = Property {
     name: text!("order"),
     says: "Correct nodes execute operations in log order, without gaps.",

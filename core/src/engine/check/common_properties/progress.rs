@@ -1,4 +1,4 @@
-//! Whoever asks is answered in time, where theory promises it.
+//! Liveness: every request gets a response within a time bound, where theory guarantees one.
 
 use super::MOST_WITNESSES;
 use crate::engine::base::time::{Span, Time};
@@ -9,7 +9,8 @@ use crate::engine::text::template::{Fields, say};
 use crate::engine::trace::event_log::Asked;
 use crate::{t, text};
 
-/// Progress; the system's [`Spec::answers_within`](crate::engine::model::spec::Spec) says how long it may take.
+/// Liveness. The time bound comes from
+/// [`Spec::answers_within`](crate::engine::model::spec::Spec::answers_within).
 pub const PROGRESS: Property = Property {
     name: text!("progress"),
     says: "Once faults end and a quorum of correct nodes can communicate, every request gets a \
@@ -26,7 +27,7 @@ pub const PROGRESS: Property = Property {
     },
 };
 
-/// Why no time bound applies to a run as it stands.
+/// Why no time bound applies in the current state of a run.
 #[derive(Clone, Copy, Debug)]
 pub(crate) enum Unbounded {
     /// The system derives none from its settings.
@@ -69,12 +70,12 @@ fn waited(node: NodeId, op: Op, waited: Span, present: &EvaluationContext<'_>) -
     .text
 }
 
-/// Judged afresh each time from the requests that have no answer yet.
+/// Re-evaluated each time from the pending requests.
 #[derive(Clone, Debug)]
 struct Progress {
     /// When the run ends.
     end: Time,
-    /// Whether it has ended before the bound, with a client that was not served since the last change.
+    /// Whether the run ended before the bound, with a client not served since the last change.
     undecided: bool,
 }
 

@@ -1,4 +1,4 @@
-//! Only what somebody asked for is executed.
+//! Validity: only operations that a client requested are executed.
 
 use super::always;
 use crate::engine::base::time::Time;
@@ -22,7 +22,7 @@ pub const VALIDITY: Property = Property {
     },
 };
 
-/// How many operations each node was asked for.
+/// How many requests each node has issued.
 #[derive(Clone, Debug)]
 struct Validity {
     asked: Vec<u32>,

@@ -1,4 +1,4 @@
-//! The operations of a key by what they wrote or read.
+//! Linearizability check of one key: operations grouped into blocks by the value written or read.
 
 use super::Operation;
 use crate::engine::base::sorted::by;
@@ -6,29 +6,29 @@ use crate::engine::base::time::Time;
 
 /// The operations of one key by value: a write and its reads.
 pub(super) struct Blocks {
-    /// In the order of their values.
+    /// Sorted by value.
     all: Vec<Block>,
 }
 
-/// A value, and the operations that bound when it was there.
+/// A value, and the operations that bound when it was current.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Block {
     pub(super) value: u64,
-    /// Its write; none of what was there at the start.
+    /// Its write; `None` for the initial value.
     pub(super) write: Option<usize>,
-    /// The operation that returned first, with when; none of what was there at the start, which is
-    /// before all, or where none returned.
+    /// The earliest response and its operation; `None` if there is no response, and for the initial
+    /// value, which precedes all others.
     first: Option<(Time, usize)>,
-    /// A read that was over before the write was called: no time explains it.
+    /// A read that completed before the write was invoked, which no linearization allows.
     early: Option<usize>,
-    /// The operation that was called last, with when.
+    /// The latest invocation and its operation.
     last: Option<(Time, usize)>,
 }
 
 impl Blocks {
-    /// Sorts the operations of a key; or a read of what nobody had begun to write when it returned.
+    /// Groups the operations of a key; fails with a read of a value that none of them wrote.
     pub(super) fn of(history: &[Operation], places: &[usize]) -> Result<Self, usize> {
-        // A read that was not answered says nothing.
+        // A pending read constrains nothing.
         let says = |place: &&usize| {
             let one = &history[**place];
             one.writes || one.returned.is_some()
@@ -46,13 +46,13 @@ impl Blocks {
         &self.all
     }
 
-    /// A read that was over before its write was called, with that.
+    /// A read that completed before its write was invoked, and that write.
     pub(super) fn early(&self) -> Option<Vec<usize>> {
         let mut all = self.all.iter();
         all.find_map(|block| Some(vec![block.early?, block.write?]))
     }
 
-    /// The place of a value among the blocks.
+    /// The index of a value's block.
     pub(super) fn place(&self, value: u64) -> Option<usize> {
         self.all
             .binary_search_by_key(&value, |block| block.value)
@@ -64,9 +64,8 @@ impl Blocks {
         self.all[self.place(value)?].write
     }
 
-    /// Two blocks each of which has to come before the other by real time, as the operations that
-    /// show it. Where blocks wait for each other in a circle of any length, two of them do: the one
-    /// whose last call is latest, and the one after it.
+    /// The operations that show two blocks to precede each other in real time. A cycle of any
+    /// length implies one of length two: the block with the latest invocation, and its successor.
     pub(super) fn circle(&self, history: &[Operation]) -> Option<Vec<usize>> {
         if let Some(early) = self.early() {
             return Some(early);
@@ -78,7 +77,7 @@ impl Blocks {
         let ended = (0..self.all.len()).filter(|place| self.all[*place].ends());
         let by_first = by(ended.collect(), &first).into_iter();
         let by_first: Vec<&Block> = by_first.map(|place| &self.all[place]).collect();
-        // Of the blocks up to each, the two that were asked for last.
+        // For each prefix of `by_first`, the two blocks with the latest invocations.
         let mut latest: Vec<[Option<&Block>; 2]> = Vec::with_capacity(by_first.len());
         for block in &by_first {
             let [one, two] = latest.last().copied().unwrap_or_default();
@@ -92,7 +91,7 @@ impl Blocks {
         }
         self.all.iter().find_map(|block| {
             let (called, last) = block.last?;
-            // Those that must come before this one, for they were done when it was asked for.
+            // The blocks that precede this one: they had a response before its last invocation.
             let before = by_first.partition_point(|other| other.done_by(called));
             let others = latest.get(before.checked_sub(1)?)?;
             let mut others = others.iter().flatten();
@@ -118,7 +117,7 @@ impl Block {
         }
         let early =
             |place: &&usize| write.is_some_and(|write| history[**place].before(&history[write]));
-        // A write that nobody saw and that was not answered need not have happened.
+        // A pending write that no read returned need not have taken effect.
         if places.len() == 1 && history[first].returned.is_none() {
             return Ok(None);
         }
@@ -139,12 +138,12 @@ impl Block {
         }))
     }
 
-    /// Whether anything of it ended, or it was there from the start.
+    /// Whether any of its operations completed, or it is the initial value.
     const fn ends(&self) -> bool {
         self.value == 0 || self.first.is_some()
     }
 
-    /// Whether something of it was over before an instant.
+    /// Whether one of its operations completed before an instant; always true of the initial value.
     fn done_by(&self, instant: Time) -> bool {
         match self.first {
             Some((returned, _)) => returned < instant,
@@ -153,7 +152,7 @@ impl Block {
     }
 }
 
-/// As few of these operations as still show that no order explains them.
+/// Shrinks a counterexample by removing the operations that it does not need.
 fn fewest(history: &[Operation], mut shown: Vec<usize>) -> Vec<usize> {
     let mut place = 0;
     while place < shown.len() {
@@ -168,7 +167,7 @@ fn fewest(history: &[Operation], mut shown: Vec<usize>) -> Vec<usize> {
 }
 
 impl Blocks {
-    /// Whether two blocks have to come before each other; for a few operations.
+    /// Whether two blocks must precede each other; quadratic, so only for a few operations.
     fn circles(&self) -> bool {
         let before = |one: &Block, other: &Block| {
             one.value != other.value && other.last.is_some_and(|(called, _)| one.done_by(called))

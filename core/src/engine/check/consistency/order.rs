@@ -1,18 +1,18 @@
-//! Whether the orders of all clients go together: no time is asked, but who did what first.
+//! Sequential consistency check: cycle detection over the clients' program orders.
 
 use super::Operation;
 use super::blocks::Blocks;
 use crate::engine::model::protocol::NodeId;
 
-/// A client has no more operations under way at once that are looked at.
+/// How many earlier operations of a client are examined; bounds the concurrency considered.
 const AT_ONCE: usize = 64;
-/// So many blocks are tried as the beginning of a short circle.
+/// How many blocks are tried as the start of a short cycle.
 const TRIED: usize = 64;
 
-/// One block has to come before another: an operation of each that shows it.
+/// A precedence edge: the target block, and the pair of operations that implies it.
 type Edge = (usize, (usize, usize));
 
-/// Blocks that have to come before one another in a circle, as the operations that show it.
+/// The operations along a cycle in the precedence graph of the blocks, if there is one.
 pub(super) fn circle(
     history: &[Operation],
     places: &[usize],
@@ -27,10 +27,10 @@ pub(super) fn circle(
             continue;
         };
         match from == to {
-            // A client saw what it wrote only later.
+            // A client read a value before writing it.
             true if history[other].writes && !history[one].writes => return Some(vec![one, other]),
             true => {}
-            // What was there at the start comes before all.
+            // The initial value precedes all others.
             false if history[other].value == 0 => return Some(vec![one, other]),
             false => edges[from].push((to, (one, other))),
         }
@@ -38,8 +38,8 @@ pub(super) fn circle(
     shortest(&edges, &waiting(&edges))
 }
 
-/// The pairs of operations of which a client ended one before it began the other; those that
-/// follow from others are left out.
+/// Program order: pairs of which a client completed the first before invoking the second. Pairs
+/// implied by transitivity are omitted.
 fn follows(history: &[Operation], places: &[usize]) -> Vec<(usize, usize)> {
     let mut clients: Vec<(NodeId, Vec<usize>)> = Vec::new();
     let mut pairs = Vec::new();
@@ -60,7 +60,7 @@ fn follows(history: &[Operation], places: &[usize]) -> Vec<(usize, usize)> {
                 .returned
                 .filter(|ended| *ended <= one.called);
             let Some(ended) = ended else { continue };
-            // Whatever ended before this one began comes before it anyway.
+            // Whatever completed before this one began precedes it by transitivity.
             if latest.is_none_or(|latest| ended > latest) {
                 pairs.push((before, place));
                 latest = latest.max(Some(history[before].called));
@@ -71,7 +71,7 @@ fn follows(history: &[Operation], places: &[usize]) -> Vec<(usize, usize)> {
     pairs
 }
 
-/// The blocks that never have nothing left to wait for: each is on a circle or behind one.
+/// The blocks that a topological sort leaves over: each is on a cycle or reachable from one.
 fn waiting(edges: &[Vec<Edge>]) -> Vec<bool> {
     let mut waits = vec![0u32; edges.len()];
     for (to, _) in edges.iter().flatten() {
@@ -93,9 +93,9 @@ fn waiting(edges: &[Vec<Edge>]) -> Vec<bool> {
     left
 }
 
-/// A short circle among the blocks that wait for ever, if there are any.
+/// A short cycle among the blocks left over, if there are any.
 fn shortest(edges: &[Vec<Edge>], left: &[bool]) -> Option<Vec<usize>> {
-    // Each of them waits for another of them, so whoever goes back comes round.
+    // Each has a predecessor among them, so following predecessors leads into a cycle.
     let mut before: Vec<Option<usize>> = vec![None; edges.len()];
     for (from, (to, _)) in (0..)
         .zip(edges)
@@ -116,7 +116,7 @@ fn shortest(edges: &[Vec<Edge>], left: &[bool]) -> Option<Vec<usize>> {
     circles.min_by_key(Vec::len)
 }
 
-/// The shortest way from a block back to it.
+/// The shortest cycle through a block, by breadth-first search.
 fn back_to(edges: &[Vec<Edge>], left: &[bool], start: usize) -> Option<Vec<usize>> {
     let mut came: Vec<Option<(usize, (usize, usize))>> = vec![None; edges.len()];
     let mut next = std::collections::VecDeque::from([start]);
@@ -135,7 +135,7 @@ fn back_to(edges: &[Vec<Edge>], left: &[bool], start: usize) -> Option<Vec<usize
     None
 }
 
-/// The operations along a way that leads back to its start.
+/// The operations along a cycle.
 fn operations(came: &[Option<(usize, (usize, usize))>], start: usize) -> Vec<usize> {
     let (mut shown, mut block) = (Vec::new(), start);
     while let Some((from, (one, other))) = came[block] {

@@ -1,4 +1,4 @@
-//! Verdicts against all orders that there are, and against histories that others have judged.
+//! Tests of the consistency checks against brute-force search and histories with known verdicts.
 
 use super::*;
 use crate::engine::base::rng::mix;

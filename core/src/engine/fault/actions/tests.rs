@@ -1,4 +1,4 @@
-//! What each order of a script does to the network, and to nodes.
+//! Tests of each script action's effect on the network and on nodes.
 
 use crate::engine::base::time::{Span, Time};
 use crate::engine::fault::Scope;

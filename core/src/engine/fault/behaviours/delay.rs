@@ -1,4 +1,4 @@
-//! The traitor takes its time.
+//! Byzantine behaviour: delaying messages.
 
 use super::{KINDS, PER_MILLE, TO, rule};
 use crate::engine::base::time::Span;
@@ -6,7 +6,7 @@ use crate::engine::fault::Behaviour;
 use crate::engine::model::knob::{Knob, KnobType, NodeFilter};
 use crate::engine::network::ByzantineAct;
 
-/// See its `says`.
+/// Sends the selected messages late.
 pub const DELAY: Behaviour = Behaviour {
     name: "delay",
     title: "Delay",

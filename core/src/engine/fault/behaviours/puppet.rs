@@ -1,11 +1,11 @@
-//! The traitor does as it is told, message by message.
+//! Byzantine behaviour: controlled by the user, message by message.
 
 use super::{KINDS, TO, rule};
 use crate::engine::fault::Behaviour;
 use crate::engine::model::knob::NodeFilter;
 use crate::engine::network::ByzantineAct;
 
-/// See its `says`.
+/// Holds each selected message until the user decides what its recipient gets.
 pub const PUPPET: Behaviour = Behaviour {
     name: "puppet",
     title: "You decide",

@@ -1,4 +1,4 @@
-//! The traitor repeats old messages.
+//! Byzantine behaviour: replaying old messages.
 
 use super::{KINDS, PER_MILLE, TO, rule};
 use crate::engine::base::time::Span;
@@ -6,7 +6,7 @@ use crate::engine::fault::Behaviour;
 use crate::engine::model::knob::{Knob, KnobType, NodeFilter};
 use crate::engine::network::ByzantineAct;
 
-/// See its `says`.
+/// Sends the selected messages again after a delay.
 pub const REPLAY: Behaviour = Behaviour {
     name: "replay",
     title: "Replay",

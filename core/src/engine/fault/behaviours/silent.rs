@@ -1,11 +1,11 @@
-//! The traitor sends nothing.
+//! Byzantine behaviour: silence.
 
 use super::rule;
 use crate::engine::fault::Behaviour;
 use crate::engine::model::knob::NodeFilter;
 use crate::engine::network::ByzantineAct;
 
-/// See its `says`.
+/// Sends nothing.
 pub const SILENT: Behaviour = Behaviour {
     name: "silent",
     title: "Silent",

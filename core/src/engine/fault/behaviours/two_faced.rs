@@ -1,10 +1,10 @@
-//! The traitor tells each camp another story.
+//! Byzantine behaviour: equivocation.
 
 use crate::engine::fault::Behaviour;
 use crate::engine::model::knob::{Knob, KnobType, NodeFilter};
 use crate::engine::network::ByzantinePlan;
 
-/// See its `says`.
+/// Shows each group of correct nodes a different but self-consistent behaviour.
 pub const TWO_FACED: Behaviour = Behaviour {
     name: "two-faced",
     title: "Two-faced",

@@ -1,11 +1,11 @@
-//! The traitor keeps some of its messages to itself.
+//! Byzantine behaviour: selective omission.
 
 use super::{KINDS, PER_MILLE, TO, rule};
 use crate::engine::fault::Behaviour;
 use crate::engine::model::knob::NodeFilter;
 use crate::engine::network::ByzantineAct;
 
-/// See its `says`.
+/// Omits the selected messages.
 pub const WITHHOLD: Behaviour = Behaviour {
     name: "withhold",
     title: "Withhold",

@@ -1,4 +1,4 @@
-//! Each class can be caused in each system, or is not offered there.
+//! Tests that each failure class can be injected in each system, or is not offered there.
 
 use super::*;
 use crate::engine::scenario::{Scenario, order_from_value};

@@ -1,4 +1,4 @@
-//! What each fault says of its orders.
+//! Tests of the sentences that describe script actions.
 
 use super::*;
 use crate::engine::fault::actions;

@@ -1,4 +1,4 @@
-//! Latency models as scenarios spell them.
+//! Reads and writes latency models in scenario JSON.
 //!
 //! | `model` | fields | left out |
 //! |---|---|---|
@@ -30,7 +30,7 @@ pub const MODELS: [&str; 6] = [
 
 const MOST_PLACES: usize = 64;
 
-/// Reads a model for a cluster of so many nodes, clients included.
+/// Reads a model for a cluster of `nodes` nodes, clients included.
 pub(crate) fn read(field: Field<'_>, nodes: u16) -> Result<Latency, Problem> {
     let from = field.object()?;
     let what = "one of constant, uniform, normal, exponential, pareto, regions";
@@ -97,7 +97,7 @@ fn read_pareto(from: &Object<'_>) -> Result<Latency, Problem> {
     })
 }
 
-/// The longest span of a heavy tail where the scenario does not say.
+/// The default maximum of a Pareto model.
 fn longest(min: Span) -> Span {
     Span(min.0.saturating_mul(100).min(Span::MAX.0))
 }
@@ -169,7 +169,7 @@ fn read_table(field: Field<'_>, places: usize) -> Result<Vec<Vec<Span>>, Problem
     entries(field, places)?.into_iter().map(row).collect()
 }
 
-/// A list with an entry for each place.
+/// A list with one entry per region.
 fn entries(field: Field<'_>, places: usize) -> Result<Vec<Field<'_>>, Problem> {
     let path = field.path.clone();
     let entries = field.list(MOST_PLACES)?;
@@ -183,7 +183,7 @@ fn entries(field: Field<'_>, places: usize) -> Result<Vec<Field<'_>>, Problem> {
     Err(Problem::new(path, message))
 }
 
-/// The model as a scenario spells it; `brief` leaves out what reading puts back.
+/// The model as scenario JSON; `brief` omits defaults.
 pub(crate) fn write(latency: &Latency, brief: bool) -> Value {
     match latency {
         Latency::Constant(span) => json!({ "model": "constant", "ms": ms(*span) }),

@@ -1,24 +1,24 @@
-//! Latency between places: half a round trip, out of a table.
+//! Latency by region: half the round-trip time from a table, plus jitter.
 
 use crate::engine::base::rng::below;
 use crate::engine::base::time::Span;
 use crate::engine::model::protocol::NodeId;
 
-/// Where nodes are, and how far apart places are.
+/// The region of each node, and the round-trip times between regions.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Regions {
-    /// The places by name.
+    /// The names of the regions.
     pub places: Vec<String>,
-    /// The place of each node, replicas first; nodes beyond the list take the places in turn.
+    /// The region of each node, replicas first; nodes beyond the list are assigned round robin.
     pub of: Vec<u16>,
-    /// Round trips, from row to column.
+    /// Round-trip times, from row to column.
     pub round_trip: Vec<Vec<Span>>,
-    /// What may come on top of a message's half of the round trip, evenly drawn.
+    /// The maximum uniform jitter added to each message.
     pub jitter: Span,
 }
 
 impl Regions {
-    /// The first so many of [`PLACES`], with the nodes in turn.
+    /// The first `count` of [`PLACES`], with nodes assigned round robin.
     #[must_use]
     pub fn known(count: usize, jitter: Span) -> Self {
         let places: Vec<String> = PLACES
@@ -34,7 +34,7 @@ impl Regions {
         }
     }
 
-    /// Half the round trip from one node to another: the least that a message takes.
+    /// The minimum one-way latency between two nodes: half the round-trip time.
     #[must_use]
     pub fn way(&self, from: NodeId, to: NodeId) -> Span {
         let row = self.round_trip.get(self.place(from));
@@ -42,13 +42,13 @@ impl Regions {
         Span(round_trip.map_or(0, |span| span.0 / 2))
     }
 
-    /// The longest way between any two places, with all that may come on top.
+    /// The maximum one-way latency between any two regions, jitter included.
     pub(super) fn longest(&self) -> Span {
         let ways = self.round_trip.iter().flatten().map(|span| span.0 / 2);
         Span(ways.max().unwrap_or(0) + self.jitter.0)
     }
 
-    /// Moves a node to a place; every other stays where it is.
+    /// Moves one node to a region, leaving the others where they are.
     pub fn settle(&mut self, node: NodeId, place: u16) {
         let places = self.places.len().max(1);
         let first = self.of.len();
@@ -57,21 +57,21 @@ impl Regions {
         self.of[node.index()] = place;
     }
 
-    /// The place where a node is.
+    /// The index of a node's region.
     #[must_use]
     pub fn place(&self, node: NodeId) -> usize {
         let given = self.of.get(node.index()).map(|place| usize::from(*place));
         given.unwrap_or(node.index() % self.places.len().max(1))
     }
 
-    /// The latency that these random bits stand for.
+    /// Samples a latency from 64 random bits.
     #[inline(never)]
     pub(super) fn draw(&self, from: NodeId, to: NodeId, bits: u64) -> Span {
         Span(self.way(from, to).0 + below(bits, self.jitter.0 + 1))
     }
 }
 
-/// Places whose distances are known: a scenario may name them without a table.
+/// The regions with built-in round-trip times: a scenario may name them without a table.
 pub const PLACES: [&str; 8] = [
     "virginia",
     "oregon",
@@ -83,9 +83,9 @@ pub const PLACES: [&str; 8] = [
     "sydney",
 ];
 
-/// Round trips between [`PLACES`] in milliseconds, as seen between data centres.
+/// Round-trip times between [`PLACES`] in milliseconds, as seen between data centres.
 ///
-/// Links rely on these numbers: they may never change.
+/// Published links rely on these numbers: they must never change.
 const ROUND_TRIPS: [[u64; 8]; 8] = [
     [1, 66, 115, 68, 90, 190, 146, 198],
     [66, 1, 176, 124, 142, 218, 98, 140],
@@ -97,7 +97,7 @@ const ROUND_TRIPS: [[u64; 8]; 8] = [
     [198, 140, 312, 256, 288, 152, 106, 1],
 ];
 
-/// The round trips between these places, if all of them are known.
+/// The round-trip times between these regions, if all are built in.
 pub(super) fn known_round_trips(places: &[String]) -> Option<Vec<Vec<Span>>> {
     let index = |place: &String| PLACES.iter().position(|known| known == place);
     let at: Option<Vec<usize>> = places.iter().map(index).collect();

@@ -1,4 +1,4 @@
-//! The shape of a latency model, for a picture of it.
+//! Histograms and percentiles of a latency model, estimated by sampling.
 
 use super::Latency;
 use crate::engine::base::rng::{Rng, Stream};
@@ -10,10 +10,9 @@ use std::collections::BinaryHeap;
 const DRAWS: u64 = 8192;
 
 impl Latency {
-    /// The shape of this model: spans, evenly apart, and the share of messages around each.
+    /// A histogram of this model: evenly spaced bin centres, and the fraction of messages in each.
     ///
-    /// The slowest hundredth of the messages lies beyond the last span. A model
-    /// that knows but one latency has but one point.
+    /// It ends at the 99th percentile. A constant model has a single bin.
     #[must_use]
     pub fn sketch(&self, points: usize) -> Vec<(Span, f64)> {
         let drawn = ascending(self.drawn().into_iter());
@@ -37,7 +36,7 @@ impl Latency {
         shares.into_iter().enumerate().map(point).collect()
     }
 
-    /// A latency that all but a thousandth of the messages stay below.
+    /// The 99.9th percentile of the latency.
     #[must_use]
     pub fn typical_most(&self) -> Span {
         let mut drawn = BinaryHeap::from(self.drawn());
@@ -46,7 +45,7 @@ impl Latency {
         Span(most.unwrap_or_default())
     }
 
-    /// Many draws in microseconds, over all pairs of nodes that differ.
+    /// Samples in microseconds, over all pairs of distinct nodes.
     fn drawn(&self) -> Vec<u64> {
         let rng = Rng::new(0, Stream::Latency);
         let draw = |k: u64| {
@@ -57,7 +56,7 @@ impl Latency {
         (0..DRAWS).map(draw).collect()
     }
 
-    /// Two nodes that differ: with `k` from 0 on all pairs take turns between which latencies may differ.
+    /// The `k`-th pair of distinct nodes, cycling through all pairs whose latencies may differ.
     #[must_use]
     pub fn pair(&self, k: u64) -> (NodeId, NodeId) {
         let nodes = match self {

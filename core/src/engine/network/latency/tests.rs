@@ -1,4 +1,4 @@
-//! What a scenario's author relies on: the same draws for ever, and clear refusals.
+//! Tests of latency models: draws that never change, and clear parse errors.
 
 use super::*;
 use crate::engine::base::json::Field;

@@ -1,5 +1,7 @@
-//! Arrivals that their recipients absorb, many at once: nothing follows from them, so first the
-//! nodes have them all, and then they are all counted. Short loops wait less for memory.
+//! Batched delivery of messages that their recipients absorb without any effect.
+//!
+//! One loop hands all of them to the nodes, and a second one counts them: short loops stall less on
+//! memory.
 
 use crate::engine::base::time::Time;
 use crate::engine::model::protocol::{AuthenticatedSender, Protocol};
@@ -8,11 +10,11 @@ use crate::engine::simulation::nodes::Bodies;
 use crate::engine::simulation::run::{Run, State};
 use std::rc::Rc;
 
-/// Among fewer nodes, too many messages decide something.
+/// The minimum cluster size for batching; in smaller ones, too many messages have effects.
 pub(crate) const MANY: usize = 12;
 
 impl State {
-    /// Offers up to so many of the next arrivals that are due by `limit`: how many were absorbed.
+    /// Offers up to `most` next arrivals that are due by `limit`; returns how many were absorbed.
     #[inline(never)]
     pub(crate) fn offer<P: Protocol>(
         &mut self,
@@ -46,7 +48,7 @@ impl State {
 }
 
 impl Run {
-    /// So many of the next arrivals were absorbed: they leave the queue as any others do.
+    /// Counts, records and dequeues the next `count` arrivals, which were absorbed.
     #[inline(never)]
     pub(crate) fn absorbed(&mut self, bodies: &mut dyn Bodies, count: usize) {
         let state = &mut self.state;

@@ -1,4 +1,4 @@
-//! How messages, timers and requests reach a node.
+//! Delivery of messages, timer expirations and client requests to nodes.
 
 use super::envelopes::Envelope;
 use crate::engine::base::time::{Span, Time};
@@ -14,7 +14,7 @@ use crate::engine::trace::event_log::{Asked, note};
 use crate::engine::trace::{DropReason, EventId, EventKind, NO_CAUSE, Transit};
 
 impl Run {
-    /// A copy arrives, and maybe others after it by `limit`, up to so many in all: how many did.
+    /// Delivers a copy and perhaps further ones due by `limit`, up to `most`; returns how many.
     #[inline(always)]
     pub(crate) fn arrive(
         &mut self,
@@ -33,7 +33,8 @@ impl Run {
         arrived
     }
 
-    /// Goes to what comes next if that is one copy, at hand and due by `limit`: its body and recipient.
+    /// Advances to the next entry if it is one arrival, ready in the queue and due by `limit`;
+    /// returns its body and recipient.
     #[inline(always)]
     pub(crate) fn next_arrival(&mut self, limit: Time) -> Option<(u32, NodeId)> {
         let (at, word) = self.state.queue.at_hand(limit)?;
@@ -45,14 +46,14 @@ impl Run {
         Some((envelope, to))
     }
 
-    /// Whether a copy is simply handed to its recipient, as it is where nothing happened to that.
+    /// Whether a copy can take the fast path: its recipient is correct and up since it was sent.
     #[inline(always)]
     pub(crate) fn is_plain(&self, envelope: &Envelope, to: NodeId) -> bool {
         envelope.cause >= self.state.gates[to.index()].plain_from
     }
 
-    /// Copies that share an entry arrive one after the other, up to so many: how many did. What is
-    /// left of them comes before all else.
+    /// Delivers up to `most` copies of one entry in order; returns how many. Any remainder runs
+    /// before all other entries.
     #[inline(always)]
     pub(crate) fn arrive_in_turn(&mut self, nodes: &mut dyn Nodes, fan: Fan, most: u64) -> u64 {
         if most < fan.copies.into() || self.state.conditions.buffers() {
@@ -63,7 +64,7 @@ impl Run {
         fan.copies.into()
     }
 
-    /// The same where the steps end among them, or buffers have their say.
+    /// The slow path: `most` ends within the entry, or there are receive buffers.
     #[inline(never)]
     fn arrive_in_part(&mut self, nodes: &mut dyn Nodes, fan: Fan, most: u64) -> u64 {
         let copies = most.min(fan.copies.into()) as u8;
@@ -80,7 +81,7 @@ impl Run {
         copies.into()
     }
 
-    /// A copy reaches its recipient or its recipient's buffer, whatever happened to those.
+    /// The general delivery path: handles crashes, receive buffers and Byzantine recipients.
     #[inline(never)]
     pub(crate) fn receive(&mut self, nodes: &mut dyn Nodes, body: u32, to: NodeId, waited: bool) {
         let envelope = self.state.envelopes.at(body);
@@ -98,7 +99,7 @@ impl Run {
         let event = self.delivered(body, &envelope, to);
         let from = envelope.from;
         if ignores.is_some() && ignores == nodes.asker(body) {
-            // It acts as if the message had not come.
+            // The Byzantine node ignores the message.
         } else if faces == 1 {
             nodes.step(self, (to, 0), Handed::Message(from, body), event);
         } else {
@@ -127,7 +128,7 @@ impl Run {
         }
     }
 
-    /// So many copies are no longer under way.
+    /// Releases `copies` copies, and discards the body with the last one.
     #[inline(always)]
     pub(crate) fn done(&mut self, bodies: &mut dyn Bodies, body: u32, copies: u32) {
         if self.state.envelopes.done(body, copies) {
@@ -163,7 +164,7 @@ impl Run {
         }
     }
 
-    /// Hands a message to those faces of a traitor that should hear it.
+    /// Delivers a message to those twins of an equivocating node that should receive it.
     #[inline(never)]
     fn hand_to_faces(
         &mut self,
@@ -186,7 +187,7 @@ impl Run {
         }
     }
 
-    /// Hands every face of a node the same.
+    /// Gives the same input to every twin of a node.
     pub(crate) fn step_all(
         &mut self,
         nodes: &mut dyn Nodes,
@@ -199,7 +200,7 @@ impl Run {
         }
     }
 
-    /// A copy is lost.
+    /// Drops a copy.
     #[inline(never)]
     pub(crate) fn lose(&mut self, nodes: &mut dyn Nodes, body: u32, to: NodeId, why: u8) {
         let envelope = *self.state.envelopes.at(body);
@@ -226,7 +227,7 @@ impl Run {
         }
     }
 
-    /// A timer that was not stopped runs out.
+    /// Fires a timer that was not stopped.
     pub(crate) fn expire(&mut self, nodes: &mut dyn Nodes, number: u32) {
         let timer = self.state.timers.take(number);
         let event = self.timer_fired(timer.node, timer.name, timer.cause);
@@ -248,14 +249,14 @@ impl Run {
         event
     }
 
-    /// A node begins.
+    /// Starts a node, if it is up.
     pub(crate) fn start(&mut self, nodes: &mut dyn Nodes, node: NodeId) {
         if self.state.nodes[node.index()].up {
             self.step_all(nodes, node, &Handed::Start, NO_CAUSE);
         }
     }
 
-    /// A traitor's disturbing timer runs out before its time, and will again.
+    /// Fires a Byzantine node's disruptive timer early, and schedules the next firing.
     pub(crate) fn fire_early(&mut self, nodes: &mut dyn Nodes, node: NodeId) {
         let state = &self.state.nodes[node.index()];
         let (up, faces) = (state.up, state.faces);
@@ -270,7 +271,7 @@ impl Run {
         }
     }
 
-    /// The workload's next request is due at a client.
+    /// Issues the workload's next request at a client.
     pub(crate) fn ask_next(&mut self, nodes: &mut dyn Nodes, client: NodeId) {
         let state = &self.state.nodes[client.index()];
         let (to_ask, up) = (state.to_ask, state.up);
@@ -284,13 +285,13 @@ impl Run {
         } else if matches!(self.workload.arrivals, Arrivals::Closed(_)) {
             self.state.nodes[client.index()].missed = true;
         } else {
-            // Nobody asks at a machine that is down, and the next one comes all the same.
+            // Open loop: a crashed client skips this request, and the next one still arrives.
             self.state.nodes[client.index()].to_ask -= 1;
         }
         self.await_arrival(client);
     }
 
-    /// In an open workload the next request comes whether or not this one is answered.
+    /// In an open-loop workload, schedules the next request without waiting for a response.
     fn await_arrival(&mut self, client: NodeId) {
         let next = self.state.counters.asked[client.index()] + 1;
         if self.state.nodes[client.index()].to_ask > 0
@@ -301,7 +302,7 @@ impl Run {
         }
     }
 
-    /// Hands a client a request, of which some things may be given: its number.
+    /// Gives a client a request, with optional overrides of the workload; returns its number.
     pub(crate) fn ask(
         &mut self,
         nodes: &mut dyn Nodes,
@@ -339,7 +340,7 @@ impl Run {
     }
 }
 
-/// The one face of a fellow traitor that a traitor's face speaks to.
+/// If the sender equivocates too, the one twin of the recipient that its twin `face` talks to.
 fn fellow_face(face: u8, camps: Option<&[u8]>, from: NodeId) -> Option<u8> {
     let traitor = camps.is_some_and(|camps| camps[from.index()] == TRAITOR);
     traitor.then_some(face)

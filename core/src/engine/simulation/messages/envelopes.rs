@@ -1,31 +1,31 @@
-//! Messages under way, without what they say: one envelope for all copies of a multicast.
+//! Envelopes: the metadata of messages in flight, shared by all copies of a multicast.
 //!
-//! An envelope has the number of its body, and is gone with its last copy.
+//! An envelope has the same number as its body, and is freed with its last copy.
 
 use crate::engine::base::time::Time;
 use crate::engine::model::protocol::{Label, NodeId};
 use crate::engine::simulation::item::Fan;
 use crate::engine::trace::{Event, EventId, EventKind, MessageId, Transit};
 
-/// What the engine knows of a message under way.
+/// The metadata of a message in flight.
 #[derive(Clone, Copy, Debug, Default)]
 pub(crate) struct Envelope {
     pub(crate) from: NodeId,
-    /// Which twin of the sender speaks.
+    /// The sender's twin that sent it.
     pub(crate) face: u8,
     pub(crate) kind: u8,
     pub(crate) label: Label,
     pub(crate) id: MessageId,
     pub(crate) sent: Time,
     pub(crate) lie: bool,
-    /// The event of its sending.
+    /// The send event.
     pub(crate) cause: EventId,
-    /// How many copies are under way: none before the first has left, and after the last has come.
+    /// How many copies are in flight; zero before the first is sent and after the last arrives.
     pub(crate) copies: u32,
 }
 
 impl Envelope {
-    /// The event of a copy's reaching its recipient.
+    /// The delivery event of one copy.
     #[inline(always)]
     pub(crate) const fn delivery(&self, id: EventId, at: Time, to: NodeId) -> Event {
         Event {
@@ -51,7 +51,7 @@ impl Envelope {
     }
 }
 
-/// All envelopes under way, by the number of their body.
+/// All envelopes in flight, indexed by body number.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Envelopes {
     slots: Vec<Envelope>,
@@ -75,13 +75,13 @@ impl Envelopes {
         self.slots.resize(slot + 1, Envelope::default());
     }
 
-    /// The envelope of a body that nobody has discarded.
+    /// The envelope of a body that has not been discarded.
     #[inline(always)]
     pub(crate) fn at(&self, body: u32) -> &Envelope {
         &self.slots.as_slice()[body as usize]
     }
 
-    /// Counts more copies under way; true if there are none at all, and the envelope is gone.
+    /// Adds copies in flight; returns true if there are none at all, which frees the envelope.
     #[inline(always)]
     pub(crate) fn copied(&mut self, body: u32, copies: u32) -> bool {
         let envelope = &mut self.slots.as_mut_slice()[body as usize];
@@ -90,7 +90,7 @@ impl Envelopes {
         envelope.copies == 0
     }
 
-    /// So many copies have arrived or are lost; true if the last was among them, and the envelope is gone.
+    /// Removes delivered or dropped copies; returns true if none is left, which frees the envelope.
     #[inline(always)]
     pub(crate) fn done(&mut self, body: u32, copies: u32) -> bool {
         let envelope = &mut self.slots.as_mut_slice()[body as usize];
@@ -104,12 +104,12 @@ impl Envelopes {
         fan.recipients(self.at(fan.envelope).from)
     }
 
-    /// Every envelope under way.
+    /// Every envelope in flight.
     pub(crate) fn iter(&self) -> impl Iterator<Item = &Envelope> {
         self.slots.iter().filter(|envelope| envelope.copies > 0)
     }
 
-    /// How many copies are under way.
+    /// How many copies are in flight.
     pub(crate) const fn copies(&self) -> usize {
         self.copies
     }

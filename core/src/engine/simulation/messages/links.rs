@@ -1,23 +1,25 @@
-//! How many packets went from each node to each other one. What a packet draws, such as the time that
-//! it takes, is named by its sender, its recipient and this count.
+//! Per-link packet counters.
+//!
+//! A packet's random draws, such as its latency, are keyed by its sender, its recipient and this
+//! count.
 
 use crate::engine::base::copy_on_write::own;
 use crate::engine::model::protocol::NodeId;
 use std::ops::Range;
 use std::rc::Rc;
 
-/// So many recipients' counts lie together: copies of a run share them until one of them changes.
+/// Counters per chunk; snapshots share chunks by copy-on-write.
 const TOGETHER: usize = 128;
 
 /// Counts by sender and recipient.
 #[derive(Clone, Debug)]
 pub(crate) struct Links {
     counts: Vec<Rc<[u32; TOGETHER]>>,
-    /// By sender, how often it sent to all of [`Self::all`] at once; that is not among the counts.
+    /// Per sender, its multicasts to the first [`Self::all`] nodes; not included in `counts`.
     rounds: Box<[u32]>,
     /// How many nodes play the first role.
     all: u16,
-    /// How many pieces each sender has.
+    /// The number of chunks per sender.
     pieces: usize,
 }
 
@@ -52,7 +54,7 @@ impl Links {
         }
     }
 
-    /// Counts one more: how many went before it.
+    /// Counts one packet; returns how many preceded it.
     #[inline(always)]
     pub(crate) fn count(&mut self, from: NodeId, to: NodeId) -> u32 {
         let piece = self.piece(from, to.index());
@@ -61,7 +63,7 @@ impl Links {
         *count - 1 + self.rounds_to(from, to)
     }
 
-    /// Shows how many went to each of these nodes of one role but the sender.
+    /// Visits the count of each of these nodes, which have one role, except the sender.
     #[inline(always)]
     pub(crate) fn each(&self, from: NodeId, to: Range<u16>, mut each: impl FnMut(NodeId, u32)) {
         let (mut next, rounds) = (to.start, self.rounds_to(from, NodeId(to.start)));
@@ -77,7 +79,7 @@ impl Links {
         }
     }
 
-    /// Counts one more to each node of a role; what a node has sent to itself means nothing.
+    /// Counts one packet to each node of a role; a node's count to itself is meaningless.
     #[inline(always)]
     pub(crate) fn count_all(&mut self, from: NodeId, to: Range<u16>) {
         if to == (0..self.all) {
@@ -89,7 +91,7 @@ impl Links {
         }
     }
 
-    /// About how many bytes a copy takes: what no other copy has yet.
+    /// The approximate size of a snapshot in bytes, without shared chunks.
     pub(crate) fn bytes(&self) -> usize {
         let own = self.counts.iter();
         let own = own.filter(|counts| Rc::strong_count(counts) == 1).count();

@@ -1,4 +1,4 @@
-//! How messages leave a node: straight, or through faults.
+//! Sending: unicast and multicast, on the fault-free fast path or through network faults.
 
 use super::envelopes::Envelope;
 use crate::engine::base::rng::{Rng, mix};
@@ -14,7 +14,7 @@ use crate::engine::trace::{DropReason, Event, EventId, EventKind, Recipients, Tr
 use std::ops::Range;
 
 impl Run {
-    /// Sends to one node. The body is the engine's from here on.
+    /// Sends to one node, taking ownership of the body.
     pub(crate) fn send(
         &mut self,
         bodies: &mut dyn Bodies,
@@ -35,7 +35,7 @@ impl Run {
         }
     }
 
-    /// The same to all of a role but the sender.
+    /// Sends to all nodes of a role except the sender.
     pub(crate) fn multicast(
         &mut self,
         bodies: &mut dyn Bodies,
@@ -60,7 +60,7 @@ impl Run {
         self.copied(bodies, envelope, sent);
     }
 
-    /// The same to whom `to` names.
+    /// Sends to the nodes that `to` selects.
     pub(crate) fn send_to(
         &mut self,
         bodies: &mut dyn Bodies,
@@ -76,7 +76,7 @@ impl Run {
         }
     }
 
-    /// Those whom `to` names, as far as there are such nodes, but the sender.
+    /// The existing nodes that `to` selects, except the sender.
     pub(crate) fn recipients(&self, from: NodeId, to: &To) -> Vec<NodeId> {
         let mut all = match to {
             To::One(to) => vec![*to],
@@ -92,7 +92,7 @@ impl Run {
         all
     }
 
-    /// Sends copy by copy: to nodes that are listed, or from one that is silenced.
+    /// Sends one copy at a time: to an explicit list of nodes, or from a silenced node.
     #[inline(never)]
     fn send_each(
         &mut self,
@@ -117,16 +117,17 @@ impl Run {
         self.copied(bodies, envelope, sent);
     }
 
-    /// Counts the copies of an envelope that are under way.
+    /// Adds an envelope's copies in flight, and discards the body if there are none.
     pub(crate) fn copied(&mut self, bodies: &mut dyn Bodies, envelope: u32, copies: u32) {
         if self.state.envelopes.copied(envelope, copies) {
             bodies.discard(envelope);
         }
     }
 
-    /// Puts a copy on its way to each of these nodes but the sender: how many are under way now.
+    /// Sends a copy to each of these nodes except the sender; returns how many are in flight.
     ///
-    /// Those that no fault touches go in stretches, and only the others get a verdict.
+    /// Ranges of recipients that no fault affects are sent in bulk; only the others get a
+    /// [`PacketFate`].
     #[inline(never)]
     fn fan_out(
         &mut self,
@@ -152,7 +153,7 @@ impl Run {
         }
     }
 
-    /// The same where no fault touches any.
+    /// Sends to a range of nodes that no fault affects.
     #[inline(always)]
     fn spread(&mut self, from: NodeId, envelope: u32, to: Range<u16>) -> u32 {
         let copies = others(from, &to);
@@ -163,12 +164,12 @@ impl Run {
         copies.into()
     }
 
-    /// Copies take a time of their own each.
+    /// Schedules each copy with its own latency.
     #[inline(always)]
     fn scatter(&mut self, from: NodeId, envelope: u32, to: Range<u16>) {
         let (state, rng) = (&mut self.state, self.latency_rng);
         match self.scenario.latency {
-            // The usual model has a loop of its own, which need not ask for it.
+            // The default model has a specialized loop, without a dispatch per copy.
             Latency::Uniform { min, max } => {
                 state.scatter(from, envelope, to, rng, |_, bits| uniform(min, max, bits));
             }
@@ -178,7 +179,7 @@ impl Run {
         }
     }
 
-    /// Copies that arrive at one instant share entries of the queue.
+    /// Schedules copies that arrive at the same instant in shared queue entries.
     #[inline(always)]
     fn share(&mut self, from: NodeId, envelope: u32, to: Range<u16>, latency: Span) {
         let (lands, mut left) = (self.state.now + latency, others(from, &to));
@@ -197,7 +198,7 @@ impl Run {
         }
     }
 
-    /// Sends one message as it is.
+    /// Sends one message unchanged, with an extra delay.
     #[inline(never)]
     pub(crate) fn post(
         &mut self,
@@ -217,7 +218,7 @@ impl Run {
         self.copied(bodies, envelope, copies);
     }
 
-    /// Records a send, and what its digest stands for, for those who tell of the run.
+    /// Records a send, and the value behind its digest, in the event log.
     #[inline(never)]
     fn write_sent(&mut self, bodies: &dyn Bodies, body: u32, to: &Recipients, cause: EventId) {
         let envelope = *self.state.envelopes.at(body);
@@ -235,8 +236,8 @@ impl Run {
         self.write(envelope.cause, envelope.from, cause, what);
     }
 
-    /// Counts a send and puts its body into an envelope, of which so many copies are known to be
-    /// under way: the envelope's number.
+    /// Counts a send and wraps its body in an envelope with `copies` copies already in flight;
+    /// returns the envelope's number.
     #[inline(always)]
     fn wrap(
         &mut self,
@@ -278,7 +279,7 @@ impl Run {
         body.number
     }
 
-    /// Puts one copy on its way: how many copies are under way now.
+    /// Sends one copy; returns how many copies that adds to the envelope.
     pub(crate) fn dispatch(
         &mut self,
         bodies: &mut dyn Bodies,
@@ -291,7 +292,7 @@ impl Run {
         self.transmit(bodies, (envelope, to), count, extra)
     }
 
-    /// The same for a copy that goes after so many others on its link, and is counted elsewhere.
+    /// The same for a copy that follows `count` others on its link; the caller counts it.
     fn transmit(
         &mut self,
         bodies: &mut dyn Bodies,
@@ -315,7 +316,7 @@ impl Run {
         self.carry_out(bodies, (envelope, to), latency, verdict)
     }
 
-    /// How long a packet takes that goes after so many others on its link.
+    /// The latency of the packet that follows `count` others on its link.
     #[inline]
     fn latency(&self, from: NodeId, to: NodeId, count: u32) -> Span {
         let model = &self.scenario.latency;
@@ -325,7 +326,7 @@ impl Run {
         })
     }
 
-    /// Does to one copy what the verdict says.
+    /// Applies a packet's fate to one copy.
     fn carry_out(
         &mut self,
         bodies: &mut dyn Bodies,
@@ -358,7 +359,7 @@ impl Run {
         1
     }
 
-    /// Lets a damaged copy travel in place of the true one.
+    /// Sends a corrupted copy in place of the original.
     fn garble(
         &mut self,
         bodies: &mut dyn Bodies,
@@ -387,7 +388,7 @@ impl Run {
         0
     }
 
-    /// A message that its own sender keeps back: it never counts as sent.
+    /// Records a message that its own sender withholds; it never counts as sent.
     pub(crate) fn suppress(
         &mut self,
         who: Speaker,
@@ -408,7 +409,7 @@ impl Run {
         self.drop_passage(transit, cause, why, who.0);
     }
 
-    /// Writes an event into the chronicle.
+    /// Appends an event to the event log, unless it is there already.
     #[inline(never)]
     pub(crate) fn write(&mut self, id: EventId, node: NodeId, cause: EventId, what: EventKind) {
         if self.chronicle.lacks(id) {
@@ -425,7 +426,8 @@ impl Run {
 }
 
 impl State {
-    /// Puts in a copy for each of these nodes but the sender; `latency` says what its draw stands for.
+    /// Enqueues a copy for each of these nodes but the sender; `latency` maps random bits to a
+    /// span.
     #[inline(never)]
     fn scatter(
         &mut self,

@@ -1,4 +1,4 @@
-//! What a node's step leaves behind, carried out in order.
+//! Applies the effects of a node's step: timers, claims, annotations and rule citations.
 
 use super::Speaker;
 use super::timers::Timer;
@@ -13,7 +13,7 @@ use crate::engine::trace::event_log::{Asked, Executed, note};
 use crate::engine::trace::{EventId, EventKind};
 
 impl Run {
-    /// Records the rule that made a step: the event that causes what follows.
+    /// Records the protocol rule behind a step; returns the event that causes the later effects.
     #[inline]
     pub(crate) fn because(
         &mut self,
@@ -36,7 +36,7 @@ impl Run {
         counters.count(tag, *now, node, a, b)
     }
 
-    /// Starts a timer: its number.
+    /// Starts a timer and returns its number.
     pub(crate) fn set_timer(
         &mut self,
         (node, face): Speaker,
@@ -63,13 +63,13 @@ impl Run {
         number
     }
 
-    /// Stops a timer that runs, without an event.
+    /// Stops a running timer without recording an event.
     pub(crate) fn stop_timer(&mut self, number: u32) {
         self.state.timers.stop(number);
         self.state.live -= 1;
     }
 
-    /// A node stops a timer that runs.
+    /// Cancels a running timer at a node's request, and records the event.
     pub(crate) fn cancel_timer(&mut self, node: NodeId, number: u32, cause: EventId) {
         self.stop_timer(number);
         let event = self.count(Tag::TimerCancelled, node, 0, 0);
@@ -79,7 +79,7 @@ impl Run {
         }
     }
 
-    /// Records what a node asserts, and holds the promises against it.
+    /// Records a node's claim and, if the node is correct, checks the properties against it.
     pub(crate) fn claim(&mut self, (node, face): Speaker, claim: Claim, cause: EventId) {
         let (a, b) = words(about(&claim));
         let event = self.count(Tag::Claimed, node, a, b);
@@ -106,7 +106,7 @@ impl Run {
         monitor.judge(*now, node, claim, standing, &mut self.chronicle);
     }
 
-    /// Records promises that broke just now.
+    /// Records the violations that the last claim caused.
     #[cold]
     fn report_breaks(&mut self, node: NodeId, cause: EventId) {
         for (property, witness) in std::mem::take(&mut self.state.monitor.broken) {
@@ -125,7 +125,7 @@ impl Run {
         }
     }
 
-    /// Keeps what a node notes for pictures of the run; of a traitor's faces, what the first does.
+    /// Stores a node's annotation for visualizations; of several twins, only the first one's.
     pub(crate) fn note(&mut self, (node, face): Speaker, annotation: Annotation) {
         if face > 0 {
             return;
@@ -143,7 +143,7 @@ impl Run {
         *place += 1;
     }
 
-    /// Judges of a rollback are shown what the node executed and has not lost.
+    /// Checks a rollback; the checkers get what the node executed and has not lost.
     #[cold]
     fn judge_rollback(&mut self, node: NodeId, claim: &Claim) {
         let extent = self.state.counters.executed[node.index()];
@@ -152,7 +152,7 @@ impl Run {
         self.judge(node, claim, &standing);
     }
 
-    /// Keeps executions and answers in the chronicle.
+    /// Stores executions and responses in the event log.
     pub(crate) fn keep(&mut self, node: NodeId, claim: &Claim) {
         match claim {
             Claim::Applied { label, ops, .. } => {
@@ -189,7 +189,7 @@ impl Run {
         }
     }
 
-    /// A client has its answer, or waits no longer: the closed loop goes on.
+    /// Completes a request, by response or failure; a closed-loop workload then continues.
     fn ended(&mut self, client: NodeId, op: Op, note: impl FnOnce(&mut Asked)) {
         let index = client.index();
         let now = self.state.now;
@@ -207,7 +207,7 @@ impl Run {
     }
 }
 
-/// What a claim is about, for the hash; numbers of released versions never change.
+/// The label under which a claim is hashed; released values must never change.
 fn about(claim: &Claim) -> Label {
     let turned = |label: &Label, by| Label {
         digest: label.digest.rotate_left(by),

@@ -1,7 +1,7 @@
-//! The machines that nodes leave work to: pieces wait for a core or the disk, first come first served.
+//! The CPU and disk model: pieces of work queue for a core or the disk, first come, first served.
 //!
-//! A machine works at its own speed, which orders may change while it works: what
-//! is left of a piece then takes longer. A crash loses all that it had to do.
+//! Script actions may change a machine's speed while it works; the remainder of each piece is then
+//! rescheduled. A crash loses all queued and running work.
 
 use super::{Handed, Nodes, Speaker};
 use crate::engine::base::time::{Span, Time};
@@ -16,32 +16,32 @@ use std::any::Any;
 use std::collections::VecDeque;
 use std::rc::Rc;
 
-/// What the machines of a run have to do; nothing where no node leaves work.
+/// The work of all machines; empty if no node submits any.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Machines {
-    /// By node; kept instants share those that did not change since.
+    /// Per node; snapshots share those that have not changed.
     of: Vec<Option<Rc<Lanes>>>,
-    /// Numbers of pieces that may be given again.
+    /// Piece numbers that are free for reuse.
     free: Vec<u32>,
-    /// How many numbers were given.
+    /// How many piece numbers were allocated.
     numbers: u32,
-    /// The last entry that was put into the queue.
+    /// The serial number of the latest completion entry in the event queue.
     serial: u32,
 }
 
 /// One machine: its cores, and its disk.
 #[derive(Clone, Debug)]
 struct Lanes {
-    /// In thousandths of the usual speed.
+    /// In thousandths of the standard speed.
     speed: u64,
     cores: Lane,
     disk: Lane,
 }
 
-/// Pieces that one resource serves.
+/// The running and waiting pieces of one resource.
 #[derive(Clone, Debug)]
 struct Lane {
-    /// How many at once.
+    /// How many can run at once.
     width: usize,
     running: Vec<Running>,
     waiting: VecDeque<Piece>,
@@ -51,23 +51,23 @@ struct Lane {
 #[derive(Clone, Copy, Debug)]
 struct Piece {
     number: u32,
-    /// Which twin of the node left it.
+    /// The node's twin that submitted it.
     face: u8,
     name: &'static str,
-    /// What is left of it: microseconds at the usual speed, times 1000.
+    /// The remaining work: microseconds at the standard speed, times 1000.
     left: u64,
-    /// The step that left it.
+    /// The event that submitted or started it.
     cause: EventId,
 }
 
-/// A piece that is worked on.
+/// A piece in service.
 #[derive(Clone, Copy, Debug)]
 struct Running {
     piece: Piece,
-    /// Since when, at which speed.
+    /// Since when it has run at `speed`.
     since: Time,
     speed: u64,
-    /// Its entry in the queue: another one is no longer awaited.
+    /// The serial number of its completion entry; any other entry for it is stale.
     serial: u32,
 }
 
@@ -103,7 +103,7 @@ impl Machines {
         self.of.get_mut(node.index())?.as_mut().map(Rc::make_mut)
     }
 
-    /// Whether this entry of the queue is still awaited.
+    /// Whether a completion entry is still valid.
     pub(crate) fn awaits(&self, node: NodeId, serial: u32) -> bool {
         let lanes = self.lanes(node);
         lanes.is_some_and(|lanes| lanes.running().any(|running| running.serial == serial))
@@ -127,13 +127,13 @@ impl Machines {
 }
 
 impl dyn World {
-    /// The share of its speed that faults leave to a node's CPU at present, in thousandths.
+    /// A node's current CPU speed under faults, in thousandths of its normal speed.
     pub(crate) fn cpu_per_mille(&self, node: NodeId) -> u64 {
         let simulation = (self as &dyn Any).downcast_ref::<Simulation>();
         simulation.map_or(1000, |it| it.run.state.conditions.strength(node))
     }
 
-    /// What is left of the oldest piece of work on a node's cores, as time at the usual speed.
+    /// The remainder of the oldest piece on a node's cores, as time at the standard speed.
     pub(crate) fn work_left(&self, node: NodeId) -> Span {
         let simulation = (self as &dyn Any).downcast_ref::<Simulation>();
         let lanes = simulation.and_then(|it| it.run.state.machines.lanes(node));
@@ -147,7 +147,7 @@ impl dyn World {
 }
 
 impl Run {
-    /// Gives a piece of work to a node's machine: the piece's number.
+    /// Submits a piece of work to a node's machine, and returns the piece's number.
     pub(crate) fn work(
         &mut self,
         (node, face): Speaker,
@@ -180,7 +180,7 @@ impl Run {
         number
     }
 
-    /// Lets what waits begin, as long as there is room.
+    /// Starts waiting pieces while the resource has free capacity.
     fn begin_work(&mut self, node: NodeId, on: Resource) {
         loop {
             let speed = self.speed_of(node);
@@ -221,14 +221,14 @@ impl Run {
         self.schedule(until, Item::Finish { node, serial });
     }
 
-    /// The speed of a node's machine now, in thousandths of the usual.
+    /// The current speed of a node's machine, in thousandths of the standard speed.
     fn speed_of(&self, node: NodeId) -> u64 {
         let lanes = self.state.machines.lanes(node);
         let own = lanes.map_or(1000, |lanes| lanes.speed);
         (own * self.state.conditions.strength(node) / 1000).max(1)
     }
 
-    /// A piece of work is done: the next begins, and the node takes a step.
+    /// Completes a piece of work: the node takes a step, and the next piece starts.
     pub(crate) fn finish_work(&mut self, nodes: &mut dyn Nodes, node: NodeId, serial: u32) {
         let Some(lanes) = self.state.machines.lanes_mut(node) else {
             return;
@@ -256,7 +256,7 @@ impl Run {
         self.begin_work(node, on);
     }
 
-    /// A node went down: its machine has nothing to do any more.
+    /// Discards all work of a node that has crashed.
     pub(crate) fn drop_work(&mut self, node: NodeId) {
         let machines = &mut self.state.machines;
         let Some(lanes) = machines.of.get_mut(node.index()).and_then(Option::take) else {
@@ -269,7 +269,7 @@ impl Run {
         machines.free.extend(waiting.map(|piece| piece.number));
     }
 
-    /// Machines go on at the speeds that they have now.
+    /// Reschedules running work after a change of speed.
     pub(crate) fn retime_work(&mut self) {
         let nodes = self.state.machines.of.len() as u16;
         for node in (0..nodes).map(NodeId) {

@@ -1,5 +1,4 @@
-//! Where the effects of a step go: what is of a protocol's own types is kept under a number, and the
-//! run carries out the rest at once.
+//! The effect sink of a step: stores protocol-typed values by number, and applies effects at once.
 
 use super::{Bodies, Body, Speaker};
 use crate::engine::base::copy_on_write::own;
@@ -13,21 +12,21 @@ use crate::engine::trace::annotation::Annotation;
 use crate::engine::trace::event_log::note;
 use std::rc::Rc;
 
-/// What the nodes of a run have sent, set and begun, by number.
+/// The message bodies, timers and pieces of work of a run's nodes, by number.
 #[derive(Clone)]
 pub(crate) struct Pending<P: Protocol> {
-    /// A body that was discarded stays until another takes its place.
+    /// A discarded body stays until its slot is reused.
     pub(crate) bodies: Vec<Rc<P::Msg>>,
     free: Vec<u32>,
     /// Names of timers.
     pub(crate) timers: Vec<P::Timer>,
     /// Names of pieces of work.
     pub(crate) pieces: Vec<P::Timer>,
-    /// By node, the timers that run.
+    /// Per node, its running timers.
     pub(crate) running: Vec<Rc<Running<P::Timer>>>,
 }
 
-/// Twin, name and number of timers, in this order.
+/// Timers as (twin, name, number), sorted.
 type Running<T> = Vec<(u8, T, u32)>;
 
 impl<P: Protocol> Pending<P> {
@@ -42,7 +41,7 @@ impl<P: Protocol> Pending<P> {
         }
     }
 
-    /// Where a step leaves its effects that this event causes.
+    /// The sink for the effects of a step that event `cause` triggered.
     #[inline(always)]
     pub(crate) fn outlet<'a>(
         &'a mut self,
@@ -58,7 +57,7 @@ impl<P: Protocol> Pending<P> {
         }
     }
 
-    /// Gives a body its number.
+    /// Stores a body under a free number.
     #[inline]
     pub(crate) fn keep(&mut self, msg: P::Msg) -> Body {
         let (kind, label) = (msg.kind() as u8, msg.label());
@@ -92,7 +91,7 @@ impl<P: Protocol> Pending<P> {
         note(&mut self.bodies, number as usize, msg);
     }
 
-    /// A timer runs under this number from now on: the one that it ran under, if it did.
+    /// Registers a timer under a new number; returns its previous one if it was running.
     pub(crate) fn start(&mut self, who: Speaker, timer: P::Timer, number: u32) -> Option<u32> {
         note(&mut self.timers, number as usize, timer);
         let running = own(&mut self.running[who.0.index()]);
@@ -103,7 +102,7 @@ impl<P: Protocol> Pending<P> {
         None
     }
 
-    /// A timer runs no longer: its number, if it did.
+    /// Unregisters a timer; returns its number if it was running.
     pub(crate) fn stop(&mut self, who: Speaker, timer: P::Timer) -> Option<u32> {
         let running = &mut self.running[who.0.index()];
         let at = find(running, who.1, timer).ok()?;
@@ -111,7 +110,7 @@ impl<P: Protocol> Pending<P> {
     }
 }
 
-/// Where a timer stands among those that run, or would stand.
+/// Binary search for a timer among the running ones.
 fn find<T: Copy + Ord>(running: &Running<T>, face: u8, timer: T) -> Result<usize, usize> {
     running.binary_search_by(|&(by, name, _)| (by, name).cmp(&(face, timer)))
 }
@@ -131,12 +130,12 @@ impl<P: Protocol> Bodies for Pending<P> {
     }
 }
 
-/// Carries out the effects of one step. It sends as an honest node does.
+/// Applies the effects of one step, sending as a correct node does.
 pub(crate) struct Outlet<'a, P: Protocol> {
     run: &'a mut Run,
     pending: &'a mut Pending<P>,
     who: Speaker,
-    /// The event that causes what follows.
+    /// The event that causes the following effects.
     pub(crate) cause: EventId,
 }
 

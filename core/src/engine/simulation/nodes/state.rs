@@ -1,4 +1,4 @@
-//! A node as the engine knows it, whatever it runs.
+//! Protocol-independent node state: crashes, Byzantine plans and workload progress.
 
 use crate::engine::base::time::{Span, Time};
 use crate::engine::model::protocol::NodeId;
@@ -6,37 +6,37 @@ use crate::engine::network::ByzantinePlan;
 use crate::engine::trace::EventId;
 use std::rc::Rc;
 
-/// What each message asks of its recipient, apart from the rest so that that of many nodes lies close.
+/// The per-node fields that every delivery reads, stored separately for cache locality.
 #[derive(Clone, Copy, Debug, Default)]
 pub(crate) struct Gate {
     /// [`NodeState::plain_from`], as of the last change to the node.
     pub(crate) plain_from: EventId,
-    /// How many steps it has taken: the name of what it draws.
+    /// How many steps the node has taken, which keys its random draws.
     pub(crate) steps: u64,
 }
 
-/// What the world has done to one node.
+/// The fault and workload state of one node.
 #[derive(Clone, Debug)]
 pub(crate) struct NodeState {
     pub(crate) up: bool,
-    /// Whether it was restarted with less than it had.
+    /// Whether it has lost persistent state in a restart.
     pub(crate) stale: bool,
-    /// How many copies of it there are: 1, or one for each camp that a traitor deceives.
+    /// Its number of twins: 1, or one for each group if it equivocates.
     pub(crate) faces: u8,
-    /// When it went down last, and how often it did.
+    /// The time of its last crash, and the number of crashes.
     pub(crate) down_since: Time,
     pub(crate) crashes: u32,
-    /// How long it was down before it came up last.
+    /// Its total downtime up to its last restart.
     pub(crate) was_down: Span,
-    /// The event of its last crash: what was sent before is lost on the way.
+    /// The event of its last crash; messages sent to it before that are lost.
     pub(crate) crashed: EventId,
-    /// What it does as a traitor, if it is one.
+    /// Its plan, if it is Byzantine.
     pub(crate) byzantine: Option<Rc<ByzantinePlan>>,
-    /// For a client: requests of the workload still to be made.
+    /// For a client: how many workload requests remain to be issued.
     pub(crate) to_ask: u32,
-    /// For a client: whether a request of a closed workload was due while it was down.
+    /// For a client: whether a closed-loop request fell due while it was down.
     pub(crate) missed: bool,
-    /// For a client: the request whose answer lets the workload go on.
+    /// For a client: the request whose response lets the workload continue.
     pub(crate) awaited: u32,
 }
 
@@ -57,7 +57,7 @@ impl NodeState {
         }
     }
 
-    /// From which event on it is simply handed what is sent to it.
+    /// The first send event whose message can take the fast delivery path to this node.
     pub(crate) fn plain_from(&self) -> EventId {
         match self.up && self.byzantine.is_none() {
             true => self.crashed,
@@ -65,7 +65,7 @@ impl NodeState {
         }
     }
 
-    /// It goes down with this event; one that is down already does with a later one.
+    /// Records a crash; for a node that is already down, only the event is updated.
     pub(crate) fn goes_down(&mut self, now: Time, event: EventId) {
         if self.up {
             self.down_since = now;
@@ -75,13 +75,13 @@ impl NodeState {
         self.crashed = event;
     }
 
-    /// It runs again.
+    /// Records a restart.
     pub(crate) fn comes_up(&mut self, now: Time) {
         self.was_down = self.down(now);
         self.up = true;
     }
 
-    /// How long it has been down so far in all.
+    /// Its total downtime so far.
     pub(crate) fn down(&self, now: Time) -> Span {
         match self.up {
             true => self.was_down,
@@ -90,7 +90,7 @@ impl NodeState {
     }
 }
 
-/// Which faces of a traitor hear a sender.
+/// Whether a twin of an equivocating node receives messages from a sender.
 pub(crate) fn hears(camps: Option<&[u8]>, from: NodeId, face: u8, no_camp: u8) -> bool {
     match camps.map(|camps| camps[from.index()]) {
         None => true,

@@ -1,24 +1,24 @@
-//! The timers that nodes have set, by number.
+//! The timer table: a slab of the timers that nodes have set, with lazy cancellation.
 //!
-//! A number stands in the queue exactly once, and is given anew only after it has
-//! left the queue: an entry that is no longer awaited can fire no other timer.
+//! A number is in the event queue exactly once, and is reused only after it has left the queue, so
+//! a stale entry cannot fire another timer.
 
 use crate::engine::base::time::Time;
 use crate::engine::model::protocol::NodeId;
 use crate::engine::trace::EventId;
 
-/// A timer as it was set once.
+/// One setting of a timer.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Timer {
     pub(crate) node: NodeId,
     /// Which twin of the node set it.
     pub(crate) face: u8,
-    /// Whether it was neither stopped nor set anew since.
+    /// Whether it has been neither stopped nor reset.
     pub(crate) running: bool,
-    /// When it was set, and when it runs out.
+    /// When it was set, and when it expires.
     pub(crate) since: Time,
     pub(crate) due: Time,
-    /// How it is called on screen.
+    /// Its display name.
     pub(crate) name: &'static str,
     /// The event that set it.
     pub(crate) cause: EventId,
@@ -32,7 +32,7 @@ pub(crate) struct Timers {
 }
 
 impl Timers {
-    /// Adds a timer: its number.
+    /// Adds a timer and returns its number.
     pub(crate) fn add(&mut self, timer: Timer) -> u32 {
         match self.free.pop() {
             Some(number) => {
@@ -55,7 +55,7 @@ impl Timers {
         self.slots[number as usize].running = false;
     }
 
-    /// Stops a node's timers, those of its twins from `face` on: how many ran.
+    /// Stops the timers of a node's twins from `face` on; returns how many were running.
     pub(crate) fn stop_all(&mut self, node: NodeId, face: u8) -> usize {
         let theirs = self.slots.iter_mut();
         let theirs = theirs.filter(|timer| timer.node == node && timer.face >= face);
@@ -64,7 +64,7 @@ impl Timers {
             .count()
     }
 
-    /// Frees the number of a timer whose entry is to leave the queue, if it was stopped: whether it was.
+    /// Frees the number of a timer whose entry leaves the queue if it was stopped; true if it was.
     pub(crate) fn free_stopped(&mut self, number: u32) -> bool {
         let stopped = !self.slots[number as usize].running;
         self.free.extend(stopped.then_some(number));
@@ -85,7 +85,7 @@ impl Timers {
         self.slots.len() * size_of::<Timer>()
     }
 
-    /// How many numbers were ever needed at once.
+    /// The peak number of slots in use.
     #[cfg(test)]
     pub(crate) fn most(&self) -> usize {
         self.slots.len()

@@ -1,4 +1,4 @@
-//! The nodes of one protocol, and the loops that hand them their messages.
+//! The protocol-specific implementation of [`Nodes`], with the message delivery loops.
 
 use super::outlet::Pending;
 use super::{Bodies, Body, Handed, Nodes, Speaker};
@@ -17,12 +17,12 @@ use crate::engine::simulation::{Run, Simulation};
 use crate::engine::trace::EventId;
 use serde_json::Value;
 
-/// Every node of a run under protocol `P`, and what they have under way.
+/// All nodes of a run of protocol `P`, with their messages, timers and work.
 #[derive(Clone)]
 pub(crate) struct TypedNodes<P: Protocol> {
     /// The nodes themselves.
     cores: Box<[P]>,
-    /// The further copies of traitors, one for each further camp; in order.
+    /// The additional twins of equivocating nodes, one per additional group; sorted.
     twins: Vec<(Speaker, P)>,
     pending: Pending<P>,
     /// The largest recorded error of each clock; empty where nodes synchronize none.
@@ -30,7 +30,7 @@ pub(crate) struct TypedNodes<P: Protocol> {
 }
 
 impl<P: Protocol> TypedNodes<P> {
-    /// The nodes of a scenario, before they have begun.
+    /// The nodes of a scenario in their initial state.
     pub(crate) fn open(scenario: &Scenario) -> Box<dyn Nodes> {
         let settings = P::settings(&scenario.settings, &scenario.cast);
         let core = |id| P::new(NodeContext::new(NodeId(id), scenario, settings.clone()));
@@ -43,8 +43,8 @@ impl<P: Protocol> TypedNodes<P> {
         })
     }
 
-    /// Records the error of a node's clock. It is linear between steps and orders, so its maximum
-    /// lies just before or after one of them.
+    /// Records the error of a node's clock. It is linear between steps and script actions, so its
+    /// maximum lies just before or after one of them.
     #[inline(always)]
     fn watch_clock(&mut self, run: &Run, node: NodeId) {
         if self.cores[node.index()].clock_correction().is_some() {
@@ -62,7 +62,7 @@ impl<P: Protocol> TypedNodes<P> {
         }
     }
 
-    /// Where a twin stands among them; `None` of the node itself.
+    /// A twin's index in `twins`; `None` for the node itself.
     fn twin(&self, who: Speaker) -> Option<usize> {
         match who.1 {
             0 => None,
@@ -74,12 +74,12 @@ impl<P: Protocol> TypedNodes<P> {
         nodes.iter().map(|node| &self.cores[node.index()]).collect()
     }
 
-    /// The body of this number, which nobody has discarded.
+    /// The body with this number, which must not have been discarded.
     fn body(&self, number: u32) -> Option<&P::Msg> {
         self.pending.bodies.get(number as usize).map(|msg| &**msg)
     }
 
-    /// An honest node is handed a message.
+    /// Delivers a message to a correct node.
     #[inline(always)]
     fn hand(&mut self, run: &mut Run, to: NodeId, from: NodeId, msg: &P::Msg, cause: EventId) {
         self.watch_clock(run, to);
@@ -89,8 +89,8 @@ impl<P: Protocol> TypedNodes<P> {
         self.watch_clock(run, to);
     }
 
-    /// Carries out what a traitor's step left. That waits for the end of the step, since lies are made
-    /// from the state after it.
+    /// Applies the effects of a Byzantine node's step. They are buffered until the step ends,
+    /// because forgeries are made from the state after it.
     fn betray(&mut self, run: &mut Run, who: Speaker, kept: Vec<Effect<P>>, mut cause: EventId) {
         for effect in kept {
             if let Effect::Send(to, msg) = effect {

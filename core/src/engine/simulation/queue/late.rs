@@ -1,10 +1,10 @@
-//! What comes for the bucket at hand while it is at hand: it is younger than all that was sorted in.
+//! Late insertions into the event queue's current bucket, newer than all its sorted entries.
 
 use super::{Entry, INSTANTS, Word};
 use crate::engine::base::time::Time;
 use std::collections::VecDeque;
 
-/// What is due in one bucket, first-in first-out for each of its instants.
+/// The late entries of one bucket: a FIFO queue per instant.
 #[derive(Debug)]
 pub(super) struct Late {
     instants: Vec<VecDeque<Entry>>,
@@ -13,7 +13,7 @@ pub(super) struct Late {
 }
 
 impl Clone for Late {
-    /// Mostly nothing waits here, and a copy needs no room.
+    /// It is usually empty, and then a clone allocates nothing.
     fn clone(&self) -> Self {
         match self.waiting {
             0 => Self::new(),
@@ -44,7 +44,7 @@ impl Late {
         self.waiting += 1;
     }
 
-    /// Takes the first entry out, if it is `due`.
+    /// Pops the first entry, if it is `due`.
     pub(super) fn pop_if(&mut self, due: impl Fn(Time) -> bool) -> Option<Entry> {
         let word = self.occupied.iter().position(|word| *word != 0)?;
         let instant = word * 64 + self.occupied[word].trailing_zeros() as usize;

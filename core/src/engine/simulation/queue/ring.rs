@@ -1,9 +1,9 @@
-//! A ring of short buckets, each first-in first-out, and sorted stably when it is taken.
+//! The event queue's middle tier: a ring of FIFO buckets, each sorted stably when it is taken.
 //!
-//! Buckets that follow each other may share a slot, and are then taken and sorted as one: fewer and
-//! longer sorts take less time, and fewer places are written to in turns.
+//! Consecutive buckets may share a slot, and are then taken and sorted together: fewer and longer
+//! sorts take less time, and writes alternate among fewer locations.
 //!
-//! A slot is a chain of blocks in one arena, so a copy of the ring is a copy of plain memory.
+//! A slot is a linked list of blocks in one arena, so cloning the ring copies plain memory.
 
 use super::{Entry, FEW, PAGE, WIDTH, Word, bucket_of, insert, sink};
 use crate::engine::base::time::Time;
@@ -11,18 +11,18 @@ use std::ops::Range;
 
 /// The buckets of two pages.
 const SLOTS: usize = 2 << PAGE;
-/// So many entries make a block of 256 bytes.
+/// Entries per block, which makes 256 bytes.
 const BLOCK: u32 = 32;
-/// A slot of up to so many entries is sorted by insertion.
+/// The largest slot that is sorted by insertion.
 const SHORT: usize = 8;
 const _: () = assert!(SHORT < BLOCK as usize, "a short block is the only one");
-/// An entry keeps so many bits of its time.
+/// How many low bits of its time an entry stores.
 const KEPT: u32 = 12;
-/// So many buckets can share a slot.
+/// How many buckets can share a slot.
 pub(super) const COARSE: u64 = 1 << (KEPT - WIDTH);
 const NIL: u32 = u32::MAX;
 
-/// A slot: its first block, and the place after its last entry. To put one in, nothing else is read.
+/// A slot: its first block, and the index after its last entry. A push reads nothing else.
 #[derive(Clone, Copy, Debug)]
 struct Slot {
     head: u32,
@@ -46,13 +46,13 @@ pub(super) struct Ring {
     pub(super) grain: u64,
     occupied: [u64; SLOTS / 64],
     slots: Box<[Slot; SLOTS]>,
-    /// Block after block. Each entry is a word, above the last bits of its time.
+    /// The blocks. Each entry is a word, shifted above the low bits of its time.
     arena: Vec<u64>,
-    /// By block, the one that follows it.
+    /// Per block, its successor.
     next: Vec<u32>,
-    /// The first of a chain of blocks that no slot has.
+    /// The head of the free list of blocks.
     free: u32,
-    /// Room for sorting; empty at other times.
+    /// Scratch space for sorting; empty at other times.
     starts: Vec<u32>,
 }
 
@@ -91,7 +91,7 @@ impl Ring {
         self.arena.as_mut_slice()[place as usize] = word << KEPT | kept(at.0);
     }
 
-    /// Gives a slot one more block: its first place. Apart, so that the common way stays short.
+    /// Adds a block to a slot and returns its first index. Not inlined, to keep the hot path short.
     #[inline(never)]
     fn grow(&mut self, slot: usize) -> u32 {
         if self.free == NIL {
@@ -111,7 +111,7 @@ impl Ring {
     #[cold]
     fn add_block(&mut self) {
         if self.arena.len() == self.arena.capacity() {
-            // By a quarter and not by half: while a large queue moves, both places are taken.
+            // Grow by only a quarter: during reallocation, the old and the new arena coexist.
             let blocks = (self.next.len() / 4).max(16);
             self.arena.reserve_exact(blocks * BLOCK as usize);
         }
@@ -120,7 +120,7 @@ impl Ring {
         self.arena.extend_from_slice(&[0; BLOCK as usize]);
     }
 
-    /// What a slot has in one of its blocks.
+    /// A slot's entries in one of its blocks.
     #[inline(always)]
     fn filled(&self, slot: Slot, block: u32) -> &[u64] {
         let first = block * BLOCK;
@@ -132,8 +132,8 @@ impl Ring {
         &self.arena.as_slice()[first as usize..end as usize]
     }
 
-    /// Empties the first slots of these buckets into an empty list, in order: one that is long, or several
-    /// short ones. Returns the first bucket that stays.
+    /// Drains the first slots of these buckets into an empty list, sorted: one long slot, or
+    /// several short ones. Returns the first bucket that remains.
     pub(super) fn take(&mut self, mut buckets: Range<u64>, list: &mut Vec<Entry>) -> u64 {
         while let Some(bucket) = self.next_occupied(&mut buckets) {
             let slot = slot(bucket);
@@ -155,8 +155,8 @@ impl Ring {
         buckets.end
     }
 
-    /// Copies a slot into an empty list: how many are due in each part of its time says where they go.
-    /// There are more parts than entries, or one for each instant, so few are left to change places.
+    /// Copies a slot into an empty list by counting sort over time intervals. There are more
+    /// intervals than entries, or one per instant, so the final insertion sort moves few entries.
     #[inline(never)]
     fn sort_by_counting(&mut self, bucket: u64, list: &mut Vec<Entry>) {
         let (len, first, last) = self.extent(bucket);
@@ -196,7 +196,7 @@ impl Ring {
         self.starts = room;
     }
 
-    /// How many entries a slot has, and what the first and the last of them keep of their time.
+    /// A slot's number of entries, and the minimum and maximum of their stored time bits.
     fn extent(&self, bucket: u64) -> (usize, u64, u64) {
         let (mut len, mut first, mut last) = (0, u16::MAX, 0);
         for block in self.chain(bucket) {
@@ -209,7 +209,8 @@ impl Ring {
         (len, first.into(), last.into())
     }
 
-    /// Where the first slot of these buckets begins that holds anything; they end with a page, and go on after it.
+    /// The first bucket of the first non-empty slot in `buckets`, which is advanced past that slot.
+    /// The range must end at a page boundary.
     #[inline(always)]
     fn next_occupied(&self, buckets: &mut Range<u64>) -> Option<u64> {
         buckets.start = self.first_with(buckets.start);
@@ -225,12 +226,12 @@ impl Ring {
         None
     }
 
-    /// The same of all such slots.
+    /// The first bucket of each non-empty slot in the range.
     pub(super) fn occupied(&self, mut buckets: Range<u64>) -> impl Iterator<Item = u64> {
         std::iter::from_fn(move || self.next_occupied(&mut buckets))
     }
 
-    /// What the slot holds that begins with a bucket, oldest first.
+    /// The entries of the slot that begins with a bucket, oldest first.
     pub(super) fn entries(&self, bucket: u64) -> impl Iterator<Item = Entry> {
         let all = self.chain(bucket).flatten();
         all.map(move |packed| unpacked(bucket, *packed))
@@ -246,12 +247,12 @@ impl Ring {
     }
 }
 
-/// Where in the ring a bucket is.
+/// A bucket's index in the ring.
 const fn slot(bucket: u64) -> usize {
     bucket as usize % SLOTS
 }
 
-/// The last bits of a time, or of that of a packed entry.
+/// The low bits of a time, or the time bits of a packed entry.
 const fn kept(bits: u64) -> u64 {
     bits % (1 << KEPT)
 }

@@ -1,4 +1,4 @@
-//! The queue against a stable sort, and at its edges.
+//! Tests of the event queue against a stable sort, and of its edge cases.
 
 use super::*;
 use crate::engine::base::rng::{Rng, Stream, below};

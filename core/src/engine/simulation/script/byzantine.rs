@@ -1,4 +1,4 @@
-//! What traitors do with the messages that their protocol has them send.
+//! The send path of Byzantine nodes: applies their plans to outgoing messages.
 
 use crate::engine::base::rng::{Rng, Stream, happens};
 use crate::engine::base::time::Span;
@@ -9,7 +9,7 @@ use crate::engine::simulation::run::{NO_CAMP, Run};
 use crate::engine::trace::{DropReason, EventId};
 
 impl Run {
-    /// Sends as a traitor does. The body is the engine's from here on.
+    /// Sends according to the node's Byzantine plan, taking ownership of the body.
     pub(crate) fn send_as_traitor(
         &mut self,
         nodes: &mut dyn Nodes,
@@ -32,7 +32,7 @@ impl Run {
         nodes.bodies().discard(body.number);
     }
 
-    /// The same to one recipient: copies of the body, or lies.
+    /// Sends to one recipient: copies of the body, or forgeries.
     fn send_by_plan(
         &mut self,
         nodes: &mut dyn Nodes,
@@ -95,7 +95,7 @@ impl Run {
             && happens(self.byzantine_bits(from, to), rule.per_mille)
     }
 
-    /// Those who are traitors at present: they help one another.
+    /// The nodes that are currently Byzantine; they collude.
     pub(crate) fn traitors(&self) -> Vec<NodeId> {
         let nodes = (0..).map(NodeId).zip(&self.state.nodes);
         let traitors = nodes.filter(|(_, node)| node.byzantine.is_some());
@@ -111,8 +111,8 @@ impl Run {
         )
     }
 
-    /// Whether a face speaks to a node: to its own camp, to fellow traitors, to those in no camp
-    /// if it is the first.
+    /// Whether a twin sends to a node: to its own group, to other equivocating nodes and to
+    /// clients; the first twin also to nodes in no group.
     fn face_reaches(&self, face: u8, to: NodeId) -> bool {
         let camp = self
             .state

@@ -1,4 +1,4 @@
-//! Traitors that do as they are told: what they hold back, and what is sent in its place.
+//! User-controlled Byzantine nodes: their held messages, and what is sent instead.
 
 use crate::engine::base::time::{Span, Time};
 use crate::engine::model::protocol::NodeId;
@@ -8,7 +8,7 @@ use crate::engine::simulation::run::Run;
 use crate::engine::trace::{DropReason, EventId, MessageId, Transit, place};
 use crate::engine::world;
 
-/// A message that waits for an order of `dictate`.
+/// A message that waits for a `dictate` action.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Awaited {
     id: MessageId,
@@ -20,7 +20,7 @@ pub(crate) struct Awaited {
 }
 
 impl Run {
-    /// Keeps a copy of a message until somebody says what its recipient gets.
+    /// Holds a copy of a message until the user decides what its recipient gets.
     pub(crate) fn hold_back(
         &mut self,
         nodes: &mut dyn Nodes,
@@ -40,10 +40,10 @@ impl Run {
         });
     }
 
-    /// Sends what was chosen; a choice that the protocol does not offer sends the message itself.
+    /// Sends the chosen alternative, or the original if the protocol does not offer that choice.
     ///
-    /// The message is the one with this number if it looks like that, or else the
-    /// first that does; false if none waits.
+    /// The message is the one with this number if it matches the pattern, or else the first that
+    /// matches; returns false if none is held.
     pub(crate) fn dictate(
         &mut self,
         nodes: &mut dyn Nodes,
@@ -85,7 +85,7 @@ impl Run {
 
     /// Sends a choice in place of the first message that is held back.
     pub(crate) fn answer(&mut self, nodes: &mut dyn Nodes, choice: &str) {
-        // No script holds this answer, so what was recorded after another one is no longer so.
+        // This choice is not in the script, so events recorded after another choice are invalid.
         let events = &mut self.chronicle.events;
         events.truncate(place(events, self.state.counters.events));
         if let Some(Awaited { id, to, cause, .. }) = self.state.awaited.first().copied() {

@@ -1,7 +1,7 @@
-//! Machines that break and are repaired, over and over, while an order lasts.
+//! Random crashes: machines fail and are repaired repeatedly while a `wear` action lasts.
 //!
-//! How long each runs and how long its repair takes is drawn in the name of the
-//! order, the node and the count.
+//! Times to failure and to repair are exponential, with draws keyed by the action, the node and the
+//! count.
 
 use crate::engine::base::rng::{Rng, Stream};
 use crate::engine::base::time::Span;
@@ -14,22 +14,22 @@ use crate::engine::simulation::nodes::Nodes;
 use crate::engine::simulation::run::Run;
 use crate::engine::trace::{EventKind, NO_CAUSE};
 
-/// One machine under one order.
+/// One machine under one `wear` action.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Worn {
     order: u32,
     node: NodeId,
-    /// How long it runs and how long its repair takes, on average.
+    /// Mean time to failure, and mean time to repair.
     runs: Span,
     repair: Span,
-    /// How often it broke or was repaired.
+    /// The number of failures and repairs so far.
     count: u32,
-    /// Whether it is down by this.
+    /// Whether this action has crashed it.
     down: bool,
 }
 
 impl Run {
-    /// Machines begin to wear: one, or those of all nodes that serve.
+    /// Starts random crashes of one node, or of all but the clients.
     pub(crate) fn begin_wear(
         &mut self,
         order: u32,
@@ -60,16 +60,16 @@ impl Run {
         }
     }
 
-    /// How long it takes until a machine breaks, or is repaired.
+    /// Draws the time to a machine's next failure or repair.
     fn until_next(&self, worn: &Worn) -> Span {
         let mean = if worn.down { worn.repair } else { worn.runs };
         let rng = Rng::new(self.scenario.seed, Stream::Wear);
         let bits = rng.draw(worn.order, worn.node.0.into(), worn.count.into());
-        // At least a microsecond, so that time goes on.
+        // At least a microsecond, so that time advances.
         Span(exponential(mean, bits).0.max(1))
     }
 
-    /// A machine breaks, or is repaired.
+    /// Crashes or repairs a machine.
     pub(crate) fn wear(&mut self, nodes: &mut dyn Nodes, place: u32) {
         let mut worn = self.state.worn[place as usize];
         let (node, lasts) = (worn.node, self.state.conditions.wears(worn.order));

@@ -1,4 +1,4 @@
-//! Machines, clocks, chance, arrivals and wear, on nodes that do nothing but work and answer.
+//! Tests of machines, clocks, randomness, arrivals and random crashes, on minimal nodes.
 
 use super::super::Simulation;
 use super::super::nodes::typed::TypedNodes;

@@ -1,4 +1,4 @@
-//! Not a failure: something happens at a node.
+//! The `event` action: a local event or a send at a node.
 
 use crate::engine::base::time::MAX_MS;
 use crate::engine::fault::{Family, Fault};

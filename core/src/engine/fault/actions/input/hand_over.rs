@@ -1,4 +1,4 @@
-//! Not a failure: another node is to lead.
+//! The `hand-over` action: leadership transfer.
 
 use crate::engine::fault::actions::{LEADER, fine};
 use crate::engine::fault::{Family, Fault};

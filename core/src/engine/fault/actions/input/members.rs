@@ -1,4 +1,4 @@
-//! Not a failure: others are to take part.
+//! The `members` action: a membership change.
 
 use crate::engine::fault::actions::{LEADER, fine};
 use crate::engine::fault::{Family, Fault};

@@ -1,4 +1,4 @@
-//! Not a failure: a client is asked for one more request.
+//! The `request` action: one client request in addition to the workload.
 
 use crate::engine::fault::actions::fine;
 use crate::engine::fault::{Family, Fault};

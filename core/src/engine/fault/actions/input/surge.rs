@@ -1,4 +1,4 @@
-//! Not a failure: operations come faster.
+//! The `surge` action: a load spike, which scales the arrival rate of requests.
 
 use crate::engine::fault::actions::fine;
 use crate::engine::fault::{Family, Fault};

@@ -1,4 +1,4 @@
-//! Byzantine failure: a node turns traitor.
+//! Byzantine failure: a node starts to deviate from the protocol.
 
 use crate::engine::fault::{Family, Fault};
 use crate::engine::model::knob::{Args, Knob, KnobType, NodeFilter, ValidationError};
@@ -39,7 +39,7 @@ pub(crate) const CORRUPT: Fault = Fault {
     },
 };
 
-/// A traitor keeps a whole state for each face, so faces are few.
+/// A two-faced node keeps a full copy of its state for each group, so groups are limited.
 const MOST_CAMPS: usize = 16;
 
 fn check(args: &Args) -> Result<(), ValidationError> {

@@ -1,4 +1,4 @@
-//! Partition in small: one link, one direction, or a node's every link is cut.
+//! Link failure: one link, one direction, or all links of a node deliver nothing.
 
 use crate::engine::fault::actions::{BOTH, FROM, KINDS, TO, fine, lay};
 use crate::engine::fault::{Family, Fault};

@@ -1,4 +1,4 @@
-//! Not a failure: the end of failures.
+//! The `heal` action: ends all ongoing faults.
 
 use crate::engine::fault::actions::fine;
 use crate::engine::fault::{Family, Fault};

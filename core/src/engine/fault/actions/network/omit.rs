@@ -1,8 +1,8 @@
-//! Omission: messages that a node sends, or should receive, are lost.
+//! Omission failure: a node's outgoing or incoming messages are lost.
 //!
-//! With a rate, dice decide. With a finite queue, load does: a router at the
-//! node's exit, or a receive buffer at its entrance, takes so many messages and
-//! serves them one by one; those that find it full are lost.
+//! With a rate, loss is random. With a finite queue, it depends on load: the node's router queue or
+//! receive buffer has a fixed capacity and serves one message at a time, and messages that find it
+//! full are dropped.
 
 use crate::engine::base::json::quoted;
 use crate::engine::fault::actions::{KINDS, PER_MILLE, lay_over};
@@ -117,7 +117,7 @@ fn ends(args: &Args) -> &'static str {
     }
 }
 
-/// Whether damage goes unnoticed, for no checksum tells.
+/// Whether corruption goes undetected because there is no checksum.
 fn unchecked(args: &Args) -> bool {
     args.0.contains_key("checksum") && !args.flag("checksum")
 }
@@ -131,7 +131,7 @@ fn cause(args: &Args) -> &'static str {
     args.name("cause").unwrap_or(usual)
 }
 
-/// Lays dice over the links.
+/// Adds random loss or corruption to the links.
 fn roll(scope: &Scope<'_>, network: &mut Network) {
     let (node, peer) = (scope.args.node("node"), scope.args.node("peer"));
     let ends = if receives(scope.args) {

@@ -1,4 +1,4 @@
-//! Partition: groups of nodes that do not reach one another.
+//! Network partition: groups of nodes that cannot communicate.
 
 use crate::engine::fault::actions::fine;
 use crate::engine::fault::{Family, Fault};

@@ -1,4 +1,4 @@
-//! Timing: messages take too long.
+//! Timing failure: added message latency.
 
 use crate::engine::base::time::Span;
 use crate::engine::fault::actions::{BOTH, FROM, KINDS, PER_MILLE, TO, lay};

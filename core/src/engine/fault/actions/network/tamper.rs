@@ -1,4 +1,4 @@
-//! One chosen message in flight is lost, delayed or doubled.
+//! The `tamper` action: drops, delays or duplicates one message in flight.
 
 use crate::engine::base::json::MAX_WHOLE;
 use crate::engine::fault::actions::{KIND, SENDER, SEQUENCE, VIEW, likeness};

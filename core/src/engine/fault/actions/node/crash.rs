@@ -1,4 +1,4 @@
-//! Fail-stop: a node stops.
+//! Fail-stop: a node crashes.
 
 use crate::engine::fault::actions::fine;
 use crate::engine::fault::{Family, Fault};

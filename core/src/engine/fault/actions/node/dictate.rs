@@ -1,4 +1,4 @@
-//! What a puppet sends in place of a message that it holds back.
+//! The `dictate` action: what a user-controlled Byzantine node sends in place of a held message.
 
 use crate::engine::base::json::MAX_WHOLE;
 use crate::engine::fault::actions::{KIND, SENDER, SEQUENCE, VIEW, likeness};

@@ -1,4 +1,4 @@
-//! Timing: a node's clock is too fast or too slow.
+//! Clock drift: a node's clock runs too fast or too slow.
 
 use crate::engine::fault::actions::fine;
 use crate::engine::fault::{Family, Fault};

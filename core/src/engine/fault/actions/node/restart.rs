@@ -1,4 +1,4 @@
-//! Fail-restart: a node comes back with what its disk kept.
+//! Fail-restart: a node restarts from the state on its disk.
 
 use crate::engine::fault::{Family, Fault};
 use crate::engine::model::knob::{Args, Knob, KnobType, NodeFilter, ValidationError};
@@ -6,7 +6,7 @@ use crate::engine::model::protocol::DiskState;
 use crate::engine::network::NodeAction;
 use crate::t;
 
-/// How many writes are lost where the order does not say.
+/// The default number of lost writes.
 const LOST_WRITES: u32 = 8;
 
 pub(crate) const RESTART: Fault = Fault {

@@ -1,4 +1,4 @@
-//! Timing: a node's clock is set.
+//! Clock step: a node's clock jumps forward or back.
 
 use crate::engine::fault::actions::fine;
 use crate::engine::fault::{Family, Fault};

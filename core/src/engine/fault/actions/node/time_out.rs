@@ -1,4 +1,4 @@
-//! A node loses patience, though nothing is wrong.
+//! Forced timeout: a node's timer expires early, although nothing has failed.
 
 use crate::engine::fault::actions::fine;
 use crate::engine::fault::{Family, Fault};

@@ -1,4 +1,4 @@
-//! Timing: a machine works slower.
+//! Timing failure: a slow CPU.
 
 use crate::engine::fault::actions::fine;
 use crate::engine::fault::{Family, Fault};

@@ -1,4 +1,4 @@
-//! Fail-restart over and over: machines break and are repaired.
+//! Random crashes: repeated fail-restart with a given MTTF and MTTR.
 
 use crate::engine::fault::actions::fine;
 use crate::engine::fault::{Family, Fault};
