@@ -3,9 +3,19 @@
 //! Each module here stood at the root of the crate, and is still exported there. Nothing else in
 //! this repository may use one; `docs/compatibility.md` lists the replacements.
 
+#![allow(deprecated)]
+
+mod methods;
+mod renamed;
+mod restored;
+#[cfg(all(test, feature = "every-system"))]
+mod tests;
+mod typed_run;
+
 /// Moved to [`crate::engine::fault::behaviours`].
 #[deprecated(since = "0.4.0", note = "use `engine::fault::behaviours`")]
 pub mod behaviours {
+    pub use super::restored::behaviours::{ALL, find};
     pub use crate::engine::fault::behaviours::*;
 }
 
@@ -18,7 +28,7 @@ pub mod budget {
 /// Moved to [`crate::engine::model::membership`].
 #[deprecated(since = "0.4.0", note = "use `engine::model::membership`")]
 pub mod cast {
-    pub use crate::engine::model::membership::Membership as Cast;
+    pub use super::renamed::cast::Cast;
     pub use crate::engine::model::membership::*;
 }
 
@@ -43,10 +53,9 @@ pub mod charts {
 /// Moved to [`crate::engine::trace::event_log`].
 #[deprecated(since = "0.4.0", note = "use `engine::trace::event_log`")]
 pub mod chronicle {
+    pub use super::renamed::chronicle::{Chronicle, IdleOrders};
+    pub use crate::engine::trace::event_log::NoEffectReason as Idle;
     pub use crate::engine::trace::event_log::*;
-    pub use crate::engine::trace::event_log::{
-        EventLog as Chronicle, NoEffectActions as IdleOrders, NoEffectReason as Idle,
-    };
 }
 
 /// Moved to [`crate::analysis::comparable`].
@@ -59,11 +68,10 @@ pub mod comparison {
 /// Moved to [`crate::engine::network`].
 #[deprecated(since = "0.4.0", note = "use `engine::network`")]
 pub mod conditions {
+    pub use super::renamed::conditions::{Conditions, Likeness, TraitorRule, Treason, Verdict};
+    pub use crate::engine::network::LinkFaultKind as Ill;
     pub use crate::engine::network::*;
-    pub use crate::engine::network::{
-        LinkFaultKind as Ill, MessagePattern as Likeness, Network as Conditions,
-        PacketFate as Verdict,
-    };
+    pub use crate::engine::network::{ByzantineAct as TraitorAct, NodeAction as Deed};
 }
 
 /// Moved to [`crate::engine::check::consistency`].
@@ -95,13 +103,17 @@ pub mod failures {
 /// Moved to [`crate::engine::fault`].
 #[deprecated(since = "0.4.0", note = "use `engine::fault`")]
 pub mod fault {
+    pub use super::conditions::Conditions;
+    pub use super::knob::{Args, Knob, Misfit, Takes, Value};
+    pub use super::renamed::fault::Order;
     pub use crate::engine::fault::*;
-    pub use crate::engine::fault::{FaultInjection as Order, Network as Conditions};
+    pub use crate::engine::network::NodeAction as Deed;
 }
 
 /// Moved to [`crate::engine::fault::actions`].
 #[deprecated(since = "0.4.0", note = "use `engine::fault::actions`")]
 pub mod faults {
+    pub use super::restored::CHOICES;
     pub use crate::engine::fault::actions::*;
 }
 
@@ -126,8 +138,9 @@ pub mod glossary {
 /// Moved to [`crate::engine::trace::annotation`].
 #[deprecated(since = "0.4.0", note = "use `engine::trace::annotation`")]
 pub mod history {
+    pub use super::renamed::history::Past;
+    pub use crate::engine::trace::annotation::Annotation as Deed;
     pub use crate::engine::trace::annotation::*;
-    pub use crate::engine::trace::annotation::{Annotation as Deed, TimedAnnotation as Past};
 }
 
 /// Moved to [`crate::engine::base::json`].
@@ -139,9 +152,10 @@ pub mod json {
 /// Moved to [`crate::engine::model::knob`].
 #[deprecated(since = "0.4.0", note = "use `engine::model::knob`")]
 pub mod knob {
+    pub use super::renamed::knob::Misfit;
     pub use crate::engine::model::knob::*;
     pub use crate::engine::model::knob::{
-        DefaultValue as Usual, KnobType as Takes, NodeFilter as Among, ValidationError as Misfit,
+        DefaultValue as Usual, KnobType as Takes, NodeFilter as Among,
     };
 }
 
@@ -178,24 +192,22 @@ pub mod metric {
 /// Moved to [`crate::engine::check::assumptions`].
 #[deprecated(since = "0.4.0", note = "use `engine::check::assumptions`")]
 pub mod outlook {
+    pub use super::renamed::outlook::Outlook;
+    pub use crate::engine::check::assumptions::LivenessExpectation as Hope;
     pub use crate::engine::check::assumptions::*;
-    pub use crate::engine::check::assumptions::{
-        FaultAssumptions as Outlook, LivenessExpectation as Hope,
-    };
 }
 
 /// Moved to [`crate::engine::model::node_view`].
 #[deprecated(since = "0.4.0", note = "use `engine::model::node_view`")]
 pub mod portrait {
+    pub use super::renamed::portrait::{Portrait, Rhythm, Sketch};
     pub use crate::engine::model::node_view::*;
-    pub use crate::engine::model::node_view::{
-        ArrivalStats as Rhythm, NodeDetails as Portrait, NodeSummary as Sketch,
-    };
 }
 
 /// Moved to [`crate::analysis::preset`].
 #[deprecated(since = "0.4.0", note = "use `analysis::preset`")]
 pub mod presets {
+    pub use super::restored::presets::ALL;
     pub use crate::analysis::preset::*;
     pub use crate::systems::presets::{find, known};
 }
@@ -209,11 +221,10 @@ pub mod problem {
 /// Moved to [`crate::engine::check::property`].
 #[deprecated(since = "0.4.0", note = "use `engine::check::property`")]
 pub mod promise {
+    pub use super::renamed::promise::{Change, Hearing, Promise, Settled, Settling, Standing};
     pub use crate::engine::check::property::*;
     pub use crate::engine::check::property::{
-        CheckContext as Hearing, Checker as Judge, ClaimFilter as Hears,
-        EnvironmentChange as Change, Evaluation as Settled, EvaluationContext as Settling,
-        Guarantee as Given, Property as Promise, PropertyStatus as Standing,
+        Checker as Judge, ClaimFilter as Hears, Guarantee as Given,
     };
 }
 
@@ -223,14 +234,28 @@ pub mod promises {
     pub use crate::engine::check::common_properties::*;
 }
 
+/// Moved to [`crate::engine::check::property`].
+#[deprecated(since = "0.4.0", note = "use `engine::check::property`")]
+pub mod property {
+    pub use super::renamed::property::Promise;
+    pub use crate::engine::check::property::Witness;
+}
+
 /// Moved to [`crate::engine::model::protocol`].
 #[deprecated(since = "0.4.0", note = "use `engine::model::protocol`")]
 pub mod protocol {
+    pub use super::portrait::{Portrait, Sketch};
+    pub use super::renamed::protocol::{Seat, Settings};
+    pub use super::restored::Role;
     pub use crate::engine::model::protocol::*;
-    pub use crate::engine::model::protocol::{
-        AuthenticatedSender as Stamp, DiskState as Kept, NodeContext as Seat,
-        NodeDetails as Portrait, NodeSummary as Sketch,
-    };
+    pub use crate::engine::model::protocol::{AuthenticatedSender as Stamp, DiskState as Kept};
+}
+
+/// Replaced by [`crate::systems`].
+#[deprecated(since = "0.4.0", note = "use `systems`")]
+pub mod protocols {
+    pub use super::restored::protocols::{ALL, ProtocolInfo, find};
+    pub use crate::systems::pbft;
 }
 
 /// Moved to [`crate::engine::base::quorum`].
@@ -242,7 +267,7 @@ pub mod quorum {
 /// Moved to [`crate::export::recorded`].
 #[deprecated(since = "0.4.0", note = "use `export::recorded`")]
 pub mod recorded {
-    pub use crate::export::recorded::ReplayComparison as Verdict;
+    pub use super::renamed::recorded::Verdict;
     pub use crate::export::recorded::*;
 }
 
@@ -267,6 +292,7 @@ pub mod say {
 /// Moved to [`crate::engine::scenario`].
 #[deprecated(since = "0.4.0", note = "use `engine::scenario`")]
 pub mod scenario {
+    pub use super::restored::Workload;
     pub use crate::engine::scenario::*;
 }
 
@@ -279,6 +305,7 @@ pub mod search {
 /// Moved to [`crate::engine::simulation`].
 #[deprecated(since = "0.4.0", note = "use `engine::simulation`")]
 pub mod simulation {
+    pub use super::typed_run::Simulation;
     pub use crate::engine::simulation::*;
 }
 
@@ -304,8 +331,8 @@ pub mod stage {
 /// Moved to [`crate::analysis::logical_time`].
 #[deprecated(since = "0.4.0", note = "use `analysis::logical_time`")]
 pub mod stamps {
+    pub use super::renamed::stamps::{Stamp, Stamps};
     pub use crate::analysis::logical_time::*;
-    pub use crate::analysis::logical_time::{LamportTimestamp as Stamp, LogicalTime as Stamps};
 }
 
 /// Moved to [`crate::engine::trace::stats`].
@@ -331,6 +358,8 @@ pub mod time {
 pub mod trace {
     pub use crate::engine::trace::EventKind as What;
     pub use crate::engine::trace::*;
+
+    pub use super::renamed::trace::Passage;
 }
 
 /// Moved to [`crate::export::trace_json`].
@@ -342,8 +371,8 @@ pub mod trace_json {
 /// Moved to [`crate::analysis::adversary`].
 #[deprecated(since = "0.4.0", note = "use `analysis::adversary`")]
 pub mod trying {
+    pub use super::renamed::trying::{Prospect, Trying};
     pub use crate::analysis::adversary::*;
-    pub use crate::analysis::adversary::{AdversarySearch as Trying, SearchOutcome as Prospect};
 }
 
 /// Moved to [`crate::engine::check::verdict`].
@@ -361,13 +390,13 @@ pub mod voters {
 /// Moved to [`crate::engine::model::workload`].
 #[deprecated(since = "0.4.0", note = "use `engine::model::workload`")]
 pub mod workload {
-    pub use crate::engine::model::workload::ServiceTime as Effort;
+    pub use super::renamed::workload::Effort;
     pub use crate::engine::model::workload::*;
 }
 
 /// Moved to [`crate::engine::world`].
 #[deprecated(since = "0.4.0", note = "use `engine::world`")]
 pub mod world {
-    pub use crate::engine::world::NodeStatus as Condition;
+    pub use super::renamed::world::Condition;
     pub use crate::engine::world::*;
 }
