@@ -1,7 +1,7 @@
-//! Systems that are fetched when they are asked for: what runs one is a part of the program, and
-//! what else there is to see of it is another.
+//! Lazy loading of systems. Each has two parts: `raft` is what runs it, and `whole_raft` adds its
+//! presets, lessons and metrics.
 //!
-//! What runs the first system is always here.
+//! The code that runs the first system is always loaded.
 
 use crate::browser::language;
 use quorumscope_core::engine::base::problem::Problem;
@@ -25,43 +25,37 @@ macro_rules! part {
     };
 }
 
-/// Declares the two parts of each system, and how they are fetched.
-macro_rules! systems {
-    ($($system:ident $whole:ident,)*) => {
-        $(
-            part!($system, System::bare(systems::$system::SPEC));
-            part!($whole, systems::$system::SYSTEM);
-        )*
+/// Declares the two parts of each system, and [`fetch`].
+macro_rules! system_parts {
+    ($($system:ident,)*) => {
+        pastey::paste! {
+            $(
+                part!($system, System::bare(systems::$system::SPEC));
+                part!([<whole_ $system>], systems::$system::SYSTEM);
+            )*
 
-        /// Fetches what is listed and not here; false if it does not come.
-        pub(crate) async fn fetch(absent: Absent) -> bool {
-            let (Absent::System(name) | Absent::Whole(name)) = absent;
-            // What is not there in another language is said in English.
-            language::learn(&format!("-{name}")).await;
-            match absent {
-                $(
-                    Absent::System(name) if name == stringify!($system) => $system().await.is_ok(),
-                    Absent::Whole(name) if name == stringify!($system) => $whole().await.is_ok(),
-                )*
-                _ => false,
+            /// Fetches one part of a listed system; false if it does not load.
+            pub(crate) async fn fetch(absent: Absent) -> bool {
+                let (Absent::System(name) | Absent::Whole(name)) = absent;
+                // Texts whose translation does not load are shown in English.
+                language::learn(&format!("-{name}")).await;
+                match absent {
+                    $(
+                        Absent::System(name) if name == stringify!($system) => {
+                            $system().await.is_ok()
+                        }
+                        Absent::Whole(name) if name == stringify!($system) => {
+                            [<whole_ $system>]().await.is_ok()
+                        }
+                    )*
+                    _ => false,
+                }
             }
         }
     };
 }
 
-systems! {
-    pbft whole_pbft,
-    raft whole_raft,
-    service whole_service,
-    hadoop whole_hadoop,
-    store whole_store,
-    cache whole_cache,
-    generals whole_generals,
-    vote whole_vote,
-    detector whole_detector,
-    clocks whole_clocks,
-    logical whole_logical,
-}
+quorumscope_core::for_each_system!(system_parts);
 
 /// Reads something that may name what is not here, and fetches it then.
 ///
