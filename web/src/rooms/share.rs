@@ -5,7 +5,7 @@ mod chosen;
 mod code;
 
 use super::Room;
-use super::dialog::{copying, mend_first, show};
+use super::dialog::{closed, copying, mend_first, show};
 use crate::address::link_view;
 use crate::address::share::{self, Choice};
 use crate::browser::window;
@@ -132,14 +132,9 @@ pub fn Share(room: &Room) -> Html {
     let tell = Callback::from(move |text| told.set(text));
     let onclick = mend_first(&dialog, tell, copying(form, &field, said));
     let hand = pass_on(title, description, link.to_owned(), said.clone());
-    // When another dialog takes its place, that one stays.
-    let onclose = match open {
-        true => room.on::<Event>(Look::Show(None)),
-        false => Callback::noop(),
-    };
     let name = view.name_of_run().filter(|_| !none);
     html! {
-        <dialog ref={dialog} class="share" aria-labelledby="share-title" {onclose}>
+        <dialog ref={dialog} class="share" aria-labelledby="share-title" onclose={closed(room, open)}>
             <h2 id="share-title" tabindex="-1">{ t!("Share this run") }</h2>
             <p class="lead">{ refused.map_or(t!("The link contains the whole run: whoever opens it sees the same, event for event."), t) }
                 <span hidden={name.is_none()}>{ " " }{ t!("It is {name}.", name = name.unwrap_or_default()) }</span></p>
