@@ -8,7 +8,6 @@ use quorumscope_core::engine::scenario::Scenario;
 use quorumscope_core::export::link::{
     ENGINE, LinkExtras, decode, find_in, fragment, is_parameter, query_of, read_query,
 };
-use quorumscope_core::systems::Absent;
 use serde_json::{Value, json};
 
 /// Where a link has the way of its run: beside what the page shows, which older pages pass over.
@@ -44,14 +43,6 @@ pub struct Asked {
     pub view: Option<Value>,
     /// What in the address could not be read and was left out.
     pub notices: Vec<Problem>,
-}
-
-impl Asked {
-    /// What can be fetched for what was left out.
-    #[must_use]
-    pub fn absent(&self) -> Option<Absent> {
-        self.notices.iter().find_map(|notice| notice.absent)
-    }
 }
 
 /// The fragment that brings a scenario back; with the trace hash at its end and the way there, if known.

@@ -26,15 +26,13 @@ pub enum Letter {
     Player(player::Letter),
 }
 
-impl Letter {
-    /// What can be fetched of what it names and is not here.
-    #[must_use]
-    pub fn absent(&self) -> Option<Absent> {
-        match self {
-            Self::Own(letter) => letter.call.as_ref().err()?.problem.absent,
-            Self::Player(_) => None,
-        }
+/// The systems to load before [`read`] can parse what was posted.
+#[must_use]
+pub fn missing_systems(text: &str) -> Vec<Absent> {
+    if !text.contains(calls::LOAD) {
+        return Vec::new();
     }
+    calls::missing_systems(&json::parse(text).unwrap_or_default())
 }
 
 /// Reads what was posted, as JSON text; `None` if it is not for us.

@@ -10,6 +10,7 @@ use crate::engine::base::json::{self, Field};
 use crate::engine::base::problem::Problem;
 use crate::engine::base::time::Time;
 use crate::engine::scenario::Scenario;
+use crate::systems::{self, Absent};
 use crate::t;
 use base64::Engine as _;
 use base64::alphabet::URL_SAFE;
@@ -203,6 +204,44 @@ impl LinkExtras {
             view,
         })
     }
+}
+
+/// The systems to load, in this order, before [`open`] can read a link in either form.
+///
+/// Only the names are read. A damaged link or an unknown name needs nothing: [`open`] reports it.
+#[must_use]
+pub fn missing_systems(text: &str) -> Vec<Absent> {
+    let mut required = required_systems(text);
+    required.retain(|part| match *part {
+        Absent::System(name) => systems::absent(name).is_some(),
+        Absent::Whole(name) => systems::unseen(name).is_some(),
+    });
+    required
+}
+
+/// The system to load before [`Scenario::from_value`] can read a document.
+#[must_use]
+pub fn missing_system(document: &Value) -> Option<Absent> {
+    systems::absent(system_name(document)?)
+}
+
+/// The listed systems that a link names, loaded or not.
+fn required_systems(text: &str) -> Vec<Absent> {
+    let Some(code) = find_in(text) else {
+        return query::required_systems(&query_of(text));
+    };
+    let document = read_packed(code).unwrap_or_default();
+    let system = system_name(&document).and_then(listed_name);
+    system.map(Absent::System).into_iter().collect()
+}
+
+fn system_name(document: &Value) -> Option<&str> {
+    document["protocol"].as_str()
+}
+
+fn listed_name(name: &str) -> Option<&'static str> {
+    let mut names = systems::LISTED.iter().map(|listed| listed.name);
+    names.find(|listed| *listed == name)
 }
 
 #[cfg(test)]

@@ -140,10 +140,8 @@ fn of_size(first: &Scenario, count: u16) -> Varied {
 }
 
 fn of_system(first: &Scenario, name: &str) -> Result<Varied, Problem> {
-    let spec = systems::find(name).ok_or_else(|| {
-        Problem::new("protocol", t!("is a system that is not here yet"))
-            .lacking(systems::absent(name))
-    })?;
+    let spec = systems::find(name)
+        .ok_or_else(|| Problem::new("protocol", t!("is a system that is not here yet")))?;
     let usual = Scenario::of(spec);
     let mut scenario = Scenario {
         cast: alike(&first.cast, usual.cast),

@@ -8,6 +8,7 @@ use quorumscope_core::engine::base::time::Time;
 use quorumscope_core::engine::scenario::Scenario;
 use quorumscope_core::export::link;
 use quorumscope_core::export::{self, Stretch};
+use quorumscope_core::systems::Absent;
 use quorumscope_core::{t, text};
 use serde_json::{Value, json};
 
@@ -65,11 +66,14 @@ pub enum Call {
     Subscribe(Vec<Topic>),
 }
 
+/// The only method whose parameters can name a system.
+pub(super) const LOAD: &str = "loadScenario";
+
 type Read = fn(&Object<'_>) -> Result<Call, Problem>;
 
 /// The methods, the names of their parameters, and how those are read.
 pub const METHODS: [(&str, &[&str], Read); 13] = [
-    ("loadScenario", &["scenario", "link"], load),
+    (LOAD, &["scenario", "link"], load),
     ("getScenario", &[], |_| Ok(Call::GetScenario)),
     ("getState", &[], |_| Ok(Call::GetState)),
     ("inject", &["order"], |params| {
@@ -175,6 +179,18 @@ fn call(message: &Value) -> Result<Call, Refusal> {
         read(&params)
     });
     read.map_err(because("bad-params"))
+}
+
+/// The systems that a call to load a scenario names and that are not loaded.
+pub(super) fn missing_systems(message: &Value) -> Vec<Absent> {
+    if message["context"].as_str() != Some(CONTEXT) || message["method"].as_str() != Some(LOAD) {
+        return Vec::new();
+    }
+    let params = &message["params"];
+    match params["link"].as_str() {
+        Some(text) => link::missing_systems(text),
+        None => Vec::from_iter(link::missing_system(&params["scenario"])),
+    }
 }
 
 fn load(params: &Object<'_>) -> Result<Call, Problem> {

@@ -17,7 +17,8 @@ use quorumscope_core::engine::base::problem::Problem;
 use quorumscope_core::engine::base::time::Time;
 use quorumscope_core::engine::model::workload::REQUESTS;
 use quorumscope_core::engine::scenario::Scenario;
-use quorumscope_core::export::link::query_of;
+use quorumscope_core::export::link::{missing_systems, query_of};
+use quorumscope_core::systems::Absent;
 use quorumscope_core::t;
 
 /// A run as the page opens with it.
@@ -41,41 +42,51 @@ pub(super) struct Opening {
 /// An address, read.
 type Read = (Options, Result<Asked, Problem>);
 
-/// Loads the part that reads addresses, and reads one.
+/// The interface of the lazily loaded part `reading`.
+trait AddressReader {
+    /// The systems to load before the address can be parsed.
+    fn missing_systems(&self, address: &str) -> Vec<Absent>;
+    /// Parses the address.
+    fn read(&self, address: &str) -> Read;
+}
+
+struct Reader;
+
+impl AddressReader for Reader {
+    fn missing_systems(&self, address: &str) -> Vec<Absent> {
+        missing_systems(address)
+    }
+
+    fn read(&self, address: &str) -> Read {
+        let options = options(&query_of(address));
+        if !options.strange.is_empty() {
+            let names = options.strange.join(", ");
+            web_sys::console::info_1(
+                &format!("Quorumscope ignores these parameters: {names}").into(),
+            );
+        }
+        (options, address::read(address))
+    }
+}
+
+/// Loads the part that reads addresses.
 #[cfg(feature = "split")]
 #[wasm_split_helpers::wasm_split(reading, fallible)]
-fn read(address: String) -> Result<Read, wasm_split_helpers::SplitLoaderError> {
-    Ok(read_at_once(&address))
+fn reader() -> Result<&'static dyn AddressReader, wasm_split_helpers::SplitLoaderError> {
+    Ok(&Reader)
 }
 
-/// Reads an address, in a page of one piece.
+/// The same in a page that is not split.
 #[cfg(not(feature = "split"))]
-async fn read(address: String) -> Result<Read, ()> {
-    Ok(read_at_once(&address))
+async fn reader() -> Result<&'static dyn AddressReader, ()> {
+    Ok(&Reader)
 }
 
-/// Reads an address, once the systems are here that it names; `None` if a part does not come.
-async fn read_with_systems(address: String) -> Option<Read> {
-    loop {
-        let (options, asked) = read(address.clone()).await.ok()?;
-        match asked
-            .as_ref()
-            .map_or_else(|problem| problem.absent, Asked::absent)
-        {
-            None => return Some((options, asked)),
-            Some(absent) if parts::fetch(absent).await => {}
-            Some(_) => return None,
-        }
-    }
-}
-
-fn read_at_once(address: &str) -> Read {
-    let options = options(&query_of(address));
-    if !options.strange.is_empty() {
-        let names = options.strange.join(", ");
-        web_sys::console::info_1(&format!("Quorumscope ignores these parameters: {names}").into());
-    }
-    (options, address::read(address))
+/// Loads the systems that an address names, then parses it; `None` if a part does not load.
+async fn load_and_read(address: &str) -> Option<Read> {
+    let reader = reader().await.ok()?;
+    let loaded = parts::fetch_all(reader.missing_systems(address)).await;
+    loaded.then(|| reader.read(address))
 }
 
 /// Whether the address or a host page asks for something that only the later part does.
@@ -96,7 +107,7 @@ impl Opening {
         if address::is_plain(&address) {
             return Self::default();
         }
-        match read_with_systems(address).await {
+        match load_and_read(&address).await {
             Some((options, asked)) => Self::of(options, asked),
             None => {
                 let missing = Problem::new("", t!("a part of the page could not be loaded"));

@@ -4,7 +4,6 @@
 //! The code that runs the first system is always loaded.
 
 use crate::browser::language;
-use quorumscope_core::engine::base::problem::Problem;
 use quorumscope_core::systems::{self, Absent, System};
 
 /// Declares a part of the program that brings a system: with `split` it is fetched, else it is here.
@@ -57,22 +56,12 @@ macro_rules! system_parts {
 
 quorumscope_core::for_each_system!(system_parts);
 
-/// Reads something that may name what is not here, and fetches it then.
-///
-/// # Errors
-/// What `read` refuses with all that could be fetched.
-pub(crate) async fn reading<T>(read: impl Fn() -> Result<T, Problem>) -> Result<T, Problem> {
-    loop {
-        let problem = match read() {
-            Ok(read) => return Ok(read),
-            Err(problem) => problem,
-        };
-        let came = match problem.absent {
-            Some(absent) => fetch(absent).await,
-            None => false,
-        };
-        if !came {
-            return Err(problem);
+/// Fetches parts in order; false as soon as one does not load.
+pub(crate) async fn fetch_all(missing: Vec<Absent>) -> bool {
+    for absent in missing {
+        if !fetch(absent).await {
+            return false;
         }
     }
+    true
 }

@@ -304,3 +304,29 @@ fn behaviour(document: &mut Value, text: &str) -> Result<(), String> {
     }
     Ok(())
 }
+
+/// The listed systems that `preset` and `protocol` name, loaded or not.
+pub(super) fn required_systems(pairs: &[(String, String)]) -> Vec<Absent> {
+    let last = |name: &str| {
+        let pair = pairs.iter().rfind(|pair| pair.0.eq_ignore_ascii_case(name));
+        pair.map(|(_, text)| text.as_str())
+    };
+    let of_preset = last("preset")
+        .and_then(|preset| {
+            LISTED
+                .iter()
+                .find(|listed| listed.presets.contains(&preset))
+        })
+        .map(|listed| listed.name);
+    let mut required = Vec::new();
+    if let Some(name) = of_preset {
+        required.push(Absent::Whole(name));
+    }
+    // A system's presets bring the system with them.
+    if let Some(name) = last("protocol").and_then(super::listed_name)
+        && of_preset != Some(name)
+    {
+        required.push(Absent::System(name));
+    }
+    required
+}

@@ -267,3 +267,34 @@ fn what_would_not_be_read_is_not_handed_out() {
         "{refused}"
     );
 }
+
+#[test]
+fn a_link_names_its_systems_before_it_is_parsed() {
+    use Absent::{System, Whole};
+    let invalid_raft = format!("#s={}", packed(r#"{"protocol":"raft","nodes":"many"}"#));
+    let cases: [(&str, &[Absent]); 10] = [
+        (&invalid_raft, &[System("raft")]),
+        (&format!("?protocol=vote{invalid_raft}"), &[System("raft")]),
+        (&packed("[]"), &[]),
+        ("#s=1.damaged", &[]),
+        ("?n=7", &[]),
+        ("?protocol=unknown&preset=unknown", &[]),
+        ("?protocol=vote&PROTOCOL=raft", &[System("raft")]),
+        ("?preset=one-leader-one-log", &[Whole("raft")]),
+        ("?protocol=raft&preset=one-leader-one-log", &[Whole("raft")]),
+        (
+            "?protocol=vote&preset=one-leader-one-log",
+            &[Whole("raft"), System("vote")],
+        ),
+    ];
+    for (link, required) in cases {
+        assert_eq!(required_systems(link), required, "{link}");
+    }
+}
+
+#[test]
+fn a_loaded_system_is_not_missing() {
+    assert_eq!(required_systems("?protocol=pbft"), [Absent::System("pbft")]);
+    assert_eq!(missing_systems("?protocol=pbft"), []);
+    assert_eq!(missing_system(&json!({ "protocol": "pbft" })), None);
+}

@@ -15,6 +15,7 @@ use quorumscope_core::engine::base::time::{Span, Time};
 use quorumscope_core::engine::fault::FaultInjection;
 use quorumscope_core::engine::scenario::Scenario;
 use quorumscope_core::engine::trace::event_log::EventLog;
+use quorumscope_core::systems;
 use quorumscope_core::systems::comparison::{paired_with, short_title};
 use std::rc::Rc;
 
@@ -152,6 +153,12 @@ impl App {
         };
         let first = &self.track.scenario;
         let known = self.beside.take();
+        if let Variation::System(name) = &variation
+            && let Some(absent) = systems::absent(name)
+        {
+            self.ui.beside = None;
+            return self.fetch_first(absent, Look::Beside(Some(variation)).into());
+        }
         let next = match known.filter(|beside| beside.variation == variation) {
             Some(beside) => beside.follow(first),
             None => Beside::open(first, &variation),
@@ -163,12 +170,7 @@ impl App {
             }
             Err(problem) => {
                 self.ui.beside = None;
-                match problem.absent {
-                    Some(absent) => {
-                        self.fetch_first(absent, Look::Beside(Some(variation)).into());
-                    }
-                    None => self.refuse(&problem),
-                }
+                self.refuse(&problem);
             }
         }
     }

@@ -40,25 +40,22 @@ pub(super) struct HostPage {
     _keys: Option<EventListener>,
 }
 
-/// Passes a letter on, once what it names is here.
+/// Loads the systems that a message names, then parses it and passes it to the app.
 fn take_in(link: &Scope<App>, text: String, origin: String) {
-    let pass = |link: &Scope<App>, letter: Letter, origin: String| {
-        link.send_message(Action::Outside(Outside::Heard(
-            letter.into(),
-            origin.into(),
-        )));
-    };
-    let Some(letter) = embed::read(&text) else {
-        return;
-    };
-    let Some(absent) = letter.absent() else {
-        return pass(link, letter, origin);
-    };
+    let missing = embed::missing_systems(&text);
     let link = link.clone();
+    let pass = move || {
+        if let Some(letter) = embed::read(&text) {
+            link.send_message(Action::from(Outside::Heard(letter.into(), origin.into())));
+        }
+    };
+    if missing.is_empty() {
+        return pass();
+    }
     wasm_bindgen_futures::spawn_local(async move {
-        parts::fetch(absent).await;
-        // What still cannot be read is answered as such.
-        pass(&link, embed::read(&text).unwrap_or(letter), origin);
+        // The host page gets the parser's error for a system that did not load.
+        parts::fetch_all(missing).await;
+        pass();
     });
 }
 

@@ -33,6 +33,7 @@ use quorumscope_core::engine::base::problem::Problem;
 use quorumscope_core::engine::base::time::Span;
 use quorumscope_core::engine::scenario::Scenario;
 use quorumscope_core::engine::trace::event_log::EventLog;
+use quorumscope_core::export::link::missing_systems;
 use quorumscope_core::systems::presets;
 use quorumscope_core::systems::{self, Absent};
 use quorumscope_core::t;
@@ -450,15 +451,13 @@ impl App {
     }
 
     fn follow_address(&mut self) {
-        match address::read(&window::address()) {
-            Ok(asked) => match asked.absent() {
-                Some(absent) => self.fetch_first(absent, Outside::Address.into()),
-                None => self.follow(&asked),
-            },
-            Err(problem) => match problem.absent {
-                Some(absent) => self.fetch_first(absent, Outside::Address.into()),
-                None => self.refuse(&problem),
-            },
+        let address = window::address();
+        if let Some(&absent) = missing_systems(&address).first() {
+            return self.fetch_first(absent, Outside::Address.into());
+        }
+        match address::read(&address) {
+            Ok(asked) => self.follow(&asked),
+            Err(problem) => self.refuse(&problem),
         }
     }
 

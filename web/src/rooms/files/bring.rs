@@ -8,7 +8,7 @@ use crate::page::parts;
 use crate::ui::Notice;
 use crate::ui::{Panel, Target};
 use gloo_events::{EventListener, EventListenerOptions};
-use quorumscope_core::engine::base::json::clipped;
+use quorumscope_core::engine::base::json::{self, clipped};
 use quorumscope_core::engine::base::problem::Problem;
 use quorumscope_core::engine::scenario::Scenario;
 use quorumscope_core::export::link::{self, LinkExtras};
@@ -130,8 +130,9 @@ pub(super) fn text(room: Room, name: String, text: String) {
     }
     if link::is_link(&text) {
         return spawn_local(async move {
-            let opened = parts::reading(|| link::open(&text)).await;
-            follow(&room, &name, &text, opened);
+            // The parser reports a system that did not load.
+            parts::fetch_all(link::missing_systems(&text)).await;
+            follow(&room, &name, &text, link::open(&text));
         });
     }
     spawn_local(async move {
@@ -167,10 +168,19 @@ fn follow(room: &Room, name: &str, text: &str, opened: Result<Opened, Problem>) 
     }
 }
 
+/// Loads the system that a document names, then parses it, which reports a system that did not load.
+async fn load_and_parse(text: &str) -> Result<Scenario, Problem> {
+    let document = json::parse(text)?;
+    if let Some(absent) = link::missing_system(&document) {
+        parts::fetch(absent).await;
+    }
+    Scenario::from_value(&document)
+}
+
 /// Opens what was read, and says how its replay went.
 async fn open(room: &Room, name: &str, told: &[String]) -> Result<(), String> {
     let part = |index: usize| told.get(index).map_or("", String::as_str);
-    let scenario = parts::reading(|| Scenario::parse(part(0))).await;
+    let scenario = load_and_parse(part(0)).await;
     let scenario = scenario.map_err(|problem| problem.to_string())?;
     room.act.emit(Action::Look(Look::Show(None)));
     room.act
