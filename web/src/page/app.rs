@@ -1,49 +1,34 @@
 //! The app: every change of the page goes through `update`; `view` is the floor plan.
 
+mod analysis;
 mod announcer;
-
 mod beside;
-
 mod captions;
-
+mod charts;
 mod course;
-
 mod edit;
-
+mod editing;
 mod effect;
-
 mod hand;
-
+mod host;
 mod host_keys;
 mod host_line;
 mod host_page;
-
 mod keys;
-
+mod later;
+mod links;
+pub(super) mod loading;
 mod numbers;
-
-pub(super) mod later;
-
 mod painter;
-
+mod panels;
 mod pointer;
-
 mod react;
-
-mod rest;
-
 mod selection;
-
 mod steady;
-
 mod switch;
-
 mod teaching;
-
 mod tour;
-
 mod track;
-
 mod window;
 
 use crate::address::Asked;
@@ -67,6 +52,7 @@ use crate::ui::Notice;
 use crate::ui::{Deck, Level, Panel, Place, Unit};
 use announcer::Announcer;
 use beside::Beside;
+use later::slots;
 use painter::Painter;
 use quorumscope_core::course::trial::Trial;
 use quorumscope_core::engine::base::problem::Problem;
@@ -224,7 +210,8 @@ impl Component for App {
         if let Some(part) = later::here() {
             app.finish_opening();
             if unread {
-                part.carry_out(&mut app, Action::Outside(Outside::Address));
+                part.editing
+                    .apply(&mut app, Action::Outside(Outside::Address));
             }
         }
         // What is only to be watched, or keeps a secret, stays as it is.
@@ -241,7 +228,7 @@ impl Component for App {
             return false;
         }
         if let Action::Outside(Outside::Fetch) = action {
-            later::send_for(ctx.link());
+            loading::request_later(ctx.link());
         }
         let show = self.react(action);
         if self.restless() {
@@ -250,7 +237,7 @@ impl Component for App {
         if show {
             self.refresh();
             if let (Some(part), Some(host)) = (later::here(), &mut self.host) {
-                part.tell_news(host, &self.view);
+                part.host.notify(host, &self.view);
             }
         }
         show
@@ -261,7 +248,7 @@ impl Component for App {
             self.browser.watch(ctx.link(), &self.painter.ring_canvas);
             match later::here() {
                 Some(_) => self.greet(),
-                None => later::send_for(ctx.link()),
+                None => loading::request_later(ctx.link()),
             }
         }
         self.painter.hang();
@@ -291,23 +278,23 @@ impl Component for App {
                 <main class="main" data-trace-hash={hash} data-events={view.present.events.to_string()} data-ended={view.present.ended.to_string()} data-end-hash={end}>
                     { headline::headline(room) }
                     <div class="stages">
-                        { ring::ring(room, &self.painter.ring_canvas, later::menu(room)) }
-                        { later::beside(room, &self.painter.beside_canvas) }
+                        { ring::ring(room, &self.painter.ring_canvas, slots::menu(room)) }
+                        { slots::comparison(room, &self.painter.beside_canvas) }
                     </div>
                     <div class="notes">
-                        { toolbar::toolbar(room, phases::phases(room), later::foot(room), later::ways(room)) }
+                        { toolbar::toolbar(room, phases::phases(room), slots::status_line(room), slots::compare_buttons(room)) }
                         { phases::beside(room) }
                         { caption::caption(room) }
                     </div>
-                    { later::next(room) }
+                    { slots::next_step(room) }
                     <div class="desk">
-                        { later::puppet(room) }
-                        { transport::transport(room, later::orders(room)) }
+                        { slots::prompt(room) }
+                        { transport::transport(room, slots::script_actions(room)) }
                     </div>
-                    { deck::deck(room, [&self.painter.diagram_canvas, &self.painter.chart_canvas], later::ledger(room), later::chart(room)) }
+                    { deck::deck(room, [&self.painter.diagram_canvas, &self.painter.chart_canvas], slots::ledger(room), slots::chart(room)) }
                 </main>
-                { later::side(room, self.alone) }
-                { later::dialogs(room) }
+                { slots::side(room, self.alone) }
+                { slots::dialogs(room) }
                 <p class="visually-hidden" role="status" aria-live="polite">{ view.announced.to_string() }</p>
             </div>
         }
@@ -324,15 +311,15 @@ impl App {
         let Some((asked, options)) = self.pending.take() else {
             return false;
         };
-        self.host = part.host(&self.browser.link(), &options);
-        part.arrive(self, &asked);
+        self.host = part.host.connect(&self.browser.link(), &options);
+        part.links.restore(self, &asked);
         true
     }
 
     /// Tells the host page, if there is one, that this page is ready.
     fn greet(&mut self) {
         if let (Some(part), Some(host)) = (later::here(), &mut self.host) {
-            part.greet(host, self.notice.as_ref());
+            part.host.greet(host, self.notice.as_ref());
         }
     }
 

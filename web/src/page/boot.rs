@@ -1,7 +1,7 @@
 //! How the page starts: the run plays on the page as it came from the host, and the app with all
 //! its controls takes it over when that is there.
 
-use super::app::{FLASH_MS, SLICE_MS, later, mount as mount_app};
+use super::app::{FLASH_MS, SLICE_MS, loading, mount as mount_app};
 use super::opening::{self, Opening};
 use super::ring_painter::RingPainter;
 use crate::browser::language;
@@ -55,7 +55,7 @@ pub fn start() {
             window::tell_missing(UNTRANSLATED);
         }
         if replaced {
-            later::fetch().await;
+            loading::fetch_later().await;
         }
         if mount(Rc::clone(&prelude)).await.is_err() {
             say(t!("The run is playing."));

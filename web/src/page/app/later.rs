@@ -1,211 +1,135 @@
-//! What the first picture does not need: a second part of the program, which
-//! the browser loads while the run already plays.
+//! The interface of the part `later`, which loads while the run already plays.
+//!
+//! Code belongs to that part only as long as the app reaches it through these traits alone. A direct
+//! call of an implementation moves it into the download that the controls wait for.
+
+pub(super) mod slots;
 
 use super::App;
 use super::host_page::HostPage;
 use crate::address::Asked;
 use crate::address::options::Options;
-use crate::browser::language;
 use crate::geometry::Point;
-use crate::page::actions::{Action, Outside};
+use crate::page::actions::Action;
 use crate::page::view::View;
 use crate::rooms::Room;
 use crate::scene::Scene;
 use crate::scene::spacetime::{Sources, Window};
-use crate::ui::{Deck, Notice};
+use crate::ui::Notice;
 use crate::words::narration::caption::Broken;
 use quorumscope_core::analysis::chart::Plot;
 use quorumscope_core::engine::scenario::Scenario;
-#[cfg(feature = "split")]
-use quorumscope_core::systems;
-use quorumscope_core::t;
 use std::rc::Rc;
 use std::sync::OnceLock;
 use yew::html::Scope;
 use yew::prelude::*;
 
-/// What the later part can do.
-pub(super) trait Later: Sync {
-    /// The line to the host page, if the page stands in one.
-    fn host(&self, link: &Scope<App>, options: &Options) -> Option<HostPage>;
-    /// Tells the host page that the page is there.
-    fn greet(&self, host: &mut HostPage, notice: Option<&Notice>);
-    /// Tells the host page what has changed.
-    fn tell_news(&self, host: &mut HostPage, view: &View);
-    /// Carries out what changes the run, and what the host page asks.
-    fn carry_out(&self, app: &mut App, action: Action);
-    /// Finds out what the present scenario is called and which link brings it back.
-    fn name(&self, app: &mut App);
-    /// Shows what a link shows, at its moment, and remembers what its maker saw.
-    fn arrive(&self, app: &mut App, asked: &Asked);
-    /// Puts the run's end into the link, and holds it against what the maker of a link saw.
+/// The entry points of the part, one for each concern.
+pub(super) struct Later {
+    pub(super) editing: &'static dyn Editing,
+    pub(super) links: &'static dyn Links,
+    pub(super) charts: &'static dyn Charts,
+    pub(super) analysis: &'static dyn Analysis,
+    pub(super) panels: &'static dyn Panels,
+    pub(super) host: &'static dyn Host,
+}
+
+static LOADED: OnceLock<&Later> = OnceLock::new();
+
+/// The part, once it is loaded.
+pub(super) fn here() -> Option<&'static Later> {
+    LOADED.get().copied()
+}
+
+/// Makes the loaded part available to [`here`].
+pub(super) fn install(part: &'static Later) {
+    LOADED.get_or_init(|| part);
+}
+
+/// Actions that change the scenario, and those that come from the address or the host page.
+pub(super) trait Editing: Sync {
+    /// Applies an action.
+    fn apply(&self, app: &mut App, action: Action);
+    /// Reports an undo (`back`) or a redo, given the scenario that was left.
+    fn report_undo(&self, app: &mut App, left: &Scenario, back: bool);
+}
+
+/// Keeps the run, its link and the address in step.
+pub(super) trait Links: Sync {
+    /// Finds the preset, the forecast and the link of the current scenario.
+    fn identify(&self, app: &mut App);
+    /// Restores the view that a link carries, and notes the trace hash that it expects.
+    fn restore(&self, app: &mut App, asked: &Asked);
+    /// Adds the final trace hash to the link, and compares it with the expected one.
     fn end_is_known(&self, app: &mut App);
-    /// Says what was taken back, or up again, with the scenario that was left.
-    fn turned(&self, app: &mut App, left: &Scenario, back: bool);
-    /// Looks up all about the message that is selected.
-    fn look_up(&self, app: &mut App);
-    /// Explains a phase that begins to a newcomer.
-    fn explain(&self, app: &mut App);
-    /// Puts the page as it stands into the address.
+    /// Writes the state of the page into the address.
     fn write_address(&self, app: &mut App);
-    /// Listens to what the node has heard that the run is seen through.
-    fn listen(&self, app: &mut App);
-    /// Numbers what nodes do, if the diagram shows that.
-    fn number(&self, app: &mut App);
+}
+
+/// Computes and draws the space-time diagram and the charts.
+pub(super) trait Charts: Sync {
+    /// Computes logical timestamps, if the diagram shows them.
+    fn update_timestamps(&self, app: &mut App);
     /// Draws the space-time diagram.
     fn diagram(&self, sources: &Sources<'_>, window: Window, size: (f32, f32)) -> Scene;
-    /// Makes the chart that is open of the run as it is.
+    /// Updates the plot of the open chart.
     fn plot(&self, app: &mut App);
-    /// Goes on trying what a traitor who asks could say, while time stands still.
-    fn try_out(&self, app: &mut App);
-    /// Goes on with the runs that the chart is made of, between two looks at them.
+    /// Continues the runs of a parameter sweep for one frame.
     fn sweep(&self, app: &mut App);
-    /// Draws it; a part of its width and height may be read.
+    /// Draws a plot; `reading` is the point to read out, as fractions of width and height.
     fn chart(&self, plot: &Plot, size: (f32, f32), reading: Option<(f64, f64)>) -> Scene;
-    /// Where on a chart of this size a point lies, as a part of its width and height.
+    /// Converts a point on a chart to fractions of its width and height.
     fn place(&self, plot: &Plot, size: (f32, f32), point: Point) -> Option<(f64, f64)>;
-    /// What is said about the chart that is open, and what arrow keys do there.
-    fn charts(&self, room: &Room) -> (Html, Callback<KeyboardEvent>);
-    /// What stands at the side.
+}
+
+/// What is derived from the run for the view.
+pub(super) trait Analysis: Sync {
+    /// Looks up the details of the selected message.
+    fn look_up_message(&self, app: &mut App);
+    /// Updates what the node knows whose point of view is shown.
+    fn update_knowledge(&self, app: &mut App);
+    /// Continues the adversary search while a Byzantine node waits for the user.
+    fn search_adversary(&self, app: &mut App);
+    /// Advances the comparison run to the instant of the main run.
+    fn sync_comparison(&self, app: &mut App);
+    /// Chooses the caption, and returns the property violations.
+    fn update_caption(&self, app: &mut App) -> Rc<[Broken]>;
+    /// Explains a phase that begins, during the tour.
+    fn explain_phase(&self, app: &mut App);
+}
+
+/// Renders the components that the first screen does not need.
+pub(super) trait Panels: Sync {
+    /// The side panel.
     fn side(&self, room: &Room) -> Html;
-    /// The one next thing to do, where the side panel is out of sight.
-    fn next(&self, room: &Room) -> Html;
-    /// What opens above everything.
+    /// The suggested next step, for layouts without a side panel.
+    fn next_step(&self, room: &Room) -> Html;
+    /// The dialogs.
     fn dialogs(&self, room: &Room) -> Html;
-    /// Nodes by slots; what turns its leaves comes first.
+    /// The replica logs: their paging controls, then their table.
     fn ledger(&self, room: &Room) -> (Html, Html);
-    /// What a traitor asks.
-    fn puppet(&self, room: &Room) -> Html;
-    /// Brings the run beside to where the one on stage is.
-    fn accompany(&self, app: &mut App);
-    /// The stage of the run beside.
-    fn beside(&self, room: &Room, canvas: &NodeRef) -> Html;
-    /// The run with the last change and without it.
-    fn ways(&self, room: &Room) -> Html;
-    /// What can be done to what is selected.
+    /// The text of the open chart, and its handler of arrow keys.
+    fn chart(&self, room: &Room) -> (Html, Callback<KeyboardEvent>);
+    /// The tour's explanation, or the prompt of a Byzantine node that the user plays.
+    fn prompt(&self, room: &Room) -> Html;
+    /// The stage of the comparison run.
+    fn comparison(&self, room: &Room, canvas: &NodeRef) -> Html;
+    /// The buttons that compare the run with another.
+    fn compare_buttons(&self, room: &Room) -> Html;
+    /// The context menu of the selection.
     fn menu(&self, room: &Room) -> Html;
-    /// What is under the hand, and what broke.
-    fn foot(&self, room: &Room) -> Html;
-    /// The orders of the script on the scrubber, to be moved in time.
-    fn orders(&self, room: &Room) -> Html;
-    /// Chooses the caption; gives the breaks of promises back.
-    fn tell(&self, app: &mut App) -> Rc<[Broken]>;
+    /// The line under the stage: hints, the selection and property violations.
+    fn status_line(&self, room: &Room) -> Html;
+    /// The script's actions on the scrubber.
+    fn script_actions(&self, room: &Room) -> Html;
 }
 
-/// Loads the later part.
-#[cfg(feature = "split")]
-#[wasm_split_helpers::wasm_split(later, fallible)]
-fn later() -> Result<&'static dyn Later, wasm_split_helpers::SplitLoaderError> {
-    // The gallery is part of it.
-    systems::add(systems::FIRST);
-    Ok(&super::rest::Rest)
-}
-
-/// The later part, in a page of one piece.
-#[cfg(not(feature = "split"))]
-async fn later() -> Result<&'static dyn Later, ()> {
-    Ok(&super::rest::Rest)
-}
-
-static HERE: OnceLock<&dyn Later> = OnceLock::new();
-
-/// The later part, once it is here.
-pub(super) fn here() -> Option<&'static dyn Later> {
-    HERE.get().copied()
-}
-
-/// Loads the later part, unless it is here; false when it does not come.
-pub(in crate::page) async fn fetch() -> bool {
-    // Its texts link their terms as soon as they are shown.
-    language::learn("-glossary").await;
-    match later().await {
-        Ok(part) => {
-            HERE.get_or_init(|| part);
-            true
-        }
-        Err(_) => false,
-    }
-}
-
-/// Sends for the later part, and tells the app how that went.
-pub(super) fn send_for(link: &Scope<App>) {
-    let link = link.clone();
-    wasm_bindgen_futures::spawn_local(async move {
-        link.send_message(Action::Outside(Outside::Arrived(fetch().await)));
-    });
-}
-
-/// What stands at the side, or what stands there until it comes.
-pub(super) fn side(room: &Room, alone: bool) -> Html {
-    let Some(part) = here() else {
-        return html! {
-            <aside class="side" aria-label={t!("Side panel")} aria-busy={(!alone).to_string()}>
-                <div class="pane" role="status" hidden={!alone}>
-                    <p class="lead">{ t!("The rest of the page could not be loaded. The run keeps playing.") }</p>
-                    <button type="button" class="button" onclick={room.on(Outside::Fetch)}>{ t!("Try again") }</button>
-                </div>
-            </aside>
-        };
-    };
-    part.side(room)
-}
-
-/// What opens above everything.
-pub(super) fn dialogs(room: &Room) -> Html {
-    here().map(|part| part.dialogs(room)).unwrap_or_default()
-}
-
-/// Nodes by slots.
-pub(super) fn ledger(room: &Room) -> (Html, Html) {
-    let shown = here().filter(|_| room.view.ui.deck.has(Deck::Ledger));
-    shown.map(|part| part.ledger(room)).unwrap_or_default()
-}
-
-/// What is said about the chart that is open, and what arrow keys do there.
-pub(super) fn chart(room: &Room) -> (Html, Callback<KeyboardEvent>) {
-    let shown = here().filter(|_| matches!(room.view.ui.deck, Deck::Chart(_)));
-    shown.map_or_else(
-        || (Html::default(), Callback::noop()),
-        |part| part.charts(room),
-    )
-}
-
-/// The one next thing to do, where the side panel is out of sight.
-pub(super) fn next(room: &Room) -> Html {
-    let none = || html! { <div hidden=true></div> };
-    let shown = here().filter(|_| room.view.leads_on());
-    shown.map_or_else(none, |part| part.next(room))
-}
-
-/// What a traitor asks.
-pub(super) fn puppet(room: &Room) -> Html {
-    here().map(|part| part.puppet(room)).unwrap_or_default()
-}
-
-/// The line under the stage: what is under the hand, and what broke; it covers nothing.
-pub(super) fn foot(room: &Room) -> Html {
-    let says = here().map(|part| part.foot(room)).unwrap_or_default();
-    html! { <div class="foot">{ says }</div> }
-}
-
-/// The stage of the run beside, if there is one.
-pub(super) fn beside(room: &Room, canvas: &NodeRef) -> Html {
-    here()
-        .map(|part| part.beside(room, canvas))
-        .unwrap_or_default()
-}
-
-/// The run with the last change and without it.
-pub(super) fn ways(room: &Room) -> Html {
-    here().map(|part| part.ways(room)).unwrap_or_default()
-}
-
-/// The orders of the script on the scrubber, to be moved in time.
-pub(super) fn orders(room: &Room) -> Html {
-    here().map(|part| part.orders(room)).unwrap_or_default()
-}
-
-/// What can be done to what is selected.
-pub(super) fn menu(room: &Room) -> Html {
-    here().map(|part| part.menu(room)).unwrap_or_default()
+/// The connection to the page that embeds this one.
+pub(super) trait Host: Sync {
+    /// Connects to the host page, if there is one.
+    fn connect(&self, link: &Scope<App>, options: &Options) -> Option<HostPage>;
+    /// Tells the host page that this page is ready.
+    fn greet(&self, host: &mut HostPage, notice: Option<&Notice>);
+    /// Tells the host page what has changed.
+    fn notify(&self, host: &mut HostPage, view: &View);
 }

@@ -127,7 +127,7 @@ impl Painter {
             Rc::ptr_eq(known, plot) && (*at, *reading) == (size, ui.reading)
         });
         if !same && size.0 >= 1.0 && size.1 >= 1.0 {
-            self.chart_scene = drawn.chart(plot, size, ui.reading);
+            self.chart_scene = drawn.charts.chart(plot, size, ui.reading);
             stage.paint(&self.chart_scene, theme, theme.scale);
             self.charted = Some((Rc::clone(plot), size, ui.reading));
         }
@@ -136,7 +136,7 @@ impl Painter {
     /// The part of the chart's width and height at a point of its picture.
     pub(super) fn place_on_chart(&self, x: f32, y: f32) -> Option<(f64, f64)> {
         let (plot, size, _) = self.charted.as_ref()?;
-        later::here()?.place(plot, *size, at(x, y))
+        later::here()?.charts.place(plot, *size, at(x, y))
     }
 
     fn paint_diagram(&mut self, track: &Track, ui: &Ui) {
@@ -167,7 +167,7 @@ impl Painter {
                     secret: ui.secret,
                     veiled: ui.veils(),
                 };
-                drawn.diagram(&sources, ui.window, size)
+                drawn.charts.diagram(&sources, ui.window, size)
             })
         };
         self.diagram_scene = match ghost {

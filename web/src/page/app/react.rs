@@ -231,7 +231,7 @@ impl App {
     /// The later part carries this out, at once or when it comes.
     pub(super) fn carry_out(&mut self, action: Action) {
         match later::here() {
-            Some(part) => part.carry_out(self, action),
+            Some(part) => part.editing.apply(self, action),
             None => self.waiting.push(action),
         }
     }
@@ -250,7 +250,7 @@ impl App {
             // The page opened without what this address asks for: once more, with all of it.
             return window::reload();
         }
-        part.name(self);
+        part.links.identify(self);
         if self.finish_opening() {
             self.greet();
         }
@@ -258,7 +258,7 @@ impl App {
             self.meet();
         }
         for action in std::mem::take(&mut self.waiting) {
-            part.carry_out(self, action);
+            part.editing.apply(self, action);
         }
     }
 
@@ -275,7 +275,8 @@ impl App {
         self.pursue();
         self.opened();
         if let Some(part) = later::here() {
-            part.turned(self, &left, matches!(turn, Change::Undo));
+            part.editing
+                .report_undo(self, &left, matches!(turn, Change::Undo));
         }
     }
 
@@ -300,7 +301,7 @@ impl App {
         self.playback.settle();
         self.fit_picture();
         if let Some(part) = later::here() {
-            part.name(self);
+            part.links.identify(self);
         }
     }
 
@@ -335,15 +336,15 @@ impl App {
             part.go_on(self);
         }
         if let (true, Some(part)) = (self.stands_beside(), later::here()) {
-            part.accompany(self);
+            part.analysis.sync_comparison(self);
         }
         self.painter.pace(elapsed);
         self.paint();
         if let (true, Some(part)) = (self.playback.playing, later::here()) {
-            part.explain(self);
+            part.analysis.explain_phase(self);
         }
         if let (true, Some(part)) = (self.track.sweeps(), later::here()) {
-            part.sweep(self);
+            part.charts.sweep(self);
         }
         self.announce(wall);
         let due = wall - self.rendered_at >= RENDER_EVERY || wall < self.rendered_at;
@@ -358,7 +359,7 @@ impl App {
     pub(super) fn paint(&mut self) {
         self.look_again();
         if let Some(part) = later::here() {
-            part.number(self);
+            part.charts.update_timestamps(self);
         }
         self.painter.paint(&self.track, &self.playback, &self.ui);
         if let Some(beside) = &self.beside {
@@ -443,18 +444,19 @@ impl App {
             && self.track.session.end().is_some()
             && let Some(part) = later::here()
         {
-            part.end_is_known(self);
+            part.links.end_is_known(self);
         }
         self.track.refresh(self.recent());
         self.look_closely();
         if let Some(part) = later::here() {
-            part.look_up(self);
+            part.analysis.look_up_message(self);
         }
-        let broken = later::here().map_or_else(|| [].into(), |part| part.tell(self));
+        let broken =
+            later::here().map_or_else(|| [].into(), |part| part.analysis.update_caption(self));
         if let Some(part) = later::here() {
-            part.write_address(self);
-            part.plot(self);
-            part.try_out(self);
+            part.links.write_address(self);
+            part.charts.plot(self);
+            part.analysis.search_adversary(self);
         }
         let harmless = self.harmless();
         let track = &self.track;

@@ -11,7 +11,7 @@ impl App {
         self.track.attend(attention, self.recent());
         self.track.light(self.ui.pointed.or(self.ui.selected));
         if let Some(part) = later::here() {
-            part.listen(self);
+            part.analysis.update_knowledge(self);
         }
     }
 

@@ -1,0 +1,54 @@
+//! Derives what the view shows beyond the run itself: the selection, captions, the comparison run
+//! and the adversary search.
+
+use super::App;
+use super::later::Analysis;
+use crate::browser::window::deadline;
+use crate::words::narration::caption::Broken;
+use quorumscope_core::analysis::adversary::AdversarySearch;
+use std::rc::Rc;
+
+/// The milliseconds of a frame that the adversary search may take; the run is paused meanwhile.
+const TRY_MS: f64 = 30.0;
+
+/// The implementation of [`Analysis`].
+pub(super) struct Analyzer;
+
+impl Analysis for Analyzer {
+    fn look_up_message(&self, app: &mut App) {
+        app.look_up();
+    }
+
+    fn update_knowledge(&self, app: &mut App) {
+        app.listen();
+    }
+
+    fn search_adversary(&self, app: &mut App) {
+        let track = &mut app.track;
+        if app.playback.playing || app.ui.locked || track.present.awaited.is_empty() {
+            track.trying = None;
+            return;
+        }
+        let events = track.present.events;
+        if track.trying.as_ref().is_none_or(|(at, _)| *at != events) {
+            let trying = track.session.reader().look(AdversarySearch::new);
+            track.trying = Some((events, trying));
+        }
+        if let Some((_, Some(trying))) = &mut track.trying {
+            let stop = deadline(TRY_MS);
+            trying.go_on(&mut || !stop.passed());
+        }
+    }
+
+    fn sync_comparison(&self, app: &mut App) {
+        app.accompany();
+    }
+
+    fn update_caption(&self, app: &mut App) -> Rc<[Broken]> {
+        app.tell()
+    }
+
+    fn explain_phase(&self, app: &mut App) {
+        app.explain();
+    }
+}

@@ -1,0 +1,102 @@
+//! Computes and draws the space-time diagram and the charts, within a time limit for each frame.
+
+use super::App;
+use super::later::Charts;
+use super::track::Track;
+use crate::browser::window::deadline;
+use crate::geometry::Point;
+use crate::scene::spacetime::{Sources, Window, spacetime};
+use crate::scene::{Scene, chart};
+use crate::ui::Deck;
+use quorumscope_core::analysis::chart::sweep::{Sweep, Sweeping};
+use quorumscope_core::analysis::chart::{Plot, Source};
+use quorumscope_core::systems;
+use std::rc::Rc;
+
+/// A chart that takes longer than this to make, in milliseconds, is made anew only after so many
+/// further looks at the run.
+const SLOW_PLOT_MS: f64 = 10.0;
+const PLOTS_SKIPPED: u8 = 10;
+
+/// So long a frame goes on with the runs that a chart is made of, in milliseconds.
+const SWEEP_MS: f64 = 12.0;
+
+/// Goes on with the runs that a chart is made of, from their beginning where the scenario is another one.
+fn plot_many(track: &mut Track, name: &'static str, sweep: Sweep) {
+    let scenario = &track.scenario;
+    let runs = track.sweeping.as_mut().filter(|(chart, _)| *chart == name);
+    if !runs.is_some_and(|(_, runs)| runs.follow(scenario)) {
+        track.sweeping = Some((name, Sweeping::new(sweep, scenario)));
+    } else if track.plot.is_some() && !track.sweeps() {
+        return;
+    }
+    track.plotted = None;
+    if let Some((_, runs)) = &mut track.sweeping {
+        let stop = deadline(SWEEP_MS);
+        runs.go_on(&mut || !stop.passed());
+        track.plot = Some(Rc::new(runs.plot()));
+    }
+}
+
+/// The implementation of [`Charts`].
+pub(super) struct ChartMaker;
+
+impl Charts for ChartMaker {
+    fn update_timestamps(&self, app: &mut App) {
+        let on = app.ui.stamps(app.track.scenario.spec) && app.ui.deck.has(Deck::SpaceTime);
+        let nodes = app.track.present.actors.len();
+        app.track.marks.stamp(nodes, on);
+    }
+
+    fn diagram(&self, sources: &Sources<'_>, window: Window, size: (f32, f32)) -> Scene {
+        spacetime(sources, window, size)
+    }
+
+    fn plot(&self, app: &mut App) {
+        let open = app.ui.through.is_none() && !app.ui.secret;
+        let charts = systems::charts_of(app.track.scenario.spec.name);
+        let chart = match app.ui.deck {
+            Deck::Chart(place) if open => charts.get(usize::from(place)),
+            _ => None,
+        };
+        if let Some((name, Source::Sweep(sweep))) = chart.map(|chart| (chart.name, chart.plot)) {
+            return plot_many(&mut app.track, name, sweep);
+        }
+        app.track.sweeping = None;
+        let pick = app.ui.pick();
+        let of = chart.map(|chart| (chart.name, app.track.present.events, pick));
+        let known = app.track.plotted;
+        // While time runs, a chart that takes long is made less often.
+        let waits = app.playback.playing
+            && app.track.plots_wait > 0
+            && known.map(|known| (known.0, known.2)) == of.map(|of| (of.0, of.2));
+        if of == known || waits {
+            app.track.plots_wait = app.track.plots_wait.saturating_sub(1);
+            return;
+        }
+        let stop = deadline(SLOW_PLOT_MS);
+        let reader = app.track.session.reader();
+        app.track.plot = match chart.map(|chart| chart.plot) {
+            Some(Source::Run(plot)) => Some(Rc::new(reader.look(plot))),
+            Some(Source::Picked(plot)) => Some(Rc::new(reader.look(|world| plot(world, pick)))),
+            _ => None,
+        };
+        app.track.plotted = of;
+        app.track.plots_wait = if stop.passed() { PLOTS_SKIPPED } else { 0 };
+    }
+
+    fn sweep(&self, app: &mut App) {
+        if let Some((_, runs)) = &mut app.track.sweeping {
+            let stop = deadline(SWEEP_MS);
+            runs.go_on(&mut || !stop.passed());
+        }
+    }
+
+    fn chart(&self, plot: &Plot, size: (f32, f32), reading: Option<(f64, f64)>) -> Scene {
+        chart::chart(plot, size, reading)
+    }
+
+    fn place(&self, plot: &Plot, size: (f32, f32), point: Point) -> Option<(f64, f64)> {
+        chart::Frame::of(plot, size).part(point)
+    }
+}

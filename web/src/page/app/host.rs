@@ -1,0 +1,26 @@
+//! The connection to a host page that embeds this one in a frame.
+
+use super::App;
+use super::host_page::HostPage;
+use super::later::Host;
+use crate::address::options::Options;
+use crate::page::view::View;
+use crate::ui::Notice;
+use yew::html::Scope;
+
+/// The implementation of [`Host`].
+pub(super) struct HostConnector;
+
+impl Host for HostConnector {
+    fn connect(&self, link: &Scope<App>, options: &Options) -> Option<HostPage> {
+        HostPage::new(link, options)
+    }
+
+    fn greet(&self, host: &mut HostPage, notice: Option<&Notice>) {
+        host.greet(notice);
+    }
+
+    fn notify(&self, host: &mut HostPage, view: &View) {
+        host.tell_news(view);
+    }
+}

@@ -1,0 +1,97 @@
+//! The places in the layout that the part `later` fills. They are empty until it is loaded.
+
+use super::here;
+use crate::page::actions::Outside;
+use crate::rooms::Room;
+use crate::ui::Deck;
+use quorumscope_core::t;
+use yew::prelude::*;
+
+/// The side panel, or a placeholder; `alone` says that the part failed to load.
+pub(crate) fn side(room: &Room, alone: bool) -> Html {
+    let Some(part) = here() else {
+        return html! {
+            <aside class="side" aria-label={t!("Side panel")} aria-busy={(!alone).to_string()}>
+                <div class="pane" role="status" hidden={!alone}>
+                    <p class="lead">{ t!("The rest of the page could not be loaded. The run keeps playing.") }</p>
+                    <button type="button" class="button" onclick={room.on(Outside::Fetch)}>{ t!("Try again") }</button>
+                </div>
+            </aside>
+        };
+    };
+    part.panels.side(room)
+}
+
+/// The dialogs.
+pub(crate) fn dialogs(room: &Room) -> Html {
+    here()
+        .map(|part| part.panels.dialogs(room))
+        .unwrap_or_default()
+}
+
+/// The replica logs: their paging controls, then their table.
+pub(crate) fn ledger(room: &Room) -> (Html, Html) {
+    let shown = here().filter(|_| room.view.ui.deck.has(Deck::Ledger));
+    shown
+        .map(|part| part.panels.ledger(room))
+        .unwrap_or_default()
+}
+
+/// The text of the open chart, and its handler of arrow keys.
+pub(crate) fn chart(room: &Room) -> (Html, Callback<KeyboardEvent>) {
+    let shown = here().filter(|_| matches!(room.view.ui.deck, Deck::Chart(_)));
+    shown.map_or_else(
+        || (Html::default(), Callback::noop()),
+        |part| part.panels.chart(room),
+    )
+}
+
+/// The suggested next step, for layouts without a side panel.
+pub(crate) fn next_step(room: &Room) -> Html {
+    let none = || html! { <div hidden=true></div> };
+    let shown = here().filter(|_| room.view.leads_on());
+    shown.map_or_else(none, |part| part.panels.next_step(room))
+}
+
+/// The tour's explanation, or the prompt of a Byzantine node that the user plays.
+pub(crate) fn prompt(room: &Room) -> Html {
+    here()
+        .map(|part| part.panels.prompt(room))
+        .unwrap_or_default()
+}
+
+/// The line under the stage: hints, the selection and property violations.
+pub(crate) fn status_line(room: &Room) -> Html {
+    let says = here()
+        .map(|part| part.panels.status_line(room))
+        .unwrap_or_default();
+    html! { <div class="foot">{ says }</div> }
+}
+
+/// The stage of the comparison run.
+pub(crate) fn comparison(room: &Room, canvas: &NodeRef) -> Html {
+    here()
+        .map(|part| part.panels.comparison(room, canvas))
+        .unwrap_or_default()
+}
+
+/// The buttons that compare the run with another.
+pub(crate) fn compare_buttons(room: &Room) -> Html {
+    here()
+        .map(|part| part.panels.compare_buttons(room))
+        .unwrap_or_default()
+}
+
+/// The script's actions on the scrubber.
+pub(crate) fn script_actions(room: &Room) -> Html {
+    here()
+        .map(|part| part.panels.script_actions(room))
+        .unwrap_or_default()
+}
+
+/// The context menu of the selection.
+pub(crate) fn menu(room: &Room) -> Html {
+    here()
+        .map(|part| part.panels.menu(room))
+        .unwrap_or_default()
+}

@@ -1,0 +1,189 @@
+//! Links and the address: follows a new address, writes the current one, and checks that a shared
+//! run ends with the trace hash that its link carries.
+
+use super::App;
+use super::beside::pairing;
+use super::later::Links;
+use crate::address::share::{Choice, link};
+use crate::address::{self, Asked, link_view};
+use crate::browser::window;
+use crate::page::actions::{Outside, Travel};
+use crate::run::trail::Trail;
+use crate::ui::Notice;
+use quorumscope_core::analysis::preset::Preset;
+use quorumscope_core::engine::scenario::Scenario;
+use quorumscope_core::engine::trace::event_log::EventLog;
+use quorumscope_core::export::link::missing_systems;
+use quorumscope_core::systems::presets;
+use quorumscope_core::t;
+use std::cell::RefCell;
+use std::rc::Rc;
+
+thread_local! {
+    /// The presets, each with its document read; systems bring more of them.
+    static PRESETS: RefCell<Vec<(&'static Preset, Scenario)>> = const { RefCell::new(Vec::new()) };
+}
+
+/// The preset that a scenario is.
+fn preset_of(scenario: &Scenario) -> Option<&'static Preset> {
+    PRESETS.with_borrow_mut(|read| {
+        for preset in presets::known() {
+            if !read.iter().any(|(known, _)| known.name == preset.name) {
+                read.push((preset, preset.scenario()));
+            }
+        }
+        let found = read.iter().find(|(_, known)| known == scenario);
+        found.map(|(preset, _)| *preset)
+    })
+}
+
+/// The implementation of [`Links`].
+pub(super) struct LinkSync;
+
+impl Links for LinkSync {
+    fn identify(&self, app: &mut App) {
+        let told = !app.ui.secret;
+        app.track.preset = told.then(|| preset_of(&app.track.scenario)).flatten();
+        app.take_opening_speed();
+        app.track.forecast = app.track.session.forecast();
+        app.write_link();
+        app.fetch_presets();
+    }
+
+    fn restore(&self, app: &mut App, asked: &Asked) {
+        app.ui.beside = app.ui.beside.take().or_else(|| pairing(app.track.preset));
+        if let Some(view) = &asked.view {
+            let nodes = app.track.scenario.total_nodes();
+            link_view::show(view, nodes, &mut app.ui);
+        }
+        app.track.seen.clone_from(&asked.seen);
+        app.verify_trace();
+    }
+
+    fn end_is_known(&self, app: &mut App) {
+        app.verify_trace();
+        app.write_link();
+    }
+
+    fn write_address(&self, app: &mut App) {
+        app.write_address();
+    }
+}
+
+impl App {
+    /// Opens the run that the address names, after loading its system if necessary.
+    pub(super) fn follow_address(&mut self) {
+        let address = window::address();
+        if let Some(&absent) = missing_systems(&address).first() {
+            return self.fetch_first(absent, Outside::Address.into());
+        }
+        match address::read(&address) {
+            Ok(asked) => self.follow(&asked),
+            Err(problem) => self.refuse(&problem),
+        }
+    }
+
+    fn follow(&mut self, asked: &Asked) {
+        self.leave_course();
+        self.propose(&asked.scenario);
+        self.show_usual_deck();
+        if let Some(moment) = asked.moment {
+            self.playback.set_playing(false);
+            self.travel(&Travel::Seek(moment));
+        }
+        LinkSync.restore(self, asked);
+    }
+
+    /// Shows a notice if the run differs from the one that the link's author saw.
+    fn verify_trace(&mut self) {
+        let Some(end) = self.track.session.end() else {
+            return;
+        };
+        let Some(seen) = self.track.seen.take() else {
+            return;
+        };
+        self.track.same = address::first_half(end) == seen.name;
+        if self.track.same {
+            return;
+        }
+        let reader = self.track.session.reader();
+        let left = |trail: Trail| reader.event_log(|run| trail.left_by(&run.events));
+        let (then, now) = (seen.engine, quorumscope_core::export::link::ENGINE);
+        let mut text = t!(
+            "This link was made with version {then}. In this version, {now}, the run turns out differently.",
+            then,
+            now
+        );
+        if let Some((from, to)) = seen.trail.and_then(left) {
+            text += " ";
+            text += &t!(
+                "The two runs are identical until {from} and have diverged by {to}.",
+                from,
+                to
+            );
+        }
+        self.notice = Some(Notice {
+            bad: false,
+            text,
+            offer_default: false,
+        });
+    }
+
+    /// Updates the run's link, with the final trace hash and the trail once they are known.
+    fn write_link(&mut self) {
+        let session = &self.track.session;
+        let trail = |run: &EventLog| Trail::of(&run.events);
+        let end = session
+            .end()
+            .map(|end| (end, session.reader().event_log(trail)));
+        self.track.linked = end.is_some();
+        let link = address::link(&self.track.scenario, end);
+        if link.is_err() && !self.track.link.is_empty() {
+            self.notice = Some(Notice {
+                bad: false,
+                text: t!("This run no longer fits in a link, so the URL will not restore it. Save it as a file.").into(),
+                offer_default: false,
+            });
+        }
+        self.track.link = link.unwrap_or_default().into();
+    }
+
+    /// Puts the page as it stands into the address: loaded again, it is where it was.
+    ///
+    /// While time runs, the address has no instant, and the run begins anew.
+    fn write_address(&mut self) {
+        if self.track.session.busy() {
+            return;
+        }
+        let place = match &self.ui.study {
+            Some(study) => (Rc::clone(&study.address), Choice::default()),
+            None => (Rc::clone(&self.track.link), self.choice()),
+        };
+        if self.written.as_ref() == Some(&place) {
+            return;
+        }
+        let here = window::address();
+        let lesson = self.ui.study.as_ref().map(|study| &*study.address);
+        let address = match lesson {
+            Some(_) => address::of_lesson(&here, lesson),
+            None => {
+                let link = link("", &place.0, &place.1).unwrap_or_default();
+                let left = address::is_lesson(&here).then(|| address::of_lesson(&here, None));
+                left.unwrap_or_default() + &link
+            }
+        };
+        self.browser.address_is_to_be(&address);
+        self.written = Some(place);
+    }
+
+    /// What of the page a link brings back.
+    fn choice(&self) -> Choice {
+        let stands = self.stands && !self.playback.playing;
+        let shown = link_view::shown(&self.ui, self.track.scenario.spec.name);
+        Choice {
+            moment: stands.then(|| self.track.session.now()),
+            view: link_view::both(shown, link_view::selected(&self.ui)),
+            frame: None,
+        }
+    }
+}

@@ -1,0 +1,113 @@
+//! Fetches lazily loaded parts for the app: `later`, the course and systems.
+
+use super::later::{self, Later};
+use super::{App, analysis, charts, course, editing, host, links, panels};
+use crate::browser::language;
+use crate::page::actions::{Action, Change, Look, Outside};
+use crate::page::parts;
+use crate::study::Learn;
+use crate::ui::Notice;
+use quorumscope_core::systems::{self, Absent};
+use quorumscope_core::t;
+use yew::html::Scope;
+
+/// The contents of the part `later`. Only [`load_later`] may name this.
+const LATER: Later = Later {
+    editing: &editing::Editor,
+    links: &links::LinkSync,
+    charts: &charts::ChartMaker,
+    analysis: &analysis::Analyzer,
+    panels: &panels::PanelRenderer,
+    host: &host::HostConnector,
+};
+
+/// The split point of the part `later`.
+#[cfg(feature = "split")]
+#[wasm_split_helpers::wasm_split(later, fallible)]
+fn load_later() -> Result<&'static Later, wasm_split_helpers::SplitLoaderError> {
+    // The gallery needs the first system's presets.
+    systems::add(systems::FIRST);
+    Ok(&LATER)
+}
+
+/// The same in a page that is not split.
+#[cfg(not(feature = "split"))]
+async fn load_later() -> Result<&'static Later, ()> {
+    Ok(&LATER)
+}
+
+/// Loads the part `later`, unless it is loaded; false if that fails.
+pub(in crate::page) async fn fetch_later() -> bool {
+    // Its texts link their terms as soon as they are shown.
+    language::learn("-glossary").await;
+    load_later().await.map(later::install).is_ok()
+}
+
+/// Starts loading the part `later`, and sends the app the result.
+pub(super) fn request_later(link: &Scope<App>) {
+    let link = link.clone();
+    wasm_bindgen_futures::spawn_local(async move {
+        link.send_message(Action::Outside(Outside::Arrived(fetch_later().await)));
+    });
+}
+
+impl App {
+    /// Applies a course action, after loading the course if necessary.
+    pub(super) fn learn(&mut self, learn: Learn) {
+        if let Some(part) = course::here() {
+            return part.learn(self, &learn);
+        }
+        let link = self.browser.link();
+        wasm_bindgen_futures::spawn_local(async move {
+            let then = match course::fetch().await {
+                true => Change::Study(learn).into(),
+                false => Look::Tell(Some(missing(t!(
+                    "The course could not be loaded. The run below is unchanged."
+                ))))
+                .into(),
+            };
+            link.send_message::<Action>(then);
+        });
+    }
+
+    /// Loads a part of a system, then dispatches `then`.
+    pub(super) fn fetch_first(&self, absent: Absent, then: Action) {
+        let link = self.browser.link();
+        wasm_bindgen_futures::spawn_local(async move {
+            let then = match parts::fetch(absent).await {
+                true => then,
+                false => Look::Tell(Some(not_fetched(absent))).into(),
+            };
+            link.send_message(then);
+        });
+    }
+
+    /// Starts loading the current system's presets and lessons.
+    pub(super) fn fetch_presets(&self) {
+        let Some(absent) = systems::unseen(self.track.scenario.spec.name) else {
+            return;
+        };
+        let link = self.browser.link();
+        wasm_bindgen_futures::spawn_local(async move {
+            if parts::fetch(absent).await {
+                link.send_message(Action::from(Outside::Arrived(true)));
+            }
+        });
+    }
+}
+
+fn not_fetched(absent: Absent) -> Notice {
+    let (Absent::System(system) | Absent::Whole(system)) = absent;
+    missing(t!(
+        "The system {system} could not be loaded. The run below is unchanged.",
+        system
+    ))
+}
+
+fn missing(text: impl Into<String>) -> Notice {
+    Notice {
+        bad: true,
+        text: text.into(),
+        offer_default: false,
+    }
+}
