@@ -1,11 +1,12 @@
-//! What needs a browser beneath the rooms: the canvas, colours from the style sheet, icons, files, languages, the window.
+//! What needs a browser beneath the components: the canvas, colours from the style sheet, icons, files, languages, lazily loaded systems, the window.
 //!
-//! From here `scene` may be read. Nothing here knows what a run or a room is.
+//! From here `scene` may be read. Nothing here knows what a run or a component is.
 
 pub mod canvas;
 pub mod files;
 pub mod icons;
 pub mod image;
 pub mod language;
+pub(crate) mod parts;
 pub mod theme;
 pub mod window;

@@ -1,8 +1,7 @@
-//! The page: one session that owns a run, views that show it, actions that change it.
+//! The page: one session that owns a run, components that show it, and actions that change it.
 //!
-//! Folders by what they are for, each with a comment that says what may be used from there. What
-//! all of them share stands beside them: `ui`, `study`, `text` and `geometry`. All but `browser`, `rooms`
-//! and `page::app` is free of the browser and tested natively.
+//! The modules are listed in dependency order: each imports only from those before it. Only
+//! `browser`, `components` and `page` need a browser; the others are tested natively.
 
 pub mod geometry;
 pub mod study;
@@ -17,12 +16,16 @@ pub mod words;
 
 pub mod edit;
 
+pub mod view;
+
 pub mod address;
 
 pub mod embed;
 
+pub mod action;
+
 pub mod browser;
 
-pub mod rooms;
+pub mod components;
 
 pub mod page;

@@ -7,6 +7,7 @@ pub mod board;
 
 pub mod exercise;
 pub mod focus;
+pub mod key_moment;
 pub mod knowledge;
 pub mod marks;
 pub mod memory;
@@ -20,5 +21,4 @@ pub mod request;
 pub mod session;
 pub mod snapshots;
 pub mod sorting;
-pub mod telling;
 pub mod trail;

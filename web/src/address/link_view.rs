@@ -3,8 +3,8 @@
 //! What is as the page opens is left out, so that the same view gives the same
 //! link. What a link says and this page does not know is passed over.
 
-use crate::page::view::Ui;
 use crate::ui::{Deck, Level, Panel, Target};
+use crate::view::Ui;
 use quorumscope_core::engine::model::protocol::NodeId;
 use quorumscope_core::engine::trace::MessageId;
 use serde_json::{Map, Value, json};

@@ -1,7 +1,7 @@
 //! What a host page is told without asking: it compares the run with what was told last.
 
 use super::{calls, player, state};
-use crate::page::view::View;
+use crate::view::View;
 use quorumscope_core::engine::base::time::Time;
 use quorumscope_core::engine::model::protocol::{Claim, value_name};
 use quorumscope_core::engine::scenario::Scenario;

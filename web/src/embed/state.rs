@@ -1,7 +1,7 @@
 //! Where a run stands, as host pages are told.
 
-use crate::page::view::View;
 use crate::run::present::Actor;
+use crate::view::View;
 use quorumscope_core::engine::base::time::Time;
 use quorumscope_core::engine::check::verdict::verdicts;
 use serde_json::{Value, json};

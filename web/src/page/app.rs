@@ -1,58 +1,42 @@
-//! The app: every change of the page goes through `update`; `view` is the floor plan.
+//! The root component: `update` applies every action, and `view` lays out the components.
 
 mod analysis;
-mod announcer;
-mod beside;
-mod captions;
 mod charts;
 mod course;
-mod edit;
+mod dispatch;
 mod editing;
-mod effect;
-mod hand;
 mod host;
-mod host_keys;
-mod host_line;
-mod host_page;
-mod keys;
+mod input;
 mod later;
 mod links;
 pub(super) mod loading;
-mod numbers;
+mod narration;
 mod painter;
 mod panels;
-mod pointer;
-mod react;
-mod selection;
-mod steady;
-mod switch;
-mod teaching;
-mod tour;
 mod track;
-mod window;
 
+use crate::action::{Action, Change, Outside};
 use crate::address::Asked;
 use crate::address::options::Options;
 use crate::address::share::Choice;
 use crate::browser::theme;
 use crate::browser::window::{document, tell_panic};
+use crate::components::PageContext;
+use crate::components::layout::{bottom_panel, header, headline, memory_limit, notice, toolbar};
+use crate::components::stage::{caption, legend, ring, transport};
 use crate::edit::setup::typical;
-use crate::page::actions::{Action, Change, Outside};
 use crate::page::gesture::Fingers;
 use crate::page::opening::{Opening, second};
-use crate::page::view::{Clock, Ui, View};
-use crate::rooms::{
-    Room, caption, deck, head, headline, limit, notice, phases, ring, toolbar, transport,
-};
 use crate::run::focus::Focus;
 use crate::run::playback::Playback;
 use crate::scene::spacetime::Window;
 use crate::study::Learn;
 use crate::ui::Notice;
 use crate::ui::{Deck, Level, Panel, Place, Unit};
-use announcer::Announcer;
-use beside::Beside;
+use crate::view::{Clock, Ui, View};
+use analysis::comparison::Beside;
 use later::slots;
+use narration::announcer::Announcer;
 use painter::Painter;
 use quorumscope_core::course::trial::Trial;
 use quorumscope_core::engine::base::problem::Problem;
@@ -89,8 +73,8 @@ pub struct App {
     view: Rc<View>,
     painter: Painter,
     fingers: Fingers,
-    browser: window::Browser,
-    host: Option<host_page::HostPage>,
+    browser: input::window::Browser,
+    host: Option<host::page::HostPage>,
     /// What of the address only the later part can carry out, until that is here.
     pending: Option<(Asked, Options)>,
     /// Whether the run begins again at its end.
@@ -110,7 +94,7 @@ pub struct App {
     /// When something was done to the run by hand, if that was the last change.
     by_hand: Option<Time>,
     /// Why that did no harm, if it did none.
-    finding: Option<effect::Finding>,
+    finding: Option<editing::no_effect::Finding>,
     rendered_at: f64,
     announcer: Announcer,
     /// The present instant was reached by a step, so that the caption tells all of it.
@@ -183,7 +167,7 @@ impl Component for App {
             view,
             painter: Painter::default(),
             fingers: Fingers::default(),
-            browser: window::Browser::new(ctx.link()),
+            browser: input::window::Browser::new(ctx.link()),
             host: None,
             pending: None,
             looping: rounds.looping,
@@ -191,7 +175,7 @@ impl Component for App {
             alone: false,
             stands: !playing,
             written: None,
-            newcomer: tour::is_newcomer(),
+            newcomer: narration::tour::is_newcomer(),
             held: false,
             by_hand: None,
             finding: None,
@@ -257,14 +241,14 @@ impl Component for App {
             self.paint();
         }
         if let Some(place) = self.brings.take() {
-            window::bring(place);
+            input::window::bring(place);
         }
         self.browser.wake(ctx.link());
     }
 
     fn view(&self, ctx: &Context<Self>) -> Html {
         let view = &self.view;
-        let room = &Room {
+        let context = &PageContext {
             view: Rc::clone(view),
             act: ctx.link().callback(|action: Action| action),
         };
@@ -272,29 +256,29 @@ impl Component for App {
         let end = self.track.session.end().map(|end| format!("{end:016x}"));
         html! {
             <div class="floor">
-                { head::head(room) }
-                { notice::notices(room) }
-                { limit::limit(room) }
+                { header::header(context) }
+                { notice::notices(context) }
+                { memory_limit::memory_limit(context) }
                 <main class="main" data-trace-hash={hash} data-events={view.present.events.to_string()} data-ended={view.present.ended.to_string()} data-end-hash={end}>
-                    { headline::headline(room) }
+                    { headline::headline(context) }
                     <div class="stages">
-                        { ring::ring(room, &self.painter.ring_canvas, slots::menu(room)) }
-                        { slots::comparison(room, &self.painter.beside_canvas) }
+                        { ring::ring(context, &self.painter.ring_canvas, slots::menu(context)) }
+                        { slots::comparison(context, &self.painter.beside_canvas) }
                     </div>
                     <div class="notes">
-                        { toolbar::toolbar(room, phases::phases(room), slots::status_line(room), slots::compare_buttons(room)) }
-                        { phases::beside(room) }
-                        { caption::caption(room) }
+                        { toolbar::toolbar(context, legend::legend(context), slots::status_line(context), slots::compare_buttons(context)) }
+                        { legend::beside(context) }
+                        { caption::caption(context) }
                     </div>
-                    { slots::next_step(room) }
+                    { slots::next_step(context) }
                     <div class="desk">
-                        { slots::prompt(room) }
-                        { transport::transport(room, slots::script_actions(room)) }
+                        { slots::prompt(context) }
+                        { transport::transport(context, slots::script_actions(context)) }
                     </div>
-                    { deck::deck(room, [&self.painter.diagram_canvas, &self.painter.chart_canvas], slots::ledger(room), slots::chart(room)) }
+                    { bottom_panel::bottom_panel(context, [&self.painter.diagram_canvas, &self.painter.chart_canvas], slots::ledger(context), slots::chart(context)) }
                 </main>
-                { slots::side(room, self.alone) }
-                { slots::dialogs(room) }
+                { slots::side(context, self.alone) }
+                { slots::dialogs(context) }
                 <p class="visually-hidden" role="status" aria-live="polite">{ view.announced.to_string() }</p>
             </div>
         }

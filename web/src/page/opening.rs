@@ -4,10 +4,10 @@
 
 use crate::address::options::{Options, options};
 use crate::address::{self, Asked};
+use crate::browser::parts;
 use crate::browser::theme;
 use crate::browser::window;
 use crate::edit::setup::typical;
-use crate::page::parts;
 use crate::run::memory;
 use crate::run::passing::Rounds;
 use crate::run::playback::{Pace, Playback};

@@ -120,7 +120,7 @@ fn the_switcher_has_a_different_picture_of_each_systems_opening_run() {
     }
     let (all, path) = (
         pictures.join("\n\n") + "\n",
-        file("src/rooms/systems/pictures.html"),
+        file("src/components/dialogs/systems/pictures.html"),
     );
     if fs::read_to_string(&path).ok().as_ref() != Some(&all) {
         fs::write(path, all).unwrap();

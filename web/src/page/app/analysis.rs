@@ -1,6 +1,9 @@
 //! Derives what the view shows beyond the run itself: the selection, captions, the comparison run
 //! and the adversary search.
 
+pub(super) mod comparison;
+pub(super) mod selection;
+
 use super::App;
 use super::later::Analysis;
 use crate::browser::window::deadline;

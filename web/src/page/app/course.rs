@@ -1,8 +1,10 @@
 //! The course: a part of the program that is fetched when somebody opens it.
 
+pub(super) mod controller;
+
 use super::App;
 use crate::browser::language;
-use crate::rooms::Room;
+use crate::components::PageContext;
 use crate::study::Learn;
 use std::sync::OnceLock;
 use yew::prelude::*;
@@ -14,7 +16,7 @@ pub(super) trait Course: Sync {
     /// Goes on with what a step waits for: runs beside the one on stage, an event, a goal.
     fn go_on(&self, app: &mut App);
     /// What is open of the course.
-    fn card(&self, room: &Room) -> Html;
+    fn card(&self, context: &PageContext) -> Html;
 }
 
 /// Loads the course.
@@ -23,13 +25,13 @@ pub(super) trait Course: Sync {
 fn course() -> Result<&'static dyn Course, wasm_split_helpers::SplitLoaderError> {
     use quorumscope_core::course::chapters;
     chapters::ALL.iter().copied().for_each(chapters::add);
-    Ok(&super::teaching::Teaching)
+    Ok(&controller::Teaching)
 }
 
 /// The course, in a page of one piece.
 #[cfg(not(feature = "split"))]
 async fn course() -> Result<&'static dyn Course, ()> {
-    Ok(&super::teaching::Teaching)
+    Ok(&controller::Teaching)
 }
 
 static HERE: OnceLock<&dyn Course> = OnceLock::new();
@@ -53,7 +55,7 @@ pub(super) async fn fetch() -> bool {
 }
 
 /// What is open of the course, if it is.
-pub(super) fn card(room: &Room) -> Option<Html> {
-    let part = here().filter(|_| room.view.ui.study.is_some());
-    part.map(|part| part.card(room))
+pub(super) fn card(context: &PageContext) -> Option<Html> {
+    let part = here().filter(|_| context.view.ui.study.is_some());
+    part.map(|part| part.card(context))
 }

@@ -1,9 +1,14 @@
 //! Applies changes to the run: a new scenario, script actions, and the choice of a system.
 
+pub(super) mod fields;
+pub(super) mod injection;
+pub(super) mod no_effect;
+pub(super) mod switch_system;
+
 use super::App;
 use super::later::Editing;
+use crate::action::{Action, Change, Look, Outside};
 use crate::edit::setup::{check, describe, orders};
-use crate::page::actions::{Action, Change, Look, Outside};
 use crate::scene::cut;
 use crate::ui::Notice;
 use quorumscope_core::engine::base::problem::Problem;

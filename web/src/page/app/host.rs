@@ -1,11 +1,15 @@
 //! The connection to a host page that embeds this one in a frame.
 
+pub(super) mod channel;
+pub(super) mod keys;
+pub(super) mod page;
+
 use super::App;
-use super::host_page::HostPage;
 use super::later::Host;
 use crate::address::options::Options;
-use crate::page::view::View;
 use crate::ui::Notice;
+use crate::view::View;
+use page::HostPage;
 use yew::html::Scope;
 
 /// The implementation of [`Host`].

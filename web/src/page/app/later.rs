@@ -6,16 +6,16 @@
 pub(super) mod slots;
 
 use super::App;
-use super::host_page::HostPage;
+use super::host::page::HostPage;
+use crate::action::Action;
 use crate::address::Asked;
 use crate::address::options::Options;
+use crate::components::PageContext;
 use crate::geometry::Point;
-use crate::page::actions::Action;
-use crate::page::view::View;
-use crate::rooms::Room;
 use crate::scene::Scene;
 use crate::scene::spacetime::{Sources, Window};
 use crate::ui::Notice;
+use crate::view::View;
 use crate::words::narration::caption::Broken;
 use quorumscope_core::analysis::chart::Plot;
 use quorumscope_core::engine::scenario::Scenario;
@@ -101,27 +101,27 @@ pub(super) trait Analysis: Sync {
 /// Renders the components that the first screen does not need.
 pub(super) trait Panels: Sync {
     /// The side panel.
-    fn side(&self, room: &Room) -> Html;
+    fn side(&self, context: &PageContext) -> Html;
     /// The suggested next step, for layouts without a side panel.
-    fn next_step(&self, room: &Room) -> Html;
+    fn next_step(&self, context: &PageContext) -> Html;
     /// The dialogs.
-    fn dialogs(&self, room: &Room) -> Html;
+    fn dialogs(&self, context: &PageContext) -> Html;
     /// The replica logs: their paging controls, then their table.
-    fn ledger(&self, room: &Room) -> (Html, Html);
+    fn ledger(&self, context: &PageContext) -> (Html, Html);
     /// The text of the open chart, and its handler of arrow keys.
-    fn chart(&self, room: &Room) -> (Html, Callback<KeyboardEvent>);
+    fn chart(&self, context: &PageContext) -> (Html, Callback<KeyboardEvent>);
     /// The tour's explanation, or the prompt of a Byzantine node that the user plays.
-    fn prompt(&self, room: &Room) -> Html;
+    fn prompt(&self, context: &PageContext) -> Html;
     /// The stage of the comparison run.
-    fn comparison(&self, room: &Room, canvas: &NodeRef) -> Html;
+    fn comparison(&self, context: &PageContext, canvas: &NodeRef) -> Html;
     /// The buttons that compare the run with another.
-    fn compare_buttons(&self, room: &Room) -> Html;
+    fn compare_buttons(&self, context: &PageContext) -> Html;
     /// The context menu of the selection.
-    fn menu(&self, room: &Room) -> Html;
+    fn menu(&self, context: &PageContext) -> Html;
     /// The line under the stage: hints, the selection and property violations.
-    fn status_line(&self, room: &Room) -> Html;
+    fn status_line(&self, context: &PageContext) -> Html;
     /// The script's actions on the scrubber.
-    fn script_actions(&self, room: &Room) -> Html;
+    fn script_actions(&self, context: &PageContext) -> Html;
 }
 
 /// The connection to the page that embeds this one.

@@ -2,12 +2,12 @@
 //! run ends with the trace hash that its link carries.
 
 use super::App;
-use super::beside::pairing;
+use super::analysis::comparison::pairing;
 use super::later::Links;
+use crate::action::{Outside, Travel};
 use crate::address::share::{Choice, link};
 use crate::address::{self, Asked, link_view};
 use crate::browser::window;
-use crate::page::actions::{Outside, Travel};
 use crate::run::trail::Trail;
 use crate::ui::Notice;
 use quorumscope_core::analysis::preset::Preset;

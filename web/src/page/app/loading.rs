@@ -2,9 +2,9 @@
 
 use super::later::{self, Later};
 use super::{App, analysis, charts, course, editing, host, links, panels};
+use crate::action::{Action, Change, Look, Outside};
 use crate::browser::language;
-use crate::page::actions::{Action, Change, Look, Outside};
-use crate::page::parts;
+use crate::browser::parts;
 use crate::study::Learn;
 use crate::ui::Notice;
 use quorumscope_core::systems::{self, Absent};

@@ -2,10 +2,11 @@
 
 use super::course;
 use super::later::Panels;
-use crate::rooms::{
-    Room, beside, caption, charts, files, futures, help, ledger, menu, puppet, ring, search, share,
-    side, systems, transport, welcome,
-};
+use crate::components::PageContext;
+use crate::components::dialogs::{files, help, search, share, systems};
+use crate::components::layout::side_panel;
+use crate::components::panels::{charts, comparison, ledger, what_if};
+use crate::components::stage::{byzantine_prompt, caption, menu, ring, transport, welcome};
 use crate::ui::Dialog;
 use yew::prelude::*;
 
@@ -13,66 +14,66 @@ use yew::prelude::*;
 pub(super) struct PanelRenderer;
 
 impl Panels for PanelRenderer {
-    fn side(&self, room: &Room) -> Html {
-        side::side(room, course::card(room))
+    fn side(&self, context: &PageContext) -> Html {
+        side_panel::side_panel(context, course::card(context))
     }
 
-    fn next_step(&self, room: &Room) -> Html {
-        if let Some(card) = course::card(room) {
+    fn next_step(&self, context: &PageContext) -> Html {
+        if let Some(card) = course::card(context) {
             return html! { <div class="next here">{ card }</div> };
         }
-        html! { <div class="next here" hidden={side::untold(room)}>{ side::next(room) }</div> }
+        html! { <div class="next here" hidden={side_panel::untold(context)}>{ side_panel::next(context) }</div> }
     }
 
-    fn dialogs(&self, room: &Room) -> Html {
-        let may = |dialog| room.view.ui.may_open(dialog);
+    fn dialogs(&self, context: &PageContext) -> Html {
+        let may = |dialog| context.view.ui.may_open(dialog);
         html! {
             <>
-                <help::Help ..room.clone() />
-                <search::Search ..room.clone() />
-                if may(Dialog::Share) { <share::Share ..room.clone() /> }
-                if may(Dialog::Files) { <files::Files ..room.clone() /> }
-                if may(Dialog::Systems) { <systems::Systems ..room.clone() /> }
+                <help::Help ..context.clone() />
+                <search::Search ..context.clone() />
+                if may(Dialog::Share) { <share::Share ..context.clone() /> }
+                if may(Dialog::Files) { <files::Files ..context.clone() /> }
+                if may(Dialog::Systems) { <systems::Systems ..context.clone() /> }
             </>
         }
     }
 
-    fn ledger(&self, room: &Room) -> (Html, Html) {
-        (ledger::leaves(room), ledger::ledger(room))
+    fn ledger(&self, context: &PageContext) -> (Html, Html) {
+        (ledger::leaves(context), ledger::ledger(context))
     }
 
-    fn chart(&self, room: &Room) -> (Html, Callback<KeyboardEvent>) {
-        (charts::words(room), charts::keys(room))
+    fn chart(&self, context: &PageContext) -> (Html, Callback<KeyboardEvent>) {
+        (charts::words(context), charts::keys(context))
     }
 
-    fn prompt(&self, room: &Room) -> Html {
-        html! { <>{ welcome::reason(room) }<puppet::Puppet ..room.clone() /></> }
+    fn prompt(&self, context: &PageContext) -> Html {
+        html! { <>{ welcome::reason(context) }<byzantine_prompt::ByzantinePrompt ..context.clone() /></> }
     }
 
-    fn comparison(&self, room: &Room, canvas: &NodeRef) -> Html {
-        beside::stage(room, canvas)
+    fn comparison(&self, context: &PageContext, canvas: &NodeRef) -> Html {
+        comparison::stage(context, canvas)
     }
 
-    fn compare_buttons(&self, room: &Room) -> Html {
-        html! { <>{ futures::ways(room) }{ beside::button(room) }</> }
+    fn compare_buttons(&self, context: &PageContext) -> Html {
+        html! { <>{ what_if::ways(context) }{ comparison::button(context) }</> }
     }
 
-    fn menu(&self, room: &Room) -> Html {
-        html! { <>{ beside::below(room) }<menu::Menu ..room.clone() /></> }
+    fn menu(&self, context: &PageContext) -> Html {
+        html! { <>{ comparison::below(context) }<menu::Menu ..context.clone() /></> }
     }
 
-    fn status_line(&self, room: &Room) -> Html {
+    fn status_line(&self, context: &PageContext) -> Html {
         html! {
             <>
-                { caption::hint(room) }
-                { transport::bubble::bubble(room) }
-                { menu::chip(room) }
-                { ring::scar::scar(room) }
+                { caption::hint(context) }
+                { transport::preview::preview(context) }
+                { menu::chip(context) }
+                { ring::violation::violation(context) }
             </>
         }
     }
 
-    fn script_actions(&self, room: &Room) -> Html {
-        html! { <transport::orders::Orders ..room.clone() /> }
+    fn script_actions(&self, context: &PageContext) -> Html {
+        html! { <transport::script_actions::ScriptActions ..context.clone() /> }
     }
 }

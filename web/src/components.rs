@@ -1,0 +1,31 @@
+//! The visible regions of the page. A component reads the `View` and emits `Action`s.
+//!
+//! `layout` arranges the other components. Those import only `widgets`, and not each other.
+
+pub mod dialogs;
+pub mod layout;
+pub mod panels;
+pub mod stage;
+pub mod widgets;
+
+use crate::action::Action;
+use crate::view::View;
+use std::rc::Rc;
+use yew::prelude::*;
+
+/// What every component receives.
+#[derive(Clone, Debug, PartialEq, Properties)]
+pub struct PageContext {
+    /// The state to show.
+    pub view: Rc<View>,
+    /// Dispatches an action.
+    pub act: Callback<Action>,
+}
+
+impl PageContext {
+    /// A callback that does this whenever it is called.
+    pub(crate) fn on<E: 'static>(&self, action: impl Into<Action>) -> Callback<E> {
+        let (act, action) = (self.act.clone(), action.into());
+        Callback::from(move |_| act.emit(action.clone()))
+    }
+}

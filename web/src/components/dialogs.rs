@@ -1,0 +1,7 @@
+//! The modal dialogs.
+
+pub mod files;
+pub mod help;
+pub mod search;
+pub mod share;
+pub mod systems;

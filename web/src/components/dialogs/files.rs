@@ -1,0 +1,334 @@
+//! The files dialog: export and import of runs.
+
+mod load;
+
+mod save;
+
+mod names;
+
+use crate::action::Look;
+use crate::browser::files;
+use crate::components::PageContext;
+use crate::components::widgets::dialog::{closed, copying, mend_first, show};
+use crate::components::widgets::{Choice, NumberField};
+use crate::run::request::meant;
+use crate::ui::Dialog;
+use quorumscope_core::engine::base::time::{Span, Time};
+use quorumscope_core::export::Stretch;
+use quorumscope_core::{t, text};
+use save::{Made, WAYS, Way};
+use std::cell::{Cell, RefCell};
+use std::rc::Rc;
+use wasm_bindgen_futures::spawn_local;
+use web_sys::{HtmlInputElement, HtmlTextAreaElement};
+use yew::prelude::*;
+
+/// Whether what is being made was given up: each job has a word of its own for that, so that the next
+/// one does not take it back.
+type Stop = Rc<RefCell<Rc<Cell<bool>>>>;
+
+/// What is being made, or how that went.
+#[derive(Clone, PartialEq)]
+enum Job {
+    Idle,
+    Making(&'static str, f64),
+    Done(Rc<Made>),
+    Refused(String),
+}
+
+/// The dialog of files, and the page's ears for what is dropped or pasted on it.
+#[component]
+pub fn Files(context: &PageContext) -> Html {
+    let dialog = use_node_ref();
+    let job = use_state(|| Job::Idle);
+    let stop: Stop = use_mut_ref(Rc::default);
+    let chosen = use_state(|| None::<(f64, f64)>);
+    let open = context.view.ui.dialog == Some(Dialog::Files);
+    {
+        let (dialog, job, stop) = (dialog.clone(), job.clone(), Rc::clone(&stop));
+        use_effect_with(open, move |open| {
+            show(&dialog, *open);
+            if !open {
+                stop.borrow().set(true);
+                if let Job::Done(made) = &*job
+                    && made.printed
+                {
+                    spawn_local(async { drop(files::call("take_down", &[]).await) });
+                }
+                job.set(Job::Idle);
+            }
+        });
+    }
+    let latest = use_mut_ref(|| context.clone());
+    latest.replace(context.clone());
+    use_effect_with((), move |()| load::listen(&latest));
+    let pack = use_state(|| false);
+    let tick = {
+        let pack = pack.clone();
+        Callback::from(move |_: Event| pack.set(!*pack))
+    };
+    let other = use_state(|| false);
+    let saved = &saved(context, *other);
+    let whole = whole(saved);
+    let (from, to) = chosen.unwrap_or(whole);
+    let stretch = Stretch {
+        from: instant(from),
+        to: instant(to),
+    };
+    let busy = matches!(*job, Job::Making(..));
+    let card = |way: &'static Way| {
+        let refused = job.clone();
+        let refuse = Callback::from(move |why| refused.set(Job::Refused(why)));
+        let of = if way.is_on_screen() { context } else { saved };
+        let make = making(of, way, (stretch, *pack), &job, &stop);
+        let onclick = mend_first(&dialog, refuse, make);
+        html! {
+            <button key={way.name} type="button" class="card" disabled={busy} {onclick}><b>{ t(way.title) }</b><span>{ t(way.says) }</span></button>
+        }
+    };
+    let group = |title: &'static str, ways: &'static [Way]| {
+        let charts = !saved.view.charts().is_empty();
+        // The chart that is open is this run's.
+        let open = Rc::ptr_eq(&saved.view, &context.view);
+        let fits =
+            |way: &&Way| !way.name.starts_with("chart") || charts && (open || !way.is_on_screen());
+        html! { <section key={title}><h3>{ t(title) }</h3><div class="cards">{ for ways.iter().filter(fits).map(card) }</div></section> }
+    };
+    html! {
+        <dialog ref={dialog.clone()} class="files" aria-labelledby="files-title" onclose={closed(context, open)}>
+            <h2 id="files-title" tabindex="-1">{ t!("Files") }</h2>
+            { incoming(context) }
+            <h3>{ t!("Time range to save") }</h3>
+            { which(context, &other) }
+            { span(saved, (from, to), whole, &chosen) }
+            <label class="box" hidden={!files::can_pack()}><input type="checkbox" checked={*pack} onchange={tick} />{ t!("Compress text files with gzip (this page can open them)") }</label>
+            <div class="offers">{ for WAYS.iter().filter(|_| open).map(|(title, ways)| group(title, ways)) }</div>
+            { outcome(&job, &stop) }
+            <p class="end"><button type="button" class="button" onclick={context.on(Look::Show(None))}>{ t!("Close") }</button></p>
+        </dialog>
+    }
+}
+
+/// The run of which files are made: this one, or the other one beside it.
+fn saved(context: &PageContext, other: bool) -> PageContext {
+    let other = other.then(|| context.view.other()).flatten();
+    PageContext {
+        view: other.map_or_else(|| Rc::clone(&context.view), Rc::new),
+        act: context.act.clone(),
+    }
+}
+
+/// The choice between the two, where there are two.
+fn which(context: &PageContext, other: &UseStateHandle<bool>) -> Option<Html> {
+    let title = context.view.beside.as_ref()?.title.clone();
+    let options: [(AttrValue, AttrValue); 2] = [
+        ("this".into(), t!("This run").into()),
+        ("other".into(), title.into()),
+    ];
+    let value = options[usize::from(**other)].0.clone();
+    let other = other.clone();
+    let change = Callback::from(move |chosen: String| other.set(chosen == "other"));
+    let hint = t!("Images and animations of the stage show both runs.");
+    Some(
+        html! { <Choice id="saved-run" label={t!("Diagrams and data of")} options={Rc::from(options.as_slice())} {value} {hint} {change} /> },
+    )
+}
+
+/// From the start to the end, as far as that is known, in milliseconds.
+fn whole(context: &PageContext) -> (f64, f64) {
+    let clock = &context.view.clock;
+    let end = if clock.complete {
+        clock.horizon
+    } else {
+        context.view.scenario.until
+    };
+    (0.0, end.ms())
+}
+
+fn instant(ms: f64) -> Time {
+    Time::ZERO + Span::try_from_ms(ms).unwrap_or(Span::ZERO)
+}
+
+/// The request that is selected, or the latest: its name, and the stretch in which it was served.
+fn this_request(context: &PageContext, end: f64) -> Option<(String, (f64, f64))> {
+    let view = &context.view;
+    let (focus, now) = (view.selection(), view.present.now);
+    let asked = view.reader.event_log(|run| meant(run, &focus, now))?;
+    let answered = asked.answered.map(|(at, _)| at);
+    let done = answered.or(asked.failed.map(|(at, _)| at));
+    let to = done.map_or(end, Time::ms);
+    Some((asked.op.to_string(), (asked.at.ms(), to)))
+}
+
+/// The fields of the stretch, and three ways to fill them.
+fn span(
+    context: &PageContext,
+    (from, to): (f64, f64),
+    whole: (f64, f64),
+    chosen: &UseStateHandle<Option<(f64, f64)>>,
+) -> Html {
+    let set = |value: Option<(f64, f64)>| {
+        let chosen = chosen.clone();
+        Callback::from(move |_: MouseEvent| chosen.set(value))
+    };
+    let window = context.view.ui.window.at(context.view.present.now);
+    let tenths = |micros: f64| (micros / 100.0).round() / 10.0;
+    let seen = (
+        tenths(window.from),
+        tenths(window.from + window.span).min(whole.1),
+    );
+    let request = this_request(context, whole.1);
+    let (name, served) = request.unzip();
+    let this = match name {
+        Some(name) => t!("This request: {name}", name),
+        None => t!("This request").into(),
+    };
+    let most = context.view.scenario.until.ms();
+    let change = |edit: fn((f64, f64), f64) -> (f64, f64)| {
+        let chosen = chosen.clone();
+        Callback::from(move |ms| chosen.set(Some(edit((from, to), ms))))
+    };
+    html! {
+        <div class="stretch">
+            <NumberField id="span-from" label={t!("From")} value={from} min={0.0} max={most} step={0.001} unit="ms" change={change(|(_, to), ms| (ms, to))} />
+            <NumberField id="span-to" label={t!("Until")} value={to} min={0.0} max={most} step={0.001} unit="ms" change={change(|(from, _), ms| (from, ms))} />
+            <button type="button" class="button" onclick={set(None)}>{ t!("Whole run") }</button>
+            <button type="button" class="button" disabled={served.is_none()} onclick={set(served)}>{ this }</button>
+            <button type="button" class="button" disabled={seen.0 >= seen.1} onclick={set(Some(seen))}>{ t!("Visible in the diagram") }</button>
+        </div>
+    }
+}
+
+/// Makes a file, hands it over, and says how that went.
+fn making(
+    context: &PageContext,
+    way: &'static Way,
+    (stretch, pack): (Stretch, bool),
+    job: &UseStateHandle<Job>,
+    stop: &Stop,
+) -> Callback<MouseEvent> {
+    let (context, job, stop) = (context.clone(), job.clone(), Rc::clone(stop));
+    Callback::from(move |_| {
+        let own = Rc::new(Cell::new(false));
+        stop.replace(Rc::clone(&own));
+        job.set(Job::Making(way.title, 0.0));
+        let (context, job) = (context.clone(), job.clone());
+        spawn_local(async move {
+            let (told, stopped) = (job.clone(), Rc::clone(&own));
+            let progress = Rc::new(move |part: f64| {
+                if !stopped.get() {
+                    told.set(Job::Making(way.title, part));
+                }
+                !stopped.get()
+            });
+            let made = save::make(&context, way, stretch, pack, progress).await;
+            if own.get() {
+                // Whoever gave it up was told, and may have begun another one since.
+                return;
+            }
+            job.set(match made {
+                Ok(made) => Job::Done(Rc::new(made)),
+                Err(why) => Job::Refused(format!("{}: {why}", t(way.title))),
+            });
+        });
+    })
+}
+
+/// How it went; where a download may be refused, the file itself.
+fn outcome(job: &UseStateHandle<Job>, stop: &Stop) -> Html {
+    let says = match &**job {
+        Job::Idle => String::new(),
+        Job::Making(title, part) if *part > 0.0 => format!("{}: {:.0} %", t(title), part * 100.0),
+        Job::Making(title, _) => t!("{title}: working…", title),
+        Job::Done(made) => made.says(),
+        Job::Refused(why) => why.clone(),
+    };
+    let making = matches!(**job, Job::Making(..));
+    let refused = matches!(**job, Job::Refused(_));
+    let give_up = {
+        let (job, stop) = (job.clone(), Rc::clone(stop));
+        Callback::from(move |_: MouseEvent| {
+            stop.borrow().set(true);
+            job.set(Job::Idle);
+        })
+    };
+    let here = match &**job {
+        Job::Done(made) if !made.kept => html! { <Inline {made} /> },
+        _ => html! { <div hidden=true></div> },
+    };
+    html! {
+        <div class={classes!("outcome", refused.then_some("bad"))} hidden={**job == Job::Idle}>
+            <p role="status">{ says }</p>
+            <button type="button" class="button" hidden={!making} onclick={give_up}>{ t!("Cancel") }</button>
+            { here }
+        </div>
+    }
+}
+
+/// A file that is shown.
+#[derive(Clone, PartialEq, Properties)]
+struct InlineProps {
+    made: Rc<Made>,
+}
+
+/// A file shown in the page, to copy or to save by hand.
+#[component]
+fn Inline(props: &InlineProps) -> Html {
+    let (field, said) = (use_node_ref(), use_state(String::new));
+    let made = &props.made;
+    let onclick = copying(text!("The file"), &field, &said);
+    let url = made.url.clone();
+    html! {
+        <div class="inline">
+            <textarea ref={field} readonly=true rows="6" aria-label={made.name.clone()} hidden={made.text.is_none()} value={made.text.clone().unwrap_or_default()} />
+            <img src={url.clone()} alt={made.name.clone()} hidden={!made.mime.starts_with("image/")} />
+            <div class="menu">
+                <button type="button" class="button" hidden={made.text.is_none()} {onclick}>{ t!("Copy") }</button>
+                <a class="button" href={url} target="_blank" rel="noopener">{ t!("Open in a new tab") }</a>
+            </div>
+            <p role="status">{ (*said).clone() }</p>
+        </div>
+    }
+}
+
+/// The way in: a file, a link or a document.
+fn incoming(context: &PageContext) -> Html {
+    let field = NodeRef::default();
+    let onchange = {
+        let context = context.clone();
+        Callback::from(move |event: Event| {
+            let input: HtmlInputElement = event.target_unchecked_into();
+            if let Some(file) = input.files().and_then(|files| files.get(0)) {
+                load::file(context.clone(), file);
+            }
+            // The same file can be chosen again.
+            input.set_value("");
+        })
+    };
+    let onclick = {
+        let (context, field) = (context.clone(), field.clone());
+        Callback::from(move |_: MouseEvent| {
+            if let Some(area) = field.cast::<HtmlTextAreaElement>() {
+                load::text(
+                    context.clone(),
+                    text!("The pasted text").into(),
+                    area.value(),
+                );
+            }
+        })
+    };
+    html! {
+        <section class="incoming" aria-label={t!("Open a run")} hidden={context.view.ui.locked}>
+            <h3>{ t!("Open a scenario, a recorded run or a link") }</h3>
+            <div class="menu">
+                <label class="button strong" for="file-in">{ t!("Choose a file…") }<input id="file-in" class="visually-hidden" type="file" accept=".json,.jsonl,.gz,.txt,application/json" {onchange} /></label>
+                <span class="hint">{ t!("or drop one anywhere on the page, or paste with Ctrl+V") }</span>
+            </div>
+            <details>
+                <summary>{ t!("Paste it here") }</summary>
+                <textarea ref={field} rows="3" aria-label={t!("A scenario as JSON, a recorded run or a link")} spellcheck="false" />
+                <button type="button" class="button" {onclick}>{ t!("Open") }</button>
+            </details>
+        </section>
+    }
+}

@@ -1,0 +1,91 @@
+//! What files are called: of which run they are, what they show, and when.
+
+use crate::edit::setup::traitors;
+use crate::view::View;
+use quorumscope_core::engine::base::time::Time;
+use quorumscope_core::engine::scenario::Scenario;
+use quorumscope_core::export::Stretch;
+
+/// The name of a file of this kind about this stretch, without its ending.
+pub(super) fn of(view: &View, kind: &str, stretch: Stretch) -> String {
+    let run = match view.preset {
+        Some(preset) => preset.name.to_owned(),
+        None => plain(&format!(
+            "{} {}",
+            view.scenario.spec.name,
+            cast(&view.scenario)
+        )),
+    };
+    let name = view.end.map(|end| format!("-run-{:08x}", end >> 32));
+    let what = holds(kind);
+    let when = when(view, what, stretch);
+    format!("quorumscope-{run}-{what}{when}{}", name.unwrap_or_default())
+}
+
+/// Who takes part, in English whatever the page speaks: files of one run are called alike.
+fn cast(scenario: &Scenario) -> String {
+    let serving = scenario.cast.parts().filter(|(role, _)| role.serves);
+    let mut all: Vec<(usize, &str, &str)> = serving
+        .map(|(role, nodes)| (nodes.len(), role.name, role.plural))
+        .collect();
+    all.push((traitors(scenario).len(), "traitor", "traitors"));
+    all.retain(|(count, ..)| *count > 0);
+    let counted = all.into_iter().map(|(count, one, many)| match count {
+        1 => format!("1 {one}"),
+        _ => format!("{count} {many}"),
+    });
+    counted.collect::<Vec<_>>().join(" ")
+}
+
+/// What a kind of file holds.
+fn holds(kind: &str) -> &str {
+    match kind.split('-').next().unwrap_or_default() {
+        "diagram" | "svg" | "tikz" => "space-time",
+        "mermaid" => "sequence",
+        "gif" => "film",
+        says => says,
+    }
+}
+
+/// The instant or the stretch that is shown; nothing for a whole run.
+fn when(view: &View, what: &str, stretch: Stretch) -> String {
+    let end = match view.clock.complete {
+        true => view.clock.horizon,
+        false => view.scenario.until,
+    };
+    match what {
+        "scenario" => String::new(),
+        "stage" | "chart" => format!("-at-{}", ms(view.present.now)),
+        _ if stretch.from == Time::ZERO && stretch.to >= end => String::new(),
+        _ => format!("-{}-to-{}", ms(stretch.from), ms(stretch.to)),
+    }
+}
+
+/// An instant as a name can have it.
+fn ms(at: Time) -> String {
+    format!("{:.0}ms", at.ms())
+}
+
+/// A text in letters and digits that every system of files takes.
+fn plain(text: &str) -> String {
+    let words = text.split(|letter: char| !letter.is_ascii_alphanumeric());
+    let words: Vec<String> = words
+        .filter(|word| !word.is_empty())
+        .map(str::to_ascii_lowercase)
+        .collect();
+    words.join("-")
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn any_text_is_a_name() {
+        assert_eq!(
+            plain("Run f42d · 4 replicas, 1 traitor"),
+            "run-f42d-4-replicas-1-traitor"
+        );
+        assert_eq!(ms(Time(12_300)), "12ms");
+    }
+}

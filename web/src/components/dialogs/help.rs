@@ -1,0 +1,105 @@
+//! Help: what runs here, what each mark means, and the keys.
+
+mod marks;
+
+use crate::action::Look;
+use crate::browser::icons::kind_sign;
+use crate::components::PageContext;
+use crate::components::widgets::dialog::{closed, show};
+use crate::components::widgets::glossed;
+use crate::ui::Dialog;
+use quorumscope_core::engine::model::protocol::Kind;
+use quorumscope_core::{t, text};
+use yew::prelude::*;
+
+const KEYS: [(&str, &str); 19] = [
+    (text!("Space or K"), text!("Play, pause")),
+    ("→ ←", text!("Next, previous event")),
+    (". ,", text!("Next, previous phase")),
+    ("] [", text!("Next, previous decision")),
+    (
+        "n N",
+        text!("Next, previous turning point, such as the start or end of a fault"),
+    ),
+    ("L J", text!("Ten events forward, back")),
+    ("> <", text!("Faster, slower")),
+    ("E", text!("Pace playback by events or by time")),
+    ("0 … 9", text!("Jump to 0 % … 90 % of the run")),
+    ("Home End", text!("Start, end")),
+    ("R", text!("Restart")),
+    ("I O X", text!("Loop from here, to here; stop looping")),
+    (
+        "Shift → ←, + −",
+        text!("Diagram: later, earlier; zoom in, out"),
+    ),
+    ("Z Y", text!("Undo, redo")),
+    ("M", text!("Actions for the selection")),
+    (text!("/ or Ctrl+K"), text!("Search and glossary")),
+    ("S", text!("Share")),
+    ("D", text!("Files: save, open")),
+    (
+        "Esc",
+        text!("Clear the selection, leave the Partition tool"),
+    ),
+];
+
+/// The help dialog.
+#[component]
+pub fn Help(context: &PageContext) -> Html {
+    let dialog = use_node_ref();
+    let open = context.view.ui.dialog == Some(Dialog::Help);
+    {
+        let dialog = dialog.clone();
+        use_effect_with(open, move |open| show(&dialog, *open));
+    }
+    // Nobody reads it while it is shut, and time may run below it.
+    let pages = use_memo(
+        (open, context.view.ui.theme, context.view.scenario.spec.name),
+        |(open, ..)| open.then(|| pages(context)),
+    );
+    let letters = context.view.ui.letters;
+    html! {
+        <dialog ref={dialog} class="help" aria-labelledby="help-title" onclose={closed(context, open)}>
+            <h2 id="help-title" tabindex="-1">{ t!("Help") }</h2>
+            { (*pages).clone() }
+            <h3>{ t!("Keyboard") }</h3>
+            <dl class="keys">{ for KEYS.iter().filter(|_| open).map(|(key, says)| html! { <><dt><kbd>{ t(key) }</kbd></dt><dd>{ t(says) }</dd></> }) }</dl>
+            <div class="field check" style="margin-top: var(--s3)">
+                <input id="letters" type="checkbox" checked={letters} onchange={context.on::<Event>(Look::Letters(!letters))} />
+                <label for="letters">{ t!("Use single-key shortcuts") }</label>
+            </div>
+            <p class="end"><button type="button" class="button strong" onclick={context.on(Look::Show(None))}>{ t!("Close") }</button></p>
+        </dialog>
+    }
+}
+
+/// What runs here, and what each mark means.
+fn pages(context: &PageContext) -> Html {
+    html! { <>{ about(context) }{ marks::marks(context) }</> }
+}
+
+/// The system that runs: what it is, and what its messages say, in the order in which a request meets them.
+fn about(context: &PageContext) -> Html {
+    let spec = context.view.scenario.spec;
+    let (path, others): (Vec<_>, Vec<_>) = (0u8..)
+        .zip(spec.kinds)
+        .partition(|(_, kind)| spec.path.contains(&kind.name));
+    html! {
+        <>
+            <p class="lead">{ t!("This is a deterministic simulation: everything you see is computed from the scenario in the \
+                URL. Pause, step back or change anything, and the rest of the run is recomputed.") }</p>
+            <h3>{ t(spec.title) }</h3>
+            <p>{ glossed(t(spec.says)) }{ " " }<cite>{ t(spec.source) }</cite></p>
+            <p>{ t!("The main message types:") }</p>
+            { kinds(&path) }
+            <details hidden={others.is_empty()}><summary>{ t!("Other messages") }</summary>{ kinds(&others) }</details>
+        </>
+    }
+}
+
+fn kinds(kinds: &[(u8, &Kind)]) -> Html {
+    let one = |(index, kind): &(u8, &Kind)| {
+        html! { <><dt>{ kind_sign(*index, kind.letter) }{ t(kind.title) }</dt><dd>{ t(kind.story) }</dd></> }
+    };
+    html! { <dl class="kinds">{ for kinds.iter().map(one) }</dl> }
+}

@@ -1,0 +1,75 @@
+//! Every mark of the page with what it means, as it is drawn.
+
+use crate::browser::icons::tick_shape;
+use crate::browser::image;
+use crate::components::PageContext;
+use crate::run::marks::TICKS;
+use crate::scene::legend::{self, Entry, SIZE};
+use quorumscope_core::{t, text};
+use yew::prelude::*;
+
+/// The marks of a vote in the ledger, by their class.
+const VOTES: [(&str, &str); 3] = [
+    (
+        "first",
+        text!("node 2 voted for or acknowledged the first value in this column"),
+    ),
+    ("second", text!("the same, for a second value")),
+    ("other", text!("the same, for any further value")),
+];
+
+/// All marks, picture by picture.
+pub(super) fn marks(context: &PageContext) -> Html {
+    let present = &context.view.present;
+    let votes = present.spec.quorums.is_some();
+    html! {
+        <>
+            <h3>{ t!("On the stage: cards") }</h3>
+            { drawn(&legend::cards()) }
+            <h3>{ t!("On the stage: nodes as dots, where cards do not fit") }</h3>
+            { drawn(&legend::nodes(present)) }
+            <h3>{ t!("On the stage: messages and links") }</h3>
+            { drawn(&legend::ways(present)) }
+            <h3>{ t!("In the space-time diagram") }</h3>
+            <p>{ t!("Each node has a line, and time runs to the right. A message is an arrow from its sender's \
+                line to its recipient's; a cross marks where it was lost. The vertical line is the current \
+                time.") }</p>
+            { drawn(&legend::signs(present.spec)) }
+            <h3>{ t!("On the timeline") }</h3>
+            <dl class="marks">{ for TICKS.iter().map(|(class, says)| html! { <div><dt>{ tick(class) }</dt><dd>{ t(says) }</dd></div> }) }</dl>
+            <div hidden={!votes}>
+                <h3>{ t!("In the replica logs") }</h3>
+                <dl class="marks">{ for VOTES.iter().map(|(class, says)| html! { <div><dt><i class={classes!("mark", *class)}>{ "2" }</i></dt><dd>{ t(says) }</dd></div> }) }</dl>
+            </div>
+        </>
+    }
+}
+
+/// Marks of a picture in a list.
+fn drawn(entries: &[Entry]) -> Html {
+    let (width, height) = (SIZE.0.to_string(), SIZE.1.to_string());
+    let one = |entry: &Entry| {
+        let src = image::address(&entry.picture, SIZE);
+        html! { <div><dt><img {src} alt="" width={width.clone()} height={height.clone()} /></dt><dd>{ &entry.says }</dd></div> }
+    };
+    html! { <dl class="marks">{ for entries.iter().map(one) }</dl> }
+}
+
+fn tick(class: &'static str) -> Html {
+    html! {
+        <svg class="scrub" viewBox="-10 0 20 34" width="20" height="34" aria-hidden="true"><path class={classes!("tick", class)} d={tick_shape(class)} /></svg>
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn each_tick_has_a_shape_of_its_own() {
+        let mut shapes = TICKS.map(|(class, _)| tick_shape(class)).to_vec();
+        shapes.sort_unstable();
+        shapes.dedup();
+        assert_eq!(shapes.len(), TICKS.len());
+    }
+}

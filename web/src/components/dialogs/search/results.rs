@@ -1,0 +1,207 @@
+//! The results of a search, and what opening each of them does.
+
+use crate::action::{Action, Change, Look};
+use crate::browser::parts;
+use crate::browser::window;
+use crate::study::{Learn, Spot};
+use crate::ui::{Notice, Panel, Place};
+use gloo_timers::callback::Timeout;
+use quorumscope_core::course::chapters;
+use quorumscope_core::course::glossary::{TOPICS, Term};
+use quorumscope_core::course::search::{self, Entry, Match};
+use quorumscope_core::systems::presets;
+use quorumscope_core::{systems, t};
+use std::rc::Rc;
+use wasm_bindgen::JsCast;
+use wasm_bindgen_futures::spawn_local;
+use web_sys::HtmlElement;
+use yew::prelude::*;
+
+/// No more results are listed.
+const MOST: usize = 30;
+/// How often, and after how many milliseconds each, a setting's field is offered the focus.
+const FOCUS_TRIES: u8 = 40;
+const FOCUS_MS: u32 = 50;
+
+/// What the results depend on. The run's view is not part of it: that changes while time passes.
+#[derive(Clone, PartialEq, Properties)]
+pub(super) struct Props {
+    pub(super) query: String,
+    /// How many systems are loaded: each adds presets and settings.
+    pub(super) loaded: usize,
+    /// The system on the stage.
+    pub(super) system: &'static str,
+    pub(super) in_course: bool,
+    /// Whether the run may not be changed; only definitions are listed then.
+    pub(super) locked: bool,
+    pub(super) ask: Callback<String>,
+    pub(super) act: Callback<Action>,
+}
+
+#[component]
+pub(super) fn Results(props: &Props) -> Html {
+    let query = props.query.trim();
+    if query.is_empty() {
+        return glossary(props);
+    }
+    let mut found = search::find(query);
+    found.retain(|(entry, _)| !props.locked || matches!(entry, Entry::Term(_)));
+    let count = found.len();
+    let (says, quiet) = match found.first() {
+        None => (
+            t!(
+                "No match for “{query}”. Quorumscope does not cover it under that name.",
+                query
+            ),
+            false,
+        ),
+        Some((_, Match::Mention)) => (
+            t!(
+                "“{query}” is not in the glossary. These results only mention it.",
+                query
+            ),
+            false,
+        ),
+        Some((_, Match::Typo | Match::Similar)) => (
+            t!(
+                "No exact match for “{query}”. These names are similar.",
+                query
+            ),
+            false,
+        ),
+        Some(_) => (t!("{count:One result|# results}", count), true),
+    };
+    html! {
+        <div class="found" tabindex="-1">
+            <p role="status" class={if quiet { "visually-hidden" } else { "lead" }}>{ says }</p>
+            <ul>{ for found.iter().take(MOST).map(|(entry, _)| result(props, *entry)) }</ul>
+        </div>
+    }
+}
+
+/// All terms by topic.
+fn glossary(props: &Props) -> Html {
+    let term = |term: &'static Term| {
+        html! { <li><button type="button" class="button" onclick={props.ask.reform(|_| t(term.name).into())}>{ t(term.name) }</button></li> }
+    };
+    let topic = |(title, terms): &(&'static str, &'static [Term])| {
+        html! { <><h3>{ t(title) }</h3><ul class="index">{ for terms.iter().map(term) }</ul></> }
+    };
+    html! { <div class="found"><h2>{ t!("Glossary") }</h2>{ for TOPICS.iter().map(topic) }</div> }
+}
+
+fn result(props: &Props, entry: Entry) -> Html {
+    let (title, text) = entry.texts();
+    let (kind, does) = match entry {
+        Entry::Term(term) => return definition(props, term),
+        Entry::System(_) => (t!("System").into(), t!("Run the system")),
+        Entry::Chapter(index) => (
+            t!("Chapter {number}", number = index + 1),
+            t!("Open the chapter"),
+        ),
+        Entry::Preset(system, _) => (
+            t!("Scenario: {system}", system = system.title),
+            t!("Run the scenario"),
+        ),
+        Entry::Setting(system, _) => (
+            t!("Setting: {system}", system = system.title),
+            t!("Go to the setting"),
+        ),
+    };
+    html! {
+        <li class="result">
+            <h2>{ t(title) }</h2><span class="kind">{ kind }</span>
+            <p>{ t(text) }</p>
+            <p class="does"><button type="button" class="button open" onclick={opens(props, entry)}>{ does }</button></p>
+        </li>
+    }
+}
+
+fn definition(props: &Props, term: &'static Term) -> Html {
+    let chapter = term.chapter.and_then(chapters::find);
+    html! {
+        <li class="result">
+            <h2>{ t(term.name) }</h2><span class="kind">{ t!("Glossary") }</span>
+            <p>{ t(term.definition) }</p>
+            if !term.synonyms.is_empty() { <p class="note">{ t!("Also called: {names}", names = term.synonyms) }</p> }
+            <p class="note"><cite>{ t!("Source: {source}", source = term.source) }</cite></p>
+            <p class="does">
+                if term.preset.is_none() {
+                    <b class="uncovered">{ t!("Quorumscope does not simulate this.") }</b>
+                } else if !props.locked {
+                    <button type="button" class="button open" onclick={opens(props, Entry::Term(term))}>{ t!("Run the example") }</button>
+                }
+                if let Some(index) = chapter.filter(|_| !props.locked) {
+                    <button type="button" class="button" onclick={opens(props, Entry::Chapter(index))}>
+                        { t!("Chapter {number}: {title}", number = index + 1, title = chapters::LISTED[index].title) }
+                    </button>
+                }
+            </p>
+        </li>
+    }
+}
+
+/// Closes the dialog and opens an entry; anything but a chapter leaves the course.
+fn opens(props: &Props, entry: Entry) -> Callback<MouseEvent> {
+    let (act, in_course, now) = (props.act.clone(), props.in_course, props.system);
+    Callback::from(move |_| {
+        act.emit(Look::Show(None).into());
+        if in_course && !matches!(entry, Entry::Chapter(_)) {
+            act.emit(Change::Study(Learn::Leave).into());
+        }
+        match entry {
+            Entry::Term(term) => term.preset.into_iter().for_each(|name| run(&act, name)),
+            Entry::Preset(_, preset) => run(&act, preset.name),
+            Entry::System(system) => act.emit(Change::System(system.name.into()).into()),
+            Entry::Chapter(index) => {
+                act.emit(Change::Study(Learn::Open(Spot::Step(index, 0))).into());
+            }
+            Entry::Setting(system, knob) => {
+                if system.name != now {
+                    act.emit(Change::System(system.name.into()).into());
+                }
+                act.emit(Look::EndTour.into());
+                act.emit(Look::Open(Panel::Setup).into());
+                act.emit(Look::Unfold("more", true).into());
+                focus(knob.name, FOCUS_TRIES);
+            }
+        }
+    })
+}
+
+/// Plays a preset, once its system is loaded.
+fn run(act: &Callback<Action>, name: &'static str) {
+    let act = act.clone();
+    spawn_local(async move {
+        let system = systems::LISTED
+            .iter()
+            .find(|one| one.presets.contains(&name));
+        if let Some(absent) = system.and_then(|system| systems::unseen(system.name)) {
+            parts::fetch(absent).await;
+        }
+        let Some(preset) = presets::find(name) else {
+            let notice = Notice {
+                bad: true,
+                text: t!("The example could not be loaded. The run below is unchanged.").into(),
+                offer_default: false,
+            };
+            return act.emit(Look::Tell(Some(notice)).into());
+        };
+        act.emit(Change::Watch(Rc::new(preset.scenario())).into());
+        act.emit(Look::Bring(Place::Stage).into());
+    });
+}
+
+/// Focuses a field once it can take the focus: its panel is rendered and the dialog is closed.
+fn focus(id: &'static str, tries: u8) {
+    let attempt = move || {
+        let field = window::document().and_then(|document| document.get_element_by_id(id));
+        let field = field.and_then(|field| field.dyn_into::<HtmlElement>().ok());
+        let focused =
+            field.is_some_and(|it| it.focus().is_ok() && it.matches(":focus") == Ok(true));
+        if !focused && tries > 0 {
+            focus(id, tries - 1);
+        }
+    };
+    Timeout::new(FOCUS_MS, attempt).forget();
+}

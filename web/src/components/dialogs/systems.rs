@@ -1,0 +1,82 @@
+//! The system switcher: a thumbnail and a question for each system.
+
+use crate::action::{Action, Change, Look};
+use crate::components::PageContext;
+use crate::components::widgets::dialog::{closed, show};
+use crate::study::{Learn, Spot};
+use crate::ui::Dialog;
+use quorumscope_core::systems::{LISTED, Listed};
+use quorumscope_core::t;
+use std::rc::Rc;
+use yew::prelude::*;
+
+/// A picture for each system, in their order; `page/stills.rs` draws them.
+const PICTURES: &str = include_str!("systems/pictures.html");
+
+/// The dialog with all systems.
+#[component]
+pub fn Systems(context: &PageContext) -> Html {
+    let dialog = use_node_ref();
+    let open = context.view.ui.dialog == Some(Dialog::Systems);
+    {
+        let dialog = dialog.clone();
+        use_effect_with(open, move |open| show(&dialog, *open));
+    }
+    html! {
+        <dialog ref={dialog} class="systems" aria-labelledby="systems-title" onclose={closed(context, open)}>
+            <h2 id="systems-title" tabindex="-1">{ t!("Choose a system") }</h2>
+            <div class="cards">{ for LISTED.iter().filter(|_| open).map(|listed| card(context, listed)) }</div>
+            <p class="end">
+                <button type="button" class="button" onclick={take_the_course(context)}>{ t!("Take the course") }</button>{ " " }
+                <button type="button" class="button" onclick={context.on(Look::Show(None))}>{ t!("Close") }</button>
+            </p>
+        </dialog>
+    }
+}
+
+/// Opens the course in place of this.
+fn take_the_course(context: &PageContext) -> Callback<MouseEvent> {
+    let act = context.act.clone();
+    Callback::from(move |_| {
+        act.emit(Look::Show(None).into());
+        act.emit(Change::Study(Learn::Open(Spot::Map)).into());
+    })
+}
+
+fn card(context: &PageContext, listed: &'static Listed) -> Html {
+    let current = context.view.scenario.spec.name == listed.name;
+    let act = context.act.clone();
+    let onclick = Callback::from(move |_: MouseEvent| {
+        act.emit(Action::Look(Look::Show(None)));
+        if !current {
+            act.emit(Action::Change(Change::System(Rc::from(listed.name))));
+        }
+    });
+    html! {
+        <button key={listed.name} type="button" class={classes!("card", current.then_some("current"))} aria-pressed={current.to_string()} {onclick}>
+            { picture(listed) }
+            <b>{ t(listed.title) }</b>
+            <span>{ t(listed.asks) }</span>
+        </button>
+    }
+}
+
+/// The stage of the run that it opens, with bars in place of texts.
+fn picture(listed: &Listed) -> Html {
+    let mut pictures = LISTED.iter().zip(PICTURES.split("\n\n"));
+    let own = pictures.find(|(other, _)| other.name == listed.name);
+    Html::from_html_unchecked(own.map_or("", |(_, picture)| picture).into())
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn every_system_has_a_question_and_a_picture() {
+        assert_eq!(PICTURES.split("\n\n").count(), LISTED.len());
+        for listed in LISTED {
+            assert!(listed.asks.ends_with('?'), "{}", listed.name);
+        }
+    }
+}

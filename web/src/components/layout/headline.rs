@@ -1,0 +1,26 @@
+//! The title and the headline figures as text, where the stage that draws them is hidden.
+
+use crate::components::PageContext;
+use quorumscope_core::engine::model::stage::{Figure, Tone};
+use yew::prelude::*;
+
+/// One line above whatever is shown instead of the stage.
+pub fn headline(context: &PageContext) -> Html {
+    let view = &context.view;
+    if !view.ui.hidden.contains(&"ring") {
+        return html! { <div hidden=true></div> };
+    }
+    let headline = view.reader.look(|world| world.visuals().headline());
+    // Figures are global state: no node knows them, and they would give an exercise away.
+    let figures = headline.figures.iter().filter(|_| view.sees_all());
+    let figure = |Figure { label, value }: &Figure| {
+        let bad = (value.tone == Tone::Bad).then_some("bad");
+        html! { <div class={classes!(bad)}><dt>{ label }</dt><dd>{ &value.full }</dd></div> }
+    };
+    html! {
+        <div class="headline">
+            <h2>{ &headline.title.full }</h2>
+            <dl>{ for figures.map(figure) }</dl>
+        </div>
+    }
+}

@@ -1,0 +1,12 @@
+//! The contents of the side and bottom panels.
+
+pub mod charts;
+pub mod comparison;
+pub mod event_log;
+pub mod faults;
+pub mod inspector;
+pub mod ledger;
+pub mod lesson;
+pub mod presets;
+pub mod settings;
+pub mod what_if;

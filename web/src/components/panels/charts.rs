@@ -1,0 +1,172 @@
+//! The text around a chart: its question, the value under the pointer, and its data as a table.
+
+use crate::action::{Action, Change, Edit, Look};
+use crate::components::PageContext;
+use crate::components::widgets::NumberField;
+use crate::edit::number;
+use quorumscope_core::analysis::chart::{Chart, Plot, Source, Table};
+use quorumscope_core::engine::base::time::Span;
+use quorumscope_core::engine::model::knob::Value;
+use quorumscope_core::engine::scenario::Scenario;
+use quorumscope_core::engine::text::language::numeral;
+use quorumscope_core::t;
+use std::rc::Rc;
+use yew::prelude::*;
+
+/// More rows than this no reader goes through; a file holds them all.
+const MOST_ROWS: usize = 300;
+
+/// What stands around the chart that is open.
+pub fn words(context: &PageContext) -> Html {
+    let Some((chart, plot)) = context.view.chart().zip(context.view.plot.as_ref()) else {
+        if context.view.sees_all() {
+            // The system's charts are still being fetched.
+            return Html::default();
+        }
+        return html! { <p class="asks">{ t!("Charts show global state, which no node knows. They are hidden while you see one node's \
+        local knowledge.") }</p> };
+    };
+    let reading = context.view.ui.reading.and_then(|place| plot.read(place));
+    html! {
+        <>
+            <p class="asks">
+                <b>{ t(chart.asks) }</b>{ " " }
+                <span hidden={reading.is_some()}>{ plot.says.as_str() }</span>
+                <output aria-live="polite">{ reading }</output>
+            </p>
+            { reveal(context, chart) }
+            { turn(context, chart) }
+            <AsTable plot={Rc::clone(plot)} />
+        </>
+    }
+}
+
+/// Shows who lies, where a chart is what one node knows.
+fn reveal(context: &PageContext, chart: &Chart) -> Html {
+    let on = context.view.ui.revealed;
+    let picked = matches!(chart.plot, Source::Picked(_));
+    let toggle = context.on(Look::Reveal(!on));
+    html! {
+        <button type="button" class="button bare" aria-pressed={on.to_string()} hidden={!picked} onclick={toggle}>{ t!("Show Byzantine nodes") }</button>
+    }
+}
+
+/// A setting that can be changed where one sees what it does.
+fn turn(context: &PageContext, chart: &Chart) -> Html {
+    let scenario = &context.view.scenario;
+    let turn = match chart.plot {
+        Source::Sweep(sweep) if !context.view.ui.locked => sweep.turn,
+        _ => None,
+    };
+    let Some(turn) = turn else {
+        return Html::default();
+    };
+    let mut knobs = scenario.spec.knobs.iter();
+    let label = knobs.find(|knob| knob.name == turn.knob);
+    let label = t(label.map_or(turn.knob, |knob| knob.title));
+    let [min, reach] = (turn.reach)(scenario).map(|span| span.ms().floor());
+    let change = context.act.reform(move |ms: f64| {
+        let change = move |scenario: &Scenario| {
+            let span = Value::Span(Span((ms * 1000.0).round() as u64));
+            let settings = (scenario.spec).with(&scenario.settings, turn.knob, Some(span));
+            Scenario {
+                settings,
+                ..scenario.clone()
+            }
+        };
+        Action::Change(Change::Edit(Edit {
+            field: Some("chart-turn".into()),
+            change: Rc::new(change),
+        }))
+    });
+    let value = scenario.settings.span(turn.knob).unwrap_or_default().ms();
+    html! {
+        <div class="turn">
+            <NumberField id="chart-turn" {label} unit="ms" {value} {min} max=1e6 {reach} {change} leave={context.on(Look::Leave)} />
+        </div>
+    }
+}
+
+/// Arrow keys go from place to place of a chart.
+pub fn keys(context: &PageContext) -> Callback<KeyboardEvent> {
+    let (act, reading) = (context.act.clone(), context.view.ui.reading);
+    let (across, down) = context
+        .view
+        .plot
+        .as_ref()
+        .map_or((1, 1), |plot| plot.places());
+    Callback::from(move |event: KeyboardEvent| {
+        let (x, y) = match event.key().as_str() {
+            "ArrowLeft" => (-1.0, 0.0),
+            "ArrowRight" => (1.0, 0.0),
+            "ArrowUp" => (0.0, -1.0),
+            "ArrowDown" => (0.0, 1.0),
+            "Escape" if reading.is_some() => {
+                event.prevent_default();
+                return act.emit(Action::Look(Look::Read(None)));
+            }
+            _ => return,
+        };
+        event.prevent_default();
+        event.stop_propagation();
+        let next = |is: f64, way: f64, count: usize| {
+            let count = count as f64;
+            (((is * count).floor() + way).clamp(0.0, count - 1.0) + 0.5) / count
+        };
+        let place = match reading {
+            Some((is_x, is_y)) => (next(is_x, x, across), next(is_y, y, down)),
+            None => (0.5 / across as f64, 0.5 / down as f64),
+        };
+        act.emit(Action::Look(Look::Read(Some(place))));
+    })
+}
+
+#[derive(Clone, PartialEq, Properties)]
+struct AsTableProps {
+    plot: Rc<Plot>,
+}
+
+/// The same as a table, made when somebody opens it.
+#[component]
+fn AsTable(props: &AsTableProps) -> Html {
+    let open = use_state(|| false);
+    let toggle = {
+        let open = open.clone();
+        Callback::from(move |event: MouseEvent| {
+            event.prevent_default();
+            open.set(!*open);
+        })
+    };
+    let table = open.then(|| table(&props.plot.table()));
+    html! {
+        <details class="as-table" open={*open}>
+            <summary onclick={toggle}>{ t!("As a table") }</summary>
+            <div class="rows" tabindex="0" role="region" aria-label={t!("The chart as a table")}>{ table }</div>
+        </details>
+    }
+}
+
+fn table(table: &Table) -> Html {
+    // A file has numbers for programs; here they are read by people.
+    let cell = |cell: &String| match number::read(cell) {
+        Some(_) => numeral(cell),
+        None => cell.clone(),
+    };
+    let row = |row: &Vec<String>| {
+        let row: Vec<String> = row.iter().map(cell).collect();
+        let (first, rest) = row
+            .split_first()
+            .map_or(("", &[][..]), |(first, rest)| (first.as_str(), rest));
+        html! { <tr><th scope="row">{ first }</th>{ for rest.iter().map(|cell| html! { <td>{ cell }</td> }) }</tr> }
+    };
+    let left = table.rows.len().saturating_sub(MOST_ROWS);
+    html! {
+        <>
+            <table>
+                <thead><tr>{ for table.head.iter().map(|name| html! { <th scope="col">{ name }</th> }) }</tr></thead>
+                <tbody>{ for table.rows.iter().take(MOST_ROWS).map(row) }</tbody>
+            </table>
+            <p hidden={left == 0}>{ t!("And {left} more rows: export them all under Files.", left) }</p>
+        </>
+    }
+}

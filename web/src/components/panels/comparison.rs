@@ -1,0 +1,296 @@
+//! Two runs side by side: the second run's stage, what differs, and their metrics.
+
+use crate::action::{Action, Change, Look, Travel};
+use crate::browser::icons::icon;
+use crate::components::PageContext;
+use crate::components::widgets::Choice;
+use crate::edit::variation::{Variation, offered, title};
+use crate::run::present::Present;
+use crate::text::ms;
+use crate::ui::{Panel, Place};
+use crate::view::{Neighbour, View};
+use crate::words::futures::{Difference, Way, difference, result};
+use crate::words::stage::describe;
+use quorumscope_core::analysis::comparable::Comparable;
+use quorumscope_core::engine::fault::sentence;
+use quorumscope_core::engine::scenario::Scenario;
+use quorumscope_core::engine::text::language::decimal;
+use quorumscope_core::engine::text::template::list;
+use quorumscope_core::systems::comparison::short_title;
+use quorumscope_core::t;
+use std::rc::Rc;
+use yew::prelude::*;
+
+/// The button that opens the choice.
+pub fn button(context: &PageContext) -> Html {
+    let act = context.act.clone();
+    let open = Callback::from(move |_: MouseEvent| {
+        act.emit(Action::Look(Look::Open(Panel::Beside)));
+        act.emit(Action::Look(Look::Bring(Place::Panel)));
+    });
+    let pressed = context.view.beside.is_some();
+    let says = t!("Compare with a second run under the same faults");
+    html! {
+        <button type="button" class="button bare" data-does="beside" hidden={context.view.ui.embed || context.view.ui.locked}
+            aria-pressed={pressed.to_string()} aria-label={t!("Side by side")} title={says} onclick={open}>
+            { icon("beside") }<span>{ t!("Side by side") }</span>
+        </button>
+    }
+}
+
+/// The stage of the other run; the canvas is always there for whoever paints on it.
+pub fn stage(context: &PageContext, canvas: &NodeRef) -> Html {
+    let other = context.view.beside.as_ref();
+    let label = other.map(|other| format!("{}. {}", other.title, describe(&other.present, None)));
+    html! {
+        <section class="stage beside" hidden={other.is_none()} aria-label={t!("The second run")}>
+            <canvas ref={canvas.clone()} data-picture="beside" role="img" aria-label={label}></canvas>
+            { footer(context, other.map(|other| (&*other.present, Some(other)))) }
+        </section>
+    }
+}
+
+/// Below the stage on which the first run is: what it has come to, while there is another beside it.
+pub fn below(context: &PageContext) -> Html {
+    let view = &context.view;
+    footer(
+        context,
+        view.beside.as_ref().map(|_| (&*view.present, None)),
+    )
+}
+
+/// Under a run's canvas: its verdict, and what it has come to.
+fn footer(context: &PageContext, run: Option<(&Present, Option<&Neighbour>)>) -> Html {
+    let Some((present, other)) = run else {
+        return html! { <div class="sums" hidden=true></div> };
+    };
+    let first = &context.view.present;
+    // The canvas names the system, and nothing else that differs.
+    let title = other.filter(|_| present.spec == first.spec);
+    let (asked, answered) = present.asked_and_answered();
+    let mut all = Vec::new();
+    if let Some(left @ 1..) = other.map(|other| other.left.len()) {
+        all.push(t!("{left:one fault|# faults} left out", left));
+    }
+    if present.cast.clients() > 0 {
+        all.push(t!("{answered} of {asked} answered", answered, asked));
+    }
+    let messages = present.stats.total_sent();
+    all.push(t!("{messages:one message|# messages}", messages));
+    if present.now > first.now {
+        all.push(t!("continues until {at}", at = ms(present.now)));
+    }
+    let observed = context.view.ui.through.is_none();
+    html! {
+        <div class="sums">
+            <p>{ title.map(|other| html! { <b>{ &other.title }</b> }) }{ observed.then(|| verdict(context, present)) }</p>
+            <p><span>{ all.join(" · ") }</span></p>
+        </div>
+    }
+}
+
+/// The gravest property that a run has violated, as the way to that instant; or that there is none.
+fn verdict(context: &PageContext, present: &Present) -> Html {
+    let all = present.promises.iter().rev();
+    let violated = all.filter_map(|one| Some((one.promise, one.witnesses.first()?)));
+    let Some((promise, witness)) = violated.max_by_key(|(promise, _)| promise.gravity) else {
+        return html! { <span class="verdict good">{ icon("check") }<span>{ t!("No property violated") }</span></span> };
+    };
+    let what = t!(
+        "Violated: {Promise}",
+        promise = present.spec.property_title(promise.name)
+    );
+    let when = t!("at {time} ms", time = decimal(witness.at.ms(), 0));
+    let label = t!("{what} {when}: go there", what, when);
+    html! {
+        <button type="button" class="verdict bad" aria-label={label.clone()} title={label} onclick={context.on(Travel::Seek(witness.at))}>
+            { icon("broken") }<span>{ what }</span>
+        </button>
+    }
+}
+
+fn broken(present: &Present) -> Vec<String> {
+    let broken = present.promises.iter().filter(|promise| !promise.holds());
+    broken
+        .map(|promise| present.spec.property_title(promise.promise.name))
+        .collect()
+}
+
+/// The panel: what is to be different, and what comes of it.
+pub fn panel(context: &PageContext) -> Html {
+    let view = &context.view;
+    html! {
+        <>
+            <p class="lead">{ t!("A second run at the same simulated time, with the same random seed, workload and faults. \
+                Your actions apply to both.") }</p>
+            <Offers scenario={Rc::clone(&view.scenario)} chosen={view.ui.beside.clone()} act={context.act.clone()} />
+            { view.beside.as_ref().map(|other| compared(context, other)) }
+        </>
+    }
+}
+
+#[derive(Clone, PartialEq, Properties)]
+struct OffersProps {
+    scenario: Rc<Scenario>,
+    chosen: Option<Variation>,
+    act: Callback<Action>,
+}
+
+/// What can stand beside a run: each is tried, so this is not done anew while time goes on.
+#[component]
+fn Offers(props: &OffersProps) -> Html {
+    let (scenario, chosen) = (&props.scenario, props.chosen.as_ref());
+    let mut all = vec![(AttrValue::default(), AttrValue::from(t!("Nothing")))];
+    let mut groups = vec![AttrValue::default()];
+    let mut known = chosen.is_none();
+    for (group, variation, title) in offered(scenario) {
+        known |= chosen == Some(&variation);
+        all.push((variation.to_string().into(), title.into()));
+        groups.push(group.into());
+    }
+    // An address may ask for what is not in the list.
+    if let Some(chosen) = chosen.filter(|_| !known) {
+        all.push((chosen.to_string().into(), title(scenario, chosen).into()));
+        groups.push(t!("As given in the URL").into());
+    }
+    let value = chosen.map(ToString::to_string).unwrap_or_default();
+    let change = props
+        .act
+        .reform(|chosen: String| Action::Look(Look::Beside(chosen.parse::<Variation>().ok())));
+    html! {
+        <Choice id="beside" label={t!("Compare with")} options={Rc::from(all)} groups={Rc::from(groups)} value={value} stack=true {change} />
+    }
+}
+
+/// What the other run cannot have, how the two differ, and the way to where they part.
+fn compared(context: &PageContext, other: &Neighbour) -> Html {
+    let view = &context.view;
+    let (result, difference) = differ(view, other);
+    let here = match view.present.spec == other.present.spec {
+        true => t!("This run"),
+        false => short_title(view.present.spec),
+    };
+    let runs = [(here, &*view.present), (&*other.title, &*other.present)];
+    let violations: Vec<String> = runs.map(violations).into();
+    let violated = runs.iter().any(|(_, present)| !broken(present).is_empty());
+    let row = |(name, values): &(String, [String; 2])| {
+        html! { <tr key={name.clone()}><th scope="row">{ name }</th>{ for values.iter().map(|value| html! { <td>{ value }</td> }) }</tr> }
+    };
+    let (act, scenario) = (context.act.clone(), Rc::clone(&other.scenario));
+    let alone = Callback::from(move |_: MouseEvent| {
+        act.emit(Look::Beside(None).into());
+        act.emit(Change::Watch(Rc::clone(&scenario)).into());
+    });
+    html! {
+        <section class="futures theory" aria-label={t!("How the two runs compare so far")}>
+            { faults(view, other) }
+            <p role="status">{ if violated { violations.join(" ") } else { result } }</p>
+            <p class="lead" hidden={view.present.spec != other.present.spec}>{ format!("{}: {}", other.title, difference.says) }</p>
+            <table class="verdicts">
+                <thead><tr><th scope="col"><span class="visually-hidden">{ t!("Metric") }</span></th><th scope="col">{ here }</th><th scope="col">{ &other.title }</th></tr></thead>
+                <tbody>{ for difference.rows.iter().map(row) }</tbody>
+            </table>
+            { counted(runs) }
+            <div class="menu">
+                { parting(context, &difference) }
+                <a class="button" download="side-by-side.csv" href={table(&[here, &other.title], &difference)}>{ t!("Save the table") }</a>
+                <button type="button" class="button" hidden={view.ui.locked} onclick={alone}>{ t!("Open the other run alone") }</button>
+            </div>
+        </section>
+    }
+}
+
+/// The faults that the other run has in another form, or cannot have.
+fn faults(view: &View, other: &Neighbour) -> Html {
+    let mut items = Vec::new();
+    for (place, order) in view.scenario.script.iter().enumerate() {
+        let left = other.left.iter().find(|(of, _)| *of == place);
+        let changed = other.changed.iter().find(|(of, _)| *of == place);
+        let there = match (left, changed) {
+            (Some((_, why)), _) => t!("Left out: {why}.", why),
+            (_, Some((_, order))) => t!(
+                "In {system}: {fault}",
+                system = other.title,
+                fault = sentence(order, &other.scenario, None, false).text
+            ),
+            _ => continue,
+        };
+        let says = sentence(order, &view.scenario, None, false).text;
+        items.push(html! { <li key={place.to_string()}>{ says }{ " " }<span class="why">{ there }</span></li> });
+    }
+    html! { <ul class="counterparts" hidden={items.is_empty()}>{ for items }</ul> }
+}
+
+/// What a run has violated, in a sentence.
+fn violations((run, present): (&str, &Present)) -> String {
+    match broken(present).as_slice() {
+        [] => t!("{run} violates no property.", run),
+        some => t!("{run} violates {properties}.", run, properties = list(some)),
+    }
+}
+
+/// What the message counts of two systems are made of.
+fn counted(runs: [(&str, &Present); 2]) -> Html {
+    let part = |(run, present): (&str, &Present)| {
+        let kinds = present.kinds.iter().zip(&present.stats.sent);
+        let kinds = kinds.filter(|(_, sent)| **sent > 0);
+        let kinds: Vec<String> = kinds
+            .map(|(kind, sent)| format!("{sent}\u{a0}×\u{a0}{}", t(kind.title)))
+            .collect();
+        let messages = list(&kinds);
+        let sent = (!kinds.is_empty()).then(|| t!("{run} has sent {messages}.", run, messages));
+        let overhead = Comparable::of(present.spec).overhead;
+        let overhead = (!overhead.is_empty()).then(|| t(overhead));
+        html! { <p>{ sent }{ " " }{ overhead }</p> }
+    };
+    let differ = runs[0].1.spec != runs[1].1.spec;
+    html! { <div class="counted">{ for runs.into_iter().filter(|_| differ).map(part) }</div> }
+}
+
+fn differ(view: &View, other: &Neighbour) -> (String, Difference) {
+    let now = view.present.now.max(other.present.now);
+    let (result, mut difference) = view.reader.event_log(|mine| {
+        other.reader.event_log(|theirs| {
+            let here = Way {
+                scenario: &view.scenario,
+                run: mine,
+            };
+            let there = Way {
+                scenario: &other.scenario,
+                run: theirs,
+            };
+            let result = result(&other.title, [here, there], now);
+            (result, difference(here, there, now))
+        })
+    });
+    let both = [&view.present, &other.present].map(|present| match broken(present).join(", ") {
+        none if none.is_empty() => t!("none violated").into(),
+        names => names,
+    });
+    difference
+        .rows
+        .push((t!("Violated properties").into(), both));
+    (result, difference)
+}
+
+/// The way to where the two part.
+fn parting(context: &PageContext, difference: &Difference) -> Html {
+    let Some((_, at)) = difference.first else {
+        return html! {};
+    };
+    let onclick = context.on(Travel::Seek(at));
+    let at = decimal(at.ms(), 1);
+    html! { <button type="button" class="button" {onclick}>{ t!("Go to the first difference, at {at} ms", at) }</button> }
+}
+
+/// The table as a file, in an address of its own.
+fn table(titles: &[&str; 2], difference: &Difference) -> String {
+    let cell = |text: &str| format!("\"{}\"", text.replace('"', "\"\""));
+    let mut lines = vec![format!(",{},{}", cell(titles[0]), cell(titles[1]))];
+    let row = |(name, [here, there]): &(String, [String; 2])| {
+        format!("{},{},{}", cell(name), cell(here), cell(there))
+    };
+    lines.extend(difference.rows.iter().map(row));
+    let text = js_sys::encode_uri_component(&lines.join("\r\n"));
+    format!("data:text/csv;charset=utf-8,{}", String::from(text))
+}

@@ -1,0 +1,69 @@
+//! The faults panel: injects any fault, with a form generated from its parameters.
+
+mod choices;
+
+mod failures;
+
+mod form;
+
+mod script;
+
+pub use failures::failures;
+
+use crate::action::{Action, Look};
+use crate::components::PageContext;
+use quorumscope_core::engine::fault::Fault;
+use quorumscope_core::engine::fault::actions;
+use quorumscope_core::t;
+use yew::prelude::*;
+
+/// The panel: faults to take up, the form of the one that is, and what was ordered so far.
+pub fn faults(context: &PageContext) -> Html {
+    let view = &context.view;
+    let taken = view.ui.fault.and_then(actions::find);
+    // Nobody is told what to send while nobody asks.
+    let asked = !view.present.awaited.is_empty();
+    let fitting = actions::ALL
+        .iter()
+        .filter(|fault| (fault.fits)(view.scenario.spec));
+    let offered = fitting
+        .filter(|fault| asked || !choices::dictates(fault) || view.ui.fault == Some(fault.name));
+    let button = |fault: &&'static Fault| {
+        let open = view.ui.fault == Some(fault.name);
+        let then = Action::Look(Look::Choose((!open).then_some(fault.name)));
+        html! {
+            <button key={fault.name} type="button" class="button" data-fault={fault.name} aria-pressed={open.to_string()} title={t(fault.says)} onclick={context.on(then)}>{ t(fault.title) }</button>
+        }
+    };
+    let carried = view
+        .ui
+        .carried
+        .and_then(|(name, at)| Some((actions::find(name)?, at)));
+    let form = taken.map_or_else(
+        || html! { <p class="lead">{ t!("Pick a fault, then click a node, link or message, or drag the fault onto it. It is injected \
+            at the current time, and the rest of the run is recomputed. Undo removes it.") }</p> },
+        |fault| html! { <form::FaultForm key={fault.name} view={view.clone()} act={context.act.clone()} fault={fault.name} /> },
+    );
+    html! {
+        <>
+            <div key="menu" class="menu" role="group" aria-label={t!("Faults and actions")}>{ for offered.map(button) }</div>
+            <div key="form">{ form }</div>
+            { in_hand(carried) }
+            <h2 key="title">{ t!("Faults in this run") }</h2>
+            <div key="script"><script::Script ..context.clone() /></div>
+            <p key="hidden" class="lead" hidden={view.ui.through.is_none()}>{ t!("Hidden until you press Reveal: no node has this information.") }</p>
+            <p key="none" class="lead" hidden={!view.scenario.script.is_empty() || view.ui.through.is_some()}>{ t!("None yet.") }</p>
+        </>
+    }
+}
+
+/// A fault on its way to where it is dropped.
+fn in_hand(carried: Option<(&'static Fault, crate::geometry::Point)>) -> Html {
+    let (title, style) = carried.map_or_else(Default::default, |(fault, at)| {
+        (
+            t(fault.title),
+            format!("left:{:.0}px;top:{:.0}px", at.x, at.y),
+        )
+    });
+    html! { <p key="hand" class="carried" hidden={carried.is_none()} {style}>{ title }</p> }
+}

@@ -1,0 +1,34 @@
+//! The classes of failure in textbook words: what happens, how others tell, and a button that causes it.
+
+use crate::action::{Action, Change};
+use crate::components::PageContext;
+use crate::components::widgets::folded;
+use crate::edit::setup::orders;
+use quorumscope_core::engine::fault::classes::{ALL, Failure};
+use quorumscope_core::engine::model::protocol::NodeId;
+use quorumscope_core::t;
+use yew::prelude::*;
+
+/// The list, folded until somebody asks for it.
+pub fn failures(context: &PageContext) -> Html {
+    let classes =
+        html! { <dl>{ for ALL.iter().filter_map(|failure| class(context, failure)) }</dl> };
+    folded(context, "failures", t!("Failure models"), classes)
+}
+
+/// One class, if this system can fail like that.
+fn class(context: &PageContext, failure: &'static Failure) -> Option<Html> {
+    let scenario = &context.view.scenario;
+    let node = NodeId(scenario.servers().saturating_sub(1));
+    let entry = (failure.order)(node, &scenario.cast, scenario.spec)?;
+    let order = orders(std::slice::from_ref(&entry), scenario).ok()?;
+    let says = context.view.narrator().ordered(order.first()?);
+    let label = t!("Inject: {says}", says);
+    let onclick = context.on(Action::Change(Change::Order(entry)));
+    Some(html! {
+        <div key={failure.title}>
+            <dt>{ t(failure.title) }<button type="button" class="button" aria-label={label} title={says} {onclick}>{ t!("Inject") }</button></dt>
+            <dd>{ t(failure.says) }<span class="hint">{ t(failure.told_apart) }</span></dd>
+        </div>
+    })
+}

@@ -1,0 +1,221 @@
+//! The form of one fault, made from the fault's own description.
+
+use super::choices::{Options, chosen, offered};
+use crate::action::{Action, Change, Look};
+use crate::components::widgets::wrapping;
+use crate::edit::forms::{Draft, LASTS, begin, entry, knobs, of_a_message, words};
+use crate::ui::Target;
+use crate::view::View;
+use quorumscope_core::engine::fault::Fault;
+use quorumscope_core::engine::fault::actions;
+use quorumscope_core::engine::model::knob::{Knob, KnobType};
+use quorumscope_core::engine::model::spec::Spec;
+use quorumscope_core::engine::text::language::decimal;
+use quorumscope_core::{t, text};
+use std::rc::Rc;
+use wasm_bindgen::JsCast;
+use web_sys::{HtmlElement, HtmlInputElement, HtmlSelectElement};
+use yew::prelude::*;
+
+/// What the form is handed.
+#[derive(Clone, PartialEq, Properties)]
+pub(super) struct FormProps {
+    /// What there is to see.
+    pub(super) view: Rc<View>,
+    /// What can be done.
+    pub(super) act: Callback<Action>,
+    /// The fault's name.
+    pub(super) fault: &'static str,
+}
+
+/// A knob that is wrong, and why.
+type Wrong = (&'static str, String);
+
+/// The form of one fault; what stands in it belongs to the page, so that it is there again after a look elsewhere.
+#[component]
+pub(super) fn FaultForm(props: &FormProps) -> Html {
+    let unread = use_state(|| None::<(Draft, Wrong)>);
+    use_effect_with(props.fault, |fault| {
+        let fault = *fault;
+        move || give_back(fault)
+    });
+    let Some(fault) = actions::find(props.fault) else {
+        return html! { <form hidden=true></form> };
+    };
+    let view = &props.view;
+    // A moment that is looked at is no target.
+    let moment = |target: &Target| matches!(target, Target::Event(_));
+    let aimed = view.ui.selected.filter(|target| !moment(target));
+    let draft = view.ui.draft.clone();
+    let draft = draft.unwrap_or_else(|| begin(fault, aimed, &view.scenario));
+    let set = {
+        let draft = draft.clone();
+        props.act.reform(move |typed: Vec<(&'static str, String)>| {
+            let mut changed = draft.clone();
+            for (name, text) in typed {
+                changed.set(name, text);
+            }
+            Action::Look(Look::Write(changed))
+        })
+    };
+    let onsubmit = {
+        let (draft, unread, props) = (draft.clone(), unread.clone(), props.clone());
+        Callback::from(move |event: SubmitEvent| {
+            event.prevent_default();
+            match read(&props.view, fault, &draft) {
+                Ok(entry) => {
+                    unread.set(None);
+                    props.act.emit(Action::Change(Change::Order(entry)));
+                }
+                Err(wrong) => unread.set(Some((draft.clone(), wrong))),
+            }
+        })
+    };
+    // An error is about what was there when it was found.
+    let found = unread.as_ref().filter(|(about, _)| *about == draft);
+    let wrong = found.map(|(_, wrong)| wrong.clone()).or_else(|| {
+        let refused = view.refused.as_ref()?;
+        let says = words::refusal(&refused.message);
+        Some((
+            owned(fault, &draft, view.scenario.spec, &refused.path),
+            says,
+        ))
+    });
+    let error = |name: &str| match &wrong {
+        Some((at, message)) if *at == name => message.clone(),
+        _ => String::new(),
+    };
+    let lasts: &'static [Knob] = if fault.lasts { &LASTING } else { &[] };
+    let fields = knobs(fault, &draft, view.scenario.spec)
+        .into_iter()
+        .chain(lasts);
+    html! {
+        <form class="theory" {onsubmit}>
+            <h2>{ t(fault.title) }</h2>
+            <p class="lead">{ t(fault.says) }{ " " }{ t!("Click a target to apply it now, with these values.") }</p>
+            { for fields.map(|knob| field(view, fault, knob, &draft, &error(knob.name), &set)) }
+            <p key="whole" class="error" role="alert" hidden={!wrong.as_ref().is_some_and(|(at, _)| at.is_empty())}>{ error("") }</p>
+            <button key="do" type="submit" class="button strong">{ t!("Apply now, at {at} ms", at = decimal(view.present.now.ms(), 1)) }</button>
+        </form>
+    }
+}
+
+/// A form that closes gives the keyboard back to the button that opened it.
+fn give_back(fault: &str) {
+    let document = web_sys::window().and_then(|window| window.document());
+    let inside = |document: &web_sys::Document| {
+        let holder = document.active_element();
+        holder.is_some_and(|holder| {
+            holder
+                .closest("form.theory")
+                .is_ok_and(|form| form.is_some())
+        })
+    };
+    let button = document.filter(inside).and_then(|document| {
+        let button = document.query_selector(&format!("[data-fault={fault}]"));
+        button.ok()?
+    });
+    if let Some(button) = button.and_then(|button| button.dyn_into::<HtmlElement>().ok()) {
+        let _ = button.focus();
+    }
+}
+
+/// The entry that the form stands for, at this instant.
+fn read(view: &View, fault: &'static Fault, draft: &Draft) -> Result<serde_json::Value, Wrong> {
+    let entry = entry(fault, draft, view.scenario.spec, view.present.now)?;
+    if of_a_message(fault) && chosen(view, fault, draft).is_none() {
+        let says = t!("That message is no longer in flight: choose another.");
+        return Err(("message", says.into()));
+    }
+    Ok(entry)
+}
+
+/// How long a lasting fault lasts.
+static LASTING: [Knob; 1] = [Knob::optional(
+    LASTS,
+    KnobType::Period,
+    text!("How long it lasts from now. Default: to the end of the run."),
+)];
+
+/// The knob that a path of the reader begins with; the whole form if none.
+fn owned(fault: &'static Fault, draft: &Draft, spec: &Spec, path: &str) -> &'static str {
+    let names = knobs(fault, draft, spec).into_iter().map(|knob| knob.name);
+    let mut names = names.chain(std::iter::once(LASTS));
+    names.find(|name| path.starts_with(name)).unwrap_or("")
+}
+
+fn field(
+    view: &View,
+    fault: &'static Fault,
+    knob: &'static Knob,
+    draft: &Draft,
+    error: &str,
+    set: &Callback<Vec<(&'static str, String)>>,
+) -> Html {
+    let id = format!("knob-{}", knob.name);
+    let (hint_id, error_id) = (format!("{id}-hint"), format!("{id}-error"));
+    let describes = if error.is_empty() {
+        hint_id.clone()
+    } else {
+        format!("{error_id} {hint_id}")
+    };
+    let (name, invalid) = (knob.name, (!error.is_empty()).to_string());
+    let typed = set.reform(move |event: InputEvent| {
+        let input = event.target_unchecked_into::<HtmlInputElement>();
+        vec![(name, input.value())]
+    });
+    let input = match offered(view, fault, knob, draft) {
+        Some(options) => list(&id, &options, (describes, invalid), set),
+        None => html! {
+            <input id={id.clone()} type="text" autocomplete="off" value={draft.get(name).to_string()} placeholder={example(knob, view.scenario.spec)}
+                aria-describedby={describes} aria-invalid={invalid} oninput={typed} />
+        },
+    };
+    html! {
+        <div key={knob.name} class="field stack">
+            <label for={id}>{ words::label(knob) }</label>
+            { input }
+            <span class="error" id={error_id} role="alert" hidden={error.is_empty()}>{ error.to_string() }</span>
+            <span class="hint" id={hint_id}>{ t(knob.says) }</span>
+        </div>
+    }
+}
+
+/// A list to choose from.
+fn list(
+    id: &str,
+    options: &Options,
+    (describes, invalid): (String, String),
+    set: &Callback<Vec<(&'static str, String)>>,
+) -> Html {
+    let writes: Vec<_> = options.all.iter().map(|one| one.writes.clone()).collect();
+    let onchange = set.reform(move |event: Event| {
+        let list = event.target_unchecked_into::<HtmlSelectElement>();
+        let at = list.selected_index().max(0) as usize;
+        writes.get(at).cloned().unwrap_or_default()
+    });
+    let option = |(at, one): (usize, &super::choices::One)| {
+        html! { <option key={one.key.clone()} value={one.key.clone()} selected={at == options.now}>{ &one.title }</option> }
+    };
+    let select = html! {
+        <select id={id.to_string()} aria-describedby={describes} aria-invalid={invalid} {onchange}>
+            { for options.all.iter().enumerate().map(option) }
+        </select>
+    };
+    let chosen = options.all.get(options.now);
+    wrapping(chosen.map_or("", |one| &one.title), select)
+}
+
+/// How something typed looks like.
+fn example(knob: &Knob, spec: &Spec) -> String {
+    let letter = words::prefix(spec);
+    let nodes = match knob.takes {
+        KnobType::Groups if !knob.must() => format!("{letter}0, {letter}1 | {letter}2"),
+        KnobType::Paths => {
+            format!("{letter}0, {letter}3, {letter}1 | {letter}0, {letter}3, {letter}2")
+        }
+        KnobType::Nodes | KnobType::Members => format!("{letter}0, {letter}1"),
+        _ => return String::new(),
+    };
+    t!("such as {nodes}", nodes)
+}

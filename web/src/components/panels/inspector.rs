@@ -1,0 +1,82 @@
+//! The inspector: details of the selected node, message, log cell, link or event.
+
+mod cell;
+
+mod chain;
+
+mod json;
+
+mod link;
+
+mod message;
+
+mod moment;
+
+mod node;
+
+use crate::action::Look;
+use crate::browser::icons::icon;
+use crate::components::PageContext;
+use crate::ui::Target;
+use quorumscope_core::engine::model::protocol::NodeId;
+use quorumscope_core::t;
+use yew::prelude::*;
+
+/// The inspector.
+pub fn inspector(context: &PageContext) -> Html {
+    let back = context.view.ui.before.last();
+    let title = back.map(|target| t!("Back to {target}", target = context.view.called(*target)));
+    html! {
+        <>
+            <button key="back" type="button" class="button bare back" hidden={back.is_none()} onclick={context.on(Look::Back)}>{ icon("left") }{ title.unwrap_or_default() }</button>
+            <div key="selected">{ selected(context) }</div>
+        </>
+    }
+}
+
+fn selected(context: &PageContext) -> Html {
+    let view = &context.view;
+    let there = |node: NodeId| node.index() < view.present.actors.len();
+    match view.ui.selected {
+        Some(Target::Node(which)) if there(which) => node::node(context, which),
+        Some(Target::Cell(which, sequence)) if there(which) => match view.ui.through {
+            Some(through) if through != which => node::node(context, which),
+            _ => cell::cell(context, which, sequence),
+        },
+        Some(Target::Link(from, to)) if there(from) && there(to) => link::link(context, from, to),
+        Some(Target::Message(..)) => match &view.details {
+            Some(details) => message::message(context, details),
+            None => {
+                html! { <p class="lead">{ t!("No such message has been sent in this run yet.") }</p> }
+            }
+        },
+        Some(Target::Event(event)) => html! {
+            <>
+                <div key="moment">{ moment::moment(context, event) }</div>
+                <div key="message">{ about_message(context) }</div>
+            </>
+        },
+        _ => node::choose(context),
+    }
+}
+
+/// The message that a moment is about.
+fn about_message(context: &PageContext) -> Html {
+    let Some(details) = &context.view.details else {
+        return html! {};
+    };
+    let transit = details.transit;
+    html! {
+        <>
+            <h3 key="title">{ t!("The message") }</h3>
+            <div key="menu" class="menu">{ target_button(context, Target::Message(transit.message, transit.to)) }</div>
+        </>
+    }
+}
+
+/// A button that selects something else.
+fn target_button(context: &PageContext, target: Target) -> Html {
+    html! {
+        <button key={format!("{target:?}")} type="button" class="button" onclick={context.on(Look::Select(Some(target)))}>{ context.view.called(target) }</button>
+    }
+}

@@ -1,0 +1,66 @@
+//! Why something happened: each cause a step to walk to.
+
+use crate::action::{Action, Look, Travel};
+use crate::components::PageContext;
+use crate::run::exercise::gives_away;
+use crate::run::message_details::votes;
+use crate::ui::{Level, Target};
+use crate::words::narration::Line;
+use quorumscope_core::engine::text::language::decimal;
+use quorumscope_core::engine::trace::EventId;
+use quorumscope_core::t;
+use yew::prelude::*;
+
+/// No more links of a chain of causes are shown.
+const MOST_CAUSES: usize = 40;
+
+/// The chain of causes of an event, itself first, back to where it began.
+pub(super) fn chain(context: &PageContext, event: EventId) -> Html {
+    let causes = context.view.reader.event_log(|event_log| {
+        let told = event_log.why(event).take(MOST_CAUSES);
+        told.map(|event| event.id).collect::<Vec<_>>()
+    });
+    let votes = context
+        .view
+        .reader
+        .event_log(|event_log| votes(event_log, event));
+    html! {
+        <>
+            <h3 key="why">{ t!("Causal chain: why this happened") }</h3>
+            <div key="causes">{ events(context, &causes) }</div>
+            <h3 key="together" hidden={votes.len() < 2}>{ t!("It required {count} messages of the same type", count = votes.len()) }</h3>
+            <div key="votes" hidden={votes.len() < 2}>{ events(context, &votes) }</div>
+        </>
+    }
+}
+
+/// Events as a list of steps.
+pub(super) fn events(context: &PageContext, ids: &[EventId]) -> Html {
+    let view = &context.view;
+    let lines = view.reader.event_log(|event_log| {
+        let found = ids.iter().filter_map(|id| event_log.event(*id));
+        let found = found.filter(|event| !(view.ui.secret && gives_away(event)));
+        let told = found.filter_map(|event| {
+            let narrator = view.narrator().among(event_log);
+            narrator.tell(event, Level::Paper)
+        });
+        told.collect::<Vec<_>>()
+    });
+    html! { <ol class="chain">{ for lines.iter().map(|line| step(context, line)) }</ol> }
+}
+
+fn step(context: &PageContext, line: &Line) -> Html {
+    let (act, id) = (context.act.clone(), line.id);
+    let onclick = Callback::from(move |_: MouseEvent| {
+        act.emit(Action::Travel(Travel::GoTo(id)));
+        act.emit(Action::Look(Look::Select(Some(Target::Event(id)))));
+    });
+    let when = format!("{} ms", decimal(line.at.ms(), 1));
+    html! {
+        <li key={line.id.to_string()} class="log">
+            <button type="button" class="entry cause" {onclick}>
+                <span>{ &line.text }<span class="why">{ when }{ line.why.as_ref().map(|why| format!(" · {why}")) }</span></span>
+            </button>
+        </li>
+    }
+}

@@ -1,0 +1,90 @@
+//! One link: what lies over it in each direction, and what went over it last.
+
+use super::target_button;
+use crate::action::Look;
+use crate::components::PageContext;
+use crate::ui::Target;
+use quorumscope_core::engine::model::protocol::NodeId;
+use quorumscope_core::engine::network::LinkFaultKind;
+use quorumscope_core::engine::trace::{EventKind, Transit, place};
+use quorumscope_core::t;
+use yew::prelude::*;
+
+/// How many of the last messages over it are shown.
+const LAST: usize = 12;
+/// How many events back they are looked for.
+const DEPTH: usize = 40_000;
+
+pub(super) fn link(context: &PageContext, from: NodeId, to: NodeId) -> Html {
+    let view = &context.view;
+    let watched = view.ui.embed || view.ui.locked;
+    let last = last(context, from, to);
+    html! {
+        <>
+            <h2 key="title">{ view.called(Target::Link(from, to)) }</h2>
+            <div key="menu" class="menu">
+                <button type="button" class="button strong" hidden={watched} onclick={context.on(Look::MenuHere(None))}>{ t!("Actions") }</button>
+                { target_button(context, Target::Node(from)) }
+                { target_button(context, Target::Node(to)) }
+            </div>
+            <dl key="facts" class="facts">{ way(context, from, to) }{ way(context, to, from) }</dl>
+            <h3 key="last">{ t!("Latest messages on this link") }</h3>
+            <div key="messages" class="menu">{ for last.iter().map(|transit| target_button(context, Target::Message(transit.message, transit.to))) }</div>
+            <p key="none" class="lead" hidden={!last.is_empty()}>{ t!("Nothing yet.") }</p>
+        </>
+    }
+}
+
+/// One direction.
+fn way(context: &PageContext, from: NodeId, to: NodeId) -> Html {
+    let view = &context.view;
+    let present = &view.present;
+    let mut says: Vec<&str> = Vec::new();
+    let hidden = !view.sees_all();
+    if !hidden && view.reader.severed(from, to) {
+        says.push(t!("link down"));
+    }
+    for rule in present.impairments.iter().filter(|_| !hidden) {
+        if rule.joins(from, to) {
+            says.push(match rule.ill {
+                LinkFaultKind::Cut => continue,
+                LinkFaultKind::Lossy => t!("loses messages"),
+                LinkFaultKind::Garbled => t!("corrupts messages"),
+                LinkFaultKind::Slow => t!("slow"),
+                LinkFaultKind::Doubled => t!("duplicates messages"),
+            });
+        }
+    }
+    let ends = (from, to);
+    let mut count = 0;
+    view.reader.look(|world| {
+        world.in_flight(&mut |f| {
+            count += usize::from((f.transit.from, f.transit.to) == ends);
+        });
+    });
+    let state = match says.as_slice() {
+        _ if hidden => t!("not known").into(),
+        [] => t!("healthy; {count} in flight", count),
+        says => t!("{state}; {count} in flight", state = says.join(", "), count),
+    };
+    html! {
+        <><dt>{ format!("{} → {}", view.short(from), view.short(to)) }</dt><dd>{ state }</dd></>
+    }
+}
+
+/// The last messages that came, or were lost, over it.
+fn last(context: &PageContext, a: NodeId, b: NodeId) -> Vec<Transit> {
+    let view = &context.view;
+    view.reader.event_log(|event_log| {
+        let so_far = place(&event_log.events, view.present.events);
+        let past = event_log.events[..so_far].iter().rev().take(DEPTH);
+        past.filter(|event| view.shows(event))
+            .filter_map(|event| match event.what {
+                EventKind::Delivered(transit) | EventKind::Dropped(transit, _) => Some(transit),
+                _ => None,
+            })
+            .filter(|p| (p.from, p.to) == (a, b) || (p.from, p.to) == (b, a))
+            .take(LAST)
+            .collect()
+    })
+}

@@ -1,0 +1,42 @@
+//! One moment: something that happened, and why.
+
+use super::{chain, json, target_button};
+use crate::action::Travel;
+use crate::components::PageContext;
+use crate::run::exercise::gives_away;
+use crate::ui::{Level, Target};
+use quorumscope_core::engine::trace::EventId;
+use quorumscope_core::export::trace_json;
+use quorumscope_core::t;
+use yew::prelude::*;
+
+pub(super) fn moment(context: &PageContext, event: EventId) -> Html {
+    let view = &context.view;
+    let found = view.reader.event_log(|event_log| {
+        let event = event_log.event(event)?;
+        if view.ui.secret && gives_away(event) {
+            return None;
+        }
+        let raw = format!("{:#}", trace_json::event(event, view.scenario.spec));
+        let line = view.narrator().among(event_log).tell(event, Level::Paper);
+        Some((raw, event.node, line))
+    });
+    let Some((raw, node, line)) = found else {
+        return html! { <p class="lead">{ t!("That has not happened in this run.") }</p> };
+    };
+    let (text, why) = line.map_or_else(Default::default, |line| {
+        (line.text, line.why.unwrap_or_default())
+    });
+    html! {
+        <>
+            <h2 key="title">{ text }</h2>
+            <p key="why" class="lead">{ why }</p>
+            <div key="menu" class="menu">
+                <button type="button" class="button" onclick={context.on(Travel::GoTo(event))}>{ t!("Go to this moment") }</button>
+                { target_button(context, Target::Node(node)) }
+            </div>
+            <div key="chain">{ chain::chain(context, event) }</div>
+            <div key="raw">{ json::raw(raw) }</div>
+        </>
+    }
+}

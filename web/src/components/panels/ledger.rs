@@ -1,0 +1,196 @@
+//! The replica logs: a table of nodes by slots, with votes and conflicts.
+
+mod page;
+
+mod votes;
+
+use crate::action::{Action, Look};
+use crate::components::PageContext;
+use crate::components::widgets::{ROW_REM, icon_button};
+use crate::run::present::Actor;
+use crate::text::capital;
+use crate::ui::{Panel, Target};
+use crate::words::narration::cells::Terms;
+use page::{COLUMNS, Column, Page, Place, Strife, last_column, newest};
+use quorumscope_core::engine::model::protocol::NodeId;
+use quorumscope_core::engine::model::spec::Stage;
+use quorumscope_core::{t, text};
+use yew::prelude::*;
+
+/// The ledger.
+pub fn ledger(context: &PageContext) -> Html {
+    let page = Page::of(&context.view);
+    let space = |rows: usize| format!("height:{}rem", rows as f32 * ROW_REM);
+    let (before, after) = page.around;
+    let many = before + after > 0;
+    html! {
+        <>
+            { shout(&page) }
+            <table class={classes!("ledger", many.then_some("many"))}>
+                <thead><tr>
+                    <th scope="col"><span class="visually-hidden">{ capital(t(context.view.present.cast.serving().0)) }</span></th>
+                    { for page.columns.iter().map(|column| head(context, column)) }
+                </tr></thead>
+                <tbody>
+                    <tr key="before" aria-hidden="true" hidden={before == 0} style={space(before)}><td></td></tr>
+                    { for page.rows.iter().map(|row| line(context, &page, row)) }
+                    <tr key="after" aria-hidden="true" hidden={after == 0} style={space(after)}><td></td></tr>
+                </tbody>
+            </table>
+        </>
+    }
+}
+
+/// The first thing that is broken about the slots in sight, over the table.
+fn shout(page: &Page<'_>) -> Html {
+    let says = match page.shouts.as_slice() {
+        [] => String::new(),
+        [first] => t!("{First}.", first),
+        [first, more @ ..] => t!(
+            "{First}, and {more} more like it.",
+            first,
+            more = more.len()
+        ),
+    };
+    html! { <p class="shout" hidden={says.is_empty()}>{ says }</p> }
+}
+
+/// Earlier and later slots, and the newest.
+pub fn leaves(context: &PageContext) -> Html {
+    let view = &context.view;
+    let slot = view.present.spec.words.slot.unwrap_or(text!("slot"));
+    let (last, newest) = (last_column(view), newest(view));
+    let to = |last: u64| Action::Look(Look::Column(Some(last)));
+    let earlier = to(last.saturating_sub(COLUMNS / 2));
+    let later = match last + COLUMNS / 2 {
+        later if later >= newest => Action::Look(Look::Column(None)),
+        later => to(later),
+    };
+    let follows = view.ui.column.is_none() && last == newest;
+    html! {
+        <div class="zoom" role="group" aria-label={t!("Table columns, by {slot}", slot)}>
+            { icon_button("left", &t!("Earlier columns ({slot})", slot), last <= COLUMNS, context.on(earlier)) }
+            { icon_button("right", &t!("Later columns ({slot})", slot), last >= newest, context.on(later)) }
+            <button type="button" class="button bare" aria-pressed={follows.to_string()} onclick={context.on(Look::Column(None))}>{ t!("Newest") }</button>
+            <button type="button" class="button bare" aria-pressed={view.ui.by_lag.to_string()} title={t!("Sort by lag, largest first")}
+                onclick={context.on(Look::SortByLag(!view.ui.by_lag))}>{ t!("Slowest first") }</button>
+        </div>
+    }
+}
+
+fn head(context: &PageContext, column: &Column) -> Html {
+    let lit = context.view.focus.sequence == Some(column.slot);
+    let (class, says) = match column.strife {
+        Strife::None => ("", ""),
+        Strife::Proposals => ("differs", Terms::of(context.view.present.spec).difference()),
+        Strife::Conflict => ("clash", t!("CONFLICT")),
+    };
+    let name = column.name.as_deref();
+    let name = name.map_or_else(|| format!("#{}", column.slot), |name| t(name).into());
+    html! {
+        <th key={column.slot.to_string()} scope="col" class={classes!(class, lit.then_some("lit"))}>
+            { name }<b hidden={says.is_empty()}>{ format!(" {says}") }</b>
+        </th>
+    }
+}
+
+fn line(context: &PageContext, page: &Page, row: &page::Row<'_>) -> Html {
+    let focus = context.view.focus;
+    let id = row.actor.id;
+    let lit = focus.node == Some(id);
+    let cells = page.columns.iter().map(|column| {
+        let cell = row.get(column.slot);
+        html! { <td key={column.slot.to_string()} class={(focus.sequence == Some(column.slot)).then_some("lit")}>{ cell.map(|place| one(context, row.actor, column, place)).unwrap_or_else(nothing) }</td> }
+    });
+    let select = Action::Look(Look::Select(Some(Target::Node(id))));
+    html! {
+        <tr key={id.0.to_string()} class={lit.then_some("lit")}>
+            <th scope="row">
+                <button type="button" class="cell" data-node={id.to_string()} onclick={context.on(select)}>{ context.view.short(id) }<small>{ &row.state }</small></button>
+            </th>
+            { for cells }
+        </tr>
+    }
+}
+
+fn nothing() -> Html {
+    html! { <span class="visually-hidden">{ t!("nothing") }</span> }
+}
+
+/// One node's place at one slot.
+fn one(context: &PageContext, actor: &Actor, column: &Column, place: &Place) -> Html {
+    let view = &context.view;
+    let target = Target::Cell(actor.id, column.slot);
+    let act = context.act.clone();
+    let onclick = Callback::from(move |_: MouseEvent| {
+        act.emit(Action::Look(Look::Select(Some(target))));
+        act.emit(Action::Look(Look::Open(Panel::Inspect)));
+    });
+    let honest = actor.condition.honest || view.ui.through.is_some();
+    let honest = honest && !view.ui.secret;
+    let strife = match column.strife {
+        Strife::Conflict if honest && place.firm() => Some("clash"),
+        Strife::Proposals if honest => Some("differs"),
+        _ => None,
+    };
+    let terms = Terms::of(view.present.spec);
+    let stage = terms.stage(place.stage, &place.value).unwrap_or_default();
+    let kind = kind_of(place, view.present.spec.stages);
+    let chosen = view.ui.selected == Some(target);
+    let lit = touched(context, actor.id, column.slot).then_some("lit");
+    html! {
+        <button type="button" class={classes!("cell", kind, strife, lit)} aria-pressed={chosen.to_string()} title={says(place, terms)} {onclick}>
+            <span class="value">{ votes::sign(column, place.digest) }{ &place.value }<small>{ stage }</small></span>
+            { for place.votes.iter().map(|(name, votes)| votes::row(terms, name, votes, column)) }
+            <span class="visually-hidden">{ format!(" {}", says(place, terms)) }</span>
+        </button>
+    }
+}
+
+/// How a place looks: by how far the node is.
+fn kind_of(place: &Place, stages: &[Stage]) -> &'static str {
+    let Some(stage) = place.stage else {
+        return "";
+    };
+    match stages.iter().position(|known| known == stage) {
+        Some(at) if at + 1 == stages.len() => "finished",
+        _ if stage.firm => "firm",
+        Some(0) => "",
+        _ => "open",
+    }
+}
+
+/// Whether the message in focus is about this place.
+fn touched(context: &PageContext, node: NodeId, slot: u64) -> bool {
+    let focus = context.view.focus;
+    focus.node == Some(node) && focus.sequence == Some(slot)
+}
+
+/// Its votes in words: how many of each kind, and how many of those for something else.
+fn says(place: &Place, terms: Terms) -> String {
+    let row = |(name, votes): &(&'static str, page::Votes)| {
+        let against = votes
+            .iter()
+            .filter(|(_, digest)| Some(*digest) != place.digest);
+        let (count, name) = (votes.len(), terms.kind(name));
+        match against.count() {
+            _ if !terms.has_votes() => format!("{}: {count}", t(name)),
+            against if against == 0 || place.digest.is_none() => {
+                t!("{count} {kind} {count:vote|votes}", count, kind = name)
+            }
+            against if against == count => t!(
+                "{count} {kind} {count:vote|votes} for a different value",
+                count,
+                kind = name
+            ),
+            against => t!(
+                "{count} {kind} {count:vote|votes}, {against} of them for a different value",
+                count,
+                kind = name,
+                against
+            ),
+        }
+    };
+    let rows: Vec<String> = place.votes.iter().map(row).collect();
+    rows.join("; ")
+}

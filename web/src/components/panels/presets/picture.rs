@@ -1,0 +1,78 @@
+//! A small picture of a prepared run, drawn of the run itself when there is time for it.
+
+use crate::browser::image;
+use crate::run::key_moment;
+use crate::scene::layout::Layout;
+use crate::scene::ring::ring;
+use crate::scene::ring_view::RingView;
+use crate::ui;
+use gloo_timers::callback::Timeout;
+use quorumscope_core::analysis::preset::Preset;
+use std::cell::RefCell;
+use std::rc::Rc;
+use yew::prelude::*;
+
+/// The size of the stage that is drawn.
+const SIZE: (f32, f32) = (464.0, 336.0);
+/// The milliseconds between two pictures, so that time does not stand still for them.
+const APART: u32 = 40;
+
+/// Of which run, and in which colours.
+type Key = (&'static str, bool);
+
+thread_local! {
+    /// The pictures so far.
+    static DRAWN: RefCell<Vec<(Key, Rc<str>)>> = const { RefCell::new(Vec::new()) };
+}
+
+/// What a picture is handed.
+#[derive(Clone, Copy, Properties)]
+pub(super) struct PictureProps {
+    pub(super) preset: &'static Preset,
+    pub(super) theme: ui::Theme,
+    /// How many are drawn before it.
+    pub(super) turn: usize,
+}
+
+impl PartialEq for PictureProps {
+    fn eq(&self, other: &Self) -> bool {
+        (self.preset.name, self.theme) == (other.preset.name, other.theme)
+    }
+}
+
+/// The picture, or its place until it is drawn.
+#[component]
+pub(super) fn Picture(props: &PictureProps) -> Html {
+    let PictureProps { preset, turn, .. } = *props;
+    let key = (preset.name, props.theme == ui::Theme::Dark);
+    let drawn = use_state(|| known(key));
+    {
+        let drawn = drawn.clone();
+        use_effect_with(key, move |key| {
+            let key = *key;
+            drawn.set(known(key));
+            let draw = move || drawn.set(Some(known(key).unwrap_or_else(|| draw(preset, key))));
+            let wait = Timeout::new(APART * (turn as u32 + 1), draw);
+            move || drop(wait)
+        });
+    }
+    let src = drawn.as_deref().map(str::to_owned);
+    html! { <img class="small" {src} alt="" width="116" height="84" /> }
+}
+
+fn known(key: Key) -> Option<Rc<str>> {
+    DRAWN.with_borrow(|all| {
+        let found = all.iter().find(|(known, _)| *known == key);
+        found.map(|(_, picture)| Rc::clone(picture))
+    })
+}
+
+/// Draws a run as an address that an image takes.
+fn draw(preset: &Preset, key: Key) -> Rc<str> {
+    let present = key_moment::present(&preset.scenario());
+    let view = RingView::still(present.now);
+    let scene = ring(&present, &Layout::bare(SIZE, &present), &view).without_text();
+    let address: Rc<str> = image::address(&scene, SIZE).unwrap_or_default().into();
+    DRAWN.with_borrow_mut(|all| all.push((key, Rc::clone(&address))));
+    address
+}

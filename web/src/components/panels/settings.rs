@@ -1,0 +1,169 @@
+//! The settings panel: the scenario's parameters, and its properties in theory and in this run.
+
+mod forecast;
+
+mod latency;
+
+mod metrics;
+
+mod parameters;
+
+mod next_step;
+
+mod overlap;
+
+mod places;
+
+mod theory;
+
+mod byzantine;
+
+pub use next_step::{leads, next, yours};
+
+use crate::action::{Action, Change, Edit, Look};
+use crate::components::PageContext;
+use crate::components::widgets::{Choice, NumberField, folded};
+use crate::edit::setup::{Field, loss, reconciled, with_count, with_loss};
+use quorumscope_core::engine::base::time::Span;
+use quorumscope_core::engine::scenario::Scenario;
+use quorumscope_core::systems;
+use quorumscope_core::t;
+use std::rc::Rc;
+use yew::prelude::*;
+
+/// The most nodes that the slider reaches; the field takes more.
+const SLIDER_NODES: f64 = 31.0;
+/// The same for clients.
+const SLIDER_CLIENTS: f64 = 8.0;
+
+/// The Settings tab: what matters in this system comes first, and every field stands once.
+pub fn settings(context: &PageContext) -> Html {
+    let spec = context.view.scenario.spec;
+    let first = Field::first(spec);
+    let [mut cluster, mut network, mut byzantine, mut more] = [const { Vec::new() }; 4];
+    for one in Field::all(spec) {
+        let section = match one {
+            _ if first.contains(&one) => continue,
+            _ if one.sizes_the_cluster(spec) => &mut cluster,
+            Field::Latency | Field::Loss => &mut network,
+            Field::Byzantine => &mut byzantine,
+            _ => &mut more,
+        };
+        section.push(one);
+    }
+    let fields = |these: &[Field], leading| {
+        let each = these.iter().map(|one| {
+            html! { <div key={format!("{} {}", spec.name, one.name(spec))}>{ field(context, *one, leading) }</div> }
+        });
+        html! { <div class="fields">{ for each }</div> }
+    };
+    let rest = html! { <>{ fields(&more, false) }{ parameters::seed_and_end(context) }</> };
+    html! {
+        <>
+            <section key="first" class="first" aria-label={t!("Main settings")}>{ fields(&first, true) }</section>
+            <div key="extent">{ forecast::extent(context) }</div>
+            <div key="theory">{ theory::theory(context) }</div>
+            <h2 key="cluster">{ t!("Cluster") }</h2>
+            <div key="system">{ system(context) }</div>
+            <div key="counts">{ fields(&cluster, false) }</div>
+            <h2 key="network" hidden={network.is_empty()}>{ t!("Network") }</h2>
+            <div key="links">{ fields(&network, false) }</div>
+            <div key="byzantine" hidden={byzantine.is_empty()}>{ folded(context, "byzantine", t!("Byzantine faults"), fields(&byzantine, false)) }</div>
+            <div key="more">{ folded(context, "more", parameters::names(spec, &more), rest) }</div>
+            <div key="metrics">{ metrics::metrics(context) }</div>
+        </>
+    }
+}
+
+/// One field; a `leading` one is among the first.
+fn field(context: &PageContext, field: Field, leading: bool) -> Html {
+    let spec = context.view.scenario.spec;
+    match field {
+        Field::Count(index) => count(context, index),
+        Field::Workload(index) => parameters::workload(context, &spec.workload[index], leading),
+        Field::System(index) => parameters::system(context, &spec.knobs[index], leading),
+        Field::Latency => latency::latency_fields(context),
+        Field::Loss => loss_field(context),
+        Field::Byzantine => byzantine::faulty(context),
+    }
+}
+
+/// A callback that changes one thing of the scenario: in the field of this id.
+fn edit<T: 'static>(
+    context: &PageContext,
+    id: &str,
+    change: impl Fn(&Scenario, &T) -> Scenario + 'static,
+) -> Callback<T> {
+    let (field, change): (Rc<str>, _) = (id.into(), Rc::new(change));
+    context.act.reform(move |value: T| {
+        let (change, edited) = (Rc::clone(&change), Rc::clone(&field));
+        Action::Change(Change::Edit(Edit {
+            field: Some(Rc::clone(&field)),
+            change: Rc::new(move |scenario| reconciled(change(scenario, &value), &edited)),
+        }))
+    })
+}
+
+/// Which system runs, where there is a choice.
+fn system(context: &PageContext) -> Html {
+    let listed = systems::titles();
+    if listed.len() < 2 {
+        return Html::default();
+    }
+    let titles = listed
+        .into_iter()
+        .map(|(name, title)| (name.into(), t(title).into()));
+    let options: Rc<[(AttrValue, AttrValue)]> = titles.collect();
+    let spec = context.view.scenario.spec;
+    let act = context.act.clone();
+    let change = Callback::from(move |name: String| {
+        act.emit(Action::Change(Change::System(name.into())));
+    });
+    html! {
+        <Choice id="system" label={t!("System")} {options} value={spec.name} hint={t(spec.says)} {change} leave={context.on(Look::Leave)} />
+    }
+}
+
+/// How many nodes play a role.
+fn count(context: &PageContext, index: usize) -> Html {
+    let scenario = &context.view.scenario;
+    let role = &scenario.spec.roles[index];
+    let alone = role.serves && scenario.cast.serving().0 == role.noun();
+    // The one that votes are counted among has the letter of the theory.
+    let voters = alone && scenario.spec.quorums.is_some();
+    let label = if voters {
+        format!("{}, n", t(role.title))
+    } else {
+        t(role.title).into()
+    };
+    let id = if alone { "nodes" } else { role.plural };
+    let value = f64::from(scenario.cast.count(index));
+    let (min, max) = (f64::from(role.bounds.0), f64::from(role.bounds.1));
+    let reach = if role.serves {
+        SLIDER_NODES
+    } else {
+        SLIDER_CLIENTS
+    };
+    let change = edit(context, id, move |s, n: &f64| {
+        with_count(s, index, *n as u16)
+    });
+    html! {
+        <NumberField key={id} {id} {label} {value} {min} {max} reach={reach.min(max).max(value)} {change} leave={context.on(Look::Leave)} />
+    }
+}
+
+/// How much is lost on any link.
+fn loss_field(context: &PageContext) -> Html {
+    let change = edit(context, "loss", |s, per_cent: &f64| {
+        with_loss(s, (per_cent * 10.0).round() as u16)
+    });
+    html! {
+        <NumberField id="loss" label={t!("Message loss")} unit="%" value={f64::from(loss(&context.view.scenario)) / 10.0} min=0.0 max=100.0 reach=30.0 step=0.1
+            hint={t!("Probability that a message is lost, on every link.")} {change} leave={context.on(Look::Leave)} />
+    }
+}
+
+/// Milliseconds as a field has them.
+fn ms(value: f64) -> Span {
+    Span((value * 1000.0).round() as u64)
+}

@@ -1,0 +1,118 @@
+//! The fields for nodes that are Byzantine from the start: their number and behaviour.
+
+use super::edit;
+use crate::action::{Change, Edit, Look};
+use crate::components::PageContext;
+use crate::components::widgets::{Choice, NumberField};
+use crate::edit::setup::{manner, traitors, with_these_traitors, with_traitors};
+use quorumscope_core::engine::model::knob::NodeFilter;
+use quorumscope_core::engine::model::protocol::NodeId;
+use quorumscope_core::engine::scenario::Scenario;
+use quorumscope_core::t;
+use std::rc::Rc;
+use yew::prelude::*;
+
+/// Of more nodes than this, only how many lie is chosen here.
+const MOST_NAMED: usize = 128;
+
+/// Traitors, where any can be.
+pub(super) fn faulty(context: &PageContext) -> Html {
+    let scenario = &context.view.scenario;
+    let corruptible: Vec<NodeId> = scenario.cast.those(NodeFilter::Serving).collect();
+    if scenario.spec.behaviours.is_empty() || corruptible.is_empty() {
+        return Html::default();
+    }
+    let most = corruptible.len() as f64;
+    let found = traitors(scenario);
+    let count = edit(context, "traitors", |scenario, count: &f64| {
+        let behaviour = traitors(scenario).first().map_or("silent", |found| found.1);
+        with_traitors(scenario, *count as usize, behaviour)
+    });
+    html! {
+        <>
+            <NumberField id="traitors" label={t!("Byzantine nodes")} value={found.len() as f64} min=0.0 max={most}
+                reach={most.min(16.0)} change={count} leave={context.on(Look::Leave)} />
+            { who(context, &corruptible, &found) }
+            { what(context, &found) }
+        </>
+    }
+}
+
+/// What a switch makes of the scenario.
+pub(super) type Turn = dyn Fn(&Scenario, NodeId) -> Scenario;
+
+/// A switch for each node: whether it is Byzantine.
+fn who(context: &PageContext, all: &[NodeId], found: &[(NodeId, &'static str)]) -> Html {
+    let turn = Rc::new(|scenario: &Scenario, node: NodeId| {
+        let now = traitors(scenario);
+        let behaviour = now.first().map_or("silent", |found| found.1);
+        let mut chosen: Vec<NodeId> = now.into_iter().map(|(node, _)| node).collect();
+        match chosen.iter().position(|other| *other == node) {
+            Some(place) => {
+                chosen.remove(place);
+            }
+            None => chosen.push(node),
+        }
+        with_these_traitors(scenario, &chosen, behaviour)
+    });
+    let chosen: Vec<NodeId> = found.iter().map(|(node, _)| *node).collect();
+    switches(context, t!("Which nodes are Byzantine"), all, &chosen, turn)
+}
+
+/// A group with a switch for each of `all` nodes; those of `chosen` are on.
+pub(super) fn switches(
+    context: &PageContext,
+    label: &'static str,
+    all: &[NodeId],
+    chosen: &[NodeId],
+    turn: Rc<Turn>,
+) -> Html {
+    let switch = move |node: &NodeId| {
+        let (node, name, turn) = (*node, context.view.short(*node), Rc::clone(&turn));
+        let edit = Change::Edit(Edit::alone(move |scenario| turn(scenario, node)));
+        html! { <button key={name.clone()} type="button" class="button" aria-pressed={chosen.contains(&node).to_string()} onclick={context.on(edit)}>{ name }</button> }
+    };
+    html! {
+        <div class="who" role="group" aria-label={label} hidden={all.len() > MOST_NAMED}>
+            { for all.iter().take(MOST_NAMED).map(switch) }
+        </div>
+    }
+}
+
+/// What they do, in groups of plain words.
+fn what(context: &PageContext, found: &[(NodeId, &'static str)]) -> Html {
+    let scenario = &context.view.scenario;
+    let behaviour = found.first().map(|(_, behaviour)| *behaviour);
+    let all = scenario.spec.behaviours.iter();
+    let mut all: Vec<(&str, AttrValue, AttrValue)> = all
+        .filter(|behaviour| behaviour.by != NodeFilter::Asking)
+        .map(|behaviour| {
+            let group = manner(behaviour, scenario);
+            (group, behaviour.name.into(), t(behaviour.title).into())
+        })
+        .collect();
+    all.sort_by_key(|(group, ..)| *group);
+    if behaviour.is_none() {
+        all.insert(0, ("", "".into(), t!("No Byzantine nodes").into()));
+    }
+    let groups: Rc<[AttrValue]> = all.iter().map(|(group, ..)| t(group).into()).collect();
+    let options: Rc<[(AttrValue, AttrValue)]> = all
+        .into_iter()
+        .map(|(_, name, title)| (name, title))
+        .collect();
+    let says = behaviour
+        .and_then(|name| scenario.spec.behaviour(name))
+        .map_or_else(
+            || {
+                let one = scenario.cast.serving().0;
+                t!("Choose a behaviour to make one {one} Byzantine.", one)
+            },
+            |behaviour| t(behaviour.says).into(),
+        );
+    let choose = edit(context, "behaviour", |scenario, name: &String| {
+        with_traitors(scenario, traitors(scenario).len().max(1), name)
+    });
+    html! {
+        <Choice id="behaviour" label={t!("Behaviour")} {options} {groups} value={behaviour.unwrap_or_default()} hint={says} change={choose} leave={context.on(Look::Leave)} />
+    }
+}

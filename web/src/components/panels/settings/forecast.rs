@@ -1,0 +1,71 @@
+//! The forecast of the run's size.
+
+use crate::components::PageContext;
+use quorumscope_core::engine::text::language::decimal;
+use quorumscope_core::{t, text};
+use yew::prelude::*;
+
+/// Of runs with fewer events than this nothing is said.
+const LARGE: u64 = 1_000_000;
+
+/// What is to be expected of a large run; nothing of others.
+pub(super) fn extent(context: &PageContext) -> Html {
+    let Some((forecast, fits)) = context.view.forecast else {
+        return Html::default();
+    };
+    if forecast.events < LARGE && fits {
+        return Html::default();
+    }
+    let (events, messages) = (rounded(forecast.events), rounded(forecast.under_way));
+    let then = match fits {
+        true => text!("It takes a while to compute, and the event log keeps only the latest part."),
+        false => text!("That is more than this page has memory for: the run will stop early."),
+    };
+    let says = t!(
+        "A large run: about {events} events, with up to {messages} messages in flight at once. {then}",
+        events,
+        messages,
+        then
+    );
+    html! { <p class="lead" role="status">{ says }</p> }
+}
+
+/// A number to two digits, as it is spoken.
+fn rounded(number: u64) -> String {
+    let unit = match number {
+        0..1_000 => return number.to_string(),
+        1_000..1_000_000 => 1e3,
+        1_000_000..1_000_000_000 => 1e6,
+        _ => 1e9,
+    };
+    let value = number as f64 / unit;
+    let value = match value {
+        ..9.95 => decimal(value, 1),
+        ..99.5 => format!("{value:.0}"),
+        _ => format!("{:.0}", (value / 10.0).round() * 10.0),
+    };
+    match number {
+        0..1_000_000 => t!("{value} thousand", value),
+        1_000_000..1_000_000_000 => t!("{value} million", value),
+        _ => t!("{value} billion", value),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::rounded;
+
+    #[test]
+    fn large_numbers_are_spoken_to_two_digits() {
+        let said = [999, 1_949, 42_084, 21_990_000, 134_000_000, 2_000_000_000].map(rounded);
+        let right = [
+            "999",
+            "1.9 thousand",
+            "42 thousand",
+            "22 million",
+            "130 million",
+            "2.0 billion",
+        ];
+        assert_eq!(said, right);
+    }
+}

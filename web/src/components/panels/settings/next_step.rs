@@ -1,0 +1,122 @@
+//! The suggested next step: what to watch for in this run, and what to try after it.
+
+use crate::action::{Action, Change, Look};
+use crate::components::PageContext;
+use crate::components::widgets::{folded, glossed};
+use crate::edit::setup::with_traitors;
+use crate::ui::{Panel, Place};
+use crate::words::lessons;
+use quorumscope_core::analysis::opening::Opening;
+use quorumscope_core::engine::fault::behaviours::PUPPET;
+use quorumscope_core::systems;
+use quorumscope_core::systems::presets;
+use quorumscope_core::t;
+use std::rc::Rc;
+use wasm_bindgen::JsCast;
+use web_sys::{Element, HtmlElement};
+use yew::prelude::*;
+
+/// Whether the run is not to be changed here, so that nothing leads on from it.
+fn only_watched(context: &PageContext) -> bool {
+    let ui = &context.view.ui;
+    ui.locked || ui.hidden.contains(&"setup")
+}
+
+/// Whether there is anything to say: of a run that is only watched, what to watch for.
+#[must_use]
+pub fn leads(context: &PageContext) -> bool {
+    !context.view.ui.embed && (!only_watched(context) || context.view.preset.is_some())
+}
+
+/// What to watch for, or what the run has shown, and a button.
+pub fn next(context: &PageContext) -> Html {
+    let view = &context.view;
+    if let Some(preset) = view.preset.filter(|_| only_watched(context)) {
+        return html! { <p><b>{ t!("Watch for:") }{ " " }</b>{ glossed(t(preset.watch)) }</p> };
+    }
+    let lesson = view.reader.look(lessons::next);
+    let other = view.preset.and_then(|preset| preset.counterpart);
+    let now = lesson.now.filter(|_| view.preset.is_none());
+    let (button, then) = match other.and_then(presets::find) {
+        Some(other) => (
+            t!("Compare: {run}", run = other.title),
+            Some(other.scenario()),
+        ),
+        None => (lesson.button, lesson.then),
+    };
+    // What a run has shown, and what to ask next, comes after what to watch for.
+    let says = match view.preset {
+        Some(preset) if lesson.shown && other.is_none() => {
+            format!("{} {}", t(preset.watch), lesson.says)
+        }
+        Some(preset) => t(preset.watch).into(),
+        None => lesson.says,
+    };
+    // The story gives way to what the run has shown.
+    let story = view.preset.filter(|_| !lesson.shown || other.is_some());
+    let story =
+        story.map(|preset| html! { <span class="story">{ glossed(t(preset.story)) }</span> });
+    // Somebody who chose a system, and not this scenario, is to see its settings first.
+    let opening = Opening::of(view.scenario.spec.name).preset;
+    let (story, about) = match view.preset.map(|preset| preset.name) == opening {
+        true => (None, story),
+        false => (story, None),
+    };
+    let about = about.map(|story| folded(context, "about", t!("About this scenario"), story));
+    let leads_nowhere = then.is_none() && systems::presets_of(view.scenario.spec.name).is_empty();
+    let onclick = match (now, then) {
+        (Some(entry), _) => change(context, Change::Order(entry)),
+        (None, Some(scenario)) => change(context, Change::Watch(Rc::new(scenario))),
+        (None, None) => gallery(context),
+    };
+    html! {
+        <>
+            <p key="says" tabindex="-1">{ story }<b hidden={view.preset.is_none()}>{ t!("Watch for:") }{ " " }</b>{ glossed(says) }</p>
+            <button key="next" type="button" class="button strong" hidden={leads_nowhere} {onclick}>{ button }</button>
+            { yours(context) }
+            { about }
+        </>
+    }
+}
+
+/// A button to the same run with a traitor whose messages the reader decides, where nothing is wrong yet.
+pub fn yours(context: &PageContext) -> Html {
+    let scenario = &context.view.scenario;
+    let offered = scenario.script.is_empty() && scenario.spec.behaviour(PUPPET.name).is_some();
+    if !offered {
+        return Html::default();
+    }
+    let run = Rc::new(with_traitors(scenario, 1, PUPPET.name));
+    html! { <button key="yours" type="button" class="button" onclick={change(context, Change::Watch(run))}>{ t!("Play a Byzantine node") }</button> }
+}
+
+/// Changes the run, and shows the stage on which it plays.
+///
+/// The button is another one from then on: the keyboard goes to the sentence before it.
+fn change(context: &PageContext, change: Change) -> Callback<MouseEvent> {
+    let act = context.act.clone();
+    Callback::from(move |event: MouseEvent| {
+        // The second click of a movement means the same as the first.
+        if event.detail() > 1 {
+            return;
+        }
+        let button = event.target_unchecked_into::<Element>();
+        let says = button
+            .parent_element()
+            .and_then(|card| card.query_selector("p").ok()?);
+        if let Some(says) = says.and_then(|says| says.dyn_into::<HtmlElement>().ok()) {
+            let _ = says.focus();
+        }
+        act.emit(Action::Change(change.clone()));
+        act.emit(Action::Look(Look::Bring(Place::Stage)));
+    })
+}
+
+/// Opens the gallery, and shows it.
+fn gallery(context: &PageContext) -> Callback<MouseEvent> {
+    let act = context.act.clone();
+    Callback::from(move |_| {
+        act.emit(Action::Look(Look::Open(Panel::Presets)));
+        act.emit(Action::Look(Look::Bring(Place::Panel)));
+    })
+}

@@ -1,0 +1,447 @@
+//! The fields for the parameters of the workload and the system, the seed, and the end of the run.
+
+use super::byzantine::switches;
+use super::{edit, ms};
+use crate::action::Look;
+use crate::components::PageContext;
+use crate::components::widgets::{Choice, NumberField};
+use crate::edit::setup::Field;
+use crate::text::capital;
+use quorumscope_core::engine::base::time::Time;
+use quorumscope_core::engine::model::knob::{self, Args, Knob, KnobType, NodeFilter, Value};
+use quorumscope_core::engine::model::protocol::NodeId;
+use quorumscope_core::engine::model::spec::Spec;
+use quorumscope_core::engine::model::workload::{self, ARRIVALS, RATE};
+use quorumscope_core::engine::scenario::Scenario;
+use quorumscope_core::t;
+use std::rc::Rc;
+use web_sys::HtmlTextAreaElement;
+use yew::prelude::*;
+
+/// Where logarithmic sliders end: for a count or a rate, and for milliseconds. Fields take more.
+const SLIDER_COUNT: f64 = 10_000.0;
+const SLIDER_MS: f64 = 60_000.0;
+
+/// What a number in a field does to the scenario.
+type Set = dyn Fn(&mut Scenario, f64);
+
+/// One number of the scenario: its field, and what it sets.
+struct Setting {
+    id: &'static str,
+    label: &'static str,
+    unit: &'static str,
+    hint: String,
+    value: f64,
+    /// Least and most, where its slider ends, how fine it is.
+    bounds: (f64, f64, f64, f64),
+    logarithmic: bool,
+    set: Rc<Set>,
+}
+
+impl Setting {
+    fn whole(
+        id: &'static str,
+        label: &'static str,
+        value: f64,
+        (min, max, reach): (f64, f64, f64),
+        set: impl Fn(&mut Scenario, f64) + 'static,
+    ) -> Self {
+        Self {
+            id,
+            label,
+            unit: "",
+            hint: String::new(),
+            value,
+            bounds: (min, max, reach, 1.0),
+            logarithmic: false,
+            set: Rc::new(set),
+        }
+    }
+
+    fn span(
+        id: &'static str,
+        label: &'static str,
+        value: f64,
+        (min, max, reach): (f64, f64, f64),
+        set: impl Fn(&mut Scenario, f64) + 'static,
+    ) -> Self {
+        Self {
+            unit: "ms",
+            bounds: (min, max, reach, 0.001),
+            ..Self::whole(id, label, value, (min, max, reach), set)
+        }
+    }
+
+    fn hint(self, hint: impl Into<String>) -> Self {
+        Self {
+            hint: hint.into(),
+            ..self
+        }
+    }
+
+    /// The same with a logarithmic slider up to `reach`.
+    fn wide(mut self, reach: f64) -> Self {
+        self.bounds.2 = reach.min(self.bounds.1);
+        self.logarithmic = true;
+        self
+    }
+
+    fn field(self, context: &PageContext) -> Html {
+        let (set, (min, max, reach, step)) = (self.set, self.bounds);
+        let change = edit(context, self.id, move |scenario, value: &f64| {
+            let mut changed = scenario.clone();
+            set(&mut changed, *value);
+            changed
+        });
+        html! {
+            <NumberField key={self.id} id={self.id} label={self.label} unit={self.unit} hint={self.hint} value={self.value}
+                {min} {max} {reach} {step} logarithmic={self.logarithmic} {change} leave={context.on(Look::Leave)} />
+        }
+    }
+}
+
+/// What is among the folded fields, for somebody who looks for it.
+pub(super) fn names(spec: &Spec, fields: &[Field]) -> String {
+    let takes = |these: fn(KnobType) -> bool| {
+        let fits = |field| matches!(field, Field::System(index) if these(spec.knobs[index].takes));
+        fields.iter().copied().any(fits)
+    };
+    let names = [
+        (t!("workload"), !spec.workload.is_empty()),
+        (
+            t!("timeouts"),
+            takes(|takes| matches!(takes, KnobType::Period | KnobType::Span)),
+        ),
+        (t!("seed"), true),
+        (t!("quorum"), takes(|takes| takes == KnobType::Votes)),
+    ];
+    let there = names.iter().filter(|(_, there)| *there);
+    capital(&there.map(|(name, _)| *name).collect::<Vec<_>>().join(", "))
+}
+
+/// The field of a knob of the workload, where it has a meaning; a `leading` rate is always there.
+pub(super) fn workload(context: &PageContext, knob: &'static Knob, leading: bool) -> Html {
+    let scenario = &context.view.scenario;
+    let applies = workload::applies(&scenario.workload, knob.name);
+    match knob.takes {
+        KnobType::Number { min, max } if knob.name == RATE.name && (applies || leading) => {
+            rate(counted(scenario, Of::Workload, knob, (min, max)), applies).field(context)
+        }
+        _ if applies => field(context, Of::Workload, knob, leading),
+        _ => Html::default(),
+    }
+}
+
+/// The field of a knob of the system.
+pub(super) fn system(context: &PageContext, knob: &'static Knob, leading: bool) -> Html {
+    field(context, Of::System, knob, leading)
+}
+
+/// The arrival rate. A closed loop has none: setting one opens the loop.
+fn rate(mut setting: Setting, open: bool) -> Setting {
+    let set = Rc::clone(&setting.set);
+    setting.unit = "/s";
+    setting.set = Rc::new(move |scenario, rate| {
+        if !workload::applies(&scenario.workload, RATE.name) {
+            Of::Workload.set(scenario, ARRIVALS.name, Some(Value::Name("poisson")));
+        }
+        set(scenario, rate);
+    });
+    if !open {
+        setting.value = f64::NEG_INFINITY;
+        setting.hint =
+            t!("Each client now waits for a response. Set a rate for Poisson arrivals instead.")
+                .into();
+    }
+    setting.wide(SLIDER_COUNT)
+}
+
+/// The fields of the random seed and of the end of the run.
+pub(super) fn seed_and_end(context: &PageContext) -> Html {
+    html! {
+        <>
+            { for chance(&context.view.scenario).into_iter().map(|setting| setting.field(context)) }
+            <button key="draw" type="button" class="button" onclick={drawn(context)}>{ t!("New random seed") }</button>
+        </>
+    }
+}
+
+/// The largest seed that a number of a document can hold exactly.
+const MOST_SEED: u64 = (1 << 53) - 1;
+
+/// Another seed, which nobody could foresee; the same one where the browser has no chance to give.
+fn drawn(context: &PageContext) -> Callback<MouseEvent> {
+    edit(context, "seed", |scenario, _: &MouseEvent| {
+        let drawn = getrandom::u64().map(|drawn| drawn & MOST_SEED);
+        Scenario {
+            seed: drawn.unwrap_or(scenario.seed),
+            ..scenario.clone()
+        }
+    })
+}
+
+/// What is drawn, and the end.
+fn chance(s: &Scenario) -> [Setting; 2] {
+    [
+        Setting::whole(
+            "seed",
+            t!("Random seed"),
+            s.seed as f64,
+            (0.0, MOST_SEED as f64, 0.0),
+            |s, v| s.seed = v as u64,
+        )
+        .hint(t!("Same seed, same run.")),
+        Setting::span(
+            "until",
+            t!("The run ends at"),
+            s.until.ms(),
+            (1.0, 1e9, 0.0),
+            |s, v| s.until = Time::ZERO + ms(v),
+        ),
+    ]
+}
+
+/// Whose knobs they are.
+#[derive(Clone, Copy)]
+enum Of {
+    Workload,
+    System,
+}
+
+impl Of {
+    /// The values that are set.
+    fn args(self, scenario: &Scenario) -> &Args {
+        match self {
+            Self::Workload => &scenario.workload,
+            Self::System => &scenario.settings,
+        }
+    }
+
+    /// Changes one of them, or leaves it as usual for `None`.
+    fn set(self, scenario: &mut Scenario, name: &'static str, value: Option<Value>) {
+        let spec = scenario.spec;
+        match self {
+            Self::Workload => {
+                scenario.workload = knob::with(spec.workload, &scenario.workload, name, value);
+            }
+            Self::System => scenario.settings = spec.with(&scenario.settings, name, value),
+        }
+    }
+
+    /// A change to the scenario in the field of this knob.
+    fn edit<T: 'static>(
+        self,
+        context: &PageContext,
+        name: &'static str,
+        value: impl Fn(&T) -> Option<Value> + 'static,
+    ) -> Callback<T> {
+        edit(context, name, move |scenario, typed: &T| {
+            let mut changed = scenario.clone();
+            self.set(&mut changed, name, value(typed));
+            changed
+        })
+    }
+}
+
+/// How many of what a document counts are one in a field, and the field's unit.
+fn parts(name: &str) -> (f64, &'static str) {
+    match name {
+        "zipf_per_mille" => (1000.0, ""),
+        name if name.ends_with("per_mille") => (10.0, "%"),
+        _ => (1.0, ""),
+    }
+}
+
+/// The field of one knob; a `leading` one has a slider for the whole of a wide range.
+fn field(context: &PageContext, of: Of, knob: &'static Knob, leading: bool) -> Html {
+    let (scenario, name) = (&context.view.scenario, knob.name);
+    let args = of.args(scenario);
+    match knob.takes {
+        KnobType::Votes => votes(scenario, knob).map_or_else(Html::default, |it| it.field(context)),
+        KnobType::Number { min, max } => {
+            let setting = counted(scenario, of, knob, (min, max));
+            match leading && max > 1000 && !name.ends_with("per_mille") {
+                true => setting.wide(SLIDER_COUNT).field(context),
+                false => setting.field(context),
+            }
+        }
+        KnobType::Span | KnobType::Period => match leading {
+            true => lasting(scenario, of, knob).wide(SLIDER_MS).field(context),
+            false => lasting(scenario, of, knob).field(context),
+        },
+        KnobType::Nodes => nodes(context, of, knob),
+        KnobType::Flag => {
+            let options = [("false", t!("No")), ("true", t!("Yes"))];
+            let options = options.map(|(value, title)| (value.into(), title.into()));
+            let value = if args.flag(name) { "true" } else { "false" };
+            let change = of.edit(context, name, |on: &String| Some(Value::Flag(on == "true")));
+            choice(context, knob, options.into(), value, change)
+        }
+        KnobType::TEXT => free_text(context, of, knob),
+        KnobType::Choice(names) => {
+            let label = |value| scenario.spec.choice_label(name, value);
+            let title = |value: &&'static str| ((*value).into(), label(value).into());
+            let options = names.iter().map(title).collect();
+            let chosen = |text: &String| names.iter().find(|known| *known == text).copied();
+            let change = of.edit(context, name, move |text: &String| {
+                chosen(text).map(Value::Name)
+            });
+            choice(
+                context,
+                knob,
+                options,
+                args.name(name).unwrap_or_default(),
+                change,
+            )
+        }
+        _ => Html::default(),
+    }
+}
+
+/// A setting that is a text. It takes effect when the field is left; a blank one is left out.
+fn free_text(context: &PageContext, of: Of, knob: &'static Knob) -> Html {
+    let name = knob.name;
+    let value = of
+        .args(&context.view.scenario)
+        .name(name)
+        .unwrap_or_default();
+    let change = of.edit(context, name, |text: &String| {
+        (!text.trim().is_empty()).then(|| Value::text(text))
+    });
+    let onchange =
+        change.reform(|event: Event| event.target_unchecked_into::<HtmlTextAreaElement>().value());
+    let hint = format!("{name}-hint");
+    html! {
+        <div key={name} class="field stack">
+            <label for={name}>{ t(knob.title) }</label>
+            <textarea id={name} rows="3" spellcheck="false" maxlength={knob::MOST_CHARACTERS.to_string()}
+                aria-describedby={hint.clone()} {value} {onchange} onblur={context.on(Look::Leave)} />
+            <span class="hint" id={hint}>{ t(knob.says) }</span>
+        </div>
+    }
+}
+
+/// A setting that is a set of nodes: a switch for each.
+fn nodes(context: &PageContext, of: Of, knob: &'static Knob) -> Html {
+    let (scenario, name) = (&context.view.scenario, knob.name);
+    let chosen = move |scenario: &Scenario| match meant(scenario, of, name) {
+        Some(Value::Nodes(nodes)) => nodes,
+        _ => Vec::new(),
+    };
+    let all: Vec<NodeId> = scenario.cast.those(NodeFilter::Any).collect();
+    let turn = Rc::new(move |scenario: &Scenario, node: NodeId| {
+        let (now, mut changed) = (chosen(scenario), scenario.clone());
+        let others = scenario.cast.those(NodeFilter::Any);
+        let next: Vec<NodeId> = others
+            .filter(|it| now.contains(it) != (*it == node))
+            .collect();
+        // An empty set stands for the default; where that is not empty, the last node stays.
+        of.set(&mut changed, name, None);
+        if !next.is_empty() {
+            of.set(&mut changed, name, Some(Value::Nodes(next)));
+        } else if !chosen(&changed).is_empty() {
+            return scenario.clone();
+        }
+        changed
+    });
+    html! {
+        <div class="field" id={name} tabindex="-1">
+            <span class="label">{ t(knob.title) }</span>
+            { switches(context, t(knob.title), &all, &chosen(scenario), turn) }
+            <span class="hint">{ t(knob.says) }</span>
+        </div>
+    }
+}
+
+/// The value of a setting, or what is meant where it is left out.
+fn meant(scenario: &Scenario, of: Of, name: &str) -> Option<Value> {
+    let args = of.args(scenario);
+    let set = args.0.get(name).cloned();
+    set.or_else(|| (scenario.spec.meant)(name, args, &scenario.cast))
+}
+
+/// A setting that is a number.
+fn counted(scenario: &Scenario, of: Of, knob: &'static Knob, (min, max): (i64, i64)) -> Setting {
+    let name = knob.name;
+    let (parts, unit) = parts(name);
+    // What is left out and has no number, such as no limit, leaves the field empty.
+    let value = match meant(scenario, of, name) {
+        Some(Value::Number(number)) => number as f64 / parts,
+        _ => f64::NAN,
+    };
+    let follows = (scenario.spec.meant)(name, of.args(scenario), &scenario.cast).is_some();
+    let reach = match max {
+        1001.. if !name.ends_with("per_mille") => 50.0,
+        max if follows => max.min(scenario.servers().into()) as f64,
+        max => max as f64,
+    };
+    let bounds = [min as f64, max as f64, reach].map(|bound| bound / parts);
+    let change = move |s: &mut Scenario, v: f64| {
+        of.set(s, name, Some(Value::Number((v * parts).round() as i64)));
+    };
+    let setting = Setting::whole(name, t(knob.title), value, bounds.into(), change);
+    let (min, max, reach, _) = setting.bounds;
+    let setting = Setting {
+        unit,
+        bounds: (min, max, reach, 1.0 / parts),
+        ..setting
+    };
+    setting.hint(t(knob.says))
+}
+
+/// A setting that is a length of time.
+fn lasting(scenario: &Scenario, of: Of, knob: &'static Knob) -> Setting {
+    let name = knob.name;
+    let least = if knob.takes == KnobType::Period {
+        0.001
+    } else {
+        0.0
+    };
+    let value = match meant(scenario, of, name) {
+        Some(Value::Span(span)) => span.ms(),
+        _ => f64::NAN,
+    };
+    let bounds = (least, 1e6, 0.0);
+    let setting = Setting::span(name, t(knob.title), value, bounds, move |s, v| {
+        of.set(s, name, Some(Value::Span(ms(v))));
+    });
+    setting.hint(t(knob.says))
+}
+
+fn choice(
+    context: &PageContext,
+    knob: &'static Knob,
+    options: Rc<[(AttrValue, AttrValue)]>,
+    value: &'static str,
+    change: Callback<String>,
+) -> Html {
+    html! {
+        <Choice key={knob.name} id={knob.name} label={t(knob.title)} {options} {value} hint={t(knob.says)}
+            {change} leave={context.on(Look::Leave)} />
+    }
+}
+
+/// The votes that decide; what theory asks for is left out of the document.
+fn votes(scenario: &Scenario, knob: &'static Knob) -> Option<Setting> {
+    let spec = scenario.spec;
+    let count = spec.quorums?;
+    let usual = spec.with(&scenario.settings, knob.name, None);
+    let theory = count(&usual, &scenario.cast).quorum;
+    let all = f64::from(scenario.servers());
+    let value = f64::from(count(&scenario.settings, &scenario.cast).quorum);
+    let change = move |s: &mut Scenario, v: f64| {
+        let other = v as u32 != theory;
+        Of::System.set(s, knob.name, other.then_some(Value::Number(v as i64)));
+    };
+    let setting = Setting::whole(
+        knob.name,
+        t(knob.title),
+        value,
+        (1.0, all, all.min(64.0)),
+        change,
+    );
+    Some(setting.hint(t!(
+        "Safe with {theory} or more. Try fewer and see which property is violated.",
+        theory
+    )))
+}

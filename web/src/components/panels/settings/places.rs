@@ -1,0 +1,69 @@
+//! Where the nodes are, if latency is between places: each may be moved to another.
+
+use super::edit;
+use crate::action::Look;
+use crate::components::PageContext;
+use crate::components::widgets::{Choice, folded};
+use quorumscope_core::engine::model::protocol::NodeId;
+use quorumscope_core::engine::network::latency::{Latency, Regions};
+use quorumscope_core::engine::text::language::numeral;
+use quorumscope_core::t;
+use std::rc::Rc;
+use yew::prelude::*;
+
+/// The most nodes that serve to have a row each; the page would be long with more.
+const MOST_ROWS: u16 = 16;
+
+/// A row for each node: its place, and how far the first node is from it.
+pub(super) fn places(context: &PageContext, latency: &Latency) -> Html {
+    let Latency::Regions(regions) = latency else {
+        return Html::default();
+    };
+    let scenario = &context.view.scenario;
+    let options: Rc<[(AttrValue, AttrValue)]> = regions
+        .places
+        .iter()
+        .enumerate()
+        .map(|(at, name)| (at.to_string().into(), t(name).to_string().into()))
+        .collect();
+    let last = scenario.servers() + scenario.clients();
+    let rows = (0..scenario.servers().min(MOST_ROWS))
+        .chain(scenario.servers()..last.min(scenario.servers() + 4));
+    let more = (scenario.servers() > MOST_ROWS)
+        .then(|| t!("{Nodes} from {first} on are placed as the scenario file says, or else round robin across \
+            these regions.", nodes = scenario.cast.serving().1, first = MOST_ROWS));
+    let each = html! {
+        <>
+            { for rows.map(|node| row(context, regions, NodeId(node), &options)) }
+            { for more.map(|says| html! { <p class="hint">{ says }</p> }) }
+        </>
+    };
+    folded(context, "places", t!("Region of each node"), each)
+}
+
+fn row(
+    context: &PageContext,
+    regions: &Regions,
+    node: NodeId,
+    options: &Rc<[(AttrValue, AttrValue)]>,
+) -> Html {
+    let id = format!("place-{}", node.0);
+    let change = edit(context, &id, move |scenario, place: &String| {
+        let mut changed = scenario.clone();
+        if let (Latency::Regions(regions), Ok(place)) = (&mut changed.latency, place.parse()) {
+            Rc::make_mut(regions).settle(node, place);
+        }
+        changed
+    });
+    let cast = &context.view.scenario.cast;
+    let way = numeral(&regions.way(NodeId(0), node).ms().to_string());
+    let hint = if node.0 == 0 {
+        AttrValue::from(t!("latencies are measured from here"))
+    } else {
+        t!("{way} ms from {node}", way, node = cast.name(NodeId(0))).into()
+    };
+    html! {
+        <Choice key={node.0} {id} label={context.view.name(node)} options={Rc::clone(options)}
+            value={regions.place(node).to_string()} {hint} {change} leave={context.on(Look::Leave)} />
+    }
+}

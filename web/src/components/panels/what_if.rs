@@ -1,0 +1,118 @@
+//! The effect of the last change: the run without it and with it, side by side.
+
+use crate::action::{Action, Change, Look, Travel};
+use crate::components::PageContext;
+use crate::ui::{Panel, Place, Target};
+use crate::view::View;
+use crate::words::futures::{Difference, Way, difference, names, short_names};
+use quorumscope_core::engine::text::language::decimal;
+use quorumscope_core::t;
+use yew::prelude::*;
+
+/// The run with the last change and without it, to flip between at the same instant.
+pub fn ways(context: &PageContext) -> Html {
+    let view = &context.view;
+    let shown = !view.ui.embed && !view.ui.locked;
+    let labels = view.ghost.as_ref().filter(|_| shown).map(|other| {
+        let theirs = other.look(|world| world.scenario().clone());
+        let (older, newer) = match view.can_redo {
+            true => (&*view.scenario, &theirs),
+            false => (&theirs, &*view.scenario),
+        };
+        (names(older, newer), short_names(older, newer))
+    });
+    let Some(([older, newer], [before, after])) = labels else {
+        return html! { <div class="ways" hidden=true></div> };
+    };
+    let way = |key: &'static str, title: String, short: &'static str, pressed: bool| {
+        let onclick = if pressed {
+            Callback::noop()
+        } else {
+            context.on(Change::Flip)
+        };
+        html! {
+            <button {key} type="button" class="button" aria-label={title.clone()} title={title.clone()}
+                aria-pressed={pressed.to_string()} aria-disabled={pressed.to_string()} {onclick}>
+                <span class="full">{ title }</span><span class="short">{ short }</span>
+            </button>
+        }
+    };
+    let act = context.act.clone();
+    let compare = Callback::from(move |_: MouseEvent| {
+        act.emit(Action::Look(Look::Open(Panel::Break)));
+        act.emit(Action::Look(Look::Bring(Place::Futures)));
+    });
+    html! {
+        <div class="ways" role="group" aria-label={t!("The run before and after the last change; hollow messages belong to the other run")}>
+            { way("older", older, before, view.can_redo) }
+            { way("newer", newer, after, !view.can_redo) }
+            <button key="compare" type="button" class="button" onclick={compare}>{ t!("Compare") }</button>
+        </div>
+    }
+}
+
+/// A sentence and a table; nothing where the last change left no run to compare with.
+pub fn what_if(context: &PageContext) -> Html {
+    let view = &context.view;
+    let known = view.ghost.is_some() && view.ui.through.is_none();
+    let Some((names, difference)) = known.then(|| compare(view)).flatten() else {
+        return html! { <section class="futures" hidden=true></section> };
+    };
+    let row = |(name, values): &(String, [String; 2])| {
+        html! { <tr key={name.clone()}><th scope="row">{ name }</th>{ for values.iter().map(|value| html! { <td>{ value }</td> }) }</tr> }
+    };
+    html! {
+        <section class="futures theory" tabindex="-1" aria-label={t!("Effect of the last change")}>
+            <p hidden={view.harmless.is_none()}>{ view.harmless.as_ref().map(|one| one.says.to_string()) }</p>
+            <p>{ format!("{}: {}", names[1], difference.says) }</p>
+            <table class="verdicts">
+                <thead><tr><th scope="col"><span class="visually-hidden">{ t!("Metric") }</span></th>{ for names.iter().map(|name| html! { <th scope="col">{ name }</th> }) }</tr></thead>
+                <tbody>{ for difference.rows.iter().map(row) }</tbody>
+            </table>
+            { first(context, &difference) }
+        </section>
+    }
+}
+
+/// What the two runs are called and how they differ, the older first.
+fn compare(view: &View) -> Option<([String; 2], Difference)> {
+    let other = view.ghost.as_ref()?;
+    let theirs = other.look(|world| world.scenario().clone());
+    view.reader.event_log(|mine| {
+        other.event_log(|ghost| {
+            let here = Way {
+                scenario: &view.scenario,
+                run: mine,
+            };
+            let there = Way {
+                scenario: &theirs,
+                run: ghost,
+            };
+            // What can be done again is newer than the run that is shown.
+            let [older, newer] = if view.can_redo {
+                [here, there]
+            } else {
+                [there, here]
+            };
+            let names = names(older.scenario, newer.scenario);
+            Some((names, difference(older, newer, view.both)))
+        })
+    })
+}
+
+/// The way to where they part, if this run is the newer one.
+fn first(context: &PageContext, difference: &Difference) -> Html {
+    let Some((event, at)) = difference.first.filter(|_| !context.view.can_redo) else {
+        return html! {};
+    };
+    let act = context.act.clone();
+    let onclick = Callback::from(move |_: MouseEvent| {
+        act.emit(Action::Travel(Travel::GoTo(event)));
+        act.emit(Action::Look(Look::Select(Some(Target::Event(event)))));
+    });
+    let says = t!(
+        "Go to the first difference, at {at} ms",
+        at = decimal(at.ms(), 1)
+    );
+    html! { <button type="button" class="button" {onclick}>{ says }</button> }
+}

@@ -1,0 +1,9 @@
+//! The stage and what surrounds it: caption, legend, context menu and playback controls.
+
+pub mod byzantine_prompt;
+pub mod caption;
+pub mod legend;
+pub mod menu;
+pub mod ring;
+pub mod transport;
+pub mod welcome;

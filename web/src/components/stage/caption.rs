@@ -1,0 +1,119 @@
+//! The caption under the stage: the latest event, or a hint for the active tool.
+
+use crate::action::Change;
+use crate::browser::icons::icon;
+use crate::components::PageContext;
+use crate::geometry::Stroke;
+use crate::scene::cut;
+use crate::view::View;
+use crate::words::narration::Tone;
+use quorumscope_core::engine::check::verdict::stall_so_far;
+use quorumscope_core::engine::model::protocol::NodeId;
+use quorumscope_core::engine::text::language::decimal;
+use quorumscope_core::systems::comparison::short_title;
+use quorumscope_core::t;
+use yew::prelude::*;
+
+/// The caption.
+pub fn caption(context: &PageContext) -> Html {
+    let line = context.view.told.as_deref();
+    let bad = line.is_some_and(|line| line.tone == Tone::Broken);
+    let when = line.map(|line| format!("{} ms", decimal(line.last.1.ms(), 1)));
+    let (text, why) = match line {
+        Some(line) => (line.text.clone(), line.why.clone().unwrap_or_default()),
+        None if context.view.present.events > 0 => {
+            (t!("Messages are in flight.").into(), String::new())
+        }
+        None => (opening(&context.view), String::new()),
+    };
+    let harmless = context
+        .view
+        .harmless
+        .as_ref()
+        .filter(|one| one.recent && !bad);
+    let effect = stalled(&context.view).or_else(|| harmless.map(|one| one.says.to_string()));
+    let why = if effect.is_some() { String::new() } else { why };
+    // Under two systems, the caption says which of them it is about.
+    let spec = context.view.present.spec;
+    let two = (context.view.beside.as_ref()).is_some_and(|other| other.present.spec != spec);
+    let text = match two && line.is_some() {
+        true => format!("{}: {text}", short_title(spec)),
+        false => text,
+    };
+    html! {
+        <p class={classes!("caption", bad.then_some("bad"))}>
+            <span class="when">{ when.unwrap_or_default() }</span>
+            <span class="lines">
+                <span class="says">{ text }<span class="why" hidden={why.is_empty()}>{ format!(" {why}") }</span></span>
+                <span class="effect" hidden={effect.is_none()}>{ effect }</span>
+            </span>
+            <button type="button" class="button" hidden={!context.view.fresh} onclick={context.on(Change::Undo)}>{ icon("undo") }{ t!("Undo") }</button>
+        </p>
+    }
+}
+
+/// That the run has ended in a stall, which only the observer can know.
+fn stalled(view: &View) -> Option<String> {
+    let open = view.over() && !view.ui.veils() && view.ui.through.is_none();
+    Some(open.then(|| view.reader.look(stall_so_far))??.says())
+}
+
+/// What is said before anything happened.
+fn opening(view: &View) -> String {
+    let mut roles = view.present.cast.roles().iter();
+    roles.find(|role| role.asks).map_or_else(
+        || t!("Press play.").into(),
+        |role| {
+            t!(
+                "Press play: a {role} is about to send a request.",
+                role = role.noun()
+            )
+        },
+    )
+}
+
+/// The line that says what the knife would do, or a line pulled from a node.
+pub fn hint(context: &PageContext) -> Html {
+    let says = cutting(&context.view);
+    html! { <p class="hint" hidden={says.is_none()}>{ says.unwrap_or_default() }</p> }
+}
+
+/// What a cut would do, while somebody has the knife in hand.
+fn cutting(view: &View) -> Option<String> {
+    let stroke = view.ui.stroke;
+    if !view.ui.cutting && stroke.is_none() {
+        return None;
+    }
+    if let Some(stroke) = stroke.filter(|stroke| stroke.pull) {
+        return Some(pulled(view, stroke));
+    }
+    let sides = stroke.and_then(|stroke| cut::sides(stroke, &view.places()));
+    let cast = &view.present.cast;
+    Some(sides.map_or_else(
+        || {
+            t!(
+                "Draw a line between the {nodes} to partition the network. Press Partition again to cancel.",
+                nodes = cast.serving().1
+            )
+        },
+        |sides| {
+            t!(
+                "{sides}. Release to create the partition.",
+                sides = cut::words(&sides, cast)
+            )
+        },
+    ))
+}
+
+/// What a line that is pulled from a node would choose.
+fn pulled(view: &View, stroke: Stroke) -> String {
+    let places = view.places();
+    let node = |spot| places.at(spot).map(|(index, _)| NodeId(index as u16));
+    match (node(stroke.from), node(stroke.to)) {
+        (Some(from), Some(to)) if from != to => {
+            let (from, to) = (view.short(from), view.short(to));
+            t!("Link {from} – {to}: release to select it.", from, to)
+        }
+        _ => t!("Drag to another node to select the link between the two.").into(),
+    }
+}

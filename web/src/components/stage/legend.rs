@@ -1,0 +1,194 @@
+//! The legend of message types: as many as fit one row, each with its name, and all on demand.
+
+use crate::browser::icons::kind_sign;
+use crate::components::PageContext;
+use crate::components::widgets::defined;
+use crate::run::knowledge::kinds_seen;
+use crate::run::present::Present;
+use quorumscope_core::engine::model::protocol::Kind;
+use quorumscope_core::t;
+use web_sys::Element;
+use yew::prelude::*;
+
+/// The width of the button that lists all types, in pixels at the usual text size.
+const MORE_WIDTH: f32 = 44.0;
+
+/// The legend of the run on stage.
+pub fn legend(context: &PageContext) -> Html {
+    html! { <Legend context={context.clone()} second=false /> }
+}
+
+/// The legend of the second run, where that is of another system.
+pub fn beside(context: &PageContext) -> Option<Html> {
+    let other = context.view.beside.as_ref()?;
+    (other.present.spec != context.view.present.spec)
+        .then(|| html! { <Legend context={context.clone()} second=true /> })
+}
+
+/// A message type that has been sent or is on the normal path.
+struct Entry {
+    index: usize,
+    kind: &'static Kind,
+    in_flight: usize,
+    usual: bool,
+    says: String,
+}
+
+impl Entry {
+    /// Its width with shape, name and count, estimated from above, in pixels at the usual text size.
+    fn width(&self) -> f32 {
+        let letter = |letter: char| if letter.is_uppercase() { 8.2 } else { 6.6 };
+        48.0 + t(self.kind.title).chars().map(letter).sum::<f32>()
+    }
+
+    /// Types in flight get room first, then those of the normal path.
+    fn rank(&self) -> u8 {
+        u8::from(self.in_flight == 0) * 2 + u8::from(!self.usual)
+    }
+
+    fn sign(&self) -> Html {
+        kind_sign(self.index as u8, self.kind.letter)
+    }
+}
+
+/// The types to name, in protocol order. One node's local knowledge holds no counts.
+fn entries(context: &PageContext, present: &Present, second: bool) -> Vec<Entry> {
+    let through = context.view.ui.through.filter(|_| !second);
+    let reader = &context.view.reader;
+    let seen = through.map(|node| reader.event_log(|run| kinds_seen(run, present, node)));
+    let mut all = Vec::new();
+    for (index, kind) in present.kinds.iter().enumerate() {
+        let sent = present.stats.sent.get(index).copied().unwrap_or(0);
+        let usual = present.spec.path.contains(&kind.name);
+        if !seen.map_or(sent > 0 || usual, |seen| (seen >> index) & 1 == 1) {
+            continue;
+        }
+        let (name, story, count) = (kind.title, kind.story, present.under_way[index]);
+        let says = match seen {
+            None => t!(
+                "{name}: {story}. In flight: {count}; sent so far: {sent}.",
+                name,
+                story,
+                count,
+                sent
+            ),
+            Some(_) => t!("{name}: {story}.", name, story),
+        };
+        all.push(Entry {
+            index,
+            kind,
+            in_flight: if seen.is_none() { count } else { 0 },
+            usual,
+            says,
+        });
+    }
+    all
+}
+
+/// Which entries, given by rank and width, stand in a row of this width.
+fn fitting(entries: &[(u8, f32)], width: f32) -> Vec<bool> {
+    let all: f32 = entries.iter().map(|(_, width)| width).sum();
+    let mut left = if all > width {
+        width - MORE_WIDTH
+    } else {
+        all + 1.0
+    };
+    let mut shown = vec![false; entries.len()];
+    for rank in 0..4 {
+        for (place, (_, width)) in entries.iter().enumerate().filter(|(_, one)| one.0 == rank) {
+            shown[place] = *width <= left;
+            left -= if shown[place] { *width } else { 0.0 };
+        }
+    }
+    shown
+}
+
+#[derive(PartialEq, Properties)]
+struct LegendProps {
+    context: PageContext,
+    second: bool,
+}
+
+/// The width of an element after the last render in which it was displayed.
+#[hook]
+fn use_width(element: &NodeRef) -> Option<i32> {
+    let width = use_state_eq(|| None);
+    let (element, measured) = (element.clone(), width.clone());
+    use_effect(move || {
+        let now = element.cast::<Element>().map(|row| row.client_width());
+        if now > Some(0) {
+            measured.set(now);
+        }
+    });
+    *width
+}
+
+#[component]
+fn Legend(LegendProps { context, second }: &LegendProps) -> Html {
+    let row = use_node_ref();
+    let width = use_width(&row).map_or(f32::MAX, |width| width as f32 / context.view.ui.text);
+    let open = use_state(|| false);
+    let other = context.view.beside.as_ref().filter(|_| *second);
+    let present = other.map_or(&context.view.present, |other| &other.present);
+    let entries = entries(context, present, *second);
+    let sizes: Vec<_> = entries
+        .iter()
+        .map(|one| (one.rank(), one.width()))
+        .collect();
+    let shown = fitting(&sizes, width);
+    let more = shown.iter().filter(|shown| !**shown).count();
+    let items = entries.iter().zip(shown).filter(|(_, shown)| *shown);
+    let label = t!("Message types, in protocol order");
+    let label = other.map_or(label.into(), |other| format!("{}: {label}", other.title));
+    let (is_open, set) = (*open, Callback::from(move |on| open.set(on)));
+    let close = set.clone();
+    let onkeydown = Callback::from(move |event: KeyboardEvent| {
+        if is_open && event.key() == "Escape" {
+            event.prevent_default();
+            close.emit(false);
+        }
+    });
+    html! {
+        <div class={classes!("phases", second.then_some("other"))} role="region" aria-label={label} {onkeydown}>
+            { other.map(|other| html! { <b>{ &other.title }</b> }) }
+            <div class="row" ref={row}>
+                <ul>{ for items.map(|(entry, _)| item(entry, *second)) }</ul>
+                <button type="button" class="button bare more" hidden={more == 0 && !is_open} aria-expanded={is_open.to_string()}
+                    aria-label={t!("+{more}: all message types", more)} title={t!("All message types")} onclick={set.reform(move |_| !is_open)}>{ format!("+{more}") }</button>
+            </div>
+            if is_open {
+                <ul class="all" tabindex="0" aria-label={t!("All message types")}>
+                    { for entries.iter().map(|entry| html! { <li key={entry.kind.name}>{ entry.sign() }<span>{ &entry.says }</span></li> }) }
+                </ul>
+            }
+        </div>
+    }
+}
+
+fn item(entry: &Entry, second: bool) -> Html {
+    let lit = entry.in_flight > 0;
+    let what = html! {
+        <>
+            { entry.sign() }
+            <span class="name">{ t(entry.kind.title) }</span>
+            <span class="count">{ lit.then(|| entry.in_flight.to_string()) }</span>
+        </>
+    };
+    let id = format!("{}{}", entry.kind.name, if second { " beside" } else { "" });
+    html! {
+        <li key={entry.kind.name} class={classes!("phase", lit.then_some("lit"))}>{ defined(&id, what, entry.says.clone()) }</li>
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn types_in_flight_get_room_before_the_normal_path() {
+        let entries = [(2, 100.0), (2, 100.0), (3, 100.0), (1, 100.0)];
+        assert_eq!(fitting(&entries, 400.0), [true; 4]);
+        assert_eq!(fitting(&entries, 399.0), [true, true, false, true]);
+        assert_eq!(fitting(&entries, 150.0), [false, false, false, true]);
+    }
+}

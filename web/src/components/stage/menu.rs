@@ -1,0 +1,132 @@
+//! The context menu of the selection, and the chip that names the selection under the stage.
+
+mod focus;
+
+mod pages;
+
+use crate::action::{Action, Look};
+use crate::browser::window::document;
+use crate::components::PageContext;
+use crate::components::widgets::icon_button;
+use crate::geometry::Point;
+use crate::ui::{Panel, Place, Target};
+use crate::view::View;
+use gloo_events::EventListener;
+use pages::{FIRST, Pages};
+use quorumscope_core::t;
+use wasm_bindgen::JsCast;
+use web_sys::Element;
+use yew::prelude::*;
+
+/// The menu, while it is open.
+#[component]
+pub fn Menu(context: &PageContext) -> Html {
+    html! { if context.view.ui.menu.is_some() { <OpenMenu ..context.clone() /> } }
+}
+
+#[component]
+fn OpenMenu(context: &PageContext) -> Html {
+    let (view, place) = (&context.view, use_node_ref());
+    // The page that is shown, and the one before it.
+    let pages = use_state(|| (FIRST, FIRST));
+    let (page, from) = *pages;
+    use_effect_with((), {
+        let close = context.on(Look::Menu(None));
+        move |()| {
+            let (before, outside) = (focus::focused(), press_outside(close));
+            move || {
+                drop(outside);
+                focus::restore(before);
+            }
+        }
+    });
+    use_effect_with(view.ui.menu, {
+        let pages = pages.clone();
+        move |_| pages.set((FIRST, FIRST))
+    });
+    use_effect_with((view.ui.menu, page, from), {
+        let place = place.clone();
+        move |_| {
+            focus::keep_in_sight(&place);
+            focus::enter(&place, from);
+        }
+    });
+    let onkeydown = {
+        let (place, close) = (place.clone(), context.on(Look::Menu(None)));
+        Callback::from(move |event: KeyboardEvent| {
+            if event.key() == "Tab" {
+                close.emit(());
+            } else if !focus::key(&place, &event) {
+                return;
+            }
+            event.prevent_default();
+        })
+    };
+    let turn = Callback::from(move |next| pages.set((next, page)));
+    let (style, subject) = (view.ui.menu.map(|spot| anchored(view, spot)), subject(view));
+    html! {
+        <div ref={place} class="deeds" {style} tabindex="-1" {onkeydown}>
+            <p class="title"><b>{ &subject }</b>{ icon_button("cross", t!("Close"), false, context.on(Look::Menu(None))) }</p>
+            <div role="menu" aria-label={t!("Actions: {subject}", subject)}>{ Pages { context, turn }.page(page) }</div>
+        </div>
+    }
+}
+
+/// Closes the menu on a press elsewhere in the page; the pictures handle their own presses.
+fn press_outside(close: Callback<()>) -> Option<EventListener> {
+    let document = document()?;
+    Some(EventListener::new(&document, "pointerdown", move |event| {
+        let target = event.target().and_then(|it| it.dyn_into::<Element>().ok());
+        if target.is_some_and(|it| it.matches(".deeds, .deeds *, .stage *, canvas") == Ok(false)) {
+            close.emit(());
+        }
+    }))
+}
+
+/// Where the menu opens, in CSS pixels of the stage.
+fn anchored(view: &View, spot: Point) -> String {
+    let scale = view.ui.scale;
+    format!("left:{:.0}px;top:{:.0}px", spot.x * scale, spot.y * scale)
+}
+
+/// Whom or what the menu is about.
+fn subject(view: &View) -> String {
+    let aim = view.aim();
+    aim.map_or_else(|| t!("The whole run").into(), |target| view.called(target))
+}
+
+/// The name of what is selected or pointed at, with a way to its menu and a way to let it go.
+pub fn chip(context: &PageContext) -> Html {
+    let view = &context.view;
+    let (pointed, chosen) = (view.ui.pointed, view.ui.selected);
+    let shown = pointed.or(chosen);
+    let selected = chosen.is_some() && shown == chosen;
+    let watched = view.ui.embed || view.ui.locked;
+    let busy = view.ui.cutting || view.ui.stroke.is_some() || view.ui.under.is_some();
+    // What is in front already needs no way there, unless that is far below.
+    let there = view.ui.panel == Panel::Inspect && !view.ui.narrow;
+    let leads = selected && !there && !view.ui.embed && !view.ui.hidden.contains(&"inspect");
+    let asks = match shown {
+        Some(Target::Event(_)) => t!("Why?"),
+        _ => t!("Inspect"),
+    };
+    html! {
+        <div class="chip" hidden={shown.is_none() || busy}>
+            <span class="what">{ shown.map(|target| view.called(target)).unwrap_or_default() }</span>
+            <button type="button" class="button" hidden={!selected || watched || view.aim().is_none()} aria-haspopup="menu"
+                aria-expanded={view.ui.menu.is_some().to_string()} onclick={context.on(Look::MenuHere(None))}>{ t!("Actions…") }</button>
+            <button type="button" class="button" hidden={!leads} onclick={inspect(context)}>{ asks }</button>
+            <span hidden={!selected}>{ icon_button("cross", t!("Clear selection"), false, context.on(Look::Select(None))) }</span>
+        </div>
+    }
+}
+
+/// Opens the inspector, and goes there where it is out of sight.
+fn inspect(context: &PageContext) -> Callback<MouseEvent> {
+    let act = context.act.clone();
+    Callback::from(move |_| {
+        act.emit(Action::Look(Look::Menu(None)));
+        act.emit(Action::Look(Look::Open(Panel::Inspect)));
+        act.emit(Action::Look(Look::Bring(Place::Panel)));
+    })
+}

@@ -1,0 +1,177 @@
+//! What the menu lists: the common faults, all others by family, or the variants of one.
+
+use super::inspect;
+use crate::action::{Change, Look};
+use crate::browser::icons::icon;
+use crate::components::PageContext;
+use crate::edit::applicable::{ApplicableFault, applicable, common};
+use crate::edit::forms::{Draft, entry, words};
+use crate::edit::setup::Field;
+use crate::text::capital;
+use crate::ui::Place;
+use quorumscope_core::engine::fault::{Family, Fault};
+use quorumscope_core::engine::model::knob::KnobType;
+use quorumscope_core::t;
+use yew::prelude::*;
+
+/// The page that the menu opens with.
+pub(super) const FIRST: &str = "";
+/// The page with all faults; any other page has the name of its fault.
+const MORE: &str = "more";
+
+/// What the items of a page are made of.
+pub(super) struct Pages<'a> {
+    pub(super) context: &'a PageContext,
+    /// Turns to a page.
+    pub(super) turn: Callback<&'static str>,
+}
+
+/// One line of the menu; `says` is a second line that explains it.
+fn item(title: &str, says: &str, onclick: Callback<MouseEvent>) -> Html {
+    html! {
+        <button key={title.to_string()} type="button" role="menuitem" tabindex="-1" {onclick}>
+            <span>{ title }</span><small hidden={says.is_empty()}>{ says }</small>
+        </button>
+    }
+}
+
+/// Items under a heading, or under a line if there is none; nothing without items.
+fn group(heading: &str, says: &str, items: Vec<Html>) -> Html {
+    if items.is_empty() {
+        return Html::default();
+    }
+    let heading = AttrValue::from(heading.to_string());
+    html! {
+        <div role="group" aria-label={(!heading.is_empty()).then(|| heading.clone())}>
+            <p class="heading" aria-hidden="true" hidden={heading.is_empty()}>{ &heading }</p>
+            <p class="says" aria-hidden="true" hidden={says.is_empty()}>{ says }</p>
+            { Html::from_iter(items) }
+        </div>
+    }
+}
+
+impl Pages<'_> {
+    /// The items of a page.
+    pub(super) fn page(&self, page: &str) -> Html {
+        let view = &self.context.view;
+        let all = applicable(view.aim(), &view.scenario);
+        match all.iter().find(|offer| offer.fault.name == page) {
+            Some(offer) => self.variants(offer),
+            None if page == MORE => self.more(&all),
+            None => self.first(&all),
+        }
+    }
+
+    fn first(&self, all: &[ApplicableFault]) -> Html {
+        let view = &self.context.view;
+        // The state of other nodes is for observers.
+        let actors = match view.sees_all() {
+            true => view.present.actors.as_slice(),
+            false => &[],
+        };
+        let mut usual = Vec::new();
+        for one in common(view.aim(), &view.scenario, actors) {
+            let onclick = self.apply(one.fault, &one.draft);
+            usual.push(item(&one.title, &one.says, onclick));
+        }
+        let byzantine = Field::first(view.scenario.spec).contains(&Field::Byzantine);
+        let typical = |offer: &&ApplicableFault| match offer.fault.name {
+            "corrupt" => byzantine,
+            "request" | "event" | "surge" => true,
+            _ => false,
+        };
+        let mut others: Vec<Html> = all.iter().filter(typical).map(|it| self.line(it)).collect();
+        others.push(match all {
+            [only] => self.options(only),
+            _ => self.opens(MORE, t!("More actions")),
+        });
+        if view.aim().is_some() {
+            others.push(item(t!("Inspect"), "", inspect(self.context)));
+        }
+        html! { <>{ group(t!("Common faults"), "", usual) }{ group("", "", others) }</> }
+    }
+
+    fn more(&self, all: &[ApplicableFault]) -> Html {
+        let headings = [t!("Node"), t!("Network"), t!("Timing"), t!("Operations")];
+        let mut groups = [const { Vec::new() }; 4];
+        for offer in all {
+            let index = match offer.fault.family {
+                Family::Node | Family::Byzantine => 0,
+                Family::Omission | Family::Partition => 1,
+                Family::Timing => 2,
+                Family::Control => 3,
+            };
+            groups[index].push(self.line(offer));
+        }
+        let groups = headings.into_iter().zip(groups);
+        html! { <>{ self.back(FIRST) }{ for groups.map(|(heading, items)| group(heading, "", items)) }</> }
+    }
+
+    fn variants(&self, offer: &ApplicableFault) -> Html {
+        let (fault, spec) = (offer.fault, self.context.view.scenario.spec);
+        // The variants of a restart are what survives it.
+        let disk = fault.knobs.iter().find(|knob| knob.takes == KnobType::Disk);
+        let says = disk.map_or(fault.says, |knob| knob.says);
+        let mut items = Vec::new();
+        for (name, draft) in &offer.ways {
+            let title = capital(words::title(name, spec));
+            items.push(item(&title, "", self.apply(fault, draft)));
+        }
+        html! {
+            <>
+                { self.back(MORE) }
+                { group(t(fault.title), t(says), items) }
+                { group("", "", vec![self.options(offer)]) }
+            </>
+        }
+    }
+
+    /// One fault: it is applied at once, or leads to its variants, or to its form.
+    fn line(&self, offer: &ApplicableFault) -> Html {
+        let (fault, title) = (offer.fault, t(offer.fault.title));
+        let plain = fault.knobs.len() < 2 || fault.family == Family::Control;
+        match offer.ways.as_slice() {
+            [_, _, ..] => self.opens(fault.name, title),
+            [(_, draft)] if plain => item(title, "", self.apply(fault, draft)),
+            _ => item(&format!("{title}…"), "", self.form(offer)),
+        }
+    }
+
+    fn options(&self, offer: &ApplicableFault) -> Html {
+        item(t!("With options…"), "", self.form(offer))
+    }
+
+    fn opens(&self, page: &'static str, title: &str) -> Html {
+        html! {
+            <button key={page} type="button" role="menuitem" tabindex="-1" aria-haspopup="menu" data-opens={page} onclick={self.turn.reform(move |_| page)}>
+                <span>{ title }</span>{ icon("right") }
+            </button>
+        }
+    }
+
+    fn back(&self, page: &'static str) -> Html {
+        html! {
+            <button type="button" role="menuitem" tabindex="-1" data-back="" onclick={self.turn.reform(move |_| page)}>
+                { icon("left") }<span>{ t!("Back") }</span>
+            </button>
+        }
+    }
+
+    fn form(&self, offer: &ApplicableFault) -> Callback<MouseEvent> {
+        let fill = Look::Fill(offer.fault.name, offer.draft.clone());
+        let act = self.context.act.clone();
+        Callback::from(move |_| {
+            act.emit(fill.clone().into());
+            act.emit(Look::Bring(Place::Panel).into());
+        })
+    }
+
+    /// Applies a fault now.
+    fn apply(&self, fault: &'static Fault, draft: &Draft) -> Callback<MouseEvent> {
+        let view = &self.context.view;
+        match entry(fault, draft, view.scenario.spec, view.present.now) {
+            Ok(entry) => self.context.on(Change::Order(entry)),
+            Err(_) => self.context.on(Look::Fill(fault.name, draft.clone())),
+        }
+    }
+}

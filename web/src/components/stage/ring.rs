@@ -1,0 +1,152 @@
+//! The stage: the canvas, and a button over each node.
+
+pub mod violation;
+
+use crate::action::{Action, Look, Pointer};
+use crate::components::PageContext;
+use crate::run::present::Actor;
+use crate::text::hundredths;
+use crate::ui::Target;
+use crate::view::View;
+use crate::words::stage::{describe, headline};
+use quorumscope_core::engine::model::protocol::NodeId;
+use quorumscope_core::engine::model::stage::Card;
+use quorumscope_core::t;
+use yew::prelude::*;
+
+/// More nodes than this are reached through the list in the inspector.
+const MOST_BUTTONS: usize = 128;
+
+/// The stage.
+pub fn ring(context: &PageContext, canvas: &NodeRef, menu: Html) -> Html {
+    let view = &context.view;
+    let cutting = view.ui.cutting;
+    html! {
+        <section class={classes!("stage", cutting.then_some("cutting"), view.ui.menu.map(|_| "asks"))} aria-label={t!("Stage")}>
+            <canvas ref={canvas.clone()} data-picture="ring" role="img" aria-label={describe(&view.present, view.ui.through)}></canvas>
+            { buttons(context) }
+            <p class="visually-hidden figures">{ headline(&view.present, view.ui.through) }</p>
+            { menu }
+        </section>
+    }
+}
+
+fn buttons(context: &PageContext) -> Html {
+    let view = &context.view;
+    let present = &view.present;
+    if present.actors.len() > MOST_BUTTONS {
+        return html! { <div hidden=true></div> };
+    }
+    let (places, scale, lags) = (view.places(), view.ui.scale, present.lags());
+    let button = |actor: &Actor| {
+        let place = places.nodes[actor.id.index()];
+        let (bounds, margin) = (place.bounds(), if place.card.is_some() { 0.0 } else { 4.0 });
+        let side = |length: f32| ((length + margin) * scale).max(24.0);
+        let (middle, size) = (place.at, (side(bounds.w), side(bounds.h)));
+        let [left, top, width, height] =
+            [middle.x * scale, middle.y * scale, size.0, size.1].map(hundredths);
+        let style = format!("left:{left}px;top:{top}px;width:{width}px;height:{height}px");
+        let shared = shared(view, actor.id).filter(|_| place.card.is_some());
+        if shared.is_some_and(|(first, _)| first != actor.id) {
+            return None;
+        }
+        let lag = lags.get(actor.id.index()).copied().unwrap_or(0);
+        let target = Target::Node(actor.id);
+        let act = context.act.clone();
+        let node = actor.id;
+        // A pointer is heard by the stage, which knows a tap from a pull; keys are heard here.
+        let onclick = Callback::from(move |event: MouseEvent| {
+            if event.detail() == 0 {
+                act.emit(Action::Pointer(Pointer::Press(node)));
+            }
+        });
+        let point = |at| context.on::<FocusEvent>(Look::Point(at));
+        let says = shared.map_or_else(|| node_says(view, actor, lag), |(_, card)| card.spoken());
+        Some(html! {
+            <button key={actor.id.0.to_string()} type="button" class={classes!("actor", actor.client.then_some("client"), place.card.map(|_| "boxed"))} {style}
+                data-node={node.to_string()} aria-label={says} aria-expanded={shared.map(|_| "false")} aria-pressed={(view.ui.selected == Some(target)).to_string()}
+                {onclick} onfocus={point(Some(target))} onblur={point(None)}></button>
+        })
+    };
+    html! { <div class="actors" role="group" aria-label={t!("Nodes")}>{ for present.actors.iter().filter_map(button) }</div> }
+}
+
+/// The card that a node shares with others, and the first of them, whose button opens it.
+fn shared(view: &View, node: NodeId) -> Option<(NodeId, &Card)> {
+    let board = &view.present.board;
+    let mut cards = board.arrangement.slots().zip(&board.cards);
+    let found = cards.find(|(slot, _)| slot.nodes.len() > 1 && slot.nodes.contains(&node));
+    found.map(|(slot, card)| (slot.nodes[0], card))
+}
+
+/// A node in words, for those who do not see the stage: its card, and what was done to it.
+fn node_says(view: &View, actor: &Actor, lag: u64) -> String {
+    let Some(mut card) = view.card(actor.id) else {
+        return sketch_says(view, actor, lag);
+    };
+    let mut tags = states(view, actor, lag);
+    tags.extend((actor.condition.up && !card.tag.is_empty()).then_some(card.tag.full));
+    card.tag = tags.join(", ").into();
+    card.spoken()
+}
+
+/// The same for a node without a card.
+fn sketch_says(view: &View, actor: &Actor, lag: u64) -> String {
+    let (sketch, node) = (actor.sketch, view.name(actor.id));
+    if actor.client {
+        return t!(
+            "{node}: {done} of {asked} requests answered",
+            node,
+            done = sketch.done,
+            asked = actor.asked
+        );
+    }
+    if view.ui.through.is_some_and(|through| through != actor.id) {
+        return t!("{node}, as far as the others know", node);
+    }
+    let words = view.present.spec.words;
+    let mut says = vec![node];
+    let leader = words.leads.filter(|_| sketch.leads);
+    says.extend(leader.map(|leader| t(leader).to_owned()));
+    says.extend(states(view, actor, lag));
+    let round = words.round.map(t);
+    says.extend(round.map(|round| format!("{round} {}", sketch.round)));
+    says.push(t(sketch.phase).into());
+    says.push(format!("{} {}", sketch.done, t(words.done)));
+    says.extend(view.present.votes_say(&sketch));
+    says.join(", ")
+}
+
+/// What sets a node apart from others, a few words each.
+fn states(view: &View, actor: &Actor, lag: u64) -> Vec<String> {
+    let (condition, all_seen) = (actor.condition, view.ui.through.is_none());
+    let doubts = present_doubts(view, actor);
+    let lag = if all_seen { lag } else { 0 };
+    let by = (lag > 0).then(|| t!("{lag} behind", lag));
+    let suspected = (doubts > 0).then(|| t!("suspected by {doubts}", doubts));
+    let all = [
+        (!condition.up, t!("crashed")),
+        (!condition.honest && all_seen, t!("Byzantine")),
+        (condition.faces > 1 && all_seen, t!("equivocating")),
+        (condition.slow > 0, t!("slowed")),
+        (doubts > 0, suspected.as_deref().unwrap_or_default()),
+        (condition.silent, t!("silent")),
+        (condition.stale, t!("restarted with stale state")),
+        (actor.sketch.behind && lag == 0, t!("behind")),
+        (lag > 0, by.as_deref().unwrap_or_default()),
+    ];
+    let said = all.iter().filter(|(on, _)| *on);
+    said.map(|(_, says)| (*says).to_owned()).collect()
+}
+
+/// How many others take a node for faulty.
+fn present_doubts(view: &View, actor: &Actor) -> usize {
+    let others = view
+        .present
+        .actors
+        .iter()
+        .filter(|other| other.condition.up);
+    others
+        .filter(|other| other.sketch.suspects == Some(actor.id))
+        .count()
+}

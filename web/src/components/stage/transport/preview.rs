@@ -1,0 +1,66 @@
+//! A preview of the instant under the pointer on the scrubber, shown under the stage.
+
+use super::instant;
+use super::scrubber::whole;
+use crate::components::PageContext;
+use crate::view::View;
+use quorumscope_core::engine::base::time::Time;
+use quorumscope_core::engine::trace::EventKind;
+use quorumscope_core::t;
+use yew::prelude::*;
+
+/// How many events back it looks for something to tell, and for a message.
+const DEPTH: usize = 2_000;
+
+/// The instant under the pointer: when it is, in which phase the run is there, what happens.
+pub fn preview(context: &PageContext) -> Html {
+    let view = &context.view;
+    let at = |part: f64| Time((part * whole(view)) as u64);
+    // An exercise does not tell what is to come.
+    let under = view.ui.under.filter(|_| !view.ui.secret);
+    let place = under.unwrap_or_default();
+    let (phase, told) = under
+        .map(|place| around(view, at(place)))
+        .unwrap_or_default();
+    html! {
+        <p class="bubble" aria-hidden="true" hidden={under.is_none()}>
+            <b>{ instant(at(place)) }</b>{ phase }<span>{ told }</span>
+        </p>
+    }
+}
+
+/// The last message and the last line of the story by an instant.
+fn around(view: &View, at: Time) -> (String, String) {
+    view.reader.event_log(|event_log| {
+        let events = &event_log.events;
+        let narrator = view.narrator().among(event_log);
+        let past = events[..events.partition_point(|event| event.at <= at)].iter();
+        let past = past.filter(|event| view.shows(event));
+        let transit = past
+            .clone()
+            .rev()
+            .take(DEPTH)
+            .find_map(|event| match event.what {
+                EventKind::Delivered(transit) | EventKind::Dropped(transit, _) => Some(transit),
+                _ => None,
+            });
+        let phase = transit.map(|transit| {
+            let kind = view
+                .present
+                .kinds
+                .get(usize::from(transit.kind))
+                .map_or("", |kind| t(kind.title));
+            let round = view.present.spec.words.round;
+            let round = round.map(|round| format!(" · {} {}", t(round), transit.label.view));
+            format!(" {kind}{}", round.unwrap_or_default())
+        });
+        let line = past
+            .rev()
+            .take(DEPTH)
+            .find_map(|event| narrator.tell(event, view.ui.level));
+        (
+            phase.unwrap_or_default(),
+            line.map(|line| line.text).unwrap_or_default(),
+        )
+    })
+}

@@ -1,0 +1,116 @@
+//! The scrubber: the whole run as it is known, and its marks.
+
+use crate::action::{Action, Pointer, Travel};
+use crate::browser::icons::tick_shape;
+use crate::components::PageContext;
+use crate::run::marks::Tick;
+use crate::view::View;
+use quorumscope_core::engine::base::time::Time;
+use quorumscope_core::t;
+use std::rc::Rc;
+use web_sys::{HtmlInputElement, PointerEvent};
+use yew::prelude::*;
+
+/// How many places it has.
+const PLACES: f64 = 10_000.0;
+/// More flags than this would merge into a bar, and are thinned.
+const MOST_FLAGS: usize = 16;
+/// Among more marks than this, answers stand below the track: they would hide it.
+const CROWD: usize = 80;
+/// Half the thumb, in pixels: it stays within the slider, and so does the track.
+pub(super) const THUMB: f64 = 8.0;
+
+/// The scrubber, with the orders of the script on it.
+pub(super) fn scrubber(context: &PageContext, orders: Html) -> Html {
+    let view = &context.view;
+    let whole = whole(view);
+    let part = |at: Time| (at.0 as f64 / whole).min(1.0);
+    let at = move |part: f64| Time((part * whole) as u64);
+    let act = context.act.clone();
+    let oninput = Callback::from(move |event: InputEvent| {
+        let input = event.target_unchecked_into::<HtmlInputElement>();
+        act.emit(Action::Travel(Travel::Seek(at(
+            input.value_as_number() / PLACES
+        ))));
+    });
+    let onpointermove = {
+        let act = context.act.clone();
+        Callback::from(move |event: PointerEvent| {
+            let input = event.target_unchecked_into::<HtmlInputElement>();
+            let width = f64::from(input.client_width()) - 2.0 * THUMB;
+            let place = (f64::from(event.offset_x()) - THUMB) / width.max(1.0);
+            act.emit(Action::Pointer(Pointer::Hover(Some(place.clamp(0.0, 1.0)))));
+        })
+    };
+    let leave = context.on::<PointerEvent>(Pointer::Hover(None));
+    let now = part(view.present.now);
+    let span = |class: &'static str, from: f64, to: f64| {
+        let style = format!("x:{};width:calc({:.5} * (100% - 16px))", x(from), to - from);
+        html! { <rect {class} {style} y="16" height="4" rx="2" /> }
+    };
+    let (from, to) = view.ui.round;
+    let (from, to, off) = (
+        from.map_or(0.0, part),
+        to.map_or(1.0, part),
+        (from, to) == (None, None),
+    );
+    html! {
+        <div class="scrub">
+            <svg aria-hidden="true">
+                { span("track", 0.0, 1.0) }
+                { span("gone", 0.0, now) }
+                <rect class="round" hidden={off} style={format!("x:{};width:calc({:.5} * (100% - 16px))", x(from), to - from)} y="5" height="26" rx="3" />
+            </svg>
+            if view.ui.through.is_none() { <Ticks ticks={view.ticks.clone()} {whole} /> }
+            <input type="range" min="0" max={PLACES.to_string()} step="1" aria-label={t!("Instant")} aria-valuetext={view.present.now.to_string()}
+                value={(now * PLACES).round().to_string()} {oninput} {onpointermove} onpointerleave={leave} />
+            { orders }
+        </div>
+    }
+}
+
+#[derive(Properties, PartialEq)]
+struct Marked {
+    ticks: Rc<[Tick]>,
+    whole: f64,
+}
+
+/// The marks stay as they are while the instant moves. Answers come in hundreds, and are one path.
+#[component]
+fn Ticks(Marked { ticks, whole }: &Marked) -> Html {
+    let (mut answers, mut others) = (String::new(), Vec::new());
+    let stroke = if ticks.len() > CROWD { "24v3" } else { "10v16" };
+    let flags = ticks.iter().filter(|(_, class)| *class == "view").count();
+    let mut next_flag = 0.0;
+    for &(at, class) in ticks.iter() {
+        let part = (at.0 as f64 / whole).min(1.0);
+        if class == "answer" {
+            answers += &format!("M{} {stroke}", (part * PLACES).round() as u32);
+        } else if class != "view" || flags <= MOST_FLAGS || part >= next_flag {
+            if class == "view" {
+                next_flag = part + 1.0 / MOST_FLAGS as f64;
+            }
+            let style = format!("transform:translateX({})", x(part));
+            others.push(
+                html! { <path class={classes!("tick", class)} {style} d={tick_shape(class)} /> },
+            );
+        }
+    }
+    html! {
+        <>
+            <svg class="stretched" aria-hidden="true" viewBox={format!("0 0 {PLACES} 36")} preserveAspectRatio="none">
+                if !answers.is_empty() { <path class="tick answer" d={answers} /> }
+            </svg>
+            <svg aria-hidden="true">{ for others }</svg>
+        </>
+    }
+}
+
+/// How much time it stands for, in microseconds.
+pub(super) fn whole(view: &View) -> f64 {
+    view.clock.horizon.0.max(view.present.now.0).max(1) as f64
+}
+
+pub(super) fn x(part: f64) -> String {
+    format!("calc({THUMB}px + {part:.5} * (100% - 16px))")
+}

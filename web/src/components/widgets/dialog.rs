@@ -1,0 +1,97 @@
+//! Opens and closes the page's dialogs, and copies what stands in their fields.
+
+use crate::action::Look;
+use crate::components::PageContext;
+use quorumscope_core::t;
+use wasm_bindgen::JsCast;
+use wasm_bindgen_futures::{JsFuture, spawn_local};
+use web_sys::{HtmlDialogElement, HtmlDocument, HtmlElement, HtmlTextAreaElement};
+use yew::prelude::*;
+
+/// Opens or closes a dialog element; one that opens begins at its title.
+pub(crate) fn show(dialog: &NodeRef, open: bool) {
+    if let Some(dialog) = dialog.cast::<HtmlDialogElement>() {
+        if open && !dialog.open() {
+            let _ = dialog.show_modal();
+            focus(&dialog, "h2");
+            dialog.set_scroll_top(0);
+        } else if !open && dialog.open() {
+            dialog.close();
+        }
+    }
+}
+
+/// Handles the `close` event. That comes late, and must not close a dialog that was opened since.
+pub(crate) fn closed(context: &PageContext, open: bool) -> Callback<Event> {
+    let close = context.on::<()>(Look::Show(None));
+    Callback::from(move |event: Event| {
+        if open && !event.target_unchecked_into::<HtmlDialogElement>().open() {
+            close.emit(());
+        }
+    })
+}
+
+/// Gives the first element of this kind in a dialog the focus; false if there is none.
+fn focus(dialog: &HtmlDialogElement, selector: &str) -> bool {
+    let found = dialog.query_selector(selector).ok().flatten();
+    let found = found.and_then(|found| found.dyn_into::<HtmlElement>().ok());
+    found.is_some_and(|found| found.focus().is_ok())
+}
+
+/// Does something unless a field of the dialog is red: that one comes first, and it is said.
+pub(crate) fn mend_first(
+    dialog: &NodeRef,
+    say: Callback<String>,
+    then: Callback<MouseEvent>,
+) -> Callback<MouseEvent> {
+    let dialog = dialog.clone();
+    Callback::from(move |event| {
+        let open = dialog.cast::<HtmlDialogElement>();
+        if open.is_some_and(|dialog| focus(&dialog, "[aria-invalid=true]:not([hidden] *)")) {
+            return say.emit(t!("Correct the red field first.").into());
+        }
+        then.emit(event);
+    })
+}
+
+/// Copies a field's text when it is called, and says so of what `name` calls it.
+pub(crate) fn copying(
+    name: &'static str,
+    field: &NodeRef,
+    said: &UseStateHandle<String>,
+) -> Callback<MouseEvent> {
+    let (field, said) = (field.clone(), said.clone());
+    Callback::from(move |_| {
+        let (field, said) = (field.clone(), said.clone());
+        spawn_local(async move {
+            let done = copy(&field).await;
+            said.set(match done {
+                true => t!("{name}: copied.", name),
+                false => t!("{name}: selected; press Ctrl+C or ⌘C.", name),
+            });
+        });
+    })
+}
+
+/// Copies a field's text: by the clipboard, or where that is closed, as in many frames, by the
+/// document's own command. False if both are refused; the text is selected then.
+async fn copy(field: &NodeRef) -> bool {
+    let (Some(area), Some(window)) = (field.cast::<HtmlTextAreaElement>(), web_sys::window())
+    else {
+        return false;
+    };
+    let _ = area.focus();
+    area.select();
+    // Without a secure context there is no clipboard, whatever the types say.
+    let clipboard = window.navigator().clipboard();
+    if clipboard.is_object()
+        && JsFuture::from(clipboard.write_text(&area.value()))
+            .await
+            .is_ok()
+    {
+        return true;
+    }
+    let document = window.document();
+    let document = document.and_then(|document| document.dyn_into::<HtmlDocument>().ok());
+    document.is_some_and(|document| document.exec_command("copy").unwrap_or(false))
+}

@@ -1,0 +1,197 @@
+//! The comparison run: kept at the same instant as the main run, and given the same script actions.
+
+use crate::action::Look;
+use crate::browser::window::deadline;
+use crate::edit::variation::{Variation, title, varied};
+use crate::page::app::App;
+use crate::run::board::Attention;
+use crate::run::memory;
+use crate::run::present::Present;
+use crate::run::session::Session;
+use crate::view::Neighbour;
+use quorumscope_core::analysis::preset::Preset;
+use quorumscope_core::engine::base::problem::Problem;
+use quorumscope_core::engine::base::time::{Span, Time};
+use quorumscope_core::engine::fault::FaultInjection;
+use quorumscope_core::engine::scenario::Scenario;
+use quorumscope_core::engine::trace::event_log::EventLog;
+use quorumscope_core::systems;
+use quorumscope_core::systems::comparison::{paired_with, short_title};
+use std::rc::Rc;
+
+/// So long a frame the run beside takes to keep up, in milliseconds.
+const KEEP_UP_MS: f64 = 5.0;
+
+/// The run beside.
+pub(crate) struct Beside {
+    variation: Variation,
+    /// The run that it stands beside, as it was when this one was made of it.
+    first: Rc<Scenario>,
+    scenario: Rc<Scenario>,
+    left: Rc<[(usize, String)]>,
+    changed: Rc<[(usize, FaultInjection)]>,
+    pub(crate) session: Session,
+    pub(crate) present: Rc<Present>,
+    shown: (u64, u64),
+}
+
+impl Beside {
+    fn open(first: &Rc<Scenario>, variation: &Variation) -> Result<Self, Problem> {
+        let made = varied(first, variation)?;
+        let session = Session::within(memory::budget(), &made.scenario);
+        Ok(Self {
+            variation: variation.clone(),
+            first: Rc::clone(first),
+            scenario: Rc::new(made.scenario),
+            left: made.left.into(),
+            changed: made.changed.into(),
+            present: Rc::new(session.present(Span::ZERO)),
+            shown: session.version(),
+            session,
+        })
+    }
+
+    /// The first run is this one now: what was done to it just now is done here, too.
+    fn follow(self, first: &Rc<Scenario>) -> Result<Self, Problem> {
+        if Rc::ptr_eq(&self.first, first) {
+            return Ok(self);
+        }
+        let mut next = Self::open(first, &self.variation)?;
+        if let Some(new) = added(&self.scenario, &next.scenario, self.session.now()) {
+            next.session = self.session;
+            next.session.order(new);
+        }
+        Ok(next)
+    }
+
+    /// Goes to an instant, as far as a frame allows.
+    fn go_to(&mut self, now: Time, recent: Span) {
+        let stop = deadline(KEEP_UP_MS);
+        let more = &mut || !stop.passed();
+        if !self.session.busy() && now < self.session.now() {
+            self.session.seek(now);
+        }
+        match self.session.busy() {
+            true => self.session.pursue(more),
+            false => drop(self.session.advance(now, more)),
+        }
+        if self.shown != self.session.version() || self.present.is_outdated(self.session.now()) {
+            self.shown = self.session.version();
+            self.present =
+                Rc::new((self.session).present_after(&self.present, recent, Attention::default()));
+        }
+    }
+
+    /// Whether it is still on its way to an instant.
+    fn lags(&self, now: Time) -> bool {
+        let due = self.session.due();
+        self.session.busy() || now < self.session.now() || due.is_some_and(|due| due <= now)
+    }
+
+    /// When the last answer comes, once the run is known to its end.
+    fn last_answer(&self) -> Option<Time> {
+        let (_, known) = self.session.horizon();
+        let answers = |run: &EventLog| {
+            let asked = run.asked.iter().flatten();
+            asked.filter_map(|op| Some(op.answered?.0)).max()
+        };
+        known.then(|| {
+            let last = self.session.reader().event_log(answers);
+            last.unwrap_or_default()
+        })
+    }
+
+    /// What components see of it.
+    pub(crate) fn neighbour(&self) -> Neighbour {
+        Neighbour {
+            title: match self.variation {
+                Variation::System(_) => short_title(self.scenario.spec).into(),
+                _ => title(&self.first, &self.variation),
+            },
+            present: Rc::clone(&self.present),
+            scenario: Rc::clone(&self.scenario),
+            left: Rc::clone(&self.left),
+            changed: Rc::clone(&self.changed),
+            reader: self.session.reader(),
+            end: self.session.end(),
+        }
+    }
+}
+
+/// The orders that one scenario has more than another, if they are all that differs and are yet to come.
+fn added(before: &Scenario, after: &Scenario, now: Time) -> Option<Vec<FaultInjection>> {
+    let new = after.script.strip_prefix(before.script.as_slice())?;
+    let same = Scenario {
+        script: before.script.clone(),
+        ..after.clone()
+    };
+    let fits = same == *before && new.iter().all(|order| order.at > now);
+    fits.then(|| new.to_vec())
+}
+
+/// The run that a preset opens beside itself, if any.
+pub(crate) fn pairing(preset: Option<&Preset>) -> Option<Variation> {
+    Some(Variation::System(paired_with(preset?.name)?.into()))
+}
+
+impl App {
+    /// Another run was put on stage: a preset's second run comes with it, and goes with it.
+    pub(crate) fn pair(&mut self) {
+        let left = pairing(self.view.preset);
+        let chosen = self.ui.beside.take().filter(|_| left.is_none());
+        self.ui.beside = pairing(self.track.preset).or(chosen);
+    }
+
+    /// Brings the run beside to where the one on stage is.
+    pub(crate) fn accompany(&mut self) {
+        if self.ui.study.is_some() || self.ui.secret {
+            self.ui.beside = None;
+        }
+        let Some(variation) = self.ui.beside.clone() else {
+            self.beside = None;
+            return;
+        };
+        let first = &self.track.scenario;
+        let known = self.beside.take();
+        if let Variation::System(name) = &variation
+            && let Some(absent) = systems::absent(name)
+        {
+            self.ui.beside = None;
+            return self.fetch_first(absent, Look::Beside(Some(variation)).into());
+        }
+        let next = match known.filter(|beside| beside.variation == variation) {
+            Some(beside) => beside.follow(first),
+            None => Beside::open(first, &variation),
+        };
+        match next {
+            Ok(mut beside) => {
+                beside.go_to(self.meeting(&beside), self.recent());
+                self.beside = Some(beside);
+            }
+            Err(problem) => {
+                self.ui.beside = None;
+                self.refuse(&problem);
+            }
+        }
+    }
+
+    /// Where the run beside should be: at the same instant. When this one is over, it goes on to its
+    /// last answer.
+    fn meeting(&self, beside: &Beside) -> Time {
+        let now = self.track.session.now();
+        match self.track.session.due() {
+            Some(_) => now,
+            None => beside
+                .last_answer()
+                .map_or(beside.scenario.until, |last| last.max(now)),
+        }
+    }
+
+    /// Whether the run beside is not yet where it should be.
+    pub(crate) fn is_alone(&self) -> bool {
+        match &self.beside {
+            Some(beside) => self.ui.beside.is_none() || beside.lags(self.meeting(beside)),
+            None => self.ui.beside.is_some() && crate::page::app::later::here().is_some(),
+        }
+    }
+}

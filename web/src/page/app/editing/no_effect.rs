@@ -1,0 +1,54 @@
+//! Explains why the last injected fault had no effect.
+
+use crate::page::app::App;
+use crate::view::Harmless;
+use crate::words::futures::effect::harmless;
+use quorumscope_core::engine::scenario::Scenario;
+use std::rc::Rc;
+
+/// While time runs, the caption keeps the explanation for so many milliseconds of wall time.
+const SHOWN_MS: f64 = 10_000.0;
+
+/// The explanation of a harmless fault.
+pub(crate) struct Finding {
+    says: Rc<str>,
+    /// The run whose last action it is about.
+    scenario: Rc<Scenario>,
+    /// The wall time of the first frame after the fault began.
+    since: Option<f64>,
+}
+
+impl App {
+    /// Looks whether the fault that was just injected does no harm, and gives the reason.
+    pub(crate) fn find_effect(&mut self) -> Option<Rc<str>> {
+        self.finding = None;
+        let session = &self.track.session;
+        let open = !session.busy() && !self.ui.veils() && self.ui.through.is_none();
+        let (without, with) = (session.ghost().filter(|_| open)?, session.reader());
+        let until = session.known_both();
+        let says = without.look(|without| with.look(|with| harmless(without, with, until)));
+        let says: Rc<str> = says?.into();
+        self.finding = Some(Finding {
+            says: Rc::clone(&says),
+            scenario: Rc::clone(&self.track.scenario),
+            since: None,
+        });
+        Some(says)
+    }
+
+    /// The explanation, while the run that it is about is on stage.
+    pub(crate) fn harmless(&mut self) -> Option<Harmless> {
+        let finding = self.finding.as_mut()?;
+        let scenario = &self.track.scenario;
+        if finding.scenario != *scenario || self.ui.through.is_some() || self.ui.veils() {
+            return None;
+        }
+        let (wall, now) = (self.rendered_at, self.track.session.now());
+        let begins = scenario.script.last()?.at;
+        let recent = now == begins || wall - *finding.since.get_or_insert(wall) < SHOWN_MS;
+        Some(Harmless {
+            says: Rc::clone(&finding.says),
+            recent: recent && now >= begins,
+        })
+    }
+}

@@ -1,0 +1,77 @@
+//! Switching systems: the new one starts clean, with its own run, speed and chart.
+
+use crate::action::{Change, Travel};
+use crate::page::app::App;
+use crate::page::opening::fitting_speed;
+use crate::run::playback::Pace;
+use crate::ui::Panel;
+use quorumscope_core::analysis::opening::Opening;
+use quorumscope_core::analysis::preset::Preset;
+use quorumscope_core::engine::scenario::Scenario;
+use quorumscope_core::systems;
+use quorumscope_core::systems::presets;
+use std::rc::Rc;
+
+impl App {
+    /// Plays the opening run of a system, once it is loaded. Undo brings the earlier run back.
+    pub(crate) fn change_system(&mut self, name: &Rc<str>) {
+        let preset = Opening::of(name).preset;
+        let absent = match preset {
+            Some(_) => systems::unseen(name),
+            None => systems::absent(name),
+        };
+        if let Some(absent) = absent {
+            return self.fetch_first(absent, Change::System(Rc::clone(name)).into());
+        }
+        let Some(spec) = systems::find(name) else {
+            return;
+        };
+        self.leave_course();
+        if matches!(
+            self.ui.panel,
+            Panel::Lesson | Panel::Beside | Panel::Inspect
+        ) {
+            self.ui.panel = Panel::Setup;
+        }
+        (self.ui.beside, self.beside) = (None, None);
+        (self.ui.round, self.ui.cutting) = ((None, None), false);
+        (self.speed_by_hand, self.playback.pace) = (false, Pace::Steady);
+        let preset = preset.and_then(presets::find);
+        self.propose(&preset.map_or_else(|| Scenario::of(spec), Preset::scenario));
+        self.travel(&Travel::Restart);
+        self.playback.set_playing(!self.ui.reduced_motion);
+        self.meet();
+    }
+
+    /// The run is now one of another system: what referred to the nodes and charts of the old one goes.
+    pub(crate) fn entered_system(&mut self) {
+        let ui = &mut self.ui;
+        (ui.selected, ui.pointed, ui.through) = (None, None, None);
+        ui.before.clear();
+        (ui.fault, ui.draft, self.refused) = (None, None, None);
+        (ui.column, ui.row, ui.reading) = (None, 0, None);
+        (ui.stamps, ui.revealed) = (None, false);
+        self.fit_speed();
+    }
+
+    /// Sets a speed that fits the run, unless somebody chose one.
+    pub(crate) fn fit_speed(&mut self) {
+        if !self.speed_by_hand {
+            self.playback.set_speed(fitting_speed(&self.track.scenario));
+        }
+    }
+
+    /// The same with the speed of the system's opening run, if this is that run and it has one.
+    pub(crate) fn take_opening_speed(&mut self) {
+        let scenario = &self.track.scenario;
+        let opening = Opening::of(scenario.spec.name);
+        let is_it = match opening.preset {
+            Some(name) => self.track.preset.is_some_and(|preset| preset.name == name),
+            None => **scenario == Scenario::of(scenario.spec),
+        };
+        let free = !self.speed_by_hand && self.ui.study.is_none();
+        if let Some(speed) = opening.speed.filter(|_| is_it && free) {
+            self.playback.set_speed(speed);
+        }
+    }
+}

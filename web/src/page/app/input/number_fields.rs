@@ -1,0 +1,34 @@
+//! Selects the whole text of a number field when it is tapped, so that typing replaces it.
+
+use crate::edit::number::typed;
+use gloo_events::EventListener;
+use std::cell::RefCell;
+use std::rc::Rc;
+use wasm_bindgen::JsCast;
+use web_sys::{Document, HtmlInputElement};
+
+/// Listens for as long as what it returns is kept.
+pub(crate) fn listen(document: &Document) -> [EventListener; 2] {
+    // The field that the present click came to; in one that had the focus, a click sets the caret.
+    let fresh = Rc::new(RefCell::new(None::<HtmlInputElement>));
+    let come = Rc::clone(&fresh);
+    let field = |event: &web_sys::Event| event.target()?.dyn_into::<HtmlInputElement>().ok();
+    [
+        EventListener::new(document, "focusin", move |event| {
+            come.replace(field(event));
+        }),
+        EventListener::new(document, "click", move |event| {
+            let tapped = field(event).filter(|field| fresh.take().as_ref() == Some(field));
+            if let Some(field) = tapped.filter(holds_a_number) {
+                field.select();
+            }
+        }),
+    ]
+}
+
+/// Whether a field is written into, holds a number, and nothing of it was selected by the hand itself.
+fn holds_a_number(field: &HtmlInputElement) -> bool {
+    let number = typed(&field.value()).is_ok();
+    let part = field.selection_start().ok().flatten() != field.selection_end().ok().flatten();
+    field.type_() == "text" && number && !part
+}

@@ -1,0 +1,5 @@
+//! Text that accompanies the run: captions, announcements and the tour.
+
+pub(super) mod announcer;
+pub(super) mod captions;
+pub(super) mod tour;

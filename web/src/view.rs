@@ -1,0 +1,567 @@
+//! The state of the page as plain values: all that components, links and host pages may read.
+
+use crate::edit::forms::Draft;
+use crate::edit::variation::Variation;
+use crate::geometry::{Point, Stroke};
+use crate::run::exercise::gives_away;
+use crate::run::focus::Focus;
+use crate::run::knowledge::{LastHeard, knows};
+use crate::run::marks::Tick;
+use crate::run::message_details::MessageDetails;
+use crate::run::playback::Pace;
+use crate::run::present::{Present, RunReader};
+use crate::scene::layout::Layout;
+use crate::study::Study;
+use crate::text::capital;
+use crate::ui::{Deck, Dialog, Level, Notice, Panel, Target, Theme, Tour, Unit};
+use crate::words::narration::caption::Broken;
+use crate::words::narration::{Line, Narrator};
+use quorumscope_core::analysis::adversary::SearchOutcome;
+use quorumscope_core::analysis::chart::{Chart, Pick, Plot};
+use quorumscope_core::analysis::forecast::Forecast;
+use quorumscope_core::analysis::operations::Operations;
+use quorumscope_core::analysis::preset::Preset;
+use quorumscope_core::engine::base::problem::Problem;
+use quorumscope_core::engine::base::time::Time;
+use quorumscope_core::engine::fault::FaultInjection;
+use quorumscope_core::engine::model::protocol::NodeId;
+use quorumscope_core::engine::model::spec::Spec;
+use quorumscope_core::engine::model::stage::Card;
+use quorumscope_core::engine::network::latency::Latency;
+use quorumscope_core::engine::scenario::Scenario;
+use quorumscope_core::engine::text::language::decimal;
+use quorumscope_core::engine::trace::{Event, EventId, Transit};
+use quorumscope_core::engine::world::Awaited;
+use quorumscope_core::systems::charts_of;
+use quorumscope_core::{t, text};
+use std::rc::Rc;
+
+/// What the user chose about the page itself; `address::link_view` says what of it a link can bring back.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Ui {
+    /// What is selected in all views.
+    pub selected: Option<Target>,
+    /// What was selected before, the latest last.
+    pub before: Vec<Target>,
+    /// Which side panel is open.
+    pub panel: Panel,
+    /// How much the narration says.
+    pub level: Level,
+    /// Light or dark.
+    pub theme: Theme,
+    /// Whether the page is a frame in another.
+    pub embed: bool,
+    /// Whether it is a frame that asked for no panel.
+    pub sideless: bool,
+    /// Whether movement is to be avoided.
+    pub reduced_motion: bool,
+    /// Parts of the page that are not shown, by the names of `hide`.
+    pub hidden: std::rc::Rc<[&'static str]>,
+    /// Whether the run is only to be watched.
+    pub locked: bool,
+    /// Whether what was done to the run stays a secret, as in an exercise.
+    pub secret: bool,
+    /// Whether the space-time diagram or ledger below is open.
+    pub deck: Deck,
+    /// Only what this node has seen is shown.
+    pub through: Option<NodeId>,
+    /// Which fault's form is taken up.
+    pub fault: Option<&'static str>,
+    /// What stands in that form, once it is more than what is selected.
+    pub draft: Option<Draft>,
+    /// What is unfolded at the side, by name: it is found so by whoever comes back to it.
+    pub unfolded: Vec<&'static str>,
+    /// Models of latency as they were last set, for whoever comes back to them.
+    pub latencies: Vec<Latency>,
+    /// Where on the stage the menu of what can be done is open.
+    pub menu: Option<Point>,
+    /// A fault that is being carried over the page, and where.
+    pub carried: Option<(&'static str, Point)>,
+    /// What the step buttons step by.
+    pub unit: Unit,
+    /// The last sequence number that the ledger shows; the newest if none was turned to.
+    pub column: Option<u64>,
+    /// The first row of a long ledger that is in sight.
+    pub row: usize,
+    /// Whether the ledger begins with those that are furthest behind.
+    pub by_lag: bool,
+    /// Whether charts show what no node can know, such as who lies.
+    pub revealed: bool,
+    /// Whether the diagram has the numbers of logical time; as usual in the system while nobody chose.
+    pub stamps: Option<bool>,
+    /// The part of the chart's width and height that is being read.
+    pub reading: Option<(f64, f64)>,
+    /// What the pointer is over, in whichever picture.
+    pub pointed: Option<Target>,
+    /// The size of the stage, in the pictures' pixels.
+    pub stage: (f32, f32),
+    /// Whether single letters are keys.
+    pub letters: bool,
+    /// Which dialog is open.
+    pub dialog: Option<Dialog>,
+    /// What the space-time diagram shows.
+    pub window: crate::scene::spacetime::Window,
+    /// Whether the tool that cuts the ring is taken up.
+    pub cutting: bool,
+    /// The part of the scrubber that the pointer is over.
+    pub under: Option<f64>,
+    /// A line that is being drawn across the ring.
+    pub stroke: Option<Stroke>,
+    /// Where the span begins and ends that play goes round in.
+    pub round: (Option<Time>, Option<Time>),
+    /// How far a newcomer is with what is explained; nothing for who knows it.
+    pub tour: Option<Tour>,
+    /// Where one is in the course, while it is open.
+    pub study: Option<Study>,
+    /// How another run differs that stands beside this one; nothing while it is alone.
+    pub beside: Option<Variation>,
+    /// Whether all is large and strong, for a wall.
+    pub projector: bool,
+    /// How many CSS pixels one of the pictures' is: more where text is larger.
+    pub scale: f32,
+    /// The same for the diagram, which grows with the page's text alone.
+    pub text: f32,
+    /// Whether two pictures have room side by side.
+    pub wide: bool,
+    /// Whether all is one column, the side panel far below.
+    pub narrow: bool,
+}
+
+impl Ui {
+    /// Unfolds what has this name, or folds it up.
+    pub fn unfold(&mut self, name: &'static str, open: bool) {
+        self.unfolded.retain(|other| *other != name);
+        self.unfolded.extend(open.then_some(name));
+    }
+
+    /// Whether a question of the course is open that the future answers: nothing of it is shown.
+    #[must_use]
+    pub fn veils(&self) -> bool {
+        self.study.as_ref().is_some_and(Study::veils)
+    }
+
+    /// Whether the diagram has the numbers of logical time: a system of events that are ordered by hand
+    /// is about them.
+    #[must_use]
+    pub fn stamps(&self, spec: &Spec) -> bool {
+        self.stamps.unwrap_or(spec.uses.events)
+    }
+
+    /// Of whom and how openly charts are made.
+    #[must_use]
+    pub const fn pick(&self) -> Pick {
+        let node = match self.selected {
+            Some(Target::Node(node) | Target::Cell(node, _)) => Some(node),
+            _ => None,
+        };
+        Pick {
+            node,
+            reveal: self.revealed,
+        }
+    }
+
+    /// Whether a dialog opens here: links and files hold what an exercise keeps to itself.
+    #[must_use]
+    pub fn may_open(&self, dialog: Dialog) -> bool {
+        !self.secret || matches!(dialog, Dialog::Help | Dialog::Search)
+    }
+}
+
+/// How time passes on the page.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub struct Clock {
+    /// Whether it runs.
+    pub playing: bool,
+    /// Steadily, or event by event.
+    pub pace: Pace,
+    /// Simulated milliseconds for each second.
+    pub speed: f64,
+    /// Events for each second.
+    pub rate: f64,
+    /// The latest instant that is known.
+    pub horizon: Time,
+    /// Whether the run is known to its end.
+    pub complete: bool,
+    /// Since when it brings nothing but repeats, if it ends so.
+    pub rest: Option<Time>,
+    /// Whether the page is still computing its way to an instant.
+    pub busy: bool,
+    /// Whether nothing is under way, so that time passes quickly.
+    pub quiet: bool,
+    /// Whether the run goes no further, because there is no memory left for more of it.
+    pub outgrew: bool,
+    /// Whether all was given up that it could do without.
+    pub bare: bool,
+}
+
+/// Everything that components may show.
+#[derive(Clone, Debug)]
+pub struct View {
+    /// Changes with every change of anything here.
+    pub version: u64,
+    /// The run now.
+    pub present: Rc<Present>,
+    /// The scenario with all that was done so far.
+    pub scenario: Rc<Scenario>,
+    /// Its past, and what is known of its future.
+    pub reader: RunReader,
+    /// Another way the run went, left behind by the last change.
+    pub ghost: Option<RunReader>,
+    /// The run that stands beside this one.
+    pub beside: Option<Neighbour>,
+    /// Until when this run and the ghost are both known.
+    pub both: Time,
+    /// How large it is going to be, and whether there is memory for it; of a run that is not known to its end.
+    pub forecast: Option<(Forecast, bool)>,
+    /// Marks on the scrubber.
+    pub ticks: Rc<[Tick]>,
+    /// Events that repeat earlier ones, and how often that had been done by then.
+    pub again: Rc<[(EventId, u32)]>,
+    /// Whether there is a change to undo.
+    pub can_undo: bool,
+    /// Whether there is a change to do again.
+    pub can_redo: bool,
+    /// The preset that runs, as long as nothing was changed.
+    pub preset: Option<&'static Preset>,
+    /// The link to this run, fragment only; empty if the run is too long for one.
+    pub link: Rc<str>,
+    /// The trace hash at the run's end, once that is known: its name.
+    pub end: Option<u64>,
+    /// Whether it is the very run that the maker of the link saw.
+    pub same: bool,
+    /// How time passes.
+    pub clock: Clock,
+    /// What the user chose about the page.
+    pub ui: Ui,
+    /// Something to tell.
+    pub notice: Option<Notice>,
+    /// Why the last order was refused: which knob, and what would be right.
+    pub refused: Option<Problem>,
+    /// What screen readers are told, at a pace that they can follow.
+    pub announced: Rc<str>,
+    /// The caption.
+    pub told: Option<Rc<Line>>,
+    /// Whether the caption tells of the last change, which was done by hand.
+    pub fresh: bool,
+    /// Why the fault that was injected last does no harm, if it does none.
+    pub harmless: Option<Harmless>,
+    /// The promises that are broken by now, each with its first break; none while one node's eyes are borrowed.
+    pub broken: Rc<[Broken]>,
+    /// What is selected, as the pictures light it.
+    pub focus: Focus,
+    /// All about the message that is selected.
+    pub details: Option<Rc<MessageDetails>>,
+    /// What the node has heard of the others that the run is seen through.
+    pub heard: Option<Rc<[Option<LastHeard>]>>,
+    /// The chart that is open below the stage, as the run is now.
+    pub plot: Option<Rc<Plot>>,
+    /// What comes of all that a traitor who asks could say, as far as it is tried.
+    pub prospect: Option<SearchOutcome>,
+}
+
+/// Why a fault does no harm.
+#[derive(Clone, Debug)]
+pub struct Harmless {
+    /// The explanation.
+    pub says: Rc<str>,
+    /// Whether the fault was injected just now, so that the caption shows it.
+    pub recent: bool,
+}
+
+/// The run that stands beside the one on stage, at the same instant.
+#[derive(Clone, Debug)]
+pub struct Neighbour {
+    /// What is different there, in a few words.
+    pub title: String,
+    /// The run now.
+    pub present: Rc<Present>,
+    /// What it is.
+    pub scenario: Rc<Scenario>,
+    /// Orders that it cannot have, or not whole, by their places in the script of the run on stage; and why.
+    pub left: Rc<[(usize, String)]>,
+    /// Those that it has in another form, by the same places; and that form.
+    pub changed: Rc<[(usize, FaultInjection)]>,
+    /// Its past.
+    pub reader: RunReader,
+    /// The trace hash at its end, once that is known.
+    pub end: Option<u64>,
+}
+
+impl PartialEq for View {
+    fn eq(&self, other: &Self) -> bool {
+        self.version == other.version
+    }
+}
+
+impl View {
+    /// The run beside in place of this one, as far as files tell of a run; its end is the scenario's.
+    #[must_use]
+    pub fn other(&self) -> Option<Self> {
+        let mut view = self.clone();
+        let other = view.beside.take()?;
+        (view.present, view.scenario) = (other.present, other.scenario);
+        (view.reader, view.end, view.preset) = (other.reader, other.end, None);
+        (view.ui.selected, view.ui.through) = (None, None);
+        view.clock.complete = false;
+        Some(view)
+    }
+
+    /// Whom and what the story of this run is about.
+    #[must_use]
+    pub fn narrator(&self) -> Narrator<'_> {
+        Narrator {
+            scenario: &self.scenario,
+            promises: &self.present.promises,
+            run: None,
+            idle: &self.present.idle,
+            again: &self.again,
+        }
+    }
+
+    /// A text with what each operation is in place of its identifier: `put x = 7` for `c4#7`.
+    #[must_use]
+    pub fn with_operations(&self, text: &str) -> String {
+        self.operations(|names| names.resolve(text))
+    }
+
+    /// Gives access to the names of this run's operations.
+    pub fn operations<R>(&self, read: impl FnOnce(Operations<'_>) -> R) -> R {
+        self.reader
+            .event_log(|run| read(Operations::new(&self.scenario, Some(run))))
+    }
+
+    /// Whether the diagram has the numbers of logical time.
+    #[must_use]
+    pub fn stamps(&self) -> bool {
+        self.ui.stamps(self.present.spec)
+    }
+
+    /// The charts that the system brings; an exercise shows none, for they tell what was done.
+    #[must_use]
+    pub fn charts(&self) -> &'static [&'static Chart] {
+        match self.ui.secret || self.ui.hidden.contains(&"charts") {
+            true => &[],
+            false => charts_of(self.present.spec.name),
+        }
+    }
+
+    /// The chart that is open.
+    #[must_use]
+    pub fn chart(&self) -> Option<&'static Chart> {
+        let Deck::Chart(place) = self.ui.deck else {
+            return None;
+        };
+        self.charts().get(usize::from(place)).copied()
+    }
+
+    /// Whether the next thing to do stands under the caption, and not in the side panel.
+    #[must_use]
+    pub fn leads_on(&self) -> bool {
+        let ui = &self.ui;
+        let watched = ui.embed || ui.locked;
+        ui.narrow
+            && !watched
+            && !ui
+                .hidden
+                .iter()
+                .any(|part| ["side", "setup"].contains(part))
+    }
+
+    /// Whether the run is over: nothing is to come, or nothing but repeats.
+    #[must_use]
+    pub fn over(&self) -> bool {
+        let now = self.present.now;
+        self.present.ended || self.clock.rest.is_some_and(|rest| now >= rest)
+    }
+
+    /// What traitors ask; nothing if nobody may answer.
+    #[must_use]
+    pub fn asked(&self) -> &[Awaited] {
+        match self.ui.locked {
+            true => &[],
+            false => &self.present.awaited,
+        }
+    }
+
+    /// The places of the nodes on the stage.
+    #[must_use]
+    pub fn places(&self) -> Layout {
+        Layout::of(self.ui.stage, &self.present)
+    }
+
+    /// A node's card, if it was built, as far as it may be seen.
+    #[must_use]
+    pub fn card(&self, node: NodeId) -> Option<Card> {
+        let mut card = self.present.board.card(node)?.clone();
+        match self.ui.through {
+            Some(through) if through != node => return None,
+            Some(_) => card.conceal(),
+            None => {}
+        }
+        Some(card)
+    }
+
+    /// Whether an event is to be told: all are, but those that an exercise keeps to itself, or
+    /// that the node does not know by now that the run is seen through.
+    #[must_use]
+    pub fn shows(&self, event: &Event) -> bool {
+        let happened = event.id < self.present.events;
+        let through = self.ui.through;
+        let known = through.is_none_or(|node| happened && knows(event, node))
+            && (happened || !self.ui.veils());
+        known && !(self.ui.secret && gives_away(event))
+    }
+
+    /// Whether all is shown that an observer can see.
+    #[must_use]
+    pub const fn sees_all(&self) -> bool {
+        self.ui.through.is_none() && !self.ui.secret
+    }
+
+    /// What can be aimed at of what is selected: of a moment, its message or its node.
+    #[must_use]
+    pub fn aim(&self) -> Option<Target> {
+        let target = self.ui.selected?;
+        let Target::Event(_) = target else {
+            return Some(target);
+        };
+        let focus = self.selection();
+        let message = focus.transit.map(|p| Target::Message(p.message, p.to));
+        message.or(focus.node.map(Target::Node))
+    }
+
+    /// What is selected, whatever the pointer is over.
+    #[must_use]
+    pub fn selection(&self) -> Focus {
+        let flights = &self.present.flights;
+        self.reader
+            .event_log(|event_log| Focus::of(self.ui.selected, event_log, flights))
+    }
+
+    /// Something to point at, in a few words.
+    #[must_use]
+    pub fn called(&self, target: Target) -> String {
+        match target {
+            Target::Node(node) => self.name(node),
+            Target::Link(from, to) => t!(
+                "Link {from} – {to}",
+                from = self.short(from),
+                to = self.short(to)
+            ),
+            Target::Cell(node, slot) => {
+                t!(
+                    "{Slot} at {node}",
+                    slot = self.slot(slot),
+                    node = self.short(node)
+                )
+            }
+            Target::Message(message, to) => {
+                let flights = &self.present.flights;
+                let focus = self
+                    .reader
+                    .event_log(|c| Focus::of(Some(Target::Message(message, to)), c, flights));
+                focus.transit.map_or_else(
+                    || t!("Message {number}", number = message.0),
+                    |transit| self.letter(&transit),
+                )
+            }
+            Target::Event(event) => self
+                .reader
+                .event_log(|event_log| {
+                    let event = event_log.event(event)?;
+                    let line = self.narrator().among(event_log).tell(event, Level::Paper)?;
+                    Some(format!("{} ms: {}", decimal(event.at.ms(), 1), line.text))
+                })
+                .unwrap_or_default(),
+        }
+    }
+
+    /// A message in a few words: its kind, what it is about, and its way.
+    #[must_use]
+    pub fn letter(&self, transit: &Transit) -> String {
+        let kind = self.present.kinds.get(usize::from(transit.kind));
+        let kind = kind.map_or(text!("message"), |kind| kind.title);
+        let number = match transit.label.sequence {
+            0 => String::new(),
+            sequence => format!(" {sequence}"),
+        };
+        let (from, to) = (self.short(transit.from), self.short(transit.to));
+        format!("{}{number}, {from} → {to}", capital(t(kind)))
+    }
+
+    /// A node as pictures name it.
+    #[must_use]
+    pub fn short(&self, node: NodeId) -> String {
+        self.present.cast.short(node)
+    }
+
+    /// What a node is called on screen.
+    #[must_use]
+    pub fn name(&self, node: NodeId) -> String {
+        capital(&self.present.cast.name(node))
+    }
+
+    /// What a slot is called in a sentence.
+    #[must_use]
+    pub fn slot(&self, slot: u64) -> String {
+        let name = self.present.spec.words.slot.unwrap_or(text!("slot"));
+        format!("{} {slot}", t(name))
+    }
+
+    /// What this run is called.
+    #[must_use]
+    pub fn title(&self) -> String {
+        let scenario = &self.scenario;
+        if let Some(preset) = self.preset {
+            return t(preset.title).into();
+        }
+        format!("{} · {}", t(scenario.spec.title), self.cast())
+    }
+
+    /// Who takes part: `4 replicas, 1 traitor`.
+    #[must_use]
+    pub fn cast(&self) -> String {
+        let scenario = &self.scenario;
+        let parts = scenario.cast.parts();
+        let serving = parts.filter(|(role, nodes)| role.serves && !nodes.is_empty());
+        let mut all: Vec<String> = serving
+            .map(|(role, nodes)| role.counted(nodes.len() as u16))
+            .collect();
+        let traitors = crate::edit::setup::traitors(scenario).len();
+        if traitors > 0 {
+            all.push(t!(
+                "{traitors:# Byzantine node|# Byzantine nodes}",
+                traitors
+            ));
+        }
+        all.join(", ")
+    }
+
+    /// By what name this run is known, once it is known to its end: another run has another.
+    #[must_use]
+    pub fn name_of_run(&self) -> Option<String> {
+        let end = self.end?;
+        Some(t!("run {name}", name = format!("{:08x}", end >> 32)))
+    }
+
+    /// What this run is, in a few words.
+    #[must_use]
+    pub fn description(&self) -> String {
+        let scenario = &self.scenario;
+        let mut said = vec![self.title()];
+        for (role, nodes) in scenario.cast.parts() {
+            if self.preset.is_some() || !role.serves {
+                said.push(role.counted(nodes.len() as u16));
+            }
+        }
+        let faults = scenario.script.len();
+        if faults > 0 {
+            said.push(t!("{faults:# scripted fault|# scripted faults}", faults));
+        }
+        t!(
+            "{run}, seed {seed}.",
+            run = said.join(", "),
+            seed = scenario.seed
+        )
+    }
+}
