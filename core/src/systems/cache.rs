@@ -1,9 +1,8 @@
-//! Caches near their users, all with copies of what one origin has: what that wins in time and load,
-//! and what it costs: answers that were true a while ago, herds, a cold start.
+//! Caching and CDNs: edge caches in front of one origin server, with TTLs, invalidation and leases.
 //!
-//! The rules have numbers, which stand beside the code that follows them; where they come from is
-//! said in `cache/rules.rs`. One room for each: `client` asks, `edge` keeps copies, `origin` has the
-//! truth, and `route` says which edge has which key.
+//! `client`, `edge` and `origin` are the roles; `route` assigns keys to edge caches.
+//!
+//! Bracketed numbers in comments refer to the rules in `docs/systems/cache.md`.
 
 mod charts;
 mod client;

@@ -1,8 +1,9 @@
-//! Clocks that are set by messages, and cannot be right: nobody knows how long a message took.
+//! Clock synchronization: Cristian's algorithm, NTP and the Berkeley algorithm.
 //!
-//! No node sees true time; those who watch do. The numbers beside the code name the rules; where they
-//! come from is said in `clocks/rules.rs`. `asking` sets a clock by a server that knows the time [6, 7],
-//! from the samples that `filter` selects; `average` sets all by each other [8].
+//! No node can read true time; only observers can. `asking` synchronizes with time servers [6, 7],
+//! from the samples that `filter` selects; `average` is the Berkeley algorithm [8].
+//!
+//! Bracketed numbers in comments refer to the rules in `docs/systems/clocks.md`.
 
 mod asking;
 mod average;

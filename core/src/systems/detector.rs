@@ -1,8 +1,9 @@
-//! Failure detectors: each node guesses from silence who is down, and can only guess.
+//! Failure detection: each node infers from missing messages which peers have crashed.
 //!
-//! The numbers beside the code name the rules; where they come from is said in `detector/rules.rs`.
-//! `beats` hears heartbeats and waits a time, that it may learn [14-16]; `probes` asks one after another,
-//! and others before it gives up, with `gossip` of who is suspected [17].
+//! `heartbeats` has fixed and adaptive timeouts and phi accrual [14-16]. `probes` is SWIM's direct
+//! and indirect probing [17], and `gossip` disseminates its suspicions [20-22].
+//!
+//! Bracketed numbers in comments refer to the rules in `docs/systems/detector.md`.
 
 mod charts;
 pub(super) mod display;

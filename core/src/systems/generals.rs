@@ -1,9 +1,9 @@
-//! The Byzantine generals: how a few who are loyal come to obey one order although others lie.
+//! The Byzantine generals problem: agreement by oral messages, signed messages or phase king.
 //!
-//! Numbers such as [10] name the rules, which stand beside the code that follows them; where they
-//! come from is said in `generals/rules.rs`. All goes in rounds of one length. One room for each
-//! way to agree: `oral` passes everything on by word of mouth, `signed` under seals, `kings` asks
-//! all and then one. `path` names by whose mouths an order came.
+//! All three run in synchronous rounds and are in `algorithms`. `path` is the relay path of an
+//! order.
+//!
+//! Bracketed numbers in comments refer to the rules in `docs/systems/generals.md`.
 
 mod algorithms;
 mod charts;

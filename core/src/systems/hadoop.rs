@@ -1,8 +1,9 @@
-//! Hadoop: a team of computers that stores a text, counts its words, and shows them.
+//! Hadoop: HDFS stores a file in replicated blocks, and MapReduce counts its words.
 //!
-//! The rules have numbers, which stand beside the code that follows them; where they come from is
-//! said in `hadoop/rules.rs`. One room for each part: `master` [3-7, 20-26, 30-32], `worker`
-//! [1, 2, 4, 21, 22], `client` (input, processing, visualizing).
+//! `master` is the NameNode, which also schedules tasks; `worker` is a DataNode, which also runs
+//! them; `client` writes the input, submits the job and reads the result.
+//!
+//! Bracketed numbers in comments refer to the rules in `docs/systems/hadoop.md`.
 
 mod charts;
 mod client;

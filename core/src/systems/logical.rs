@@ -1,8 +1,8 @@
-//! Logical time: nodes without a common clock number what happens, so that causes come before effects.
+//! Logical clocks: Lamport timestamps and vector clocks order events without a shared clock.
 //!
-//! Everything that happens at a node counts: what it does for itself, what it sends, what it receives
-//! [10]. It gets a number (Lamport) and a list of what is known of each node (a vector clock). The
-//! numbers beside the code name the rules; where they come from is said in `logical/rules.rs`.
+//! Every local, send and receive event gets both timestamps [10].
+//!
+//! Bracketed numbers in comments refer to the rules in `docs/systems/logical.md`.
 
 mod charts;
 pub(super) mod display;

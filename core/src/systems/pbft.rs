@@ -1,8 +1,9 @@
 //! Practical Byzantine fault tolerance (Castro & Liskov, OSDI 1999).
 //!
-//! One room for each part of the protocol; the paper's sections stand beside
-//! the rules that they ask for. Honest code holds no traitor flag: what a
-//! traitor does differently is in `lies`.
+//! The code of a correct replica has no Byzantine branch: falsified messages are built in
+//! `replica/lies.rs`. Comments cite the paper by section.
+//!
+//! Bracketed numbers in comments refer to the rules in `docs/systems/pbft.md`.
 
 mod certificate;
 mod client;

@@ -1,9 +1,9 @@
-//! Raft: one leader at a time puts all commands in order, and a majority of servers keeps them.
+//! Raft consensus: leader election and log replication among servers that may crash and restart.
 //!
-//! Servers believe each other: they may stop and come back, but none of them lies. The rules have
-//! numbers, which stand beside the code that follows them; where they come from is said in
-//! `raft/rules.rs`. One room for each: `election` [1-6, 35], `leader` and `follower` [10-14], `reads`
-//! [32], `change` [37-38], `snapshot` [20, 25], `client` [30].
+//! No server is assumed to be Byzantine. `server` holds elections, replication, reads, snapshots
+//! and membership changes; `client` sends the commands.
+//!
+//! Bracketed numbers in comments refer to the rules in `docs/systems/raft.md`.
 
 mod charts;
 mod client;

@@ -1,8 +1,9 @@
-//! A service that scales: clients, a door or two, servers behind it, and what these rest on.
+//! Load balancing and scaling: clients, load balancers, servers and external providers.
 //!
-//! The rules have numbers, which stand beside the code that follows them; where they come from is
-//! said in `service/rules.rs`. One room for each machine: `client` [12, 13], `balancer` [11, 15,
-//! 16, 18], `server` [14, 17, 19], `provider` [19].
+//! Each role has a module: `client` [12, 13], `balancer` [11, 15, 16, 18], `server` [14, 17, 19,
+//! 20] and `provider` [19].
+//!
+//! Bracketed numbers in comments refer to the rules in `docs/systems/service.md`.
 
 mod balancer;
 mod charts;

@@ -1,10 +1,10 @@
-//! A store that keeps each key at several replicas, so that one of them may fail, and what that
-//! costs: copies that differ, reads of what was replaced, answers that do not come.
+//! A replicated key-value store: quorums, primary-backup replication and their consistency.
 //!
-//! Clients write to W replicas and read from R [20-23], or one replica orders all writes and ships
-//! them to the others [24]. The rules have numbers, which stand beside the code that follows them;
-//! where they come from is said in `store/rules.rs`. One room for each: `client`, `replica`, and
-//! `primary` for what a replica does where one of them orders.
+//! Clients write to W replicas and read from R [20-23], or a primary orders all writes and
+//! replicates them to its backups [24]. `client` and `replica` are the roles; `primary` is a
+//! replica's part in primary-backup mode.
+//!
+//! Bracketed numbers in comments refer to the rules in `docs/systems/store.md`.
 
 mod charts;
 mod client;

@@ -1,8 +1,8 @@
-//! A vote that may never end: nodes that all follow one rule, survive a crash, and still depend on
-//! which message comes first.
+//! Asynchronous consensus (FLP): a crash-tolerant vote whose termination depends on message order.
 //!
-//! These are the votes of Ben-Or without his coin, unless a coin is asked for [18]. The numbers stand
-//! beside the code; where they come from is said in `vote/rules.rs`.
+//! This is Ben-Or's algorithm [18], without its coin toss unless `coin` is set.
+//!
+//! Bracketed numbers in comments refer to the rules in `docs/systems/vote.md`.
 
 mod charts;
 pub(super) mod display;

@@ -1,5 +1,4 @@
-//! What caches show beside their nodes: where they are, what they have, how gets were answered, and
-//! which keys move when an edge goes.
+//! The caching charts: the map, cache contents, hit ratio and key placement.
 
 mod map;
 mod shares;

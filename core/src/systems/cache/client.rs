@@ -1,4 +1,4 @@
-//! A client: it gets from an edge, and puts at the origin [1, 7, 8].
+//! A client: sends GETs to an edge cache and PUTs to the origin server [1, 7, 8].
 
 use super::route::{by_distance, owner};
 use super::{Cache, How, Msg, NodeContext, ORIGIN, Timer, label, rules};

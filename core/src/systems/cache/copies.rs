@@ -1,4 +1,4 @@
-//! The copies of an edge: if there is no room for one more, the one goes that was of no use for longest [3].
+//! The entries of an edge cache, with LRU eviction [3].
 
 use super::Object;
 use crate::systems::shared::table::Table;

@@ -1,4 +1,4 @@
-//! An edge: it answers from its copies, or asks the origin [1-6, 9].
+//! An edge cache: serves cache hits, and fetches from the origin server on a miss [1-6, 9].
 
 use super::copies::Copies;
 use super::{

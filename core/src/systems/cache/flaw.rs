@@ -1,5 +1,6 @@
-//! Mistakes that caches make, by name. Tests switch them on one at a time (feature `flaws`), to see
-//! that a promise breaks.
+//! Known implementation bugs of the caching system, which tests inject (feature `flaws`).
+//!
+//! Each is switched on alone, to show that a property or a test detects it.
 
 /// A copy's age counts from when the answer came, not from when it was asked for.
 pub const AGE_FROM_ANSWER: &str = "age-from-answer";

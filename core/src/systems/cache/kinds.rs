@@ -1,4 +1,4 @@
-//! The kinds of message between clients, edges and the origin.
+//! The message kinds of the caching system, as the page, reports and narration name them.
 
 use crate::engine::model::protocol::About::{Number, Request};
 use crate::engine::model::protocol::Kind;

@@ -1,4 +1,4 @@
-//! What clients, edges and the origin say to each other.
+//! The messages between clients, edge caches and the origin server.
 
 use super::{How, Object, about_key, label};
 use crate::engine::base::json::object::object;

@@ -1,4 +1,4 @@
-//! The origin: it has the newest version of each key, and may know who has copies [1, 5].
+//! The origin server: holds each key's latest version, sends invalidations, grants leases [1, 5].
 
 use super::spec::Coherence;
 use super::{Cache, How, Msg, NodeContext, Object, Timer, about_key, flaw, label, rules};

@@ -1,4 +1,4 @@
-//! Why a get takes the way that it takes, for whoever sees it for the first time.
+//! Introductory explanations of why the caching system sends each kind of message.
 
 use crate::analysis::lesson::Reason;
 use crate::t;

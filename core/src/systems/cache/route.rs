@@ -1,4 +1,4 @@
-//! Which edge a client asks for a key: the nearest [1], or the one that has it [8].
+//! Routing a GET to an edge cache: the nearest [1], or by modulo or consistent hashing [8].
 
 use super::{EDGES, ORIGIN};
 use crate::engine::base::rng::mix;

@@ -1,9 +1,6 @@
-//! The rules by name, as traces, lessons and narration cite them.
+//! The named rules of the caching system, as traces and narration cite them.
 //!
-//! The numbers beside the code of this folder mean: [1] a client asks its nearest edge, and puts go to
-//! the origin, [2] how long a copy counts, [3] how many there are, [4] who asks for the same waits
-//! with the first, [5] who is told of a change, [6] an old copy is better than none, [7] where a
-//! client turns whose edge is silent, [8] which edge has which key, [9] stale-while-revalidate.
+//! Bracketed numbers in comments refer to the rules in `docs/systems/cache.md`.
 
 use crate::engine::model::protocol::About::{Number, Request};
 use crate::systems::shared::rules::rules;

@@ -1,4 +1,4 @@
-//! What the caches say about themselves.
+//! The specification of the caching system: roles, message kinds, settings and properties.
 
 mod lessons;
 mod metrics;

@@ -1,4 +1,4 @@
-//! A node asks one that knows the time, and guesses how old the answer is [6, 7].
+//! Cristian's algorithm and NTP: a node polls time servers and estimates its offset [6, 7].
 
 use super::filter::{KEPT, Sample};
 use super::spec::SERVERS;

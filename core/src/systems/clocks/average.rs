@@ -1,4 +1,4 @@
-//! Nobody knows the time, so all agree on the average of their clocks [8].
+//! The Berkeley algorithm: a coordinator adjusts all clocks to their average [8].
 
 use super::{Msg, Timepiece, Timer, flaw};
 use crate::engine::base::sorted::ascending;

@@ -1,4 +1,4 @@
-//! What clocks show: how far each is off, which only those who watch can see.
+//! The chart of each clock's error against true time, which only observers can see.
 
 use super::spec::{WITHIN, error};
 use crate::analysis::chart::{Chart, Dial, Head, Plot, Shape, Source};

@@ -1,5 +1,6 @@
-//! NTP's clock filter and selection: the best sample of each server, and the time that a majority of
-//! the servers share [7] (RFC 5905, sections 10 and 11.2.1, without jitter and clustering).
+//! NTP's clock filter and selection: each server's best sample, and the majority's interval [7].
+//!
+//! This follows RFC 5905, sections 10 and 11.2.1, without jitter and clustering.
 
 use super::Timepiece;
 use super::spec::SERVERS;

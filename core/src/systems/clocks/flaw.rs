@@ -1,5 +1,6 @@
-//! Mistakes that are made with clocks, by name. Tests switch them on one at a time (feature `flaws`),
-//! to see that a promise breaks.
+//! Known implementation bugs of clock synchronization, which tests inject (feature `flaws`).
+//!
+//! Each is switched on alone, to show that a property or a test detects it.
 
 /// A clock that is ahead is set back at once.
 pub const STEPS_BACK: &str = "steps-back";

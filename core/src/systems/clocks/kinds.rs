@@ -1,4 +1,4 @@
-//! The kinds of message of clocks.
+//! The message kinds of clock synchronization, as the page, reports and narration name them.
 
 use crate::engine::model::protocol::About::Request;
 use crate::engine::model::protocol::Kind;

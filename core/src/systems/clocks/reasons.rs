@@ -1,4 +1,4 @@
-//! Why a node asks for the time, for whoever sees it for the first time.
+//! Introductory explanations of why clock synchronization sends each kind of message.
 
 use crate::analysis::lesson::Reason;
 use crate::t;

@@ -1,7 +1,6 @@
-//! The rules by name, as traces and narration cite them.
+//! The named rules of clock synchronization, as traces and narration cite them.
 //!
-//! The numbers beside the code of this folder mean: [5] steps and slews, [6] Cristian, [7] NTP,
-//! [8] Berkeley, [9] what nobody can measure.
+//! Bracketed numbers in comments refer to the rules in `docs/systems/clocks.md`.
 
 use crate::engine::model::protocol::About::View;
 use crate::systems::shared::rules::rules;

@@ -1,4 +1,4 @@
-//! What clocks say about themselves.
+//! The specification of clock synchronization: roles, message kinds, settings and properties.
 
 mod lessons;
 mod metrics;

@@ -1,5 +1,4 @@
-//! How clock synchronization appears on the stage: time servers above the nodes, the skew between
-//! their clocks, and the timestamps that messages carry.
+//! Clock synchronization on the stage: time servers, clock skew and the timestamps in messages.
 
 mod card;
 mod state;

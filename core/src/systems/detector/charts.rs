@@ -1,4 +1,4 @@
-//! What detectors show: who suspects whom, for how long and whether rightly, and what patience costs.
+//! The detectors' charts: who suspects whom, when and whether rightly, and the timeout trade-off.
 
 mod curve;
 mod gauge;

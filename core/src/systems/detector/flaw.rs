@@ -1,5 +1,6 @@
-//! Mistakes that are made with detectors, by name. Tests switch them on one at a time (feature
-//! `flaws`), to see that a promise breaks.
+//! Known implementation bugs of the failure detectors, which tests inject (feature `flaws`).
+//!
+//! Each is switched on alone, to show that a property or a test detects it.
 
 /// A beat counts although a newer one has come.
 pub const OLD_BEATS: &str = "old-beats";

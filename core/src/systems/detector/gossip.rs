@@ -1,7 +1,7 @@
-//! Gossip: suspicions and denials travel with probes, so all hear of them for no message more [17].
+//! SWIM gossip: suspicions and refutations are piggybacked on probes [20-22].
 //!
-//! Each node has an incarnation, which only it raises. Who hears that it is suspected raises its own,
-//! and what is said of a higher one counts more (Das, Gupta & Motivala 2002, section 4).
+//! Each node has an incarnation number, which only it raises, to refute a suspicion. An update with
+//! a higher number overrides one with a lower (Das, Gupta & Motivala 2002, section 4).
 
 use super::{Monitor, Way, flaw, rules};
 use crate::engine::base::json::object::object;

@@ -1,4 +1,4 @@
-//! Heartbeats: a timer for each other node, which may learn how long to wait [14-16].
+//! Heartbeat detectors: a timer for each peer, with a fixed, adaptive or phi timeout [14-16].
 
 use super::{Config, Monitor, Msg, Timer, Way, flaw, rules};
 use crate::engine::base::time::Span;

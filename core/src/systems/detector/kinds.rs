@@ -1,4 +1,4 @@
-//! The kinds of message of detectors.
+//! The message kinds of the failure detectors, as the page, reports and narration name them.
 
 use crate::engine::model::protocol::About::View;
 use crate::engine::model::protocol::Kind;

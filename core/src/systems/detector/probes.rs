@@ -1,4 +1,4 @@
-//! Probes: one other node a period, and if it is silent, others are asked to try [17].
+//! SWIM probes: one ping per protocol period, then indirect probes if no ack arrives [17].
 
 use super::gossip::{Gossip, Life};
 use super::{Monitor, Msg, Timer, Way, flaw, rules};

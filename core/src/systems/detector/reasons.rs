@@ -1,4 +1,4 @@
-//! Why nodes say again and again that they are there, for whoever sees it for the first time.
+//! Introductory explanations of why the failure detectors send their messages.
 
 use super::spec::{self, Mode};
 use crate::analysis::lesson::Reason;

@@ -1,7 +1,6 @@
-//! The rules by name, as traces and narration cite them.
+//! The named rules of the failure detectors, as traces and narration cite them.
 //!
-//! The numbers beside the code of this folder mean: [13] completeness and accuracy, [14] heartbeats,
-//! [15] the price of patience, [16] patience that is learned, [17] probes.
+//! Bracketed numbers in comments refer to the rules in `docs/systems/detector.md`.
 
 use crate::engine::model::protocol::About::View;
 use crate::systems::shared::rules::rules;

@@ -1,4 +1,4 @@
-//! What detectors say about themselves.
+//! The specification of the failure detectors: roles, message kinds, settings and properties.
 
 mod lessons;
 mod metrics;

@@ -1,5 +1,4 @@
-//! How failure detection appears on the stage: a ring of nodes, how soon crashes are detected, and
-//! how often a live node is suspected.
+//! Failure detection on the stage: a ring of nodes, detection times and false positives.
 
 mod card;
 mod state;

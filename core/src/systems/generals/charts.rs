@@ -1,5 +1,4 @@
-//! What the generals show beside their messages: what each was told, why he obeys what he obeys,
-//! and how the number of messages grows.
+//! The generals' charts: orders received, the message tree and message complexity.
 
 mod growth;
 mod told;

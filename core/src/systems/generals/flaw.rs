@@ -1,5 +1,6 @@
-//! Mistakes that are made with these rules, by name. Tests switch them on one at a time (feature
-//! `flaws`), to see that a promise breaks.
+//! Known implementation bugs of the Byzantine generals, which tests inject (feature `flaws`).
+//!
+//! Each is switched on alone, to show that a property or a test detects it.
 
 /// Only what came in the last round counts.
 pub const LAST_ROUND: &str = "last-round";

@@ -1,4 +1,4 @@
-//! The kinds of message: one for each order, whoever says it.
+//! The message kinds of the generals: one for each order.
 
 use crate::engine::model::protocol::{About, Kind};
 use crate::text;

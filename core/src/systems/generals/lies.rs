@@ -1,4 +1,4 @@
-//! What a traitor can say without forging the seal of a loyal general.
+//! How a traitor falsifies orders without forging a loyal general's signature.
 
 use super::General;
 use super::algorithms::signed::sealed;

@@ -1,4 +1,4 @@
-//! What generals say to each other.
+//! The message that generals exchange: an order with its relay path.
 
 use super::order;
 use super::path::Path;

@@ -1,4 +1,4 @@
-//! What observers see of a general: what he was told, by whom, and what he makes of it.
+//! A general as observers see him: the orders he received, from whom, and his decision.
 
 use super::algorithms::kings;
 use super::algorithms::oral::Tree;

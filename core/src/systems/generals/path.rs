@@ -1,4 +1,4 @@
-//! By whose mouths an order came: the commander first, who said it last at the end.
+//! The relay path of an order: the commander first, the latest sender last.
 
 use crate::engine::model::protocol::NodeId;
 use std::fmt;

@@ -1,4 +1,4 @@
-//! Why generals pass on what they are told, for whoever sees it for the first time.
+//! Introductory explanations of why the Byzantine generals send their messages.
 
 use super::spec::{self, Algorithm};
 use crate::analysis::lesson::Reason;

@@ -1,8 +1,6 @@
-//! The rules by name, as traces, lessons and narration cite them.
+//! The named rules of the Byzantine generals, as traces and narration cite them.
 //!
-//! The numbers beside the code of this folder mean: [1] a round, [10] passing on by word of mouth,
-//! [11] weighing, [12] majority, [20] seals, [21] their deadline, [22] obeying under seals,
-//! [30] kings in three rounds, [31] kings in two.
+//! Bracketed numbers in comments refer to the rules in `docs/systems/generals.md`.
 
 use crate::engine::model::protocol::About::View;
 use crate::systems::shared::rules::rules;

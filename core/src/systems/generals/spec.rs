@@ -1,4 +1,4 @@
-//! What the generals say about themselves.
+//! The specification of the Byzantine generals: roles, message kinds, settings and properties.
 
 mod behaviours;
 mod lessons;

@@ -1,5 +1,4 @@
-//! What the team shows beside its machines: where blocks are, who works on what, what reduces have
-//! fetched of maps, and the words that were counted.
+//! Hadoop's charts: block placement, task attempts, the shuffle and the word counts.
 
 mod backups;
 

@@ -1,4 +1,4 @@
-//! A client: its course is input, processing and visualizing [course], one after the other.
+//! A client: writes the input file, submits the job and reads the word counts [1, 7, 8].
 
 use super::content::{Content, WORDS};
 use super::message::Nodes;
@@ -77,7 +77,7 @@ struct Books {
 #[derive(Clone, Debug)]
 pub struct Client {
     pub(super) context: NodeContext,
-    /// The master that answered last.
+    /// The NameNode that it sends to; it switches to the other one only on a timeout [33].
     master: NodeId,
     pub(super) courses: Vec<Course>,
     /// The last job that was completed, and its word counts.

@@ -1,4 +1,4 @@
-//! What is in the blocks: words. Few enough that a chart shows them all.
+//! The contents of blocks: words from a vocabulary small enough for one chart [9].
 
 use super::names::Attempt;
 use super::tally::{self, Given, Tally};
@@ -73,7 +73,7 @@ impl Content {
     }
 }
 
-/// The block of a client's text at a place, of so many words: drawn in the name of its operation [2].
+/// The block of a client's text at a place, of so many words: drawn in the name of its operation [9].
 pub(super) fn written(op: Op, place: u32, words: u32) -> Counts {
     let mut counts = [0; WORDS.len()];
     for index in 0..words {

@@ -1,5 +1,6 @@
-//! Mistakes that such teams make, by name. Tests switch them on one at a time (feature `flaws`), to
-//! see that a promise breaks, or that a run comes out another way than it must.
+//! Known implementation bugs of Hadoop, which tests inject (feature `flaws`).
+//!
+//! Each is switched on alone, to show that a property or a test detects it.
 
 /// Reduces begin when one map is still missing.
 pub const REDUCES_EARLY: &str = "reduces-early";

@@ -1,4 +1,4 @@
-//! The kinds of message of the team, as screens, reports and narration name them.
+//! The message kinds of Hadoop, as the page, reports and narration name them.
 
 use crate::engine::model::protocol::About::{Number, Request, State, View};
 use crate::engine::model::protocol::Kind;

@@ -1,7 +1,7 @@
-//! What a master writes before it answers, and where that is written [7, 31, 32].
+//! The NameNode's edit log, with the epochs that fence a deposed NameNode [7, 31, 32].
 //!
-//! The master, its standby and each journal keep one of these on disk. Whoever takes over has a
-//! higher epoch, and who has heard of it takes nothing from an older one.
+//! The NameNode, its standby and each JournalNode keep one on disk. A failover raises the epoch,
+//! and a node that has seen the new epoch rejects edits from older ones.
 
 use super::Msg;
 use super::names::{Block, Course, File};

@@ -1,4 +1,4 @@
-//! The master: it knows names, hears where copies are, and gives out work [3-7, 20-26, 30-32].
+//! The NameNode: keeps file metadata, tracks replicas and schedules tasks [3-7, 20-26, 30-32].
 
 mod catalog;
 mod copies;

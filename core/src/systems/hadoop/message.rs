@@ -1,4 +1,4 @@
-//! What clients, the master and workers say to each other.
+//! The messages between clients, NameNodes and DataNodes.
 
 use super::content::{Content, Counts};
 use super::ledger::Entry;

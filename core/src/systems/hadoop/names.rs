@@ -1,4 +1,4 @@
-//! What is called how: blocks, files, jobs, and the attempts at their tasks.
+//! The identifiers of blocks, files, jobs and task attempts.
 
 use crate::engine::base::rng::mix;
 use crate::engine::model::protocol::{Label, NodeId, Op};

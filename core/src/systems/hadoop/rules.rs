@@ -1,10 +1,6 @@
-//! The rules by name, as traces, lessons and narration cite them.
+//! The named rules of Hadoop, as traces and narration cite them.
 //!
-//! The numbers beside the code of this folder mean: [1] blocks pass from worker to worker, [2]
-//! silence behind, [3] placement, [4] heartbeats, [5] mending, [6] registering again, [7] the
-//! master's disk and safe mode, [8] reads, [20] assignment, [21] maps, [22] reduces, [23] lost
-//! work, [24] unreachable output, [25] attempts, [26] backups, [30] a master alone, [31] a pair,
-//! [32] journals.
+//! Bracketed numbers in comments refer to the rules in `docs/systems/hadoop.md`.
 
 use crate::engine::model::protocol::About::{Number, Request, State, View};
 use crate::systems::shared::rules::rules;

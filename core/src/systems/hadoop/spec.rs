@@ -1,4 +1,4 @@
-//! What the team says about itself.
+//! The specification of Hadoop: roles, message kinds, settings and properties.
 
 mod lessons;
 mod metrics;

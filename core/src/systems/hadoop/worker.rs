@@ -1,4 +1,4 @@
-//! A worker: it stores blocks, and maps and reduces what is in them [1, 2, 4, 21, 22].
+//! A DataNode: stores blocks, sends heartbeats and runs map and reduce tasks [1, 2, 4, 21, 22].
 
 mod mapping;
 mod pipeline;

@@ -1,4 +1,4 @@
-//! What logical time shows: the stamp of each event, and how many pairs have an order.
+//! The charts of logical clocks: each event's timestamps, and how many pairs are causally ordered.
 
 use super::spec::pairs;
 use crate::analysis::chart::{Chart, Head, Key, Look, Matrix, Plot, Shape, Source};

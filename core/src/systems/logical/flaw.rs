@@ -1,5 +1,6 @@
-//! Mistakes that are made with stamps, by name. Tests switch them on one at a time (feature `flaws`),
-//! to see that a promise breaks.
+//! Known implementation bugs of logical clocks, which tests inject (feature `flaws`).
+//!
+//! Each is switched on alone, to show that a property or a test detects it.
 
 /// What is received has the number of its sending, not one more.
 pub const WITHOUT_ONE: &str = "without-one";

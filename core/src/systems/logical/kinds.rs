@@ -1,4 +1,4 @@
-//! The one kind of message: it brings the stamp of its sending.
+//! The only message kind: it carries the timestamps of its send event.
 
 use crate::engine::model::protocol::About::View;
 use crate::engine::model::protocol::Kind;

@@ -1,4 +1,4 @@
-//! Why a message brings a stamp, for whoever sees it for the first time.
+//! Introductory explanations of why logical clocks send their messages.
 
 use crate::analysis::lesson::Reason;
 use crate::t;

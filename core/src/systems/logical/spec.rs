@@ -1,4 +1,4 @@
-//! What logical time says about itself.
+//! The specification of logical clocks: roles, message kinds, settings and properties.
 
 mod lessons;
 mod metrics;

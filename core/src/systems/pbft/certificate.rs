@@ -1,4 +1,4 @@
-//! Certificates: proofs made of stamped votes, which no one can make up.
+//! Certificates: quorums of authenticated votes, which cannot be forged.
 
 use super::message::{Batch, digest, hex};
 use super::replica::primary;

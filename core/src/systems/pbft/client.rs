@@ -1,4 +1,4 @@
-//! The client: asks one, then all; believes f+1 (section 4.1).
+//! The client: sends to the primary, retransmits to all, accepts f + 1 matching replies (§4.1).
 
 use super::message::Msg;
 use super::replica::normal::request_label;

@@ -1,5 +1,6 @@
-//! Mistakes that implementations of pBFT made, by name. Tests switch them on one at a time
-//! (feature `flaws`), to see that a promise breaks: a checker that catches nothing is no checker.
+//! Known implementation bugs of pBFT, which tests inject (feature `flaws`).
+//!
+//! Each is switched on alone, to show that a property or a test detects it.
 
 /// The primary sends a PREPARE, and it counts as one of the Q - 1.
 pub const COUNTS_PRIMARY: &str = "counts-primary";

@@ -1,4 +1,4 @@
-//! The kinds of message of pBFT, as screens, reports and narration name them.
+//! The message kinds of pBFT, as the page, reports and narration name them.
 
 use crate::engine::model::protocol::About::{Number, Request, State, View};
 use crate::engine::model::protocol::{About, Kind};
@@ -26,7 +26,7 @@ const fn kind(
     }
 }
 
-/// The kinds that a request meets where nothing goes wrong [4.2].
+/// The kinds that a request meets where nothing goes wrong (§4.2).
 pub(super) const PATH: &[&str] = &["request", "pre-prepare", "prepare", "commit", "reply"];
 
 /// All kinds, in the order of [`Message::kind`].

@@ -1,9 +1,9 @@
-//! Why each phase of pBFT is there, for whoever sees it for the first time.
+//! Introductory explanations of why pBFT sends each kind of message.
 
 use crate::analysis::lesson::Reason;
 use crate::t;
 
-/// In the order in which a request meets them [4.2].
+/// In the order in which a request meets them (§4.2).
 pub(super) const REASONS: &[Reason] = &[
     Reason {
         kind: "pre-prepare",

@@ -1,4 +1,4 @@
-//! A replica: its state, and which room handles what it is handed.
+//! A pBFT replica: its state, and the dispatch of its inputs to the parts of the protocol.
 
 pub(super) mod catch_up;
 pub(super) mod checkpoint;

@@ -1,4 +1,6 @@
-//! The rules of pBFT by name, as traces, lessons and narration cite them.
+//! The named rules of pBFT, as traces and narration cite them.
+//!
+//! Bracketed numbers in comments refer to the rules in `docs/systems/pbft.md`.
 
 use crate::engine::model::protocol::About::{Number, Request, State, View};
 use crate::systems::shared::rules::rules;

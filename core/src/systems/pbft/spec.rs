@@ -1,4 +1,4 @@
-//! What pBFT says about itself.
+//! The specification of pBFT: roles, message kinds, settings and properties.
 
 mod behaviours;
 mod lessons;
@@ -27,7 +27,7 @@ pub(super) const PREPARED: u8 = 1;
 pub(super) const COMMITTED: u8 = 2;
 /// A replica has executed the request.
 pub(super) const EXECUTED: u8 = 3;
-/// The fact of a portrait that says up to where a replica's state is stable [4.3].
+/// The fact of a portrait that says up to where a replica's state is stable (§4.3).
 pub(super) const STABLE: &str = "stable checkpoint";
 
 /// Practical Byzantine fault tolerance.

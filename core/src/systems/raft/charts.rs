@@ -1,4 +1,4 @@
-//! What there is to see of Raft beside its messages: logs, terms, votes.
+//! Raft's charts: logs, terms and votes.
 
 mod logs;
 mod terms;

@@ -1,4 +1,4 @@
-//! A client: it asks whom it takes for the leader, one command after another [30, 31].
+//! A client: sends one command at a time to the presumed leader, and retries [30, 31].
 
 use super::message::Msg;
 use super::spec::Reads;

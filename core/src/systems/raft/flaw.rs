@@ -1,5 +1,6 @@
-//! Mistakes that implementations of Raft have made, by name. Tests switch them on one at a time
-//! (feature `flaws`), to see that a promise breaks.
+//! Known implementation bugs of Raft, which tests inject (feature `flaws`).
+//!
+//! Each is switched on alone, to show that a property or a test detects it.
 
 /// A leader commits entries of earlier terms as soon as a majority has them.
 pub const OLD_BY_COUNT: &str = "old-by-count";

@@ -1,4 +1,4 @@
-//! The kinds of message of Raft, as screens, reports and narration name them.
+//! The message kinds of Raft, as the page, reports and narration name them.
 
 use crate::engine::model::protocol::About::{Number, Request, View};
 use crate::engine::model::protocol::Kind;

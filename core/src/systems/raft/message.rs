@@ -1,4 +1,4 @@
-//! What servers and clients say.
+//! Raft's messages: RequestVote, AppendEntries, InstallSnapshot, TimeoutNow and client traffic.
 
 use super::kinds;
 use super::server::Snapshot;

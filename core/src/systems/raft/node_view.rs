@@ -1,4 +1,4 @@
-//! What observers see of a server: its log, how far it is with it, and what it knows of the others.
+//! A server as observers see it: its log, its commit index and what it knows of its peers.
 
 use super::server::{APPLIED, Role, Server, WRITTEN};
 use crate::engine::base::sorted::ascending;

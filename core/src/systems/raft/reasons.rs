@@ -1,4 +1,4 @@
-//! Why a command takes the way that it takes, for whoever sees it for the first time.
+//! Introductory explanations of why Raft sends each kind of message.
 
 use crate::analysis::lesson::Reason;
 use crate::t;

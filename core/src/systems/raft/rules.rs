@@ -1,10 +1,10 @@
-//! The rules by name, as traces and narration cite them.
+//! The named rules of Raft, as traces and narration cite them.
 //!
-//! The numbers beside the code of this folder mean: [1-6] terms and elections, [10-15] log and commit,
-//! [20] restart, [25] compaction, [30-32] clients, [35] pre-vote, [36] check-quorum, [37] transfer,
-//! [38] membership. "Raft" is Ongaro & Ousterhout, *In Search of an Understandable Consensus
-//! Algorithm* (2014), whose §7 and §8 on compaction and clients are only in the extended version.
-//! "Raft thesis" is Ongaro, *Consensus: Bridging Theory and Practice* (2014).
+//! Bracketed numbers in comments refer to the rules in `docs/systems/raft.md`.
+//!
+//! "Raft" is Ongaro & Ousterhout, *In Search of an Understandable Consensus Algorithm* (2014),
+//! whose §7 and §8 on compaction and clients are only in the extended version. "Raft thesis" is
+//! Ongaro, *Consensus: Bridging Theory and Practice* (2014).
 
 use crate::engine::model::protocol::About::{Number, Request, View};
 use crate::systems::shared::rules::rules;

@@ -1,4 +1,4 @@
-//! A server: what it keeps, what it takes itself for, and whose term it is.
+//! A Raft server: its state, its role and term changes, and the dispatch of its inputs.
 
 pub(super) mod election;
 pub(super) mod follower;

@@ -1,4 +1,4 @@
-//! What Raft says about itself.
+//! The specification of Raft: roles, message kinds, settings and properties.
 
 mod behaviours;
 mod lessons;

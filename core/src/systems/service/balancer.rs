@@ -1,6 +1,6 @@
-//! A balancer: clients know it alone, and it gives what they ask to servers [10, 11].
+//! The load balancer: dispatches client requests to servers [10, 11].
 //!
-//! It counts what it has out, and sees no queue but its own.
+//! It counts its outstanding requests, and sees no queue but its own.
 
 mod choose;
 mod overdue;

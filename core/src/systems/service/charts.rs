@@ -1,5 +1,4 @@
-//! What a service shows beside its machines: where requests wait, whether it keeps up, how long
-//! answers take beside what queueing theory says, and who was up.
+//! The service's charts: queues, throughput, latency against queueing theory, and uptime.
 
 mod scaling;
 

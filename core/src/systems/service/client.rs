@@ -1,4 +1,4 @@
-//! A client: it asks, waits, asks again, and gives up [10, 12, 13].
+//! A client: sends requests, times out, retries and fails over [10, 12, 13].
 
 mod recent;
 

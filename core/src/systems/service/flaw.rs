@@ -1,5 +1,6 @@
-//! Mistakes that services make, by name. Tests switch them on one at a time (feature `flaws`), to
-//! see that a promise breaks, or that a run comes out another way than it must.
+//! Known implementation bugs of the load-balanced service, which tests inject (feature `flaws`).
+//!
+//! Each is switched on alone, to show that a property or a test detects it.
 
 /// A client counts every answer, not the first.
 pub const COUNTS_TWICE: &str = "counts-twice";

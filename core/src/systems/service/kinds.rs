@@ -1,4 +1,4 @@
-//! The kinds of message of a service, as screens, reports and narration name them.
+//! The message kinds of the load-balanced service, as the page, reports and narration name them.
 
 use crate::engine::model::protocol::About::{Request, View};
 use crate::engine::model::protocol::Kind;

@@ -1,4 +1,4 @@
-//! What machines and clients say to each other.
+//! The messages between clients, load balancers, servers and external providers.
 
 use super::{NOTHING, label};
 use crate::engine::base::json::object::object;

@@ -1,4 +1,4 @@
-//! A provider: it works on what servers ask of it, and answers [19].
+//! An external provider: processes the calls of servers and replies [19].
 
 use super::workplace::Workplace;
 use super::{Msg, NodeContext, Service, label, rules};

@@ -1,4 +1,4 @@
-//! Why a request to a service takes the way that it takes, for whoever sees it for the first time.
+//! Introductory explanations of why the load-balanced service sends each kind of message.
 
 use crate::analysis::lesson::Reason;
 use crate::t;

@@ -1,9 +1,6 @@
-//! The rules by name, as traces, lessons and narration cite them.
+//! The named rules of the load-balanced service, as traces and narration cite them.
 //!
-//! The numbers beside the code of this folder mean: [1] work takes time, [2] chance comes with the
-//! request, [3] no node sees true time, [6] one timer for the next deadline, [10] by name or as
-//! one, [11] policies, [12] two balancers, [13] attempts, [14] queues, [15] probes, [16] hedges,
-//! [17] telling, [18] scaling, [19] delegation.
+//! Bracketed numbers in comments refer to the rules in `docs/systems/service.md`.
 
 use crate::engine::model::protocol::About::{Request, View};
 use crate::systems::shared::rules::rules;

@@ -1,4 +1,4 @@
-//! A server: it works on requests, one a core, and refuses what its queue has no room for [14].
+//! A server: processes one request per core, and rejects requests when its queue is full [14].
 
 mod delegate;
 

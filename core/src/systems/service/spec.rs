@@ -1,4 +1,4 @@
-//! What a service says about itself.
+//! The specification of the load-balanced service: roles, message kinds, settings and properties.
 
 mod behaviours;
 mod lessons;

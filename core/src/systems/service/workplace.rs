@@ -1,4 +1,4 @@
-//! The cores of a machine and what waits for them, first come first served [1].
+//! A machine's cores and its first-come, first-served queue [1].
 
 use super::{Service, Timer};
 use crate::engine::base::time::Span;

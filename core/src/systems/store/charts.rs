@@ -1,5 +1,4 @@
-//! What a store shows beside its replicas: which copy is how old, what clients were told, and
-//! whether any order of events explains it.
+//! The store's charts: replica staleness, the history of operations and its consistency.
 
 use crate::analysis::chart::{Axis, Bars, Chart, Head, Key, Look, Matrix, Plot, Shape, Source};
 use crate::analysis::common_charts::{HISTORY, LATENCIES, RATES};

@@ -1,4 +1,4 @@
-//! A client: it reads from R replicas and writes to W [20], or asks the primary [24].
+//! A client: reads from R replicas and writes to W [20], or sends to the primary [24].
 
 mod vector;
 

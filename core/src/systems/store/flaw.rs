@@ -1,5 +1,6 @@
-//! Mistakes that stores make, by name. Tests switch them on one at a time (feature `flaws`), to see
-//! that a promise breaks.
+//! Known implementation bugs of the key-value store, which tests inject (feature `flaws`).
+//!
+//! Each is switched on alone, to show that a property or a test detects it.
 
 /// A client is content with one replica fewer than W.
 pub const TOO_FEW: &str = "too-few";

@@ -1,4 +1,4 @@
-//! The kinds of message of a store, as screens, reports and narration name them.
+//! The message kinds of the key-value store, as the page, reports and narration name them.
 
 use crate::engine::model::protocol::About::{Request, View};
 use crate::engine::model::protocol::Kind;

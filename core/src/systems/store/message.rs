@@ -1,4 +1,4 @@
-//! What replicas and clients say to each other.
+//! The messages between the store's clients and replicas.
 
 use super::siblings::{Clock, Sibling};
 use super::{News, Stored, Table, label, of_epoch};

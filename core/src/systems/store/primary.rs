@@ -1,8 +1,7 @@
-//! One replica orders all writes and ships them to the others; when it is silent the next one may
-//! take its place [24].
+//! Primary-backup replication: the primary orders all writes, and a backup may take over [24].
 //!
-//! Each time of a primary has a number, its epoch, which belongs to one replica: whoever hears of a
-//! higher one follows it, and drops what it alone had.
+//! Each epoch belongs to one replica. A replica that learns of a higher epoch follows its primary
+//! and discards the writes that this primary lacks.
 
 use super::replica::Replica;
 use super::spec::Acks;

@@ -1,4 +1,4 @@
-//! Why operations of a store take the way that they take, for whoever sees it for the first time.
+//! Introductory explanations of why the key-value store sends each kind of message.
 
 use super::spec;
 use crate::analysis::lesson::Reason;

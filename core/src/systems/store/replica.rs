@@ -1,4 +1,4 @@
-//! A replica: it keeps the newest version of each key, and helps others to it [20-23].
+//! A replica: stores each key's latest version, with anti-entropy and hinted handoff [20-23].
 
 mod vector;
 

@@ -1,7 +1,6 @@
-//! The rules by name, as traces, lessons and narration cite them.
+//! The named rules of the key-value store, as traces and narration cite them.
 //!
-//! The numbers beside the code of this folder mean: [20] read from R and write to W, [21] versions,
-//! [22] repair, write-back and comparison, [23] stand-ins, [24] a primary.
+//! Bracketed numbers in comments refer to the rules in `docs/systems/store.md`.
 
 use crate::engine::model::protocol::About::{Request, View};
 use crate::systems::shared::rules::rules;

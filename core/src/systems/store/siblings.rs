@@ -1,8 +1,7 @@
-//! Versions with vector clocks: those of which neither supersedes the other are kept side by side
-//! (DeCandia et al., Dynamo, SOSP 2007, §4.4) [21].
+//! Vector clocks and siblings: concurrent versions of a key are kept side by side [21].
 //!
-//! A clock has an entry for each coordinator of a write. In Dynamo that is a replica; here clients
-//! coordinate their own writes. Clocks are never truncated.
+//! A clock has an entry for each coordinator of a write. In Dynamo (DeCandia et al., SOSP 2007,
+//! §4.4) that is a replica; here clients coordinate their own writes. Clocks are never truncated.
 
 use super::Stored;
 use crate::engine::base::json::object::object;

@@ -1,4 +1,4 @@
-//! What a store says about itself.
+//! The specification of the key-value store: roles, message kinds, settings and properties.
 
 mod behaviours;
 mod lessons;

@@ -1,4 +1,4 @@
-//! What the vote shows beside its messages: what each is for in each round, and what could still win.
+//! The vote's charts: each process's estimate by round, and bivalence.
 
 use crate::analysis::chart::{Chart, Head, Key, Look, Matrix, Plot, Shape, Source};
 use crate::engine::model::protocol::NodeId;

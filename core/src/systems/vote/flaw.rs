@@ -1,5 +1,6 @@
-//! Mistakes that are made with this vote, by name. Tests switch them on one at a time (feature
-//! `flaws`), to see that a promise breaks.
+//! Known implementation bugs of the FLP vote, which tests inject (feature `flaws`).
+//!
+//! Each is switched on alone, to show that a property or a test detects it.
 
 /// Half of the others is enough to propose a value.
 pub const HALF_IS_ENOUGH: &str = "half-is-enough";

@@ -1,4 +1,4 @@
-//! The kinds of message: one for each thing that a voter can say.
+//! The message kinds of the vote: REPORT and PROPOSE, one kind for each value.
 
 use crate::engine::model::protocol::About::View;
 use crate::engine::model::protocol::Kind;

@@ -1,4 +1,4 @@
-//! Why there are two halves to a round, for whoever sees it for the first time.
+//! Introductory explanations of why the FLP vote sends each kind of message.
 
 use super::spec;
 use crate::analysis::lesson::Reason;

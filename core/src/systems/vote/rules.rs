@@ -1,7 +1,6 @@
-//! The rules by name, as traces and narration cite them.
+//! The named rules of the FLP vote, as traces and narration cite them.
 //!
-//! The numbers beside the code of this folder mean: [18] rounds of reports and proposals, [19] the
-//! orders in which they may come, [20] what is impossible.
+//! Bracketed numbers in comments refer to the rules in `docs/systems/vote.md`.
 
 use crate::engine::model::protocol::About::View;
 use crate::systems::shared::rules::rules;

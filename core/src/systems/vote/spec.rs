@@ -1,4 +1,4 @@
-//! What the vote says about itself.
+//! The specification of the FLP vote: roles, message kinds, settings and properties.
 
 mod lessons;
 mod metrics;

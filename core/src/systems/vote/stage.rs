@@ -1,5 +1,4 @@
-//! How the vote appears on the stage: each process's estimate, and the reports and proposals that
-//! it counts.
+//! The vote on the stage: each process's estimate, and the reports and proposals that it counts.
 
 mod state;
 

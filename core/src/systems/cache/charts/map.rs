@@ -1,4 +1,4 @@
-//! Where the origin, the edges and the clients are, and how far apart.
+//! The map of the origin server, edge caches and clients, with the distances between them.
 
 use super::key;
 use crate::analysis::chart::{

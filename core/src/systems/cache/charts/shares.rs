@@ -1,4 +1,4 @@
-//! How gets were answered over time, and what theory says of it.
+//! The hit ratio chart: how GETs were served over time, beside the theoretical prediction.
 
 use super::key;
 use super::theory::{self, Theory};

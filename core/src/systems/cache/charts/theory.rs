@@ -1,9 +1,8 @@
-//! What share of gets copies answer, and how many of these are old, in closed form.
+//! Closed forms for the hit ratio and the share of stale hits.
 //!
-//! For gets and changes that come at random, each without regard to the others (Poisson): of copies
-//! that count for a time T, LT/(1 + LT) where a key is asked for at a rate L. Of copies that go when
-//! there is no room for them, Che's approximation (Che, Tung & Wang, Hierarchical web caching
-//! systems, IEEE JSAC 2002).
+//! They assume Poisson arrivals of GETs and PUTs. With a TTL of T and a request rate L for a key,
+//! the hit ratio is LT/(1 + LT). LRU eviction uses Che's approximation (Che, Tung & Wang,
+//! Hierarchical web caching systems, IEEE JSAC 2002).
 
 use crate::engine::base::time::Span;
 use crate::engine::model::protocol::NodeId;

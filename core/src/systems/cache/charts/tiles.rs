@@ -1,4 +1,4 @@
-//! On each edge its copies as tiles: how old they are, and which were replaced since.
+//! The cache contents chart: each edge cache's entries as tiles, with their age and staleness.
 
 use super::key;
 use crate::analysis::chart::{Chart, Head, Look, Matrix, Plot, Shape, Source};

@@ -1,4 +1,4 @@
-//! Which edge has which key where edges share them, and what moves when one of them goes.
+//! The key placement chart: which edge cache owns each key, and which keys move if one fails.
 
 use super::key;
 use crate::analysis::chart::{Chart, Head, Line, Look, Map, Plot, Shape, Source, Spot, round};

@@ -1,4 +1,4 @@
-//! What to try with caches, from one that works to one that is alone.
+//! The lessons for the caching system: guided experiments to try.
 
 use super::settings;
 use crate::analysis::lesson::{Lesson, asked_and_answered};

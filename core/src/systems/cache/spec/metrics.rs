@@ -1,4 +1,4 @@
-//! What is measured of caches.
+//! The metrics that are measured in a run of the caching system.
 
 use super::super::How;
 use crate::analysis::metric::{

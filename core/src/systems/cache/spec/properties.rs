@@ -1,4 +1,4 @@
-//! What caches promise.
+//! The properties of the caching system, which are checked as a run proceeds.
 
 mod bounded;
 mod changes;

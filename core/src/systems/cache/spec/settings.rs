@@ -1,4 +1,4 @@
-//! What may be set about caches: the knobs, and their values as nodes read them.
+//! The settings of the caching system: their definitions and their parsed values.
 
 use super::super::EDGES;
 use super::super::route::{Points, Routing, points};

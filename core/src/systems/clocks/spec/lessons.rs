@@ -1,4 +1,4 @@
-//! What to try with clocks: set them, and let one run away.
+//! The lessons for clock synchronization: guided experiments to try.
 
 use crate::analysis::lesson::Lesson;
 use crate::engine::base::time::Time;

@@ -1,4 +1,4 @@
-//! What is measured of clocks: how wrong they are, which no node can know.
+//! The metrics of clock synchronization: clock errors, which no node can observe.
 
 use super::OFFSET;
 use crate::analysis::metric::{DROPPED, Metric, Unit};

@@ -1,4 +1,4 @@
-//! What can be promised of clocks that are set by messages.
+//! The properties of clock synchronization: error bound, monotonicity and bounded skew.
 
 use super::MONOTONIC_SOURCE;
 use super::settings::{self, Config, Mode};

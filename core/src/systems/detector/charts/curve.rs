@@ -1,4 +1,4 @@
-//! What patience costs: the longer a node waits, the later it notices a crash, and the less often it is wrong.
+//! The detection trade-off: a longer timeout means slower detection but fewer false positives.
 
 use super::key;
 use crate::analysis::chart::sweep::{Sweep, Turn, valid};

@@ -1,4 +1,4 @@
-//! What to try with detectors: a crash, and what only looks like one.
+//! The lessons for the failure detectors: guided experiments to try.
 
 use crate::analysis::lesson::Lesson;
 use crate::engine::base::time::Time;

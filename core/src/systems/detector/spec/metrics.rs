@@ -1,4 +1,4 @@
-//! What is measured of a detector: how soon it notices, and how often it is wrong.
+//! The metrics of a failure detector: detection time and false positives.
 
 use crate::analysis::metric::{DROPPED, Metric, Unit, rank};
 use crate::engine::base::sorted::ascending;

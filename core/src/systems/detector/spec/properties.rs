@@ -1,4 +1,4 @@
-//! What a detector can promise: that who is down is noticed, and that who is up is left in peace [13].
+//! The properties of a failure detector: completeness and accuracy [13].
 
 use super::settings::{self, Config, Mode, Settings};
 use crate::engine::base::time::{Span, Time};

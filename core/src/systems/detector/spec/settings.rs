@@ -1,4 +1,4 @@
-//! What may be set about detectors: the knobs, and their values as nodes read them.
+//! The settings of the failure detectors: their definitions and their parsed values.
 
 use crate::engine::base::time::Span;
 use crate::engine::model::knob::{Args, DefaultValue, Knob, KnobType, ValidationError, Value};

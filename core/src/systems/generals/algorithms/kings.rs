@@ -1,4 +1,4 @@
-//! Phases with a king each: few messages, more rounds [30, 31].
+//! Phase king: fewer messages than OM(m), in more rounds [30, 31].
 
 use crate::engine::model::protocol::{AuthenticatedSender, NodeId, Out, Voters};
 use crate::systems::generals::order::{Msg, Order};

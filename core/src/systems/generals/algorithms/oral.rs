@@ -1,7 +1,7 @@
-//! OM(m), oral messages: everybody passes on what he was told, and what he was told of that [10-12].
+//! OM(m), oral messages: lieutenants relay every order, then take recursive majorities [10-12].
 //!
-//! What a lieutenant was told is kept by the path that it came on. The paths of one length are
-//! numbered in their order, so that those that go on from one path stand side by side.
+//! A lieutenant stores each order under its relay path. Paths of one length are numbered in order,
+//! so the extensions of a path are adjacent.
 
 use crate::engine::model::protocol::{NodeId, Out, To};
 use crate::systems::generals::flaw;

@@ -1,4 +1,4 @@
-//! SM(m), sealed messages: an order counts with the seals of all who passed it on [20-22].
+//! SM(m), signed messages: an order is valid with the signatures of all who relayed it [20-22].
 
 use crate::engine::model::protocol::{NodeId, Out, Signed, To};
 use crate::systems::generals::order::{Msg, Order, Sealed, Seals};

@@ -1,4 +1,4 @@
-//! How many messages it takes the more traitors there may be: counted in runs, with the formulas beside it.
+//! Message complexity against the number of traitors: measured in runs, beside the formulas.
 
 use super::key;
 use crate::analysis::chart::sweep::{Sweep, valid};

@@ -1,4 +1,4 @@
-//! What each was told, side by side; of three generals, in the other story, too.
+//! The orders that each general received; with three generals, also the indistinguishable scenario.
 
 use super::{key, obeys, state};
 use crate::analysis::chart::{Chart, Head, Key, Look, Matrix, Plot, Shape, Source};

@@ -1,4 +1,4 @@
-//! Why a general obeys what he obeys: what he was told by way of whom, weighed from the bottom up.
+//! The message tree: a general's orders by relay path, with majorities taken from the leaves up.
 
 use super::{NOTHING, key, obeys, state};
 use crate::analysis::chart::{Branch, Chart, Head, Key, Look, Pick, Plot, Shape, Source, Tree};

@@ -1,4 +1,4 @@
-//! What traitors among the generals do: their lies, and whom they tell them.
+//! The traitors' behaviours: which false orders they send, and to whom.
 
 use crate::engine::fault::behaviours::{DELAY, KINDS, PUPPET, SILENT, TO, WITHHOLD, rule};
 use crate::engine::fault::{Behaviour, Scope};

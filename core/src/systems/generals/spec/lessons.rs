@@ -1,4 +1,4 @@
-//! What to try with the generals, from one traitor to one too many.
+//! The lessons for the Byzantine generals: guided experiments to try.
 
 use super::settings;
 use super::settings::Algorithm;

@@ -1,4 +1,4 @@
-//! What the generals promise [section 1], and when theory gives it.
+//! The generals' properties (§1), and the conditions under which they are guaranteed.
 
 mod obedience;
 mod one_order;

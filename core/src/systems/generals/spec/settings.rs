@@ -1,4 +1,4 @@
-//! What may be set about the generals: the knobs, and their values as nodes read them.
+//! The settings of the Byzantine generals: their definitions and their parsed values.
 
 use super::super::order::Order;
 use super::super::path::MOST_NAMES;

@@ -1,4 +1,4 @@
-//! What backups bring: the same job over many seeds, with second attempts and without.
+//! The effect of speculative execution: one job over many seeds, with and without it.
 
 use super::super::spec::METRICS;
 use crate::analysis::chart::sweep::{Sweep, valid};

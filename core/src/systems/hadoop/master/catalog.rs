@@ -1,4 +1,4 @@
-//! Names and block lists: what the master's changes come to [7].
+//! The namespace: files and their block lists, as the edit log defines them [7].
 
 use super::super::ledger::{Change, Entry};
 use super::super::names::{Block, Course, File};

@@ -1,4 +1,4 @@
-//! Where copies of blocks are, as far as the master has heard [7], and which of them are missing [5].
+//! Replica locations as reported to the NameNode [7], and re-replication [5].
 
 use super::super::names::Block;
 use crate::engine::base::persistent_list::PersistentList;

@@ -1,4 +1,4 @@
-//! Sets of workers, as bits: to draw one of a thousand takes a look at a few words.
+//! Bit sets of DataNodes, for fast random selection in large clusters.
 
 use crate::engine::base::rng::below;
 use crate::engine::model::protocol::NodeId;

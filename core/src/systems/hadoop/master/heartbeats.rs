@@ -1,4 +1,4 @@
-//! Who lives, and what beats tell of messages that were lost [4, 6].
+//! Heartbeats at the NameNode: registration, dead DataNodes, recovery from lost messages [4, 6].
 
 use super::super::message::Beat;
 use super::super::names::{Attempt, Block};

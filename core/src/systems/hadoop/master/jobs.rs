@@ -1,4 +1,4 @@
-//! Jobs: which task runs where, what is done, and what has to be done again [20-25].
+//! Job scheduling: task assignment, completion and re-execution [20-25].
 
 use super::super::ledger::Change;
 use super::super::message::{Input, Nodes, PENDING};

@@ -1,4 +1,4 @@
-//! The master that works, its standby, and the journals between them [30-32].
+//! High availability: the active NameNode, its standby, JournalNodes and failover [30-32].
 
 use super::super::ledger::{Change, Entry, Ledger};
 use super::super::{Hadoop, MASTERS, Msg, NodeContext, STANDBYS, Timer, WORKERS, rules, stages};

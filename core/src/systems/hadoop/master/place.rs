@@ -1,4 +1,4 @@
-//! Which workers are to hold a block [3].
+//! Replica placement: which DataNodes store a block [3].
 
 use super::super::names::Block;
 use super::super::spec::Placement;

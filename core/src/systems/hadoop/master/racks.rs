@@ -1,4 +1,4 @@
-//! Rack awareness after the first placement: which copy is deleted, and where a new one goes [5].
+//! Rack awareness in re-replication: which replica is deleted, and where a new one goes [5].
 
 use super::super::flaw;
 use super::super::names::Block;

@@ -1,4 +1,4 @@
-//! A second attempt at tasks that lag, on another worker [26].
+//! Speculative execution: a second attempt of a straggler's task on another DataNode [26].
 
 use super::super::names::about_task;
 use super::super::spec::Backups;

@@ -1,4 +1,4 @@
-//! The workers as the master knows them: who lives, and what each has to do [4].
+//! The NameNode's view of the DataNodes: liveness, task slots and assigned attempts [4].
 
 use super::super::names::{Attempt, Block, Job};
 use super::crew::Crew;

@@ -1,4 +1,4 @@
-//! Tasks that wait for a worker, as bits: most looks at them go through many.
+//! The tasks that wait for a slot, as a bit set for fast scans.
 
 /// The waiting ones among the tasks of a phase, by their numbers from 0.
 #[derive(Clone, Debug, Default)]

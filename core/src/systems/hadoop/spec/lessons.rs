@@ -1,4 +1,4 @@
-//! What to try with a team, from one that works to one that nobody leads.
+//! The lessons for Hadoop: guided experiments to try.
 
 use super::super::WORKERS;
 use crate::analysis::lesson::{Lesson, asked_and_answered, unbroken};

@@ -1,4 +1,4 @@
-//! What is measured of a team.
+//! The metrics that are measured in a run of Hadoop.
 
 use super::super::{STANDBYS, WORKERS};
 use crate::analysis::metric::{ANSWERED, ASKED, DROPPED, Metric, Unit};

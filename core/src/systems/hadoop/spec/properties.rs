@@ -1,4 +1,4 @@
-//! What the team promises.
+//! The properties of Hadoop, which are checked as a run proceeds.
 
 mod copies;
 mod counts;

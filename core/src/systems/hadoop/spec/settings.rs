@@ -1,4 +1,4 @@
-//! What may be set about the team: the knobs, and their values as machines read them.
+//! The settings of Hadoop: their definitions and their parsed values.
 
 use super::super::tally::Tally;
 use super::super::{STANDBYS, WORKERS, content};

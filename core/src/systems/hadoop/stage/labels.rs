@@ -1,4 +1,4 @@
-//! What the messages of Hadoop say on the stage.
+//! The labels of Hadoop's messages in flight.
 
 use super::super::Msg;
 use super::super::message::Input;

@@ -1,4 +1,4 @@
-//! A map: it reads its block, here or from the nearest that answers, and keeps its output [21].
+//! A map task: reads the nearest replica of its block and keeps its output locally [21].
 
 use super::super::content::Content;
 use super::super::message::Nodes;

@@ -1,4 +1,4 @@
-//! A block on its way through its workers: each passes it on at once, and stores it [1, 2].
+//! The write pipeline: each DataNode forwards a block at once, stores it and acknowledges [1, 2].
 
 use super::super::content::Content;
 use super::super::message::Nodes;

@@ -1,4 +1,4 @@
-//! A reduce: it fetches its partition of every map, adds up, and writes what comes of it [22].
+//! A reduce task: fetches its partition of every map output, sums it and writes the result [22].
 
 use super::super::content::Content;
 use super::super::message::{Nodes, PENDING};

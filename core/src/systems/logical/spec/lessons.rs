@@ -1,4 +1,4 @@
-//! What to try with logical time: numbers, and what they do not tell.
+//! The lessons for logical clocks: guided experiments to try.
 
 use super::pairs;
 use crate::analysis::lesson::Lesson;

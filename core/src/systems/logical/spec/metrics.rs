@@ -1,4 +1,4 @@
-//! What is measured of logical time: how many pairs of events have an order.
+//! The metrics of logical clocks: how many pairs of events are causally ordered.
 
 use crate::analysis::metric::{Metric, Unit};
 use crate::engine::model::protocol::NodeId;

@@ -1,4 +1,4 @@
-//! What stamps promise: that effects have higher numbers, and that vectors tell all there is to tell.
+//! The properties of logical clocks: the clock condition and exact causal history.
 
 use super::super::{hashed, written};
 use crate::engine::check::assumptions::FaultAssumptions;

@@ -1,4 +1,4 @@
-//! What may be set about logical time: how much happens by itself.
+//! The settings of logical clocks: how many events the nodes generate, and how often.
 
 use crate::engine::base::time::Span;
 use crate::engine::model::knob::{Args, DefaultValue, Knob, KnobType, ValidationError};

@@ -1,4 +1,4 @@
-//! Checkpoints: when they are stable, the log up to them goes (section 4.3).
+//! Checkpoints: a stable checkpoint lets a replica garbage-collect its log (section 4.3).
 
 use super::log::Ballots;
 use super::{Record, Replica};

@@ -1,4 +1,4 @@
-//! What a replica's disk remembers: all, all but the last writes, a checkpoint, or nothing.
+//! Restarts: the disk keeps everything, all but the last writes, a checkpoint, or nothing.
 
 use super::log::{Log, Stage};
 use super::{Record, Replica};
@@ -110,7 +110,8 @@ fn undo(replica: &mut Replica, lost: u32) {
     }
 }
 
-/// What a disk holds; requests, timers, early messages and what others said were in memory only.
+/// What a disk holds, including the log with the other replicas' votes. Pending requests, timers,
+/// early messages, and others' VIEW-CHANGEs and votes for unstable checkpoints were in memory only.
 fn on_disk(replica: Replica) -> Replica {
     let (own, view) = (replica.id(), replica.view);
     let (executed, stamp) = (replica.executed, replica.context.stamp());

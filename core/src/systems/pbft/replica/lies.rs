@@ -1,4 +1,4 @@
-//! What a traitor can say in pBFT without forging anyone's signature.
+//! How a Byzantine replica falsifies pBFT's messages without forging a signature.
 
 use super::Replica;
 use super::checkpoint::Image;

@@ -1,4 +1,4 @@
-//! Reads that are not ordered (section 5.1).
+//! The read-only optimization: reads that bypass ordering (section 5.1).
 
 use super::Replica;
 use super::normal::request_label;

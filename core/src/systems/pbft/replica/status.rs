@@ -1,5 +1,7 @@
-//! Status messages: who was cut off learns in silence what it missed (Castro & Liskov, Practical
-//! Byzantine fault tolerance and proactive recovery, TOCS 2002). They are off unless set.
+//! STATUS messages: a replica that was partitioned catches up even when no requests arrive.
+//!
+//! They are off by default (Castro & Liskov, Practical Byzantine fault tolerance and proactive
+//! recovery, TOCS 2002).
 
 use super::Replica;
 use crate::engine::base::time::Span;

@@ -1,4 +1,4 @@
-//! Giving up a view: suspicion, VIEW-CHANGE, the join rule, patience (sections 4.4, 4.5).
+//! Starting a view change: timeouts, VIEW-CHANGE and the f + 1 join rule (sections 4.4, 4.5).
 
 use super::{Replica, primary};
 use crate::engine::model::protocol::{Claim, Label, NodeId, Out, Signed};

@@ -1,4 +1,4 @@
-//! Lies that only pBFT knows: one line and one file each.
+//! The list of Byzantine behaviours specific to pBFT; each has its own file.
 
 mod corrupt_reply;
 mod double_vote;

@@ -1,4 +1,4 @@
-//! What to try with pBFT, from a run in which all goes well to a network that splits.
+//! The lessons for pBFT: guided experiments to try.
 
 use crate::analysis::lesson::{Lesson, asked_and_answered, unbroken};
 use crate::engine::base::time::Time;

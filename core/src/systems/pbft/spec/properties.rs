@@ -1,5 +1,6 @@
-//! What pBFT promises: the general ones, unique certificates, and that committed means
-//! prepared at f+1. Those about reads and about views have files of their own.
+//! pBFT's safety and liveness properties, with the invariants of prepared and committed requests.
+//!
+//! The properties of reads and of view changes have their own files.
 
 mod reads;
 mod unmoved;

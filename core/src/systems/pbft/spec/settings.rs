@@ -1,4 +1,4 @@
-//! What may be set about pBFT: the knobs, and their values as the replicas read them.
+//! The settings of pBFT: their definitions and their parsed values.
 
 use super::behaviours::UNVERIFIABLE;
 use crate::engine::base::quorum::Quorums;

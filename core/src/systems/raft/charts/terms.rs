@@ -1,4 +1,4 @@
-//! Terms as a time line, and what each server was in them.
+//! A timeline of terms, with each server's role in them.
 
 use super::key;
 use crate::analysis::chart::{Chart, Head, Key, Lanes, Look, Piece, Plot, Shape, Source};

@@ -1,4 +1,4 @@
-//! Who voted for whom, and why not for another.
+//! The chart of elections: who voted for whom, and why votes were denied.
 
 use super::key;
 use crate::analysis::chart::{Chart, Head, Key, Look, Matrix, Plot, Shape, Source};

@@ -1,4 +1,4 @@
-//! How a leader is elected [2-6], and how a server finds out first whether it would be [35].
+//! Leader election [2-6] and PreVote [35].
 
 use super::{Role, STANDS, Server, VOTES, task};
 use crate::engine::model::protocol::{

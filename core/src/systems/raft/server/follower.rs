@@ -1,4 +1,4 @@
-//! What a follower does: it takes over the leader's log, and applies what is committed [11, 14].
+//! The follower: AppendEntries, the consistency check, and applying committed entries [11, 14].
 
 use super::{Role, Server};
 use crate::engine::base::copy_on_write::own;

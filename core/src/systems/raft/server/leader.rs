@@ -1,5 +1,4 @@
-//! What a leader does: it writes requests into its log, brings it to all others, and commits what a
-//! majority has [10, 12-15].
+//! The leader: appends commands, replicates its log and advances the commit index [10, 12-15].
 
 use super::log::Log;
 use super::members::Members;

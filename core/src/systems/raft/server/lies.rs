@@ -1,4 +1,4 @@
-//! What a traitor can say to servers that believe everything.
+//! How a Byzantine server falsifies Raft's messages.
 
 use super::log::Sent;
 use crate::engine::model::protocol::NodeId;

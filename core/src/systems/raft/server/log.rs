@@ -1,4 +1,4 @@
-//! The log of a server: what leaders have put in order, with the term of each entry [10-11].
+//! A server's replicated log: its entries, each with its term [10-11].
 //!
 //! An entry knows a digest of all entries up to it, so observers see at a glance whether two logs
 //! are the same up to there. Servers compare indexes and terms only, as the paper has it.

@@ -1,5 +1,4 @@
-//! The replicated state machine: what was written last under each key, and for each client its last
-//! command with the answer, so that none is run twice [31].
+//! The replicated state machine: a key-value map, and client sessions for deduplication [31].
 
 use crate::engine::check::consistency::name_of;
 use crate::engine::model::protocol::{NodeId, Op, Results};

@@ -1,4 +1,4 @@
-//! Who takes part, and what counts as a majority of them [38].
+//! Cluster configurations and their majorities, including joint consensus [38].
 
 use crate::engine::base::rng::mix;
 use crate::engine::base::sorted::ascending;
@@ -94,7 +94,7 @@ mod tests {
             let all: Vec<u16> = (0..count).collect();
             assert_eq!(members(&all, None).reached(of), highest, "of {count}");
         }
-        // Both groups have to agree while one follows the other [6].
+        // Both groups have to agree while one follows the other (§6).
         assert_eq!(members(&[0, 1, 2], Some(&[2, 3, 4])).reached(of), 3);
     }
 

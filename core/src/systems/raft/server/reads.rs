@@ -1,4 +1,4 @@
-//! Reads that need no place in the log [32].
+//! Reads that bypass the log: ReadIndex and local reads [32].
 
 use super::{Role, Server};
 use crate::engine::model::protocol::{Moment, Op, Out};

@@ -1,5 +1,4 @@
-//! Orders of those who run the cluster: another leader [37], other members [38]; and what a leader does
-//! that hears nobody [36].
+//! Leadership transfer [37], membership changes [38] and CheckQuorum [36].
 
 use super::leader::{Heir, SHORTEST};
 use super::members::Members;

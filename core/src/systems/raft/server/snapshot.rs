@@ -1,4 +1,4 @@
-//! What a disk keeps and brings back [20], and how a log gets shorter [25].
+//! Persistence across restarts [20], log compaction and InstallSnapshot [25].
 
 use super::log::Log;
 use super::{News, Role, Server, Snapshot};

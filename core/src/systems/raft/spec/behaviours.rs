@@ -1,4 +1,4 @@
-//! What traitors do among servers that believe everything: one of them is enough.
+//! Byzantine behaviours against Raft, which tolerates none.
 
 use crate::engine::base::time::Span;
 use crate::engine::fault::behaviours::{DELAY, PER_MILLE, PUPPET, SILENT, TO, WITHHOLD, rule};

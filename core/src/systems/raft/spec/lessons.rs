@@ -1,4 +1,4 @@
-//! What to try with Raft, from a run in which nothing goes wrong to one that has to wait.
+//! The lessons for Raft: guided experiments to try.
 
 use crate::analysis::lesson::{Lesson, asked_and_answered, unbroken};
 use crate::engine::base::time::Time;

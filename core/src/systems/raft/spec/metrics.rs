@@ -1,4 +1,4 @@
-//! What is measured of a run of Raft.
+//! The metrics that are measured in a run of Raft.
 
 use crate::analysis::metric::{
     ANSWERED, ASKED, DROPPED, LATENCY_MEAN, LATENCY_P50, LATENCY_P90, LATENCY_P99,

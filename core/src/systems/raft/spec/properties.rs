@@ -1,4 +1,4 @@
-//! What Raft promises, each judged as a run goes.
+//! The properties of Raft, which are checked as a run proceeds.
 
 mod completeness;
 mod elections;

@@ -1,4 +1,4 @@
-//! What may be set about Raft: the knobs, and their values as servers and clients read them.
+//! The settings of Raft: their definitions and their parsed values.
 
 use crate::engine::base::quorum::Quorums;
 use crate::engine::base::time::Span;
@@ -376,7 +376,7 @@ fn check_logs(settings: &Settings, cast: &Membership) -> Result<(), ValidationEr
 }
 
 /// How long an answer may take once faults are over, where messages are fast against the timeouts:
-/// a dozen elections, each of which may be split, and the client's way to the leader [5.6].
+/// a dozen elections, each of which may be split, and the client's way to the leader (§5.6).
 pub(super) fn answers_within(scenario: &Scenario) -> Option<Span> {
     let settings = read(&scenario.settings, &scenario.cast);
     let way = scenario.latency.typical_most();

@@ -1,4 +1,4 @@
-//! What the messages in flight say.
+//! The labels of Raft's messages in flight.
 
 use super::Run;
 use crate::analysis::operations::{Operations, key_name};

@@ -1,6 +1,6 @@
-//! Which server gets a request [11].
+//! Load-balancing policies: which server gets a request [11].
 //!
-//! A balancer draws nothing: chance comes with the request [2].
+//! A load balancer draws no random numbers: each request carries its own [2].
 
 use super::super::{Settings, bits};
 use crate::engine::base::rng::below;

@@ -1,4 +1,4 @@
-//! How a balancer finds out which servers are there [15].
+//! Health checks: how a load balancer decides which servers are in rotation [15].
 
 use super::super::{NOTHING, Timer, flaw};
 use super::{Balancer, Msg, SERVERS, Service, rules};

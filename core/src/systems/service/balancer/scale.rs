@@ -1,4 +1,4 @@
-//! How many servers a balancer rents [18]: as Kubernetes scales.
+//! Autoscaling: how many servers a load balancer uses, modelled on Kubernetes [18].
 
 use super::super::{NOTHING, Settings, Timer};
 use super::{Balancer, Msg, SERVERS, Service, rules};

@@ -1,4 +1,4 @@
-//! What one more server brings: the same scenario with fewer and with more of them.
+//! The scalability chart: the same scenario with fewer and with more servers.
 
 use super::super::SERVERS;
 use crate::analysis::chart::sweep::{Sweep, valid};

@@ -1,5 +1,4 @@
-//! What a server does not do itself: it calls a provider, waits without its core, and has
-//! something to say if nothing comes back [19].
+//! A server's calls to external providers: timeouts, fallback and circuit breakers [19, 20].
 
 use super::super::{PROVIDERS, label, rules};
 use super::{Job, Msg, Server, Service, refuse};
@@ -26,7 +25,7 @@ struct Call {
     due: i64,
 }
 
-/// Whether a provider is called at all [19; Nygard, Release It!].
+/// The circuit breaker: whether a provider is called at all [20; Nygard, Release It!].
 #[derive(Clone, Copy, Debug)]
 pub(in crate::systems::service) enum Breaker {
     /// It is; so many calls in a row were met by silence.

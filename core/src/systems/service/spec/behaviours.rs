@@ -1,4 +1,4 @@
-//! What a traitor can do in a service: what needs no lie, for nobody here checks what another says.
+//! The service's Byzantine behaviours: only those that falsify no message.
 
 use crate::engine::fault::Behaviour;
 use crate::engine::fault::behaviours::{DELAY, REPLAY, SILENT, WITHHOLD};

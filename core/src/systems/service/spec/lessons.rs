@@ -1,4 +1,4 @@
-//! What to try with a service, from one that works to one that nothing single can stop.
+//! The lessons for the load-balanced service: guided experiments to try.
 
 use super::super::BALANCERS;
 use crate::analysis::lesson::{Lesson, asked_and_answered, unbroken};

@@ -1,4 +1,4 @@
-//! What is asked of the machines, against what they can do: when theory gives what.
+//! Offered load against capacity: the conditions under which queueing theory gives guarantees.
 
 use super::super::balancer::Policy;
 use super::super::{BALANCERS, PROVIDERS, SERVERS};

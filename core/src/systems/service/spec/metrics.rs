@@ -1,4 +1,4 @@
-//! What is measured of a service.
+//! The metrics that are measured in a run of the load-balanced service.
 
 use super::super::SERVERS;
 use super::settings;

@@ -1,4 +1,4 @@
-//! What a service promises.
+//! The properties of the load-balanced service, which are checked as a run proceeds.
 
 mod conservation;
 mod done_once;

@@ -1,4 +1,4 @@
-//! What may be set about a service: the knobs, and their values as machines read them.
+//! The settings of the load-balanced service: their definitions and their parsed values.
 
 use super::super::balancer::Policy;
 use super::super::{BALANCERS, PROVIDERS, SERVERS};
@@ -63,9 +63,9 @@ pub struct Settings {
     pub call_timeout: Span,
     /// Whether a default takes the place of an answer [19].
     pub fallback: bool,
-    /// So many silences in a row, and there are no calls for a while; 0 for never [19].
+    /// The consecutive timeouts that open a circuit breaker; 0 for never [20].
     pub breaker: u32,
-    /// How long there are none [19].
+    /// How long a circuit breaker stays open [20].
     pub open: Span,
 }
 

@@ -1,5 +1,4 @@
-//! A client whose versions have vector clocks: a read returns all siblings, and the next write
-//! supersedes them [21].
+//! A client with vector clocks: a read returns all siblings, the next write supersedes them [21].
 
 use super::{Client, Clock, Packet, Siblings, Store, Stored, label, rules, stamped};
 use crate::engine::model::protocol::{NodeId, Op, Out};

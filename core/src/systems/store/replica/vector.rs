@@ -1,4 +1,4 @@
-//! A replica whose versions have vector clocks: it keeps each that no other supersedes [21].
+//! A replica with vector clocks: it keeps every version that no other supersedes [21].
 
 use super::super::siblings::Sibling;
 use super::{Msg, Packet, Replica, Store, flaw, label, rules};

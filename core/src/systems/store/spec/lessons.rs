@@ -1,4 +1,4 @@
-//! What to try with a store, from one that works to one that has to choose.
+//! The lessons for the key-value store: guided experiments to try.
 
 use super::{Acks, settings};
 use crate::analysis::lesson::{Lesson, asked_and_answered, unbroken};

@@ -1,4 +1,4 @@
-//! What is measured of a store.
+//! The metrics that are measured in a run of the key-value store.
 
 use crate::analysis::metric::{
     ANSWERED, ASKED, DROPPED, FAILED, LATENCY_MEAN, LATENCY_P50, LATENCY_P90, LATENCY_P99,

@@ -1,4 +1,4 @@
-//! What a store promises.
+//! The properties of the key-value store, which are checked as a run proceeds.
 
 mod atomic;
 mod available;

@@ -1,4 +1,4 @@
-//! What the messages of the store say on the stage.
+//! The labels of the store's messages in flight.
 
 use super::super::{Msg, News, Packet};
 use super::{Run, entry, siblings, version};

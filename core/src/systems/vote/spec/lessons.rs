@@ -1,4 +1,4 @@
-//! What to try with the vote: from one that ends to one that does not.
+//! The lessons for the FLP vote: guided experiments to try.
 
 use crate::analysis::lesson::Lesson;
 use crate::engine::base::time::Time;

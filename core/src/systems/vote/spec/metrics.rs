@@ -1,4 +1,4 @@
-//! What is measured of the vote.
+//! The metrics that are measured in a run of the FLP vote.
 
 use crate::analysis::metric::{DROPPED, Metric, Unit};
 use crate::engine::model::protocol::NodeId;

@@ -1,4 +1,4 @@
-//! What the vote promises, and what no vote can.
+//! The vote's properties: agreement, validity and termination.
 
 use super::settings;
 use crate::engine::base::time::Time;

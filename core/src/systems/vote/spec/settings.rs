@@ -1,4 +1,4 @@
-//! What may be set about the vote: the knobs, and their values as nodes read them.
+//! The settings of the FLP vote: their definitions and their parsed values.
 
 use crate::engine::model::knob::{Args, DefaultValue, Knob, KnobType, ValidationError, Value};
 use crate::engine::model::membership::Membership;

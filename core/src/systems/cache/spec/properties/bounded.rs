@@ -1,4 +1,4 @@
-//! Old copies are given, but not very old ones.
+//! Bounded staleness: a stale value is served only for a limited time after it is overwritten.
 
 use super::super::settings;
 use super::{believed, changes::Changes};

@@ -1,4 +1,4 @@
-//! When which version of a key was replaced at the origin, as far as judges have to know.
+//! When each version of a key was overwritten at the origin server, for the property checkers.
 
 use crate::engine::base::time::{Span, Time};
 use crate::engine::check::consistency::name_of;

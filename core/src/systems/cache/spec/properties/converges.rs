@@ -1,4 +1,4 @@
-//! In the end everybody is given the newest version.
+//! Eventual consistency: every edge cache eventually serves the latest version.
 
 use super::super::settings;
 use super::{believed, bounded::longest, changes::Changes};

@@ -1,4 +1,4 @@
-//! However many want a key, an edge asks for it once.
+//! Request coalescing: concurrent GETs for a key cause one origin fetch per edge cache.
 
 use super::super::settings;
 use crate::engine::check::property::{

@@ -1,4 +1,4 @@
-//! A loyal commander is obeyed.
+//! Validity (IC2): every loyal lieutenant obeys a loyal commander's order.
 
 use super::settings::{self, Algorithm};
 use super::{kings, outnumbered, rounds_for, traitors};

@@ -1,4 +1,4 @@
-//! All loyal generals obey the same order.
+//! Agreement (IC1): all loyal lieutenants obey the same order.
 
 use super::settings::Algorithm;
 use super::{ORDERS, kings, outnumbered, rounds_for, too_short, traitors};

@@ -1,4 +1,4 @@
-//! Who all want the same keep to it, whatever kings say.
+//! Unanimity: if all loyal generals start with the same value, they decide on it.
 
 use super::{ORDERS, kings, traitors};
 use crate::engine::check::assumptions::FaultAssumptions;

@@ -1,4 +1,4 @@
-//! Acknowledged input blocks and committed outputs are on some disk, and on one that can be read.
+//! Durability and block availability: acknowledged blocks stay stored and readable.
 
 use super::super::super::{WORKERS, stages};
 use super::super::settings;

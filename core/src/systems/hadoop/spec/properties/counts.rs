@@ -1,4 +1,4 @@
-//! The counts are right, whatever crashed, and no output of a task is in them twice.
+//! Correct and exactly-once output: the word counts are right, and no task is counted twice.
 
 use super::super::super::{Settings, stages};
 use super::super::settings;

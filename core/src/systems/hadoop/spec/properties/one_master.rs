@@ -1,4 +1,4 @@
-//! No two masters give out the same.
+//! No split brain: two NameNodes never allocate the same block.
 
 use super::super::super::stages;
 use super::believed;

@@ -1,4 +1,4 @@
-//! Once faults are over, a course comes to its end.
+//! Liveness: once faults have ended, every job completes.
 
 use super::super::super::{MASTERS, STANDBYS, WORKERS};
 use super::super::settings::{self, Standby};

@@ -1,4 +1,4 @@
-//! The traitor answers clients with a wrong result.
+//! A Byzantine replica replies to clients with a wrong result.
 
 use crate::engine::fault::Behaviour;
 use crate::engine::fault::behaviours::{PER_MILLE, TO, rule};

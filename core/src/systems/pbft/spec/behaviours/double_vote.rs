@@ -1,4 +1,4 @@
-//! The traitor votes for whatever is on offer.
+//! A Byzantine replica votes for conflicting values at one sequence number.
 
 use crate::engine::fault::Behaviour;
 use crate::engine::fault::behaviours::{PER_MILLE, TO, rule};

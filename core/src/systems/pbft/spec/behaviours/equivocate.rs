@@ -1,4 +1,4 @@
-//! The traitor proposes twice, to everyone.
+//! Equivocation: a Byzantine primary sends every replica two conflicting PRE-PREPAREs.
 
 use crate::engine::fault::Behaviour;
 use crate::engine::fault::behaviours::{PER_MILLE, TO, rule};

@@ -1,4 +1,4 @@
-//! The traitor calls for view changes without need.
+//! A Byzantine replica sends VIEW-CHANGE although the primary works.
 
 use crate::engine::base::time::Span;
 use crate::engine::fault::Behaviour;

@@ -1,4 +1,4 @@
-//! The traitor hides what it had prepared.
+//! A Byzantine replica omits its prepared certificates from its VIEW-CHANGE.
 
 use crate::engine::fault::Behaviour;
 use crate::engine::fault::behaviours::{PER_MILLE, TO, rule};

@@ -1,4 +1,4 @@
-//! The traitor leaves one client out.
+//! A Byzantine replica ignores one client and serves the others.
 
 use crate::engine::fault::Behaviour;
 use crate::engine::model::knob::{Knob, KnobType, NodeFilter};

@@ -1,4 +1,4 @@
-//! The traitor states that its state is another one.
+//! A Byzantine replica sends CHECKPOINTs with the digest of a wrong state.
 
 use crate::engine::fault::Behaviour;
 use crate::engine::fault::behaviours::{PER_MILLE, TO, rule};

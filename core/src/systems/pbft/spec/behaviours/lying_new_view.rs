@@ -1,4 +1,4 @@
-//! The traitor, as new primary, lies about what was prepared.
+//! A Byzantine primary omits prepared requests from its NEW-VIEW.
 
 use crate::engine::fault::Behaviour;
 use crate::engine::fault::behaviours::{PER_MILLE, TO, rule};

@@ -1,4 +1,4 @@
-//! The traitor gives those that fell behind a state that is not theirs.
+//! A Byzantine replica sends a wrong or stale state during state transfer.
 
 use crate::engine::fault::Behaviour;
 use crate::engine::fault::behaviours::{PER_MILLE, TO, rule};

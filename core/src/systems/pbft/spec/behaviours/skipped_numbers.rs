@@ -1,4 +1,4 @@
-//! The primary leaves sequence numbers out.
+//! A Byzantine primary skips sequence numbers.
 
 use crate::engine::fault::Behaviour;
 use crate::engine::fault::behaviours::{PER_MILLE, rule};

@@ -1,4 +1,4 @@
-//! The traitor leads as slowly as it can without being replaced.
+//! A Byzantine primary delays its proposals to just under the view-change timeout.
 
 use crate::engine::base::time::Span;
 use crate::engine::fault::Behaviour;

@@ -1,4 +1,4 @@
-//! A client gives two requests one timestamp.
+//! A Byzantine client sends two different requests with the same timestamp.
 
 use crate::engine::fault::Behaviour;
 use crate::engine::fault::behaviours::PER_MILLE;

@@ -1,4 +1,4 @@
-//! A read sees every request that was answered before it was asked (linearizability).
+//! Linearizable reads: a read reflects every request that completed before it began.
 
 use crate::engine::base::time::Time;
 use crate::engine::check::assumptions::FaultAssumptions;

@@ -1,4 +1,4 @@
-//! Nobody changes the view unless an honest replica asked for that by its own clock.
+//! No forced view change: the view changes only after a correct replica's own timeout.
 
 use crate::engine::check::assumptions::FaultAssumptions;
 use crate::engine::check::property::{

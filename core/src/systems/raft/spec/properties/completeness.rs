@@ -1,4 +1,4 @@
-//! Leader Completeness: what was committed is in the log of every later leader.
+//! Leader Completeness: a committed entry is in the log of every later leader.
 
 use super::histories::{Histories, Place};
 use super::safe;

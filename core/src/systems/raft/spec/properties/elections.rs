@@ -1,4 +1,4 @@
-//! Election Safety, and the two rules that it rests on.
+//! Election Safety, and what it rests on: one vote per term and monotonic terms.
 
 use super::{remembers, safe, settings};
 use crate::engine::base::persistent_map::PersistentMap;

@@ -1,6 +1,7 @@
-//! All logs that servers ever had, as one tree: two logs that are equal up to an entry meet there.
+//! A prefix tree of every log that a server has had, for the property checkers.
 //!
-//! Judges see more than any server: they hear what each writes and deletes.
+//! Two logs that are equal up to an entry share the path to it. Checkers see more than any server:
+//! every append and every truncation.
 
 use crate::engine::base::persistent_list::PersistentList;
 use crate::engine::base::persistent_map::PersistentMap;

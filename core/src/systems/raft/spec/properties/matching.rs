@@ -1,4 +1,4 @@
-//! Log Matching: entries of one term and index say the same, and so does all before them.
+//! Log Matching: logs with an entry of the same index and term are identical up to that entry.
 
 use super::histories::Histories;
 use super::safe;

@@ -1,4 +1,4 @@
-//! What is never deleted: anything by a leader, and what is committed by anyone.
+//! Leader Append-Only and durable commits: the entries that must never be deleted.
 
 use super::{remembers, safe};
 use crate::engine::check::assumptions::FaultAssumptions;

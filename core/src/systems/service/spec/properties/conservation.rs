@@ -1,8 +1,8 @@
-//! Nothing is lost from the books, and Little's law holds.
+//! Conservation of requests and Little's law.
 //!
-//! Who asked is known from the workload, who was answered from what clients claim, and who still
-//! waits from what clients keep: three counts that must agree. The time that requests spend in
-//! the system is counted twice, too: as the number there over time, and as the stay of each.
+//! Arrivals come from the workload, completions from the clients' claims, and pending requests from
+//! the clients' state: the three counts must agree. Time in the system is also counted twice: as
+//! the integral of the number of requests, and as the sum of their response times.
 
 use crate::engine::base::time::Time;
 use crate::engine::check::common_properties::always;

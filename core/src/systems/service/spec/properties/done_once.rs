@@ -1,4 +1,4 @@
-//! No request is worked on twice.
+//! No duplicate work: no request is processed twice.
 
 use super::super::super::SERVERS;
 use super::super::super::balancer::Policy;

@@ -1,4 +1,4 @@
-//! No machine is one without which nobody is answered.
+//! No single point of failure: the service survives the loss of any one machine.
 
 use super::super::super::balancer::Policy;
 use super::super::super::{BALANCERS, PROVIDERS, SERVERS};

@@ -1,4 +1,4 @@
-//! A request is counted once, whatever was sent twice.
+//! Deduplication: a client completes each request at most once, even if messages are duplicated.
 
 use crate::engine::check::common_properties::always;
 use crate::engine::check::property::{CheckContext, Checker, ClaimFilter, Property, Witness};

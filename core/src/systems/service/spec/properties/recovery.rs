@@ -1,4 +1,4 @@
-//! Once faults are over, responses come in time again.
+//! No metastable failure: once faults have ended, responses arrive in time again.
 //!
 //! The backlog is the work of all requests that were sent before the faults ended. It is counted
 //! as servers process it, so it includes what was held or delayed in the network.

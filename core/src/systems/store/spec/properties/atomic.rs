@@ -1,4 +1,4 @@
-//! Once somebody has read a new value, nobody reads the old one any more.
+//! Linearizability: once a read has returned a new value, no later read returns an older one.
 
 use super::misses;
 use crate::engine::check::assumptions::FaultAssumptions;

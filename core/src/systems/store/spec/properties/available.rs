@@ -1,4 +1,4 @@
-//! Where enough replicas can be reached, everybody gets an answer.
+//! Availability: an operation completes if its client can reach enough replicas.
 
 use super::settings::{self, Setup};
 use super::times;

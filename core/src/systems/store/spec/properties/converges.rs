@@ -1,4 +1,4 @@
-//! In the end all copies are the same.
+//! Eventual consistency: all replicas converge to the same versions.
 
 use super::holdings::{Held, Holdings};
 use super::{Write, hidden, settings, told};

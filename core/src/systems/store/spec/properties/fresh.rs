@@ -1,4 +1,4 @@
-//! No read returns an overwritten value, if quorums overlap.
+//! No stale reads: if quorums overlap, no read returns an overwritten value.
 
 use super::misses;
 use crate::engine::check::common_properties::{self, Fresh};

@@ -1,4 +1,4 @@
-//! What was acknowledged is not lost.
+//! Durability: an acknowledged write is not lost.
 
 use super::holdings::Holdings;
 use super::{Write, hidden, misordered, settings, times, told};
