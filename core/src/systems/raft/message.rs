@@ -64,6 +64,14 @@ pub struct Appended {
     pub number: u32,
 }
 
+impl Appended {
+    /// Whether the sender of the request was not accepted as leader, usually for a stale term.
+    /// A failed consistency check differs in that it names an index to try next.
+    pub(super) const fn rejects_sender(&self) -> bool {
+        self.upto.is_none() && self.instead.1 == 0
+    }
+}
+
 /// Messages.
 #[derive(Clone, Debug)]
 #[repr(u8)] // A tag of its own is read sooner than one that hides in a field.

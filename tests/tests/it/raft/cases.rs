@@ -198,3 +198,26 @@ fn the_report_has_the_state_of_servers_and_clients() {
     let client = json!({ "leader": 0, "answered": 1, "pending": 0 });
     assert_eq!(report["clients"][0]["state"], client);
 }
+
+/// Server 0 leads twice. A heartbeat of its first term, with a high number, is rejected in its second.
+#[test]
+fn the_rejection_of_an_earlier_term_confirms_no_read() {
+    let world = run(&json!({
+        "nodes": 3, "clients": 2, "until_ms": 8000, "workload": { "requests": 0 },
+        "settings": { "reads": "index" },
+        "script": [
+            { "do": "time-out", "node": 0 },
+            { "at_ms": 5000, "until_ms": 5060, "do": "slow", "from": 0, "to": 1, "extra_ms": 600 },
+            { "at_ms": 5100, "do": "restart", "node": 0 },
+            { "at_ms": 5110, "do": "time-out", "node": 0 },
+            { "at_ms": 5800, "do": "partition", "groups": [[0, 3], [1, 2, 4]] },
+            { "at_ms": 5850, "do": "time-out", "node": 1 },
+            { "at_ms": 5900, "do": "request", "client": 4, "read": false },
+            { "at_ms": 7500, "do": "request", "client": 3, "read": true }]
+    }));
+    assert_eq!(broken(&*world), [""; 0]);
+    let report = report(&*world);
+    assert_eq!(report["servers"][0]["state"]["role"], "leader");
+    assert_eq!(report["clients"][0]["state"]["pending"], 1);
+    assert_eq!(report["clients"][1]["state"]["answered"], 1);
+}

@@ -311,7 +311,10 @@ impl Server {
             return;
         }
         peer.heard = moment.steady();
-        peer.answered = peer.answered.max(reply.number);
+        // Numbering restarts with each term, so the number of an earlier one confirms no read [32].
+        if !reply.rejects_sender() {
+            peer.answered = peer.answered.max(reply.number);
+        }
         match reply.upto {
             Some(upto) => {
                 let upto = upto.min(last);
