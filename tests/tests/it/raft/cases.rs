@@ -221,3 +221,20 @@ fn the_rejection_of_an_earlier_term_confirms_no_read() {
     assert_eq!(report["clients"][0]["state"]["pending"], 1);
     assert_eq!(report["clients"][1]["state"]["answered"], 1);
 }
+
+/// The check at 600 ms falls between the change and the first reply of the added server.
+#[test]
+fn check_quorum_gives_an_added_server_time_to_reply() {
+    let report = report_of(&json!({
+        "nodes": 2, "until_ms": 1000, "workload": { "requests": 0 },
+        "settings": { "check_quorum": true, "voters": 1,
+            "election_min_ms": 200, "election_max_ms": 400 },
+        "script": [
+            { "do": "time-out", "node": 0 },
+            { "at_ms": 595, "do": "members", "members": [0, 1] }]
+    }));
+    let state = &report["servers"][0]["state"];
+    assert_eq!(state["role"], "leader");
+    assert_eq!(state["term"], 1);
+    assert_eq!(state["members"], json!([0, 1]));
+}

@@ -79,6 +79,10 @@ impl Server {
         self.write(Rc::new([]), Some(Rc::new(members)), out);
         let others = self.other_members();
         if let Role::Leader(lead) = &mut self.role {
+            // An added server has had no chance to reply, so its timeout starts now [36].
+            for added in others.iter().filter(|node| !lead.others.contains(node)) {
+                lead.peers[added.index()].heard = moment.steady();
+            }
             lead.others = others;
         }
         self.tell_all(moment, out);
