@@ -18,7 +18,7 @@ use std::rc::Rc;
 const PATIENCE: u32 = 6;
 
 /// Tries of one beginning have numbers below those of the next.
-const TURNS: u32 = 1000;
+pub(super) const TURNS: u32 = 1000;
 
 /// How far a course is.
 #[derive(Clone, Debug)]
@@ -63,6 +63,8 @@ pub(super) struct Course {
     silences: u32,
     /// How often it began its text anew.
     anew: u32,
+    /// Whether a NameNode has confirmed that its file is closed.
+    closed: bool,
 }
 
 /// What its courses took, in microseconds of its own clock, and how many came so far.
@@ -134,6 +136,7 @@ impl Client {
                     began: now,
                     silences: 0,
                     anew: 0,
+                    closed: false,
                 });
                 self.act(self.courses.len() - 1, now, out);
             }
@@ -273,13 +276,8 @@ impl Client {
             Msg::Completed {
                 course: (_, number),
             } => {
-                let place = self.courses.iter().position(of(*number));
-                let closing = |place: &usize| matches!(self.courses[*place].step, Step::Closing);
-                if let Some(place) = place.filter(closing) {
-                    let began = self.courses[place].began;
-                    note(&mut self.books.written, began, now);
-                    out.because(rules::SUBMIT, about_course((client, *number)));
-                    self.go(place, Step::Counting, now, out);
+                if let Some(place) = self.courses.iter().position(of(*number)) {
+                    self.completed(place, now, out);
                 }
             }
             Msg::Finished {
@@ -306,6 +304,23 @@ impl Client {
             Msg::Data { block, content } => self.data(from, *block, content, now, out),
             _ => {}
         }
+    }
+
+    /// Its file is closed, and it submits the job. In reply to a rewrite this means that the file
+    /// was never lost: the job is only slow [31].
+    fn completed(&mut self, place: usize, now: i64, out: &mut Out<Hadoop>) {
+        let known = &mut self.courses[place];
+        let closing = matches!(known.step, Step::Closing);
+        let rewriting = matches!(known.step, Step::Placing { .. }) && known.anew > 0;
+        if !(closing || rewriting && known.place == 0) {
+            return;
+        }
+        if closing || !known.closed {
+            note(&mut self.books.written, known.began, now);
+        }
+        known.closed = true;
+        out.because(rules::SUBMIT, about_course(course(known.op)));
+        self.go(place, Step::Counting, now, out);
     }
 
     /// Sends a block to the first of its workers [1].

@@ -13,6 +13,7 @@ mod speculation;
 pub(super) mod team;
 mod waiting;
 
+use super::client::TURNS;
 use super::ledger::Change;
 use super::names::{Attempt, Block, Course, File, about_block};
 use super::spec::Standby;
@@ -259,6 +260,14 @@ impl Master {
         if let Some(told) = told.filter(|told| (told.place, told.turn) == (place, turn)) {
             let answer = told.answer.clone();
             return self.answer(from, answer, out);
+        }
+        // A client that rewrites a file which was not lost is told that it is complete [31].
+        if let File::Input(course) = file
+            && place == 0
+            && turn > TURNS
+            && self.catalog.closed(course, self.context.settings.blocks)
+        {
+            return self.answer(from, Msg::Completed { course }, out);
         }
         let open = match &file {
             File::Input(course) => self.catalog.open_at(*course, place, turn),

@@ -253,3 +253,12 @@ fn reports_give_replicas_and_tasks() {
     assert_eq!(state(&*world, 2), datanode);
     assert_eq!(state(&*world, 5)["word_counts"], Value::Null);
 }
+
+#[test]
+fn a_job_that_outlasts_six_job_timeouts_returns_its_result() {
+    let world = recorded(&json!({ "cast": { "standbys": 1 }, "until_ms": 200_000,
+        "settings": { "standby": "pair", "map_ms": 20_000 } }));
+    assert_eq!(state(&*world, 6)["completed_jobs"], 1);
+    assert_eq!(followed(&*world, "split").len(), 1);
+    assert_eq!(broken(&*world), [""; 0]);
+}

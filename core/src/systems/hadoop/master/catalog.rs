@@ -123,6 +123,14 @@ impl Catalog {
         }
     }
 
+    /// Whether a client's file is closed, with all of its `blocks` blocks.
+    pub(super) fn closed(&self, course: Course, blocks: u32) -> bool {
+        self.inputs.get(&course).is_some_and(|known| {
+            known.len() == blocks as usize
+                && known.last().is_some_and(|(last, _)| self.is_whole(*last))
+        })
+    }
+
     /// The block that an older master gave out for this try: its answer may still arrive, and both
     /// must name one block (as HDFS does where a client asks again for its next block).
     pub(in super::super) fn given(&self, file: &File, place: u32, turn: u32) -> Option<Block> {
