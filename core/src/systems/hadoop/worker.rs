@@ -49,6 +49,8 @@ pub struct Worker {
     /// Blocks that it lost with its disk, to be told when it starts.
     lost: Vec<Block>,
     pipes: LiteMap<Block, Pipe>,
+    /// The NameNode that last assigned it a task.
+    scheduler: Option<NodeId>,
     pub(super) maps: Vec<Mapping>,
     pub(super) reduces: Vec<Reducing>,
     /// What its maps left, by job and map: the words of their blocks, counted.
@@ -78,6 +80,7 @@ impl Worker {
             disk: PersistentMap::default(),
             lost: Vec::new(),
             pipes: LiteMap::new(),
+            scheduler: None,
             maps: Vec::new(),
             reduces: Vec::new(),
             outputs: Rc::default(),
@@ -226,7 +229,10 @@ impl Worker {
                 }
             }
             Msg::RegisterAgain => {
-                self.forget_work(out);
+                // The other NameNode, such as a restarted standby, has no say in its tasks [6].
+                if self.scheduler == Some(from) {
+                    self.forget_work(out);
+                }
                 self.register(Some(from), out);
             }
             Msg::Assign {
@@ -268,6 +274,7 @@ impl Worker {
         now: i64,
         out: &mut Out<Hadoop>,
     ) {
+        self.scheduler = Some(master);
         // What is left of jobs that are over can go.
         let runs = |job: &Job| jobs.contains(job);
         if !self.outputs.keys().all(|(job, _)| runs(job)) {

@@ -262,3 +262,20 @@ fn a_job_that_outlasts_six_job_timeouts_returns_its_result() {
     assert_eq!(followed(&*world, "split").len(), 1);
     assert_eq!(broken(&*world), [""; 0]);
 }
+
+#[test]
+fn a_restart_of_the_standby_costs_no_task() {
+    for standby in ["pair", "quorum"] {
+        let run = |script: Value| {
+            recorded(&json!({ "cast": { "standbys": 1 }, "script": script,
+                "settings": { "standby": standby, "map_ms": 3000 } }))
+        };
+        let restarted = run(json!([{ "at_ms": 7000, "do": "restart", "node": 1 }]));
+        assert_eq!(sent(&*restarted, "register"), 4);
+        assert_eq!(
+            sent(&*restarted, "assign"),
+            sent(&*run(json!([])), "assign")
+        );
+        assert_eq!(metric(&*restarted, "answered"), 1.0);
+    }
+}
