@@ -249,10 +249,13 @@ impl Replica {
     /// It keeps a write for another, and says so in its name [23].
     fn stand_in(&mut self, from: NodeId, held: Held, out: &mut Out<Store>) {
         let Held { op, home, .. } = held;
-        if !self.held.contains(&held) {
-            self.held.push(held);
+        // While it holds hints the timer is running, and a restart of it would delay them [31].
+        if self.held.is_empty() {
             let settings = &self.context.settings;
             out.set_timer(Timer::HandOver, settings.hint.unwrap_or(settings.timeout));
+        }
+        if !self.held.contains(&held) {
+            self.held.push(held);
         }
         out.send(from, Msg::Ack { op, home }.into());
     }

@@ -310,3 +310,17 @@ fn state_names_the_primary_and_what_a_client_has_done() {
         "primary": 0, "last": last });
     assert_eq!(state(&*world, 4), client);
 }
+
+/// No client reaches replica 2, and a hinted write for it arrives every 100 ms until the run ends.
+#[test]
+fn hinted_handoff_proceeds_while_writes_continue() {
+    let cuts = [4, 5].map(|client| json!({ "do": "cut", "from": client, "to": 2 }));
+    let writes = (0..30_u16).map(|step| write(u64::from(step) * 100, 4 + step % 2));
+    let script: Vec<Value> = cuts.into_iter().chain(writes).collect();
+    let world = run(&json!({
+        "nodes": 4, "clients": 2, "until_ms": 3000, "workload": { "requests": 0 },
+        "settings": { "sloppy": 1, "w": 3, "hint_ms": 200 }, "script": script
+    }));
+    let handed_off = versions(&*world, 2)[0]["value"].as_u64();
+    assert!(handed_off >= Some(25), "{handed_off:?}");
+}
