@@ -192,7 +192,11 @@ impl Edge {
         };
         let until = self.context.settings.counts_until(asked);
         let known = self.copies.get(fetch.key);
-        let newer = known.is_none_or(|known| known.object.version <= object.version);
+        // A fetch sent after the entry expired wins even with a lower version: the origin may have
+        // lost its disk [10].
+        let newer = known.is_none_or(|known| {
+            known.object.version <= object.version || known.until <= fetch.asked
+        });
         let overtaken = fetch.overtaken && !self.context.flawed(flaw::KEEPS_OVERTAKEN);
         let keeps = now < self.context.settings.usable_until(until) && newer && !overtaken;
         if keeps {

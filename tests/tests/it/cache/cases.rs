@@ -129,3 +129,16 @@ fn the_state_of_each_role_is_reported() {
         "avoided_edges": [] });
     assert_eq!(state(&*world, 2), client);
 }
+
+#[test]
+fn a_key_is_cached_again_after_the_origin_loses_its_disk() {
+    let wipe = json!({ "at_ms": 500, "do": "restart", "node": 0, "keeps": "nothing" });
+    let world = run(&json!({
+        "cast": { "edges": 1 }, "clients": 2, "workload": { "requests": 0, "keys": 1 },
+        "settings": { "ttl_ms": 1000 },
+        "script": [ask(0, 3, false), ask(100, 2, true), wipe, ask(2000, 2, true), ask(2200, 2, true)]
+    }));
+    let edge = state(&*world, 1);
+    assert_eq!(edge["entries"][0]["version"], 0);
+    assert_eq!(edge["hits"], 1);
+}
