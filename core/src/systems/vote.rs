@@ -106,6 +106,8 @@ pub struct Voter {
     was: Vec<bool>,
     /// When the present round began, by its own clock.
     began: i64,
+    /// Whether it waits for the timer to begin its next round [27].
+    pausing: bool,
 }
 
 impl Protocol for Voter {
@@ -131,6 +133,7 @@ impl Protocol for Voter {
             counted: Default::default(),
             was: Vec::new(),
             began: 0,
+            pausing: false,
         }
     }
 
@@ -140,7 +143,10 @@ impl Protocol for Voter {
                 out.claim(reached(u8::from(self.x), 1, 1));
                 self.report(moment, out);
             }
+            // A restart loses the timer.
+            Input::Start if self.pausing => self.pause(out),
             Input::Timer(()) => {
+                self.pausing = false;
                 self.report(moment, out);
                 self.go_on(moment, out);
             }
@@ -330,11 +336,17 @@ impl Voter {
         }
         if self.began == moment.local() {
             // Where messages take no time, a vote without end would never let time pass.
-            out.set_timer((), Span::from_ms(1));
+            self.pause(out);
             return false;
         }
         self.report(moment, out);
         true
+    }
+
+    /// Begins the next round in a millisecond [27].
+    fn pause(&mut self, out: &mut Out<Self>) {
+        self.pausing = true;
+        out.set_timer((), Span::from_ms(1));
     }
 }
 

@@ -66,3 +66,12 @@ fn equal_inputs_are_decided_in_the_first_round() {
         json!({ "initial_value": 1, "estimate": 1, "decision": 1, "round": 2, "phase": null })
     );
 }
+
+/// Without latency the first round takes no time, so every process pauses from 0 to 1 ms.
+#[test]
+fn a_process_that_restarts_during_its_pause_still_decides() {
+    let world = run(&json!({ "latency": { "model": "constant", "ms": 0 },
+        "script": [{ "at_ms": 0.5, "do": "restart", "node": 0 }] }));
+    assert_eq!(world.visuals().state(NodeId(0))["decision"], 0);
+    assert_eq!(verdicts(&*world)[TERMINATION].status, Status::Holds);
+}
