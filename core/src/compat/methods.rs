@@ -19,7 +19,7 @@ use std::ops::Deref;
 
 impl Quorums {
     /// The Byzantine quorums of `n` replicas.
-    #[deprecated(since = "0.4.0", note = "use `Quorums::byzantine`")]
+    #[deprecated(since = "0.5.0", note = "use `Quorums::byzantine`")]
     #[must_use]
     pub const fn of(n: u32) -> Self {
         Self::byzantine(n)
@@ -28,7 +28,7 @@ impl Quorums {
 
 impl Scenario {
     /// The nodes that the script makes Byzantine.
-    #[deprecated(since = "0.4.0", note = "use `Scenario::traitors_by`")]
+    #[deprecated(since = "0.5.0", note = "use `Scenario::traitors_by`")]
     #[must_use]
     pub fn traitors(&self) -> BTreeSet<NodeId> {
         self.traitors_by(Time::NEVER).collect()
@@ -37,7 +37,7 @@ impl Scenario {
 
 impl Scope<'_> {
     /// One bit for each of these message types.
-    #[deprecated(since = "0.4.0", note = "use `Spec::mask_of`")]
+    #[deprecated(since = "0.5.0", note = "use `Spec::mask_of`")]
     #[must_use]
     pub fn mask_of(&self, names: &[&str]) -> u64 {
         self.spec.mask_of(names)
@@ -46,7 +46,7 @@ impl Scope<'_> {
 
 impl Network {
     /// Whether no fault affects any packet.
-    #[deprecated(since = "0.4.0", note = "use `Network::is_fault_free`")]
+    #[deprecated(since = "0.5.0", note = "use `Network::is_fault_free`")]
     #[must_use]
     pub const fn calm(&self) -> bool {
         self.is_fault_free()
@@ -55,7 +55,7 @@ impl Network {
 
 impl<S> NodeContext<S> {
     /// Whether this node is a replica, not a client.
-    #[deprecated(since = "0.4.0", note = "use `NodeContext::serves`")]
+    #[deprecated(since = "0.5.0", note = "use `NodeContext::serves`")]
     #[must_use]
     pub const fn is_replica(&self) -> bool {
         self.serves()
@@ -64,7 +64,7 @@ impl<S> NodeContext<S> {
 
 impl EventLog {
     /// The events at `node`, up to and including the event `until`.
-    #[deprecated(since = "0.4.0", note = "filter `EventLog::events`")]
+    #[deprecated(since = "0.5.0", note = "filter `EventLog::events`")]
     pub fn seen_by(&self, node: NodeId, until: u64) -> impl Iterator<Item = &Event> + '_ {
         let past = self
             .events
@@ -90,7 +90,7 @@ impl Eq for Voters {}
 
 impl PropertyStatus {
     /// Whether pBFT guarantees this property with so many Byzantine replicas.
-    #[deprecated(since = "0.4.0", note = "use `Property::given`")]
+    #[deprecated(since = "0.5.0", note = "use `Property::given`")]
     #[must_use]
     pub fn given_with(&self, quorums: Quorums, traitors: u32) -> bool {
         match self.promise.name {
@@ -115,7 +115,7 @@ impl Eq for PropertyStatus {}
 
 impl dyn World {
     /// The protocol's rules.
-    #[deprecated(since = "0.4.0", note = "use `Spec::rules`")]
+    #[deprecated(since = "0.5.0", note = "use `Spec::rules`")]
     #[must_use]
     pub fn rules(&self) -> &'static [&'static Rule] {
         self.scenario().spec.rules
@@ -126,7 +126,7 @@ impl dyn World {
     /// # Errors
     /// Changes nothing if the run or the action would be over by then, or if this run was not
     /// created by [`open`](crate::engine::world::open).
-    #[deprecated(since = "0.4.0", note = "use `fork`")]
+    #[deprecated(since = "0.5.0", note = "use `fork`")]
     pub fn command(self: &mut Box<Self>, mut order: FaultInjection) -> Result<(), Problem> {
         order.at = self.now() + Span(1);
         if order.at > self.scenario().until {
@@ -143,13 +143,13 @@ impl dyn World {
 
 impl Pbft {
     /// The protocol's name in scenarios.
-    #[deprecated(since = "0.4.0", note = "use `Spec::name`")]
+    #[deprecated(since = "0.5.0", note = "use `Spec::name`")]
     pub const NAME: &'static str = pbft::SPEC.name;
     /// Its message types.
-    #[deprecated(since = "0.4.0", note = "use `Spec::kinds`")]
+    #[deprecated(since = "0.5.0", note = "use `Spec::kinds`")]
     pub const KINDS: &'static [Kind] = pbft::SPEC.kinds;
     /// Its rules.
-    #[deprecated(since = "0.4.0", note = "use `Spec::rules`")]
+    #[deprecated(since = "0.5.0", note = "use `Spec::rules`")]
     pub const RULES: &'static [&'static Rule] = pbft::SPEC.rules;
 }
 
@@ -158,23 +158,23 @@ impl Pbft {
 #[allow(non_upper_case_globals)]
 impl DiskState {
     /// The state at the last stable checkpoint.
-    #[deprecated(since = "0.4.0", note = "use `DiskState::Image(\"checkpoint\")`")]
+    #[deprecated(since = "0.5.0", note = "use `DiskState::Image(\"checkpoint\")`")]
     pub const Checkpoint: Self = Self::Image("checkpoint");
 }
 
 #[allow(non_upper_case_globals)]
 impl Stream {
     /// The choices of Byzantine nodes.
-    #[deprecated(since = "0.4.0", note = "use `Stream::Byzantine`")]
+    #[deprecated(since = "0.5.0", note = "use `Stream::Byzantine`")]
     pub const Treason: Self = Self::Byzantine;
 }
 
 #[allow(non_upper_case_globals)]
 impl KnobType {
     /// A replica.
-    #[deprecated(since = "0.4.0", note = "use `KnobType::Node`")]
+    #[deprecated(since = "0.5.0", note = "use `KnobType::Node`")]
     pub const Replica: Self = Self::Node(NodeFilter::Serving);
     /// A client.
-    #[deprecated(since = "0.4.0", note = "use `KnobType::Node`")]
+    #[deprecated(since = "0.5.0", note = "use `KnobType::Node`")]
     pub const Client: Self = Self::Node(NodeFilter::Asking);
 }

@@ -12,11 +12,11 @@ pub(super) mod behaviours {
     use crate::engine::fault::Behaviour;
 
     /// The Byzantine behaviours of pBFT, in menu order.
-    #[deprecated(since = "0.4.0", note = "use `Spec::behaviours`")]
+    #[deprecated(since = "0.5.0", note = "use `Spec::behaviours`")]
     pub const ALL: &[&Behaviour] = super::pbft::SPEC.behaviours;
 
     /// The Byzantine behaviour of pBFT with this name.
-    #[deprecated(since = "0.4.0", note = "search `Spec::behaviours`")]
+    #[deprecated(since = "0.5.0", note = "search `Spec::behaviours`")]
     #[must_use]
     pub fn find(name: &str) -> Option<&'static Behaviour> {
         ALL.iter().copied().find(|behaviour| behaviour.name == name)
@@ -27,7 +27,7 @@ pub(super) mod presets {
     use crate::analysis::preset::Preset;
 
     /// The presets of pBFT, in gallery order.
-    #[deprecated(since = "0.4.0", note = "use `systems::presets::known`")]
+    #[deprecated(since = "0.5.0", note = "use `systems::presets::known`")]
     pub const ALL: &[&Preset] = super::pbft::SYSTEM.presets;
 }
 
@@ -38,7 +38,7 @@ pub(super) mod protocols {
     use crate::systems;
 
     /// A protocol's name, message types and constructor.
-    #[deprecated(since = "0.4.0", note = "use `engine::model::spec::Spec`")]
+    #[deprecated(since = "0.5.0", note = "use `engine::model::spec::Spec`")]
     #[derive(Clone, Copy, Debug)]
     pub struct ProtocolInfo {
         /// Its name in scenarios.
@@ -60,11 +60,11 @@ pub(super) mod protocols {
     }
 
     /// Every protocol of the core.
-    #[deprecated(since = "0.4.0", note = "use `systems::known`")]
+    #[deprecated(since = "0.5.0", note = "use `systems::known`")]
     pub const ALL: &[ProtocolInfo] = crate::for_each_system!(list);
 
     /// The protocol with this name.
-    #[deprecated(since = "0.4.0", note = "use `systems::find`")]
+    #[deprecated(since = "0.5.0", note = "use `systems::find`")]
     #[must_use]
     pub fn find(name: &str) -> Option<&'static ProtocolInfo> {
         ALL.iter().find(|protocol| protocol.name == name)
@@ -72,7 +72,7 @@ pub(super) mod protocols {
 }
 
 /// What a manually controlled Byzantine replica of pBFT can send.
-#[deprecated(since = "0.4.0", note = "use `Spec::choices`")]
+#[deprecated(since = "0.5.0", note = "use `Spec::choices`")]
 pub const CHOICES: &[&str] = &{
     let mut names = [""; pbft::SPEC.choices.len()];
     let mut index = 0;
@@ -84,7 +84,7 @@ pub const CHOICES: &[&str] = &{
 };
 
 /// The role of a pBFT node.
-#[deprecated(since = "0.4.0", note = "use `NodeSummary::leads` and `Membership`")]
+#[deprecated(since = "0.5.0", note = "use `NodeSummary::leads` and `Membership`")]
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum Role {
@@ -98,7 +98,7 @@ pub enum Role {
 }
 
 /// A closed-loop workload. `into` converts it for `Scenario::workload`.
-#[deprecated(since = "0.4.0", note = "use the knobs of `engine::model::workload`")]
+#[deprecated(since = "0.5.0", note = "use the knobs of `engine::model::workload`")]
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Workload {
     /// The number of requests of each client.

@@ -18,7 +18,7 @@ use std::fmt::{self, Debug};
 use std::marker::PhantomData;
 
 /// A run of one scenario under the protocol `P`.
-#[deprecated(since = "0.4.0", note = "use `engine::world::open`")]
+#[deprecated(since = "0.5.0", note = "use `engine::world::open`")]
 pub struct Simulation<P: Protocol> {
     world: Box<dyn World>,
     protocol: PhantomData<P>,

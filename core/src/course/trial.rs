@@ -30,7 +30,7 @@ pub struct AnswerKey {
 }
 
 /// The former name of [`AnswerKey`].
-#[deprecated(since = "0.4.0", note = "use `AnswerKey`")]
+#[deprecated(since = "0.5.0", note = "use `AnswerKey`")]
 pub type Verdict = AnswerKey;
 
 impl Trial {

@@ -146,7 +146,7 @@ pub trait World: Any {
     }
 
     /// The former name of [`World::node_status`], and the method to implement.
-    #[deprecated(since = "0.4.0", note = "call `node_status`")]
+    #[deprecated(since = "0.5.0", note = "call `node_status`")]
     fn condition(&self, node: NodeId) -> NodeStatus;
 
     /// The largest difference so far between true time and a node's clock, if it synchronizes one.
@@ -192,7 +192,7 @@ pub trait World: Any {
     }
 
     /// The former name of [`World::event_log`], and the method to implement.
-    #[deprecated(since = "0.4.0", note = "call `event_log`")]
+    #[deprecated(since = "0.5.0", note = "call `event_log`")]
     fn chronicle(&self) -> &EventLog;
 
     /// Starts or stops the recording of events; executions are always kept.
@@ -218,7 +218,7 @@ pub trait World: Any {
     }
 
     /// The former name of [`World::properties`], and the method to implement.
-    #[deprecated(since = "0.4.0", note = "call `properties`")]
+    #[deprecated(since = "0.5.0", note = "call `properties`")]
     fn promises(&self) -> &[PropertyStatus];
 
     /// Why the property at this index is not currently checked, if its checker gives a reason.

@@ -43,7 +43,7 @@ impl Property {
 
 impl Debug for Property {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "Promise({})", self.name)
+        write!(f, "Property({})", self.name)
     }
 }
 
@@ -229,7 +229,7 @@ pub trait Checker {
 
 impl Debug for dyn Checker {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str("Judge")
+        f.write_str("Checker")
     }
 }
 
