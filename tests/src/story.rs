@@ -126,7 +126,7 @@ impl Teller<'_> {
             }
             EventKind::Lifted(index) => self.line(event, &format!("END OF ORDER {index}")),
             EventKind::Asked { number } => {
-                self.line(event, &format!("wants c{}#{number}", event.node))
+                self.line(event, &format!("wants c{}#{number}", event.node));
             }
             EventKind::TimerFired { timer } => self.line(event, &format!("{timer} timer runs out")),
             EventKind::Broken {
