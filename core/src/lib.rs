@@ -66,7 +66,7 @@
 //! use quorumscope_core::engine::model::membership::{Membership, Role};
 //! use quorumscope_core::engine::model::protocol::*;
 //! use quorumscope_core::engine::model::stage::{Card, Row, Staging};
-//! use quorumscope_core::engine::model::{knob::Args, spec::Spec};
+//! use quorumscope_core::engine::model::{knob::Args, spec::Spec, spec::Uses};
 //! use quorumscope_core::engine::{base::time::Time, world};
 //! use quorumscope_core::systems::{self, System};
 //!
@@ -104,6 +104,7 @@
 //!             rows: vec![Row::value(run.node(node).last.to_string())],
 //!             ..Card::of(run.cast(), node)
 //!         },
+//!         state: |run, node| serde_json::json!({ "last": run.node(node).last }),
 //!         ..Staging::DEFAULT
 //!     };
 //!
@@ -179,6 +180,7 @@
 //!         hears: &[ClaimFilter::Answered],
 //!         judge: |_| Box::<Unique>::default(),
 //!     }],
+//!     uses: Uses { untimed: true, ..Uses::MESSAGES },
 //!     ..Spec::bare::<Node>("tickets")
 //! };
 //!
@@ -186,7 +188,7 @@
 //!     name: "lost-counter",
 //!     title: "The server loses its disk",
 //!     chapter: Chapter::Crashes,
-//!     story: "After a crash failure the server counts from 1 again.",
+//!     story: "The server loses its stable storage, and counts from 1 again.",
 //!     watch: "The second ticket 1.",
 //!     document: r#"{ "protocol": "tickets", "script": [
 //!         { "at_ms": 300, "do": "crash", "node": 0 },

@@ -2,6 +2,11 @@
 //!
 //! No system imports another; code that several use is in `shared`.
 
+#![allow(
+    rustdoc::broken_intra_doc_links,
+    reason = "`[12]` cites a numbered rule in docs/systems/, and is no link"
+)]
+
 pub mod cache;
 pub mod clocks;
 pub mod detector;

@@ -12,9 +12,9 @@ pub mod run;
 
 pub mod scene;
 
-pub mod words;
-
 pub mod edit;
+
+pub mod words;
 
 pub mod view;
 

@@ -82,13 +82,13 @@ pub enum Msg {
     Reply(Op, u64),
     /// A server does not lead, and names the one that does, if it knows [30].
     Elsewhere(Op, Option<NodeId>),
-    /// See [`Ask`].
+    /// See `Ask`.
     Ask(Ask),
-    /// See [`Vote`].
+    /// See `Vote`.
     Vote(Vote),
-    /// See [`Append`].
+    /// See `Append`.
     Append(Append),
-    /// See [`Appended`].
+    /// See `Appended`.
     Appended(Appended),
     /// A leader sends its state to one that needs entries which are gone [25].
     Install {
