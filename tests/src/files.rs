@@ -83,3 +83,15 @@ pub fn sources(places: &[&str]) -> Vec<Source> {
     };
     paths.into_iter().map(source).collect()
 }
+
+/// Whether `name` stands in `text` as a whole, not as a part of another name.
+#[must_use]
+pub fn has_name(text: &str, name: &str) -> bool {
+    let inner = |c: char| c.is_alphanumeric() || c == '_';
+    text.match_indices(name).any(|(at, _)| {
+        let before = text[..at].chars().next_back();
+        let after = text[at + name.len()..].chars().next();
+        let apart = |end: bool, next: Option<char>| !end || !next.is_some_and(inner);
+        apart(name.starts_with(inner), before) && apart(name.ends_with(inner), after)
+    })
+}

@@ -1,5 +1,4 @@
-//! The rules of style and of packages, read from the source itself. The rules of direction are a
-//! table of ARCHITECTURE.md, which `docs.rs` holds the source to.
+//! Rules of style and of packages, checked on the source text. `layers.rs` checks imports.
 //!
 //! Each failure names the file and what is wrong with it.
 
@@ -93,21 +92,16 @@ fn the_core_depends_on_nothing_that_draws_chance_or_knows_a_page() {
 }
 
 #[test]
-fn every_file_of_a_registry_stands_in_it() {
-    for registry in ["faults", "behaviours", "systems/pbft/presets", "systems"] {
-        let list = read(&format!("core/src/{registry}.rs"));
-        let folder = format!("core/src/{registry}/");
-        let files = sources(&[&folder[..folder.len() - 1]]);
-        // What systems share is none of them.
-        let own = |file: &&Source| {
-            let inner = file.path[folder.len()..].contains('/');
-            !inner && !file.is_test() && file.name() != "shared"
+fn every_source_file_is_declared_as_a_module() {
+    for source in sources(&["core/src", "web/src"]) {
+        let (folder, _) = source.path.rsplit_once('/').unwrap();
+        let parent = match source.name() {
+            "lib" | "main" => continue,
+            _ if folder.ends_with("/src") => format!("{folder}/lib.rs"),
+            _ => format!("{folder}.rs"),
         };
-        for file in files.iter().filter(own) {
-            let name = file.name();
-            assert!(list.contains(&format!("mod {name};")), "{registry}: {name}");
-            assert!(list.contains(&format!("{name}::")), "{registry}: {name}");
-        }
+        let declaration = format!("mod {};", source.name());
+        assert!(read(&parent).contains(&declaration), "{}", source.path);
     }
 }
 

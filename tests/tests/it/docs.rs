@@ -1,12 +1,17 @@
-//! The documents at the top say what is true: files, names, commands, examples, and the rules of
-//! direction, which stand in a table of ARCHITECTURE.md.
+//! The guides for contributors name only files, identifiers, commands and examples that exist.
 
 use quorumscope_core::engine::scenario::Scenario;
 use quorumscope_core::export::link;
-use quorumscope_tests::files::{files, read, root, sources};
+use quorumscope_tests::files::{files, has_name, read, root};
 use quorumscope_tests::systems;
 
-const DOCUMENTS: [&str; 3] = ["README.md", "ARCHITECTURE.md", "CONTRIBUTING.md"];
+const DOCUMENTS: [&str; 5] = [
+    "README.md",
+    "ARCHITECTURE.md",
+    "CONTRIBUTING.md",
+    "docs/testing.md",
+    "docs/performance.md",
+];
 const SOURCES: [&str; 6] = ["core", "cli", "web", "files", "tests", "xtask"];
 /// `cargo xtask gallery` takes it before a release.
 const PICTURE: &str = "docs/quorumscope.png";
@@ -39,17 +44,6 @@ fn spans(text: &str) -> Vec<&str> {
         .collect()
 }
 
-/// Whether `name` stands in `text` as a whole, not as a part of another name.
-fn has_name(text: &str, name: &str) -> bool {
-    let inner = |c: char| c.is_alphanumeric() || c == '_';
-    text.match_indices(name).any(|(at, _)| {
-        let before = text[..at].chars().next_back();
-        let after = text[at + name.len()..].chars().next();
-        let apart = |end: bool, next: Option<char>| !end || !next.is_some_and(inner);
-        apart(name.starts_with(inner), before) && apart(name.ends_with(inner), after)
-    })
-}
-
 /// All code and commands, to look names up in; crates by the names that code has for them.
 fn code() -> String {
     let kinds = [".rs", ".mjs", ".toml"];
@@ -63,17 +57,22 @@ fn code() -> String {
 
 #[test]
 fn every_link_leads_to_a_file() {
-    check(|text| {
-        let targets = text
-            .split("](")
-            .skip(1)
-            .filter_map(|rest| rest.split(')').next());
-        let own = targets.filter(|target| !target.contains("://") && !target.starts_with('#'));
-        own.filter(|target| *target != PICTURE && !root().join(target).exists())
-            .map(|target| format!("no file {target}"))
-            .collect()
-    });
+    for document in DOCUMENTS {
+        let (path, text) = (root().join(document), read(document));
+        let targets = text.split("](").skip(1);
+        let files = targets.filter_map(|rest| rest.split([')', '#']).next());
+        for file in files.filter(|file| !file.contains("://") && !file.is_empty()) {
+            assert!(path.with_file_name(file).exists(), "{document}: {file}");
+        }
+    }
     assert!(read("tests/browser/gallery.mjs").contains(PICTURE));
+}
+
+#[test]
+fn the_guides_stay_short() {
+    for document in DOCUMENTS {
+        assert!(read(document).len() < 15_000, "{document}");
+    }
 }
 
 #[test]
@@ -167,7 +166,7 @@ fn every_scenario_and_link_is_accepted() {
     assert!(!blocks(&read("README.md"), "json").is_empty());
 }
 
-/// A block of Rust begins with its file's name; its lines stand there in this order.
+/// A block of Rust begins with its file's name; its lines stand there in this order, and `// …` marks a gap.
 #[test]
 fn every_example_is_taken_from_the_code() {
     check(|text| {
@@ -178,79 +177,10 @@ fn every_example_is_taken_from_the_code() {
             let missing = example
                 .lines()
                 .map(str::trim)
+                .filter(|line| *line != "// …")
                 .find(|line| !lines.any(|other| other == *line))?;
             Some(format!("{file} has no line: {missing}"))
         };
         blocks(text, "rust").iter().filter_map(stray).collect()
     });
-}
-
-/// A line of the table: where, but where not, and what may not be named there.
-fn directions(architecture: &str) -> Vec<[Vec<&str>; 3]> {
-    let table = architecture
-        .split("| in | but | never |")
-        .nth(1)
-        .unwrap_or("");
-    let lines = table
-        .lines()
-        .skip(2)
-        .take_while(|line| line.starts_with('|'));
-    lines
-        .map(|line| {
-            let mut cells = line.split('|').skip(1).map(spans);
-            std::array::from_fn(|_| cells.next().unwrap_or_default())
-        })
-        .collect()
-}
-
-/// Whether a file lies at a path or below it; `*` stands for any one folder.
-fn lies_in(file: &str, path: &str) -> bool {
-    let Some((before, after)) = path.split_once('*') else {
-        return file.starts_with(path);
-    };
-    let rest = file
-        .strip_prefix(before)
-        .and_then(|rest| rest.split_once('/'));
-    rest.is_some_and(|(_, rest)| rest.starts_with(after.trim_start_matches('/')))
-}
-
-#[test]
-fn the_rules_of_direction_hold() {
-    let architecture = read("ARCHITECTURE.md");
-    let rules = directions(&architecture);
-    assert!(rules.len() >= 4, "the table is gone");
-    let mut broken = Vec::new();
-    for [places, but, never] in &rules {
-        for source in sources(places) {
-            if but.iter().any(|but| lies_in(&source.path, but)) {
-                continue;
-            }
-            for line in source.code() {
-                let named = never.iter().find(|name| has_name(line, name));
-                broken.extend(
-                    named.map(|name| format!("{} names {name}: {}", source.path, line.trim())),
-                );
-            }
-        }
-    }
-    assert!(broken.is_empty(), "{broken:#?}");
-}
-
-/// The other rooms that a room's file names; what rooms share is no room.
-fn rooms_named(text: &str) -> impl Iterator<Item = &str> {
-    let module = |rest: &&str| rest.starts_with(|first: char| first.is_lowercase());
-    let shared = |rest: &&str| rest.starts_with("widgets::") || rest.starts_with("dialog::");
-    let named = text.split("super::").skip(1).filter(module);
-    named.filter(move |rest| !shared(rest))
-}
-
-#[test]
-fn a_room_names_no_other_room() {
-    let mut rooms = files(&["web/src/rooms"]);
-    rooms.retain(|file| file.matches('/').count() == 3);
-    assert!(!rooms.is_empty());
-    for file in rooms {
-        let named: Vec<String> = rooms_named(&read(&file)).map(String::from).collect();
-        assert!(named.is_empty(), "{file} names super::{}", named[0]);
-    }
 }

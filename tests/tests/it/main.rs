@@ -19,6 +19,7 @@ mod generals;
 mod glossary;
 mod goldens;
 mod hadoop;
+mod layers;
 mod logical;
 mod orders;
 mod pbft;

@@ -1,0 +1,238 @@
+//! The direction of imports inside the core and the page, which Cargo cannot enforce in one crate.
+//!
+//! Test code is exempt: it may use any system as an example.
+
+use quorumscope_tests::files::{Source, has_name, read, sources};
+use std::collections::BTreeSet;
+
+/// The core's layers, lowest first.
+const CORE: [&str; 5] = ["engine", "analysis", "systems", "export", "course"];
+
+/// The page's modules, lowest first. Those in one row do not import each other.
+const WEB: [&[&str]; 10] = [
+    &["geometry", "study", "text", "ui"],
+    &["run"],
+    &["scene", "edit"],
+    &["words"],
+    &["view"],
+    &["address", "embed"],
+    &["action"],
+    &["browser"],
+    &["components"],
+    &["page"],
+];
+
+/// The first segment of every path below `root` in this text, grouped imports included.
+fn imports<'a>(text: &'a str, root: &str) -> BTreeSet<&'a str> {
+    let first = |path: &'a str| {
+        let mut words = path
+            .trim_start()
+            .split(|c: char| !c.is_alphanumeric() && c != '_');
+        words.next().unwrap_or_default()
+    };
+    let mut found = BTreeSet::new();
+    for rest in text.split(&format!("{root}::")).skip(1) {
+        let Some(group) = rest.strip_prefix('{') else {
+            found.insert(first(rest));
+            continue;
+        };
+        found.insert(first(group));
+        let mut depth = 1;
+        for (at, sign) in group.char_indices() {
+            match sign {
+                '{' => depth += 1,
+                '}' if depth == 1 => break,
+                '}' => depth -= 1,
+                ',' if depth == 1 => drop(found.insert(first(&group[at + 1..]))),
+                _ => {}
+            }
+        }
+    }
+    found
+}
+
+fn code(source: &Source) -> String {
+    source.code().collect::<Vec<_>>().join("\n")
+}
+
+/// The module directly below `folder` that a file belongs to.
+fn module<'a>(source: &'a Source, folder: &str) -> &'a str {
+    let mut parts = source.path[folder.len() + 1..].split(['/', '.']);
+    parts.next().unwrap_or_default()
+}
+
+#[test]
+fn imports_are_found_in_paths_and_groups() {
+    let text = "use crate::{a, b::{c, d}, e}; crate::f::g(); other::h";
+    assert!(imports(text, "crate").into_iter().eq(["a", "b", "e", "f"]));
+}
+
+#[test]
+fn only_the_registry_lookup_imports_from_a_higher_layer() {
+    let mut upward = Vec::new();
+    for source in sources(&["core/src"]) {
+        let own = module(&source, "core/src");
+        let Some(level) = CORE.iter().position(|layer| *layer == own) else {
+            assert!(["lib", "compat"].contains(&own), "{own} is in no layer");
+            continue;
+        };
+        let code = code(&source);
+        let imported = imports(&code, "crate");
+        let higher = CORE[level + 1..]
+            .iter()
+            .filter(|to| imported.contains(**to));
+        upward.extend(higher.map(|to| format!("{} -> {to}", source.path)));
+    }
+    assert_eq!(upward, ["core/src/engine/registry.rs -> systems"]);
+}
+
+#[test]
+fn no_system_imports_another_and_nothing_generic_names_one() {
+    let systems = quorumscope_core::systems::LISTED.iter();
+    let names: Vec<&str> = systems.map(|system| system.name).collect();
+    for source in sources(&["core/src", "cli/src", "web/src", "files/src"]) {
+        let code = code(&source);
+        let own = |name: &&str| source.path.starts_with(&format!("core/src/systems/{name}"));
+        let imported = imports(&code, "systems");
+        let foreign = names
+            .iter()
+            .find(|name| imported.contains(**name) && !own(name));
+        let exempt = source.path.starts_with("core/src/compat");
+        assert!(foreign.is_none() || exempt, "{}: {foreign:?}", source.path);
+    }
+}
+
+#[test]
+fn nothing_uses_a_deprecated_path() {
+    let compat = read("core/src/compat.rs");
+    let old: Vec<&str> = (compat.lines())
+        .filter_map(|line| line.strip_prefix("pub mod ")?.split([' ', ';']).next())
+        .collect();
+    assert!(old.contains(&"promise"), "{old:?}");
+    for source in sources(&["core", "cli", "web", "files", "tests"]) {
+        let root = match source.path.as_str() {
+            path if path.starts_with("core/src/compat") => continue,
+            path if path.starts_with("core/src/") => "crate",
+            _ => "quorumscope_core",
+        };
+        let imported = imports(&source.text, root);
+        let used = old.iter().find(|name| imported.contains(**name));
+        assert_eq!(used, None, "{}", source.path);
+    }
+}
+
+#[test]
+fn the_pages_modules_import_downwards() {
+    let level = |name: &str| WEB.iter().position(|row| row.contains(&name));
+    for source in sources(&["web/src"]) {
+        let own = module(&source, "web/src");
+        let Some(own_level) = level(own) else {
+            assert!(["lib", "main"].contains(&own), "{own} is in no layer");
+            continue;
+        };
+        for to in imports(&code(&source), "crate") {
+            let allowed = to == own || own_level == 0 && level(to) == Some(0);
+            let lower = level(to).is_none_or(|level| level < own_level);
+            assert!(allowed || lower, "{} imports {to}", source.path);
+        }
+    }
+}
+
+#[test]
+fn only_the_layout_imports_other_components() {
+    let groups = ["dialogs", "layout", "panels", "stage"];
+    for group in groups.into_iter().filter(|group| *group != "layout") {
+        for source in sources(&[&format!("web/src/components/{group}")]) {
+            let code = code(&source);
+            let imported = imports(&code, "components");
+            let other = groups
+                .iter()
+                .find(|to| **to != group && imported.contains(**to));
+            assert_eq!(other, None, "{}", source.path);
+        }
+    }
+}
+
+/// Fails if code in `folders` has one of the `names`, except in paths that contain one of `except`.
+fn forbid(folders: &[&str], except: &[&str], names: &[&str]) {
+    for source in sources(folders) {
+        let exempt = except.iter().any(|part| source.path.contains(part));
+        for line in source.code().filter(|_| !exempt) {
+            let named = names.iter().find(|name| has_name(line, name));
+            assert_eq!(named, None, "{}: {line}", source.path);
+        }
+    }
+}
+
+#[test]
+fn the_core_does_no_io() {
+    let io = ["std::fs", "std::io", "std::net", "std::env", "std::process"];
+    forbid(&["core/src"], &[], &io);
+    forbid(&["core/src"], &[], &["std::thread", "println!", "dbg!"]);
+}
+
+#[test]
+fn only_the_engine_authenticates_a_sender() {
+    let constructors = ["AuthenticatedSender::new", "NodeContext::new"];
+    let except = ["engine/simulation", "engine/check/property.rs"];
+    forbid(&["core/src"], &except, &constructors);
+}
+
+#[test]
+fn a_protocol_knows_nothing_of_what_runs_it() {
+    let observers = ["/spec", "/charts", "/stage", "systems/comparison.rs"];
+    let engine = [
+        "engine::simulation",
+        "engine::world",
+        "engine::fault",
+        "engine::network",
+        "engine::scenario",
+        "trace::event_log",
+        "trace::Event",
+        "check::monitor",
+        "Rng",
+    ];
+    forbid(&["core/src/systems"], &observers, &engine);
+}
+
+#[test]
+fn the_network_knows_nothing_of_the_run() {
+    let run = [
+        "engine::simulation",
+        "engine::world",
+        "engine::scenario",
+        "trace::event_log",
+    ];
+    forbid(&["core/src/engine/network"], &[], &run);
+}
+
+#[test]
+fn only_the_session_moves_a_world_and_components_see_neither() {
+    forbid(
+        &["web/src"],
+        &["run/session"],
+        &["borrow_mut", "world::open", "run_until"],
+    );
+    forbid(
+        &["web/src/components"],
+        &[],
+        &["World", "Session", "browser::canvas"],
+    );
+}
+
+#[test]
+fn what_needs_no_browser_uses_none() {
+    let in_browser = [
+        "src/page/",
+        "src/components",
+        "src/browser/",
+        "src/geometry.rs",
+    ];
+    let browser = ["web_sys", "js_sys", "yew", "gloo_events", "gloo_render"];
+    forbid(&["web/src"], &in_browser, &browser);
+    forbid(
+        &["web/src"],
+        &["browser/canvas.rs"],
+        &["CanvasRenderingContext2d"],
+    );
+}
