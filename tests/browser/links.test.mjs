@@ -83,7 +83,7 @@ test('the menu opens and closes by keyboard, and gives the focus back', async ()
 test('a line pulled from node to node takes that link, and cuts one direction of it', async () => {
   const page = await openPage(still);
   await pull(page, 0, 2);
-  assert.equal(await chip(page).innerText(), 'Link R0 – R2');
+  await becomes(() => chip(page).innerText(), 'Link R0 – R2');
   await menu(page).getByRole('menuitem', { name: 'Cut one direction' }).click();
   await menu(page).waitFor({ state: 'hidden' });
   await tab(page, 'Inspect').click();
