@@ -15,6 +15,7 @@ mod formats;
 pub mod link;
 pub mod recorded;
 pub mod report;
+pub mod source;
 pub mod trace_json;
 mod writing;
 

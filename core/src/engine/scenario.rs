@@ -17,6 +17,8 @@
 //! | `script[].do` | what is done; its own fields stand beside it | |
 //! | `script[].until_ms` | when it ends, if it is something that lasts | never |
 //! | `until_ms` | when the run ends at the latest | 20000 |
+//! | `title`, `description`, `notes` | the author's [`Commentary`], which does not affect the run | none |
+//! | `names` | display names of nodes, which do not affect the run either | none |
 //!
 //! Times are milliseconds with up to three decimals. Anything else is rejected. Every later version
 //! of the parser must accept this version.
@@ -35,12 +37,16 @@ use crate::engine::registry;
 use serde_json::Value;
 
 mod action;
+mod commentary;
 mod knob;
+mod names;
 mod read;
 mod write;
 
 pub use action::{order_from_value, order_to_value};
+pub use commentary::{Commentary, Note};
 pub use knob::write_value;
+pub use names::MOST_NAME_CHARACTERS;
 
 /// The version of the document that is written.
 pub const VERSION: i64 = 1;

@@ -1,6 +1,6 @@
 //! Cluster membership: the roles of a system and the number of nodes in each.
 
-use crate::engine::model::knob::NodeFilter;
+use crate::engine::model::knob::{NodeFilter, interned};
 use crate::engine::model::protocol::NodeId;
 use crate::{t, text};
 use std::ops::Range;
@@ -103,11 +103,13 @@ pub struct Membership {
     counts: [u16; MOST_ROLES],
     servers: u16,
     total: u16,
+    /// The names that the scenario gives to nodes, one line for each node; an empty line is none.
+    names: &'static str,
 }
 
 impl PartialEq for Membership {
     fn eq(&self, other: &Self) -> bool {
-        self.counts == other.counts
+        self.counts == other.counts && self.names == other.names
     }
 }
 
@@ -118,6 +120,7 @@ impl Membership {
         counts: [0; MOST_ROLES],
         servers: 0,
         total: 0,
+        names: "",
     };
 
     /// The default number of nodes in each role.
@@ -139,10 +142,13 @@ impl Membership {
             counts,
             servers: total - clients,
             total,
+            names: "",
         }
     }
 
     /// Sets the node count of the role at `index`; an index out of range changes nothing.
+    ///
+    /// Nodes that remain keep their names.
     #[must_use]
     pub fn with(self, index: usize, count: u16) -> Self {
         let mut counts = self.counts;
@@ -151,7 +157,41 @@ impl Membership {
         {
             *slot = count;
         }
-        Self::of(self.roles, counts)
+        let resized = Self::of(self.roles, counts);
+        if self.names.is_empty() {
+            return resized;
+        }
+        let mut names = vec![""; resized.total.into()];
+        for (node, name) in self.given_names() {
+            if let Some(moved) = self.moved(node, &resized) {
+                names[moved.index()] = name;
+            }
+        }
+        resized.named(&names)
+    }
+
+    /// Replaces the names of the nodes, by node number; an empty name leaves a node unnamed.
+    ///
+    /// A name must not contain a line break.
+    #[must_use]
+    pub fn named(self, names: &[&str]) -> Self {
+        Self {
+            names: interned(names.join("\n").trim_end()),
+            ..self
+        }
+    }
+
+    /// The name that the scenario gives to a node, if any.
+    #[must_use]
+    pub fn given_name(&self, node: NodeId) -> Option<&'static str> {
+        let name = self.names.split('\n').nth(node.index());
+        name.filter(|name| !name.is_empty())
+    }
+
+    /// The named nodes with their names, in ascending order.
+    pub fn given_names(&self) -> impl Iterator<Item = (NodeId, &'static str)> + use<> {
+        let all = (0..).map(NodeId).zip(self.names.split('\n'));
+        all.filter(|(_, name)| !name.is_empty())
     }
 
     /// The roles.
@@ -263,15 +303,17 @@ impl Membership {
         }
     }
 
-    /// What a node is called in a sentence: `replica 2`.
+    /// What a node is called in a sentence: `replica 2`, or its given name.
     #[must_use]
     pub fn name(&self, node: NodeId) -> String {
-        format!("{} {node}", t(self.role(node).noun()))
+        let numbered = || format!("{} {node}", t(self.role(node).noun()));
+        self.given_name(node).map_or_else(numbered, String::from)
     }
 
-    /// A node's short name: `R2`.
+    /// A node's short name: `R2`, or its given name.
     #[must_use]
     pub fn short(&self, node: NodeId) -> String {
-        format!("{}{node}", self.role(node).prefix())
+        let numbered = || format!("{}{node}", self.role(node).prefix());
+        self.given_name(node).map_or_else(numbered, String::from)
     }
 }

@@ -37,7 +37,7 @@ pub(super) fn read_value(
         KnobType::SEQUENCES => sequences(field)?,
         KnobType::Numbers { min, max } => Value::Numbers(numbers(field, min, max)?),
         KnobType::Votes => Value::Number(field.whole(1, all)?),
-        KnobType::TEXT => Value::text(free_text(&field)?),
+        KnobType::TEXT => Value::text(free_text(&field, MOST_CHARACTERS)?),
         KnobType::Choice(names) => Value::Name(field.name(text!("choice"), names.iter().copied())?),
         KnobType::Answer => {
             let names = spec.choices.iter().map(|choice| choice.name);
@@ -55,17 +55,17 @@ pub(super) fn read_value(
 }
 
 /// A text that is not blank, not too long, and has no control characters but white space.
-fn free_text<'a>(field: &Field<'a>) -> Result<&'a str, Problem> {
+pub(super) fn free_text<'a>(field: &Field<'a>, most: usize) -> Result<&'a str, Problem> {
     let text = field.text()?;
     let length = text.chars().count();
     if text.trim().is_empty() {
         return Err(field.refuse(t!("is empty: type a text, or leave it out")));
     }
-    if length > MOST_CHARACTERS {
+    if length > most {
         return Err(field.refuse(t!(
             "has {length} characters, and the limit is {most}",
             length,
-            most = MOST_CHARACTERS
+            most
         )));
     }
     if text.contains(|sign: char| sign.is_control() && !matches!(sign, '\n' | '\r' | '\t')) {

@@ -2,7 +2,7 @@
 
 use super::action::{Setting, read_order};
 use super::knob::read_value;
-use super::{Scenario, VERSION, latency};
+use super::{Commentary, Scenario, VERSION, latency, names};
 use crate::engine::base::json::{Field, MAX_WHOLE, Object, closest, quoted};
 use crate::engine::base::problem::Problem;
 use crate::engine::base::time::Time;
@@ -15,9 +15,23 @@ use crate::engine::registry;
 use crate::{t, text};
 use serde_json::Value;
 
-const FIELDS: [&str; 12] = [
-    "version", "protocol", "cast", "nodes", "clients", "seed", "quorum", "latency", "workload",
-    "settings", "script", "until_ms",
+const FIELDS: [&str; 16] = [
+    "version",
+    "protocol",
+    "cast",
+    "nodes",
+    "clients",
+    "seed",
+    "quorum",
+    "latency",
+    "workload",
+    "settings",
+    "script",
+    "until_ms",
+    "title",
+    "description",
+    "names",
+    "notes",
 ];
 /// The only setting at the top level instead of in `settings`, because version 1 put it there.
 pub(super) const AT_TOP: &str = "quorum";
@@ -39,7 +53,7 @@ pub(super) fn scenario(document: &Value) -> Result<Scenario, Problem> {
     let spec = from.or("protocol", registry::first(), |f| system(&f))?;
     let usual = Scenario::of(spec);
     let setting = Setting {
-        cast: cast(&from, spec)?,
+        cast: names::read(&from, cast(&from, spec)?)?,
         spec,
     };
     let nodes = setting.cast.total();
@@ -47,7 +61,7 @@ pub(super) fn scenario(document: &Value) -> Result<Scenario, Problem> {
         f.whole(0, MAX_WHOLE).map(i64::unsigned_abs)
     })?;
     let settings = settings(&from, &setting)?;
-    Ok(Scenario {
+    let mut scenario = Scenario {
         spec,
         cast: setting.cast,
         seed,
@@ -58,7 +72,9 @@ pub(super) fn scenario(document: &Value) -> Result<Scenario, Problem> {
         until: from.or("until_ms", usual.until, |f| Ok(Time::ZERO + f.span()?))?,
         #[cfg(feature = "flaws")]
         flaw: None,
-    })
+    };
+    scenario.set_commentary(&Commentary::read(&from)?);
+    Ok(scenario)
 }
 
 fn system(field: &Field<'_>) -> Result<&'static Spec, Problem> {

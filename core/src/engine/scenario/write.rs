@@ -2,7 +2,7 @@
 
 use super::knob::write_value;
 use super::read::{AT_TOP, short_form};
-use super::{Scenario, VERSION, latency, order_to_value};
+use super::{Scenario, VERSION, latency, names, order_to_value};
 use crate::engine::base::json::ms;
 use crate::engine::base::time::Time;
 use crate::engine::fault::FaultInjection;
@@ -64,6 +64,8 @@ pub(super) fn scenario(of: &Scenario, brief: bool) -> Value {
     );
     to.put("script", script, Vec::<Value>::new());
     to.put("until_ms", until(of.until), until(usual.until));
+    names::write(&of.cast, &mut to.fields);
+    of.commentary().write(&mut to.fields);
     to.done()
 }
 
