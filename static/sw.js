@@ -5,9 +5,10 @@
 // takes over when no page of the old release is open, and clears the old files away.
 // What is neither on the list nor in such a folder is none of its business: it passes by.
 
-// The build writes these two.
+// The build writes these three.
 const VERSION = 'none';
 const FILES = [];
+const LAZY = [];
 
 const OURS = `quorumscope ${registration.scope} `;
 const CACHE = OURS + VERSION;
@@ -16,10 +17,13 @@ const LASTING = /^[0-9a-f]{16}\//;
 const PATIENCE = 4000;
 
 const home = registration.scope;
+const KEEP_ALL = `${home}keep-all`;
 const kept = new Set(FILES.map((name) => new URL(name, home).href));
 
 addEventListener('install', (event) => event.waitUntil(keep()));
 addEventListener('activate', (event) => event.waitUntil(clear()));
+
+addEventListener('message', (event) => event.waitUntil(answer(event.data, event.source)));
 
 addEventListener('fetch', (event) => {
   const { method, mode, url } = event.request;
@@ -34,6 +38,32 @@ async function keep() {
   // What the page has just loaded under a lasting name is not loaded again.
   const request = (name) => new Request(new URL(name, home), { cache: LASTING.test(name) ? 'default' : 'no-cache' });
   await cache.addAll(FILES.map(request));
+  if (await caches.match(KEEP_ALL)) await keepAll(cache, () => {});
+}
+
+async function answer(request, client) {
+  const cache = await caches.open(CACHE);
+  const report = async (state) => {
+    const have = new Set((await cache.keys()).map(({ url }) => url));
+    const bytes = (files) => files.reduce((sum, [, size]) => sum + size, 0);
+    client.postMessage({ state, total: bytes(LAZY), missing: bytes(LAZY.filter(([name]) => !have.has(home + name))) });
+  };
+  if (request !== 'keep-all') return report('idle');
+  try {
+    await keepAll(cache, () => report('saving'));
+    await clients.claim().catch(() => {});
+    await report('idle');
+  } catch {
+    await report('failed');
+  }
+}
+
+async function keepAll(cache, progress) {
+  for (const [name] of LAZY) {
+    await progress();
+    if (!(await cache.match(home + name))) await cache.add(home + name);
+  }
+  await cache.put(KEEP_ALL, new Response());
 }
 
 async function clear() {

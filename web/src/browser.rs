@@ -7,6 +7,7 @@ pub mod files;
 pub mod icons;
 pub mod image;
 pub mod language;
+pub mod offline;
 pub(crate) mod parts;
 pub mod theme;
 pub mod window;

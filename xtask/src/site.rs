@@ -17,9 +17,10 @@ const DIGITS: usize = 16;
 const PARTS: &str = "quorumscopeParts = \"./\"";
 /// Where it says which files each of them consists of.
 const NEEDS: &str = "quorumscopeNeeds = {}";
-/// What the service worker says in its source of the version and of the list of files.
+/// What the service worker says in its source of the version and of its two lists of files.
 const VERSION: &str = "const VERSION = 'none';";
 const FILES: &str = "const FILES = [];";
+const LAZY: &str = "const LAZY = [];";
 
 /// A file by its path from the top of the site.
 pub(crate) type File = (String, Vec<u8>);
@@ -64,12 +65,12 @@ pub(crate) fn write(parts: &Path, needs: &Needs) -> Result<()> {
     let worker = files.iter().position(|(name, _)| name == "sw.js");
     let (_, worker) = files.swap_remove(worker.context("index.html copies no sw.js")?);
     let usual = weight::usual(needs);
-    let first = |(name, _): &&File| {
+    let first = |(name, _): &File| {
         let wanted = [".wasm", ".words"].iter().any(|end| name.ends_with(end));
         !wanted || usual.iter().any(|file| name.ends_with(file.as_str()))
     };
-    let first: Vec<File> = files.iter().filter(first).cloned().collect();
-    let worker = informed(&String::from_utf8(worker)?, &first)?;
+    let (first, lazy): (Vec<File>, Vec<File>) = files.iter().cloned().partition(first);
+    let worker = informed(&String::from_utf8(worker)?, &first, &lazy)?;
     files.push(("sw.js".into(), worker.into()));
     let dist = project::dist();
     let _ = fs::remove_dir_all(&dist);
@@ -141,13 +142,18 @@ fn page(source: &str, folder: &str, needs: &Needs) -> Result<String> {
     Ok(html.replace(PARTS, &PARTS.replace("./", &format!("./{folder}/"))))
 }
 
-/// The service worker that knows these files.
-fn informed(source: &str, files: &[File]) -> Result<String> {
-    let fits = source.contains(VERSION) && source.contains(FILES);
+/// The service worker that caches `files` at once, and `lazy` on first use or on request.
+fn informed(source: &str, files: &[File], lazy: &[File]) -> Result<String> {
+    let fits = [VERSION, FILES, LAZY]
+        .iter()
+        .all(|line| source.contains(line));
     ensure!(fits, "the service worker has no place for its files");
     let names: Vec<&String> = files.iter().map(|(name, _)| name).collect();
     let version = VERSION.replace("none", &digest(files));
+    let sizes = lazy.iter().map(|(name, bytes)| (name, bytes.len()));
+    let sizes = serde_json::to_string(&sizes.collect::<Vec<_>>())?;
     let source = source.replace(VERSION, &version);
+    let source = source.replace(LAZY, &LAZY.replace("[]", &sizes));
     Ok(source.replace(FILES, &format!("const FILES = {names:?};")))
 }
 
@@ -198,10 +204,13 @@ mod tests {
     fn the_worker_knows_the_files_and_its_version_follows_what_is_in_them() {
         let (_, worker) = read(&project::root().join("static/sw.js")).unwrap();
         let worker = String::from_utf8(worker).unwrap();
-        let with = |bytes: &[u8]| informed(&worker, &[("a.js".into(), bytes.to_vec())]).unwrap();
+        let lazy = [("b.wasm".into(), vec![0; 3])];
+        let with =
+            |bytes: &[u8]| informed(&worker, &[("a.js".into(), bytes.to_vec())], &lazy).unwrap();
+        assert!(with(b"1").contains("const LAZY = [[\"b.wasm\",3]];"));
         assert!(with(b"1").contains("const FILES = [\"a.js\"];"));
         assert_eq!(with(b"1"), with(b"1"));
         assert_ne!(with(b"1"), with(b"2"));
-        assert!(informed("", &[]).is_err());
+        assert!(informed("", &[], &[]).is_err());
     }
 }

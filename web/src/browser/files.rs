@@ -118,7 +118,7 @@ async fn attempt(name: &str, given: &[JsValue]) -> Result<JsValue, JsValue> {
     JsFuture::from(Promise::resolve(&result)).await
 }
 
-fn method(object: &JsValue, name: &str, given: &[JsValue]) -> Result<JsValue, JsValue> {
+pub(super) fn method(object: &JsValue, name: &str, given: &[JsValue]) -> Result<JsValue, JsValue> {
     let function: Function = Reflect::get(object, &name.into())?.dyn_into()?;
     function.apply(object, &given.iter().collect())
 }
@@ -131,6 +131,9 @@ fn words(error: &JsValue) -> String {
             t!("there is not enough memory: choose a shorter time range").into()
         }
         Some(error) if error.name() != "TypeError" => String::from(error.message()),
+        _ if super::window::is_offline() => {
+            t!("you are offline, and the file module is not saved on this device").into()
+        }
         _ => t!("the file module could not be loaded").into(),
     })
 }

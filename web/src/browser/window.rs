@@ -139,7 +139,22 @@ pub fn kept_around() -> Option<String> {
 
 /// A part of the page did not come; what is there goes on.
 pub fn tell_missing(words: &str) {
-    call(&[words.into()]);
+    call(&[with_cause(words).into()]);
+}
+
+/// Whether the browser knows that it has no network.
+#[must_use]
+pub fn is_offline() -> bool {
+    web_sys::window().is_some_and(|window| !window.navigator().on_line())
+}
+
+/// A message about a part that did not load, preceded by the cause if the browser is offline.
+#[must_use]
+pub fn with_cause(message: &str) -> String {
+    match is_offline() {
+        true => format!("{} {message}", t!("You are offline.")),
+        false => message.into(),
+    }
 }
 
 /// Calls the function of `index.html` that says what stops the page, or a part of it.

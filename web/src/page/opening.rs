@@ -110,8 +110,13 @@ impl Opening {
         match load_and_read(&address).await {
             Some((options, asked)) => Self::of(options, asked),
             None => {
-                let missing = Problem::new("", t!("a part of the page could not be loaded"));
-                let default = Self::of(Options::default(), Err(missing));
+                let missing = match window::is_offline() {
+                    true => {
+                        t!("you are offline, and a part that it needs is not saved on this device")
+                    }
+                    false => t!("a part of the page could not be loaded"),
+                };
+                let default = Self::of(Options::default(), Err(Problem::new("", missing)));
                 Self {
                     unread: true,
                     ..default

@@ -6,6 +6,8 @@ mod save;
 
 mod names;
 
+mod offline;
+
 use crate::action::Look;
 use crate::browser::files;
 use crate::components::PageContext;
@@ -98,6 +100,7 @@ pub fn Files(context: &PageContext) -> Html {
         <dialog ref={dialog.clone()} class="files" aria-labelledby="files-title" onclose={closed(context, open)}>
             <h2 id="files-title" tabindex="-1">{ t!("Files") }</h2>
             { incoming(context) }
+            if open { <offline::Offline /> }
             <h3>{ t!("Time range to save") }</h3>
             { which(context, &other) }
             { span(saved, (from, to), whole, &chosen) }

@@ -4,7 +4,7 @@ use super::later::{self, Later};
 use super::{App, analysis, charts, course, editing, host, links, panels};
 use crate::action::{Action, Change, Look, Outside};
 use crate::browser::language;
-use crate::browser::parts;
+use crate::browser::{parts, window};
 use crate::study::Learn;
 use crate::ui::Notice;
 use quorumscope_core::systems::{self, Absent};
@@ -98,16 +98,16 @@ impl App {
 
 fn not_fetched(absent: Absent) -> Notice {
     let (Absent::System(system) | Absent::Whole(system)) = absent;
-    missing(t!(
+    missing(&t!(
         "The system {system} could not be loaded. The run below is unchanged.",
         system
     ))
 }
 
-fn missing(text: impl Into<String>) -> Notice {
+fn missing(text: &str) -> Notice {
     Notice {
         bad: true,
-        text: text.into(),
+        text: window::with_cause(text),
         offer_default: false,
     }
 }

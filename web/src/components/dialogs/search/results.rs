@@ -182,7 +182,9 @@ fn run(act: &Callback<Action>, name: &'static str) {
         let Some(preset) = presets::find(name) else {
             let notice = Notice {
                 bad: true,
-                text: t!("The example could not be loaded. The run below is unchanged.").into(),
+                text: window::with_cause(t!(
+                    "The example could not be loaded. The run below is unchanged."
+                )),
                 offer_default: false,
             };
             return act.emit(Look::Tell(Some(notice)).into());

@@ -2,6 +2,7 @@
 
 use super::here;
 use crate::action::Outside;
+use crate::browser::window::with_cause;
 use crate::components::PageContext;
 use crate::ui::Deck;
 use quorumscope_core::t;
@@ -13,7 +14,7 @@ pub(crate) fn side(context: &PageContext, alone: bool) -> Html {
         return html! {
             <aside class="side" aria-label={t!("Side panel")} aria-busy={(!alone).to_string()}>
                 <div class="pane" role="status" hidden={!alone}>
-                    <p class="lead">{ t!("The rest of the page could not be loaded. The run keeps playing.") }</p>
+                    <p class="lead">{ with_cause(t!("The rest of the page could not be loaded. The run keeps playing.")) }</p>
                     <button type="button" class="button" onclick={context.on(Outside::Fetch)}>{ t!("Try again") }</button>
                 </div>
             </aside>

@@ -1,0 +1,87 @@
+// The button that saves the whole site, and what the page says offline without it.
+
+import assert from 'node:assert/strict';
+import { readFile, readdir } from 'node:fs/promises';
+import { afterEach, test } from 'node:test';
+import { theSite } from './chromium.mjs';
+import { accessible, becomes, hasStarted, openPage } from './harness.mjs';
+
+const DIST = new URL('../../dist/', import.meta.url);
+const FOLDER = (await readdir(DIST)).find((name) => /^[0-9a-f]{16}$/.test(name));
+const PARTS = await readdir(new URL(`${FOLDER}/`, DIST));
+
+afterEach(async () => (await theSite()).pages.clear());
+
+const saveButton = (page) => page.getByRole('button', { name: 'Save for offline use' });
+
+async function openFiles() {
+  const page = await openPage({ serviceWorkers: 'allow', path: '?autoplay=0' });
+  await page.getByRole('button', { name: 'Files: save, open' }).click();
+  await saveButton(page).waitFor();
+  return page;
+}
+
+async function save(page) {
+  await saveButton(page).click();
+  await page.getByText('The whole site is saved').waitFor();
+}
+
+async function visit(page, path) {
+  const { origin, below } = await theSite();
+  await page.goto(origin + below + path);
+}
+
+/** The parts of the program that the cache of one release lacks. */
+const uncached = (page, version) => page.evaluate(async ([parts, end]) => {
+  const name = (await caches.keys()).find((key) => key.endsWith(end));
+  const requests = name ? await (await caches.open(name)).keys() : [];
+  return parts.filter((part) => !requests.some(({ url }) => url.endsWith(`/${part}`))).join();
+}, [PARTS, version]);
+
+test('one button saves every part, and what was never opened then works offline', async () => {
+  const page = await openFiles();
+  assert.notEqual(await uncached(page, ''), '');
+  await save(page);
+  assert.equal(await uncached(page, ''), '');
+  await accessible(page);
+  await page.context().setOffline(true);
+  // This page was loaded before the service worker existed.
+  await page.keyboard.press('Escape');
+  await page.getByRole('button', { name: 'The course' }).click();
+  await page.waitForURL(/course/);
+  await visit(page, '?protocol=raft&lang=de');
+  await hasStarted(page);
+  await becomes(() => page.locator('.head .system').innerText(), 'Raft-Konsens');
+});
+
+test('a part that is not saved says that the browser is offline, and saving can be retried', async () => {
+  const page = await openFiles();
+  await page.context().setOffline(true);
+  await saveButton(page).click();
+  await page.getByText('You are offline. The site could not be saved in full.').waitFor();
+  await visit(page, '?protocol=raft');
+  await page.getByText('This link cannot be opened: you are offline').waitFor();
+  await page.getByRole('button', { name: 'The course' }).click();
+  await page.getByText('You are offline. The course could not be loaded.').waitFor();
+  await page.context().setOffline(false);
+  await page.getByRole('button', { name: 'Files: save, open' }).click();
+  await save(page);
+  page.problems.length = 0;
+});
+
+test('a new release is saved in full if the last one was', async () => {
+  const page = await openFiles();
+  await save(page);
+  const { below, pages } = await theSite();
+  const worker = await readFile(new URL('sw.js', DIST), 'utf8');
+  pages.set(`${below}sw.js`, worker.replace(/VERSION = '\w+'/, "VERSION = 'newer'"));
+  await page.evaluate(async () => void await (await navigator.serviceWorker.ready).update());
+  await becomes(() => uncached(page, 'newer'), '');
+});
+
+test('without a service worker there is no button', async () => {
+  const page = await openPage({ path: '?autoplay=0' });
+  await page.getByRole('button', { name: 'Files: save, open' }).click();
+  await page.getByRole('heading', { name: 'Time range to save' }).waitFor();
+  assert.equal(await saveButton(page).count(), 0);
+});

@@ -1,0 +1,88 @@
+//! The offline cache: asks the service worker, `static/sw.js`, what it holds, or to cache the rest.
+
+use super::files::method;
+use gloo_events::EventListener;
+use js_sys::{Promise, Reflect};
+use wasm_bindgen::{JsCast, JsValue};
+use wasm_bindgen_futures::{JsFuture, spawn_local};
+
+/// What the service worker is doing.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Activity {
+    /// Nothing.
+    Idle,
+    /// It downloads the missing files.
+    Saving,
+    /// A download has failed; the files before it stay cached.
+    Failed,
+}
+
+/// The service worker's report on the lazily loaded files of the site.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub struct CacheStatus {
+    /// What it is doing.
+    pub activity: Activity,
+    /// The size of those files, in bytes.
+    pub total: f64,
+    /// The size of those that are not cached.
+    pub missing: f64,
+}
+
+/// Requests a report, and passes on every report until the listener is dropped.
+///
+/// No report comes where the page has no service worker, as in the single file.
+pub fn watch(report: impl Fn(CacheStatus) + 'static) -> Option<EventListener> {
+    let workers: web_sys::EventTarget = field(&navigator()?, "serviceWorker")?.unchecked_into();
+    send("status");
+    Some(EventListener::new(&workers, "message", move |event| {
+        if let Some(status) = field(event, "data").and_then(|data| status(&data)) {
+            report(status);
+        }
+    }))
+}
+
+/// Caches the whole site, and asks the browser not to evict it.
+pub fn save_all() {
+    if let Some(storage) = navigator().and_then(|navigator| field(&navigator, "storage")) {
+        drop(method(&storage, "persist", &[]));
+    }
+    send("keep-all");
+}
+
+fn send(request: &'static str) {
+    spawn_local(async move {
+        if let Some(worker) = newest_worker().await {
+            drop(method(&worker, "postMessage", &[request.into()]));
+        }
+    });
+}
+
+/// After a release the page is newer than the active worker, whose files the site no longer has.
+async fn newest_worker() -> Option<JsValue> {
+    let ready = field(&field(&navigator()?, "serviceWorker")?, "ready")?;
+    let registration = JsFuture::from(Promise::resolve(&ready)).await.ok()?;
+    let states = ["installing", "waiting", "active"];
+    states.iter().find_map(|state| field(&registration, state))
+}
+
+fn status(data: &JsValue) -> Option<CacheStatus> {
+    Some(CacheStatus {
+        activity: match field(data, "state")?.as_string()?.as_str() {
+            "saving" => Activity::Saving,
+            "failed" => Activity::Failed,
+            _ => Activity::Idle,
+        },
+        total: field(data, "total")?.as_f64()?,
+        missing: field(data, "missing")?.as_f64()?,
+    })
+}
+
+fn navigator() -> Option<JsValue> {
+    field(&js_sys::global(), "navigator")
+}
+
+/// A property that is set; a sandboxed frame throws on access to `serviceWorker`.
+fn field(object: &JsValue, name: &str) -> Option<JsValue> {
+    let value = Reflect::get(object, &name.into()).ok()?;
+    (!value.is_null_or_undefined()).then_some(value)
+}

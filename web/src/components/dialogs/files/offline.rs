@@ -1,0 +1,50 @@
+//! The button that saves the whole site for offline use.
+
+use crate::browser::offline::{self, Activity};
+use crate::browser::window::with_cause;
+use quorumscope_core::engine::text::language::decimal;
+use quorumscope_core::t;
+use yew::prelude::*;
+
+/// The button with the state of the cache; nothing where the page has no offline cache.
+#[component]
+pub(super) fn Offline() -> Html {
+    let status = use_state(|| None);
+    let report = status.setter();
+    use_effect_with((), move |()| {
+        let listener = offline::watch(move |status| report.set(Some(status)));
+        move || drop(listener)
+    });
+    let Some(status) = status.filter(|status| status.total > 0.0) else {
+        return Html::default();
+    };
+    let saving = status.activity == Activity::Saving;
+    let done = status.missing == 0.0;
+    let size = decimal((status.missing / 1e6).max(0.1), 1);
+    let message = match status.activity {
+        _ if done => t!("The whole site is saved in this browser and works offline.").into(),
+        Activity::Saving => t!("Saving the site…").into(),
+        Activity::Failed => with_cause(t!(
+            "The site could not be saved in full. Check the connection and the free storage, and try again."
+        )),
+        Activity::Idle => t!(
+            "Stores every system, the course and all languages in this browser ({size} MB).",
+            size
+        ),
+    };
+    let disabled = saving || done;
+    let onclick = Callback::from(move |_| {
+        if !disabled {
+            offline::save_all();
+        }
+    });
+    html! {
+        <div class="offline">
+            <button type="button" class="button" aria-disabled={disabled.to_string()} {onclick}>{ t!("Save for offline use") }</button>
+            <p class="hint" role="status">{ message }</p>
+            if saving {
+                <progress aria-label={t!("Saving the site…")} max={status.total.to_string()} value={(status.total - status.missing).to_string()} />
+            }
+        </div>
+    }
+}
