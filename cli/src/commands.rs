@@ -103,7 +103,9 @@ pub fn run(allocated: fn() -> usize) -> ExitCode {
         },
     };
     outcome.unwrap_or_else(|refusal| {
-        eprintln!("{}", refusal.replace('\n', " "));
+        let (reason, excerpt) =
+            refusal.split_at(refusal.find(input::EXCERPT).unwrap_or(refusal.len()));
+        eprintln!("{}{excerpt}", reason.replace('\n', " "));
         ExitCode::from(2)
     })
 }

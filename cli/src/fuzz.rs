@@ -1,8 +1,9 @@
-//! Hostile links by number: whatever stands in an address is read or refused, in words and at bounded cost.
+//! Hostile links and files by number: whatever stands in them is read or refused, in words and at bounded cost.
 //!
 //! With one version of the program a number names one input, so that a failure found over night is
 //! found again in the morning. What is promised for each input is in [`check`].
 
+mod file;
 pub mod heavy;
 mod hostile;
 mod json;
@@ -13,6 +14,7 @@ use quorumscope_core::engine::base::time::Time;
 use quorumscope_core::engine::scenario::Scenario;
 use quorumscope_core::engine::world::open;
 use quorumscope_core::export::link::{self, LinkExtras};
+use quorumscope_core::export::source;
 use rand::SeedableRng;
 use std::cell::Cell;
 use std::sync::atomic::{AtomicU64, Ordering};
@@ -112,9 +114,11 @@ pub fn fuzz(seeds: &Seeds, from: u64, count: u64, threads: u64) -> Result<Tally,
 
 /// What holds for any text whatever; a panic is a failure, too.
 fn check(text: &str, tally: &mut Tally) -> Result<(), String> {
+    let from_file = as_file(text, tally)?;
     match link::open(text) {
         Err(problem) => {
-            tally.refused += 1;
+            tally.accepted += u64::from(from_file);
+            tally.refused += u64::from(!from_file);
             refusal(&problem, tally)?;
         }
         Ok((scenario, extras)) => {
@@ -137,6 +141,25 @@ fn check(text: &str, tally: &mut Tally) -> Result<(), String> {
     match notices.is_empty() {
         true => Ok(()),
         false => accepted(&scenario, &LinkExtras::default()),
+    }
+}
+
+/// Reads the text as a scenario file, and returns whether it is one.
+fn as_file(text: &str, tally: &mut Tally) -> Result<bool, String> {
+    let read = source::decode(text.as_bytes()).map_err(Into::into);
+    match read.and_then(|text| source::scenario(&text)) {
+        Ok(scenario) => match Scenario::from_value(&scenario.canonical()) {
+            Ok(again) if again == scenario => Ok(true),
+            _ => Err("the file's canonical document is not the same scenario".into()),
+        },
+        Err(error) => {
+            let lines = text.split(['\n', '\r']).count();
+            // A parser may report the end of the text on the line after the last.
+            if error.position.is_some_and(|at| at.line > lines + 1) {
+                return Err(format!("an error beyond the last line: {error}"));
+            }
+            refusal(&error.into(), tally).map(|()| false)
+        }
     }
 }
 

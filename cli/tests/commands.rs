@@ -64,9 +64,9 @@ fn a_refusal_is_one_line_with_the_fields_path_and_ends_with_2() {
         (
             &["run", "-"][..],
             r#"{ "script": [{ "do": "crash", "node": 9 }] }"#,
-            "script[0].node: ",
+            "<stdin>:1:31: script[0].node: ",
         ),
-        (&["run", "-"], "{", "not valid JSON"),
+        (&["run", "-"], "{", "<stdin>:1:1: not valid JSON"),
         (&["run", "?n=0"], "", "n: must be a whole number"),
         (&["run", "1.AAAA"], "", "link: is damaged"),
         (&["run", "no-such-file.json"], "", "no-such-file.json: "),
@@ -82,8 +82,12 @@ fn a_refusal_is_one_line_with_the_fields_path_and_ends_with_2() {
             "{}",
             "the argument '[SCENARIO]' cannot be used with '--preset",
         ),
-        (&["run", "-"], r#"{ "nodse": 4 }"#, "nodse: "),
-        (&["run", "-"], r#"{ "version": 2 }"#, "version: is 2"),
+        (&["run", "-"], r#"{ "nodse": 4 }"#, "<stdin>:1:3: nodse: "),
+        (
+            &["run", "-"],
+            r#"{ "version": 2 }"#,
+            "<stdin>:1:3: version: is 2",
+        ),
         (
             &["run", "--preset", "nonsense"],
             "",
@@ -129,8 +133,8 @@ fn files_of_other_programs_are_refused_by_what_they_seem_to_be() {
     for (file, input, seems) in table {
         let refusal = refused(&["run", file], input);
         let wanted = format!(
-            "it seems to be {seems}; what can be opened is a scenario or a report (JSON), a \
-             recorded trace (JSON lines), or a link\n"
+            "it seems to be {seems}; what can be opened is a scenario (YAML or JSON), a report \
+             (JSON), a recorded trace (JSON lines), or a link\n"
         );
         assert_eq!(refusal, wanted);
     }
@@ -141,7 +145,8 @@ fn refused(args: &[&str], input: &str) -> String {
     let output = quorumscope(args, input);
     let refusal = text(&output.stderr);
     assert_eq!(output.status.code(), Some(2), "{refusal}");
-    assert_eq!(refusal.lines().count(), 1, "{refusal}");
+    let reasons = refusal.lines().filter(|line| !line.starts_with("  | "));
+    assert_eq!(reasons.count(), 1, "{refusal}");
     assert!(output.stdout.is_empty());
     refusal
 }
@@ -364,7 +369,7 @@ fn a_run_draws_with_the_seed_that_is_asked_for_or_with_one_that_nobody_foresees(
     };
     assert_eq!(seed("77"), 77);
     assert_ne!(seed("random"), seed("random"));
-    for bad in ["dice", "-1", "9007199254740992"] {
+    for bad in ["1.5", "-1", "9007199254740992"] {
         let refused = quorumscope(&["run", "--preset", "normal-case", "--seed", bad], "");
         assert_eq!(refused.status.code(), Some(2), "{bad}");
     }

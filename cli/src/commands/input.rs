@@ -4,11 +4,15 @@ use clap::builder::{PossibleValuesParser, TypedValueParser};
 use quorumscope_core::analysis::preset::Preset;
 use quorumscope_core::engine::scenario::Scenario;
 use quorumscope_core::export::link::{self, is_link};
-use quorumscope_core::export::recorded;
+use quorumscope_core::export::recorded::MOST_BYTES;
+use quorumscope_core::export::source::{self, SourceError};
 use quorumscope_core::systems::presets;
-use std::fs;
+use std::fs::File;
 use std::io::{self, Read};
 use std::path::Path;
+
+/// What begins each line of the source excerpt below an error.
+pub(super) const EXCERPT: &str = "\n  | ";
 
 #[derive(clap::Args)]
 #[group(required = true, multiple = false)]
@@ -37,25 +41,59 @@ impl Input {
 }
 
 fn scenario(input: &str) -> Result<Scenario, String> {
-    let text = match input {
-        "-" => {
-            let mut bytes = Vec::new();
-            let read = io::stdin().read_to_end(&mut bytes);
-            read.map_err(|error| format!("standard input: {error}"))?;
-            as_text(&bytes)
+    let (name, text) = match input {
+        "-" => ("<stdin>", text_of("standard input", io::stdin())?),
+        link if is_link(link) && !Path::new(link).exists() => (link, link.to_owned()),
+        file => {
+            let opened = File::open(file).map_err(|error| format!("{file}: {error}"))?;
+            (file, text_of(file, opened)?)
         }
-        link if is_link(link) && !Path::new(link).exists() => link.to_owned(),
-        file => as_text(&fs::read(file).map_err(|error| format!("{file}: {error}"))?),
     };
-    let scenario = match is_link(&text) {
-        true => link::open(&text).map(|(scenario, _)| scenario),
-        false => recorded::scenario(&text),
-    };
-    scenario.map_err(|problem| problem.to_string())
+    match is_link(&text) {
+        true => link::open(&text)
+            .map(|(scenario, _)| scenario)
+            .map_err(|problem| problem.to_string()),
+        false => source::scenario(&text).map_err(|error| diagnostic(name, &text, &error)),
+    }
 }
 
-/// Any bytes: what is no text is refused by what it seems to be.
-fn as_text(bytes: &[u8]) -> String {
-    let text = String::from_utf8_lossy(bytes);
-    text.trim_start_matches('\u{feff}').to_owned()
+/// Reads and decodes a file. Only a trace can exceed the limit, and only its first line is used.
+fn text_of(name: &str, file: impl Read) -> Result<String, String> {
+    let mut bytes = Vec::new();
+    let read = file.take(MOST_BYTES as u64).read_to_end(&mut bytes);
+    if read.map_err(|error| format!("{name}: {error}"))? == MOST_BYTES {
+        let last_line = bytes.iter().rposition(|byte| *byte == b'\n');
+        bytes.truncate(last_line.unwrap_or(MOST_BYTES));
+    }
+    source::decode(&bytes).map_err(|problem| problem.to_string())
+}
+
+/// An error as compilers print it: `FILE:LINE:COLUMN: reason`, then the line with a caret.
+fn diagnostic(name: &str, text: &str, error: &SourceError) -> String {
+    /// A longer line is cut to this many characters on either side of the column.
+    const CONTEXT: usize = 60;
+    let reason = printable(&error.problem.to_string());
+    let Some(at) = error.position else {
+        return reason;
+    };
+    let heading = format!("{name}:{}:{}: {reason}", at.line, at.column);
+    let Some(line) = at.line_in(text) else {
+        return heading;
+    };
+    let skipped = at.column.saturating_sub(1 + CONTEXT);
+    let mut rest = line.chars().skip(skipped);
+    let shown: String = rest.by_ref().take(2 * CONTEXT).collect();
+    let before = if skipped > 0 { "…" } else { "" };
+    let after = if rest.next().is_some() { "…" } else { "" };
+    let width = at.column - skipped + before.chars().count();
+    let shown = printable(&shown);
+    format!(
+        "{heading}{EXCERPT}{before}{shown}{after}{EXCERPT}{:>width$}",
+        "^"
+    )
+}
+
+/// Replaces control characters, which a terminal would interpret, with spaces.
+fn printable(text: &str) -> String {
+    text.replace(char::is_control, " ")
 }

@@ -15,7 +15,7 @@ use std::process::ExitCode;
 pub(crate) struct Args {
     #[command(flatten)]
     input: Input,
-    /// Override the scenario's random seed: a number, or "random" (the report gives the seed used)
+    /// Override the scenario's random seed: a number, any text, or "random" (the report gives the seed used)
     #[arg(long, value_name = "SEED", value_parser = seed)]
     seed: Option<u64>,
     /// Print the events as JSON Lines instead of the report
@@ -64,10 +64,9 @@ fn seed(text: &str) -> Result<u64, String> {
             Ok(drawn) => Ok(drawn & MOST_SEED),
             Err(error) => Err(error.to_string()),
         },
-        _ => match text.parse() {
-            Ok(seed) if seed <= MOST_SEED => Ok(seed),
-            _ => Err(format!("must be random or a number from 0 to {MOST_SEED}")),
-        },
+        _ => {
+            quorumscope_core::engine::scenario::parse_seed(text).map_err(|why| why.message.clone())
+        }
     }
 }
 

@@ -1,6 +1,6 @@
 //! Texts that nobody means well with: links cut short, bits turned, bombs, absurd numbers, noise.
 
-use super::json;
+use super::{file, json};
 use crate::soak::{Plan, scenario};
 use crate::{SeededRng, pick};
 use base64::Engine as _;
@@ -83,6 +83,10 @@ fn packed(text: &str) -> String {
 
 /// One hostile text, as somebody might paste it.
 pub(super) fn text(seeds: &Seeds, rng: &mut SeededRng) -> String {
+    if rng.random_ratio(1, 5) {
+        let at = rng.random_range(0..seeds.documents.len());
+        return file::text(&seeds.documents[at], rng);
+    }
     let code = || seeds.codes.iter();
     let one = |rng: &mut SeededRng| code().nth(rng.random_range(0..seeds.codes.len()));
     let base = one(rng).cloned().unwrap_or_default();

@@ -41,12 +41,15 @@ mod commentary;
 mod knob;
 mod names;
 mod read;
+mod seed;
 mod write;
 
 pub use action::{order_from_value, order_to_value};
 pub use commentary::{Commentary, Note};
 pub use knob::write_value;
 pub use names::MOST_NAME_CHARACTERS;
+pub(crate) use read::FIELDS;
+pub use seed::{MOST_SEED_CHARACTERS, parse_seed, seed_of_text};
 
 /// The version of the document that is written.
 pub const VERSION: i64 = 1;
@@ -113,11 +116,6 @@ impl Scenario {
     /// Rejects an invalid scenario, and names the field.
     pub fn from_value(document: &Value) -> Result<Self, Problem> {
         read::scenario(document)
-    }
-
-    /// Whether at least half of a document's fields are scenario fields or misspellings of them.
-    pub(crate) fn resembles(document: &Value) -> bool {
-        read::resembles(document)
     }
 
     /// The document with its defaults filled in, as reports print it.

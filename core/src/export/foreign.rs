@@ -4,7 +4,8 @@ use crate::engine::base::problem::Problem;
 use crate::{t, text};
 
 /// The inputs that the page can open, for error messages.
-pub const RUNS: &str = "a scenario or a report (JSON), a recorded trace (JSON lines), or a link";
+pub const RUNS: &str =
+    "a scenario (YAML or JSON), a report (JSON), a recorded trace (JSON lines), or a link";
 /// The description of JSON that contains no scenario.
 pub(crate) const JSON: &str = "JSON without a scenario";
 
@@ -31,11 +32,11 @@ const BEGINNINGS: [(&str, &str); 20] = [
     ("% ", "a LaTeX file"),
     ("(?<", "a ShiViz log"),
     ("#!", "a script"),
-    ("---\n", "YAML"),
+    ("---\n", "YAML without a scenario"),
 ];
 
 /// Only this many characters are examined.
-const LOOKED_AT: usize = 4_000;
+pub(super) const LOOKED_AT: usize = 4_000;
 
 /// The error for unsupported input: what it seems to be, and what can be opened instead.
 #[must_use]
@@ -78,10 +79,9 @@ fn kind(text: &str) -> &'static str {
     let lines = text.lines().filter(|line| !line.trim().is_empty());
     let lines: Vec<&str> = lines.take(3).collect();
     let all = |like: fn(&str) -> bool| lines.len() > 1 && lines.iter().all(|line| like(line));
-    let unprinted = |c: char| c.is_control() && !c.is_whitespace() && c != '\u{1b}';
     match () {
         () if text.is_empty() => text!("empty"),
-        () if text.contains(unprinted) => "a binary file",
+        () if is_binary(&text) => "a binary file",
         () if all(is_event) => "the events of a run without its scenario",
         () if all(is_object) => "JSON lines of another program",
         () if may_be_document(&text) => JSON,
@@ -96,6 +96,11 @@ fn kind(text: &str) -> &'static str {
         () if text.starts_with('[') => "settings of another program",
         () => "a text",
     }
+}
+
+/// Whether a text has control characters that no text file has.
+pub(super) fn is_binary(text: &str) -> bool {
+    text.contains(|c: char| c.is_control() && !c.is_whitespace() && c != '\u{1b}')
 }
 
 fn is_object(line: &str) -> bool {
@@ -187,8 +192,8 @@ mod tests {
     #[test]
     fn a_refusal_says_what_can_be_opened() {
         let says = refusal("<svg/>").to_string();
-        let wanted = "it seems to be an SVG image; what can be opened is a scenario or a report \
-                      (JSON), a recorded trace (JSON lines), or a link";
+        let wanted = "it seems to be an SVG image; what can be opened is a scenario (YAML or JSON), \
+                      a report (JSON), a recorded trace (JSON lines), or a link";
         assert_eq!(says, wanted);
     }
 }

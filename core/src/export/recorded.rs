@@ -9,9 +9,8 @@ use crate::engine::base::time::Time;
 use crate::engine::scenario::Scenario;
 use crate::engine::trace::EventId;
 use crate::engine::world::{World, open};
-use crate::export::foreign;
 use crate::export::report::{report, trace_hash};
-use crate::export::trace_json;
+use crate::export::{source, trace_json};
 use crate::t;
 use serde_json::Value;
 
@@ -42,7 +41,7 @@ pub struct ReplayComparison {
     pub event: Option<EventId>,
 }
 
-/// Reads a scenario, a report or a trace.
+/// Reads a scenario, in any form that [`source::scenario`] accepts, a report or a trace.
 ///
 /// A trace without a scenario is compared with a run of `present`.
 ///
@@ -55,6 +54,7 @@ pub fn read(text: &str, present: &Scenario) -> Result<Recorded, Problem> {
             t!("is longer than 64 MB: record a shorter time range"),
         ));
     }
+    let text: &str = &source::with_line_feeds(text);
     match head(text) {
         Some(head) if head.get("event").is_some_and(Value::is_u64) => trace(None, text, present),
         Some(head) if head.get("trace_hash").is_some() && head.get("messages").is_none() => {
@@ -65,8 +65,7 @@ pub fn read(text: &str, present: &Scenario) -> Result<Recorded, Problem> {
                 t!("is longer than 1 MB and not a recorded trace; scenarios are shorter than that");
             Err(Problem::new("", message))
         }
-        _ if foreign::may_be_document(text) => document(&json::parse(text)?),
-        _ => Err(foreign::refusal(text)),
+        _ => document(text),
     }
 }
 
@@ -75,11 +74,7 @@ pub fn read(text: &str, present: &Scenario) -> Result<Recorded, Problem> {
 /// # Errors
 /// Describes what is invalid, and where.
 pub fn scenario(text: &str) -> Result<Scenario, Problem> {
-    match head(text).filter(|head| head.get("scenario").is_some()) {
-        Some(head) => scenario_of(&head),
-        None if foreign::may_be_document(text) => scenario_of(&json::parse(text)?),
-        None => Err(foreign::refusal(text)),
-    }
+    Ok(source::scenario(text)?)
 }
 
 /// The first line that is not empty, if it is JSON.
@@ -88,22 +83,13 @@ fn head(text: &str) -> Option<Value> {
     json::parse(first).ok()
 }
 
-fn document(document: &Value) -> Result<Recorded, Problem> {
-    let scenario = scenario_of(document)?;
-    let verdict = match (document.get("scenario"), document.get("trace_hash")) {
-        (Some(_), Some(_)) => Some(against_report(document, &scenario)?),
-        _ => None,
+fn document(text: &str) -> Result<Recorded, Problem> {
+    let (scenario, report) = source::document(text)?;
+    let verdict = match report.filter(|report| report.get("trace_hash").is_some()) {
+        Some(report) => Some(against_report(&report, &scenario)?),
+        None => None,
     };
     Ok(Recorded { scenario, verdict })
-}
-
-/// The scenario of a scenario document or of a report.
-fn scenario_of(document: &Value) -> Result<Scenario, Problem> {
-    match document.get("scenario") {
-        Some(own) => inside(own),
-        None if Scenario::resembles(document) => Scenario::from_value(document),
-        None => Err(foreign::seems(foreign::JSON)),
-    }
 }
 
 /// The scenario that a recording holds.

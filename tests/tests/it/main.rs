@@ -33,6 +33,7 @@ mod reference;
 mod scenarios;
 mod search;
 mod service;
+mod source;
 mod stage;
 mod store;
 mod systems;

@@ -10,6 +10,7 @@ pub(crate) mod object;
 mod strict;
 
 pub(crate) use closest::closest;
+pub(crate) use strict::MAX_TEXT;
 pub use strict::parse;
 
 /// The largest integer that every JSON parser represents exactly: 2^53 - 1.
@@ -195,6 +196,17 @@ pub(crate) fn ms(span: Span) -> Value {
         return (span.0 / 1000).into();
     }
     span.ms().into()
+}
+
+/// Whether a text has the form of a number, however large: `-5`, `1.5` or `2e3`.
+pub(crate) fn is_numeral(text: &str) -> bool {
+    let digits = |part: &str| {
+        let part = part.trim_start_matches(['+', '-', '−']);
+        !part.is_empty() && part.bytes().all(|byte| byte.is_ascii_digit())
+    };
+    let (mantissa, exponent) = text.split_once(['e', 'E']).unwrap_or((text, "0"));
+    let (whole, fraction) = mantissa.split_once('.').unwrap_or((mantissa, ""));
+    digits(&[whole, fraction].concat()) && digits(exponent)
 }
 
 /// The error message for an unknown name, with the closest match or a list of the known names.

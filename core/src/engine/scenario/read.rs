@@ -2,8 +2,8 @@
 
 use super::action::{Setting, read_order};
 use super::knob::read_value;
-use super::{Commentary, Scenario, VERSION, latency, names};
-use crate::engine::base::json::{Field, MAX_WHOLE, Object, closest, quoted};
+use super::{Commentary, Scenario, VERSION, latency, names, seed};
+use crate::engine::base::json::{Field, MAX_WHOLE, Object, quoted};
 use crate::engine::base::problem::Problem;
 use crate::engine::base::time::Time;
 use crate::engine::fault::FaultInjection;
@@ -15,7 +15,8 @@ use crate::engine::registry;
 use crate::{t, text};
 use serde_json::Value;
 
-const FIELDS: [&str; 16] = [
+/// The top-level fields. `$schema` is for editors, and is ignored.
+pub(crate) const FIELDS: [&str; 17] = [
     "version",
     "protocol",
     "cast",
@@ -32,19 +33,12 @@ const FIELDS: [&str; 16] = [
     "description",
     "names",
     "notes",
+    "$schema",
 ];
-/// The only setting at the top level instead of in `settings`, because version 1 put it there.
+/// The only setting that is written at the top level, where version 1 put it. It is also read in
+/// `settings`.
 pub(super) const AT_TOP: &str = "quorum";
 const MOST_ORDERS: usize = 10_000;
-
-pub(super) fn resembles(document: &Value) -> bool {
-    document.as_object().is_some_and(|fields| {
-        let ours = fields
-            .keys()
-            .filter(|name| closest(name, &FIELDS).is_some());
-        2 * ours.count() >= fields.len()
-    })
-}
 
 pub(super) fn scenario(document: &Value) -> Result<Scenario, Problem> {
     let from = Field::new(document, "").object()?;
@@ -57,9 +51,7 @@ pub(super) fn scenario(document: &Value) -> Result<Scenario, Problem> {
         spec,
     };
     let nodes = setting.cast.total();
-    let seed = from.or("seed", usual.seed, |f| {
-        f.whole(0, MAX_WHOLE).map(i64::unsigned_abs)
-    })?;
+    let seed = from.or("seed", usual.seed, |f| seed::read(&f))?;
     let settings = settings(&from, &setting)?;
     let mut scenario = Scenario {
         spec,
@@ -154,23 +146,21 @@ fn workload(from: &Object<'_>, setting: &Setting) -> Result<Args, Problem> {
     Ok(args)
 }
 
-/// Reads an object's knobs and fills in defaults; the knob `apart` is read from elsewhere.
+/// Reads an object's knobs and fills in defaults; `at_top` is the value of [`AT_TOP`] outside it.
 fn knobs(
     given: Option<&Object<'_>>,
     knobs: &[Knob],
-    apart: Option<(&'static str, Option<&Field<'_>>)>,
+    at_top: Option<&Field<'_>>,
     setting: &Setting,
 ) -> Result<Args, Problem> {
-    let elsewhere = apart.map(|(name, _)| name);
     if let Some(given) = given {
-        let names = knobs.iter().map(|knob| knob.name);
-        let names: Vec<_> = names.filter(|name| Some(*name) != elsewhere).collect();
+        let names: Vec<_> = knobs.iter().map(|knob| knob.name).collect();
         given.only(&names)?;
     }
     let mut args = Args::default();
     for knob in knobs {
-        let field = match apart {
-            Some((name, field)) if name == knob.name => field.cloned(),
+        let field = match at_top {
+            Some(field) if knob.name == AT_TOP => Some(field.clone()),
             _ => given.and_then(|given| given.get(knob.name)),
         };
         match field.filter(|field| !field.is_null()) {
@@ -192,7 +182,9 @@ fn refuse(
     misfit: &ValidationError,
 ) -> Problem {
     let path = match given {
-        _ if misfit.knob == AT_TOP => from.path_to(AT_TOP),
+        _ if misfit.knob == AT_TOP && given.is_none_or(|given| given.get(AT_TOP).is_none()) => {
+            from.path_to(AT_TOP)
+        }
         _ if misfit.knob.starts_with("cast.") => from.path_to(misfit.knob),
         Some(given) => given.path_to(misfit.knob),
         None => from.path_to(name),
@@ -210,12 +202,15 @@ fn settings(from: &Object<'_>, setting: &Setting) -> Result<Args, Problem> {
         let system = quoted(spec.name);
         return Err(field.refuse(t!("does not apply to {system}", system)));
     }
-    let args = knobs(
-        given.as_ref(),
-        spec.knobs,
-        Some((AT_TOP, at_top.as_ref())),
-        setting,
-    )?;
+    let at_top = at_top.filter(|field| !field.is_null());
+    if let (Some(outer), Some(inner)) =
+        (&at_top, given.as_ref().and_then(|given| given.get(AT_TOP)))
+        && !inner.is_null()
+        && inner.value.as_f64() != outer.value.as_f64()
+    {
+        return Err(inner.refuse(t!("differs from quorum at the top level: remove one")));
+    }
+    let args = knobs(given.as_ref(), spec.knobs, at_top.as_ref(), setting)?;
     (spec.check)(&args, &setting.cast)
         .map_err(|misfit| refuse(from, "settings", given.as_ref(), &misfit))?;
     Ok(args)

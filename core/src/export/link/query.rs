@@ -20,7 +20,8 @@ type Edit<'a> = dyn Fn(&mut Value, &str) -> Result<(), String> + 'a;
 /// |---|---|
 /// | `preset` | the scenario to start from |
 /// | `protocol` | the system; if it is not the preset's, all is as usual there |
-/// | `n`, `clients`, `seed`, `quorum` | as in the document |
+/// | `n`, `clients`, `quorum` | as in the document |
+/// | `seed` | a number or any text, as in the document |
 /// | `latency` | `40`: constant; `20..60`: uniform |
 /// | `requests`, `gap`, `until` | as in the document, times in ms |
 /// | `timeout` | the first timeout among the system's settings, in ms |
@@ -40,7 +41,7 @@ const PARAMETERS: [(&str, &Edit<'static>); 15] = [
     ("n", &|to, text| set(to, "/nodes", number(text)?)),
     ("nodes", &|to, text| set(to, "/nodes", number(text)?)),
     ("clients", &|to, text| set(to, "/clients", number(text)?)),
-    ("seed", &|to, text| set(to, "/seed", number(text)?)),
+    ("seed", &|to, text| set(to, "/seed", text.into())),
     ("quorum", &|to, text| set(to, "/quorum", number(text)?)),
     ("latency", &|to, text| set(to, "/latency", latency(text)?)),
     ("requests", &|to, text| {

@@ -191,7 +191,7 @@ fn a_readable_link_says_what_its_words_say() {
 fn a_bad_value_gives_a_notice_and_the_default() {
     let query = [
         ("n", "0"),
-        ("seed", "many"),
+        ("seed", "-1"),
         ("latency", "9..3"),
         ("behaviour", "two-facd"),
         ("clients", "2"),
@@ -207,7 +207,7 @@ fn a_bad_value_gives_a_notice_and_the_default() {
         says,
         [
             "n: must be a whole number from 1 to 1024, not 0",
-            "seed: must be a number, not \"many\"",
+            "seed: must be a whole number from 0 to 9007199254740991, not \"-1\"",
             "latency: must be at least min_ms, which is 9 ms, not 3 ms",
             "behaviour: unknown behaviour \"two-facd\"; did you mean \"two-faced\"?",
         ]
