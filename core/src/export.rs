@@ -18,6 +18,7 @@ pub mod report;
 pub mod source;
 pub mod trace_json;
 mod writing;
+pub mod yaml;
 
 pub use formats::space_time::escape;
 pub use writing::{Piece, Writing};

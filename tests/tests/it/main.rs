@@ -40,3 +40,4 @@ mod systems;
 mod terminology;
 mod verdicts;
 mod vote;
+mod yaml;
