@@ -10,6 +10,8 @@ pub mod picture;
 
 mod reel;
 
+pub mod source;
+
 pub mod text;
 
 use qrcodegen::{QrCode, QrCodeEcc};

@@ -4,7 +4,7 @@ use js_sys::{Array, Function, Reflect, Uint8Array};
 use quorumscope_core::engine::base::time::Time;
 use quorumscope_core::engine::scenario::Scenario;
 use quorumscope_core::export::recorded::{MOST_BYTES, MOST_EVENTS};
-use quorumscope_core::export::{self, Piece, Stretch, find};
+use quorumscope_core::export::{self, Piece, Stretch, find, source};
 use wasm_bindgen::prelude::wasm_bindgen;
 use wasm_bindgen::{JsCast, JsValue};
 use wasm_bindgen_futures::JsFuture;
@@ -131,7 +131,7 @@ pub async fn gzip(file: Blob) -> Result<JsValue, JsValue> {
     JsFuture::from(packed.blob()?).await
 }
 
-/// The text of a file that somebody brings, which may be packed with gzip.
+/// The text of a file, in any usual encoding and optionally compressed with gzip.
 ///
 /// # Errors
 /// Refuses what is too long, and what the browser cannot read.
@@ -147,7 +147,9 @@ pub async fn text_of(file: Blob) -> Result<JsValue, JsValue> {
         [0x1f, 0x8b] => unpacked(&file, limit).await?.ok_or_else(long)?,
         _ => file,
     };
-    JsFuture::from(plain.text()).await
+    let bytes = Uint8Array::new(&JsFuture::from(plain.array_buffer()).await?).to_vec();
+    let text = source::decode(&bytes).map_err(|problem| problem.to_string())?;
+    Ok(text.into())
 }
 
 /// What a packed file holds; `None` as soon as that is more than `limit` bytes.

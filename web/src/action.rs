@@ -6,7 +6,8 @@ use crate::embed::Letter;
 use crate::run::playback::Pace;
 use crate::study::Learn;
 use crate::ui::{
-    Deck, Dialog, Level, Mark, Notice, Panel, Picture, Place, Target, Theme, Touch, Unit, Way,
+    Deck, Dialog, Level, Mark, Notice, Panel, Picture, Place, Rejected, Target, Theme, Touch, Unit,
+    Way,
 };
 use quorumscope_core::engine::base::time::Time;
 use quorumscope_core::engine::model::protocol::NodeId;
@@ -102,6 +103,8 @@ pub enum Change {
     Propose(Rc<Scenario>),
     /// The same, and it plays: somebody chose to watch it.
     Watch(Rc<Scenario>),
+    /// The editor's scenario. It plays from its start, unless only its annotations differ.
+    Revise(Rc<Scenario>),
     /// A field changes the scenario; time stays where it is, if the nodes are the same.
     Edit(Edit),
     /// Another system, by its name: its opening run plays, and nothing of this one is carried over.
@@ -193,6 +196,8 @@ pub enum Look {
     Project(bool),
     /// Tells something; `None` takes it away.
     Tell(Option<Notice>),
+    /// Keeps a scenario file that has an error, for the editor.
+    Reject(Rc<Rejected>),
     /// A newcomer wants no more phases explained.
     EndTour,
 }
@@ -287,7 +292,8 @@ mod tests {
         let mut all = vec![Change::Propose(Rc::new(Scenario::default()))];
         while let Some(next) = match &all[all.len() - 1] {
             Change::Propose(_) => Some(Change::Watch(Rc::new(Scenario::default()))),
-            Change::Watch(_) => Some(Change::Edit(Edit::alone(Clone::clone))),
+            Change::Watch(_) => Some(Change::Revise(Rc::new(Scenario::default()))),
+            Change::Revise(_) => Some(Change::Edit(Edit::alone(Clone::clone))),
             Change::Edit(_) => Some(Change::System("pbft".into())),
             Change::System(_) => Some(Change::Order(Value::Null)),
             Change::Order(_) => Some(Change::Part([vec![0], vec![1]])),

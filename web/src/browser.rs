@@ -9,5 +9,6 @@ pub mod image;
 pub mod language;
 pub mod offline;
 pub(crate) mod parts;
+pub mod source;
 pub mod theme;
 pub mod window;

@@ -3,7 +3,9 @@
 //! All of it makes a scenario of a scenario, or an entry of its script. From here only the core,
 //! `ui`, `text` and `run` may be used; who carries a change out is the page.
 
+pub mod annotations;
 pub mod applicable;
+pub mod draft;
 pub mod forms;
 pub mod number;
 pub mod setup;

@@ -145,6 +145,30 @@ pub enum Dialog {
     Systems,
     /// The search and the glossary.
     Search,
+    /// The scenario editor.
+    Editor(EditorStart),
+}
+
+/// What the scenario editor shows when it opens.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum EditorStart {
+    /// The tab that was open last.
+    Resume,
+    /// The form for title, description, notes and names.
+    Form,
+    /// The source text.
+    Source,
+    /// The file that was [`Rejected`] last, at its error.
+    Rejected,
+}
+
+/// A scenario file that could not be opened, and can be corrected in the editor.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Rejected {
+    /// The text of the notice that reports the error; only that notice offers the editor.
+    pub notice: String,
+    /// The text of the file.
+    pub source: String,
 }
 
 /// The languages that the page speaks: code, and what each is called in itself.

@@ -13,7 +13,7 @@ use crate::run::present::{Present, RunReader};
 use crate::scene::layout::Layout;
 use crate::study::Study;
 use crate::text::capital;
-use crate::ui::{Deck, Dialog, Level, Notice, Panel, Target, Theme, Tour, Unit};
+use crate::ui::{Deck, Dialog, Level, Notice, Panel, Rejected, Target, Theme, Tour, Unit};
 use crate::words::narration::caption::Broken;
 use crate::words::narration::{Line, Narrator};
 use quorumscope_core::analysis::adversary::SearchOutcome;
@@ -99,6 +99,8 @@ pub struct Ui {
     pub letters: bool,
     /// Which dialog is open.
     pub dialog: Option<Dialog>,
+    /// The last scenario file that had an error.
+    pub rejected: Option<Rc<Rejected>>,
     /// What the space-time diagram shows.
     pub window: crate::scene::spacetime::Window,
     /// Whether the tool that cuts the ring is taken up.
@@ -163,7 +165,8 @@ impl Ui {
     /// Whether a dialog opens here: links and files hold what an exercise keeps to itself.
     #[must_use]
     pub fn may_open(&self, dialog: Dialog) -> bool {
-        !self.secret || matches!(dialog, Dialog::Help | Dialog::Search)
+        let refused = self.locked && matches!(dialog, Dialog::Editor(_));
+        !refused && (!self.secret || matches!(dialog, Dialog::Help | Dialog::Search))
     }
 }
 

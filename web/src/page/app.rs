@@ -373,6 +373,7 @@ fn blank_ui(options: &Options, scenario: &Scenario, reduced_motion: bool) -> Ui 
         stage: (0.0, 0.0),
         letters: !options.quiet,
         dialog: None,
+        rejected: None,
         window: Window::opening(scenario, typical(&scenario.latency)),
         cutting: false,
         stroke: None,

@@ -324,12 +324,12 @@ fn incoming(context: &PageContext) -> Html {
         <section class="incoming" aria-label={t!("Open a run")} hidden={context.view.ui.locked}>
             <h3>{ t!("Open a scenario, a recorded run or a link") }</h3>
             <div class="menu">
-                <label class="button strong" for="file-in">{ t!("Choose a file…") }<input id="file-in" class="visually-hidden" type="file" accept=".json,.jsonl,.gz,.txt,application/json" {onchange} /></label>
+                <label class="button strong" for="file-in">{ t!("Choose a file…") }<input id="file-in" class="visually-hidden" type="file" accept=".json,.jsonc,.json5,.yaml,.yml,.md,.txt,.jsonl,.gz,application/json" {onchange} /></label>
                 <span class="hint">{ t!("or drop one anywhere on the page, or paste with Ctrl+V") }</span>
             </div>
             <details>
                 <summary>{ t!("Paste it here") }</summary>
-                <textarea ref={field} rows="3" aria-label={t!("A scenario as JSON, a recorded run or a link")} spellcheck="false" />
+                <textarea ref={field} rows="3" aria-label={t!("A scenario as YAML or JSON, a recorded run or a link")} spellcheck="false" />
                 <button type="button" class="button" {onclick}>{ t!("Open") }</button>
             </details>
         </section>

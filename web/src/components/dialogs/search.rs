@@ -1,6 +1,7 @@
 //! The search dialog: terms, systems, presets, chapters and settings. Without a query it lists the
 //! glossary. It also opens for `?term=` in the address, and for a click on a term in a text.
 
+mod commands;
 mod results;
 
 use crate::action::{Action, Look};
@@ -8,7 +9,7 @@ use crate::browser::parts;
 use crate::browser::window;
 use crate::components::PageContext;
 use crate::components::widgets::dialog::{closed, show};
-use crate::ui::Dialog;
+use crate::ui::{Dialog, EditorStart};
 use gloo_events::{EventListener, EventListenerOptions};
 use quorumscope_core::course::glossary;
 use quorumscope_core::course::search::MAX_QUERY;
@@ -65,7 +66,8 @@ pub fn Search(context: &PageContext) -> Html {
             </div>
             if open {
                 <results::Results query={(*query).clone()} {loaded} locked={context.view.ui.locked} {ask} act={context.act.clone()}
-                    system={context.view.scenario.spec.name} in_course={context.view.ui.study.is_some()} />
+                    system={context.view.scenario.spec.name} in_course={context.view.ui.study.is_some()}
+                    editable={context.view.ui.may_open(Dialog::Editor(EditorStart::Resume))} />
             }
         </dialog>
     }

@@ -7,10 +7,11 @@ mod code;
 use crate::action::Look;
 use crate::address::link_view;
 use crate::address::share::{self, Choice};
+use crate::browser::icons::icon;
 use crate::browser::window;
 use crate::components::PageContext;
 use crate::components::widgets::dialog::{closed, copying, mend_first, show};
-use crate::ui::Dialog;
+use crate::ui::{Dialog, EditorStart};
 use crate::view::View;
 use chosen::Chosen;
 use code::Drawn;
@@ -132,6 +133,7 @@ pub fn Share(context: &PageContext) -> Html {
     let tell = Callback::from(move |text| told.set(text));
     let onclick = mend_first(&dialog, tell, copying(form, &field, said));
     let hand = pass_on(title, description, link.to_owned(), said.clone());
+    let editor = Dialog::Editor(EditorStart::Form);
     let name = view.name_of_run().filter(|_| !none);
     html! {
         <dialog ref={dialog} class="share" aria-labelledby="share-title" onclose={closed(context, open)}>
@@ -152,7 +154,10 @@ pub fn Share(context: &PageContext) -> Html {
                 <p class="said" role="status">{ (**said).clone() }</p>
                 { code::qr(code, chosen) }
             </div>
-            <p class="end"><button type="button" class="button" onclick={context.on(Look::Show(None))}>{ t!("Close") }</button></p>
+            <p class="end">
+                <button type="button" class="button" hidden={!view.ui.may_open(editor)} onclick={context.on(Look::Show(Some(editor)))}>{ icon("edit") }{ t!("Add a title or notes") }</button>
+                <button type="button" class="button" onclick={context.on(Look::Show(None))}>{ t!("Close") }</button>
+            </p>
         </dialog>
     }
 }

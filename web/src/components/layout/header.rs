@@ -1,4 +1,4 @@
-//! The header: the current system, undo, search, the course, language, theme, files, help and share.
+//! The header: the current system, undo, search, the course, language, theme, files, help, edit and share.
 
 use crate::action::{Change, Look};
 use crate::browser::icons::icon;
@@ -6,7 +6,7 @@ use crate::browser::language::{choose, spoken};
 use crate::components::PageContext;
 use crate::components::widgets::icon_button;
 use crate::study::{Learn, Spot};
-use crate::ui::{Dialog, LANGUAGES, Theme};
+use crate::ui::{Dialog, EditorStart, LANGUAGES, Theme};
 use crate::view::View;
 use quorumscope_core::t;
 use web_sys::HtmlSelectElement;
@@ -67,6 +67,7 @@ fn tools(context: &PageContext) -> Html {
         Theme::Light => (Theme::Dark, "moon", t!("Dark theme")),
         Theme::Dark => (Theme::Light, "sun", t!("Light theme")),
     };
+    let editor = Dialog::Editor(EditorStart::Resume);
     let open = ui.unfolded.contains(&MENU);
     let close = context.on::<()>(Look::Unfold(MENU, false));
     let escape = close.clone();
@@ -85,6 +86,8 @@ fn tools(context: &PageContext) -> Html {
                     aria-pressed={ui.projector.to_string()} onclick={context.on(Look::Project(!ui.projector))}>{ icon("wall") }</button>
                 { icon_button("files", t!("Files: save, open"), false, context.on(Look::Show(Some(Dialog::Files)))) }
                 { icon_button("help", t!("Help and keys"), false, context.on(Look::Show(Some(Dialog::Help)))) }
+                <button type="button" class="button" data-does="edit" aria-label={t!("Edit scenario")} title={t!("Edit scenario")} aria-haspopup="dialog"
+                    hidden={!ui.may_open(editor)} onclick={context.on(Look::Show(Some(editor)))}>{ icon("edit") }<span class="wide">{ t!("Edit") }</span></button>
             </div>
         </div>
     }

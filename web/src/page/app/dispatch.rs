@@ -209,6 +209,7 @@ impl App {
             Look::Menu(place) => self.menu(place.map(|(x, y)| at(x, y))),
             Look::MenuHere(node) => self.menu_here(node),
             Look::Tell(notice) => self.notice = notice,
+            Look::Reject(file) => self.ui.rejected = Some(file),
             Look::EndTour => {}
         }
     }

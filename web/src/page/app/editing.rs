@@ -47,12 +47,8 @@ impl App {
         match change {
             Change::Edit(edit) => self.edit(&edit),
             Change::Propose(scenario) => self.propose(&scenario),
-            Change::Watch(scenario) => {
-                // A speed that was chosen for one system means nothing in another.
-                self.speed_by_hand &= scenario.spec == self.track.scenario.spec;
-                self.propose(&scenario);
-                self.playback.set_playing(!self.ui.reduced_motion);
-            }
+            Change::Watch(scenario) => self.watch(&scenario),
+            Change::Revise(scenario) => self.revise(&scenario),
             Change::System(name) => self.change_system(&name),
             Change::Order(entry) => self.order(&[entry]),
             Change::Drop(fault, place) => self.let_go(fault, place),
@@ -63,6 +59,33 @@ impl App {
             // The session alone does these, and does not wait for this part.
             Change::Undo | Change::Redo | Change::Flip => {}
         }
+    }
+
+    /// Opens another scenario and plays it.
+    fn watch(&mut self, scenario: &Scenario) {
+        // A speed that was chosen for one system means nothing in another.
+        self.speed_by_hand &= scenario.spec == self.track.scenario.spec;
+        self.propose(scenario);
+        self.playback.set_playing(!self.ui.reduced_motion);
+    }
+
+    /// Applies the editor's scenario as one change. If the run is the same, time stays where it is.
+    fn revise(&mut self, scenario: &Scenario) {
+        if *scenario == *self.track.scenario {
+            return;
+        }
+        if scenario.spec != self.track.scenario.spec {
+            self.leave_system();
+        }
+        if scenario.unannotated() != self.track.scenario.unannotated() {
+            return self.watch(scenario);
+        }
+        let now = self.track.session.now();
+        self.track.session.replace(scenario);
+        self.track.session.seek(now);
+        self.notice = None;
+        self.pursue();
+        self.opened();
     }
 
     /// Leaves the course, if it is open.

@@ -3,11 +3,11 @@
 use super::course;
 use super::later::Panels;
 use crate::components::PageContext;
-use crate::components::dialogs::{files, help, search, share, systems};
+use crate::components::dialogs::{editor, files, help, search, share, systems};
 use crate::components::layout::side_panel;
 use crate::components::panels::{charts, comparison, ledger, what_if};
 use crate::components::stage::{byzantine_prompt, caption, menu, ring, transport, welcome};
-use crate::ui::Dialog;
+use crate::ui::{Dialog, EditorStart};
 use yew::prelude::*;
 
 /// The implementation of [`Panels`].
@@ -34,6 +34,7 @@ impl Panels for PanelRenderer {
                 if may(Dialog::Share) { <share::Share ..context.clone() /> }
                 if may(Dialog::Files) { <files::Files ..context.clone() /> }
                 if may(Dialog::Systems) { <systems::Systems ..context.clone() /> }
+                if may(Dialog::Editor(EditorStart::Resume)) { { editor::editor(context) } }
             </>
         }
     }

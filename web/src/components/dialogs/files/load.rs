@@ -3,11 +3,12 @@
 use crate::action::{Action, Change, Look, Travel};
 use crate::browser::files;
 use crate::browser::parts;
+use crate::browser::source::{self, load_and_parse};
 use crate::components::PageContext;
 use crate::ui::Notice;
-use crate::ui::{Panel, Target};
+use crate::ui::{Panel, Rejected, Target};
 use gloo_events::{EventListener, EventListenerOptions};
-use quorumscope_core::engine::base::json::{self, clipped};
+use quorumscope_core::engine::base::json::clipped;
 use quorumscope_core::engine::base::problem::Problem;
 use quorumscope_core::engine::scenario::Scenario;
 use quorumscope_core::export::link::{self, LinkExtras};
@@ -20,6 +21,8 @@ use web_sys::{ClipboardEvent, DataTransfer, DragEvent, Element, File};
 
 /// Set on the page while something is dragged over it.
 const DROPPING: &str = "dropping";
+/// A file with more bytes than this is not offered for correction in the editor.
+const MOST_EDITED: usize = 1_000_000;
 
 /// Listens for what is dropped and pasted anywhere, for as long as what it returns is kept.
 pub(super) fn listen(latest: &Rc<RefCell<PageContext>>) -> impl FnOnce() + 'static + use<> {
@@ -138,16 +141,29 @@ pub(super) fn text(context: PageContext, name: String, text: String) {
     }
     spawn_local(async move {
         let present = context.view.scenario.to_value().to_string();
-        let read = files::call("read", &[text.into(), present.into()]).await;
+        let read = files::call("read", &[text.as_str().into(), present.into()]).await;
         let read = read.map(|read| files::texts(&read));
         let opened = match read {
             Ok(told) => open(&context, &name, &told).await,
             Err(why) => Err(why),
         };
         if let Err(why) = opened {
+            offer_editor(&context, refusal(&name, &why), text).await;
             refuse(&context, &name, &why);
         }
     });
+}
+
+/// Lets a notice offer the editor, if the text is a scenario with an error at a known position.
+async fn offer_editor(context: &PageContext, notice: String, source: String) {
+    if source.len() > MOST_EDITED {
+        return;
+    }
+    let checked = source::check(&source).await;
+    if checked.is_err_and(|problem| problem.position.is_some()) {
+        let rejected = Rc::new(Rejected { notice, source });
+        context.act.emit(Look::Reject(rejected).into());
+    }
 }
 
 /// What a link says.
@@ -168,15 +184,6 @@ fn follow(context: &PageContext, name: &str, text: &str, opened: Result<Opened, 
                 .emit(Action::Change(Change::Propose(scenario.into())));
         }
     }
-}
-
-/// Loads the system that a document names, then parses it, which reports a system that did not load.
-async fn load_and_parse(text: &str) -> Result<Scenario, Problem> {
-    let document = json::parse(text)?;
-    if let Some(absent) = link::missing_system(&document) {
-        parts::fetch(absent).await;
-    }
-    Scenario::from_value(&document)
 }
 
 /// Opens what was read, and says how its replay went.
@@ -205,15 +212,15 @@ async fn open(context: &PageContext, name: &str, told: &[String]) -> Result<(), 
 
 fn refuse(context: &PageContext, name: &str, why: &str) {
     context.act.emit(Action::Look(Look::Show(None)));
-    tell(
-        context,
-        true,
-        t!(
-            "{name} cannot be opened: {why}. The run below is unchanged.",
-            name,
-            why
-        ),
-    );
+    tell(context, true, refusal(name, why));
+}
+
+fn refusal(name: &str, why: &str) -> String {
+    t!(
+        "{name} cannot be opened: {why}. The run below is unchanged.",
+        name,
+        why
+    )
 }
 
 fn tell(context: &PageContext, bad: bool, text: String) {

@@ -1,5 +1,6 @@
 //! The results of a search, and what opening each of them does.
 
+use super::commands;
 use crate::action::{Action, Change, Look};
 use crate::browser::parts;
 use crate::browser::window;
@@ -34,6 +35,8 @@ pub(super) struct Props {
     pub(super) in_course: bool,
     /// Whether the run may not be changed; only definitions are listed then.
     pub(super) locked: bool,
+    /// Whether the scenario editor is available.
+    pub(super) editable: bool,
     pub(super) ask: Callback<String>,
     pub(super) act: Callback<Action>,
 }
@@ -46,8 +49,11 @@ pub(super) fn Results(props: &Props) -> Html {
     }
     let mut found = search::find(query);
     found.retain(|(entry, _)| !props.locked || matches!(entry, Entry::Term(_)));
-    let count = found.len();
+    let mut commands = commands::find(query, &props.act);
+    commands.retain(|_| props.editable);
+    let count = found.len() + commands.len();
     let (says, quiet) = match found.first() {
+        _ if !commands.is_empty() => (t!("{count:One result|# results}", count), true),
         None => (
             t!(
                 "No match for “{query}”. Quorumscope does not cover it under that name.",
@@ -71,10 +77,17 @@ pub(super) fn Results(props: &Props) -> Html {
         ),
         Some(_) => (t!("{count:One result|# results}", count), true),
     };
+    let exact = found.iter().take_while(|(_, how)| *how == Match::Exact);
+    let mut results = found
+        .iter()
+        .take(MOST)
+        .map(|(entry, _)| result(props, *entry));
+    let mut rows: Vec<Html> = results.by_ref().take(exact.count()).collect();
+    rows.extend(commands.into_iter().chain(results));
     html! {
         <div class="found" tabindex="-1">
             <p role="status" class={if quiet { "visually-hidden" } else { "lead" }}>{ says }</p>
-            <ul>{ for found.iter().take(MOST).map(|(entry, _)| result(props, *entry)) }</ul>
+            <ul>{ for rows }</ul>
         </div>
     }
 }

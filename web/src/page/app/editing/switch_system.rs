@@ -26,6 +26,16 @@ impl App {
         let Some(spec) = systems::find(name) else {
             return;
         };
+        self.leave_system();
+        let preset = preset.and_then(presets::find);
+        self.propose(&preset.map_or_else(|| Scenario::of(spec), Preset::scenario));
+        self.travel(&Travel::Restart);
+        self.playback.set_playing(!self.ui.reduced_motion);
+        self.meet();
+    }
+
+    /// Closes what belongs to the current system: the course, a comparison, a loop and the speed.
+    pub(crate) fn leave_system(&mut self) {
         self.leave_course();
         if matches!(
             self.ui.panel,
@@ -36,11 +46,6 @@ impl App {
         (self.ui.beside, self.beside) = (None, None);
         (self.ui.round, self.ui.cutting) = ((None, None), false);
         (self.speed_by_hand, self.playback.pace) = (false, Pace::Steady);
-        let preset = preset.and_then(presets::find);
-        self.propose(&preset.map_or_else(|| Scenario::of(spec), Preset::scenario));
-        self.travel(&Travel::Restart);
-        self.playback.set_playing(!self.ui.reduced_motion);
-        self.meet();
     }
 
     /// The run is now one of another system: what referred to the nodes and charts of the old one goes.

@@ -27,6 +27,9 @@ pub(crate) fn listen(
             let Some(event) = event.dyn_ref::<KeyboardEvent>() else {
                 return;
             };
+            if is_in_editor(event) {
+                return plays.set(false);
+            }
             if turns_page(event) {
                 return event.prevent_default();
             }
@@ -46,6 +49,12 @@ pub(crate) fn listen(
             }
         }),
     ]
+}
+
+/// Whether a key was pressed in the scenario editor, where the page has no shortcuts.
+fn is_in_editor(event: &KeyboardEvent) -> bool {
+    let target = event.target().and_then(|to| to.dyn_into::<Element>().ok());
+    target.is_some_and(|target| target.matches(".editor[open], .editor[open] *") == Ok(true))
 }
 
 /// Before a class, the keys of a presenter's remote go through a chapter: on to the next thing that

@@ -1,0 +1,158 @@
+//! The form for a scenario's title, description, notes and node names, checked by the scenario parser.
+
+use crate::edit::number::typed;
+use quorumscope_core::engine::model::protocol::NodeId;
+use quorumscope_core::engine::scenario::Scenario;
+use serde_json::{Value, json};
+
+/// A text field of the form, ordered as its sections are.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Field {
+    /// The title.
+    Title,
+    /// The description.
+    Description,
+    /// The time of the note in this row.
+    Time(usize),
+    /// The text of the note in this row.
+    Text(usize),
+    /// The name of the node with this number.
+    Name(usize),
+}
+
+/// What the parser rejects.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct FieldError {
+    /// The field; `None` if no single field is the cause.
+    pub field: Option<Field>,
+    /// What is wrong.
+    pub message: String,
+}
+
+/// A note as it is typed. One without text is left out of the scenario.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct NoteRow {
+    /// Its time in milliseconds.
+    pub time: String,
+    /// Its text.
+    pub text: String,
+    /// Whether playback pauses there.
+    pub pause: bool,
+}
+
+/// The contents of the form.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Form {
+    /// The scenario without annotations.
+    pub base: Scenario,
+    /// The title.
+    pub title: String,
+    /// The description.
+    pub description: String,
+    /// The notes, in the order of their rows.
+    pub notes: Vec<NoteRow>,
+    /// A name for each node; empty if it has none.
+    pub names: Vec<String>,
+}
+
+impl Form {
+    /// The form with a scenario's annotations filled in.
+    #[must_use]
+    pub fn of(scenario: &Scenario) -> Self {
+        let commentary = scenario.commentary();
+        let notes = commentary.notes.iter().map(|note| NoteRow {
+            time: note.at.ms().to_string(),
+            text: note.text.into(),
+            pause: note.pause,
+        });
+        let names = (0..scenario.total_nodes()).map(|node| scenario.cast.given_name(NodeId(node)));
+        Self {
+            base: scenario.unannotated(),
+            title: commentary.title.into(),
+            description: commentary.description.into(),
+            notes: notes.collect(),
+            names: names.map(|name| name.unwrap_or_default().into()).collect(),
+        }
+    }
+
+    /// Replaces the text of a field.
+    pub fn set(&mut self, field: Field, text: String) {
+        let place = match field {
+            Field::Title => Some(&mut self.title),
+            Field::Description => Some(&mut self.description),
+            Field::Time(row) => self.notes.get_mut(row).map(|note| &mut note.time),
+            Field::Text(row) => self.notes.get_mut(row).map(|note| &mut note.text),
+            Field::Name(node) => self.names.get_mut(node),
+        };
+        if let Some(place) = place {
+            *place = text;
+        }
+    }
+
+    /// The annotated scenario.
+    ///
+    /// # Errors
+    /// Lists every field that is invalid.
+    pub fn scenario(&self) -> Result<Scenario, Vec<FieldError>> {
+        let mut errors = Vec::new();
+        let (mut document, rows) = self.document(&mut errors);
+        // The parser stops at its first error, so each invalid value is replaced to find the next.
+        loop {
+            let problem = match Scenario::from_value(&document) {
+                Ok(scenario) if errors.is_empty() => return Ok(scenario),
+                Ok(_) => return Err(errors),
+                Err(problem) => problem,
+            };
+            let field = neutralize(&mut document, &problem.path, &rows);
+            if field.is_none() || errors.iter().any(|error| error.field == field) {
+                let (field, message) = (None, problem.to_string());
+                errors.push(FieldError { field, message });
+                return Err(errors);
+            }
+            let message = problem.message.clone();
+            errors.push(FieldError { field, message });
+        }
+    }
+
+    /// The scenario document, and the row of each of its notes.
+    fn document(&self, errors: &mut Vec<FieldError>) -> (Value, Vec<usize>) {
+        let (mut notes, mut rows) = (Vec::new(), Vec::new());
+        for (row, note) in self.notes.iter().enumerate() {
+            if note.text.trim().is_empty() {
+                continue;
+            }
+            let at = typed(&note.time).unwrap_or_else(|message| {
+                let field = Some(Field::Time(row));
+                errors.push(FieldError { field, message });
+                0.0
+            });
+            notes.push(json!({ "at_ms": at, "text": note.text, "pause": note.pause }));
+            rows.push(row);
+        }
+        let mut document = self.base.canonical();
+        document["title"] = self.title.as_str().into();
+        document["description"] = self.description.as_str().into();
+        document["notes"] = notes.into();
+        document["names"] = self.names.iter().map(|name| name.trim()).collect();
+        (document, rows)
+    }
+}
+
+/// Puts a valid value at the parser's `path`, and returns the form's field for it.
+fn neutralize(document: &mut Value, path: &str, rows: &[usize]) -> Option<Field> {
+    let parts: Vec<&str> = path
+        .split(['[', ']', '.'])
+        .filter(|part| !part.is_empty())
+        .collect();
+    let row = |index: &str| rows.get(index.parse::<usize>().ok()?).copied();
+    let (field, valid) = match parts[..] {
+        ["title"] => (Field::Title, json!("")),
+        ["description"] => (Field::Description, json!("")),
+        ["notes", index, "at_ms"] => (Field::Time(row(index)?), json!(0)),
+        ["notes", index, "text"] => (Field::Text(row(index)?), json!("-")),
+        ["names", node] => (Field::Name(node.parse().ok()?), Value::Null),
+        _ => return None,
+    };
+    *document.pointer_mut(&format!("/{}", parts.join("/")))? = valid;
+    Some(field)
+}

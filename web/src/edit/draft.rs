@@ -1,0 +1,108 @@
+//! The scenario editor's draft: a form and a source text that describe the same scenario.
+//!
+//! Only one of the two is edited at a time. The other follows once the edited one is valid, so
+//! neither ever overwrites what was typed into the other.
+
+use crate::edit::annotations::{FieldError, Form};
+use quorumscope_core::engine::scenario::Scenario;
+
+/// An error in the source text.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct SourceProblem {
+    /// What is wrong.
+    pub message: String,
+    /// Its line and column, both from 1; columns count characters.
+    pub position: Option<(usize, usize)>,
+}
+
+/// How the source text relates to the form.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum SourceState {
+    /// The form is newer, so the source must be written.
+    Outdated,
+    /// The source is newer, and must be checked.
+    Unchecked,
+    /// The source is newer, and has an error.
+    Invalid,
+    /// Both describe the same scenario.
+    Current,
+}
+
+/// What has been entered in the editor.
+#[derive(Clone, Debug)]
+pub struct EditorDraft {
+    /// The form.
+    pub form: Form,
+    /// The scenario that the form describes, or its errors.
+    pub scenario: Result<Scenario, Vec<FieldError>>,
+    /// The source text.
+    pub source: String,
+    /// Whether the source is newer or older than the form.
+    pub state: SourceState,
+    /// The error of the last check. It stays until the next, so that it does not flicker.
+    pub problem: Option<SourceProblem>,
+    /// Whether anything was entered that has not been applied.
+    pub modified: bool,
+}
+
+impl EditorDraft {
+    /// An unmodified draft of a scenario.
+    #[must_use]
+    pub fn of(scenario: &Scenario) -> Self {
+        Self {
+            form: Form::of(scenario),
+            scenario: Ok(scenario.clone()),
+            source: String::new(),
+            state: SourceState::Outdated,
+            problem: None,
+            modified: false,
+        }
+    }
+
+    /// Changes the form.
+    pub fn edit_form(&mut self, change: impl FnOnce(&mut Form)) {
+        change(&mut self.form);
+        self.scenario = self.form.scenario();
+        (self.state, self.modified) = (SourceState::Outdated, true);
+    }
+
+    /// Replaces the source text, with the line ends that a text area has.
+    pub fn edit_source(&mut self, text: &str) {
+        self.source = text.replace("\r\n", "\n").replace('\r', "\n");
+        (self.state, self.modified) = (SourceState::Unchecked, true);
+    }
+
+    /// Takes the source that was written from the form.
+    pub fn written(&mut self, text: String) {
+        (self.source, self.state) = (text, SourceState::Current);
+    }
+
+    /// Takes the result of checking the source.
+    pub fn checked(&mut self, result: Result<Scenario, SourceProblem>) {
+        (self.state, self.problem) = match result {
+            Ok(scenario) => {
+                self.form = Form::of(&scenario);
+                self.scenario = Ok(scenario);
+                (SourceState::Current, None)
+            }
+            Err(problem) => (SourceState::Invalid, Some(problem)),
+        };
+    }
+
+    /// The errors in the form.
+    #[must_use]
+    pub fn errors(&self) -> &[FieldError] {
+        self.scenario.as_ref().err().map_or(&[], Vec::as_slice)
+    }
+}
+
+/// The offset of a line and column in a text, in the UTF-16 units that a text area counts.
+#[must_use]
+pub fn caret(text: &str, (line, column): (usize, usize)) -> usize {
+    let mut lines = text.split_inclusive('\n');
+    let above = lines.by_ref().take(line.saturating_sub(1));
+    let above: usize = above.flat_map(str::chars).map(char::len_utf16).sum();
+    let own = lines.next().unwrap_or_default().trim_end_matches('\n');
+    let before = own.chars().take(column.saturating_sub(1));
+    above + before.map(char::len_utf16).sum::<usize>()
+}
