@@ -4,7 +4,7 @@ use crate::analysis::chart::{Chart, Head, Key, Lanes, Look, Piece, Plot, Shape, 
 use crate::engine::base::time::Time;
 use crate::engine::model::protocol::NodeId;
 use crate::engine::text::language::decimal;
-use crate::engine::text::template::list;
+use crate::engine::text::template::{Fields, list, say};
 use crate::engine::trace::annotation::Annotation;
 use crate::engine::world::World;
 use crate::{t, text};
@@ -95,7 +95,12 @@ fn says(world: &dyn World) -> String {
         many if many > NAMED => t!("{many} machines are down.", many),
         many => {
             let names: Vec<String> = down.iter().map(|node| cast.name(*node)).collect();
-            t!("{Names} {many:is|are} down.", names = list(&names), many)
+            let fields = Fields::new(cast).text("names", list(&names));
+            say(
+                "{Names} {many:is|are} down.",
+                &fields.number("many", many as u64),
+            )
+            .text
         }
     }
 }

@@ -310,6 +310,12 @@ impl Membership {
         self.given_name(node).map_or_else(numbered, String::from)
     }
 
+    /// What a node is called where its role is clear: `2`, or its given name.
+    pub(crate) fn bare_name(&self, node: NodeId) -> String {
+        self.given_name(node)
+            .map_or_else(|| node.to_string(), String::from)
+    }
+
     /// A node's short name: `R2`, or its given name.
     #[must_use]
     pub fn short(&self, node: NodeId) -> String {

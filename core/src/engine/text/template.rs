@@ -10,7 +10,8 @@
 //! - `[ to {peer}]` is omitted if a field in it has no value, and `{?both}` in it requires
 //!   a value but prints nothing.
 //!
-//! Both the template and interpolated names are translated. The interpolated values are returned
+//! Both the template and interpolated terms are translated. A value is never read as a template,
+//! and the name that a scenario gives to a node is neither translated nor capitalized. The interpolated values are returned
 //! with the text, so that tests can check the narration against the trace.
 
 use crate::engine::model::membership::Membership;
@@ -20,6 +21,25 @@ use std::fmt::Display;
 
 /// A node list with more items or ranges than this is truncated, with a count of the rest.
 const MOST_PIECES: usize = 6;
+
+/// The fields that hold the name of a node, a message or a run, or part of a list: their texts may
+/// come from a scenario's author, and are not translated.
+const VERBATIM: &[&str] = &[
+    "node",
+    "client",
+    "primary",
+    "sender",
+    "commander",
+    "king",
+    "from",
+    "to",
+    "by",
+    "message_name",
+    "received_as",
+    "run",
+    "some",
+    "last",
+];
 
 /// A value in a sentence.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -203,10 +223,16 @@ impl Said {
                 self.text.push_str(&chosen.replace('#', &count.to_string()));
             }
             None => {
-                let text = value.text(fields.cast);
+                let text = match value {
+                    Arg::Text(name) if VERBATIM.contains(known) => name.clone(),
+                    _ => value.text(fields.cast),
+                };
                 let starts = name.starts_with(|letter: char| letter.is_ascii_uppercase());
-                self.text
-                    .push_str(&if starts { capital(&text) } else { text });
+                self.text.push_str(&if starts {
+                    sentence_case(&text, fields.cast)
+                } else {
+                    text
+                });
                 self.told.push((known, value.clone()));
             }
         }
@@ -234,6 +260,7 @@ impl Arg {
                 sides.collect::<Vec<_>>().join(" | ")
             }
             Self::Number(number) => number.to_string(),
+            Self::Text(text) if cast.given_names().any(|(_, name)| name == text) => text.clone(),
             Self::Text(text) => t(text).into(),
         }
     }
@@ -253,6 +280,17 @@ pub fn capital(text: &str) -> String {
     first.into_iter().chain(letters).collect()
 }
 
+/// Capitalizes a text, unless it begins with a name that the scenario gives to a node.
+fn sentence_case(text: &str, cast: &Membership) -> String {
+    let mut rests = cast
+        .given_names()
+        .filter_map(|(_, name)| text.strip_prefix(name));
+    match rests.any(|rest| !rest.starts_with(|next: char| next.is_ascii_alphanumeric())) {
+        true => text.into(),
+        false => capital(text),
+    }
+}
+
 /// Joins items into a list: `a, b and c`.
 #[must_use]
 pub fn list(things: &[String]) -> String {
@@ -263,17 +301,25 @@ pub fn list(things: &[String]) -> String {
     }
 }
 
-/// Names a list of nodes: `replica 1`, `replicas 0 and 1 and client 4`.
+/// Names a list of nodes: `replica 1`, `replicas 0 and 1 and client 4`, `Alice and Bob`.
 #[must_use]
 pub fn names(nodes: &[NodeId], cast: &Membership) -> String {
-    let alike = |one: &NodeId, other: &NodeId| cast.role_index(*one) == cast.role_index(*other);
-    let groups = nodes.chunk_by(alike);
-    let named: Vec<String> = groups
-        .map(|group| match group {
+    let numbered = |node: &NodeId| cast.given_name(*node).is_none();
+    let alike = |one: &NodeId, other: &NodeId| {
+        cast.role_index(*one) == cast.role_index(*other) && numbered(one) && numbered(other)
+    };
+    let (mut named, mut left) = (Vec::new(), nodes.len());
+    for group in nodes.chunk_by(alike) {
+        if named.len() == MOST_PIECES - 1 && left > group.len() && !nodes.iter().all(numbered) {
+            named.push(crate::t!("{left} others", left));
+            break;
+        }
+        named.push(match group {
             [one] => cast.name(*one),
             some => format!("{} {}", t(cast.role(some[0]).nouns()), numbers(some)),
-        })
-        .collect();
+        });
+        left -= group.len();
+    }
     list(&named)
 }
 

@@ -6,6 +6,7 @@ use super::algorithms::signed::Orders;
 use super::order::Order;
 use super::path::Path;
 use super::{General, Mind};
+use crate::engine::model::membership::Membership;
 use crate::engine::model::protocol::{Cell, NodeDetails, NodeId, NodeSummary, Signed, counted};
 use crate::{t, text};
 
@@ -42,7 +43,10 @@ impl General {
     pub(super) fn painted(&self) -> NodeDetails {
         let obeys = |(commander, order, votes): &(NodeId, Order, u32)| Cell {
             slot: Path::of(*commander).number(),
-            name: Some(t!("order of general {commander}", commander)),
+            name: Some(t!(
+                "order of {commander}",
+                commander = self.context.cast.name(*commander)
+            )),
             stage: Some(order.obeyed()),
             value: Some(order.to_string()),
             digest: Some(u64::from(*votes)),
@@ -52,7 +56,10 @@ impl General {
             Mind::Oral(_) if self.commands() => Vec::new(),
             Mind::Oral(tree) => told(tree),
             Mind::Signed(orders) => seen(orders),
-            Mind::King(subject) => subject.phases.iter().zip(0..).map(phase).collect(),
+            Mind::King(subject) => {
+                let phases = subject.phases.iter().zip(0..);
+                phases.map(|one| phase(one, &self.context.cast)).collect()
+            }
         };
         let order = self.context.settings.order_of(self.context.id());
         NodeDetails {
@@ -119,13 +126,13 @@ fn seen(orders: &Orders) -> Vec<Cell> {
 }
 
 /// What a phase came to.
-fn phase((phase, number): (&kings::Phase, u64)) -> Cell {
+fn phase((phase, number): (&kings::Phase, u64), cast: &Membership) -> Cell {
     Cell {
         slot: number + 1,
         name: Some(t!(
             "phase {phase}, king {king}",
             phase = number + 1,
-            king = number
+            king = cast.bare_name(NodeId(number as u16))
         )),
         stage: Some(phase.value.begun()),
         value: Some(phase.value.to_string()),

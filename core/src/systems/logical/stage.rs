@@ -62,7 +62,11 @@ fn card(run: &Run<'_>, node: NodeId) -> Card {
     let (stamper, mut card) = (run.node(node), run.card(node));
     let last = (stamper.stamps.last()).map_or_else(Text::default, |last| event(run, node, last));
     let entry = |(other, count): (NodeId, &u32)| {
-        let what = t!("{count:# event|# events} of node {other}", count, other);
+        let what = t!(
+            "{count:# event|# events} of {node}",
+            count,
+            node = run.cast().name(other)
+        );
         let hue = if other == node { Hue::BLUE } else { Hue::SKY };
         Cell {
             key: Some(other.0.into()),

@@ -248,7 +248,8 @@ impl Client {
     pub(super) fn portrait(&self) -> NodeDetails {
         let waiting = self.current.iter().chain(&self.queue);
         let heard = self.answers.iter().map(|answer| {
-            let who: Vec<String> = answer.all.iter().map(|id| id.to_string()).collect();
+            let name = |id| self.context.cast.bare_name(id);
+            let who: Vec<String> = answer.all.iter().map(name).collect();
             t!(
                 "{result} from {replicas}",
                 result = format!("{:016x}", answer.result),

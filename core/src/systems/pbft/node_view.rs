@@ -71,7 +71,7 @@ pub(super) fn portrait(replica: &Replica) -> NodeDetails {
         .map(|change| {
             t!(
                 "{replica} → view {view}",
-                replica = change.by(),
+                replica = replica.context.cast.bare_name(change.by()),
                 view = change.body().view
             )
         })

@@ -182,7 +182,11 @@ fn tally_row(voter: &Voter, proposes: bool) -> Row {
             value,
         };
         for sender in senders.iter() {
-            let what = t!("{text} from process {sender}", text, sender);
+            let what = t!(
+                "{text} from {sender}",
+                text,
+                sender = voter.context.cast.name(sender)
+            );
             let cell = Cell {
                 key: Some(sender.0.into()),
                 ..Cell::new(text, Hue(msg.kind() as u8), fill, what)

@@ -191,7 +191,7 @@ pub fn needs(knob: &Knob, spec: &Spec) -> String {
             let only = roles.next().filter(|_| roles.next().is_none());
             t!(
                 "Choose a {node}.",
-                node = only.map_or(text!("node"), |role| role.noun())
+                node = t(only.map_or(text!("node"), |role| role.noun()))
             )
         }
         (KnobType::Node(_) | KnobType::NodeOrAll, _) => t!("Choose a node.").into(),

@@ -21,7 +21,9 @@ impl Card {
     /// A card with the name of a node, and no rows yet.
     #[must_use]
     pub fn of(cast: &Membership, node: NodeId) -> Self {
-        Self::titled(Text::from(capital(&cast.name(node))).or(cast.short(node)))
+        let given = cast.given_name(node);
+        let name = given.map_or_else(|| capital(&cast.name(node)), String::from);
+        Self::titled(Text::from(name).or(cast.short(node)))
     }
 
     /// A card with this title, and no rows yet.

@@ -6,6 +6,7 @@ use crate::engine::base::time::Time;
 use crate::engine::fault::FaultInjection;
 use crate::engine::model::protocol::NodeId;
 use crate::engine::scenario::{Scenario, order_from_value};
+use crate::engine::text::template::{Fields, say};
 use crate::engine::world::{World, open};
 use crate::systems::generals::path::Path;
 use crate::systems::generals::spec::{self, Algorithm};
@@ -77,22 +78,27 @@ fn by_mouth(world: &dyn World) -> Plot {
     if let Some(other) = &other {
         let his = heard(other.as_ref(), NodeId(1), &all);
         let same = rows.first().is_some_and(|(_, heard)| *heard == his);
-        let name = if world.node_status(NodeId(0)).honest {
-            t!("if G0 is the traitor")
+        let traitor = if world.node_status(NodeId(0)).honest {
+            0
         } else {
-            t!("if G2 is the traitor")
+            2
         };
+        let note = t!(
+            "if {node} is the traitor",
+            node = cast.short(NodeId(traitor))
+        );
         if same && world.ended() {
-            says = t!(
-                "{summary} General 1 receives the same messages whichever of the others is the traitor: the \
+            let fields = Fields::new(&cast).text("summary", says);
+            says = say(
+                "{summary} {Who} receives the same messages whichever of the others is the traitor: the \
                     two runs are indistinguishable to him.",
-                summary = says
-            );
+                &fields.node("who", NodeId(1)),
+            ).text;
         }
         let story = Head {
-            name: "G1".into(),
+            name: cast.short(NodeId(1)),
             group: 1,
-            note: name.into(),
+            note,
             ..Head::default()
         };
         rows.push((story, his));

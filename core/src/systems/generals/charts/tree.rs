@@ -2,6 +2,7 @@
 
 use super::{NOTHING, key, obeys, state};
 use crate::analysis::chart::{Branch, Chart, Head, Key, Look, Pick, Plot, Shape, Source, Tree};
+use crate::engine::model::membership::Membership;
 use crate::engine::model::node_view::Cell;
 use crate::engine::model::protocol::NodeId;
 use crate::engine::world::World;
@@ -43,7 +44,7 @@ fn plot(world: &dyn World, pick: Pick) -> Plot {
     let rows = match settings.algorithm {
         Algorithm::Om => by_mouth(world, &log, pick.reveal),
         Algorithm::Sm => under_seals(world, &log),
-        _ => by_phase(&log),
+        _ => by_phase(&log, &scenario.cast),
     };
     let head = |node: &NodeId| Head {
         name: scenario.cast.short(*node),
@@ -232,10 +233,10 @@ fn under_seals(world: &dyn World, log: &[Cell]) -> Vec<Vec<Branch>> {
 }
 
 /// One phase after another, from the top.
-fn by_phase(log: &[Cell]) -> Vec<Vec<Branch>> {
+fn by_phase(log: &[Cell], cast: &Membership) -> Vec<Vec<Branch>> {
     let phase = |cell: &Cell| {
         let order = cell.value.clone().unwrap_or_default();
-        let (king, count) = (cell.slot - 1, cell.digest.unwrap_or(0));
+        let (king, count) = (NodeId(cell.slot as u16 - 1), cell.digest.unwrap_or(0));
         let firm = if cell.age.is_some() {
             "keeps his value"
         } else {
@@ -247,15 +248,15 @@ fn by_phase(log: &[Cell]) -> Vec<Vec<Branch>> {
             says: t!(
                 "phase {phase}, king {king}: {order}, {count:# vote|# votes}: {firm}",
                 phase = cell.slot,
-                king,
+                king = cast.bare_name(king),
                 order,
                 count,
                 firm
             ),
             name: (
                 t!(
-                    "king G{king}: {order}, {count:# vote|# votes}, {firm}",
-                    king,
+                    "king {king}: {order}, {count:# vote|# votes}, {firm}",
+                    king = cast.short(king),
                     order,
                     count,
                     firm

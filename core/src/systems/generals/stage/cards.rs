@@ -173,7 +173,10 @@ fn vector_row(run: &Run<'_>, general: &General) -> Row {
     let me = general.context.id();
     let cell = |commander: NodeId| {
         let own = (commander == me).then(|| general.context.settings.order_of(me));
-        let what = t!("order of general {commander}", commander);
+        let what = t!(
+            "order of {commander}",
+            commander = run.cast().name(commander)
+        );
         Cell {
             key: Some(commander.0.into()),
             ..order_cell(own.or_else(|| decision(general, commander)), false, &what)

@@ -43,7 +43,7 @@ pub(super) fn order_cell(order: Option<Order>, spelled_out: bool, what: &str) ->
 
 /// What one general said, below his name.
 fn cell_from(run: &Run<'_>, sender: NodeId, order: Option<Order>, spelled_out: bool) -> Cell {
-    let what = t!("from general {sender}", sender);
+    let what = t!("from {sender}", sender = run.cast().name(sender));
     let short = run.cast().short(sender);
     Cell {
         key: Some(sender.0.into()),
@@ -100,7 +100,10 @@ pub(super) fn oral(run: &Run<'_>, general: &General, tree: &Tree) -> Received {
         }
         let mut cell = cell_from(run, sender, order, generals <= SPELLED_OUT);
         if missing {
-            cell.description = t!("nothing from general {sender}: counts as RETREAT", sender);
+            cell.description = t!(
+                "nothing from {sender}: counts as RETREAT",
+                sender = run.cast().name(sender)
+            );
             cell.text = match generals <= SPELLED_OUT {
                 true => Text::from(t!("nothing")).or("–"),
                 false => "–".into(),
@@ -112,7 +115,11 @@ pub(super) fn oral(run: &Run<'_>, general: &General, tree: &Tree) -> Received {
         match weighed {
             Some(verdict) => {
                 let order = t(verdict.order.name());
-                cell.description = t!("majority on general {sender}: {order}", sender, order);
+                cell.description = t!(
+                    "majority on {sender}: {order}",
+                    sender = run.cast().name(sender),
+                    order
+                );
             }
             None => cell.flag = lie(run, sender, *told, due_from(run.node(sender), commander)),
         }
