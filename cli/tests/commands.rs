@@ -444,7 +444,11 @@ fn shells_and_man_know_every_command() {
 fn a_run_leaves_in_every_format_and_in_part() {
     let usage = text(&quorumscope(&["export", "--help"], "").stdout);
     for format in quorumscope_core::export::ALL {
-        let output = quorumscope(&["export", format.name, "?seed=7", "--to", "300"], "");
+        let link = match quorumscope_core::export::NAMES.contains(&format.name) {
+            true => "?seed=7",
+            false => "?protocol=logical",
+        };
+        let output = quorumscope(&["export", format.name, link, "--to", "300"], "");
         assert_eq!(output.status.code(), Some(0), "{}", text(&output.stderr));
         assert!(!output.stdout.is_empty());
         assert!(usage.contains(format.name), "{}", format.name);

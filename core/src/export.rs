@@ -7,6 +7,7 @@
 use crate::engine::base::problem::Problem;
 use crate::engine::base::time::Time;
 use crate::engine::model::spec::Spec;
+use crate::engine::scenario::Scenario;
 use crate::engine::trace::Event;
 use crate::engine::world::World;
 
@@ -23,7 +24,7 @@ pub mod yaml;
 pub use formats::space_time::escape;
 pub use writing::{Piece, Writing};
 
-/// Every format, in menu order.
+/// Every format: those of [`NAMES`], then those of [`LOGICAL_NAMES`].
 pub const ALL: &[&Format] = &[
     &formats::space_time::SVG,
     &formats::space_time::STAMPS,
@@ -37,9 +38,14 @@ pub const ALL: &[&Format] = &[
     &formats::shiviz::SHIVIZ,
     &formats::trace::TRACE,
     &formats::scenario::SCENARIO,
+    &formats::exam::EXAM_SVG,
+    &formats::exam::SOLUTION_SVG,
+    &formats::exam::EXAM_TIKZ,
+    &formats::exam::SOLUTION_TIKZ,
+    &formats::stamps_csv::STAMPS_CSV,
 ];
 
-/// The names of all formats, for callers that do not need the writers.
+/// The names of the formats that every system supports, for callers that do not need the writers.
 pub const NAMES: [&str; 12] = [
     "svg",
     "svg-stamps",
@@ -54,6 +60,37 @@ pub const NAMES: [&str; 12] = [
     "trace",
     "scenario",
 ];
+
+/// The names of the other formats, which need a system with logical clocks.
+pub const LOGICAL_NAMES: &[&str] = &[
+    "exam-svg",
+    "solution-svg",
+    "exam-tikz",
+    "solution-tikz",
+    "stamps-csv",
+];
+
+/// Whether runs of a system can be exported in the format of this name.
+#[must_use]
+pub fn supports(spec: &Spec, format: &str) -> bool {
+    spec.uses.events || !LOGICAL_NAMES.contains(&format)
+}
+
+/// A warning about a probable mistake in a scenario that is exported in this format.
+#[must_use]
+pub fn warning(format: &Format, scenario: &Scenario) -> Option<String> {
+    let scripted = (scenario.script.iter()).any(|action| action.fault.name == "event");
+    let count = scenario
+        .settings
+        .number("events")
+        .filter(|count| *count > 0)?;
+    (scripted && LOGICAL_NAMES.contains(&format.name)).then(|| {
+        format!(
+            "besides the events of the script, each node generates {count} at random: \
+             set settings.events to 0 to export only the scripted ones"
+        )
+    })
+}
 
 /// The format of this name.
 #[must_use]
@@ -133,7 +170,8 @@ impl Stretch {
 /// Exports a time range of a run that was recorded from its start.
 ///
 /// # Errors
-/// Fails if the range is reversed, is too long for the format, or needs events that were evicted.
+/// Fails if the range is reversed, is too long for the format, or needs events that were evicted,
+/// and if the system does not support the format.
 pub fn export(format: &Format, world: &dyn World, stretch: Stretch) -> Result<String, Problem> {
     stretch.check()?;
     match format.write {

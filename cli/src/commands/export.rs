@@ -47,6 +47,9 @@ impl Args {
         while !world.run_until(Time::NEVER, 1 << 20) {}
         let text = export::export(self.format, world.as_ref(), stretch)
             .map_err(|problem| problem.to_string())?;
+        if let Some(warning) = export::warning(self.format, world.scenario()) {
+            eprintln!("warning: {warning}");
+        }
         print(|out| out.write_all(text.as_bytes()))?;
         Ok(ExitCode::SUCCESS)
     }

@@ -1,8 +1,10 @@
 //! The export formats, one module each.
 
 pub(super) mod charts_csv;
+mod csv;
 pub(super) mod events_csv;
 pub(super) mod events_jsonl;
+pub(super) mod exam;
 pub(super) mod logical;
 pub(super) mod mermaid;
 pub(super) mod metrics_csv;
@@ -10,5 +12,6 @@ pub(super) mod metrics_json;
 pub(super) mod scenario;
 pub(super) mod shiviz;
 pub(super) mod space_time;
+pub(super) mod stamps_csv;
 pub(super) mod tikz;
 pub(super) mod trace;

@@ -35,8 +35,9 @@ fn ms(from: u64, to: u64) -> Stretch {
 #[test]
 fn every_format_has_its_own_name_and_writes_the_same_twice() {
     let world = normal_case();
-    assert!(ALL.iter().map(|format| format.name).eq(NAMES));
-    for (index, format) in ALL.iter().enumerate() {
+    let names = NAMES.iter().chain(LOGICAL_NAMES);
+    assert!(ALL.iter().map(|format| &format.name).eq(names));
+    for (index, format) in ALL[..NAMES.len()].iter().enumerate() {
         let first = ALL.iter().position(|other| other.name == format.name);
         assert_eq!(first, Some(index));
         let text = written(format.name, world.as_ref());
@@ -270,7 +271,7 @@ fn too_much_and_nonsense_are_refused_in_words() {
     }
     let backwards = export(ALL[0], world.as_ref(), ms(2, 1)).unwrap_err();
     assert!(backwards.message.contains("must not end"));
-    for format in ALL {
+    for format in &ALL[..NAMES.len()] {
         assert!(export(format, world.as_ref(), ms(10_000_000, 20_000_000)).is_ok());
     }
 }
@@ -278,7 +279,7 @@ fn too_much_and_nonsense_are_refused_in_words() {
 #[test]
 fn an_empty_run_can_be_written_too() {
     let world = document(r#"{ "clients": 0 }"#);
-    for format in ALL {
+    for format in &ALL[..NAMES.len()] {
         assert!(
             export(format, world.as_ref(), Stretch::ALL).is_ok(),
             "{}",

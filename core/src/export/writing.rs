@@ -4,7 +4,9 @@ pub(super) mod arrows;
 pub(super) mod lines;
 pub(super) mod metrics;
 pub(super) mod names;
+pub(super) mod notes;
 pub(super) mod signs;
+pub(super) mod text;
 
 use super::{Format, Stretch, Way, export};
 use crate::engine::base::problem::Problem;

@@ -1,6 +1,7 @@
 //! Logical time: stamps by hand, pairs by the formula, promises and mistakes.
 
 mod cases;
+mod exam;
 mod exports;
 
 use quorumscope_core::engine::model::protocol::NodeId;

@@ -415,6 +415,10 @@ fn every_export_can_be_made_of_every_system() {
         });
         for format in export::ALL {
             let text = export(format, world.as_ref(), Stretch::ALL);
+            if !export::supports(spec, format.name) {
+                assert_eq!(text.unwrap_err().path, "format");
+                continue;
+            }
             let text = text.unwrap_or_else(|problem| panic!("{}: {problem}", format.name));
             assert!(!text.is_empty(), "{} of {}", format.name, spec.name);
         }

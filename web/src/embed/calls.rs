@@ -96,7 +96,8 @@ pub const METHODS: [(&str, &[&str], Read); 13] = [
         Ok(Call::GetMetrics(stretch(params)?))
     }),
     ("exportTrace", &["format", "from_ms", "to_ms"], |params| {
-        let named = |field: Field<'_>| field.name(text!("format"), export::NAMES.into_iter());
+        let all = || export::NAMES.iter().chain(export::LOGICAL_NAMES).copied();
+        let named = |field: Field<'_>| field.name(text!("format"), all());
         let name = params.or("format", "events-jsonl", named)?;
         Ok(Call::Export(name, stretch(params)?))
     }),

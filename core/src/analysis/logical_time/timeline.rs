@@ -37,6 +37,17 @@ pub(crate) struct NodeEvent {
     scripted: Option<ScriptedEvent>,
 }
 
+impl NodeEvent {
+    /// The recipients of the message that it sends, or the sender of the one that it receives.
+    pub(crate) fn peers(&self) -> &[NodeId] {
+        match &self.action {
+            Action::Local => &[],
+            Action::Send(to) => to,
+            Action::Receive(from) => std::slice::from_ref(from),
+        }
+    }
+}
+
 /// The events of a run, as far as its trace was read.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Timeline {
@@ -113,6 +124,19 @@ impl Timeline {
             }
             _ => {}
         }
+    }
+
+    /// The events node by node, each with its name; unnamed ones are called `e1`, `e2` and so on.
+    pub(crate) fn by_node(&self) -> Vec<(String, &NodeEvent)> {
+        let mut events = Vec::from_iter(&self.events);
+        events.sort_by_key(|event| event.node);
+        let generated = (1_u64..).map(|number| format!("e{number}"));
+        let mut free = generated.filter(|name| !self.reserved.contains(name.as_str()));
+        let named = events.into_iter().map(|event| {
+            let name = event.name.map(String::from).or_else(|| free.next());
+            (name.unwrap_or_default(), event)
+        });
+        named.collect()
     }
 
     /// The latest event of a node.

@@ -1,12 +1,11 @@
 //! CSV export of a system's charts, one table after another.
 
-use super::events_csv::cell;
+use super::csv::text_cell;
 use crate::analysis::chart::{Pick, Source};
 use crate::engine::base::problem::Problem;
 use crate::engine::world::World;
 use crate::export::{Format, Stretch, Way};
 use crate::systems::charts_of;
-use serde_json::Value;
 
 pub(crate) const CHARTS_CSV: Format = Format {
     name: "charts-csv",
@@ -35,7 +34,7 @@ fn write(world: &dyn World, _: Stretch) -> Result<String, Problem> {
             text.push_str(chart.name);
             for value in row {
                 text.push(',');
-                text.push_str(&cell(&Value::String(value.clone())));
+                text.push_str(&text_cell(value));
             }
             text.push_str("\r\n");
         }

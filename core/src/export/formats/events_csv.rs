@@ -1,12 +1,16 @@
 //! CSV export of events: one column for each field of the JSON Lines export.
 //!
-//! Systems with scripted events also fill the columns for logical time.
+//! Systems with scripted events also fill the columns for logical time. A scenario that names its
+//! nodes has one more column, `node_name`.
 
+use super::csv::{cell, inert, text_cell};
 use crate::analysis::logical_time::timeline::Timeline;
 use crate::analysis::logical_time::written;
 use crate::engine::model::protocol::Claim;
 use crate::engine::model::spec::Spec;
+use crate::engine::scenario::Scenario;
 use crate::engine::trace::{Event, EventKind};
+use crate::engine::world::World;
 use crate::export::trace_json;
 use crate::export::{Format, Way};
 use serde_json::Value;
@@ -17,7 +21,7 @@ pub(crate) const EVENTS_CSV: Format = Format {
     says: "Every event, for spreadsheets and notebooks.",
     mime: "text/csv",
     extension: "csv",
-    write: Way::Lines(|_| COLUMNS.join(",") + "\r\n", line),
+    write: Way::Lines(head, line),
 };
 
 /// The columns; new ones are added at the end.
@@ -61,6 +65,25 @@ pub(crate) const COLUMNS: [&str; 37] = [
     "message_name",
 ];
 
+fn head(world: &dyn World) -> String {
+    let mut head = COLUMNS.join(",") + "\r\n";
+    if has_names(world.scenario()) {
+        add_name(&mut head, Some("node_name"));
+    }
+    head
+}
+
+/// Whether the table has the column `node_name`.
+pub(crate) fn has_names(scenario: &Scenario) -> bool {
+    scenario.cast.given_names().next().is_some()
+}
+
+/// Adds the cell of that column to the last row.
+pub(crate) fn add_name(rows: &mut String, name: Option<&str>) {
+    let cell = format!(",{}", text_cell(name.unwrap_or_default()));
+    rows.insert_str(rows.len() - "\r\n".len(), &cell);
+}
+
 fn line(event: &Event, spec: &Spec) -> String {
     row(&trace_json::event(event, spec))
 }
@@ -89,25 +112,4 @@ pub(crate) fn stamped_line(event: &Event, spec: &Spec, timeline: &Timeline) -> S
 
 fn row(fields: &Value) -> String {
     COLUMNS.map(|column| cell(&fields[column])).join(",") + "\r\n"
-}
-
-/// Escapes user text so that a spreadsheet does not evaluate it as a formula.
-fn inert(text: &str) -> String {
-    match text.starts_with(['=', '+', '-', '@']) {
-        true => format!("'{text}"),
-        false => text.into(),
-    }
-}
-
-/// A JSON value as a CSV cell; `null` becomes an empty cell.
-pub(crate) fn cell(value: &Value) -> String {
-    match value {
-        Value::Null => String::new(),
-        Value::String(text) if text.contains([',', '"', '\n', '\r']) => {
-            format!("\"{}\"", text.replace('"', "\"\""))
-        }
-        Value::String(text) => text.clone(),
-        Value::Array(_) => cell(&value.to_string().into()),
-        other => other.to_string(),
-    }
 }

@@ -2,8 +2,9 @@
 
 use crate::analysis::logical_time::timeline::{Action, NodeEvent, Timeline};
 use crate::analysis::logical_time::written;
+use crate::engine::base::problem::Problem;
 use crate::engine::base::time::Time;
-use crate::engine::model::protocol::Claim;
+use crate::engine::model::protocol::{Claim, NodeId};
 use crate::engine::trace::{DropReason, Event, EventId, EventKind, Transit};
 use crate::engine::world::World;
 use crate::export::Stretch;
@@ -25,6 +26,17 @@ pub(crate) struct Entry<'a> {
     pub(crate) record: EventId,
     pub(crate) at: Time,
     pub(crate) item: Item<'a>,
+}
+
+/// The timeline of a run, for the formats that need one.
+pub(crate) fn timeline(world: &dyn World) -> Result<Timeline, Problem> {
+    Timeline::of(world)?.ok_or_else(|| {
+        let message = format!(
+            "is for the system \"logical\", and this run is of \"{}\": use svg-stamps or shiviz",
+            world.scenario().spec.name
+        );
+        Problem::new("format", message)
+    })
 }
 
 /// The entries in a time range.
@@ -70,19 +82,26 @@ pub(crate) fn stamps(event: &NodeEvent) -> String {
     format!("L={} {}", event.lamport, written(&event.vector))
 }
 
-/// What an event does: `b: sends m1 to n1`. Names from the script go through `escape`.
+/// An event in words: `b: sends m1 to n1`. All names go through `escape`.
 pub(crate) fn words(world: &dyn World, event: &NodeEvent, escape: fn(&str) -> String) -> String {
-    let message = escape(&event.message);
-    let does = match &event.action {
-        Action::Local => "local event".into(),
-        Action::Send(to) => {
-            let to: Vec<String> = to.iter().map(|node| names::short(world, *node)).collect();
-            format!("sends {message} to {}", to.join(", "))
-        }
-        Action::Receive(from) => format!("receives {message} from {}", names::short(world, *from)),
-    };
+    let does = action(event, &|node| names::brief(world, node), escape);
     match event.name {
         Some(name) => format!("{}: {does}", escape(name)),
         None => does,
+    }
+}
+
+/// What an event does: `sends m1 to n1`.
+pub(crate) fn action(
+    event: &NodeEvent,
+    name: &dyn Fn(NodeId) -> String,
+    escape: fn(&str) -> String,
+) -> String {
+    let peers = event.peers().iter().map(|node| escape(&name(*node)));
+    let (message, peers) = (escape(&event.message), Vec::from_iter(peers).join(", "));
+    match event.action {
+        Action::Local => "local event".into(),
+        Action::Send(_) => format!("sends {message} to {peers}"),
+        Action::Receive(_) => format!("receives {message} from {peers}"),
     }
 }

@@ -11,7 +11,7 @@ use crate::engine::text::language::t;
 use crate::engine::trace::{Event, EventKind, Transit};
 use crate::engine::world::World;
 use crate::export::writing::signs::{self, Sign};
-use crate::export::writing::{arrows, names};
+use crate::export::writing::{arrows, names, notes, text};
 use crate::export::{Format, Stretch, Way, at_most};
 use std::fmt::Write;
 
@@ -26,41 +26,65 @@ pub(crate) const MERMAID: Format = Format {
 
 /// Mermaid renders at most 50,000 characters; a line takes about forty.
 const MOST: usize = 800;
-/// The character budget for lines with names and vector clocks.
+/// The character budget, which matters with long names, notes and vector clocks.
 const MOST_LETTERS: usize = 48_000;
 
 fn write(world: &dyn World, stretch: Stretch) -> Result<String, Problem> {
-    let mut most = MOST;
-    let lines: Vec<(Time, String)> = if let Some(timeline) = Timeline::of(world)? {
+    let mut lines: Vec<(Time, String)> = if let Some(timeline) = Timeline::of(world)? {
         let entries = logical::entries(world, &timeline, stretch);
         let lines = entries.iter().flat_map(|entry| {
             let own = logical_lines(world, &timeline, entry).into_iter().flatten();
             own.map(|line| (entry.at, line))
         });
-        let lines: Vec<_> = lines.collect();
-        let mut letters = 0;
-        let fitting = lines.iter().take_while(|(_, line)| {
-            letters += line.len() + 3;
-            letters <= MOST_LETTERS
-        });
-        most = most.min(fitting.count());
-        lines
+        lines.collect()
     } else {
         let events = arrows::events(world, stretch).iter();
         let lines = events.filter_map(|event| Some((event.at, line(world, event)?)));
         lines.collect()
     };
-    let instants: Vec<_> = lines.iter().map(|(at, _)| *at).collect();
-    at_most(most, "messages and notes", &instants, stretch)?;
-    let mut text = String::from("sequenceDiagram\n");
-    for node in names::order(world) {
-        let (short, long) = (names::short(world, node), names::long(world, node));
-        let _ = writeln!(text, "  participant {short} as {long}");
+    for note in notes::of(world, stretch).iter().rev() {
+        let place = lines.partition_point(|(at, _)| *at < note.at);
+        lines.insert(place, (note.at, caption(world, note.text)));
     }
+    let mut text = head(world);
+    let mut letters = text.len();
+    let fitting = lines.iter().take_while(|(_, line)| {
+        letters += line.len() + 3;
+        letters <= MOST_LETTERS
+    });
+    let instants: Vec<_> = lines.iter().map(|(at, _)| *at).collect();
+    let most = MOST.min(fitting.count());
+    at_most(most, "messages and notes", &instants, stretch)?;
     for (_, line) in lines {
         let _ = writeln!(text, "  {line}");
     }
     Ok(text)
+}
+
+/// The title, the participants and the description.
+fn head(world: &dyn World) -> String {
+    let commentary = world.scenario().commentary();
+    let mut head = String::from("sequenceDiagram\n");
+    if !commentary.title.is_empty() {
+        let _ = writeln!(head, "  title {}", escape_prose(commentary.title));
+    }
+    for node in names::order(world) {
+        let (short, long) = (names::short(world, node), names::long(world, node));
+        let _ = writeln!(head, "  participant {short} as {}", escape_prose(&long));
+    }
+    if !commentary.description.is_empty() {
+        let _ = writeln!(head, "  {}", caption(world, commentary.description));
+    }
+    head
+}
+
+/// A note with the author's text across all participants.
+fn caption(world: &dyn World, words: &str) -> String {
+    // Mermaid draws participants 200 pixels apart, and notes in a font of 16 pixels.
+    let width = 200.0 * world.nodes().saturating_sub(1).clamp(1, 4) as f64;
+    let lines = text::wrap(words, 16.0, width);
+    let lines = Vec::from_iter(lines.iter().map(|line| escape_prose(line)));
+    format!("Note over {}: {}", everyone(world), lines.join("<br/>"))
 }
 
 fn line(world: &dyn World, event: &Event) -> Option<String> {
@@ -111,7 +135,12 @@ fn note(world: &dyn World, sign: &Sign) -> Option<String> {
         Some(node) => names::short(world, node),
         None => everyone(world),
     };
-    Some(format!("Note over {over}: {}", escape(&sign.says)))
+    // The text may contain the name of a client.
+    let says = match world.scenario().cast.given_names().next() {
+        Some(_) => escape_prose(&sign.says),
+        None => escape(&sign.says),
+    };
+    Some(format!("Note over {over}: {says}"))
 }
 
 fn everyone(world: &dyn World) -> String {
@@ -142,9 +171,19 @@ fn escape(text: &str) -> String {
 
 /// Escapes user text, in which any punctuation could be markup, a comment or a directive.
 fn escape_name(name: &str) -> String {
-    let letter = |letter: char| match letter.is_ascii_punctuation() && !"()".contains(letter) {
+    entities(name, "()")
+}
+
+/// The same for sentences, which stay readable with their harmless punctuation.
+fn escape_prose(words: &str) -> String {
+    entities(&text::one_line(words), "().,!?'-")
+}
+
+/// Replaces all ASCII punctuation but `kept` with entities.
+fn entities(words: &str, kept: &str) -> String {
+    let letter = |letter: char| match letter.is_ascii_punctuation() && !kept.contains(letter) {
         true => format!("#{};", u32::from(letter)),
         false => letter.into(),
     };
-    name.chars().map(letter).collect()
+    words.chars().map(letter).collect()
 }

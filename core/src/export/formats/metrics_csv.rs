@@ -1,11 +1,10 @@
 //! CSV export of metrics, in long format (three columns) for pivot tables.
 
-use super::events_csv::cell;
+use super::csv::{cell, text_cell};
 use crate::engine::base::problem::Problem;
 use crate::engine::world::World;
 use crate::export::writing::metrics;
 use crate::export::{Format, Stretch, Way};
-use serde_json::Value;
 
 pub(crate) const METRICS_CSV: Format = Format {
     name: "metrics-csv",
@@ -19,8 +18,8 @@ pub(crate) const METRICS_CSV: Format = Format {
 fn write(world: &dyn World, stretch: Stretch) -> Result<String, Problem> {
     let mut text = String::from("metric,of,value\r\n");
     for (metric, of, value) in metrics::rows(world, stretch) {
-        let of = cell(&Value::String(of));
-        text.push_str(&format!("{metric},{of},{}\r\n", cell(&value)));
+        let value = value.as_str().map_or_else(|| cell(&value), text_cell);
+        text.push_str(&format!("{metric},{},{value}\r\n", text_cell(&of)));
     }
     Ok(text)
 }

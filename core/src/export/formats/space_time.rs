@@ -13,6 +13,7 @@ use crate::export::writing::signs::{self, Sign};
 use crate::export::{Format, Stretch, Way, at_most};
 use std::fmt::Write;
 
+mod commentary;
 mod events;
 mod glyph;
 mod legend;
@@ -74,6 +75,7 @@ fn draw(
     let mut svg = begin(&paper, &legend, &arrows, &describe(&paper, &arrows, &signs));
     paper.axis(&mut svg);
     phases::draw(&mut svg, &paper);
+    commentary::markers(&mut svg, &paper, &|at| paper.x(at));
     draw_arrows(&mut svg, &paper, &arrows);
     for sign in &signs {
         marks::draw(&mut svg, &paper, sign, paper.x(sign.at));
@@ -89,13 +91,22 @@ fn draw(
 /// The SVG header, the title and the node lines.
 fn begin(paper: &Paper<'_>, legend: &Legend, arrows: &[Arrow], description: &str) -> String {
     let (width, height) = (paper.width(), paper.foot() + legend.height);
+    let own = paper.world.scenario().commentary();
+    let title = match own.title {
+        "" => paper.title(),
+        title => title.into(),
+    };
+    let description = match own.description {
+        "" => description.into(),
+        own => format!("{own} {description}"),
+    };
     let mut svg = format!(
         "<svg xmlns=\"http://www.w3.org/2000/svg\" width=\"{width:.0}\" height=\"{height:.0}\" \
          viewBox=\"0 0 {width:.0} {height:.0}\" role=\"img\" \
          font-family=\"Helvetica, Arial, sans-serif\" font-size=\"11\" fill=\"#1a1a1a\">\n\
          <title>{}</title>\n<desc>{}</desc>\n",
-        escape(&paper.title()),
-        escape(description),
+        escape(&title),
+        escape(&description),
     );
     glyph::define(&mut svg, paper, arrows);
     svg.push_str("<rect width=\"100%\" height=\"100%\" fill=\"#ffffff\"/>\n");

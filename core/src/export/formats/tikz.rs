@@ -6,15 +6,17 @@
 use crate::analysis::logical_time::timeline::Timeline;
 use crate::engine::base::problem::Problem;
 use crate::engine::base::time::Time;
+use crate::engine::scenario::Note;
 use crate::engine::text::language::t;
 use crate::engine::world::World;
 use crate::export::writing::arrows::Arrow;
 use crate::export::writing::signs::Sign;
-use crate::export::writing::{arrows, names, signs};
+use crate::export::writing::{arrows, names, notes, signs};
 use crate::export::{Format, Stretch, Way, at_most};
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt::Write;
 
+mod commentary;
 mod events;
 
 pub(crate) const TIKZ: Format = Format {
@@ -28,7 +30,7 @@ pub(crate) const TIKZ: Format = Format {
 
 /// TeX cannot draw longer than 5.7 metres; this is about three.
 const MOST: usize = 500;
-/// Between nodes, and between instants, in centimetres.
+/// The least distance between nodes, and that between instants, in centimetres.
 const APART: f64 = 2.6;
 const BELOW: f64 = 0.3;
 
@@ -44,7 +46,25 @@ const HEAD: &str = r"\documentclass[tikz,border=4pt]{standalone}
   note/.style={fill=yellow!15, draw=gray!60, inner sep=1.5pt, font=\sffamily\tiny}]
 ";
 
-const TAIL: &str = "\\end{tikzpicture}\n\\end{document}\n";
+const OTHER_SCRIPTS: &str = "% This has characters that pdflatex lacks. Use lualatex or xelatex, with a \
+    font that has them:\n% \\usepackage{fontspec}\\setsansfont{Noto Sans}\n";
+
+/// Ends the picture and the document.
+pub(super) fn document(tex: &str) -> String {
+    let other = |letter: char| letter > '\u{17f}' && !('\u{2010}'..='\u{2193}').contains(&letter);
+    let advice = if tex.contains(other) {
+        OTHER_SCRIPTS
+    } else {
+        ""
+    };
+    format!("{advice}{tex}\\end{{tikzpicture}}\n\\end{{document}}\n")
+}
+
+/// The distance between nodes that their names need, in centimetres.
+fn apart(world: &dyn World) -> f64 {
+    // The font has 7 points, which is a quarter of a centimetre.
+    APART.max(names::widest(world, 0.25) + 0.5)
+}
 
 fn write(world: &dyn World, stretch: Stretch) -> Result<String, Problem> {
     if let Some(timeline) = Timeline::of(world)? {
@@ -55,8 +75,12 @@ fn write(world: &dyn World, stretch: Stretch) -> Result<String, Problem> {
     at_most(MOST, "messages", &instants, stretch)?;
     let mut signs = signs::of(world, stretch);
     signs.retain(|sign| sign.kind.notable());
-    let sheet = Sheet::new(world, stretch, &arrows, &signs);
+    let notes = notes::of(world, stretch);
+    let sheet = Sheet::new(world, stretch, &arrows, &signs, &notes);
     let mut text = format!("% {}\n{HEAD}", names::title(world));
+    commentary::heading(&mut text, world);
+    let foot = (sheet.x(world.nodes().saturating_sub(1)), sheet.depth());
+    commentary::notes(&mut text, &notes, &|at| sheet.y(at), foot);
     sheet.nodes(&mut text);
     for arrow in &arrows {
         sheet.arrow(&mut text, arrow);
@@ -65,32 +89,40 @@ fn write(world: &dyn World, stretch: Stretch) -> Result<String, Problem> {
         sheet.note(&mut text, sign);
     }
     sheet.legend(&mut text, &arrows);
-    text.push_str(TAIL);
-    Ok(text)
+    Ok(document(&text))
 }
 
 /// The layout of the diagram.
 struct Sheet<'a> {
     world: &'a dyn World,
     from: Time,
+    apart: f64,
     ranks: BTreeMap<Time, usize>,
 }
 
 impl<'a> Sheet<'a> {
-    fn new(world: &'a dyn World, stretch: Stretch, arrows: &[Arrow], signs: &[Sign]) -> Self {
+    fn new(
+        world: &'a dyn World,
+        stretch: Stretch,
+        arrows: &[Arrow],
+        signs: &[Sign],
+        notes: &[Note<'_>],
+    ) -> Self {
         let ends = arrows
             .iter()
             .flat_map(|arrow| [arrow.transit.sent.max(stretch.from), arrow.ended]);
+        let ends = ends.chain(notes.iter().map(|note| note.at));
         let instants: BTreeSet<Time> = ends.chain(signs.iter().map(|sign| sign.at)).collect();
         Self {
             world,
             from: stretch.from,
+            apart: apart(world),
             ranks: instants.into_iter().zip(1..).collect(),
         }
     }
 
     fn x(&self, place: usize) -> f64 {
-        place as f64 * APART
+        place as f64 * self.apart
     }
 
     fn y(&self, at: Time) -> f64 {
@@ -171,7 +203,7 @@ impl<'a> Sheet<'a> {
 }
 
 /// Escapes TeX's special characters.
-fn escape(text: &str) -> String {
+pub(super) fn escape(text: &str) -> String {
     let mut plain = String::with_capacity(text.len());
     for letter in text.chars() {
         match letter {
@@ -182,7 +214,7 @@ fn escape(text: &str) -> String {
             '<' => plain.push_str("\\textless{}"),
             '>' => plain.push_str("\\textgreater{}"),
             '|' => plain.push_str("\\textbar{}"),
-            '\n' | '\r' => plain.push(' '),
+            '\n' | '\r' | '\u{2028}' | '\u{2029}' => plain.push(' '),
             _ => plain.push(letter),
         }
     }

@@ -14,6 +14,8 @@ pub(crate) struct Lines {
     next: EventId,
     /// Present if the lines carry logical time and no event was missed.
     timeline: Option<Timeline>,
+    /// Whether the lines end with the name of the node.
+    named: bool,
 }
 
 impl Lines {
@@ -23,6 +25,7 @@ impl Lines {
             way: format.write,
             next: 0,
             timeline: Timeline::new(scenario).filter(|_| stamped),
+            named: stamped && events_csv::has_names(scenario),
         }
     }
 
@@ -46,6 +49,9 @@ impl Lines {
                     Some(timeline) => events_csv::stamped_line(event, scenario.spec, timeline),
                     None => line(event, scenario.spec),
                 };
+                if self.named {
+                    events_csv::add_name(&mut text, scenario.cast.given_name(event.node));
+                }
             }
         }
         text

@@ -26,7 +26,23 @@ pub(crate) fn rows(world: &dyn World, stretch: Stretch) -> Vec<Row> {
     answered(world, stretch, &mut rows);
     let whole = systems::metrics_of(world.scenario().spec.name).iter();
     rows.extend(whole.map(|metric| (metric.name, "run".into(), number((metric.measure)(world)))));
+    annotations(world, &mut rows);
     rows
+}
+
+/// The title, description and node names, if the scenario has them.
+fn annotations(world: &dyn World, rows: &mut Vec<Row>) {
+    let commentary = world.scenario().commentary();
+    for (name, text) in [
+        ("title", commentary.title),
+        ("description", commentary.description),
+    ] {
+        if !text.is_empty() {
+            rows.push((name, "run".into(), text.into()));
+        }
+    }
+    let given = world.scenario().cast.given_names();
+    rows.extend(given.map(|(node, name)| ("node_name", names::key(world, node), name.into())));
 }
 
 #[derive(Default)]

@@ -1,5 +1,6 @@
 //! The names and order of nodes in exported files.
 
+use super::text;
 use crate::engine::model::protocol::NodeId;
 use crate::engine::text::language::t;
 use crate::engine::world::World;
@@ -19,6 +20,18 @@ pub(crate) fn short(world: &dyn World, node: NodeId) -> String {
     format!("{}{node}", world.scenario().cast.role(node).letter).to_ascii_lowercase()
 }
 
+/// The name that the scenario gives to a node, or else its one-word identifier.
+pub(crate) fn brief(world: &dyn World, node: NodeId) -> String {
+    let given = world.scenario().cast.given_name(node);
+    given.map_or_else(|| short(world, node), String::from)
+}
+
+/// The width of the longest name that the scenario gives to a node, in a font of this size.
+pub(crate) fn widest(world: &dyn World, size: f64) -> f64 {
+    let given = world.scenario().cast.given_names();
+    given.fold(0.0, |most, (_, name)| text::width(name, size).max(most))
+}
+
 /// The key of a node in data files, such as `balancer 0`.
 pub(crate) fn key(world: &dyn World, node: NodeId) -> String {
     format!("{} {node}", t(world.scenario().cast.role(node).name))
@@ -29,7 +42,7 @@ pub(crate) fn long(world: &dyn World, node: NodeId) -> String {
     world.scenario().cast.name(node)
 }
 
-/// The title of a diagram: system, size and seed.
+/// The default title of a diagram: system, size and seed.
 pub(crate) fn title(world: &dyn World) -> String {
     let scenario = world.scenario();
     let parts = scenario.cast.parts();

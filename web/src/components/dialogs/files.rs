@@ -16,7 +16,7 @@ use crate::components::widgets::{Choice, NumberField};
 use crate::run::request::meant;
 use crate::ui::Dialog;
 use quorumscope_core::engine::base::time::{Span, Time};
-use quorumscope_core::export::Stretch;
+use quorumscope_core::export::{Stretch, supports};
 use quorumscope_core::{t, text};
 use save::{Made, WAYS, Way};
 use std::cell::{Cell, RefCell};
@@ -105,7 +105,7 @@ pub fn Files(context: &PageContext) -> Html {
             { which(context, &other) }
             { span(saved, (from, to), whole, &chosen) }
             <label class="box" hidden={!files::can_pack()}><input type="checkbox" checked={*pack} onchange={tick} />{ t!("Compress text files with gzip (this page can open them)") }</label>
-            <div class="offers">{ for WAYS.iter().filter(|_| open).map(|(title, ways)| group(title, ways)) }</div>
+            <div class="offers">{ for WAYS.iter().filter(|(_, ways)| open && supports(saved.view.scenario.spec, ways[0].name)).map(|(title, ways)| group(title, ways)) }</div>
             { outcome(&job, &stop) }
             <p class="end"><button type="button" class="button" onclick={context.on(Look::Show(None))}>{ t!("Close") }</button></p>
         </dialog>

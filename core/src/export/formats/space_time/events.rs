@@ -5,7 +5,7 @@
 
 use super::super::logical::{self, Entry, Item};
 use super::paper::{NARROWEST, Paper};
-use super::{MOST, begin, escape, glyph, legend, marks, stamps};
+use super::{MOST, begin, commentary, escape, glyph, legend, marks, stamps};
 use crate::analysis::logical_time::timeline::{Action, NodeEvent, Timeline};
 use crate::analysis::logical_time::written;
 use crate::analysis::space_time;
@@ -73,6 +73,7 @@ pub(super) fn draw(
         places,
     };
     picture.axis(&entries);
+    picture.notes(&entries);
     let dots = picture.dots(&entries, stamped);
     picture.arrows(&entries, &arrows, instants.len() <= stamps::MOST);
     Ok(picture.svg + &picture.texts + &dots + &legend.svg + "</svg>\n")
@@ -106,11 +107,7 @@ impl Label {
             lines.push((event.lamport.to_string(), " font-weight=\"bold\""));
             lines.push((written(&event.vector), ""));
         }
-        let peers = match &event.action {
-            Action::Local => &[],
-            Action::Send(to) => to.as_slice(),
-            Action::Receive(from) => std::slice::from_ref(from),
-        };
+        let peers = event.peers();
         let up = peers.iter().any(|peer| *peer < event.node);
         let down = peers.iter().any(|peer| *peer > event.node);
         let wide = lines.iter().map(|(text, _)| width(text));
@@ -222,6 +219,21 @@ impl Picture<'_> {
             }
         }
         self.paper.ticks(&mut self.svg, &mut ticks.into_iter());
+    }
+
+    /// Marks each note at the entry of its instant, or else between the entries around it.
+    fn notes(&mut self, entries: &[Entry<'_>]) {
+        let (left, places) = (self.paper.left(), &self.places);
+        let offset = |entry: &Entry<'_>| places.get(&entry.record).copied().unwrap_or_default();
+        let x = |at: Time| {
+            let (before, after) = entries.split_at(entries.partition_point(|entry| entry.at < at));
+            let from = before.last().map_or(0.0, offset);
+            left + match after.first() {
+                Some(next) if next.at == at => offset(next),
+                next => f64::midpoint(from, next.map_or(self.paper.grid.width, offset)),
+            }
+        };
+        commentary::markers(&mut self.svg, &self.paper, &x);
     }
 
     /// Writes the event labels, and returns the SVG of the dots and fault markers.

@@ -1,7 +1,7 @@
 //! The legend of the SVG diagram: only the symbols that occur, wrapped to the image width.
 
 use super::paper::Paper;
-use super::{escape, glyph, marks};
+use super::{commentary, escape, glyph, marks};
 use crate::analysis::space_time::Kind;
 use crate::engine::text::language::t;
 use crate::export::writing::arrows::Arrow;
@@ -10,7 +10,9 @@ use std::collections::BTreeSet;
 use std::fmt::Write;
 
 const ROW: f64 = 20.0;
+/// The width of a letter, and how much wider a capital is.
 const LETTER: f64 = 6.2;
+const CAPITAL: f64 = 1.8;
 
 /// The finished legend.
 pub(super) struct Legend {
@@ -35,12 +37,13 @@ pub(super) fn legend(paper: &Paper<'_>, arrows: &[Arrow], signs: &[Sign]) -> Leg
     of(paper, entries)
 }
 
-/// The legend of these shapes and their names.
+/// The legend of these shapes and their names, followed by the notes.
 pub(super) fn of(paper: &Paper<'_>, entries: Vec<(String, String)>) -> Legend {
     let mut svg = String::from("<g>\n");
     let (mut x, mut y) = (24.0, paper.foot());
     for (sign, name) in entries {
-        let width = 26.0 + LETTER * name.len() as f64;
+        let capitals = name.chars().filter(char::is_ascii_uppercase).count();
+        let width = 26.0 + LETTER * name.len() as f64 + CAPITAL * capitals as f64;
         if x + width > paper.width() {
             (x, y) = (24.0, y + ROW);
         }
@@ -52,8 +55,8 @@ pub(super) fn of(paper: &Paper<'_>, entries: Vec<(String, String)>) -> Legend {
         x += width;
     }
     svg.push_str("</g>\n");
-    Legend {
-        svg,
-        height: y - paper.foot() + ROW,
-    }
+    let height = y - paper.foot() + ROW;
+    let mut legend = Legend { svg, height };
+    commentary::list(paper, &mut legend);
+    legend
 }

@@ -1,17 +1,18 @@
 //! The canvas of the SVG diagram: coordinates of instants and nodes, node lines and time axis.
 
-use super::escape;
+use super::{commentary, escape};
 use crate::analysis::space_time::Grid;
 use crate::engine::base::time::Time;
 use crate::engine::model::protocol::NodeId;
+use crate::engine::scenario::Note;
 use crate::engine::world::World;
 use crate::export::Stretch;
 use crate::export::report::trace_hash;
 use crate::export::writing::arrows::Arrow;
-use crate::export::writing::names;
+use crate::export::writing::{names, notes};
 use std::fmt::Write;
 
-/// The margins of the plot area; the left one holds the node names.
+/// The least margins of the plot area; the left one holds the node names.
 const LEFT: f64 = 84.0;
 const TOP: f64 = 74.0;
 const RIGHT: f64 = 40.0;
@@ -30,6 +31,11 @@ pub(super) struct Paper<'a> {
     pub(super) grid: Grid,
     /// Room for labels above the first line and below the last.
     margin: f64,
+    /// The top margin, which grows with the heading and the markers of notes.
+    top: f64,
+    /// The scenario's title and description, and their height.
+    heading: (String, f64),
+    pub(super) notes: Vec<Note<'static>>,
 }
 
 impl<'a> Paper<'a> {
@@ -42,19 +48,31 @@ impl<'a> Paper<'a> {
         widths.sort_unstable();
         let typical = widths.get(widths.len() / 2).copied().unwrap_or(1) as f64;
         let length = stretch.to.since(stretch.from).0 as f64;
+        let heading = commentary::heading(&world.scenario().commentary());
+        let notes = notes::of(world, stretch);
+        let top = TOP
+            + heading.1
+            + if notes.is_empty() {
+                0.0
+            } else {
+                commentary::MARKERS
+            };
         Self {
             world,
             stretch,
             grid: Grid {
                 from: stretch.from.0 as f64,
                 span: length.max(1.0),
-                left: LEFT,
+                left: LEFT.max(names::widest(world, 11.0).round() + 20.0),
                 width: (length / typical * WIDE).clamp(NARROWEST, WIDEST),
-                top: TOP,
+                top,
                 gap: (900.0 / world.nodes().max(1) as f64).clamp(16.0, 66.0),
                 cast: world.scenario().cast,
             },
             margin: 0.0,
+            top,
+            heading,
+            notes,
         }
     }
 
@@ -62,13 +80,13 @@ impl<'a> Paper<'a> {
     pub(super) fn with_labels(mut self, width: f64, height: f64) -> Self {
         self.grid.width = width;
         self.grid.gap = 2.0 * height + 44.0;
-        self.grid.top = TOP - 12.0 + height;
+        self.grid.top = self.top - 12.0 + height;
         self.margin = height;
         self
     }
 
     pub(super) fn width(&self) -> f64 {
-        LEFT + self.grid.width + RIGHT
+        self.grid.left + self.grid.width + RIGHT
     }
 
     /// Where the axis ends and the legend begins.
@@ -81,11 +99,11 @@ impl<'a> Paper<'a> {
     }
 
     pub(super) fn top(&self) -> f64 {
-        TOP
+        self.top
     }
 
     pub(super) fn left(&self) -> f64 {
-        LEFT
+        self.grid.left
     }
 
     pub(super) fn x(&self, at: Time) -> f64 {
@@ -107,20 +125,28 @@ impl<'a> Paper<'a> {
 
     /// Draws the static parts: the title, the engine version and the node lines.
     pub(super) fn draw(&self, svg: &mut String) {
-        let (left, right) = (LEFT, LEFT + self.grid.width);
+        let (left, right) = (self.left(), self.left() + self.grid.width);
         let trace = match self.world.ended() {
             true => trace_hash(self.world),
             false => "not known to its end".into(),
         };
         let engine = format!("Quorumscope {}, trace {trace}", crate::export::link::ENGINE);
+        let (heading, y) = &self.heading;
+        // Below the scenario's own title, the default one is a subtitle.
+        let style = match self.world.scenario().commentary().title {
+            "" => "font-size=\"13\" font-weight=\"bold\"",
+            _ => "fill=\"#555555\"",
+        };
         let _ = writeln!(
             svg,
             "<clipPath id=\"field\"><rect x=\"{left}\" y=\"0\" width=\"{:.1}\" height=\"{:.1}\"/></clipPath>\n\
-             <text x=\"12\" y=\"20\" font-size=\"13\" font-weight=\"bold\">{}</text>\n\
-             <text x=\"12\" y=\"35\" font-size=\"9\" fill=\"#666666\">{}</text>",
+             {heading}<text x=\"12\" y=\"{}\" {style}>{}</text>\n\
+             <text x=\"12\" y=\"{}\" font-size=\"9\" fill=\"#666666\">{}</text>",
             self.grid.width + 1.0,
             self.bottom() + 30.0,
+            y + 20.0,
             escape(&self.title()),
+            y + 35.0,
             escape(&engine),
         );
         for node in names::order(self.world) {

@@ -1,13 +1,13 @@
 //! TikZ diagram of logical time: a row for each event, with its name and timestamps.
 
 use super::super::logical::{self, Entry, Item};
-use super::{APART, HEAD, TAIL, escape};
+use super::{HEAD, apart, commentary, document, escape};
 use crate::analysis::logical_time::timeline::{Action, NodeEvent, Timeline};
 use crate::engine::base::problem::Problem;
 use crate::engine::model::protocol::NodeId;
 use crate::engine::trace::Transit;
 use crate::engine::world::World;
-use crate::export::writing::names;
+use crate::export::writing::{names, notes};
 use crate::export::{Stretch, at_most};
 use std::fmt::Write;
 
@@ -33,10 +33,15 @@ pub(super) fn write(
         world,
         timeline,
         entries: &entries,
-        apart: APART.max(letters.max().unwrap_or(0) as f64 * LETTER + 1.0),
+        apart: apart(world).max(letters.max().unwrap_or(0) as f64 * LETTER + 1.0),
     };
     let mut text = format!("% {}\n{HEAD}", names::title(world));
     let depth = y(entries.len());
+    commentary::heading(&mut text, world);
+    let foot = (sheet.apart * world.nodes().saturating_sub(1) as f64, depth);
+    // A note lies above the first row that is not earlier.
+    let above = |at| y(entries.partition_point(|entry| entry.at < at)) + ROW / 2.0;
+    commentary::notes(&mut text, &notes::of(world, stretch), &above, foot);
     for node in names::order(world) {
         let (x, name) = (sheet.x(node), escape(&names::long(world, node)));
         let _ = writeln!(
@@ -62,7 +67,7 @@ pub(super) fn write(
          $\\times$: lost}};",
         depth - 0.1
     );
-    Ok(text + TAIL)
+    Ok(document(&text))
 }
 
 fn y(row: usize) -> f64 {

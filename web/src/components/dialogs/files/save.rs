@@ -63,7 +63,7 @@ const fn way(name: &'static str, title: &'static str, says: &'static str) -> Way
 }
 
 /// All kinds, in groups.
-pub(super) const WAYS: [(&str, &[Way]); 4] = [
+pub(super) const WAYS: [(&str, &[Way]); 5] = [
     (
         text!("Images"),
         &[
@@ -133,6 +133,32 @@ pub(super) const WAYS: [(&str, &[Way]); 4] = [
                 text!("For notes, wikis and README files."),
             ),
             way("tikz", "TikZ", text!("For LaTeX.")),
+        ],
+    ),
+    (
+        text!("Exam sheets"),
+        &[
+            way(
+                "exam-svg",
+                text!("Exam sheet (SVG)"),
+                text!("The diagram and a table of its events, without timestamps."),
+            ),
+            way(
+                "solution-svg",
+                text!("Exam solution (SVG)"),
+                text!("The same with all timestamps filled in."),
+            ),
+            way("exam-tikz", text!("Exam sheet (TikZ)"), text!("For LaTeX.")),
+            way(
+                "solution-tikz",
+                text!("Exam solution (TikZ)"),
+                text!("For LaTeX."),
+            ),
+            way(
+                "stamps-csv",
+                text!("Timestamps (CSV)"),
+                text!("Each event with its Lamport timestamp and vector clock."),
+            ),
         ],
     ),
     (
@@ -485,11 +511,12 @@ async fn film(
     Ok(Fresh(filmed.get(0), ending, true))
 }
 
-/// The canvas of each stage, with a title where there are two.
+/// The canvas of each stage, with a title where there are two, and the scenario document.
 fn stages(view: &View) -> Option<Array> {
     let stage = |selector: &str, title: &str| {
         let canvas = window::document()?.query_selector(selector).ok()??;
-        Some(Array::of2(&canvas, &title.into()))
+        let document = view.scenario.to_value().to_string();
+        Some(Array::of3(&canvas, &title.into(), &document.into()))
     };
     let Some(other) = &view.beside else {
         return Some(Array::of1(&*stage(".stage canvas", "")?));
@@ -526,7 +553,7 @@ mod tests {
                 .flat_map(|(_, ways)| *ways)
                 .any(|way| way.name == name)
         };
-        assert!(export::NAMES.iter().all(|name| named(name)));
+        assert!(export::ALL.iter().all(|format| named(format.name)));
     }
 
     #[test]

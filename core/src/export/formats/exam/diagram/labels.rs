@@ -1,0 +1,143 @@
+//! Places the labels of an exam diagram where they cover no line and no other label.
+
+use super::super::drawing::{Anchor, DOT, Point};
+
+/// The height of a line of a label.
+pub(super) const LINE: f64 = 14.0;
+/// The distance of an event's label from its process line, and the label's height.
+pub(super) const CLEAR: f64 = 6.0;
+pub(super) const HEIGHT: f64 = 3.0 * LINE;
+
+/// A rectangle.
+#[derive(Clone, Copy)]
+pub(super) struct Area {
+    pub(super) left: f64,
+    pub(super) top: f64,
+    pub(super) right: f64,
+    pub(super) bottom: f64,
+}
+
+impl Area {
+    fn around((x, y): Point, width: f64, height: f64) -> Self {
+        Self {
+            left: x - width / 2.0,
+            top: y - height / 2.0,
+            right: x + width / 2.0,
+            bottom: y + height / 2.0,
+        }
+    }
+
+    pub(super) fn centre(&self) -> Point {
+        (
+            f64::midpoint(self.left, self.right),
+            f64::midpoint(self.top, self.bottom),
+        )
+    }
+
+    /// Whether two areas overlap, or are so close side by side that they read as one.
+    fn meets(&self, other: &Self) -> bool {
+        self.left < other.right + 6.0
+            && other.left < self.right + 6.0
+            && self.top < other.bottom
+            && other.top < self.bottom
+    }
+
+    /// Whether a line segment passes through it.
+    fn is_cut_by(&self, [(x1, y1), (x2, y2)]: &[Point; 2]) -> bool {
+        let outside = x1.max(*x2) < self.left
+            || x1.min(*x2) > self.right
+            || y1.max(*y2) < self.top
+            || y1.min(*y2) > self.bottom;
+        let ((x, y), dx, dy) = (self.centre(), x2 - x1, y2 - y1);
+        let reach = (self.right - x) * dy.abs() + (self.bottom - y) * dx.abs();
+        !outside && ((x - x1) * dy - (y - y1) * dx).abs() <= reach
+    }
+}
+
+/// The labels that are placed so far, and what they must avoid.
+pub(super) struct Labels {
+    lines: Vec<[Point; 2]>,
+    taken: Vec<Area>,
+    /// No label may reach further left.
+    left: f64,
+    /// How many overlaps could not be avoided.
+    pub(super) overlaps: usize,
+}
+
+impl Labels {
+    /// `lines` are those of processes and messages; `crosses` mark lost messages.
+    pub(super) fn new(lines: Vec<[Point; 2]>, crosses: &[Point], left: f64) -> Self {
+        let cross = |at: &Point| Area::around(*at, 10.0, 10.0);
+        Self {
+            lines,
+            taken: crosses.iter().map(cross).collect(),
+            left,
+            overlaps: 0,
+        }
+    }
+
+    /// Counts the messages that pass so close to an event that they seem to touch it.
+    pub(super) fn keep_clear(&mut self, dot: Point, messages: &[[Point; 2]]) {
+        let area = Area::around(dot, 8.0 * DOT, 2.0 * DOT);
+        let passes = |line: &&[Point; 2]| !line.contains(&dot) && area.is_cut_by(line);
+        self.overlaps += messages.iter().filter(passes).count();
+    }
+
+    /// Places the label of an event above or below its dot: centred if possible, else to one side.
+    pub(super) fn event(&mut self, (x, y): Point, width: f64) -> (Area, Anchor) {
+        let (aside, away) = (width / 2.0 + DOT, CLEAR + HEIGHT / 2.0);
+        let spots = [
+            (0.0, -away, Anchor::Middle),
+            (0.0, away, Anchor::Middle),
+            (-aside, -away, Anchor::End),
+            (aside, -away, Anchor::Start),
+            (-aside, away, Anchor::End),
+            (aside, away, Anchor::Start),
+        ];
+        let areas = spots.map(|(dx, dy, _)| Area::around((x + dx, y + dy), width, HEIGHT));
+        let best = self.take(&areas);
+        (areas[best], spots[best].2)
+    }
+
+    /// Places the name of a message beside its arrow.
+    pub(super) fn message(&mut self, arrow: [Point; 2], width: f64) -> Area {
+        let [(x1, y1), (x2, y2)] = arrow;
+        let (dx, dy) = (x2 - x1, y2 - y1);
+        let length = libm::hypot(dx, dy).max(1.0);
+        let normal = (dy / length, -dx / length);
+        let away = (normal.0.abs() * width + normal.1.abs() * LINE) / 2.0 + 1.5;
+        let beside = |share: f64| {
+            [away, -away].map(|away| {
+                let x = x1 + dx * share + normal.0 * away;
+                Area::around((x, y1 + dy * share + normal.1 * away), width, LINE)
+            })
+        };
+        let mut areas = [0.5, 0.4, 0.3, 0.6, 0.7, 0.2, 0.8, 0.12, 0.88].map(beside);
+        let areas = areas.as_flattened_mut();
+        // Near another arrow, the name could be taken for that one's.
+        areas.sort_by_cached_key(|area| {
+            let near = Area::around(area.centre(), width + 2.0 * LINE, 2.0 * LINE);
+            let others = self.lines.iter().filter(|line| **line != arrow);
+            others.filter(|line| near.is_cut_by(line)).count()
+        });
+        areas[self.take(areas)]
+    }
+
+    /// Takes the first of the areas with the fewest overlaps, and returns its index.
+    fn take(&mut self, areas: &[Area]) -> usize {
+        let mut best = (usize::MAX, 0);
+        for (index, area) in areas.iter().enumerate() {
+            let lines = self.lines.iter().filter(|line| area.is_cut_by(line));
+            let labels = self.taken.iter().filter(|other| area.meets(other));
+            // A label hides a line behind it, but cannot be read on top of another label.
+            let labels = 4 * (labels.count() + usize::from(area.left < self.left));
+            best = best.min((lines.count() + labels, index));
+            if best.0 == 0 {
+                break;
+            }
+        }
+        self.overlaps += best.0;
+        self.taken.push(areas[best.1]);
+        best.1
+    }
+}

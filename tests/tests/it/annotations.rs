@@ -1,0 +1,101 @@
+//! Titles, descriptions, notes and node names: they are kept and shown, and never change a run.
+
+mod exports;
+mod sentences;
+
+use quorumscope_core::engine::base::time::Time;
+use quorumscope_core::engine::model::protocol::NodeId;
+use quorumscope_core::engine::scenario::Scenario;
+use quorumscope_core::engine::world::{World, open};
+use quorumscope_core::export::link::{self, LinkExtras};
+use quorumscope_core::systems::presets;
+use quorumscope_tests::{read, systems};
+use serde_json::{Value, json};
+
+/// Texts that mean something in a markup language, a template or a spreadsheet.
+const AWKWARD: [&str; 9] = [
+    "<script>",
+    "=1+1",
+    r"\input{x}",
+    "100% %%{init}%%",
+    "{who} [{x}]",
+    "\"a\", 'b' & c;#",
+    "Ωμέγα 服务器",
+    "wrap: $$x$$",
+    "WWWWWWWWWWWWWWWWWWWWWWWW",
+];
+
+/// The scenario with awkward texts in all four fields.
+fn annotated(scenario: &Scenario) -> Scenario {
+    let mut document = scenario.to_value();
+    let count = AWKWARD.len().min(scenario.total_nodes().into());
+    document["names"] = json!(AWKWARD[..count]);
+    document["title"] = AWKWARD[..5].join(" ").into();
+    document["description"] = AWKWARD.join("\r\n").into();
+    document["notes"] = json!([
+        { "at_ms": 30.5, "text": AWKWARD.join("\n"), "pause": true },
+        { "text": "The first note" },
+    ]);
+    read(&document)
+}
+
+/// The run until an instant, or for some thousand steps if that is shorter.
+fn beginning(scenario: &Scenario, until: Time) -> Box<dyn World> {
+    let mut world = open(scenario);
+    world.record(true);
+    world.run_until(until, 3_000);
+    world
+}
+
+#[test]
+fn they_survive_documents_and_links_and_change_no_trace() {
+    let _ = systems();
+    for preset in presets::known() {
+        let (plain, name) = (preset.scenario(), preset.name);
+        let scenario = annotated(&plain);
+        let notes = scenario.commentary().notes;
+        let times = Vec::from_iter(notes.iter().map(|note| (note.at, note.pause)));
+        assert_eq!(times, [(Time::ZERO, false), (Time(30_500), true)]);
+        assert_eq!(notes[1].text, AWKWARD.join("\n"));
+        assert_eq!(scenario.cast.name(NodeId(0)), AWKWARD[0]);
+        assert_eq!(read(&scenario.to_value()), scenario, "{name}");
+        let link = link::fragment(&scenario, &LinkExtras::default()).unwrap();
+        assert_eq!(link::open(&link).unwrap().0, scenario, "{name}");
+        assert_ne!(scenario, plain);
+        assert_eq!(scenario.unannotated(), plain.unannotated(), "{name}");
+        let hash = |scenario| beginning(scenario, Time::NEVER).trace_hash();
+        assert_eq!(hash(&scenario), hash(&plain), "{name}");
+    }
+}
+
+#[test]
+fn each_field_has_a_limit_and_errors_name_the_field() {
+    let text = |length| "é".repeat(length);
+    let notes = |count| Value::from(vec![json!({ "text": "a" }); count]);
+    let largest = json!({ "title": text(120), "description": text(2000), "names": [text(24)],
+        "notes": vec![json!({ "text": text(500) }); 100] });
+    let largest = read(&largest);
+    let link = link::fragment(&largest, &LinkExtras::default()).unwrap();
+    assert_eq!(link::open(&link).unwrap().0, largest);
+    for (document, path) in [
+        (json!({ "title": text(121) }), "title"),
+        (json!({ "title": "a\u{1b}[0m" }), "title"),
+        (json!({ "description": text(2001) }), "description"),
+        (json!({ "notes": notes(101) }), "notes"),
+        (json!({ "notes": [{ "text": text(501) }] }), "notes[0].text"),
+        (json!({ "notes": [{ "at_ms": 5 }] }), "notes[0].text"),
+        (
+            json!({ "notes": [{ "at_ms": -1, "text": "a" }] }),
+            "notes[0].at_ms",
+        ),
+        (json!({ "names": [text(25)] }), "names[0]"),
+        (json!({ "names": ["a", "A"] }), "names[1]"),
+        (json!({ "names": ["a\nb"] }), "names[0]"),
+        (json!({ "names": ["3"] }), "names[0]"),
+        (json!({ "names": { "5": "a" } }), "names.5"),
+        (json!({ "names": ["a", "b", "c", "d", "e", "f"] }), "names"),
+    ] {
+        let problem = Scenario::from_value(&document).unwrap_err();
+        assert_eq!(problem.path, path, "{problem}");
+    }
+}
