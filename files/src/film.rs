@@ -1,8 +1,10 @@
 //! A stretch of a run as a film: the page shows instant after instant, and each is taken down.
 
+use crate::captions::{self, Captions};
 use crate::picture;
 use crate::reel::Reel;
 use js_sys::{Array, Function, Promise, Reflect};
+use quorumscope_core::engine::scenario::Scenario;
 use wasm_bindgen::closure::Closure;
 use wasm_bindgen::prelude::wasm_bindgen;
 use wasm_bindgen::{JsCast, JsValue};
@@ -16,7 +18,7 @@ use web_sys::{
 const WIDEST: f64 = 720.0;
 /// Room for what happens, in words.
 const CAPTION: f64 = 44.0;
-/// Room for titles, where there are several stages.
+/// Room for titles, where there are any.
 const TITLES: f64 = 26.0;
 /// A GIF's pictures a second: as many as hundredths of a second allow without a remainder.
 const GIF_RATE: f64 = 10.0;
@@ -36,7 +38,8 @@ pub fn records() -> bool {
 
 /// Films stages side by side between two instants in microseconds, in so many seconds.
 ///
-/// Each of `stages` is a canvas and its title, which may be empty; all are of one size.
+/// Each of `stages` is a canvas and its title, which may be empty; all are of one size. The first
+/// may have a scenario document as a third element, whose title and notes the film then shows.
 /// `show` has the page show an instant; it is told how much is done, too, and a film whose
 /// `show` returns false is given up. Returns the file and its ending.
 ///
@@ -51,7 +54,7 @@ pub async fn film(
     seconds: f64,
     show: Function,
 ) -> Result<Array, JsValue> {
-    let sheet = Sheet::new(&stages)?;
+    let sheet = Sheet::new(&stages, (from, to))?;
     let shot = Shot {
         from,
         to,
@@ -79,9 +82,14 @@ struct Shot {
 }
 
 impl Shot {
+    /// The instant that lies this part of the way through.
+    fn at(&self, part: f64) -> f64 {
+        self.from + (self.to - self.from) * part
+    }
+
     /// Has the page show what lies this part of the way through, and waits until it is painted.
     async fn show(&self, part: f64) -> Result<(), JsValue> {
-        let at = self.from + (self.to - self.from) * part;
+        let at = self.at(part);
         let on = self.show.call2(&JsValue::NULL, &at.into(), &part.into())?;
         if on.is_falsy() {
             return Err("stopped".into());
@@ -107,6 +115,7 @@ struct Sheet {
     stages: Vec<(HtmlCanvasElement, String)>,
     /// Where they begin, below their titles.
     top: f64,
+    notes: Captions,
     canvas: HtmlCanvasElement,
     context: CanvasRenderingContext2d,
     ground: String,
@@ -115,25 +124,34 @@ struct Sheet {
 }
 
 impl Sheet {
-    fn new(stages: &Array) -> Result<Self, JsValue> {
+    fn new(stages: &Array, range: (f64, f64)) -> Result<Self, JsValue> {
         let titled = |pair: JsValue| {
             let pair = Array::from(&pair);
             Some((pair.get(0).dyn_into().ok()?, pair.get(1).as_string()?))
         };
-        let stages: Vec<(HtmlCanvasElement, String)> = stages.iter().filter_map(titled).collect();
-        let (stage, _) = stages.first().ok_or("no stage")?;
+        let document = Array::from(&stages.get(0)).get(2).as_string();
+        let scenario = document.and_then(|document| Scenario::parse(&document).ok());
+        let commentary = scenario.map(|one| one.commentary()).unwrap_or_default();
+        let mut stages: Vec<(HtmlCanvasElement, String)> =
+            stages.iter().filter_map(titled).collect();
+        let count = stages.len() as u32;
+        let (stage, title) = stages.first_mut().ok_or("no stage")?;
+        if title.is_empty() {
+            *title = commentary.title.into();
+        }
         let (width, height) = (
             f64::from(stage.client_width()),
             f64::from(stage.client_height()),
         );
         let scale = (WIDEST / width.max(1.0)).min(1.0);
-        let top = if stages.len() > 1 { TITLES } else { 0.0 };
+        let top = if count > 1 || !title.is_empty() {
+            TITLES
+        } else {
+            0.0
+        };
         // Codecs want even sides.
         let even = |side: f64| (side / 2.0).round() as u32 * 2;
-        let (canvas, context) = picture::canvas(
-            even(width * scale) * stages.len() as u32,
-            even(top + height * scale + CAPTION),
-        )?;
+        let (canvas, context) = picture::canvas(even(width * scale) * count, 2)?;
         let root = window()?
             .document()
             .and_then(|document| document.document_element());
@@ -141,14 +159,25 @@ impl Sheet {
             .get_computed_style(&root.ok_or("no root")?)?
             .ok_or("no style")?;
         let named = |name: &str| style.get_property_value(name);
+        let font = named("--sans")?;
+        context.set_font(&format!("{} {font}", captions::FONT));
+        let fits = |line: &str| {
+            let room = f64::from(canvas.width()) - 24.0;
+            context
+                .measure_text(line)
+                .is_ok_and(|size| size.width() <= room)
+        };
+        let notes = Captions::new(&commentary.notes, range, &fits);
+        canvas.set_height(even(top + height * scale + CAPTION + notes.height()));
         Ok(Self {
             stages,
             top,
+            notes,
             canvas,
             context,
             ground: named("--paper")?,
             ink: named("--ink")?,
-            font: named("--sans")?,
+            font,
         })
     }
 
@@ -156,8 +185,10 @@ impl Sheet {
         (self.canvas.width().into(), self.canvas.height().into())
     }
 
-    fn draw(&self) -> Result<(), JsValue> {
+    /// Draws the frame of an instant in microseconds.
+    fn draw(&self, at: f64) -> Result<(), JsValue> {
         let ((width, height), context) = (self.size(), &self.context);
+        let above_notes = height - self.notes.height();
         context.set_fill_style_str(&self.ground);
         context.fill_rect(0.0, 0.0, width, height);
         context.set_fill_style_str(&self.ink);
@@ -165,12 +196,17 @@ impl Sheet {
         context.set_font(&format!("bold 12px {}", self.font));
         let (w, h) = (
             width / self.stages.len() as f64,
-            height - self.top - CAPTION,
+            above_notes - self.top - CAPTION,
         );
         for (place, (stage, title)) in self.stages.iter().enumerate() {
             let x = w * place as f64;
             context.draw_image_with_html_canvas_element_and_dw_and_dh(stage, x, self.top, w, h)?;
             context.fill_text_with_max_width(title, x + w / 2.0, 18.0, w - 24.0)?;
+        }
+        context.set_font(&format!("{} {}", captions::FONT, self.font));
+        for (row, line) in (0..).zip(self.notes.at(at)) {
+            let y = above_notes + captions::LINE * (f64::from(row) + 0.4);
+            context.fill_text_with_max_width(line, width / 2.0, y, width - 24.0)?;
         }
         context.set_font(&format!("15px {}", self.font));
         let document = window()?.document().ok_or("no document")?;
@@ -178,7 +214,7 @@ impl Sheet {
         let says = [".caption .when", ".caption .says"]
             .map(|part| text(part).unwrap_or_default())
             .join("  ");
-        let middle = height - CAPTION / 2.0;
+        let middle = above_notes - CAPTION / 2.0;
         context.fill_text_with_max_width(says.trim(), width / 2.0, middle, width - 24.0)
     }
 
@@ -198,8 +234,9 @@ async fn as_gif(sheet: &Sheet, shot: &Shot) -> Result<Blob, JsValue> {
         Reel::new(sheet.canvas.width() as u16, sheet.canvas.height() as u16).map_err(words)?;
     let count = (shot.seconds * GIF_RATE).max(1.0) as u32;
     for frame in 0..=count {
-        shot.show(f64::from(frame) / f64::from(count)).await?;
-        sheet.draw()?;
+        let part = f64::from(frame) / f64::from(count);
+        shot.show(part).await?;
+        sheet.draw(shot.at(part))?;
         // The last one stays for a while, before it begins again.
         let hundredths = if frame == count {
             150
@@ -233,14 +270,14 @@ async fn recorded(
     });
     recorder.set_ondataavailable(Some(keep.as_ref().unchecked_ref()));
     shot.show(0.0).await?;
-    sheet.draw()?;
+    sheet.draw(shot.from)?;
     recorder.start()?;
     let clock = window()?.performance().ok_or("no clock")?;
     let began = clock.now();
     loop {
         let part = ((clock.now() - began) / 1000.0 / shot.seconds).min(1.0);
         let shown = shot.show(part).await;
-        if let Err(error) = shown.and_then(|()| sheet.draw()) {
+        if let Err(error) = shown.and_then(|()| sheet.draw(shot.at(part))) {
             recorder.set_ondataavailable(None);
             recorder.stop()?;
             return Err(error);

@@ -1,0 +1,63 @@
+//! The notes of a scenario as the captions of a film: each stays until the next one appears.
+
+use quorumscope_core::engine::scenario::Note;
+
+/// The style and size of the font, and the height of a line in pixels.
+pub(crate) const FONT: &str = "bold 14px";
+pub(crate) const LINE: f64 = 19.0;
+/// A longer caption ends with an ellipsis.
+const MOST_LINES: usize = 10;
+
+/// The lines of each caption, with its first instant in microseconds.
+pub(crate) struct Captions(Vec<(f64, Vec<String>)>);
+
+impl Captions {
+    /// The captions that appear in a time range; `fits` says whether a line is short enough.
+    pub(crate) fn new(
+        notes: &[Note<'_>],
+        (from, to): (f64, f64),
+        fits: &dyn Fn(&str) -> bool,
+    ) -> Self {
+        let caption = |notes: &[Note<'_>]| {
+            let texts = Vec::from_iter(notes.iter().map(|note| note.text));
+            let text = format!("{}: {}", notes[0].at, texts.join("\n"));
+            let mut lines = Vec::from_iter(text.lines().flat_map(|line| wrap(line, fits)));
+            if lines.len() > MOST_LINES {
+                lines.truncate(MOST_LINES);
+                lines[MOST_LINES - 1].push('…');
+            }
+            (notes[0].at.0 as f64, lines)
+        };
+        let moments = notes.chunk_by(|one, other| one.at == other.at);
+        let mut all = Vec::from_iter(moments.map(caption).filter(|(at, _)| *at <= to));
+        let begun = all.partition_point(|(at, _)| *at <= from);
+        Self(all.split_off(begun.saturating_sub(1)))
+    }
+
+    /// The height of the longest caption, in pixels.
+    pub(crate) fn height(&self) -> f64 {
+        let lines = self.0.iter().map(|(_, lines)| lines.len());
+        LINE * lines.max().unwrap_or(0) as f64
+    }
+
+    /// The lines that are shown at an instant.
+    pub(crate) fn at(&self, now: f64) -> &[String] {
+        let shown = self.0.iter().rfind(|(at, _)| *at <= now);
+        shown.map_or(&[], |(_, lines)| lines)
+    }
+}
+
+/// Breaks a paragraph at the last space that fits, or else within a word.
+fn wrap(text: &str, fits: &dyn Fn(&str) -> bool) -> Vec<String> {
+    let (mut lines, mut line) = (Vec::new(), String::new());
+    for letter in text.chars() {
+        let end = line.len();
+        line.push(letter);
+        if end > 0 && !fits(&line) {
+            let rest = line.split_off(line.rfind(' ').unwrap_or(end));
+            lines.push(std::mem::replace(&mut line, rest.trim_start().into()));
+        }
+    }
+    lines.push(line);
+    lines
+}
