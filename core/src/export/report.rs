@@ -1,5 +1,6 @@
 //! The JSON report of a run: a stable format that other programs rely on.
 
+use crate::engine::base::time::Time;
 use crate::engine::check::property::{Property, PropertyStatus, Witness};
 use crate::engine::check::verdict::{Stall, Verdict, stall, verdicts};
 use crate::engine::model::membership::Role;
@@ -8,14 +9,23 @@ use crate::engine::trace::DropReason;
 use crate::engine::trace::event_log::{Asked, Executed};
 use crate::engine::world::World;
 use crate::systems;
+use serde::{Serialize, Serializer};
 use serde_json::{Map, Value, json};
+use std::collections::BTreeMap;
 
 /// The report on a run so far.
 #[must_use]
 pub fn report(world: &dyn World) -> Value {
-    let (scenario, visuals) = (world.scenario(), world.visuals());
+    serde_json::to_value(streamed(world)).unwrap_or_default()
+}
+
+/// The same report for a serializer. Nodes, executions and requests are converted one at a time,
+/// so writing it takes little memory however long the run is.
+#[must_use]
+pub fn streamed(world: &dyn World) -> impl Serialize {
+    let scenario = world.scenario();
     let properties = world.properties().iter().zip(verdicts(world));
-    let mut report = json!({
+    let mut report = fields(json!({
         "scenario": scenario.to_value(),
         "ended_at_ms": world.now().ms(),
         "events": world.stats().events(),
@@ -25,16 +35,47 @@ pub fn report(world: &dyn World) -> Value {
         "properties": properties.map(property).collect::<Vec<_>>(),
         "stalled": stall(world).as_ref().map(stalled),
         "no_effect": no_effect(world),
-    });
+    }));
     for (role, nodes) in scenario.cast.parts() {
-        let nodes = nodes.map(NodeId).map(|id| {
-            let mut node = node(world, id, role);
-            node["state"] = visuals.state(id);
-            node
-        });
-        report[role.plural] = nodes.collect();
+        let nodes = Part::Nodes(world, role, nodes.map(NodeId).collect());
+        report.insert(role.plural.into(), nodes);
     }
     report
+}
+
+/// The value of a field; lists that grow with the run are read from it when they are written.
+enum Part<'a> {
+    Ready(Value),
+    Nodes(&'a dyn World, &'a Role, Vec<NodeId>),
+    Executed(Vec<&'a Executed>),
+    /// A client's requests, as far as they were answered by a time.
+    Requests(&'a [Asked], Time),
+}
+
+impl Serialize for Part<'_> {
+    fn serialize<S: Serializer>(&self, out: S) -> Result<S::Ok, S::Error> {
+        match self {
+            Self::Ready(value) => value.serialize(out),
+            Self::Nodes(world, role, ids) => {
+                out.collect_seq(ids.iter().map(|id| node(*world, *id, role)))
+            }
+            Self::Executed(list) => out.collect_seq(list.iter().copied().map(executed)),
+            Self::Requests(list, now) => out.collect_seq(list.iter().map(|one| request(one, *now))),
+        }
+    }
+}
+
+/// An object's fields in alphabetical order, as in a [`Value`].
+type Fields<'a> = BTreeMap<String, Part<'a>>;
+
+fn fields<'a>(object: Value) -> Fields<'a> {
+    let mut fields = Fields::new();
+    if let Value::Object(object) = object {
+        for (name, value) in object {
+            fields.insert(name, Part::Ready(value));
+        }
+    }
+    fields
 }
 
 /// The trace hash as reports and links print it: 16 hexadecimal digits.
@@ -74,13 +115,19 @@ fn messages(world: &dyn World) -> Value {
 }
 
 /// A node's outcome: what it executed if it is a server, and its requests if it is a client.
-fn node(world: &dyn World, id: NodeId, role: &Role) -> Value {
+fn node<'a>(world: &'a dyn World, id: NodeId, role: &Role) -> Fields<'a> {
     let mut node = json!({ "id": id });
     if role.serves {
         server(world, id, &mut node);
     }
+    node["state"] = world.visuals().state(id);
+    let mut node = fields(node);
+    if role.serves {
+        node.insert("executed".into(), Part::Executed(world.executed(id)));
+    }
     if role.asks {
-        node["requests"] = requests(world, id);
+        let list = &world.event_log().asked[id.index()][..world.asked(id)];
+        node.insert("requests".into(), Part::Requests(list, world.now()));
     }
     node
 }
@@ -97,8 +144,6 @@ fn server(world: &dyn World, id: NodeId, node: &mut Value) {
         let fact = fact.and_then(|fact| fact.parse::<u64>().ok());
         node[name.replace(' ', "_")] = fact.into();
     }
-    let list = world.executed(id).into_iter();
-    node["executed"] = list.map(executed).collect();
 }
 
 fn executed(entry: &Executed) -> Value {
@@ -107,19 +152,15 @@ fn executed(entry: &Executed) -> Value {
         "at_ms": entry.at.ms() })
 }
 
-fn requests(world: &dyn World, id: NodeId) -> Value {
-    let list = &world.event_log().asked[id.index()][..world.asked(id)];
-    let asked = |asked: &Asked| {
-        let answer = asked.answered.filter(|(at, _)| *at <= world.now());
-        json!({
-            "number": asked.op.number,
-            "sent_at_ms": asked.at.ms(),
-            "result": answer.map(|(_, result)| format!("{result:016x}")),
-            "accepted_at_ms": answer.map(|(at, _)| at.ms()),
-            "latency_ms": answer.map(|(at, _)| at.since(asked.at).ms()),
-        })
-    };
-    list.iter().map(asked).collect()
+fn request(asked: &Asked, now: Time) -> Value {
+    let answer = asked.answered.filter(|(at, _)| *at <= now);
+    json!({
+        "number": asked.op.number,
+        "sent_at_ms": asked.at.ms(),
+        "result": answer.map(|(_, result)| format!("{result:016x}")),
+        "accepted_at_ms": answer.map(|(at, _)| at.ms()),
+        "latency_ms": answer.map(|(at, _)| at.since(asked.at).ms()),
+    })
 }
 
 fn property((standing, verdict): (&PropertyStatus, Verdict)) -> Value {
