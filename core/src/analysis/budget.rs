@@ -1,5 +1,6 @@
 //! The memory budget of a run, so that a caller can stop it before memory runs out.
 
+use crate::engine::trace::Event;
 use crate::engine::world::World;
 
 /// The default, unless the device reports little memory. WebAssembly memory fragments and never
@@ -82,10 +83,26 @@ pub fn under_way(world: &dyn World) -> usize {
     world.in_flight_count() * BYTES_FOR_EACH_MESSAGE
 }
 
+/// A lower bound on the memory that a run's history takes without recorded events, in bytes.
+#[must_use]
+pub fn history_bytes(world: &dyn World) -> u64 {
+    fn bytes<T>(lists: &[Vec<T>]) -> usize {
+        lists.iter().map(|list| size_of_val(&list[..])).sum()
+    }
+    let log = world.event_log();
+    let by_node = bytes(&log.asked) + bytes(&log.executed);
+    (by_node + size_of_val(world.worked()) + size_of_val(world.history())) as u64
+}
+
+/// The same if all events are recorded.
+#[must_use]
+pub fn recorded_bytes(world: &dyn World) -> u64 {
+    history_bytes(world) + world.events() * size_of::<Event>() as u64
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::engine::trace::Event;
 
     #[test]
     fn a_small_device_gives_less_and_a_large_one_no_more() {

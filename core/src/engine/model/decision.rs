@@ -48,11 +48,19 @@ impl Decision {
             while !world.run_until(Time::NEVER, u64::MAX) {}
             world
         });
+        Some(Cost::between(&*with, &*without))
+    }
+}
+
+impl Cost {
+    /// Compares the finished runs of the scenarios of [`Decision::runs`].
+    #[must_use]
+    pub fn between(with: &dyn World, without: &dyn World) -> Self {
         let sent = |world: &dyn World| world.stats().total_sent() as f64;
-        Some(Cost {
-            messages: sent(&*with) - sent(&*without),
-            delays: took(&*with).ms() / DELAY.ms(),
-        })
+        Self {
+            messages: sent(with) - sent(without),
+            delays: took(with).ms() / DELAY.ms(),
+        }
     }
 }
 
