@@ -7,11 +7,15 @@ mod describe;
 mod export;
 mod fuzz;
 mod input;
+mod limits;
 mod link;
 mod manual;
 mod presets;
+mod progress;
 mod run;
+mod runner;
 mod soak;
+mod style;
 
 use clap::error::ErrorKind;
 use clap::{CommandFactory, Parser, Subcommand};
@@ -24,7 +28,8 @@ pub(crate) type Outcome = Result<ExitCode, String>;
 const STATUS: &str = "Exit status:
   0  the run ended, and no property was violated
   1  a property was violated (`run`, `soak` and `fuzz` only), or a submitted run misses its goal (`check`)
-  2  the input was rejected; the reason is one line on standard error";
+  2  the input was rejected; the reason is one line on standard error
+  3  the run exceeds `--max-events` or `--max-memory`: it was refused or stopped";
 
 /// Simulates distributed systems and checks their properties.
 #[derive(Parser)]
@@ -37,7 +42,7 @@ pub(crate) struct Cli {
 
 #[derive(Subcommand)]
 pub(crate) enum Command {
-    /// Run a scenario and print its report as JSON
+    /// Run a scenario and print a summary on a terminal, or else its report as JSON
     Run(run::Args),
     /// List the presets: the named scenarios
     Presets(presets::Args),
@@ -66,14 +71,14 @@ pub(crate) enum Command {
 impl Command {
     fn perform(self, allocated: fn() -> usize) -> Outcome {
         match self {
-            Self::Run(args) => args.perform(),
+            Self::Run(args) => args.perform(allocated),
             Self::Presets(args) => args.perform(),
             Self::Chapters(args) => args.perform(),
             Self::Check(args) => args.perform(),
-            Self::Compare(args) => args.perform(),
+            Self::Compare(args) => args.perform(allocated),
             Self::Describe(args) => args.perform(),
-            Self::Export(args) => args.perform(),
-            Self::Link(args) => args.perform(),
+            Self::Export(args) => args.perform(allocated),
+            Self::Link(args) => args.perform(allocated),
             Self::Soak(args) => args.perform(),
             Self::Fuzz(args) => args.perform(allocated),
             Self::Completions(args) => args.perform(),
@@ -105,7 +110,7 @@ pub fn run(allocated: fn() -> usize) -> ExitCode {
     outcome.unwrap_or_else(|refusal| {
         let (reason, excerpt) =
             refusal.split_at(refusal.find(input::EXCERPT).unwrap_or(refusal.len()));
-        eprintln!("{}{excerpt}", reason.replace('\n', " "));
+        eprintln!("{}{excerpt}", style::plain(reason));
         ExitCode::from(2)
     })
 }

@@ -53,7 +53,7 @@ fn a_stall_and_an_action_without_effect_are_noted() {
     let output = quorumscope(&["run", "-"], scenario);
     assert_eq!(output.status.code(), Some(0));
     let notes = text(&output.stderr);
-    assert!(notes.starts_with("note: script[2]: No effect"), "{notes}");
+    assert!(notes.starts_with("warning: script[2] at 5 ms: "), "{notes}");
     assert!(notes.contains("note: Stalled: only 2 of 4"), "{notes}");
     assert_eq!(text(&quorumscope(&["run", "-"], "{}").stderr), "");
 }

@@ -1,6 +1,9 @@
 //! `quorumscope compare`: what one decision costs, system by system, counted in runs.
 
+use super::limits::{Exceeded, Limits};
+use super::runner::Runner;
 use super::{Outcome, print};
+use quorumscope_core::engine::model::decision::Cost;
 use quorumscope_core::systems;
 use std::process::ExitCode;
 
@@ -12,16 +15,21 @@ pub(crate) struct Args {
     /// Print CSV
     #[arg(long)]
     csv: bool,
+    #[command(flatten)]
+    limits: Limits,
 }
 
 const HEAD: [&str; 5] = ["system", "n", "messages", "by formula", "delays"];
 
 impl Args {
-    pub(super) fn perform(self) -> Outcome {
+    pub(super) fn perform(self, allocated: fn() -> usize) -> Outcome {
         if self.nodes.iter().any(|nodes| !(3..=100).contains(nodes)) {
             return Err("--nodes takes numbers from 3 to 100".into());
         }
-        let rows = self.rows();
+        let rows = match self.rows(Runner::new(self.limits, allocated)) {
+            Ok(rows) => rows,
+            Err(exceeded) => return Ok(exceeded.exit()),
+        };
         print(|out| {
             for row in &rows {
                 match self.csv {
@@ -39,14 +47,15 @@ impl Args {
     }
 
     /// A row for each system and size, as far as there can be such a run.
-    fn rows(&self) -> Vec<[String; 5]> {
+    fn rows(&self, runner: Runner) -> Result<Vec<[String; 5]>, Exceeded> {
         let mut rows = vec![HEAD.map(String::from)];
         for spec in systems::known() {
             for nodes in &self.nodes {
                 let decision = spec.decision;
-                if let Some((decision, cost)) =
-                    decision.and_then(|decision| Some((decision, decision.cost(*nodes)?)))
+                if let Some((decision, [with, without])) =
+                    decision.and_then(|decision| Some((decision, decision.runs(*nodes)?)))
                 {
+                    let cost = Cost::between(&*runner.run(&with)?, &*runner.run(&without)?);
                     rows.push([
                         spec.name.into(),
                         nodes.to_string(),
@@ -57,6 +66,6 @@ impl Args {
                 }
             }
         }
-        rows
+        Ok(rows)
     }
 }

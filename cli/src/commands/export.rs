@@ -1,11 +1,15 @@
 //! `quorumscope export`: a run, or a time range of it, as a file.
 
 use super::input::Input;
+use super::limits::Limits;
+use super::runner::Runner;
 use super::{Outcome, print};
 use clap::builder::{PossibleValuesParser, TypedValueParser};
 use quorumscope_core::engine::base::time::{Span, Time};
-use quorumscope_core::engine::world::open;
-use quorumscope_core::export::{self, Format, Stretch};
+use quorumscope_core::engine::scenario::Scenario;
+use quorumscope_core::engine::world::World;
+use quorumscope_core::export::{self, Format, Piece, Stretch, Way, Writing};
+use std::io;
 use std::process::ExitCode;
 
 #[derive(clap::Args)]
@@ -22,6 +26,8 @@ pub(crate) struct Args {
     /// End of the time range, in milliseconds of simulated time
     #[arg(long, value_name = "MS", value_parser = instant, allow_negative_numbers = true)]
     to: Option<Time>,
+    #[command(flatten)]
+    limits: Limits,
 }
 
 fn named() -> impl TypedValueParser<Value = &'static Format> {
@@ -37,14 +43,23 @@ fn instant(text: &str) -> Result<Time, String> {
 }
 
 impl Args {
-    pub(super) fn perform(self) -> Outcome {
+    pub(super) fn perform(self, allocated: fn() -> usize) -> Outcome {
         let stretch = Stretch {
             from: self.from.unwrap_or(Stretch::ALL.from),
             to: self.to.unwrap_or(Stretch::ALL.to),
         };
-        let mut world = open(&self.input.read()?);
-        world.record(true);
-        while !world.run_until(Time::NEVER, 1 << 20) {}
+        let (scenario, runner) = (self.input.read()?, Runner::new(self.limits, allocated));
+        match self.format.write {
+            Way::Lines(head, _) => self.stream(&scenario, stretch, runner, head),
+            Way::Whole(_) => self.whole(&scenario, stretch, runner),
+        }
+    }
+
+    fn whole(&self, scenario: &Scenario, stretch: Stretch, runner: Runner) -> Outcome {
+        let world = match runner.record(scenario, stretch.to) {
+            Ok(world) => world,
+            Err(exceeded) => return Ok(exceeded.exit()),
+        };
         let text = export::export(self.format, world.as_ref(), stretch)
             .map_err(|problem| problem.to_string())?;
         if let Some(warning) = export::warning(self.format, world.scenario()) {
@@ -52,5 +67,42 @@ impl Args {
         }
         print(|out| out.write_all(text.as_bytes()))?;
         Ok(ExitCode::SUCCESS)
+    }
+
+    /// Runs twice, so that no file is held in memory: for the header, which may depend on the end
+    /// of the run, and then for the lines.
+    fn stream(
+        &self,
+        scenario: &Scenario,
+        stretch: Stretch,
+        runner: Runner,
+        head: fn(&dyn World) -> String,
+    ) -> Outcome {
+        /// The number of steps whose lines are written at a time.
+        const STEPS: u64 = 1 << 10;
+        let mut writing =
+            Writing::new(scenario, self.format, stretch).map_err(|problem| problem.to_string())?;
+        let (header, events) = match runner.run(scenario) {
+            Ok(world) => (head(world.as_ref()), world.events()),
+            Err(exceeded) => return Ok(exceeded.exit()),
+        };
+        let mut progress = runner.printing().progress();
+        let (end, mut within) = (stretch.to.min(scenario.until), Ok(()));
+        print(|out| {
+            out.write_all(header.as_bytes())?;
+            while within.is_ok() {
+                let piece = writing.go_on(STEPS);
+                match piece.map_err(|problem| io::Error::other(problem.to_string()))? {
+                    Piece::More(lines) => out.write_all(lines.as_bytes())?,
+                    Piece::Last(lines, _) => return out.write_all(lines.as_bytes()),
+                }
+                progress.show(|| (writing.events() as f64 / events as f64, "writing".into()));
+                // The first run has passed the limit on events, but recording takes more memory.
+                within = runner.check(scenario, Time((writing.part() * end.0 as f64) as u64), 0);
+            }
+            Ok(())
+        })?;
+        drop(progress);
+        Ok(within.map_or_else(|exceeded| exceeded.exit(), |()| ExitCode::SUCCESS))
     }
 }

@@ -1,41 +1,64 @@
 //! `quorumscope link`: a scenario as a link.
 
 use super::input::Input;
-use super::{Outcome, print};
-use quorumscope_core::engine::base::time::Time;
-use quorumscope_core::engine::world::open;
+use super::limits::Limits;
+use super::runner::Runner;
+use super::{Outcome, print, style};
+use quorumscope_core::engine::scenario::Scenario;
+use quorumscope_core::engine::world::World;
 use quorumscope_core::export::link::{ENGINE, LinkExtras, fragment};
 use std::process::ExitCode;
-
-/// A link says how its run ends, if that is found out in so many steps: some seconds.
-const STEPS: u64 = 1 << 24;
 
 #[derive(clap::Args)]
 pub(crate) struct Args {
     #[command(flatten)]
     input: Input,
+    #[command(flatten)]
+    page: Page,
+    #[command(flatten)]
+    limits: Limits,
+}
+
+/// The page that links lead to.
+#[derive(clap::Args)]
+pub(super) struct Page {
     /// The URL of a Quorumscope page, used as the link's prefix
     #[arg(
-        long,
+        long = "page",
         value_name = "ADDRESS",
         default_value = "",
         hide_default_value = true
     )]
-    page: String,
+    pub(super) address: String,
+}
+
+impl Page {
+    /// The link to a scenario, with the first digits of the trace hash if its run is given.
+    pub(super) fn link(
+        &self,
+        scenario: &Scenario,
+        run: Option<&dyn World>,
+    ) -> Result<String, String> {
+        let extras = LinkExtras {
+            engine: Some(ENGINE.into()),
+            trace: run.map(|world| (world.trace_hash() >> 32) as u32),
+            ..LinkExtras::default()
+        };
+        let fragment = fragment(scenario, &extras).map_err(|problem| problem.to_string())?;
+        Ok(format!("{}{fragment}", self.address))
+    }
 }
 
 impl Args {
-    pub(super) fn perform(self) -> Outcome {
+    pub(super) fn perform(self, allocated: fn() -> usize) -> Outcome {
         let scenario = self.input.read()?;
-        let mut world = open(&scenario);
-        let ended = world.run_until(Time::NEVER, STEPS);
-        let extras = LinkExtras {
-            engine: Some(ENGINE.into()),
-            trace: ended.then(|| (world.trace_hash() >> 32) as u32),
-            ..LinkExtras::default()
-        };
-        let link = fragment(&scenario, &extras).map_err(|problem| problem.to_string())?;
-        print(|out| writeln!(out, "{}{link}", self.page))?;
+        let run = Runner::new(self.limits, allocated).run(&scenario);
+        let link = self.page.link(&scenario, run.as_deref().ok())?;
+        // Only the hash needs the run: the link works without it.
+        if let Err(exceeded) = run {
+            style::warn(&format!("the link has no trace hash, because {exceeded}"));
+        }
+        print(|out| writeln!(out, "{link}"))?;
         Ok(ExitCode::SUCCESS)
     }
 }

@@ -1,14 +1,23 @@
-//! `quorumscope run`: one scenario, one JSON object.
+//! `quorumscope run`: one scenario, as a summary, a JSON report or a trace.
+
+mod moments;
+mod properties;
+mod sheet;
+mod summary;
+mod timeline;
+mod warnings;
 
 use super::input::Input;
-use super::{Outcome, print};
-use quorumscope_core::engine::base::time::Time;
+use super::limits::{Exceeded, Limits};
+use super::link::Page;
+use super::runner::Runner;
+use super::{Outcome, print, style};
+use moments::Moments;
 use quorumscope_core::engine::check::property::PropertyStatus;
-use quorumscope_core::engine::check::verdict::stall;
-use quorumscope_core::engine::world::{World, open};
-use quorumscope_core::export::report::report;
-use quorumscope_core::export::trace_json;
-use std::io::{self, Write};
+use quorumscope_core::engine::scenario::Scenario;
+use quorumscope_core::engine::world::World;
+use quorumscope_core::export::{report, trace_json};
+use std::io::{self, IsTerminal, Write};
 use std::process::ExitCode;
 
 #[derive(clap::Args)]
@@ -18,41 +27,84 @@ pub(crate) struct Args {
     /// Override the scenario's random seed: a number, any text, or "random" (the report gives the seed used)
     #[arg(long, value_name = "SEED", value_parser = seed)]
     seed: Option<u64>,
+    /// Print a summary for people; the default on a terminal
+    #[arg(long, group = "output")]
+    summary: bool,
+    /// Print the report as JSON; the default in a pipe or a file
+    #[arg(long, group = "output")]
+    json: bool,
     /// Print the events as JSON Lines instead of the report
-    #[arg(long)]
+    #[arg(long, group = "output")]
     trace: bool,
+    #[command(flatten)]
+    page: Page,
+    #[command(flatten)]
+    limits: Limits,
 }
 
+/// A run after its output was printed: finished, or stopped by a limit.
+type Printed = Result<Box<dyn World>, Exceeded>;
+
 impl Args {
-    pub(super) fn perform(self) -> Outcome {
+    pub(super) fn perform(self, allocated: fn() -> usize) -> Outcome {
         let mut scenario = self.input.read()?;
         scenario.seed = self.seed.unwrap_or(scenario.seed);
-        let mut world = open(&scenario);
-        world.record(self.trace);
-        while !world.run_until(Time::NEVER, 1 << 20) {}
-        print(|out| match self.trace {
-            true => print_events(world.as_ref(), out),
-            false => writeln!(out, "{:#}", report(world.as_ref())),
-        })?;
-        notes(world.as_ref());
+        let runner = Runner::new(self.limits, allocated);
+        let for_people = self.summary || !self.json && !self.trace && io::stdout().is_terminal();
+        let printed = match (for_people, self.trace) {
+            (true, _) => print_summary(&scenario, runner, &self.page)?,
+            (_, true) => print_trace(&scenario, runner)?,
+            _ => print_report(&scenario, runner)?,
+        };
+        let world = match printed {
+            Ok(world) => world,
+            Err(exceeded) => return Ok(exceeded.exit()),
+        };
+        warnings::warn(world.scenario(), &warnings::no_effect(world.as_ref()));
+        if !for_people {
+            warnings::note_stall(world.as_ref());
+        }
         let kept = world.properties().iter().all(PropertyStatus::holds);
         Ok(ExitCode::from(u8::from(!kept)))
     }
 }
 
-/// Says on standard error what is easy to miss in a report with exit status 0.
-fn notes(world: &dyn World) {
-    /// The report lists all actions without effect.
-    const MOST: usize = 10;
-    let idle = world.event_log().idle.iter().take(MOST);
-    let idle = idle.map(|(action, idle)| format!("script[{action}]: {}", idle.why()));
-    let stalled = stall(world).map(|stall| match &stall.why {
-        Some(why) => format!("{why}; no response since {}", stall.since),
-        None => stall.says(),
-    });
-    for note in idle.chain(stalled) {
-        let _ = writeln!(io::stderr(), "note: {note}");
+fn print_summary(scenario: &Scenario, runner: Runner, page: &Page) -> Result<Printed, String> {
+    let mut moments = Moments::default();
+    let run = runner.follow(scenario, |world, events| moments.read(world, events));
+    if let Ok(world) = &run {
+        let text = summary::summary(scenario, world.as_ref(), &moments, page);
+        print(|_| style::print(&text))?;
     }
+    Ok(run)
+}
+
+fn print_report(scenario: &Scenario, runner: Runner) -> Result<Printed, String> {
+    let run = runner.run(scenario);
+    if let Ok(world) = &run {
+        print(|out| {
+            serde_json::to_writer_pretty(&mut *out, &report::streamed(world.as_ref()))?;
+            writeln!(out)
+        })?;
+    }
+    Ok(run)
+}
+
+/// Prints events as they occur. If the reader leaves, the run goes on, for its exit status.
+fn print_trace(scenario: &Scenario, runner: Runner) -> Result<Printed, String> {
+    let mut written = Ok(());
+    let run = runner.printing().follow(scenario, |_, events| {
+        if written.is_ok() {
+            let mut out = io::BufWriter::new(io::stdout().lock());
+            let mut lines = events
+                .iter()
+                .map(|one| trace_json::event(one, scenario.spec));
+            let all = lines.try_for_each(|line| writeln!(out, "{line}"));
+            written = all.and_then(|()| out.flush());
+        }
+    });
+    print(|_| written)?;
+    Ok(run)
 }
 
 /// The largest seed that a number of a document can hold exactly.
@@ -68,10 +120,4 @@ fn seed(text: &str) -> Result<u64, String> {
             quorumscope_core::engine::scenario::parse_seed(text).map_err(|why| why.message.clone())
         }
     }
-}
-
-fn print_events(world: &dyn World, out: &mut dyn Write) -> io::Result<()> {
-    let mut events = world.event_log().events.iter();
-    events
-        .try_for_each(|event| writeln!(out, "{}", trace_json::event(event, world.scenario().spec)))
 }

@@ -1,0 +1,165 @@
+//! The limits on a run's events and memory: their flags, and the messages when they are exceeded.
+
+use indicatif::HumanCount;
+use quorumscope_core::engine::base::time::Time;
+use std::fmt;
+use std::process::ExitCode;
+
+/// The exit status of a run that was refused or stopped.
+const STATUS: u8 = 3;
+
+#[derive(Clone, Copy, clap::Args)]
+pub(super) struct Limits {
+    /// The most events that a run may have: a number such as 50M or 2G, or "unlimited"
+    #[arg(long, value_name = "COUNT", default_value = "100M")]
+    #[arg(value_parser = |text: &str| Resource::Events.parse(text))]
+    max_events: u64,
+    /// The most memory that a run may take: a size such as 512M or 4G, or "unlimited"
+    #[arg(long, value_name = "SIZE", default_value = "1G")]
+    #[arg(value_parser = |text: &str| Resource::Memory.parse(text))]
+    max_memory: u64,
+}
+
+impl Limits {
+    /// The limit on a resource; `u64::MAX` if there is none.
+    pub(super) const fn of(self, resource: Resource) -> u64 {
+        match resource {
+            Resource::Events => self.max_events,
+            Resource::Memory => self.max_memory,
+        }
+    }
+}
+
+/// What a run uses up.
+#[derive(Clone, Copy)]
+pub(super) enum Resource {
+    /// Events, as the report counts them.
+    Events,
+    /// Bytes on the heap.
+    Memory,
+}
+
+/// The suffixes of an amount, by power of the resource's base.
+const SUFFIXES: [&str; 5] = ["", "K", "M", "G", "T"];
+
+impl Resource {
+    const fn base(self) -> f64 {
+        match self {
+            Self::Events => 1000.0,
+            Self::Memory => 1024.0,
+        }
+    }
+
+    fn parse(self, text: &str) -> Result<u64, String> {
+        let text = text.trim().to_uppercase().replace('_', "");
+        if text == "UNLIMITED" || text == "NONE" {
+            return Ok(u64::MAX);
+        }
+        let number = text.trim_end_matches(char::is_alphabetic);
+        let suffix = &text[number.len()..];
+        let (suffix, example) = match self {
+            Self::Events => (suffix, "a number such as 500K, 50M or 2G"),
+            Self::Memory => {
+                let bare = suffix.strip_suffix("IB").or(suffix.strip_suffix('B'));
+                (bare.unwrap_or(suffix), "a size such as 512M or 4G")
+            }
+        };
+        let power = SUFFIXES.iter().position(|known| *known == suffix);
+        let amount = number.trim().parse::<f64>().ok().zip(power);
+        match amount.map(|(number, power)| number * self.base().powi(power as i32)) {
+            Some(amount) if amount >= 1.0 => Ok(amount.round() as u64),
+            _ => Err(format!("must be {example}, or unlimited")),
+        }
+    }
+
+    /// An amount as a multiple of a power of the base, and the index of that power's suffix.
+    fn scaled(self, amount: u64) -> (f64, usize) {
+        let (mut value, mut power) = (amount as f64, 0);
+        while value >= self.base() && power + 1 < SUFFIXES.len() {
+            (value, power) = (value / self.base(), power + 1);
+        }
+        (value, power)
+    }
+
+    /// An amount in words: `1.5 million events`, `512 MiB of memory`.
+    pub(super) fn words(self, amount: u64) -> String {
+        let (value, power) = self.scaled(amount);
+        let tenths = if value < 10.0 { 10.0 } else { 1.0 };
+        let value = (value * tenths).round() / tenths;
+        match (self, power) {
+            (Self::Events, _) if amount == 1 => "1 event".into(),
+            (Self::Events, 0 | 1) => format!("{} events", HumanCount(amount)),
+            (Self::Events, 2) => format!("{value} million events"),
+            (Self::Events, 3) => format!("{value} billion events"),
+            (Self::Events, _) => format!("{value} trillion events"),
+            (Self::Memory, 0) => format!("{value} bytes of memory"),
+            (Self::Memory, _) => format!("{value} {}iB of memory", SUFFIXES[power]),
+        }
+    }
+
+    /// The flag with a value of at least `amount`.
+    fn flag(self, amount: u64) -> String {
+        let (value, power) = self.scaled(amount);
+        let name = match self {
+            Self::Events => "--max-events",
+            Self::Memory => "--max-memory",
+        };
+        format!("{name} {}{}", value.ceil(), SUFFIXES[power])
+    }
+}
+
+/// Why a run was not finished.
+pub(super) struct Exceeded {
+    pub(super) resource: Resource,
+    pub(super) limit: u64,
+    pub(super) finding: Finding,
+}
+
+/// How it became known that a run exceeds a limit.
+pub(super) enum Finding {
+    /// Before the run, by this estimate.
+    Forecast(u64),
+    /// During the run, at the first time; the second is the scenario's time limit.
+    Reached(Time, Time),
+}
+
+impl Exceeded {
+    /// Says it on standard error, and returns the exit status.
+    pub(super) fn exit(&self) -> ExitCode {
+        eprintln!("{self}");
+        ExitCode::from(STATUS)
+    }
+}
+
+impl fmt::Display for Exceeded {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        let (resource, limit) = (self.resource, self.resource.words(self.limit));
+        let enough = match self.finding {
+            Finding::Forecast(estimate) => {
+                let coarse = 10_u64.pow(estimate.max(1).ilog10().saturating_sub(1));
+                let (about, needs) = match resource {
+                    Resource::Events => (estimate / coarse * coarse, "would have about"),
+                    Resource::Memory => (estimate, "would take more than"),
+                };
+                let about = resource.words(about);
+                write!(f, "the run {needs} {about}, and the limit is {limit}")?;
+                estimate.saturating_mul(match resource {
+                    Resource::Events => 2,
+                    // The estimate covers only the history, without spare capacity.
+                    Resource::Memory => 4,
+                })
+            }
+            Finding::Reached(at, until) => {
+                let (at, until) = (at.ms().round(), until.ms());
+                write!(f, "the run reached the limit of {limit} and was stopped ")?;
+                write!(f, "at {at} ms of {until} ms of simulated time")?;
+                self.limit.saturating_mul(4)
+            }
+        };
+        let flag = resource.flag(enough);
+        write!(
+            f,
+            "; raise it with {flag} (or unlimited), or make the scenario smaller"
+        )
+    }
+}

@@ -1,0 +1,53 @@
+//! The progress bar of a long run, on standard error if that is a terminal.
+
+use indicatif::{ProgressBar, ProgressStyle};
+use std::io::{self, IsTerminal};
+use std::time::{Duration, Instant};
+
+/// Work that takes less shows no bar.
+const DELAY: Duration = Duration::from_secs(2);
+const REDRAW: Duration = Duration::from_millis(100);
+const LENGTH: u64 = 1000;
+
+/// A bar that appears after [`DELAY`], and is cleared when it is dropped.
+pub(super) struct Progress {
+    /// When to draw next; `None` for never.
+    due: Option<Instant>,
+    bar: Option<ProgressBar>,
+}
+
+impl Progress {
+    pub(super) fn new(wanted: bool) -> Self {
+        let shown = wanted && io::stderr().is_terminal();
+        Self {
+            due: shown.then(|| Instant::now() + DELAY),
+            bar: None,
+        }
+    }
+
+    /// Draws the bar if that is due; `state` gives the fraction done and a text.
+    pub(super) fn show(&mut self, state: impl FnOnce() -> (f64, String)) {
+        if self.due.is_none_or(|due| Instant::now() < due) {
+            return;
+        }
+        self.due = Some(Instant::now() + REDRAW);
+        let (fraction, text) = state();
+        let bar = self.bar.get_or_insert_with(|| {
+            let style = ProgressStyle::with_template("[{bar:20}] {wide_msg}");
+            let style = style.unwrap_or_else(|_| ProgressStyle::default_bar());
+            ProgressBar::new(LENGTH)
+                .with_style(style.progress_chars("=> "))
+                .with_message(text.clone())
+        });
+        bar.update(|state| state.set_pos((fraction * LENGTH as f64) as u64));
+        bar.set_message(text);
+    }
+}
+
+impl Drop for Progress {
+    fn drop(&mut self) {
+        if let Some(bar) = &self.bar {
+            bar.finish_and_clear();
+        }
+    }
+}

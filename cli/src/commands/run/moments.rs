@@ -1,0 +1,179 @@
+//! Collects the notable events of a run as it goes, for the summary's timeline.
+
+use quorumscope_core::engine::base::time::Time;
+use quorumscope_core::engine::model::protocol::{Claim, NodeId};
+use quorumscope_core::engine::trace::{Event, EventId, EventKind};
+use quorumscope_core::engine::world::World;
+use std::collections::BTreeSet;
+
+/// The most moments of one rank that are stored, besides the script's; the others are counted.
+const MOST_STORED: usize = 100;
+
+/// The kinds of entry in a timeline, the most important first.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub(super) enum Rank {
+    End,
+    Violation,
+    Note,
+    Action,
+    /// A change of leader, a suspicion or a decision.
+    Reaction,
+    Detail,
+}
+
+impl Rank {
+    pub(super) const COUNT: usize = Self::Detail as usize + 1;
+
+    /// How many entries of this rank an abridged timeline takes at a time.
+    pub(super) const fn share(self) -> usize {
+        match self {
+            Self::Action | Self::Note => 3,
+            Self::Reaction => 2,
+            Self::End | Self::Violation | Self::Detail => 1,
+        }
+    }
+}
+
+/// A notable event. A request is given by its client and number.
+pub(super) enum Moment {
+    /// The script action at an index began, and issued this request if any.
+    Began(usize, Option<(NodeId, u32)>),
+    /// The script action at an index ended.
+    Ended(usize),
+    /// A node became the leader in a round, or is the leader from the start.
+    Leads(NodeId, Option<u32>),
+    /// Nodes made the same claim, one after the other, the last of them at a time.
+    Claimed(Vec<NodeId>, Claim, Time),
+    /// A machine crashed at random (`false`), or was repaired.
+    Machine(NodeId, bool),
+    /// The first response of the run (`true`), or the first after a change of leader.
+    Response((NodeId, u32), bool),
+}
+
+impl Moment {
+    pub(super) const fn rank(&self) -> Rank {
+        match self {
+            Self::Began(..) | Self::Ended(_) => Rank::Action,
+            Self::Leads(_, Some(_)) | Self::Claimed(..) => Rank::Reaction,
+            Self::Leads(_, None) | Self::Machine(..) | Self::Response(..) => Rank::Detail,
+        }
+    }
+}
+
+/// The notable events of a run so far.
+#[derive(Default)]
+pub(super) struct Moments {
+    pub(super) stored: Vec<(Time, Moment)>,
+    /// The number of moments by rank, stored or not.
+    counts: [usize; Rank::COUNT],
+    /// The event of the latest script action, and its place in `stored`.
+    action: Option<(EventId, usize)>,
+    /// The latest leader, unless it may have lost that role since.
+    leader: Option<NodeId>,
+    /// Who suspects whom.
+    suspicions: BTreeSet<(NodeId, NodeId)>,
+    /// Whether a request was answered at all, and whether the leader has changed since.
+    answered: bool,
+    new_leader: bool,
+}
+
+impl Moments {
+    /// Reads the next events of a run, or its initial state if there were none yet.
+    pub(super) fn read(&mut self, world: &dyn World, events: &[Event]) {
+        if world.events() == 0 && self.leader.is_none() {
+            let cast = &world.scenario().cast;
+            let mut servers = (0..cast.servers()).map(NodeId);
+            self.leader = servers.find(|node| world.sketch(*node).leads);
+            // That the only node of a role leads goes without saying.
+            if let Some(node) = self
+                .leader
+                .filter(|node| cast.count(cast.role_index(*node)) > 1)
+            {
+                self.add(Time::ZERO, Moment::Leads(node, None));
+            }
+        }
+        for event in events {
+            if let Some(moment) = self.notable(world, event) {
+                self.add(event.at, moment);
+            }
+        }
+    }
+
+    /// The number of moments that were only counted.
+    pub(super) fn omitted(&self) -> usize {
+        self.counts.iter().sum::<usize>() - self.stored.len()
+    }
+
+    fn add(&mut self, at: Time, moment: Moment) {
+        let count = &mut self.counts[moment.rank() as usize];
+        *count += 1;
+        if *count <= MOST_STORED || moment.rank() == Rank::Action {
+            self.stored.push((at, moment));
+        }
+    }
+
+    /// The moment that an event is, unless it is routine or belongs to an earlier one.
+    fn notable(&mut self, world: &dyn World, event: &Event) -> Option<Moment> {
+        match &event.what {
+            EventKind::Ordered(index) => {
+                self.leader = self.leader.filter(|_| event.at == Time::ZERO);
+                self.action = Some((event.id, self.stored.len()));
+                Some(Moment::Began(*index as usize, None))
+            }
+            EventKind::Lifted(index) => Some(Moment::Ended(*index as usize)),
+            EventKind::Asked { number } => {
+                let (_, place) = self.action.filter(|(id, _)| *id == event.cause)?;
+                if let (_, Moment::Began(_, request)) = &mut self.stored[place] {
+                    request.get_or_insert((event.node, *number));
+                    // Its own entry has the response.
+                    (self.answered, self.new_leader) = (true, false);
+                }
+                None
+            }
+            EventKind::WornOut => {
+                self.leader.take_if(|leader| *leader == event.node);
+                Some(Moment::Machine(event.node, false))
+            }
+            EventKind::Repaired => Some(Moment::Machine(event.node, true)),
+            EventKind::Claimed(claim) => self.claimed(world, event, claim),
+            _ => None,
+        }
+    }
+
+    fn claimed(&mut self, world: &dyn World, event: &Event, claim: &Claim) -> Option<Moment> {
+        let by = event.node;
+        let notable = match *claim {
+            Claim::Entered { round, leader } if leader == Some(by) && leader != self.leader => {
+                (self.leader, self.new_leader) = (leader, true);
+                return Some(Moment::Leads(by, Some(round)));
+            }
+            Claim::Answered { op, .. } if !self.answered || self.new_leader => {
+                let first = !self.answered;
+                (self.answered, self.new_leader) = (true, false);
+                return Some(Moment::Response((op.client, op.number), first));
+            }
+            Claim::Suspects { node, on: true } => self.suspicions.insert((by, node)),
+            Claim::Suspects { node, on: false } => self.suspicions.remove(&(by, node)),
+            // Without clients, the nodes' decisions are the outcome of a run.
+            Claim::Reached { stage, .. } => {
+                let spec = world.scenario().spec;
+                let firm = spec
+                    .stages
+                    .get(usize::from(stage))
+                    .is_some_and(|stage| stage.firm);
+                firm && !spec.roles.iter().any(|role| role.asks)
+            }
+            _ => false,
+        };
+        if notable
+            && let Some((_, Moment::Claimed(all, last, until))) = self.stored.last_mut()
+            && last == claim
+            && let Err(place) = all.binary_search(&by)
+        {
+            all.insert(place, by);
+            *until = event.at;
+            return None;
+        }
+        notable.then(|| Moment::Claimed(vec![by], claim.clone(), event.at))
+    }
+}

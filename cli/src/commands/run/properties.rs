@@ -1,0 +1,65 @@
+//! The summary's verdicts: each violation with its witness, then the other properties by outcome.
+
+use super::sheet::{Sheet, listed};
+use crate::commands::style::{BAD, CAUTION, FAINT, GOOD, PLAIN, STRONG};
+use quorumscope_core::analysis::operations::Operations;
+use quorumscope_core::engine::check::verdict::{Status, verdicts};
+use quorumscope_core::engine::world::World;
+
+/// The most lines of a list of names, a witness or a reason.
+const LINES: usize = 16;
+
+/// Adds every property's verdict, and whether theory guarantees it in this run.
+pub(super) fn add(sheet: &mut Sheet, world: &dyn World) {
+    sheet.paragraph(STRONG, "Properties", 1);
+    add_violations(sheet, world);
+    let (spec, verdicts) = (world.scenario().spec, verdicts(world));
+    for (checked, label) in [
+        (true, (GOOD, "  holds        ")),
+        (false, (CAUTION, "  not checked  ")),
+    ] {
+        for (guaranteed, theory) in [(true, "Guaranteed by theory"), (false, "Not guaranteed")] {
+            let alike = world
+                .properties()
+                .iter()
+                .zip(&verdicts)
+                .filter(|(status, verdict)| {
+                    let outcome = (verdict.status == Status::Holds, verdict.given.promised());
+                    status.holds() && outcome == (checked, guaranteed)
+                });
+            let titles = alike.map(|(status, _)| spec.property_title(status.promise.name));
+            let titles = listed(titles, ", ");
+            if !titles.is_empty() {
+                sheet.row(label, (PLAIN, &format!("{theory}: {titles}")), LINES);
+            }
+        }
+    }
+}
+
+/// Violations that theory allows for the same reason stand together, above that reason.
+fn add_violations(sheet: &mut Sheet, world: &dyn World) {
+    let verdicts = verdicts(world);
+    let mut groups: Vec<(Option<&str>, Vec<String>)> = Vec::new();
+    for (status, verdict) in world.properties().iter().zip(&verdicts) {
+        let Some(witness) = status.witnesses.first() else {
+            continue;
+        };
+        let title = world.scenario().spec.property_title(status.promise.name);
+        let text = format!("{title}: {}.", Operations::of(world).witness(witness));
+        let why_not = verdict.given.why_not();
+        match groups.iter_mut().find(|(known, _)| *known == why_not) {
+            Some((_, texts)) => texts.push(text),
+            None => groups.push((why_not, vec![text])),
+        }
+    }
+    for (why_not, texts) in groups {
+        for text in texts {
+            sheet.row((BAD, "  VIOLATED     "), (PLAIN, &text), LINES);
+        }
+        let theory = match why_not {
+            Some(why) => format!("Not guaranteed. {why}"),
+            None => "Guaranteed by theory, so this should not have happened.".into(),
+        };
+        sheet.row((PLAIN, "               "), (FAINT, &theory), LINES);
+    }
+}

@@ -1,0 +1,92 @@
+//! Text layout for the summary: wrapped paragraphs, with an optional label in front.
+//!
+//! All text enters through [`plain`], so the only escape sequences are those of the styles.
+
+use crate::commands::style::{PLAIN, plain};
+use anstyle::Style;
+use console::Term;
+use textwrap::core::display_width;
+use textwrap::{Options, WordSplitter};
+
+/// The least and the greatest width of the text, in columns.
+const WIDTHS: (usize, usize) = (40, 100);
+/// Stands for a space at which no line may break.
+const GLUE: char = '\u{a0}';
+/// A separator that never begins a line, and is dropped at the end of one.
+pub(super) const DOT: &str = "\u{a0}· ";
+
+/// Styled lines of bounded width.
+pub(super) struct Sheet {
+    width: usize,
+    text: String,
+}
+
+impl Sheet {
+    /// An empty sheet, as wide as the terminal allows.
+    pub(super) fn new() -> Self {
+        let columns = Term::stdout().size_checked();
+        let columns = columns.map_or(WIDTHS.1, |(_, columns)| columns.into());
+        Self {
+            width: columns.clamp(WIDTHS.0, WIDTHS.1),
+            text: String::new(),
+        }
+    }
+
+    pub(super) fn blank(&mut self) {
+        self.text.push('\n');
+    }
+
+    /// Adds a paragraph of at most `most` lines.
+    pub(super) fn paragraph(&mut self, style: Style, text: &str, most: usize) {
+        self.row((PLAIN, ""), (style, text), most);
+    }
+
+    /// Adds a label, and beside it a paragraph of at most `most` lines.
+    pub(super) fn row(&mut self, label: (Style, &str), (style, text): (Style, &str), most: usize) {
+        let indent = display_width(label.1);
+        let mut margin = format!("{0}{1}{0:#}", label.0, label.1);
+        for line in self.wrapped(indent, text, most) {
+            self.text += &format!("{margin}{style}{line}{style:#}\n");
+            margin = " ".repeat(indent);
+        }
+    }
+
+    /// Adds a line that is never broken, so that it can be copied.
+    pub(super) fn unbroken(&mut self, label: (Style, &str), text: &str) {
+        self.text += &format!("{0}{1}{0:#}{2}\n", label.0, label.1, plain(text));
+    }
+
+    /// The lines of a text beside a margin; an ellipsis stands for what exceeds `most` lines.
+    pub(super) fn wrapped(&self, margin: usize, text: &str, most: usize) -> Vec<String> {
+        let width = self.width.saturating_sub(margin).max(2);
+        let options = Options::new(width).word_splitter(WordSplitter::NoHyphenation);
+        let text = plain(text);
+        let words: Vec<&str> = text.split(' ').filter(|word| !word.is_empty()).collect();
+        let text = words.join(" ");
+        let lines = textwrap::wrap(&text, options);
+        let cut = lines.len() > most;
+        let lines = lines
+            .iter()
+            .take(most)
+            .map(|line| line.trim_end_matches(DOT.trim_end()).replace(GLUE, " "));
+        let mut lines: Vec<String> = lines.collect();
+        if let Some(last) = lines.last_mut().filter(|_| cut) {
+            while display_width(last) >= width {
+                last.pop();
+            }
+            last.push('…');
+        }
+        lines
+    }
+
+    pub(super) fn into_text(self) -> String {
+        self.text
+    }
+}
+
+/// A list whose lines break only between items.
+pub(super) fn listed(items: impl IntoIterator<Item = String>, separator: &str) -> String {
+    let glued = |item: String| item.replace(' ', GLUE.encode_utf8(&mut [0; 4]));
+    let items: Vec<String> = items.into_iter().map(glued).collect();
+    items.join(separator)
+}

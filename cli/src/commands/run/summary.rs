@@ -1,0 +1,204 @@
+//! The summary of a run for people: what ran, what happened, verdicts, metrics and the link.
+
+use super::moments::{Moments, Rank};
+use super::sheet::{DOT, Sheet, listed};
+use super::timeline::{Entry, entries};
+use super::{properties, warnings};
+use crate::commands::limits::Resource;
+use crate::commands::link::Page;
+use crate::commands::style::{BAD, FAINT, PLAIN, QUOTED, STRONG};
+use quorumscope_core::analysis::metric::{
+    ANSWERED, ASKED, LATENCY_MEAN, LATENCY_P50, LATENCY_P90, LATENCY_P99, MESSAGES_PER_ANSWER,
+    Metric, STALE, THROUGHPUT, Unit,
+};
+use quorumscope_core::analysis::preset::Preset;
+use quorumscope_core::engine::base::time::Time;
+use quorumscope_core::engine::scenario::Scenario;
+use quorumscope_core::engine::world::World;
+use quorumscope_core::systems;
+
+/// The most lines of the timeline, and of one entry in it.
+const TIMELINE_LINES: usize = 9;
+const ENTRY_LINES: usize = 3;
+/// The most characters of all metrics: about two lines.
+const METRICS_LENGTH: usize = 160;
+/// A longer link would fill the screen.
+const LONGEST_LINK: usize = 1000;
+
+/// The summary of the finished run of a scenario, with styles.
+pub(super) fn summary(
+    scenario: &Scenario,
+    world: &dyn World,
+    moments: &Moments,
+    page: &Page,
+) -> String {
+    let mut presets = systems::presets_of(scenario.spec.name).iter().copied();
+    let preset = presets.find(|preset| preset.scenario() == *scenario);
+    let mut sheet = Sheet::new();
+    add_head(&mut sheet, world, preset);
+    sheet.blank();
+    add_timeline(
+        &mut sheet,
+        entries(moments, world, &warnings::no_effect(world)),
+    );
+    sheet.blank();
+    properties::add(&mut sheet, world);
+    sheet.blank();
+    sheet.row((STRONG, "Metrics  "), (PLAIN, &metrics(world)), 8);
+    let link = match preset {
+        Some(preset) => Ok(format!("{}?preset={}", page.address, preset.name)),
+        None => page.link(scenario, Some(world)),
+    };
+    add_link(&mut sheet, link, page);
+    sheet.into_text()
+}
+
+fn add_head(sheet: &mut Sheet, world: &dyn World, preset: Option<&Preset>) {
+    let scenario = world.scenario();
+    let own = scenario.commentary();
+    let (title, description) = preset.map_or((own.title, own.description), |preset| {
+        (preset.title, preset.story)
+    });
+    for (style, text, lines) in [(STRONG, title, 2), (PLAIN, description, 3)] {
+        if !text.is_empty() {
+            sheet.paragraph(style, text, lines);
+        }
+    }
+    let roles = scenario.cast.parts().filter(|(_, nodes)| !nodes.is_empty());
+    let nodes = listed(
+        roles.map(|(role, nodes)| role.counted(nodes.end - nodes.start)),
+        ", ",
+    );
+    let system = world.visuals().headline().title.full;
+    let (seed, events) = (
+        scenario.seed,
+        Resource::Events.words(world.stats().events()),
+    );
+    let size = listed([format!("seed {seed}"), events], DOT);
+    let style = if title.is_empty() { STRONG } else { FAINT };
+    sheet.paragraph(style, &format!("{system}{DOT}{nodes}{DOT}{size}"), 3);
+}
+
+fn add_timeline(sheet: &mut Sheet, (mut entries, all): (Vec<Entry>, usize)) {
+    let end = entries
+        .iter()
+        .map(|entry| entry.at)
+        .max()
+        .unwrap_or_default();
+    let time = |at: Time| match end.ms() < 1000.0 {
+        true => format!("{:.1} ms", at.ms()),
+        false => format!("{:.3} s", at.ms() / 1000.0),
+    };
+    let width = time(end).len();
+    let label = |at: Time| format!("  {:>width$}  ", time(at));
+    let margin = label(end).len();
+    abridge(&mut entries, |entry| {
+        sheet.wrapped(margin, &entry.text, ENTRY_LINES).len()
+    });
+    let heading = match entries.len() {
+        shown if shown < all => format!("Timeline ({shown} of {all} entries)"),
+        _ => "Timeline".into(),
+    };
+    sheet.paragraph(STRONG, &heading, 1);
+    for entry in &entries {
+        let style = match entry.rank {
+            Rank::Violation => BAD,
+            Rank::Note => QUOTED,
+            _ => PLAIN,
+        };
+        sheet.row((FAINT, &label(entry.at)), (style, &entry.text), ENTRY_LINES);
+    }
+}
+
+/// Keeps the entries that fit. The ranks take turns, so that none displaces all others.
+fn abridge(entries: &mut Vec<Entry>, lines: impl Fn(&Entry) -> usize) {
+    let mut turns = [0; Rank::COUNT];
+    let mut order = Vec::new();
+    for (index, entry) in entries.iter().enumerate() {
+        let turn = &mut turns[entry.rank as usize];
+        order.push((*turn / entry.rank.share(), entry.rank, index));
+        *turn += 1;
+    }
+    order.sort_unstable();
+    let (mut kept, mut left) = (vec![false; entries.len()], TIMELINE_LINES);
+    for (.., index) in order {
+        let Some(rest) = left.checked_sub(lines(&entries[index])) else {
+            break;
+        };
+        (kept[index], left) = (true, rest);
+    }
+    let mut kept = kept.into_iter();
+    entries.retain(|_| kept.next() == Some(true));
+}
+
+/// The headline metrics, in the system's order.
+fn metrics(world: &dyn World) -> String {
+    let all = systems::metrics_of(world.scenario().spec.name)
+        .iter()
+        .enumerate();
+    let measured = all.filter_map(|(place, metric)| {
+        let (value, unit) = ((metric.measure)(world)?, metric.unit);
+        let space = if matches!(unit, Unit::Ms | Unit::Share) {
+            " "
+        } else {
+            ""
+        };
+        let text = format!(
+            "{}: {}{space}{}",
+            metric.title,
+            unit.shown(value),
+            unit.sign()
+        );
+        Some((importance(metric, value), place, text))
+    });
+    let mut measured: Vec<_> = measured.collect();
+    measured.sort();
+    let mut length = 0;
+    measured.retain(|(.., text)| {
+        length += text.len() + DOT.chars().count();
+        length <= METRICS_LENGTH
+    });
+    measured.sort_by_key(|(_, place, _)| *place);
+    listed(measured.into_iter().map(|(.., text)| text), DOT)
+}
+
+/// Which metrics are left out last: the lower, the more important.
+fn importance(metric: &Metric, value: f64) -> u8 {
+    let among = |some: &[Metric]| some.iter().any(|one| one.name == metric.name);
+    match metric.unit {
+        _ if among(&[ASKED, ANSWERED, STALE, LATENCY_P50, LATENCY_P99]) => 0,
+        _ if value == 0.0 => 4,
+        Unit::Share if value < 1.0 => 1,
+        _ if among(&[THROUGHPUT, LATENCY_MEAN, LATENCY_P90, MESSAGES_PER_ANSWER]) => 3,
+        _ => 2,
+    }
+}
+
+fn add_link(sheet: &mut Sheet, link: Result<String, String>, page: &Page) {
+    let label = (STRONG, "Link     ");
+    match link {
+        Ok(link) if link.len() <= LONGEST_LINK => {
+            sheet.unbroken(label, &link);
+            if page.address.is_empty() {
+                let hint = "Append it to the page's address, or give that with --page.";
+                sheet.row((PLAIN, "         "), (FAINT, hint), 2);
+            }
+        }
+        Ok(_) => sheet.row(
+            label,
+            (
+                PLAIN,
+                "Too long to show here: `quorumscope link` prints it.",
+            ),
+            2,
+        ),
+        Err(_) => sheet.row(
+            label,
+            (
+                PLAIN,
+                "The scenario is too large for a link: share its file.",
+            ),
+            2,
+        ),
+    }
+}

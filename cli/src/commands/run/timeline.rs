@@ -1,0 +1,202 @@
+//! The summary's timeline in words: notable events, the author's notes, violations and the end.
+
+use super::moments::{Moment, Moments, Rank};
+use super::sheet::{DOT, listed};
+use super::warnings::stalled;
+use quorumscope_core::analysis::operations::Operations;
+use quorumscope_core::engine::base::time::Time;
+use quorumscope_core::engine::check::verdict::stall;
+use quorumscope_core::engine::fault::{FaultInjection, sentence};
+use quorumscope_core::engine::model::protocol::{About, Claim, NodeId};
+use quorumscope_core::engine::model::stage::duration;
+use quorumscope_core::engine::scenario::Scenario;
+use quorumscope_core::engine::text::template::{Fields, capital, list, say};
+use quorumscope_core::engine::trace::event_log::Asked;
+use quorumscope_core::engine::world::World;
+use std::collections::BTreeMap;
+
+/// An item of the timeline.
+pub(super) struct Entry {
+    pub(super) at: Time,
+    pub(super) rank: Rank,
+    pub(super) text: String,
+}
+
+/// Script actions without effect: the index of each, and the reason.
+type NoEffect<'a> = &'a [(usize, String)];
+
+/// The entries of a finished run in order of time, and their number with those not stored.
+pub(super) fn entries(
+    moments: &Moments,
+    world: &dyn World,
+    no_effect: NoEffect<'_>,
+) -> (Vec<Entry>, usize) {
+    let scenario = world.scenario();
+    let mut entries = Vec::new();
+    let mut add = |at, rank, text| entries.push(Entry { at, rank, text });
+    let on_node = |moment: &Moment| match moment {
+        Moment::Began(index, None) if reason(no_effect, *index).is_none() => {
+            let action = scenario.script.get(*index)?;
+            Some((action.args.node("node")?, action))
+        }
+        _ => None,
+    };
+    let alike = |(_, one): &(Time, Moment), (_, other): &(Time, Moment)| {
+        let both = on_node(one).zip(on_node(other));
+        both.is_some_and(|(one, other)| {
+            one.0 != other.0 && for_any_node(one.1) == for_any_node(other.1)
+        })
+    };
+    for group in moments.stored.chunk_by(alike) {
+        let (at, first) = &group[0];
+        let others = group[1..]
+            .iter()
+            .filter_map(|(_, moment)| Some(on_node(moment)?.0));
+        let others = Fields::new(&scenario.cast).nodes("others", &others.collect::<Vec<_>>());
+        if let Some(text) = words(world, *at, first, no_effect) {
+            add(
+                *at,
+                first.rank(),
+                text + &say("[ The same for {others}.]", &others).text,
+            );
+        }
+    }
+    for note in scenario.commentary().notes {
+        add(note.at, Rank::Note, format!("Note: {}", note.text));
+    }
+    for (at, titles) in violations(world) {
+        add(at, Rank::Violation, format!("Violated: {}.", list(&titles)));
+    }
+    add(world.now(), Rank::End, end(world));
+    entries.sort_by_key(|entry| entry.at);
+    let all = entries.len() + moments.omitted();
+    (entries, all)
+}
+
+fn for_any_node(action: &FaultInjection) -> FaultInjection {
+    let mut action = action.clone();
+    action.args.0.remove("node");
+    action
+}
+
+fn reason(no_effect: NoEffect<'_>, index: usize) -> Option<&str> {
+    let found = no_effect.iter().find(|(idle, _)| *idle == index);
+    found.map(|(_, reason)| reason.as_str())
+}
+
+/// A moment as a sentence; `None` if the system has no words for it.
+fn words(world: &dyn World, at: Time, moment: &Moment, no_effect: NoEffect<'_>) -> Option<String> {
+    let scenario = world.scenario();
+    let name = |node: NodeId| capital(&scenario.cast.name(node));
+    let action = |index: usize, over| {
+        let said = sentence(scenario.script.get(index)?, scenario, None, over);
+        Some(said.text).filter(|text| !text.is_empty())
+    };
+    Some(match *moment {
+        Moment::Began(_, Some(request)) => outcome(world, asked(world, request)?),
+        Moment::Began(index, None) => match reason(no_effect, index) {
+            Some(reason) => format!("{} {reason}", action(index, false)?),
+            None => action(index, false)?,
+        },
+        Moment::Ended(index) => {
+            action(index, true).filter(|_| reason(no_effect, index).is_none())?
+        }
+        Moment::Leads(node, None) => {
+            format!("{} is the {}.", name(node), scenario.spec.words.leads?)
+        }
+        Moment::Leads(node, Some(round)) => takes_over(scenario, node, round)?,
+        Moment::Claimed(ref who, ref claim, last) if last == at => claimed(scenario, who, claim)?,
+        Moment::Claimed(ref who, ref claim, last) => {
+            let (all, later) = (claimed(scenario, who, claim)?, duration(last.since(at)));
+            format!("{all} The last does so {later} later.")
+        }
+        Moment::Machine(node, true) => format!("{} is repaired.", name(node)),
+        Moment::Machine(node, false) => format!("{} crashes at random.", name(node)),
+        Moment::Response(request, first) => {
+            let asked = asked(world, request)?;
+            let op = Operations::of(world).name(asked.op);
+            let took = duration(asked.answered?.0.since(asked.at));
+            let which = if first { "First" } else { "Next" };
+            format!("{which} response ({op}) after {took}.")
+        }
+    })
+}
+
+fn takes_over(scenario: &Scenario, node: NodeId, round: u32) -> Option<String> {
+    let (spec, cast) = (scenario.spec, &scenario.cast);
+    // Most systems have a sentence only for the nodes that follow a new leader.
+    if !spec.sentences.entered.contains("{leader}") {
+        let fields = Fields::new(cast).node("who", node).number("round", round);
+        return Some(say(spec.sentences.entered, &fields).text);
+    }
+    let (who, role) = (capital(&cast.name(node)), spec.words.leads?);
+    let round = spec.words.round.map(|word| format!(" in {word} {round}"));
+    Some(format!(
+        "{who} becomes the {role}{}.",
+        round.unwrap_or_default()
+    ))
+}
+
+fn claimed(scenario: &Scenario, who: &[NodeId], claim: &Claim) -> Option<String> {
+    let (spec, who) = (scenario.spec, Fields::new(&scenario.cast).nodes("who", who));
+    let said = match *claim {
+        Claim::Suspects { node, on: true } => say(spec.sentences.suspects, &who.node("node", node)),
+        Claim::Suspects { node, on: false } => say(spec.sentences.trusts, &who.node("node", node)),
+        Claim::Reached {
+            stage,
+            label,
+            votes,
+        } => {
+            let fields = spec
+                .labelled(who, About::Number, label)
+                .number("votes", votes);
+            say(spec.stages.get(usize::from(stage))?.says, &fields)
+        }
+        _ => return None,
+    };
+    Some(said.text)
+}
+
+fn asked(world: &dyn World, (client, number): (NodeId, u32)) -> Option<&Asked> {
+    world.event_log().asked[client.index()].get(number.checked_sub(1)? as usize)
+}
+
+/// A scripted request with its outcome.
+fn outcome(world: &dyn World, asked: &Asked) -> String {
+    let names = Operations::of(world);
+    let after = |at: Time| duration(at.since(asked.at));
+    let outcome = match (asked.answered, asked.failed) {
+        (Some((at, result)), _) => match names.result(asked.op, result) {
+            Some(read) => format!("returns {read} after {}", after(at)),
+            None => format!("succeeds after {}", after(at)),
+        },
+        (_, Some((at, true))) => format!("gets a fallback response after {}", after(at)),
+        (_, Some((at, false))) => format!("fails after {}", after(at)),
+        (None, None) => "gets no response".into(),
+    };
+    let who = capital(&world.scenario().cast.name(asked.op.client));
+    format!("{who} sends {}; it {outcome}.", names.name(asked.op))
+}
+
+/// The titles of the violated properties, by the time of their first violation.
+fn violations(world: &dyn World) -> BTreeMap<Time, Vec<String>> {
+    let mut by_time = BTreeMap::<Time, Vec<String>>::new();
+    for status in world.properties() {
+        if let Some(witness) = status.witnesses.first() {
+            let title = world.scenario().spec.property_title(status.promise.name);
+            by_time.entry(witness.at).or_default().push(title);
+        }
+    }
+    by_time
+}
+
+/// How the run ends: stalled, or with the first figures that the page shows above it.
+fn end(world: &dyn World) -> String {
+    if let Some(stall) = stall(world) {
+        return format!("The run ends. {}.", stalled(&stall).trim_end_matches('.'));
+    }
+    let figures = world.visuals().headline().figures.into_iter().take(3);
+    let figures =
+        figures.map(|figure| format!("{}: {}", capital(&figure.label), figure.value.full));
+    format!("The run ends. {}", listed(figures, DOT))
+}

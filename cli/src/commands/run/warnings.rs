@@ -1,0 +1,47 @@
+//! What is easy to miss in a run that ends with status 0, said on standard error.
+
+use crate::commands::style;
+use quorumscope_core::engine::check::verdict::{Stall, stall};
+use quorumscope_core::engine::fault::sentence;
+use quorumscope_core::engine::scenario::Scenario;
+use quorumscope_core::engine::world::World;
+use std::io::{self, Write};
+
+/// The script actions without effect: the index of each, and the reason as a sentence.
+pub(super) fn no_effect(world: &dyn World) -> Vec<(usize, String)> {
+    let idle = world.event_log().idle.iter();
+    idle.map(|(index, reason)| (*index as usize, reason.why().into()))
+        .collect()
+}
+
+/// Warns of script actions without effect, each with its sentence.
+pub(super) fn warn(scenario: &Scenario, no_effect: &[(usize, String)]) {
+    const MOST: usize = 10;
+    for (index, reason) in no_effect.iter().take(MOST) {
+        if let Some(action) = scenario.script.get(*index) {
+            let (at, says) = (action.at, sentence(action, scenario, None, false).text);
+            style::warn(&format!("script[{index}] at {at}: {says} {reason}"));
+        }
+    }
+    if no_effect.len() > MOST {
+        let all = no_effect.len();
+        style::warn(&format!(
+            "{all} actions had no effect; the report's no_effect lists them"
+        ));
+    }
+}
+
+/// Notes that the run ended without making progress, if it did.
+pub(super) fn note_stall(world: &dyn World) {
+    if let Some(stall) = stall(world) {
+        let _ = writeln!(io::stderr(), "note: {}", style::plain(&stalled(&stall)));
+    }
+}
+
+/// A stall in words, with its reason if that is known.
+pub(super) fn stalled(stall: &Stall) -> String {
+    match &stall.why {
+        Some(why) => format!("{why}; no response since {}", stall.since),
+        None => stall.says(),
+    }
+}

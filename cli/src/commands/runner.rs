@@ -1,0 +1,164 @@
+//! Runs one scenario to its end, within the limits and with a progress bar.
+
+use super::limits::{Exceeded, Finding, Limits, Resource};
+use super::progress::Progress;
+use indicatif::HumanCount;
+use quorumscope_core::analysis::budget::{history_bytes, recorded_bytes};
+use quorumscope_core::analysis::forecast::{Measure, beyond, requests};
+use quorumscope_core::engine::base::time::Time;
+use quorumscope_core::engine::model::protocol::NodeId;
+use quorumscope_core::engine::model::stage::duration;
+use quorumscope_core::engine::scenario::Scenario;
+use quorumscope_core::engine::trace::{Event, place};
+use quorumscope_core::engine::world::{World, open};
+use std::io::{self, IsTerminal};
+
+/// The most steps between two checks of the limits.
+const STEPS: u64 = 1 << 10;
+
+/// How scenarios are run.
+#[derive(Clone, Copy)]
+pub(super) struct Runner {
+    limits: Limits,
+    /// Returns the bytes in use on the heap. They are polled: a limit in the allocator would abort.
+    allocated: fn() -> usize,
+    with_bar: bool,
+}
+
+impl Runner {
+    pub(super) const fn new(limits: Limits, allocated: fn() -> usize) -> Self {
+        Self {
+            limits,
+            allocated,
+            with_bar: true,
+        }
+    }
+
+    /// For a caller that prints during the run: no bar is drawn into its lines on a terminal.
+    pub(super) fn printing(self) -> Self {
+        Self {
+            with_bar: !io::stdout().is_terminal(),
+            ..self
+        }
+    }
+
+    pub(super) fn progress(self) -> Progress {
+        Progress::new(self.with_bar)
+    }
+
+    /// Runs without recording events.
+    pub(super) fn run(self, scenario: &Scenario) -> Result<Box<dyn World>, Exceeded> {
+        self.admit(scenario, history_bytes)?;
+        self.finish(open(scenario), |_| ())
+    }
+
+    /// Runs, and keeps all events up to a time.
+    pub(super) fn record(self, scenario: &Scenario, to: Time) -> Result<Box<dyn World>, Exceeded> {
+        match to < scenario.until {
+            true => self.admit(scenario, history_bytes)?,
+            false => self.admit(scenario, recorded_bytes)?,
+        }
+        let mut world = open(scenario);
+        world.record(true);
+        self.finish(world, |world| world.record(world.now() <= to))
+    }
+
+    /// Runs, and hands every event to `read` without keeping it. The first call has no events, and
+    /// shows the initial state.
+    pub(super) fn follow(
+        self,
+        scenario: &Scenario,
+        mut read: impl FnMut(&dyn World, &[Event]),
+    ) -> Result<Box<dyn World>, Exceeded> {
+        self.admit(scenario, history_bytes)?;
+        let mut world = open(scenario);
+        world.record(true);
+        read(world.as_ref(), &[]);
+        let mut next = 0;
+        self.finish(world, |world| {
+            let events = &world.event_log().events;
+            read(world, &events[place(events, next)..]);
+            next = world.events();
+            // A permanent limit could evict events before they are read.
+            world.remember(1);
+            world.remember(usize::MAX);
+        })
+    }
+
+    /// Refuses a run that the forecast puts beyond a limit.
+    fn admit(self, scenario: &Scenario, bytes: Measure) -> Result<(), Exceeded> {
+        let events: Measure = |world| world.stats().events();
+        for (resource, measure) in [(Resource::Events, events), (Resource::Memory, bytes)] {
+            let limit = self.limits.of(resource);
+            let limited = limit < u64::MAX;
+            if limited && let Some(estimate) = beyond(scenario, measure, limit) {
+                return Err(self.exceeded(resource, Finding::Forecast(estimate)));
+            }
+        }
+        Ok(())
+    }
+
+    /// Runs to the end or to a limit, and calls `between` after each few steps.
+    fn finish(
+        self,
+        mut world: Box<dyn World>,
+        mut between: impl FnMut(&mut dyn World),
+    ) -> Result<Box<dyn World>, Exceeded> {
+        let mut progress = self.progress();
+        let mut left = self.limits.of(Resource::Events);
+        loop {
+            // One step may send a message to every node.
+            let steps = (left / world.nodes().max(1) as u64).clamp(1, STEPS);
+            let ended = world.run_until(Time::NEVER, steps);
+            between(world.as_mut());
+            let events = world.stats().events();
+            self.check(world.scenario(), world.now(), events)?;
+            if ended {
+                return Ok(world);
+            }
+            left = self.limits.of(Resource::Events) - events;
+            progress.show(|| {
+                let (fraction, done) = how_far(world.as_ref());
+                let (events, bytes) = (
+                    Resource::Events.words(events),
+                    Resource::Memory.words((self.allocated)() as u64),
+                );
+                (fraction, format!("{done}, {events}, {bytes}"))
+            });
+        }
+    }
+
+    /// Checks the limits for a run that has reached a time with this many events.
+    pub(super) fn check(self, scenario: &Scenario, now: Time, events: u64) -> Result<(), Exceeded> {
+        let bytes = (self.allocated)() as u64;
+        for (resource, used) in [(Resource::Events, events), (Resource::Memory, bytes)] {
+            if used > self.limits.of(resource) {
+                return Err(self.exceeded(resource, Finding::Reached(now, scenario.until)));
+            }
+        }
+        Ok(())
+    }
+
+    const fn exceeded(self, resource: Resource, finding: Finding) -> Exceeded {
+        Exceeded {
+            resource,
+            limit: self.limits.of(resource),
+            finding,
+        }
+    }
+}
+
+/// The fraction of a run that is done: by its requests if they will end first, or else by its time.
+fn how_far(world: &dyn World) -> (f64, String) {
+    let (scenario, now) = (world.scenario(), world.now());
+    let nodes = (0..scenario.total_nodes()).map(NodeId);
+    let asked: u64 = nodes.map(|node| world.asked(node) as u64).sum();
+    let (all, by_time) = (requests(scenario), now.ms() / scenario.until.ms());
+    let by_requests = asked as f64 / all as f64;
+    if asked < all && by_requests > by_time {
+        let (asked, all) = (HumanCount(asked), HumanCount(all));
+        return (by_requests, format!("request {asked} of {all}"));
+    }
+    let [now, until] = [now, scenario.until].map(|at| duration(at.since(Time::ZERO)));
+    (by_time, format!("{now} of {until}"))
+}

@@ -1,0 +1,36 @@
+//! Terminal output: styles, warnings, and the removal of control characters from users' text.
+//!
+//! `anstream` drops the styles in a pipe and under `NO_COLOR`, so words must say the same.
+
+use anstyle::{AnsiColor, Style};
+use std::io::{self, Write};
+
+pub(super) const PLAIN: Style = Style::new();
+pub(super) const STRONG: Style = Style::new().bold();
+pub(super) const FAINT: Style = Style::new().dimmed();
+pub(super) const GOOD: Style = AnsiColor::Green.on_default();
+pub(super) const BAD: Style = AnsiColor::Red.on_default().bold();
+pub(super) const CAUTION: Style = AnsiColor::Yellow.on_default();
+pub(super) const QUOTED: Style = AnsiColor::Cyan.on_default();
+
+/// A text as one line that cannot control a terminal or reorder what follows it.
+pub(super) fn plain(text: &str) -> String {
+    let harmless = |sign: char| match sign {
+        '\n' | '\r' | '\t' | '\u{2028}' | '\u{2029}' => ' ',
+        '\u{202a}'..='\u{202e}' | '\u{2066}'..='\u{2069}' => char::REPLACEMENT_CHARACTER,
+        _ if sign.is_control() => char::REPLACEMENT_CHARACTER,
+        _ => sign,
+    };
+    text.chars().map(harmless).collect()
+}
+
+/// Prints styled text on standard output.
+pub(super) fn print(text: &str) -> io::Result<()> {
+    anstream::stdout().write_all(text.as_bytes())
+}
+
+/// Prints a warning on standard error.
+pub(super) fn warn(text: &str) {
+    let text = plain(text);
+    let _ = writeln!(anstream::stderr(), "{CAUTION}warning:{CAUTION:#} {text}");
+}
