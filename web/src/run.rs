@@ -12,6 +12,7 @@ pub mod knowledge;
 pub mod marks;
 pub mod memory;
 pub mod message_details;
+pub mod notes;
 pub mod passing;
 pub mod playback;
 pub mod present;

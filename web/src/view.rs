@@ -1,5 +1,7 @@
 //! The state of the page as plain values: all that components, links and host pages may read.
 
+mod about;
+
 use crate::edit::forms::Draft;
 use crate::edit::variation::Variation;
 use crate::geometry::{Point, Stroke};
@@ -28,7 +30,7 @@ use quorumscope_core::engine::model::protocol::NodeId;
 use quorumscope_core::engine::model::spec::Spec;
 use quorumscope_core::engine::model::stage::Card;
 use quorumscope_core::engine::network::latency::Latency;
-use quorumscope_core::engine::scenario::Scenario;
+use quorumscope_core::engine::scenario::{Note, Scenario};
 use quorumscope_core::engine::text::language::decimal;
 use quorumscope_core::engine::trace::{Event, EventId, Transit};
 use quorumscope_core::engine::world::Awaited;
@@ -244,6 +246,10 @@ pub struct View {
     pub announced: Rc<str>,
     /// The caption.
     pub told: Option<Rc<Line>>,
+    /// The author's notes, in order of time.
+    pub notes: Rc<[Note<'static>]>,
+    /// The moment of the note that is shown in place of the caption.
+    pub note: Option<Time>,
     /// Whether the caption tells of the last change, which was done by hand.
     pub fresh: bool,
     /// Why the fault that was injected last does no harm, if it does none.
@@ -501,7 +507,9 @@ impl View {
     /// What a node is called on screen.
     #[must_use]
     pub fn name(&self, node: NodeId) -> String {
-        capital(&self.present.cast.name(node))
+        let cast = &self.present.cast;
+        let given = cast.given_name(node);
+        given.map_or_else(|| capital(&cast.name(node)), String::from)
     }
 
     /// What a slot is called in a sentence.
@@ -509,62 +517,5 @@ impl View {
     pub fn slot(&self, slot: u64) -> String {
         let name = self.present.spec.words.slot.unwrap_or(text!("slot"));
         format!("{} {slot}", t(name))
-    }
-
-    /// What this run is called.
-    #[must_use]
-    pub fn title(&self) -> String {
-        let scenario = &self.scenario;
-        if let Some(preset) = self.preset {
-            return t(preset.title).into();
-        }
-        format!("{} · {}", t(scenario.spec.title), self.cast())
-    }
-
-    /// Who takes part: `4 replicas, 1 traitor`.
-    #[must_use]
-    pub fn cast(&self) -> String {
-        let scenario = &self.scenario;
-        let parts = scenario.cast.parts();
-        let serving = parts.filter(|(role, nodes)| role.serves && !nodes.is_empty());
-        let mut all: Vec<String> = serving
-            .map(|(role, nodes)| role.counted(nodes.len() as u16))
-            .collect();
-        let traitors = crate::edit::setup::traitors(scenario).len();
-        if traitors > 0 {
-            all.push(t!(
-                "{traitors:# Byzantine node|# Byzantine nodes}",
-                traitors
-            ));
-        }
-        all.join(", ")
-    }
-
-    /// By what name this run is known, once it is known to its end: another run has another.
-    #[must_use]
-    pub fn name_of_run(&self) -> Option<String> {
-        let end = self.end?;
-        Some(t!("run {name}", name = format!("{:08x}", end >> 32)))
-    }
-
-    /// What this run is, in a few words.
-    #[must_use]
-    pub fn description(&self) -> String {
-        let scenario = &self.scenario;
-        let mut said = vec![self.title()];
-        for (role, nodes) in scenario.cast.parts() {
-            if self.preset.is_some() || !role.serves {
-                said.push(role.counted(nodes.len() as u16));
-            }
-        }
-        let faults = scenario.script.len();
-        if faults > 0 {
-            said.push(t!("{faults:# scripted fault|# scripted faults}", faults));
-        }
-        t!(
-            "{run}, seed {seed}.",
-            run = said.join(", "),
-            seed = scenario.seed
-        )
     }
 }

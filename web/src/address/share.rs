@@ -99,6 +99,8 @@ pub fn form(
     (title, description): (&str, &str),
     (width, height): (u16, u16),
 ) -> String {
+    // An author's title may have line breaks, which end a link in Markdown and LaTeX.
+    let title = &replaced(title, &[('\n', " "), ('\r', "")]);
     match name {
         "Description" => t!(
             "{description} The same run, event for event: {link}",
@@ -112,7 +114,15 @@ pub fn form(
         ),
         "Markdown" => {
             let link = replaced(link, &[('(', "%28"), (')', "%29"), (' ', "%20")]);
-            let title = replaced(title, &[('\\', "\\\\"), ('[', "\\["), (']', "\\]")]);
+            let markup = [
+                ('\\', "\\\\"),
+                ('[', "\\["),
+                (']', "\\]"),
+                ('<', "\\<"),
+                ('*', "\\*"),
+                ('`', "\\`"),
+            ];
+            let title = replaced(title, &markup);
             format!("[{title}]({link})")
         }
         "Jupyter" => {

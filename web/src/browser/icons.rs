@@ -47,6 +47,7 @@ pub fn icon(name: &str) -> Html {
         "beside" => "M4 5h7v14H4zM13 5h7v14h-7z",
         "from" => "M9 5H5v14h4M10 12h9M16 9l3 3-3 3",
         "to" => "M15 5h4v14h-4M5 12h9M11 9l3 3-3 3",
+        "note" => "M4 4h16v12H10l-4 4v-4H4zM8 8.5h8M8 12h5",
         "wall" => "M3 5h18v11H3zM8 21l4-5 4 5",
         "events" => "M4 18v-5M9 18V8M14 18v-8M19 18V5",
         "wait" => "M12 4a8 8 0 1 0 0 16 8 8 0 0 0 0-16zM8 12h8",
@@ -91,6 +92,7 @@ pub fn tick_shape(class: &str) -> &'static str {
         "view" => "M0 29V3h7l-2 3 2 3H0",
         "lifted" => "M0 26v-8l4.5-5L0 8l-4.5 5L0 18",
         "order" => "M0 30V11l4.5-5L0 1l-4.5 5L0 11",
+        "note" => "M0 22l3 4h3v7H-6v-7h3z",
         "bad" => "M0 11v19M-4.5 2l9 9M4.5 2l-9 9",
         _ => "M0 10v16",
     }

@@ -4,6 +4,7 @@ pub mod byzantine_prompt;
 pub mod caption;
 pub mod legend;
 pub mod menu;
+pub mod note;
 pub mod ring;
 pub mod transport;
 pub mod welcome;

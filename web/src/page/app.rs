@@ -22,8 +22,10 @@ use crate::address::share::Choice;
 use crate::browser::theme;
 use crate::browser::window::{document, tell_panic};
 use crate::components::PageContext;
-use crate::components::layout::{bottom_panel, header, headline, memory_limit, notice, toolbar};
-use crate::components::stage::{caption, legend, ring, transport};
+use crate::components::layout::{
+    bottom_panel, commentary, header, headline, memory_limit, notice, toolbar,
+};
+use crate::components::stage::{caption, legend, note, ring, transport};
 use crate::edit::setup::typical;
 use crate::page::gesture::Fingers;
 use crate::page::opening::{Opening, second};
@@ -37,6 +39,7 @@ use crate::view::{Clock, Ui, View};
 use analysis::comparison::Beside;
 use later::slots;
 use narration::announcer::Announcer;
+use narration::notes::Notes;
 use painter::Painter;
 use quorumscope_core::course::trial::Trial;
 use quorumscope_core::engine::base::problem::Problem;
@@ -97,6 +100,7 @@ pub struct App {
     finding: Option<editing::no_effect::Finding>,
     rendered_at: f64,
     announcer: Announcer,
+    notes: Notes,
     /// The present instant was reached by a step, so that the caption tells all of it.
     stepped: bool,
     /// The runs beside the one on stage that a step of the course is about.
@@ -181,6 +185,7 @@ impl Component for App {
             finding: None,
             rendered_at: 0.0,
             announcer: Announcer::default(),
+            notes: Notes::default(),
             stepped: false,
             lab: None,
             beside: None,
@@ -260,7 +265,7 @@ impl Component for App {
                 { notice::notices(context) }
                 { memory_limit::memory_limit(context) }
                 <main class="main" data-trace-hash={hash} data-events={view.present.events.to_string()} data-ended={view.present.ended.to_string()} data-end-hash={end}>
-                    { headline::headline(context) }
+                    <div class="top">{ commentary::banner(context) }{ headline::headline(context) }</div>
                     <div class="stages">
                         { ring::ring(context, &self.painter.ring_canvas, slots::menu(context)) }
                         { slots::comparison(context, &self.painter.beside_canvas) }
@@ -268,7 +273,7 @@ impl Component for App {
                     <div class="notes">
                         { toolbar::toolbar(context, legend::legend(context), slots::status_line(context), slots::compare_buttons(context)) }
                         { legend::beside(context) }
-                        { caption::caption(context) }
+                        { note::or_caption(context, caption::caption(context)) }
                     </div>
                     { slots::next_step(context) }
                     <div class="desk">
@@ -435,6 +440,8 @@ fn blank_view(track: &Track, playback: &Playback, ui: &Ui) -> View {
         refused: None,
         announced: "".into(),
         told: None,
+        notes: [].into(),
+        note: None,
         fresh: false,
         harmless: None,
         broken: [].into(),

@@ -149,7 +149,11 @@ impl Opening {
             playback.pace = Pace::Events;
         }
         playback.set_playing(options.autoplay.unwrap_or(!still));
+        // Only the app shows notes: until it has loaded, the run waits at the first.
+        let notes = asked.scenario.commentary().notes;
+        let mut moments = notes.iter().map(|note| note.at);
         let rounds = Rounds {
+            note: moments.find(|at| Some(*at) >= moment),
             stretch: (
                 options.round.map(|round| second(round.0)),
                 options.round.map(|round| second(round.1)),

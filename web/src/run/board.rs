@@ -82,7 +82,10 @@ impl Board {
             arrangement.ungroup();
         }
         let card = |nodes: &[NodeId]| match nodes {
-            [node] => with_buffers(visuals.card(*node), &present.actors[node.index()]),
+            [node] => {
+                let card = named(visuals.card(*node), present.cast.given_name(*node));
+                with_buffers(card, &present.actors[node.index()])
+            }
             nodes => visuals.shared_card(nodes),
         };
         let mut board = Self {
@@ -124,6 +127,19 @@ impl Board {
         let opened = self.opened.as_ref().filter(|opened| opened.0 == node);
         own.map(|own| own.1).or(opened.map(|opened| &opened.1))
     }
+}
+
+/// Puts a node's given name into both forms of the title, where its system titles the card otherwise.
+fn named(mut card: Card, name: Option<&str>) -> Card {
+    if let Some(name) = name {
+        for title in [&mut card.title.full, &mut card.title.short] {
+            let around = title.starts_with(name) || title.ends_with(name);
+            if !around {
+                *title = name.into();
+            }
+        }
+    }
+    card
 }
 
 /// Adds a meter for a node's receive buffer and its router's queue, where they are bounded.

@@ -3,7 +3,7 @@
 use crate::run::knowledge::knows;
 use crate::run::present::{Actor, Flash, Present, Spark};
 use quorumscope_core::engine::model::protocol::Claim;
-use quorumscope_core::engine::scenario::Scenario;
+use quorumscope_core::engine::scenario::{Commentary, Scenario};
 use quorumscope_core::engine::trace::event_log::NoEffectActions;
 use quorumscope_core::engine::trace::{Event, EventKind};
 use quorumscope_core::engine::world::NodeStatus;
@@ -52,9 +52,10 @@ pub fn unharmed() -> NodeStatus {
     }
 }
 
-/// A scenario without its script.
+/// A scenario without its script, and without the commentary that may explain it.
 #[must_use]
-pub fn unscripted(scenario: Scenario) -> Scenario {
+pub fn unscripted(mut scenario: Scenario) -> Scenario {
+    scenario.set_commentary(&Commentary::default());
     Scenario {
         script: Vec::new(),
         ..scenario

@@ -18,7 +18,7 @@ pub type Tick = (Time, &'static str);
 /// More ticks than this are thinned, so that no run is too long for them.
 const MOST_KEPT: usize = 16 * MOST_TICKS;
 /// What the scrubber marks, and what that means.
-pub const TICKS: [(&str, &str); 5] = [
+pub const TICKS: [(&str, &str); 6] = [
     ("answer", text!("a client accepted a response")),
     (
         "view",
@@ -27,6 +27,7 @@ pub const TICKS: [(&str, &str); 5] = [
     ("order", text!("a fault or other action began")),
     ("lifted", text!("a fault or other action ended")),
     ("bad", text!("a property was violated")),
+    ("note", text!("a note by the scenario's author")),
 ];
 
 /// The marks of a run as far as it was looked through.

@@ -17,6 +17,10 @@ pub struct Rounds {
     pub rest: Option<Time>,
     /// Time stops here, once.
     pub halt: Option<Time>,
+    /// The moment of the author's next note: it counts as an event, and no frame goes past it.
+    pub note: Option<Time>,
+    /// The milliseconds of wall time that the present note needs before the next note or round.
+    pub reading: f64,
 }
 
 impl Rounds {
@@ -27,6 +31,16 @@ impl Rounds {
     /// Whether nothing but repeats is to come.
     fn rests(&self, now: Time) -> bool {
         self.rest.is_some_and(|rest| now >= rest)
+    }
+
+    /// How far a frame may go towards the next note; time slows down while one is being read.
+    fn towards_note(&self, now: Time, elapsed: f64) -> Option<Time> {
+        let note = self.note?;
+        if self.reading <= elapsed {
+            return Some(note);
+        }
+        let way = note.since(now).0 as f64 * elapsed / self.reading;
+        Some(Time(now.0 + way as u64))
     }
 
     /// Whether a round ends here.
@@ -64,8 +78,12 @@ pub fn pass(
         return None;
     }
     let (now, due) = (session.now(), session.due());
+    let due = [due, rounds.note].into_iter().flatten().min();
     let until = playback.advance(elapsed, now, due, &|| !session.moves());
     if rounds.over(now, due) {
+        if rounds.reading > 0.0 {
+            return None;
+        }
         session.seek(rounds.stretch.0.unwrap_or(Time::ZERO));
         session.pursue(go_on);
         return None;
@@ -75,6 +93,7 @@ pub fn pass(
         rounds.stretch.1,
         rounds.rest.filter(ahead),
         rounds.halt.filter(ahead),
+        rounds.towards_note(now, elapsed),
     ];
     let until = ends.into_iter().flatten().fold(until, Time::min);
     if session.advance(until, go_on) {

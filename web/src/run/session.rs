@@ -47,6 +47,10 @@ pub struct Session {
     budget: Budget,
     /// What was done to the run stays a secret.
     secret: bool,
+    /// The instant that the run was last sent to.
+    target: Time,
+    /// The clock runs at least until then, even if the last event comes earlier.
+    least_end: Time,
 }
 
 /// What a run is asked for and has not done yet.
@@ -73,6 +77,8 @@ impl Session {
             version: 0,
             budget,
             secret: false,
+            target: Time::ZERO,
+            least_end: Time::ZERO,
         }
     }
 
@@ -152,7 +158,23 @@ impl Session {
     /// The present instant.
     #[must_use]
     pub fn now(&self) -> Time {
-        self.branch.world.borrow().now()
+        let world = self.branch.world.borrow();
+        let idle_until = self.target.min(self.least_end);
+        match idle_until > world.now() && world.ended() {
+            true => idle_until,
+            false => world.now(),
+        }
+    }
+
+    /// Lets the clock run until an instant even after the last event, so that a note there is reached.
+    pub fn last_at_least(&mut self, until: Time) {
+        self.least_end = until;
+    }
+
+    /// The instant until which the clock runs in any case.
+    #[must_use]
+    pub const fn least_end(&self) -> Time {
+        self.least_end
     }
 
     /// When the next thing happens.
@@ -173,7 +195,10 @@ impl Session {
     /// The latest instant that is known, and whether that is the run's end.
     #[must_use]
     pub fn horizon(&self) -> (Time, bool) {
-        (self.branch.horizon, self.branch.complete)
+        (
+            self.branch.horizon.max(self.least_end),
+            self.branch.complete,
+        )
     }
 
     /// The trace hash at the run's end, once that is known.
@@ -198,6 +223,7 @@ impl Session {
     ///
     /// True when it stopped before, because a traitor asks what it is to send.
     pub fn advance(&mut self, until: Time, more: &mut dyn FnMut() -> bool) -> bool {
+        self.target = until;
         if self.branch.has_puppets() {
             return self.branch.run_until_asked(until, more);
         }
@@ -290,18 +316,27 @@ impl Session {
 
     fn aim(&mut self, errand: Errand) {
         self.version += 1;
+        self.target = match errand {
+            Errand::Go(Goal::Time(at)) => at,
+            _ => Time::ZERO,
+        };
         self.errand = Some(errand);
     }
 
     /// Another scenario, which the reader of documents has found sound, from its start.
     pub fn propose(&mut self, scenario: &Scenario) {
         self.leave_for(Branch::open(scenario, self.budget));
-        self.errand = None;
+        (self.errand, self.target) = (None, Time::ZERO);
     }
 
     /// Another run in place of this one, from its start: the two are not compared.
     pub fn replace(&mut self, scenario: &Scenario) {
         self.propose(scenario);
+        self.set_apart();
+    }
+
+    /// The run is not compared with the one before the last change.
+    pub fn set_apart(&mut self) {
         self.branch.apart = true;
     }
 
@@ -317,7 +352,7 @@ impl Session {
     /// None is left if the scenario is again as it was before.
     pub fn amend(&mut self, scenario: &Scenario) {
         self.version += 1;
-        self.errand = None;
+        (self.errand, self.target) = (None, Time::ZERO);
         self.redo.clear();
         let back = self.before().as_ref() == Some(scenario);
         self.branch = match self.undo.pop_if(|_| back) {

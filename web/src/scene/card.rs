@@ -9,6 +9,7 @@ pub(super) use status::Status;
 
 use super::label::last_heard;
 use super::layout::Layout;
+use super::measure::abridged;
 use super::pen::{Fitted, Pen};
 use super::ring_view::RingView;
 use super::{Align, Ink, Scene, node};
@@ -29,6 +30,8 @@ const FOOT: f32 = 5.0;
 const CORNER: f32 = 7.0;
 /// The room for the crown before a leader's name.
 const CROWN: f32 = 16.0;
+/// The room that a given name keeps beside a tag.
+const LEAST_NAME: f32 = 64.0;
 
 /// How a card is drawn, beyond what it says.
 pub(super) struct Look<'a> {
@@ -38,6 +41,21 @@ pub(super) struct Look<'a> {
     pub(super) roomy: bool,
     /// How strongly the cell with a row and a key is highlighted, from 0 to 1.
     pub(super) changed: &'a dyn Fn(usize, u64) -> f32,
+}
+
+impl Look<'_> {
+    /// The longest form of a text that fits, if need be with a node's given name abridged.
+    fn fit(&self, pen: Pen, text: &Text, room: f32) -> Option<Fitted> {
+        pen.fit(text, room).or_else(|| {
+            let names = self.status.cast?.given_names().map(|(_, name)| name);
+            let found = names.filter(|name| text.full.contains(name));
+            let name = found.max_by_key(|name| name.len())?;
+            let (before, after) = text.full.split_once(name)?;
+            let rest = pen.form(text, &[before, after].concat()).width;
+            let name = abridged(name, (pen.size, pen.bold), room - rest)?;
+            Some(pen.form(text, &[before, &name, after].concat()))
+        })
+    }
 }
 
 /// Draws the frames of groups, such as racks.
@@ -201,11 +219,21 @@ fn title(scene: &mut Scene, card: &Card, inner: Rect, status: &Status) {
         let tags = fitted(&tags[..count], room - name.width)?;
         (name.width <= room).then_some((name, tags))
     };
+    // A given name may be long: it is abridged to leave room for the first tag.
+    let abridge = |count: usize| {
+        let name = status.name.filter(|_| count <= 1)?;
+        let least = if count == 0 { 0.0 } else { LEAST_NAME };
+        let tags = fitted(&tags[..count], room - least)?;
+        let taken: f32 = tags.iter().map(|tag| tag.width + PAD).sum();
+        let name = abridged(name, (pen.size, pen.bold), room - taken)?;
+        Some((pen.form(&card.title, &name), tags))
+    };
     let chosen = (0..=tags.len()).rev().find_map(|count| {
         // The red outline tells of a violation too, so its tag never shortens the name.
         let may_shorten = !(status.violates && count == tags.len());
         let short = Some(&card.title.short).filter(|name| may_shorten && !name.is_empty());
-        with(count, &card.title.full).or_else(|| with(count, short?))
+        let whole = with(count, &card.title.full).or_else(|| with(count, short?));
+        whole.or_else(|| abridge(count))
     });
     let Some((name, tags)) = chosen else {
         return;

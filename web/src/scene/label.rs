@@ -3,6 +3,7 @@
 mod tray;
 
 use super::layout::{Layout, NAMED, NodePlace};
+use super::measure::brief;
 use super::ring_view::RingView;
 use super::{Align, Ink, Scene};
 use crate::geometry::Point;
@@ -195,14 +196,18 @@ fn behind(
             break;
         };
         let actor = &present.actors[node.index()];
-        let says = t!("{node}, {lag} behind", node = present.short(actor), lag);
+        let says = t!(
+            "{node}, {lag} behind",
+            node = brief(&present.short(actor)),
+            lag
+        );
         let clients = &layout.nodes[present.servers()..];
         let free = |(plate, _): &(Plate, String)| {
             let hides = |client: &NodePlace| plate.meets_disc(client.at, client.radius * SQRT_2);
             !clients.iter().any(hides) && !taken.iter().any(|other| plate.meets(*other))
         };
         let placed = |says: String| Some((outside(actor, layout, &says), says)).filter(free);
-        if let Some((plate, says)) = placed(says).or_else(|| placed(present.short(actor))) {
+        if let Some((plate, says)) = placed(says).or_else(|| placed(brief(&present.short(actor)))) {
             taken.push(plate);
             named.push(node);
             scene.text(plate.middle, says, SMALL, Ink::Warn, Align::Middle);
@@ -229,7 +234,7 @@ fn name(
     if !chosen && !leads && !actor.id.index().is_multiple_of(every) {
         return;
     }
-    let says = present.short(actor);
+    let says = brief(&present.short(actor));
     let plate = outside(actor, layout, &says);
     // Who leads and what is chosen have a name in any case.
     if leads || chosen || !taken.iter().any(|other| plate.meets(*other)) {

@@ -31,6 +31,28 @@ pub fn width(text: &str, size: f32, bold: bool) -> f32 {
     hundredths as f32 * size * if bold { 0.0108 } else { 0.01 }
 }
 
+/// A name in at most `room` pixels; `None` if too little of it would be left.
+///
+/// The middle is left out, because names often differ only in their endings: `data…t-2`.
+#[must_use]
+pub fn abridged(name: &str, (size, bold): (f32, bool), room: f32) -> Option<String> {
+    const LEAST: usize = 3;
+    let letters: Vec<char> = name.chars().collect();
+    let shortened = (LEAST..letters.len()).rev().map(|kept| {
+        let end = (kept + 1) / 3;
+        let (start, end) = (&letters[..kept - end], &letters[letters.len() - end..]);
+        start.iter().chain(&['…']).chain(end).collect()
+    });
+    let mut forms = std::iter::once(name.to_owned()).chain(shortened);
+    forms.find(|form| width(form, size, bold) <= room)
+}
+
+/// A node's name where it stands free on the stage, short enough to stay clear of its neighbours.
+#[must_use]
+pub fn brief(name: &str) -> String {
+    abridged(name, (SMALL, false), 84.0).unwrap_or_default()
+}
+
 /// The room that a text takes when it stands at a point.
 #[must_use]
 pub fn bounds(at: Point, text: &str, (size, bold): (f32, bool), align: Align) -> Rect {

@@ -5,7 +5,7 @@
 //! for silence; badges for what is passing.
 
 use super::layout::{Layout, NAMED, NodePlace};
-use super::measure::{SMALL, width};
+use super::measure::{SMALL, abridged, brief, width};
 use super::ring_view::RingView;
 use super::{Align, Ink, Scene, Seg};
 use crate::geometry::Point;
@@ -83,11 +83,25 @@ fn stranger(scene: &mut Scene, present: &Present, actor: &Actor, place: NodePlac
 /// Its name, or its number alone, where there is room for that inside it.
 fn name(scene: &mut Scene, present: &Present, actor: &Actor, place: NodePlace, ink: Ink) {
     let size = (place.radius * 0.56).clamp(SMALL, 14.0);
-    let fits = |name: &String| width(name, size, true) <= place.radius * 2.0 - 2.0;
-    let mut names = [present.short(actor), actor.id.to_string()].into_iter();
-    if let Some(name) = names.find(fits).filter(|_| place.radius > NAMED) {
+    let room = place.radius * 2.0 - 2.0;
+    let whole = |name: String| (width(&name, size, true) <= room).then_some((name, size));
+    let given = || Some((shortened(present, actor, room)?, SMALL));
+    let name = whole(present.short(actor)).or_else(given);
+    let name = name.or_else(|| whole(actor.id.to_string()));
+    if let Some((name, size)) = name.filter(|_| place.radius > NAMED) {
         scene.bold(place.at, name, size, ink);
     }
+}
+
+/// A given name abridged to fit a dot, or its first two letters if no other name begins with them.
+fn shortened(present: &Present, actor: &Actor, room: f32) -> Option<String> {
+    let name = present.cast.given_name(actor.id)?;
+    abridged(name, (SMALL, true), room).or_else(|| {
+        let start: String = name.chars().take(2).collect();
+        let all = present.cast.given_names();
+        let alike = all.filter(|(_, other)| other.starts_with(start.as_str()));
+        (alike.count() == 1).then_some(start)
+    })
 }
 
 fn client(scene: &mut Scene, present: &Present, actor: &Actor, place: NodePlace, known: bool) {
@@ -170,7 +184,13 @@ fn cross(scene: &mut Scene, present: &Present, actor: &Actor, place: NodePlace) 
     scene.line(middle.plus(-d, d), middle.plus(d, -d), Ink::Muted, width);
     if place.radius > NAMED {
         let name = middle.plus(0.0, -place.radius - 9.0);
-        scene.text(name, present.short(actor), 12.0, Ink::Muted, Align::Middle);
+        scene.text(
+            name,
+            brief(&present.short(actor)),
+            12.0,
+            Ink::Muted,
+            Align::Middle,
+        );
     }
 }
 

@@ -19,7 +19,7 @@ mod signs;
 
 mod stamps;
 
-use super::measure::width;
+use super::measure::{SMALL, abridged, width};
 use super::{Align, Ink, Scene};
 use crate::geometry::{Point, at, rect};
 use crate::run::focus::Focus;
@@ -113,14 +113,15 @@ impl Window {
 
     /// The part of the width at a place across a diagram of this width.
     #[must_use]
-    pub fn part(x: f32, width: f32) -> f64 {
-        f64::from((x - GUTTER) / (width - GUTTER).max(1.0))
+    pub fn part(x: f32, width: f32, cast: &Membership) -> f64 {
+        let left = gutter(cast, width);
+        f64::from((x - left) / (width - left).max(1.0))
     }
 
     /// The instant at a place across a diagram of this width.
     #[must_use]
-    pub fn instant(self, x: f32, width: f32) -> Time {
-        Time((self.from + Self::part(x, width) * self.span).max(0.0) as u64)
+    pub fn instant(self, x: f32, width: f32, cast: &Membership) -> Time {
+        Time((self.from + Self::part(x, width, cast) * self.span).max(0.0) as u64)
     }
 }
 
@@ -160,6 +161,18 @@ impl Sources<'_> {
     }
 }
 
+/// The room for the names of the lanes; given names may take up to a quarter of the diagram.
+fn gutter(cast: &Membership, diagram: f32) -> f32 {
+    let names = cast
+        .given_names()
+        .map(|(_, name)| width(name, 12.0, false) + 12.0);
+    names
+        .fold(0.0, f32::max)
+        .min(diagram / 4.0)
+        .max(GUTTER)
+        .ceil()
+}
+
 /// How the window lies over the picture.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Grid {
@@ -170,16 +183,22 @@ pub(super) struct Grid {
 impl Grid {
     fn new(window: Window, size: (f32, f32), cast: Membership) -> Self {
         let gap = f64::from(size.1 - HEAD - FOOT) / f64::from(cast.total().max(1));
+        let left = gutter(&cast, size.0);
         let lanes = space_time::Grid {
             from: window.from,
             span: window.span,
-            left: GUTTER.into(),
-            width: f64::from((size.0 - GUTTER).max(1.0)),
+            left: left.into(),
+            width: f64::from((size.0 - left).max(1.0)),
             top: f64::from(HEAD) + gap / 2.0,
             gap,
             cast,
         };
         Self { lanes, size }
+    }
+
+    /// Where the lanes begin, to the right of their names.
+    fn left(&self) -> f32 {
+        self.lanes.left as f32
     }
 
     fn x(&self, at: Time) -> f32 {
@@ -262,7 +281,7 @@ fn lit(scene: &mut Scene, sources: &Sources<'_>, grid: &Grid) {
     }
     if let Some((_, when)) = focus.event {
         let x = grid.x(when);
-        if x >= GUTTER && x <= grid.size.0 {
+        if x >= grid.left() && x <= grid.size.0 {
             let line = scene.line(at(x, HEAD), at(x, grid.size.1 - FOOT), Ink::Accent, 1.0);
             line.dashed();
         }
@@ -282,12 +301,17 @@ fn lines(scene: &mut Scene, labels: &mut Labels, sources: &Sources<'_>, grid: &G
         if y - written >= LINE {
             written = y;
             let name = sources.present.short(actor);
-            let (size, margin) = match width(&name, 12.0, false) <= GUTTER - 9.0 {
+            let (size, margin) = match width(&name, 12.0, false) <= grid.left() - 9.0 {
                 true => (12.0, 8.0),
-                false => (11.0, 3.0),
+                false => (SMALL, 3.0),
             };
-            scene.text(at(GUTTER - margin, y), name, size, Ink::Ink, Align::End);
-            labels.reserve(rect(0.0, y - LINE / 2.0, GUTTER - margin, LINE));
+            let room = grid.left() - margin;
+            let given = sources.present.cast.given_name(node);
+            let name = given
+                .and_then(|name| abridged(name, (size, false), room - 2.0))
+                .unwrap_or(name);
+            scene.text(at(room, y), name, size, Ink::Ink, Align::End);
+            labels.reserve(rect(0.0, y - LINE / 2.0, room, LINE));
         }
     }
 }
@@ -298,12 +322,12 @@ fn life(scene: &mut Scene, sources: &Sources<'_>, grid: &Grid, actor: &Actor) {
     let known = sources.through.is_none_or(|node| node == actor.id);
     let crash = actor.condition.crashed.filter(|_| known);
     let crash = crash.and_then(|id| sources.chronicle.event(id));
-    let down = crash.map_or(end, |event| grid.x(event.at).clamp(GUTTER, end));
+    let down = crash.map_or(end, |event| grid.x(event.at).clamp(grid.left(), end));
     // Many lines are a ground, not a fence.
     let alpha = (grid.row() / 20.0).clamp(0.2, 0.6);
-    if down > GUTTER {
+    if down > grid.left() {
         scene
-            .line(at(GUTTER, y), at(down, y), Ink::Edge, 1.0)
+            .line(at(grid.left(), y), at(down, y), Ink::Edge, 1.0)
             .faded(alpha);
     }
     if down < end {
@@ -312,8 +336,8 @@ fn life(scene: &mut Scene, sources: &Sources<'_>, grid: &Grid, actor: &Actor) {
     }
     let half = (grid.row() / 2.0).clamp(3.0, 12.0);
     scene.spot(
-        at(GUTTER / 2.0, y),
-        half.max(GUTTER / 2.0 - 4.0).min(half + 6.0),
+        at(grid.left() / 2.0, y),
+        half.max(grid.left() / 2.0 - 4.0).min(half + 6.0),
         Target::Node(actor.id),
     );
 }
@@ -347,7 +371,7 @@ fn instant(micros: f64, step: f64) -> String {
 
 fn cursor(scene: &mut Scene, sources: &Sources<'_>, grid: &Grid) {
     let x = grid.x(sources.now);
-    if x >= GUTTER && x <= grid.size.0 {
+    if x >= grid.left() && x <= grid.size.0 {
         scene.line(at(x, 4.0), at(x, grid.size.1 - FOOT), Ink::Accent, 1.75);
         let head = [(-5.0, -4.0), (5.0, -4.0), (0.0, 4.0)];
         scene.polygon(at(x, 5.0), 1.0, &head, Some(Ink::Accent), None);

@@ -327,7 +327,7 @@ fn patience(scenario: &Scenario) -> Option<u32> {
     // Other settings may follow from it.
     let waiting = format!("\"timeout_ms\": {}", waits.ms());
     let given = STORMY.replace("\"timeout_ms\": 2000", &waiting);
-    let same = Scenario::parse(&given).ok()? == *scenario;
+    let same = Scenario::parse(&given).ok()? == scenario.unannotated();
     same.then_some((waits.0 / 1000) as u32)
 }
 

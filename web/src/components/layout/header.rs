@@ -36,8 +36,8 @@ fn short(title: &str) -> &str {
 fn title(view: &View) -> String {
     match (&view.ui.study, view.preset) {
         (Some(study), _) => study.title.to_string(),
-        (None, Some(preset)) => t(preset.title).into(),
-        (None, None) => view.cast(),
+        (None, None) if view.given_title().is_none() => view.cast(),
+        (None, _) => view.title(),
     }
 }
 

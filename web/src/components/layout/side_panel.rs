@@ -80,7 +80,8 @@ pub fn side_panel(context: &PageContext, lesson: Option<Html>) -> Html {
     html! {
         <aside class="side" aria-label={t!("Side panel")}>
             <tabs::Tabs label={t!("Side panel")} controls="pane" {tabs} {choose} />
-            <div class="next" hidden={context.view.leads_on() || !settings::leads(context) || untold(context) || panel == Panel::Lesson}>{ next(context) }</div>
+            { super::commentary::card(context) }
+            <div class="next" hidden={context.view.has_commentary() || context.view.leads_on() || !settings::leads(context) || untold(context) || panel == Panel::Lesson}>{ next(context) }</div>
             <div class="pane" id="pane" role="tabpanel" aria-labelledby={format!("pane-tab-{open}")} key={titles[open]}>{ pane }</div>
         </aside>
     }

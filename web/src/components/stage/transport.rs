@@ -140,7 +140,7 @@ fn round(context: &PageContext) -> Html {
 }
 
 /// An instant as people read it.
-fn instant(at: Time) -> String {
+pub(crate) fn instant(at: Time) -> String {
     let ms = at.ms();
     if ms >= 10_000.0 {
         format!("{} s", decimal(ms / 1000.0, 2))

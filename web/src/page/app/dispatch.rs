@@ -10,6 +10,7 @@ use crate::edit::setup::typical;
 use crate::geometry::at;
 use crate::page::opening::asks_for_more;
 use crate::run::marks::Tick;
+use crate::run::notes::Move;
 use crate::run::passing::{Rounds, Stop, pass};
 use crate::run::playback::Pace;
 use crate::scene::spacetime::Window;
@@ -73,11 +74,21 @@ impl App {
         self.announcer.heard();
         self.asked = false;
         self.stepped = matches!(travel, Travel::Step(..) | Travel::GoTo(_));
+        match travel {
+            Travel::Toggle | Travel::Forgo => {}
+            Travel::Step(..) => self.notes.cursor.moved(Move::Step),
+            _ => self.notes.cursor.moved(Move::Seek),
+        }
         match *travel {
             Travel::Toggle => self.toggle(),
             Travel::Step(unit, way, times) => {
                 self.playback.set_playing(false);
-                self.track.session.step(unit, way, times);
+                // After the last event, only notes are left to step to.
+                let ended = way == Way::On && self.track.session.due().is_none();
+                match self.next_note().filter(|_| ended) {
+                    Some(at) => self.track.session.seek(at),
+                    None => self.track.session.step(unit, way, times),
+                }
             }
             Travel::Seek(at) => self.track.session.seek(at),
             Travel::GoTo(event) => {
@@ -118,7 +129,8 @@ impl App {
             .track
             .rest()
             .is_some_and(|rest| self.track.session.now() >= rest);
-        if playing && (rests || self.track.session.due().is_none()) {
+        let ended = self.track.session.due().is_none() && self.next_note().is_none();
+        if playing && (rests || ended) {
             self.track.session.seek(Time::ZERO);
         }
         self.playback.set_playing(playing);
@@ -299,6 +311,7 @@ impl App {
             self.ui.window = Window::opening(&self.track.scenario, pace);
         }
         self.by_hand = None;
+        self.load_notes();
         self.playback.settle();
         self.fit_picture();
         if let Some(part) = later::here() {
@@ -320,16 +333,21 @@ impl App {
             false => SLICE_MS,
         };
         let (elapsed, stop) = (self.playback.frame(wall), deadline(slice));
+        self.follow_notes();
+        self.notes.cursor.read_for(elapsed);
         let rounds = Rounds {
             stretch: self.ui.round,
             looping: self.looping,
             watched: self.ui.locked,
             rest: self.track.rest(),
             halt: self.ui.study.as_ref().and_then(Study::halt),
+            note: self.next_note(),
+            reading: self.notes.cursor.reading(),
         };
         let (session, playback) = (&mut self.track.session, &mut self.playback);
         let stopped = pass(session, playback, &rounds, elapsed, &mut || !stop.passed());
         self.asked |= stopped == Some(Stop::Asked);
+        self.follow_notes();
         if stopped.is_some() {
             self.playback.set_playing(false);
         }
@@ -416,12 +434,13 @@ impl App {
 
     /// The marks of the scrubber; an exercise has none, and a question none of what is to come.
     fn ticks(&self) -> Rc<[Tick]> {
-        let ticks = self.track.marks.ticks();
+        let notes = self.notes.all.iter().map(|note| (note.at, "note"));
+        let ticks = self.track.marks.ticks().into_iter().chain(notes);
         let now = self.track.session.now();
         match (self.ui.secret, self.ui.veils()) {
             (true, _) => [].into(),
-            (false, true) => ticks.iter().filter(|(at, _)| *at <= now).copied().collect(),
-            (false, false) => ticks.into(),
+            (false, true) => ticks.filter(|(at, _)| *at <= now).collect(),
+            (false, false) => ticks.collect(),
         }
     }
 
@@ -447,6 +466,7 @@ impl App {
         {
             part.links.end_is_known(self);
         }
+        self.follow_notes();
         self.track.refresh(self.recent());
         self.look_closely();
         if let Some(part) = later::here() {
@@ -462,6 +482,10 @@ impl App {
         let harmless = self.harmless();
         let track = &self.track;
         let (can_undo, can_redo) = track.session.can_undo_redo();
+        let fresh = self.by_hand.is_some() && self.by_hand == track.teller.ordered();
+        // A fault that was just injected has the caption, with its undo button.
+        let note = self.notes.cursor.shown();
+        let note = note.filter(|at| !fresh || self.by_hand < Some(*at));
         self.view = Rc::new(View {
             version: self.view.version + 1,
             present: Rc::clone(&track.present),
@@ -485,7 +509,9 @@ impl App {
             refused: self.refused.clone(),
             announced: Rc::clone(self.announcer.text()),
             told: track.teller.line().cloned().map(Rc::new),
-            fresh: self.by_hand.is_some() && self.by_hand == track.teller.ordered(),
+            notes: Rc::clone(&self.notes.all),
+            note,
+            fresh,
             harmless,
             broken,
             focus: track.focus.1,

@@ -16,25 +16,42 @@ use quorumscope_core::engine::trace::event_log::EventLog;
 use quorumscope_core::export::link::missing_systems;
 use quorumscope_core::systems::presets;
 use quorumscope_core::t;
-use std::cell::RefCell;
+use std::cell::{Cell, RefCell};
 use std::rc::Rc;
 
 thread_local! {
     /// The presets, each with its document read; systems bring more of them.
     static PRESETS: RefCell<Vec<(&'static Preset, Scenario)>> = const { RefCell::new(Vec::new()) };
+    /// The document's own title, while that of a scenario replaces it.
+    static PAGE_TITLE: Cell<Option<String>> = const { Cell::new(None) };
 }
 
-/// The preset that a scenario is.
+/// The preset that a scenario is, whatever its commentary and node names.
 fn preset_of(scenario: &Scenario) -> Option<&'static Preset> {
+    let scenario = scenario.unannotated();
     PRESETS.with_borrow_mut(|read| {
         for preset in presets::known() {
             if !read.iter().any(|(known, _)| known.name == preset.name) {
-                read.push((preset, preset.scenario()));
+                read.push((preset, preset.scenario().unannotated()));
             }
         }
-        let found = read.iter().find(|(_, known)| known == scenario);
+        let found = read.iter().find(|(_, known)| *known == scenario);
         found.map(|(preset, _)| *preset)
     })
+}
+
+/// Names the browser's tab and bookmarks after a scenario's title, if it has one.
+fn title_document(title: &str) {
+    let Some(document) = window::document() else {
+        return;
+    };
+    let own = PAGE_TITLE.take();
+    if !title.is_empty() {
+        PAGE_TITLE.set(own.or_else(|| Some(document.title())));
+        document.set_title(&format!("{title} · Quorumscope"));
+    } else if let Some(own) = own {
+        document.set_title(&own);
+    }
 }
 
 /// The implementation of [`Links`].
@@ -44,6 +61,7 @@ impl Links for LinkSync {
     fn identify(&self, app: &mut App) {
         let told = !app.ui.secret;
         app.track.preset = told.then(|| preset_of(&app.track.scenario)).flatten();
+        title_document(app.track.told.commentary().title);
         app.take_opening_speed();
         app.track.forecast = app.track.session.forecast();
         app.write_link();

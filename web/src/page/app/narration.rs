@@ -2,4 +2,5 @@
 
 pub(super) mod announcer;
 pub(super) mod captions;
+pub(super) mod notes;
 pub(super) mod tour;

@@ -22,7 +22,7 @@ impl Panels for PanelRenderer {
         if let Some(card) = course::card(context) {
             return html! { <div class="next here">{ card }</div> };
         }
-        html! { <div class="next here" hidden={side_panel::untold(context)}>{ side_panel::next(context) }</div> }
+        html! { <div class="next here" hidden={side_panel::untold(context) || context.view.has_commentary()}>{ side_panel::next(context) }</div> }
     }
 
     fn dialogs(&self, context: &PageContext) -> Html {

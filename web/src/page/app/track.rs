@@ -192,7 +192,8 @@ impl Track {
     /// Since when the run brings nothing but repeats, once it is known to end so.
     pub(super) fn rest(&self) -> Option<Time> {
         let known = self.session.horizon().1;
-        self.marks.repeats.rest().filter(|_| known)
+        let rest = self.marks.repeats.rest().filter(|_| known);
+        rest.map(|rest| rest.max(self.session.least_end()))
     }
 
     /// Works out anew what pictures light.

@@ -72,11 +72,12 @@ impl Session {
             });
             ghosts = self.ghosts(world.now(), &flights);
         }
+        let now = self.now();
         let mut present = Present {
-            now: world.now(),
+            now,
             events: world.events(),
             hash: world.trace_hash(),
-            ended: world.ended(),
+            ended: world.ended() && now >= self.least_end,
             spec: world.scenario().spec,
             cast: world.scenario().cast,
             actors: (0..world.nodes())

@@ -78,8 +78,8 @@ pub(super) fn draw(
         }
         let place = rect(x, middle(line) - HEIGHT / 2.0, wide, HEIGHT);
         let changed = cell.key.map_or(0.0, |key| (look.changed)(index, key));
-        one(scene, cell, place, (changed, look.status.down));
-        around(scene, cell, row, place, look.status.down);
+        one(scene, cell, place, changed, look);
+        around(scene, cell, row, place, look);
         // A run of narrow cells shares one eye.
         if cell.flag.is_some() && (wide >= HEIGHT || eyes.is_empty()) {
             eyes.push(at(place.right() - 4.0, place.y));
@@ -108,8 +108,9 @@ pub(super) fn draw(
     }
 }
 
-/// One cell, how strongly it is highlighted, and whether its node is down.
-fn one(scene: &mut Scene, cell: &Cell, place: Rect, (changed, down): (f32, bool)) {
+/// One cell, and how strongly it is highlighted.
+fn one(scene: &mut Scene, cell: &Cell, place: Rect, changed: f32, look: &Look<'_>) {
+    let down = look.status.down;
     let (hue, inner) = (colour(cell.hue.0), place.grown(-0.75));
     if changed > 0.0 {
         let ring = scene.rounded(place.grown(1.75), 5.5, None, Some((Ink::Ink, 2.0)));
@@ -138,14 +139,15 @@ fn one(scene: &mut Scene, cell: &Cell, place: Rect, (changed, down): (f32, bool)
         }
     };
     let plain = Text::from(cell.text.full.as_str()).or(&cell.text.short);
-    if let Some(text) = Pen::new(SMALL, true, ink).fit(&plain, place.w - 5.0) {
+    if let Some(text) = look.fit(Pen::new(SMALL, true, ink), &plain, place.w - 5.0) {
         text.draw(scene, place.middle().plus(0.0, 0.5), Align::Middle);
     }
 }
 
 /// The heading above a cell and the bar below it.
-fn around(scene: &mut Scene, cell: &Cell, row: &Cells, place: Rect, down: bool) {
-    let heading = Pen::NOTE.fit(&cell.heading, place.w + 1.0);
+fn around(scene: &mut Scene, cell: &Cell, row: &Cells, place: Rect, look: &Look<'_>) {
+    let down = look.status.down;
+    let heading = look.fit(Pen::NOTE, &cell.heading, place.w + 1.0);
     if let Some(heading) = heading.filter(|_| row.headings) {
         let spot = at(place.middle().x, place.y - HEADING / 2.0 - 0.5);
         heading.draw(scene, spot, Align::Middle);

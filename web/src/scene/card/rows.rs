@@ -71,7 +71,7 @@ pub(super) fn draw(
             tone,
             note,
         } => {
-            let track = between(scene, (label, note), place);
+            let track = between(scene, (label, note), place, look);
             let ink = ink_of(*tone).unwrap_or(Ink::Edge);
             bar(scene, track, level.filter(|_| !look.status.down), ink);
         }
@@ -101,10 +101,10 @@ fn pair(scene: &mut Scene, (pen, text): (Pen, &Text), note: &Text, place: Rect, 
         text_form = Pen { size, ..pen }.elide(text, place.w);
     }
     let taken = |form: &Option<Fitted>| form.as_ref().map_or(0.0, |form| form.width + APART);
-    let mut note_form = Pen::NOTE.fit(note, place.w - taken(&text_form));
+    let mut note_form = look.fit(Pen::NOTE, note, place.w - taken(&text_form));
     if note_form.is_none() {
         // The text gives way as far as it has a smaller form.
-        let least = Pen::NOTE.fit(note, place.w / 2.0);
+        let least = look.fit(Pen::NOTE, note, place.w / 2.0);
         if let Some(smaller) = pen.shrink(text, place.w - taken(&least)) {
             (text_form, note_form) = (Some(smaller), least);
         }
@@ -118,17 +118,17 @@ fn pair(scene: &mut Scene, (pen, text): (Pen, &Text), note: &Text, place: Rect, 
 }
 
 /// Draws the label and the note of a meter, and gives the place of its bar between them.
-fn between(scene: &mut Scene, (label, note): (&Text, &Text), place: Rect) -> Rect {
+fn between(scene: &mut Scene, (label, note): (&Text, &Text), place: Rect, look: &Look<'_>) -> Rect {
     let (mut left, mut right, y) = (place.x, place.right(), place.middle().y);
     // Ends in steps, so that the bars of a card begin and end together and do not jitter.
     let stepped = |width: f32, most: f32| (((width + APART) / 8.0).ceil() * 8.0).min(most);
-    let note = Pen::NOTE.fit(note, (place.w - SHORTEST_BAR) * 0.7 - APART);
+    let note = look.fit(Pen::NOTE, note, (place.w - SHORTEST_BAR) * 0.7 - APART);
     if let Some(note) = note {
         right -= stepped(note.width, place.w - SHORTEST_BAR);
         note.draw(scene, at(place.right(), y), Align::End);
     }
     let room = right - left - SHORTEST_BAR;
-    if let Some(label) = Pen::NOTE.fit(label, room - APART) {
+    if let Some(label) = look.fit(Pen::NOTE, label, room - APART) {
         left += stepped(label.width, room);
         label.draw(scene, at(place.x, y), Align::Start);
     }

@@ -3,6 +3,7 @@
 use super::super::ring::witnesses;
 use super::super::ring_view::RingView;
 use crate::run::present::{Actor, Present};
+use quorumscope_core::engine::model::membership::Membership;
 use quorumscope_core::engine::model::protocol::NodeId;
 use quorumscope_core::engine::model::stage::{Text, Tone};
 use quorumscope_core::t;
@@ -20,6 +21,10 @@ pub(in crate::scene) struct Status {
     pub(in crate::scene) selected: bool,
     /// Whether it is an end of the selected message or link.
     pub(in crate::scene) involved: bool,
+    /// The name that the scenario gives to its node.
+    pub(in crate::scene) name: Option<&'static str>,
+    /// All nodes of the run, whose given names its texts may contain.
+    pub(in crate::scene) cast: Option<Membership>,
     /// Its side of a partition.
     pub(in crate::scene) side: Option<u8>,
     /// The same in words, the most important first.
@@ -32,6 +37,11 @@ impl Status {
         let mut status = Self {
             selected: view.focus.node.is_some_and(|node| nodes.contains(&node)),
             involved: nodes.iter().any(|node| view.focus.ends_at(*node)),
+            name: present
+                .cast
+                .given_name(nodes[0])
+                .filter(|_| nodes.len() == 1),
+            cast: Some(present.cast),
             ..Self::default()
         };
         if view.through.is_some() {

@@ -37,7 +37,7 @@ pub(super) fn draw(scene: &mut Scene, dials: &[Dial], frame: Frame) {
         );
         face(scene, dial, (middle, radius), most);
         let below = middle.plus(0.0, radius + 9.0);
-        let name = dial.head.name.as_str();
+        let name = crate::scene::measure::brief(&dial.head.name);
         scene.text(below, name, SMALL, Ink::Ink, Align::Middle);
         let sign = match dial.value {
             ..=-0.5 => "−",

@@ -1,9 +1,9 @@
 //! Messages as slanted arrows.
 
 use super::super::{Ink, Scene, Seg};
+use super::Sources;
 use super::figure::{Arrow, Figure};
 use super::signs::event_radius;
-use super::{GUTTER, Sources};
 use crate::geometry::{Point, at};
 use crate::scene::shapes::{COLOURS, colour, star};
 use crate::ui::Target;
@@ -110,7 +110,7 @@ fn ends(figure: &Figure<'_>, arrow: &Arrow) -> Option<(Point, Point)> {
         let gone = now.since(arrow.transit.sent).0 as f32;
         from.towards(at(grid.x(arrow.came), to_y), gone / long)
     };
-    if to.x < GUTTER || from.x > grid.size.0 {
+    if to.x < grid.left() || from.x > grid.size.0 {
         return None;
     }
     let (from, to) = match figure.sources.through {
@@ -119,7 +119,7 @@ fn ends(figure: &Figure<'_>, arrow: &Arrow) -> Option<(Point, Point)> {
         None if arrow.lost.is_some() && figure.sources.secret => (from, from.towards(to, KNOWN)),
         None => (from, to),
     };
-    Some((clip(from, to), to))
+    Some((clip(from, to, grid.left()), to))
 }
 
 /// Where a message was lost: beside its sender's line, half way between the two, or beside its recipient's.
@@ -137,11 +137,11 @@ fn cross(figure: &Figure<'_>, arrow: &Arrow, reason: DropReason, from: Point, to
 }
 
 /// The part of an arrow that does not run through the names.
-fn clip(from: Point, to: Point) -> Point {
-    if from.x >= GUTTER || to.x <= from.x {
+fn clip(from: Point, to: Point, left: f32) -> Point {
+    if from.x >= left || to.x <= from.x {
         return from;
     }
-    from.towards(to, (GUTTER - from.x) / (to.x - from.x))
+    from.towards(to, (left - from.x) / (to.x - from.x))
 }
 
 fn head(scene: &mut Scene, from: Point, to: Point, ink: Ink, alpha: f32) {

@@ -2,7 +2,7 @@
 
 use super::super::{Align, Ink, Mark, Scene, Seg};
 use super::figure::Figure;
-use super::{FOOT, GUTTER, HEAD};
+use super::{FOOT, HEAD};
 use crate::geometry::at;
 use crate::run::sorting::arrange;
 use crate::scene::measure::width;
@@ -30,7 +30,7 @@ type Key = (u8, u64, u32);
 
 pub(super) fn draw(scene: &mut Scene, figure: &Figure<'_>) -> Vec<Name> {
     let mut names = Vec::new();
-    let mut written = GUTTER;
+    let mut written = figure.grid.left();
     let mut lanes = [0.0_f32; 3];
     let bands = bands(figure);
     // Where a run is nothing but single events, its messages form no phases.
@@ -38,7 +38,7 @@ pub(super) fn draw(scene: &mut Scene, figure: &Figure<'_>) -> Vec<Name> {
         return names;
     }
     for ((kind, ..), from, to) in bands {
-        let left = figure.grid.x(from).max(GUTTER);
+        let left = figure.grid.x(from).max(figure.grid.left());
         let right = figure.grid.x(to).min(figure.grid.size.0);
         if right - left < 2.0 {
             continue;

@@ -1,6 +1,6 @@
 //! What may have caused the selected event, and what it may have caused, on every lane.
 
-use super::{GUTTER, Grid, Sources};
+use super::{Grid, Sources};
 use crate::geometry::at;
 use crate::scene::{Ink, Scene};
 use quorumscope_core::analysis::causality::{Cone, cone};
@@ -28,13 +28,13 @@ pub(super) fn draw(scene: &mut Scene, cone: &Cone, grid: &Grid) {
         let y = grid.y(node);
         if let Some((_, when)) = past {
             let x = grid.x(*when).min(end);
-            if x > GUTTER {
-                let line = scene.line(at(GUTTER, y), at(x, y), Ink::Accent, wide);
+            if x > grid.left() {
+                let line = scene.line(at(grid.left(), y), at(x, y), Ink::Accent, wide);
                 line.faded(0.45);
             }
         }
         if let Some((_, when)) = future {
-            let x = grid.x(*when).max(GUTTER);
+            let x = grid.x(*when).max(grid.left());
             if x < end {
                 let line = scene.line(at(x, y), at(end, y), Ink::Warn, wide);
                 line.dashed().faded(0.45);

@@ -3,7 +3,7 @@
 use super::super::{Align, Ink, Scene};
 use super::figure::{Drawn, Figure};
 use super::labels::Labels;
-use super::{FOOT, GUTTER, HEAD};
+use super::{FOOT, HEAD};
 use crate::geometry::{Point, Rect, at};
 use crate::scene::measure::width;
 use crate::scene::shapes::{polygon, star};
@@ -23,7 +23,7 @@ fn place(figure: &Figure<'_>, sign: &Sign) -> Option<Point> {
     let grid = &figure.grid;
     let x = grid.x(sign.at);
     let y = sign.node.map_or(HEAD + 5.0, |node| grid.y(node));
-    (x >= GUTTER && x <= grid.size.0).then_some(at(x, y))
+    (x >= grid.left() && x <= grid.size.0).then_some(at(x, y))
 }
 
 pub(super) fn draw(scene: &mut Scene, figure: &Figure<'_>, drawn: &Drawn) {

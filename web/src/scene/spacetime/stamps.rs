@@ -1,7 +1,7 @@
 //! Logical time in the diagram: the Lamport timestamp and the vector clock of events, in any system.
 
 use super::labels::{LINE, Labels};
-use super::{GUTTER, Grid, Sources, bands};
+use super::{Grid, Sources, bands};
 use crate::geometry::{Point, Rect, at};
 use crate::scene::measure::width;
 use crate::scene::{Align, Ink, Mark, Scene};
@@ -60,7 +60,7 @@ impl Detail {
             count += lane.partition_point(|stamp| stamp.at <= sources.now);
             if let Some(last) = lane.last().filter(|_| vectors) {
                 // Events are not evenly spread, so only a part of a lane's room can be used.
-                let room = 0.6 * sides * (grid.size.0 - GUTTER) / lane.len() as f32;
+                let room = 0.6 * sides * (grid.size.0 - grid.left()) / lane.len() as f32;
                 let label = Label::new(last, kept(stamps, actor.id, last), grid);
                 vectors = !label.vector.is_empty() && label.size().0 <= room;
             }

@@ -157,8 +157,10 @@ fn zooming_keeps_the_instant_under_the_pointer() {
         follow: false,
     };
     let (x, width) = (GUTTER + 300.0, GUTTER + 1_000.0);
-    let before = window.instant(x, width);
-    let after = window.zoomed(0.25, 0.3).instant(x, width);
+    let before = window.instant(x, width, &Membership::NOBODY);
+    let after = window
+        .zoomed(0.25, 0.3)
+        .instant(x, width, &Membership::NOBODY);
     assert!(before.0.abs_diff(after.0) <= 1);
 }
 

@@ -23,11 +23,13 @@ const STALE_HOPS: u64 = 10;
 /// How far the newest event may be ahead of the caption.
 #[must_use]
 pub fn stale_after(narrator: &Narrator<'_>) -> Span {
-    Span(
-        STALE
-            .0
-            .max(STALE_HOPS * typical(&narrator.scenario.latency).0),
-    )
+    stale_span(typical(&narrator.scenario.latency))
+}
+
+/// The same, given the typical latency of a message.
+#[must_use]
+pub fn stale_span(latency: Span) -> Span {
+    Span(STALE.0.max(STALE_HOPS * latency.0))
 }
 
 /// What replaces the `newest` line of a level if that is stale after `happened` events: the newest

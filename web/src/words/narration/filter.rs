@@ -98,7 +98,7 @@ impl Search {
         wanted.extend(names);
         for word in &mut wanted {
             if let Some(node) = by_letter(word, &cast) {
-                *word = cast.short(node).to_lowercase();
+                *word = numbered(node, &cast);
             }
         }
         Self { cast, wanted }
@@ -121,7 +121,13 @@ impl Search {
             let place = words.iter().rposition(|word| *word == count);
             place.map(|place| words.remove(place));
         }
-        names.extend(line.nodes.iter().map(|node| self.short(*node)));
+        names.extend(line.nodes.iter().map(|node| numbered(*node, &self.cast)));
+        // A node with a given name is found by its number too.
+        let mentioned = self
+            .cast
+            .given_names()
+            .filter(|(_, name)| line.text.contains(name));
+        names.extend(mentioned.map(|(node, _)| numbered(node, &self.cast)));
         self.wanted.iter().all(|wanted| match self.whole(wanted) {
             true => names.contains(wanted) || words.contains(wanted),
             false => words.iter().any(|word| word.contains(wanted.as_str())),
@@ -131,7 +137,7 @@ impl Search {
     /// The line as the nodes that are looked for see it: it leads to what they did, when they did it.
     #[must_use]
     pub fn aimed(&self, line: Line) -> Line {
-        let sought = |member: &&Member| self.wanted.contains(&self.short(member.node));
+        let sought = |member: &&Member| self.names(member.node);
         let Some(member) = line.members.iter().rfind(sought).copied() else {
             return line;
         };
@@ -143,9 +149,16 @@ impl Search {
         }
     }
 
-    /// A node's name by its letter.
-    fn short(&self, node: NodeId) -> String {
-        self.cast.short(node).to_lowercase()
+    /// Whether the search names a node, by its number or by its given name.
+    fn names(&self, node: NodeId) -> bool {
+        let given = self
+            .cast
+            .given_name(node)
+            .map(|name| read(name, &self.cast).0);
+        let typed = |words: Vec<String>| {
+            !words.is_empty() && words.iter().all(|word| self.wanted.contains(word))
+        };
+        self.wanted.contains(&numbered(node, &self.cast)) || given.is_some_and(typed)
     }
 
     /// Whether a word is a number or a node's name, which no part of a longer one stands for.
@@ -155,6 +168,11 @@ impl Search {
         prefix.len() < word.len()
             && (prefix.is_empty() || roles.any(|role| role.prefix().eq_ignore_ascii_case(prefix)))
     }
+}
+
+/// A node's prefix and number in lower case, whatever its given name: `r2`.
+fn numbered(node: NodeId, cast: &Membership) -> String {
+    format!("{}{node}", cast.role(node).prefix()).to_lowercase()
 }
 
 /// The node that a word names by its role's one letter, as data files do: `b0` for `LB0`.

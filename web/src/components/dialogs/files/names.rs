@@ -8,9 +8,14 @@ use quorumscope_core::export::Stretch;
 
 /// The name of a file of this kind about this stretch, without its ending.
 pub(super) fn of(view: &View, kind: &str, stretch: Stretch) -> String {
-    let run = match view.preset {
-        Some(preset) => preset.name.to_owned(),
-        None => plain(&format!(
+    let title = view
+        .given_title()
+        .map(plain)
+        .filter(|title| !title.is_empty());
+    let run = match (title, view.preset) {
+        (Some(title), _) => title,
+        (None, Some(preset)) => preset.name.to_owned(),
+        (None, None) => plain(&format!(
             "{} {}",
             view.scenario.spec.name,
             cast(&view.scenario)
@@ -68,10 +73,14 @@ fn ms(at: Time) -> String {
 
 /// A text in letters and digits that every system of files takes.
 fn plain(text: &str) -> String {
-    let words = text.split(|letter: char| !letter.is_ascii_alphanumeric());
+    /// File systems allow 255 bytes, and the other parts of the name need room too.
+    const MOST_BYTES: usize = 120;
+    let end = (0..=MOST_BYTES).rfind(|end| text.is_char_boundary(*end));
+    let text = &text[..end.unwrap_or_default()];
+    let words = text.split(|letter: char| !letter.is_alphanumeric());
     let words: Vec<String> = words
         .filter(|word| !word.is_empty())
-        .map(str::to_ascii_lowercase)
+        .map(str::to_lowercase)
         .collect();
     words.join("-")
 }

@@ -11,6 +11,7 @@ use crate::words::narration::drop_reason;
 use quorumscope_core::engine::base::time::Time;
 use quorumscope_core::engine::model::protocol::{Label, NodeId};
 use quorumscope_core::engine::text::language::decimal;
+use quorumscope_core::engine::text::template::{Fields, say};
 use quorumscope_core::engine::trace::{DropReason, EventId};
 use quorumscope_core::{t, text};
 use yew::prelude::*;
@@ -20,11 +21,13 @@ pub(super) fn message(context: &PageContext, details: &MessageDetails) -> Html {
     let view = &context.view;
     let transit = details.transit;
     if let Some(node) = view.ui.through.filter(|node| !known(details, *node)) {
-        let says = t!(
-            "{Node} has not received the message {message}.",
-            message = view.letter(&transit),
-            node = view.present.cast.name(node)
-        );
+        let fields = Fields::new(&view.present.cast).node("node", node);
+        let fields = fields.text("message", view.letter(&transit));
+        let says = say(
+            text!("{Node} has not received the message {message}."),
+            &fields,
+        )
+        .text;
         return html! { <p class="lead">{ says }</p> };
     }
     let contents = details.contents.as_ref();

@@ -28,6 +28,15 @@ pub(super) fn node(context: &PageContext, node: NodeId) -> Html {
     }
 }
 
+/// A node's name; a given name is followed by the number by which votes and files refer to the node.
+fn full_name(context: &PageContext, node: NodeId) -> String {
+    let cast = context.view.present.cast;
+    match cast.given_name(node) {
+        Some(name) => format!("{name} ({})", cast.named(&[]).name(node)),
+        None => context.view.name(node),
+    }
+}
+
 fn by_hearsay(context: &PageContext, node: NodeId, through: NodeId) -> Html {
     let view = &context.view;
     let heard = view.heard.as_ref();
@@ -35,11 +44,8 @@ fn by_hearsay(context: &PageContext, node: NodeId, through: NodeId) -> Html {
     let cast = &view.present.cast;
     let says = heard.map_or_else(
         || {
-            t!(
-                "{One} has received nothing from {other}.",
-                one = cast.name(through),
-                other = cast.name(node)
-            )
+            let fields = Fields::new(cast).node("one", through).node("other", node);
+            say(text!("{One} has received nothing from {other}."), &fields).text
         },
         |heard| {
             let kind = view.present.kinds.get(usize::from(heard.kind));
@@ -58,7 +64,7 @@ fn by_hearsay(context: &PageContext, node: NodeId, through: NodeId) -> Html {
     );
     html! {
         <>
-            <h2 key="title">{ view.name(node) }</h2>
+            <h2 key="title">{ full_name(context, node) }</h2>
             <p key="says" class="lead">{ says }</p>
             <div key="menu" class="menu"><button type="button" class="button strong" onclick={context.on(Look::Through(None))}>{ t!("Reveal") }</button></div>
         </>
@@ -79,7 +85,7 @@ fn as_it_is(context: &PageContext, node: NodeId) -> Html {
     };
     html! {
         <>
-            <h2 key="title">{ view.name(node) }</h2>
+            <h2 key="title">{ full_name(context, node) }</h2>
             <div key="menu" class="menu">
                 <button type="button" class="button strong" hidden={watched} onclick={context.on(Look::MenuHere(None))}>{ t!("Actions") }</button>
                 <button type="button" class="button" aria-pressed={through.to_string()} onclick={context.on(seen)}>{ t!("Show only what it knows") }</button>

@@ -39,7 +39,7 @@ pub fn next(context: &PageContext) -> Html {
     let now = lesson.now.filter(|_| view.preset.is_none());
     let (button, then) = match other.and_then(presets::find) {
         Some(other) => (
-            t!("Compare: {run}", run = other.title),
+            t!("Compare: {run}", run = t(other.title)),
             Some(other.scenario()),
         ),
         None => (lesson.button, lesson.then),

@@ -43,6 +43,9 @@ impl App {
         } else {
             self.track.session.propose(&changed);
         }
+        if changed != before && changed.unannotated() == before.unannotated() {
+            self.track.session.set_apart();
+        }
         self.editing = editing.filter(|_| changed != before);
         self.notice = self.told(&before, &changed);
         self.keep_selection(stays.is_some());
@@ -61,7 +64,7 @@ impl App {
         now: Time,
         begun: Time,
     ) -> Option<Time> {
-        let size = |scenario: &Scenario| (scenario.spec, scenario.cast);
+        let size = |scenario: &Scenario| (scenario.spec, scenario.cast.named(&[]));
         if size(&self.track.scenario) == size(changed) {
             return Some(now);
         }

@@ -72,7 +72,7 @@ impl App {
         let opening = Opening::of(scenario.spec.name);
         let is_it = match opening.preset {
             Some(name) => self.track.preset.is_some_and(|preset| preset.name == name),
-            None => **scenario == Scenario::of(scenario.spec),
+            None => scenario.unannotated() == Scenario::of(scenario.spec),
         };
         let free = !self.speed_by_hand && self.ui.study.is_none();
         if let Some(speed) = opening.speed.filter(|_| is_it && free) {

@@ -178,7 +178,8 @@ impl App {
     /// Fingers move the diagram under them.
     fn slide(&mut self, gesture: Gesture) {
         let width = self.painter.diagram_width();
-        let part = |way: f32| -(Window::part(way, width) - Window::part(0.0, width));
+        let cast = self.track.scenario.cast;
+        let part = |way: f32| Window::part(0.0, width, &cast) - Window::part(way, width, &cast);
         match gesture {
             Gesture::Pan(way) if way != 0.0 => self.look_elsewhere(&Pointer::Pan(part(way))),
             Gesture::Pinch(factor, x, way) => {
@@ -197,7 +198,8 @@ impl App {
         self.ui.window = match *pointer {
             Pointer::Pan(part) => here.moved(part),
             Pointer::Zoom(factor, around) => {
-                let under = around.map(|x| Window::part(x / self.ui.text, width));
+                let under = around
+                    .map(|x| Window::part(x / self.ui.text, width, &self.track.scenario.cast));
                 Window {
                     follow: here.follow && under.is_none(),
                     ..here.zoomed(factor, under.unwrap_or(Window::PRESENT))
@@ -298,12 +300,13 @@ impl App {
         self.menu(None);
         let last = self.ui.selected;
         let Some(target) = self.painter.under(Picture::Diagram, x, y, last) else {
-            if Window::part(x, self.painter.diagram_width()) < 0.0 {
+            let cast = self.track.scenario.cast;
+            if Window::part(x, self.painter.diagram_width(), &cast) < 0.0 {
                 return;
             }
             let window = self.ui.window.at(self.track.session.now());
             let width = self.painter.diagram_width();
-            return self.travel(&Travel::Seek(window.instant(x, width)));
+            return self.travel(&Travel::Seek(window.instant(x, width, &cast)));
         };
         if self.strikes(&self.painter.hits(Picture::Diagram, x, y)) {
             return;

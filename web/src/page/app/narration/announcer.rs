@@ -18,6 +18,8 @@ pub(crate) struct Announcer {
     deed: Option<String>,
     /// The last announcement told of a deed, and time was not moved since.
     firm: bool,
+    /// The author's note that is shown; empty if there is none.
+    authors_note: String,
 }
 
 impl Announcer {
@@ -51,6 +53,17 @@ impl Announcer {
         self.interrupt(wall, says.trim().into());
         self.firm = annotation.is_some();
         true
+    }
+
+    /// Announces an author's note once, as it appears; true while one is shown.
+    pub(crate) fn tell_note(&mut self, wall: f64, text: String) -> bool {
+        let shown = !text.is_empty();
+        if shown && text != self.authors_note {
+            self.interrupt(wall, text.clone());
+        }
+        self.authors_note = text;
+        self.waits &= !shown;
+        shown
     }
 
     /// Announces something at once.

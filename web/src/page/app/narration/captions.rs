@@ -4,6 +4,7 @@ use crate::page::app::App;
 use crate::page::app::track::Telling;
 use crate::words::narration::caption::Broken;
 use crate::words::narration::{Line, Tone};
+use quorumscope_core::t;
 use std::rc::Rc;
 
 impl App {
@@ -26,6 +27,13 @@ impl App {
             return;
         }
         let question = crate::words::puppet::question(self.view.asked(), &self.view.scenario);
+        let notes = self.view.shown_notes().iter();
+        let notes: Vec<String> = notes
+            .map(|note| format!("{}: {}", t!("Author's note"), note.text))
+            .collect();
+        if self.announcer.tell_note(wall, notes.join(" ")) && question.is_none() {
+            return;
+        }
         let told = || self.view.told.as_ref().map(|line| whole(line));
         let text = question.or_else(told).unwrap_or_default();
         self.announcer.tell(wall, self.playback.playing, text);

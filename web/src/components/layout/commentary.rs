@@ -1,0 +1,99 @@
+//! The author's title, description and list of notes: in the side panel, or else above the stage.
+
+use crate::action::{Action, Look, Travel};
+use crate::browser::icons::icon;
+use crate::components::PageContext;
+use crate::components::stage::transport::instant;
+use crate::ui::Panel;
+use crate::view::View;
+use quorumscope_core::engine::scenario::Note;
+use quorumscope_core::t;
+use yew::prelude::*;
+
+/// The name under which the banner is remembered as unfolded.
+const UNFOLDED: &str = "commentary";
+/// The name under which the card is remembered as folded.
+const FOLDED: &str = "commentary-folded";
+/// The banner shows a title and a description of up to this many characters in full.
+const SHORT_TITLE: usize = 60;
+const SHORT_DESCRIPTION: usize = 180;
+
+/// Whether the side panel stands beside the stage.
+fn has_side(view: &View) -> bool {
+    let ui = &view.ui;
+    let shown = |name: &str| !ui.hidden.contains(&name);
+    !ui.embed && !ui.narrow && shown("side") && Panel::ALL.iter().any(|(name, _)| shown(name))
+}
+
+/// The card at the top of the side panel; it folds to its title, to make room for the panel.
+pub fn card(context: &PageContext) -> Html {
+    let view = &context.view;
+    if !view.has_commentary() || !has_side(view) {
+        return html! { <div hidden=true></div> };
+    }
+    let description = view.scenario.commentary().description;
+    let folded = view.ui.unfolded.contains(&FOLDED);
+    html! {
+        <section class="commentary" aria-label={t!("About this scenario")} tabindex="0">
+            <h2 dir="auto">{ view.title() }</h2>
+            <button type="button" class="button bare" hidden={description.is_empty() && view.notes.is_empty()} aria-label={t!("Description and notes")}
+                aria-expanded={(!folded).to_string()} onclick={context.on(Look::Unfold(FOLDED, !folded))}></button>
+            <p dir="auto" hidden={folded || description.is_empty()}>{ description }</p>
+            if !folded { { list(context) } }
+        </section>
+    }
+}
+
+/// The banner above the stage; the notes and the rest of a long description unfold.
+pub fn banner(context: &PageContext) -> Html {
+    let view = &context.view;
+    if !view.has_commentary() || has_side(view) {
+        return html! { <div hidden=true></div> };
+    }
+    let description = view.scenario.commentary().description;
+    let title = view.title();
+    let long = title.chars().count() > SHORT_TITLE
+        || description.chars().count() > SHORT_DESCRIPTION
+        || description.lines().count() > 2;
+    let (open, count) = (view.ui.unfolded.contains(&UNFOLDED), view.notes.len());
+    let label = match (long, open) {
+        (true, true) => t!("Show less").into(),
+        (true, false) => t!("Show more").into(),
+        (false, _) => t!("{count:# note|# notes}", count),
+    };
+    let clamped = (long && !open).then_some("clamped");
+    html! {
+        <section class={classes!("commentary", "banner", clamped)} aria-label={t!("About this scenario")}>
+            <h2 dir="auto">{ title }</h2>
+            <button type="button" class="button bare" hidden={!long && count == 0} aria-expanded={open.to_string()}
+                onclick={context.on(Look::Unfold(UNFOLDED, !open))}>{ label }</button>
+            <p dir="auto" hidden={description.is_empty()}>{ description }</p>
+            if open { { list(context) } }
+        </section>
+    }
+}
+
+/// The notes, each of which leads to its moment.
+fn list(context: &PageContext) -> Html {
+    let view = &context.view;
+    let entry = |note: &Note<'static>| {
+        let (act, at, playing) = (context.act.clone(), note.at, view.clock.playing);
+        let onclick = Callback::from(move |_: MouseEvent| {
+            if playing {
+                act.emit(Action::Travel(Travel::Toggle));
+            }
+            act.emit(Action::Travel(Travel::Seek(at)));
+            act.emit(Action::Look(Look::Unfold(UNFOLDED, false)));
+        });
+        html! {
+            <li>
+                <button type="button" aria-current={(view.note == Some(at)).then_some("true")} {onclick}>
+                    <span class="when">{ instant(at) }</span>
+                    <span class="says" dir="auto">{ note.text }</span>
+                    if note.pause { <span role="img" aria-label={t!("Playback pauses here")} title={t!("Playback pauses here")}>{ icon("pause") }</span> }
+                </button>
+            </li>
+        }
+    };
+    html! { <ol aria-label={t!("Author's notes")} hidden={view.notes.is_empty()}>{ for view.notes.iter().map(entry) }</ol> }
+}

@@ -1,0 +1,53 @@
+//! Shows the author's notes as playback reaches them, and pauses where they ask for it.
+
+use crate::edit::setup::typical;
+use crate::page::app::App;
+use crate::run::notes::{self, NoteCursor};
+use crate::words::narration::caption::stale_span;
+use quorumscope_core::engine::base::time::{Span, Time};
+use quorumscope_core::engine::scenario::Note;
+use std::rc::Rc;
+
+/// The notes of the run on stage.
+#[derive(Default)]
+pub(crate) struct Notes {
+    pub(crate) all: Rc<[Note<'static>]>,
+    pub(crate) cursor: NoteCursor,
+    /// The simulated time for which a note stays after its moment.
+    linger: Span,
+}
+
+impl App {
+    /// Takes the notes of a new or changed scenario; a page without a caption has none.
+    pub(crate) fn load_notes(&mut self) {
+        let scenario = &self.track.told;
+        let mut all = notes::of(scenario);
+        if self.ui.hidden.contains(&"caption") {
+            all.clear();
+        }
+        let last = all.last().map_or(Time::ZERO, |note| note.at);
+        self.track.session.last_at_least(last);
+        self.notes = Notes {
+            all: all.into(),
+            cursor: NoteCursor::default(),
+            linger: stale_span(typical(&scenario.latency)),
+        };
+    }
+
+    /// Chooses the note for the present instant, once the run has arrived there.
+    pub(crate) fn follow_notes(&mut self) {
+        let (session, notes) = (&self.track.session, &mut self.notes);
+        if session.busy() {
+            return;
+        }
+        let (now, playing) = (session.now(), self.playback.playing);
+        if notes.cursor.follow(&notes.all, now, notes.linger, playing) {
+            self.playback.set_playing(false);
+        }
+    }
+
+    /// The moment of the next note.
+    pub(crate) fn next_note(&self) -> Option<Time> {
+        notes::next(&self.notes.all, self.track.session.now())
+    }
+}

@@ -1,0 +1,182 @@
+//! The author's timed notes during playback: which one is shown, for how long, and where it pauses.
+
+use quorumscope_core::engine::base::time::{Span, Time};
+use quorumscope_core::engine::scenario::{Note, Scenario};
+
+/// The milliseconds of wall time to notice a note, and to read each of its characters.
+const NOTICE_MS: f64 = 1_500.0;
+const CHARACTER_MS: f64 = 55.0;
+
+/// The notes of a scenario in order of time; one beyond the end of the run appears at the end.
+#[must_use]
+pub fn of(scenario: &Scenario) -> Vec<Note<'static>> {
+    let mut notes = scenario.commentary().notes;
+    for note in &mut notes {
+        note.at = note.at.min(scenario.until);
+    }
+    notes
+}
+
+/// The notes of one moment, which are shown together.
+pub fn at<'a>(notes: &'a [Note<'static>], moment: Time) -> impl Iterator<Item = &'a Note<'static>> {
+    notes.iter().filter(move |note| note.at == moment)
+}
+
+/// The moment of the first note after `now`.
+#[must_use]
+pub fn next(notes: &[Note<'_>], now: Time) -> Option<Time> {
+    notes.iter().map(|note| note.at).find(|at| *at > now)
+}
+
+/// How the user moved through time.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Move {
+    /// To a chosen instant.
+    Seek,
+    /// By events, which may be far apart: a note between two of them is shown too.
+    Step,
+}
+
+/// Follows the run and chooses the note to show.
+#[derive(Clone, Debug, Default)]
+pub struct NoteCursor {
+    shown: Option<Time>,
+    /// The milliseconds of wall time that the shown note still needs.
+    reading: f64,
+    /// The instant that was followed last.
+    previous: Time,
+    moved: Option<Move>,
+}
+
+impl NoteCursor {
+    /// The moment of the note that is shown.
+    #[must_use]
+    pub const fn shown(&self) -> Option<Time> {
+        self.shown
+    }
+
+    /// The milliseconds of wall time that must pass before another note replaces it.
+    #[must_use]
+    pub const fn reading(&self) -> f64 {
+        self.reading
+    }
+
+    /// Counts wall time towards reading the note.
+    pub fn read_for(&mut self, ms: f64) {
+        self.reading = (self.reading - ms).max(0.0);
+    }
+
+    /// The user moves through time, which never pauses playback.
+    pub fn moved(&mut self, how: Move) {
+        (self.shown, self.reading, self.moved) = (None, 0.0, Some(how));
+    }
+
+    /// Follows the run to `now`; returns whether playback is to pause here.
+    ///
+    /// A note stays for `linger` of simulated time, and until there was time to read it.
+    pub fn follow(
+        &mut self,
+        notes: &[Note<'static>],
+        now: Time,
+        linger: Span,
+        playing: bool,
+    ) -> bool {
+        let previous = std::mem::replace(&mut self.previous, now);
+        let moved = self.moved.take();
+        let before = self.shown.filter(|_| now >= previous);
+        let latest = notes.iter().map(|note| note.at).rfind(|at| *at <= now);
+        self.shown = latest.filter(|moment| {
+            let stays = before == latest && (self.reading > 0.0 || !playing);
+            let stepped_over = moved == Some(Move::Step) && previous < *moment;
+            stays || stepped_over || now.since(*moment) <= linger
+        });
+        let Some(moment) = self.shown.filter(|_| playing) else {
+            // While playback is paused, the reader sets the pace.
+            self.reading = 0.0;
+            return false;
+        };
+        if before == self.shown {
+            return false;
+        }
+        let pauses = moved.is_none() && moment == now && at(notes, moment).any(|note| note.pause);
+        let characters: usize = at(notes, moment).map(|n| n.text.chars().count()).sum();
+        self.reading = match pauses {
+            true => 0.0,
+            false => NOTICE_MS + CHARACTER_MS * characters as f64,
+        };
+        pauses
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::run::passing::{Rounds, pass};
+    use crate::run::playback::Playback;
+    use crate::run::session::Session;
+
+    const FRAME_MS: f64 = 50.0;
+    const LINGER: Span = Span(500_000);
+
+    /// Plays at top speed until playback stops; returns the note of each frame, and the instant.
+    fn play(document: &str) -> (Vec<Option<Time>>, Time) {
+        let scenario = Scenario::parse(document).expect("a scenario");
+        let (notes, mut session) = (of(&scenario), Session::open(&scenario));
+        session.last_at_least(notes.last().map_or(Time::ZERO, |note| note.at));
+        let (mut playback, mut cursor) = (Playback::default(), NoteCursor::default());
+        playback.set_speed(20_000.0);
+        playback.set_playing(true);
+        let mut shown = Vec::new();
+        while !cursor.follow(&notes, session.now(), LINGER, true) && shown.len() < 1_000 {
+            shown.push(cursor.shown());
+            cursor.read_for(FRAME_MS);
+            let rounds = Rounds {
+                note: next(&notes, session.now()),
+                reading: cursor.reading(),
+                ..Rounds::default()
+            };
+            if pass(&mut session, &mut playback, &rounds, FRAME_MS, &mut || true).is_some() {
+                break;
+            }
+        }
+        (shown, session.now())
+    }
+
+    #[test]
+    fn each_of_two_close_notes_has_its_reading_time_at_top_speed() {
+        let (shown, _) = play(
+            r#"{ "notes": [{ "at_ms": 10, "text": "The first of two." },
+                { "at_ms": 11, "text": "The second." }, { "at_ms": 300, "text": "The last." }] }"#,
+        );
+        for at in [Time(10_000), Time(11_000)] {
+            let frames = shown.iter().filter(|note| **note == Some(at)).count();
+            assert!(frames as f64 * FRAME_MS >= NOTICE_MS, "{at}: {frames}");
+        }
+    }
+
+    #[test]
+    fn a_note_after_the_last_event_or_the_time_limit_is_reached() {
+        let at = |ms| {
+            play(&format!(
+                r#"{{ "notes": [{{ "at_ms": {ms}, "text": "x", "pause": true }}] }}"#
+            ))
+            .1
+        };
+        assert_eq!(at(15_000), Time(15_000_000));
+        assert_eq!(at(50_000), Scenario::default().until);
+    }
+
+    #[test]
+    fn a_step_shows_a_note_that_it_passes_and_a_seek_only_a_recent_one() {
+        let notes = [Note::new(Time(1_000), "x", true)];
+        let after = |how, now| {
+            let mut cursor = NoteCursor::default();
+            cursor.moved(how);
+            assert!(!cursor.follow(&notes, Time(now), LINGER, true));
+            cursor.shown()
+        };
+        assert_eq!(after(Move::Seek, 1_000), Some(Time(1_000)));
+        assert_eq!(after(Move::Seek, 9_000_000), None);
+        assert_eq!(after(Move::Step, 9_000_000), Some(Time(1_000)));
+    }
+}
