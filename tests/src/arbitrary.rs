@@ -58,8 +58,11 @@ pub fn scenarios_with(
 
 /// The document with those orders that go with the rest.
 fn with_orders(mut document: Value, orders: Vec<Value>) -> Scenario {
-    let bare = Scenario::from_value(&document).expect("all of its fields are in bounds");
-    let fits = |order: &Value| order_from_value(order, &bare, "").is_ok();
+    let mut scenario = Scenario::from_value(&document).expect("all of its fields are in bounds");
+    let fits = |order: &Value| {
+        let read = order_from_value(order, &scenario, "");
+        read.map(|order| scenario.script.push(order)).is_ok()
+    };
     document["script"] = orders.into_iter().filter(fits).collect();
     Scenario::from_value(&document).expect("its orders were read one by one")
 }

@@ -94,6 +94,9 @@ fn order(rng: &mut SeededRng, spec: &'static Spec, cast: Membership) -> Value {
     for knob in behaviour.map_or(&[][..], |behaviour| behaviour.knobs) {
         give(rng, &mut order, knob, spec, cast);
     }
+    if order.get("node").is_some() && rng.random_ratio(1, 6) {
+        order["node"] = pick(rng, &["leader", "follower", "crashed"]).into();
+    }
     order
 }
 

@@ -52,6 +52,16 @@ pub(super) fn any(rng: &mut SeededRng, cluster: &Cluster) -> Value {
     if rng.random_ratio(1, 3) {
         restless(rng, cluster, &mut script);
     }
+    if rng.random_ratio(1, 8) {
+        let fault = match pick(rng, &["isolate", "read", "write"]) {
+            "isolate" => {
+                json!({ "do": "isolate", "node": pick(rng, &["leader", "follower", "crashed"]),
+                "hold": rng.random_ratio(1, 2) })
+            }
+            request => json!({ "do": request }),
+        };
+        script.push(at_some_time(rng, cluster, fault));
+    }
     script.into()
 }
 

@@ -5,34 +5,17 @@
 
 use crate::engine::check::consistency::{has_siblings, value_of};
 use crate::engine::check::property::Witness;
+use crate::engine::model::key_value::WrittenValue;
 use crate::engine::model::membership::Membership;
 use crate::engine::model::protocol::{NodeId, Op};
 use crate::engine::model::spec::Spec;
-use crate::engine::model::workload;
 use crate::engine::scenario::Scenario;
 use crate::engine::text::template::capital;
 use crate::engine::trace::event_log::EventLog;
 use crate::engine::world::World;
 use crate::t;
 
-/// The names of the first keys; the others are numbered.
-const KEYS: [&str; 3] = ["x", "y", "z"];
-
-/// The display name of a key: `x`, `y`, `z`, then `k3`.
-#[must_use]
-pub fn key_name(key: u32) -> String {
-    let letter = KEYS.get(key as usize);
-    letter.map_or_else(|| format!("k{key}"), |letter| (*letter).into())
-}
-
-impl Spec {
-    /// Whether its operations are reads and writes of keys, and not pieces of work.
-    #[must_use]
-    pub fn stores_keys(&self) -> bool {
-        let has = |name| self.workload.iter().any(|knob| knob.name == name);
-        has(workload::KEYS.name) && !has(workload::WORK.name)
-    }
-}
+pub use crate::engine::model::key_value::key_name;
 
 /// The long or short form of an operation's name.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -74,14 +57,30 @@ impl<'a> Operations<'a> {
         self.named(op, Form::Full)
     }
 
-    /// The value that a write stores: writes are numbered from 1, taking the clients in turn.
+    /// The value that a write stores: the one that the script gave it, or else its number.
+    #[must_use]
+    pub fn written(&self, client: NodeId, number: u32) -> WrittenValue {
+        let numbered = || WrittenValue::Number(self.value(client, number).cast_signed());
+        self.scripted(client, number).unwrap_or_else(numbered)
+    }
+
+    /// The value that the script gave to a write, if it gave one.
+    #[must_use]
+    pub fn scripted(&self, client: NodeId, number: u32) -> Option<WrittenValue> {
+        self.run?.written.get(&(client, number)).copied()
+    }
+
+    /// The number of a write, which is its value unless the script gives one. Writes are numbered
+    /// from 1, taking the clients in turn and skipping the script's values.
     #[must_use]
     pub fn value(&self, client: NodeId, number: u32) -> u64 {
         let asking = || self.cast.parts().filter(|(role, _)| role.asks);
         let first = asking().next().map_or(0, |(_, nodes)| nodes.start);
         let end = asking().last().map_or(0, |(_, nodes)| nodes.end);
         let place = u64::from(client.0.saturating_sub(first));
-        u64::from(number.saturating_sub(1)) * u64::from(end - first) + place + 1
+        let turn = u64::from(number.saturating_sub(1)) * u64::from(end - first) + place + 1;
+        let reserved = self.run.map_or(&[][..], |run| &run.reserved);
+        (reserved.iter()).fold(turn, |value, taken| value + u64::from(*taken <= value))
     }
 
     /// What a read of a key returned, as `x = 7`; `None` for any other operation.
@@ -94,9 +93,9 @@ impl<'a> Operations<'a> {
             (client, number) if has_siblings(result) => t!(
                 "{key} = {value} and its siblings",
                 key,
-                value = self.value(client, number)
+                value = self.written(client, number)
             ),
-            (client, number) => format!("{key} = {}", self.value(client, number)),
+            (client, number) => format!("{key} = {}", self.written(client, number)),
         })
     }
 
@@ -156,7 +155,7 @@ impl<'a> Operations<'a> {
             other => char::from(b'a' + other.min(25)).into(),
         };
         if let Some(issued) = self.keyed(op) {
-            let (key, value) = (key_name(issued.key), self.value(op.client, op.number));
+            let (key, value) = (key_name(issued.key), self.written(op.client, op.number));
             return match (issued.read, form) {
                 (true, _) => format!("get {key}"),
                 (false, Form::Full) => format!("put {key} = {value}{variant}"),

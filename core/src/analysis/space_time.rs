@@ -184,6 +184,7 @@ impl Sign {
             EventKind::TimerFired { .. } => Kind::Timeout,
             EventKind::Ordered(index) | EventKind::Lifted(index) => {
                 node = scenario.script.get(*index as usize)?.args.node("node");
+                node = node.filter(|node| node.0 < scenario.total_nodes());
                 Kind::Order
             }
             EventKind::Broken { .. } => Kind::Broken,

@@ -4,5 +4,6 @@ pub mod assumptions;
 pub mod common_properties;
 pub mod consistency;
 pub(crate) mod monitor;
+pub mod no_effect;
 pub mod property;
 pub mod verdict;

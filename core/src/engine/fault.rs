@@ -8,6 +8,7 @@
 pub mod actions;
 pub mod behaviours;
 pub mod classes;
+pub(crate) mod reference;
 mod sentence;
 
 use crate::engine::base::time::Time;
@@ -18,6 +19,7 @@ use crate::engine::model::spec::Spec;
 use crate::t;
 
 pub use crate::engine::network::{Network, NodeAction};
+pub use reference::NodeReference;
 pub use sentence::{Sending, sentence};
 
 /// A type of script action: a fault, or an input such as a request.
@@ -129,7 +131,7 @@ pub struct FaultInjection {
     pub until: Option<Time>,
     /// Its type.
     pub fault: &'static Fault,
-    /// Its arguments.
+    /// Its arguments. A node in them may be the placeholder of a [`NodeReference`].
     pub args: Args,
 }
 
@@ -138,7 +140,7 @@ impl FaultInjection {
     #[must_use]
     pub fn corrupts(&self, node: NodeId) -> Option<&'static str> {
         let behaviour = self.args.name("behaviour")?;
-        (self.args.node("node") == Some(node)).then_some(behaviour)
+        (self.args.node("node") == Some(node) && self.is_resolved()).then_some(behaviour)
     }
 
     /// Whether it corrupts all nodes' messages without a checksum, so that any may seem Byzantine.
@@ -154,6 +156,9 @@ impl PartialEq for FaultInjection {
         self.at == other.at
             && self.until == other.until
             && self.fault.name == other.fault.name
-            && self.args == other.args
+            && match self.is_bound() || other.is_bound() {
+                true => self.unbound().args == other.unbound().args,
+                false => self.args == other.args,
+            }
     }
 }

@@ -17,12 +17,14 @@ mod links;
 mod node_action;
 mod partitions;
 mod queues;
+mod unused;
 
 pub use byzantine::{ByzantineAct, ByzantinePlan, ByzantineRule};
 pub use links::{Impairment, LinkEffect, LinkFaultKind, LinkRule, Tail};
 pub use node_action::{MessagePattern, NodeAction, Tampering};
 pub use partitions::Partition;
 pub use queues::{Queue, QueueAt};
+use unused::Unused;
 
 /// A packet whose fate is to be decided.
 #[derive(Clone, Copy, Debug)]
@@ -86,6 +88,8 @@ pub struct Network {
     surges: Vec<(u32, u32)>,
     /// The script actions that are causing random crashes.
     wears: Vec<u32>,
+    /// The script actions whose faults have not affected a message yet.
+    pub(crate) unused: Unused,
 }
 
 /// A clock's reading at an instant, from which it advances at its own rate.
@@ -124,6 +128,7 @@ impl Network {
             weakened: Vec::new(),
             surges: Vec::new(),
             wears: Vec::new(),
+            unused: Unused::default(),
         }
     }
 
@@ -154,24 +159,28 @@ impl Network {
 
     /// Adds a link rule.
     pub fn lay(&mut self, rule: LinkRule) {
+        self.unused.add(rule.order);
         self.rules.push(rule);
         self.settle();
     }
 
     /// Adds a partition; several may be active at once.
     pub fn part(&mut self, partition: Partition) {
+        self.unused.add(partition.order);
         self.partitions.push(partition);
         self.settle();
     }
 
     /// Gives a node a finite queue.
     pub fn narrow(&mut self, queue: Queue) {
+        self.unused.add(queue.order);
         self.queues.push(queue);
         self.settle();
     }
 
     /// Makes a node fail-silent: it sends nothing.
     pub fn silence(&mut self, order: u32, node: NodeId) {
+        self.unused.add(order);
         self.silenced.push((order, node));
         self.settle();
     }
@@ -296,6 +305,7 @@ impl Network {
     pub fn judge(&mut self, now: Time, packet: &Packet) -> PacketFate {
         let mut verdict = PacketFate::default();
         if self.silent(packet.from) {
+            self.silenced_message(packet.from);
             verdict.lost = Some(DropReason::Silent);
             return verdict;
         }
@@ -304,6 +314,7 @@ impl Network {
             .iter_mut()
             .filter(|q| q.holds(packet.from, QueueAt::Exit))
         {
+            self.unused.remove(queue.order);
             match queue.enter(now + verdict.extra) {
                 Some(out) => verdict.extra = out.since(now),
                 None => {
@@ -314,11 +325,14 @@ impl Network {
         }
         for partition in &self.partitions {
             if partition.parts(packet.from, packet.to) {
+                self.unused.remove(partition.order);
                 verdict.cut_off(partition.order, partition.hold);
             }
         }
         for (rule, dice) in self.rules.iter().zip(&self.dice) {
-            rule.judge(*dice, packet, &mut verdict);
+            if rule.judge(*dice, packet, &mut verdict) {
+                self.unused.remove(rule.order);
+            }
         }
         verdict
     }
@@ -376,6 +390,7 @@ impl Network {
         let mut until = now;
         let inward = |queue: &&mut Queue| queue.holds(packet.to, QueueAt::Entrance);
         for queue in self.queues.iter_mut().filter(inward) {
+            self.unused.remove(queue.order);
             match queue.enter(until) {
                 Some(out) => until = out,
                 None => return Arrival::Lost(DropReason::ReceiveBufferOverflow),
@@ -406,6 +421,13 @@ impl Network {
     #[must_use]
     pub fn silent(&self, node: NodeId) -> bool {
         self.silenced.iter().any(|(_, who)| *who == node)
+    }
+
+    /// Notes that a fail-silent node would have sent a message.
+    pub(crate) fn silenced_message(&mut self, node: NodeId) {
+        for (order, _) in self.silenced.iter().filter(|(_, who)| *who == node) {
+            self.unused.remove(*order);
+        }
     }
 
     /// The minimum delay added to a node's outgoing messages.

@@ -38,8 +38,10 @@ use serde_json::Value;
 
 mod action;
 mod commentary;
+mod key_value;
 mod knob;
 mod names;
+mod node;
 mod read;
 mod seed;
 mod write;

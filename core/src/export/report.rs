@@ -174,8 +174,8 @@ fn property((standing, verdict): (&PropertyStatus, Verdict)) -> Value {
 
 /// The actions of the script that did nothing, and why.
 fn no_effect(world: &dyn World) -> Value {
-    let idle = world.event_log().idle.iter();
-    let entries = idle.map(|(action, idle)| json!({ "action": action, "reason": idle.why() }));
+    let warnings = crate::engine::check::no_effect::warnings(world).into_iter();
+    let entries = warnings.map(|(action, reason)| json!({ "action": action, "reason": reason }));
     entries.collect()
 }
 

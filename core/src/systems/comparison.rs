@@ -3,7 +3,7 @@
 use super::{generals, pbft, raft};
 use crate::analysis::comparable::Comparable;
 use crate::engine::base::time::Time;
-use crate::engine::fault::FaultInjection;
+use crate::engine::fault::{FaultInjection, NodeReference};
 use crate::engine::model::knob::{KnobType, Value};
 use crate::engine::model::membership::Membership;
 use crate::engine::model::protocol::NodeId;
@@ -108,13 +108,17 @@ struct Carrier<'a> {
 
 impl Carrier<'_> {
     fn carry(&mut self, order: &FaultInjection) -> Result<FaultInjection, String> {
-        let (spec, mut order) = (self.other.spec, order.clone());
+        let (spec, mut order) = (self.other.spec, order.unbound());
         let system = short_title(spec);
         if !(order.fault.fits)(spec) {
             return Err(t!("this fault does not apply to {system}", system));
         }
         if order.args.0.contains_key("message") {
             return Err(t!("it concerns one message that exists only in this run").into());
+        }
+        let fault = order.fault;
+        for knob in fault.knobs.iter().filter(|knob| !fault.uses(knob, spec)) {
+            order.args.0.remove(knob.name);
         }
         let needs_lead = self.change_behaviour(&mut order)?;
         let named = order.args.names("kinds");
@@ -175,6 +179,8 @@ impl Carrier<'_> {
                 _ => {}
             }
         }
+        // A reference means the same in both systems.
+        named.retain(|node| NodeReference::of(**node).is_none());
         let new = |node: NodeId| !self.first.cast.is_client(node) && self.paired(node).is_none();
         let mut leaders = None;
         if named.iter().any(|node| new(**node)) {

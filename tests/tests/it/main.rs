@@ -32,6 +32,7 @@ mod puppets;
 mod raft;
 mod reference;
 mod scenarios;
+mod script;
 mod search;
 mod service;
 mod source;

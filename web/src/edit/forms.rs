@@ -53,7 +53,7 @@ pub fn knobs(fault: &'static Fault, draft: &Draft, spec: &Spec) -> Vec<&'static 
         let found = spec.behaviour(draft.get(knob.name));
         all.extend(found.map_or(&[] as &[Knob], |found| found.knobs));
     }
-    all.retain(|knob| sense::applies(fault, knob, draft));
+    all.retain(|knob| fault.uses(knob, spec) && sense::applies(fault, knob, draft));
     all
 }
 
@@ -136,7 +136,12 @@ fn aimed(knob: &Knob, target: Target, cast: &Membership) -> Option<String> {
 /// Two halves of the nodes that serve, as a form spells groups.
 fn halves(cast: &Membership) -> String {
     let list = |from: u16, to: u16| {
-        let names: Vec<String> = (from..to).map(|id| cast.short(NodeId(id))).collect();
+        // A given name may contain the signs that separate nodes.
+        let name = |node| match cast.given_name(node) {
+            Some(name) if !name.chars().all(char::is_alphabetic) => node.to_string(),
+            _ => cast.short(node),
+        };
+        let names: Vec<String> = (from..to).map(NodeId).map(name).collect();
         names.join(", ")
     };
     let middle = cast.servers().div_ceil(2);
@@ -194,8 +199,9 @@ fn until(lasts: &str, now: Time) -> Result<f64, String> {
 /// One text as the value that a knob takes.
 fn value(knob: &Knob, text: &str) -> Result<Value, String> {
     Ok(match knob.takes {
-        KnobType::Node(_) | KnobType::NodeOrAll => node(text)?,
+        KnobType::Node(_) | KnobType::NodeOrAll => node(text),
         KnobType::Votes => whole(text, 1, i64::from(u16::MAX))?,
+        KnobType::Number { .. } if knob.name == "key" && typed(text).is_err() => text.into(),
         KnobType::Number { min, max } => match words::parts(knob) {
             Some(parts) => percent(text, (min, max), parts)?,
             None => whole(text, min, max)?,
@@ -204,14 +210,8 @@ fn value(knob: &Knob, text: &str) -> Result<Value, String> {
             .split(',')
             .map(|part| whole(part.trim(), min, max))
             .collect::<Result<_, _>>()?,
-        KnobType::Nodes | KnobType::Members => Value::Array(nodes(text)?),
-        KnobType::Groups | KnobType::Paths => {
-            let groups: Result<Vec<Value>, String> = text
-                .split('|')
-                .map(|group| nodes(group).map(Value::Array))
-                .collect();
-            Value::Array(groups?)
-        }
+        KnobType::Nodes | KnobType::Members => nodes(text),
+        KnobType::Groups | KnobType::Paths => text.split('|').map(nodes).collect(),
         KnobType::Span => span(text)?.into(),
         KnobType::Period => match span(text)? {
             0.0 => return Err(t!("Type more than 0 ms.").into()),
@@ -225,27 +225,23 @@ fn value(knob: &Knob, text: &str) -> Result<Value, String> {
     })
 }
 
-fn nodes(text: &str) -> Result<Vec<Value>, String> {
-    text.split([',', ';', ' '])
-        .filter(|part| !part.is_empty())
-        .map(node)
-        .collect()
+/// Nodes between commas. Spaces separate them too, unless they are part of a name: `server 2`.
+fn nodes(text: &str) -> Value {
+    let mut nodes = Vec::new();
+    for part in text.split([',', ';']) {
+        let numbered = |word: &str| word.ends_with(|sign: char| sign.is_ascii_digit());
+        match part.split_whitespace().all(numbered) {
+            true => nodes.extend(part.split_whitespace().map(node)),
+            false => nodes.push(node(part.trim())),
+        }
+    }
+    nodes.into()
 }
 
-/// A node: by its number, with or without a prefix of one or two letters.
-fn node(text: &str) -> Result<Value, String> {
-    let text = text.trim();
-    let digits = text.trim_start_matches(|letter: char| letter.is_ascii_alphabetic());
-    let number: Option<u16> = digits
-        .parse()
-        .ok()
-        .filter(|_| text.len() <= digits.len() + 2);
-    number.map(Value::from).ok_or_else(|| {
-        t!(
-            "“{text}” is not a node: type a node's number or its short name.",
-            text
-        )
-    })
+/// A node's number, or a name for the scenario parser to resolve.
+fn node(text: &str) -> Value {
+    text.parse::<u16>()
+        .map_or_else(|_| text.into(), Value::from)
 }
 
 fn whole(text: &str, min: i64, max: i64) -> Result<Value, String> {
@@ -344,9 +340,12 @@ mod tests {
             Time::ZERO,
         )
         .unwrap();
-        assert_eq!(entry["groups"], serde_json::json!([[0, 1, 2], [3, 4]]));
-        let mixed = filled("partition", &[("groups", "0 r1 | 2;C4")]).unwrap();
-        assert_eq!(mixed["groups"], serde_json::json!([[0, 1], [2, 4]]));
+        let names = serde_json::json!([["R0", "R1", "R2"], ["R3", "R4"]]);
+        assert_eq!(entry["groups"], names);
+        let mixed = filled("partition", &[("groups", "0 r1 | replica 2;C4")]).unwrap();
+        let order = order_from_value(&mixed, &Scenario::default(), "").unwrap();
+        let groups = [[0, 1], [2, 4]].map(|group| group.map(NodeId));
+        assert_eq!(order.args.groups("groups"), groups);
     }
 
     #[test]

@@ -89,7 +89,7 @@ fn named(names: Operations<'_>, history: &[Operation], one: &Operation) -> Strin
     }
     let wrote = |other: &&Operation| other.writes && other.value == one.value;
     match (one.value, history.iter().find(wrote)) {
-        (_, Some(write)) => format!("{op} → {}", names.value(write.client, write.number)),
+        (_, Some(write)) => format!("{op} → {}", names.written(write.client, write.number)),
         (0, None) => format!("{op} → {}", t!("nothing")),
         _ => t!("reads a value never written").into(),
     }

@@ -114,7 +114,7 @@ pub const CHAPTER: Chapter = Chapter {
             why: "One cut through the middle, and neither side has three votes.",
             task: Task::Do {
                 reached: |runs| {
-                    let cut = find::only(runs[0].scenario(), &["partition", "cut"]);
+                    let cut = find::only(runs[0].scenario(), &["partition", "isolate", "cut"]);
                     (cut && find::waits(runs[0], Span::from_ms(5000)))
                         .then(|| find::last_order(runs[0]))?
                 },

@@ -99,6 +99,11 @@ impl FaultAssumptions {
                 _ => {}
             }
         }
+        // An action whose reference found no node did nothing.
+        let begun = || {
+            let script = scenario.script.iter();
+            script.filter(|order| order.at <= now && order.is_resolved())
+        };
         Self {
             quorums: scenario.votes(),
             by_votes: scenario.quorums().is_some(),
@@ -109,13 +114,10 @@ impl FaultAssumptions {
             forgot,
             lost,
             gone,
-            disturbed: scenario
-                .script
-                .iter()
-                .any(|order| order.at <= now && disturbs(order)),
-            changed: scenario.script.iter().any(|order| {
+            disturbed: begun().any(disturbs),
+            changed: begun().any(|order| {
                 let mut knobs = order.fault.knobs.iter();
-                order.at <= now && knobs.any(|knob| knob.takes == KnobType::Members)
+                knobs.any(|knob| knob.takes == KnobType::Members)
             }),
             slowest: scenario.latency.longest(),
             adrift,
@@ -127,11 +129,8 @@ impl FaultAssumptions {
             cast: scenario.cast,
             settings: scenario.settings.clone(),
             workload: scenario.workload.clone(),
-            broken: broken(scenario).or_else(|| {
-                let mut script = scenario.script.iter();
-                let spoilt = script.any(|order| order.at <= now && order.spoils_all());
-                spoilt.then_some(SPOILT)
-            }),
+            broken: broken(scenario)
+                .or_else(|| begun().any(FaultInjection::spoils_all).then_some(SPOILT)),
         }
     }
 

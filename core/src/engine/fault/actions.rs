@@ -26,10 +26,13 @@ pub const ALL: &[&Fault] = &[
     &node::set_clock::SET_CLOCK,
     &node::weaken::WEAKEN,
     &network::partition::PARTITION,
+    &network::isolate::ISOLATE,
     &network::cut::CUT,
     &network::corrupt::CORRUPT,
     &node::dictate::DICTATE,
     &input::request::REQUEST,
+    &input::read_write::READ,
+    &input::read_write::WRITE,
     &input::surge::SURGE,
     &input::event::EVENT,
     &input::hand_over::HAND_OVER,
@@ -49,6 +52,18 @@ const LEADER: Knob = Knob::optional(
     KnobType::Node(NodeFilter::Serving),
     "The node that receives the command. Default: the leader.",
 );
+
+const CLIENT: Knob = Knob::optional(
+    "client",
+    KnobType::Node(NodeFilter::Asking),
+    "Which client. Default: the first.",
+);
+
+/// The client that [`CLIENT`] selects; `None` if there are no clients.
+fn client(scope: &Scope<'_>) -> Option<NodeId> {
+    let first = scope.cast.those(NodeFilter::Asking).next();
+    scope.args.node("client").or(first)
+}
 
 const FROM: Knob = Knob::optional(
     "from",

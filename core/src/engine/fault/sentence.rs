@@ -5,13 +5,16 @@
 //! `{settings}`, the arguments of a behaviour. If the message that an action refers to is known,
 //! the sentence gives its sender and those numbers instead of its `{message}` number.
 
-use super::{Behaviour, FaultInjection};
+use super::reference::{lists, refers};
+use super::{Behaviour, FaultInjection, NodeReference};
+use crate::engine::base::json::quoted;
+use crate::engine::model::key_value::key_name;
 use crate::engine::model::knob::Value;
 use crate::engine::model::protocol::{About, Kind, Label, NodeId};
 use crate::engine::model::spec::Spec;
 use crate::engine::scenario::Scenario;
 use crate::engine::text::language::numeral;
-use crate::engine::text::template::{Arg, Fields, Said, capital, list, say};
+use crate::engine::text::template::{Arg, Fields, Said, capital, list, names, say};
 use crate::{t, text};
 
 /// The parts of a sent message that sentences mention.
@@ -51,12 +54,20 @@ fn fields<'a>(
     let known = |name: &str| order.fault.knobs.iter().any(|knob| knob.name == name);
     let mut fields = Fields::new(&scenario.cast);
     let mut settings = Vec::new();
-    for (name, value) in &args.0 {
-        match arg(name, value, scenario) {
+    for (name, value) in &order.unbound().args.0 {
+        let arg = match refers(value) {
+            true => Some(referred(value, args.0.get(name), scenario)),
+            false => arg(name, value, scenario),
+        };
+        match arg {
             Some(arg) if known(name) => fields = fields.with(name, arg),
             Some(arg) => settings.push(set(name, &arg, scenario)),
             None => {}
         }
+    }
+    if matches!(order.fault.name, "read" | "write") && spec.stores_keys() {
+        // The default; a key that is given was added before, and wins.
+        fields = fields.text("key", key_name(0));
     }
     let named = |name: &&'static str| spec.kinds.iter().find(|kind| kind.name == *name);
     let kind = args.names("kinds").first().and_then(named);
@@ -77,6 +88,35 @@ fn fields<'a>(
         Some(kind) => fields.without("message").text("kind", kind.one),
         None => fields,
     }
+}
+
+/// An argument with references, and their nodes once they are bound: `the leader (server 4)`.
+fn referred(written: &Value, bound: Option<&Value>, scenario: &Scenario) -> Arg {
+    let bound = bound.filter(|bound| *bound != written).map(lists);
+    let group = |(place, entries): (usize, &[NodeId])| {
+        let references = entries.iter().filter_map(|node| NodeReference::of(*node));
+        let mut phrases: Vec<String> = references
+            .map(|reference| reference.phrase(scenario.spec).into())
+            .collect();
+        let bound = bound.as_ref().map(|groups| groups[place]);
+        let mut numbered = bound.unwrap_or(entries).to_vec();
+        numbered.retain(|node| NodeReference::of(*node).is_none() && entries.contains(node));
+        let mut meant = bound.unwrap_or_default().to_vec();
+        meant.retain(|node| !numbered.contains(node));
+        if !meant.is_empty() {
+            let nodes = names(&meant, &scenario.cast);
+            phrases = vec![format!("{} ({nodes})", list(&phrases))];
+        }
+        if !numbered.is_empty() {
+            phrases.push(names(&numbered, &scenario.cast));
+        }
+        match phrases.is_empty() {
+            true => t!("no node").into(),
+            false => list(&phrases),
+        }
+    };
+    let groups: Vec<String> = lists(written).into_iter().enumerate().map(group).collect();
+    Arg::Text(groups.join(" | "))
 }
 
 /// The view and sequence number by which an action identifies a single message.
@@ -118,6 +158,8 @@ fn arg(knob: &str, value: &Value, scenario: &Scenario) -> Option<Arg> {
         Value::Number(number) => match knob {
             "per_mille" => Arg::Text(percent(*number as f64 / 10.0)),
             "ppm" => Arg::Text(percent(number.unsigned_abs() as f64 / 1e4)),
+            "key" if spec.stores_keys() => Arg::Text(key_name(*number as u32)),
+            "value" => Arg::Text(number.to_string()),
             _ => Arg::Number(number.unsigned_abs()),
         },
         Value::Numbers(numbers) => {
@@ -131,6 +173,7 @@ fn arg(knob: &str, value: &Value, scenario: &Scenario) -> Option<Arg> {
                 .title_of(name)
                 .map_or_else(|| plain(name), |title| lower(t(title))),
             "cause" => plain(name),
+            "value" => quoted(name),
             "name" | "message_name" | "received_as" => (*name).into(),
             _ => choice(spec, knob, name),
         }),

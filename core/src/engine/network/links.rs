@@ -161,10 +161,10 @@ impl LinkRule {
         }
     }
 
-    /// Applies the rule to a packet's fate.
-    pub(super) fn judge(&self, dice: Rng, packet: &Packet, verdict: &mut PacketFate) {
+    /// Applies the rule to a packet's fate; returns whether it affects that packet.
+    pub(super) fn judge(&self, dice: Rng, packet: &Packet, verdict: &mut PacketFate) -> bool {
         let Some(bits) = self.hits(dice, packet).map(mix) else {
-            return;
+            return false;
         };
         match self.effect {
             LinkEffect::Lose(reason) => verdict.lost = verdict.lost.or(Some(reason)),
@@ -179,5 +179,6 @@ impl LinkRule {
             }
             LinkEffect::Garble => verdict.garble = verdict.garble.or(Some(bits)),
         }
+        true
     }
 }

@@ -1,15 +1,16 @@
 //! Reads and writes script actions, driven by each fault's description.
 
-use super::Scenario;
-use super::knob::{read_value, write_value};
+use super::knob::{read_argument, write_value};
+use super::{Scenario, key_value};
 use crate::engine::base::json::{self, Field, Object, quoted};
 use crate::engine::base::problem::Problem;
 use crate::engine::base::time::Time;
 use crate::engine::fault::actions;
-use crate::engine::fault::{Fault, FaultInjection};
+use crate::engine::fault::reference::refers;
+use crate::engine::fault::{Fault, FaultInjection, NodeReference};
 use crate::engine::model::knob::{Args, Knob, KnobType, ValidationError};
 use crate::engine::model::membership::Membership;
-use crate::engine::model::protocol::ScriptedEvent;
+use crate::engine::model::protocol::{NodeId, ScriptedEvent};
 use crate::engine::model::spec::Spec;
 use crate::{t, text};
 use serde_json::{Map, Value};
@@ -34,13 +35,15 @@ pub fn order_from_value(
         cast: of.cast,
         spec: of.spec,
     };
-    read_order(Field::new(value, path), &setting, &of.settings)
+    read_order(Field::new(value, path), &setting, &of.settings, &of.script)
 }
 
+/// Reads an action that follows the `earlier` ones in the script.
 pub(super) fn read_order(
     field: Field<'_>,
     setting: &Setting,
     settings: &Args,
+    earlier: &[FaultInjection],
 ) -> Result<FaultInjection, Problem> {
     let from = field.object()?;
     let what = from.need("do", "the action, such as \"crash\"")?;
@@ -59,6 +62,7 @@ pub(super) fn read_order(
     if fault.lasts {
         reading.known.push("until_ms");
     }
+    key_value::refuse_unused(&from, fault, setting.spec)?;
     reading.read(fault.knobs)?;
     let Reading { args, known, .. } = reading;
     refuse_strangers(&from, fault, &known)?;
@@ -69,12 +73,14 @@ pub(super) fn read_order(
     (fault.check)(&args).map_err(misfit)?;
     let at = from.or("at_ms", Time::ZERO, |f| Ok(Time::ZERO + f.span()?))?;
     refuse_early_arrival(&from, &args, at)?;
-    Ok(FaultInjection {
+    let order = FaultInjection {
         at,
         until: from.or("until_ms", None, |f| end(&f, at).map(Some))?,
         fault,
         args,
-    })
+    };
+    key_value::refuse_repeated(&from, &order, earlier)?;
+    Ok(order)
 }
 
 /// Rejects a behaviour that the node's role cannot have.
@@ -83,6 +89,16 @@ fn refuse_who_cannot(from: &Object<'_>, args: &Args, setting: &Setting) -> Resul
     let behaviour = named.and_then(|name| setting.spec.behaviour(name));
     let (Some(behaviour), Some(node)) = (behaviour, args.node("node")) else {
         return Ok(());
+    };
+    let node = match NodeReference::of(node) {
+        None => node,
+        Some(NodeReference::Crashed) => return Ok(()),
+        // Any server may lead or follow.
+        Some(_) => {
+            let mut able = setting.cast.those(behaviour.by);
+            let server = able.find(|node| !setting.cast.is_client(*node));
+            server.unwrap_or_default()
+        }
     };
     if setting.cast.allows(node, behaviour.by) {
         return Ok(());
@@ -117,6 +133,10 @@ fn refuse_paths(
     let knobs = behaviour.knobs.iter();
     for knob in knobs.filter(|knob| knob.takes == KnobType::Paths) {
         for (place, path) in args.groups(knob.name).iter().enumerate() {
+            if NodeReference::of(node).is_some() {
+                let says = t!("must be a number or a name here, because the paths depend on it");
+                return Err(Problem::new(from.path_to("node"), says));
+            }
             let mut asked = settings.clone();
             let path = crate::engine::model::knob::Value::Nodes(path.clone());
             asked
@@ -176,7 +196,13 @@ impl Reading<'_> {
                 None if !knob.must() => continue,
                 None => self.from.need(knob.name, knob.says)?,
             };
-            let value = read_value(field, knob.takes, self.setting)?;
+            let value = match (knob.name, knob.takes) {
+                ("key", KnobType::Number { .. }) if field.value.is_string() => {
+                    key_value::key(&field)?
+                }
+                ("value", KnobType::TEXT) => key_value::value(&field)?,
+                (_, takes) => read_argument(field, takes, self.setting, takes != KnobType::Paths)?,
+            };
             self.args.0.insert(knob.name, value);
             if knob.takes == KnobType::Behaviour {
                 let named = self
@@ -203,8 +229,22 @@ pub fn order_to_value(order: &FaultInjection) -> Value {
     for knob in everyone.filter(|knob| knob.takes == KnobType::NodeOrAll) {
         entry.insert(knob.name.into(), Value::Null);
     }
-    for (name, value) in &order.args.0 {
-        entry.insert((*name).into(), write_value(value));
+    for (name, value) in &order.unbound().args.0 {
+        let mut written = write_value(value);
+        if refers(value) {
+            spell_references(&mut written);
+        }
+        entry.insert((*name).into(), written);
     }
     Value::Object(entry)
+}
+
+/// Replaces the placeholders among node numbers with their words.
+fn spell_references(nodes: &mut Value) {
+    let node = nodes.as_u64().map(|number| NodeId(number as u16));
+    if let Some(reference) = node.and_then(NodeReference::of) {
+        *nodes = reference.words()[0].into();
+    } else if let Some(list) = nodes.as_array_mut() {
+        list.iter_mut().for_each(spell_references);
+    }
 }

@@ -1,36 +1,50 @@
 //! Reads and writes knob values in scenario JSON, by knob type.
 
 use super::action::Setting;
+use super::node::Position;
 use crate::engine::base::json::{self, Field, quoted};
 use crate::engine::base::problem::Problem;
 use crate::engine::model::knob::{self, KnobType, MOST_CHARACTERS, MOST_DIGITS, NodeFilter, Value};
-use crate::engine::model::membership::Role;
 use crate::engine::model::protocol::NodeId;
 use crate::engine::model::spec::Spec;
 use crate::engine::network::Partition;
 use crate::engine::registry;
 use crate::{t, text};
 use serde_json::json;
-use std::ops::Range;
 
-/// Reads a value of a knob type.
+/// Reads a value of a knob type, which must be known before the run.
 pub(super) fn read_value(
     field: Field<'_>,
     takes: KnobType,
     setting: &Setting,
 ) -> Result<Value, Problem> {
+    read_argument(field, takes, setting, false)
+}
+
+/// Reads a value of a knob type; with `references`, its nodes may be resolved during the run.
+pub(super) fn read_argument(
+    field: Field<'_>,
+    takes: KnobType,
+    setting: &Setting,
+    references: bool,
+) -> Result<Value, Problem> {
+    let of = |among| Position {
+        setting,
+        among,
+        references,
+    };
     let spec = setting.spec;
     let all = i64::from(setting.cast.servers().max(1));
     Ok(match takes {
-        KnobType::Node(among) => Value::Node(node(&field, setting, among)?),
-        KnobType::NodeOrAll => Value::Node(node(&field, setting, NodeFilter::Any)?),
-        KnobType::Nodes => Value::Nodes(nodes(field, setting, NodeFilter::Any, &mut Vec::new())?),
-        KnobType::Members => {
-            Value::Nodes(nodes(field, setting, NodeFilter::Serving, &mut Vec::new())?)
-        }
-        KnobType::Groups | KnobType::Paths => {
-            Value::Groups(groups(field, setting, takes == KnobType::Paths)?)
-        }
+        KnobType::Node(among) => Value::Node(of(among).node(&field)?),
+        KnobType::NodeOrAll => Value::Node(of(NodeFilter::Any).node(&field)?),
+        KnobType::Nodes => Value::Nodes(of(NodeFilter::Any).nodes(field, &mut Vec::new())?),
+        KnobType::Members => Value::Nodes(of(NodeFilter::Serving).nodes(field, &mut Vec::new())?),
+        KnobType::Groups | KnobType::Paths => Value::Groups(groups(
+            field,
+            of(NodeFilter::Any),
+            takes == KnobType::Paths,
+        )?),
         KnobType::Span => Value::Span(field.span()?),
         KnobType::Period => Value::Span(field.period()?),
         KnobType::Number { min, max } => Value::Number(field.whole(min, max)?),
@@ -93,75 +107,6 @@ fn refuse_lies(field: &Field<'_>, spec: &Spec) -> Result<(), Problem> {
     )))
 }
 
-/// Reads a node that passes the filter `among`.
-fn node(field: &Field<'_>, setting: &Setting, among: NodeFilter) -> Result<NodeId, Problem> {
-    let cast = &setting.cast;
-    let named = field.whole(0, i64::from(u16::MAX)).ok();
-    let node = named.map(|index| NodeId(index as u16));
-    if let Some(node) = node.filter(|node| cast.allows(*node, among)) {
-        return Ok(node);
-    }
-    let parts = cast
-        .parts()
-        .filter(|(role, nodes)| role.allows(among) && !nodes.is_empty());
-    let parts: Vec<_> = parts.collect();
-    match (among, parts.as_slice()) {
-        (NodeFilter::Asking, []) => {
-            Err(field.refuse(t!("names a client, but there are no clients")))
-        }
-        (NodeFilter::Any, _) => Err(field.must_be(&t!("a node: {nodes}", nodes = listed(&parts)))),
-        (_, [(role, nodes)]) => {
-            let (roles, first, last) = (role.nouns(), nodes.start, nodes.end - 1);
-            Err(field.must_be(&t!(
-                "one of the {roles}, from {first} to {last}",
-                roles,
-                first,
-                last
-            )))
-        }
-        _ => Err(field.must_be(&t!("one of these: {nodes}", nodes = listed(&parts)))),
-    }
-}
-
-/// The roles with the numbers of their nodes: `replicas are 0 to 3; 4 is the client`.
-fn listed(parts: &[(&'static Role, Range<u16>)]) -> String {
-    let part = |(role, nodes): &(&'static Role, Range<u16>)| match nodes.len() {
-        1 => t!(
-            "{node} is the {role}",
-            node = nodes.start,
-            role = role.noun()
-        ),
-        _ => {
-            let (roles, first, last) = (role.nouns(), nodes.start, nodes.end - 1);
-            t!("{roles} are {first} to {last}", roles, first, last)
-        }
-    };
-    parts.iter().map(part).collect::<Vec<_>>().join("; ")
-}
-
-/// Reads distinct nodes, none of which is in `taken` already.
-fn nodes(
-    field: Field<'_>,
-    setting: &Setting,
-    among: NodeFilter,
-    taken: &mut Vec<NodeId>,
-) -> Result<Vec<NodeId>, Problem> {
-    let empty = field.refuse(t!("is empty: it must name at least one node"));
-    let mut nodes = Vec::new();
-    for entry in field.list(setting.cast.total().into())? {
-        let node = node(&entry, setting, among)?;
-        if taken.contains(&node) {
-            return Err(entry.refuse(t!("names node {node} a second time", node)));
-        }
-        taken.push(node);
-        nodes.push(node);
-    }
-    if nodes.is_empty() {
-        return Err(empty);
-    }
-    Ok(nodes)
-}
-
 /// The most numbers in a list: one for each node.
 const MOST_NUMBERS: usize = 1024;
 
@@ -210,7 +155,11 @@ fn sequences(field: Field<'_>) -> Result<Value, Problem> {
 const MOST_PATHS: usize = 1024;
 
 /// Reads lists of nodes: disjoint groups, or `paths`, which may overlap.
-fn groups(field: Field<'_>, setting: &Setting, paths: bool) -> Result<Vec<Vec<NodeId>>, Problem> {
+fn groups(
+    field: Field<'_>,
+    position: Position<'_>,
+    paths: bool,
+) -> Result<Vec<Vec<NodeId>>, Problem> {
     let empty = field.refuse(t!("is empty: it must name at least one group"));
     let most = if paths {
         MOST_PATHS
@@ -219,7 +168,7 @@ fn groups(field: Field<'_>, setting: &Setting, paths: bool) -> Result<Vec<Vec<No
     };
     let (mut taken, mut groups) = (Vec::new(), Vec::new());
     for group in field.list(most)? {
-        groups.push(nodes(group, setting, NodeFilter::Any, &mut taken)?);
+        groups.push(position.nodes(group, &mut taken)?);
         if paths {
             taken.clear();
         }

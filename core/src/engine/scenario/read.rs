@@ -221,9 +221,9 @@ fn script(
     setting: &Setting,
     settings: &Args,
 ) -> Result<Vec<FaultInjection>, Problem> {
-    let entries = field.list(MOST_ORDERS)?;
-    entries
-        .into_iter()
-        .map(|entry| read_order(entry, setting, settings))
-        .collect()
+    let mut script = Vec::new();
+    for entry in field.list(MOST_ORDERS)? {
+        script.push(read_order(entry, setting, settings, &script)?);
+    }
+    Ok(script)
 }

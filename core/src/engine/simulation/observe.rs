@@ -13,7 +13,7 @@ use crate::engine::model::protocol::{Facts, Kind, NodeDetails, NodeId, NodeSumma
 use crate::engine::network::{Impairment, QueueAt};
 use crate::engine::scenario::Scenario;
 use crate::engine::trace::annotation::TimedAnnotation;
-use crate::engine::trace::event_log::{EventLog, Executed};
+use crate::engine::trace::event_log::{ActionWarning, EventLog, Executed};
 use crate::engine::trace::stats::Stats;
 use crate::engine::trace::{DropReason, MessageId};
 use crate::engine::world::{Awaited, InFlight, NodeStatus, Snapshot, World};
@@ -316,6 +316,14 @@ impl Run {
     fn conclude(&mut self, nodes: &dyn Nodes, limit: Time) {
         if self.state.live > 0 || self.next_change < Time::NEVER {
             self.state.now = limit.max(self.state.now);
+        }
+        let unused = self.state.conditions.unused.all();
+        if !unused.is_empty() && self.is_over() {
+            for &order in unused {
+                self.chronicle
+                    .warnings
+                    .insert(order, ActionWarning::NoMessage);
+            }
         }
         self.settle(nodes);
     }

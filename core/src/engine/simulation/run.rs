@@ -14,6 +14,7 @@ use crate::engine::base::rng::{Rng, Stream};
 use crate::engine::base::time::{Span, Time};
 use crate::engine::check::monitor::Monitor;
 use crate::engine::fault::FaultInjection;
+use crate::engine::model::key_value::WrittenValue;
 use crate::engine::model::knob::NodeFilter;
 use crate::engine::model::protocol::{Moment, NodeId};
 use crate::engine::model::workload::Workload;
@@ -25,6 +26,8 @@ use std::rc::Rc;
 
 /// All of a run but its nodes.
 pub(super) struct Run {
+    /// Node references in its script are bound as their actions begin. Like the event log, the
+    /// bindings are outside snapshots, and replay writes the same ones again.
     pub(super) scenario: Scenario,
     /// Indices of the script actions, sorted by time and then by position in the script.
     pub(super) agenda: Vec<u32>,
@@ -92,20 +95,28 @@ impl Run {
     /// A run that has not begun.
     #[inline(never)]
     pub(super) fn new(scenario: &Scenario) -> Self {
+        let mut scenario = scenario.clone();
+        let mut chronicle = EventLog::new(scenario.total_nodes().into());
+        for order in &mut scenario.script {
+            order.unbind();
+            if let Some(value) = WrittenValue::of(&order.args) {
+                chronicle.reserve(value);
+            }
+        }
         let (args, verbs) = (&scenario.workload, scenario.spec.verbs);
         let clients = scenario.cast.those(NodeFilter::Asking).count() as u32;
         let workload = Workload::new(args, verbs, clients, scenario.seed);
         let mut run = Self {
-            agenda: agenda(scenario),
+            agenda: agenda(&scenario),
             next_change: Time::NEVER,
-            state: State::new(scenario, &workload),
-            chronicle: EventLog::new(scenario.total_nodes().into()),
+            state: State::new(&scenario, &workload),
+            chronicle,
             recording: false,
             latency_rng: Rng::new(scenario.seed, Stream::Latency),
             node_rng: Rng::new(scenario.seed, Stream::Nodes),
             workload,
-            answers_within: (scenario.spec.answers_within)(scenario),
-            scenario: scenario.clone(),
+            answers_within: (scenario.spec.answers_within)(&scenario),
+            scenario,
         };
         run.look_ahead();
         run
@@ -116,17 +127,23 @@ impl Run {
         let mut scenario = self.scenario.clone();
         scenario.script.extend(orders);
         let State { now, counters, .. } = &self.state;
-        let event_log = self.chronicle.as_of(
+        let begun = &self.agenda[..self.state.next_order];
+        let mut event_log = self.chronicle.as_of(
             (*now, counters.events),
             &counters.executed,
             &counters.asked,
-            &self.agenda[..self.state.next_order],
+            (begun, self.state.conditions.unused.all()),
         );
+        let mut fresh = Self::new(&scenario);
+        event_log.reserved = std::mem::take(&mut fresh.chronicle.reserved);
+        for index in begun.iter().map(|index| *index as usize) {
+            fresh.scenario.script[index].clone_from(&scenario.script[index]);
+        }
         let mut run = Self {
             state: self.state.clone(),
             chronicle: event_log,
             recording: self.recording,
-            ..Self::new(&scenario)
+            ..fresh
         };
         run.look_ahead();
         run

@@ -1,5 +1,6 @@
 //! Script execution: starts and ends script actions, and applies their effects to nodes.
 
+mod binding;
 pub(super) mod byzantine;
 pub(super) mod events;
 pub(super) mod puppets;
@@ -12,13 +13,14 @@ use super::nodes::{Handed, Nodes};
 use super::run::{Held, NO_CAMP, Run, State, TRAITOR};
 use crate::engine::base::time::{Span, Time};
 use crate::engine::check::property::EnvironmentChange;
-use crate::engine::fault::Scope;
+use crate::engine::fault::{NodeReference, Scope};
+use crate::engine::model::key_value::WrittenValue;
 use crate::engine::model::knob::Args;
 use crate::engine::model::protocol::{Command, DiskState, NodeId};
 use crate::engine::network::{ByzantinePlan, MessagePattern, NodeAction, Tampering};
 use crate::engine::simulation::queue::Entry;
 use crate::engine::trace::annotation::Annotation;
-use crate::engine::trace::event_log::NoEffectReason;
+use crate::engine::trace::event_log::{ActionWarning, NoEffectReason};
 use crate::engine::trace::{DropReason, EventId, EventKind, MessageId, NO_CAUSE};
 use std::rc::Rc;
 
@@ -49,12 +51,33 @@ impl Run {
     }
 
     fn begin(&mut self, nodes: &mut dyn Nodes, index: u32) {
-        let order = self.scenario.script[index as usize].clone();
-        let node = order.args.node("node").unwrap_or_default();
+        let written = self.scenario.script[index as usize].unbound();
+        let (order, warning) = match self.bound(nodes, &written) {
+            Ok(order) => (order, None),
+            Err(warning) => (written, Some(warning)),
+        };
+        self.scenario.script[index as usize].clone_from(&order);
+        let node = order.args.node("node");
+        let node = node.filter(|node| NodeReference::of(*node).is_none());
+        let node = node.unwrap_or_default();
         self.state.counters.stats.other += 1;
         let event = self.count(Tag::Ordered, node, index.into(), 0);
         if self.recording {
             self.write(event, node, NO_CAUSE, EventKind::Ordered(index));
+        }
+        self.chronicle.idle.remove(&index);
+        // Replay keeps what is known about the end of a fault.
+        if self.chronicle.warnings.get(&index) != Some(&ActionWarning::NoMessage) {
+            self.chronicle.warnings.remove(&index);
+        }
+        if let Some(warning) = warning {
+            if warning == ActionWarning::NoLeader {
+                self.chronicle
+                    .idle
+                    .insert(index, NoEffectReason::Leaderless);
+            }
+            self.chronicle.warnings.insert(index, warning);
+            return;
         }
         if let Some(until) = order.until {
             let endings = &mut self.state.endings;
@@ -70,7 +93,6 @@ impl Run {
         };
         let action = (order.fault.apply)(&scope, &mut self.state.conditions);
         let idle = action.and_then(|action| self.perform(nodes, action, &order.args, event));
-        self.chronicle.idle.remove(&index);
         if let Some(why) = idle {
             self.chronicle.idle.insert(index, why);
         }
@@ -106,6 +128,11 @@ impl Run {
     /// Ends the faults of one script action.
     fn lift(&mut self, nodes: &mut dyn Nodes, order: u32) {
         self.state.conditions.lift(order, self.state.now);
+        if self.state.conditions.unused.remove(order) {
+            self.chronicle
+                .warnings
+                .insert(order, ActionWarning::NoMessage);
+        }
         let event = self.count(Tag::Lifted, NodeId(0), order.into(), 0);
         if self.recording {
             self.write(event, NodeId(0), NO_CAUSE, EventKind::Lifted(order));
@@ -159,7 +186,10 @@ impl Run {
                 if !self.state.nodes[client.index()].up {
                     return Some(NoEffectReason::Down);
                 }
-                self.ask(nodes, client, (Some(read), key, work), event);
+                let number = self.ask(nodes, client, (Some(read), key, work), event);
+                if let Some(value) = WrittenValue::of(args) {
+                    self.chronicle.written.insert((client, number), value);
+                }
                 None
             }
             NodeAction::Event { node, .. } => self.scripted_event(nodes, node, args, event),
@@ -247,12 +277,7 @@ impl Run {
         command: Command,
         event: EventId,
     ) -> Option<NoEffectReason> {
-        let serving = (0..self.scenario.servers()).map(NodeId);
-        let up = serving.filter(|node| self.state.nodes[node.index()].up);
-        let sketches = up.map(|node| (node, nodes.sketch(node)));
-        let leaders = sketches.filter(|(_, sketch)| sketch.leads);
-        let leader = leaders.max_by_key(|(_, sketch)| sketch.round);
-        let Some(node) = node.or(leader.map(|(node, _)| node)) else {
+        let Some(node) = node.or_else(|| self.leader(nodes)) else {
             return Some(NoEffectReason::Leaderless);
         };
         if !self.state.nodes[node.index()].up {

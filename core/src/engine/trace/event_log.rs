@@ -9,6 +9,7 @@
 
 use crate::engine::base::persistent_map::PersistentMap;
 use crate::engine::base::time::Time;
+use crate::engine::model::key_value::WrittenValue;
 use crate::engine::model::protocol::{NodeId, Op};
 use crate::engine::trace::annotation::TimedAnnotation;
 use crate::engine::trace::{Event, EventId, place};
@@ -92,6 +93,36 @@ impl NoEffectReason {
 /// Script actions that had no effect, by their index in the script.
 pub type NoEffectActions = LiteMap<u32, NoEffectReason>;
 
+/// Further reasons why a script action had no effect; [`NoEffectReason`] is closed.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum ActionWarning {
+    /// It refers to the leader, and there was none.
+    NoLeader,
+    /// It refers to a follower, and there was none.
+    NoFollower,
+    /// It refers to a crashed node, and none was down.
+    NoneCrashed,
+    /// It does not apply to the node that its reference meant.
+    WrongNode,
+    /// It affected no message while it lasted.
+    NoMessage,
+}
+
+impl ActionWarning {
+    /// The reason as a sentence.
+    #[must_use]
+    pub fn why(self) -> &'static str {
+        match self {
+            Self::NoLeader => NoEffectReason::Leaderless.why(),
+            Self::NoFollower => t!("No effect: there is no follower."),
+            Self::NoneCrashed => t!("No effect: no node is down."),
+            Self::WrongNode => t!("No effect: it does not apply to the node that it refers to."),
+            Self::NoMessage => t!("No effect: it affected no message."),
+        }
+    }
+}
+
 /// The recorded history of a run.
 #[derive(Clone, Debug)]
 pub struct EventLog {
@@ -114,6 +145,12 @@ pub struct EventLog {
     pub(crate) values: PersistentMap<u64, Rc<[Op]>>,
     /// Script actions that had no effect, by their index in the script.
     pub idle: NoEffectActions,
+    /// The same for further reasons; [`warnings`](crate::engine::check::no_effect::warnings) has all.
+    pub warnings: LiteMap<u32, ActionWarning>,
+    /// The values that the script gave to writes, by client and request number.
+    pub(crate) written: LiteMap<(NodeId, u32), WrittenValue>,
+    /// The positive numbers among the script's values, ascending: numbered writes skip them.
+    pub(crate) reserved: Vec<u64>,
 }
 
 /// The prefix of one replica's execution log that exists at a given time.
@@ -151,24 +188,32 @@ impl EventLog {
             decided: LiteMap::new(),
             values: PersistentMap::default(),
             idle: LiteMap::new(),
+            warnings: LiteMap::new(),
+            written: LiteMap::new(),
+            reserved: Vec::new(),
         }
     }
 
     /// The log for a run forked at `now`: a copy of the history up to that time.
     ///
     /// The arguments give the state at the fork: the event count, each node's executions and
-    /// request count, and the script actions that had started.
+    /// request count, the script actions that had started, and those of them that might still have
+    /// an effect.
     pub(crate) fn as_of(
         &self,
         (now, events): (Time, u64),
         executed: &[Extent],
         asked: &[u32],
-        begun: &[u32],
+        (begun, open): (&[u32], &[u32]),
     ) -> Self {
         let past = &self.events[..place(&self.events, events)];
         let mut events = Vec::with_capacity(self.room_for(past.len()));
         events.extend_from_slice(past);
         let executed = self.executed.iter().zip(executed);
+        let mut written = self.written.clone();
+        written.retain(|(client, number), _| *number <= asked[client.index()]);
+        let mut warnings = self.warnings.clone();
+        warnings.retain(|order, _| begun.contains(order) && !open.contains(order));
         let asked = self.asked.iter().zip(asked);
         let known = |entry: &Asked| Asked {
             answered: entry.answered.filter(|(at, _)| *at <= now),
@@ -197,6 +242,9 @@ impl EventLog {
             decided,
             values: self.values.clone(),
             idle,
+            warnings,
+            written,
+            reserved: Vec::new(),
         }
     }
 
@@ -275,6 +323,15 @@ impl EventLog {
             op.number as usize + RECENT / clients.max(1) >= all
         };
         self.values.retain(|_, ops| ops.iter().any(recent));
+    }
+
+    /// Keeps a value of the script from being given to a numbered write.
+    pub(crate) fn reserve(&mut self, value: WrittenValue) {
+        if let WrittenValue::Number(number @ 1..) = value
+            && let Err(place) = self.reserved.binary_search(&number.unsigned_abs())
+        {
+            self.reserved.insert(place, number.unsigned_abs());
+        }
     }
 
     /// How many more events fit before the oldest are evicted.

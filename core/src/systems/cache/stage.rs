@@ -9,6 +9,7 @@ use super::route::Routing;
 use super::{Cache, EDGES, How, Msg, ORIGIN, Object, Settings};
 use crate::analysis::opening::{Opening, Panel};
 use crate::analysis::operations::{Operations, key_name};
+use crate::engine::model::key_value::WrittenValue;
 use crate::engine::model::protocol::NodeId;
 use crate::engine::model::stage::{
     Arrangement, Card, Flow, Group, Link, MessageLabel, Observer, Slot, Staging, Text, duration,
@@ -180,8 +181,16 @@ fn card(run: &Run<'_>, node: NodeId) -> Card {
 }
 
 /// A version of a key: `x v2`.
-fn versioned(key: u32, version: u32) -> String {
-    format!("{} v{version}", key_name(key))
+fn versioned(run: &Run<'_>, key: u32, object: Object) -> String {
+    match scripted(run, object) {
+        Some(value) => format!("{} = {value}", key_name(key)),
+        None => format!("{} v{}", key_name(key), object.version),
+    }
+}
+
+/// The value that the script gave to a version, which is then shown in place of its number.
+fn scripted(run: &Run<'_>, object: Object) -> Option<WrittenValue> {
+    Operations::of(run.world).scripted(object.write.0, object.write.1)
 }
 
 /// How a response came about, in a word.
@@ -196,10 +205,10 @@ fn outcome(how: How) -> &'static str {
 }
 
 fn label(run: &Run<'_>, _: &Transit, msg: &Msg) -> MessageLabel {
-    let entry = |key, object: Object| versioned(key, object.version);
+    let entry = |key, object: Object| versioned(run, key, object);
     let text = match *msg {
         Msg::Get { op } => Operations::of(run.world).name(op).into(),
-        Msg::Put { op, .. } => format!("put {}", key_name(op.key)).into(),
+        Msg::Put { op, .. } => clients::name(run, op).into(),
         Msg::Fetch { op, .. } => t!("fetch {key}", key = key_name(op.key)).into(),
         Msg::Fetched { op, object, .. } => entry(op.key, object).into(),
         Msg::Object { op, object, how } => match how {

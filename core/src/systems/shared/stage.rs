@@ -3,6 +3,8 @@
 use crate::engine::model::membership::Membership;
 use crate::engine::model::protocol::NodeId;
 use crate::engine::model::stage::{Arrangement, Flow, Group};
+use crate::engine::model::workload;
+use crate::engine::scenario::Scenario;
 use crate::engine::world::World;
 
 /// The servers in a ring and the clients beside it, with cards of these widths.
@@ -68,4 +70,13 @@ impl<'a> Connectivity<'a> {
         }
         Some(most)
     }
+}
+
+/// How many keys the workload and the scripted requests can name.
+pub(in crate::systems) fn key_count(scenario: &Scenario) -> u32 {
+    let mut keys = scenario.workload.number(workload::KEYS.name).unwrap_or(1);
+    for order in &scenario.script {
+        keys = keys.max(order.args.number("key").unwrap_or(0) + 1);
+    }
+    u32::try_from(keys).unwrap_or(u32::MAX)
 }

@@ -13,11 +13,11 @@ use super::spec::{Acks, Versioning};
 use super::{Setup, Store, Stored};
 use crate::analysis::opening::{Opening, Panel};
 use crate::analysis::operations::{Operations, key_name};
+use crate::engine::model::key_value::WrittenValue;
 use crate::engine::model::protocol::NodeId;
 use crate::engine::model::stage::{
     Arrangement, Card, Figure, Flow, Group, Headline, Hue, Observer, Staging, Text, Tone,
 };
-use crate::engine::model::workload;
 use crate::engine::network::latency::Latency;
 use crate::engine::text::template::capital;
 use crate::t;
@@ -166,14 +166,8 @@ fn settings<'a>(run: &Run<'a>) -> &'a Setup {
     }
 }
 
-/// How many keys the workload and the scripted requests can name.
 fn keys(run: &Run<'_>) -> u32 {
-    let scenario = run.world.scenario();
-    let mut keys = scenario.workload.number(workload::KEYS.name).unwrap_or(1);
-    for order in &scenario.script {
-        keys = keys.max(order.args.number("key").unwrap_or(0) + 1);
-    }
-    u32::try_from(keys).unwrap_or(u32::MAX)
+    crate::systems::shared::stage::key_count(run.world.scenario())
 }
 
 fn is_up(run: &Run<'_>, node: NodeId) -> bool {
@@ -195,7 +189,13 @@ fn named_card(run: &Run<'_>, node: NodeId) -> Card {
 const NULL: &str = "null";
 
 /// The value that a write stored.
-fn value(run: &Run<'_>, stored: Stored) -> u64 {
+fn value(run: &Run<'_>, stored: Stored) -> WrittenValue {
+    let (client, number) = stored.write;
+    Operations::of(run.world).written(client, number)
+}
+
+/// A number that is unique to a write.
+fn write_number(run: &Run<'_>, stored: Stored) -> u64 {
     let (client, number) = stored.write;
     Operations::of(run.world).value(client, number)
 }
@@ -218,6 +218,6 @@ fn version(run: &Run<'_>, stored: Stored) -> String {
 fn hue(run: &Run<'_>, stored: Stored) -> Hue {
     match settings(run).versioning {
         Versioning::Counter => Hue::nth(stored.version.counter.into()),
-        Versioning::Timestamp | Versioning::Vector => Hue::nth(value(run, stored)),
+        Versioning::Timestamp | Versioning::Vector => Hue::nth(write_number(run, stored)),
     }
 }

@@ -57,6 +57,7 @@ const FIELDS: &[&str] = &[
     text!("State"),
     text!("To"),
     text!("Unverified by"),
+    text!("Value"),
     text!("View"),
     text!("Within"),
     text!("Work"),

@@ -2,7 +2,7 @@
 
 use super::corrupts;
 use quorumscope_core::engine::base::time::Time;
-use quorumscope_core::engine::fault::FaultInjection;
+use quorumscope_core::engine::fault::{FaultInjection, NodeReference};
 use quorumscope_core::engine::model::knob::{KnobType, Value};
 use quorumscope_core::engine::model::membership::Membership;
 use quorumscope_core::engine::model::protocol::NodeId;
@@ -141,7 +141,8 @@ fn rename(
     order: &FaultInjection,
     moved: &impl Fn(NodeId) -> Option<NodeId>,
 ) -> Option<(FaultInjection, bool)> {
-    let mut renamed = order.clone();
+    let moved = |node| NodeReference::of(node).map_or_else(|| moved(node), |_| Some(node));
+    let mut renamed = order.unbound();
     let mut less = false;
     let mut list = |nodes: &mut Vec<NodeId>| {
         let count = nodes.len();
@@ -162,7 +163,7 @@ fn rename(
                 let count = groups.len();
                 groups.iter_mut().for_each(&mut list);
                 groups.retain(|group| !group.is_empty());
-                // One group alone is cut off from nobody.
+                // One group alone would be cut off from all other nodes, which was not meant.
                 if groups.len() < count.min(2) {
                     open.push(*name);
                 }
@@ -238,6 +239,16 @@ mod tests {
         assert_eq!(
             losses(&seven, seven.cast.with(0, 7).with(1, 0)),
             [Loss::Whole(4)]
+        );
+    }
+
+    #[test]
+    fn a_reference_to_the_leader_survives_another_size() {
+        let script = [json!({ "do": "partition", "groups": [["leader", 6], [1]] })];
+        let four = with_nodes(&with(7, &script), 4);
+        assert_eq!(
+            four.canonical()["script"][0]["groups"],
+            json!([["leader"], [1]])
         );
     }
 

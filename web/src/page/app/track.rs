@@ -183,7 +183,20 @@ impl Track {
         }
     }
 
+    /// Takes in the nodes that references such as `"leader"` have come to mean.
+    fn follow_bindings(&mut self) {
+        let behind = self.session.reader().look(|world| {
+            let mut both = world.scenario().script.iter().zip(&self.scenario.script);
+            both.any(|(run, known)| run.is_bound() != known.is_bound())
+        });
+        if behind && self.session.scenario() == *self.scenario {
+            self.scenario = Rc::new(self.session.scenario());
+            self.told = told(&self.session, &self.scenario);
+        }
+    }
+
     fn look(&mut self, recent: Span) {
+        self.follow_bindings();
         self.shown = self.session.version();
         self.present = Rc::new((self.session).present_after(&self.present, recent, self.attention));
         self.marks.look(&self.session.reader());

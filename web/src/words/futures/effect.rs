@@ -6,6 +6,7 @@ mod unchanged;
 use crate::text::ms;
 use crate::words::narration::Narrator;
 use quorumscope_core::engine::base::time::Time;
+use quorumscope_core::engine::check::no_effect::warning;
 use quorumscope_core::engine::fault::{Family, FaultInjection};
 use quorumscope_core::engine::model::knob::NodeFilter;
 use quorumscope_core::engine::model::protocol::NodeId;
@@ -43,6 +44,9 @@ pub fn harmless(without: &dyn World, with: &dyn World, until: Time) -> Option<St
     };
     if let Some(idle) = narrator.came_to_nothing(before.len() as u32) {
         return Some(idle);
+    }
+    if !fault.is_resolved() {
+        return warning(with, before.len() as u32);
     }
     let name = fault.fault.name;
     if name == "dictate" || fault.fault.family == Family::Control && name != "surge" {

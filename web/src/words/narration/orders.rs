@@ -3,6 +3,7 @@
 use super::Narrator;
 use quorumscope_core::engine::fault::{FaultInjection, Sending, sentence};
 use quorumscope_core::engine::text::template::Said;
+use quorumscope_core::engine::trace::event_log::ActionWarning;
 use quorumscope_core::engine::trace::{Event, EventKind};
 
 impl Narrator<'_> {
@@ -14,7 +15,12 @@ impl Narrator<'_> {
     /// Why an order came to nothing, if it did.
     #[must_use]
     pub fn came_to_nothing(&self, index: u32) -> Option<String> {
-        Some(self.idle.get(&index)?.why().into())
+        let unresolved = || {
+            let warning = self.run?.warnings.get(&index)?;
+            (*warning != ActionWarning::NoMessage).then(|| warning.why())
+        };
+        let idle = self.idle.get(&index).map(|idle| idle.why());
+        idle.or_else(unresolved).map(String::from)
     }
 
     /// An order of the script in a sentence.

@@ -4,6 +4,7 @@ pub(super) mod corrupt;
 pub(super) mod cut;
 pub(super) mod duplicate;
 pub(super) mod heal;
+pub(super) mod isolate;
 pub(super) mod omit;
 pub(super) mod partition;
 pub(super) mod reorder;

@@ -173,6 +173,10 @@ fn changes_at_nodes() -> Changes {
             json!({ "groups": [[0], [2]], "one_way": true, "hold": true }),
         ),
         (
+            json!({ "do": "isolate", "node": 1 }),
+            json!({ "node": 2, "hold": true }),
+        ),
+        (
             json!({ "do": "corrupt", "node": 1, "behaviour": "silent" }),
             json!({ "node": 2, "behaviour": "two-faced" }),
         ),
@@ -184,6 +188,14 @@ fn changes_of_actions() -> Changes {
         (
             json!({ "do": "request" }),
             json!({ "client": 4, "read": true, "key": 6, "work_ms": 7 }),
+        ),
+        (
+            json!({ "do": "read", "key": 1 }),
+            json!({ "client": "client", "key": 2 }),
+        ),
+        (
+            json!({ "do": "write", "key": 1, "value": 3 }),
+            json!({ "client": "client", "key": 2, "value": 4 }),
         ),
         (
             json!({ "do": "surge", "per_mille": 20 }),

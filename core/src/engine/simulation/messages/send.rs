@@ -397,6 +397,9 @@ impl Run {
         cause: EventId,
         why: DropReason,
     ) {
+        if why == DropReason::Silent {
+            self.state.conditions.silenced_message(who.0);
+        }
         let transit = Transit {
             message: self.state.counters.next_message(),
             from: who.0,

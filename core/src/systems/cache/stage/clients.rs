@@ -1,8 +1,8 @@
 //! The card of one client or several: the last result, and what is outstanding.
 
-use super::super::{Cache, EDGES, How, ORIGIN};
+use super::super::{Cache, EDGES, How, ORIGIN, Object};
 use super::{Run, home, located, outcome, region, settings, versioned};
-use crate::analysis::operations::key_name;
+use crate::analysis::operations::{Operations, key_name};
 use crate::engine::base::time::Time;
 use crate::engine::check::common_properties::{times, write_of};
 use crate::engine::model::protocol::{NodeId, Op};
@@ -35,7 +35,11 @@ pub(super) fn is_stale(run: &Run<'_>, get: &Asked, result: u64) -> bool {
     })
 }
 
-fn name(op: Op) -> String {
+pub(super) fn name(run: &Run<'_>, op: Op) -> String {
+    let operations = Operations::of(run.world);
+    if operations.scripted(op.client, op.number).is_some() {
+        return operations.name(op);
+    }
     let verb = if op.read { "get" } else { "put" };
     format!("{verb} {}", key_name(op.key))
 }
@@ -82,16 +86,17 @@ fn activity(run: &Run<'_>, nodes: &[NodeId]) -> Card {
         row = last_result(run, asked, at, result);
         card.tag = match asked.op.read && result.is_some() {
             true => {
-                let entry = versioned(asked.op.key, version);
+                let write = result.and_then(write_of).unwrap_or_default();
+                let entry = versioned(run, asked.op.key, Object { version, write });
                 Text::from(t!("got {entry}", entry)).or(entry)
             }
-            false => name(asked.op).into(),
+            false => name(run, asked.op).into(),
         };
     }
     card.rows = vec![row];
     if let Some(op) = oldest.filter(|_| open > 1 || last.is_none()) {
         let text = match open {
-            1 => format!("{} …", name(op)),
+            1 => format!("{} …", name(run, op)),
             count => t!("{count} waiting", count),
         };
         card.tag = Text::from(text).toned(Tone::Active);
@@ -101,7 +106,7 @@ fn activity(run: &Run<'_>, nodes: &[NodeId]) -> Card {
         && let Some((began, _)) = times(run.world.event_log(), (op.client, op.number), run.now())
         && run.now().since(began) > settings(run).fetch_timeout
     {
-        let text = format!("{} … · {}", name(op), duration(run.now().since(began)));
+        let text = format!("{} … · {}", name(run, op), duration(run.now().since(began)));
         card.rows = vec![Row::value(Text::from(text).toned(Tone::Warn))];
         card.tag = Text::from(t!("{count} waiting", count = open)).toned(Tone::Active);
     }

@@ -4,13 +4,12 @@ use super::super::copies::Copy;
 use super::super::edge::Edge;
 use super::super::origin::Origin;
 use super::super::spec::Coherence;
-use super::super::{Cache, ORIGIN};
+use super::super::{Cache, ORIGIN, Object};
 use super::{Run, located, region, settings, versioned};
 use crate::analysis::operations::key_name;
 use crate::engine::base::time::Span;
 use crate::engine::model::protocol::NodeId;
 use crate::engine::model::stage::{Card, Cell, Cells, Fill, Hue, Row, Text, Tone, duration};
-use crate::engine::model::workload;
 use crate::engine::text::template::capital;
 use crate::{t, text};
 
@@ -22,15 +21,15 @@ const MOST_CELLS: usize = 10;
 const SECOND: Span = Span::from_ms(1000);
 
 fn keys(run: &Run<'_>) -> u32 {
-    let keys = run.world.scenario().workload.number(workload::KEYS.name);
-    keys.unwrap_or(1) as u32
+    crate::systems::shared::stage::key_count(run.world.scenario())
 }
 
 /// Among many keys, one that was never written goes without its version.
-fn entry(run: &Run<'_>, key: u32, version: u32) -> Cell {
+fn entry(run: &Run<'_>, key: u32, object: Object) -> Cell {
+    let version = object.version;
     let text = match version == 0 && keys(run) > FIXED_KEYS {
         true => key_name(key).into(),
-        false => Text::from(versioned(key, version)).or(key_name(key)),
+        false => Text::from(versioned(run, key, object)).or(key_name(key)),
     };
     let description = t!("key {key}, version {version}", key = key_name(key), version);
     Cell {
@@ -43,7 +42,7 @@ pub(super) fn origin(run: &Run<'_>, origin: &Origin) -> Card {
     let (keys, now) = (keys(run), run.now());
     let shown = 0..keys.min(MOST_CELLS as u32);
     let cells: Vec<Cell> = shown
-        .map(|key| entry(run, key, origin.newest(key).version))
+        .map(|key| entry(run, key, origin.newest(key)))
         .collect();
     let worked = run.world.worked();
     let count = worked.len() - worked.partition_point(|at| *at + SECOND <= now);
@@ -151,7 +150,7 @@ fn cell(run: &Run<'_>, key: u32, copy: Option<&Copy>, fetched: bool, now: i64) -
             t!("not cached"),
         );
     };
-    let mut cell = entry(run, key, copy.object.version);
+    let mut cell = entry(run, key, copy.object);
     if fetched && !valid {
         (cell.hue, cell.fill) = (Hue::ORANGE, Fill::Tentative);
         cell.description = format!("{}, {}", cell.description, t!("revalidating"));

@@ -88,7 +88,7 @@ pub(super) fn outcome(run: &Run<'_>, op: Op, result: u64) -> String {
         && number as usize <= run.world.asked(NodeId(client as u16));
     let value = match number {
         0 => "–".into(),
-        _ if exists => names.value(NodeId(client as u16), number).to_string(),
+        _ if exists => names.written(NodeId(client as u16), number).to_string(),
         _ => "?".into(),
     };
     format!("{} = {value}", key_name(op.key))

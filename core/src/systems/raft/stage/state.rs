@@ -27,7 +27,7 @@ fn server_state(run: &Run<'_>, server: &Server) -> Value {
     let entries = (first..=log.last()).filter_map(|index| Some(entry(index, log.get(index)?)));
     let operations = Operations::of(run.world);
     let stored = |(key, write): (u32, u64)| {
-        let value = operations.value(NodeId((write >> 32) as u16), write as u32);
+        let value = operations.written(NodeId((write >> 32) as u16), write as u32);
         (key_name(key), Value::from(value))
     };
     json!({

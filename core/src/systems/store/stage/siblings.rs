@@ -88,7 +88,7 @@ fn cell(run: &Run<'_>, key: u32, version: &Sibling) -> Cell {
     let text = entry.replace(' ', "");
     Cell {
         heading: clock.short.into(),
-        key: Some(value(run, stored)),
+        key: Some(super::write_number(run, stored)),
         ..Cell::new(text, hue(run, stored), Fill::Solid, description)
     }
 }

@@ -21,7 +21,8 @@ pub(super) fn state(run: &Run<'_>, node: NodeId) -> Value {
 /// A value, its write, and its version in the form that the run uses.
 fn version(run: &Run<'_>, stored: Stored, clock: Option<&Clock>) -> Value {
     let (writer, write) = (stored.write.0, stored.op(0).to_string());
-    let mut fields = object!({ "value": value(run, stored), "write": write, "writer": writer });
+    let mut fields =
+        object!({ "value": Value::from(value(run, stored)), "write": write, "writer": writer });
     let counter = stored.version.counter;
     match (clock, settings(run).versioning) {
         (Some(clock), _) => fields["clock"] = clock.to_json(),
@@ -72,10 +73,15 @@ fn of_replica(run: &Run<'_>, replica: &Replica) -> Value {
 
 fn of_client(run: &Run<'_>, client: &Client) -> Value {
     let last = |(open, outcome): &(Open, Outcome)| {
-        let values: Vec<u64> = match (outcome, open.siblings.all()) {
+        let values: Vec<Value> = match (outcome, open.siblings.all()) {
             (Outcome::TimedOut, _) => Vec::new(),
-            (Outcome::Done(stored), []) => stored.iter().map(|one| value(run, *one)).collect(),
-            (_, all) => all.iter().map(|one| value(run, one.stored)).collect(),
+            (Outcome::Done(stored), []) => {
+                stored.iter().map(|one| value(run, *one).into()).collect()
+            }
+            (_, all) => all
+                .iter()
+                .map(|one| value(run, one.stored).into())
+                .collect(),
         };
         let (op, completed) = (open.op, *outcome != Outcome::TimedOut);
         object!({ "op": op.to_string(), "read": op.read, "key": op.key, "completed": completed, "values": values })

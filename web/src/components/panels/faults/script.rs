@@ -6,6 +6,7 @@ use crate::components::PageContext;
 use crate::run::sorting::arrange;
 use crate::text::ms;
 use crate::view::View;
+use quorumscope_core::engine::check::no_effect::warning;
 use quorumscope_core::engine::scenario::{Scenario, order_to_value};
 use quorumscope_core::t;
 use wasm_bindgen::JsCast;
@@ -82,16 +83,20 @@ fn to_come(view: &View, index: usize) -> bool {
 fn entry(context: &PageContext, index: usize, take_out: Callback<MouseEvent>) -> Html {
     let view = &context.view;
     let (order, narrator) = (&view.scenario.script[index], view.narrator());
+    let later = to_come(view, index);
+    // Whom a reference means is told once the action has begun.
+    let order = &if later {
+        order.unbound()
+    } else {
+        order.clone()
+    };
     let says = view
         .reader
         .event_log(|event_log| narrator.among(event_log).ordered(order));
     let until = order.until.map(|until| t!("Until {at}.", at = ms(until)));
-    let later = to_come(view, index);
-    let idle = narrator.came_to_nothing(index as u32).filter(|_| !later);
-    let note = if later {
-        Some(t!("Not yet.").into())
-    } else {
-        idle
+    let note = match later && order.at <= view.scenario.until {
+        true => Some(t!("Not yet.").into()),
+        false => view.reader.look(|run| warning(run, index as u32)),
     };
     let label = t!("Remove: {says}", says);
     html! {

@@ -1,9 +1,12 @@
-//! Explains why the last injected fault had no effect.
+//! Explains why the last injected fault, or an action of the script, had no effect.
 
 use crate::page::app::App;
 use crate::view::Harmless;
 use crate::words::futures::effect::harmless;
+use quorumscope_core::engine::check::no_effect::warning;
+use quorumscope_core::engine::fault::sentence;
 use quorumscope_core::engine::scenario::Scenario;
+use quorumscope_core::t;
 use std::rc::Rc;
 
 /// While time runs, the caption keeps the explanation for so many milliseconds of wall time.
@@ -36,8 +39,42 @@ impl App {
         Some(says)
     }
 
-    /// The explanation, while the run that it is about is on stage.
+    /// What the caption says about a fault without effect.
     pub(crate) fn harmless(&mut self) -> Option<Harmless> {
+        self.explanation().or_else(|| self.script_warning())
+    }
+
+    /// The warning about one of the actions that began last, or else about one that never begins.
+    fn script_warning(&self) -> Option<Harmless> {
+        if self.track.preset.is_some() || self.ui.through.is_some() || self.ui.veils() {
+            return None;
+        }
+        let says = self.track.session.reader().look(|world| {
+            let scenario = world.scenario();
+            let times = scenario.script.iter().map(|order| order.at);
+            let latest = times.filter(|at| *at <= world.now()).max();
+            let script = || (0..).zip(&scenario.script);
+            let current = script().filter(|(_, order)| Some(order.at) == latest);
+            let never = script().filter(|(_, order)| order.at > scenario.until);
+            current.chain(never).find_map(|(index, order)| {
+                let (at, warning) = (order.at, warning(world, index)?);
+                let action = sentence(order, scenario, None, false).text;
+                Some(t!(
+                    "Action at {at}: {action} {warning}",
+                    at,
+                    action,
+                    warning
+                ))
+            })
+        })?;
+        Some(Harmless {
+            says: says.into(),
+            recent: true,
+        })
+    }
+
+    /// The explanation, while the run that it is about is on stage.
+    fn explanation(&mut self) -> Option<Harmless> {
         let finding = self.finding.as_mut()?;
         let scenario = &self.track.scenario;
         if finding.scenario != *scenario || self.ui.through.is_some() || self.ui.veils() {

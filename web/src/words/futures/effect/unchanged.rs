@@ -19,7 +19,9 @@ pub(super) fn why(runs: &Runs<'_>) -> String {
     }
     let special = match runs.fault.fault.name {
         "surge" => Some(surge(runs).into()),
-        "partition" | "cut" | "slow" | "omit" | "duplicate" | "reorder" => network(runs),
+        "partition" | "isolate" | "cut" | "slow" | "omit" | "duplicate" | "reorder" => {
+            network(runs)
+        }
         _ => node(runs),
     };
     special.unwrap_or_else(|| t!("the same events happen with and without this fault").into())
@@ -79,7 +81,7 @@ fn network(runs: &Runs<'_>) -> Option<String> {
     let link = args.node("from").is_some() && args.node("to").is_some();
     let by_chance = args.number("per_mille").is_some_and(|rate| rate < 1000);
     Some(match (delivered, lost) {
-        (0, 0) if name == "partition" => match runs.clients_reach_all() {
+        (0, 0) if matches!(name, "partition" | "isolate") => match runs.clients_reach_all() {
             Some(reach) => t!("no message crosses the partition, and {reach}", reach),
             None => t!("no message crosses the partition").into(),
         },
@@ -111,6 +113,9 @@ fn concerns(runs: &Runs<'_>, transit: &Transit) -> bool {
     };
     match fault.fault.name {
         "partition" => runs.with.severed(transit.from, transit.to),
+        "isolate" => runs
+            .subject()
+            .is_some_and(|node| [transit.from, transit.to].contains(&node)),
         "omit" if args.name("direction") == Some("receive") => joins("peer", "node"),
         "omit" => joins("node", "peer"),
         _ => joins("from", "to") || args.flag("both") && joins("to", "from"),

@@ -376,6 +376,9 @@ fn plain(narrator: &Narrator<'_>, told: &str, value: &Value) -> Arg {
         Value::Number(number) if told == "ppm" => {
             Arg::Text(format!("{} %", number.abs() as f64 / 1e4))
         }
+        Value::Number(key) if told == "key" && spec.stores_keys() => Arg::Text(
+            quorumscope_core::analysis::operations::key_name(*key as u32),
+        ),
         Value::Number(number) => Arg::Number(number.unsigned_abs()),
         Value::Name(name) => {
             let does = spec.behaviour(name).map(Behaviour::does);

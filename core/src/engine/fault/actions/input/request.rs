@@ -1,8 +1,8 @@
 //! The `request` action: one client request in addition to the workload.
 
-use crate::engine::fault::actions::fine;
+use crate::engine::fault::actions::{CLIENT, client, fine};
 use crate::engine::fault::{Family, Fault};
-use crate::engine::model::knob::{Knob, KnobType, NodeFilter};
+use crate::engine::model::knob::{Knob, KnobType};
 use crate::engine::network::NodeAction;
 
 pub(crate) const REQUEST: Fault = Fault {
@@ -17,11 +17,7 @@ pub(crate) const REQUEST: Fault = Fault {
     ends: |_| "",
     family: Family::Control,
     knobs: &[
-        Knob::optional(
-            "client",
-            KnobType::Node(NodeFilter::Asking),
-            "Which client. Default: the first.",
-        ),
+        CLIENT,
         Knob::optional("read", KnobType::Flag, "The request is a read."),
         Knob::optional(
             "key",
@@ -41,10 +37,8 @@ pub(crate) const REQUEST: Fault = Fault {
     fits: |spec| spec.roles.iter().any(|role| role.asks),
     check: fine,
     apply: |scope, _| {
-        let first = scope.cast.those(NodeFilter::Asking).next();
-        let client = scope.args.node("client").or(first)?;
         Some(NodeAction::Request {
-            client,
+            client: client(scope)?,
             read: scope.args.flag("read"),
             key: scope.args.number("key").map(|key| key as u32),
             work: scope.args.span("work_ms"),

@@ -1,6 +1,6 @@
 //! Byzantine failure: a node starts to deviate from the protocol.
 
-use crate::engine::fault::{Family, Fault};
+use crate::engine::fault::{Family, Fault, NodeReference};
 use crate::engine::model::knob::{Args, Knob, KnobType, NodeFilter, ValidationError};
 use crate::engine::model::protocol::Op;
 use crate::engine::network::NodeAction;
@@ -52,7 +52,10 @@ fn check(args: &Args) -> Result<(), ValidationError> {
         );
         return Err(ValidationError::new("camps", message));
     }
-    let blind = args.nodes("unverified_by").iter().max();
+    let blind = args.nodes("unverified_by").iter();
+    let blind = blind
+        .filter(|node| NodeReference::of(**node).is_none())
+        .max();
     if blind.is_some_and(|last| last.0 >= Op::MARKED) {
         let message = t!("must be among the first {most} nodes", most = Op::MARKED);
         return Err(ValidationError::new("unverified_by", message));

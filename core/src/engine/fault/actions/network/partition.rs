@@ -1,21 +1,31 @@
 //! Network partition: groups of nodes that cannot communicate.
 
 use crate::engine::fault::actions::fine;
-use crate::engine::fault::{Family, Fault};
+use crate::engine::fault::{Family, Fault, Scope};
 use crate::engine::model::knob::{Knob, KnobType};
+use crate::engine::model::protocol::NodeId;
 use crate::engine::network::Partition;
 
 pub(crate) const PARTITION: Fault = Fault {
     name: "partition",
     title: "Network partition",
     noun: "the partition",
-    says: "The network splits into groups of nodes that cannot communicate. A node in no group still \
-        reaches every node.",
-    tells: |_| {
-        "The network is partitioned: {groups}[{?one_way}; messages still pass from left to \
-            right][{?hold}; messages between them are held back]."
+    says: "The network splits into groups of nodes that cannot communicate. A single group is cut off \
+        from all other nodes; with several, a node in no group still reaches every node.",
+    tells: |args| match args.groups("groups") {
+        [_] => {
+            "The network is partitioned: {groups} | all other nodes[{?one_way}; messages still pass from \
+                left to right][{?hold}; messages between them are held back]."
+        }
+        _ => {
+            "The network is partitioned: {groups}[{?one_way}; messages still pass from left to \
+                right][{?hold}; messages between them are held back]."
+        }
     },
-    ends: |_| "The partition ends: {groups}.",
+    ends: |args| match args.groups("groups") {
+        [_] => "The partition ends: {groups} | all other nodes.",
+        _ => "The partition ends: {groups}.",
+    },
     family: Family::Partition,
     knobs: &[
         Knob::required(
@@ -38,15 +48,22 @@ pub(crate) const PARTITION: Fault = Fault {
     fits: |_| true,
     check: fine,
     apply: |scope, network| {
-        let (one_way, hold) = (scope.args.flag("one_way"), scope.args.flag("hold"));
-        let groups = scope.args.groups("groups");
-        network.part(Partition::new(
-            scope.order,
-            scope.cast.total(),
-            groups,
-            one_way,
-            hold,
-        ));
+        network.part(match scope.args.groups("groups") {
+            [group] => isolating(scope, group),
+            groups => between(scope, groups),
+        });
         None
     },
 };
+
+/// The partition between a group and all other nodes.
+pub(super) fn isolating(scope: &Scope<'_>, group: &[NodeId]) -> Partition {
+    let all = (0..scope.cast.total()).map(NodeId);
+    let others = all.filter(|node| !group.contains(node)).collect();
+    between(scope, &[group.to_vec(), others])
+}
+
+fn between(scope: &Scope<'_>, groups: &[Vec<NodeId>]) -> Partition {
+    let (one_way, hold) = (scope.args.flag("one_way"), scope.args.flag("hold"));
+    Partition::new(scope.order, scope.cast.total(), groups, one_way, hold)
+}
