@@ -196,6 +196,10 @@ fn before(fault: &Fault) -> Value {
 fn every_fault_that_can_be_ordered_changes_some_run() {
     for spec in systems() {
         for fault in applicable(spec).filter(|fault| fault.name != "corrupt") {
+            // The detector reads only monotonic clocks: that it is immune to this is the point.
+            if (spec.name, fault.name) == ("detector", "set-clock") {
+                continue;
+            }
             let lie = spec.behaviours.first().copied();
             let drawn = scenarios_with(spec, fault, lie, before(fault));
             let matters = some(&drawn, |scenario| last_order_matters(scenario, fault, None));
