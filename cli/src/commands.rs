@@ -10,12 +10,15 @@ mod input;
 mod limits;
 mod link;
 mod manual;
+mod new;
 mod presets;
 mod progress;
 mod run;
 mod runner;
+mod schema;
 mod soak;
 mod style;
+mod system;
 
 use clap::error::ErrorKind;
 use clap::{CommandFactory, Parser, Subcommand};
@@ -28,12 +31,24 @@ pub(crate) type Outcome = Result<ExitCode, String>;
 const STATUS: &str = "Exit status:
   0  the run ended, and no property was violated
   1  a property was violated (`run`, `soak` and `fuzz` only), or a submitted run misses its goal (`check`)
-  2  the input was rejected; the reason is one line on standard error
+  2  the input was rejected; the reason is on standard error
   3  the run exceeds `--max-events` or `--max-memory`: it was refused or stopped";
+
+/// The default layout of the help, with the first steps after the summary.
+const HELP: &str = "{about}
+
+To start, write a scenario and run it:
+  quorumscope new raft > raft.yaml
+  quorumscope run raft.yaml
+
+{usage-heading} {usage}
+
+{all-args}{after-help}";
 
 /// Simulates distributed systems and checks their properties.
 #[derive(Parser)]
 #[command(name = "quorumscope", version, after_help = STATUS)]
+#[command(help_template = HELP)]
 #[command(arg_required_else_help = true, subcommand_required = true)]
 pub(crate) struct Cli {
     #[command(subcommand)]
@@ -44,14 +59,18 @@ pub(crate) struct Cli {
 pub(crate) enum Command {
     /// Run a scenario and print a summary on a terminal, or else its report as JSON
     Run(run::Args),
+    /// Print a commented starter scenario for a system
+    New(new::Args),
     /// List the presets: the named scenarios
     Presets(presets::Args),
     /// List the chapters of the course
     Chapters(chapters::Args),
     /// Verify students' result codes by replaying their runs
     Check(check::Args),
-    /// Describe a system: roles, message kinds, settings, rules and properties
+    /// Describe a system: what its scenarios can contain, and its properties and rules
     Describe(describe::Args),
+    /// Print the JSON Schema of scenario files, for completion and checks in an editor
+    Schema(schema::Args),
     /// Compare the consensus systems: messages and message delays per decision, by cluster size
     Compare(compare::Args),
     /// Export a run, or a time range of it, to standard output
@@ -72,9 +91,11 @@ impl Command {
     fn perform(self, allocated: fn() -> usize) -> Outcome {
         match self {
             Self::Run(args) => args.perform(allocated),
+            Self::New(args) => args.perform(),
             Self::Presets(args) => args.perform(),
             Self::Chapters(args) => args.perform(),
             Self::Check(args) => args.perform(),
+            Self::Schema(args) => args.perform(),
             Self::Compare(args) => args.perform(allocated),
             Self::Describe(args) => args.perform(),
             Self::Export(args) => args.perform(allocated),

@@ -2,6 +2,8 @@
 
 pub mod commands;
 pub mod fuzz;
+#[doc(hidden)]
+pub mod reference;
 pub mod soak;
 
 use rand::RngExt;

@@ -321,33 +321,10 @@ fn a_system_is_described_as_it_runs() {
         list.iter().map(|one| one["name"].to_string()).collect()
     };
     assert_eq!(names(promises), names(judged));
-    let plain = text(&quorumscope(&["describe", "pbft"], "").stdout);
-    for property in promises {
-        assert!(
-            plain.contains(property["says"].as_str().unwrap()),
-            "{plain}"
-        );
-    }
-    let follows = "(1 to 1000000; default 20, derived from checkpoint_interval)";
-    assert!(plain.contains(follows), "{plain}");
-    let unknown = quorumscope(&["describe", "pbfd"], "");
-    assert_eq!(unknown.status.code(), Some(2));
-    assert!(text(&unknown.stderr).contains("choose from pbft"));
 }
 
 #[test]
 fn display_names_are_described_beside_identifiers() {
-    let plain = |system| text(&quorumscope(&["describe", system], "").stdout);
-    for (system, line) in [
-        ("pbft", "\nproperties\n"),
-        ("pbft", "\n  progress \"Liveness\": "),
-        ("pbft", "\n  checkpoint_interval \""),
-        ("raft", "\n  append \"AppendEntries\": "),
-        ("service", "\n  balancer \"Load balancer\" ("),
-        ("service", "\n    poisson \"Poisson process\"\n"),
-    ] {
-        assert!(plain(system).contains(line), "{system}: {line}");
-    }
     let all = text(&quorumscope(&["describe", "--json"], "").stdout);
     assert!(!all.contains("\\u0004"), "a message context is shown");
     for line in all.lines() {

@@ -50,7 +50,12 @@ pub(crate) const FIREFOX: Browser = Browser {
 const BROWSERS: &str = ".tools/browsers";
 
 /// The test files of the quick tier.
-const QUICK: [&str; 3] = ["core.test.mjs", "course.test.mjs", "smoke.test.mjs"];
+const QUICK: [&str; 4] = [
+    "core.test.mjs",
+    "course.test.mjs",
+    "schema.test.mjs",
+    "smoke.test.mjs",
+];
 /// The test file that `trunk::test` runs.
 pub(crate) const TRUNK: &str = "trunk.test.mjs";
 

@@ -66,7 +66,9 @@ pub(crate) fn write(parts: &Path, needs: &Needs) -> Result<()> {
     let (_, worker) = files.swap_remove(worker.context("index.html copies no sw.js")?);
     let usual = weight::usual(needs);
     let first = |(name, _): &File| {
-        let wanted = [".wasm", ".words"].iter().any(|end| name.ends_with(end));
+        let wanted = [".wasm", ".words", ".schema.json"]
+            .iter()
+            .any(|end| name.ends_with(end));
         !wanted || usual.iter().any(|file| name.ends_with(file.as_str()))
     };
     let (first, lazy): (Vec<File>, Vec<File>) = files.iter().cloned().partition(first);

@@ -1,4 +1,5 @@
-//! The reference pages are current: `docs/scenario.md`, `docs/cli.md` and `docs/systems/`.
+//! The reference pages are current: `docs/scenario.md`, `docs/cli.md`, `docs/systems/` and the
+//! JSON Schema in `static/`.
 //!
 //! `UPDATE_GOLDENS=1 cargo test --test it reference::` rewrites them from the registries, the clap
 //! definition and the templates in `reference/`. `docs/reports.md` is written by hand, and tested
@@ -12,6 +13,7 @@ mod markdown;
 mod reports;
 mod rules;
 mod scenario;
+mod schema;
 mod system_pages;
 
 use quorumscope_core::engine::model::spec::Spec;

@@ -3,43 +3,10 @@
 use super::knobs::{self, default_and_meaning, type_of};
 use super::markdown::{code, codes, plain, table};
 use super::{specs, systems_where};
+use quorumscope::reference::actions::{example, note};
 use quorumscope_core::engine::fault::{Behaviour, Fault, actions};
 use quorumscope_core::engine::model::spec::Spec;
 use quorumscope_core::systems;
-
-/// One entry of a script for each action. An action without one is documented without an example.
-const EXAMPLES: &str = include_str!("actions.jsonl");
-
-/// What the registry does not say about an action: mostly how its fields combine.
-const NOTES: [(&str, &str); 8] = [
-    ("restart", "`lost_writes` requires `\"keeps\": \"stale\"`."),
-    (
-        "omit",
-        "`checksum` requires `\"cause\": \"corruption\"`. `capacity` and `service_ms` must be given \
-         together, and exclude `per_mille`, `peer` and `kinds`.",
-    ),
-    (
-        "tamper",
-        "`extra_ms` is required with `\"how\": \"delay\"`, and rejected otherwise. \
-         `quorumscope run --trace` shows the message numbers.",
-    ),
-    (
-        "slow",
-        "A `tail` requires `spread_ms`; `even` is the uniform distribution.",
-    ),
-    ("drift", "`ppm` is in parts per million: 50000 is 5 % fast."),
-    (
-        "corrupt",
-        "The fields of the [behaviour](#byzantine-behaviours) go into the same object.",
-    ),
-    (
-        "dictate",
-        "The sender must have the behaviour `puppet`, which holds its messages back. If no held \
-         message has this number, the first that matches `from`, `kinds`, `view` and `sequence` is \
-         taken, provided that one of them is given.",
-    ),
-    ("event", "`to` and `recipients` exclude each other."),
-];
 
 /// One row for each action, with a link to its section.
 pub(super) fn overview() -> String {
@@ -69,11 +36,14 @@ fn section(action: &Fault) -> String {
     let (says, accepted) = (plain(says), systems_where(action.fits));
     let mut text = format!("### `{name}`\n\n{says}\n\n{until} Systems: {accepted}.\n\n");
     text += &knobs::fields(systems::first(), action.knobs);
-    if let Some((_, note)) = NOTES.iter().find(|(of, _)| of == name) {
+    if let Some(note) = note(action) {
+        let note = note.replace(
+            "of the behaviour",
+            "of the [behaviour](#byzantine-behaviours)",
+        );
         text += &format!("{note}\n\n");
     }
-    let named = format!("\"do\": \"{name}\"");
-    if let Some(example) = EXAMPLES.lines().find(|line| line.contains(&named)) {
+    if let Some(example) = example(action) {
         text += &format!("```json\n{example}\n```\n\n");
     }
     text

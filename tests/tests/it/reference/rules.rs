@@ -2,54 +2,20 @@
 
 use super::markdown::{code, plain, section, table};
 use super::specs;
-use quorumscope_core::engine::model::membership::Membership;
+use quorumscope::reference::rules::{SYMBOLS, legend, sentence};
 use quorumscope_core::engine::model::protocol::Rule;
 use quorumscope_core::engine::model::spec::Spec;
-use quorumscope_core::engine::text::template::{Fields, say};
 use quorumscope_tests::files::{root, sources};
-
-/// The fields of a rule's template, each with the symbol that stands for it and its meaning.
-const SYMBOLS: [(&str, &str, &str); 6] = [
-    ("slot", "*s*", "*s* is a position in the log"),
-    (
-        "round",
-        "*r*",
-        "*r* is a round number (view, term or epoch)",
-    ),
-    ("op", "*op*", "*op* is an operation"),
-    ("quorum", "*Q*", "*Q* is the quorum size"),
-    ("prepares", "*Q* − 1", ""),
-    ("weak", "*f* + 1", "*f* is the number of faults tolerated"),
-];
-
-/// A rule as a sentence, with symbols for the values of a run.
-fn sentence(spec: &Spec, rule: &Rule) -> String {
-    // A template chooses plural forms by number, so each field is a number until it is filled in.
-    let numbered = SYMBOLS.into_iter().zip(900_001_u32..);
-    let cast = Membership::usual(spec.roles);
-    let mut fields = Fields::new(&cast).text("who", "the node");
-    for ((field, ..), number) in numbered.clone() {
-        fields = fields.number(field, number);
-    }
-    let text = plain(&say(rule.says, &fields).text);
-    numbered.fold(text, |text, ((_, symbol, _), number)| {
-        text.replace(&number.to_string(), symbol)
-    })
-}
 
 /// The section of a system's page that lists its named rules.
 pub(super) fn trace_rules(spec: &Spec) -> String {
-    let row = |rule: &&Rule| [code(rule.name), sentence(spec, rule), plain(rule.source)];
+    let row = |rule: &&Rule| {
+        let step = sentence(spec, &plain(rule.says), "*");
+        [code(rule.name), step, plain(rule.source)]
+    };
     let rules = table(["rule", "step", "source"], spec.rules.iter().map(row));
-    let used = SYMBOLS
-        .iter()
-        .filter(|(_, symbol, meaning)| !meaning.is_empty() && rules.contains(symbol));
-    let legend: Vec<&str> = used.map(|(.., meaning)| *meaning).collect();
-    let mut introduction =
-        String::from("The protocol steps that a trace records by name, and the page explains.");
-    if !legend.is_empty() {
-        introduction += &format!(" Here {}.", legend.join("; "));
-    }
+    let introduction = "The protocol steps that a trace records by name, and the page explains.";
+    let introduction = format!("{introduction}{}", legend(spec, "*"));
     section("Trace rules", &introduction, &rules)
 }
 
@@ -98,12 +64,14 @@ fn every_rule_number_in_a_comment_is_specified() {
 
 /// `say` leaves out a field that has no value, which would leave a gap in the sentence.
 #[test]
-fn every_field_of_a_rule_has_a_symbol() {
-    for rule in specs().flat_map(|spec| spec.rules) {
-        for rest in rule.says.to_lowercase().split('{').skip(1) {
+fn every_field_of_a_rule_or_stage_has_a_symbol() {
+    let rules = specs().flat_map(|spec| spec.rules).map(|rule| rule.says);
+    let stages = specs().flat_map(|spec| spec.stages).map(|stage| stage.says);
+    for template in rules.chain(stages) {
+        for rest in template.to_lowercase().split('{').skip(1) {
             let field = rest.split([':', '|', '}']).next().unwrap();
             let known = field == "who" || SYMBOLS.iter().any(|symbol| symbol.0 == field);
-            assert!(known, "{}: {field}", rule.name);
+            assert!(known, "{template}: {field}");
         }
     }
 }

@@ -16,7 +16,7 @@ use serde_json::{Value, json};
 use std::collections::BTreeSet;
 
 /// A name that is not close to any known one, so that the reader lists them all.
-const UNKNOWN: &str = "zzzzzzzzzz";
+pub(super) const UNKNOWN: &str = "zzzzzzzzzz";
 
 pub(super) fn page() -> String {
     let has_quorum = |spec: &Spec| spec.knobs.iter().any(|knob| knob.name == "quorum");
@@ -59,7 +59,7 @@ fn workload_table() -> String {
 }
 
 /// The names that the reader offers when it rejects `document`.
-fn offered(document: &Value) -> BTreeSet<String> {
+pub(super) fn offered(document: &Value) -> BTreeSet<String> {
     let problem = Scenario::from_value(document).err();
     let message = problem.map(|problem| problem.to_string());
     let message = message.unwrap_or_default();

@@ -2,7 +2,7 @@
 
 use super::markdown::{banner, code, codes, commas, plain, section, table};
 use super::{actions, assert_current, knobs, rules, specs};
-use quorumscope_core::engine::fault::{self, Behaviour};
+use quorumscope_core::engine::fault::Behaviour;
 use quorumscope_core::engine::model::membership::Membership;
 use quorumscope_core::engine::model::spec::{Choice, Spec};
 use quorumscope_core::engine::text::template::capital;
@@ -82,7 +82,7 @@ fn roles(spec: &Spec) -> String {
 fn settings(spec: &Spec) -> String {
     let mut introduction = String::from("The fields of the scenario's `settings`.");
     if spec.knobs.iter().any(|knob| knob.name == "quorum") {
-        introduction += " Only `quorum` goes at the top level of the scenario instead.";
+        introduction += " `quorum` may also stand at the top level of the scenario.";
     }
     let settings = knobs::settings(spec, spec.knobs);
     section("Settings", &introduction, &settings)
@@ -102,7 +102,7 @@ fn properties(spec: &Spec) -> String {
 
 /// The actions that the system accepts, and the values that only it gives to their fields.
 fn script(spec: &Spec) -> String {
-    let accepted = fault::actions::ALL.iter().filter(|one| (one.fits)(spec));
+    let accepted = quorumscope::reference::actions::accepted(spec);
     let links = accepted.map(|one| format!("[`{0}`](../scenario.md#{0})", one.name));
     let mut body = format!("{}.\n\n", commas(links));
     let values = [

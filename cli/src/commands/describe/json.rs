@@ -1,0 +1,93 @@
+//! The description of a system as JSON.
+
+use crate::reference::actions::{accepted, accepted_fields};
+use crate::reference::knobs::{choices, default_value, derived_from, type_of};
+use crate::reference::rules::sentence;
+use quorumscope_core::engine::model::knob::Knob;
+use quorumscope_core::engine::model::spec::Spec;
+use quorumscope_core::engine::text::language::t;
+use quorumscope_core::engine::text::template::capital;
+use quorumscope_core::systems;
+use serde_json::{Value, json};
+
+/// Everything by its identifier, with its display name and description.
+pub(super) fn of(spec: &'static Spec) -> Value {
+    let roles = spec.roles.iter().map(|role| {
+        json!({ "name": role.name, "title": capital(t(role.noun())), "plural": role.plural,
+            "least": role.bounds.0, "most": role.bounds.1, "usual": role.usual, "asks": role.asks,
+            "serves": role.serves, "corruptible": role.corruptible })
+    });
+    let behaviours = spec.behaviours.iter().map(|one| {
+        let by = spec.roles.iter().filter(|role| role.allows(one.by));
+        json!({ "name": one.name, "title": t(one.title), "says": t(one.says),
+            "knobs": knobs(spec, one.knobs), "by": by.map(|role| role.name).collect::<Value>() })
+    });
+    let actions = accepted(spec).map(|one| {
+        json!({ "name": one.name, "title": t(one.title), "says": t(one.says), "lasts": one.lasts,
+            "knobs": knobs(spec, &accepted_fields(spec, one)) })
+    });
+    let kinds = spec
+        .kinds
+        .iter()
+        .map(|kind| json!({ "name": kind.name, "title": t(kind.title), "says": t(kind.story) }));
+    let rules = spec.rules.iter().map(|rule| {
+        let mut entry = json!(rule);
+        entry["says"] = sentence(spec, rule.says, "").into();
+        entry
+    });
+    let stages = spec.stages.iter().map(|one| {
+        json!({ "name": one.name, "title": capital(t(spec.word(one.name))),
+            "says": sentence(spec, one.says, ""), "firm": one.firm })
+    });
+    let promises = spec.promises.iter().map(|one| {
+        json!({ "name": one.name, "title": spec.property_title(one.name), "says": t(one.says),
+            "source": one.source })
+    });
+    let metrics = systems::metrics_of(spec.name)
+        .iter()
+        .map(|one| json!({ "name": one.name, "title": t(one.title), "says": t(one.says) }));
+    json!({
+        "name": spec.name, "title": t(spec.title), "says": t(spec.says), "source": spec.source,
+        "roles": roles.collect::<Value>(),
+        "settings": knobs(spec, spec.knobs),
+        "workload": knobs(spec, spec.workload),
+        "actions": actions.collect::<Value>(),
+        "kinds": kinds.collect::<Value>(),
+        "rules": rules.collect::<Value>(),
+        "stages": stages.collect::<Value>(),
+        "promises": promises.collect::<Value>(),
+        "behaviours": behaviours.collect::<Value>(),
+        "disks": spec.disk_names().collect::<Value>(),
+        "metrics": metrics.collect::<Value>(),
+    })
+}
+
+fn knobs(spec: &'static Spec, knobs: &[Knob]) -> Value {
+    let entry = |knob: &Knob| {
+        let takes = type_of(spec, knob).replace('`', "");
+        let mut entry = json!({ "name": knob.name, "says": t(knob.says), "takes": takes });
+        if !knob.title.is_empty() {
+            entry["title"] = t(knob.title).into();
+        }
+        let choices = choices(spec, knob);
+        if !choices.is_empty() {
+            let choice = |(name, title)| json!({ "name": name, "title": title });
+            entry["choices"] = choices.into_iter().map(choice).collect();
+        }
+        if let Some(usual) = default_value(knob, knobs) {
+            entry["usual"] = usual;
+        }
+        if knob.must() {
+            entry["required"] = true.into();
+        }
+        if !knob.breaks.is_empty() {
+            entry["breaks"] = t(knob.breaks).into();
+        }
+        let from = derived_from(knob, knobs);
+        if !from.is_empty() {
+            entry["follows"] = json!(from);
+        }
+        entry
+    };
+    knobs.iter().map(entry).collect()
+}

@@ -1,0 +1,312 @@
+//! The contents of `describe`: first what a scenario can contain, then what a run reports.
+
+use super::outline::{Entry, Section};
+use crate::reference::actions::{NODE_WORDS, accepted, accepted_fields, example, note};
+use crate::reference::knobs::{default_and_meaning, derived_from, says_more, type_of};
+use crate::reference::latency::{Field, MODELS, Model};
+use crate::reference::rules::{legend, sentence};
+use crate::reference::top_level::MAIN_FIELDS;
+use quorumscope_core::engine::fault::{Behaviour, Fault};
+use quorumscope_core::engine::model::knob::Knob;
+use quorumscope_core::engine::model::membership::Membership;
+use quorumscope_core::engine::model::protocol::NodeId;
+use quorumscope_core::engine::model::spec::Spec;
+use quorumscope_core::engine::network::latency::PLACES;
+use quorumscope_core::engine::scenario::{Scenario, order_from_value};
+use quorumscope_core::engine::text::language::t;
+use quorumscope_core::engine::text::template::capital;
+use quorumscope_core::systems;
+use serde_json::Value;
+
+/// The sections that have entries for a system.
+pub(super) fn of(spec: &'static Spec) -> Vec<Section> {
+    let mut sections = vec![
+        file(spec),
+        cast(spec),
+        settings(spec),
+        workload(spec),
+        latency(),
+        actions(spec),
+        behaviours(spec),
+        kinds(spec),
+        properties(spec),
+        metrics(spec),
+        rules(spec),
+        stages(spec),
+    ];
+    sections.retain(|section| !section.entries.is_empty());
+    sections
+}
+
+fn section(
+    topics: &'static [&'static str],
+    heading: &'static str,
+    introduction: &str,
+    entries: impl Iterator<Item = Entry>,
+) -> Section {
+    Section {
+        topics,
+        heading,
+        introduction: vec![introduction.into()],
+        entries: entries.collect(),
+    }
+}
+
+/// An identifier with its display name, if that says more, and its description.
+fn entry(name: &'static str, title: &str, says: &str) -> Entry {
+    Entry {
+        name,
+        summary: match says_more(title, name) {
+            true => format!(" \"{title}\""),
+            false => String::new(),
+        },
+        paragraphs: vec![says.into()],
+        fields: Vec::new(),
+        remarks: Vec::new(),
+    }
+}
+
+fn cited(mut entry: Entry, source: &str) -> Entry {
+    if !source.is_empty() {
+        let source = source.trim_end_matches('.');
+        entry.remarks.push(format!("Source: {source}."));
+    }
+    entry
+}
+
+/// `ms; default: 400`, or `node; required`.
+fn type_and_default(takes: &str, default: Option<&str>) -> String {
+    let default = default.map_or("required".into(), |default| format!("default: {default}"));
+    format!("{takes}; {default}").replace('`', "")
+}
+
+/// The type and default of a knob among `siblings`, and its meaning.
+fn knob_texts(spec: &Spec, knob: &Knob, siblings: &[Knob]) -> (String, String) {
+    let (default, meaning) = default_and_meaning(knob, siblings);
+    let mut facts = type_and_default(&type_of(spec, knob), default.as_deref());
+    let from = derived_from(knob, siblings);
+    if !from.is_empty() {
+        facts += &format!(", derived from {}", from.join(", "));
+    }
+    (facts, meaning)
+}
+
+fn setting(spec: &Spec, knob: &Knob, siblings: &[Knob]) -> Entry {
+    let (facts, meaning) = knob_texts(spec, knob, siblings);
+    let mut entry = entry(knob.name, t(knob.title), &meaning);
+    entry.summary += &format!(": {facts}");
+    if !knob.breaks.is_empty() {
+        entry
+            .remarks
+            .push("It voids the system's guarantees.".into());
+    }
+    entry
+}
+
+fn fields(spec: &Spec, knobs: &[Knob]) -> Vec<(&'static str, String)> {
+    let field = |knob: &Knob| {
+        let (facts, meaning) = knob_texts(spec, knob, knobs);
+        (knob.name, format!("{facts}. {meaning}"))
+    };
+    knobs.iter().map(field).collect()
+}
+
+fn file(spec: &'static Spec) -> Section {
+    let defaults = Scenario::of(spec).to_value();
+    let fields = MAIN_FIELDS.into_iter();
+    let fields = fields.filter(|(name, _)| *name != "workload" || !spec.workload.is_empty());
+    let entries = fields.map(|(name, says)| Entry {
+        summary: match &defaults[name] {
+            _ if name == "protocol" => format!(": {}", spec.name),
+            Value::Number(default) => format!(": default {default}"),
+            _ => String::new(),
+        },
+        ..entry(name, "", says)
+    });
+    let introduction = "The top-level fields of a scenario in YAML or JSON. All but `protocol` \
+        can be left out.";
+    section(
+        &["file", "scenario"],
+        "Scenario file",
+        introduction,
+        entries,
+    )
+}
+
+fn cast(spec: &Spec) -> Section {
+    let cast = Membership::usual(spec.roles);
+    let entries = cast.parts().map(|(role, nodes)| {
+        let short = |node| cast.short(NodeId(node));
+        let (first, last) = (nodes.start, nodes.end.saturating_sub(1));
+        let numbers = match nodes.len() {
+            0 => "By default there are none.".into(),
+            1 => format!("By default node {first}, shown as {}.", short(first)),
+            _ => format!(
+                "By default nodes {first} to {last}, shown as {} to {}.",
+                short(first),
+                short(last)
+            ),
+        };
+        let mut entry = entry(role.plural, &capital(t(role.nouns())), &numbers);
+        let ((min, max), default) = (role.bounds, role.usual);
+        entry.summary += &match min == max {
+            true => format!(": always {min}"),
+            false => format!(": {min} to {max}; default: {default}"),
+        };
+        entry
+    });
+    let roles = spec.roles.iter();
+    let counts = roles.map(|role| format!("{}: {}", role.plural, role.usual));
+    let introduction = format!(
+        "The fields of `cast`: how many nodes have each role. Nodes are numbered from 0, in the \
+         order below. Example: `cast: {{ {} }}`.",
+        counts.collect::<Vec<_>>().join(", ")
+    );
+    section(&["cast", "roles"], "Roles", &introduction, entries)
+}
+
+fn settings(spec: &Spec) -> Section {
+    let knobs = spec.knobs;
+    let entries = knobs.iter().map(|knob| setting(spec, knob, knobs));
+    let introduction = "The fields of `settings`. Times are milliseconds (ms) of simulated time.";
+    section(&["settings"], "Settings", introduction, entries)
+}
+
+fn workload(spec: &Spec) -> Section {
+    let knobs = spec.workload;
+    let entries = knobs.iter().map(|knob| setting(spec, knob, knobs));
+    let introduction = "The fields of `workload`: the requests that clients issue.";
+    section(&["workload"], "Workload", introduction, entries)
+}
+
+fn latency() -> Section {
+    let field = |field: &Field| {
+        let facts = type_and_default(field.takes.in_words(), field.default);
+        (field.name, format!("{facts}. {}", field.says))
+    };
+    let model = |model: &Model| {
+        let regions = format!("Built-in regions: {}.", PLACES.join(", "));
+        Entry {
+            fields: model.fields.iter().map(field).collect(),
+            remarks: Vec::from_iter((model.name == "regions").then_some(regions)),
+            ..entry(model.name, "", model.says)
+        }
+    };
+    let introduction = "`latency` names a `model` for the one-way delay of messages, beside that \
+        model's fields. Example: `latency: { model: uniform, min_ms: 20, max_ms: 60 }`.";
+    let entries = MODELS.iter().map(model);
+    section(&["latency"], "Latency models", introduction, entries)
+}
+
+fn actions(spec: &'static Spec) -> Section {
+    let scenario = Scenario::of(spec);
+    let is_accepted = |example: &&str| {
+        let value = serde_json::from_str(example);
+        value.is_ok_and(|value| order_from_value(&value, &scenario, "").is_ok())
+    };
+    let action = |action: &Fault| {
+        let mut entry = entry(action.name, t(action.title), t(action.says));
+        entry.fields = fields(spec, &accepted_fields(spec, action));
+        if action.lasts {
+            let says = "ms; default: never. When it ends.";
+            entry.fields.push(("until_ms", says.into()));
+        }
+        entry.remarks.extend(note(action).map(String::from));
+        let example = example(action).filter(is_accepted);
+        entry
+            .remarks
+            .extend(example.map(|one| format!("Example: {one}")));
+        entry
+    };
+    let introduction = "The entries of the list `script`. Each has `do` (the name of an action), \
+        `at_ms` (when it happens; default 0) and the action's own fields.";
+    let topics = &["actions", "script", "faults"];
+    let entries = accepted(spec).map(action);
+    let mut section = section(topics, "Script actions", introduction, entries);
+    section.introduction.push(node_references(spec));
+    section
+}
+
+fn node_references(spec: &Spec) -> String {
+    let applies = |(word, _): &&(&str, &str)| *word == "crashed" || spec.words.leads.is_some();
+    let words = NODE_WORDS.iter().filter(applies);
+    let words = words.map(|(word, meaning)| format!("\"{word}\" ({meaning})"));
+    format!(
+        "A node is given by its number, its display name, a name from `names`, or a role that has \
+         one node. In a list of nodes, a field of `cast` stands for all nodes of that role. These \
+         words are resolved when the action runs: {}.",
+        words.collect::<Vec<_>>().join(", ")
+    )
+}
+
+fn behaviours(spec: &Spec) -> Section {
+    let behaviour = |one: &&Behaviour| {
+        let mut entry = entry(one.name, t(one.title), t(one.says));
+        entry.fields = fields(spec, one.knobs);
+        let able = spec.roles.iter();
+        let able = able.filter(|role| role.corruptible && role.allows(one.by));
+        let able: Vec<&str> = able.map(|role| role.plural).collect();
+        entry.summary += &format!(": for {}", able.join(", "));
+        entry
+    };
+    let mut introduction = String::from(
+        "The values of `behaviour` in the action `corrupt`. A behaviour's fields go into the same \
+         script entry.",
+    );
+    if !spec.no_lies.is_empty() {
+        introduction += &format!(" None of them forges messages: {}.", t(spec.no_lies));
+    }
+    let topics = &["behaviours", "behaviors", "byzantine"];
+    let entries = spec.behaviours.iter().map(behaviour);
+    section(topics, "Byzantine behaviours", &introduction, entries)
+}
+
+fn kinds(spec: &Spec) -> Section {
+    let entries = spec.kinds.iter().map(|kind| {
+        let purpose = format!("{}.", capital(t(kind.story)));
+        entry(kind.name, t(kind.title), &purpose)
+    });
+    let introduction = "The values of `kinds` in script actions, and of `messages` in a report.";
+    section(
+        &["messages", "kinds"],
+        "Message kinds",
+        introduction,
+        entries,
+    )
+}
+
+fn properties(spec: &Spec) -> Section {
+    let entries = spec.promises.iter().map(|one| {
+        let entry = entry(one.name, &spec.property_title(one.name), t(one.says));
+        cited(entry, one.source)
+    });
+    let introduction = "Each run is checked against these, and its report gives the verdicts.";
+    section(&["properties"], "Properties", introduction, entries)
+}
+
+fn metrics(spec: &Spec) -> Section {
+    let entries = systems::metrics_of(spec.name).iter();
+    let entries = entries.map(|one| entry(one.name, t(one.title), t(one.says)));
+    let introduction = "The fields of `metrics` in a report.";
+    section(&["metrics"], "Metrics", introduction, entries)
+}
+
+fn rules(spec: &Spec) -> Section {
+    let entries = spec.rules.iter().map(|rule| {
+        let entry = entry(rule.name, "", &sentence(spec, rule.says, ""));
+        cited(entry, rule.source)
+    });
+    let legend = legend(spec, "");
+    let introduction = format!("The protocol steps that a trace records by name.{legend}");
+    section(&["rules"], "Rules", &introduction, entries)
+}
+
+fn stages(spec: &Spec) -> Section {
+    let entries = spec.stages.iter().map(|stage| {
+        let title = capital(t(spec.word(stage.name)));
+        entry(stage.name, &title, &sentence(spec, stage.says, ""))
+    });
+    let introduction = "The stages that a trace records for a value at a node. Single letters \
+        stand for numbers.";
+    section(&["stages"], "Stages", introduction, entries)
+}

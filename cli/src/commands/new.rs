@@ -1,0 +1,60 @@
+//! `quorumscope new`: a commented starter scenario.
+
+mod document;
+mod starter;
+
+use super::{Outcome, print, system};
+use document::Format;
+use quorumscope_core::engine::model::spec::Spec;
+use quorumscope_core::engine::text::language::t;
+use std::process::ExitCode;
+
+/// The name under which the schema is published, and expected beside a scenario.
+const SCHEMA_FILE: &str = "scenario.schema.json";
+
+#[derive(clap::Args)]
+pub(crate) struct Args {
+    /// The system to simulate
+    #[arg(value_parser = system::named(), ignore_case = true)]
+    system: &'static Spec,
+    /// The file format
+    #[arg(long, value_enum, ignore_case = true, default_value = "yaml")]
+    format: Format,
+    /// Where editors find the JSON Schema: a URL, or a path relative to the scenario
+    #[arg(long, value_name = "URL", default_value = SCHEMA_FILE, value_parser = one_line)]
+    schema: String,
+}
+
+fn one_line(text: &str) -> Result<String, &'static str> {
+    match text.is_empty() || text.contains(char::is_control) {
+        true => Err("must be one line of text"),
+        false => Ok(text.into()),
+    }
+}
+
+impl Args {
+    pub(super) fn perform(self) -> Outcome {
+        let parts = starter::of(self.system);
+        let text = self.format.write(&self.schema, &self.header(), &parts);
+        print(|out| out.write_all(text.as_bytes()))?;
+        Ok(ExitCode::SUCCESS)
+    }
+
+    /// The opening comment: how to use the file.
+    fn header(&self) -> Vec<String> {
+        let (name, title) = (self.system.name, t(self.system.title));
+        let file = format!("{name}.{}", self.format.extension());
+        let mut lines = vec![
+            format!("A Quorumscope scenario: {title}."),
+            format!("Save it as {file}. Drop the file on the page, or use the command line:"),
+            format!("  run it:                 quorumscope run {file}"),
+            format!("  list all options:       quorumscope describe {name}"),
+        ];
+        if self.schema == SCHEMA_FILE {
+            lines.push(format!(
+                "  set up editor checks:   quorumscope schema > {SCHEMA_FILE}"
+            ));
+        }
+        lines
+    }
+}

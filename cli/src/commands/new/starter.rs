@@ -1,0 +1,242 @@
+//! The contents of a starter scenario, chosen from a system's specification.
+
+use super::document::{Content, Item};
+use crate::reference::knobs::{choices, default_value};
+use quorumscope_core::engine::model::knob::{DefaultValue, Knob, KnobType};
+use quorumscope_core::engine::model::membership::Membership;
+use quorumscope_core::engine::model::spec::{Spec, Words};
+use quorumscope_core::engine::model::workload::{GAP, READS, REQUESTS};
+use quorumscope_core::engine::text::language::t;
+use quorumscope_core::engine::text::template::capital;
+use serde_json::{Value, json};
+
+/// How many settings a starter shows. A system lists its most important ones first.
+const SETTINGS: usize = 4;
+/// Enough requests for each client to outlast the faults of the script.
+const REQUEST_COUNT: i64 = 20;
+
+/// The top-level fields, in paragraphs.
+pub(super) fn of(spec: &Spec) -> Vec<Vec<Item>> {
+    let story = story(spec);
+    let latency = inline([
+        ("model", json!("uniform")),
+        ("min_ms", json!(20)),
+        ("max_ms", json!(60)),
+    ]);
+    let note = inline([("at_ms", story.at_ms.into()), ("text", story.note.into())]);
+    let mut parts = vec![
+        vec![
+            field("protocol", "", scalar(spec.name)),
+            field("title", "", scalar(story.title)),
+        ],
+        vec![cast(spec)],
+        vec![
+            field(
+                "seed",
+                "A number or any text. The same seed gives the same run.",
+                scalar(1),
+            ),
+            field(
+                "until_ms",
+                "The time limit. All times are milliseconds of simulated time.",
+                scalar(20_000),
+            ),
+            field("latency", "The one-way delay of messages.", latency),
+        ],
+        object("workload", workload(spec)),
+        object("settings", settings(spec)),
+        vec![field("script", "", Content::List(story.script))],
+        vec![field(
+            "notes",
+            "Captions that the page shows during playback.",
+            Content::List(vec![entry("", note)]),
+        )],
+    ];
+    parts.retain(|part| !part.is_empty());
+    parts
+}
+
+fn field(key: &'static str, comment: &str, content: Content) -> Item {
+    Item {
+        key: Some(key),
+        ..entry(comment, content)
+    }
+}
+
+fn entry(comment: &str, content: Content) -> Item {
+    Item {
+        comment: comment.into(),
+        key: None,
+        content,
+    }
+}
+
+fn scalar(value: impl Into<Value>) -> Content {
+    Content::Scalar(value.into())
+}
+
+fn inline<const N: usize>(fields: [(&'static str, Value); N]) -> Content {
+    Content::Inline(fields.into())
+}
+
+/// A paragraph with one object; empty if the object has no fields.
+fn object(key: &'static str, fields: Vec<Item>) -> Vec<Item> {
+    match fields.is_empty() {
+        true => Vec::new(),
+        false => vec![field(key, "", Content::Object(fields))],
+    }
+}
+
+fn cast(spec: &Spec) -> Item {
+    let roles = spec.roles.iter();
+    let counts = roles.map(|role| field(role.plural, "", scalar(role.usual)));
+    let comment = "How many nodes have each role. Nodes are numbered from 0, in this order.";
+    field("cast", comment, Content::Object(counts.collect()))
+}
+
+fn workload(spec: &Spec) -> Vec<Item> {
+    let shown = |knob: &&Knob| [REQUESTS.name, GAP.name, READS.name].contains(&knob.name);
+    let item = |knob: &Knob| {
+        let mut item = setting(spec, knob, spec.workload);
+        // A default of one request marks a system whose requests are long jobs.
+        if knob.name == REQUESTS.name && !matches!(knob.usual, DefaultValue::Number(1)) {
+            item.content = scalar(REQUEST_COUNT);
+        }
+        item
+    };
+    spec.workload.iter().filter(shown).map(item).collect()
+}
+
+/// The first settings that are safe to spell out: a derived default would stop following its source.
+fn settings(spec: &Spec) -> Vec<Item> {
+    let shown = |knob: &&Knob| match knob.usual {
+        _ if knob.name == "quorum" || !knob.breaks.is_empty() => false,
+        DefaultValue::Of(_) => false,
+        DefaultValue::Nothing => matches!(knob.takes, KnobType::Number { .. } | KnobType::Votes),
+        _ => true,
+    };
+    let knobs = spec.knobs.iter().filter(shown).take(SETTINGS);
+    knobs.map(|knob| setting(spec, knob, spec.knobs)).collect()
+}
+
+/// A knob at its default, with its choices or the first sentence of its description.
+fn setting(spec: &Spec, knob: &Knob, siblings: &[Knob]) -> Item {
+    let (says, default) = (t(knob.says), default_value(knob, siblings));
+    let names = choices(spec, knob).into_iter().map(|(name, _)| name);
+    let names = names.collect::<Vec<_>>().join(", ");
+    let mut comment = match names.is_empty() {
+        true if knob.name.ends_with("per_mille") => {
+            first_sentence(says).trim_end_matches('.').to_owned() + ", in thousandths."
+        }
+        true => first_sentence(says),
+        false => format!("{}: one of {names}.", capital(t(knob.title))),
+    };
+    if let (None, Some((_, meaning))) = (&default, says.split_once(" Default: ")) {
+        comment += &format!(" null means {}", first_sentence(meaning));
+    }
+    field(knob.name, &comment, scalar(default))
+}
+
+fn first_sentence(text: &str) -> String {
+    let first = text.split(". ").next().unwrap_or(text);
+    format!("{}.", first.trim_end_matches('.'))
+}
+
+/// A script, with a title and a note that say what it does.
+struct Story {
+    title: String,
+    script: Vec<Item>,
+    /// When the note appears.
+    at_ms: u32,
+    note: String,
+}
+
+fn story(spec: &Spec) -> Story {
+    let cast = Membership::usual(spec.roles);
+    // The last node of the largest group of servers.
+    let servers = cast.parts().filter(|(role, _)| role.serves);
+    let largest = servers.max_by_key(|(_, nodes)| nodes.len());
+    let (noun, node) = largest.map_or(("node", 0), |(role, nodes)| {
+        (t(role.noun()), nodes.end.saturating_sub(1))
+    });
+    let liar = spec.behaviours.first().filter(|_| spec.no_lies.is_empty());
+    // A leader is elected from among followers, or has a role of its own; others depend on settings.
+    let has_own_role = spec.roles.first().is_some_and(|role| role.usual == 1);
+    let Words { leads, follows, .. } = spec.words;
+    match (leads.filter(|_| follows.is_some() || has_own_role), liar) {
+        (Some(leader), _) => isolated_leader(t(leader), follows.map(t)),
+        _ if spec.uses.events => message(),
+        (None, Some(behaviour)) => byzantine(noun, node, behaviour.name, t(behaviour.says)),
+        // Without timers, a run is over after a few message delays.
+        _ if spec.uses.untimed => crash(noun, node, 50, None),
+        _ => crash(noun, node, 2000, Some(5000)),
+    }
+}
+
+fn action(comment: &str, at_ms: u32, name: &str, fields: &[(&'static str, Value)]) -> Item {
+    let start = [("at_ms", at_ms.into()), ("do", name.into())];
+    entry(comment, Content::Inline([&start, fields].concat()))
+}
+
+fn isolated_leader(leader: &str, follower: Option<&str>) -> Story {
+    let says = format!("Cut off whichever node is the {leader} at 2 s, until 5 s.");
+    let fields = [("node", json!("leader")), ("until_ms", json!(5000))];
+    let mut script = vec![action(&says, 2000, "isolate", &fields)];
+    if let Some(follower) = follower {
+        let says = format!("Crash a {follower}, and restart it a second later.");
+        script.push(action(&says, 7000, "crash", &[("node", json!("follower"))]));
+        script.push(action("", 8000, "restart", &[("node", json!("crashed"))]));
+    }
+    Story {
+        title: format!("The {leader} is isolated"),
+        script,
+        at_ms: 2000,
+        note: format!("The {leader} is cut off from all other nodes."),
+    }
+}
+
+fn message() -> Story {
+    let send = [
+        ("node", json!(0)),
+        ("to", json!(1)),
+        ("name", json!("a")),
+        ("received_as", json!("b")),
+        ("arrives_ms", json!(150)),
+    ];
+    let local = [("node", json!(2)), ("name", json!("c"))];
+    let says = "Event a sends a message from node 0 to node 1, which receives it as event b.";
+    Story {
+        title: "A message orders two events".into(),
+        script: vec![
+            action(says, 100, "event", &send),
+            action("Event c is local to node 2.", 120, "event", &local),
+        ],
+        at_ms: 150,
+        note: "Event a happened before event b.".into(),
+    }
+}
+
+fn byzantine(noun: &str, node: u16, behaviour: &str, says: &str) -> Story {
+    let fields = [("node", json!(node)), ("behaviour", json!(behaviour))];
+    Story {
+        title: format!("One {noun} is Byzantine"),
+        script: vec![action(says, 0, "corrupt", &fields)],
+        at_ms: 0,
+        note: format!("{} {node} is Byzantine.", capital(noun)),
+    }
+}
+
+fn crash(noun: &str, node: u16, at_ms: u32, restart_ms: Option<u32>) -> Story {
+    let fields = [("node", json!(node))];
+    let name = format!("{} {node}", capital(noun));
+    let stops = format!("{name} stops, and messages to it are lost.");
+    let mut script = vec![action(&stops, at_ms, "crash", &fields)];
+    let restarts = "It restarts with the state on its disk.";
+    script.extend(restart_ms.map(|at_ms| action(restarts, at_ms, "restart", &fields)));
+    Story {
+        title: format!("One {noun} crashes"),
+        script,
+        at_ms,
+        note: format!("{name} has crashed."),
+    }
+}

@@ -1,0 +1,22 @@
+//! `quorumscope schema`: the JSON Schema of scenario files.
+
+use super::{Outcome, print, system};
+use crate::reference::schema;
+use quorumscope_core::engine::model::spec::Spec;
+use quorumscope_core::systems;
+use std::process::ExitCode;
+
+#[derive(clap::Args)]
+pub(crate) struct Args {
+    /// Cover only this system; omit it for all systems
+    #[arg(value_parser = system::named(), ignore_case = true)]
+    system: Option<&'static Spec>,
+}
+
+impl Args {
+    pub(super) fn perform(self) -> Outcome {
+        let specs = self.system.map_or_else(systems::known, |spec| vec![spec]);
+        print(|out| writeln!(out, "{:#}", schema::of(&specs)))?;
+        Ok(ExitCode::SUCCESS)
+    }
+}

@@ -1,0 +1,10 @@
+//! The registries in words, shared by `describe`, `new`, the JSON Schema and the reference pages.
+//!
+//! Texts are plain, except that identifiers stand in backticks.
+
+pub mod actions;
+pub mod knobs;
+pub(crate) mod latency;
+pub mod rules;
+pub mod schema;
+pub(crate) mod top_level;

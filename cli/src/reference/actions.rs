@@ -1,0 +1,78 @@
+//! What the registry does not say about script actions: examples, and how their fields combine.
+
+use super::knobs::is_number_or_text;
+use quorumscope_core::engine::fault::{Fault, actions};
+use quorumscope_core::engine::model::knob::Knob;
+use quorumscope_core::engine::model::spec::Spec;
+use quorumscope_core::engine::scenario::{Scenario, order_from_value};
+use serde_json::json;
+
+/// One entry of a script for each action. An action without one is documented without an example.
+const EXAMPLES: &str = include_str!("actions.jsonl");
+
+const NOTES: &[(&str, &str)] = &[
+    ("restart", "`lost_writes` requires `\"keeps\": \"stale\"`."),
+    (
+        "omit",
+        "`checksum` requires `\"cause\": \"corruption\"`. `capacity` and `service_ms` must be given \
+         together, and exclude `per_mille`, `peer` and `kinds`.",
+    ),
+    (
+        "tamper",
+        "`extra_ms` is required with `\"how\": \"delay\"`, and rejected otherwise. \
+         `quorumscope run --trace` shows the message numbers.",
+    ),
+    (
+        "slow",
+        "A `tail` requires `spread_ms`; `even` is the uniform distribution.",
+    ),
+    ("drift", "`ppm` is in parts per million: 50000 is 5 % fast."),
+    (
+        "corrupt",
+        "The fields of the behaviour go into the same object.",
+    ),
+    (
+        "dictate",
+        "The sender must have the behaviour `puppet`, which holds its messages back. If no held \
+         message has this number, the first that matches `from`, `kinds`, `view` and `sequence` is \
+         taken, provided that one of them is given.",
+    ),
+    ("event", "`to` and `recipients` exclude each other."),
+];
+
+/// The words for nodes that are chosen when the action runs, with their meanings.
+pub(crate) const NODE_WORDS: [(&str, &str); 4] = [
+    ("leader", "the leader at that moment"),
+    ("follower", "the first running server that does not lead"),
+    ("followers", "in a list: all servers but the leader"),
+    ("crashed", "the node that crashed last and is still down"),
+];
+
+/// The actions that a system accepts.
+pub fn accepted(spec: &Spec) -> impl Iterator<Item = &'static Fault> {
+    let all = actions::ALL.iter().copied();
+    all.filter(move |action| (action.fits)(spec))
+}
+
+/// The fields of an action that a system accepts: not every system has keys, or stores values.
+pub(crate) fn accepted_fields(spec: &'static Spec, action: &Fault) -> Vec<Knob> {
+    let is_accepted = |knob: &Knob| {
+        let probe = json!({ "do": action.name, knob.name: 0 });
+        !is_number_or_text(knob) || order_from_value(&probe, &Scenario::of(spec), "").is_ok()
+    };
+    action.knobs.iter().copied().filter(is_accepted).collect()
+}
+
+/// A remark on the fields of an action, if it needs one.
+#[must_use]
+pub fn note(action: &Fault) -> Option<&'static str> {
+    let found = NOTES.iter().find(|(name, _)| *name == action.name);
+    found.map(|(_, note)| *note)
+}
+
+/// An example of an action, as JSON. Not every system accepts it.
+#[must_use]
+pub fn example(action: &Fault) -> Option<&'static str> {
+    let named = format!("\"do\": \"{}\"", action.name);
+    EXAMPLES.lines().find(|line| line.contains(&named))
+}

@@ -1,0 +1,51 @@
+//! Turns the narration templates of rules and stages into sentences, with symbols for their values.
+
+use quorumscope_core::engine::model::membership::Membership;
+use quorumscope_core::engine::model::spec::Spec;
+use quorumscope_core::engine::text::template::{Fields, say};
+
+/// The fields of a template, each with its symbol and its meaning. Asterisks enclose a variable.
+pub const SYMBOLS: [(&str, &str, &str); 7] = [
+    ("slot", "*s*", "*s* is a position in the log"),
+    (
+        "round",
+        "*r*",
+        "*r* is a round number (view, term or epoch)",
+    ),
+    ("op", "*op*", "*op* is an operation"),
+    ("quorum", "*Q*", "*Q* is the quorum size"),
+    ("prepares", "*Q* − 1", ""),
+    ("weak", "*f* + 1", "*f* is the number of faults tolerated"),
+    ("votes", "*k*", "*k* is a number of votes"),
+];
+
+/// A template as a sentence about "the node". `emphasis` stands on both sides of each variable.
+#[must_use]
+pub fn sentence(spec: &Spec, template: &str, emphasis: &str) -> String {
+    // A template chooses plural forms by number, so each field is a number until it is filled in.
+    let numbered = SYMBOLS.into_iter().zip(900_001_u32..);
+    let cast = Membership::usual(spec.roles);
+    let mut fields = Fields::new(&cast).text("who", "the node");
+    for ((field, ..), number) in numbered.clone() {
+        fields = fields.number(field, number);
+    }
+    let text = say(template, &fields).text;
+    numbered.fold(text, |text, ((_, symbol, _), number)| {
+        text.replace(&number.to_string(), &symbol.replace('*', emphasis))
+    })
+}
+
+/// A sentence, after a space, that explains the symbols in a system's rules; empty if there are none.
+#[must_use]
+pub fn legend(spec: &Spec, emphasis: &str) -> String {
+    let rules = spec.rules.iter();
+    let rules: String = rules.map(|rule| sentence(spec, rule.says, "*")).collect();
+    let used = SYMBOLS
+        .iter()
+        .filter(|(_, symbol, meaning)| !meaning.is_empty() && rules.contains(symbol));
+    let meanings: Vec<&str> = used.map(|(.., meaning)| *meaning).collect();
+    match meanings.is_empty() {
+        true => String::new(),
+        false => format!(" Here {}.", meanings.join("; ").replace('*', emphasis)),
+    }
+}

@@ -1,0 +1,123 @@
+//! The JSON Schema (draft-07) of scenario files, generated from the registries.
+//!
+//! It describes the spelling that Quorumscope writes. The parser also accepts other letter cases
+//! and quoted numbers, and it alone checks what depends on several fields, such as a node's number.
+
+mod common;
+mod script;
+mod types;
+
+use super::knobs::default_value;
+use quorumscope_core::engine::model::knob::Knob;
+use quorumscope_core::engine::model::membership::Role;
+use quorumscope_core::engine::model::spec::Spec;
+use quorumscope_core::engine::scenario::Scenario;
+use quorumscope_core::engine::text::language::t;
+use quorumscope_core::systems;
+use serde_json::{Map, Value, json};
+use types::{closed, nullable, when};
+
+/// The fields of an object, by name.
+type Properties = Map<String, Value>;
+
+/// The schemas that others refer to.
+#[derive(Default)]
+struct Definitions(Map<String, Value>);
+
+impl Definitions {
+    /// Defines a schema, and returns a reference to it.
+    fn define(&mut self, name: &str, schema: Value) -> Value {
+        self.0.insert(name.into(), schema);
+        reference(name)
+    }
+
+    /// Refers to an equal schema if there is one; else defines it.
+    fn share(&mut self, name: &str, schema: Value) -> Value {
+        match self.0.iter().find(|(_, known)| **known == schema) {
+            Some((name, _)) => reference(name),
+            None => self.define(name, schema),
+        }
+    }
+}
+
+fn reference(name: &str) -> Value {
+    json!({ "$ref": format!("#/definitions/{name}") })
+}
+
+/// The schema of the scenarios of these systems.
+#[must_use]
+pub fn of(specs: &[&'static Spec]) -> Value {
+    let mut definitions = Definitions::default();
+    definitions.define("node", types::node());
+    script::define_actions(specs, &mut definitions);
+    let is_default = |spec: &&Spec| *spec == systems::first();
+    let case = |spec: &&'static Spec| {
+        let mut case = when("protocol", spec.name, system(spec, &mut definitions));
+        if is_default(spec) {
+            case["if"]["required"] = json!([]);
+        }
+        case
+    };
+    let cases: Value = specs.iter().map(case).collect();
+    let required = (!specs.iter().any(is_default)).then_some("protocol");
+    let mut schema = closed(common::top_level(specs), required.as_slice());
+    schema["$schema"] = "http://json-schema.org/draft-07/schema#".into();
+    schema["title"] = "Quorumscope scenario".into();
+    schema["description"] = "The input that determines one run of a simulated system.".into();
+    schema["allOf"] = cases;
+    schema["definitions"] = definitions.0.into();
+    schema
+}
+
+/// The top-level fields that depend on the system.
+fn system(spec: &'static Spec, definitions: &mut Definitions) -> Value {
+    let name = spec.name;
+    let roles = spec.roles.iter();
+    let cast = roles.map(|role| (role.plural.into(), count(role)));
+    let cast = closed(cast.collect(), &[]);
+    let mut knobs = |part: &str, knobs: &[Knob]| {
+        let field = |knob: &Knob| {
+            let schema = setting(spec, knob, knobs);
+            let shared = definitions.share(&format!("{name}.{part}.{}", knob.name), schema);
+            (knob.name.to_owned(), shared)
+        };
+        closed(knobs.iter().map(field).collect(), &[])
+    };
+    let settings = knobs("settings", spec.knobs);
+    let workload = knobs("workload", spec.workload);
+    // A document with its defaults filled in has exactly the shorthands that the system accepts.
+    let filled = Scenario::of(spec).to_value();
+    let shorthand = |field: &str, serves: bool| {
+        let role = spec.roles.iter().find(|role| role.serves == serves);
+        let role = role.filter(|_| filled.get(field).is_some());
+        role.map_or(Value::Bool(false), count)
+    };
+    let quorum = settings["properties"].get("quorum").cloned();
+    let properties = json!({
+        "cast": cast,
+        "nodes": shorthand("nodes", true),
+        "clients": shorthand("clients", false),
+        "quorum": quorum.unwrap_or(Value::Bool(false)),
+        "settings": settings,
+        "workload": workload,
+        "script": { "type": "array", "items": script::action(spec, definitions) },
+    });
+    definitions.define(name, json!({ "type": "object", "properties": properties }))
+}
+
+/// The number of nodes in a role.
+fn count(role: &Role) -> Value {
+    let mut schema = types::integer(role.bounds.0.into(), role.bounds.1.into());
+    schema["description"] = format!("The number of {}.", t(role.nouns())).into();
+    schema["default"] = role.usual.into();
+    schema
+}
+
+/// A setting without a default value is written as `null`.
+fn setting(spec: &Spec, knob: &Knob, siblings: &[Knob]) -> Value {
+    let mut schema = types::of(spec, knob);
+    if default_value(knob, siblings).is_none() {
+        schema = nullable(schema);
+    }
+    types::annotated(schema, knob, siblings)
+}

@@ -1,0 +1,114 @@
+//! The schemas of the top-level fields, as far as they are the same for every system.
+
+use super::Properties;
+use super::types::{
+    closed, described, integer, list, ms, nullable, one_of, open, properties, text, when,
+    with_default,
+};
+use crate::reference::latency::{Field, FieldType, MODELS, Model};
+use crate::reference::top_level::{MAIN_FIELDS, OTHER_FIELDS};
+use quorumscope_core::engine::base::json::MAX_WHOLE;
+use quorumscope_core::engine::model::spec::Spec;
+use quorumscope_core::engine::network::latency::PLACES;
+use quorumscope_core::engine::scenario::{
+    Commentary, MOST_NAME_CHARACTERS, Note, Scenario, VERSION,
+};
+use quorumscope_core::engine::text::language::t;
+use serde_json::{Value, json};
+
+const MAX_ACTIONS: usize = 10_000;
+const MAX_REGIONS: usize = 64;
+
+/// Every top-level field. Each system narrows those that have only a description here.
+pub(super) fn top_level(specs: &[&'static Spec]) -> Properties {
+    let defaults = Scenario::default().to_value();
+    let field = |(name, says): (&str, &str)| {
+        let defaulted = |schema| with_default(schema, defaults[name].clone());
+        let schema = match name {
+            "$schema" => json!({ "type": "string" }),
+            "version" => json!({ "const": VERSION }),
+            "protocol" => one_of(specs.iter().map(|spec| (spec.name, t(spec.title)))),
+            "seed" => {
+                let any_text = json!({ "type": "string", "minLength": 1 });
+                defaulted(json!({ "anyOf": [integer(0, MAX_WHOLE), any_text] }))
+            }
+            "latency" => defaulted(latency()),
+            "script" => json!({ "type": "array", "maxItems": MAX_ACTIONS }),
+            "until_ms" => defaulted(ms()),
+            "title" => text(0, Commentary::MOST_TITLE_CHARACTERS),
+            "description" => text(0, Commentary::MOST_DESCRIPTION_CHARACTERS),
+            "names" => names(),
+            "notes" => notes(),
+            _ => json!({}),
+        };
+        (name.to_owned(), described(schema, says))
+    };
+    MAIN_FIELDS
+        .into_iter()
+        .chain(OTHER_FIELDS)
+        .map(field)
+        .collect()
+}
+
+fn names() -> Value {
+    let name = nullable(text(0, MOST_NAME_CHARACTERS));
+    let by_number = json!({
+        "type": "object",
+        "propertyNames": { "pattern": "^[0-9]+$" },
+        "additionalProperties": name,
+    });
+    json!({ "anyOf": [list(name, 0), by_number] })
+}
+
+fn notes() -> Value {
+    let when = "When it appears, in milliseconds of simulated time.";
+    let pause = with_default(json!({ "type": "boolean" }), false);
+    let caption = text(1, Note::MOST_CHARACTERS);
+    let fields = properties([
+        ("at_ms", described(with_default(ms(), 0), when)),
+        ("text", described(caption, "The text of the note.")),
+        ("pause", described(pause, "Playback pauses at the note.")),
+    ]);
+    let mut schema = list(closed(fields, &["text"]), 0);
+    schema["maxItems"] = Commentary::MOST_NOTES.into();
+    schema
+}
+
+fn latency() -> Value {
+    let names = one_of(MODELS.iter().map(|model| (model.name, model.says)));
+    let names = described(names, "The distribution of delays.");
+    let mut schema = open(properties([("model", names)]), &["model"]);
+    let case = |model: &Model| {
+        let fields = model.fields.iter();
+        let required = fields.clone().filter(|field| field.default.is_none());
+        let required: Vec<&str> = required.map(|field| field.name).collect();
+        let mut all = properties([("model", true.into())]);
+        all.extend(fields.map(|field| (field.name.into(), latency_field(field))));
+        when("model", model.name, closed(all, &required))
+    };
+    schema["allOf"] = MODELS.iter().map(case).collect();
+    schema
+}
+
+fn latency_field(field: &Field) -> Value {
+    let name = || text(1, 64);
+    let schema = match field.takes {
+        FieldType::Ms => ms(),
+        FieldType::Shape => json!({ "type": "number", "minimum": 0.001, "maximum": 100 }),
+        FieldType::Regions => {
+            let mut regions = list(json!({ "anyOf": [{ "enum": PLACES }, name()] }), 1);
+            regions["maxItems"] = MAX_REGIONS.into();
+            regions["uniqueItems"] = true.into();
+            regions
+        }
+        FieldType::Placement => {
+            let index = integer(0, MAX_REGIONS as i64 - 1);
+            list(json!({ "anyOf": [index, name()] }), 0)
+        }
+        FieldType::Matrix => list(list(ms(), 1), 1),
+    };
+    match field.default {
+        Some(default) => described(schema, &format!("{} Default: {default}.", field.says)),
+        None => described(schema, field.says),
+    }
+}

@@ -1,0 +1,124 @@
+//! The schemas of script actions and Byzantine behaviours.
+//!
+//! Each action is defined once for all systems. A system then narrows the names that are its own:
+//! its actions, behaviours, message kinds, disk states and choices.
+
+use super::types::{self, closed, described, ms, one_of, open, properties, when, with_default};
+use super::{Definitions, Properties, reference};
+use crate::reference::actions::{accepted, accepted_fields, note};
+use quorumscope_core::engine::fault::{Behaviour, Fault, actions};
+use quorumscope_core::engine::model::knob::{Knob, KnobType};
+use quorumscope_core::engine::model::spec::Spec;
+use quorumscope_core::engine::text::language::t;
+use serde_json::{Value, json};
+
+/// Defines `action`: any action that one of these systems accepts.
+pub(super) fn define_actions(specs: &[&'static Spec], definitions: &mut Definitions) {
+    let start = with_default(ms(), 0);
+    let says = "When it happens, in milliseconds of simulated time.";
+    definitions.define("action.at_ms", described(start, says));
+    let says = "When it ends; later than at_ms. Default: never.";
+    definitions.define("action.until_ms", described(ms(), says));
+    let mut cases = Vec::new();
+    for action in actions::ALL {
+        if let Some(spec) = specs.iter().find(|spec| (action.fits)(spec)) {
+            let schema = shared_action(spec, action, definitions);
+            cases.push(when("do", action.name, schema));
+        }
+    }
+    let mut schema = open(properties([("do", json!({ "type": "string" }))]), &["do"]);
+    schema["allOf"] = cases.into();
+    definitions.define("action", schema);
+}
+
+fn shared_action(spec: &Spec, action: &Fault, definitions: &mut Definitions) -> Value {
+    let name = format!("action.{}", action.name);
+    let mut fields = fields(spec, &name, action.knobs, definitions);
+    let says = [t(action.says), note(action).unwrap_or_default()].join(" ");
+    fields.insert("do".into(), json!({ "description": says.trim_end() }));
+    fields.insert("at_ms".into(), reference("action.at_ms"));
+    if action.lasts {
+        fields.insert("until_ms".into(), reference("action.until_ms"));
+    }
+    let schema = match takes_behaviour(action) {
+        true => open(fields, &required(action.knobs)),
+        false => closed(fields, &required(action.knobs)),
+    };
+    definitions.define(&name, schema)
+}
+
+fn takes_behaviour(action: &Fault) -> bool {
+    let mut knobs = action.knobs.iter();
+    knobs.any(|knob| knob.takes == KnobType::Behaviour)
+}
+
+/// Whether the names that a knob accepts differ between systems.
+const fn depends_on_system(knob: &Knob) -> bool {
+    matches!(
+        knob.takes,
+        KnobType::Kinds | KnobType::Behaviour | KnobType::Disk | KnobType::Answer
+    )
+}
+
+fn fields(spec: &Spec, owner: &str, knobs: &[Knob], definitions: &mut Definitions) -> Properties {
+    let field = |knob: &Knob| {
+        let schema = match depends_on_system(knob) {
+            true => json!({}),
+            false => types::of(spec, knob),
+        };
+        let schema = types::annotated(schema, knob, knobs);
+        let shared = definitions.share(&format!("{owner}.{}", knob.name), schema);
+        (knob.name.to_owned(), shared)
+    };
+    knobs.iter().map(field).collect()
+}
+
+fn required(knobs: &[Knob]) -> Vec<&'static str> {
+    let those = knobs.iter().filter(|knob| knob.must());
+    those.map(|knob| knob.name).collect()
+}
+
+/// An action in the script of one system.
+pub(super) fn action(spec: &'static Spec, definitions: &mut Definitions) -> Value {
+    let mut parts = vec![reference("action")];
+    for action in accepted(spec).filter(|action| takes_behaviour(action)) {
+        let case = |one: &&Behaviour| {
+            let schema = behaviour(spec, action, one, definitions);
+            when("behaviour", one.name, schema)
+        };
+        let cases: Value = spec.behaviours.iter().map(case).collect();
+        parts.push(when("do", action.name, json!({ "allOf": cases })));
+    }
+    for action in accepted(spec) {
+        let taken = accepted_fields(spec, action);
+        let names = action.knobs.iter().map(|knob| knob.name);
+        let rejected = names.filter(|name| taken.iter().all(|knob| knob.name != *name));
+        let rejected: Properties = rejected.map(|name| (name.into(), false.into())).collect();
+        if !rejected.is_empty() {
+            parts.push(when("do", action.name, open(rejected, &[])));
+        }
+    }
+    // Patterns, because an editor would offer the names in `properties` in every action.
+    let of_behaviours = spec.behaviours.iter().flat_map(|one| one.knobs);
+    let knobs = accepted(spec).flat_map(|action| action.knobs);
+    let own = knobs.chain(of_behaviours);
+    let own = own.filter(|knob| depends_on_system(knob));
+    let own = own.map(|knob| (format!("^{}$", knob.name), types::of(spec, knob)));
+    let offered = one_of(accepted(spec).map(|action| (action.name, t(action.title))));
+    let mut schema = open(properties([("do", offered)]), &[]);
+    schema["patternProperties"] = own.collect::<Properties>().into();
+    schema["allOf"] = parts.into();
+    definitions.define(&format!("{}.action", spec.name), schema)
+}
+
+/// The fields of a behaviour, beside those of the action that names it.
+fn behaviour(spec: &Spec, action: &Fault, one: &Behaviour, definitions: &mut Definitions) -> Value {
+    let name = format!("{}.behaviour.{}", spec.name, one.name);
+    let mut fields = fields(spec, &name, one.knobs, definitions);
+    let others = action.knobs.iter().map(|knob| knob.name);
+    let others = others.chain(["do", "at_ms"]);
+    for other in others.chain(action.lasts.then_some("until_ms")) {
+        fields.insert(other.into(), true.into());
+    }
+    definitions.share(&name, closed(fields, &required(one.knobs)))
+}

@@ -1,0 +1,152 @@
+//! The schemas of knob types, and helpers to combine schemas.
+
+use super::{Properties, reference};
+use crate::reference::actions::NODE_WORDS;
+use crate::reference::knobs::{choices, default_value, is_number_or_text, says_more};
+use quorumscope_core::engine::base::json::MAX_WHOLE;
+use quorumscope_core::engine::base::time::MAX_MS;
+use quorumscope_core::engine::model::knob::{Knob, KnobType, MOST_CHARACTERS};
+use quorumscope_core::engine::model::spec::Spec;
+use quorumscope_core::engine::text::language::t;
+use quorumscope_core::engine::text::template::capital;
+use serde_json::{Value, json};
+
+/// The values that a knob accepts in a system.
+pub(super) fn of(spec: &Spec, knob: &Knob) -> Value {
+    let nodes = || list(reference("node"), 1);
+    match knob.takes {
+        _ if is_number_or_text(knob) => {
+            let number = match knob.takes {
+                KnobType::Number { min, max } => integer(min, max),
+                _ => integer(-MAX_WHOLE, MAX_WHOLE),
+            };
+            json!({ "anyOf": [number, text(1, MOST_CHARACTERS)] })
+        }
+        KnobType::Node(_) => json!({ "allOf": [reference("node")] }),
+        KnobType::NodeOrAll => nullable(reference("node")),
+        KnobType::Nodes | KnobType::Members => nodes(),
+        KnobType::Groups => list(nodes(), 1),
+        KnobType::Paths => list(nodes(), 0),
+        KnobType::Span => ms(),
+        KnobType::Period => json!({ "type": "number", "exclusiveMinimum": 0, "maximum": MAX_MS }),
+        KnobType::Number { min, max } => integer(min, max),
+        KnobType::Numbers { min, max } => {
+            let mut item = integer(min, max);
+            if knob.takes == KnobType::SEQUENCES {
+                item = json!({ "anyOf": [item, list(integer(1, u16::MAX.into()), 0)] });
+            }
+            json!({ "anyOf": [integer(min, max), list(item, 1)] })
+        }
+        KnobType::Votes => json!({ "type": "integer", "minimum": 1 }),
+        KnobType::TEXT => text(1, MOST_CHARACTERS),
+        KnobType::Choice(_) | KnobType::Answer | KnobType::Disk => {
+            let choices = choices(spec, knob);
+            match choices.iter().any(|(name, label)| says_more(label, name)) {
+                true => one_of(choices),
+                false => json!({ "enum": spec.names(knob.takes) }),
+            }
+        }
+        KnobType::Kinds => {
+            let kinds = spec.kinds.iter();
+            let kinds = kinds.map(|kind| (kind.name, format!("{}.", capital(t(kind.story)))));
+            list(one_of(kinds), 1)
+        }
+        KnobType::Behaviour => one_of(spec.behaviours.iter().map(|one| (one.name, t(one.says)))),
+        KnobType::Flag => json!({ "type": "boolean" }),
+    }
+}
+
+/// Adds the label, description and default of a knob among `siblings`.
+pub(super) fn annotated(schema: Value, knob: &Knob, siblings: &[Knob]) -> Value {
+    let mut schema = described(schema, t(knob.says));
+    if !knob.title.is_empty() {
+        schema["title"] = capital(t(knob.title)).into();
+    }
+    if let Some(default) = default_value(knob, siblings) {
+        schema["default"] = default;
+    }
+    schema
+}
+
+/// A node's number, or any name. The fixed words are listed so that editors offer them.
+pub(super) fn node() -> Value {
+    let words = NODE_WORDS.map(|(word, meaning)| (word, format!("{}.", capital(meaning))));
+    let name = json!({ "type": "string", "minLength": 1 });
+    json!({ "anyOf": [integer(0, u16::MAX.into()), one_of(words), name] })
+}
+
+pub(super) fn described(mut schema: Value, description: &str) -> Value {
+    schema["description"] = description.into();
+    schema
+}
+
+pub(super) fn with_default(mut schema: Value, default: impl Into<Value>) -> Value {
+    schema["default"] = default.into();
+    schema
+}
+
+pub(super) fn integer(min: i64, max: i64) -> Value {
+    json!({ "type": "integer", "minimum": min, "maximum": max })
+}
+
+pub(super) fn ms() -> Value {
+    json!({ "type": "number", "minimum": 0, "maximum": MAX_MS })
+}
+
+pub(super) fn text(shortest: usize, longest: usize) -> Value {
+    json!({ "type": "string", "minLength": shortest, "maxLength": longest })
+}
+
+pub(super) fn list(items: Value, fewest: usize) -> Value {
+    let mut schema = json!({ "type": "array" });
+    schema["items"] = items;
+    if fewest > 0 {
+        schema["minItems"] = fewest.into();
+    }
+    schema
+}
+
+pub(super) fn nullable(mut schema: Value) -> Value {
+    if let Some(name) = schema["type"].as_str() {
+        schema["type"] = json!([name, "null"]);
+        return schema;
+    }
+    json!({ "anyOf": [schema, { "type": "null" }] })
+}
+
+/// One of these names. Unlike `enum`, this lets an editor show a description for each.
+pub(super) fn one_of(names: impl IntoIterator<Item = (&'static str, impl AsRef<str>)>) -> Value {
+    let names = names.into_iter();
+    let names = names.map(|(name, says)| json!({ "const": name, "description": says.as_ref() }));
+    json!({ "oneOf": names.collect::<Value>() })
+}
+
+/// An object that may have further fields.
+pub(super) fn open(properties: Properties, required: &[&str]) -> Value {
+    let mut schema = json!({ "type": "object" });
+    schema["properties"] = properties.into();
+    if !required.is_empty() {
+        schema["required"] = required.into();
+    }
+    schema
+}
+
+/// An object with no other fields than these.
+pub(super) fn closed(properties: Properties, required: &[&str]) -> Value {
+    let mut schema = open(properties, required);
+    schema["additionalProperties"] = false.into();
+    schema
+}
+
+/// Applies a schema to an object whose `field` is `name`.
+pub(super) fn when(field: &str, name: &str, then: Value) -> Value {
+    let test = json!({ "properties": { field: { "const": name } }, "required": [field] });
+    let mut schema = json!({ "if": test });
+    schema["then"] = then;
+    schema
+}
+
+pub(super) fn properties<const N: usize>(fields: [(&str, Value); N]) -> Properties {
+    let fields = fields.into_iter();
+    fields.map(|(name, schema)| (name.into(), schema)).collect()
+}

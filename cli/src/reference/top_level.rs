@@ -1,0 +1,39 @@
+//! The top-level fields of a scenario. A test compares them with the scenario reader.
+
+/// The fields that authors write, with their descriptions.
+pub(crate) const MAIN_FIELDS: [(&str, &str); 12] = [
+    ("protocol", "The system to simulate."),
+    ("title", "A title for the run."),
+    ("description", "What the run shows."),
+    ("cast", "The number of nodes in each role."),
+    (
+        "names",
+        "Display names of nodes: a list by node number, or an object whose keys are node numbers.",
+    ),
+    (
+        "seed",
+        "The random seed: a number or any text. The same seed gives the same run.",
+    ),
+    (
+        "until_ms",
+        "The time limit, in milliseconds of simulated time. A run ends earlier if no event is left.",
+    ),
+    ("latency", "The one-way delay of messages."),
+    ("workload", "The requests that clients issue."),
+    ("settings", "The system's parameters, such as timeouts."),
+    ("script", "The faults and other actions to inject."),
+    (
+        "notes",
+        "A list of captions for moments of the run. Each has `at_ms` and `text`, and \
+         `pause: true` if playback should pause there.",
+    ),
+];
+
+/// Shorthands, and fields for programs.
+pub(crate) const OTHER_FIELDS: [(&str, &str); 5] = [
+    ("$schema", "The address of this schema, for editors."),
+    ("version", "The version of the document format."),
+    ("nodes", "Shorthand for the number of servers in `cast`."),
+    ("clients", "Shorthand for the number of clients in `cast`."),
+    ("quorum", "The same as `settings.quorum`."),
+];

@@ -1,0 +1,209 @@
+//! `describe` and `new`: what they print is readable, complete, and accepted by the parser.
+
+use quorumscope_core::engine::base::time::Time;
+use quorumscope_core::engine::check::property::PropertyStatus;
+use quorumscope_core::engine::fault::actions;
+use quorumscope_core::engine::scenario::Scenario;
+use quorumscope_core::engine::world::open;
+use quorumscope_core::export::source;
+use quorumscope_core::systems;
+use serde_json::{Value, json};
+use std::process::{Command, Output};
+
+fn run(args: &[&str], variables: &[(&str, &str)]) -> Output {
+    let mut command = Command::new(env!("CARGO_BIN_EXE_quorumscope"));
+    command.env_remove("NO_COLOR").env_remove("CLICOLOR_FORCE");
+    let output = command.args(args).envs(variables.iter().copied()).output();
+    output.expect("the program starts")
+}
+
+fn printed(args: &[&str]) -> String {
+    let output = run(args, &[]);
+    assert!(output.status.success(), "{args:?}: {output:?}");
+    String::from_utf8_lossy(&output.stdout).into_owned()
+}
+
+fn rejection(args: &[&str]) -> String {
+    let output = run(args, &[]);
+    assert_eq!(output.status.code(), Some(2), "{args:?}");
+    String::from_utf8_lossy(&output.stderr).into_owned()
+}
+
+fn unwrapped(text: &str) -> String {
+    text.split_whitespace().collect::<Vec<_>>().join(" ")
+}
+
+/// The identifiers of the entries in a description.
+fn entries(text: &str) -> Vec<&str> {
+    let heads = text.lines().filter_map(|line| line.strip_prefix("  "));
+    let names = heads.filter_map(|head| head.split([' ', ':']).next());
+    names.filter(|name| !name.is_empty()).collect()
+}
+
+#[test]
+fn descriptions_fit_a_terminal_and_contain_no_raw_templates() {
+    for spec in systems::known() {
+        let text = printed(&["describe", spec.name]);
+        for line in text.lines() {
+            assert!(line.chars().count() <= 80, "{}: {line}", spec.name);
+            assert!(!line.contains(char::is_control), "{}: {line}", spec.name);
+        }
+        // In examples and in indented JSON, white space follows each opening brace.
+        let both = text + &printed(&["describe", spec.name, "--json"]);
+        for rest in both.split('{').skip(1) {
+            let line = rest.lines().next().unwrap();
+            assert!(rest.starts_with([' ', '\n']), "{}: {{{line}", spec.name);
+        }
+    }
+}
+
+#[test]
+fn actions_and_behaviours_are_listed_with_their_fields() {
+    for spec in systems::known() {
+        let fitting = actions::ALL.iter().filter(|action| (action.fits)(spec));
+        let fitting = fitting.map(|action| (action.name, action.knobs));
+        let behaviours = spec.behaviours.iter().map(|one| (one.name, one.knobs));
+        let topics: [(_, Vec<_>); 2] = [
+            ("actions", fitting.collect()),
+            ("behaviours", behaviours.collect()),
+        ];
+        for (topic, expected) in topics {
+            let text = printed(&["describe", spec.name, topic]);
+            let blocks: Vec<&str> = text.split("\n\n").skip(1).collect();
+            assert_eq!(blocks.len(), expected.len(), "{text}");
+            for (block, (name, knobs)) in blocks.into_iter().zip(expected) {
+                assert_eq!(entries(block), [name]);
+                // Not every system has keys and values.
+                for knob in knobs
+                    .iter()
+                    .filter(|knob| !["key", "value"].contains(&knob.name))
+                {
+                    assert!(block.contains(&format!("- {}: ", knob.name)), "{block}");
+                }
+            }
+        }
+    }
+}
+
+#[test]
+fn fields_are_accepted_where_they_are_listed() {
+    for spec in systems::known() {
+        let whole = printed(&["describe", spec.name]);
+        for (part, heading) in [
+            ("cast", "Roles"),
+            ("settings", "Settings"),
+            ("workload", "Workload"),
+        ] {
+            let Some((_, rest)) = whole.split_once(&format!("\n{heading}\n")) else {
+                assert!(part == "workload" && spec.workload.is_empty(), "{whole}");
+                continue;
+            };
+            let names = entries(rest.split("\n\n").nth(1).unwrap());
+            assert!(!names.is_empty(), "{rest}");
+            for name in names {
+                let role = spec.roles.iter().find(|role| role.plural == name);
+                let value = role.filter(|_| part == "cast").map(|role| role.usual);
+                let document = json!({ "protocol": spec.name, part: { name: value } });
+                let problem = Scenario::from_value(&document).err();
+                assert_eq!(problem, None, "{document}");
+            }
+        }
+    }
+}
+
+#[test]
+fn the_system_its_properties_and_its_rules_cite_their_sources() {
+    for spec in systems::known() {
+        let text = unwrapped(&printed(&["describe", spec.name]));
+        let properties = spec.promises.iter().flat_map(|one| [one.says, one.source]);
+        let rules = spec.rules.iter().map(|rule| rule.source);
+        for expected in properties.chain(rules).chain([spec.source]) {
+            assert!(text.contains(expected), "{}: {expected}", spec.name);
+        }
+    }
+}
+
+#[test]
+fn entries_have_display_names_types_and_defaults() {
+    for (system, expected) in [
+        ("pbft", "progress \"Liveness\""),
+        ("pbft", ", derived from checkpoint_interval"),
+        ("raft", "append \"AppendEntries\""),
+        (
+            "raft",
+            "\"Heartbeat interval\": ms, more than 0; default: 100",
+        ),
+        ("raft", "- node: node; required. The node that crashes."),
+        ("raft", "The node does not accept the request"),
+        ("store", "- key: integer or text; "),
+        ("hadoop", "standbys \"Standby NameNodes\": 0 to "),
+        ("service", "poisson (Poisson process)"),
+    ] {
+        let text = unwrapped(&printed(&["describe", system]));
+        assert!(text.contains(expected), "{system}: {expected}");
+    }
+    let raft: Value = serde_json::from_str(&printed(&["describe", "raft", "--json"])).unwrap();
+    assert_eq!(raft["actions"][0]["name"], "crash");
+    assert_eq!(raft["actions"][0]["knobs"][0]["required"], true);
+}
+
+#[test]
+fn a_topic_is_a_section_or_an_entry_and_letter_case_does_not_matter() {
+    let settings = printed(&["describe", "raft", "settings"]);
+    assert!(printed(&["describe", "raft"]).contains(&settings));
+    assert!(!settings.contains("crash"), "{settings}");
+    assert_eq!(entries(&printed(&["describe", "RAFT", "Crash"])), ["crash"]);
+    assert_eq!(printed(&["new", "pBFT"]), printed(&["new", "pbft"]));
+    let unknown = rejection(&["describe", "raft", "weaken"]);
+    assert!(
+        unknown.contains("choose from file, cast, settings"),
+        "{unknown}"
+    );
+    for command in ["describe", "new", "schema"] {
+        let unknown = rejection(&[command, "pbfd"]);
+        assert!(unknown.contains("pbft, raft"), "{unknown}");
+    }
+}
+
+#[test]
+fn headings_are_bold_unless_no_color_is_set() {
+    let is_styled = |variables| run(&["describe", "vote"], variables).stdout.contains(&0x1b);
+    assert!(is_styled(&[("CLICOLOR_FORCE", "1")][..]));
+    assert!(!is_styled(&[("CLICOLOR_FORCE", "1"), ("NO_COLOR", "1")]));
+}
+
+#[test]
+fn every_starter_runs_with_no_violation_and_no_action_without_effect() {
+    for spec in systems::known() {
+        let name = spec.name;
+        let read = |format| {
+            let text = printed(&["new", name, "--format", format]);
+            source::scenario(&text).unwrap_or_else(|error| panic!("{error:?} in\n{text}"))
+        };
+        let scenario = read("yaml");
+        assert_eq!(scenario, read("json"));
+        assert_eq!(scenario.spec, spec);
+        assert!(!scenario.script.is_empty() && !scenario.commentary().notes.is_empty());
+        let mut world = open(&scenario);
+        while !world.run_until(Time::NEVER, 1 << 20) {}
+        assert!(world.event_log().idle.is_empty(), "{name}");
+        assert!(
+            world.properties().iter().all(PropertyStatus::holds),
+            "{name}"
+        );
+    }
+}
+
+#[test]
+fn a_starter_is_short_and_names_its_schema() {
+    for spec in systems::known() {
+        let text = printed(&["new", spec.name]);
+        assert!(text.lines().count() <= 60, "{text}");
+        assert!(text.starts_with("# yaml-language-server: $schema=scenario.schema.json\n"));
+    }
+    let url = "https://example.org/scenario.schema.json";
+    let text = printed(&["new", "raft", "--format", "json", "--schema", url]);
+    assert!(text.contains(&format!("\"$schema\": \"{url}\"")), "{text}");
+    assert!(rejection(&["new", "raft", "--schema", "a\nb"]).contains("one line"));
+    assert!(printed(&["--help"]).contains("quorumscope new raft"));
+}
