@@ -257,7 +257,9 @@ fn an_export_of_a_range_is_that_of_the_fully_recorded_run() {
         json!({ "protocol": "logical" }),
     ] {
         let world = finished(&read(&document), true);
-        for format in export::ALL {
+        let formats = export::ALL.iter();
+        for format in formats.filter(|format| export::supports(world.scenario().spec, format.name))
+        {
             let args = ["export", format.name, "-", "--from", "50", "--to", "400"];
             let whole = export::export(format, world.as_ref(), stretch).unwrap();
             assert!(

@@ -80,6 +80,10 @@ fn documents() -> impl Iterator<Item = Scenario> {
         json!({ "do": "wear", "mttf_ms": 4000, "mttr_ms": 500, "until_ms": 15_000 }),
         json!({ "at_ms": 300, "do": "surge", "per_mille": 2500, "until_ms": 900 }),
         json!({ "at_ms": 90, "do": "dictate", "message": 4, "to": 1, "choice": "withhold" }),
+        json!({ "at_ms": 300, "do": "isolate", "node": "leader", "until_ms": 900 }),
+        json!({ "do": "partition", "groups": [["leader"], ["followers"]] }),
+        json!({ "at_ms": 50, "do": "read" }),
+        json!({ "at_ms": 50, "do": "write" }),
     ];
     let behaviours = systems::first().behaviours.iter();
     let traitors = behaviours.map(|one| {
@@ -99,6 +103,9 @@ fn documents() -> impl Iterator<Item = Scenario> {
         json!({ "workload": { "requests": 3, "gap_ms": 10.5, "reads_per_mille": 400 } }),
         json!({ "workload": { "requests": 8, "arrivals": "poisson", "rate_per_s": 20 } }),
         json!({ "settings": { "batch": 4, "window": 20, "checkpoint_interval": 5, "tentative": true, "read_only": true } }),
+        json!({ "protocol": "store", "seed": "s100231", "script": [{ "do": "write", "key": "x", "value": "red" }] }),
+        json!({ "title": "Week 6", "description": "A view change.", "names": ["Oslo", null, "Lima"] }),
+        json!({ "notes": [{ "at_ms": 250.5, "text": "Who votes?", "pause": true }] }),
     ];
     let orders = orders
         .into_iter()

@@ -1,6 +1,7 @@
 //! What is easy to miss in a run that ends with status 0, said on standard error.
 
 use crate::commands::style;
+use quorumscope_core::engine::check::no_effect;
 use quorumscope_core::engine::check::verdict::{Stall, stall};
 use quorumscope_core::engine::fault::sentence;
 use quorumscope_core::engine::scenario::Scenario;
@@ -9,8 +10,9 @@ use std::io::{self, Write};
 
 /// The script actions without effect: the index of each, and the reason as a sentence.
 pub(super) fn no_effect(world: &dyn World) -> Vec<(usize, String)> {
-    let idle = world.event_log().idle.iter();
-    idle.map(|(index, reason)| (*index as usize, reason.why().into()))
+    let warnings = no_effect::warnings(world).into_iter();
+    warnings
+        .map(|(index, reason)| (index as usize, reason))
         .collect()
 }
 

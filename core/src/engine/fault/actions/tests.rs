@@ -143,6 +143,7 @@ fn whatever_lasts_is_lifted_and_healed() {
         json!({ "do": "slow", "extra_ms": 1 }),
         json!({ "do": "drift", "node": 0, "ppm": 1_000_000 }),
         json!({ "do": "partition", "groups": [[0], [1]] }),
+        json!({ "do": "isolate", "node": 2 }),
         json!({ "do": "cut", "from": 0, "to": 1 }),
         json!({ "do": "duplicate" }),
         json!({ "do": "reorder" }),
@@ -168,14 +169,14 @@ fn whatever_lasts_is_lifted_and_healed() {
     let (mut network, actions) = after(&orders);
     assert!(matches!(
         actions.as_slice(),
-        [NodeAction::Wear { order: 11, .. }]
+        [NodeAction::Wear { order: 12, .. }]
     ));
     assert_eq!(
         network.clone().heal(Time::ZERO),
-        (0..12).collect::<Vec<_>>()
+        (0..13).collect::<Vec<_>>()
     );
-    for order in 0..12 {
-        assert!(order >= 10 || !calm(&network));
+    for order in 0..13 {
+        assert!(order >= 11 || !calm(&network));
         network.lift(order, Time::ZERO);
     }
     assert!(calm(&network));
