@@ -8,6 +8,8 @@ pub mod film;
 
 pub mod hand;
 
+pub mod language;
+
 pub mod picture;
 
 mod reel;
@@ -40,7 +42,9 @@ fn register_systems() {
 pub fn read(text: &str, present: &str) -> Result<Vec<String>, String> {
     let words = |problem: quorumscope_core::engine::base::problem::Problem| problem.to_string();
     let present = Scenario::parse(present).map_err(words)?;
-    let found = recorded::read(text, &present).map_err(words)?;
+    // A recording is compared with an English replay; only an error is read again, to translate it.
+    let attempt = || recorded::read(text, &present).map_err(words);
+    let found = attempt().or_else(|_| language::translated(attempt))?;
     let mut told = vec![found.scenario.to_value().to_string()];
     if let Some(verdict) = found.verdict {
         let event = verdict.event.map(|event| event.to_string());

@@ -1,5 +1,6 @@
 //! The scenario editor's source text: checks it, and writes it from a scenario.
 
+use crate::language::translated;
 use quorumscope_core::engine::scenario::Scenario;
 use quorumscope_core::export::{source, yaml};
 use wasm_bindgen::prelude::wasm_bindgen;
@@ -10,7 +11,7 @@ use wasm_bindgen::prelude::wasm_bindgen;
 #[wasm_bindgen]
 #[must_use]
 pub fn check_source(text: &str) -> Vec<String> {
-    match source::scenario(text) {
+    match translated(|| source::scenario(text)) {
         Ok(scenario) => vec![scenario.to_value().to_string()],
         Err(error) => {
             let mut parts = vec![String::new(), error.problem.to_string()];

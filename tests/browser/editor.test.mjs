@@ -3,6 +3,7 @@
 import assert from 'node:assert/strict';
 import { readFile } from 'node:fs/promises';
 import { test } from 'node:test';
+import { written } from './chromium.mjs';
 import { accessible, becomes, fitsSideways, openPage, scenarioOf } from './harness.mjs';
 
 /** @typedef {import('playwright-core').Page} Page */
@@ -250,3 +251,11 @@ for (const [name, options] of Object.entries({
     await fits();
   });
 }
+
+test('errors are in the language of the page, and exports stay English', async () => {
+  const page = await openPage({ ...still, path: '?autoplay=0&lang=de' });
+  const before = await written(page, '{}', 'svg');
+  await pick(page, 'job.yaml', Buffer.from('protocol: raft\nnodez: 6\n'));
+  await page.getByText(/ist unbekannt; meintest du "nodes"/).first().waitFor();
+  assert.equal(await written(page, '{}', 'svg'), before);
+});

@@ -2,7 +2,7 @@
 
 use js_sys::{Function, Promise, Reflect, Uint8Array};
 use quorumscope_core::engine::text::language::speak;
-use std::cell::RefCell;
+use std::cell::{Cell, RefCell};
 use wasm_bindgen::{JsCast, JsValue};
 use wasm_bindgen_futures::JsFuture;
 use web_sys::Url;
@@ -17,6 +17,8 @@ const ENGLISH: &str = "en";
 thread_local! {
     /// The parts whose texts are here, or on their way.
     static LEARNT: RefCell<Vec<String>> = const { RefCell::new(Vec::new()) };
+    /// Whether the file module has the catalogue.
+    static SHARED: Cell<bool> = const { Cell::new(false) };
 }
 
 /// The code of the language that is spoken.
@@ -40,6 +42,18 @@ pub async fn learn(part: &str) -> bool {
     LEARNT.with_borrow_mut(|learnt| learnt.push(part.to_owned()));
     let words = fetch(&format!("{code}{part}")).await;
     words.is_ok_and(|words| speak(&code, Uint8Array::new(&words).to_vec()))
+}
+
+/// Gives the file module the page's catalogue, once, so that it translates its errors.
+pub async fn share_with_files() {
+    let code = spoken();
+    if code == ENGLISH || SHARED.get() {
+        return;
+    }
+    if let Ok(words) = fetch(&code).await {
+        let given = [code.into(), Uint8Array::new(&words).into()];
+        SHARED.set(super::files::call("learn", &given).await.is_ok());
+    }
 }
 
 async fn fetch(name: &str) -> Result<JsValue, JsValue> {

@@ -1,6 +1,6 @@
 //! Reads and writes the source text of scenarios, through the lazily loaded file module.
 
-use crate::browser::{files, parts};
+use crate::browser::{files, language, parts};
 use crate::edit::draft::SourceProblem;
 use quorumscope_core::engine::base::json;
 use quorumscope_core::engine::base::problem::Problem;
@@ -16,6 +16,7 @@ pub async fn check(text: &str) -> Result<Scenario, SourceProblem> {
         message,
         position: None,
     };
+    language::share_with_files().await;
     let answer = files::call("check_source", &[text.into()]).await;
     let answer = files::texts(&answer.map_err(unplaced)?);
     let part = |index: usize| answer.get(index).map_or("", String::as_str);

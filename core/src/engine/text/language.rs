@@ -16,6 +16,7 @@ thread_local! {
 }
 
 /// A language's plural rule and loaded catalogues.
+#[derive(Debug)]
 struct Language {
     plurals: Plurals,
     catalogues: Vec<Catalogue>,
@@ -112,6 +113,23 @@ pub fn speak(code: &str, bytes: Vec<u8>) -> bool {
         spoken.catalogues.extend(found);
     });
     found.is_some()
+}
+
+/// A language that is current only on request, for a program whose other output stays English.
+#[derive(Debug)]
+pub struct Translator(Language);
+
+impl Translator {
+    /// One without catalogues; call [`speak`] inside [`Translator::with`] to add some.
+    pub const ENGLISH: Self = Self(Language::ENGLISH);
+
+    /// Calls `f` with this language as the current one.
+    pub fn with<T>(&mut self, f: impl FnOnce() -> T) -> T {
+        SPOKEN.with_borrow_mut(|spoken| std::mem::swap(spoken, &mut self.0));
+        let result = f();
+        SPOKEN.with_borrow_mut(|spoken| std::mem::swap(spoken, &mut self.0));
+        result
+    }
 }
 
 /// Translates a text into the current language; returns the English if no catalogue has it.

@@ -1,9 +1,9 @@
 //! Imports a chosen, dropped or pasted file or link. The current run stays until that has succeeded.
 
 use crate::action::{Action, Change, Look, Travel};
-use crate::browser::files;
 use crate::browser::parts;
 use crate::browser::source::{self, load_and_parse};
+use crate::browser::{files, language};
 use crate::components::PageContext;
 use crate::ui::Notice;
 use crate::ui::{Panel, Rejected, Target};
@@ -141,6 +141,7 @@ pub(super) fn text(context: PageContext, name: String, text: String) {
     }
     spawn_local(async move {
         let present = context.view.scenario.to_value().to_string();
+        language::share_with_files().await;
         let read = files::call("read", &[text.as_str().into(), present.into()]).await;
         let read = read.map(|read| files::texts(&read));
         let opened = match read {

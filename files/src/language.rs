@@ -1,0 +1,21 @@
+//! The page's language, for error messages. Exported files are always English.
+
+use quorumscope_core::engine::text::language::{Translator, speak};
+use std::cell::RefCell;
+use wasm_bindgen::prelude::wasm_bindgen;
+
+thread_local! {
+    static PAGE: RefCell<Translator> = const { RefCell::new(Translator::ENGLISH) };
+}
+
+/// Loads the catalogue of the page's language; false if it is invalid.
+#[wasm_bindgen]
+#[must_use]
+pub fn learn(code: &str, catalogue: Vec<u8>) -> bool {
+    translated(|| speak(code, catalogue))
+}
+
+/// Calls `f` in the page's language.
+pub(crate) fn translated<T>(f: impl FnOnce() -> T) -> T {
+    PAGE.with_borrow_mut(|page| page.with(f))
+}
