@@ -1,7 +1,7 @@
 //! The guides for contributors name only files, identifiers, commands and examples that exist.
 
 use quorumscope_core::engine::scenario::Scenario;
-use quorumscope_core::export::link;
+use quorumscope_core::export::{link, source};
 use quorumscope_tests::files::{files, has_name, read, root};
 use quorumscope_tests::systems;
 
@@ -156,6 +156,11 @@ fn every_scenario_and_link_is_accepted() {
     check(|text| {
         let documents = blocks(text, "json").into_iter();
         let refused = documents.filter_map(|document| Scenario::parse(document).err());
+        let files = blocks(text, "yaml")
+            .into_iter()
+            .filter(|file| file.contains("protocol:"));
+        let refused =
+            refused.chain(files.filter_map(|file| Some(source::scenario(file).err()?.problem)));
         let links = spans(text).into_iter().filter(|span| span.starts_with('?'));
         let unread = links.filter_map(|text| link::open(text).err());
         refused
@@ -163,7 +168,7 @@ fn every_scenario_and_link_is_accepted() {
             .map(|problem| problem.to_string())
             .collect()
     });
-    assert!(!blocks(&read("README.md"), "json").is_empty());
+    assert!(!blocks(&read("README.md"), "yaml").is_empty());
 }
 
 /// A block of Rust begins with its file's name; its lines stand there in this order, and `// …` marks a gap.

@@ -4,7 +4,51 @@ use super::{Position, with_line_feeds};
 use crate::engine::base::problem::Problem;
 use crate::export::foreign;
 use crate::t;
-use encoding_rs::{Encoding, UTF_8, UTF_16BE, UTF_16LE, WINDOWS_1252};
+use yore::code_pages::CP1252;
+
+/// The supported encodings. A library for all of the web's would add its CJK tables to the page.
+#[derive(Clone, Copy)]
+enum Encoding {
+    Utf8,
+    Utf16Le,
+    Utf16Be,
+    Windows1252,
+}
+
+impl Encoding {
+    const fn name(self) -> &'static str {
+        match self {
+            Self::Utf8 => "UTF-8",
+            Self::Utf16Le => "UTF-16LE",
+            Self::Utf16Be => "UTF-16BE",
+            Self::Windows1252 => "Windows-1252",
+        }
+    }
+
+    /// The text, or else its part before the first invalid byte.
+    fn decode(self, bytes: &[u8]) -> Result<String, String> {
+        match self {
+            Self::Utf8 => String::from_utf8(bytes.into()).map_err(|error| {
+                String::from_utf8_lossy(&bytes[..error.utf8_error().valid_up_to()]).into()
+            }),
+            Self::Utf16Le => utf16(bytes, u16::from_le_bytes),
+            Self::Utf16Be => utf16(bytes, u16::from_be_bytes),
+            Self::Windows1252 => Ok(CP1252.decode(bytes).into()),
+        }
+    }
+}
+
+fn utf16(bytes: &[u8], unit: fn([u8; 2]) -> u16) -> Result<String, String> {
+    let (pairs, odd) = bytes.as_chunks();
+    let mut text = String::new();
+    for decoded in char::decode_utf16(pairs.iter().copied().map(unit)) {
+        match decoded {
+            Ok(character) => text.push(character),
+            Err(_) => return Err(text),
+        }
+    }
+    if odd.is_empty() { Ok(text) } else { Err(text) }
+}
 
 /// Decodes UTF-8 or UTF-16, with or without a byte order mark, or Windows-1252.
 ///
@@ -17,30 +61,31 @@ pub fn decode(bytes: &[u8]) -> Result<String, Problem> {
         let message = t!("is encoded in UTF-32: save it as UTF-8");
         return Err(Problem::new("", message));
     }
-    let (encoding, mark) = match Encoding::for_bom(bytes) {
-        Some(marked) => marked,
-        None => (unmarked(bytes)?, 0),
+    let (encoding, body) = match bytes {
+        [0xef, 0xbb, 0xbf, body @ ..] => (Encoding::Utf8, body),
+        [0xff, 0xfe, body @ ..] => (Encoding::Utf16Le, body),
+        [0xfe, 0xff, body @ ..] => (Encoding::Utf16Be, body),
+        _ => (unmarked(bytes)?, bytes),
     };
-    let (text, damaged) = encoding.decode_without_bom_handling(&bytes[mark..]);
-    if !damaged {
-        return Ok(text.into_owned());
-    }
-    let intact = text.split('\u{fffd}').next().unwrap_or_default();
+    let intact = match encoding.decode(body) {
+        Ok(text) => return Ok(text),
+        Err(intact) => intact,
+    };
     let message = t!(
         "has bytes that are not valid {encoding}: retype this character, and save the file as UTF-8",
         encoding = encoding.name()
     );
-    let position = Position::START.after(&with_line_feeds(intact));
+    let position = Position::START.after(&with_line_feeds(&intact));
     Err(position.refuse(message).into())
 }
 
 /// The encoding of a file without a byte order mark.
-fn unmarked(bytes: &[u8]) -> Result<&'static Encoding, Problem> {
+fn unmarked(bytes: &[u8]) -> Result<Encoding, Problem> {
     if is_utf16(bytes, 0) {
-        return Ok(UTF_16LE);
+        return Ok(Encoding::Utf16Le);
     }
     if is_utf16(bytes, 1) {
-        return Ok(UTF_16BE);
+        return Ok(Encoding::Utf16Be);
     }
     let (mut multibyte, mut invalid) = (0, 0);
     for chunk in bytes.utf8_chunks() {
@@ -53,8 +98,8 @@ fn unmarked(bytes: &[u8]) -> Result<&'static Encoding, Problem> {
     }
     // Windows-1252 rarely forms a UTF-8 sequence by chance, so many of them mean damaged UTF-8.
     Ok(match invalid > multibyte {
-        true => WINDOWS_1252,
-        false => UTF_8,
+        true => Encoding::Windows1252,
+        false => Encoding::Utf8,
     })
 }
 
