@@ -25,6 +25,8 @@ test('the leader is named once its isolation has begun, and stays a word in the 
   const list = page.getByRole('list', { name: 'Faults in this run' });
   await list.getByText('The leader (server 4) is cut off from all other nodes.').waitFor();
   await list.getByText('The leader crashes. Not yet.').waitFor();
+  await page.getByRole('slider', { name: 'The leader (server 4) is cut off from all other nodes.' }).waitFor();
+  await page.getByRole('slider', { name: 'The leader crashes.', exact: true }).waitFor();
   await page.locator('[data-fault="write"]').click();
   await page.getByLabel('Key', { exact: true }).fill('y');
   await page.getByLabel('Value', { exact: true }).fill('apple');
@@ -36,10 +38,19 @@ test('the leader is named once its isolation has begun, and stays a word in the 
 
 test('an action of an opened scenario that does nothing has a warning', async () => {
   const script = [{ at_ms: 100, do: 'cut', from: 0, to: 1 }, { at_ms: 30000, do: 'crash', node: 'R1' }];
-  const page = await openAt({ protocol: 'store', script }, 200);
+  const page = await openAt({ protocol: 'store', script }, 100);
   await page.locator('.caption .effect').getByText(/Link failure.*it affected no message/).waitFor();
   await page.getByRole('tab', { name: 'Faults' }).click();
   const list = page.getByRole('list', { name: 'Faults in this run' });
   await list.getByText('No effect: it affected no message.').waitFor();
   await list.getByText('No effect: the run ends before it').waitFor();
+});
+
+test('an action after the end has its warning at the start, and leaves the caption alone later', async () => {
+  const scenario = { protocol: 'raft', script: [{ at_ms: 30000, do: 'crash', node: 0 }] };
+  const start = await openAt(scenario, 0);
+  await start.locator('.caption .effect').getByText('No effect: the run ends before it').waitFor();
+  const later = await openAt({ ...scenario, script: [{ at_ms: 100, do: 'crash', node: 1 }, ...scenario.script] }, 100);
+  await later.locator('.caption .says').getByText('crashes').waitFor();
+  assert.equal(await later.locator('.caption .effect').isVisible(), false);
 });

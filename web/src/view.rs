@@ -273,8 +273,10 @@ pub struct View {
 pub struct Harmless {
     /// The explanation.
     pub says: Rc<str>,
-    /// Whether the fault was injected just now, so that the caption shows it.
+    /// Whether the fault began just now, so that the caption shows it.
     pub recent: bool,
+    /// Whether it is about the fault that was injected last, rather than any action of the script.
+    pub of_last_change: bool,
 }
 
 /// The run that stands beside the one on stage, at the same instant.

@@ -150,6 +150,13 @@ fn corruption(scenario: &Scenario, node: NodeId, behaviour: &str) -> Option<Faul
     let behaviour = scenario.spec.behaviour(behaviour)?;
     let mut args = Args::default();
     args.0.insert("node", Value::Node(node));
+    // An action that is replaced passes on its reference: a bound action holds that in `$node`.
+    let mut script = scenario.script.iter();
+    let replaced =
+        script.find(|order| corrupts(order, &scenario.cast) && order.corrupts(node).is_some());
+    if let Some(reference) = replaced.and_then(|order| order.args.0.get("$node")) {
+        args.0.insert("$node", reference.clone());
+    }
     args.0.insert("behaviour", Value::Name(behaviour.name));
     Some(FaultInjection {
         at: Time::ZERO,
@@ -172,8 +179,19 @@ pub fn typical(latency: &Latency) -> Span {
 }
 
 #[cfg(test)]
-mod tests {
+pub(super) mod tests {
     use super::*;
+    use crate::run::session::Session;
+
+    /// The scenario with its references bound by a run.
+    pub(crate) fn bound(scenario: &Scenario) -> Scenario {
+        let mut session = Session::open(scenario);
+        session.explore(&mut || true);
+        session.advance(scenario.until, &mut || true);
+        let bound = session.scenario();
+        assert!(bound.script.iter().any(FaultInjection::is_bound));
+        bound
+    }
 
     fn plain(nodes: u16) -> Scenario {
         with_nodes(&Scenario::default(), nodes)
@@ -203,6 +221,21 @@ mod tests {
         assert_eq!(orders(&[entry(2), entry(3)], &scenario).unwrap().len(), 2);
         let refused = orders(&[entry(2), entry(99)], &scenario);
         assert_eq!(refused.unwrap_err().path, "node");
+    }
+
+    #[test]
+    fn another_behaviour_keeps_the_reference_to_the_node() {
+        let primary = |behaviour| {
+            let entry =
+                serde_json::json!({ "do": "corrupt", "node": "primary", "behaviour": behaviour });
+            let mut scenario = plain(4);
+            scenario.script = orders(&[entry], &scenario).expect("a sound order");
+            scenario
+        };
+        let changed = with_traitors(&bound(&primary("silent")), 1, "two-faced");
+        assert_eq!(changed.canonical(), primary("two-faced").canonical());
+        assert_eq!(traitors(&changed), [(NodeId(0), "two-faced")]);
+        assert_eq!(with_traitors(&changed, 0, "silent"), plain(4));
     }
 
     #[test]

@@ -271,7 +271,7 @@ pub fn offered(first: &Scenario) -> Vec<(&'static str, Variation, String)> {
         all.extend(can.map(|one| (group, one.clone(), title(first, &one))));
     }
     for (place, order) in first.script.iter().enumerate().take(MOST_ORDERS) {
-        let says = sentence(order, first, None, false).text;
+        let says = sentence(&order.unbound(), first, None, false).text;
         all.push((t!("Without one fault"), Variation::Without(place), says));
     }
     all
@@ -307,6 +307,7 @@ mod across_systems;
 
 #[cfg(test)]
 mod tests {
+    use super::super::setup::tests::bound;
     use super::super::setup::{orders, with_nodes, with_traitors};
     use super::*;
     use serde_json::json;
@@ -382,6 +383,13 @@ mod tests {
         assert_eq!(quorum.scenario.votes().quorum, 2);
         assert!(varied(&first, &Variation::Without(2)).is_err());
         assert!(varied(&first, &"quorum:9".parse().unwrap()).is_err());
+    }
+
+    #[test]
+    fn the_menu_does_not_name_the_node_that_a_reference_will_mean() {
+        let written = scenario(&[json!({ "at_ms": 30, "do": "crash", "node": "primary" })]);
+        let (_, _, says) = offered(&bound(&written)).pop().unwrap();
+        assert_eq!(says, "The primary crashes.");
     }
 
     #[test]

@@ -215,7 +215,7 @@ fn faults(view: &View, other: &Neighbour) -> Html {
             ),
             _ => continue,
         };
-        let says = sentence(order, &view.scenario, None, false).text;
+        let says = sentence(&order.unbound(), &view.scenario, None, false).text;
         items.push(html! { <li key={place.to_string()}>{ says }{ " " }<span class="why">{ there }</span></li> });
     }
     html! { <ul class="counterparts" hidden={items.is_empty()}>{ for items }</ul> }

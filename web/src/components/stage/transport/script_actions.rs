@@ -36,7 +36,11 @@ pub fn ScriptActions(context: &PageContext) -> Html {
     let handle = |(index, order): (usize, &quorumscope_core::engine::fault::FaultInjection)| {
         let moved = pulled.filter(|(which, _)| *which == index);
         let at = moved.map_or(order.at, |(_, at)| at);
-        let says = narrator.ordered(order);
+        // The node that a reference means is known only once the action has begun.
+        let says = match moved.is_some() || order.at > view.present.now {
+            true => narrator.ordered(&order.unbound()),
+            false => narrator.ordered(order),
+        };
         let place = format!("left:{}", x((at.0 as f64 / whole).min(1.0)));
         html! {
             <button key={index.to_string()} type="button" role="slider" class={classes!("handle", moved.map(|_| "pulled"))} style={place}

@@ -3,6 +3,7 @@
 use crate::page::app::App;
 use crate::view::Harmless;
 use crate::words::futures::effect::harmless;
+use quorumscope_core::engine::base::time::Time;
 use quorumscope_core::engine::check::no_effect::warning;
 use quorumscope_core::engine::fault::sentence;
 use quorumscope_core::engine::scenario::Scenario;
@@ -44,18 +45,23 @@ impl App {
         self.explanation().or_else(|| self.script_warning())
     }
 
-    /// The warning about one of the actions that began last, or else about one that never begins.
+    /// The warning about an action that begins now or that the caption reports.
+    ///
+    /// An action that never begins has its warning at the start and at the end of the run.
     fn script_warning(&self) -> Option<Harmless> {
         if self.track.preset.is_some() || self.ui.through.is_some() || self.ui.veils() {
             return None;
         }
-        let says = self.track.session.reader().look(|world| {
+        let track = &self.track;
+        let (now, reported) = (track.session.now(), track.teller.ordered());
+        let over = track.present.ended || track.rest().is_some_and(|rest| now >= rest);
+        let start_or_end = now == Time::ZERO || over;
+        let says = track.session.reader().look(|world| {
             let scenario = world.scenario();
-            let times = scenario.script.iter().map(|order| order.at);
-            let latest = times.filter(|at| *at <= world.now()).max();
             let script = || (0..).zip(&scenario.script);
-            let current = script().filter(|(_, order)| Some(order.at) == latest);
-            let never = script().filter(|(_, order)| order.at > scenario.until);
+            let current =
+                script().filter(|(_, order)| order.at == now || Some(order.at) == reported);
+            let never = script().filter(|(_, order)| start_or_end && order.at > scenario.until);
             current.chain(never).find_map(|(index, order)| {
                 let (at, warning) = (order.at, warning(world, index)?);
                 let action = sentence(order, scenario, None, false).text;
@@ -70,6 +76,7 @@ impl App {
         Some(Harmless {
             says: says.into(),
             recent: true,
+            of_last_change: false,
         })
     }
 
@@ -86,6 +93,7 @@ impl App {
         Some(Harmless {
             says: Rc::clone(&finding.says),
             recent: recent && now >= begins,
+            of_last_change: true,
         })
     }
 }
