@@ -66,6 +66,18 @@ fn flowing(text: &str) -> String {
     text.split_whitespace().collect::<Vec<_>>().join(" ")
 }
 
+/// The number of entries that a summary's timeline says it leaves out.
+fn omitted(summary: &str) -> usize {
+    let Some((_, heading)) = summary.split_once("Timeline (") else {
+        return 0;
+    };
+    let mut numbers = heading
+        .split(' ')
+        .filter_map(|word| word.parse::<usize>().ok());
+    let shown = numbers.next().expect("the entries shown");
+    numbers.next().expect("all entries") - shown
+}
+
 #[test]
 fn every_preset_has_a_short_summary_without_templates() {
     let (all, mut lines) = (presets::known(), 0);
@@ -84,6 +96,7 @@ fn every_preset_has_a_short_summary_without_templates() {
             "{text}"
         );
         assert_eq!(text.matches("VIOLATED").count(), broken, "{text}");
+        assert!(!(1..=2).contains(&omitted(text)), "{text}");
         let spec = preset.scenario().spec;
         for property in spec.promises {
             assert!(text.contains(&spec.property_title(property.name)), "{text}");
@@ -168,7 +181,7 @@ fn a_long_timeline_is_abridged_and_long_texts_are_cut() {
         "notes": notes.collect::<Value>(), "script": script.collect::<Value>() });
     let said = quorumscope(&["run", "-", "--summary"], &scenario);
     let text = said.out;
-    assert!(text.lines().count() <= 30, "{text}");
+    assert!(text.lines().count() <= 40, "{text}");
     assert!(
         text.lines().all(|line| display_width(line) <= 100),
         "{text}"
@@ -184,6 +197,35 @@ fn a_long_timeline_is_abridged_and_long_texts_are_cut() {
     }
     assert_eq!(said.error.lines().count(), 11);
     assert!(said.error.contains("warning: 500 actions had no effect"));
+}
+
+#[test]
+fn a_short_timeline_with_the_users_actions_is_whole() {
+    let on = |at: u32, action: &str, node: u32| json!({ "at_ms": at, "do": action, "node": node });
+    let text = summary(&json!({ "protocol": "raft", "until_ms": 4000,
+        "notes": [{ "at_ms": 100, "text": "Watch." }],
+        "script": [on(500, "crash", 0), on(1000, "restart", 0), on(1500, "crash", 1),
+            on(2500, "restart", 1),
+            { "at_ms": 3500, "do": "slow", "extra_ms": 50, "until_ms": 3800 }] }));
+    assert!(text.contains("\nTimeline\n"), "{text}");
+    for at in [
+        "0.100", "0.500", "1.000", "1.500", "2.500", "3.500", "3.800",
+    ] {
+        assert!(text.contains(&format!("{at} s  ")), "{at}\n{text}");
+    }
+}
+
+#[test]
+fn the_users_entries_are_dropped_last_and_never_one_or_two_entries() {
+    for count in 15..=26 {
+        let notes = (0..count).map(|at| json!({ "at_ms": 1000 + at, "text": "Look." }));
+        let text = summary(&json!({ "notes": notes.collect::<Value>() }));
+        let shown = text.matches("Note: Look.").count();
+        assert!(!(1..=2).contains(&omitted(&text)), "{text}");
+        assert!(text.contains("The run ends"), "{text}");
+        assert_eq!(shown, if count <= 20 { count } else { 19 }, "{text}");
+        assert!(shown == count || !text.contains("First response"), "{text}");
+    }
 }
 
 #[test]
@@ -224,6 +266,43 @@ fn an_action_without_effect_is_a_warning_with_its_sentence() {
             said.error
         );
         assert!(said.error.ends_with(" No effect: the node is down.\n"));
+    }
+}
+
+#[test]
+fn export_and_link_warn_of_actions_without_effect_as_run_does() {
+    let scenario = json!({ "protocol": "raft", "nodes": 3, "until_ms": 200,
+        "script": [{ "at_ms": 100, "do": "crash", "node": "leader" }] });
+    let warning = quorumscope(&["run", "-", "--summary"], &scenario).error;
+    assert!(warning.contains("No effect"), "{warning}");
+    assert_eq!(quorumscope(&["link", "-"], &scenario).error, warning);
+    for format in ["svg", "events-jsonl"] {
+        for (range, expected) in [
+            (&[][..], warning.as_str()),
+            (&["--to", "100"], &warning),
+            (&["--to", "99"], ""),
+        ] {
+            let said = quorumscope(&[&["export", format, "-"], range].concat(), &scenario);
+            assert_eq!((said.status, said.error.as_str()), (Some(0), expected));
+        }
+    }
+}
+
+/// The first example of the scenario reference.
+fn isolated_leader() -> Value {
+    json!({ "protocol": "raft", "workload": { "requests": 20, "gap_ms": 300 }, "until_ms": 8000,
+        "script": [{ "at_ms": 2000, "do": "isolate", "node": "leader", "until_ms": 5000 }] })
+}
+
+#[test]
+fn an_export_from_after_the_end_of_the_run_warns() {
+    let warning =
+        "warning: the time range is empty: --from is 9000 ms, but the run ends at 8000 ms\n";
+    for format in ["svg", "events-jsonl"] {
+        for (from, expected) in [("9000", warning), ("7900", "")] {
+            let said = quorumscope(&["export", format, "-", "--from", from], &isolated_leader());
+            assert_eq!((said.status, said.error.as_str()), (Some(0), expected));
+        }
     }
 }
 
@@ -290,7 +369,7 @@ fn a_run_that_the_forecast_puts_beyond_a_limit_is_refused() {
     for args in [&["run", "-"][..], &["export", "trace", "-"]] {
         let refusal = exceeded(args, &huge);
         assert!(
-            refusal.starts_with("the run would have about 3."),
+            refusal.starts_with("the run would have at least 3."),
             "{refusal}"
         );
         assert!(refusal.contains("billion events, and the limit is 100 million events"));
@@ -304,6 +383,29 @@ fn a_run_that_the_forecast_puts_beyond_a_limit_is_refused() {
         refusal.contains("the limit is 1 GiB of memory; raise it with --max-memory"),
         "{refusal}"
     );
+}
+
+#[test]
+fn the_limit_that_a_message_suggests_is_enough() {
+    let (events, memory) = ("--max-events", "--max-memory");
+    let long = json!({ "protocol": "detector", "until_ms": 4e6 });
+    for (scenario, flag, limit) in [
+        (isolated_leader(), events, "1"),
+        (isolated_leader(), events, "100"),
+        (isolated_leader(), events, "606"),
+        (isolated_leader(), memory, "1K"),
+        (isolated_leader(), memory, "16K"),
+        (long, events, "5K"),
+    ] {
+        let said = exceeded(&["run", "-", flag, limit], &scenario);
+        assert!(
+            said.contains("unlimited") && !said.contains("about"),
+            "{said}"
+        );
+        let mut advice = said.split([' ', ',']).skip_while(|word| *word != flag);
+        let again = quorumscope(&["run", "-", flag, advice.nth(1).unwrap()], &scenario);
+        assert_eq!(again.status, Some(0), "{said}{}", again.error);
+    }
 }
 
 #[test]
@@ -327,7 +429,7 @@ fn a_run_stops_at_a_limit_and_says_when() {
         "{said}"
     );
     assert!(
-        said.contains("of 1000000000 ms of simulated time; raise it with --max-events 20K"),
+        said.contains("of 1000000000 ms of simulated time; raise it with --max-events 601M"),
         "{said}"
     );
     let said = exceeded(&["export", "svg", "-", "--max-memory", "4MiB"], &endless);

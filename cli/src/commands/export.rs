@@ -2,8 +2,9 @@
 
 use super::input::Input;
 use super::limits::Limits;
+use super::run::warnings;
 use super::runner::Runner;
-use super::{Outcome, print};
+use super::{Outcome, print, style};
 use clap::builder::{PossibleValuesParser, TypedValueParser};
 use quorumscope_core::engine::base::time::{Span, Time};
 use quorumscope_core::engine::scenario::Scenario;
@@ -42,6 +43,17 @@ fn instant(text: &str) -> Result<Time, String> {
     Ok(Time::ZERO + Span::try_from_ms(ms)?)
 }
 
+/// Warns of actions without effect up to the end of the range, and of a range after the run.
+fn warn(world: &dyn World, Stretch { from, to }: Stretch) {
+    warnings::warn(world, to);
+    let end = world.now();
+    if from > end {
+        style::warn(&format!(
+            "the time range is empty: --from is {from}, but the run ends at {end}"
+        ));
+    }
+}
+
 impl Args {
     pub(super) fn perform(self, allocated: fn() -> usize) -> Outcome {
         let stretch = Stretch {
@@ -62,6 +74,7 @@ impl Args {
         };
         let text = export::export(self.format, world.as_ref(), stretch)
             .map_err(|problem| problem.to_string())?;
+        warn(world.as_ref(), stretch);
         if let Some(warning) = export::warning(self.format, world.scenario()) {
             eprintln!("warning: {warning}");
         }
@@ -83,7 +96,10 @@ impl Args {
         let mut writing =
             Writing::new(scenario, self.format, stretch).map_err(|problem| problem.to_string())?;
         let (header, events) = match runner.run(scenario) {
-            Ok(world) => (head(world.as_ref()), world.events()),
+            Ok(world) => {
+                warn(world.as_ref(), stretch);
+                (head(world.as_ref()), world.events())
+            }
             Err(exceeded) => return Ok(exceeded.exit()),
         };
         let mut progress = runner.printing().progress();
@@ -96,9 +112,11 @@ impl Args {
                     Piece::More(lines) => out.write_all(lines.as_bytes())?,
                     Piece::Last(lines, _) => return out.write_all(lines.as_bytes()),
                 }
-                progress.show(|| (writing.events() as f64 / events as f64, "writing".into()));
+                let done = writing.events() as f64 / events as f64;
+                progress.show(|| (done, "writing".into()));
                 // The first run has passed the limit on events, but recording takes more memory.
-                within = runner.check(scenario, Time((writing.part() * end.0 as f64) as u64), 0);
+                let now = Time((writing.part() * end.0 as f64) as u64);
+                within = runner.check(scenario, now, 0, || done);
             }
             Ok(())
         })?;

@@ -97,14 +97,27 @@ impl Resource {
         }
     }
 
+    /// The amounts worth suggesting as a limit. The least covers an export's buffer, and small runs,
+    /// for which extrapolation is unreliable; the greatest is as good as no limit.
+    const fn sensible(self) -> (f64, f64) {
+        match self {
+            Self::Events => (1e6, 1e12),
+            Self::Memory => ((256_u64 << 20) as f64, (64_u64 << 30) as f64),
+        }
+    }
+
     /// The flag with a value of at least `amount`.
-    fn flag(self, amount: u64) -> String {
-        let (value, power) = self.scaled(amount);
+    fn advice(self, amount: f64) -> String {
         let name = match self {
             Self::Events => "--max-events",
             Self::Memory => "--max-memory",
         };
-        format!("{name} {}{}", value.ceil(), SUFFIXES[power])
+        let (least, greatest) = self.sensible();
+        if amount > greatest {
+            return format!("{name} unlimited");
+        }
+        let (value, power) = self.scaled(amount.max(least) as u64);
+        format!("{name} {}{} (or unlimited)", value.ceil(), SUFFIXES[power])
     }
 }
 
@@ -113,17 +126,32 @@ pub(super) struct Exceeded {
     pub(super) resource: Resource,
     pub(super) limit: u64,
     pub(super) finding: Finding,
+    /// The amount that the fraction `done` of the run takes.
+    pub(super) used: u64,
+    pub(super) done: f64,
 }
 
 /// How it became known that a run exceeds a limit.
 pub(super) enum Finding {
-    /// Before the run, by this estimate.
-    Forecast(u64),
+    /// Before the run, by a forecast of its beginning.
+    Forecast,
     /// During the run, at the first time; the second is the scenario's time limit.
     Reached(Time, Time),
 }
 
 impl Exceeded {
+    /// A limit that should let the run finish: its extrapolated use, with a margin.
+    fn enough(&self) -> f64 {
+        let margin = match (self.resource, &self.finding) {
+            (Resource::Events, _) => 2.0,
+            // Lists grow by doubling.
+            (Resource::Memory, Finding::Reached(..)) => 3.0,
+            // The forecast covers only the history, without spare capacity or the nodes' state.
+            (Resource::Memory, Finding::Forecast) => 8.0,
+        };
+        margin * self.used as f64 / self.done.min(1.0)
+    }
+
     /// Says it on standard error, and returns the exit status.
     pub(super) fn exit(&self) -> ExitCode {
         eprintln!("{self}");
@@ -134,32 +162,26 @@ impl Exceeded {
 impl fmt::Display for Exceeded {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let (resource, limit) = (self.resource, self.resource.words(self.limit));
-        let enough = match self.finding {
-            Finding::Forecast(estimate) => {
-                let coarse = 10_u64.pow(estimate.max(1).ilog10().saturating_sub(1));
-                let (about, needs) = match resource {
-                    Resource::Events => (estimate / coarse * coarse, "would have about"),
-                    Resource::Memory => (estimate, "would take more than"),
+        match self.finding {
+            Finding::Forecast => {
+                let coarse = 10_u64.pow(self.used.max(1).ilog10().saturating_sub(1));
+                let (needs, least) = match resource {
+                    Resource::Events => ("have", self.used / coarse * coarse),
+                    Resource::Memory => ("take", self.used),
                 };
-                let about = resource.words(about);
-                write!(f, "the run {needs} {about}, and the limit is {limit}")?;
-                estimate.saturating_mul(match resource {
-                    Resource::Events => 2,
-                    // The estimate covers only the history, without spare capacity.
-                    Resource::Memory => 4,
-                })
+                let least = resource.words(least);
+                write!(
+                    f,
+                    "the run would {needs} at least {least}, and the limit is {limit}"
+                )?;
             }
             Finding::Reached(at, until) => {
                 let (at, until) = (at.ms().round(), until.ms());
                 write!(f, "the run reached the limit of {limit} and was stopped ")?;
                 write!(f, "at {at} ms of {until} ms of simulated time")?;
-                self.limit.saturating_mul(4)
             }
-        };
-        let flag = resource.flag(enough);
-        write!(
-            f,
-            "; raise it with {flag} (or unlimited), or make the scenario smaller"
-        )
+        }
+        let advice = resource.advice(self.enough());
+        write!(f, "; raise it with {advice}, or make the scenario smaller")
     }
 }

@@ -2,8 +2,10 @@
 
 use super::input::Input;
 use super::limits::Limits;
+use super::run::warnings;
 use super::runner::Runner;
 use super::{Outcome, print, style};
+use quorumscope_core::engine::base::time::Time;
 use quorumscope_core::engine::scenario::Scenario;
 use quorumscope_core::engine::world::World;
 use quorumscope_core::export::link::{ENGINE, LinkExtras, fragment};
@@ -54,9 +56,12 @@ impl Args {
         let scenario = self.input.read()?;
         let run = Runner::new(self.limits, allocated).run(&scenario);
         let link = self.page.link(&scenario, run.as_deref().ok())?;
-        // Only the hash needs the run: the link works without it.
-        if let Err(exceeded) = run {
-            style::warn(&format!("the link has no trace hash, because {exceeded}"));
+        match run {
+            Ok(world) => warnings::warn(world.as_ref(), Time::NEVER),
+            // Only the hash needs the run: the link works without it.
+            Err(exceeded) => {
+                style::warn(&format!("the link has no trace hash, because {exceeded}"))
+            }
         }
         print(|out| writeln!(out, "{link}"))?;
         Ok(ExitCode::SUCCESS)

@@ -1,11 +1,12 @@
 //! `quorumscope run`: one scenario, as a summary, a JSON report or a trace.
 
+mod abridge;
 mod moments;
 mod properties;
 mod sheet;
 mod summary;
 mod timeline;
-mod warnings;
+pub(super) mod warnings;
 
 use super::input::Input;
 use super::limits::{Exceeded, Limits};
@@ -13,6 +14,7 @@ use super::link::Page;
 use super::runner::Runner;
 use super::{Outcome, print, style};
 use moments::Moments;
+use quorumscope_core::engine::base::time::Time;
 use quorumscope_core::engine::check::property::PropertyStatus;
 use quorumscope_core::engine::scenario::Scenario;
 use quorumscope_core::engine::world::World;
@@ -60,7 +62,7 @@ impl Args {
             Ok(world) => world,
             Err(exceeded) => return Ok(exceeded.exit()),
         };
-        warnings::warn(world.scenario(), &warnings::no_effect(world.as_ref()));
+        warnings::warn(world.as_ref(), Time::NEVER);
         if !for_people {
             warnings::note_stall(world.as_ref());
         }

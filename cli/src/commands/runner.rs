@@ -92,7 +92,10 @@ impl Runner {
             let limit = self.limits.of(resource);
             let limited = limit < u64::MAX;
             if limited && let Some(estimate) = beyond(scenario, measure, limit) {
-                return Err(self.exceeded(resource, Finding::Forecast(estimate)));
+                // The forecast ends at the first script action.
+                let actions = scenario.script.iter().map(|action| action.at);
+                let done = actions.fold(scenario.until, Time::min).ms() / scenario.until.ms();
+                return Err(self.exceeded(resource, Finding::Forecast, estimate, done));
             }
         }
         Ok(())
@@ -112,7 +115,14 @@ impl Runner {
             let ended = world.run_until(Time::NEVER, steps);
             between(world.as_mut());
             let events = world.stats().events();
-            self.check(world.scenario(), world.now(), events)?;
+            let done = || {
+                if ended {
+                    1.0
+                } else {
+                    how_far(world.as_ref()).0
+                }
+            };
+            self.check(world.scenario(), world.now(), events, done)?;
             if ended {
                 return Ok(world);
             }
@@ -128,22 +138,38 @@ impl Runner {
         }
     }
 
-    /// Checks the limits for a run that has reached a time with this many events.
-    pub(super) fn check(self, scenario: &Scenario, now: Time, events: u64) -> Result<(), Exceeded> {
+    /// Checks the limits for a run that has reached a time with this many events. `done` gives the
+    /// fraction of the run that this is.
+    pub(super) fn check(
+        self,
+        scenario: &Scenario,
+        now: Time,
+        events: u64,
+        done: impl FnOnce() -> f64,
+    ) -> Result<(), Exceeded> {
         let bytes = (self.allocated)() as u64;
         for (resource, used) in [(Resource::Events, events), (Resource::Memory, bytes)] {
             if used > self.limits.of(resource) {
-                return Err(self.exceeded(resource, Finding::Reached(now, scenario.until)));
+                let finding = Finding::Reached(now, scenario.until);
+                return Err(self.exceeded(resource, finding, used, done()));
             }
         }
         Ok(())
     }
 
-    const fn exceeded(self, resource: Resource, finding: Finding) -> Exceeded {
+    const fn exceeded(
+        self,
+        resource: Resource,
+        finding: Finding,
+        used: u64,
+        done: f64,
+    ) -> Exceeded {
         Exceeded {
             resource,
             limit: self.limits.of(resource),
             finding,
+            used,
+            done,
         }
     }
 }

@@ -1,5 +1,6 @@
 //! The summary of a run for people: what ran, what happened, verdicts, metrics and the link.
 
+use super::abridge::abridge;
 use super::moments::{Moments, Rank};
 use super::sheet::{DOT, Sheet, listed};
 use super::timeline::{Entry, entries};
@@ -17,8 +18,7 @@ use quorumscope_core::engine::scenario::Scenario;
 use quorumscope_core::engine::world::World;
 use quorumscope_core::systems;
 
-/// The most lines of the timeline, and of one entry in it.
-const TIMELINE_LINES: usize = 9;
+/// The most lines of one entry in the timeline.
 const ENTRY_LINES: usize = 3;
 /// The most characters of all metrics: about two lines.
 const METRICS_LENGTH: usize = 160;
@@ -40,6 +40,7 @@ pub(super) fn summary(
     add_timeline(
         &mut sheet,
         entries(moments, world, &warnings::no_effect(world)),
+        preset.is_none(),
     );
     sheet.blank();
     properties::add(&mut sheet, world);
@@ -79,7 +80,7 @@ fn add_head(sheet: &mut Sheet, world: &dyn World, preset: Option<&Preset>) {
     sheet.paragraph(style, &format!("{system}{DOT}{nodes}{DOT}{size}"), 3);
 }
 
-fn add_timeline(sheet: &mut Sheet, (mut entries, all): (Vec<Entry>, usize)) {
+fn add_timeline(sheet: &mut Sheet, (mut entries, all): (Vec<Entry>, usize), by_user: bool) {
     let end = entries
         .iter()
         .map(|entry| entry.at)
@@ -92,7 +93,7 @@ fn add_timeline(sheet: &mut Sheet, (mut entries, all): (Vec<Entry>, usize)) {
     let width = time(end).len();
     let label = |at: Time| format!("  {:>width$}  ", time(at));
     let margin = label(end).len();
-    abridge(&mut entries, |entry| {
+    abridge(&mut entries, by_user, |entry| {
         sheet.wrapped(margin, &entry.text, ENTRY_LINES).len()
     });
     let heading = match entries.len() {
@@ -108,27 +109,6 @@ fn add_timeline(sheet: &mut Sheet, (mut entries, all): (Vec<Entry>, usize)) {
         };
         sheet.row((FAINT, &label(entry.at)), (style, &entry.text), ENTRY_LINES);
     }
-}
-
-/// Keeps the entries that fit. The ranks take turns, so that none displaces all others.
-fn abridge(entries: &mut Vec<Entry>, lines: impl Fn(&Entry) -> usize) {
-    let mut turns = [0; Rank::COUNT];
-    let mut order = Vec::new();
-    for (index, entry) in entries.iter().enumerate() {
-        let turn = &mut turns[entry.rank as usize];
-        order.push((*turn / entry.rank.share(), entry.rank, index));
-        *turn += 1;
-    }
-    order.sort_unstable();
-    let (mut kept, mut left) = (vec![false; entries.len()], TIMELINE_LINES);
-    for (.., index) in order {
-        let Some(rest) = left.checked_sub(lines(&entries[index])) else {
-            break;
-        };
-        (kept[index], left) = (true, rest);
-    }
-    let mut kept = kept.into_iter();
-    entries.retain(|_| kept.next() == Some(true));
 }
 
 /// The headline metrics, in the system's order.

@@ -1,10 +1,10 @@
 //! What is easy to miss in a run that ends with status 0, said on standard error.
 
 use crate::commands::style;
+use quorumscope_core::engine::base::time::Time;
 use quorumscope_core::engine::check::no_effect;
 use quorumscope_core::engine::check::verdict::{Stall, stall};
 use quorumscope_core::engine::fault::sentence;
-use quorumscope_core::engine::scenario::Scenario;
 use quorumscope_core::engine::world::World;
 use std::io::{self, Write};
 
@@ -16,14 +16,15 @@ pub(super) fn no_effect(world: &dyn World) -> Vec<(usize, String)> {
         .collect()
 }
 
-/// Warns of script actions without effect, each with its sentence.
-pub(super) fn warn(scenario: &Scenario, no_effect: &[(usize, String)]) {
+/// Warns of the script actions up to a time that had no effect, each with its sentence.
+pub(in crate::commands) fn warn(world: &dyn World, to: Time) {
     const MOST: usize = 10;
+    let (scenario, mut no_effect) = (world.scenario(), no_effect(world));
+    no_effect.retain(|(index, _)| scenario.script[*index].at <= to);
     for (index, reason) in no_effect.iter().take(MOST) {
-        if let Some(action) = scenario.script.get(*index) {
-            let (at, says) = (action.at, sentence(action, scenario, None, false).text);
-            style::warn(&format!("script[{index}] at {at}: {says} {reason}"));
-        }
+        let action = &scenario.script[*index];
+        let (at, says) = (action.at, sentence(action, scenario, None, false).text);
+        style::warn(&format!("script[{index}] at {at}: {says} {reason}"));
     }
     if no_effect.len() > MOST {
         let all = no_effect.len();

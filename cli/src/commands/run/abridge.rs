@@ -1,0 +1,45 @@
+//! Chooses the entries of a long timeline that the summary shows.
+
+use super::moments::Rank;
+use super::timeline::Entry;
+
+/// The lines of a timeline without actions or notes by the user.
+const LINES: usize = 9;
+/// The entries of a timeline with them; its lines, if there are more than this many of them.
+const WITH_OWN: usize = 20;
+/// Leaving out fewer entries is not worth the doubt about what is missing.
+const FEWEST_OMITTED: usize = 3;
+
+/// Keeps the entries that fit. The ranks take turns, so that none displaces all others; but if the
+/// scenario is `by_user`, not a preset, its actions and notes are dropped last.
+pub(super) fn abridge(entries: &mut Vec<Entry>, by_user: bool, lines: impl Fn(&Entry) -> usize) {
+    let is_own = |entry: &&Entry| by_user && matches!(entry.rank, Rank::Note | Rank::Action);
+    let own = entries.iter().filter(is_own).count();
+    let mut turns = [0; Rank::COUNT];
+    let mut order = Vec::new();
+    for (index, entry) in entries.iter().enumerate() {
+        let (rank, turn) = (entry.rank, &mut turns[entry.rank as usize]);
+        let optional = own == 0 || rank > Rank::Action;
+        order.push((optional, *turn / rank.share(), rank, index));
+        *turn += 1;
+    }
+    order.sort_unstable();
+    let all_own_fit = (1..=WITH_OWN).contains(&own);
+    let mut kept = vec![false; entries.len()];
+    let (room, mut used) = (if own == 0 { LINES } else { WITH_OWN }, 0);
+    for (optional, .., index) in order {
+        used += if all_own_fit {
+            1
+        } else {
+            lines(&entries[index])
+        };
+        if used > room && (optional || !all_own_fit) {
+            break;
+        }
+        kept[index] = true;
+    }
+    if kept.iter().filter(|kept| !**kept).count() >= FEWEST_OMITTED {
+        let mut kept = kept.into_iter();
+        entries.retain(|_| kept.next() == Some(true));
+    }
+}
