@@ -183,8 +183,9 @@ impl Sign {
             EventKind::Claimed(claim) => claimed(claim, scenario)?,
             EventKind::TimerFired { .. } => Kind::Timeout,
             EventKind::Ordered(index) | EventKind::Lifted(index) => {
-                node = scenario.script.get(*index as usize)?.args.node("node");
-                node = node.filter(|node| node.0 < scenario.total_nodes());
+                // An action whose reference found no node did nothing.
+                let action = scenario.script.get(*index as usize);
+                node = action.filter(|it| it.is_resolved())?.args.node("node");
                 Kind::Order
             }
             EventKind::Broken { .. } => Kind::Broken,

@@ -129,6 +129,7 @@ impl Carrier<'_> {
             return Err(t!("{system} has no {kind} messages", system, kind));
         }
         self.change_nodes(&mut order, needs_lead)?;
+        self.change_byzantine_leader(&mut order, needs_lead);
         order_from_value(&order_to_value(&order), self.other, "")
             .map_err(|_| t!("{system} has no equivalent of it", system))
     }
@@ -207,6 +208,18 @@ impl Carrier<'_> {
             })?;
         }
         Ok(())
+    }
+
+    /// Names the other run's present or next leader by number, where a reference would miss it:
+    /// a node is often Byzantine from the start, when Raft has not elected a leader yet.
+    fn change_byzantine_leader(&mut self, order: &mut FaultInjection, needs_lead: bool) {
+        let reference = order.args.node("node").and_then(NodeReference::of);
+        if order.args.name("behaviour").is_some()
+            && reference.is_some_and(|it| needs_lead || it == NodeReference::Leader)
+            && let Some(node) = leader(self.other, order.at, &mut self.budget)
+        {
+            order.args.0.insert("node", Value::Node(node));
+        }
     }
 
     fn paired(&self, node: NodeId) -> Option<NodeId> {

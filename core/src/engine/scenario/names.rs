@@ -3,6 +3,7 @@
 use super::knob::free_text;
 use crate::engine::base::json::{Field, Object, clipped, quoted};
 use crate::engine::base::problem::Problem;
+use crate::engine::fault::NodeReference;
 use crate::engine::model::membership::Membership;
 use crate::t;
 use serde_json::{Map, Value};
@@ -54,6 +55,17 @@ fn name<'a>(field: &Field<'a>) -> Result<&'a str, Problem> {
     if name.bytes().all(|byte| byte.is_ascii_digit()) {
         return Err(field.refuse(t!(
             "must not be a number, which would refer to another node"
+        )));
+    }
+    // Documents write references as these words, and a node's name would take their place.
+    let mut reserved = NodeReference::ALL
+        .iter()
+        .map(|reference| reference.words()[0]);
+    if reserved.any(|word| word.eq_ignore_ascii_case(name)) {
+        let name = quoted(name);
+        return Err(field.refuse(t!(
+            "{name} has its own meaning in scripts: choose another name",
+            name
         )));
     }
     Ok(name)

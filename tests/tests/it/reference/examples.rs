@@ -89,8 +89,10 @@ fn every_cross_reference_leads_to_a_page_and_its_heading() {
             let (name, anchor) = target.split_once('#').unwrap_or((target, ""));
             let name = if name.is_empty() { own } else { name };
             let path = format!("{folder}/{name}").replace("systems/../", "");
-            let text = pages.get(&path).cloned();
-            let text = text.or_else(|| std::fs::read_to_string(root().join(&path)).ok());
+            // Only the head of a system's page is generated.
+            let written = std::fs::read_to_string(root().join(&path)).ok();
+            let generated = pages.get(&path).filter(|_| !path.contains("systems/"));
+            let text = generated.cloned().or(written);
             let found = text
                 .is_some_and(|text| anchor.is_empty() || anchors(&text).any(|one| one == anchor));
             assert!(found, "{file} links to {target}");

@@ -42,10 +42,18 @@ fn a_role_names_its_only_node_and_its_plural_all_of_them() {
 
 #[test]
 fn a_given_name_wins() {
-    for (name, node) in [("s1", 0), ("LEADER", 1), ("émile", 2), ("S2", 2)] {
+    for (name, node) in [("s1", 0), ("PRIMARY", 1), ("émile", 2), ("S2", 2)] {
         let mut document = crash("raft", name);
-        document["names"] = json!(["S1", "leader", "Émile"]);
+        document["names"] = json!(["S1", "primary", "Émile"]);
         assert_eq!(crashed(&document), Some(NodeId(node)), "{name}");
+    }
+}
+
+#[test]
+fn no_name_can_capture_a_reference() {
+    for name in ["Leader", "follower", "CRASHED", "followers"] {
+        let problem = Scenario::from_value(&json!({ "names": [name] })).unwrap_err();
+        assert_eq!(problem.path, "names[0]");
     }
 }
 

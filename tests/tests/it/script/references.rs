@@ -1,6 +1,7 @@
 //! References such as "leader" mean the node of that moment, and stay words in the document.
 
 use super::{document, played};
+use quorumscope_core::analysis::space_time::{Kind, Sign};
 use quorumscope_core::engine::base::time::Time;
 use quorumscope_core::engine::check::assumptions::FaultAssumptions;
 use quorumscope_core::engine::fault::sentence;
@@ -186,6 +187,31 @@ fn a_reference_carries_over_to_a_system_that_has_it() {
         let carried = carry_over(raft.scenario(), &mut Scenario::of(spec));
         assert_eq!(carried[0] == Carried::Same, spec.words.leads.is_some());
     }
+}
+
+#[test]
+fn a_byzantine_primary_carries_over_to_the_first_leader_of_raft() {
+    let script = json!([{ "do": "corrupt", "node": "primary", "behaviour": "silent" }]);
+    let mut raft = read(&json!({ "protocol": "raft" }));
+    carry_over(&read(&json!({ "script": script })), &mut raft);
+    assert_eq!(raft.traitors_by(raft.until).count(), 1);
+}
+
+#[test]
+fn diagrams_omit_an_action_that_found_no_node() {
+    let diagram = |at_ms: u32| {
+        let script = json!([{ "at_ms": at_ms, "do": "crash", "node": "leader" }]);
+        let mut world = open(&read(
+            &json!({ "protocol": "raft", "until_ms": 1100, "script": script }),
+        ));
+        world.record(true);
+        finish(world.as_mut());
+        let mut events = world.event_log().events.iter();
+        events.any(|event| {
+            Sign::of(event, world.scenario()).is_some_and(|sign| sign.kind == Kind::Order)
+        })
+    };
+    assert_eq!((diagram(100), diagram(1000)), (false, true));
 }
 
 #[test]

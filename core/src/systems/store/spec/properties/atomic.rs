@@ -22,7 +22,9 @@ fn given(assumptions: &FaultAssumptions) -> Guarantee {
         let why = "With vector clocks, a read may return several concurrent versions.";
         return Guarantee::Never(t(why).into());
     }
-    if !settings.primary && !settings.write_back {
+    // Quorums that need not overlap are the more basic cause, which `misses` gives.
+    let overlap = settings.r + settings.w > settings.homes;
+    if !settings.primary && !settings.write_back && overlap {
         let why = "Without write-back, one read may return a write in progress, and a later read the old value.";
         return Guarantee::Never(t(why).into());
     }
