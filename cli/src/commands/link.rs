@@ -60,7 +60,7 @@ impl Args {
             Ok(world) => warnings::warn(world.as_ref(), Time::NEVER),
             // Only the hash needs the run: the link works without it.
             Err(exceeded) => {
-                style::warn(&format!("the link has no trace hash, because {exceeded}"))
+                style::warn(&format!("the link has no trace hash, because {exceeded}"));
             }
         }
         print(|out| writeln!(out, "{link}"))?;
