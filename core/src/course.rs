@@ -212,15 +212,15 @@ impl Step {
         self.runs.iter().map(|run| run.scenario()).collect()
     }
 
-    /// Whether a scenario is valid for this step: if the configuration is fixed, only the script
-    /// and the seed may differ.
+    /// Whether a scenario is valid for this step: if the configuration is fixed, only the script,
+    /// the seed and the author's texts may differ.
     #[must_use]
     pub fn admits(&self, scenario: &Scenario) -> bool {
         let fixed = matches!(self.task, Task::Do { by, .. } if by != Means::SetUp);
         let plain = |scenario: &Scenario| Scenario {
             script: Vec::new(),
             seed: 0,
-            ..scenario.clone()
+            ..scenario.unannotated()
         };
         let given = self.runs.first().map(|run| run.scenario());
         let same = |given: Scenario| plain(&given) == plain(scenario);

@@ -6,6 +6,8 @@ mod poll;
 
 mod grading;
 
+mod heading;
+
 mod map;
 
 mod question;
@@ -20,6 +22,7 @@ use crate::action::Change;
 use crate::components::PageContext;
 use crate::components::widgets::icon_button;
 use crate::study::{Learn, Phase, Spot, Study};
+use heading::Heading;
 use quorumscope_core::course::chapters::{LISTED, whole};
 use quorumscope_core::course::{Means, Step, Task};
 use quorumscope_core::t;
@@ -125,7 +128,7 @@ fn head(context: &PageContext, study: &Study, chapter: usize, at: Option<usize>)
     html! {
         <header class="chapter">
             { icon_button("left", t!("All chapters"), false, open(context, Spot::Map)) }
-            <h2 id="chapter">{ format!("{} · {}", chapter + 1, t(one.title)) }</h2>
+            <Heading text={format!("{} · {}", chapter + 1, t(one.title))} focus_on={(!study.predicts).then_some(study.spot)} />
             <ol class="dots" aria-label={t!("Steps")}>
                 { for (0..one.steps).map(dot) }
                 <li key="recap">

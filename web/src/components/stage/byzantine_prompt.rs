@@ -84,7 +84,7 @@ pub fn ByzantinePrompt(props: &PageContext) -> Html {
     }
 }
 
-/// Whether the traitor can still win.
+/// Whether the traitor can still win; not before its first move, which would give the game away.
 fn odds(context: &PageContext) -> Html {
     // Who has won already need not be told whether it can be done.
     let present = &context.view.present;
@@ -92,13 +92,19 @@ fn odds(context: &PageContext) -> Html {
         .promises
         .iter()
         .any(|one| !one.holds() && !one.promise.settles());
+    let mut script = context.view.scenario.script.iter();
+    let moved = script.any(|action| action.fault.name == "dictate");
     let known = context.view.prospect.filter(|_| !won);
     let live = if known.is_some_and(|known| known.over) {
         "polite"
     } else {
         "off"
     };
-    html! { <p aria-live={live} hidden={known.is_none()}>{ known.map(prospect) }</p> }
+    let says = known.map(|known| match moved {
+        true => prospect(known),
+        false => t!("You win if a property is violated.").into(),
+    });
+    html! { <p class="odds" aria-live={live} hidden={says.is_none()}>{ says }</p> }
 }
 
 /// Answers the question with these choices.

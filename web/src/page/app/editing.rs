@@ -92,6 +92,7 @@ impl App {
     pub(super) fn leave_course(&mut self) {
         if self.ui.study.take().is_some() {
             self.lab = None;
+            self.track.has_goal = false;
             self.unveil();
         }
     }

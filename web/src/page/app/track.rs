@@ -41,6 +41,8 @@ pub(super) struct Track {
     pub(super) preset: Option<&'static Preset>,
     /// The link to it, fragment only.
     pub(super) link: Rc<str>,
+    /// Whether a goal is judged on it: then it does not end early where only repeats follow.
+    pub(super) has_goal: bool,
     /// Whether the link says how the run ends.
     pub(super) linked: bool,
     /// What the maker of the link saw, until that is held against this run.
@@ -102,6 +104,7 @@ impl Track {
             scenario,
             preset: None,
             link: "".into(),
+            has_goal: false,
             linked: false,
             seen: None,
             same: false,
@@ -205,7 +208,11 @@ impl Track {
     /// Since when the run brings nothing but repeats, once it is known to end so.
     pub(super) fn rest(&self) -> Option<Time> {
         let known = self.session.horizon().1;
-        let rest = self.marks.repeats.rest().filter(|_| known);
+        let rest = self
+            .marks
+            .repeats
+            .rest()
+            .filter(|_| known && !self.has_goal);
         rest.map(|rest| rest.max(self.session.least_end()))
     }
 

@@ -1,5 +1,6 @@
 //! The map of the course: its chapters, how far one is in each, and what is handed in.
 
+use super::heading::Heading;
 use super::{code, grading, learn, open};
 use crate::components::PageContext;
 use crate::study::{Learn, Spot, Study};
@@ -31,7 +32,7 @@ pub(super) fn map(context: &PageContext, study: &Study) -> Html {
     };
     html! {
         <>
-            <h2>{ t!("The course") }</h2>
+            <Heading text={t!("The course")} focus_on={Some(Spot::Map)} />
             <p>{ t!("In each chapter you predict what will happen, then the simulation shows it. Nothing is \
                 locked, there is no time limit, and a wrong answer costs nothing.") }</p>
             <ol class="chapters">{ for LISTED.iter().enumerate().map(chapter) }</ol>

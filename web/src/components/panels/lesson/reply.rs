@@ -27,9 +27,7 @@ pub(super) fn reply(context: &PageContext, study: &Study, step: &Step) -> Html {
         (Phase::Missed, Task::Point { hint, .. }) => {
             (Some(false), t!("Not quite. {hint}", hint), None)
         }
-        (Phase::Open, Task::Do { .. })
-            if context.view.over() && context.view.present.events > 0 =>
-        {
+        (Phase::Missed, Task::Do { .. }) => {
             let again = t!("The run ended without reaching the goal. Restart the step, or undo.");
             (None, again.into(), None)
         }

@@ -153,6 +153,7 @@ impl App {
             spot => spot,
         };
         self.lab = None;
+        self.track.has_goal = false;
         self.unveil();
         let (mut title, mut address, mut predicts) = (t!("The course"), "course".to_owned(), false);
         if let Spot::Step(chapter, _) | Spot::Recap(chapter) = spot {
@@ -209,6 +210,7 @@ impl App {
             run.seed = seed;
         }
         self.begin(&run, step.through);
+        self.track.has_goal = matches!(step.task, Task::Do { .. });
         self.travel(&Travel::Seek(Time(u64::from(step.from_ms) * 1000)));
         if predicts {
             self.lab = Some(Trial::new(&scenarios));
@@ -315,7 +317,7 @@ impl App {
         self.ui.selected = Some(Target::Event(event));
     }
 
-    /// Whether the run, as it is now, has reached the goal.
+    /// Judges the run as it is now: it has reached the goal, has ended without it, or may go on.
     fn look_for_goal(&mut self, chapter: usize, step: usize) {
         let Some(Task::Do { reached, score, .. }) = step_at(chapter, step).map(|step| step.task)
         else {
@@ -334,8 +336,10 @@ impl App {
         });
         if let Some(event) = event {
             let stars = score.map(|score| score.of(&self.track.scenario));
-            self.reach(chapter, step, Some(event), stars);
+            return self.reach(chapter, step, Some(event), stars);
         }
+        let over = reader.look(|world| world.ended() && world.events() > 0);
+        self.set_phase(if over { Phase::Missed } else { Phase::Open });
     }
 
     /// The goal is reached, by the run that is on stage.

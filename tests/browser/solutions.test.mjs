@@ -1,0 +1,69 @@
+// A right answer is never called wrong: every stored solution is played in the page.
+
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { becomes, openPage } from './harness.mjs';
+import { native } from './native.mjs';
+
+const SOLUTIONS = JSON.parse(native('--example', 'solutions')([]).stdout);
+const FAILURE = /without reaching the goal|The test fails/;
+
+const button = (within, name) => within.getByRole('button', { name, exact: true });
+const focused = (page) => page.evaluate(() => `${document.activeElement.tagName} ${document.activeElement.textContent}`);
+
+/** Enters a scenario in the editor, and returns to the lesson. */
+async function enter(page, scenario) {
+  await button(page, 'Edit scenario').click();
+  const editor = page.getByRole('dialog', { name: 'Edit scenario' });
+  await editor.getByRole('tab', { name: 'Source' }).click();
+  await editor.getByRole('textbox', { name: 'Scenario as YAML or JSON' }).fill(scenario);
+  await button(editor, 'Apply').click();
+  await editor.waitFor({ state: 'hidden' });
+  await page.getByRole('tab', { name: 'Lesson' }).click();
+}
+
+test('the course has solutions to play', () => {
+  assert.ok(SOLUTIONS.length >= 20, `only ${SOLUTIONS.length}`);
+});
+
+for (const { chapter, step, task, solved } of SOLUTIONS) {
+  test(`the solution of ${chapter}, step ${step}, is accepted at the first attempt`, async () => {
+    const page = await openPage({ path: `?chapter=${chapter}&step=${step}`, calm: true });
+    await page.locator('.lesson .asks').waitFor();
+    await enter(page, solved);
+    await page.evaluate(() => {
+      globalThis.replies = new Set();
+      const note = () => globalThis.replies.add(document.querySelector('.lesson .reply')?.textContent);
+      new MutationObserver(note).observe(document.body, { subtree: true, childList: true, characterData: true });
+    });
+    await button(page, task === 'build' ? 'Test it' : 'To the end').click();
+    await page.locator('.reply.good').waitFor({ timeout: 60_000 });
+    assert.doesNotMatch(await page.evaluate(() => [...globalThis.replies].join('\n')), FAILURE);
+  });
+}
+
+test('a run that misses its goal is told so at its end', async () => {
+  const page = await openPage({ path: '?chapter=always-breaking&step=4', calm: true });
+  await page.locator('.lesson .asks').waitFor();
+  await button(page, 'To the end').click();
+  await page.locator('.reply', { hasText: FAILURE }).waitFor();
+});
+
+test('the traitor game gives its odds only after the first move', async () => {
+  const page = await openPage({ path: '?protocol=generals&n=4&f=2&behaviour=puppet&autoplay=1&speed=400' });
+  const odds = page.locator('.puppet .odds');
+  await odds.waitFor();
+  assert.equal(await odds.innerText(), 'You win if a property is violated.');
+  await button(page, 'Send all unchanged').click();
+  await odds.filter({ hasText: 'strategies' }).waitFor();
+});
+
+test('the focus follows the course from its button to a step and to the key points', async () => {
+  const page = await openPage({ path: '?autoplay=0', calm: true });
+  await button(page, 'The course').press('Enter');
+  await becomes(() => focused(page), 'H2 The course');
+  await page.getByRole('button', { name: /^1 · / }).press('Enter');
+  await becomes(async () => /^(H2 1 · |LEGEND )/.test(await focused(page)), true);
+  await button(page, 'Key points').press('Enter');
+  await becomes(async () => (await focused(page)).startsWith('H2 1 · '), true);
+});
