@@ -13,7 +13,7 @@ const LATE = 'Nothing has happened for a while.';
 const LESSON = {
   title: TITLE,
   description: DESCRIPTION,
-  names: ['alice', 'leader', '<b>{who}', 'the-replica-in-zurich-04'],
+  names: ['alice', 'primary', '<b>{who}', 'the-replica-in-zurich-04'],
   script: [{ at_ms: 500, do: 'crash', node: 0 }],
   notes: [
     { at_ms: 10, text: FIRST },
@@ -135,7 +135,7 @@ test('names stay as they were written, in every language', async () => {
   assert.doesNotMatch(await page.locator('.log').innerText(), /Alice|Leader|[rR]éplicas? \d/);
   assert.match(await page.locator('.logroom input[type=search]').getAttribute('placeholder'), /<b>\{who\}/);
   await page.locator('.stage .actor[data-node="1"]').click({ button: 'right' });
-  await becomes(() => page.locator('.deeds .title b').textContent(), 'leader');
+  await becomes(() => page.locator('.deeds .title b').textContent(), 'primary');
 });
 
 test('the event log finds a node by its name and by its number', async () => {
@@ -157,7 +157,7 @@ test('commentary and names survive a fault, a resize and undo, and are in the ad
   await tab(page, 'Faults').click();
   await page.locator('[data-fault="partition"]').click();
   const groups = page.getByRole('textbox', { name: 'Groups' });
-  await groups.fill('alice, leader | R2, the-replica-in-zurich-04');
+  await groups.fill('alice, primary | R2, the-replica-in-zurich-04');
   await groups.press('Enter');
   await kept(({ script }) => JSON.stringify(script[1]?.groups) === '[[0,1],[2,3]]');
   await tab(page, 'Settings').click();

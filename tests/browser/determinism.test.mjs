@@ -49,6 +49,10 @@ const FAULTS = [
   [{ do: 'event', at_ms: 100, node: 1, to: 2 }],
   [{ do: 'time-out', at_ms: 1500, node: 1 }, { do: 'hand-over', at_ms: 2500, to: 3 }],
   [{ do: 'members', at_ms: 1500, members: [0, 1, 2] }, { do: 'restart', at_ms: 3000, node: 1, keeps: 'no-vote' }],
+  [{ do: 'isolate', at_ms: 100, node: 1, until_ms: 1500 }],
+  [{ do: 'isolate', at_ms: 1500, node: 'leader', hold: true, until_ms: 3000 }, { do: 'crash', at_ms: 3500, node: 'follower' }, { do: 'restart', at_ms: 4000, node: 'crashed' }],
+  [{ do: 'write', at_ms: 100 }, { do: 'read', at_ms: 900 }],
+  [{ do: 'write', at_ms: 100, key: 'x', value: 'red' }, { do: 'read', at_ms: 900, key: 'x' }],
   [{ do: 'wear', mttf_ms: 900, mttr_ms: 300, until_ms: 6000 }],
 ];
 

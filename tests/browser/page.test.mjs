@@ -2,7 +2,6 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { inflateRawSync } from 'node:zlib';
 import { theSite } from './chromium.mjs';
 import { accessible, fitsSideways, openPage, painted, scenarioOf } from './harness.mjs';
 
@@ -206,12 +205,8 @@ test('a form shows what it will do, whatever is left out', async () => {
     assert.equal(await page.getByLabel(flag).locator('option:checked').innerText(), 'No (default)');
   }
   await page.getByLabel('Hold').selectOption('Yes');
-  await page.waitForFunction(() => location.hash.startsWith('#s=1.'));
-  const before = await page.evaluate(() => location.hash);
   await page.getByRole('button', { name: /^Apply now/ }).click();
-  await page.waitForFunction((old) => location.hash !== old, before);
-  const code = page.url().split('#s=1.')[1];
-  const { script } = JSON.parse(inflateRawSync(Buffer.from(code, 'base64url')).toString());
+  const { script } = await scenarioOf(page, (scenario) => scenario.script !== undefined);
   assert.deepEqual(script.map(({ hold, one_way }) => [hold, one_way]), [[true, undefined]]);
 });
 
