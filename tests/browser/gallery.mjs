@@ -103,7 +103,7 @@ async function through(page) {
 
 async function crash(page) {
   await node(page, 2, { button: 'right' });
-  await page.getByRole('dialog').getByRole('button', { name: 'Crash', exact: true }).click();
+  await page.getByRole('menu').getByRole('menuitem', { name: /^Crash/ }).click();
   for (let step = 0; step < 12; step += 1) await page.keyboard.press('ArrowRight');
 }
 
