@@ -1,5 +1,6 @@
 //! Where a scenario comes from: a file, a link, standard input or a preset.
 
+use super::style;
 use clap::builder::{PossibleValuesParser, TypedValueParser};
 use quorumscope_core::analysis::preset::Preset;
 use quorumscope_core::engine::scenario::Scenario;
@@ -72,7 +73,7 @@ fn text_of(name: &str, file: impl Read) -> Result<String, String> {
 fn diagnostic(name: &str, text: &str, error: &SourceError) -> String {
     /// A longer line is cut to this many characters on either side of the column.
     const CONTEXT: usize = 60;
-    let reason = printable(&error.problem.to_string());
+    let reason = style::plain(&error.problem.to_string());
     let Some(at) = error.position else {
         return reason;
     };
@@ -86,14 +87,9 @@ fn diagnostic(name: &str, text: &str, error: &SourceError) -> String {
     let before = if skipped > 0 { "…" } else { "" };
     let after = if rest.next().is_some() { "…" } else { "" };
     let width = at.column - skipped + before.chars().count();
-    let shown = printable(&shown);
+    let shown = style::plain(&shown);
     format!(
         "{heading}{EXCERPT}{before}{shown}{after}{EXCERPT}{:>width$}",
         "^"
     )
-}
-
-/// Replaces control characters, which a terminal would interpret, with spaces.
-fn printable(text: &str) -> String {
-    text.replace(char::is_control, " ")
 }
