@@ -4,8 +4,8 @@ import { spawnSync } from 'node:child_process';
 import { fileURLToPath } from 'node:url';
 
 const ROOT = fileURLToPath(new URL('../..', import.meta.url));
-// The packages of the tests, and an example among the targets: else cargo picks other features, and builds anew.
-const BUILD = 'build --workspace --exclude xtask --exclude quorumscope-benches --exclude quorumscope-differential --example report --profile test --message-format json'.split(' ');
+// An example among the targets: else cargo picks other features, and builds anew.
+const BUILD = 'build --example report --profile test --message-format json'.split(' ');
 
 /** Runs a program to its end: its status and what it says. */
 const run = (program, args, input) => spawnSync(program, args, { cwd: ROOT, input, encoding: 'utf8', maxBuffer: 1 << 28 });

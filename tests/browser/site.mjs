@@ -3,11 +3,11 @@
 import { createReadStream } from 'node:fs';
 import { readFile, stat } from 'node:fs/promises';
 import { createServer } from 'node:http';
-import { extname, join, normalize, sep } from 'node:path';
+import { extname, join, normalize, resolve, sep } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { gzipSync } from 'node:zlib';
 
-const DIST = fileURLToPath(new URL('../../dist', import.meta.url));
+const DIST = resolve(process.env.QUORUMSCOPE_PAGE ?? fileURLToPath(new URL('../../dist', import.meta.url)));
 const BELOW = '/some/where/';
 
 const TYPES = {

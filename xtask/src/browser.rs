@@ -1,13 +1,11 @@
 //! The real browsers: finds or gets a Chromium and a Firefox, and runs what lives in `tests/browser/`.
 
-use crate::module::Profile;
-use crate::{page, project, release, tools};
+use crate::{project, tools};
 use anyhow::{Result, ensure};
-use std::collections::BTreeSet;
 use xshell::{Cmd, Shell, cmd};
 
 /// A browser, and how it is had.
-pub(crate) struct Browser {
+pub struct Browser {
     name: &'static str,
     /// Starts it and ends it again; a fetched one may lack the system's libraries.
     starts: &'static str,
@@ -18,7 +16,8 @@ pub(crate) struct Browser {
     missing: &'static str,
 }
 
-pub(crate) const CHROMIUM: Browser = Browser {
+/// The browser of nearly all tests.
+pub const CHROMIUM: Browser = Browser {
     name: "Chromium",
     starts: "import('./tests/browser/chromium.mjs').then((own) => own.theBrowser().then(() => own.closeAll()))",
     fetch: &["node_modules/playwright-core/cli.js", "install", "chromium"],
@@ -31,7 +30,8 @@ pub(crate) const CHROMIUM: Browser = Browser {
         or `winget install Google.Chrome`",
 };
 
-pub(crate) const FIREFOX: Browser = Browser {
+/// The second browser engine, for the slow tier.
+pub const FIREFOX: Browser = Browser {
     name: "Firefox",
     starts: "import('./tests/browser/firefox.mjs').then((own) => own.theFirefox().then(() => own.close()))",
     fetch: &[
@@ -50,86 +50,8 @@ pub(crate) const FIREFOX: Browser = Browser {
 /// Where fetched browsers are.
 const BROWSERS: &str = ".tools/browsers";
 
-/// The test files of the quick tier.
-const QUICK: [&str; 4] = [
-    "core.test.mjs",
-    "course.test.mjs",
-    "schema.test.mjs",
-    "smoke.test.mjs",
-];
-/// The test file that `trunk::test` runs.
-pub(crate) const TRUNK: &str = "trunk.test.mjs";
-
-/// Runs the browser tests of the quick tier, on the page that is shipped.
-pub(crate) fn quick_tests() -> Result<()> {
-    CHROMIUM.get()?;
-    page::fresh()?;
-    run(&QUICK)
-}
-
-/// Runs every other test file, so that a new one belongs to a tier without being listed.
-pub(crate) fn slow_tests() -> Result<()> {
-    CHROMIUM.get()?;
-    FIREFOX.get()?;
-    page::fresh()?;
-    release::for_tests()?;
-    page::core_for_node(Profile::Draft)?;
-    let files = project::shell()?.read_dir("tests/browser")?;
-    let names = files.iter().filter_map(|file| file.file_name()?.to_str());
-    let slow = |name: &&str| name.ends_with(".test.mjs") && !QUICK.contains(name) && *name != TRUNK;
-    run(&names.filter(slow).collect::<Vec<_>>())
-}
-
-/// Runs these files of `tests/browser/`. A few that fail run once more, and are reported as flaky if
-/// they pass then.
-pub(crate) fn run(files: &[&str]) -> Result<()> {
-    const FAILED: &str = "target/failed-browser-tests.txt";
-    const MOST_RETRIED: usize = 3;
-    let shell = project::shell()?;
-    // Two files at a time: a browser mostly waits, and one alone would leave a core idle.
-    let test = |files: &[&str]| {
-        node(&shell)
-            .args(["--test", "--test-concurrency=2"])
-            .args(["--test-reporter=spec", "--test-reporter-destination=stdout"])
-            .arg("--test-reporter=./tests/browser/failed-files.mjs")
-            .arg(format!("--test-reporter-destination={FAILED}"))
-            .args(files.iter().map(|file| format!("tests/browser/{file}")))
-            .run()
-    };
-    shell.write_file(FAILED, "")?;
-    let Err(error) = test(files) else {
-        return Ok(());
-    };
-    let report = shell.read_file(FAILED)?;
-    let names = report
-        .lines()
-        .filter_map(|path| path.rsplit(['/', '\\']).next());
-    let failed = Vec::from_iter(BTreeSet::from_iter(names));
-    // A failure in a shared module names no test file to run again.
-    let is_known = failed.iter().all(|name| files.contains(name));
-    if !is_known || !(1..=MOST_RETRIED).contains(&failed.len()) {
-        return Err(error.into());
-    }
-    test(&failed)?;
-    println!(
-        "FLAKY, passed only on the second try: {}",
-        failed.join(", ")
-    );
-    Ok(())
-}
-
-/// Takes the screenshots.
-pub(crate) fn gallery() -> Result<()> {
-    CHROMIUM.get()?;
-    page::fresh()?;
-    node(&project::shell()?)
-        .arg("tests/browser/gallery.mjs")
-        .run()?;
-    Ok(())
-}
-
 /// Takes pictures of presets, one a line, into `dist/presets/`; false where no browser is to be had.
-pub(crate) fn pictures(presets: &str) -> Result<bool> {
+pub fn pictures(presets: &str) -> Result<bool> {
     tools::npm_packages()?;
     let shell = project::shell()?;
     let there = CHROMIUM.there(&shell);
@@ -141,24 +63,11 @@ pub(crate) fn pictures(presets: &str) -> Result<bool> {
 }
 
 /// Holds what lies in `release/` to what a draft of it was held to before.
-pub(crate) fn released() -> Result<()> {
+pub fn released() -> Result<()> {
     node(&project::shell()?)
         .args(["--test", "tests/browser/release.test.mjs"])
         .env("RELEASED", "release/quorumscope.html")
         .run()?;
-    Ok(())
-}
-
-/// Measures the core, native and then in wasm.
-pub(crate) fn bench(rest: &[String]) -> Result<()> {
-    let shell = project::shell()?;
-    cmd!(shell, "cargo bench --package quorumscope-benches {rest...}").run()?;
-    if rest.is_empty() {
-        cmd!(shell, "cargo bench --package quorumscope --bench search").run()?;
-    }
-    page::core_for_node(Profile::Release)?;
-    CHROMIUM.get()?;
-    node(&shell).arg("tests/browser/speed.mjs").run()?;
     Ok(())
 }
 
@@ -170,7 +79,7 @@ impl Browser {
     }
 
     /// Makes sure that it is here.
-    pub(crate) fn get(&self) -> Result<()> {
+    pub fn get(&self) -> Result<()> {
         tools::npm_packages()?;
         let shell = project::shell()?;
         if self.there(&shell) {
@@ -202,7 +111,7 @@ fn by_package_manager(shell: &Shell, packages: &[&str]) -> Result<()> {
 }
 
 /// Node, told where the project's own browsers are.
-fn node(shell: &Shell) -> Cmd<'_> {
+pub fn node(shell: &Shell) -> Cmd<'_> {
     let browsers = project::root().join(BROWSERS);
     cmd!(shell, "node").env("PLAYWRIGHT_BROWSERS_PATH", browsers)
 }

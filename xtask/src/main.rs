@@ -1,29 +1,20 @@
 //! What the README's commands call: `cargo xtask serve | build | test | setup | …`.
 
-mod browser;
+mod browser_tests;
 mod compatibility;
-mod imports;
-mod module;
-mod page;
-mod policy;
-mod project;
-mod release;
+mod draft;
 mod serve;
-mod site;
-mod split;
 mod steps;
-mod tools;
 mod trunk;
 mod watch;
-mod weight;
-mod words;
 
 use anyhow::{Result, ensure};
 use clap::builder::PossibleValuesParser;
 use clap::{Parser, Subcommand};
-use module::Profile;
 use std::process::ExitCode;
 use xshell::cmd;
+use xtask::project::{self, release_tools};
+use xtask::{browser, tools, words};
 
 /// Links that were shared once.
 const CORPUS: &str = "tests/corpus/links.txt";
@@ -42,21 +33,24 @@ struct Cli {
 
 #[derive(Subcommand)]
 enum Task {
-    /// Build the page and serve it on localhost
+    /// Serve a development build of the page on localhost
     Serve {
         /// The port; the first free one from 8080 on if left out
         #[arg(long)]
         port: Option<u16>,
-        /// Serve a draft build; rebuild it and reload the browser when a source changes
+        /// Rebuild the page and reload the browser when a source changes
         #[arg(long)]
         watch: bool,
+        /// Serve the shipped page, which is small and fast but takes longer to build
+        #[arg(long, conflicts_with = "watch")]
+        release: bool,
     },
     /// Build the page into dist/, ready for any static host
     Build {
         /// Only the one file target/echo.html, a draft with the second system of the tests, and its SCORM packages
         #[arg(long)]
         echo: bool,
-        /// Build incrementally, without optimizing for size
+        /// Make a development build: one large module, mostly unoptimized
         #[arg(long, conflicts_with = "echo")]
         draft: bool,
         /// Where the site will be: adds a preview page with a picture for each preset
@@ -114,18 +108,28 @@ fn main() -> ExitCode {
 
 fn perform(task: Task) -> Result<()> {
     match task {
-        Task::Serve { port, watch } => serve::serve(port, watch),
-        Task::Build { echo: true, .. } => release::with_echo(),
-        Task::Build { draft: true, .. } => page::build(Profile::Draft),
-        Task::Build { url: Some(url), .. } => release::site_with_previews(Some(&url)).map(drop),
-        Task::Build { .. } => page::build(Profile::Release),
-        Task::Release { url } => release::release(url.as_deref()),
+        Task::Serve {
+            port,
+            watch,
+            release,
+        } => serve::serve(port, watch, release),
+        Task::Build { echo: true, .. } => release_tools(["echo"]),
+        Task::Build { draft: true, .. } => {
+            draft::build(&project::dist()).map(|()| println!("{}", draft::NOTICE))
+        }
+        Task::Build { url: Some(url), .. } => release_tools(["previews", &url]),
+        Task::Build { .. } => release_tools(["build"]),
+        Task::Release { url } => release_tools(["downloads"].into_iter().chain(url.as_deref())),
         Task::Test { step, slow } => steps::test(step.as_deref(), slow),
-        Task::TrunkHook => page::complete_for_trunk(),
-        Task::Setup => tools::all(),
+        Task::TrunkHook => trunk::post_build(),
+        Task::Setup => {
+            tools::quick()?;
+            browser::FIREFOX.get()?;
+            trunk::install()
+        }
         Task::Words => words::update(),
-        Task::Gallery => browser::gallery(),
-        Task::Bench(Rest { rest }) => browser::bench(&rest),
+        Task::Gallery => browser_tests::gallery(),
+        Task::Bench(Rest { rest }) => browser_tests::bench(&rest),
         Task::Soak(Rest { rest }) => quorumscope(&["soak"], &rest),
         Task::Fuzz(Rest { rest }) => quorumscope(&["fuzz", "--corpus", CORPUS], &rest),
     }

@@ -12,7 +12,7 @@ const PAGE_PACKAGES: &str = "-p quorumscope-web -p quorumscope-files";
 
 /// How scripts reach a module.
 #[derive(Clone, Copy)]
-pub(crate) enum Glue<'a> {
+pub enum Glue<'a> {
     /// `import` it.
     Module,
     /// A plain script that puts everything under this one name.
@@ -21,7 +21,7 @@ pub(crate) enum Glue<'a> {
 
 /// How a module is compiled.
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub(crate) enum Profile {
+pub enum Profile {
     /// Incremental, without LTO or binaryen: for development, and for wasm that only tests load.
     Draft,
     /// Optimized for size: what visitors load.
@@ -32,21 +32,24 @@ impl Profile {
     /// Its name in `Cargo.toml`.
     fn name(self) -> &'static str {
         match self {
-            Self::Draft => "draft",
+            Self::Draft => "dev",
             Self::Release => "page",
         }
     }
 
     /// The path of a module that cargo built with this profile.
     fn output(self, file: &str) -> PathBuf {
-        let folder = project::target().join(tools::WASM).join(self.name());
-        folder.join(file)
+        let folder = match self {
+            Self::Draft => "debug",
+            Self::Release => "page",
+        };
+        project::target().join(tools::WASM).join(folder).join(file)
     }
 }
 
 /// Which variant of the page is compiled.
 #[derive(Clone, Copy)]
-pub(crate) enum Variant {
+pub enum Variant {
     /// With split points, so that its parts load on demand.
     Split,
     /// One module with every system.
@@ -56,14 +59,15 @@ pub(crate) enum Variant {
 }
 
 /// The page's two modules as cargo leaves them.
-pub(crate) struct Modules {
-    pub(crate) page: PathBuf,
+pub struct Modules {
+    /// The page itself.
+    pub page: PathBuf,
     /// Exports and imports.
-    pub(crate) files: PathBuf,
+    pub files: PathBuf,
 }
 
 /// Compiles both modules in one call, so that they share one build of the core.
-pub(crate) fn page(variant: Variant, profile: Profile) -> Result<Modules> {
+pub fn page(variant: Variant, profile: Profile) -> Result<Modules> {
     let features = match variant {
         Variant::Split => "--no-default-features --features quorumscope-web/split",
         Variant::Whole => "",
@@ -76,15 +80,20 @@ pub(crate) fn page(variant: Variant, profile: Profile) -> Result<Modules> {
     })
 }
 
-/// Compiles the core alone, for Node.
-pub(crate) fn core(profile: Profile) -> Result<PathBuf> {
+/// Builds the core for Node into `tests/wasm/pkg/`.
+pub fn core_for_node(profile: Profile) -> Result<()> {
+    tools::npm_packages()?;
     // Naming the draft page's packages selects its features, so its build of the core is reused.
     let beside = match profile {
         Profile::Draft => format!("{PAGE_PACKAGES} --lib --features quorumscope-web/echo"),
         Profile::Release => String::new(),
     };
     cargo(&format!("-p quorumscope-in-wasm {beside}"), profile)?;
-    Ok(profile.output("quorumscope_in_wasm.wasm"))
+    let (core, folder) = (
+        profile.output("quorumscope_in_wasm.wasm"),
+        project::root().join("tests/wasm/pkg"),
+    );
+    bind(&core, Glue::Module, "quorumscope_in_wasm", &folder, profile)
 }
 
 fn cargo(selection: &str, profile: Profile) -> Result<()> {
@@ -99,8 +108,8 @@ fn cargo(selection: &str, profile: Profile) -> Result<()> {
     Ok(())
 }
 
-/// Makes `name.js` and a small `name_bg.wasm` in `folder`.
-pub(crate) fn bind(
+/// Makes `name.js` and `name_bg.wasm` in `folder`; a release build is also made small.
+pub fn bind(
     wasm: &Path,
     glue: Glue<'_>,
     name: &str,
@@ -115,27 +124,24 @@ pub(crate) fn bind(
     // A split module's parts find what they share by names that are kept until then.
     bindgen
         .keep_lld_exports(true)
-        .keep_debug(true)
+        .keep_debug(profile == Profile::Release)
         .typescript(false);
     bindgen.omit_default_module_path(false);
     let mut output = bindgen.input_path(wasm).out_name(name).generate_output()?;
+    if profile == Profile::Draft {
+        return output.emit(folder);
+    }
     let names = imports::shorten(output.wasm_mut());
     output.emit(folder)?;
     let script = folder.join(format!("{name}.js"));
     let renamed = imports::renamed(fs::read_to_string(&script)?, &names)?;
     fs::write(&script, renamed)?;
     let bound = folder.join(format!("{name}_bg.wasm"));
-    shrink(&[(bound.clone(), bound)], profile)
+    shrink(&[(bound.clone(), bound)])
 }
 
-/// Runs binaryen on each module, from one file into another; a draft is only copied.
-pub(crate) fn shrink(files: &[(PathBuf, PathBuf)], profile: Profile) -> Result<()> {
-    if profile != Profile::Release {
-        for (from, to) in files.iter().filter(|(from, to)| from != to) {
-            fs::copy(from, to)?;
-        }
-        return Ok(());
-    }
+/// Runs binaryen on each module, from one file into another.
+pub fn shrink(files: &[(PathBuf, PathBuf)]) -> Result<()> {
     let size = |file: &Path| fs::metadata(file).map_or(0, |data| data.len());
     let mut files = files.to_vec();
     files.sort_by_key(|(from, _)| std::cmp::Reverse(size(from)));

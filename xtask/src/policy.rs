@@ -12,7 +12,7 @@ use sha2::{Digest, Sha256};
 const AFTER: &str = "<meta charset=\"utf-8\"";
 
 /// Puts the policy into a page; each script that stands in it is allowed by its hash.
-pub(crate) fn seal(html: &str) -> Result<String> {
+pub fn seal(html: &str) -> Result<String> {
     let start = html
         .find(AFTER)
         .context("the page does not begin with its charset")?;

@@ -5,49 +5,51 @@ use std::path::{Path, PathBuf};
 use xshell::{Shell, cmd};
 
 /// The top of the project.
-pub(crate) fn root() -> PathBuf {
+pub fn root() -> PathBuf {
     let here = Path::new(env!("CARGO_MANIFEST_DIR"));
     here.parent().unwrap_or(here).to_path_buf()
 }
 
 /// Runs programs, reads and writes files at the top of the project.
-pub(crate) fn shell() -> Result<Shell> {
+pub fn shell() -> Result<Shell> {
     let shell = Shell::new()?;
     shell.change_dir(root());
     Ok(shell)
 }
 
-/// The packages of the quick tier. Cargo unifies features over the packages that a call names, so
-/// every call that should reuse the tests' build names these. `tests/browser/native.mjs` does too.
-pub(crate) const QUICK: [&str; 4] = [
-    "--workspace",
-    "--exclude=xtask",
-    "--exclude=quorumscope-benches",
-    "--exclude=quorumscope-differential",
-];
+/// Compiles the release tools if necessary, and runs a task of `xtask/release/src/main.rs`.
+pub fn release_tools<'a>(arguments: impl IntoIterator<Item = &'a str>) -> Result<()> {
+    let shell = shell()?;
+    cmd!(
+        shell,
+        "cargo run --locked --package xtask-release -- {arguments...}"
+    )
+    .run()?;
+    Ok(())
+}
 
 /// The output of our command line, as `cargo test` builds it.
-pub(crate) fn quorumscope(words: &[&str]) -> Result<String> {
+pub fn quorumscope(words: &[&str]) -> Result<String> {
     let shell = shell()?;
     // An example among the targets enables the features of dev-dependencies, as a test does.
     let targets = ["--bin=quorumscope", "--example=report"];
-    cmd!(shell, "cargo build --profile test {QUICK...} {targets...}").run()?;
+    cmd!(shell, "cargo build --profile test {targets...}").run()?;
     let program = target().join("debug/quorumscope");
     Ok(cmd!(shell, "{program} {words...}").read()?)
 }
 
 /// The finished page.
-pub(crate) fn dist() -> PathBuf {
+pub fn dist() -> PathBuf {
     root().join("dist")
 }
 
 /// What is released.
-pub(crate) fn release() -> PathBuf {
+pub fn release() -> PathBuf {
     root().join("release")
 }
 
 /// Where cargo builds; we ourselves run from its `debug` folder.
-pub(crate) fn target() -> PathBuf {
+pub fn target() -> PathBuf {
     let own = std::env::current_exe().unwrap_or_default();
     own.ancestors()
         .nth(2)

@@ -1,7 +1,7 @@
-//! A small server of static files, for looking at `dist/` on this machine.
+//! A small server of static files, for looking at the page on this machine.
 
+use crate::draft;
 use crate::watch::Watch;
-use crate::{page, project};
 use anyhow::{Result, anyhow};
 use percent_encoding::percent_decode_str;
 use std::fs;
@@ -10,19 +10,25 @@ use std::net::Ipv4Addr;
 use std::path::{Component, Path, PathBuf};
 use std::thread;
 use tiny_http::{Method, Request, Server};
+use xtask::project;
 
 const USUAL_PORT: u16 = 8080;
 const TRIES: u16 = 50;
 /// Visitors who are served at the same time.
 const THREADS: usize = 4;
 
-/// Builds the page and serves `dist/` until stopped; with `watch`, rebuilds it after each change.
-pub(crate) fn serve(port: Option<u16>, watch: bool) -> Result<()> {
+/// Builds the page and serves it until stopped; with `watch`, rebuilds it after each change.
+pub(crate) fn serve(port: Option<u16>, watch: bool, release: bool) -> Result<()> {
     // A port that is taken is reported before the build, not minutes later.
     let server = listen(port)?;
-    let watch = match watch {
-        true => Some(Watch::start()?),
-        false => page::fresh().map(|()| None)?,
+    let watch = watch.then(Watch::start).transpose()?;
+    let folder = if release {
+        project::release_tools(["fresh"])?;
+        project::dist()
+    } else {
+        draft::fresh()?;
+        println!("\n{}\n", draft::NOTICE);
+        draft::folder()
     };
     let port = server
         .server_addr()
@@ -34,7 +40,7 @@ pub(crate) fn serve(port: Option<u16>, watch: bool) -> Result<()> {
             scope.spawn(|| {
                 for request in server.incoming_requests() {
                     // A visitor who hangs up early is no matter of ours.
-                    let _ = answer(request, watch.as_ref());
+                    let _ = answer(request, &folder, watch.as_ref());
                 }
             });
         }
@@ -71,9 +77,9 @@ const HEADERS: [&str; 6] = [
     "X-Content-Type-Options: nosniff",
 ];
 
-fn answer(request: Request, watch: Option<&Watch>) -> std::io::Result<()> {
+fn answer(request: Request, folder: &Path, watch: Option<&Watch>) -> std::io::Result<()> {
     let found = file(request.url()).and_then(|path| {
-        let stored = || fs::read(project::dist().join(&path)).ok();
+        let stored = || fs::read(folder.join(&path)).ok();
         let body = watch.map_or_else(stored, |watch| watch.body(&path, stored))?;
         Some(("200 OK", mime(&path), body))
     });
@@ -154,7 +160,7 @@ mod tests {
             .write_all(b"GET /missing HTTP/1.1\r\nHost: localhost\r\n\r\n")
             .unwrap();
         browser.shutdown(std::net::Shutdown::Write).unwrap();
-        answer(server.recv().unwrap(), None).unwrap();
+        answer(server.recv().unwrap(), &draft::folder(), None).unwrap();
         let mut response = String::new();
         browser.read_to_string(&mut response).unwrap();
         assert!(
@@ -194,12 +200,12 @@ mod tests {
         let mut named: Vec<String> = ["a.wasm", "a.js", "a.css", "index.html"]
             .map(String::from)
             .into();
-        let page = crate::site::source().unwrap();
+        let page = xtask::site::source().unwrap();
         named.extend(
             page.lines()
-                .filter_map(crate::site::asset)
+                .filter_map(xtask::site::asset)
                 .filter_map(|asset| match asset {
-                    crate::site::Asset::Copied(path) => Some(path.to_owned()),
+                    xtask::site::Asset::Copied(path) => Some(path.to_owned()),
                     _ => None,
                 }),
         );

@@ -4,10 +4,10 @@
 //! that a browser may keep it for ever and never mixes two builds. Files there
 //! name each other without the folder, so none of them has to be rewritten.
 
-use crate::split::Needs;
-use crate::{policy, project, weight};
+use crate::{policy, project};
 use anyhow::{Context, Result, ensure};
 use sha2::{Digest, Sha256};
+use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
 use std::path::Path;
 
@@ -22,12 +22,15 @@ const VERSION: &str = "const VERSION = 'none';";
 const FILES: &str = "const FILES = [];";
 const LAZY: &str = "const LAZY = [];";
 
+/// What each part needs: the files that it consists of, by its mark in the source.
+pub type Needs = BTreeMap<String, Vec<String>>;
+
 /// A file by its path from the top of the site.
-pub(crate) type File = (String, Vec<u8>);
+pub type File = (String, Vec<u8>);
 
 /// What a line of `index.html` stands for.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Asset<'a> {
+pub enum Asset<'a> {
     /// A style sheet.
     Style(&'a str),
     /// A file that others know by its name.
@@ -36,8 +39,14 @@ pub(crate) enum Asset<'a> {
     Program,
 }
 
-/// Puts the page into `dist/`, with the parts of the program that lie in `parts`.
-pub(crate) fn write(parts: &Path, needs: &Needs) -> Result<()> {
+/// Puts the page into `output`, with the parts of the program that lie in `parts`. The service
+/// worker caches the wasm files in `precached` at once, and the others on first use.
+pub fn write(
+    parts: &Path,
+    needs: &Needs,
+    precached: &BTreeSet<String>,
+    output: &Path,
+) -> Result<()> {
     let source = source()?;
     let mut inner = Vec::new();
     for entry in fs::read_dir(parts)? {
@@ -64,29 +73,27 @@ pub(crate) fn write(parts: &Path, needs: &Needs) -> Result<()> {
     files.sort();
     let worker = files.iter().position(|(name, _)| name == "sw.js");
     let (_, worker) = files.swap_remove(worker.context("index.html copies no sw.js")?);
-    let usual = weight::usual(needs);
     let first = |(name, _): &File| {
         let wanted = [".wasm", ".words", ".schema.json"]
             .iter()
             .any(|end| name.ends_with(end));
-        !wanted || usual.iter().any(|file| name.ends_with(file.as_str()))
+        !wanted || precached.iter().any(|file| name.ends_with(file.as_str()))
     };
     let (first, lazy): (Vec<File>, Vec<File>) = files.iter().cloned().partition(first);
     let worker = informed(&String::from_utf8(worker)?, &first, &lazy)?;
     files.push(("sw.js".into(), worker.into()));
-    let dist = project::dist();
-    let _ = fs::remove_dir_all(&dist);
-    fs::create_dir_all(dist.join(folder))?;
-    save(&files, &dist)
+    let _ = fs::remove_dir_all(output);
+    fs::create_dir_all(output.join(folder))?;
+    save(&files, output)
 }
 
 /// `index.html` as it stands in the project.
-pub(crate) fn source() -> Result<String> {
+pub fn source() -> Result<String> {
     fs::read_to_string(project::root().join("index.html")).context("index.html")
 }
 
 /// What a line of `index.html` stands for, if not for itself.
-pub(crate) fn asset(line: &str) -> Option<Asset<'_>> {
+pub fn asset(line: &str) -> Option<Asset<'_>> {
     let value = |name: &str| line.split(name).nth(1)?.split('"').next();
     let (kind, path) = (value("data-trunk rel=\"")?, value("href=\"")?);
     match kind {
@@ -97,7 +104,7 @@ pub(crate) fn asset(line: &str) -> Option<Asset<'_>> {
 }
 
 /// A style sheet as it stands in a page.
-pub(crate) fn style(path: &str) -> Result<String> {
+pub fn style(path: &str) -> Result<String> {
     let (_, bytes) = read(&project::root().join(path))?;
     let style = String::from_utf8(bytes)?;
     ensure!(
@@ -108,7 +115,7 @@ pub(crate) fn style(path: &str) -> Result<String> {
 }
 
 /// Writes files into `folder`.
-pub(crate) fn save(files: &[File], folder: &Path) -> Result<()> {
+pub fn save(files: &[File], folder: &Path) -> Result<()> {
     for (name, bytes) in files {
         let path = folder.join(name);
         fs::write(&path, bytes).with_context(|| path.display().to_string())?;
@@ -117,7 +124,7 @@ pub(crate) fn save(files: &[File], folder: &Path) -> Result<()> {
 }
 
 /// Reads a file, which is known by its name from then on.
-pub(crate) fn read(path: &Path) -> Result<File> {
+pub fn read(path: &Path) -> Result<File> {
     let name = path.file_name().unwrap_or_default().to_string_lossy();
     let bytes = fs::read(path).with_context(|| path.display().to_string())?;
     Ok((name.into_owned(), bytes))

@@ -1,10 +1,10 @@
 //! `cargo xtask test`: the steps of both tiers, their order, and the table at the end.
 
-use crate::project::QUICK;
-use crate::{browser, compatibility, page, project, split, tools, trunk, weight};
+use crate::{browser_tests, compatibility, draft, trunk};
 use anyhow::{Result, ensure};
 use std::time::{Duration, Instant};
 use xshell::cmd;
+use xtask::{project, tools};
 
 /// One check: its name, what it does, how, and what helps when it fails.
 struct Step {
@@ -15,13 +15,41 @@ struct Step {
 }
 
 /// The quick tier. Fast steps come first, so that small mistakes show early.
-const QUICK_STEPS: [Step; 7] = [
+const QUICK_STEPS: [Step; 5] = [
     Step {
         name: "fmt",
         does: "formatting",
         run: fmt,
         help: "run `cargo fmt`",
     },
+    Step {
+        name: "rust",
+        does: "the Rust tests",
+        run: rust,
+        help: "the failing test is named above; rerun it with `cargo test NAME`",
+    },
+    Step {
+        name: "tools",
+        does: "the tools for the page and the browser",
+        run: tools::quick,
+        help: "install what is named above, or run `cargo xtask setup` with a network",
+    },
+    Step {
+        name: "wasm",
+        does: "the development build of the page",
+        run: draft::fresh,
+        help: "run `cargo xtask serve`",
+    },
+    Step {
+        name: "browser",
+        does: "every system, a link, a frame and a lesson in Chromium; wasm against native",
+        run: browser_tests::quick_tests,
+        help: BROWSER_HELP,
+    },
+];
+
+/// The slow tier. It reuses what the quick tier built.
+const SLOW_STEPS: [Step; 8] = [
     Step {
         name: "js",
         does: "JavaScript lints and types",
@@ -35,55 +63,33 @@ const QUICK_STEPS: [Step; 7] = [
         help: "fix what clippy reports above; each rule gives its reason",
     },
     Step {
-        name: "rust",
-        does: "the Rust tests",
-        run: rust,
-        help: "the failing test is named above; rerun it with `cargo test -p PACKAGE NAME`",
+        name: "rust-slow",
+        does: "the exhaustive Rust tests, and those of the release tools",
+        run: rust_slow,
+        help: "the failing test is named above; rerun it with `cargo test NAME -- --ignored`",
     },
-    Step {
-        name: "tools",
-        does: "the tools for the page and the browser",
-        run: tools::quick,
-        help: "install what is named above, or run `cargo xtask setup` with a network",
-    },
-    Step {
-        name: "wasm",
-        does: "the release build of the page",
-        run: page::fresh,
-        help: "run `cargo xtask build`",
-    },
-    Step {
-        name: "browser",
-        does: "every system, a link, a frame and a lesson in Chromium; wasm against native",
-        run: browser::quick_tests,
-        help: BROWSER_HELP,
-    },
-];
-
-/// The slow tier. It reuses what the quick tier built, and repeats none of its tests.
-const SLOW_STEPS: [Step; 5] = [
     Step {
         name: "weight",
         does: "the download size limits",
-        run: weights,
+        run: || project::release_tools(["weight"]),
         help: "see which crate is new in Cargo.lock, or move code into a part that loads later",
     },
     Step {
         name: "compatibility",
-        does: "programs written for version 0.3.0 compile; the crates can be packaged",
+        does: "programs written for earlier releases compile; the crates can be packaged",
         run: compatibility::check,
         help: "restore the public item that is named above, and mark it `#[deprecated]`",
     },
     Step {
         name: "differential",
-        does: "our Raft against TiKV's; lints of that test and of the benchmarks",
+        does: "our Raft against TiKV's",
         run: differential,
-        help: "rerun it with `cargo test -p quorumscope-differential`",
+        help: "rerun it with `cargo xtask test differential`",
     },
     Step {
         name: "browser-slow",
-        does: "the remaining browser tests, in Chromium and Firefox",
-        run: browser::slow_tests,
+        does: "all browser tests on the shipped page, in Chromium and Firefox",
+        run: browser_tests::slow_tests,
         help: BROWSER_HELP,
     },
     Step {
@@ -162,9 +168,7 @@ fn js() -> Result<()> {
 
 fn clippy() -> Result<()> {
     tools::wasm_target()?;
-    // All of the quick tier, and xtask.
-    let native = QUICK.iter().filter(|flag| **flag != "--exclude=xtask");
-    lint(native.copied().chain(["--all-targets"]))?;
+    lint(["--workspace", "--all-targets"])?;
     let packages = "-p quorumscope-web -p quorumscope-files -p quorumscope-in-wasm".split(' ');
     let split = "--features=quorumscope-web/split";
     lint(packages.chain(["--target", tools::WASM, split]))
@@ -178,27 +182,39 @@ fn lint<'a>(selection: impl IntoIterator<Item = &'a str>) -> Result<()> {
 
 fn rust() -> Result<()> {
     let shell = project::shell()?;
-    cmd!(shell, "cargo test {QUICK...} --locked --no-fail-fast").run()?;
+    cmd!(shell, "cargo test --locked --no-fail-fast").run()?;
     // With the profile that it runs in, so that its large dependencies are not compiled again.
     cmd!(shell, "cargo test --package xtask --profile dev --locked").run()?;
     Ok(())
 }
 
-fn weights() -> Result<()> {
-    page::fresh()?;
-    let rows = weight::weigh(&split::needs()?)?;
-    weight::print(&rows);
-    weight::check(&rows)
+fn rust_slow() -> Result<()> {
+    let shell = project::shell()?;
+    cmd!(
+        shell,
+        "cargo test --tests --locked --no-fail-fast -- --ignored"
+    )
+    .run()?;
+    cmd!(
+        shell,
+        "cargo test --package xtask-release --profile dev --locked"
+    )
+    .run()?;
+    Ok(())
 }
 
 fn differential() -> Result<()> {
     let shell = project::shell()?;
-    // Selecting the quick tier's packages too keeps their features, so the core is not rebuilt.
-    let packages = QUICK.iter().filter(|flag| !flag.ends_with("differential"));
+    // Selecting the default members too keeps their features, so the core is not rebuilt.
+    let packages = [
+        "--workspace",
+        "--exclude=xtask*",
+        "--exclude=quorumscope-benches",
+    ];
     cmd!(
         shell,
         "cargo test {packages...} --test differential --locked"
     )
     .run()?;
-    lint(["--workspace", "--bench=*", "--test=differential"])
+    Ok(())
 }

@@ -1,31 +1,24 @@
 //! Gets the tools that a build needs, into folders of the project's own.
 
-use crate::{browser, project, trunk};
+use crate::{browser, project};
 use anyhow::{Context, Result};
 use std::fs;
 use xshell::cmd;
 
 /// What Rust calls the browser's machine.
-pub(crate) const WASM: &str = "wasm32-unknown-unknown";
+pub const WASM: &str = "wasm32-unknown-unknown";
 
 /// npm by the name that the system starts it by.
-pub(crate) const NPM: &str = if cfg!(windows) { "npm.cmd" } else { "npm" };
+pub const NPM: &str = if cfg!(windows) { "npm.cmd" } else { "npm" };
 
 /// What the quick tier needs.
-pub(crate) fn quick() -> Result<()> {
+pub fn quick() -> Result<()> {
     wasm_target()?;
     browser::CHROMIUM.get()
 }
 
-/// What both tiers need.
-pub(crate) fn all() -> Result<()> {
-    quick()?;
-    browser::FIREFOX.get()?;
-    trunk::install()
-}
-
 /// The standard library for wasm, by rustup.
-pub(crate) fn wasm_target() -> Result<()> {
+pub fn wasm_target() -> Result<()> {
     let shell = project::shell()?;
     let folder = cmd!(shell, "rustc --print target-libdir --target {WASM}").quiet();
     let there = |folder: String| fs::read_dir(folder).is_ok_and(|mut files| files.next().is_some());
@@ -37,7 +30,7 @@ pub(crate) fn wasm_target() -> Result<()> {
 }
 
 /// Binaryen, the linters, the browser drivers and the accessibility checker, as `package-lock.json` names them.
-pub(crate) fn npm_packages() -> Result<()> {
+pub fn npm_packages() -> Result<()> {
     let shell = project::shell()?;
     let age = |file: &str| {
         let data = fs::metadata(project::root().join(file));

@@ -1,10 +1,13 @@
-//! Installs Trunk into the project's folder, and tests the page that `trunk build` makes.
+//! Installs Trunk into the project's folder, and completes and tests the page that `trunk build` makes.
 
-use crate::{browser, project, tools};
+use crate::browser_tests;
 use anyhow::{Context, Result};
 use std::env;
 use std::ffi::OsString;
+use std::path::Path;
 use xshell::{Shell, cmd};
+use xtask::module::{self, Glue, Profile, Variant};
+use xtask::{project, site, tools, words};
 
 const TRUNK: &str = "0.21.14";
 /// Where programs are installed; they land in its `bin/`.
@@ -16,7 +19,22 @@ pub(crate) fn test() -> Result<()> {
     install()?;
     let shell = shell()?;
     cmd!(shell, "trunk build --locked --dist target/trunk").run()?;
-    browser::run(&[browser::TRUNK])
+    browser_tests::run(
+        &[browser_tests::TRUNK],
+        &project::root().join("target/trunk"),
+    )
+}
+
+/// Trunk's `post_build` hook: adds what Trunk does not build, the files module and the languages.
+pub(crate) fn post_build() -> Result<()> {
+    let folder = env::var_os("TRUNK_STAGING_DIR").context("only Trunk runs this task")?;
+    let profile = match env::var("TRUNK_PROFILE").as_deref() {
+        Ok("release") => tools::npm_packages().map(|()| Profile::Release)?,
+        _ => Profile::Draft,
+    };
+    let (built, folder) = (module::page(Variant::Whole, profile)?, Path::new(&folder));
+    module::bind(&built.files, Glue::Module, "files", folder, profile)?;
+    site::save(&words::catalogues()?, folder)
 }
 
 /// Installs Trunk and the matching `wasm-bindgen`, unless they are on the path.

@@ -1,12 +1,12 @@
 //! `cargo xtask serve --watch`: rebuilds the draft page when a source changes, and reloads the browser.
 
-use crate::module::Profile;
-use crate::page;
+use crate::draft;
 use anyhow::Result;
 use std::path::Path;
 use std::sync::{Mutex, MutexGuard, PoisonError};
 use std::thread;
 use std::time::{Duration, SystemTime};
+use xtask::stamp;
 
 /// The time between two looks at the sources.
 const POLL: Duration = Duration::from_millis(300);
@@ -23,8 +23,8 @@ pub(crate) struct Watch {
 impl Watch {
     /// Makes the first build.
     pub(crate) fn start() -> Result<Self> {
-        let served = Mutex::new(page::last_change());
-        page::build(Profile::Draft)?;
+        let served = Mutex::new(stamp::last_change());
+        draft::fresh()?;
         Ok(Self { served })
     }
 
@@ -33,12 +33,12 @@ impl Watch {
         let mut tried = *self.served();
         loop {
             thread::sleep(POLL);
-            let changed = page::last_change();
+            let changed = stamp::last_change();
             if changed == tried {
                 continue;
             }
             tried = changed;
-            match page::build(Profile::Draft) {
+            match draft::fresh() {
                 Ok(()) => *self.served() = changed,
                 Err(error) => eprintln!("xtask: {error:#}\nstill serving the previous build"),
             }

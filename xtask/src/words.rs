@@ -27,7 +27,7 @@ use std::path::{Path, PathBuf};
 const PSEUDO: &str = "en-xa";
 
 /// Brings the files of all languages up to the code: new texts wait there for their translation.
-pub(crate) fn update() -> Result<()> {
+pub fn update() -> Result<()> {
     let texts = source::texts()?;
     for (code, file) in files()? {
         let old = translated(&file)?;
@@ -67,7 +67,7 @@ pub(crate) fn update() -> Result<()> {
 
 /// The catalogues of all languages by file name: `CODE.words`, and `CODE-PART.words` for each system
 /// and the course.
-pub(crate) fn catalogues() -> Result<Vec<(String, Vec<u8>)>> {
+pub fn catalogues() -> Result<Vec<(String, Vec<u8>)>> {
     let texts = source::texts()?;
     let pseudo = texts
         .iter()
@@ -130,7 +130,7 @@ fn files() -> Result<Vec<(String, PathBuf)>> {
 }
 
 /// Fails if a language lacks a text. Only a release requires this.
-pub(crate) fn check_complete() -> Result<()> {
+pub fn check_complete() -> Result<()> {
     let texts = source::texts()?;
     let mut all = Vec::new();
     for (code, file) in files()? {

@@ -7,16 +7,12 @@
 //! | `scorm-1.2.zip`, `scorm-2004.zip` | a learning management system: the course, with scores |
 //! | `SHA256SUMS` | checking them: `sha256sum --check SHA256SUMS` |
 
-mod archive;
-mod previews;
-mod scorm;
-mod single;
-
-use crate::module::{Profile, Variant};
-use crate::{browser, page, project, site, words};
+use crate::{archive, page, previews, scorm, single};
 use anyhow::{Context, Result};
 use sha2::{Digest, Sha256};
 use std::fs;
+use xtask::module::{Profile, Variant};
+use xtask::{browser, project, site, words};
 
 /// So many presets have their previews where only tests look at them.
 const FEW: usize = 2;

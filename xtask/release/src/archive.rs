@@ -8,7 +8,7 @@ use zip::write::SimpleFileOptions;
 use zip::{CompressionMethod, DateTime, ZipWriter};
 
 /// Packs all files below a folder, by name.
-pub(super) fn zip(folder: &Path) -> Result<Vec<u8>> {
+pub(crate) fn zip(folder: &Path) -> Result<Vec<u8>> {
     let mut names = Vec::new();
     list(folder, "", &mut names)?;
     names.sort();
@@ -45,7 +45,7 @@ fn list(folder: &Path, before: &str, names: &mut Vec<String>) -> Result<()> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::project;
+    use xtask::project;
 
     #[test]
     fn the_same_folder_gives_the_same_bytes() {

@@ -3,14 +3,14 @@
 //! Browsers refuse modules and fetches from `file:`, so the glue is a plain
 //! script here and the wasm is text: deflated, then base64.
 
-use crate::module::{self, Glue, Profile, Variant};
-use crate::site::{self, Asset};
-use crate::{policy, project, words};
 use anyhow::{Context, Result, ensure};
 use base64::prelude::{BASE64_STANDARD, Engine};
 use miniz_oxide::deflate::compress_to_vec;
 use std::fs;
 use std::path::Path;
+use xtask::module::{self, Glue, Profile, Variant};
+use xtask::site::{self, Asset};
+use xtask::{policy, project, words};
 
 /// Starts what the scripts before it brought, and says so as the page on a site does.
 const START: &str = r#"
@@ -30,7 +30,7 @@ Promise.resolve(globalThis.quorumscopeAsked)
 "#;
 
 /// Builds the file; `home` is where the same page is on the web, for the links that it hands out.
-pub(super) fn page(variant: Variant, home: Option<&str>, profile: Profile) -> Result<String> {
+pub(crate) fn page(variant: Variant, home: Option<&str>, profile: Profile) -> Result<String> {
     let built = module::page(variant, profile)?;
     let parts = Parts {
         home: home.map(str::to_owned),

@@ -1,13 +1,14 @@
 //! Splits the page's module: what the first picture needs, and further parts,
 //! which the browser loads while the run already plays, or when one is wanted.
 
-use crate::module::{self, Glue, Profile, shrink};
-use crate::project;
 use anyhow::{Context, Result, anyhow, ensure};
 use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
 use std::path::{Path, PathBuf};
 use wasm_split_cli_support::{Options, transform};
+use xtask::module::{self, Glue, Profile, shrink};
+use xtask::project;
+use xtask::site::Needs;
 
 /// The script and the first part.
 const PAGE: &str = "quorumscope-web";
@@ -40,12 +41,9 @@ const held = (name, from, to) => (bundles[name] ??= fetch(new URL(`./${name}`, i
 ).catch((error) => { delete bundles[name]; throw error; })).then((all) => new Response(all.slice(from, to)));
 "#;
 
-/// What each part needs: the files that it consists of, by its mark in the source.
-pub(crate) type Needs = BTreeMap<String, Vec<String>>;
-
 /// Puts the scripts and all parts of a page that cargo built into `folder`;
 /// a part is called after its mark in the source: `split_NAME.wasm`.
-pub(crate) fn split(built: &Path, folder: &Path, profile: Profile) -> Result<Needs> {
+pub(crate) fn split(built: &Path, folder: &Path) -> Result<Needs> {
     let whole = fs::read(built)?;
     let scratch = project::target().join("split");
     let main = scratch.join("main.wasm");
@@ -62,8 +60,8 @@ pub(crate) fn split(built: &Path, folder: &Path, profile: Profile) -> Result<Nee
     };
     let parts: Vec<_> = split.split_modules.iter().map(into).collect();
     let (first, others) = rayon::join(
-        || module::bind(&main, Glue::Module, PAGE, folder, profile),
-        || shrink(&parts, profile),
+        || module::bind(&main, Glue::Module, PAGE, folder, Profile::Release),
+        || shrink(&parts),
     );
     first.and(others)?;
     let text = fs::read_to_string(scratch.join(LINK))?;

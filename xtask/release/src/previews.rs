@@ -3,10 +3,10 @@
 //! Those read no fragments and run no scripts, so title, story and picture stand
 //! in plain HTML; the run itself is a frame below them.
 
-use crate::{browser, project};
 use anyhow::Result;
 use serde_json::Value;
 use std::fs;
+use xtask::{browser, project};
 
 const STYLE: &str = "body{margin:0 auto;max-width:60rem;padding:1rem;font:1rem/1.5 system-ui,sans-serif;color:#18222e;background:#f4f2ec}\
 a{color:#0b5c9e}h1{margin:.5rem 0}h2{margin-top:2rem}iframe,img{width:100%;border:1px solid #dcd7ca;border-radius:10px;background:#fffefb}\
@@ -14,7 +14,7 @@ iframe{height:min(80vh,36rem)}img{height:auto}ul{list-style:none;padding:0;displ
 @media(prefers-color-scheme:dark){body{color:#e9eef4;background:#0d131a}a{color:#7cc0f8}iframe,img{border-color:#263341}}";
 
 /// Writes the pages of the first so many presets, and their pictures; false where no browser is to be had.
-pub(super) fn write(url: Option<&str>, count: usize) -> Result<bool> {
+pub(crate) fn write(url: Option<&str>, count: usize) -> Result<bool> {
     let list = project::quorumscope(&["presets", "--json"])?;
     let lines: Vec<&str> = list.lines().take(count).collect();
     let presets = lines.iter().map(|line| serde_json::from_str(line));

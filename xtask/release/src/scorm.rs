@@ -3,10 +3,10 @@
 //! Each is the page as one file, a script that speaks with the system, and a manifest. The
 //! course is one item, because a system may take the best of several items as the grade.
 
-use super::archive;
-use crate::{project, site};
+use crate::archive;
 use anyhow::{Context, Result};
 use std::fs;
+use xtask::{project, site};
 
 /// What differs between the versions.
 struct Version {
@@ -62,7 +62,7 @@ const TITLE: &str = "Distributed systems, with Quorumscope";
 const START: &str = "?course=1";
 
 /// Packs the page as one file for each version; gives names and bytes.
-pub(super) fn packages(page: &str) -> Result<Vec<site::File>> {
+pub(crate) fn packages(page: &str) -> Result<Vec<site::File>> {
     let head = page.find("<script").context("the page has no script")?;
     let (head, rest) = page.split_at(head);
     let folder = project::target().join("scorm");

@@ -1,10 +1,10 @@
 //! What the page weighs, and what it may weigh: bytes are time.
 
-use crate::split::Needs;
-use crate::{project, site};
 use anyhow::{Result, ensure};
 use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
+use xtask::site::Needs;
+use xtask::{project, site};
 
 /// A stage of loading the page.
 struct Stage {

@@ -1,0 +1,48 @@
+//! The release tools. `cargo xtask` compiles and runs them when a task needs the shipped page.
+
+mod archive;
+mod downloads;
+mod page;
+mod previews;
+mod scorm;
+mod single;
+mod split;
+mod weight;
+
+use anyhow::Result;
+use clap::Parser;
+
+#[derive(Parser)]
+enum Task {
+    /// Build the shipped page into dist/
+    Build,
+    /// Build it unless it is up to date
+    Fresh,
+    /// Check its download size limits
+    Weight,
+    /// Add a preview page for each preset to it
+    Previews { url: String },
+    /// Put what people download into release/
+    Downloads { url: Option<String> },
+    /// Build target/echo.html and its SCORM packages
+    Echo,
+    /// Build all that the browser tests of the slow tier open
+    ForTests,
+}
+
+fn main() -> Result<()> {
+    match Task::parse() {
+        Task::Build => page::build(),
+        Task::Fresh => page::fresh(),
+        Task::Weight => {
+            page::fresh()?;
+            let rows = weight::weigh(&split::needs()?)?;
+            weight::print(&rows);
+            weight::check(&rows)
+        }
+        Task::Previews { url } => downloads::site_with_previews(Some(&url)).map(drop),
+        Task::Downloads { url } => downloads::release(url.as_deref()),
+        Task::Echo => downloads::with_echo(),
+        Task::ForTests => page::fresh().and_then(|()| downloads::for_tests()),
+    }
+}

@@ -1,0 +1,54 @@
+//! Builds the shipped page into `dist/`: optimized for size, and split into parts.
+
+use crate::{split, weight};
+use anyhow::Result;
+use std::fs;
+use std::time::SystemTime;
+use xtask::module::{self, Glue, Profile, Variant};
+use xtask::stamp::Stamp;
+use xtask::{project, site, tools, words};
+
+/// Builds the page, and prints its download sizes.
+pub(crate) fn build() -> Result<()> {
+    let started = SystemTime::now();
+    tools::npm_packages()?;
+    let parts = project::target().join("parts");
+    // A part of an earlier build has no place in this one.
+    let _ = fs::remove_dir_all(&parts);
+    fs::create_dir_all(&parts)?;
+    let built = module::page(Variant::Split, Profile::Release)?;
+    println!("splitting the page into parts, and packing them");
+    let (needs, catalogues) = rayon::join(
+        || split::split(&built.page, &parts),
+        || {
+            module::bind(
+                &built.files,
+                Glue::Module,
+                "files",
+                &parts,
+                Profile::Release,
+            )?;
+            words::catalogues()
+        },
+    );
+    let needs = needs?;
+    site::save(&catalogues?, &parts)?;
+    site::write(&parts, &needs, &weight::usual(&needs), &project::dist())?;
+    stamp().record(started)?;
+    println!("dist/ is ready for any static host");
+    weight::print(&weight::weigh(&needs)?);
+    Ok(())
+}
+
+/// Builds the page unless `dist/` holds a release build of the present sources.
+pub(crate) fn fresh() -> Result<()> {
+    if stamp().is_current() {
+        Ok(())
+    } else {
+        build()
+    }
+}
+
+fn stamp() -> Stamp {
+    Stamp::new("dist", &project::dist())
+}

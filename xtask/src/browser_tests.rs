@@ -1,0 +1,101 @@
+//! Runs the tests, screenshots and benchmarks in `tests/browser/`, and builds what they open.
+
+use crate::draft;
+use anyhow::Result;
+use std::collections::BTreeSet;
+use std::path::Path;
+use xshell::cmd;
+use xtask::browser::{CHROMIUM, FIREFOX, node};
+use xtask::module::{self, Profile};
+use xtask::project;
+
+/// The test files of the quick tier.
+const QUICK: [&str; 4] = [
+    "core.test.mjs",
+    "course.test.mjs",
+    "schema.test.mjs",
+    "smoke.test.mjs",
+];
+/// The test file that `trunk::test` runs.
+pub(crate) const TRUNK: &str = "trunk.test.mjs";
+
+/// Runs the browser tests of the quick tier, on the development build.
+pub(crate) fn quick_tests() -> Result<()> {
+    CHROMIUM.get()?;
+    draft::fresh()?;
+    run(&QUICK, &draft::folder())
+}
+
+/// Runs every test file on the shipped page, so that a new one belongs to a tier without being listed.
+pub(crate) fn slow_tests() -> Result<()> {
+    CHROMIUM.get()?;
+    FIREFOX.get()?;
+    project::release_tools(["for-tests"])?;
+    module::core_for_node(Profile::Draft)?;
+    let files = project::shell()?.read_dir("tests/browser")?;
+    let names = files.iter().filter_map(|file| file.file_name()?.to_str());
+    let slow = |name: &&str| name.ends_with(".test.mjs") && *name != TRUNK;
+    run(&names.filter(slow).collect::<Vec<_>>(), &project::dist())
+}
+
+/// Runs these files of `tests/browser/`. A few that fail run once more, and are reported as flaky if
+/// they pass then.
+pub(crate) fn run(files: &[&str], page: &Path) -> Result<()> {
+    const FAILED: &str = "target/failed-browser-tests.txt";
+    const MOST_RETRIED: usize = 3;
+    let shell = project::shell()?;
+    // Two files at a time: a browser mostly waits, and one alone would leave a core idle.
+    let test = |files: &[&str]| {
+        node(&shell)
+            .env("QUORUMSCOPE_PAGE", page)
+            .args(["--test", "--test-concurrency=2"])
+            .args(["--test-reporter=spec", "--test-reporter-destination=stdout"])
+            .arg("--test-reporter=./tests/browser/failed-files.mjs")
+            .arg(format!("--test-reporter-destination={FAILED}"))
+            .args(files.iter().map(|file| format!("tests/browser/{file}")))
+            .run()
+    };
+    shell.write_file(FAILED, "")?;
+    let Err(error) = test(files) else {
+        return Ok(());
+    };
+    let report = shell.read_file(FAILED)?;
+    let names = report
+        .lines()
+        .filter_map(|path| path.rsplit(['/', '\\']).next());
+    let failed = Vec::from_iter(BTreeSet::from_iter(names));
+    // A failure in a shared module names no test file to run again.
+    let is_known = failed.iter().all(|name| files.contains(name));
+    if !is_known || !(1..=MOST_RETRIED).contains(&failed.len()) {
+        return Err(error.into());
+    }
+    test(&failed)?;
+    println!(
+        "FLAKY, passed only on the second try: {}",
+        failed.join(", ")
+    );
+    Ok(())
+}
+
+/// Takes the screenshots.
+pub(crate) fn gallery() -> Result<()> {
+    CHROMIUM.get()?;
+    project::release_tools(["fresh"])?;
+    node(&project::shell()?)
+        .arg("tests/browser/gallery.mjs")
+        .run()?;
+    Ok(())
+}
+
+/// Measures the core, native and then in wasm.
+pub(crate) fn bench(rest: &[String]) -> Result<()> {
+    let shell = project::shell()?;
+    cmd!(shell, "cargo bench --package quorumscope-benches {rest...}").run()?;
+    if rest.is_empty() {
+        cmd!(shell, "cargo bench --package quorumscope --bench search").run()?;
+    }
+    module::core_for_node(Profile::Release)?;
+    CHROMIUM.get()?;
+    node(&shell).arg("tests/browser/speed.mjs").run()?;
+    Ok(())
+}

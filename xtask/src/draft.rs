@@ -1,0 +1,68 @@
+//! The development build of the page: one module, without LTO or binaryen.
+
+use anyhow::Result;
+use std::fs;
+use std::path::{Path, PathBuf};
+use std::time::SystemTime;
+use xtask::module::{self, Glue, Profile, Variant};
+use xtask::site::{self, Needs};
+use xtask::stamp::Stamp;
+use xtask::{project, words};
+
+/// What the terminal says about this build.
+pub(crate) const NOTICE: &str = "This is a development build: it has every feature, but is large, and slow in long runs.
+`cargo xtask serve --release` serves the optimized page, and `cargo xtask build` builds it for publishing.";
+
+/// The names of the page's module, and of the module for exports and imports.
+const MODULES: [&str; 2] = ["quorumscope-web", "files"];
+
+/// Where `serve` and the tests keep this build, so that it never replaces the page in `dist/`.
+pub(crate) fn folder() -> PathBuf {
+    project::target().join("draft-page")
+}
+
+/// Builds the page into [`folder`], unless that holds a build of the present sources.
+pub(crate) fn fresh() -> Result<()> {
+    let (started, stamp) = (SystemTime::now(), Stamp::new("draft", &folder()));
+    if stamp.is_current() {
+        return Ok(());
+    }
+    build(&folder())?;
+    stamp.record(started)
+}
+
+/// Builds the page into `output`.
+pub(crate) fn build(output: &Path) -> Result<()> {
+    let parts = project::target().join("draft-parts");
+    fs::create_dir_all(&parts)?;
+    let [page, files] = MODULES;
+    let (bound, catalogues) = rayon::join(
+        || {
+            let built = module::page(Variant::Whole, Profile::Draft)?;
+            let (page, files) = rayon::join(
+                || bind(&built.page, page, &parts),
+                || bind(&built.files, files, &parts),
+            );
+            page.and(files)
+        },
+        words::catalogues,
+    );
+    bound?;
+    site::save(&catalogues?, &parts)?;
+    let precached = MODULES.map(|name| format!("{name}_bg.wasm"));
+    site::write(&parts, &Needs::new(), &precached.into(), output)
+}
+
+/// Generates the bindings of a module, unless those in `parts` are of this very build of it.
+fn bind(wasm: &Path, name: &str, parts: &Path) -> Result<()> {
+    let modified = |file: &Path| fs::metadata(file)?.modified();
+    let (built, bound) = (modified(wasm)?, parts.join(format!("{name}_bg.wasm")));
+    if modified(&bound).ok() != Some(built) {
+        module::bind(wasm, Glue::Module, name, parts, Profile::Draft)?;
+        fs::File::options()
+            .write(true)
+            .open(bound)?
+            .set_modified(built)?;
+    }
+    Ok(())
+}

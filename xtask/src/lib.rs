@@ -1,0 +1,14 @@
+//! The build steps that `cargo xtask` shares with the release tools in `xtask/release/`.
+//!
+//! Every newcomer compiles this package first. A dependency that only the shipped page needs belongs
+//! to the release tools.
+
+pub mod browser;
+mod imports;
+pub mod module;
+pub mod policy;
+pub mod project;
+pub mod site;
+pub mod stamp;
+pub mod tools;
+pub mod words;

@@ -1,0 +1,86 @@
+//! Tells whether a built page is older than its sources.
+
+use crate::project;
+use anyhow::Result;
+use std::fs;
+use std::path::{Path, PathBuf};
+use std::time::SystemTime;
+
+/// What the page is made of.
+const SOURCES: [&str; 11] = [
+    "index.html",
+    "languages",
+    "Cargo.toml",
+    "Cargo.lock",
+    "core",
+    "course",
+    "web",
+    "files",
+    "static",
+    "xtask",
+    "package-lock.json",
+];
+
+/// A copy of a build's `index.html`, dated to the start of that build. The copy tells the build from
+/// any other that was written to the same folder, such as Trunk's.
+pub struct Stamp {
+    index: PathBuf,
+    copy: PathBuf,
+}
+
+impl Stamp {
+    /// The stamp of the build called `name`, whose page is in `folder`.
+    pub fn new(name: &str, folder: &Path) -> Self {
+        Self {
+            index: folder.join("index.html"),
+            copy: project::target().join(format!("{name}.stamp")),
+        }
+    }
+
+    /// Whether the folder holds this build, made from the present sources.
+    pub fn is_current(&self) -> bool {
+        let index = fs::read(&self.index).ok();
+        index.is_some()
+            && index == fs::read(&self.copy).ok()
+            && modified(&self.copy) > last_change()
+    }
+
+    /// Records a finished build that began at `started`.
+    pub fn record(&self, started: SystemTime) -> Result<()> {
+        fs::copy(&self.index, &self.copy)?;
+        let copy = fs::File::options().write(true).open(&self.copy)?;
+        Ok(copy.set_modified(started)?)
+    }
+}
+
+/// When a source of the page last changed.
+pub fn last_change() -> Option<SystemTime> {
+    newest(&SOURCES.map(|name| project::root().join(name)))
+}
+
+fn newest(files: &[PathBuf]) -> Option<SystemTime> {
+    files.iter().filter_map(|file| modified(file)).max()
+}
+
+/// When a file, or anything below a folder, last changed; a folder also changes when a file leaves.
+fn modified(file: &Path) -> Option<SystemTime> {
+    let own = fs::metadata(file).and_then(|data| data.modified()).ok();
+    let below = fs::read_dir(file)
+        .into_iter()
+        .flatten()
+        .flatten()
+        .map(|entry| entry.path());
+    own.max(newest(&below.collect::<Vec<_>>()))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_folder_is_as_young_as_its_youngest_file() {
+        let source = project::root().join("xtask/src/stamp.rs");
+        assert!(modified(&project::root().join("xtask")) >= modified(&source));
+        assert_eq!(modified(Path::new("there-is-no-such-file")), None);
+    }
+}
