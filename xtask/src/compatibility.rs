@@ -2,14 +2,17 @@
 
 use crate::project;
 use anyhow::{Context, Result, ensure};
-use xshell::cmd;
+use std::path::Path;
+use xshell::{Shell, cmd};
 
-/// The commit whose programs must compile unchanged against the present core.
-const BASELINE: &str = "5255772";
+/// The commits whose programs must compile unchanged against the present core, oldest first.
+const BASELINES: [&str; 2] = ["5255772", "31932ce7"];
 /// Those programs: the command line, and a system that is defined outside the core.
 const PROGRAMS: [&str; 2] = ["cli", "tests/echo"];
+/// The lists of public items, and data that the programs' tests include.
+const DATA: &str = "tests/compat";
 /// The commits whose public items are listed in `tests/compat/COMMIT.txt`.
-const LISTED: [&str; 2] = ["4112e29", "5255772"];
+const LISTED: [&str; 3] = ["4112e29", "5255772", "31932ce7"];
 /// The generated package that names every listed item.
 const ITEMS: &str = "items";
 const ITEMS_MANIFEST: &str = r#"[package]
@@ -17,7 +20,9 @@ name = "items"
 edition.workspace = true
 
 [dependencies]
+quorumscope.workspace = true
 quorumscope-core = { workspace = true, features = ["flaws"] }
+serde_json.workspace = true
 "#;
 
 /// Runs both checks.
@@ -33,24 +38,25 @@ pub(crate) fn check() -> Result<()> {
     Ok(())
 }
 
+/// Checks all old programs and lists in one workspace, so that the core is checked only once.
 fn old_programs_compile() -> Result<()> {
     let shell = project::shell()?;
     let folder = project::target().join("compatibility");
-    let listed = cmd!(shell, "git ls-tree -r --name-only {BASELINE} {PROGRAMS...}")
-        .read()
-        .with_context(|| format!("commit {BASELINE} is missing: run `git fetch --unshallow`"))?;
-    let old = |file: &str| cmd!(shell, "git show {BASELINE}:{file}").quiet().read();
-    for file in listed.lines() {
-        shell.write_file(folder.join(file), old(file)?)?;
+    let mut members = vec![ITEMS.to_owned()];
+    for commit in BASELINES {
+        extract(&shell, commit, &folder.join(commit))?;
+        members.extend(PROGRAMS.map(|program| format!("{commit}/{program}")));
     }
     shell.write_file(folder.join(ITEMS).join("Cargo.toml"), ITEMS_MANIFEST)?;
     for commit in LISTED {
-        let list = shell.read_file(format!("tests/compat/{commit}.txt"))?;
+        let list = shell.read_file(format!("{DATA}/{commit}.txt"))?;
         let file = format!("{ITEMS}/src/bin/at_{commit}.rs");
-        shell.write_file(folder.join(file), program(&list)?)?;
+        update(&shell, &folder.join(file), &program(&list)?)?;
     }
-    let core = project::root().join("core");
-    let manifest = workspace(&old("Cargo.toml")?, &core.to_string_lossy())?;
+    // The newest baseline declares the dependencies of the older ones too.
+    let [.., newest] = BASELINES;
+    let old = cmd!(shell, "git show {newest}:Cargo.toml").read()?;
+    let manifest = workspace(&old, &members, &project::root().to_string_lossy())?;
     shell.write_file(folder.join("Cargo.toml"), manifest)?;
     shell.copy_file("Cargo.lock", &folder)?;
     shell.change_dir(folder);
@@ -64,11 +70,56 @@ fn old_programs_compile() -> Result<()> {
     Ok(())
 }
 
+/// Writes the programs of `commit` to `folder`.
+fn extract(shell: &Shell, commit: &str, folder: &Path) -> Result<()> {
+    let files = cmd!(shell, "git ls-tree -r --name-only {commit}")
+        .args(PROGRAMS)
+        .arg(DATA)
+        .read()
+        .with_context(|| format!("commit {commit} is missing: run `git fetch --unshallow`"))?;
+    for file in files.lines() {
+        let mut text = cmd!(shell, "git show {commit}:{file}").read()?;
+        if let Some(package) = file.strip_suffix("/Cargo.toml") {
+            let has_binary = files.contains(&format!("{package}/src/main.rs"));
+            text = renamed(&text, commit, has_binary)?;
+        }
+        update(shell, &folder.join(file), &text)?;
+    }
+    Ok(())
+}
+
+/// Writes a file only if it differs, because Cargo rechecks whatever has a new timestamp.
+fn update(shell: &Shell, file: &Path, text: &str) -> Result<()> {
+    if !shell.read_file(file).is_ok_and(|old| old == text) {
+        shell.write_file(file, text)?;
+    }
+    Ok(())
+}
+
+/// Makes a package's name unique by appending `commit`. Its library and binary keep their names.
+fn renamed(manifest: &str, commit: &str, has_binary: bool) -> Result<String> {
+    let name = manifest
+        .lines()
+        .find_map(|line| line.strip_prefix("name = \"")?.strip_suffix('"'))
+        .context("the package has no name")?;
+    let library = name.replace('-', "_");
+    let mut manifest = manifest
+        .replacen(name, &format!("{name}-{commit}"), 1)
+        .replace("[lib]", &format!("[lib]\nname = {library:?}"));
+    if has_binary {
+        manifest += &format!("\n[[bin]]\nname = {name:?}\npath = \"src/main.rs\"\n");
+    }
+    Ok(manifest)
+}
+
 /// A program that compiles only if every item of `list` exists.
 ///
-/// A line is `use MODULE: ITEM ...` or `TYPE: MEMBER ...`, with paths relative to the core's root,
-/// which is `crate`. A member is a `.field`, a `Variant{}`, or a method or constant; a generic
-/// function comes with its arguments, without spaces.
+/// A line is `use MODULE: ITEM ...`, `TYPE: MEMBER ...` or `TYPE as TRAIT: MEMBER ...`. Paths are
+/// relative to the core's root, which is `crate`; those of the command line start with `quorumscope`.
+///
+/// A member is a `.field`, a `Variant{}` or `Variant{field,...}`, an associated `=Type`, or a method
+/// or constant; a generic function comes with its arguments, without spaces. An item `function()`
+/// or `macro!(arguments)` is used instead of imported, because it may share its name with another.
 fn program(list: &str) -> Result<String> {
     let mut program = String::from("#![allow(warnings)]\nuse quorumscope_core::*;\nfn main() {}\n");
     for line in list.lines().filter(|line| !line.starts_with('#')) {
@@ -84,34 +135,58 @@ fn program(list: &str) -> Result<String> {
 
 /// A statement that names one item of a module, or one member of a type.
 fn statement(owner: &str, name: &str) -> String {
-    if owner == "use crate" {
-        format!("use quorumscope_core::{name}")
-    } else if let Some(module) = owner.strip_prefix("use ") {
-        format!("use quorumscope_core::{module}::{name}")
+    if let Some(module) = owner.strip_prefix("use ").map(absolute) {
+        match name.strip_suffix("()") {
+            Some(function) => format!("{module}::{function}"),
+            None if name.contains('!') => format!("{module}::{name}"),
+            None => format!("use {module}::{name}"),
+        }
     } else if name.starts_with('.') {
         format!("|it: &{owner}| {{ &it{name}; }}")
-    } else if let Some(variant) = name.strip_suffix("{}") {
+    } else if let Some(associated) = name.strip_prefix('=') {
+        format!("let _: &<{owner}>::{associated}")
+    } else if let Some((variant, fields)) = name.strip_suffix('}').and_then(|it| it.split_once('{'))
+    {
         // An import, unlike a pattern, also fails if the enum is only an alias.
-        let path = owner.split('<').next().unwrap_or(owner);
-        format!("use quorumscope_core::{path}::{variant}")
+        let path = absolute(owner.split('<').next().unwrap_or(owner));
+        let fields = fields.split_terminator(',');
+        let fields: String = fields.map(|field| format!("{field}: _, ")).collect();
+        format!("use {path}::{variant} as V; |it: &{owner}| matches!(it, V {{ {fields}.. }})")
     } else {
         format!("<{owner}>::{name}")
     }
 }
 
-/// The old workspace manifest with [`PROGRAMS`] and [`ITEMS`] as members, and the core at `core`.
-fn workspace(old: &str, core: &str) -> Result<String> {
-    const OLD_CORE: &str = "path = \"core\"";
+/// A listed path, starting with the name of its crate.
+fn absolute(path: &str) -> String {
+    match path.split("::").next() {
+        Some("crate") => "quorumscope_core".to_owned(),
+        Some("quorumscope") => path.to_owned(),
+        _ => format!("quorumscope_core::{path}"),
+    }
+}
+
+/// The old workspace manifest with these members, and with the libraries of the project at `root`.
+fn workspace(old: &str, members: &[String], root: &str) -> Result<String> {
     ensure!(
-        old.contains(OLD_CORE),
+        old.contains("\nquorumscope-core = "),
         "the manifest does not name the core"
     );
-    let members = [&PROGRAMS[..], &[ITEMS]].concat();
-    let lines = old.lines().map(|line| match line.split_once(" = ") {
-        Some((key @ ("members" | "default-members"), _)) => format!("{key} = {members:?}\n"),
-        _ => line.replace(OLD_CORE, &format!("path = {core:?}")) + "\n",
+    let dependency = |name: &str, folder: &str| {
+        let path = format!("{root}/{folder}");
+        format!("{name} = {{ path = {path:?}, default-features = false }}\n")
+    };
+    let (_, tables) = old
+        .split_once("[workspace.package]")
+        .context("the manifest has no package table")?;
+    let lines = tables.lines().map(|line| match line.split_once(" = ") {
+        Some((name @ "quorumscope-core", _)) => dependency(name, "core"),
+        Some((name @ "quorumscope", _)) => dependency(name, "cli"),
+        None if line == "[workspace.lints.rust]" => format!("{line}\ndeprecated = \"allow\"\n"),
+        _ => format!("{line}\n"),
     });
-    Ok(lines.collect())
+    let head = format!("[workspace]\nresolver = \"3\"\nmembers = {members:?}\n[workspace.package]");
+    Ok(head + &lines.collect::<String>())
 }
 
 #[cfg(test)]
@@ -119,23 +194,40 @@ mod tests {
     use super::*;
 
     #[test]
-    fn the_old_programs_use_the_present_core() {
-        let old = "members = [\"core\", \"web\"]\nquorumscope-core = { path = \"core\" }\n";
+    fn the_old_programs_use_the_present_core_whatever_its_version() {
+        let old = "[workspace]\nmembers = [\n\"web\",\n]\n[workspace.package]\n\
+                   quorumscope-core = { path = \"core\", version = \"0.6.0\" }\n";
         assert_eq!(
-            workspace(old, "/now/core").unwrap(),
-            "members = [\"cli\", \"tests/echo\", \"items\"]\nquorumscope-core = { path = \"/now/core\" }\n"
+            workspace(old, &["items".into()], "/now").unwrap(),
+            "[workspace]\nresolver = \"3\"\nmembers = [\"items\"]\n[workspace.package]\n\
+             quorumscope-core = { path = \"/now/core\", default-features = false }\n"
         );
-        assert!(workspace("members = []", "/now/core").is_err());
+        assert!(workspace("[workspace.package]", &[], "/now").is_err());
+    }
+
+    #[test]
+    fn a_renamed_package_keeps_the_names_of_its_targets() {
+        assert_eq!(
+            renamed("name = \"a-b\"\n[lib]", "123", true).unwrap(),
+            "name = \"a-b-123\"\n[lib]\nname = \"a_b\"\n\
+             [[bin]]\nname = \"a-b\"\npath = \"src/main.rs\"\n"
+        );
     }
 
     #[test]
     fn each_listed_name_becomes_a_statement() {
-        let program = program("# comment\nuse a: B\na::B<u8>: .c D{} e\n").unwrap();
+        let list = "# comment\nuse a: B f()\na::B<u8>: .c D{0,1} e\n\
+                    G as H: =I\nuse quorumscope::j: K\n";
+        let program = program(list).unwrap();
         for statement in [
             "use quorumscope_core::a::B;",
+            "{ quorumscope_core::a::f;",
             "|it: &a::B<u8>| { &it.c; };",
-            "use quorumscope_core::a::B::D;",
+            "use quorumscope_core::a::B::D as V;",
+            "matches!(it, V { 0: _, 1: _, .. });",
             "<a::B<u8>>::e;",
+            "let _: &<G as H>::I;",
+            "use quorumscope::j::K;",
         ] {
             assert!(program.contains(statement), "{statement}");
         }
