@@ -1,4 +1,4 @@
-# Both tiers of checks, as `.ci/run` runs them on any machine.
+# Both tiers of checks, as `.ci/run` runs them on any machine, and lints for the workflows.
 name: checks
 on:
   push:
@@ -11,18 +11,25 @@ concurrency:
   group: checks-${{ github.ref }}
   cancel-in-progress: true
 jobs:
+  workflows:
+    runs-on: ubuntu-latest
+    timeout-minutes: 10
+    steps:
+      - uses: actions/checkout@v6
+      - uses: docker://rhysd/actionlint:1.7.12
+      - run: shellcheck .ci/run .github/scripts/*.sh
   checks:
     runs-on: ubuntu-latest
     timeout-minutes: 90
     steps:
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v6
         with:
-          # The compatibility check compiles programs from an earlier commit.
+          # The compatibility check compiles programs from earlier commits.
           fetch-depth: 0
       - uses: ./.github/actions/setup
       - run: .ci/run
       - if: failure()
-        uses: actions/upload-artifact@v4
+        uses: actions/upload-artifact@v7
         with:
           name: shots
           path: tests/browser/shots

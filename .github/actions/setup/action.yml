@@ -3,7 +3,7 @@ description: Installs Node.js and Rust, and restores the compiled dependencies.
 runs:
   using: composite
   steps:
-    - uses: actions/setup-node@v4
+    - uses: actions/setup-node@v6
       with:
         node-version: 22
         cache: npm
