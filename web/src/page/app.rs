@@ -105,6 +105,8 @@ pub struct App {
     /// Why that did no harm, if it did none.
     finding: Option<editing::no_effect::Finding>,
     rendered_at: f64,
+    /// A render has been requested, and its effects have not run yet.
+    rendering: bool,
     announcer: Announcer,
     notes: Notes,
     /// The present instant was reached by a step, so that the caption tells all of it.
@@ -192,6 +194,7 @@ impl Component for App {
             by_hand: None,
             finding: None,
             rendered_at: 0.0,
+            rendering: false,
             announcer: Announcer::default(),
             notes: Notes::default(),
             stepped: false,
@@ -231,7 +234,11 @@ impl Component for App {
             loading::request_later(ctx.link());
         }
         let show = self.react(action);
-        if self.restless() {
+        self.rendering |= show;
+        // Yew runs effects only when no message is queued, and yields to the browser after 16 ms.
+        // On a slow device, a frame in every such pause would starve the effects, so `rendered`
+        // requests the next frame instead.
+        if !self.rendering && self.restless() {
             self.browser.wake(ctx.link());
         }
         if show {
@@ -244,6 +251,7 @@ impl Component for App {
     }
 
     fn rendered(&mut self, ctx: &Context<Self>, first: bool) {
+        self.rendering = false;
         if first {
             self.browser.watch(ctx.link(), &self.painter.ring_canvas);
             match later::here() {

@@ -15,7 +15,7 @@ mod offline;
 use crate::action::Look;
 use crate::browser::files;
 use crate::components::PageContext;
-use crate::components::widgets::dialog::{closed, copying, mend_first, show};
+use crate::components::widgets::dialog::{copying, dismissed, mend_first, use_dialog};
 use crate::components::widgets::{Choice, NumberField};
 use crate::run::request::meant;
 use crate::ui::Dialog;
@@ -45,15 +45,14 @@ enum Job {
 /// The dialog of files, and the page's ears for what is dropped or pasted on it.
 #[component]
 pub fn Files(context: &PageContext) -> Html {
-    let dialog = use_node_ref();
     let job = use_state(|| Job::Idle);
     let stop: Stop = use_mut_ref(Rc::default);
     let chosen = use_state(|| None::<(f64, f64)>);
     let open = context.view.ui.dialog == Some(Dialog::Files);
+    let dialog = use_dialog(open);
     {
-        let (dialog, job, stop) = (dialog.clone(), job.clone(), Rc::clone(&stop));
+        let (job, stop) = (job.clone(), Rc::clone(&stop));
         use_effect_with(open, move |open| {
-            show(&dialog, *open);
             if !open {
                 stop.borrow().set(true);
                 if let Job::Done(made) = &*job
@@ -101,7 +100,7 @@ pub fn Files(context: &PageContext) -> Html {
         html! { <section key={title}><h3>{ t(title) }</h3><div class="cards">{ for ways.iter().filter(fits).map(card) }</div></section> }
     };
     html! {
-        <dialog ref={dialog.clone()} class="files" aria-labelledby="files-title" onclose={closed(context, open)}>
+        <dialog ref={dialog.clone()} class="files" aria-labelledby="files-title" oncancel={dismissed(context)} onclose={dismissed(context)}>
             <h2 id="files-title" tabindex="-1">{ t!("Files") }</h2>
             { incoming(context) }
             <write_lesson::WriteLesson ..context.clone() />

@@ -5,7 +5,7 @@ mod marks;
 use crate::action::Look;
 use crate::browser::icons::kind_sign;
 use crate::components::PageContext;
-use crate::components::widgets::dialog::{closed, show};
+use crate::components::widgets::dialog::{dismissed, use_dialog};
 use crate::components::widgets::glossed;
 use crate::ui::Dialog;
 use quorumscope_core::engine::model::protocol::Kind;
@@ -46,12 +46,8 @@ const KEYS: [(&str, &str); 19] = [
 /// The help dialog.
 #[component]
 pub fn Help(context: &PageContext) -> Html {
-    let dialog = use_node_ref();
     let open = context.view.ui.dialog == Some(Dialog::Help);
-    {
-        let dialog = dialog.clone();
-        use_effect_with(open, move |open| show(&dialog, *open));
-    }
+    let dialog = use_dialog(open);
     // Nobody reads it while it is shut, and time may run below it.
     let pages = use_memo(
         (open, context.view.ui.theme, context.view.scenario.spec.name),
@@ -59,7 +55,7 @@ pub fn Help(context: &PageContext) -> Html {
     );
     let letters = context.view.ui.letters;
     html! {
-        <dialog ref={dialog} class="help" aria-labelledby="help-title" onclose={closed(context, open)}>
+        <dialog ref={dialog} class="help" aria-labelledby="help-title" oncancel={dismissed(context)} onclose={dismissed(context)}>
             <h2 id="help-title" tabindex="-1">{ t!("Help") }</h2>
             { (*pages).clone() }
             <h3>{ t!("Keyboard") }</h3>

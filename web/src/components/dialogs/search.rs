@@ -8,7 +8,7 @@ use crate::action::{Action, Look};
 use crate::browser::parts;
 use crate::browser::window;
 use crate::components::PageContext;
-use crate::components::widgets::dialog::{closed, show};
+use crate::components::widgets::dialog::{dismissed, show};
 use crate::ui::{Dialog, EditorStart};
 use gloo_events::{EventListener, EventListenerOptions};
 use quorumscope_core::course::glossary;
@@ -25,11 +25,11 @@ pub fn Search(context: &PageContext) -> Html {
     let (dialog, field) = (use_node_ref(), use_node_ref());
     let (query, arrived) = (use_state(String::new), use_force_update());
     let open = context.view.ui.dialog == Some(Dialog::Search);
-    use_effect_with(open, {
+    use_effect({
         let (dialog, field) = (dialog.clone(), field.clone());
-        move |open| {
-            show(&dialog, *open);
-            if let Some(field) = field.cast::<HtmlInputElement>().filter(|_| *open) {
+        move || {
+            let opened = show(&dialog, open);
+            if let Some(field) = field.cast::<HtmlInputElement>().filter(|_| opened) {
                 let _ = field.focus();
                 field.select();
             }
@@ -58,7 +58,7 @@ pub fn Search(context: &PageContext) -> Html {
         .filter(|one| systems::unseen(one.name).is_none())
         .count();
     html! {
-        <dialog ref={dialog} class="search" aria-label={t!("Search")} onclose={closed(context, open)} onkeydown={navigate}>
+        <dialog ref={dialog} class="search" aria-label={t!("Search")} oncancel={dismissed(context)} onclose={dismissed(context)} onkeydown={navigate}>
             <div class="query">
                 <input ref={field} type="search" aria-label={t!("Search terms, systems, scenarios, chapters and settings")} maxlength={MAX_QUERY.to_string()}
                     placeholder={t!("Search: split brain, CAP, vector clock")} autocomplete="off" value={(*query).clone()} {oninput} />

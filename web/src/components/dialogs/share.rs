@@ -10,7 +10,7 @@ use crate::address::share::{self, Choice};
 use crate::browser::icons::icon;
 use crate::browser::window;
 use crate::components::PageContext;
-use crate::components::widgets::dialog::{closed, copying, mend_first, show};
+use crate::components::widgets::dialog::{copying, dismissed, mend_first, use_dialog};
 use crate::components::widgets::qr::{self, Drawn};
 use crate::ui::{Dialog, EditorStart};
 use crate::view::View;
@@ -35,17 +35,16 @@ struct Sharing {
 
 /// The choices so far; a dialog that opens has neither code nor answer.
 #[hook]
-fn use_sharing(dialog: &NodeRef, open: bool) -> Sharing {
+fn use_sharing(open: bool) -> Sharing {
     let sharing = Sharing {
         chosen: use_state(Chosen::default),
         code: use_state(|| None),
         said: use_state(String::new),
     };
-    let (dialog, said, code) = (dialog.clone(), sharing.said.clone(), sharing.code.clone());
-    use_effect_with(open, move |open| {
+    let (said, code) = (sharing.said.clone(), sharing.code.clone());
+    use_effect_with(open, move |_| {
         said.set(String::new());
         code.set(None);
-        show(&dialog, *open);
     });
     sharing
 }
@@ -114,10 +113,10 @@ const ON_A_DISK: &str = text!(
 /// The share dialog.
 #[component]
 pub fn Share(context: &PageContext) -> Html {
-    let (dialog, field) = (use_node_ref(), use_node_ref());
+    let field = use_node_ref();
     let view = &context.view;
     let open = view.ui.dialog == Some(Dialog::Share);
-    let sharing = use_sharing(&dialog, open);
+    let (dialog, sharing) = (use_dialog(open), use_sharing(open));
     let held = use_held(view, open);
     let link = use_link(view, open, &held, &sharing);
     let (link, refused) = match &*link {
@@ -136,7 +135,7 @@ pub fn Share(context: &PageContext) -> Html {
     let editor = Dialog::Editor(EditorStart::Form);
     let name = view.name_of_run().filter(|_| !none);
     html! {
-        <dialog ref={dialog} class="share" aria-labelledby="share-title" onclose={closed(context, open)}>
+        <dialog ref={dialog} class="share" aria-labelledby="share-title" oncancel={dismissed(context)} onclose={dismissed(context)}>
             <h2 id="share-title" tabindex="-1">{ t!("Share this run") }</h2>
             <p class="lead">{ refused.map_or(t!("The link contains the whole run: whoever opens it sees the same, event for event."), t) }
                 <span hidden={name.is_none()}>{ " " }{ t!("It is {name}.", name = name.unwrap_or_default()) }</span></p>

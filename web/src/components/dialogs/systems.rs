@@ -2,7 +2,7 @@
 
 use crate::action::{Action, Change, Look};
 use crate::components::PageContext;
-use crate::components::widgets::dialog::{closed, show};
+use crate::components::widgets::dialog::{dismissed, use_dialog};
 use crate::study::{Learn, Spot};
 use crate::ui::Dialog;
 use quorumscope_core::systems::{LISTED, Listed};
@@ -16,14 +16,10 @@ const PICTURES: &str = include_str!("systems/pictures.html");
 /// The dialog with all systems.
 #[component]
 pub fn Systems(context: &PageContext) -> Html {
-    let dialog = use_node_ref();
     let open = context.view.ui.dialog == Some(Dialog::Systems);
-    {
-        let dialog = dialog.clone();
-        use_effect_with(open, move |open| show(&dialog, *open));
-    }
+    let dialog = use_dialog(open);
     html! {
-        <dialog ref={dialog} class="systems" aria-labelledby="systems-title" onclose={closed(context, open)}>
+        <dialog ref={dialog} class="systems" aria-labelledby="systems-title" oncancel={dismissed(context)} onclose={dismissed(context)}>
             <h2 id="systems-title" tabindex="-1">{ t!("Choose a system") }</h2>
             <div class="cards">{ for LISTED.iter().filter(|_| open).map(|listed| card(context, listed)) }</div>
             <p class="end">

@@ -14,25 +14,63 @@ use yew::prelude::*;
 const FOCUS_TRIES: u8 = 40;
 const FOCUS_MS: u32 = 50;
 
-/// Opens or closes a dialog element; one that opens begins at its title.
-pub(crate) fn show(dialog: &NodeRef, open: bool) {
-    if let Some(dialog) = dialog.cast::<HtmlDialogElement>() {
-        if open && !dialog.open() {
-            let _ = dialog.show_modal();
-            focus(&dialog, "h2");
-            dialog.set_scroll_top(0);
-        } else if !open && dialog.open() {
-            dialog.close();
-        }
+/// Marks a dialog from when the page opens it until the page knows that it is closed.
+const SHOWN: &str = "data-shown";
+
+/// The reference for a dialog element that is open whenever `open` is true.
+#[hook]
+pub(crate) fn use_dialog(open: bool) -> NodeRef {
+    let dialog = use_node_ref();
+    let element = dialog.clone();
+    use_effect(move || {
+        show(&element, open);
+    });
+    dialog
+}
+
+/// Opens a dialog element at its title, or closes it; true if this call opened it.
+///
+/// Call it after every render: if a dialog is dismissed and requested again between two renders,
+/// `open` does not change.
+pub(crate) fn show(dialog: &NodeRef, open: bool) -> bool {
+    let dialog = dialog.cast::<HtmlDialogElement>();
+    let Some(dialog) = dialog.filter(|dialog| dialog.has_attribute(SHOWN) != open) else {
+        return false;
+    };
+    if open {
+        let _ = dialog.set_attribute(SHOWN, "");
+        let _ = dialog.show_modal();
+        focus(&dialog, "h2");
+        dialog.set_scroll_top(0);
+    } else {
+        close(&dialog);
+    }
+    open
+}
+
+fn close(dialog: &HtmlDialogElement) {
+    let _ = dialog.remove_attribute(SHOWN);
+    dialog.close();
+    // A hidden field would keep the focus, and swallow shortcuts, until the next frame.
+    if let Ok(Some(field)) = dialog.query_selector(":focus") {
+        let _ = field.unchecked_into::<HtmlElement>().blur();
     }
 }
 
-/// Handles the `close` event. That comes late, and must not close a dialog that was opened since.
-pub(crate) fn closed(context: &PageContext, open: bool) -> Callback<Event> {
-    let close = context.on::<()>(Look::Show(None));
+/// Handles the events `cancel` and `close`, with which the browser dismisses a dialog.
+///
+/// `cancel` comes at once, but not always. `close` comes a frame late, when the user may have
+/// requested a dialog again, so it counts only if the page does not know of the closing yet.
+pub(crate) fn dismissed(context: &PageContext) -> Callback<Event> {
+    let report = context.on::<()>(Look::Show(None));
     Callback::from(move |event: Event| {
-        if open && !event.target_unchecked_into::<HtmlDialogElement>().open() {
-            close.emit(());
+        // A file input in the dialog also fires `cancel`.
+        if let Some(dialog) = event.target_dyn_into::<HtmlDialogElement>()
+            && dialog.has_attribute(SHOWN)
+            && (event.type_() == "cancel" || !dialog.open())
+        {
+            close(&dialog);
+            report.emit(());
         }
     })
 }

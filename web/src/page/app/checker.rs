@@ -4,7 +4,7 @@ use crate::action::{Look, Travel};
 use crate::browser::{language, window};
 use crate::components::PageContext;
 use crate::components::panels::lesson::checker::checker;
-use crate::components::widgets::dialog::{closed, show};
+use crate::components::widgets::dialog::{dismissed, use_dialog};
 use crate::components::widgets::icon_button;
 use crate::ui::Dialog;
 use crate::view::Ui;
@@ -58,13 +58,13 @@ pub(super) fn link(place: Option<Rc<str>>) -> Rc<str> {
 /// The dialog. It loads its contents when it first opens, and keeps them from then on.
 #[component]
 pub(super) fn CheckerDialog(context: &PageContext) -> Html {
-    let (open, dialog) = (is_open(&context.view.ui), use_node_ref());
+    let open = is_open(&context.view.ui);
+    let dialog = use_dialog(open);
     let part = use_state(|| None::<Option<Contents>>);
     use_effect_with(open, {
-        let (dialog, part) = (dialog.clone(), part.clone());
+        let part = part.clone();
         let (plays, pause) = (context.view.clock.playing, context.on::<()>(Travel::Toggle));
         move |open| {
-            show(&dialog, *open);
             if *open && plays {
                 pause.emit(());
             }
@@ -94,7 +94,7 @@ pub(super) fn CheckerDialog(context: &PageContext) -> Html {
         }
     };
     html! {
-        <dialog ref={dialog} class="editor checker" aria-labelledby="checker-heading" onclose={closed(context, open)} {ondragover}>
+        <dialog ref={dialog} class="editor checker" aria-labelledby="checker-heading" oncancel={dismissed(context)} onclose={dismissed(context)} {ondragover}>
             <div class="checker-top">
                 <h2 id="checker-heading" tabindex="-1">{ t!("Check result codes") }</h2>
                 { icon_button("cross", t!("Close"), false, context.on(Look::Show(None))) }

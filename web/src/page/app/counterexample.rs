@@ -4,7 +4,7 @@ use crate::action::{Look, Travel};
 use crate::browser::window;
 use crate::components::PageContext;
 use crate::components::dialogs::counterexample::counterexample as contents;
-use crate::components::widgets::dialog::{closed, show};
+use crate::components::widgets::dialog::{dismissed, use_dialog};
 use crate::components::widgets::icon_button;
 use crate::ui::Dialog;
 use quorumscope_core::t;
@@ -31,12 +31,11 @@ async fn load() -> Result<Contents, ()> {
 #[component]
 pub(super) fn CounterexampleDialog(context: &PageContext) -> Html {
     let open = matches!(context.view.ui.dialog, Some(Dialog::Counterexample { .. }));
-    let (dialog, part) = (use_node_ref(), use_state(|| None::<Option<Contents>>));
+    let (dialog, part) = (use_dialog(open), use_state(|| None::<Option<Contents>>));
     use_effect_with(open, {
-        let (dialog, part) = (dialog.clone(), part.clone());
+        let part = part.clone();
         let (plays, pause) = (context.view.clock.playing, context.on::<()>(Travel::Toggle));
         move |open| {
-            show(&dialog, *open);
             if *open && plays {
                 pause.emit(());
             }
@@ -56,7 +55,7 @@ pub(super) fn CounterexampleDialog(context: &PageContext) -> Html {
         None => html! { <p class="editor-blocked" role="status">{ t!("Loading the search…") }</p> },
     };
     html! {
-        <dialog ref={dialog} class="finder" aria-labelledby="finder-heading" onclose={closed(context, open)}>
+        <dialog ref={dialog} class="finder" aria-labelledby="finder-heading" oncancel={dismissed(context)} onclose={dismissed(context)}>
             <div class="finder-top">
                 <h2 id="finder-heading" tabindex="-1">{ t!("Find a counterexample") }</h2>
                 { icon_button("cross", t!("Close"), false, context.on(Look::Show(None))) }

@@ -5,7 +5,7 @@ use crate::address::{self, share::Choice};
 use crate::browser::{parts, window};
 use crate::components::PageContext;
 use crate::components::dialogs::sweep::contents;
-use crate::components::widgets::dialog::{closed, show};
+use crate::components::widgets::dialog::{dismissed, use_dialog};
 use crate::components::widgets::icon_button;
 use crate::ui::{Dialog, SweepRequest};
 use crate::view::Ui;
@@ -102,17 +102,17 @@ pub(super) fn way_back(context: &PageContext) -> Html {
 #[component]
 pub(super) fn SweepDialog(context: &PageContext) -> Html {
     let ui = &context.view.ui;
-    let (open, dialog) = (shown(ui).is_some(), use_node_ref());
+    let open = shown(ui).is_some();
+    let dialog = use_dialog(open);
     let lacking = ui
         .sweep
         .as_ref()
         .and_then(|it| systems::unseen(it.scenario.spec.name));
     let (part, failed) = (use_state(|| None::<Contents>), use_state_eq(|| false));
     use_effect_with((open, lacking), {
-        let (dialog, part, failed) = (dialog.clone(), part.clone(), failed.clone());
+        let (part, failed) = (part.clone(), failed.clone());
         let (plays, pause) = (context.view.clock.playing, context.on::<()>(Travel::Toggle));
         move |(open, _)| {
-            show(&dialog, *open);
             if *open && plays {
                 pause.emit(());
             }
@@ -138,7 +138,7 @@ pub(super) fn SweepDialog(context: &PageContext) -> Html {
         _ => html! { <p class="editor-blocked" role="status">{ t!("Loading the sweep…") }</p> },
     };
     html! {
-        <dialog ref={dialog} class="editor sweep" aria-labelledby="sweep-heading" onclose={closed(context, open)}>
+        <dialog ref={dialog} class="editor sweep" aria-labelledby="sweep-heading" oncancel={dismissed(context)} onclose={dismissed(context)}>
             <div class="sweep-top">
                 <h2 id="sweep-heading" tabindex="-1">{ t!("Parameter sweep") }</h2>
                 { icon_button("cross", t!("Close"), false, context.on(Look::Show(None))) }

@@ -3,7 +3,7 @@
 use super::{EditorDialog, Focus, Message, Tab, form, source_text, start};
 use crate::action::Look;
 use crate::components::PageContext;
-use crate::components::widgets::dialog::closed;
+use crate::components::widgets::dialog::dismissed;
 use crate::components::widgets::tabs::{Tabs, titles};
 use crate::edit::draft::SourceState;
 use quorumscope_core::{t, text};
@@ -30,7 +30,7 @@ pub(super) fn frame(editor: &EditorDialog, ctx: &Context<EditorDialog>) -> Html 
         })
     });
     html! {
-        <dialog ref={editor.dialog.clone()} class="editor" aria-labelledby="editor-heading" onclose={closed(context, open)} {onkeydown}>
+        <dialog ref={editor.dialog.clone()} class="editor" aria-labelledby="editor-heading" oncancel={dismissed(context)} onclose={dismissed(context)} {onkeydown}>
             if open { { contents(editor, context, link) } }
         </dialog>
     }

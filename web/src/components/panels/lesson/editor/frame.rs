@@ -7,7 +7,7 @@ use crate::browser::theme;
 use crate::browser::window::document;
 use crate::components::PageContext;
 use crate::components::panels::lesson::handout::HandOut;
-use crate::components::widgets::dialog::closed;
+use crate::components::widgets::dialog::dismissed;
 use crate::components::widgets::icon_button;
 use crate::components::widgets::tabs::Tabs;
 use crate::study::Learn;
@@ -72,7 +72,7 @@ pub(super) fn frame(editor: &LessonEditor, ctx: &Context<LessonEditor>) -> Html 
     html! {
         <>
             <dialog ref={editor.dialog.clone()} class={classes!("editor", "draft", is_narrow().then_some("narrow"))} aria-labelledby="draft-heading"
-                onclose={closed(context, open)} {ondragover} {ondrop} {onpaste}>
+                oncancel={dismissed(context)} onclose={dismissed(context)} {ondragover} {ondrop} {onpaste}>
                 { contents(editor, context, link) }
                 { footer(editor, context, link) }
             </dialog>
