@@ -142,6 +142,11 @@ test('nobody is marked while a system is missing, and a check can be cancelled',
   let release;
   const held = new Promise((resolve) => { release = resolve; });
   await page.route('**/split_whole_raft.wasm', (route) => held.then(() => route.fulfill({ body: 'damaged' })));
+  // With the clock stopped, no time slice ends by itself, as on a fast machine.
+  await page.evaluate(() => {
+    const now = performance.now();
+    performance.now = () => now;
+  });
   await choose(page, ['responses.csv', 'week3.md']);
   await status(page, 'Checking the codes…');
   await page.locator('.checker').getByRole('progressbar').waitFor();

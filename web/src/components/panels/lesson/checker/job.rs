@@ -98,6 +98,8 @@ impl Job {
             systems.steps.add(course);
         }
         let all = submissions.len();
+        // Report the new stage at once: the first submission may wait for a download.
+        pace.slice = deadline(0.0);
         for (done, submission) in submissions.iter().enumerate() {
             pace.rest(Stage::Marking(done, all)).await?;
             systems.load(submission).await.then_some(())?;
