@@ -14,6 +14,7 @@ pub(crate) mod parts;
 pub mod pool;
 pub(crate) mod site;
 pub mod source;
+pub(crate) mod tasks;
 pub mod theme;
 pub mod window;
 pub(crate) mod worksheet;

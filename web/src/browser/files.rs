@@ -1,5 +1,6 @@
 //! Files of a run, by a module of their own that is loaded when the first is wanted.
 
+use crate::browser::tasks;
 use js_sys::{Array, Function, Promise, Reflect};
 use quorumscope_core::engine::scenario::Scenario;
 use quorumscope_core::export::Stretch;
@@ -113,7 +114,7 @@ pub fn texts(list: &JsValue) -> Vec<String> {
 async fn attempt(name: &str, given: &[JsValue]) -> Result<JsValue, JsValue> {
     let load: Function = Reflect::get(&js_sys::global(), &LOADER.into())?.dyn_into()?;
     let loading: Promise = load.call0(&JsValue::NULL)?.dyn_into()?;
-    let module = JsFuture::from(loading).await?;
+    let module = tasks::tracked(JsFuture::from(loading)).await?;
     let result = method(&module, name, given)?;
     JsFuture::from(Promise::resolve(&result)).await
 }

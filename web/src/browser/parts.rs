@@ -4,6 +4,7 @@
 //! The code that runs the first system is always loaded.
 
 use crate::browser::language;
+use crate::browser::tasks::TaskGuard;
 use quorumscope_core::course::lesson::Step;
 use quorumscope_core::systems::{self, Absent, System};
 
@@ -36,6 +37,7 @@ macro_rules! system_parts {
 
             /// Fetches one part of a listed system; false if it does not load.
             pub(crate) async fn fetch(absent: Absent) -> bool {
+                let _guard = TaskGuard::new();
                 let (Absent::System(name) | Absent::Whole(name)) = absent;
                 // Texts whose translation does not load are shown in English.
                 language::learn(&format!("-{name}")).await;

@@ -1,5 +1,6 @@
 //! The root component: `update` applies every action, and `view` lays out the components.
 
+mod activity;
 mod analysis;
 mod charts;
 mod checker;

@@ -10,6 +10,7 @@ mod source_text;
 
 use crate::action::{Change, Look, Travel};
 use crate::browser::source;
+use crate::browser::tasks;
 use crate::components::PageContext;
 use crate::components::widgets::dialog::show;
 use crate::edit::annotations::{Field, NoteRow};
@@ -19,7 +20,6 @@ use gloo_timers::callback::Timeout;
 use quorumscope_core::engine::scenario::Scenario;
 use quorumscope_core::t;
 use std::rc::Rc;
-use wasm_bindgen_futures::spawn_local;
 use yew::html::Scope;
 use yew::prelude::*;
 
@@ -259,13 +259,13 @@ impl EditorDialog {
         self.revision += 1;
         let (revision, text, link) = (self.revision, self.draft.source.clone(), link.clone());
         match (self.draft.state, &self.draft.scenario) {
-            (SourceState::Unchecked, _) => spawn_local(async move {
+            (SourceState::Unchecked, _) => tasks::spawn(async move {
                 let result = source::check(&text).await;
                 link.send_message(Message::Checked(revision, Box::new(result)));
             }),
             (SourceState::Outdated, Ok(scenario)) if self.tab == Tab::Source => {
                 let scenario = scenario.clone();
-                spawn_local(async move {
+                tasks::spawn(async move {
                     let result = source::write(&scenario, &text).await;
                     link.send_message(Message::Written(revision, result));
                 });
@@ -325,7 +325,7 @@ impl EditorDialog {
             self.draft.form.base.spec.name,
             if is_json { "json" } else { "yaml" }
         );
-        spawn_local(async move {
+        tasks::spawn(async move {
             link.send_message(Message::Report(
                 match source::download(&name, &text).await {
                     Ok(true) => t!("Saved {name}.", name),

@@ -6,6 +6,7 @@ mod results;
 
 use crate::action::{Action, Look};
 use crate::browser::parts;
+use crate::browser::tasks;
 use crate::browser::window;
 use crate::components::PageContext;
 use crate::components::widgets::dialog::{dismissed, show};
@@ -15,7 +16,6 @@ use quorumscope_core::course::glossary;
 use quorumscope_core::course::search::MAX_QUERY;
 use quorumscope_core::{systems, t};
 use wasm_bindgen::JsCast;
-use wasm_bindgen_futures::spawn_local;
 use web_sys::{Element, HtmlElement, HtmlInputElement};
 use yew::prelude::*;
 
@@ -112,7 +112,7 @@ fn fetch_systems(typed: bool, arrived: &UseForceUpdateHandle) {
     let names = systems::names().into_iter().filter(|_| typed);
     for absent in names.filter_map(systems::unseen) {
         let arrived = arrived.clone();
-        spawn_local(async move {
+        tasks::spawn(async move {
             parts::fetch(absent).await;
             arrived.force_update();
         });

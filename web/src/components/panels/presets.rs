@@ -4,6 +4,7 @@ mod picture;
 
 use crate::action::{Action, Change};
 use crate::browser::parts;
+use crate::browser::tasks;
 use crate::components::PageContext;
 use picture::Picture;
 use quorumscope_core::analysis::preset::Preset;
@@ -12,7 +13,6 @@ use quorumscope_core::systems::presets;
 use quorumscope_core::systems::{self, Absent};
 use quorumscope_core::t;
 use std::rc::Rc;
-use wasm_bindgen_futures::spawn_local;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
@@ -95,7 +95,7 @@ fn fetch(chosen: Option<&'static str>, all: bool, again: UseForceUpdateHandle) {
     if absent.is_empty() {
         return;
     }
-    spawn_local(async move {
+    tasks::spawn(async move {
         for one in absent {
             parts::fetch(one).await;
         }

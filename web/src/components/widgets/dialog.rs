@@ -1,12 +1,13 @@
 //! Opens and closes the page's dialogs, and copies what stands in their fields.
 
 use crate::action::Look;
+use crate::browser::tasks;
 use crate::browser::window;
 use crate::components::PageContext;
 use gloo_timers::callback::Timeout;
 use quorumscope_core::t;
 use wasm_bindgen::JsCast;
-use wasm_bindgen_futures::{JsFuture, spawn_local};
+use wasm_bindgen_futures::JsFuture;
 use web_sys::{HtmlDialogElement, HtmlDocument, HtmlElement, HtmlTextAreaElement};
 use yew::prelude::*;
 
@@ -88,7 +89,9 @@ pub(crate) fn focus_when_ready(id: &'static str) {
 }
 
 fn offer_focus(id: &'static str, tries: u8) {
+    let guard = tasks::TaskGuard::new();
     let attempt = move || {
+        let _guard = guard;
         let field = window::document().and_then(|document| document.get_element_by_id(id));
         let field = field.and_then(|field| field.dyn_into::<HtmlElement>().ok());
         let focused =
@@ -125,7 +128,7 @@ pub(crate) fn copying(
     let (field, said) = (field.clone(), said.clone());
     Callback::from(move |_| {
         let (field, said) = (field.clone(), said.clone());
-        spawn_local(async move {
+        tasks::spawn(async move {
             let done = copy(&field).await;
             said.set(match done {
                 true => t!("{name}: copied.", name),

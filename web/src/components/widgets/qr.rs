@@ -1,8 +1,8 @@
 //! The QR code of a link.
 
 use crate::browser::files;
+use crate::browser::tasks;
 use quorumscope_core::t;
-use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 
 /// A QR code as it was drawn, or why it cannot be; none before it is asked for.
@@ -16,7 +16,7 @@ pub(crate) fn draw(link: &str, code: &Drawn) -> Callback<MouseEvent> {
             return code.set(None);
         }
         let (link, code) = (link.clone(), code.clone());
-        spawn_local(async move {
+        tasks::spawn(async move {
             let drawn = files::call("qr", &[link.into()]).await;
             code.set(Some(drawn.map(|drawn| files::texts(&drawn))));
         });

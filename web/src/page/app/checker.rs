@@ -1,7 +1,7 @@
 //! The checker's dialog and address. Its contents are a part of their own, which no student loads.
 
 use crate::action::{Look, Travel};
-use crate::browser::{language, window};
+use crate::browser::{language, tasks, window};
 use crate::components::PageContext;
 use crate::components::panels::lesson::checker::checker;
 use crate::components::widgets::dialog::{dismissed, use_dialog};
@@ -11,7 +11,6 @@ use crate::view::Ui;
 use quorumscope_core::export::link::query_of;
 use quorumscope_core::t;
 use std::rc::Rc;
-use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 
 /// The parameter of the address that opens the checker.
@@ -70,7 +69,7 @@ pub(super) fn CheckerDialog(context: &PageContext) -> Html {
             }
             if *open && part.flatten().is_none() {
                 part.set(None);
-                spawn_local(async move {
+                tasks::spawn(async move {
                     language::learn("-course").await;
                     part.set(Some(load().await.ok()));
                 });

@@ -1,6 +1,7 @@
 //! The dialog "Find a counterexample". Its contents, with the search, are a part of their own.
 
 use crate::action::{Look, Travel};
+use crate::browser::tasks;
 use crate::browser::window;
 use crate::components::PageContext;
 use crate::components::dialogs::counterexample::counterexample as contents;
@@ -8,7 +9,6 @@ use crate::components::widgets::dialog::{dismissed, use_dialog};
 use crate::components::widgets::icon_button;
 use crate::ui::Dialog;
 use quorumscope_core::t;
-use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 
 /// What renders the dialog's contents.
@@ -41,7 +41,7 @@ pub(super) fn CounterexampleDialog(context: &PageContext) -> Html {
             }
             if *open && part.flatten().is_none() {
                 part.set(None);
-                spawn_local(async move { part.set(Some(load().await.ok())) });
+                tasks::spawn(async move { part.set(Some(load().await.ok())) });
             }
         }
     });

@@ -395,7 +395,7 @@ impl App {
     }
 
     /// Whether the tree shows something that is no longer so.
-    fn stale(&self) -> bool {
+    pub(super) fn stale(&self) -> bool {
         self.track.is_stale()
             || self.track.sweeps()
             || self.track.tries()

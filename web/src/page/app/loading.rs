@@ -4,7 +4,7 @@ use super::later::{self, Later};
 use super::{App, analysis, charts, course, editing, host, links, panels};
 use crate::action::{Action, Change, Look, Outside};
 use crate::browser::language;
-use crate::browser::{parts, window};
+use crate::browser::{parts, tasks, window};
 use crate::study::Learn;
 use crate::ui::Notice;
 use quorumscope_core::systems::{self, Absent};
@@ -46,7 +46,7 @@ pub(in crate::page) async fn fetch_later() -> bool {
 /// Starts loading the part `later`, and sends the app the result.
 pub(super) fn request_later(link: &Scope<App>) {
     let link = link.clone();
-    wasm_bindgen_futures::spawn_local(async move {
+    tasks::spawn(async move {
         link.send_message(Action::Outside(Outside::Arrived(fetch_later().await)));
     });
 }
@@ -58,7 +58,7 @@ impl App {
             return part.learn(self, &learn);
         }
         let link = self.browser.link();
-        wasm_bindgen_futures::spawn_local(async move {
+        tasks::spawn(async move {
             let then = match course::fetch().await {
                 true => Change::Study(learn).into(),
                 false => Look::Tell(Some(missing(t!(
@@ -73,7 +73,7 @@ impl App {
     /// Loads a part of a system, then dispatches `then`.
     pub(super) fn fetch_first(&self, absent: Absent, then: Action) {
         let link = self.browser.link();
-        wasm_bindgen_futures::spawn_local(async move {
+        tasks::spawn(async move {
             let then = match parts::fetch(absent).await {
                 true => then,
                 false => Look::Tell(Some(not_fetched(absent))).into(),
@@ -95,7 +95,7 @@ impl App {
             return;
         }
         let link = self.browser.link();
-        wasm_bindgen_futures::spawn_local(async move {
+        tasks::spawn(async move {
             if parts::fetch_all(missing).await {
                 link.send_message(Action::from(Outside::Arrived(true)));
             }

@@ -1,7 +1,7 @@
 //! Renders the panels, dialogs and menus of the part `later`.
 
 use super::later::Panels;
-use super::{checker, counterexample, course, sweep};
+use super::{activity, checker, counterexample, course, sweep};
 use crate::components::PageContext;
 use crate::components::dialogs::{editor, files, help, search, share, systems};
 use crate::components::layout::{broken_protocol, side_panel};
@@ -43,6 +43,7 @@ impl Panels for PanelRenderer {
                 <counterexample::CounterexampleDialog ..context.clone() />
                 { course::editor(context) }
                 <checker::CheckerDialog ..context.clone() />
+                <activity::ActivityProbe />
             </>
         }
     }

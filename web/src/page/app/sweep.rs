@@ -2,7 +2,7 @@
 
 use crate::action::{Look, Travel};
 use crate::address::{self, share::Choice};
-use crate::browser::{parts, window};
+use crate::browser::{parts, tasks, window};
 use crate::components::PageContext;
 use crate::components::dialogs::sweep::contents;
 use crate::components::widgets::dialog::{dismissed, use_dialog};
@@ -13,7 +13,6 @@ use quorumscope_core::export::link::query_of;
 use quorumscope_core::{systems, t};
 use serde_json::{Value, json};
 use std::rc::Rc;
-use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 
 /// What renders the dialog's contents.
@@ -118,7 +117,7 @@ pub(super) fn SweepDialog(context: &PageContext) -> Html {
             }
             if *open && (part.is_none() || lacking.is_some()) {
                 failed.set(false);
-                spawn_local(async move {
+                tasks::spawn(async move {
                     let has_metrics = parts::fetch_all(lacking.into_iter().collect()).await;
                     match load().await {
                         Ok(contents) if has_metrics => part.set(Some(contents)),

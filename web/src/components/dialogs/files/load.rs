@@ -4,7 +4,7 @@ use super::lesson_import;
 use crate::action::{Action, Change, Look, Travel};
 use crate::browser::parts;
 use crate::browser::source::{self, load_and_parse};
-use crate::browser::{files, language};
+use crate::browser::{files, language, tasks};
 use crate::components::PageContext;
 use crate::ui::Notice;
 use crate::ui::{Panel, Rejected, Target};
@@ -17,7 +17,6 @@ use quorumscope_core::{t, text};
 use std::cell::{Cell, RefCell};
 use std::rc::Rc;
 use wasm_bindgen::JsCast;
-use wasm_bindgen_futures::spawn_local;
 use web_sys::{ClipboardEvent, DataTransfer, DragEvent, Element, File, FileList};
 
 /// Set on the page while something is dragged over it.
@@ -114,7 +113,7 @@ fn pasted(context: &PageContext, event: &web_sys::Event) {
 /// Opens the lesson or course among these files, or else the first of them.
 pub(super) fn files(context: PageContext, list: &FileList) {
     let all: Vec<File> = (0..list.length()).filter_map(|at| list.get(at)).collect();
-    spawn_local(async move {
+    tasks::spawn(async move {
         let opened = !context.view.ui.locked && lesson_import::open_files(&context, &all).await;
         if let Some(first) = all.into_iter().next().filter(|_| !opened) {
             file(context, first);
@@ -125,7 +124,7 @@ pub(super) fn files(context: PageContext, list: &FileList) {
 /// Reads a file and opens what is in it.
 fn file(context: PageContext, file: File) {
     let name = clipped(&file.name());
-    spawn_local(async move {
+    tasks::spawn(async move {
         let read = files::call("text_of", &[file.into()]).await;
         match read.map(|read| read.as_string()) {
             Ok(Some(read)) if read.trim().is_empty() => {
@@ -150,13 +149,13 @@ pub(super) fn text(context: PageContext, name: String, text: String) {
         return;
     }
     if link::is_link(&text) {
-        return spawn_local(async move {
+        return tasks::spawn(async move {
             // The parser reports a system that did not load.
             parts::fetch_all(link::missing_systems(&text)).await;
             follow(&context, &name, &text, link::open(&text));
         });
     }
-    spawn_local(async move {
+    tasks::spawn(async move {
         let present = context.view.scenario.to_value().to_string();
         language::share_with_files().await;
         let read = files::call("read", &[text.as_str().into(), present.into()]).await;

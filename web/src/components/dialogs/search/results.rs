@@ -3,6 +3,7 @@
 use super::commands;
 use crate::action::{Action, Change, Look};
 use crate::browser::parts;
+use crate::browser::tasks;
 use crate::browser::window;
 use crate::components::widgets::dialog::focus_when_ready;
 use crate::study::Learn;
@@ -13,7 +14,6 @@ use quorumscope_core::course::search::{self, Entry, Match};
 use quorumscope_core::systems::presets;
 use quorumscope_core::{systems, t};
 use std::rc::Rc;
-use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 
 /// No more results are listed.
@@ -185,7 +185,7 @@ fn opens(props: &Props, entry: Entry) -> Callback<MouseEvent> {
 /// Plays a preset, once its system is loaded.
 fn run(act: &Callback<Action>, name: &'static str) {
     let act = act.clone();
-    spawn_local(async move {
+    tasks::spawn(async move {
         let system = systems::LISTED
             .iter()
             .find(|one| one.presets.contains(&name));

@@ -14,6 +14,7 @@ mod store;
 
 use crate::action::{Change, Look, Travel};
 use crate::browser;
+use crate::browser::tasks;
 use crate::components::PageContext;
 use crate::components::widgets::dialog::show;
 use crate::edit::lesson_draft::{Added, LessonDraft, is_image};
@@ -487,7 +488,7 @@ impl LessonEditor {
         let files = &self.store.draft.bundle.files;
         let (text, is_all) = (files.get(path).cloned(), files.len() == 1);
         let name = path.rsplit('/').next().unwrap_or(path).to_owned();
-        link.send_future(async move {
+        link.send_future(tasks::tracked(async move {
             match browser::source::download(&name, &text.unwrap_or_default()).await {
                 Ok(true) if is_all => Message::Tell(t!("Saved {name}.", name)),
                 Ok(true) => Message::Tell(t!(
@@ -499,7 +500,7 @@ impl LessonEditor {
                 }
                 Err(why) => Message::Refuse(t!("{name} cannot be saved: {why}.", name, why)),
             }
-        });
+        }));
     }
 
     /// Opens the draft in the player, at the step of the caret; or else shows its error.

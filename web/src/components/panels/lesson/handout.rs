@@ -8,7 +8,7 @@ mod paper;
 
 mod scorm;
 
-use crate::browser::{files, site, window};
+use crate::browser::{files, site, tasks, window};
 use crate::components::PageContext;
 use crate::components::widgets::dialog::copying;
 use crate::components::widgets::qr::{self, Drawn};
@@ -18,7 +18,6 @@ use quorumscope_core::export::escape;
 use quorumscope_core::{t, text};
 use std::cell::Cell;
 use std::rc::Rc;
-use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 
 /// The lessons to hand out.
@@ -69,7 +68,7 @@ pub(crate) fn HandOut(props: &HandOutProps) -> Html {
     use_effect_with(Rc::clone(&props.own), move |own| {
         let (own, current) = (Rc::clone(own), Rc::new(Cell::new(true)));
         let wanted = Rc::clone(&current);
-        spawn_local(async move {
+        tasks::spawn(async move {
             let result = Prepared::of(&own).await;
             if wanted.get() {
                 setter.set(Some(result.map(Rc::new)));
@@ -293,7 +292,7 @@ fn Downloads(props: &DownloadsProps) -> Html {
             let (prepared, working, outcome) =
                 (Rc::clone(&prepared), working.clone(), outcome.clone());
             let query = query.clone();
-            spawn_local(async move {
+            tasks::spawn(async move {
                 outcome.set(kind.offer(&prepared, &query).await);
                 working.set(false);
             });

@@ -1,6 +1,7 @@
 //! Lessons on paper: a worksheet with or without answers, and a curriculum's revision sheet.
 
 use super::prose::{Images, phrase, prose};
+use crate::browser::tasks;
 use crate::browser::window;
 use crate::browser::worksheet;
 use crate::browser::worksheet::Printed;
@@ -40,7 +41,7 @@ pub(crate) fn Sheet(props: &SheetProps) -> Html {
             }
             busy.set(true);
             let (props, paper, busy) = (props.clone(), paper.clone(), busy.setter());
-            spawn_local(async move {
+            tasks::spawn(async move {
                 let mut steps = Vec::new();
                 for step in &props.lesson.steps {
                     let printed = worksheet::evaluate(step, solved).await;

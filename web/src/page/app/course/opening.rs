@@ -3,7 +3,7 @@
 use super::controller::FOLLOWED;
 use crate::action::{Action, Change, Look};
 use crate::address::{self, options::options};
-use crate::browser::{offline, parts, site};
+use crate::browser::{offline, parts, site, tasks};
 use crate::page::app::App;
 use crate::study::{DroppedFile, Learn, OwnLessons};
 use crate::ui::Notice;
@@ -21,7 +21,7 @@ impl App {
     /// its result code. A result code alone belongs to the built-in course.
     pub(super) fn follow_lesson(&self, address: &Rc<str>) {
         let (link, address) = (self.browser.link(), Rc::clone(address));
-        spawn_local(async move {
+        tasks::spawn(async move {
             let send = |learn| link.send_message(Action::from(Change::Study(learn)));
             let has_code = address.contains(code::MARK);
             // The list of lessons and a lesson's last page open without waiting for a system.
@@ -42,7 +42,7 @@ impl App {
             if has_code {
                 send(Learn::Restore(address));
             }
-            save_for_offline(&own, &course).await;
+            spawn_local(save_for_offline(own, course));
         });
     }
 
@@ -53,7 +53,7 @@ impl App {
             Ok(found) => found,
             Err(text) => return link.send_message(notice(true, text)),
         };
-        spawn_local(async move {
+        tasks::spawn(async move {
             // A lesson that has to wait for its system would clear the notice below.
             if let Some(step) = course
                 .lessons
@@ -73,7 +73,7 @@ impl App {
                 );
                 link.send_message(notice(false, text));
             }
-            save_for_offline(&own, &course).await;
+            spawn_local(save_for_offline(own, course));
         });
     }
 }
@@ -146,7 +146,9 @@ async fn download_text(path: &str) -> Result<String, String> {
 }
 
 /// Has the service worker keep the files of these lessons, and the systems that they run.
-async fn save_for_offline(own: &OwnLessons, course: &Curriculum) {
+///
+/// It never ends where service workers are blocked, so it must not count as a pending task.
+async fn save_for_offline(own: Rc<OwnLessons>, course: Curriculum) {
     if !offline::is_available().await {
         return;
     }

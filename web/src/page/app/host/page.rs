@@ -9,6 +9,7 @@ use crate::action::{Action, Change, Outside, Travel};
 use crate::address::options::Options;
 use crate::browser::files;
 use crate::browser::parts;
+use crate::browser::tasks;
 use crate::browser::window;
 use crate::embed::calls::{self, Call, Refusal};
 use crate::embed::news::News;
@@ -53,7 +54,7 @@ fn take_in(link: &Scope<App>, text: String, origin: String) {
     if missing.is_empty() {
         return pass();
     }
-    wasm_bindgen_futures::spawn_local(async move {
+    tasks::spawn(async move {
         // The host page gets the parser's error for a system that did not load.
         parts::fetch_all(missing).await;
         pass();
@@ -239,7 +240,7 @@ impl App {
         };
         let scenario = Rc::clone(&self.track.scenario);
         let (id, origin) = (id.clone(), origin.to_owned());
-        wasm_bindgen_futures::spawn_local(async move {
+        tasks::spawn(async move {
             let (result, text) = match written(&scenario, format, stretch).await {
                 Ok((result, text)) => (Ok(result), text),
                 Err(problem) => (Err(refused(problem)), None),

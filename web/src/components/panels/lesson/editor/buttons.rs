@@ -1,6 +1,7 @@
 //! The buttons that lead from the course to the lesson editor.
 
 use crate::action::Change;
+use crate::browser::tasks;
 use crate::components::PageContext;
 use crate::components::panels::lesson::handout::package::with_images;
 use crate::study::{Learn, OwnLessons};
@@ -9,7 +10,6 @@ use quorumscope_core::course::curriculum::Bundle;
 use quorumscope_core::course::library;
 use quorumscope_core::t;
 use std::rc::Rc;
-use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 
 /// A copy of a built-in chapter, to adapt.
@@ -36,7 +36,7 @@ pub(crate) fn edit(context: &PageContext, own: &Rc<OwnLessons>) -> Html {
     let (act, own) = (context.act.clone(), Rc::clone(own));
     let onclick = Callback::from(move |_| {
         let (act, own) = (act.clone(), Rc::clone(&own));
-        spawn_local(async move {
+        tasks::spawn(async move {
             let files = Rc::new(with_images(&own).await);
             act.emit(Change::Study(Learn::Edit(Some(files))).into());
         });

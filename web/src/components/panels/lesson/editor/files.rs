@@ -4,6 +4,7 @@ use super::buttons::copy_of;
 use super::store::MOST_EARLIER;
 use super::{LessonEditor, Message};
 use crate::browser::site;
+use crate::browser::tasks;
 use crate::edit::lesson_draft::{LessonDraft, MAX_IMAGE, is_image};
 use js_sys::Uint8Array;
 use quorumscope_core::course::curriculum::{Bundle, Entry};
@@ -39,7 +40,7 @@ pub(super) fn read(list: &FileList, intent: Intent, link: &Scope<LessonEditor>) 
     let files: Vec<File> = (0..list.length())
         .filter_map(|index| list.get(index))
         .collect();
-    link.send_future(async move {
+    link.send_future(tasks::tracked(async move {
         let mut read = Vec::new();
         for file in files {
             match content(&file).await {
@@ -55,7 +56,7 @@ pub(super) fn read(list: &FileList, intent: Intent, link: &Scope<LessonEditor>) 
             }
         }
         Message::Read(intent, read)
-    });
+    }));
 }
 
 /// A file's text, or an image's `data:` URL.

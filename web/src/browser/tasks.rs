@@ -1,0 +1,45 @@
+//! Counts the downloads and short asynchronous tasks that keep the page from being idle.
+
+use std::cell::Cell;
+
+thread_local! {
+    static PENDING: Cell<u32> = const { Cell::new(0) };
+}
+
+/// Counts as a pending task until it is dropped.
+#[must_use]
+pub(crate) struct TaskGuard(());
+
+impl TaskGuard {
+    pub(crate) fn new() -> Self {
+        PENDING.set(PENDING.get() + 1);
+        Self(())
+    }
+}
+
+impl Drop for TaskGuard {
+    fn drop(&mut self) {
+        PENDING.set(PENDING.get() - 1);
+    }
+}
+
+/// Whether any task is unfinished.
+pub(crate) fn any_pending() -> bool {
+    PENDING.get() > 0
+}
+
+/// Runs a task, which counts as pending until it ends.
+///
+/// A job that the user can cancel, or that waits for the user, uses `spawn_local` instead.
+pub(crate) fn spawn(task: impl Future<Output = ()> + 'static) {
+    wasm_bindgen_futures::spawn_local(tracked(task));
+}
+
+/// Counts a future as pending from now until it ends or is dropped.
+pub(crate) fn tracked<T>(task: impl Future<Output = T>) -> impl Future<Output = T> {
+    let guard = TaskGuard::new();
+    async move {
+        let _guard = guard;
+        task.await
+    }
+}
