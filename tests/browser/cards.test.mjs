@@ -2,7 +2,7 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { accessible, becomes, openPage, painted, scenarioOf } from './harness.mjs';
+import { accessible, becomes, idle, openPage, scenarioOf } from './harness.mjs';
 
 const node = (page, id) => page.locator(`.stage .actor[data-node="${id}"]`);
 const says = (page, id) => node(page, id).getAttribute('aria-label');
@@ -38,7 +38,7 @@ test('a dot opens its card under the pointer', async () => {
       fillText.call(this, text, ...rest);
     };
   });
-  await painted(page, 3);
+  await idle(page);
   const named = () => page.evaluate(() => globalThis.written.has('Replica 16'));
   assert.equal(await named(), false);
   const { x, y, width, height } = await node(page, 16).boundingBox();

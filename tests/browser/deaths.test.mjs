@@ -101,7 +101,7 @@ test('where memory ends, the page says so, to the page around it, too', async ()
   assert.equal((await host.waitForFunction(() => globalThis.heard).then((heard) => heard.jsonValue())).code, 'stopped');
   await fitsSideways(frame);
   await notice(frame).getByRole('link').click();
-  await frame.waitForFunction(() => !location.hash && location.search === '?embed=1');
+  await frame.waitForFunction(() => performance.getEntriesByType('navigation')[0].name.endsWith('/?embed=1'));
   host.problems.length = 0;
 });
 

@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { theSite } from './chromium.mjs';
-import { accessible, becomes, fitsSideways, hasStarted, openHost, openPage, painted } from './harness.mjs';
+import { accessible, becomes, fitsSideways, hasStarted, openHost, openPage } from './harness.mjs';
 
 const STAGE = '.stage:not(.beside) canvas';
 const DECK = '.deck .body';
@@ -37,7 +37,6 @@ const overlap = (a, b) => Math.min(a.right, b.right) - Math.max(a.left, b.left) 
 /** Fails unless just these places fill the frame, each large enough and none over another. */
 async function fits(page, places, width, height) {
   await page.setViewportSize({ width, height });
-  await painted(page, 3);
   await fitsSideways(page);
   const found = await edges(page, [STAGE, DECK, SIDE, '.headline', '.caption', '.transport']);
   const what = `${new URL(page.url()).search} at ${width} by ${height}: ${JSON.stringify(found)}`;

@@ -4,7 +4,7 @@ import assert from 'node:assert/strict';
 import { readFile } from 'node:fs/promises';
 import { test } from 'node:test';
 import { gunzipSync } from 'node:zlib';
-import { accessible, fitsSideways, hasStarted, openHost, openPage, painted } from './harness.mjs';
+import { accessible, fitsSideways, hasStarted, openHost, openPage } from './harness.mjs';
 
 const attribute = (page, name) => page.locator('main').getAttribute(name);
 const still = { path: '?autoplay=0' };
@@ -20,7 +20,6 @@ async function files(page) {
 /** Takes a few steps: the hash of the trace there. On a busy machine the last may come a frame later. */
 async function stepped(page) {
   for (let step = 0; step < 6; step += 1) await page.locator('body').press('ArrowRight');
-  await painted(page, 3);
   return attribute(page, 'data-trace-hash');
 }
 

@@ -7,7 +7,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, test } from 'node:test';
 import { theSite } from './chromium.mjs';
-import { accessible, becomes, fitsSideways, openHost, openPage, painted } from './harness.mjs';
+import { accessible, becomes, fitsSideways, idle, openHost, openPage } from './harness.mjs';
 import { COURSE, FILES, ILLUSTRATED, LESSON, RING, drop, fragment, publish, unzip } from './lessons.mjs';
 import { native } from './native.mjs';
 
@@ -65,7 +65,6 @@ test('a link is answered in a fresh browser, and its code is marked in the page 
   await solve(student);
   await student.getByLabel('Your name').fill('Student 1');
   await student.keyboard.press('Tab');
-  await painted(student, 2);
   const code = await student.getByRole('textbox', { name: 'Your result code', exact: true }).inputValue();
 
   const { stdout, status } = quorumscope(['check', '-', '--csv', '--lesson', file], code);
@@ -98,7 +97,7 @@ test('the address keeps a lesson and its step until the lesson is left', async (
   const before = page.url();
   await page.evaluate((hash) => { location.hash = hash; }, fragment(LESSON.replace('Count the servers', 'Count again')));
   await heading(page, 'Count again');
-  await painted(page, 30);
+  await idle(page);
   assert.notEqual(page.url(), before);
   await page.reload();
   await heading(page, 'Count again');
@@ -162,7 +161,6 @@ test('a bad address gets its reason, and stays for another try', async () => {
   ]) {
     await page.goto(origin + below + path);
     await refusal(page, reason);
-    await painted(page, 30);
     assert.equal(page.url(), origin + below + path);
   }
   assert.deepEqual(asked.filter((url) => !url.startsWith(origin + below)), []);

@@ -5,9 +5,10 @@ import { readFile } from 'node:fs/promises';
 import { createRequire } from 'node:module';
 import { after, afterEach } from 'node:test';
 import { inflateRawSync } from 'node:zlib';
-import { closeAll, hasStarted, newPage, shot, theSite } from './chromium.mjs';
+import { closeAll, hasStarted as hasLoaded, newPage, shot, theSite } from './chromium.mjs';
+import { idle, waitAfterActions, withoutWaiting } from './idle.mjs';
 
-export { hasStarted, shot };
+export { idle, shot, withoutWaiting };
 
 const AXE = createRequire(import.meta.url).resolve('axe-core/axe.min.js');
 const open = new Set();
@@ -16,7 +17,21 @@ const open = new Set();
 export async function openPage(options) {
   const page = await newPage(options);
   open.add(page);
+  waitAfterActions(page.context());
+  if (options?.started !== false) await idle(page);
   return page;
+}
+
+/** Waits until a page or a frame has started and is idle. */
+export async function hasStarted(frame) {
+  await hasLoaded(frame);
+  await idle(frame.page?.() ?? frame);
+}
+
+/** Slows the page's processor by a factor. */
+export async function slowDown(page, rate) {
+  const session = await page.context().newCDPSession(page);
+  await session.send('Emulation.setCPUThrottlingRate', { rate });
 }
 
 /** Opens a page of another site that holds `body`, where `{page}` stands for our address. */

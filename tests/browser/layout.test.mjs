@@ -2,7 +2,7 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { accessible, becomes, fitsSideways, openPage } from './harness.mjs';
+import { accessible, becomes, fitsSideways, idle, openPage } from './harness.mjs';
 
 const still = '?autoplay=0&t=0.1';
 const SIZES = {
@@ -41,7 +41,7 @@ async function whole(page, selector) {
 async function asked(page) {
   await page.getByRole('combobox', { name: 'Behaviour' }).selectOption('puppet');
   await page.evaluate(() => scrollTo(0, 0));
-  await page.evaluate(() => new Promise(requestAnimationFrame));
+  await idle(page);
   const before = await page.locator('.stages').boundingBox();
   await page.getByRole('button', { name: 'Play', exact: true }).click();
   await page.getByRole('button', { name: 'Send', exact: true }).waitFor();

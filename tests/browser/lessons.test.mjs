@@ -2,7 +2,7 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { accessible, becomes, fitsSideways, openPage, painted } from './harness.mjs';
+import { accessible, becomes, fitsSideways, openPage } from './harness.mjs';
 import { fragment } from './lessons.mjs';
 import { STEP, TASKS } from './tasks.mjs';
 
@@ -34,16 +34,9 @@ async function enter(page, text) {
 }
 
 async function crash(page, replica) {
-  const item = page.getByRole('menuitem', { name: /^Crash/ });
-  // The stage is laid out again after a fault, so a click may miss the card.
-  await becomes(async () => {
-    await page.keyboard.press('Escape');
-    await page.getByRole('button', { name: new RegExp(`^Replica ${replica}`) }).click({ button: 'right' });
-    await painted(page, 3);
-    return item.isVisible();
-  }, true);
-  await item.click();
-  await painted(page, 3);
+  await page.keyboard.press('Escape');
+  await page.getByRole('button', { name: new RegExp(`^Replica ${replica}`) }).click({ button: 'right' });
+  await page.getByRole('menuitem', { name: /^Crash/ }).click();
 }
 
 /** Presses a button that prints, and returns the text and the number of images on the paper. */
@@ -162,7 +155,6 @@ test('a goal is missed, then reached, and its verdict waits for the end of the r
   await reply(page, 'does not reach the goal');
   await button(page, 'Restart step').click();
   await page.locator('.reply').waitFor({ state: 'detached' });
-  await painted(page, 3);
   for (const replica of [0, 1, 2]) await crash(page, replica);
   await reply(page, 'This goal allows at most 2 faults.');
   await button(page, 'Undo').click();
@@ -184,7 +176,6 @@ test('a worse solution on a later visit does not replace the recorded one', asyn
   const best = await solve([0, 1], 'three stars');
   await button(page, 'Restart step').click();
   await page.locator('.reply').waitFor({ state: 'detached' });
-  await painted(page, 3);
   assert.equal(await solve([0, 1, 2], 'two stars'), best);
 });
 

@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { theSite } from './chromium.mjs';
-import { accessible, fitsSideways, openPage, painted, scenarioOf } from './harness.mjs';
+import { accessible, fitsSideways, openPage, scenarioOf } from './harness.mjs';
 
 const main = (page) => page.locator('main');
 const attribute = (page, name) => main(page).getAttribute(name);
@@ -139,8 +139,6 @@ test('each step is announced, and says what it led to', async () => {
   const told = new Set();
   for (let step = 0; step < 12; step += 1) {
     const before = await announced(page);
-    // Screen readers are told at most ten times a second.
-    await painted(page, 10);
     await page.locator('body').press('ArrowRight');
     await page.waitForFunction((old) => document.querySelector('.floor > p[role="status"]').innerText !== old, before);
     told.add(await announced(page));

@@ -2,7 +2,7 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { accessible, becomes, fitsSideways, openPage, painted, scenarioOf } from './harness.mjs';
+import { accessible, becomes, fitsSideways, openPage, scenarioOf } from './harness.mjs';
 import { fragment } from './lessons.mjs';
 import { button, linkTo } from './scenarios.mjs';
 
@@ -35,16 +35,9 @@ const standing = (page, text) => page.locator('.challenge', { hasText: text }).w
 const reply = (page, text) => page.locator('.reply', { hasText: text }).waitFor();
 
 async function crash(page, node) {
-  const item = page.getByRole('menuitem', { name: /^Crash/ });
-  // The stage is laid out again after a fault, so a click may miss the card.
-  await becomes(async () => {
-    await page.keyboard.press('Escape');
-    await page.locator('.actors .actor').nth(node).click({ button: 'right' });
-    await painted(page, 3);
-    return item.isVisible();
-  }, true);
-  await item.click();
-  await painted(page, 3);
+  await page.keyboard.press('Escape');
+  await page.locator('.actors .actor').nth(node).click({ button: 'right' });
+  await page.getByRole('menuitem', { name: /^Crash/ }).click();
 }
 
 async function challenge(title) {

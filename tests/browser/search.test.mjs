@@ -9,8 +9,6 @@ const dialogOf = (page) => page.getByRole('dialog', { name: 'Search' });
 const best = (page) => page.locator('.result h2').first();
 
 async function search(page, query, key = '/') {
-  // The field of a closed dialog keeps the focus until the next frame.
-  await page.waitForFunction(() => !document.activeElement.closest('dialog'));
   await page.keyboard.press(key);
   await page.locator('dialog.search input:focus').waitFor();
   await page.keyboard.type(query);

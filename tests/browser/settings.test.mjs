@@ -2,7 +2,7 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { becomes, fitsSideways, openPage, painted, scenarioOf } from './harness.mjs';
+import { becomes, fitsSideways, openPage, scenarioOf } from './harness.mjs';
 
 const runOf = async (page, fits) => ({ ...await scenarioOf(page, fits), view: null, moment_ms: null, trace: null });
 const undo = (page) => page.getByRole('button', { name: 'Undo the last change of the run' });
@@ -12,7 +12,6 @@ const systemsOf = (page) => page.locator('#system option').evaluateAll((all) => 
 async function choose(page, system) {
   await page.locator('#system').selectOption(system);
   await scenarioOf(page, ({ protocol = 'pbft' }) => protocol === system);
-  await painted(page, 2);
 }
 
 /** The options that would not fit their list if they were chosen, of all lists in sight; of one that wraps, the chosen one. */
@@ -49,7 +48,6 @@ for (const lang of ['en', 'de', 'es']) {
       await choose(page, system);
       for (const width of [390, 1280]) {
         await page.setViewportSize({ width, height: 800 });
-        await painted(page, 2);
         for (const text of [...await clipped(page), ...await wrapped(page)]) found.add(`${width} px, ${text}`);
         await fitsSideways(page);
       }
@@ -66,7 +64,6 @@ for (const lang of ['en', 'de', 'es']) {
         for (const list of await page.locator('.puppet select, #knob-keeps, #knob-message').all()) {
           await list.selectOption({ label: await list.evaluate(longest) });
         }
-        await painted(page, 2);
         for (const text of await clipped(page)) found.add(text);
       };
       for (const width of [1280, 390]) {
@@ -108,7 +105,6 @@ test('every choice among the first settings can be made', async () => {
       for (const value of await list.locator('option').evaluateAll((all) => all.map((one) => one.value))) {
         await list.selectOption(value);
         await list.blur();
-        await painted(page, 1);
         assert.deepEqual(await page.getByText('That cannot be run').allInnerTexts(), [], `${system}: ${value}`);
       }
     }

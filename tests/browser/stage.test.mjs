@@ -2,7 +2,7 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { accessible, fitsSideways, openPage, painted } from './harness.mjs';
+import { accessible, fitsSideways, idle, openPage } from './harness.mjs';
 
 const still = { path: '?autoplay=0&t=0.1' };
 const phone = { width: 390, height: 844, touch: true, ...still };
@@ -49,12 +49,10 @@ async function span(page) {
 
 /** Waits until what the diagram shows is so. */
 async function shows(page, so) {
-  for (let tries = 0; tries < 100; tries += 1) {
-    const [from, to] = await span(page);
-    if (so(from, to)) return [from, to];
-    await page.evaluate(() => new Promise(requestAnimationFrame));
-  }
-  throw new Error(`the diagram shows ${await span(page)}: not ${so}`);
+  await idle(page);
+  const [from, to] = await span(page);
+  assert.ok(so(from, to), `the diagram shows ${[from, to]}: not ${so}`);
+  return [from, to];
 }
 
 /** Fails unless nothing was done to the run. */
@@ -225,8 +223,6 @@ test('before and after a change are a click apart, at the same instant', async (
   await ways.waitFor();
   await accessible(page);
   for (let step = 0; step < 12; step += 1) await page.keyboard.press('ArrowRight');
-  // The clock shows what keys did a few frames later.
-  await painted(page, 12);
   const at = await now(page);
   const hash = () => page.locator('main').getAttribute('data-trace-hash');
   const after = await hash();
