@@ -5,7 +5,6 @@
 
 #![allow(deprecated)]
 
-mod methods;
 mod renamed;
 mod restored;
 #[cfg(all(test, feature = "every-system"))]

@@ -11,7 +11,8 @@
 //! | [`export`] | reports, links, recorded traces and file formats |
 //! | [`course`] | the course, the glossary and the search index |
 //!
-//! The other modules at the root are deprecated paths of earlier versions.
+//! The other modules at the root are deprecated paths of earlier versions. The layers are implemented
+//! in internal crates, such as `quorumscope-engine`: only the paths of this crate are stable.
 //!
 //! # Run a scenario
 //!
@@ -204,13 +205,31 @@
 //! assert_eq!(world.properties()[0].witnesses[0].says, "ticket 1 was issued twice");
 //! ```
 
-pub mod analysis;
-pub mod course;
-pub mod engine;
-pub mod export;
-pub mod systems;
+/// The engine: everything that is needed to run a scenario, for any system.
+///
+/// A [`Scenario`](engine::scenario::Scenario) goes in, and a [`World`](engine::world::World) comes out.
+///
+/// Only the engine authenticates a sender, so no system can forge one:
+///
+/// ```compile_fail,E0624
+/// use quorumscope_core::engine::model::protocol::{AuthenticatedSender, NodeId};
+/// AuthenticatedSender::new(NodeId(0));
+/// ```
+pub mod engine {
+    #[doc(inline)]
+    pub use quorumscope_engine::{
+        base, check, fault, model, network, scenario, simulation, text, trace, world,
+    };
+}
 
 mod compat;
 
 pub use compat::*;
-pub use engine::text::language::t;
+#[doc(inline)]
+pub use quorumscope_engine::{analysis, mark_text as text, t};
+#[doc(inline)]
+pub use quorumscope_systems::for_each_system;
+#[doc(inline)]
+pub use {
+    quorumscope_course as course, quorumscope_export as export, quorumscope_systems as systems,
+};

@@ -64,7 +64,7 @@ shows('a run is written, and a file is opened', { path: '?autoplay=0' }, async (
   };
   assert.match(await page.evaluate(write), /^<svg[^]*<\/svg>\n$/);
   await page.locator('aria/Files: save, open').click();
-  await (await page.waitForSelector('#file-in')).uploadFile(`${ROOT}tests/cases/backup-behind.json`);
+  await (await page.waitForSelector('#file-in')).uploadFile(`${ROOT}core/systems/pbft/tests/cases/backup-behind.json`);
   await page.waitForFunction(() => /backup-behind\.json is open\./.test(document.body.innerText));
 });
 

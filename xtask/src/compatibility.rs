@@ -29,7 +29,12 @@ serde_json.workspace = true
 pub(crate) fn check() -> Result<()> {
     old_programs_compile()?;
     let shell = project::shell()?;
-    let packages = "-p quorumscope-core -p quorumscope".split(' ');
+    let metadata = cmd!(shell, "cargo metadata --no-deps --format-version=1").read()?;
+    let metadata: serde_json::Value = serde_json::from_str(&metadata)?;
+    let members = metadata["packages"].as_array().into_iter().flatten();
+    let packages = members
+        .filter(|member| member["publish"].is_null())
+        .filter_map(|member| Some(format!("--package={}", member["name"].as_str()?)));
     cmd!(
         shell,
         "cargo package {packages...} --locked --allow-dirty --no-verify"

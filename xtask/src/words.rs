@@ -4,10 +4,10 @@
 //! files up to it, [`check_complete`] holds a release to them, and [`catalogues`] makes the binary
 //! catalogues that the page loads. A text without a translation is shown in English.
 
-#[path = "../../core/src/engine/text/language/encode.rs"]
+#[path = "../../core/engine/src/text/language/encode.rs"]
 #[expect(unreachable_pub, reason = "the core exports these items")]
 mod encode;
-#[path = "../../core/src/course/lesson/segments.rs"]
+#[path = "../../core/course/src/lesson/segments.rs"]
 mod segments;
 mod source;
 

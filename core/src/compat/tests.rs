@@ -100,7 +100,7 @@ fn voters_are_equal_in_any_order_of_votes() {
     let voters = |nodes: &[u16]| {
         let mut voters = Voters::default();
         for node in nodes {
-            voters.insert(crate::protocol::Stamp::new(NodeId(*node)));
+            voters.insert(crate::protocol::Stamp::forged(NodeId(*node)));
         }
         voters
     };

@@ -3,6 +3,7 @@
 //! Each failure names the file and what is wrong with it.
 
 use quorumscope_tests::files::{Source, read, sources};
+use std::process::Command;
 
 fn everything() -> Vec<Source> {
     let folders = ["core", "cli", "web", "files", "xtask", "tests"];
@@ -84,19 +85,37 @@ fn nothing_is_put_off() {
 }
 
 #[test]
-fn the_core_depends_on_nothing_that_draws_chance_or_knows_a_page() {
-    let manifest = read("core/Cargo.toml");
-    for word in ["web", "yew", "bindgen", "quorumscope.", "getrandom", "rand"] {
-        assert!(!manifest.contains(word), "core/Cargo.toml: {word}");
+fn no_system_depends_on_randomness_a_browser_or_a_file_reader() {
+    let tree = "tree --package quorumscope-systems --edges normal --prefix none --offline";
+    let output = Command::new(env!("CARGO"))
+        .args(tree.split(' '))
+        .output()
+        .unwrap();
+    let tree = String::from_utf8(output.stdout).unwrap();
+    let has = |name| {
+        tree.lines()
+            .any(|line| line.split(' ').next() == Some(name))
+    };
+    assert!(has("quorumscope-raft") && has("serde"), "{tree}");
+    for name in [
+        "getrandom",
+        "rand",
+        "wasm-bindgen",
+        "mail-parser",
+        "zip",
+        "quorumscope-testkit",
+    ] {
+        assert!(!has(name), "{name}");
     }
 }
 
 #[test]
 fn every_source_file_is_declared_as_a_module() {
-    for source in sources(&["core/src", "web/src"]) {
+    for source in sources(&["core", "web"]) {
         let (folder, _) = source.path.rsplit_once('/').unwrap();
         let parent = match source.name() {
             "lib" | "main" => continue,
+            _ if !source.path.contains("/src/") => continue,
             _ if folder.ends_with("/src") => format!("{folder}/lib.rs"),
             _ => format!("{folder}.rs"),
         };

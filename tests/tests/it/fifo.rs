@@ -1,7 +1,6 @@
 //! FIFO channels: a message arrives at the later of its own time and its predecessor's arrival.
 
 mod random;
-pub(crate) mod support;
 
 use quorumscope_core::engine::base::time::Time;
 use quorumscope_core::engine::model::protocol::{NodeId, Protocol};
@@ -11,9 +10,9 @@ use quorumscope_core::engine::trace::EventKind;
 use quorumscope_core::export::link::{self, LinkExtras};
 use quorumscope_core::export::{source, yaml};
 use quorumscope_core::systems::{broadcast, pbft, raft, snapshot, store};
+use quorumscope_tests::channels::{recorded, refused, with};
 use quorumscope_tests::{read, run, systems};
 use serde_json::{Value, json};
-use support::{recorded, refused, with};
 
 /// The deliveries of a run in their order, each as `message@ms`.
 fn arrivals(document: &Value) -> String {

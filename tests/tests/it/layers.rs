@@ -1,12 +1,18 @@
-//! The direction of imports inside the core and the page, which Cargo cannot enforce in one crate.
+//! The direction of imports inside a crate. Between crates, Cargo enforces it.
 //!
 //! Test code is exempt: it may use any system as an example.
 
 use quorumscope_tests::files::{Source, has_name, read, sources};
 use std::collections::BTreeSet;
 
-/// The core's layers, lowest first.
-const CORE: [&str; 5] = ["engine", "analysis", "systems", "export", "course"];
+/// The crates of the core that programs link.
+const CORE: [&str; 5] = [
+    "core/src",
+    "core/engine",
+    "core/systems",
+    "core/export",
+    "core/course/src",
+];
 
 /// The page's modules, lowest first. Those in one row do not import each other.
 const WEB: [&[&str]; 10] = [
@@ -68,37 +74,32 @@ fn imports_are_found_in_paths_and_groups() {
 }
 
 #[test]
-fn only_the_registry_lookup_imports_from_a_higher_layer() {
-    let mut upward = Vec::new();
-    for source in sources(&["core/src"]) {
-        let own = module(&source, "core/src");
-        let Some(level) = CORE.iter().position(|layer| *layer == own) else {
-            assert!(["lib", "compat"].contains(&own), "{own} is in no layer");
-            continue;
-        };
-        let code = code(&source);
-        let imported = imports(&code, "crate");
-        let higher = CORE[level + 1..]
-            .iter()
-            .filter(|to| imported.contains(**to));
-        upward.extend(higher.map(|to| format!("{} -> {to}", source.path)));
-    }
-    assert_eq!(upward, ["core/src/engine/registry.rs -> systems"]);
+fn only_the_registry_imports_the_analysis_into_the_engine() {
+    forbid(
+        &["core/engine"],
+        &["src/analysis", "src/registry", "src/shared"],
+        &["crate::analysis"],
+    );
 }
 
 #[test]
-fn no_system_imports_another_and_nothing_generic_names_one() {
-    let systems = quorumscope_core::systems::LISTED.iter();
-    let names: Vec<&str> = systems.map(|system| system.name).collect();
-    for source in sources(&["core/src", "cli/src", "web/src", "files/src"]) {
+fn nothing_generic_names_a_system() {
+    for source in sources(&[
+        "core/export",
+        "core/course/src",
+        "cli/src",
+        "web/src",
+        "files/src",
+    ]) {
         let code = code(&source);
-        let own = |name: &&str| source.path.starts_with(&format!("core/src/systems/{name}"));
         let imported = imports(&code, "systems");
-        let foreign = names
-            .iter()
-            .find(|name| imported.contains(**name) && !own(name));
-        let exempt = source.path.starts_with("core/src/compat");
-        assert!(foreign.is_none() || exempt, "{}: {foreign:?}", source.path);
+        let mut names = quorumscope_core::systems::LISTED.iter().map(|it| it.name);
+        assert_eq!(
+            names.find(|name| imported.contains(name)),
+            None,
+            "{}",
+            source.path
+        );
     }
 }
 
@@ -167,17 +168,10 @@ fn forbid(folders: &[&str], except: &[&str], names: &[&str]) {
 #[test]
 fn the_core_does_no_io() {
     let io = ["std::fs", "std::net", "std::env", "std::process"];
-    forbid(&["core/src"], &[], &io);
+    forbid(&CORE, &[], &io);
     // The zip library reads bytes in memory only through `Read` and `Cursor`.
-    forbid(&["core/src"], &["course/intake/archive.rs"], &["std::io"]);
-    forbid(&["core/src"], &[], &["std::thread", "println!", "dbg!"]);
-}
-
-#[test]
-fn only_the_engine_authenticates_a_sender() {
-    let constructors = ["AuthenticatedSender::new", "NodeContext::new"];
-    let except = ["engine/simulation", "engine/check/property.rs"];
-    forbid(&["core/src"], &except, &constructors);
+    forbid(&CORE, &["src/intake/archive.rs"], &["std::io"]);
+    forbid(&CORE, &[], &["std::thread", "println!", "dbg!"]);
 }
 
 #[test]
@@ -186,32 +180,36 @@ fn a_protocol_knows_nothing_of_what_runs_it() {
         "/spec",
         "/charts",
         "/stage",
-        "systems/comparison.rs",
+        "systems/all/",
         "shared/liveness.rs",
     ];
     let engine = [
-        "engine::simulation",
-        "engine::world",
-        "engine::fault",
-        "engine::network",
-        "engine::scenario",
+        "::simulation",
+        "::world",
+        "::fault",
+        "::network",
+        "::scenario",
         "trace::event_log",
         "trace::Event",
         "check::monitor",
         "Rng",
     ];
-    forbid(&["core/src/systems"], &observers, &engine);
+    forbid(
+        &["core/systems", "core/engine/src/shared"],
+        &observers,
+        &engine,
+    );
 }
 
 #[test]
 fn the_network_knows_nothing_of_the_run() {
     let run = [
-        "engine::simulation",
-        "engine::world",
-        "engine::scenario",
+        "crate::simulation",
+        "crate::world",
+        "crate::scenario",
         "trace::event_log",
     ];
-    forbid(&["core/src/engine/network"], &[], &run);
+    forbid(&["core/engine/src/network"], &[], &run);
 }
 
 #[test]

@@ -4,7 +4,7 @@ use proptest::prelude::*;
 use quorumscope_core::engine::base::time::Time;
 use quorumscope_core::engine::scenario::Scenario;
 use quorumscope_core::export::link::{self, LinkExtras};
-use quorumscope_tests::arbitrary::scenarios;
+use quorumscope_tests::arbitrary::scenarios_of;
 use serde_json::Value;
 
 /// JSON of any shape, with field names that scenarios know.
@@ -27,6 +27,11 @@ fn json() -> impl Strategy<Value = Value> {
                 .prop_map(|fields| Value::Object(fields.into_iter().collect())),
         ]
     })
+}
+
+/// Any scenario of any system, with up to 8 orders of any kind.
+fn scenarios() -> impl Strategy<Value = Scenario> {
+    prop::sample::select(quorumscope_tests::systems()).prop_flat_map(scenarios_of)
 }
 
 proptest! {

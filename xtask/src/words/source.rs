@@ -15,19 +15,26 @@ use std::path::Path;
 use syn::LitStr;
 
 /// Where texts are, in the order in which they are listed.
-const FOLDERS: [&str; 3] = ["web/src", "core/src", "course"];
+const FOLDERS: [&str; 6] = [
+    "web/src",
+    "core/course/src",
+    "core/engine",
+    "core/export",
+    "core/systems",
+    "course",
+];
 /// What only programs read, or what files are made of.
 const SILENT_FILES: [&str; 10] = [
-    "core/src/course/intake/headings.rs",
-    "core/src/course/intake/html.rs",
-    "core/src/course/intake/paths.rs",
+    "core/course/src/intake/headings.rs",
+    "core/course/src/intake/html.rs",
+    "core/course/src/intake/paths.rs",
     "course/retired.md",
-    "core/src/course/chapters",
-    "core/src/course/lesson/template.md",
-    "core/src/compat",
-    "core/src/export/formats",
-    "core/src/export/writing",
-    "core/src/export/trace_json",
+    "core/course/src/chapters",
+    "core/course/src/lesson/template.md",
+    "core/engine/src/compat",
+    "core/export/src/formats",
+    "core/export/src/writing",
+    "core/export/src/trace_json",
 ];
 /// What separates a message context from its text, as in gettext's compiled catalogues.
 pub(super) const CONTEXT_END: char = '\u{4}';
@@ -104,16 +111,15 @@ pub(super) fn texts() -> Result<Vec<Text>> {
 /// The part of the page that a text of a file belongs to. What a system says of itself is in the list
 /// of systems, and the first system is always there.
 fn part(file: &str) -> String {
-    let inner = file.strip_prefix("core/src/").unwrap_or_default();
-    let system = inner
-        .strip_prefix("systems/")
-        .and_then(|file| file.split_once('/'));
+    let system = file
+        .strip_prefix("core/systems/")
+        .and_then(|file| file.split_once("/src/"));
     match system {
-        Some(("pbft" | "shared", _) | (_, "spec.rs")) => "",
+        Some(("pbft" | "all", _) | (_, "lib.rs" | "spec.rs")) => "",
         Some((system, _)) => system,
-        None if inner.starts_with("course/glossary") => "glossary",
-        None if inner.starts_with("course/search") => "",
-        None if inner.starts_with("course") || file.starts_with("course/") => "course",
+        None if file.starts_with("core/course/src/glossary") => "glossary",
+        None if file.starts_with("core/course/src/search") => "",
+        None if file.starts_with("core/course/") || file.starts_with("course/") => "course",
         None => "",
     }
     .into()

@@ -13,16 +13,16 @@ use std::rc::Rc;
 
 const FILE: &str = concat!(
     env!("CARGO_MANIFEST_DIR"),
-    "/../core/src/course/chapters/tables.rs"
+    "/../core/course/src/chapters/tables.rs"
 );
 const HEAD: &str = "//! The course as constant tables. Generated from `course/*.md`: do not edit.
 //!
 //! `UPDATE_GOLDENS=1 cargo test --test it course::generate` rewrites this file.
 
 use super::{Listed, bridge};
-use crate::course::Run::{Named, Written};
-use crate::course::{Chapter, Means, Score, Step, Task};
-use crate::engine::model::protocol::NodeId;
+use crate::Run::{Named, Written};
+use crate::{Chapter, Means, Score, Step, Task};
+use quorumscope_engine::model::protocol::NodeId;
 ";
 /// The public modules that are not named after their chapter's identifier.
 const MODULES: [(&str, &str); 13] = [

@@ -1,6 +1,5 @@
 //! FIFO channels in random runs.
 
-use super::support::{ANY, Dice, LOSSES, recorded, with};
 use proptest::prelude::*;
 use proptest::test_runner::{Config, RngAlgorithm, TestRng, TestRunner};
 use quorumscope_core::engine::base::time::Time;
@@ -10,6 +9,7 @@ use quorumscope_core::engine::trace::{EventKind, MessageId};
 use quorumscope_core::engine::world::{World, open};
 use quorumscope_core::export::report::report;
 use quorumscope_tests::arbitrary::scenarios_of;
+use quorumscope_tests::channels::{ANY, Dice, LOSSES, recorded, with};
 use quorumscope_tests::{finish, read, systems};
 use serde_json::{Value, json};
 use std::collections::BTreeMap;

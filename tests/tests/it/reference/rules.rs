@@ -41,13 +41,13 @@ fn citations_are_whole_numbers_in_the_prose_of_comments() {
 #[test]
 fn every_rule_number_in_a_comment_is_specified() {
     let (mut citations, mut missing) = (0, Vec::new());
-    let all = sources(&["core/src/systems"]);
+    let all = sources(&["core/systems"]);
     for Spec { name, .. } in specs() {
         let page = root().join(format!("docs/systems/{name}.md"));
         let page = std::fs::read_to_string(page).unwrap_or_default();
         let own = all.iter().filter(|source| {
-            let rest = source.path.trim_start_matches("core/src/systems/");
-            rest.split(['/', '.']).next() == Some(*name)
+            let rest = source.path.trim_start_matches("core/systems/");
+            rest.starts_with(&format!("{name}/src/"))
         });
         for source in own {
             for number in source.text.lines().flat_map(cited) {

@@ -137,7 +137,7 @@ fn the_common_fields_of_actions_are_those_of_the_reader() {
 /// The reader's list of parameters is private and unknown names are ignored, so this reads its source.
 #[test]
 fn the_link_parameters_are_those_of_the_reader_in_its_order() {
-    let source = read("core/src/export/link/query.rs");
+    let source = read("core/export/src/link/query.rs");
     let entries = source.lines().filter_map(|line| {
         let (name, _) = line.trim().strip_prefix("(\"")?.split_once("\", &|")?;
         Some(name)

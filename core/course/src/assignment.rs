@@ -1,0 +1,97 @@
+//! Assignment links: the instructor's keyword and, in a personal link, the student that it is for.
+
+use super::progress::Progress;
+use quorumscope_export::link;
+
+/// The link parameter with the course keyword.
+pub const KEYWORD: &str = "keyword";
+/// The link parameter with the student's name.
+pub const NAME: &str = "student";
+/// The link parameter with the student's identifier.
+pub const ID: &str = "student_id";
+
+/// The maximum length of a keyword, in characters.
+pub const MAX_KEYWORD: usize = 80;
+/// The maximum length of an identifier, in characters.
+pub const MAX_ID: usize = 48;
+/// The maximum length of a name with its identifier, as in
+/// [`Progress::who`].
+const MAX_WHO: usize = 80;
+
+/// A student's name and identifier; either may be empty.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Learner {
+    /// The name.
+    pub name: String,
+    /// The student number, user name or mail address.
+    pub id: String,
+}
+
+impl Learner {
+    /// Normalizes white space, and shortens what would not fit into a result code.
+    #[must_use]
+    pub fn new(name: &str, id: &str) -> Self {
+        let tidy = |text: &str, most: usize| {
+            let words: Vec<&str> = text.split_whitespace().collect();
+            let kept: String = words.join(" ").chars().take(most).collect();
+            kept.trim_end().to_owned()
+        };
+        let id = tidy(&id.replace(['[', ']'], " "), MAX_ID);
+        let name = tidy(name, MAX_WHO - " []".len() - id.chars().count());
+        Self { name, id }
+    }
+
+    /// Splits what [`Self::who`] has joined. Any other text is a name alone.
+    #[must_use]
+    pub fn of(who: &str) -> Self {
+        let (name, id) = Self::parts(who);
+        Self {
+            name: name.into(),
+            id: id.into(),
+        }
+    }
+
+    pub(super) fn parts(who: &str) -> (&str, &str) {
+        let parts = who.strip_suffix(']').and_then(|it| it.rsplit_once('['));
+        let (name, id) = parts.unwrap_or((who, ""));
+        (name.trim(), id)
+    }
+
+    /// The text for [`Progress::who`]: `Name [id]`. The identifier
+    /// is part of the name there, so that personal seeds depend on it and the format of result
+    /// codes is unchanged.
+    #[must_use]
+    pub fn who(&self) -> String {
+        match self.id.as_str() {
+            "" => self.name.clone(),
+            id => format!("{} [{id}]", self.name).trim_start().into(),
+        }
+    }
+}
+
+/// Whether the run that is recorded for a step has another seed than [`Progress::seed`]. The run's
+/// system need not be loaded.
+#[must_use]
+pub fn lacks_seed(progress: &Progress, step: &str) -> bool {
+    let run = progress.steps.get(step).and_then(|it| it.run.as_ref());
+    run.zip(progress.seed(step)).is_some_and(|(run, seed)| {
+        link::read_packed(run).is_ok_and(|run| run["seed"].as_u64() != Some(seed))
+    })
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn name_and_identifier_survive_in_one_text() {
+        let long = "n".repeat(200);
+        for (name, id) in [(" A  [b] c", "s[1]"), ("", "7"), ("A", ""), (&long, &long)] {
+            let learner = Learner::new(name, id);
+            assert!(learner.who().chars().count() <= MAX_WHO);
+            assert_eq!(Learner::of(&learner.who()), learner);
+        }
+        assert_eq!(Learner::new(" A  B ", " s1").who(), "A B [s1]");
+    }
+}

@@ -1,0 +1,190 @@
+//! Submission codes: a learner's progress encoded as text, and its verification by replay.
+//!
+//! A code proves only that its runs reach their goals: not who made them, when, or in how many
+//! attempts. Answers are verified only where a question [varies](Step::varies).
+
+use super::curriculum::Curriculum;
+use super::lesson::{Evaluation, Step, Task, Verdict};
+use super::library;
+use super::progress::{Progress, Record};
+use quorumscope_engine::base::problem::Problem;
+use quorumscope_engine::scenario::Scenario;
+use quorumscope_engine::text;
+use quorumscope_export::link::{self, ENGINE};
+use serde_json::Value;
+use std::collections::BTreeMap;
+use std::rc::Rc;
+
+/// The prefix of a code in a URL.
+pub const MARK: &str = "#r=";
+
+/// The result of verifying a step by replaying its run.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Finding {
+    /// The run reaches the goal, with its stars if the step is scored; or it confirms the answer.
+    Reproduced(Option<u8>),
+    /// The run reaches the goal, but not with this learner's seed: it is somebody else's.
+    OtherSeed,
+    /// The run does not reach the goal, or refutes an answer that is claimed to be right.
+    NotReproduced,
+    /// The run does not reach the goal, and was made by another version of the engine.
+    OtherVersion,
+    /// A prediction, or a goal without its run: it cannot be verified.
+    Claimed,
+    /// This course has no such step.
+    Unknown,
+}
+
+impl Finding {
+    /// Its name in tables.
+    #[must_use]
+    pub const fn name(self) -> &'static str {
+        match self {
+            Self::Reproduced(_) => text!("reproduced"),
+            Self::OtherSeed => "somebody else's seed",
+            Self::NotReproduced => "not reproduced",
+            Self::OtherVersion => "made by another version",
+            Self::Claimed => text!("claimed"),
+            Self::Unknown => text!("unknown"),
+        }
+    }
+}
+
+/// Encodes progress as a code, without the free-text answers.
+#[must_use]
+pub fn encode(progress: &Progress) -> String {
+    let mut document = progress.to_value();
+    if let Some(fields) = document.as_object_mut() {
+        fields.remove("words");
+        fields.insert("engine".into(), ENGINE.into());
+    }
+    link::pack(&document)
+}
+
+/// Encodes progress as a code with the typed answers, unless they make it too long to be read.
+#[must_use]
+pub fn encode_with_answers(progress: &Progress) -> String {
+    let mut document = progress.to_value();
+    document["engine"] = ENGINE.into();
+    let code = link::pack(&document);
+    match link::read_packed(&code) {
+        Ok(_) => code,
+        Err(_) => encode(progress),
+    }
+}
+
+/// Decodes a code, or a URL that ends with one; also returns the engine version that made it.
+///
+/// # Errors
+/// Describes why the code is invalid.
+pub fn decode(text: &str) -> Result<(Progress, String), Problem> {
+    let code = text.split_once(MARK).map_or(text, |(_, code)| code);
+    let document = link::read_packed(code)?;
+    let engine = document.get("engine").and_then(Value::as_str);
+    let engine = engine.unwrap_or_default().into();
+    Ok((Progress::from_value(&document)?, engine))
+}
+
+/// Replays the run that a learner submitted for a step of the built-in course, and checks it
+/// against the step's goal.
+#[must_use]
+pub fn check(progress: &Progress, name: &str, record: &Record, engine: &str) -> Finding {
+    Marker::default().check(progress, name, record, engine)
+}
+
+/// Checks result codes against an instructor's own lessons, and else against the built-in course.
+#[derive(Clone, Debug, Default)]
+pub struct Marker {
+    /// The steps by name: all of the instructor's, and each other one once it was looked up.
+    steps: BTreeMap<String, Option<Rc<Step>>>,
+    /// The results of replays by step and run, so that equal runs are replayed once.
+    replays: BTreeMap<(String, String), Finding>,
+}
+
+impl Marker {
+    /// Adds the lessons of a curriculum.
+    pub fn add(&mut self, curriculum: &Curriculum) {
+        self.replays.clear();
+        for step in curriculum
+            .lessons
+            .iter()
+            .flat_map(|entry| &entry.lesson.steps)
+        {
+            self.steps.insert(step.name.clone(), Some(Rc::clone(step)));
+        }
+    }
+
+    /// The step that result codes call `name`.
+    pub fn step(&mut self, name: &str) -> Option<Rc<Step>> {
+        let known = self.steps.entry(name.into());
+        known.or_insert_with(|| library::step(name)).clone()
+    }
+
+    /// Replays the run that a learner submitted for a step, and checks it against the step's goal.
+    pub fn check(
+        &mut self,
+        progress: &Progress,
+        name: &str,
+        record: &Record,
+        engine: &str,
+    ) -> Finding {
+        let Some(step) = self.step(name) else {
+            return match library::was_numbered(name) {
+                true => Finding::Claimed,
+                false => Finding::Unknown,
+            };
+        };
+        if step.varies && matches!(step.task, Task::Choice(_) | Task::Number(_)) {
+            return check_answer(&step, progress, record, engine);
+        }
+        let Some(run) = record.run.as_ref().filter(|_| step.goal().is_some()) else {
+            return Finding::Claimed;
+        };
+        let scenario = link::decode(run).ok().map(|(scenario, _)| scenario);
+        let replayed = scenario.as_ref().and_then(|it| self.replay(&step, it));
+        let seed = progress.seed(name).filter(|_| step.has_personal_seed());
+        let theirs = seed.is_none() || seed == scenario.map(|scenario| scenario.seed);
+        match replayed {
+            Some(Finding::Reproduced(_)) if !theirs => Finding::OtherSeed,
+            Some(Finding::Reproduced(stars)) => Finding::Reproduced(stars),
+            _ if engine != ENGINE => Finding::OtherVersion,
+            _ => Finding::NotReproduced,
+        }
+    }
+
+    /// Whether a run reaches a step's goal; `None` if that cannot be judged.
+    fn replay(&mut self, step: &Rc<Step>, run: &Scenario) -> Option<Finding> {
+        let key = (step.name.clone(), run.canonical().to_string());
+        if let Some(finding) = self.replays.get(&key) {
+            return Some(*finding);
+        }
+        let outcome = Evaluation::of_attempt(step, run).ok()?.finish().ok()?;
+        let finding = match outcome.verdict? {
+            Verdict::Reached(stars) => Finding::Reproduced(stars),
+            _ => Finding::NotReproduced,
+        };
+        self.replays.insert(key, finding);
+        Some(finding)
+    }
+}
+
+/// Grades the answer to a question that varies by the learner's own runs.
+fn check_answer(step: &Rc<Step>, progress: &Progress, record: &Record, engine: &str) -> Finding {
+    let runs = Evaluation::of_learner(step, progress.seed(&step.name));
+    let Ok(outcome) = runs.and_then(|mut runs| runs.finish()) else {
+        return Finding::Unknown;
+    };
+    let is_right = match (&step.task, progress.typed(&step.name)) {
+        (Task::Number(_), None) => return Finding::Claimed,
+        (Task::Number(number), Some(typed)) => {
+            outcome.number.is_some_and(|it| number.accepts(typed, it))
+        }
+        _ => outcome.option.is_some() && outcome.option == record.first.map(usize::from),
+    };
+    match (is_right, record.right) {
+        (true, _) => Finding::Reproduced(None),
+        (false, false) => Finding::Claimed,
+        (false, true) if engine != ENGINE => Finding::OtherVersion,
+        (false, true) => Finding::NotReproduced,
+    }
+}

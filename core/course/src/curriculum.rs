@@ -1,0 +1,169 @@
+//! A curriculum: the lessons of a course file in order, or one lesson alone.
+
+mod bundle;
+
+pub use bundle::{Bundle, FileError, MARK, MAX_BUNDLE};
+
+use super::lesson::markdown::{self, Block, is_local};
+use super::lesson::parse::Section;
+use super::lesson::parse::front_matter::FrontMatter;
+use super::lesson::{Lesson, Node, Prose, Step, Tag};
+use quorumscope_engine::t;
+use quorumscope_export::source::{Position, SourceError};
+use std::rc::Rc;
+
+/// The most lessons of a course.
+const MOST_LESSONS: usize = 100;
+/// The front matter field that marks a course file, and holds its format version.
+const COURSE: &str = "course";
+
+/// Lessons in order.
+#[derive(Clone, Debug)]
+#[non_exhaustive]
+pub struct Curriculum {
+    /// Its identifier, under which progress is saved.
+    pub id: String,
+    /// Its title, as plain text.
+    pub title: String,
+    /// The text before its list of lessons.
+    pub introduction: Prose,
+    /// Notes for instructors.
+    pub instructor_notes: Prose,
+    /// Its lessons; at least one.
+    pub lessons: Vec<Entry>,
+    /// Whether it is the built-in course.
+    pub is_built_in: bool,
+}
+
+/// A lesson of a curriculum.
+#[derive(Clone, Debug)]
+#[non_exhaustive]
+pub struct Entry {
+    /// The lesson.
+    pub lesson: Rc<Lesson>,
+    /// The title of the part that begins with it, if one does.
+    pub part: Option<String>,
+    /// Its file in the bundle; `None` for a built-in chapter.
+    pub file: Option<String>,
+}
+
+impl Curriculum {
+    /// The index of the lesson with this identifier or 1-based number.
+    #[must_use]
+    pub fn find(&self, name: &str) -> Option<usize> {
+        let by_id = self
+            .lessons
+            .iter()
+            .position(|entry| entry.lesson.id == name);
+        let by_number = || name.parse::<usize>().ok()?.checked_sub(1);
+        by_id
+            .or_else(by_number)
+            .filter(|index| *index < self.lessons.len())
+    }
+
+    /// The step that progress and result codes call `name`.
+    #[must_use]
+    pub fn step(&self, name: &str) -> Option<&Rc<Step>> {
+        self.lessons
+            .iter()
+            .find_map(|entry| entry.lesson.step(name))
+    }
+}
+
+/// A course file before its lessons are read.
+struct Outline {
+    /// The course, without its lessons.
+    course: Curriculum,
+    listed: Vec<Listed>,
+}
+
+/// A link to a lesson in a course file.
+struct Listed {
+    at: Position,
+    part: Option<String>,
+    target: Target,
+}
+
+enum Target {
+    /// A built-in chapter, by its identifier.
+    Chapter(String),
+    /// A file, by its path from the course file.
+    File(String),
+}
+
+impl Outline {
+    /// Parses a course file; `None` if the text is not marked as one.
+    fn parse(text: &str) -> Result<Option<Self>, SourceError> {
+        let mut blocks = markdown::read(text)?.blocks;
+        if FrontMatter::fields(&blocks)?.take(COURSE).is_none() {
+            return Ok(None);
+        }
+        let front = FrontMatter::take(&mut blocks, COURSE)?;
+        let mut outline = Self {
+            course: Curriculum {
+                id: front.id,
+                title: front.title,
+                introduction: Prose::default(),
+                instructor_notes: Prose::default(),
+                lessons: Vec::new(),
+                is_built_in: false,
+            },
+            listed: Vec::new(),
+        };
+        for section in Section::split(blocks) {
+            outline.add(section)?;
+        }
+        match outline.listed.len() {
+            1..=MOST_LESSONS => Ok(Some(outline)),
+            _ => Err(Position::START.refuse(t!(
+                "a course lists from 1 to {most} lessons, each as a link in a list item",
+                most = MOST_LESSONS
+            ))),
+        }
+    }
+
+    fn add(&mut self, mut section: Section) -> Result<(), SourceError> {
+        if section.is_for_instructors() {
+            self.course
+                .instructor_notes
+                .0
+                .extend(section.into_prose()?.0);
+            return Ok(());
+        }
+        let mut part = section.heading.as_ref().map(markdown::Heading::title);
+        for (at, block) in std::mem::take(&mut section.blocks) {
+            let items = match &block {
+                Block::Prose(Node::Element(Tag::List(_), items)) => items.as_slice(),
+                _ => &[],
+            };
+            let targets: Vec<_> = items.iter().map(target).collect();
+            if targets.iter().all(Option::is_none) {
+                section.blocks.push((at, block));
+                continue;
+            }
+            for target in targets {
+                let refusal = t!(
+                    "each item of this list must link to a .md file in the course's folder, or to a chapter"
+                );
+                let (part, target) = (part.take(), target.ok_or_else(|| at.refuse(refusal))?);
+                self.listed.push(Listed { at, part, target });
+            }
+        }
+        self.course.introduction.0.extend(section.into_prose()?.0);
+        Ok(())
+    }
+}
+
+/// The lesson that the first link of a list item leads to.
+fn target(item: &Node) -> Option<Target> {
+    let item = Prose(vec![item.clone()]);
+    let address = item.nodes().into_iter().find_map(|node| match node {
+        Node::Element(Tag::Link(address), _) => Some(address),
+        _ => None,
+    })?;
+    if let Some(chapter) = address.strip_prefix("?chapter=") {
+        return Some(Target::Chapter(chapter.into()));
+    }
+    let path = address.trim_start_matches("./").replace("%20", " ");
+    (is_local(&path) && path.to_ascii_lowercase().ends_with(".md")).then_some(Target::File(path))
+}

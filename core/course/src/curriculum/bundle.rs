@@ -1,0 +1,338 @@
+//! The files of a lesson or course as one value, which a link can carry.
+
+use super::{Curriculum, Entry, Listed, Outline, Target};
+use crate::lesson::{Lesson, Node, Prose, Tag};
+use crate::library;
+use quorumscope_engine::base::json::{Field, clipped, quoted, unknown};
+use quorumscope_engine::base::problem::Problem;
+use quorumscope_engine::{t, text};
+use quorumscope_export::link;
+use quorumscope_export::source::{self, SourceError};
+use serde_json::{Value, json};
+use std::collections::BTreeMap;
+use std::fmt;
+use std::rc::Rc;
+
+/// The prefix of a bundle in a URL.
+pub const MARK: &str = "#l=";
+/// The maximum size of all files of a bundle together, in bytes.
+pub const MAX_BUNDLE: usize = 10_000_000;
+
+/// The most steps of a course; saved progress has room for as many retired ones again.
+const MOST_STEPS: usize = 500;
+
+/// A lesson or course file with the lessons and images that it refers to.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Bundle {
+    /// The name of the lesson or course file.
+    pub main: String,
+    /// Each file by its path from the main file's folder: Markdown, or an image as a `data:` URL.
+    pub files: BTreeMap<String, String>,
+}
+
+/// An error in one file of a bundle.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct FileError {
+    /// The file's path in the bundle.
+    pub file: String,
+    /// What is wrong, and where.
+    pub error: SourceError,
+}
+
+impl fmt::Display for FileError {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(f, "{}: {}", self.file, self.error)
+    }
+}
+
+impl std::error::Error for FileError {}
+
+impl Bundle {
+    /// A bundle of one lesson or course file.
+    #[must_use]
+    pub fn new(name: &str, text: &str) -> Self {
+        Self {
+            main: name.into(),
+            files: BTreeMap::from([(name.into(), text.into())]),
+        }
+    }
+
+    /// The text of the lesson or course file.
+    #[must_use]
+    pub fn text(&self) -> &str {
+        self.files.get(&self.main).map_or("", String::as_str)
+    }
+
+    /// Whether the main file is a valid course file.
+    #[must_use]
+    pub fn is_course(&self) -> bool {
+        matches!(Outline::parse(self.text()), Ok(Some(_)))
+    }
+
+    /// The lesson files that the course file lists and that are not in the bundle yet.
+    #[must_use]
+    pub fn missing_lessons(&self) -> Vec<String> {
+        let listed = Outline::parse(self.text())
+            .ok()
+            .flatten()
+            .map(|it| it.listed);
+        let paths = listed
+            .into_iter()
+            .flatten()
+            .filter_map(|listed| match listed.target {
+                Target::File(path) => Some(path),
+                Target::Chapter(_) => None,
+            });
+        paths
+            .filter(|path| !self.files.contains_key(path))
+            .collect()
+    }
+
+    /// The images that the files refer to and that are not in the bundle yet.
+    #[must_use]
+    pub fn missing_images(&self) -> Vec<String> {
+        let Ok(course) = self.open() else {
+            return Vec::new();
+        };
+        let mut texts = vec![
+            (self.main.as_str(), &course.introduction),
+            (&self.main, &course.instructor_notes),
+        ];
+        for entry in &course.lessons {
+            let file = entry.file.as_deref().unwrap_or_default();
+            texts.extend(prose_of(&entry.lesson).into_iter().map(|text| (file, text)));
+        }
+        let mut paths = Vec::new();
+        for (file, text) in texts {
+            paths.extend(text.nodes().into_iter().filter_map(|node| match node {
+                Node::Element(Tag::Image(source), _) => Self::image_path(file, source),
+                _ => None,
+            }));
+        }
+        paths.sort_unstable();
+        paths.dedup();
+        paths.retain(|path| !self.files.contains_key(path));
+        paths
+    }
+
+    /// The path in the bundle of an image that `file` refers to; `None` for a `data:` URL.
+    #[must_use]
+    pub fn image_path(file: &str, source: &str) -> Option<String> {
+        let folder = &file[..file.rfind('/').map_or(0, |slash| slash + 1)];
+        let path = source.trim_start_matches("./").replace("%20", " ");
+        (!source.starts_with("data:")).then(|| format!("{folder}{path}"))
+    }
+
+    /// The media type of an image file by its extension; `None` if a lesson cannot show it.
+    #[must_use]
+    pub fn image_type(path: &str) -> Option<&'static str> {
+        Some(
+            match path.rsplit_once('.')?.1.to_ascii_lowercase().as_str() {
+                "png" => "image/png",
+                "jpg" | "jpeg" => "image/jpeg",
+                "gif" => "image/gif",
+                "webp" => "image/webp",
+                "svg" => "image/svg+xml",
+                _ => return None,
+            },
+        )
+    }
+
+    /// The text of a lesson or course file in any usual encoding.
+    ///
+    /// # Errors
+    /// Rejects a file that is no text, such as a word processor's.
+    pub fn decode_file(bytes: &[u8]) -> Result<String, Problem> {
+        let refusal = t!(
+            "this is not a Markdown file: save the lesson as plain text, with the extension .md"
+        );
+        let text = source::decode(bytes)
+            .ok()
+            .filter(|text| !text.starts_with("{\\rtf") && !text.contains('\0'));
+        text.ok_or_else(|| Problem::new("", refusal))
+    }
+
+    /// Parses all its lessons.
+    ///
+    /// # Errors
+    /// Describes the first invalid or missing file.
+    pub fn open(&self) -> Result<Curriculum, FileError> {
+        self.open_with(&|_| None)
+    }
+
+    /// The same, with `built_in` supplying the chapters at paths that the bundle does not have.
+    pub(crate) fn open_with(
+        &self,
+        built_in: &dyn Fn(&str) -> Option<Lesson>,
+    ) -> Result<Curriculum, FileError> {
+        if self.files.values().map(String::len).sum::<usize>() > MAX_BUNDLE {
+            let message = t!(
+                "the files have more than {most} bytes together",
+                most = MAX_BUNDLE
+            );
+            return Err(in_file(&self.main)(Problem::new("", message).into()));
+        }
+        let Some(Outline { mut course, listed }) =
+            Outline::parse(self.text()).map_err(in_file(&self.main))?
+        else {
+            let lesson = Lesson::parse(self.text()).map_err(in_file(&self.main))?;
+            return Ok(alone(lesson, &self.main));
+        };
+        for listed in listed {
+            let at = listed.at;
+            let entry = self.entry(listed, built_in)?;
+            if course
+                .lessons
+                .iter()
+                .any(|other| other.lesson.id == entry.lesson.id)
+            {
+                let id = quoted(&entry.lesson.id);
+                let message = t!(
+                    "two lessons have the identifier {id}: give each its own \"id\"",
+                    id
+                );
+                return Err(in_file(&self.main)(at.refuse(message)));
+            }
+            if entry
+                .lesson
+                .id
+                .parse()
+                .is_ok_and(|it: usize| it != course.lessons.len() + 1)
+            {
+                let id = quoted(&entry.lesson.id);
+                let message = t!(
+                    "the identifier {id} would name another lesson by its number: add a letter",
+                    id
+                );
+                return Err(in_file(&self.main)(at.refuse(message)));
+            }
+            course.lessons.push(entry);
+        }
+        if course
+            .lessons
+            .iter()
+            .map(|it| it.lesson.steps.len())
+            .sum::<usize>()
+            > MOST_STEPS
+        {
+            let message = t!("a course has at most {most} steps", most = MOST_STEPS);
+            return Err(in_file(&self.main)(Problem::new("", message).into()));
+        }
+        Ok(course)
+    }
+
+    fn entry(
+        &self,
+        listed: Listed,
+        built_in: &dyn Fn(&str) -> Option<Lesson>,
+    ) -> Result<Entry, FileError> {
+        let refuse = |message| in_file(&self.main)(listed.at.refuse(message));
+        let (lesson, file) = match listed.target {
+            Target::Chapter(id) => {
+                let known: Vec<_> = library::identifiers().collect();
+                let unknown = || refuse(unknown(text!("chapter"), &id, &known));
+                (library::chapter(&id).ok_or_else(unknown)?, None)
+            }
+            Target::File(path) => match self.files.get(&path) {
+                Some(text) => (Lesson::parse(text).map_err(in_file(&path))?, Some(path)),
+                None => {
+                    let missing = || {
+                        refuse(t!(
+                            "the lesson file {path} is missing",
+                            path = quoted(&clipped(&path))
+                        ))
+                    };
+                    (built_in(&path).ok_or_else(missing)?, None)
+                }
+            },
+        };
+        let (lesson, part) = (Rc::new(lesson), listed.part);
+        Ok(Entry { lesson, part, file })
+    }
+
+    /// The bundle as a JSON document.
+    #[must_use]
+    pub fn to_value(&self) -> Value {
+        json!({ "main": self.main, "files": self.files })
+    }
+
+    /// Reads the document that [`Self::to_value`] writes.
+    ///
+    /// # Errors
+    /// Rejects any other document.
+    pub fn from_value(document: &Value) -> Result<Self, Problem> {
+        let invalid = || Problem::new("link", t!("does not contain a lesson"));
+        let main = document["main"].as_str().ok_or_else(invalid)?.to_owned();
+        let mut files = BTreeMap::new();
+        for (path, text) in document["files"].as_object().ok_or_else(invalid)? {
+            files.insert(path.clone(), Field::new(text, "files").text()?.to_owned());
+        }
+        match files.contains_key(&main) {
+            true => Ok(Self { main, files }),
+            false => Err(invalid()),
+        }
+    }
+
+    /// The URL fragment that carries the bundle, starting with [`MARK`].
+    ///
+    /// # Errors
+    /// Fails if it is too large for a link.
+    pub fn fragment(&self) -> Result<String, Problem> {
+        let code = link::pack(&self.to_value());
+        match link::read_packed(&code) {
+            Ok(_) => Ok(format!("{MARK}{code}")),
+            Err(_) => Err(Problem::new(
+                "link",
+                t!(
+                    "the lesson and its images are too large for a link: put its files beside the page instead"
+                ),
+            )),
+        }
+    }
+
+    /// Decodes a link or fragment made by [`Self::fragment`].
+    ///
+    /// # Errors
+    /// Describes why it is invalid.
+    pub fn decode(text: &str) -> Result<Self, Problem> {
+        let code = text.split_once(MARK).map_or(text, |(_, code)| code);
+        let code = code.split('&').next().unwrap_or_default();
+        Self::from_value(&link::read_packed(code.trim())?)
+    }
+}
+
+fn in_file(file: &str) -> impl Fn(SourceError) -> FileError {
+    move |error| FileError {
+        file: file.into(),
+        error,
+    }
+}
+
+/// The curriculum of one lesson.
+fn alone(lesson: Lesson, file: &str) -> Curriculum {
+    Curriculum {
+        id: lesson.id.clone(),
+        title: lesson.title.clone(),
+        introduction: Prose::default(),
+        instructor_notes: Prose::default(),
+        lessons: vec![Entry {
+            lesson: Rc::new(lesson),
+            part: None,
+            file: Some(file.into()),
+        }],
+        is_built_in: false,
+    }
+}
+
+fn prose_of(lesson: &Lesson) -> Vec<&Prose> {
+    let own = [
+        &lesson.introduction,
+        &lesson.key_points,
+        &lesson.instructor_notes,
+    ];
+    own.into_iter()
+        .chain(lesson.steps.iter().flat_map(|step| step.prose()))
+        .collect()
+}

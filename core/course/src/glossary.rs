@@ -1,0 +1,70 @@
+//! The glossary: the field's terms, each with a definition, a source, and where to see it here.
+//!
+//! `docs/glossary.md` is generated from it.
+
+mod caching;
+mod consensus;
+mod experiments;
+mod failures;
+mod foundations;
+mod hadoop;
+mod mentions;
+mod replication;
+mod scaling;
+mod time;
+
+pub use mentions::Mentions;
+use quorumscope_engine::text::language::t;
+
+/// One term. Its texts are English, and are translated where they are shown.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Term {
+    /// Its identifier in URLs: `?term=split-brain`.
+    pub id: &'static str,
+    /// The term as a heading: `Split brain`.
+    pub name: &'static str,
+    /// Its other names, separated by commas; may be empty.
+    pub synonyms: &'static str,
+    /// One or two sentences.
+    pub definition: &'static str,
+    /// The paper or textbook that defines it.
+    pub source: &'static str,
+    /// The preset that shows it; `None` if no system here simulates it.
+    pub preset: Option<&'static str>,
+    /// The chapter of the course that teaches it, if one does.
+    pub chapter: Option<&'static str>,
+}
+
+impl Term {
+    /// Its name and its synonyms, in English and in the current language.
+    pub fn names(&self) -> impl Iterator<Item = &'static str> + use<> {
+        let synonyms = [self.synonyms, t(self.synonyms)].into_iter();
+        let synonyms = synonyms.flat_map(|list| list.split(',').map(str::trim));
+        let all = [self.name, t(self.name)].into_iter().chain(synonyms);
+        all.filter(|name| !name.is_empty())
+    }
+}
+
+/// The terms by topic, with each topic's title.
+pub const TOPICS: &[(&str, &[Term])] = &[
+    ("Foundations", foundations::TERMS),
+    ("Failures and their detection", failures::TERMS),
+    ("Time and order", time::TERMS),
+    ("Consensus", consensus::TERMS),
+    ("Replication and consistency", replication::TERMS),
+    ("Scaling and availability", scaling::TERMS),
+    ("Caching", caching::TERMS),
+    ("Hadoop and MapReduce", hadoop::TERMS),
+    ("Testing and experiments", experiments::TERMS),
+];
+
+/// All terms, topic by topic.
+pub fn terms() -> impl Iterator<Item = &'static Term> {
+    TOPICS.iter().flat_map(|(_, terms)| *terms)
+}
+
+/// The term with this identifier.
+#[must_use]
+pub fn find(id: &str) -> Option<&'static Term> {
+    terms().find(|term| term.id == id)
+}

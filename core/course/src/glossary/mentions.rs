@@ -1,0 +1,99 @@
+//! Finds glossary terms in running text, so that the page can link them to their definitions.
+
+use super::{Term, terms};
+use crate::search::words;
+use std::collections::BTreeMap;
+use std::ops::Range;
+
+/// No name has more words than this.
+const MOST_WORDS: usize = 6;
+/// Terms that are in nearly every sentence, or are everyday words too: a link would be noise.
+const UNLINKED: &[&str] = &[
+    "node",
+    "client",
+    "server",
+    "replica",
+    "resource",
+    "site",
+    "cache",
+    "rpc",
+    "dependency",
+];
+
+/// An index of the terms' names in the language that is spoken when it is made.
+#[derive(Debug)]
+pub struct Mentions(BTreeMap<String, (&'static str, &'static Term)>);
+
+impl Default for Mentions {
+    fn default() -> Self {
+        let mut index = BTreeMap::new();
+        for term in terms().filter(|term| !UNLINKED.contains(&term.id)) {
+            for name in term.names() {
+                let key = words::of(name).join(" ");
+                index.entry(key).or_insert((name, term));
+            }
+        }
+        Self(index)
+    }
+}
+
+impl Mentions {
+    /// The first mention of each term, in order; of overlapping names the longest counts.
+    #[must_use]
+    pub fn find(&self, text: &str) -> Vec<(Range<usize>, &'static Term)> {
+        let words = words::placed(text);
+        let (mut found, mut rest) = (Vec::<(_, &Term)>::new(), words.as_slice());
+        while !rest.is_empty() {
+            let mut lengths = (1..=MOST_WORDS.min(rest.len())).rev();
+            let longest =
+                lengths.find_map(|length| Some((length, self.at(text, &rest[..length])?)));
+            rest = &rest[longest.as_ref().map_or(1, |(length, _)| *length)..];
+            if let Some((_, (place, term))) = longest
+                && found.iter().all(|(_, known)| known.id != term.id)
+            {
+                found.push((place, term));
+            }
+        }
+        found
+    }
+
+    /// The term that exactly these words name.
+    fn at(
+        &self,
+        text: &str,
+        words: &[(Range<usize>, String)],
+    ) -> Option<(Range<usize>, &'static Term)> {
+        let key: Vec<&str> = words.iter().map(|(_, word)| word.as_str()).collect();
+        let (name, term) = self.0.get(&key.join(" "))?;
+        let place = words.first()?.0.start..words.last()?.0.end;
+        let written = &text[place.clone()];
+        // "CAP" is a term and "cap" is not; and no name spans a sentence or a clause.
+        let acronym = name.chars().all(|letter| letter.is_ascii_uppercase());
+        let fits =
+            !written.contains(['.', ',', ':', ';']) && (!acronym || written.starts_with(name));
+        fits.then_some((place, term))
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn terms_are_found_once_by_any_name_and_by_the_longest() {
+        let text = "A cap on each node. Vector clocks beat a cache stampede; \
+            a vector clock is no split, brain or CAP.";
+        let found = Mentions::default().find(text);
+        let found = found
+            .iter()
+            .map(|(place, term)| (&text[place.clone()], term.name));
+        assert_eq!(
+            found.collect::<Vec<_>>(),
+            [
+                ("Vector clocks", "Vector clock"),
+                ("cache stampede", "Thundering herd"),
+                ("CAP", "CAP theorem")
+            ]
+        );
+    }
+}

@@ -1,0 +1,393 @@
+//! Marks a class: points, totals and flags for each student (see `docs/marking.md`).
+//!
+//! A [`Marking`] takes one submission at a time, so that its caller can show progress and load
+//! systems in between. What needs the whole class is decided in [`Marking::finish`].
+
+mod copies;
+mod flag;
+mod identity;
+pub(super) mod sheets;
+#[cfg(test)]
+mod tests;
+
+pub use copies::SharedRun;
+pub use flag::Flag;
+pub use sheets::Lms;
+
+use super::assignment::Learner;
+use super::code::{Finding, Marker};
+use super::curriculum::{Curriculum, Entry};
+use super::intake::{Content, Submission};
+use super::lesson::{Lesson, Task};
+use super::library;
+use super::progress::{Progress, Record};
+use quorumscope_engine::t;
+use std::collections::BTreeMap;
+use std::rc::Rc;
+
+/// The marks of a class.
+#[derive(Clone, Debug)]
+#[non_exhaustive]
+pub struct Gradebook {
+    /// The instructor's lessons, then the built-in chapters in which some student has a step.
+    pub chapters: Vec<Chapter>,
+    /// The students, in the order in which they first appear.
+    pub students: Vec<Student>,
+    /// The runs that several students handed in, unless the solution is forced.
+    pub shared_runs: Vec<SharedRun>,
+}
+
+/// A lesson as a column of a gradebook.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Chapter {
+    /// The lesson's identifier.
+    pub id: String,
+    /// Its title.
+    pub title: String,
+    /// The number of its graded steps.
+    pub possible: usize,
+}
+
+/// The marks of one student.
+#[derive(Clone, Debug)]
+#[non_exhaustive]
+pub struct Student {
+    /// The submission that counts.
+    pub submission: Submission,
+    /// The steps of its code, by name.
+    pub marks: Vec<Mark>,
+    /// What the instructor should look at.
+    pub flags: Vec<Flag>,
+}
+
+/// The result of one step.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Mark {
+    /// The step's name in result codes.
+    pub step: String,
+    /// What its replay showed.
+    pub finding: Finding,
+    /// Whether it earns its point; `None` if it is not graded, or cannot be.
+    pub right: Option<bool>,
+    /// The number of attempts.
+    pub tries: u32,
+    /// The number or the words that the student typed; may be empty.
+    pub typed: String,
+}
+
+/// What tells one student from another.
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
+enum Identity {
+    /// The identifier in the LMS.
+    Id(String),
+    /// Without one, names may coincide: the name in the LMS, if any, with the whole code.
+    Code(Option<String>, String),
+    /// A submission with neither, by its number.
+    Alone(usize),
+}
+
+/// A class that is being marked.
+#[derive(Clone, Debug, Default)]
+pub struct Marking {
+    marker: Marker,
+    keyword: Option<String>,
+    lessons: Vec<Rc<Lesson>>,
+    /// The marked submissions of each student.
+    students: Vec<Vec<Student>>,
+    known: BTreeMap<Identity, usize>,
+}
+
+impl Marking {
+    /// Starts with the instructor's own lessons, if any, and the keyword that codes must have.
+    #[must_use]
+    pub fn new(curricula: &[Curriculum], keyword: Option<&str>) -> Self {
+        let mut marking = Self {
+            keyword: keyword.map(|keyword| keyword.trim().into()),
+            ..Self::default()
+        };
+        for curriculum in curricula {
+            marking.marker.add(curriculum);
+            for entry in &curriculum.lessons {
+                marking.lessons.retain(|it| it.id != entry.lesson.id);
+                marking.lessons.push(Rc::clone(&entry.lesson));
+            }
+        }
+        marking
+    }
+
+    /// Marks one submission, and replays its runs.
+    pub fn add(&mut self, mut submission: Submission) {
+        let next = self.students.len();
+        let owner = self.adopt_id(&mut submission);
+        let id = submission.id.as_deref().map_or("", str::trim);
+        let identity = match (id, progress_of(&submission)) {
+            ("", None) => Identity::Alone(next),
+            ("", Some(code)) => {
+                Identity::Code(submission.name.clone(), code.to_value().to_string())
+            }
+            (_, Some(code)) if owner.is_some() => Identity::Id(code.who.to_lowercase()),
+            _ => Identity::Id(id.to_lowercase()),
+        };
+        let (marks, mut flags) = match &submission.content {
+            Content::Code(progress, engine) => self.mark(progress, engine),
+            Content::Missing => (Vec::new(), vec![Flag::NoCode]),
+            Content::Unreadable(cause) => {
+                let flag = Flag::Unreadable(place(&submission), cause.clone());
+                (Vec::new(), vec![flag])
+            }
+        };
+        flags.extend(owner.map(Flag::OtherId));
+        let index = *self.known.entry(identity).or_insert(next);
+        if index == next {
+            self.students.push(Vec::new());
+        }
+        self.students[index].push(Student {
+            submission,
+            marks,
+            flags,
+        });
+    }
+
+    /// Gives a bare code the identifier that it holds. Returns the student who already has that
+    /// identifier under another name, if there is one: a mistyped one must not merge two students.
+    fn adopt_id(&self, submission: &mut Submission) -> Option<String> {
+        let learner = identity::of_bare_code(submission)?;
+        let known = self.known.get(&Identity::Id(learner.id.to_lowercase()));
+        submission.id = Some(learner.id);
+        let owner = self.students[*known?].first()?;
+        identity::names_differ(owner.name(), &learner.name).then(|| owner.label())
+    }
+
+    /// Chooses the code that counts for each student, and compares the students with each other.
+    #[must_use]
+    pub fn finish(mut self) -> Gradebook {
+        let students = std::mem::take(&mut self.students).into_iter();
+        let mut students: Vec<Student> = students.filter_map(counted).collect();
+        copies::flag_codes(&mut students);
+        identity::flag_ids(&mut students);
+        let shared_runs = copies::flag_runs(&mut students, &mut self.marker);
+        let mut lessons = self.lessons;
+        for Entry { lesson, .. } in library::course().lessons {
+            let mut marks = students.iter().flat_map(|student| &student.marks);
+            let is_used = marks.any(|mark| mark.is_in(&lesson.id));
+            if is_used && lessons.iter().all(|own| own.id != lesson.id) {
+                lessons.push(lesson);
+            }
+        }
+        Gradebook {
+            chapters: lessons.iter().map(|lesson| Chapter::of(lesson)).collect(),
+            students,
+            shared_runs,
+        }
+    }
+
+    fn mark(&mut self, progress: &Progress, engine: &str) -> (Vec<Mark>, Vec<Flag>) {
+        let mut flags = Vec::new();
+        let mut held = progress.clone();
+        let typed = progress.course.trim();
+        // The right keyword in another letter case stays as typed, because the seeds come from it.
+        let differs = |keyword: &&String| keyword.to_lowercase() != typed.to_lowercase();
+        if let Some(keyword) = self.keyword.as_ref().filter(differs) {
+            held.course.clone_from(keyword);
+            flags.push(match typed {
+                "" => Flag::NoKeyword,
+                _ => Flag::OtherKeyword(typed.into()),
+            });
+        }
+        let mut marks = Vec::new();
+        for (name, record) in progress.steps.iter() {
+            let finding = self.marker.check(&held, name, record, engine);
+            let step = self.marker.step(name);
+            let task = step.as_ref().map(|step| &step.task);
+            let lacks_number = step.as_ref().is_some_and(|step| step.varies)
+                && matches!((task, finding), (Some(Task::Number(_)), Finding::Claimed))
+                && record.right;
+            let right = grade(task, record, finding).filter(|_| !lacks_number);
+            let is_goal = matches!(task, Some(Task::Goal(_)));
+            flags.extend(match finding {
+                Finding::Reproduced(_) => None,
+                Finding::Claimed if lacks_number => Some(Flag::NoNumber(name.clone())),
+                Finding::Claimed => (is_goal && record.right).then(|| Flag::NoRun(name.clone())),
+                _ => Some(Flag::Unconfirmed(name.clone(), finding)),
+            });
+            marks.push(Mark {
+                step: name.clone(),
+                finding,
+                right,
+                tries: record.tries,
+                typed: progress.typed(name).unwrap_or_default().into(),
+            });
+        }
+        (marks, flags)
+    }
+}
+
+/// Whether a step earns its point; `None` if it is not graded. A goal counts only if it replays.
+///
+/// A question of an earlier version has no task any more, and counts as it was answered.
+#[must_use]
+pub fn grade(task: Option<&Task>, record: &Record, finding: Finding) -> Option<bool> {
+    match (finding, task) {
+        (Finding::Unknown | Finding::OtherVersion, _) => None,
+        (Finding::Reproduced(_), _) => Some(true),
+        (Finding::NotReproduced | Finding::OtherSeed, _) => Some(false),
+        (Finding::Claimed, Some(Task::OwnWords | Task::Read)) => None,
+        (Finding::Claimed, Some(Task::Goal(_))) if record.right => None,
+        (Finding::Claimed, _) => Some(record.right),
+    }
+}
+
+/// Where a submission is: its file, and its row or line.
+#[must_use]
+pub fn place(submission: &Submission) -> String {
+    let from = submission.file.clone();
+    match submission.row {
+        None => from,
+        Some(row) if submission.columns.is_empty() => {
+            t!("{from}, line {some}", from, some = row.to_string())
+        }
+        Some(row) => t!("{from}, row {some}", from, some = row.to_string()),
+    }
+}
+
+const fn progress_of(submission: &Submission) -> Option<&Progress> {
+    match &submission.content {
+        Content::Code(progress, _) => Some(progress),
+        Content::Unreadable(_) | Content::Missing => None,
+    }
+}
+
+/// The one of a student's submissions that counts: the last of the codes with the most points.
+fn counted(all: Vec<Student>) -> Option<Student> {
+    let rank = |it: &&Student| {
+        let is_something = it.submission.content != Content::Missing;
+        let points = it.marks.iter().filter(|mark| mark.right == Some(true));
+        (it.progress().is_some(), is_something, points.count())
+    };
+    let mut best = all.iter().max_by_key(rank)?.clone();
+    let (mut codes, mut are_equal) = (Vec::new(), true);
+    for other in all {
+        if other.progress().is_some() {
+            are_equal &= other.progress() == best.progress();
+            codes.push(place(&other.submission));
+        } else if other.submission.content != Content::Missing
+            && other.submission != best.submission
+        {
+            best.flags.extend(other.flags);
+        }
+    }
+    if codes.len() > 1 {
+        best.flags.push(match are_equal {
+            true => Flag::Repeated(flag::list(codes.iter().cloned(), codes.len())),
+            false => Flag::SeveralCodes(codes.len(), place(&best.submission)),
+        });
+    }
+    Some(best)
+}
+
+impl Chapter {
+    fn of(lesson: &Lesson) -> Self {
+        let steps = lesson.steps.iter();
+        let graded = steps.filter(|step| !matches!(step.task, Task::Read | Task::OwnWords));
+        Self {
+            id: lesson.id.clone(),
+            title: lesson.title.clone(),
+            possible: graded.count(),
+        }
+    }
+
+    /// The most points in it: a student who did two versions gets those of the longer one.
+    fn limit(&self) -> usize {
+        let earlier = (1..).take_while(|it| library::was_numbered(&format!("{}.{it}", self.id)));
+        self.possible.max(earlier.count())
+    }
+}
+
+impl Mark {
+    /// The stars of a scored goal.
+    #[must_use]
+    pub const fn stars(&self) -> Option<u8> {
+        match self.finding {
+            Finding::Reproduced(stars) => stars,
+            _ => None,
+        }
+    }
+
+    /// Whether the replay contradicts what the code claims.
+    #[must_use]
+    pub const fn is_refuted(&self) -> bool {
+        matches!(self.finding, Finding::NotReproduced | Finding::OtherSeed)
+    }
+
+    fn is_in(&self, lesson: &str) -> bool {
+        let rest = self.step.strip_prefix(lesson);
+        rest.is_some_and(|rest| rest.starts_with('.'))
+    }
+}
+
+impl Student {
+    /// What the code that counts holds, if there is one.
+    #[must_use]
+    pub const fn progress(&self) -> Option<&Progress> {
+        progress_of(&self.submission)
+    }
+
+    /// The identifier in the LMS, or else that in a bare code; may be empty.
+    #[must_use]
+    pub fn id(&self) -> &str {
+        self.submission.id.as_deref().unwrap_or_default()
+    }
+
+    /// The name in the code, or else that in the LMS; may be empty.
+    #[must_use]
+    pub fn who(&self) -> &str {
+        let typed = self.progress().map(|it| match Learner::parts(&it.who) {
+            (_, "") => it.who.as_str(),
+            (name, _) => name,
+        });
+        let typed = typed.filter(|name| !name.trim().is_empty());
+        typed.or(self.submission.name.as_deref()).unwrap_or("")
+    }
+
+    /// The name in the LMS, or else that in the code; may be empty.
+    #[must_use]
+    pub fn name(&self) -> &str {
+        let listed = self.submission.name.as_deref();
+        listed.unwrap_or_else(|| self.who()).trim()
+    }
+
+    /// The name and identifier for a sentence; without either, the place of the submission.
+    #[must_use]
+    pub fn label(&self) -> String {
+        match (self.name(), self.id()) {
+            ("", "") => place(&self.submission),
+            (only, "") | ("", only) => only.into(),
+            (name, id) => format!("{name} ({id})"),
+        }
+    }
+
+    /// The points in a chapter; `None` without a code.
+    #[must_use]
+    pub fn points(&self, chapter: &Chapter) -> Option<usize> {
+        let earns = |mark: &&Mark| mark.right == Some(true) && mark.is_in(&chapter.id);
+        let earned = self.marks.iter().filter(earns).count();
+        self.progress().map(|_| earned.min(chapter.limit()))
+    }
+}
+
+impl Gradebook {
+    /// A student's points in all chapters; `None` without a code.
+    #[must_use]
+    pub fn total(&self, student: &Student) -> Option<usize> {
+        let points = self.chapters.iter().filter_map(|it| student.points(it));
+        student.progress().map(|_| points.sum())
+    }
+
+    /// The number of graded steps in all chapters.
+    #[must_use]
+    pub fn possible(&self) -> usize {
+        self.chapters.iter().map(|chapter| chapter.possible).sum()
+    }
+}

@@ -1,0 +1,136 @@
+//! Finds codes and runs that several students handed in, and tells copies from coincidences.
+
+use super::{Flag, Student, flag};
+use crate::code::Marker;
+use crate::lesson::Step;
+use quorumscope_engine::scenario::Scenario;
+use quorumscope_export::link;
+use std::collections::BTreeMap;
+
+/// A run is an obvious solution if this many students have it, and one in [`COMMON_SHARE`].
+const COMMON_COUNT: usize = 5;
+const COMMON_SHARE: usize = 10;
+
+/// A run that several students handed in.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct SharedRun {
+    /// The name of its step.
+    pub step: String,
+    /// The indices of those students in the gradebook.
+    pub students: Vec<usize>,
+}
+
+/// Flags students whose codes carry one name: equal codes, and codes without an identifier.
+pub(super) fn flag_codes(students: &mut [Student]) {
+    let mut codes: BTreeMap<String, Vec<usize>> = BTreeMap::new();
+    let mut names: BTreeMap<String, Vec<usize>> = BTreeMap::new();
+    for (index, student) in students.iter().enumerate() {
+        // Codes without a name are equal whenever the answers are.
+        if let Some(code) = student.progress().filter(|it| !it.who.trim().is_empty()) {
+            let code = code.to_value().to_string();
+            codes.entry(code).or_default().push(index);
+        }
+        if let Some(name) = bare_name(student) {
+            names.entry(name.into()).or_default().push(index);
+        }
+    }
+    for group in codes.values().filter(|group| group.len() > 1) {
+        flag_group(students, group, Flag::SameCode);
+    }
+    for index in names.values().filter(|group| group.len() > 1).flatten() {
+        students[*index].flags.push(Flag::SameName);
+    }
+}
+
+/// Flags students with identical runs, unless the solution is forced; returns those runs.
+pub(super) fn flag_runs(students: &mut [Student], marker: &mut Marker) -> Vec<SharedRun> {
+    let mut steps: BTreeMap<String, BTreeMap<String, Vec<usize>>> = BTreeMap::new();
+    for (index, student) in students.iter().enumerate() {
+        for mark in &student.marks {
+            if let Some(run) = run_of(student, &mark.step) {
+                let runs = steps.entry(mark.step.clone()).or_default();
+                let run = run.canonical().to_string();
+                runs.entry(run).or_default().push(index);
+            }
+        }
+    }
+    let mut shared = Vec::new();
+    for (name, runs) in steps {
+        let Some(step) = marker.step(&name).filter(|step| step.goal().is_some()) else {
+            continue;
+        };
+        let class = runs.values().map(Vec::len).sum();
+        for group in runs.into_values().filter(|group| group.len() > 1) {
+            let members: Vec<&Student> = group.iter().map(|index| &students[*index]).collect();
+            if is_suspect(&step, &name, &members, class) {
+                flag_group(students, &group, |by| Flag::SameRun(name.clone(), by));
+                shared.push(SharedRun {
+                    step: name.clone(),
+                    students: group,
+                });
+            }
+        }
+    }
+    shared
+}
+
+/// Whether it is more than chance that `members` have one run, of `class` students who have any.
+///
+/// `name` is the step's name in codes, which differs from that of a retired step.
+fn is_suspect(step: &Step, name: &str, members: &[&Student], class: usize) -> bool {
+    let Some(run) = run_of(members[0], name) else {
+        return false;
+    };
+    let who = bare_name(members[0]);
+    if who.is_some() && members.iter().all(|it| bare_name(it) == who) {
+        // These are most likely an earlier and a later code of one student.
+        return false;
+    }
+    let mut codes = members.iter().filter_map(|member| member.progress());
+    let has_personal_seed =
+        codes.any(|code| !code.who.trim().is_empty() && code.seed(name) == Some(run.seed));
+    let is_common = members.len() >= COMMON_COUNT && members.len() * COMMON_SHARE >= class;
+    has_personal_seed || !(is_common || is_forced(step, &run))
+}
+
+/// Whether a run adds no action to the given one, or is the lesson's own solution.
+fn is_forced(step: &Step, run: &Scenario) -> bool {
+    let given = step.runs.first().and_then(|given| given.scenario().ok());
+    // With other numbers of nodes, the same action names its nodes by other numbers.
+    let actions = |scenario: &Scenario| -> Vec<_> {
+        let script = scenario.script.iter();
+        script.map(|it| (it.fault.name, it.at, it.until)).collect()
+    };
+    let is_run = |solution: Scenario| {
+        let solution = Scenario {
+            seed: run.seed,
+            ..solution.unannotated()
+        };
+        solution.canonical() == run.canonical()
+    };
+    given.is_some_and(|given| actions(&given) == actions(run))
+        || step.solution().ok().flatten().is_some_and(is_run)
+}
+
+/// A student's run for a step, without the titles and names that do not change it.
+fn run_of(student: &Student, step: &str) -> Option<Scenario> {
+    let run = student.progress()?.steps.get(step)?.run.as_ref()?;
+    Some(link::decode(run).ok()?.0.unannotated())
+}
+
+/// The name of a student who has a code, but no identifier.
+fn bare_name(student: &Student) -> Option<&str> {
+    let is_bare = student.progress().is_some() && student.id().is_empty();
+    Some(student.name()).filter(|name| is_bare && !name.is_empty())
+}
+
+/// Gives each student of a group a flag that names the others.
+fn flag_group(students: &mut [Student], group: &[usize], flag: impl Fn(String) -> Flag) {
+    for index in group {
+        let others = group.iter().filter(|other| *other != index);
+        let others = others.map(|other| students[*other].label());
+        let others = flag::list(others, group.len() - 1);
+        students[*index].flags.push(flag(others));
+    }
+}

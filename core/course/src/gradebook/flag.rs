@@ -1,0 +1,87 @@
+//! The flags of a gradebook: what an instructor should look at before giving a mark.
+
+use crate::code::Finding;
+use quorumscope_engine::t;
+use std::fmt::{self, Display};
+
+/// The most names or places that a flag lists.
+const LISTED: usize = 3;
+
+/// A remark on a student's submission. A flag by itself takes no point away.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum Flag {
+    /// The student is listed without a code.
+    NoCode,
+    /// What was handed in at this place cannot be read, for this reason.
+    Unreadable(String, String),
+    /// One code was handed in at all these places, and counts once.
+    Repeated(String),
+    /// The student handed in this many codes, not all equal; the one at this place counts.
+    SeveralCodes(usize, String),
+    /// The instructor has a keyword, and the code has none.
+    NoKeyword,
+    /// The code has this keyword, and not the instructor's.
+    OtherKeyword(String),
+    /// These other students handed in the same code, with the same name in it.
+    SameCode(String),
+    /// Another code has the same name, and no identifier tells whether it is the same student's.
+    SameName,
+    /// In this step, these other students handed in the same run.
+    SameRun(String, String),
+    /// This goal is claimed without a run.
+    NoRun(String),
+    /// The answer to this question, which varies, is claimed without the number that was typed.
+    NoNumber(String),
+    /// The code has the identifier of this other student.
+    OtherId(String),
+    /// This step earns no point because of this finding.
+    Unconfirmed(String, Finding),
+}
+
+impl Flag {
+    /// The step that it is about; `None` if it is about the whole submission.
+    #[must_use]
+    pub fn step(&self) -> Option<&str> {
+        match self {
+            Self::SameRun(step, _)
+            | Self::NoRun(step)
+            | Self::NoNumber(step)
+            | Self::Unconfirmed(step, _) => Some(step),
+            _ => None,
+        }
+    }
+}
+
+impl Display for Flag {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str(&match self.clone() {
+            Self::NoCode => t!("no code was handed in").into(),
+            Self::Unreadable(from, cause) => t!("{from} cannot be read: {cause}", from, cause),
+            Self::Repeated(from) => t!("handed in more than once, counted once: {from}", from),
+            Self::SeveralCodes(count, from) => t!(
+                "{count:one code was|# codes were} handed in, and the best counts: {from}",
+                count,
+                from
+            ),
+            Self::NoKeyword => t!("the code has no keyword").into(),
+            Self::OtherKeyword(some) => t!("the code has another keyword: {some}", some),
+            Self::SameCode(by) => t!("the same code as {by}", by),
+            Self::SameName => t!("another code has the same name").into(),
+            Self::SameRun(run, by) => t!("{run}: the same run as {by}", run, by),
+            Self::NoRun(run) => t!("{run}: claimed without a run", run),
+            Self::NoNumber(run) => t!("{run}: claimed without the typed number", run),
+            Self::OtherId(by) => t!("the code has the id of {by}", by),
+            Self::Unconfirmed(step, finding) => format!("{step}: {}", t(finding.name())),
+        })
+    }
+}
+
+/// The first few of `count` names or places, and how many more there are.
+pub(super) fn list(items: impl Iterator<Item = String>, count: usize) -> String {
+    let some = items.take(LISTED).collect::<Vec<_>>().join(" & ");
+    match count.saturating_sub(LISTED) {
+        0 => some,
+        count => t!("{some} and {count:one other|# others}", some, count),
+    }
+}

@@ -1,0 +1,221 @@
+//! A gradebook as CSV: one row for each step, or one for each student to import into an LMS.
+
+use super::{Flag, Gradebook, Mark, Student};
+use crate::intake::Content;
+use csv::{Terminator, WriterBuilder};
+
+/// The columns with which Canvas's import must begin, each with its headings in Canvas's exports.
+const CANVAS: [(&str, &[&str]); 5] = [
+    ("Student", &["student", "name"]),
+    ("ID", &["id"]),
+    ("SIS User ID", &["sis user id", "sis_id"]),
+    ("SIS Login ID", &["sis login id"]),
+    ("Section", &["section"]),
+];
+
+/// The learning management system whose import a gradebook is written for.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum Lms {
+    /// Moodle, or any other that lets the instructor map columns: they stay as they were exported.
+    Moodle,
+    /// Canvas, which demands its own five columns first.
+    Canvas,
+}
+
+impl Gradebook {
+    /// The system that the submissions came from, as far as their columns show.
+    #[must_use]
+    pub fn lms(&self) -> Lms {
+        let is_canvas = |it: &Student| column(it, &["sis user id", "sis_id"]).is_some();
+        match self.students.iter().any(is_canvas) {
+            true => Lms::Canvas,
+            false => Lms::Moodle,
+        }
+    }
+
+    /// CSV with a row for each step of each student, and one for a student without any.
+    #[must_use]
+    pub fn steps_csv(&self) -> String {
+        let head = "who,step,result,stars,right,tries,id,flags,typed,file";
+        let mut rows = vec![head.split(',').map(String::from).collect()];
+        for student in &self.students {
+            for (mark, cells) in student.rows() {
+                let step = mark.map(|mark| mark.step.as_str());
+                let applies = |flag: &&Flag| flag.step().is_none() || flag.step() == step;
+                let mut row = vec![student.who().to_owned()];
+                row.extend(cells);
+                row.extend([
+                    student.id().into(),
+                    joined(student.flags.iter().filter(applies)),
+                    mark.map(|mark| mark.typed.clone()).unwrap_or_default(),
+                    student.submission.file.clone(),
+                ]);
+                rows.push(row);
+            }
+        }
+        write(&rows)
+    }
+
+    /// CSV with a row for each student: who it is, the points by chapter, the total and the flags.
+    #[must_use]
+    pub fn students_csv(&self, lms: Lms) -> String {
+        let mut rows = match lms {
+            Lms::Moodle => exported_columns(&self.students),
+            Lms::Canvas => canvas_columns(&self.students),
+        };
+        // Canvas would read a bare number in brackets as the identifier of an assignment.
+        let chapters = self.chapters.iter();
+        rows[0].extend(chapters.map(|it| format!("{} (out of {})", it.title, it.possible)));
+        rows[0].extend(["Total".into(), "Flags".into()]);
+        for (row, student) in rows[1..].iter_mut().zip(&self.students) {
+            let points = self.chapters.iter().map(|chapter| student.points(chapter));
+            row.extend(points.chain([self.total(student)]).map(number));
+            row.push(joined(student.flags.iter()));
+        }
+        write(&rows)
+    }
+}
+
+impl Student {
+    /// Each mark with its step, result, stars, rightness and tries; without any, one row on why.
+    #[must_use]
+    pub fn rows(&self) -> Vec<(Option<&Mark>, [String; 5])> {
+        if self.marks.is_empty() {
+            let result = match self.submission.content {
+                Content::Code(..) => "no steps",
+                Content::Unreadable(_) => "unreadable",
+                Content::Missing => "no code",
+            };
+            return vec![(None, ["", result, "", "", ""].map(String::from))];
+        }
+        let cells = |mark: &Mark| {
+            let right = mark.right.map_or("", |it| if it { "yes" } else { "no" });
+            [
+                mark.step.clone(),
+                mark.finding.name().into(),
+                number(mark.stars().map(usize::from)),
+                right.into(),
+                mark.tries.to_string(),
+            ]
+        };
+        self.marks.iter().map(|it| (Some(it), cells(it))).collect()
+    }
+}
+
+/// The head and the rows of the LMS's own columns, with an id and a name where those lack them.
+fn exported_columns(students: &[Student]) -> Vec<Vec<String>> {
+    let mut head: Vec<&str> = Vec::new();
+    for (heading, _) in students.iter().flat_map(|it| &it.submission.columns) {
+        if !head.iter().any(|known| same(known, heading)) {
+            head.push(heading);
+        }
+    }
+    let lacks_id = |it: &Student| {
+        let mut columns = it.submission.columns.iter();
+        !it.id().is_empty() && !columns.any(|(_, value)| value.trim() == it.id())
+    };
+    let lacks_name =
+        |it: &Student| it.submission.columns.is_empty() || it.submission.name.is_none();
+    let needs_id = head.is_empty() || students.iter().any(lacks_id);
+    let needs_name = students.iter().any(lacks_name);
+    for (heading, is_needed) in [("id", needs_id), ("name", needs_name)] {
+        if is_needed && !head.iter().any(|known| same(known, heading)) {
+            head.push(heading);
+        }
+    }
+    let cell = |student: &Student, heading: &str| match column(student, &[heading]) {
+        Some(value) => value.into(),
+        None if same(heading, "id") => student.id().into(),
+        None if same(heading, "name") => name(student),
+        None => String::new(),
+    };
+    let mut rows = vec![head.iter().copied().map(String::from).collect()];
+    for student in students {
+        rows.push(head.iter().map(|heading| cell(student, heading)).collect());
+    }
+    rows
+}
+
+/// The head and the rows of Canvas's columns.
+fn canvas_columns(students: &[Student]) -> Vec<Vec<String>> {
+    let mut rows = vec![CANVAS.map(|(heading, _)| heading.to_owned()).to_vec()];
+    for student in students {
+        let cells = CANVAS.map(|(_, headings)| column(student, headings).map(String::from));
+        let [listed, id, sis_id, login, section] = cells;
+        // An identifier of unknown origin could be another student's number within Canvas.
+        let sis_id = sis_id.or_else(|| id.is_none().then(|| student.id().into()));
+        let listed = listed.or_else(|| Some(name(student)));
+        let cells = [listed, id, sis_id, login, section];
+        rows.push(cells.map(Option::unwrap_or_default).to_vec());
+    }
+    rows
+}
+
+/// A student's name, or whatever else tells whose row it is.
+fn name(student: &Student) -> String {
+    match student.name() {
+        "" => student.label(),
+        name => name.into(),
+    }
+}
+
+/// The student's value in the first column that has one of these headings.
+fn column<'a>(student: &'a Student, headings: &[&str]) -> Option<&'a str> {
+    let mut columns = student.submission.columns.iter();
+    let found = columns.find(|(heading, _)| headings.iter().any(|it| same(it, heading)));
+    found.map(|(_, value)| value.as_str())
+}
+
+fn same(one: &str, other: &str) -> bool {
+    one.trim().eq_ignore_ascii_case(other.trim())
+}
+
+fn number(value: Option<usize>) -> String {
+    value.map(|value| value.to_string()).unwrap_or_default()
+}
+
+fn joined<'a>(flags: impl Iterator<Item = &'a Flag>) -> String {
+    flags.map(Flag::to_string).collect::<Vec<_>>().join(" | ")
+}
+
+pub(crate) fn write(rows: &[Vec<String>]) -> String {
+    let mut writer = WriterBuilder::new()
+        .terminator(Terminator::CRLF)
+        // The writer quotes every cell that contains the comment sign.
+        .comment(Some(b';'))
+        .from_writer(Vec::new());
+    for row in rows {
+        let written = writer.write_record(row.iter().map(|cell| inert(cell)));
+        debug_assert!(written.is_ok(), "all rows have the same length");
+    }
+    String::from_utf8_lossy(&writer.into_inner().unwrap_or_default()).into_owned()
+}
+
+/// A cell that no spreadsheet reads as a formula, and that cannot control a terminal.
+///
+/// A spreadsheet that splits at semicolons or tabs ignores quotes that begin in mid-cell, so each
+/// part that could become a cell of its own is guarded.
+fn inert(cell: &str) -> String {
+    let is_numeral = |sign: char| sign.is_ascii_digit() || sign == '.' || sign == ',';
+    if (cell.strip_prefix('-')).is_some_and(|it| !it.is_empty() && it.chars().all(is_numeral)) {
+        return cell.into();
+    }
+    let harmless = |sign: char| match sign {
+        '\r' => '\n',
+        '\n' | '\t' => sign,
+        '\u{202a}'..='\u{202e}' | '\u{2066}'..='\u{2069}' => char::REPLACEMENT_CHARACTER,
+        _ if sign.is_control() => char::REPLACEMENT_CHARACTER,
+        _ => sign,
+    };
+    let cell: String = cell.replace("\r\n", "\n").chars().map(harmless).collect();
+    let mut guarded = String::new();
+    for part in cell.split_inclusive([';', '\t', '\n']) {
+        let start = part.trim_start_matches(|sign: char| sign.is_whitespace() || sign == '"');
+        if start.starts_with(['=', '+', '-', '@', '＝', '＋', '－', '＠']) {
+            guarded.push('\'');
+        }
+        guarded.push_str(part);
+    }
+    guarded
+}

@@ -1,0 +1,206 @@
+//! Finds result codes in what a learning management system exports.
+//!
+//! A file is recognized by its contents. Archives and mail are opened, and every other format
+//! becomes rows of cells, in which the codes and their students are found.
+
+use super::progress::Progress;
+use person::Person;
+use quorumscope_engine::t;
+use quorumscope_export::source;
+use std::collections::BTreeSet;
+
+mod archive;
+mod delimited;
+mod headings;
+mod html;
+mod mail;
+mod office;
+mod paths;
+mod person;
+mod roster;
+mod scan;
+mod table;
+
+pub use roster::{ClassList, Listed, MOST_STUDENTS};
+
+/// Finds the entries in the rows of a file.
+type Finder = fn(&str, &[table::Row]) -> Vec<Submission>;
+
+/// The maximum size of a text, a mail or a sheet, in megabytes.
+const MOST_TEXT_MB: usize = 16;
+/// The maximum number of lines in a text.
+const MOST_LINES: usize = 500_000;
+/// The maximum size of all that is unpacked from one file, in megabytes.
+const MOST_UNPACKED_MB: usize = 256;
+/// The maximum number of files that are unpacked from one file.
+const MOST_FILES: usize = 10_000;
+/// The maximum number of archives and mails around a file.
+const MOST_DEPTH: usize = 4;
+
+/// One student's hand-in, or one place where it is damaged or missing.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Submission {
+    /// Its file, with the path inside an archive if it is in one.
+    pub file: String,
+    /// Its 1-based row or line, if the file has rows.
+    pub row: Option<usize>,
+    /// The student's identifier in the LMS, if the file gives one.
+    pub id: Option<String>,
+    /// The student's name in the LMS, if the file gives one.
+    pub name: Option<String>,
+    /// The columns that identify the student, each with its heading, as the file has them.
+    pub columns: Vec<(String, String)>,
+    /// What was handed in.
+    pub content: Content,
+}
+
+/// What a student handed in.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum Content {
+    /// An intact result code: its progress, and the version of the engine that made it.
+    Code(Progress, String),
+    /// A code that cannot be read, or a file that cannot; the text gives the cause.
+    Unreadable(String),
+    /// The student is listed, but without a code.
+    Missing,
+}
+
+impl Submission {
+    fn new(file: &str, row: Option<usize>, person: Person, content: Content) -> Self {
+        Self {
+            file: file.into(),
+            row,
+            id: person.id,
+            name: person.name,
+            columns: person.columns,
+            content,
+        }
+    }
+
+    /// A whole file that cannot be read.
+    fn unreadable(file: &str, cause: String) -> Self {
+        Self::new(file, None, Person::default(), Content::Unreadable(cause))
+    }
+
+    /// What tells this student from others: the identifier, or else the name.
+    fn student(&self) -> Option<&String> {
+        self.id.as_ref().or(self.name.as_ref())
+    }
+}
+
+/// The submissions in a file, in order; none if it has neither codes nor students.
+///
+/// `file` is its path, which may name the student. A file that cannot be read, or that exceeds a
+/// limit, gives one [`Content::Unreadable`].
+#[must_use]
+pub fn read(file: &str, bytes: &[u8]) -> Vec<Submission> {
+    let mut all = Reader::new(table::submissions).file(file, bytes);
+    // A student may have several rows or files, of which only one holds the code.
+    let handed_in = all.iter().filter(|it| it.content != Content::Missing);
+    let mut listed: BTreeSet<String> = handed_in.filter_map(Submission::student).cloned().collect();
+    all.retain(|it| {
+        it.content != Content::Missing || it.student().is_some_and(|key| listed.insert(key.clone()))
+    });
+    all
+}
+
+/// Reads a file and the files inside it, within limits that they share.
+struct Reader {
+    bytes_left: usize,
+    files_left: usize,
+    depth: usize,
+    finder: Finder,
+}
+
+impl Reader {
+    fn new(finder: Finder) -> Self {
+        Self {
+            bytes_left: MOST_UNPACKED_MB << 20,
+            files_left: MOST_FILES,
+            depth: 0,
+            finder,
+        }
+    }
+
+    fn file(&mut self, file: &str, bytes: &[u8]) -> Vec<Submission> {
+        paths::attribute(file, self.contents(file, bytes))
+    }
+
+    fn contents(&mut self, file: &str, bytes: &[u8]) -> Vec<Submission> {
+        self.depth += 1;
+        let found = match bytes {
+            _ if self.depth > MOST_DEPTH + 1 => Err(t!(
+                "the file is inside more than {most} archives or mails: unpack it first",
+                most = MOST_DEPTH
+            )),
+            [b'P', b'K', 3, 4, ..] | [b'P', b'K', 5, 6, ..] => archive::read(self, file, bytes),
+            [b'%', b'P', b'D', b'F', ..] => Err(t!(
+                "the file is a PDF document, which is not read: copy the code into a text file"
+            )
+            .to_owned()),
+            [0xd0, 0xcf, 0x11, 0xe0, ..] => Err(t!(
+                "the file is an old or encrypted Office document: save it as xlsx, CSV or text"
+            )
+            .to_owned()),
+            _ if bytes.len() > MOST_TEXT_MB << 20 => Err(too_large()),
+            _ if mail::is_mail(file, bytes) => Ok(mail::read(self, file, bytes)),
+            _ => encoded_text(self.finder, file, bytes),
+        };
+        self.depth -= 1;
+        found.unwrap_or_else(|cause| vec![Submission::unreadable(file, cause)])
+    }
+}
+
+fn too_large() -> String {
+    t!(
+        "the file is larger than {most} MB: split it",
+        most = MOST_TEXT_MB
+    )
+}
+
+/// Reads a text in any encoding; an invalid byte spoils only the entry that has it.
+fn encoded_text(finder: Finder, file: &str, bytes: &[u8]) -> Result<Vec<Submission>, String> {
+    let problem = match source::decode(bytes) {
+        Ok(decoded) => return text(finder, file, &decoded),
+        Err(problem) => problem,
+    };
+    let utf16 = |body: &[u8], unit: fn([u8; 2]) -> u16| {
+        let units: Vec<u16> = body.as_chunks().0.iter().copied().map(unit).collect();
+        String::from_utf16_lossy(&units)
+    };
+    let lossy = match bytes {
+        [0xff, 0xfe, 0, 0, ..] | [0, 0, 0xfe, 0xff, ..] => return Err(problem.to_string()),
+        [0xff, 0xfe, body @ ..] => utf16(body, u16::from_le_bytes),
+        [0xfe, 0xff, body @ ..] => utf16(body, u16::from_be_bytes),
+        _ => String::from_utf8_lossy(bytes).into(),
+    };
+    let found = text(finder, file, &lossy)?;
+    match found.is_empty() {
+        true => Err(t!(
+            "the file is not a text, a workbook or a zip archive, so no code can be read from it"
+        )
+        .to_owned()),
+        false => Ok(found),
+    }
+}
+
+fn text(finder: Finder, file: &str, text: &str) -> Result<Vec<Submission>, String> {
+    let mut text = source::with_line_feeds(text);
+    let is_page = html::is_page(&text);
+    if is_page {
+        text = html::text(&text).into();
+    }
+    if text.lines().count() > MOST_LINES {
+        return Err(t!(
+            "the file has more than {most} lines: split it",
+            most = MOST_LINES
+        ));
+    }
+    let mut found = finder(file, &delimited::rows(&text));
+    if let ([only], true) = (found.as_mut_slice(), is_page) {
+        only.row = None;
+    }
+    Ok(found)
+}

@@ -1,0 +1,99 @@
+//! Unpacks zip archives in memory, within the limits on the number and size of their files.
+
+use super::{MOST_FILES, MOST_UNPACKED_MB, Reader, Submission, office, paths};
+use quorumscope_engine::t;
+use std::io::{Cursor, Read};
+use zip::ZipArchive;
+use zip::result::ZipError;
+
+/// An open archive, which charges what it unpacks to its reader.
+pub(super) struct Archive<'a> {
+    zip: ZipArchive<Cursor<&'a [u8]>>,
+    pub(super) reader: &'a mut Reader,
+}
+
+/// The submissions in an archive, or in an office document, which is one too.
+pub(super) fn read(
+    reader: &mut Reader,
+    file: &str,
+    bytes: &[u8],
+) -> Result<Vec<Submission>, String> {
+    let zip = ZipArchive::new(Cursor::new(bytes));
+    let zip =
+        zip.map_err(|_| t!("the archive is damaged or cut short: download it again").to_owned())?;
+    let mut archive = Archive { zip, reader };
+    office::read(&mut archive, file).unwrap_or_else(|| archive.files(file))
+}
+
+/// Whether the operating system or an editor put this file into a folder.
+fn is_litter(path: &str) -> bool {
+    path.split(['/', '\\']).any(|part| {
+        let hidden = part.starts_with('.') && part != "." && part != "..";
+        hidden || part.starts_with("~$") || ["__MACOSX", "Thumbs.db", "desktop.ini"].contains(&part)
+    })
+}
+
+impl Archive<'_> {
+    pub(super) fn has(&self, name: &str) -> bool {
+        self.zip.index_for_name(name).is_some()
+    }
+
+    /// The contents of a file that must be in the archive.
+    pub(super) fn named(&mut self, name: &str) -> Result<Vec<u8>, String> {
+        self.unpack(self.zip.index_for_name(name).ok_or_else(office::damaged)?)
+    }
+
+    /// The submissions in all files, in the order of their names.
+    fn files(&mut self, file: &str) -> Result<Vec<Submission>, String> {
+        let left = self.reader.files_left.checked_sub(self.zip.len());
+        self.reader.files_left = left.ok_or_else(|| {
+            t!(
+                "the archive has more than {most} files: split it",
+                most = MOST_FILES
+            )
+        })?;
+        let name = |index| {
+            let name = self.zip.name_for_index(index).and_then(Result::ok);
+            (name.map_or_else(|| index.to_string(), String::from), index)
+        };
+        let mut names: Vec<(String, usize)> = (0..self.zip.len()).map(name).collect();
+        names.retain(|(name, _)| !is_litter(name));
+        names.sort();
+        let mut found = Vec::new();
+        for (name, index) in names {
+            let path = format!("{file}/{name}");
+            found.extend(match self.unpack(index) {
+                Ok(bytes) => self.reader.file(&path, &bytes),
+                Err(cause) => paths::attribute(&path, vec![Submission::unreadable(&path, cause)]),
+            });
+        }
+        Ok(found)
+    }
+
+    fn unpack(&mut self, index: usize) -> Result<Vec<u8>, String> {
+        let damaged =
+            || t!("the file is damaged in its archive: download the archive again").to_owned();
+        let entry = self.zip.by_index(index).map_err(|error| match error {
+            ZipError::UnsupportedArchive(_) | ZipError::CompressionMethodNotSupported(_) => {
+                t!("the file is encrypted, or compressed in an unusual way: unpack it first")
+                    .to_owned()
+            }
+            _ => damaged(),
+        })?;
+        let size = entry.size();
+        if size > self.reader.bytes_left as u64 {
+            return Err(t!(
+                "the archive unpacks to more than {most} MB with this file: unpack it first",
+                most = MOST_UNPACKED_MB
+            ));
+        }
+        // One byte more than the stated size reaches the checksum, and shows a false size.
+        let mut bytes = Vec::new();
+        let read = entry.take(size + 1).read_to_end(&mut bytes);
+        self.reader.bytes_left = self.reader.bytes_left.saturating_sub(bytes.len());
+        match read {
+            Ok(length) if length as u64 == size => Ok(bytes),
+            _ => Err(damaged()),
+        }
+    }
+}

@@ -1,0 +1,268 @@
+//! Reads a class list: an export of an LMS, or a plain list of names or identifiers.
+
+use super::headings::{self, Header};
+use super::person::{self, Person};
+use super::table::{self, Row};
+use super::{Content, Reader, Submission};
+use crate::assignment::Learner;
+use crate::gradebook::place;
+use quorumscope_engine::t;
+use std::collections::BTreeMap;
+
+/// The maximum number of students in a class list.
+pub const MOST_STUDENTS: usize = 5_000;
+
+/// The students of a class.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct ClassList {
+    /// The students, in the order of the file.
+    pub students: Vec<Listed>,
+    /// Each row or file that was left out, with its place and the cause.
+    pub skipped: Vec<String>,
+}
+
+/// A student of a class list.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Listed {
+    /// The name and the identifier; one of them may be empty.
+    pub learner: Learner,
+    /// The mail address; may be empty.
+    pub mail: String,
+}
+
+impl ClassList {
+    /// Reads a file in any form that [`read`](super::read) takes, with or without codes.
+    ///
+    /// # Errors
+    /// Says why the file has no student or too many, or where it has one twice.
+    pub fn read(file: &str, bytes: &[u8]) -> Result<Self, String> {
+        let mut list = Self::default();
+        let mut known: BTreeMap<(String, String), Submission> = BTreeMap::new();
+        for entry in Reader::new(entries).file(file, bytes) {
+            let learner = learner(&entry);
+            if learner == Learner::default() {
+                let cause = match &entry.content {
+                    Content::Unreadable(cause) => cause,
+                    _ => t!("no name or id is recognized here, so nobody gets a link for it"),
+                };
+                list.skipped.push(format!("{}: {cause}", place(&entry)));
+                continue;
+            }
+            if is_mangled(&learner.id) {
+                let (from, some) = (place(&entry), learner.id);
+                return Err(t!(
+                    "{from}: a spreadsheet has changed the id into {some}: export the list again, with the ids as text",
+                    from,
+                    some
+                ));
+            }
+            let name = Some(&learner.name).filter(|_| learner.id.is_empty());
+            let name = name.map(|it| it.to_lowercase()).unwrap_or_default();
+            let key = (learner.id.to_lowercase(), name);
+            match known.get(&key) {
+                Some(first) if is_row(first) && is_row(&entry) => {
+                    let (by, from, to) = (learner.who(), place(first), place(&entry));
+                    return Err(t!(
+                        "{by} is listed twice ({from} and {to}): remove one entry, or give each student an id of their own",
+                        by,
+                        from,
+                        to
+                    ));
+                }
+                Some(_) => {}
+                None => {
+                    let mail = mail(&entry);
+                    list.students.push(Listed { learner, mail });
+                    known.insert(key, entry);
+                }
+            }
+        }
+        let (from, most) = (file.to_owned(), MOST_STUDENTS);
+        match list.students.len() {
+            0 if list.skipped.is_empty() => Err(t!("{from} lists no student", from)),
+            0 => Err(list.skipped.swap_remove(0)),
+            1..=MOST_STUDENTS => Ok(list),
+            _ => Err(t!(
+                "{from} lists more than {most} students: split it",
+                from,
+                most
+            )),
+        }
+    }
+}
+
+/// Whether an entry is a row of a list. Attempts and files may repeat their student.
+fn is_row(entry: &Submission) -> bool {
+    entry.content == Content::Missing && entry.row.is_some()
+}
+
+fn learner(entry: &Submission) -> Learner {
+    let [name, id] = [&entry.name, &entry.id].map(|it| it.as_deref().unwrap_or_default());
+    match &entry.content {
+        Content::Code(code, _) if name.is_empty() && id.is_empty() => {
+            let (name, id) = Learner::parts(&code.who);
+            Learner::new(name, id)
+        }
+        _ => Learner::new(name, id),
+    }
+}
+
+/// Whether a spreadsheet has formatted an identifier as a number, or replaced it by an error.
+fn is_mangled(id: &str) -> bool {
+    let is_number = id.replace(',', "").parse::<f64>().is_ok();
+    let is_error = id.starts_with('#') && (id.ends_with(['!', '?']) || id == "#N/A");
+    is_error || is_number && (id.contains(['+', ',']) && !id.starts_with('+') || id.ends_with(".0"))
+}
+
+fn is_mail(text: &str) -> bool {
+    text.contains('@') && person::is_id(text)
+}
+
+fn mail(entry: &Submission) -> String {
+    let mut values = entry.columns.iter().map(|(_, it)| it).chain(&entry.id);
+    values.find(|it| is_mail(it)).cloned().unwrap_or_default()
+}
+
+/// An entry for each row that may list a student; it is without a person if none is recognized.
+fn entries(file: &str, rows: &[Row]) -> Vec<Submission> {
+    let handed_in = table::submissions(file, rows);
+    if (handed_in.iter()).any(|it| matches!(it.content, Content::Code(..))) {
+        return handed_in;
+    }
+    let is_entry = |row: &&Row| {
+        let mut cells = row.filled().filter(|it| it.contains(char::is_alphanumeric));
+        cells.next().is_some_and(|it| !headings::is_summary(it))
+    };
+    let rows: Vec<&Row> = rows.iter().filter(is_entry).collect();
+    let people = below_header(&rows).unwrap_or_else(|| by_shape(&rows));
+    let entry = |(row, person)| Submission::new(file, Some(row), person, Content::Missing);
+    people.into_iter().map(entry).collect()
+}
+
+/// The person in each row below the header, with the row's number; `None` without a header.
+fn below_header(rows: &[&Row]) -> Option<Vec<(usize, Person)>> {
+    let is_single = |row: &Row| row.filled().count() == 1;
+    let is_column = rows.iter().all(|row| is_single(row));
+    let header = |(index, row): (usize, &&Row)| {
+        let padding = is_column.then(|| "-".to_owned());
+        let cells: Vec<String> = row
+            .cells
+            .iter()
+            .map(|it| unquoted(it))
+            .chain(padding)
+            .collect();
+        // A role such as "Student" beside an identifier is no heading.
+        let is_data = cells.iter().any(|cell| person::is_id(cell));
+        let header = Header::of(&cells).filter(|it| it.known() > 1 || !is_data)?;
+        Some((index, header))
+    };
+    let headers = rows.iter().enumerate().rev().filter_map(header);
+    let (index, header) = headers.max_by_key(|(_, header)| header.known())?;
+    let person = |row: &&Row| {
+        let cells: Vec<String> = row.cells.iter().map(|it| unquoted(it)).collect();
+        let mut person = header.person(&cells);
+        // A note below a table fills one cell, whatever that column is for.
+        let is_note = is_single(row)
+            && match &person.id {
+                Some(id) => id.contains(' ') || !is_column && !person::is_id(id),
+                None => !is_column && (header.has_id() || !person::is_name(&cells.concat())),
+            };
+        if is_note || person.name.as_ref().is_some_and(|it| it.contains(':')) {
+            person = Person::default();
+        }
+        (row.number, person)
+    };
+    let below = rows[index..]
+        .iter()
+        .filter(|it| it.cells != rows[index].cells);
+    let is_summary =
+        |it: &Person| it.id.is_none() && it.name.as_deref().is_some_and(headings::is_summary);
+    Some(
+        below
+            .map(person)
+            .filter(|(_, it)| !is_summary(it))
+            .collect(),
+    )
+}
+
+/// A cell without the quotation marks and separators that a line of one column keeps.
+fn unquoted(cell: &str) -> String {
+    let cell = cell.trim_matches([',', ';']);
+    let inner = cell.strip_prefix('"').and_then(|it| it.strip_suffix('"'));
+    inner.unwrap_or(cell).trim().into()
+}
+
+/// The person in each row of a list without a header.
+fn by_shape(rows: &[&Row]) -> Vec<(usize, Person)> {
+    let rows: Vec<_> = rows.iter().map(|it| (it.number, Parts::of(it))).collect();
+    let is_usual = |has: &dyn Fn(&Parts) -> bool| {
+        rows.iter().filter(|(_, parts)| has(parts)).count() * 2 > rows.len()
+    };
+    let is_split = is_usual(&|it| it.texts.first().is_some_and(|it| !it.contains(' ')));
+    let (has_ids, is_table) = (
+        is_usual(&|it| !it.ids.is_empty()),
+        is_usual(&|it| it.cells > 1),
+    );
+    let is_title = |it: &Parts| has_ids && it.ids.is_empty() || is_table && it.cells == 1;
+    let titles = rows.iter().take_while(|(_, it)| is_title(it)).count();
+    let person = |(index, (number, parts)): (usize, &(usize, Parts))| {
+        let person = parts.person(is_split).filter(|_| index >= titles);
+        (*number, person.unwrap_or_default())
+    };
+    rows.iter().enumerate().map(person).collect()
+}
+
+/// What a row without a header holds.
+#[derive(Default)]
+struct Parts {
+    cells: usize,
+    ids: Vec<String>,
+    /// The other words of each cell that has any.
+    texts: Vec<String>,
+}
+
+impl Parts {
+    fn of(row: &Row) -> Self {
+        let mut parts = Self {
+            cells: row.filled().count(),
+            ..Self::default()
+        };
+        for cell in row.filled().flat_map(|it| it.split([';', '\t', '|'])) {
+            let cell = cell.replace(',', ", ").replace('"', " ");
+            let words: Vec<&str> = cell.split_whitespace().collect();
+            let is_alone = parts.cells == 1 && words.len() == 1;
+            let mut text = Vec::new();
+            for word in words {
+                let bare = word.trim_matches([',', '<', '>', '(', ')', '[', ']']);
+                let has_digit = bare.contains(|sign: char| sign.is_ascii_digit());
+                let is_login = bare.starts_with(char::is_lowercase) && (has_digit || is_alone);
+                if person::is_id(bare) || is_mangled(bare) || is_login || is_alone && has_digit {
+                    parts.ids.push(bare.into());
+                } else if !has_digit && bare.contains(char::is_alphabetic) {
+                    text.push(word);
+                }
+            }
+            let text = text.join(" ").trim_end_matches(',').to_owned();
+            parts.texts.extend((!text.is_empty()).then_some(text));
+        }
+        parts
+    }
+
+    /// The student, unless this is a sentence or holds several. A name may be split in two cells.
+    fn person(&self, is_split: bool) -> Option<Person> {
+        let (mails, ids): (Vec<_>, Vec<_>) = self.ids.iter().partition(|it| is_mail(it));
+        let name = self.texts.iter().take(1 + usize::from(is_split));
+        let name = name.cloned().collect::<Vec<_>>().join(" ");
+        let is_name = name.split(' ').count() < 7
+            && name.matches(',').count() < 2
+            && !name.contains([':', '#']);
+        let columns = mails.iter().map(|it| (String::new(), (*it).clone()));
+        (is_name && ids.len() < 2 && mails.len() < 2).then(|| Person {
+            id: ids.first().or(mails.first()).map(|id| (*id).clone()),
+            name: (!name.is_empty()).then_some(name),
+            columns: columns.collect(),
+        })
+    }
+}

@@ -1,0 +1,309 @@
+//! A lesson: one Markdown file with steps, their runs and their tasks (see `docs/lessons.md`).
+//!
+//! Parsing needs no system to be loaded. A step's scenarios are resolved when it is opened, and an
+//! [`Evaluation`] then computes its figures, its answer and its verdict from the runs.
+
+pub mod check;
+pub(super) mod evaluation;
+mod goal;
+pub(super) mod markdown;
+pub(super) mod parse;
+mod prose;
+mod query;
+mod run;
+mod segments;
+
+pub use evaluation::{Evaluation, MAX_EVENTS, Moment, Outcome, Verdict};
+pub use goal::{Goal, Score};
+pub use prose::{Figures, Node, Placeholder, Prose, Tag};
+pub use query::Query;
+pub use run::Run;
+
+use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_engine::scenario::Scenario;
+use quorumscope_engine::text::language::t;
+use quorumscope_export::source::{Position, SourceError};
+use std::rc::Rc;
+
+/// The version of the lesson format that this engine reads and writes.
+pub const FORMAT: u32 = 1;
+/// The maximum size of a lesson or course file, in bytes.
+pub const MAX_BYTES: usize = 500_000;
+
+/// A commented lesson with one step of each common type, to start from.
+pub const TEMPLATE: &str = include_str!("lesson/template.md");
+
+/// A parsed lesson.
+#[derive(Clone, Debug)]
+#[non_exhaustive]
+pub struct Lesson {
+    /// Its identifier in result codes and links.
+    pub id: String,
+    /// Its title, as plain text.
+    pub title: String,
+    /// One or two sentences for lists, as plain text; may be empty.
+    pub summary: String,
+    /// Its approximate duration, if the author gives one.
+    pub minutes: Option<u32>,
+    /// The syllabus topics that it covers.
+    pub topics: Vec<String>,
+    /// The language of its text (BCP 47), if the author gives one.
+    pub language: Option<String>,
+    /// The text before the first step, such as definitions.
+    pub introduction: Prose,
+    /// Its steps, in order; at least one.
+    pub steps: Vec<Rc<Step>>,
+    /// The key points, shown after the last step.
+    pub key_points: Prose,
+    /// Notes for instructors.
+    pub instructor_notes: Prose,
+    /// What was accepted but is probably not what the author meant.
+    pub warnings: Vec<SourceError>,
+}
+
+/// One step of a lesson.
+#[derive(Clone, Debug)]
+#[non_exhaustive]
+pub struct Step {
+    /// Its name in progress and result codes: the lesson's identifier, a dot, and its own.
+    pub name: String,
+    /// Its heading, as plain text.
+    pub title: String,
+    /// Where its heading is.
+    pub at: Position,
+    /// The text shown before the learner answers.
+    pub question: Prose,
+    /// The text shown afterwards: the explanation, or the model answer.
+    pub explanation: Prose,
+    /// Its runs; the first is on stage. It may have none.
+    pub runs: Vec<Run>,
+    /// What the learner does.
+    pub task: Task,
+    /// The view before the answer: `stage`, `spacetime`, `ledger` or the name of a chart.
+    pub start_view: Option<View>,
+    /// The view that shows the answer.
+    pub view: Option<View>,
+    /// The node to whose local knowledge the display is restricted until the learner answers.
+    pub through: Option<NodeId>,
+    /// Whether it holds for the seeds of its runs only, so that learners never get their own.
+    pub fixed_seed: bool,
+    /// Whether it has `seeds: personal`, so that its answer may differ from learner to learner.
+    pub varies: bool,
+    start: Option<Query>,
+    stop: Option<Query>,
+    evidence: Option<Query>,
+    figures: Vec<(String, Query)>,
+    claims: Vec<Query>,
+    /// For each option of a question that varies, the condition under which it is correct.
+    conditions: Vec<Query>,
+}
+
+/// The name of a view, and where the lesson gives it.
+#[derive(Clone, Debug)]
+#[non_exhaustive]
+pub struct View {
+    /// `stage`, `spacetime`, `ledger` or the name of a chart.
+    pub name: String,
+    /// Where it is.
+    pub at: Position,
+}
+
+/// The types of task.
+#[derive(Clone, Debug)]
+#[non_exhaustive]
+pub enum Task {
+    /// Read the text and watch the run.
+    Read,
+    /// Multiple choice; exactly one option is correct.
+    Choice(Vec<Choice>),
+    /// Enter a number.
+    Number(Number),
+    /// Select an event.
+    Point(Point),
+    /// Change the run until it reaches a goal.
+    Goal(Box<Goal>),
+    /// Answer in one's own words; the explanation is the model answer.
+    OwnWords,
+}
+
+/// An option of a multiple-choice question.
+#[derive(Clone, Debug)]
+#[non_exhaustive]
+pub struct Choice {
+    /// Its text.
+    pub text: Prose,
+    /// The reply to a learner who chooses it; may be empty.
+    pub reply: Prose,
+    /// Whether it is the correct option with the lesson's own seeds; see [`Step::correct_option`].
+    pub correct: bool,
+    /// Where it is.
+    pub at: Position,
+}
+
+/// A question whose answer is a number, computed from the runs.
+#[derive(Clone, Debug)]
+#[non_exhaustive]
+pub struct Number {
+    /// The unit shown beside the field; may be empty.
+    pub unit: String,
+    /// How far an answer may be off.
+    pub tolerance: Tolerance,
+    answer: Query,
+}
+
+/// How far a numeric answer may differ from the computed one.
+#[derive(Clone, Copy, Debug, PartialEq)]
+#[non_exhaustive]
+pub enum Tolerance {
+    /// By this much.
+    Absolute(f64),
+    /// By this percentage of the computed answer.
+    Percent(f64),
+}
+
+/// A task in which the learner selects an event.
+#[derive(Clone, Debug)]
+#[non_exhaustive]
+pub struct Point {
+    /// Plain text shown after a wrong selection; may be empty.
+    pub hint: String,
+    pub(super) accepted: Query,
+}
+
+impl Lesson {
+    /// Parses a lesson file.
+    ///
+    /// # Errors
+    /// Describes the first thing that is invalid, and where.
+    pub fn parse(text: &str) -> Result<Self, SourceError> {
+        parse::lesson(text)
+    }
+
+    /// The step with this [name](Step::name).
+    #[must_use]
+    pub fn step(&self, name: &str) -> Option<&Rc<Step>> {
+        self.steps.iter().find(|step| step.name == name)
+    }
+}
+
+impl Step {
+    /// The scenarios of all its runs, in order.
+    ///
+    /// # Errors
+    /// Describes an invalid scenario, or names a system that must be loaded first.
+    pub fn scenarios(&self) -> Result<Vec<Scenario>, SourceError> {
+        self.runs.iter().map(Run::scenario).collect()
+    }
+
+    /// The index of the run that is shown beside the first, if one is.
+    #[must_use]
+    pub fn beside(&self) -> Option<usize> {
+        (1..self.runs.len()).find(|index| !self.runs[*index].hidden)
+    }
+
+    /// Its goal, if that is its task.
+    #[must_use]
+    pub fn goal(&self) -> Option<&Goal> {
+        match &self.task {
+            Task::Goal(goal) => Some(goal),
+            _ => None,
+        }
+    }
+
+    /// The author's solution to its goal, if the lesson has one.
+    ///
+    /// # Errors
+    /// Fails as [`Step::scenarios`] does.
+    pub fn solution(&self) -> Result<Option<Scenario>, SourceError> {
+        let solution = self.goal().and_then(|goal| goal.solution.as_ref());
+        solution.map(Run::scenario).transpose()
+    }
+
+    /// Whether a learner with a course keyword gets their own seed for it.
+    #[must_use]
+    pub const fn has_personal_seed(&self) -> bool {
+        self.varies || !self.fixed_seed && matches!(self.task, Task::Goal(_) | Task::Point(_))
+    }
+
+    /// The index of its correct option. If the step varies, only the outcome of its runs tells.
+    #[must_use]
+    pub fn correct_option(&self, outcome: Option<&Outcome>) -> Option<usize> {
+        match &self.task {
+            Task::Choice(_) if self.varies => outcome?.option,
+            Task::Choice(options) => options.iter().position(|option| option.correct),
+            _ => None,
+        }
+    }
+
+    /// All its text: the question, the options with their replies, and the explanation.
+    pub(super) fn prose(&self) -> Vec<&Prose> {
+        let mut all = vec![&self.question];
+        if let Task::Choice(options) = &self.task {
+            all.extend(options.iter().flat_map(|it| [&it.text, &it.reply]));
+        }
+        all.push(&self.explanation);
+        all
+    }
+}
+
+impl Task {
+    /// Its identifier in files and tables.
+    #[must_use]
+    pub const fn name(&self) -> &'static str {
+        match self {
+            Self::Read => "read",
+            Self::Choice(_) => "choice",
+            Self::Number(_) => "number",
+            Self::Point(_) => "point",
+            Self::Goal(_) => "goal",
+            Self::OwnWords => "own-words",
+        }
+    }
+}
+
+impl Number {
+    /// Reads what a learner typed: with a decimal point or comma, and with or without the unit.
+    ///
+    /// Where a separator may also group thousands, as in `1,500`, both readings are returned.
+    #[must_use]
+    pub fn readings(&self, typed: &str) -> Vec<f64> {
+        let typed = typed.trim().trim_end_matches(self.unit.as_str());
+        let signs = typed.chars().filter(|sign| !sign.is_whitespace());
+        let typed: String = signs.map(|it| if it == '−' { '-' } else { it }).collect();
+        let read = |group: char, point: char| {
+            let (whole, fraction) = typed.split_once(point).unwrap_or((&typed, ""));
+            let mut groups = whole.split(group);
+            let first = groups.next()?.trim_start_matches(['-', '+']);
+            let leads = (1..=3).contains(&first.len()) && !first.starts_with('0');
+            let grouped = groups.all(|digits| leads && digits.len() == 3);
+            let plain = match fraction {
+                "" => whole.replace(group, ""),
+                _ => format!("{}.{fraction}", whole.replace(group, "")),
+            };
+            let number: f64 = plain.parse().ok()?;
+            (grouped && number.is_finite()).then_some(number)
+        };
+        let mut readings: Vec<f64> = read(',', '.').into_iter().chain(read('.', ',')).collect();
+        readings.dedup();
+        readings
+    }
+
+    /// Whether a reading of what a learner typed is within the tolerance of `answer`.
+    #[must_use]
+    pub fn accepts(&self, typed: &str, answer: f64) -> bool {
+        /// Absorbs the rounding errors of binary fractions, as in 0.1 + 0.2.
+        const EPSILON: f64 = 1e-9;
+        let margin = match self.tolerance {
+            Tolerance::Absolute(margin) => margin,
+            Tolerance::Percent(percent) => answer.abs() * percent / 100.0,
+        };
+        let within = |typed: &f64| (typed - answer).abs() <= margin + EPSILON;
+        self.readings(typed).iter().any(within)
+    }
+}
+
+/// A file of the built-in course in the current language, with all but its text unchanged.
+#[must_use]
+pub fn translated(text: &str) -> String {
+    segments::replaced(text, &|english| t(english).into())
+}

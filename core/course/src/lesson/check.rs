@@ -1,0 +1,395 @@
+//! Checks a lesson against its runs: claims, figures, answers and solutions, over many seeds.
+
+use super::goal::Allowed;
+use super::{Evaluation, Goal, Lesson, Outcome, Step, Task, Tolerance, Verdict};
+use quorumscope_engine::base::json::unknown;
+use quorumscope_engine::base::time::Time;
+use quorumscope_engine::check::no_effect;
+use quorumscope_engine::scenario::Scenario;
+use quorumscope_engine::{t, text};
+use quorumscope_export::source::{Position, SourceError};
+use quorumscope_systems as systems;
+use std::ops::RangeInclusive;
+use std::pin::pin;
+use std::rc::Rc;
+use std::task::{Context, Poll, Waker};
+
+/// How many other seeds a step is checked with, unless its seed is fixed.
+pub const SEEDS: u32 = 20;
+/// The first of those seeds; authors rarely choose one from here on.
+const FIRST_SEED: u64 = 101;
+/// The views that every system has.
+pub const VIEWS: [&str; 3] = ["stage", "spacetime", "ledger"];
+
+/// An error or a warning about a lesson.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Diagnostic {
+    /// Whether learners would see something wrong; otherwise it is a warning.
+    pub is_error: bool,
+    /// What it is, and where.
+    pub error: SourceError,
+    /// The seed with which it first occurs, if it does not with the lesson's own.
+    pub seed: Option<u64>,
+}
+
+impl Diagnostic {
+    /// An error with the lesson's own seeds.
+    #[must_use]
+    pub const fn error(error: SourceError) -> Self {
+        Self {
+            is_error: true,
+            error,
+            seed: None,
+        }
+    }
+
+    /// A warning.
+    #[must_use]
+    pub const fn warning(error: SourceError) -> Self {
+        Self {
+            is_error: false,
+            error,
+            seed: None,
+        }
+    }
+
+    /// What is wrong, without its position.
+    #[must_use]
+    pub fn message(&self) -> String {
+        let problem = self.error.problem.to_string();
+        match self.seed {
+            Some(seed) => t!(
+                "with seed {seed}: {problem} (if the step needs its own seed, add \"seeds: fixed\")",
+                seed,
+                problem
+            ),
+            None => problem,
+        }
+    }
+}
+
+/// The other seeds with which a step is checked.
+#[must_use]
+pub fn other_seeds(step: &Step, count: u32) -> RangeInclusive<u64> {
+    let count = if step.fixed_seed || step.runs.is_empty() {
+        0
+    } else {
+        count
+    };
+    FIRST_SEED..=FIRST_SEED + u64::from(count) - 1
+}
+
+/// Checks all steps, each with its own seeds and with `seeds` others.
+#[must_use]
+pub fn lesson(lesson: &Lesson, seeds: u32) -> Vec<Diagnostic> {
+    let warnings = lesson.warnings.iter().cloned().map(Diagnostic::warning);
+    let steps = lesson.steps.iter().flat_map(|one| step(one, seeds));
+    warnings.chain(steps).collect()
+}
+
+/// Checks a step with its own seeds, then with up to `seeds` others until one fails.
+#[must_use]
+pub fn step(step: &Rc<Step>, seeds: u32) -> Vec<Diagnostic> {
+    let mut outcomes = Vec::new();
+    let mut check = |seed| {
+        let keep = async |evaluation: &mut Evaluation| {
+            outcomes.extend(step.varies.then(|| evaluation.finish().ok()).flatten());
+        };
+        at_once(in_background(step, seed, keep))
+    };
+    let mut found = check(None);
+    for seed in other_seeds(step, seeds) {
+        if found.iter().any(|diagnostic| diagnostic.is_error) {
+            return found;
+        }
+        found.extend(check(Some(seed)));
+    }
+    found.extend(variety(step, &outcomes));
+    found
+}
+
+/// A warning if a step [varies](Step::varies), but one answer is right in most of these outcomes.
+#[must_use]
+pub fn variety(step: &Step, outcomes: &[Outcome]) -> Option<Diagnostic> {
+    /// Fewer outcomes agree by chance too often.
+    const FEWEST: usize = 10;
+    /// The answers of this many outcomes are tried on all.
+    const TRIED: usize = 100;
+    let serves = |one: &Outcome, other: &Outcome| match (&step.task, one.number, other.number) {
+        (Task::Number(number), Some(one), Some(other)) => number.accepts(&one.to_string(), other),
+        (Task::Choice(_), ..) => one.option == other.option,
+        (Task::Point(_), ..) => one.accepted_at == other.accepted_at,
+        _ => false,
+    };
+    let served = |one| outcomes.iter().filter(|other| serves(one, other)).count();
+    let (count, all) = (
+        outcomes.iter().take(TRIED).map(served).max()?,
+        outcomes.len(),
+    );
+    (step.varies && all >= FEWEST && count * 4 > all * 3).then(|| {
+        Diagnostic::warning(step.at.refuse(t!(
+            "the answer hardly varies: the same one is right with {count} of {all} seeds",
+            count,
+            all
+        )))
+    })
+}
+
+/// Checks a step once: with its own seeds, or with this seed in all its runs.
+///
+/// A system that must be loaded first is named in the problem of an error.
+#[must_use]
+pub fn with_seed(step: &Rc<Step>, seed: Option<u64>) -> Vec<Diagnostic> {
+    at_once(in_background(step, seed, async |_| {}))
+}
+
+fn at_once(check: impl Future<Output = Vec<Diagnostic>>) -> Vec<Diagnostic> {
+    let mut check = pin!(check);
+    loop {
+        if let Poll::Ready(found) = check.as_mut().poll(&mut Context::from_waker(Waker::noop())) {
+            return found;
+        }
+    }
+}
+
+/// The same for a program that must stay responsive: `run` advances each evaluation at its own pace.
+///
+/// The first evaluation is of the step's runs. Those of a goal's attempts follow, its solution last.
+pub async fn in_background(
+    step: &Rc<Step>,
+    seed: Option<u64>,
+    run: impl AsyncFnMut(&mut Evaluation),
+) -> Vec<Diagnostic> {
+    let mut checker = Checker {
+        step,
+        seed,
+        run,
+        found: Vec::new(),
+    };
+    if let Err(error) = checker.check().await {
+        checker.fail(error);
+    }
+    checker.found
+}
+
+struct Checker<'a, R> {
+    step: &'a Rc<Step>,
+    seed: Option<u64>,
+    run: R,
+    found: Vec<Diagnostic>,
+}
+
+impl<R: AsyncFnMut(&mut Evaluation)> Checker<'_, R> {
+    fn fail(&mut self, error: SourceError) {
+        let seed = self.seed;
+        self.found.push(Diagnostic {
+            is_error: true,
+            error,
+            seed,
+        });
+    }
+
+    /// Warnings are about the lesson as it is written, so other seeds give none.
+    fn warn(&mut self, at: Position, message: impl Into<String>) {
+        if self.seed.is_none() {
+            self.found.push(Diagnostic::warning(at.refuse(message)));
+        }
+    }
+
+    fn reseeded(&self, scenario: Scenario) -> Scenario {
+        let seed = self.seed.unwrap_or(scenario.seed);
+        Scenario { seed, ..scenario }
+    }
+
+    async fn attempt(&mut self, scenario: &Scenario) -> Result<Outcome, SourceError> {
+        let mut evaluation = Evaluation::of_attempt(self.step, scenario)?;
+        (self.run)(&mut evaluation).await;
+        evaluation.finish()
+    }
+
+    async fn check(&mut self) -> Result<(), SourceError> {
+        let step = self.step;
+        let scenarios = step.scenarios()?.into_iter().map(|it| self.reseeded(it));
+        let scenarios: Vec<Scenario> = scenarios.collect();
+        if let Some(first) = scenarios.first() {
+            self.check_display(first);
+        }
+        let mut evaluation = Evaluation::new(step, &scenarios);
+        (self.run)(&mut evaluation).await;
+        let outcome = evaluation.finish()?;
+        for (run, world) in step.runs.iter().zip(evaluation.worlds()) {
+            for (_, warning) in no_effect::warnings(world) {
+                self.warn(run.at, warning);
+            }
+        }
+        outcome
+            .refuted
+            .iter()
+            .for_each(|claim| self.fail(claim.clone()));
+        match step.goal() {
+            Some(goal) => self.check_goal(goal, &scenarios[0], &outcome).await,
+            None => {
+                outcome.missing.iter().for_each(|it| self.fail(it.clone()));
+                self.check_question(&outcome);
+                Ok(())
+            }
+        }
+    }
+
+    fn check_display(&mut self, scenario: &Scenario) {
+        let step = self.step;
+        let charts = systems::charts_of(scenario.spec.name)
+            .iter()
+            .map(|chart| chart.name);
+        let known: Vec<&str> = VIEWS.into_iter().chain(charts).collect();
+        for view in step.start_view.iter().chain(&step.view) {
+            if !known.contains(&view.name.as_str()) {
+                self.fail(view.at.refuse(unknown(text!("view"), &view.name, &known)));
+            }
+        }
+        if let Some(node) = step.through.filter(|node| node.0 >= scenario.total_nodes()) {
+            self.fail(step.at.refuse(t!(
+                "\"through\" names node {node}, which the run does not have",
+                node = node.0
+            )));
+        }
+    }
+
+    fn check_question(&mut self, outcome: &Outcome) {
+        let step = self.step;
+        if outcome.start > Time::ZERO && outcome.stop <= outcome.start && outcome.missing.is_empty()
+        {
+            self.fail(
+                step.at
+                    .refuse(t!("the step starts at or after the moment where it stops")),
+            );
+        }
+        if outcome
+            .evidence
+            .is_some_and(|event| step.runs[event.run].hidden)
+        {
+            self.fail(step.at.refuse(t!(
+                "the step's evidence is in a hidden run, where learners cannot see it"
+            )));
+        }
+        match &step.task {
+            Task::Choice(options) if step.varies => {
+                let decided = outcome.option.filter(|_| self.seed.is_none());
+                if let Some(option) = decided.map(|it| &options[it]).filter(|it| !it.correct) {
+                    self.fail(option.at.refuse(t!(
+                        "this option is correct with the lesson's own seed, but another is marked"
+                    )));
+                }
+            }
+            Task::Choice(options) => {
+                if step.claims.is_empty() && !step.runs.is_empty() {
+                    self.warn(step.at, t!("no claim ties the correct option to the run: add \"claims\" to a task block"));
+                }
+                for option in options
+                    .iter()
+                    .filter(|it| !it.correct && it.reply.is_empty())
+                {
+                    self.warn(option.at, t!("this wrong option has no reply: add one below it, indented and after \">\""));
+                }
+            }
+            Task::Number(number) => {
+                let fraction = outcome
+                    .number
+                    .is_some_and(|it| (it * 1000.0 - libm::round(it * 1000.0)).abs() > 1e-6);
+                if fraction && number.tolerance == Tolerance::Absolute(0.0) {
+                    self.fail(
+                        number
+                            .answer
+                            .refuse(t!("nobody can type this answer exactly: add a tolerance")),
+                    );
+                }
+            }
+            Task::Point(point) if outcome.accepted.is_empty() => {
+                self.fail(
+                    point
+                        .accepted
+                        .refuse(t!("the run has no such event or value")),
+                );
+            }
+            Task::OwnWords if step.explanation.is_empty() => {
+                self.warn(
+                    step.at,
+                    t!("this question has no model answer: add one under \"### Model answer\""),
+                );
+            }
+            _ => {}
+        }
+    }
+
+    async fn check_goal(
+        &mut self,
+        goal: &Goal,
+        given: &Scenario,
+        before: &Outcome,
+    ) -> Result<(), SourceError> {
+        let step = self.step;
+        let at = goal.conditions[0].at();
+        let document = given.to_value();
+        for allowed in &goal.allowed {
+            if let Allowed::Field(path) = allowed
+                && document
+                    .pointer(&format!("/{}", path.replace('.', "/")))
+                    .is_none()
+            {
+                self.fail(at.refuse(t!(
+                    "\"allow\" names \"{path}\", which the scenario does not have",
+                    path
+                )));
+            }
+        }
+        // The question is shown with the given run, and the explanation with the solution.
+        let asked = |error: &&SourceError| {
+            step.question
+                .placeholders()
+                .any(|it| Some(it.query.at()) == error.position)
+        };
+        before
+            .missing
+            .iter()
+            .filter(asked)
+            .for_each(|it| self.fail(it.clone()));
+        let unchanged = self.attempt(given).await?;
+        let plays = !goal.allows_faults() && !goal.allows_settings();
+        if matches!(unchanged.verdict, Some(Verdict::Reached(_))) && !plays {
+            self.fail(at.refuse(t!("the run reaches this goal without any change")));
+        }
+        let (at, solved) = match (&goal.solution, step.solution()?) {
+            (Some(run), Some(solution)) => (run.at, self.attempt(&self.reseeded(solution)).await?),
+            _ if plays => (at, unchanged),
+            _ => {
+                self.warn(
+                    at,
+                    t!("this goal has no solution, so nothing shows that it can be reached"),
+                );
+                return Ok(());
+            }
+        };
+        self.check_solution(at, solved);
+        Ok(())
+    }
+
+    fn check_solution(&mut self, at: Position, solved: Outcome) {
+        let reason = match solved.verdict {
+            Some(Verdict::Missed(condition)) => condition.problem.to_string(),
+            Some(Verdict::NotAllowed(objection)) => objection,
+            Some(Verdict::FailedTest(trial)) => t!(
+                "it fails the test run {script}",
+                script = trial.canonical()["script"]
+            ),
+            Some(Verdict::Reached(Some(stars @ ..3))) => {
+                return self.warn(
+                    at,
+                    t!("the solution earns only {stars:one star|# stars}", stars),
+                );
+            }
+            _ => return solved.missing.into_iter().for_each(|it| self.fail(it)),
+        };
+        self.fail(at.refuse(t!("the solution does not reach the goal: {reason}", reason)));
+    }
+}

@@ -1,0 +1,404 @@
+//! Executes the runs of a step incrementally, and computes its figures, answer and verdict.
+
+use super::prose::Figure;
+use super::query::{Scope, Value};
+use super::{Figures, Goal, Prose, Query, Step, Task};
+use quorumscope_engine::base::time::{Span, Time};
+use quorumscope_engine::scenario::Scenario;
+use quorumscope_engine::t;
+use quorumscope_engine::trace::EventId;
+use quorumscope_engine::world::{World, open};
+use quorumscope_export::source::SourceError;
+use std::rc::Rc;
+
+/// The most events of all runs of a step together; they are all kept in memory.
+pub const MAX_EVENTS: u64 = 3_000_000;
+/// The number of simulation steps between two checks of the time budget.
+const SLICE: u64 = 2_000;
+
+/// The runs of a step, which execute in the background.
+pub struct Evaluation {
+    step: Rc<Step>,
+    worlds: Vec<Box<dyn World>>,
+    /// How many of them have finished.
+    finished: usize,
+    /// Whether the first run is an attempt at the step's goal.
+    attempted: bool,
+    /// The test runs of an attempted set-up that have not passed yet, the current one last.
+    trials: Vec<Scenario>,
+    trial: Option<Box<dyn World>>,
+    result: Option<Result<Outcome, SourceError>>,
+}
+
+/// What the runs of a step show.
+#[derive(Clone, Debug, Default, PartialEq)]
+#[non_exhaustive]
+pub struct Outcome {
+    /// The values of the step's placeholders.
+    pub figures: Figures,
+    /// Where the run stands when the step opens.
+    pub start: Time,
+    /// Where it stops to show the answer; by default at the end of the runs on stage.
+    pub stop: Time,
+    /// The event that proves the answer, if the lesson names one.
+    pub evidence: Option<Moment>,
+    /// The answer to a numeric question.
+    pub number: Option<f64>,
+    /// The index of the one option whose condition holds, in a question that varies.
+    pub option: Option<usize>,
+    /// The events of the first run that are correct selections, in order.
+    pub accepted: Vec<EventId>,
+    /// The times of those events.
+    pub(super) accepted_at: Vec<Time>,
+    /// The verdict on an attempt at a goal.
+    pub verdict: Option<Verdict>,
+    /// The claims that the runs refute.
+    pub refuted: Vec<SourceError>,
+    /// The placeholders and moments that have no value in these runs.
+    pub missing: Vec<SourceError>,
+}
+
+/// An event of one of a step's runs.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Moment {
+    /// The index of the run.
+    pub run: usize,
+    /// The event.
+    pub event: EventId,
+    /// Its time.
+    pub at: Time,
+}
+
+/// The verdict on an attempt at a goal, judged on whole runs.
+#[derive(Clone, Debug, PartialEq)]
+#[non_exhaustive]
+pub enum Verdict {
+    /// The goal is reached, with one to three stars if it is scored.
+    Reached(Option<u8>),
+    /// It is not, and this is the first condition that fails.
+    Missed(SourceError),
+    /// The set-up fails in this test run.
+    FailedTest(Box<Scenario>),
+    /// The attempt changes what it must not; a sentence for the learner says what.
+    NotAllowed(String),
+}
+
+impl Evaluation {
+    /// Prepares a step's runs, given as [`Step::scenarios`] or with other seeds.
+    #[must_use]
+    pub fn new(step: &Rc<Step>, scenarios: &[Scenario]) -> Self {
+        Self {
+            step: Rc::clone(step),
+            worlds: scenarios.iter().map(recording).collect(),
+            finished: 0,
+            attempted: false,
+            trials: Vec::new(),
+            trial: None,
+            result: None,
+        }
+    }
+
+    /// Prepares a step's runs for a learner with this seed, if any; it applies only if the step
+    /// [has a personal seed](Step::has_personal_seed).
+    ///
+    /// # Errors
+    /// Fails as [`Step::scenarios`] does.
+    pub fn of_learner(step: &Rc<Step>, seed: Option<u64>) -> Result<Self, SourceError> {
+        let mut scenarios = step.scenarios()?;
+        if let Some(seed) = seed.filter(|_| step.has_personal_seed()) {
+            scenarios.iter_mut().for_each(|it| it.seed = seed);
+        }
+        Ok(Self::new(step, &scenarios))
+    }
+
+    /// Prepares the judgement of a learner's scenario, which takes the place of the first run.
+    ///
+    /// # Errors
+    /// Fails as [`Step::scenarios`] does.
+    pub fn of_attempt(step: &Rc<Step>, attempt: &Scenario) -> Result<Self, SourceError> {
+        let mut scenarios = step.scenarios()?;
+        let (Some(goal), Some(given)) = (step.goal(), scenarios.first()) else {
+            return Ok(Self::new(step, &scenarios));
+        };
+        if let Some(objection) = goal.objection(given, attempt) {
+            let mut evaluation = Self::new(step, &[]);
+            evaluation.result = Some(Ok(Outcome {
+                verdict: Some(Verdict::NotAllowed(objection)),
+                ..Outcome::default()
+            }));
+            return Ok(evaluation);
+        }
+        // A comparison is fair only if the other runs have the learner's luck.
+        if given.seed != attempt.seed {
+            scenarios.iter_mut().for_each(|it| it.seed = attempt.seed);
+        }
+        scenarios[0] = attempt.clone();
+        let mut evaluation = Self::new(step, &scenarios);
+        evaluation.attempted = true;
+        evaluation.trials = goal.trials(attempt);
+        evaluation.trials.reverse();
+        if goal.is_tested() && evaluation.trials.is_empty() {
+            evaluation.result = Some(Ok(Outcome {
+                verdict: Some(Verdict::NotAllowed(
+                    t!("This set-up has too few servers for the test.").into(),
+                )),
+                ..Outcome::default()
+            }));
+        }
+        Ok(evaluation)
+    }
+
+    /// Continues until the result is known or `more` returns `false`.
+    pub fn go_on(&mut self, more: &mut dyn FnMut() -> bool) {
+        while self.result.is_none() {
+            self.result = self.advance().transpose();
+            if !more() {
+                return;
+            }
+        }
+    }
+
+    /// The outcome once all runs have finished, or the query or run that is at fault.
+    #[must_use]
+    pub const fn result(&self) -> Option<&Result<Outcome, SourceError>> {
+        self.result.as_ref()
+    }
+
+    /// Runs to the end.
+    ///
+    /// # Errors
+    /// Describes an invalid query, or runs that exceed [`MAX_EVENTS`].
+    pub fn finish(&mut self) -> Result<Outcome, SourceError> {
+        loop {
+            if let Some(result) = &self.result {
+                return result.clone();
+            }
+            self.go_on(&mut || true);
+        }
+    }
+
+    /// The step's runs in their current state.
+    #[must_use]
+    pub fn worlds(&self) -> Vec<&dyn World> {
+        self.worlds.iter().map(|world| &**world).collect()
+    }
+
+    /// The value of a query on the runs as they are, for an author: a line for each event or item.
+    ///
+    /// # Errors
+    /// Describes why the query is invalid.
+    pub fn query(&self, text: &str) -> Result<Vec<String>, SourceError> {
+        let (query, worlds) = (Query::parse(text, self.step.at)?, self.worlds());
+        scope(&self.step, &worlds)?.describe(&query)
+    }
+
+    /// Does one slice of work; returns the outcome after the last.
+    fn advance(&mut self) -> Result<Option<Outcome>, SourceError> {
+        if self
+            .worlds
+            .iter()
+            .chain(&self.trial)
+            .map(|it| it.events())
+            .sum::<u64>()
+            > MAX_EVENTS
+        {
+            return Err(self.step.at.refuse(t!(
+                "the runs of this step have more than {most} events: shorten them with until_ms",
+                most = MAX_EVENTS
+            )));
+        }
+        if let Some(world) = self.worlds.get_mut(self.finished) {
+            self.finished += usize::from(world.run_until(Time::NEVER, SLICE));
+            return Ok(None);
+        }
+        let (Some(goal), Some(scenario)) = (self.step.goal(), self.trials.last()) else {
+            return outcome(&self.step, &self.worlds(), self.attempted).map(Some);
+        };
+        let mut trial = self.trial.take().unwrap_or_else(|| recording(scenario));
+        if !trial.run_until(Time::NEVER, SLICE) {
+            self.trial = Some(trial);
+            return Ok(None);
+        }
+        let mut worlds = self.worlds();
+        worlds[0] = &*trial;
+        if goal.unmet(&scope(&self.step, &worlds)?)?.is_some() {
+            let mut outcome = outcome(&self.step, &self.worlds(), false)?;
+            outcome.verdict = Some(Verdict::FailedTest(Box::new(scenario.clone())));
+            return Ok(Some(outcome));
+        }
+        self.trials.pop();
+        Ok(None)
+    }
+}
+
+fn recording(scenario: &Scenario) -> Box<dyn World> {
+    let mut world = open(scenario);
+    world.record(true);
+    world
+}
+
+fn scope<'a>(step: &'a Step, worlds: &[&'a dyn World]) -> Result<Scope<'a>, SourceError> {
+    let names = step.runs.iter().map(|run| run.name.as_str());
+    Scope::new(names.zip(worlds.iter().copied()).collect(), &step.figures)
+}
+
+/// Evaluates all queries of a step over finished runs, and the goal too if it was `attempted`.
+pub(crate) fn outcome(
+    step: &Step,
+    worlds: &[&dyn World],
+    attempted: bool,
+) -> Result<Outcome, SourceError> {
+    let scope = scope(step, worlds)?;
+    let mut outcome = Outcome::default();
+    let shown = step.runs.iter().zip(worlds).filter(|(run, _)| !run.hidden);
+    let end = shown
+        .map(|(_, world)| world.now())
+        .max()
+        .unwrap_or(Time::ZERO);
+    outcome.start = outcome
+        .moment(&scope, step.start.as_ref())?
+        .map_or(Time::ZERO, |it| it.0.min(end));
+    let stop = outcome.moment(&scope, step.stop.as_ref())?;
+    outcome.stop = stop.map_or(end, |(at, _)| at.min(end));
+    let evidence = outcome.moment(&scope, step.evidence.as_ref())?.or(stop);
+    outcome.evidence = evidence.and_then(|(_, event)| event);
+    for placeholder in step.prose().into_iter().flat_map(Prose::placeholders) {
+        outcome.fill(&scope, &placeholder.query)?;
+    }
+    for claim in &step.claims {
+        outcome.refuted.extend(refutation(&scope, claim)?);
+    }
+    match &step.task {
+        Task::Choice(_) => outcome.decide(&scope, &step.conditions)?,
+        Task::Number(number) => {
+            outcome.number = scope.read(&number.answer, Value::number)?;
+            outcome
+                .missing
+                .extend(outcome.number.is_none().then(|| no_value(&number.answer)));
+        }
+        Task::Point(point) => {
+            let events: Vec<_> = scope.read(&point.accepted, |value| match value.events()? {
+                (0, events) => Ok(events.iter().map(|it| (it.id, it.at)).collect()),
+                _ => Err(t!("the learner selects an event of the step's first run").into()),
+            })?;
+            (outcome.accepted, outcome.accepted_at) = events.into_iter().unzip();
+        }
+        Task::Goal(goal) if attempted => outcome.verdict = Some(goal.verdict(&scope)?),
+        _ => {}
+    }
+    Ok(outcome)
+}
+
+/// Whether finished runs meet all conditions of a step's goal.
+pub(crate) fn meets_goal(step: &Step, worlds: &[&dyn World]) -> Option<bool> {
+    let unmet = step.goal()?.unmet(&scope(step, worlds).ok()?);
+    Some(unmet.ok()?.is_none())
+}
+
+/// What the score of a step's goal counts in finished runs.
+pub(crate) fn score(step: &Step, worlds: &[&dyn World]) -> Option<f64> {
+    let count = &step.goal()?.score.as_ref()?.count;
+    scope(step, worlds).ok()?.read(count, Value::number).ok()?
+}
+
+impl Outcome {
+    /// The time that a query gives, in milliseconds or as an event; and that event.
+    fn moment(
+        &mut self,
+        scope: &Scope<'_>,
+        query: Option<&Query>,
+    ) -> Result<Option<(Time, Option<Moment>)>, SourceError> {
+        let Some(query) = query else {
+            return Ok(None);
+        };
+        let moment = scope.read(query, |value| match value {
+            Value::Events(run, events) => Ok(events.first().map(|event| {
+                let (run, event, at) = (*run, event.id, event.at);
+                (at, Some(Moment { run, event, at }))
+            })),
+            _ => Ok(value
+                .number()?
+                .map(|ms| (Time::ZERO + Span(libm::round(ms * 1000.0) as u64), None))),
+        })?;
+        self.missing
+            .extend(moment.is_none().then(|| no_value(query)));
+        Ok(moment)
+    }
+
+    /// Finds the option whose condition holds, if the options have conditions.
+    fn decide(&mut self, scope: &Scope<'_>, conditions: &[Query]) -> Result<(), SourceError> {
+        let mut holding = Vec::new();
+        for (index, condition) in conditions.iter().enumerate() {
+            holding.extend(scope.read(condition, Value::truth)?.then_some(index));
+        }
+        match (conditions.first(), holding.as_slice()) {
+            (None, _) => {}
+            (_, [only]) => self.option = Some(*only),
+            (Some(first), _) => self.missing.push(first.at().refuse(t!(
+                "exactly one condition of \"answer\" must hold, but {count} do",
+                count = holding.len()
+            ))),
+        }
+        Ok(())
+    }
+
+    fn fill(&mut self, scope: &Scope<'_>, query: &Query) -> Result<(), SourceError> {
+        let figure = scope.read(query, |value| match value.single() {
+            Value::Text(text) => Ok(Some(Figure::Text(text.to_string()))),
+            _ => Ok(value.number()?.map(Figure::Number)),
+        })?;
+        match figure {
+            Some(figure) => drop(self.figures.0.insert(query.text().into(), figure)),
+            None => self.missing.push(no_value(query)),
+        }
+        Ok(())
+    }
+}
+
+fn no_value(query: &Query) -> SourceError {
+    query.refuse(t!("the run has no such event or value"))
+}
+
+/// Why a condition is false; `None` if it is true.
+fn refutation(scope: &Scope<'_>, condition: &Query) -> Result<Option<SourceError>, SourceError> {
+    if scope.read(condition, Value::truth)? {
+        return Ok(None);
+    }
+    let (query, values) = (
+        format!("\"{}\"", condition.text()),
+        scope.operands(condition).join(", "),
+    );
+    Ok(Some(condition.at().refuse(match values.is_empty() {
+        true => t!("{query} is false", query),
+        false => t!("{query} is false; the values are {values}", query, values),
+    })))
+}
+
+impl Goal {
+    /// The first condition that is false. All are evaluated, so that no invalid one goes unnoticed.
+    fn unmet(&self, scope: &Scope<'_>) -> Result<Option<SourceError>, SourceError> {
+        let all = self
+            .conditions
+            .iter()
+            .map(|condition| refutation(scope, condition));
+        Ok(all
+            .collect::<Result<Vec<_>, _>>()?
+            .into_iter()
+            .flatten()
+            .next())
+    }
+
+    /// The verdict on the first run; a tested set-up has passed all its tests by now.
+    fn verdict(&self, scope: &Scope<'_>) -> Result<Verdict, SourceError> {
+        let stars = self.score.as_ref().map(|score| {
+            let count = scope.read(&score.count, Value::number)?;
+            Ok::<_, SourceError>(score.stars_for(count.unwrap_or(f64::INFINITY)))
+        });
+        let stars = stars.transpose()?;
+        Ok(match self.unmet(scope)?.filter(|_| !self.is_tested()) {
+            Some(condition) => Verdict::Missed(condition),
+            None => Verdict::Reached(stars),
+        })
+    }
+}

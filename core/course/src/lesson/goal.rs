@@ -1,0 +1,246 @@
+//! A goal: what a learner may change, the runs in which a set-up is tested, and the score.
+
+use super::query::Query;
+use super::run::Run;
+use quorumscope_engine::fault::FaultInjection;
+use quorumscope_engine::scenario::{Scenario, order_from_value};
+use quorumscope_engine::t;
+use serde_json::{Value, json};
+
+/// A task in which the learner changes the run until some conditions hold.
+#[derive(Clone, Debug)]
+#[non_exhaustive]
+pub struct Goal {
+    /// The most actions that the learner may add to the script.
+    pub max_faults: Option<u32>,
+    /// How solutions are scored, if they differ in quality.
+    pub score: Option<Score>,
+    /// Plain text that the learner may ask for; may be empty.
+    pub hint: String,
+    pub(super) conditions: Vec<Query>,
+    pub(super) allowed: Vec<Allowed>,
+    pub(super) tests: Vec<Test>,
+    pub(super) test_at_ms: u32,
+    pub(super) solution: Option<Run>,
+}
+
+/// The scoring rule of a goal.
+#[derive(Clone, Debug)]
+#[non_exhaustive]
+pub struct Score {
+    /// What is counted, such as `crashes`: the fewer, the better.
+    pub counts: String,
+    /// The highest count that earns three stars, and the highest that earns two.
+    pub stars: [u32; 2],
+    pub(super) count: Query,
+}
+
+/// Something that a learner may change.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(super) enum Allowed {
+    /// Adding any action.
+    Faults,
+    /// Adding this action.
+    Fault(&'static str),
+    /// Adding, changing and removing actions.
+    Script,
+    /// Every field of the scenario but its system and its script.
+    Settings,
+    /// This field, such as `settings.timeout_ms`.
+    Field(String),
+}
+
+/// A family of runs in which a set-up is tested; each replaces the script by its own faults.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Test {
+    Crash,
+    PairOfCrashes,
+    Partition,
+}
+
+impl Score {
+    pub(super) fn stars_for(&self, count: f64) -> u8 {
+        let within = self.stars.iter().filter(|most| count <= f64::from(**most));
+        1 + within.count() as u8
+    }
+}
+
+impl Goal {
+    /// Whether the learner may inject faults.
+    #[must_use]
+    pub fn allows_faults(&self) -> bool {
+        let adds =
+            |it: &Allowed| matches!(it, Allowed::Faults | Allowed::Fault(_) | Allowed::Script);
+        self.allowed.iter().any(adds)
+    }
+
+    /// Whether the learner may change settings.
+    #[must_use]
+    pub fn allows_settings(&self) -> bool {
+        let sets = |it: &Allowed| matches!(it, Allowed::Settings | Allowed::Field(_));
+        self.allowed.iter().any(sets)
+    }
+
+    /// Whether a set-up is tested in many runs on request, and not judged by the run on stage.
+    #[must_use]
+    pub const fn is_tested(&self) -> bool {
+        !self.tests.is_empty()
+    }
+
+    /// Why `attempt` does not count as a change of the `given` run; `None` if it does.
+    ///
+    /// The seed and the author's texts may always differ.
+    #[must_use]
+    pub fn objection(&self, given: &Scenario, attempt: &Scenario) -> Option<String> {
+        if given.spec.name != attempt.spec.name {
+            return Some(t!("This goal is about another system.").into());
+        }
+        if !self.allowed.contains(&Allowed::Settings) && !self.same_set_up(given, attempt) {
+            return Some(
+                t!("A setting was changed that this goal does not let you change.").into(),
+            );
+        }
+        if self.is_tested() || self.allowed.contains(&Allowed::Script) {
+            return None;
+        }
+        let mut added: Vec<&FaultInjection> = attempt.script.iter().collect();
+        for action in &given.script {
+            // With other numbers of nodes, the same action names its nodes by other numbers.
+            let same =
+                |other: &&FaultInjection| match given.cast.named(&[]) == attempt.cast.named(&[]) {
+                    true => *other == action,
+                    false => {
+                        (other.fault.name, other.at, other.until)
+                            == (action.fault.name, action.at, action.until)
+                    }
+                };
+            match added.iter().position(same) {
+                Some(index) => drop(added.remove(index)),
+                None => {
+                    return Some(
+                        t!("The faults that this step begins with must stay as they are.").into(),
+                    );
+                }
+            }
+        }
+        // Learners may always answer for a Byzantine node, and heal what can only be their own fault.
+        added.retain(|action| match action.fault.name {
+            "dictate" => false,
+            "heal" => !given.script.is_empty(),
+            _ => true,
+        });
+        let allows = |name| {
+            [Allowed::Faults, Allowed::Fault(name)]
+                .iter()
+                .any(|it| self.allowed.contains(it))
+        };
+        if let Some(action) = added.iter().find(|action| !allows(action.fault.name)) {
+            return Some(t!(
+                "This goal does not allow the fault \"{fault}\".",
+                fault = action.fault.title
+            ));
+        }
+        let most = self
+            .max_faults
+            .filter(|most| added.len() > *most as usize)?;
+        Some(t!(
+            "This goal allows at most {most:one fault|# faults}.",
+            most
+        ))
+    }
+
+    /// Whether two scenarios differ only in their scripts and in the allowed fields.
+    ///
+    /// A default may depend on an allowed field, and may then be spelled out or not, so either the
+    /// short or the full documents must agree.
+    fn same_set_up(&self, given: &Scenario, attempt: &Scenario) -> bool {
+        let rest = |scenario: &Scenario, write: fn(&Scenario) -> Value| {
+            let mut document = write(&Scenario {
+                script: Vec::new(),
+                seed: 0,
+                ..scenario.unannotated()
+            });
+            for allowed in &self.allowed {
+                if let Allowed::Field(path) = allowed {
+                    remove(&mut document, path);
+                }
+            }
+            document
+        };
+        let forms = [Scenario::canonical, Scenario::to_value];
+        forms
+            .into_iter()
+            .any(|write| rest(given, write) == rest(attempt, write))
+    }
+
+    /// The runs in which a set-up is tested.
+    #[must_use]
+    pub fn trials(&self, set_up: &Scenario) -> Vec<Scenario> {
+        let scripts = self.tests.iter().flat_map(|test| test.scripts(set_up));
+        let trial = |mut script: Vec<Value>| {
+            let actions = script.iter_mut().filter_map(|action| {
+                action["at_ms"] = self.test_at_ms.into();
+                order_from_value(action, set_up, "").ok()
+            });
+            Scenario {
+                script: actions.collect(),
+                ..set_up.clone()
+            }
+        };
+        scripts.map(trial).collect()
+    }
+}
+
+/// Removes the field at a dotted path, and an object that this leaves empty.
+fn remove(document: &mut Value, path: &str) {
+    let Some(fields) = document.as_object_mut() else {
+        return;
+    };
+    let Some((first, rest)) = path.split_once('.') else {
+        fields.remove(path);
+        return;
+    };
+    if let Some(inner) = fields.get_mut(first) {
+        remove(inner, rest);
+        if inner.as_object().is_some_and(serde_json::Map::is_empty) {
+            fields.remove(first);
+        }
+    }
+}
+
+impl Test {
+    pub(super) const ALL: [(&'static str, Self); 3] = [
+        ("each-crash", Self::Crash),
+        ("each-pair-of-crashes", Self::PairOfCrashes),
+        ("each-partition", Self::Partition),
+    ];
+
+    /// The scripts of its runs. Only the first few servers vary, which bounds their number.
+    fn scripts(self, set_up: &Scenario) -> Vec<Vec<Value>> {
+        let crash = |node: u16| json!({"do": "crash", "node": node});
+        let servers = set_up.servers();
+        match self {
+            Self::Crash => (0..servers.min(20)).map(|it| vec![crash(it)]).collect(),
+            Self::PairOfCrashes => {
+                let pairs = (0..servers.min(9)).flat_map(|one| (0..one).map(move |it| [it, one]));
+                pairs.map(|pair| pair.map(crash).into()).collect()
+            }
+            Self::Partition => {
+                // The last server that varies is always in the first group: the groups have no order.
+                let varied = servers.min(7).saturating_sub(1);
+                let partition = |sides: u16| {
+                    let mut groups = [Vec::new(), Vec::new()];
+                    for node in 0..set_up.total_nodes() {
+                        let side = match node.checked_sub(servers) {
+                            Some(client) => client % 2,
+                            None => sides >> node.min(varied) & 1,
+                        };
+                        groups[usize::from(side)].push(node);
+                    }
+                    vec![json!({"do": "partition", "groups": groups})]
+                };
+                (1..1 << varied).map(partition).collect()
+            }
+        }
+    }
+}

@@ -1,0 +1,406 @@
+//! Reads Markdown into blocks with positions: headings, fenced blocks, options and prose.
+
+use super::prose::{Node, Placeholder, Prose, Tag};
+use super::query::Query;
+use super::segments::OPTIONS;
+use super::{Choice, Figures, MAX_BYTES};
+use crate::glossary;
+use pulldown_cmark::{self as cmark, CodeBlockKind, Event, OffsetIter, Parser};
+use quorumscope_engine::base::json::{clipped, quoted, unknown};
+use quorumscope_engine::base::problem::Problem;
+use quorumscope_engine::{t, text};
+use quorumscope_export::source::{Position, SourceError, with_line_feeds};
+use std::iter::Peekable;
+use std::ops::Range;
+
+/// The maximum nesting of lists, quotes and emphasis.
+const MOST_DEPTH: usize = 32;
+const MOST_LINES: usize = 20_000;
+const MOST_DECIMALS: usize = 9;
+const LINK_SCHEMES: [&str; 3] = ["http", "https", "mailto"];
+const IMAGE_TYPES: [&str; 5] = ["png", "jpeg", "gif", "webp", "svg+xml"];
+
+/// A top-level block of a file.
+#[derive(Debug)]
+pub(crate) enum Block {
+    FrontMatter(String),
+    Heading(Heading),
+    /// A fenced block: the words after its fence, and its content.
+    Fenced(String, String),
+    /// A task list.
+    Options(Vec<Choice>),
+    Prose(Node),
+}
+
+#[derive(Debug)]
+pub(crate) struct Heading {
+    pub(crate) level: usize,
+    pub(crate) id: Option<String>,
+    pub(crate) classes: Vec<String>,
+    pub(crate) text: Prose,
+}
+
+/// A file as blocks.
+#[derive(Debug)]
+pub(crate) struct Document {
+    pub(crate) blocks: Vec<(Position, Block)>,
+    pub(crate) warnings: Vec<SourceError>,
+}
+
+impl Heading {
+    pub(crate) fn title(&self) -> String {
+        self.text.plain(&Figures::default())
+    }
+
+    /// Whether it has this class, or one of these titles.
+    pub(crate) fn is(&self, class: &str, titles: &[&str]) -> bool {
+        let title = self.title();
+        let named = |known: &&str| known.eq_ignore_ascii_case(title.trim_end_matches(':'));
+        self.classes.iter().any(|known| known == class) || titles.iter().any(named)
+    }
+}
+
+impl Block {
+    /// The block as part of a text; `None` for front matter and options.
+    pub(crate) fn into_node(self) -> Option<Node> {
+        match self {
+            Self::Heading(heading) => Some(Node::Element(Tag::Heading, heading.text.0)),
+            Self::Fenced(_, text) => Some(Node::Element(Tag::CodeBlock, vec![Node::Text(text)])),
+            Self::Prose(node) => Some(node),
+            Self::FrontMatter(_) | Self::Options(_) => None,
+        }
+    }
+}
+
+pub(crate) fn read(text: &str) -> Result<Document, SourceError> {
+    if text.len() > MAX_BYTES {
+        let message = t!("is longer than {most} bytes", most = MAX_BYTES);
+        return Err(Problem::new("", message).into());
+    }
+    // Word processors and web pages put no-break spaces where Markdown needs plain ones.
+    let text = &with_line_feeds(text).replace('\u{a0}', " ");
+    if text.lines().count() > MOST_LINES {
+        let message = t!("has more than {most} lines", most = MOST_LINES);
+        return Err(Problem::new("", message).into());
+    }
+    let starts = text.match_indices('\n').map(|(offset, _)| offset + 1);
+    let mut reader = Reader {
+        text,
+        lines: std::iter::once(0).chain(starts).collect(),
+        events: Parser::new_ext(text, OPTIONS).into_offset_iter().peekable(),
+        marker: None,
+        warnings: Vec::new(),
+    };
+    let mut blocks = Vec::new();
+    while let Some((event, range)) = reader.events.next() {
+        let at = reader.position(range.start);
+        blocks.extend(reader.block(event, range)?.map(|block| (at, block)));
+    }
+    let warnings = reader.warnings;
+    Ok(Document { blocks, warnings })
+}
+
+struct Reader<'a> {
+    text: &'a str,
+    /// The offset at which each line begins.
+    lines: Vec<usize>,
+    events: Peekable<OffsetIter<'a>>,
+    /// The state of the check box that was read last.
+    marker: Option<bool>,
+    warnings: Vec<SourceError>,
+}
+
+impl<'a> Reader<'a> {
+    /// The position at an offset. Columns count bytes beyond the first few hundred.
+    fn position(&self, offset: usize) -> Position {
+        const COUNTED: usize = 500;
+        let line = self.lines.partition_point(|start| *start <= offset);
+        let before = &self.text[self.lines[line - 1]..offset];
+        let column = match before.len() {
+            ..COUNTED => before.chars().count() + 1,
+            length => length + 1,
+        };
+        Position::new(line, column)
+    }
+
+    fn block(&mut self, event: Event<'a>, at: Range<usize>) -> Result<Option<Block>, SourceError> {
+        Ok(Some(match event {
+            Event::Start(cmark::Tag::MetadataBlock(_)) => Block::FrontMatter(self.verbatim()),
+            Event::Start(cmark::Tag::CodeBlock(CodeBlockKind::Fenced(info))) => {
+                Block::Fenced(info.into_string(), self.verbatim())
+            }
+            Event::Start(cmark::Tag::Heading {
+                level, id, classes, ..
+            }) => Block::Heading(Heading {
+                level: level as usize,
+                id: id.map(cmark::CowStr::into_string),
+                classes: classes.iter().map(ToString::to_string).collect(),
+                text: Prose(self.content(1)?),
+            }),
+            Event::Start(cmark::Tag::List(first)) => self.list(first)?,
+            event => return Ok(self.node(event, at, 0)?.map(Block::Prose)),
+        }))
+    }
+
+    /// Reads a top-level list, whose items are options if they have check boxes.
+    fn list(&mut self, first: Option<u64>) -> Result<Block, SourceError> {
+        let mut items = Vec::new();
+        while let Some((Event::Start(_), range)) = self.events.next() {
+            self.marker = None;
+            let content = self.content(1)?;
+            items.push((self.position(range.start), self.marker, content));
+        }
+        if items.iter().all(|(_, marker, _)| marker.is_none()) {
+            let item = |(_, _, content)| Node::Element(Tag::Item, content);
+            let items = items.into_iter().map(item).collect();
+            return Ok(Block::Prose(Node::Element(Tag::List(first), items)));
+        }
+        let options = items.into_iter().map(|(at, marker, content)| {
+            let unmarked =
+                t!("each option begins with \"- [ ] \", the correct one with \"- [x] \"");
+            let correct = marker.ok_or_else(|| at.refuse(unmarked))?;
+            Ok(option(at, correct, content))
+        });
+        Ok(Block::Options(options.collect::<Result<_, SourceError>>()?))
+    }
+
+    /// The text up to the end of the open element.
+    fn verbatim(&mut self) -> String {
+        let mut text = String::new();
+        while let Some((Event::Text(part) | Event::Html(part), _)) = self.events.next() {
+            text += &part;
+        }
+        text
+    }
+
+    /// The nodes up to the end of the open element.
+    fn content(&mut self, depth: usize) -> Result<Vec<Node>, SourceError> {
+        let mut nodes = Vec::new();
+        loop {
+            match self.events.next() {
+                None | Some((Event::End(_), _)) => return Ok(nodes),
+                Some((Event::Text(text), range)) => {
+                    let mut text = text.into_string();
+                    let continues =
+                        |(event, _): &_| matches!(event, Event::Text(_) | Event::SoftBreak);
+                    while let Some((event, _)) = self.events.next_if(continues) {
+                        text += if let Event::Text(more) = &event {
+                            more
+                        } else {
+                            "\n"
+                        };
+                    }
+                    let at = self.position(range.start);
+                    if let Some(mistake) = text
+                        .lines()
+                        .find_map(misspelled)
+                        .filter(|_| nodes.is_empty())
+                    {
+                        return Err(at.refuse(mistake));
+                    }
+                    with_placeholders(&text, at, &mut nodes)?;
+                }
+                Some((event, range)) => nodes.extend(self.node(event, range, depth)?),
+            }
+        }
+    }
+
+    fn node(
+        &mut self,
+        event: Event<'a>,
+        range: Range<usize>,
+        depth: usize,
+    ) -> Result<Option<Node>, SourceError> {
+        let at = self.position(range.start);
+        if depth > MOST_DEPTH {
+            let most = MOST_DEPTH;
+            return Err(at.refuse(t!("the text is nested more than {most} levels deep", most)));
+        }
+        let literal = |tag, text| Node::Element(tag, vec![Node::Text(text)]);
+        Ok(match event {
+            Event::Start(cmark::Tag::CodeBlock(kind)) => {
+                if matches!(kind, CodeBlockKind::Fenced(info) if super::parse::kind_of(&info).is_some())
+                {
+                    let message = t!(
+                        "a run or task block cannot be inside a list or quote: remove its indentation"
+                    );
+                    return Err(at.refuse(message));
+                }
+                Some(literal(Tag::CodeBlock, self.verbatim()))
+            }
+            Event::Start(cmark::Tag::HtmlBlock) => {
+                let html = self.verbatim();
+                self.html(&html, at)
+                    .map(|text| literal(Tag::Paragraph, text))
+            }
+            Event::Start(tag) => {
+                let tag = self.tag(tag, at)?;
+                Some(Node::Element(tag, self.content(depth + 1)?))
+            }
+            Event::InlineHtml(html) => self.html(&html, at).map(Node::Text),
+            Event::Code(code) => Some(literal(Tag::Code, code.into_string())),
+            Event::SoftBreak => Some(Node::Text(" ".into())),
+            Event::HardBreak => Some(Node::Element(Tag::Break, Vec::new())),
+            Event::Rule => Some(Node::Element(Tag::Rule, Vec::new())),
+            Event::TaskListMarker(checked) => {
+                self.marker.get_or_insert(checked);
+                None
+            }
+            _ => None,
+        })
+    }
+
+    /// HTML is shown as the text that it is; a comment is left out.
+    fn html(&mut self, html: &str, at: Position) -> Option<String> {
+        let mut parts = html.split("<!--");
+        let first = parts.next().unwrap_or_default();
+        let after_comments = parts.filter_map(|part| Some(part.split_once("-->")?.1));
+        let text: String = std::iter::once(first).chain(after_comments).collect();
+        let text = text.trim();
+        if !text.is_empty() && !first.trim().is_empty() {
+            let warning = t!("HTML is shown as plain text: use Markdown");
+            self.warnings.push(at.refuse(warning));
+        }
+        (!text.is_empty()).then(|| text.into())
+    }
+
+    fn tag(&mut self, tag: cmark::Tag<'a>, at: Position) -> Result<Tag, SourceError> {
+        Ok(match tag {
+            cmark::Tag::Heading { .. } => Tag::Heading,
+            cmark::Tag::BlockQuote(_) => Tag::Quote,
+            cmark::Tag::List(first) => Tag::List(first),
+            cmark::Tag::Item => Tag::Item,
+            cmark::Tag::Table(_) => Tag::Table,
+            cmark::Tag::TableHead => Tag::HeaderRow,
+            cmark::Tag::TableRow => Tag::Row,
+            cmark::Tag::TableCell => Tag::Cell,
+            cmark::Tag::Emphasis => Tag::Emphasis,
+            cmark::Tag::Strong => Tag::Strong,
+            cmark::Tag::Strikethrough => Tag::Strikethrough,
+            cmark::Tag::Link {
+                link_type: cmark::LinkType::Email,
+                dest_url,
+                ..
+            } => Tag::Link(format!("mailto:{dest_url}")),
+            cmark::Tag::Link { dest_url, .. } => link(&dest_url).map_err(|it| at.refuse(it))?,
+            cmark::Tag::Image { dest_url, .. } if is_local_image(&dest_url) => {
+                Tag::Image(dest_url.into_string())
+            }
+            cmark::Tag::Image { dest_url, .. } => {
+                self.warnings.push(at.refuse(t!(
+                    "this image is shown as a link, because the page loads only from its own folder: put the file beside the lesson"
+                )));
+                link(&dest_url).map_err(|it| at.refuse(it))?
+            }
+            _ => Tag::Paragraph,
+        })
+    }
+}
+
+/// Why a line of plain text was probably meant as an option or a heading, if it was.
+fn misspelled(line: &str) -> Option<&'static str> {
+    let signs = line.chars().filter(|sign| !sign.is_whitespace()).take(4);
+    let start = signs.collect::<String>().to_lowercase();
+    let start = start.trim_start_matches(['-', '*', '•', '–']);
+    if start.starts_with("[]") || start.starts_with("[x]") {
+        return Some(t!(
+            "each option begins with \"- [ ] \", the correct one with \"- [x] \""
+        ));
+    }
+    line.starts_with("##")
+        .then(|| t!("put a space between the number signs and the heading"))
+}
+
+/// An option from a list item: its first paragraph is the text, and the rest is the reply.
+fn option(at: Position, correct: bool, mut content: Vec<Node>) -> Choice {
+    let is_block =
+        |node: &Node| matches!(node, Node::Element(tag, _) if tag.is_block() && *tag != Tag::Break);
+    let end = content.iter().position(is_block).unwrap_or(content.len());
+    let reply = content.split_off(end.max(1).min(content.len()));
+    let unwrapped = |nodes: Vec<Node>, wrapper: Tag| {
+        let inner = nodes.into_iter().flat_map(|node| match node {
+            Node::Element(tag, content) if tag == wrapper => content,
+            node => vec![node],
+        });
+        Prose(inner.collect())
+    };
+    Choice {
+        text: unwrapped(content, Tag::Paragraph),
+        reply: unwrapped(reply, Tag::Quote),
+        correct,
+        at,
+    }
+}
+
+/// Appends a text that begins at `at`, with a node for each placeholder in it.
+fn with_placeholders(
+    text: &str,
+    mut at: Position,
+    nodes: &mut Vec<Node>,
+) -> Result<(), SourceError> {
+    let mut rest = text;
+    while let Some((before, after)) = rest.split_once("{{") {
+        at = at.after(before);
+        let unclosed = t!(
+            "this placeholder is not closed: end it with two closing braces, and put spaces around *"
+        );
+        let (inner, after) = after.split_once("}}").ok_or_else(|| at.refuse(unclosed))?;
+        let split = inner.rsplit_once(':');
+        let split = split.and_then(|(query, digits)| Some((query, digits.trim().parse().ok()?)));
+        let query = Query::parse(split.map_or(inner, |(query, _)| query), at)?;
+        let decimals = split.map(|(_, decimals)| MOST_DECIMALS.min(decimals));
+        nodes.push(Node::Text(before.replace('\n', " ")));
+        nodes.push(Node::Placeholder(Placeholder { query, decimals }));
+        at = at.after("{{").after(inner).after("}}");
+        rest = after;
+    }
+    nodes.push(Node::Text(rest.replace('\n', " ")));
+    Ok(())
+}
+
+/// The scheme of an address, if it has one.
+fn scheme(address: &str) -> Option<&str> {
+    let (scheme, _) = address.split_once(':')?;
+    (!scheme.contains(['/', '?', '#'])).then_some(scheme)
+}
+
+fn link(address: &str) -> Result<Tag, String> {
+    if let Some(id) = address.strip_prefix("term:") {
+        let ids = || glossary::terms().map(|term| term.id).collect::<Vec<_>>();
+        let term = glossary::find(id).ok_or_else(|| unknown(text!("term"), id, &ids()))?;
+        return Ok(Tag::Term(term.id));
+    }
+    if let Some(chapter) = address.strip_prefix("chapter:") {
+        return Ok(Tag::Link(format!("?chapter={chapter}")));
+    }
+    match scheme(address) {
+        Some(scheme)
+            if !LINK_SCHEMES
+                .iter()
+                .any(|it| it.eq_ignore_ascii_case(scheme)) =>
+        {
+            Err(t!(
+                "{address} is not allowed as a link: use http, https, mailto, term, chapter or a relative address",
+                address = quoted(&clipped(address))
+            ))
+        }
+        _ => Ok(Tag::Link(address.into())),
+    }
+}
+
+/// Whether an address is a file in the lesson's folder or below it.
+pub(crate) fn is_local(path: &str) -> bool {
+    let odd = |sign: char| sign.is_control() || matches!(sign, ':' | '\\' | '?' | '#');
+    let path = path.to_ascii_lowercase().replace("%2e", ".");
+    let escapes = |part: &str| matches!(part.trim(), "" | "..") || part.contains("%2f");
+    !path.contains(odd) && !path.split('/').any(escapes)
+}
+
+fn is_local_image(address: &str) -> bool {
+    let embedded = address.strip_prefix("data:image/");
+    let embedded = embedded.and_then(|rest| rest.split_once(";base64,"));
+    embedded.map_or_else(
+        || is_local(address),
+        |(kind, _)| IMAGE_TYPES.contains(&kind),
+    )
+}

@@ -1,0 +1,265 @@
+//! Assembles a lesson from the blocks of its file.
+
+pub(crate) mod front_matter;
+mod task;
+
+use super::markdown::{self, Block, Heading};
+use super::{Choice, Lesson, Prose, Run, Step};
+use front_matter::{FrontMatter, identifier};
+use quorumscope_engine::base::json::{clipped, quoted};
+use quorumscope_engine::t;
+use quorumscope_export::source::{Fragment, Position, SourceError};
+use std::rc::Rc;
+
+const MOST_STEPS: usize = 100;
+/// The most runs of one step, and how many of them can be shown.
+const MOST_RUNS: usize = 8;
+const MOST_SHOWN: usize = 2;
+/// The level of the heading that begins a step; a deeper one begins its explanation.
+const STEP_LEVEL: usize = 2;
+
+/// The kinds of fenced block that hold data.
+pub(super) enum Kind<'a> {
+    /// A run, with its name or the empty text.
+    Run(&'a str),
+    Task,
+}
+
+/// The kind of a fenced block by the words after its fence; `None` for ordinary code.
+pub(super) fn kind_of(info: &str) -> Option<Kind<'_>> {
+    let mut words = info.split_whitespace().peekable();
+    words.next_if(|word| ["yaml", "yml", "json"].contains(word));
+    match words.next()?.to_ascii_lowercase().as_str() {
+        "run" => Some(Kind::Run(words.next().unwrap_or_default())),
+        "task" => Some(Kind::Task),
+        _ => None,
+    }
+}
+
+/// The blocks under one heading, or before the first.
+pub(crate) struct Section {
+    pub(crate) at: Position,
+    pub(crate) heading: Option<Heading>,
+    pub(crate) blocks: Vec<(Position, Block)>,
+}
+
+impl Section {
+    /// Splits a file at its step headings; the first section has none.
+    pub(crate) fn split(blocks: Vec<(Position, Block)>) -> Vec<Self> {
+        let new = |at, heading| Self {
+            at,
+            heading,
+            blocks: Vec::new(),
+        };
+        let (mut sections, mut open) = (Vec::new(), new(Position::START, None));
+        for (at, block) in blocks {
+            match block {
+                Block::Heading(heading) if heading.level == STEP_LEVEL => {
+                    sections.push(std::mem::replace(&mut open, new(at, Some(heading))));
+                }
+                block => open.blocks.push((at, block)),
+            }
+        }
+        sections.push(open);
+        sections
+    }
+
+    pub(crate) fn is_for_instructors(&self) -> bool {
+        let is = |it: &Heading| it.is("instructor", &["for instructors", "for teachers"]);
+        self.heading.as_ref().is_some_and(is)
+    }
+
+    /// Its blocks as a text that belongs to no step.
+    pub(crate) fn into_prose(self) -> Result<Prose, SourceError> {
+        let mut prose = Prose::default();
+        for (at, block) in self.blocks {
+            let is_data = matches!(&block, Block::Fenced(info, _) if kind_of(info).is_some());
+            let outside =
+                t!("this belongs in a step: begin one with a heading such as \"## My question\"");
+            let node = block.into_node().filter(|_| !is_data);
+            prose.0.push(node.ok_or_else(|| at.refuse(outside))?);
+        }
+        let placeholder = prose.placeholders().next().map(|it| it.query.at());
+        match placeholder {
+            Some(at) => Err(at.refuse(t!(
+                "a placeholder is filled from a step's runs, so it belongs in a step"
+            ))),
+            None => Ok(prose),
+        }
+    }
+}
+
+pub(super) fn lesson(text: &str) -> Result<Lesson, SourceError> {
+    let mut document = markdown::read(text)?;
+    let front = FrontMatter::take(&mut document.blocks, "lesson")?;
+    let mut lesson = Lesson {
+        id: front.id,
+        title: front.title,
+        summary: front.summary,
+        minutes: front.minutes,
+        topics: front.topics,
+        language: front.language,
+        introduction: Prose::default(),
+        steps: Vec::new(),
+        key_points: Prose::default(),
+        instructor_notes: Prose::default(),
+        warnings: document.warnings,
+    };
+    let mut runs = Vec::new();
+    lesson
+        .warnings
+        .extend(document.blocks.iter().filter_map(likely_slip));
+    for mut section in Section::split(document.blocks) {
+        if section.is_for_instructors() {
+            lesson.instructor_notes.0.extend(section.into_prose()?.0);
+            continue;
+        }
+        match section.heading.take() {
+            None => lesson.introduction = section.into_prose()?,
+            Some(heading) if heading.is("key-points", &["key points"]) => {
+                lesson.key_points.0.extend(section.into_prose()?.0);
+            }
+            Some(heading) => {
+                let step = step(&lesson, &heading, section, &mut runs)?;
+                lesson.steps.push(Rc::new(step));
+            }
+        }
+    }
+    if lesson.steps.is_empty() {
+        let message =
+            t!("the lesson has no step: begin each with a heading such as \"## My question\"");
+        return Err(Position::START.refuse(message));
+    }
+    Ok(lesson)
+}
+
+/// A warning about a block that is valid Markdown, but was probably meant as something else.
+fn likely_slip((at, block): &(Position, Block)) -> Option<SourceError> {
+    let warning = match block {
+        Block::Heading(heading)
+            if heading.level == STEP_LEVEL && heading.is("", &["explanation", "model answer"]) =>
+        {
+            t!("this heading begins a new step: an explanation begins with three number signs")
+        }
+        Block::Fenced(info, _) if kind_of(info).is_none() => {
+            let word = info.split_whitespace().next()?;
+            ["run", "task"]
+                .iter()
+                .find(|meant| strsim::osa_distance(word, meant) == 1)?;
+            t!("this block is shown as code: a block with data begins with \"run\" or \"task\"")
+        }
+        _ => return None,
+    };
+    Some(at.refuse(warning))
+}
+
+/// The blocks of a step, by their purpose.
+#[derive(Default)]
+struct Parts {
+    question: Prose,
+    explanation: Option<Prose>,
+    runs: Vec<Run>,
+    options: Option<(Position, Vec<Choice>)>,
+    task: Option<Fragment>,
+}
+
+/// Reads the next step of a lesson; `known` has all runs so far, and gains this step's.
+fn step(
+    lesson: &Lesson,
+    heading: &Heading,
+    section: Section,
+    known: &mut Vec<Run>,
+) -> Result<Step, SourceError> {
+    let at = section.at;
+    if lesson.steps.len() >= MOST_STEPS {
+        return Err(at.refuse(t!("a lesson has at most {most} steps", most = MOST_STEPS)));
+    }
+    let id = match &heading.id {
+        Some(id) => identifier(id, at)?,
+        None => (lesson.steps.len() + 1).to_string(),
+    };
+    let name = format!("{}.{id}", lesson.id);
+    if let Some(other) = lesson.step(&name) {
+        let (id, line) = (quoted(&id), other.at.line);
+        return Err(at.refuse(t!(
+            "the step on line {line} already has the identifier {id}",
+            line,
+            id
+        )));
+    }
+    let mut parts = Parts::default();
+    for (at, block) in section.blocks {
+        parts.add(at, block, known)?;
+    }
+    if parts.runs.is_empty() {
+        parts.runs = lesson
+            .steps
+            .last()
+            .map_or_else(Vec::new, |it| it.runs.clone());
+    }
+    task::step(name, heading.title(), at, parts)
+}
+
+impl Parts {
+    fn add(&mut self, at: Position, block: Block, known: &mut Vec<Run>) -> Result<(), SourceError> {
+        let second = || at.refuse(t!("a step has one task: begin another step for this one"));
+        if let Block::Fenced(info, text) = &block
+            && let Some(kind) = kind_of(info)
+        {
+            let fields = Fragment::fields(text, at.line + 1)?;
+            return match kind {
+                Kind::Task => self.task.replace(fields).map_or(Ok(()), |_| Err(second())),
+                Kind::Run(name) => {
+                    let run = Run::read(name, at, fields, known)?;
+                    known.push(run.clone());
+                    self.add_run(run)
+                }
+            };
+        }
+        match block {
+            Block::Options(options) => {
+                return self
+                    .options
+                    .replace((at, options))
+                    .map_or(Ok(()), |_| Err(second()));
+            }
+            Block::Heading(heading) if heading.level > STEP_LEVEL && self.explanation.is_none() => {
+                self.explanation = Some(Prose::default());
+            }
+            Block::FrontMatter(_) => {
+                return Err(at.refuse(t!(
+                    "a line of three hyphens begins front matter here: put an empty line after it"
+                )));
+            }
+            block => {
+                let text = self.explanation.as_mut().unwrap_or(&mut self.question);
+                text.0.extend(block.into_node());
+            }
+        }
+        Ok(())
+    }
+
+    fn add_run(&mut self, run: Run) -> Result<(), SourceError> {
+        let is_name = |sign: char| sign.is_ascii_alphanumeric() || matches!(sign, '_' | '-');
+        let shown = self.runs.iter().filter(|run| !run.hidden).count();
+        let name = quoted(&clipped(&run.name));
+        let refusal = if !run.name.chars().all(is_name) || run.name.starts_with(char::is_numeric) {
+            t!(
+                "{name} cannot name a run: begin with a letter, and use letters, digits and _",
+                name
+            )
+        } else if !run.name.is_empty() && self.runs.iter().any(|it| it.name == run.name) {
+            t!("this step already has a run named {name}", name)
+        } else if self.runs.len() >= MOST_RUNS {
+            t!("a step has at most {most} runs", most = MOST_RUNS)
+        } else if run.hidden && self.runs.is_empty() {
+            t!("the first run of a step is on stage, so it cannot be hidden").into()
+        } else if !run.hidden && shown >= MOST_SHOWN {
+            t!("two runs can be shown side by side: give this one \"hidden: true\"").into()
+        } else {
+            self.runs.push(run);
+            return Ok(());
+        };
+        Err(run.at.refuse(refusal))
+    }
+}

@@ -1,0 +1,336 @@
+//! Reads a step's task block: its type of task, its claims, and what it shows.
+
+use super::Parts;
+use crate::lesson::goal::{Allowed, Test};
+use crate::lesson::{
+    Choice, Goal, Number, Point, Prose, Query, Run, Score, Step, Task, Tolerance, View,
+};
+use quorumscope_engine::base::json::unknown;
+use quorumscope_engine::fault::actions;
+use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_engine::{t, text};
+use quorumscope_export::source::{Fragment, Position, SourceError};
+
+/// Saved progress holds the index of an option in one digit.
+const MOST_OPTIONS: usize = 10;
+/// The most claims, conditions or named figures of a step.
+const MOST_QUERIES: usize = 30;
+const MOST_PLACEHOLDERS: usize = 100;
+
+/// The fields that every step may have, then those of a number, of a selection and of a goal.
+const FIELDS: [&str; 23] = [
+    "start",
+    "stop",
+    "evidence",
+    "start_view",
+    "view",
+    "through",
+    "seeds",
+    "figures",
+    "claims",
+    "answer",
+    "tolerance",
+    "unit",
+    "point",
+    "hint",
+    "goal",
+    "allow",
+    "max_faults",
+    "test",
+    "test_at_ms",
+    "solution",
+    "score",
+    "stars",
+    "counts",
+];
+/// The fields of a scenario that `allow` may name, alone or before a dot.
+const SCENARIO_FIELDS: [&str; 9] = [
+    "nodes", "clients", "cast", "quorum", "latency", "fifo", "workload", "settings", "until_ms",
+];
+
+pub(super) fn step(
+    name: String,
+    title: String,
+    at: Position,
+    parts: Parts,
+) -> Result<Step, SourceError> {
+    let mut fields = parts
+        .task
+        .map_or_else(|| Fragment::fields("", at.line), Ok)?;
+    fields.only(&FIELDS)?;
+    let seeds = seeds(fields.take("seeds"), &parts.runs)?;
+    let varies = seeds == "personal";
+    let conditions = match &parts.options {
+        Some((at, options)) if varies => conditions(*at, options, fields.take("answer"))?,
+        _ => Vec::new(),
+    };
+    let through = fields.take("through").map(|it| it.whole(u16::MAX.into()));
+    let step = Step {
+        name,
+        title,
+        at,
+        question: parts.question,
+        explanation: parts.explanation.unwrap_or_default(),
+        task: task(&mut fields, parts.options, parts.runs.first())?,
+        runs: parts.runs,
+        start_view: view(fields.take("start_view"))?,
+        view: view(fields.take("view"))?,
+        through: through.transpose()?.map(|node| NodeId(node as u16)),
+        fixed_seed: seeds == "fixed",
+        varies,
+        conditions,
+        start: fields.take("start").as_ref().map(query).transpose()?,
+        stop: fields.take("stop").as_ref().map(query).transpose()?,
+        evidence: fields.take("evidence").as_ref().map(query).transpose()?,
+        figures: figures(fields.take("figures"))?,
+        claims: queries(fields.take("claims"))?,
+    };
+    if let Some((field, value)) = fields.into_fields().first() {
+        let task = step.task.name();
+        return Err(value.refuse(t!(
+            "\"{field}\" does not apply to this step, whose task is \"{task}\"",
+            field,
+            task
+        )));
+    }
+    let placeholders = step.prose().into_iter().flat_map(Prose::placeholders);
+    if placeholders.count() > MOST_PLACEHOLDERS {
+        return Err(at.refuse(t!(
+            "a step has at most {most} placeholders",
+            most = MOST_PLACEHOLDERS
+        )));
+    }
+    Ok(step)
+}
+
+fn seeds(field: Option<Fragment>, runs: &[Run]) -> Result<&'static str, SourceError> {
+    let Some(field) = field else {
+        return Ok("any");
+    };
+    match field.name(&["any", "fixed", "personal"])? {
+        "personal" if runs.is_empty() => {
+            Err(field.refuse(t!("this task needs a run: add a run block to the step")))
+        }
+        name => Ok(name),
+    }
+}
+
+/// The conditions by which the run decides between the options at `at`.
+fn conditions(
+    at: Position,
+    options: &[Choice],
+    answer: Option<Fragment>,
+) -> Result<Vec<Query>, SourceError> {
+    let at = answer.as_ref().map_or(at, Fragment::at);
+    let conditions = queries(answer)?;
+    match conditions.len() == options.len() {
+        true => Ok(conditions),
+        false => Err(at.refuse(t!(
+            "with personal seeds, \"answer\" must list one condition for each of the {count} options",
+            count = options.len()
+        ))),
+    }
+}
+
+fn task(
+    fields: &mut Fragment,
+    options: Option<(Position, Vec<Choice>)>,
+    run: Option<&Run>,
+) -> Result<Task, SourceError> {
+    if let Some((at, options)) = options {
+        return choice(at, options);
+    }
+    if let Some(answer) = fields.take("answer") {
+        return Ok(match answer.name(&["own-words"]).is_ok() {
+            true => Task::OwnWords,
+            false => Task::Number(Number {
+                answer: query(&answer)?,
+                tolerance: tolerance(fields.take("tolerance"))?,
+                unit: text(fields.take("unit"))?,
+            }),
+        });
+    }
+    let needs_run = |field: &Fragment| {
+        run.ok_or_else(|| field.refuse(t!("this task needs a run: add a run block to the step")))
+    };
+    if let Some(point) = fields.take("point") {
+        needs_run(&point)?;
+        return Ok(Task::Point(Point {
+            accepted: query(&point)?,
+            hint: text(fields.take("hint"))?,
+        }));
+    }
+    match fields.take("goal") {
+        Some(conditions) => {
+            let run = needs_run(&conditions)?;
+            Ok(Task::Goal(Box::new(goal(conditions, fields, run)?)))
+        }
+        None => Ok(Task::Read),
+    }
+}
+
+fn choice(at: Position, options: Vec<Choice>) -> Result<Task, SourceError> {
+    if !(2..=MOST_OPTIONS).contains(&options.len()) {
+        return Err(at.refuse(t!(
+            "a question has from 2 to {most} options",
+            most = MOST_OPTIONS
+        )));
+    }
+    if let Some(empty) = options.iter().find(|option| option.text.is_empty()) {
+        return Err(empty.at.refuse(t!("this option has no text")));
+    }
+    match options.iter().filter(|option| option.correct).count() {
+        1 => Ok(Task::Choice(options)),
+        _ => Err(at.refuse(t!("mark exactly one option as correct, with \"- [x] \""))),
+    }
+}
+
+fn goal(conditions: Fragment, fields: &mut Fragment, run: &Run) -> Result<Goal, SourceError> {
+    let at = conditions.at();
+    let conditions = queries(Some(conditions))?;
+    if conditions.is_empty() {
+        return Err(at.refuse(t!("a goal needs at least one condition")));
+    }
+    let mut tests = Vec::new();
+    for item in items(fields.take("test")) {
+        let name = item.name(&Test::ALL.map(|(name, _)| name))?;
+        let test = Test::ALL.iter().filter(|(known, _)| *known == name);
+        tests.extend(
+            test.map(|(_, test)| *test)
+                .find(|test| !tests.contains(test)),
+        );
+    }
+    let allowed = match fields.take("allow") {
+        Some(list) => {
+            let allowed = list.into_items().into_iter().map(|item| allowed(&item));
+            allowed
+                .filter_map(Result::transpose)
+                .collect::<Result<_, _>>()?
+        }
+        None if tests.is_empty() => vec![Allowed::Faults],
+        None => vec![Allowed::Settings],
+    };
+    let mut whole = |key| fields.take(key).map(|it| it.whole(u32::MAX)).transpose();
+    let (max_faults, test_at_ms) = (whole("max_faults")?, whole("test_at_ms")?);
+    let solution = fields.take("solution").map(Fragment::object).transpose()?;
+    Ok(Goal {
+        max_faults,
+        score: fields
+            .take("score")
+            .map(|it| score(&it, fields))
+            .transpose()?,
+        hint: text(fields.take("hint"))?,
+        conditions,
+        allowed,
+        tests,
+        test_at_ms: test_at_ms.unwrap_or(0),
+        solution: solution.map(|changes| run.changed(changes)),
+    })
+}
+
+/// One entry of `allow`; `None` for `nothing`.
+fn allowed(item: &Fragment) -> Result<Option<Allowed>, SourceError> {
+    let name = item.text()?;
+    let section = name.split('.').next().unwrap_or_default();
+    Ok(Some(
+        match (name, actions::names().find(|action| *action == name)) {
+            ("nothing", _) => return Ok(None),
+            ("faults", _) => Allowed::Faults,
+            ("script", _) => Allowed::Script,
+            ("settings", _) => Allowed::Settings,
+            (_, Some(action)) => Allowed::Fault(action),
+            _ if SCENARIO_FIELDS.contains(&section) => Allowed::Field(name.into()),
+            _ => {
+                let mut known = vec!["nothing", "faults", "script"];
+                known.extend(SCENARIO_FIELDS);
+                known.extend(actions::names());
+                return Err(item.refuse(unknown(text!("value"), name, &known)));
+            }
+        },
+    ))
+}
+
+fn score(count: &Fragment, fields: &mut Fragment) -> Result<Score, SourceError> {
+    let limits = items(fields.take("stars"))
+        .into_iter()
+        .map(|it| it.whole(u32::MAX));
+    let stars = match limits.collect::<Result<Vec<_>, _>>()?[..] {
+        [three, two] if three <= two => [three, two],
+        _ => {
+            return Err(count.refuse(t!(
+                "a score needs \"stars\": the highest counts for three and for two stars, the lower one first"
+            )));
+        }
+    };
+    let counts = text(fields.take("counts"))?;
+    Ok(Score {
+        counts: if counts.is_empty() {
+            count.text()?.into()
+        } else {
+            counts
+        },
+        stars,
+        count: query(count)?,
+    })
+}
+
+fn tolerance(field: Option<Fragment>) -> Result<Tolerance, SourceError> {
+    let Some(field) = field else {
+        return Ok(Tolerance::Absolute(0.0));
+    };
+    let text = field.text()?;
+    let number = text.trim_end_matches('%').trim().parse::<f64>().ok();
+    match number.filter(|number| number.is_finite() && *number >= 0.0) {
+        Some(percent) if text.ends_with('%') => Ok(Tolerance::Percent(percent)),
+        Some(margin) => Ok(Tolerance::Absolute(margin)),
+        None => Err(field.refuse(t!(
+            "a tolerance is a number such as 0.5, or a percentage such as 5%"
+        ))),
+    }
+}
+
+fn figures(field: Option<Fragment>) -> Result<Vec<(String, Query)>, SourceError> {
+    let Some(field) = field else {
+        return Ok(Vec::new());
+    };
+    let figures = limited(field.at(), field.object()?.into_fields())?;
+    let figure = |(name, value): (String, Fragment)| Ok((name, query(&value)?));
+    figures.into_iter().map(figure).collect()
+}
+
+fn queries(field: Option<Fragment>) -> Result<Vec<Query>, SourceError> {
+    let Some(field) = field else {
+        return Ok(Vec::new());
+    };
+    limited(field.at(), field.into_items())?
+        .iter()
+        .map(query)
+        .collect()
+}
+
+fn limited<T>(at: Position, list: Vec<T>) -> Result<Vec<T>, SourceError> {
+    match list.len() > MOST_QUERIES {
+        true => Err(at.refuse(t!("has more than {most} entries", most = MOST_QUERIES))),
+        false => Ok(list),
+    }
+}
+
+fn query(field: &Fragment) -> Result<Query, SourceError> {
+    Query::parse(field.text()?, field.at())
+}
+
+fn view(field: Option<Fragment>) -> Result<Option<View>, SourceError> {
+    let view = |field: Fragment| {
+        let (name, at) = (field.text()?.to_ascii_lowercase(), field.at());
+        Ok(View { name, at })
+    };
+    field.map(view).transpose()
+}
+
+fn items(field: Option<Fragment>) -> Vec<Fragment> {
+    field.map_or_else(Vec::new, Fragment::into_items)
+}
+
+fn text(field: Option<Fragment>) -> Result<String, SourceError> {
+    field.map_or_else(|| Ok(String::new()), |it| it.text().map(String::from))
+}

@@ -1,0 +1,182 @@
+//! A lesson's text as a tree of known elements, which can hold neither markup nor script.
+
+use super::query::Query;
+use quorumscope_engine::text::language::decimal;
+use std::collections::BTreeMap;
+
+/// What a placeholder shows while its value is unknown.
+const UNKNOWN: &str = "…";
+
+/// Formatted text.
+#[derive(Clone, Debug, Default)]
+pub struct Prose(pub Vec<Node>);
+
+/// A piece of formatted text.
+#[derive(Clone, Debug)]
+pub enum Node {
+    /// Plain text.
+    Text(String),
+    /// A figure that is filled in from the runs.
+    Placeholder(Placeholder),
+    /// An element and its content.
+    Element(Tag, Vec<Node>),
+}
+
+/// The elements of formatted text.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum Tag {
+    /// A paragraph.
+    Paragraph,
+    /// A heading within a text.
+    Heading,
+    /// A block quote.
+    Quote,
+    /// Preformatted text.
+    CodeBlock,
+    /// A list, with its first number if it is ordered.
+    List(Option<u64>),
+    /// An item of a list.
+    Item,
+    /// A table.
+    Table,
+    /// The header row of a table.
+    HeaderRow,
+    /// Any other row.
+    Row,
+    /// A cell.
+    Cell,
+    /// A horizontal rule.
+    Rule,
+    /// Emphasis.
+    Emphasis,
+    /// Strong emphasis.
+    Strong,
+    /// Struck-through text.
+    Strikethrough,
+    /// Inline code.
+    Code,
+    /// A line break.
+    Break,
+    /// A link to an `http`, `https`, `mailto` or relative address.
+    Link(String),
+    /// A mention of the glossary term with this identifier.
+    Term(&'static str),
+    /// An image at a path relative to the lesson file or in a `data:` URL; its content is the
+    /// alternative text.
+    Image(String),
+}
+
+/// A figure in a text: `{{ query }}`, or `{{ query : decimals }}`.
+#[derive(Clone, Debug)]
+pub struct Placeholder {
+    pub(super) query: Query,
+    pub(super) decimals: Option<usize>,
+}
+
+/// The value of a placeholder.
+#[derive(Clone, Debug, PartialEq)]
+pub(super) enum Figure {
+    Number(f64),
+    Text(String),
+}
+
+/// The values of a step's placeholders.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct Figures(pub(super) BTreeMap<String, Figure>);
+
+impl Figures {
+    /// The text of a placeholder in the current language; an ellipsis if its value is unknown.
+    #[must_use]
+    pub fn text(&self, placeholder: &Placeholder) -> String {
+        match (self.0.get(placeholder.query.text()), placeholder.decimals) {
+            (Some(Figure::Number(number)), Some(decimals)) => decimal(number + 0.0, decimals),
+            (Some(Figure::Number(number)), None) => Self::number(*number),
+            (Some(Figure::Text(text)), _) => text.clone(),
+            (None, _) => UNKNOWN.into(),
+        }
+    }
+
+    /// A number with three significant digits, but all before the point and no trailing zeros.
+    #[must_use]
+    pub fn number(number: f64) -> String {
+        /// Smaller numbers are shown as 0.
+        const MOST_DECIMALS: i32 = 9;
+        let significant = |decimals: &i32| number.abs() * libm::exp10((*decimals).into()) >= 100.0;
+        let decimals = (0..MOST_DECIMALS)
+            .find(significant)
+            .unwrap_or(MOST_DECIMALS) as usize;
+        let written = format!("{number:.decimals$}");
+        let fraction = written.split_once('.').map_or("", |(_, fraction)| fraction);
+        // Adding zero turns a negative zero into a positive one.
+        decimal(number + 0.0, fraction.trim_end_matches('0').len())
+    }
+}
+
+impl Tag {
+    /// Whether it stands on lines of its own.
+    #[must_use]
+    pub const fn is_block(&self) -> bool {
+        !matches!(
+            self,
+            Self::Emphasis
+                | Self::Strong
+                | Self::Strikethrough
+                | Self::Code
+                | Self::Link(_)
+                | Self::Term(_)
+                | Self::Image(_)
+        )
+    }
+}
+
+impl Prose {
+    /// Whether it has no content.
+    #[must_use]
+    pub const fn is_empty(&self) -> bool {
+        self.0.is_empty()
+    }
+
+    /// Its text on one line, without formatting.
+    #[must_use]
+    pub fn plain(&self, figures: &Figures) -> String {
+        let mut text = String::new();
+        write(&self.0, figures, &mut text);
+        text.split_whitespace().collect::<Vec<_>>().join(" ")
+    }
+
+    /// All its nodes, each before its content.
+    #[must_use]
+    pub fn nodes(&self) -> Vec<&Node> {
+        let (mut all, mut open) = (Vec::new(), self.0.iter().rev().collect::<Vec<_>>());
+        while let Some(node) = open.pop() {
+            all.push(node);
+            if let Node::Element(_, content) = node {
+                open.extend(content.iter().rev());
+            }
+        }
+        all
+    }
+
+    pub(super) fn placeholders(&self) -> impl Iterator<Item = &Placeholder> {
+        self.nodes().into_iter().filter_map(|node| match node {
+            Node::Placeholder(placeholder) => Some(placeholder),
+            _ => None,
+        })
+    }
+}
+
+fn write(nodes: &[Node], figures: &Figures, text: &mut String) {
+    for node in nodes {
+        match node {
+            Node::Text(part) => text.push_str(part),
+            Node::Placeholder(placeholder) => text.push_str(&figures.text(placeholder)),
+            Node::Element(tag, content) => {
+                let gap = if tag.is_block() { " " } else { "" };
+                text.push_str(gap);
+                write(content, figures, text);
+                text.push_str(gap);
+            }
+        }
+    }
+}

@@ -1,0 +1,63 @@
+//! Queries: the expressions with which a lesson states claims, goals and figures about its runs.
+//!
+//! A query only reads finished runs. It has no loops, assignments or side effects.
+
+mod events;
+mod functions;
+mod measures;
+mod scope;
+mod syntax;
+mod value;
+
+pub(super) use scope::Scope;
+pub(super) use value::Value;
+
+use quorumscope_engine::base::json::{clipped, quoted};
+use quorumscope_engine::t;
+use quorumscope_export::source::{Position, SourceError};
+use std::rc::Rc;
+use syntax::Expression;
+
+/// A parsed query, and where its lesson has it.
+#[derive(Clone, Debug)]
+pub struct Query {
+    text: Rc<str>,
+    at: Position,
+    expression: Rc<Expression>,
+}
+
+impl Query {
+    pub(super) fn parse(text: &str, at: Position) -> Result<Self, SourceError> {
+        let text = text.trim();
+        let refuse = |reason| at.refuse(within(text, reason));
+        Ok(Self {
+            expression: Rc::new(syntax::parse(text).map_err(refuse)?),
+            text: text.into(),
+            at,
+        })
+    }
+
+    /// The query as it was written.
+    #[must_use]
+    pub fn text(&self) -> &str {
+        &self.text
+    }
+
+    /// Where it is.
+    #[must_use]
+    pub const fn at(&self) -> Position {
+        self.at
+    }
+
+    pub(super) fn refuse(&self, reason: impl Into<String>) -> SourceError {
+        self.at.refuse(within(&self.text, reason.into()))
+    }
+}
+
+fn within(query: &str, reason: impl std::fmt::Display) -> String {
+    t!(
+        "in {query}: {reason}",
+        query = quoted(&clipped(query)),
+        reason
+    )
+}

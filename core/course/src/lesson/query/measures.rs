@@ -1,0 +1,182 @@
+//! The names in queries that measure a whole run or read its scenario, for every system.
+
+use super::Value;
+use super::functions::{Function, MANY, function};
+use super::scope::Context;
+use crate::finding;
+use quorumscope_engine::base::json::{clipped, quoted};
+use quorumscope_engine::check::property::PropertyStatus;
+use quorumscope_engine::fault::{Family, actions};
+use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_engine::model::workload::REQUESTS;
+use quorumscope_engine::trace::EventKind;
+use quorumscope_engine::world::{World, asked};
+use quorumscope_engine::{t, text};
+use quorumscope_export::report::report;
+
+pub(super) const ALL: &[Function] = &[
+    function("holds", 0..=MANY, |call| {
+        let (named, properties) = (properties(call)?, call.world()?.properties());
+        let mut chosen = properties
+            .iter()
+            .filter(|it| named.contains(&it.promise.name));
+        Ok(Value::Flag(chosen.all(PropertyStatus::holds)))
+    }),
+    function("violated", 0..=MANY, violations),
+    function("messages", 0..=MANY, |call| {
+        let world = call.world()?;
+        let kinds: Vec<_> = world.kinds().iter().map(|kind| kind.name).collect();
+        let named = named_or_all(call, text!("message type"), &kinds)?;
+        let sent = kinds.iter().zip(&world.stats().sent);
+        let sent = sent.filter(|(kind, _)| named.contains(kind));
+        Ok((sent.map(|(_, count)| *count).sum::<u64>() as f64).into())
+    }),
+    function("faults", 0..=MANY, |call| {
+        let known: Vec<_> = actions::names().collect();
+        let named = call.names(text!("action"), &known)?;
+        let script = call.world()?.scenario().script.iter();
+        let counted = script.filter(|action| match named.is_empty() {
+            true => action.fault.family != Family::Control,
+            false => named.contains(&action.fault.name),
+        });
+        Ok(Value::count(counted.count()))
+    }),
+    function("actions", 0..=0, |call| {
+        Ok(Value::count(call.world()?.scenario().script.len()))
+    }),
+    function("byzantine", 0..=0, |call| {
+        Ok(f64::from(finding::traitors(call.world()?.scenario())).into())
+    }),
+    function("servers", 0..=0, |call| {
+        Ok(f64::from(call.world()?.scenario().servers()).into())
+    }),
+    function("end_ms", 0..=0, |call| Ok(call.world()?.now().ms().into())),
+    function("all_answered", 0..=0, |call| {
+        let world = call.world()?;
+        let each = world.scenario().workload.number(REQUESTS.name).unwrap_or(0);
+        let planned = (each * i64::from(world.scenario().clients())).max(1);
+        let answered = finding::took(world).len();
+        Ok(Value::Flag(
+            answered == asked(world).count() && answered as i64 >= planned,
+        ))
+    }),
+    function("longest_wait_ms", 0..=0, |call| {
+        let world = call.world()?;
+        let now = world.now();
+        let waits = asked(world).map(|asked| {
+            let answered = asked.answered.map_or(now, |(at, _)| at.min(now));
+            answered.since(asked.at).ms()
+        });
+        Ok(waits.fold(0.0, f64::max).into())
+    }),
+    function("uptime", 1..=3, |call| {
+        let world = call.world()?;
+        let last = f64::from(world.scenario().servers()) - 1.0;
+        let nodes = call.number(1)?.unwrap_or(0.0) as u16..=call.number(2)?.unwrap_or(last) as u16;
+        Ok(call
+            .number(0)?
+            .map(|least| uptime(world, least as usize, nodes))
+            .into())
+    }),
+    function("crashes_of", 1..=2, |call| {
+        let (world, first) = (call.world()?, call.number(0)?.unwrap_or(0.0));
+        let nodes = first as u16..=call.number(1)?.unwrap_or(first) as u16;
+        let nodes = (0..world.scenario().total_nodes()).filter(|node| nodes.contains(node));
+        Ok(nodes
+            .map(|node| f64::from(world.node_status(NodeId(node)).crashes))
+            .sum::<f64>()
+            .into())
+    }),
+    function("scenario", 1..=1, |call| {
+        at_path(&call.world()?.scenario().to_value(), call.word(0)?)
+    }),
+    function("report", 1..=1, |call| {
+        at_path(&report(call.world()?), call.word(0)?)
+    }),
+];
+
+/// The events that violate some properties; the last event for one that is judged at the end.
+fn violations<'a>(call: &Context<'_, 'a>) -> Result<Value<'a>, String> {
+    let (named, world) = (properties(call)?, call.world()?);
+    let fails = |status: &PropertyStatus| named.contains(&status.promise.name) && !status.holds();
+    let events = finding::events(world);
+    let violations = events.iter().filter(|event| match event.what {
+        EventKind::Broken { promise, .. } => fails(&world.properties()[usize::from(promise)]),
+        _ => false,
+    });
+    let mut violations: Vec<_> = violations.collect();
+    if violations.is_empty() && world.properties().iter().any(fails) {
+        violations.extend(events.last());
+    }
+    Ok(Value::Events(call.run, violations.into()))
+}
+
+fn properties(call: &Context<'_, '_>) -> Result<Vec<&'static str>, String> {
+    let known = call.world()?.properties().iter().map(|it| it.promise.name);
+    named_or_all(call, text!("property"), &known.collect::<Vec<_>>())
+}
+
+fn named_or_all(
+    call: &Context<'_, '_>,
+    what: &str,
+    known: &[&'static str],
+) -> Result<Vec<&'static str>, String> {
+    let named = call.names(what, known)?;
+    Ok(if named.is_empty() {
+        known.into()
+    } else {
+        named
+    })
+}
+
+/// The fraction of a run in which at least `least` of some nodes were up despite random crashes.
+fn uptime(world: &dyn World, least: usize, nodes: std::ops::RangeInclusive<u16>) -> f64 {
+    let (mut up, mut since, mut total) = (nodes.len(), 0, 0);
+    for event in finding::events(world)
+        .iter()
+        .filter(|it| nodes.contains(&it.node.0))
+    {
+        let next = match event.what {
+            EventKind::WornOut => up.saturating_sub(1),
+            EventKind::Repaired => up + 1,
+            _ => continue,
+        };
+        total += if up >= least { event.at.0 - since } else { 0 };
+        (up, since) = (next, event.at.0);
+    }
+    total += if up >= least {
+        world.now().0 - since
+    } else {
+        0
+    };
+    total as f64 / world.now().0 as f64
+}
+
+/// The values at a dotted path of a document, in which `*` stands for every item of a list.
+fn at_path<'a>(document: &serde_json::Value, path: &str) -> Result<Value<'a>, String> {
+    use serde_json::Value as Json;
+    let (mut found, mut in_list) = (vec![document], false);
+    for key in path.split('.') {
+        in_list |= found.iter().any(|value| value.is_array());
+        let inner = found
+            .into_iter()
+            .flat_map(|value| match (value, key.parse::<usize>()) {
+                (Json::Array(items), _) if key == "*" => items.iter().collect(),
+                (_, Ok(index)) if value.is_array() => Vec::from_iter(value.get(index)),
+                _ => Vec::from_iter(value.get(key)),
+            });
+        found = inner.collect();
+        // What a list holds depends on the run; any other field must exist.
+        if found.is_empty() && !in_list {
+            return Err(t!("there is no field {key}", key = quoted(&clipped(key))));
+        }
+    }
+    let value = |json: &Json| match json {
+        Json::Bool(flag) => Value::Flag(*flag),
+        Json::Number(number) => number.as_f64().into(),
+        Json::String(text) => text.as_str().into(),
+        Json::Null => Value::Missing,
+        _ => json.to_string().as_str().into(),
+    };
+    Ok(Value::List(found.into_iter().map(value).collect()))
+}

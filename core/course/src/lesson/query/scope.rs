@@ -1,0 +1,243 @@
+//! Evaluates queries over the runs of a step and its named figures.
+
+use super::syntax::{Call, Expression, Operator};
+use super::{Query, Value, events, functions, measures};
+use quorumscope_engine::base::json::{clipped, quoted, unknown};
+use quorumscope_engine::world::World;
+use quorumscope_engine::{t, text};
+use quorumscope_export::source::SourceError;
+use quorumscope_systems as systems;
+use std::cell::Cell;
+
+/// The most events that the queries of a step may go through, since they run without a pause.
+const MOST_VISITED: u64 = 100_000_000;
+
+/// What the names in a step's queries refer to.
+pub(in crate::lesson) struct Scope<'a> {
+    runs: Vec<(&'a str, &'a dyn World)>,
+    figures: Vec<(&'a str, Value<'a>)>,
+    /// How many events its queries have gone through.
+    visited: Cell<u64>,
+}
+
+/// A call that is being evaluated, and the run that its names refer to.
+pub(super) struct Context<'s, 'a> {
+    pub(super) scope: &'s Scope<'a>,
+    pub(super) run: usize,
+    pub(super) call: &'s Call,
+}
+
+impl<'a> Scope<'a> {
+    /// Evaluates the named figures in order, so that each may use those before it.
+    pub(in crate::lesson) fn new(
+        runs: Vec<(&'a str, &'a dyn World)>,
+        named: &'a [(String, Query)],
+    ) -> Result<Self, SourceError> {
+        let figures = Vec::new();
+        let mut scope = Self {
+            runs,
+            figures,
+            visited: Cell::new(0),
+        };
+        for (name, query) in named {
+            let value = scope.read(query, |value| Ok(value.clone()))?;
+            scope.figures.push((name, value));
+        }
+        Ok(scope)
+    }
+
+    /// Evaluates a query, and converts its value.
+    pub(in crate::lesson) fn read<T>(
+        &self,
+        query: &Query,
+        convert: impl FnOnce(&Value<'a>) -> Result<T, String>,
+    ) -> Result<T, SourceError> {
+        let value = self.evaluate(&query.expression, 0);
+        value
+            .and_then(|value| convert(&value))
+            .map_err(|reason| query.refuse(reason))
+    }
+
+    /// The values that a query compares, for the message that says why it is false.
+    pub(in crate::lesson) fn operands(&self, query: &Query) -> Vec<String> {
+        let operands = match &*query.expression {
+            Expression::Binary(Operator::Compare(_), operands) => &operands[..],
+            Expression::Call(call) if call.name == "near" => &call.arguments,
+            _ => &[],
+        };
+        let values = operands.iter().filter_map(|it| self.evaluate(it, 0).ok());
+        values.map(|value| value.shown()).collect()
+    }
+
+    /// The value of a query: a line for each event or item, up to a limit.
+    pub(in crate::lesson) fn describe(&self, query: &Query) -> Result<Vec<String>, SourceError> {
+        const MOST: usize = 200;
+        self.read(query, |value| {
+            let (count, mut lines): (usize, Vec<String>) = match value {
+                Value::Events(run, list) => {
+                    let world = self.world(*run)?;
+                    (
+                        list.len(),
+                        list.iter()
+                            .take(MOST)
+                            .map(|it| events::described(world, it))
+                            .collect(),
+                    )
+                }
+                _ => (
+                    value.items().count(),
+                    value.items().take(MOST).map(Value::shown).collect(),
+                ),
+            };
+            match count {
+                0 => lines.push(value.shown()),
+                1..=MOST => {}
+                _ => lines.push(t!("and {more} more", more = count - MOST)),
+            }
+            Ok(lines)
+        })
+    }
+
+    /// Counts a pass over the events of a run against the limit.
+    fn visit(&self, run: usize) -> Result<(), String> {
+        let events = self.runs.get(run).map_or(0, |(_, world)| world.events());
+        self.visited.set(self.visited.get() + events);
+        match self.visited.get() > MOST_VISITED {
+            true => Err(t!("the step's queries are too many for so long a run: name what repeats under \"figures\", or shorten the run").into()),
+            false => Ok(()),
+        }
+    }
+
+    pub(super) fn world(&self, run: usize) -> Result<&'a dyn World, String> {
+        let world = self.runs.get(run).map(|(_, world)| *world);
+        world.ok_or_else(|| t!("this query needs a run: add a run block to the step").into())
+    }
+
+    pub(super) fn evaluate(
+        &self,
+        expression: &Expression,
+        run: usize,
+    ) -> Result<Value<'a>, String> {
+        match expression {
+            Expression::Number(number) => Ok((*number).into()),
+            Expression::Text(text) => Ok(text.as_str().into()),
+            Expression::Call(call) => self.call(call, run),
+            Expression::Not(inner) => Ok(Value::Flag(!self.evaluate(inner, run)?.truth()?)),
+            Expression::Binary(operator, operands) => {
+                let [left, right] = &**operands;
+                self.evaluate(left, run)?
+                    .combine(*operator, &self.evaluate(right, run)?)
+            }
+            Expression::Member(owner, call) => {
+                let named = |(name, _): &(&str, _)| owner.word() == Some(name);
+                if let Some(run) = self.runs.iter().position(named) {
+                    return self.call(call, run);
+                }
+                let value = self
+                    .evaluate(owner, run)
+                    .map_err(|reason| match owner.word() {
+                        Some(name) => t!(
+                            "this step has no run named {name}",
+                            name = quoted(&clipped(name))
+                        ),
+                        None => reason,
+                    })?;
+                let (run, list) = value.events()?;
+                events::values(self.world(run)?, list, &call.name)
+            }
+        }
+    }
+
+    fn call(&self, call: &Call, run: usize) -> Result<Value<'a>, String> {
+        self.visit(run)?;
+        let name = call.name.as_str();
+        if let Some((_, value)) = self.figures.iter().find(|(known, _)| *known == name)
+            && call.arguments.is_empty()
+        {
+            return Ok(value.clone());
+        }
+        let context = Context {
+            scope: self,
+            run,
+            call,
+        };
+        let mut all = functions::ALL.iter().chain(measures::ALL);
+        if let Some(function) = all.find(|function| function.name == name) {
+            context.expect_arguments(&function.arguments)?;
+            return (function.apply)(&context);
+        }
+        if events::TYPES.contains(&name) {
+            return events::select(&context);
+        }
+        let world = self.world(run)?;
+        let metrics = systems::metrics_of(world.scenario().spec.name);
+        if let Some(metric) = metrics.iter().find(|metric| metric.name == name) {
+            context.expect_arguments(&(0..=0))?;
+            return Ok((metric.measure)(world).into());
+        }
+        let mut known: Vec<_> = metrics.iter().map(|metric| metric.name).collect();
+        known.extend(measures::ALL.iter().chain(functions::ALL).map(|it| it.name));
+        known.extend(events::TYPES);
+        Err(match name.contains('-') {
+            true => t!(
+                "{name} is unknown; to subtract, put spaces around the minus sign",
+                name = quoted(&clipped(name))
+            ),
+            false => unknown(text!("name"), name, &known),
+        })
+    }
+}
+
+impl<'a> Context<'_, 'a> {
+    fn expect_arguments(&self, counts: &std::ops::RangeInclusive<usize>) -> Result<(), String> {
+        let count = self.call.arguments.len();
+        match counts.contains(&count) {
+            true => Ok(()),
+            false => Err(t!(
+                "{name} cannot take {count:one argument|# arguments}",
+                name = quoted(&self.call.name),
+                count
+            )),
+        }
+    }
+
+    pub(super) fn world(&self) -> Result<&'a dyn World, String> {
+        self.scope.world(self.run)
+    }
+
+    /// The value of an argument; missing if it is not given.
+    pub(super) fn value(&self, index: usize) -> Result<Value<'a>, String> {
+        let argument = self.call.arguments.get(index);
+        argument.map_or(Ok(Value::Missing), |it| self.scope.evaluate(it, self.run))
+    }
+
+    pub(super) fn number(&self, index: usize) -> Result<Option<f64>, String> {
+        self.value(index)?.number()
+    }
+
+    /// An argument that is a name or a quoted text, and is not evaluated.
+    pub(super) fn word(&self, index: usize) -> Result<&str, String> {
+        let word = self.call.arguments.get(index).and_then(Expression::word);
+        word.ok_or_else(|| t!("a name is expected").into())
+    }
+
+    /// All arguments, each of which is one of the `known` names of `what`.
+    pub(super) fn names(
+        &self,
+        what: &str,
+        known: &[&'static str],
+    ) -> Result<Vec<&'static str>, String> {
+        let name = |index| among(self.word(index)?, what, known);
+        (0..self.call.arguments.len()).map(name).collect()
+    }
+}
+
+/// The one of the `known` names of `what` that equals `word`.
+pub(super) fn among(
+    word: &str,
+    what: &str,
+    known: &[&'static str],
+) -> Result<&'static str, String> {
+    let found = known.iter().find(|name| name.eq_ignore_ascii_case(word));
+    found.copied().ok_or_else(|| unknown(what, word, known))
+}

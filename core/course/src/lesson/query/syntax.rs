@@ -1,0 +1,218 @@
+//! Parses a query by precedence climbing.
+
+use quorumscope_engine::base::json::{clipped, quoted};
+use quorumscope_engine::t;
+
+/// The maximum length of a query in bytes, and its maximum nesting.
+const MOST_BYTES: usize = 500;
+const MOST_DEPTH: usize = 32;
+
+#[derive(Debug)]
+pub(super) enum Expression {
+    Number(f64),
+    Text(String),
+    Call(Call),
+    /// `run.call`, or `events.field`.
+    Member(Box<Expression>, Call),
+    Not(Box<Expression>),
+    Binary(Operator, Box<[Expression; 2]>),
+}
+
+/// A name, with arguments or without.
+#[derive(Debug)]
+pub(super) struct Call {
+    pub(super) name: String,
+    pub(super) arguments: Vec<Expression>,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Operator {
+    Or,
+    And,
+    Compare(Comparison),
+    Add,
+    Subtract,
+    Multiply,
+    Divide,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Comparison {
+    Equal,
+    Unequal,
+    Less,
+    AtMost,
+    Greater,
+    AtLeast,
+}
+
+/// The precedence of `not`, of comparisons and of a sign.
+const NOT: u8 = 3;
+const COMPARISON: u8 = 4;
+const SIGN: u8 = 7;
+/// The operators with their precedence; of two that begin alike, the longer comes first.
+const OPERATORS: [(&str, Operator, u8); 13] = [
+    ("or", Operator::Or, 1),
+    ("and", Operator::And, 2),
+    ("==", Operator::Compare(Comparison::Equal), COMPARISON),
+    ("=", Operator::Compare(Comparison::Equal), COMPARISON),
+    ("!=", Operator::Compare(Comparison::Unequal), COMPARISON),
+    ("<=", Operator::Compare(Comparison::AtMost), COMPARISON),
+    ("<", Operator::Compare(Comparison::Less), COMPARISON),
+    (">=", Operator::Compare(Comparison::AtLeast), COMPARISON),
+    (">", Operator::Compare(Comparison::Greater), COMPARISON),
+    ("+", Operator::Add, 5),
+    ("-", Operator::Subtract, 5),
+    ("*", Operator::Multiply, 6),
+    ("/", Operator::Divide, 6),
+];
+
+impl Expression {
+    /// Its text, if it is a bare name or a quoted text.
+    pub(super) fn word(&self) -> Option<&str> {
+        match self {
+            Self::Text(text) => Some(text),
+            Self::Call(call) if call.arguments.is_empty() => Some(&call.name),
+            _ => None,
+        }
+    }
+}
+
+pub(super) fn parse(text: &str) -> Result<Expression, String> {
+    if text.len() > MOST_BYTES {
+        return Err(t!("is longer than {most} bytes", most = MOST_BYTES));
+    }
+    let mut parser = Parser { rest: text };
+    let expression = parser.expression(0, 0)?;
+    match parser.rest.trim() {
+        "" => Ok(expression),
+        _ => Err(parser.unexpected()),
+    }
+}
+
+struct Parser<'a> {
+    rest: &'a str,
+}
+
+impl<'a> Parser<'a> {
+    /// Reads operands and the operators between them that have at least this precedence.
+    fn expression(&mut self, least: u8, depth: usize) -> Result<Expression, String> {
+        if depth > MOST_DEPTH {
+            return Err(t!(
+                "the text is nested more than {most} levels deep",
+                most = MOST_DEPTH
+            ));
+        }
+        let mut left = self.operand(depth + 1)?;
+        let mut compared = false;
+        loop {
+            let mut operators = OPERATORS.iter().filter(|(.., rank)| *rank >= least);
+            let Some((_, operator, rank)) = operators.find(|(sign, ..)| self.eat(sign)) else {
+                return Ok(left);
+            };
+            if std::mem::replace(&mut compared, *rank == COMPARISON) && compared {
+                return Err(t!("join two comparisons with \"and\"").into());
+            }
+            let right = self.expression(rank + 1, depth + 1)?;
+            left = Expression::Binary(*operator, Box::new([left, right]));
+        }
+    }
+
+    fn operand(&mut self, depth: usize) -> Result<Expression, String> {
+        if self.eat("not") {
+            return Ok(Expression::Not(Box::new(self.expression(NOT, depth)?)));
+        }
+        if self.eat("-") {
+            let operands = [Expression::Number(0.0), self.expression(SIGN, depth)?];
+            return Ok(Expression::Binary(Operator::Subtract, Box::new(operands)));
+        }
+        let mut operand = self.primary(depth)?;
+        while self.eat(".") {
+            operand = Expression::Member(Box::new(operand), self.call(depth)?);
+        }
+        Ok(operand)
+    }
+
+    fn primary(&mut self, depth: usize) -> Result<Expression, String> {
+        if self.eat("(") {
+            let inner = self.expression(0, depth)?;
+            return self.expect(")").map(|()| inner);
+        }
+        if let Some(quote) = ["\"", "'"].into_iter().find(|quote| self.eat(quote)) {
+            let (text, rest) = self
+                .rest
+                .split_once(quote)
+                .ok_or(t!("a quotation mark is not closed"))?;
+            self.rest = rest;
+            return Ok(Expression::Text(text.into()));
+        }
+        if !self.rest.starts_with(|sign: char| sign.is_ascii_digit()) {
+            return self.call(depth).map(Expression::Call);
+        }
+        let end = self
+            .rest
+            .find(|sign: char| !sign.is_ascii_digit() && sign != '.');
+        let (digits, rest) = self.rest.split_at(end.unwrap_or(self.rest.len()));
+        let number = digits.parse().map_err(|_| self.unexpected())?;
+        self.rest = rest;
+        Ok(Expression::Number(number))
+    }
+
+    fn call(&mut self, depth: usize) -> Result<Call, String> {
+        let name = self.name();
+        if name.is_empty() {
+            return Err(self.unexpected());
+        }
+        self.rest = &self.rest[name.len()..];
+        let mut arguments = Vec::new();
+        if self.eat("(") && !self.eat(")") {
+            arguments.push(self.expression(0, depth)?);
+            while self.eat(",") {
+                arguments.push(self.expression(0, depth)?);
+            }
+            self.expect(")")?;
+        }
+        let name = name.into();
+        Ok(Call { name, arguments })
+    }
+
+    /// The name that comes next, which may have hyphens within it; empty if none does.
+    fn name(&mut self) -> &'a str {
+        self.rest = self.rest.trim_start();
+        if !self
+            .rest
+            .starts_with(|sign: char| sign.is_alphabetic() || sign == '_')
+        {
+            return "";
+        }
+        let end = self
+            .rest
+            .find(|sign: char| !sign.is_alphanumeric() && !matches!(sign, '_' | '-'));
+        self.rest[..end.unwrap_or(self.rest.len())].trim_end_matches('-')
+    }
+
+    /// Skips a sign or a keyword if it comes next.
+    fn eat(&mut self, token: &str) -> bool {
+        let name = self.name();
+        let rest = self
+            .rest
+            .strip_prefix(token)
+            .filter(|_| name.is_empty() || name == token);
+        self.rest = rest.unwrap_or(self.rest);
+        rest.is_some()
+    }
+
+    fn expect(&mut self, token: &str) -> Result<(), String> {
+        match self.eat(token) {
+            true => Ok(()),
+            false => Err(self.unexpected()),
+        }
+    }
+
+    fn unexpected(&self) -> String {
+        match self.rest.trim() {
+            "" => t!("the query ends too early").into(),
+            rest => t!("{rest} is not expected here", rest = quoted(&clipped(rest))),
+        }
+    }
+}

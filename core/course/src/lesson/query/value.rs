@@ -1,0 +1,157 @@
+//! The values of queries, and the operators on them.
+
+use super::syntax::{Comparison, Operator};
+use crate::lesson::Figures;
+use quorumscope_engine::t;
+use quorumscope_engine::trace::Event;
+use std::cmp::Ordering;
+use std::rc::Rc;
+
+/// The value of a query.
+#[derive(Clone, Debug)]
+pub(in crate::lesson) enum Value<'a> {
+    /// No value, such as the time of an event that never occurs. Every comparison with it is false.
+    Missing,
+    Flag(bool),
+    Number(f64),
+    Text(Rc<str>),
+    /// Events of the run with this index, in order.
+    Events(usize, Rc<[&'a Event]>),
+    /// A field of some events. Where one value is needed, it stands for its first.
+    List(Rc<[Value<'a>]>),
+}
+
+impl From<f64> for Value<'_> {
+    fn from(number: f64) -> Self {
+        match number.is_finite() {
+            true => Self::Number(number),
+            false => Self::Missing,
+        }
+    }
+}
+
+impl From<&str> for Value<'_> {
+    fn from(text: &str) -> Self {
+        Self::Text(text.into())
+    }
+}
+
+impl<T: Into<Self>> From<Option<T>> for Value<'_> {
+    fn from(value: Option<T>) -> Self {
+        value.map_or(Self::Missing, Into::into)
+    }
+}
+
+impl<'a> Value<'a> {
+    pub(super) const fn count(count: usize) -> Self {
+        Self::Number(count as f64)
+    }
+
+    /// Itself, or the first item of a list.
+    pub(in crate::lesson) fn single(&self) -> &Self {
+        match self {
+            Self::List(items) => items.first().map_or(&Self::Missing, Self::single),
+            _ => self,
+        }
+    }
+
+    /// The items of a list, or itself; without what is missing.
+    pub(super) fn items(&self) -> impl Iterator<Item = &Self> {
+        let items = match self {
+            Self::List(items) => items,
+            _ => std::slice::from_ref(self),
+        };
+        items.iter().filter(|item| !matches!(item, Self::Missing))
+    }
+
+    /// Its truth as a condition: events are true if there is at least one.
+    pub(in crate::lesson) fn truth(&self) -> Result<bool, String> {
+        match self.single() {
+            Self::Flag(flag) => Ok(*flag),
+            Self::Events(_, events) => Ok(!events.is_empty()),
+            Self::Missing => Ok(false),
+            _ => {
+                Err(t!("a condition is expected: compare the value, as in \"failed == 0\"").into())
+            }
+        }
+    }
+
+    /// Its number; `None` if it is missing.
+    pub(in crate::lesson) fn number(&self) -> Result<Option<f64>, String> {
+        match self.single() {
+            Self::Number(number) => Ok(Some(*number)),
+            Self::Missing => Ok(None),
+            Self::Events(..) => {
+                Err(t!("a number is expected: use count(…), or a field such as .time_ms").into())
+            }
+            _ => Err(t!("a number is expected").into()),
+        }
+    }
+
+    /// The index of its run, and its events.
+    pub(in crate::lesson) fn events(&self) -> Result<(usize, &[&'a Event]), String> {
+        match self {
+            Self::Events(run, events) => Ok((*run, events)),
+            _ => Err(t!("events are expected, such as first(response)").into()),
+        }
+    }
+
+    /// The value as an error message shows it.
+    pub(in crate::lesson) fn shown(&self) -> String {
+        match self.single() {
+            Self::Flag(flag) => flag.to_string(),
+            Self::Number(number) if number.fract() == 0.0 || number.abs() < 1.0 => {
+                Figures::number(*number)
+            }
+            Self::Number(number) => format!("{number:.2}"),
+            Self::Text(text) => format!("\"{text}\""),
+            Self::Events(_, events) => t!("{count:one event|# events}", count = events.len()),
+            _ => t!("no value").into(),
+        }
+    }
+
+    pub(super) fn compare(&self, how: Comparison, other: &Self) -> Result<bool, String> {
+        let order = match (self.single(), other.single()) {
+            (Self::Missing, _) | (_, Self::Missing) => None,
+            (Self::Text(one), Self::Text(other)) => Some(one.cmp(other)),
+            (Self::Flag(one), Self::Flag(other)) => Some(one.cmp(other)),
+            (one, other) => one.number()?.partial_cmp(&other.number()?),
+        };
+        Ok(order.is_some_and(match how {
+            Comparison::Equal => Ordering::is_eq,
+            Comparison::Unequal => Ordering::is_ne,
+            Comparison::Less => Ordering::is_lt,
+            Comparison::AtMost => Ordering::is_le,
+            Comparison::Greater => Ordering::is_gt,
+            Comparison::AtLeast => Ordering::is_ge,
+        }))
+    }
+
+    pub(super) fn combine(&self, operator: Operator, other: &Self) -> Result<Self, String> {
+        let arithmetic = |apply: fn(f64, f64) -> f64| {
+            let both = self.number()?.zip(other.number()?);
+            Ok(both.map(|(one, other)| apply(one, other)).into())
+        };
+        match operator {
+            Operator::Or => self
+                .union(other)
+                .map_or_else(|| Ok(Self::Flag(self.truth()? | other.truth()?)), Ok),
+            Operator::And => Ok(Self::Flag(self.truth()? & other.truth()?)),
+            Operator::Compare(how) => self.compare(how, other).map(Self::Flag),
+            Operator::Add => arithmetic(|one, other| one + other),
+            Operator::Subtract => arithmetic(|one, other| one - other),
+            Operator::Multiply => arithmetic(|one, other| one * other),
+            Operator::Divide => arithmetic(|one, other| one / other),
+        }
+    }
+
+    /// The events of both, if both are events of the same run.
+    fn union(&self, other: &Self) -> Option<Self> {
+        let ((run, one), (same, other)) = (self.events().ok()?, other.events().ok()?);
+        let mut all = [one, other].concat();
+        // The stable sort merges the two sorted halves in linear time.
+        all.sort_by_key(|event| event.id);
+        all.dedup_by_key(|event| event.id);
+        (run == same).then(|| Self::Events(run, all.into()))
+    }
+}

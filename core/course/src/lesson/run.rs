@@ -1,0 +1,141 @@
+//! A run of a lesson: a preset, a link or an inline scenario, with changes laid over it.
+
+use quorumscope_engine::base::json::{self, unknown};
+use quorumscope_engine::base::problem::Problem;
+use quorumscope_engine::scenario::Scenario;
+use quorumscope_engine::{t, text};
+use quorumscope_export::link;
+use quorumscope_export::source::{Fragment, Position, SourceError};
+use quorumscope_systems::{self as systems, Absent, LISTED, presets};
+use serde_json::{Value, json};
+use std::rc::Rc;
+
+/// The maximum length of a chain of `like` fields.
+const MOST_OVERLAYS: usize = 20;
+
+/// A run of a step.
+#[derive(Clone, Debug)]
+#[non_exhaustive]
+pub struct Run {
+    /// Its name in queries; empty if it has none.
+    pub name: String,
+    /// Its caption beside another run, as plain text; may be empty.
+    pub label: String,
+    /// Whether it only supplies figures, and is not shown.
+    pub hidden: bool,
+    /// Where its block is.
+    pub at: Position,
+    base: Base,
+    overlays: Vec<Rc<Fragment>>,
+}
+
+/// What a run starts from, and where the lesson says so.
+#[derive(Clone, Debug)]
+enum Base {
+    Defaults,
+    Preset(Rc<str>, Position),
+    Link(Rc<str>, Position),
+}
+
+impl Run {
+    /// Reads a run block; `like` may name any of the `earlier` runs, and the last of a name counts.
+    pub(super) fn read(
+        name: &str,
+        at: Position,
+        mut fields: Fragment,
+        earlier: &[Self],
+    ) -> Result<Self, SourceError> {
+        let label = fields.take("label");
+        let hidden = fields.take("hidden").map(|it| it.name(&["true", "false"]));
+        let mut run = Self {
+            name: name.into(),
+            label: label.as_ref().map_or(Ok(""), Fragment::text)?.into(),
+            hidden: hidden.transpose()? == Some("true"),
+            at,
+            base: Base::Defaults,
+            overlays: Vec::new(),
+        };
+        match ["preset", "link", "like"].map(|key| fields.take(key)) {
+            [None, None, None] => {}
+            [Some(name), None, None] => run.base = Base::Preset(name.text()?.into(), name.at()),
+            [None, Some(link), None] => run.base = Base::Link(link.text()?.into(), link.at()),
+            [None, None, Some(like)] => {
+                let name = like.text()?;
+                let Some(model) = earlier.iter().rfind(|run| run.name == name) else {
+                    let name = json::quoted(&json::clipped(name));
+                    return Err(like.refuse(t!("no earlier run is named {name}", name)));
+                };
+                if model.overlays.len() >= MOST_OVERLAYS {
+                    let most = MOST_OVERLAYS;
+                    return Err(
+                        like.refuse(t!("at most {most} runs can build on each other", most))
+                    );
+                }
+                (run.base, run.overlays) = (model.base.clone(), model.overlays.clone());
+            }
+            _ => return Err(at.refuse(t!("a run has only one of preset, link and like"))),
+        }
+        run.overlays.push(fields.into());
+        Ok(run)
+    }
+
+    /// This run with more changes.
+    pub(super) fn changed(&self, changes: Fragment) -> Self {
+        let mut run = self.clone();
+        run.at = changes.at();
+        run.overlays.push(changes.into());
+        run
+    }
+
+    /// The name of the preset that it starts from, if it does.
+    #[must_use]
+    pub fn preset(&self) -> Option<&str> {
+        match &self.base {
+            Base::Preset(name, _) => Some(name),
+            _ => None,
+        }
+    }
+
+    /// Its scenario.
+    ///
+    /// # Errors
+    /// Describes what is invalid, or names the system that must be loaded first.
+    pub fn scenario(&self) -> Result<Scenario, SourceError> {
+        let document = match &self.base {
+            Base::Defaults => json!({}),
+            Base::Preset(name, at) => preset(name).map_err(|problem| at.with(problem))?,
+            Base::Link(text, at) => linked(text).map_err(|problem| at.with(problem))?,
+        };
+        let scenario = Fragment::scenario(&document, self.at, &self.overlays)?;
+        // A system's metrics are loaded together with its presets and charts.
+        match systems::unseen(scenario.spec.name) {
+            Some(absent) => Err(self.at.with(not_loaded(scenario.spec.name, absent))),
+            None => Ok(scenario),
+        }
+    }
+}
+
+fn preset(name: &str) -> Result<Value, Problem> {
+    if let Some(preset) = presets::find(name) {
+        return json::parse(preset.document);
+    }
+    match LISTED.iter().find(|system| system.presets.contains(&name)) {
+        Some(system) => Err(not_loaded(name, Absent::Whole(system.name))),
+        None => {
+            let known = LISTED.iter().flat_map(|system| system.presets);
+            let known: Vec<_> = known.copied().collect();
+            Err(Problem::new("", unknown(text!("preset"), name, &known)))
+        }
+    }
+}
+
+fn linked(text: &str) -> Result<Value, Problem> {
+    match link::missing_systems(text).first() {
+        Some(absent) => Err(not_loaded("link", *absent)),
+        None => Ok(link::open(text)?.0.canonical()),
+    }
+}
+
+fn not_loaded(what: &str, absent: Absent) -> Problem {
+    Problem::new("", t!("{what} is not here", what)).lacking(Some(absent))
+}

@@ -1,0 +1,330 @@
+//! A learner's progress: answers and reached goals per step, and their JSON form.
+
+use super::chapters::{self, LISTED};
+use super::lesson::Lesson;
+use super::library;
+use litemap::LiteMap;
+use quorumscope_engine::base::json::{Field, MAX_WHOLE};
+use quorumscope_engine::base::problem::Problem;
+use quorumscope_engine::t;
+use serde_json::{Map, Value, json};
+
+/// The maximum number of stored steps, which is more than the course has.
+const MOST: usize = 1000;
+/// The maximum lengths of a name and of a free-text answer, in characters.
+const NAME: usize = 80;
+const WORDS: usize = 4000;
+
+/// A learner's progress through the course.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Progress {
+    /// The learner's self-chosen name; may be empty.
+    pub who: String,
+    /// The course key; may be empty. If it is set, each learner's goals get their own seeds.
+    pub course: String,
+    /// The result of each step, by its identifier.
+    pub steps: LiteMap<String, Record>,
+    /// The typed answers, in words or as a number, by step; version 0.3.0 kept them by chapter.
+    pub words: LiteMap<String, String>,
+}
+
+/// The result of one step.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Record {
+    /// The index of the first answer given.
+    pub first: Option<u8>,
+    /// Whether that answer was correct, or the goal was reached.
+    pub right: bool,
+    /// The number of attempts.
+    pub tries: u32,
+    /// The link code of a run that reached the goal.
+    pub run: Option<String>,
+}
+
+/// The identifier of a step, from the indices of its chapter and of the step in [`chapters`].
+#[must_use]
+pub fn name_of(chapter: usize, step: usize) -> String {
+    let chapter = LISTED.get(chapter).map_or("", |chapter| chapter.name);
+    format!("{chapter}.{}", step + 1)
+}
+
+impl Progress {
+    /// The result of a step, if it was attempted.
+    #[must_use]
+    pub fn of(&self, chapter: usize, step: usize) -> Option<&Record> {
+        let name = name_of(chapter, step);
+        let in_lesson = || self.steps.get(chapters::lesson_step(&name)?);
+        self.steps.get(&name).or_else(in_lesson)
+    }
+
+    /// This learner's seed for the runs of a goal, if a course key is set.
+    #[must_use]
+    pub fn seed(&self, step: &str) -> Option<u64> {
+        /// 64-bit FNV-1a, truncated to the integers that every JSON parser preserves.
+        const BASIS: u64 = 0xcbf2_9ce4_8422_2325;
+        const PRIME: u64 = 0x0100_0000_01b3;
+        let words = format!("{}\n{}\n{step}", self.course, self.who);
+        let mix = |hash: u64, byte: u8| (hash ^ u64::from(byte)).wrapping_mul(PRIME);
+        let hash = words.bytes().fold(BASIS, mix);
+        (!self.course.is_empty()).then_some(hash & MAX_WHOLE as u64)
+    }
+
+    /// Records an answer; only the first one is graded.
+    pub fn answer(&mut self, chapter: usize, step: usize, answer: usize, right: bool) {
+        self.record_answer(&name_of(chapter, step), answer, right);
+    }
+
+    /// Records the option chosen in the step with this name; only the first answer is graded.
+    pub fn record_answer(&mut self, step: &str, answer: usize, right: bool) {
+        let record = self.record(step);
+        record.tries += 1;
+        if record.first.is_none() {
+            (record.first, record.right) = (Some(answer as u8), right);
+        }
+    }
+
+    /// Records the number typed in the step with this name; only the first answer is graded.
+    pub fn record_number(&mut self, step: &str, typed: &str, right: bool) {
+        if !self.is_done(step) {
+            self.words
+                .insert(step.into(), typed.chars().take(NAME).collect());
+        }
+        self.record_answer(step, 0, right);
+    }
+
+    /// Records an answer in the learner's own words, which replaces an earlier one and is not graded.
+    pub fn record_words(&mut self, step: &str, words: &str) {
+        self.words
+            .insert(step.into(), words.chars().take(WORDS).collect());
+        match words.trim().is_empty() {
+            true => drop(self.steps.remove(step)),
+            false => (self.record(step).first, self.record(step).tries) = (Some(0), 1),
+        }
+    }
+
+    /// What was typed in the step with this name.
+    #[must_use]
+    pub fn typed(&self, step: &str) -> Option<&str> {
+        let by_chapter = || self.words.get(step.strip_suffix(".words")?);
+        self.words.get(step).or_else(by_chapter).map(String::as_str)
+    }
+
+    /// Whether the step with this name was answered, or its goal reached.
+    #[must_use]
+    pub fn is_done(&self, step: &str) -> bool {
+        let record = self.steps.get(step);
+        record.is_some_and(|record| record.right || record.first.is_some())
+    }
+
+    /// How many steps of a lesson are done.
+    #[must_use]
+    pub fn done_in(&self, lesson: &Lesson) -> usize {
+        lesson
+            .steps
+            .iter()
+            .filter(|step| self.is_done(&step.name))
+            .count()
+    }
+
+    /// How many steps were done that an earlier version of a lesson had, and this one has not.
+    #[must_use]
+    pub fn retired_in(&self, lesson: &Lesson) -> usize {
+        let own = |name: &str| {
+            name.strip_prefix(&lesson.id)
+                .is_some_and(|rest| rest.starts_with('.'))
+        };
+        let names = self.steps.iter().map(|(name, _)| name.as_str());
+        names
+            .filter(|name| own(name) && self.is_done(name) && lesson.step(name).is_none())
+            .count()
+    }
+
+    /// Records an attempt at a goal, and its run if it succeeded.
+    pub fn attempt(&mut self, chapter: usize, step: usize, reached: bool, run: Option<String>) {
+        self.record_attempt(&name_of(chapter, step), reached, run);
+    }
+
+    /// Records an attempt at the goal or selection with this name, and its run if it succeeded.
+    pub fn record_attempt(&mut self, step: &str, reached: bool, run: Option<String>) {
+        let record = self.record(step);
+        record.tries += 1;
+        record.right |= reached;
+        if reached && run.is_some() {
+            record.run = run;
+        }
+    }
+
+    fn record(&mut self, name: &str) -> &mut Record {
+        if !self.steps.contains_key(name) {
+            self.steps.insert(name.into(), Record::default());
+        }
+        // The entry was inserted above.
+        self.steps.get_mut(name).unwrap_or_else(|| unreachable!())
+    }
+
+    /// How many steps of a chapter were done: answered, or their goal reached.
+    #[must_use]
+    pub fn done(&self, chapter: usize) -> usize {
+        let steps = LISTED.get(chapter).map_or(0, |chapter| chapter.steps);
+        let done = |step: &usize| {
+            let record = self.of(chapter, *step);
+            record.is_some_and(|record| record.right || record.first.is_some())
+        };
+        (0..steps).filter(done).count()
+    }
+
+    /// Serializes the progress as JSON.
+    #[must_use]
+    pub fn to_value(&self) -> Value {
+        let steps = self.steps.iter();
+        let steps: Map<String, Value> = steps
+            .map(|(name, record)| (name.clone(), record.to_value()))
+            .collect();
+        let words = self.words.iter();
+        let words: Map<String, Value> = words
+            .map(|(name, said)| (name.clone(), said.as_str().into()))
+            .collect();
+        json!({ "version": 1, "who": self.who, "course": self.course, "steps": steps, "words": words })
+    }
+
+    /// Parses the JSON that [`Self::to_value`] writes.
+    ///
+    /// # Errors
+    /// Rejects an invalid document, naming the field. Steps unknown to this course are kept.
+    pub fn from_value(document: &Value) -> Result<Self, Problem> {
+        let document = Field::new(document, "").object()?;
+        document.only(&["version", "who", "course", "steps", "words", "engine"])?;
+        let who = document.or("who", String::new(), |field| text(&field, NAME))?;
+        let course = document.or("course", String::new(), |field| text(&field, NAME))?;
+        let mut progress = Self {
+            who,
+            course,
+            ..Self::default()
+        };
+        for (name, field) in entries(document.get("steps"))? {
+            progress.steps.insert(name, Record::from_field(field)?);
+        }
+        for (name, field) in entries(document.get("words"))? {
+            progress.words.insert(name, text(&field, WORDS)?);
+        }
+        Ok(progress)
+    }
+}
+
+/// The entries of an object with arbitrary keys.
+fn entries(field: Option<Field<'_>>) -> Result<Vec<(String, Field<'_>)>, Problem> {
+    let Some(field) = field else {
+        return Ok(Vec::new());
+    };
+    let Some(fields) = field.value.as_object() else {
+        return Err(field.must_be("an object"));
+    };
+    if fields.len() > MOST {
+        return Err(field.refuse(t!("has more than {most} entries", most = MOST)));
+    }
+    let path = |name: &str| format!("{}.{name}", field.path);
+    let entry = |(name, value)| {
+        let name: &String = name;
+        (name.clone(), Field::new(value, path(name)))
+    };
+    Ok(fields.iter().map(entry).collect())
+}
+
+fn text(field: &Field<'_>, most: usize) -> Result<String, Problem> {
+    let text = field.text()?;
+    match text.chars().count() > most {
+        true => Err(field.refuse(t!("has more than {most} letters", most))),
+        false => Ok(text.into()),
+    }
+}
+
+impl Record {
+    fn to_value(&self) -> Value {
+        let mut value = json!({ "right": self.right, "tries": self.tries });
+        if let Some(first) = self.first {
+            value["first"] = first.into();
+        }
+        if let Some(run) = &self.run {
+            value["run"] = run.as_str().into();
+        }
+        value
+    }
+
+    fn from_field(field: Field<'_>) -> Result<Self, Problem> {
+        let record = field.object()?;
+        record.only(&["first", "right", "tries", "run"])?;
+        let first = record.get("first").map(|field| field.whole(0, 9));
+        let run = record
+            .get("run")
+            .map(|field| text(&field, quorumscope_export::link::MAX_CODE));
+        Ok(Self {
+            first: first.transpose()?.map(|first| first as u8),
+            right: record.or("right", false, |field| field.flag())?,
+            tries: record.or("tries", 0, |field| field.whole(0, 1_000_000))? as u32,
+            run: run.transpose()?,
+        })
+    }
+
+    /// Whether the step can be verified by replay, which predictions and selections cannot.
+    #[must_use]
+    pub fn is_checked(&self, name: &str) -> bool {
+        library::step(name).is_some_and(|step| step.goal().is_some())
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn the_first_answer_counts_and_a_goal_is_reached_for_good() {
+        let mut progress = Progress::default();
+        progress.answer(0, 1, 2, false);
+        progress.answer(0, 1, 0, true);
+        let record = progress.of(0, 1).unwrap();
+        assert_eq!(
+            (record.first, record.right, record.tries),
+            (Some(2), false, 2)
+        );
+        progress.attempt(0, 4, true, Some("1.abc".into()));
+        progress.attempt(0, 4, false, None);
+        let record = progress.of(0, 4).unwrap();
+        assert!(record.right && record.run.as_deref() == Some("1.abc"));
+        assert_eq!(progress.done(0), 2);
+        progress
+            .words
+            .insert("one-service".into(), "It may lie.".into());
+        assert_eq!(Progress::from_value(&progress.to_value()), Ok(progress));
+    }
+
+    #[test]
+    fn a_word_of_the_course_gives_each_learner_a_seed_of_their_own() {
+        let seed = |course: &str, who: &str, step: &str| {
+            let progress = Progress {
+                course: course.into(),
+                who: who.into(),
+                ..Progress::default()
+            };
+            progress.seed(step)
+        };
+        assert_eq!(seed("", "Ada", "a.1"), None);
+        let own = seed("os-26", "Ada", "a.1");
+        assert!(own.is_some() && own == seed("os-26", "Ada", "a.1"));
+        assert_ne!(own, seed("os-26", "Bob", "a.1"));
+        assert_ne!(own, seed("os-26", "Ada", "a.2"));
+    }
+
+    #[test]
+    fn what_is_no_progress_is_refused_by_its_field() {
+        for (document, path) in [
+            (json!([]), ""),
+            (json!({"who": 3}), "who"),
+            (json!({"steps": {"a.1": {"tries": -1}}}), "steps.a.1.tries"),
+            (json!({"words": {"a": "x".repeat(5000)}}), "words.a"),
+            (json!({"stars": 3}), "stars"),
+        ] {
+            let problem = Progress::from_value(&document).unwrap_err();
+            assert_eq!(problem.path, path, "{problem}");
+        }
+    }
+}

@@ -1,0 +1,172 @@
+//! One search over glossary terms, systems, presets, chapters and settings.
+//!
+//! It matches English and the current language, and tolerates synonyms, plurals and typos. Presets
+//! and settings are those of the systems that are registered.
+
+pub(crate) mod words;
+
+use crate::chapters;
+use crate::glossary::{self, Term};
+use quorumscope_engine::analysis::preset::Preset;
+use quorumscope_engine::model::knob::Knob;
+use quorumscope_engine::text::language::t;
+use quorumscope_systems::{self as systems, Listed};
+use std::cmp::Reverse;
+
+/// Characters of a query beyond this many are ignored.
+pub const MAX_QUERY: usize = 100;
+/// Stop words, which are ignored in queries and names.
+const FILLERS: [&str; 14] = [
+    "a", "an", "and", "the", "of", "in", "what", "is", "der", "die", "und", "el", "la", "de",
+];
+
+/// Something that a search can find.
+#[derive(Clone, Copy, Debug)]
+pub enum Entry {
+    /// A glossary term.
+    Term(&'static Term),
+    /// A system.
+    System(&'static Listed),
+    /// A chapter of the course, by its index.
+    Chapter(usize),
+    /// A preset of a system.
+    Preset(&'static Listed, &'static Preset),
+    /// A setting of a system.
+    Setting(&'static Listed, &'static Knob),
+}
+
+/// How well an entry matches, from worst to best.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Match {
+    /// Its description contains the query's words.
+    Mention,
+    /// One of its names contains the words with a typo, or is part of the query.
+    Similar,
+    /// One of its names contains the words.
+    Partial,
+    /// One of its names equals the query except for a typo.
+    Typo,
+    /// One of its names equals the query.
+    Exact,
+}
+
+impl Entry {
+    /// Its English title and description.
+    #[must_use]
+    pub fn texts(self) -> (&'static str, &'static str) {
+        match self {
+            Self::Term(term) => (term.name, term.definition),
+            Self::System(system) => (system.title, system.asks),
+            Self::Chapter(index) => {
+                let chapter = chapters::LISTED.get(index);
+                chapter.map_or(("", ""), |chapter| (chapter.title, chapter.story))
+            }
+            Self::Preset(_, preset) => (preset.title, preset.story),
+            Self::Setting(_, knob) => (knob.title, knob.says),
+        }
+    }
+
+    fn names(self) -> Vec<&'static str> {
+        let title = self.texts().0;
+        match self {
+            Self::Term(term) => term.names().chain([term.id]).collect(),
+            Self::System(system) => vec![title, t(title), system.name],
+            Self::Setting(_, knob) => vec![title, t(title), knob.name],
+            Self::Preset(_, preset) => vec![title, t(title), preset.name],
+            Self::Chapter(_) => vec![title, t(title)],
+        }
+    }
+
+    /// The best match, and the difference in word count between the matching name and the query.
+    fn rate(self, query: &[String]) -> Option<(Match, Reverse<usize>)> {
+        let names = self.names().into_iter().map(significant);
+        let by_name = names.filter_map(|name| {
+            Some((
+                of_name(query, &name)?,
+                Reverse(name.len().abs_diff(query.len())),
+            ))
+        });
+        by_name.max().or_else(|| {
+            let (title, text) = self.texts();
+            let all = words::of(&[title, t(title), text, t(text)].join(" "));
+            let has = |word: &String| all.iter().any(|own| begins(own, word));
+            query
+                .iter()
+                .all(has)
+                .then_some((Match::Mention, Reverse(0)))
+        })
+    }
+}
+
+/// Everything that matches, best first; of equal matches terms come first, and settings last.
+#[must_use]
+pub fn find(query: &str) -> Vec<(Entry, Match)> {
+    let query = significant(&query.chars().take(MAX_QUERY).collect::<String>());
+    if query.is_empty() {
+        return Vec::new();
+    }
+    let rated = entries().filter_map(|entry| Some((entry, entry.rate(&query)?)));
+    let mut found: Vec<_> = rated.collect();
+    found.sort_by_key(|(entry, (grade, length))| {
+        Reverse((*grade, matches!(entry, Entry::Term(_)), *length))
+    });
+    let graded = found.into_iter().map(|(entry, (grade, _))| (entry, grade));
+    graded.collect()
+}
+
+fn entries() -> impl Iterator<Item = Entry> {
+    let presets = systems::LISTED.iter().flat_map(|system| {
+        let presets = systems::presets_of(system.name).iter();
+        presets.map(move |preset| Entry::Preset(system, preset))
+    });
+    let settings = systems::LISTED.iter().flat_map(|system| {
+        let spec = systems::find(system.name).into_iter();
+        let knobs = spec.flat_map(|spec| spec.knobs.iter().chain(spec.workload));
+        let titled = knobs.filter(|knob| !knob.title.is_empty());
+        titled.map(move |knob| Entry::Setting(system, knob))
+    });
+    glossary::terms()
+        .map(Entry::Term)
+        .chain(systems::LISTED.iter().map(Entry::System))
+        .chain((0..chapters::LISTED.len()).map(Entry::Chapter))
+        .chain(presets)
+        .chain(settings)
+}
+
+fn significant(text: &str) -> Vec<String> {
+    let mut words = words::of(text);
+    words.retain(|word| !FILLERS.contains(&word.as_str()));
+    words
+}
+
+fn of_name(query: &[String], name: &[String]) -> Option<Match> {
+    let each = |fits: fn(&str, &str) -> bool| {
+        let has = |word: &String| name.iter().any(|own| fits(own, word));
+        query.iter().all(has)
+    };
+    // Joined, "map reduce" is "MapReduce".
+    let (asked, whole) = (query.concat(), name.concat());
+    if asked == whole {
+        Some(Match::Exact)
+    } else if each(|own, word| own.starts_with(word)) {
+        Some(Match::Partial)
+    } else if is_typo(&whole, &asked) {
+        Some(Match::Typo)
+    } else {
+        // "Gossip protocol" asks for "Gossip".
+        let within = !name.is_empty() && name.iter().all(|own| query.contains(own));
+        let similar = within || each(|own, word| begins(own, word) || is_typo(own, word));
+        similar.then_some(Match::Similar)
+    }
+}
+
+/// Whether `word` equals `own` or, unless it is short, is a prefix of it.
+fn begins(own: &str, word: &str) -> bool {
+    own == word || word.len() > 3 && own.starts_with(word)
+}
+
+/// Allows one edit in a word of five letters or more, two from ten; a transposition counts as one.
+fn is_typo(own: &str, word: &str) -> bool {
+    let allowed = (word.len() / 5).min(2);
+    own.len().abs_diff(word.len()) <= allowed && strsim::osa_distance(own, word) <= allowed
+}

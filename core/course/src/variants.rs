@@ -1,0 +1,171 @@
+//! A variant of a lesson for each student of a class: the personal links and the answer key.
+
+use super::assignment::{ID, KEYWORD, Learner, NAME};
+use super::curriculum::Entry;
+use super::gradebook::sheets;
+use super::intake::Listed;
+use super::lesson::{Evaluation, Number, Step, Task, Tolerance};
+use super::progress::Progress;
+use percent_encoding::{NON_ALPHANUMERIC, utf8_percent_encode};
+use quorumscope_engine::t;
+use quorumscope_export::source::SourceError;
+use std::collections::BTreeMap;
+use std::rc::Rc;
+
+/// The most correct events that the key describes for one question.
+const MOST_EVENTS: usize = 3;
+
+/// A link with a parameter added to its query, unless the value is empty.
+///
+/// All punctuation is encoded, because mail programs take it for the end of a link.
+#[must_use]
+pub fn with_parameter(link: &str, name: &str, value: &str) -> String {
+    if value.is_empty() {
+        return link.into();
+    }
+    let (address, fragment) = link.split_at(link.find('#').unwrap_or(link.len()));
+    let joint = match address.contains('?') {
+        true if address.ends_with(['?', '&']) => "",
+        true => "&",
+        false => "?",
+    };
+    let value = utf8_percent_encode(value, NON_ALPHANUMERIC);
+    format!("{address}{joint}{name}={value}{fragment}")
+}
+
+/// The table of a class's links and answers, which is filled one student at a time.
+#[derive(Clone, Debug)]
+pub struct Variants {
+    link: String,
+    keyword: String,
+    questions: Vec<Rc<Step>>,
+    /// The answers that are the same for everybody, by step.
+    shared: BTreeMap<String, String>,
+    /// Each student, with the cells of their answers.
+    rows: Vec<(Listed, Vec<String>)>,
+}
+
+impl Variants {
+    /// Starts with the link that opens the lessons; the key covers the questions of `keyed`.
+    #[must_use]
+    pub fn new(link: &str, keyword: &str, keyed: &[Entry]) -> Self {
+        let steps = keyed.iter().flat_map(|entry| &entry.lesson.steps);
+        let has_answer =
+            |it: &&Rc<Step>| matches!(it.task, Task::Choice(_) | Task::Number(_) | Task::Point(_));
+        Self {
+            link: link.into(),
+            keyword: keyword.trim().into(),
+            questions: steps.filter(has_answer).cloned().collect(),
+            shared: BTreeMap::new(),
+            rows: Vec::new(),
+        }
+    }
+
+    /// A student's personal link.
+    #[must_use]
+    pub fn link(&self, learner: &Learner) -> String {
+        let link = with_parameter(&self.link, KEYWORD, &self.keyword);
+        with_parameter(&with_parameter(&link, NAME, &learner.name), ID, &learner.id)
+    }
+
+    /// Adds a student and computes their answers. Returns each step that has none, with the cause.
+    pub fn add(&mut self, student: Listed) -> Vec<(String, SourceError)> {
+        let progress = Progress {
+            who: student.learner.who(),
+            course: self.keyword.clone(),
+            ..Progress::default()
+        };
+        let (mut cells, mut failures) = (Vec::new(), Vec::new());
+        for step in &self.questions {
+            let known = self.shared.get(&step.name).cloned();
+            match known.map_or_else(|| answer(step, progress.seed(&step.name)), Ok) {
+                Ok(answer) => {
+                    if !step.has_personal_seed() {
+                        self.shared.insert(step.name.clone(), answer.clone());
+                    }
+                    cells.push(answer);
+                }
+                Err(error) => {
+                    failures.push((step.name.clone(), error));
+                    cells.push(String::new());
+                }
+            }
+            if let Task::Number(number) = &step.task {
+                cells.extend([tolerance(number), number.unit.clone()]);
+            }
+        }
+        self.rows.push((student, cells));
+        failures
+    }
+
+    /// CSV with a row for each student: id, name, mail address if any has one, link and answers.
+    #[must_use]
+    pub fn csv(&self) -> String {
+        let has_mail = self.rows.iter().any(|(it, _)| !it.mail.is_empty());
+        let start = |id: &str, name: &str, mail: &str, link: &str| -> Vec<String> {
+            let cells = [Some(id), Some(name), has_mail.then_some(mail), Some(link)];
+            cells.into_iter().flatten().map(String::from).collect()
+        };
+        let mut head = start("id", "name", "email", "link");
+        for step in &self.questions {
+            head.push(step.name.clone());
+            if matches!(step.task, Task::Number(_)) {
+                head.extend(["tolerance", "unit"].map(|it| format!("{} {it}", step.name)));
+            }
+        }
+        let mut rows = vec![head];
+        for (Listed { learner, mail }, answers) in &self.rows {
+            let mut row = start(&learner.id, &learner.name, mail, &self.link(learner));
+            row.extend_from_slice(answers);
+            rows.push(row);
+        }
+        sheets::write(&rows)
+    }
+}
+
+/// The right answer to a question for the learner with this seed.
+fn answer(step: &Rc<Step>, seed: Option<u64>) -> Result<String, SourceError> {
+    let mut runs = Evaluation::of_learner(step, seed)?;
+    let mut outcome = runs.finish()?;
+    let answer = match &step.task {
+        Task::Number(number) => outcome.number.map(|value| written(number, value)),
+        Task::Choice(options) => step.correct_option(Some(&outcome)).map(|index| {
+            let text = options[index].text.plain(&outcome.figures);
+            format!("({}) {text}", index + 1)
+        }),
+        Task::Point(point) if !outcome.accepted.is_empty() => {
+            let mut events = runs.query(point.accepted.text())?;
+            events.truncate(MOST_EVENTS);
+            let more = outcome.accepted.len().saturating_sub(MOST_EVENTS);
+            events.extend((more > 0).then(|| t!("and {more} more", more)));
+            Some(events.join(" | "))
+        }
+        _ => None,
+    };
+    let none = || step.at.refuse(t!("the run has no such event or value"));
+    answer.ok_or_else(|| outcome.missing.pop().unwrap_or_else(none))
+}
+
+/// A number with up to two decimals, or as many more as it takes to be accepted.
+///
+/// Three are avoided, because a spreadsheet may take them for a group of thousands.
+fn written(number: &Number, value: f64) -> String {
+    let rounded = |decimals: usize| {
+        let text = format!("{value:.decimals$}");
+        (text.parse::<f64>().unwrap_or(value) + 0.0).to_string()
+    };
+    let mut texts = [2, 4, 6, 9].into_iter().map(rounded);
+    let text = texts.find(|text| number.accepts(text, value));
+    let text = text.unwrap_or_else(|| value.to_string());
+    match text.split_once('.') {
+        Some((_, decimals)) if decimals.len() == 3 => text + "0",
+        _ => text,
+    }
+}
+
+fn tolerance(number: &Number) -> String {
+    match number.tolerance {
+        Tolerance::Absolute(margin) => margin.to_string(),
+        Tolerance::Percent(percent) => format!("{percent}%"),
+    }
+}

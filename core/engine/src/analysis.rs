@@ -1,0 +1,23 @@
+//! Analysis: what can be measured, plotted or searched in a run of any system.
+//!
+//! It reads a [`World`](crate::world::World) and never changes a trace. Systems build their
+//! metrics, charts, presets and lessons from the types here.
+
+pub mod adversary;
+pub mod budget;
+pub mod causality;
+pub mod chart;
+pub mod common_charts;
+pub mod comparable;
+pub mod cuts;
+pub mod forecast;
+pub mod lesson;
+pub mod logical_time;
+pub mod metric;
+pub mod opening;
+pub mod operations;
+pub mod preset;
+pub mod search;
+pub mod space_time;
+pub mod sweep;
+pub mod task;

@@ -1,0 +1,152 @@
+//! Exhaustive adversary search: whether a hand-played Byzantine node can still violate a property.
+//!
+//! A depth-first search that backtracks by restoring snapshots. All it knows of a system is the
+//! names of the choices that are worth trying.
+
+use crate::world::{Snapshot, World};
+
+/// The search stops after this many executions.
+const MOST: u64 = 100_000;
+
+/// A branch point: an intercepted message, and the choices for it that remain to be tried.
+struct Fork {
+    before: Snapshot,
+    choices: Vec<&'static str>,
+    next: usize,
+}
+
+/// A resumable search over everything that the hand-played Byzantine nodes could send.
+pub struct AdversarySearch {
+    world: Box<dyn World>,
+    /// The choices that are worth trying.
+    worth: &'static [&'static str],
+    /// How many properties were already violated when the search began.
+    broken: usize,
+    forks: Vec<Fork>,
+    so_far: SearchOutcome,
+}
+
+/// The result of a search so far.
+#[derive(Clone, Copy, Debug, Default, PartialEq)]
+pub struct SearchOutcome {
+    /// How many executions were run to the end.
+    pub tried: u64,
+    /// How many of them violate a further property.
+    pub won: u64,
+    /// The explored fraction of the search tree, from 0 to 1.
+    pub part: f64,
+    /// Whether the search has stopped; if `part` is below 1, it reached the execution limit.
+    pub over: bool,
+}
+
+impl AdversarySearch {
+    /// Starts from the current state of a run. `None` unless a message awaits a choice, the system
+    /// names choices to try, and the run can be forked.
+    #[must_use]
+    pub fn new(world: &dyn World) -> Option<Self> {
+        let scenario = world.scenario();
+        let worth = (scenario.spec.tries)(&scenario.settings, &scenario.cast);
+        if worth.is_empty() || world.awaited().is_empty() {
+            return None;
+        }
+        let mut world = world.fork(Vec::new())?;
+        world.record(false);
+        Some(Self {
+            broken: broken(&*world),
+            world,
+            worth,
+            forks: Vec::new(),
+            so_far: SearchOutcome::default(),
+        })
+    }
+
+    /// The result so far.
+    #[must_use]
+    pub const fn so_far(&self) -> SearchOutcome {
+        self.so_far
+    }
+
+    /// Continues the search until it ends or `more` returns `false`.
+    pub fn go_on(&mut self, more: &mut dyn FnMut() -> bool) {
+        while !self.so_far.over {
+            self.finish();
+            self.back();
+            if !more() {
+                return;
+            }
+        }
+    }
+
+    /// Runs to the end, taking the first choice at each intercepted message.
+    fn finish(&mut self) {
+        loop {
+            if self.world.awaited().is_empty() {
+                if self.world.step() {
+                    continue;
+                }
+                break;
+            }
+            let choices = self.choices();
+            let before = self.world.save();
+            self.world.answer(choices[0]);
+            self.forks.push(Fork {
+                before,
+                choices,
+                next: 1,
+            });
+        }
+        self.so_far.tried += 1;
+        self.so_far.won += u64::from(broken(&*self.world) > self.broken);
+    }
+
+    /// The choices worth trying for the first intercepted message.
+    fn choices(&self) -> Vec<&'static str> {
+        let mut choices = self.world.awaited().swap_remove(0).choices;
+        choices.retain(|choice| self.worth.contains(choice));
+        if choices.is_empty() {
+            choices.push("genuine");
+        }
+        choices
+    }
+
+    /// Backtracks to the latest message that has an untried choice, and takes that choice.
+    fn back(&mut self) {
+        while self
+            .forks
+            .last()
+            .is_some_and(|fork| fork.next == fork.choices.len())
+        {
+            self.forks.pop();
+        }
+        self.so_far.part = self.part();
+        let Some(fork) = self.forks.last_mut() else {
+            self.so_far.over = true;
+            return;
+        };
+        self.so_far.over = self.so_far.tried >= MOST;
+        self.world.load(&fork.before);
+        self.world.answer(fork.choices[fork.next]);
+        fork.next += 1;
+    }
+
+    /// The fraction of the search tree that precedes the current path.
+    fn part(&self) -> f64 {
+        if self.forks.is_empty() {
+            return 1.0;
+        }
+        let (mut part, mut each) = (0.0, 1.0);
+        for (depth, fork) in self.forks.iter().enumerate() {
+            each /= fork.choices.len() as f64;
+            let last = depth + 1 == self.forks.len();
+            let behind = if last { fork.next } else { fork.next - 1 };
+            part += each * behind as f64;
+        }
+        part
+    }
+}
+
+/// How many properties are violated.
+fn broken(world: &dyn World) -> usize {
+    let standings = world.properties().iter();
+    standings.filter(|standing| !standing.holds()).count()
+}

@@ -1,0 +1,54 @@
+//! Tree charts: the relayed messages that one node received, with one row per path length.
+
+use super::{Head, Key};
+use crate::model::protocol::NodeId;
+
+/// The user's selection, for charts that show one node's point of view.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub struct Pick {
+    /// The node that is selected.
+    pub node: Option<NodeId>,
+    /// Whether the chart may show global knowledge, such as which nodes are Byzantine.
+    pub reveal: bool,
+}
+
+/// A tree, from its root at the top.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Tree {
+    /// The states that a branch can have.
+    pub keys: &'static [Key],
+    /// The nodes that have a tree.
+    pub of: Vec<Head>,
+    /// The index in `of` of the node whose tree this is.
+    pub chosen: usize,
+    /// The branches, row by row, each row from left to right.
+    pub rows: Vec<Vec<Branch>>,
+}
+
+/// A vertex of a tree; its children are drawn below it.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Branch {
+    /// Its left edge and its width, as fractions of the total width.
+    pub at: (f64, f64),
+    /// An index into [`Tree::keys`].
+    pub state: u8,
+    /// Its full label, and a short one for narrow spaces.
+    pub name: (String, String),
+    /// Its description.
+    pub says: String,
+}
+
+impl Tree {
+    /// The branch at a position, given as fractions of the width and height.
+    pub(super) fn read(&self, (x, y): (f64, f64)) -> Option<&Branch> {
+        let place = (y.clamp(0.0, 1.0) * self.rows.len() as f64) as usize;
+        let row = self.rows.get(place).or(self.rows.last())?;
+        let after = row.partition_point(|branch| branch.at.0 <= x);
+        row.get(after.saturating_sub(1))
+    }
+
+    /// The most branches that one row has.
+    pub(super) fn widest(&self) -> usize {
+        self.rows.iter().map(Vec::len).max().unwrap_or(0)
+    }
+}

@@ -1,0 +1,105 @@
+//! Latency chart: a histogram with three percentiles and, optionally, a theoretical prediction.
+
+use crate::analysis::chart::{
+    Axis, Chart, Curve, Curves, Key, Look, Plot, Shape, Source, Stroke, step,
+};
+use crate::analysis::metric::{self, Unit, rank};
+use crate::base::time::{Span, Time};
+use crate::text::language::decimal;
+use crate::world::World;
+use crate::{t, text};
+
+/// The maximum number of bins up to the 99th percentile.
+const STEPS: u64 = 40;
+
+/// The distribution of response latencies.
+pub const LATENCIES: Chart = Chart {
+    name: "latencies",
+    title: "Latency",
+    asks: "How long does a response take?",
+    plot: Source::Run(|world| latencies(world, None)),
+};
+
+/// A theoretical model: its name, and the fraction of responses slower than a latency in ms.
+pub type Theory<'a> = (&'static str, &'a dyn Fn(f64) -> f64);
+
+/// The latency histogram, with a theoretical prediction if one is given.
+pub fn latencies(world: &dyn World, theory: Option<Theory<'_>>) -> Plot {
+    let all = metric::latencies(world);
+    let most = rank(&all, 99).unwrap_or_default();
+    let width = step(most.0.max(1), STEPS);
+    let shares = shares(&all, width, most);
+    let middle = |place: usize| Time(place as u64 * width).ms();
+    let mut points: Vec<(f64, f64)> = (0..).map(middle).zip(shares.iter().copied()).collect();
+    points.push((middle(shares.len()), 0.0));
+    let mut curves = vec![Curve {
+        key: Key {
+            name: text!("answers"),
+            look: Look::Main,
+        },
+        stroke: Stroke::Steps,
+        points,
+    }];
+    let mut says = says(&all);
+    if let Some((name, longer)) = theory.filter(|_| !all.is_empty()) {
+        let share = |place: usize| {
+            let (from, to) = (middle(place), middle(place + 1));
+            ((from + to) / 2.0, longer(from) - longer(to))
+        };
+        says = format!(
+            "{says} {}",
+            t!("Dashed: the theoretical prediction, {name}.", name)
+        );
+        curves.push(Curve {
+            key: Key {
+                name: text!("theory"),
+                look: Look::Second,
+            },
+            stroke: Stroke::Theory,
+            points: (0..shares.len()).map(share).collect(),
+        });
+    }
+    let marks = [(50, t!("median")), (90, "90 %"), (99, "99 %")];
+    let marks = marks.into_iter().filter_map(|(share, name)| {
+        let span = rank(&all, share)?;
+        Some((span.ms(), name.to_owned()))
+    });
+    Plot {
+        says,
+        shape: Shape::Curves(Curves {
+            tenfold: false,
+            x: Axis {
+                title: text!("latency"),
+                unit: Unit::Ms,
+            },
+            y: Axis {
+                title: "of responses",
+                unit: Unit::Share,
+            },
+            curves,
+            marks: marks.collect(),
+        }),
+    }
+}
+
+/// The fraction of responses in each bin, up to the latency `most`.
+fn shares(sorted: &[Span], width: u64, most: Span) -> Vec<f64> {
+    let mut counts = vec![0u32; (most.0 / width + 1) as usize];
+    for span in sorted.iter().take_while(|span| **span <= most) {
+        counts[(span.0 / width) as usize] += 1;
+    }
+    let all = sorted.len().max(1) as f64;
+    counts.iter().map(|count| f64::from(*count) / all).collect()
+}
+
+fn says(all: &[Span]) -> String {
+    let (Some(half), Some(most)) = (rank(all, 50), rank(all, 99)) else {
+        return t!("No response yet.").into();
+    };
+    t!(
+        "Responses: {count}. Median latency: {half} ms. 99th percentile: {most} ms.",
+        count = all.len(),
+        half = decimal(half.ms(), 1),
+        most = decimal(most.ms(), 1)
+    )
+}

@@ -1,0 +1,106 @@
+//! Uptime chart: when each server was up, and for what fraction of the time.
+
+use crate::analysis::chart::{Chart, Head, Key, Lanes, Look, Piece, Plot, Shape, Source};
+use crate::base::time::Time;
+use crate::model::protocol::NodeId;
+use crate::text::language::decimal;
+use crate::text::template::{Fields, list, say};
+use crate::trace::annotation::Annotation;
+use crate::world::World;
+use crate::{t, text};
+
+/// The up and down intervals of each server.
+pub const UPTIME: Chart = Chart {
+    name: "uptime",
+    title: "Uptime",
+    asks: "Which nodes were up, and for how long?",
+    plot: Source::Run(plot),
+};
+
+const UP: u8 = 0;
+const DOWN: u8 = 1;
+const STATES: &[Key] = &[
+    Key {
+        name: text!("up"),
+        look: Look::Good,
+    },
+    Key {
+        name: text!("down"),
+        look: Look::Bad,
+    },
+];
+
+fn plot(world: &dyn World) -> Plot {
+    let (cast, now) = (&world.scenario().cast, world.now());
+    let mut lanes = vec![(Vec::new(), Time::ZERO, UP); cast.servers().into()];
+    for past in world.history() {
+        let state = match past.deed {
+            Annotation::Down => DOWN,
+            Annotation::Up => UP,
+            _ => continue,
+        };
+        if let Some(lane) = lanes.get_mut(past.node.index()) {
+            turn(lane, past.at, state);
+        }
+    }
+    let rows = (0..).map(NodeId).zip(lanes).map(|(node, mut lane)| {
+        turn(&mut lane, now, UP);
+        let down = world.node_status(node).down.ms();
+        let share = 100.0 * (1.0 - down / now.ms().max(0.001));
+        let head = Head {
+            name: cast.short(node),
+            node: Some(node),
+            group: cast.role_index(node) as u32,
+            note: format!("{} %", decimal(share, 1)),
+        };
+        (head, lane.0)
+    });
+    Plot {
+        says: says(world),
+        shape: Shape::Lanes(Lanes {
+            until: now,
+            states: STATES,
+            rows: rows.collect(),
+        }),
+    }
+}
+
+/// A node's closed intervals, the start of its open interval, and its current state.
+type Lane = (Vec<Piece>, Time, u8);
+
+/// Closes the open interval at `at` and opens one in `state`.
+fn turn((pieces, since, is): &mut Lane, at: Time, state: u8) {
+    if at > *since {
+        pieces.push(Piece {
+            from: *since,
+            to: at,
+            state: *is,
+            name: t(STATES[usize::from(*is)].name).into(),
+            ticks: Vec::new(),
+        });
+    }
+    (*since, *is) = (at, state);
+}
+
+fn says(world: &dyn World) -> String {
+    /// At most this many nodes are listed by name.
+    const NAMED: usize = 4;
+    let cast = &world.scenario().cast;
+    let serving = (0..cast.servers()).map(NodeId);
+    let down: Vec<NodeId> = serving
+        .filter(|node| !world.node_status(*node).up)
+        .collect();
+    match down.len() {
+        0 => t!("All machines are up.").into(),
+        many if many > NAMED => t!("{many} machines are down.", many),
+        many => {
+            let names: Vec<String> = down.iter().map(|node| cast.name(*node)).collect();
+            let fields = Fields::new(cast).text("names", list(&names));
+            say(
+                "{Names} {many:is|are} down.",
+                &fields.number("many", many as u64),
+            )
+            .text
+        }
+    }
+}

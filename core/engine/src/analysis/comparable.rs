@@ -1,0 +1,118 @@
+//! Metadata for comparing two systems: which Byzantine behaviours are the same attack, and how
+//! another system does the same work.
+
+use crate::model::spec::Spec;
+use crate::registry;
+use crate::scenario::Scenario;
+use serde_json::Value;
+
+/// A class of Byzantine behaviour, independent of the system.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Attack {
+    /// Sends conflicting messages to different nodes.
+    Equivocation,
+    /// Votes for conflicting proposals or candidates.
+    DoubleVoting,
+    /// Gives clients wrong results.
+    WrongReplies,
+    /// Tries to depose a working leader.
+    Disruption,
+    /// Misreports its log during a leader change.
+    FalseLog,
+}
+
+/// A system's Byzantine behaviour, classified as an [`Attack`].
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Lie {
+    /// The name of the behaviour.
+    pub behaviour: &'static str,
+    /// Its class.
+    pub attack: Attack,
+    /// Whether it has an effect only while the node is the leader.
+    pub leader_only: bool,
+}
+
+impl Lie {
+    /// A behaviour that any node can show.
+    #[must_use]
+    pub const fn by_any(behaviour: &'static str, attack: Attack) -> Self {
+        Self {
+            behaviour,
+            attack,
+            leader_only: false,
+        }
+    }
+
+    /// A behaviour that only a leader can show.
+    #[must_use]
+    pub const fn by_leader(behaviour: &'static str, attack: Attack) -> Self {
+        Self {
+            leader_only: true,
+            ..Self::by_any(behaviour, attack)
+        }
+    }
+}
+
+/// A system's metadata for comparisons. Behaviours that two systems share by name, such as silence,
+/// need no entry.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Comparable {
+    /// Its classified behaviours; the first of each attack substitutes for that attack of any other
+    /// system.
+    pub lies: &'static [Lie],
+    /// What its message count and latency include besides the work for requests; may be empty.
+    pub overhead: &'static str,
+    /// Its presets that open side by side, each with the name of the other system.
+    pub pairings: &'static [(&'static str, &'static str)],
+}
+
+impl Comparable {
+    /// No metadata: behaviours are matched by name only.
+    pub const NONE: Self = Self {
+        lies: &[],
+        overhead: "",
+        pairings: &[],
+    };
+
+    /// The comparison metadata of a system.
+    #[must_use]
+    pub fn of(spec: &Spec) -> Self {
+        registry::entry(spec.name).map_or(Self::NONE, |entry| entry.comparable)
+    }
+
+    /// The classification of the behaviour with this name, if there is one.
+    #[must_use]
+    pub fn lie(&self, behaviour: &str) -> Option<Lie> {
+        let mut lies = self.lies.iter();
+        lies.find(|lie| lie.behaviour == behaviour).copied()
+    }
+}
+
+/// How another system is set up to do the work of a run, where a shared workload cannot say it.
+#[derive(Clone, Copy, Debug)]
+#[non_exhaustive]
+pub struct Counterpart {
+    /// The name of the other system.
+    pub system: &'static str,
+    /// Its scenario document for a run of this system, without seed, latency and time limit.
+    pub document: fn(&Scenario) -> Value,
+    /// Own actions of this system, each with the action that replaces it; that takes no arguments.
+    pub actions: &'static [(&'static str, &'static str)],
+}
+
+impl Counterpart {
+    /// A counterpart in the system of this name.
+    #[doc(hidden)]
+    #[must_use]
+    pub const fn new(
+        system: &'static str,
+        document: fn(&Scenario) -> Value,
+        actions: &'static [(&'static str, &'static str)],
+    ) -> Self {
+        Self {
+            system,
+            document,
+            actions,
+        }
+    }
+}

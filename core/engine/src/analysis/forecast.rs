@@ -1,0 +1,266 @@
+//! Run size estimation: predicts the number of events and of messages in flight before a run.
+//!
+//! The estimate is extrapolated from small trial runs. The cost of an operation is at most
+//! quadratic in a role's node count, so three small counts determine it. The script is ignored: the
+//! estimate is for a fault-free run. It can be far too high, so a caller that refuses runs uses
+//! [`beyond`].
+
+use crate::base::time::{Span, Time};
+use crate::model::knob::{self, Value};
+use crate::model::membership::Membership;
+use crate::model::workload::{ARRIVALS, RATE, REQUESTS};
+use crate::scenario::Scenario;
+use crate::trace::event_log::Asked;
+use crate::world::{World, asked, open};
+
+/// The estimated size of a run.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Forecast {
+    /// The total number of events.
+    pub events: u64,
+    /// The peak number of messages in flight.
+    pub under_way: u64,
+}
+
+/// The node counts of the trial runs for a larger role. Each is 3f + 1, so a quorum is about the
+/// same fraction of each.
+const TRIED: [u16; 3] = [10, 19, 31];
+/// The number of operations in a trial run, after the first.
+const OPERATIONS: usize = 10;
+/// The step limit per operation: four times what the largest trial needs without faults.
+const PATIENCE: u32 = 8_000;
+/// A trial run also stops at this many messages in flight, which is enough for an estimate.
+const ENOUGH: usize = 100_000;
+
+/// The number of events for which [`beyond`] follows the run itself.
+const PILOT: u64 = 250_000;
+/// How many times a limit an estimate must be for [`beyond`] to trust that the run exceeds it.
+const MARGIN: u64 = 2;
+
+/// A quantity that only grows during a run, such as its number of events.
+pub type Measure = fn(&dyn World) -> u64;
+
+/// What one operation costs, on average.
+#[derive(Clone, Copy, Debug, Default)]
+struct Cost {
+    events: i128,
+    under_way: i128,
+    /// The time from its start to that of the next, and to its response, in microseconds.
+    period: i128,
+    latency: i128,
+    /// Whether the trial runs completed too few operations to measure it.
+    guessed: bool,
+}
+
+/// Estimates the size of a run.
+#[must_use]
+pub fn forecast(scenario: &Scenario) -> Forecast {
+    total(scenario, cost(scenario, World::events))
+}
+
+/// The estimate of a quantity at the end of a run, if it is well above `limit`.
+///
+/// It errs towards `None`. Only the time before the first script action counts, since a fault may
+/// end all activity. Trial runs have one client, and so miss batching, overload and warm caches;
+/// the beginning of the run itself shows these, and the lower of both estimates is taken.
+#[must_use]
+pub fn beyond(scenario: &Scenario, measure: Measure, limit: u64) -> Option<u64> {
+    let actions = scenario.script.iter().map(|action| action.at);
+    let calm = Scenario {
+        until: actions.fold(scenario.until, Time::min),
+        script: Vec::new(),
+        ..scenario.clone()
+    };
+    if requests(&calm) == 0 || calm.until == Time::ZERO {
+        return None;
+    }
+    let too_much = |estimate: &u64| *estimate > limit.saturating_mul(MARGIN);
+    let cost = Some(cost(&calm, measure)).filter(|cost| !cost.guessed)?;
+    let by_trials = Some(total(&calm, cost).events).filter(too_much)?;
+    Some(by_trials.min(by_pilot(&calm, measure))).filter(too_much)
+}
+
+/// The number of requests in a scenario's workload, over all clients.
+#[must_use]
+pub fn requests(scenario: &Scenario) -> u64 {
+    let each = scenario.workload.number(REQUESTS.name).unwrap_or(0);
+    each.unsigned_abs() * u64::from(scenario.clients())
+}
+
+/// Extrapolates from the beginning of a run, to its time limit or its last request.
+fn by_pilot(scenario: &Scenario, measure: Measure) -> u64 {
+    let mut world = open(scenario);
+    while world.stats().events() < PILOT {
+        if world.run_until(Time::NEVER, 64) {
+            return measure(world.as_ref());
+        }
+    }
+    let so_far = u128::from(measure(world.as_ref()));
+    let scaled = |part: u64, whole: u64| so_far * u128::from(whole) / u128::from(part.max(1));
+    let done = asked(world.as_ref()).filter_map(ended).count() as u64;
+    let by_time = scaled(world.now().0, scenario.until.0);
+    let estimate = match done {
+        0 => by_time,
+        _ => by_time.min(scaled(done, requests(scenario))),
+    };
+    u64::try_from(estimate).unwrap_or(u64::MAX)
+}
+
+/// The size of a run whose operations have this cost.
+fn total(scenario: &Scenario, cost: Cost) -> Forecast {
+    let whole = i128::from(scenario.until.0);
+    let number = |name| scenario.workload.number(name).unwrap_or(0);
+    let clients = i128::from(scenario.clients());
+    let asked = i128::from(requests(scenario));
+    let (operations, at_once) = match scenario.workload.name(ARRIVALS.name) {
+        None | Some("closed") => (clients * (whole / cost.period.max(1) + 1), clients),
+        _ => {
+            let rate = i128::from(number(RATE.name));
+            let within = |span: i128| rate * span / 1_000_000 + 1;
+            (within(whole), within(cost.latency))
+        }
+    };
+    let sized = |count: i128| u64::try_from(count).unwrap_or(0);
+    Forecast {
+        events: sized(operations.min(asked) * cost.events),
+        under_way: sized(at_once.min(asked) * cost.under_way),
+    }
+}
+
+/// What an operation costs in this scenario.
+fn cost(scenario: &Scenario, measure: Measure) -> Cost {
+    let cast = scenario.cast;
+    let largest = (0..cast.roles().len())
+        .filter(|role| cast.roles()[*role].serves)
+        .max_by_key(|role| cast.count(*role));
+    let most = largest.map_or(0, |role| cast.count(role));
+    let Some(role) = largest.filter(|_| most > TRIED[2]) else {
+        return try_out(scenario, cast, measure);
+    };
+    let tried = TRIED.map(|count| try_out(scenario, cast.with(role, count), measure));
+    let grown = |part: fn(&Cost) -> i128| extended(tried.each_ref().map(part), most.into());
+    Cost {
+        events: grown(|cost| cost.events),
+        under_way: grown(|cost| cost.under_way),
+        period: tried[2].period,
+        latency: tried[2].latency,
+        guessed: tried.iter().any(|cost| cost.guessed),
+    }
+}
+
+/// Quadratic (Lagrange) extrapolation from the values at the [`TRIED`] node counts to `at`.
+fn extended(found: [i128; 3], at: i128) -> i128 {
+    let [a, b, c] = TRIED.map(i128::from);
+    let [x, y, z] = found;
+    // A common denominator limits rounding to one division at the end.
+    let (ab, ac, bc) = (b - a, c - a, c - b);
+    let over = ab * ac * bc;
+    let sum =
+        x * (at - b) * (at - c) * bc - y * (at - a) * (at - c) * ac + z * (at - a) * (at - b) * ab;
+    (sum / over).max(0)
+}
+
+/// Runs a few operations of one client with these servers.
+fn try_out(scenario: &Scenario, cast: Membership, measure: Measure) -> Cost {
+    let client = usize::from(cast.servers());
+    let mut world = open(&alone(scenario, cast));
+    let (mut peak, mut first) = (0, 0);
+    let (mut answers, mut waited) = (0, 0);
+    while waited < PATIENCE && peak < ENOUGH {
+        peak = peak.max(world.in_flight_count());
+        let done = asked_by(world.as_ref(), client)
+            .iter()
+            .filter(|asked| ended(asked).is_some())
+            .count();
+        if done == 0 {
+            first = measure(world.as_ref());
+        }
+        if done > OPERATIONS || !world.step() {
+            break;
+        }
+        waited = if done > answers { 0 } else { waited + 1 };
+        answers = done;
+    }
+    let asked = asked_by(world.as_ref(), client);
+    let done: Vec<(Time, Time)> = asked
+        .iter()
+        .filter_map(|asked| Some((asked.at, ended(asked)?)))
+        .collect();
+    let (Some((begun, _)), Some((last, answered))) = (done.first(), done.last()) else {
+        // No operation completed: charge all events to the first, and assume that their rate
+        // continues.
+        let so_far = i128::from(measure(world.as_ref()));
+        let passed = i128::from(world.now().0.max(1));
+        let events = match world.ended() {
+            true => so_far,
+            false => so_far * i128::from(scenario.until.0).max(passed) / passed,
+        };
+        return Cost {
+            events,
+            under_way: peak as i128,
+            period: i128::MAX,
+            latency: 0,
+            guessed: true,
+        };
+    };
+    let more = (done.len() as i128 - 1).max(1);
+    Cost {
+        events: i128::from(measure(world.as_ref()).saturating_sub(first)) / more,
+        under_way: peak as i128,
+        period: i128::from(last.since(*begun).0) / more,
+        latency: answered.since(*last).0.into(),
+        guessed: done.len() <= OPERATIONS,
+    }
+}
+
+/// The requests that a client has issued.
+fn asked_by(world: &dyn World, client: usize) -> &[Asked] {
+    world
+        .event_log()
+        .asked
+        .get(client)
+        .map_or(&[], Vec::as_slice)
+}
+
+/// When an operation completed or failed.
+fn ended(asked: &Asked) -> Option<Time> {
+    let (answered, failed) = (
+        asked.answered.map(|(at, _)| at),
+        asked.failed.map(|(at, _)| at),
+    );
+    answered.or(failed)
+}
+
+/// The scenario with these servers, one closed-loop client, and no faults.
+fn alone(scenario: &Scenario, mut cast: Membership) -> Scenario {
+    for (index, role) in cast.roles().iter().enumerate() {
+        if !role.serves {
+            cast = cast.with(index, 1);
+        }
+    }
+    let spec = scenario.spec;
+    let asked = Some(Value::Number(OPERATIONS as i64 + 1));
+    let workload = knob::with(spec.workload, &scenario.workload, REQUESTS.name, asked);
+    Scenario {
+        cast,
+        workload: knob::with(spec.workload, &workload, ARRIVALS.name, None),
+        settings: spec.with(&scenario.settings, "quorum", None),
+        script: Vec::new(),
+        until: Time::ZERO + Span(u64::MAX / 4),
+        ..scenario.clone()
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_parabola_is_extended_as_it_is() {
+        let square = |n: i128| 2 * n * n - 3 * n + 5;
+        assert_eq!(
+            extended(TRIED.map(|n| square(n.into())), 1000),
+            square(1000)
+        );
+    }
+}

@@ -1,0 +1,71 @@
+//! Guided lessons: a sequence of experiments with a system, each of which injects one fault.
+//!
+//! A lesson states its conclusion only once the run has shown it; until then it says what to watch
+//! for.
+
+use crate::model::protocol::NodeId;
+use crate::scenario::Scenario;
+use crate::world::World;
+use serde_json::Value;
+use std::fmt;
+
+/// One experiment: the current cluster with one fault injected.
+///
+/// Its functions take a scenario with an empty script.
+#[derive(Clone, Copy)]
+pub struct Lesson {
+    /// The question that leads to it.
+    pub asks: &'static str,
+    /// The label of the button that opens it.
+    pub button: &'static str,
+    /// The script actions that it adds.
+    pub script: fn(&Scenario) -> Vec<Value>,
+    /// What to watch for.
+    pub watch: fn(&Scenario) -> String,
+    /// Whether the run has shown the effect yet.
+    pub shown: fn(&dyn World) -> bool,
+    /// The conclusion, displayed once it has.
+    pub taught: fn(&Scenario) -> String,
+}
+
+impl fmt::Debug for Lesson {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(f, "Lesson({})", self.button)
+    }
+}
+
+/// The purpose of a protocol phase, shown to beginners when its first message is sent.
+#[derive(Clone, Copy)]
+pub struct Reason {
+    /// The kind of message, by its name.
+    pub kind: &'static str,
+    /// The explanation for this scenario.
+    pub says: fn(&Scenario) -> String,
+}
+
+impl fmt::Debug for Reason {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(f, "Reason({})", self.kind)
+    }
+}
+
+/// How many requests have been issued so far, and how many have been answered.
+#[must_use]
+pub fn asked_and_answered(world: &dyn World) -> (u64, u64) {
+    let cast = &world.scenario().cast;
+    let asking = (0..cast.total())
+        .map(NodeId)
+        .filter(|node| cast.is_client(*node));
+    asking.fold((0, 0), |(asked, answered), node| {
+        let done = world.sketch(node).done;
+        (asked + world.asked(node) as u64, answered + done)
+    })
+}
+
+/// Whether no property is violated so far, ignoring those evaluated on demand, not on claims.
+#[must_use]
+pub fn unbroken(world: &dyn World) -> bool {
+    let promises = world.properties();
+    let mut promises = promises.iter();
+    promises.all(|standing| standing.holds() || standing.promise.settles())
+}

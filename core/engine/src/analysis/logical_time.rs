@@ -1,0 +1,201 @@
+//! Lamport timestamps and vector clocks, computed from the trace of any run.
+//!
+//! Sends, receives and local events, such as timer expiries, are counted. An event's timestamp is
+//! one more than the maximum of its node's previous timestamp and, for a receive, that of the send
+//! (Lamport, Time, clocks, and the ordering of events in a distributed system, CACM 1978). The
+//! nodes themselves do not see these timestamps.
+
+#[doc(hidden)]
+pub mod timeline;
+
+use crate::analysis::causality::Cone;
+use crate::base::time::Time;
+use crate::model::protocol::{NodeId, ScriptedEvent};
+use crate::scenario::Scenario;
+use crate::trace::event_log::EventLog;
+use crate::trace::{Event, EventId, EventKind, place};
+
+/// Timestamping stops after this many events.
+const MOST: usize = 1_000_000;
+
+/// Vector clocks are stored too for runs with at most this many nodes.
+const VECTOR_NODES: usize = 6;
+/// They are stored only for this many events from the start of the run.
+const MOST_VECTORS: usize = 50_000;
+
+/// An event of a node with its Lamport timestamp.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct LamportTimestamp {
+    /// The event.
+    pub event: EventId,
+    /// Its simulated time.
+    pub at: Time,
+    /// Its Lamport timestamp.
+    pub number: u32,
+    /// Whether it is a local event that has sent no message so far.
+    alone: bool,
+}
+
+/// The logical timestamps of a run, computed incrementally.
+#[derive(Clone, Debug, Default)]
+pub struct LogicalTime {
+    by: Vec<Vec<LamportTimestamp>>,
+    /// Per node, the vector clocks of its first events.
+    vectors: Vec<Vec<[u32; VECTOR_NODES]>>,
+    /// The next event to process.
+    next: EventId,
+    count: usize,
+    /// Whether events were missed, which would make later timestamps wrong.
+    torn: bool,
+    /// The latest event that the script placed at a node. Its sends are part of the same event.
+    scripted: Option<EventId>,
+}
+
+impl LogicalTime {
+    /// Processes the events that are new since the last call, for a run of `nodes` nodes.
+    pub fn look(&mut self, events: &[Event], nodes: usize) {
+        self.by.resize(nodes, Vec::new());
+        self.vectors.resize(nodes, Vec::new());
+        self.torn |= events.first().is_some_and(|first| first.id > self.next);
+        if self.torn || self.count > MOST {
+            return;
+        }
+        for event in &events[place(events, self.next)..] {
+            self.add(event);
+            self.next = event.id + 1;
+        }
+    }
+
+    fn add(&mut self, event: &Event) {
+        let own = self.by[event.node.index()].last().copied();
+        let last = own.map_or(0, |stamp| stamp.number);
+        let (number, alone) = match &event.what {
+            EventKind::Delivered(transit) => {
+                let sent = self.number(transit.from, event.cause);
+                (last.max(sent.unwrap_or(0)) + 1, false)
+            }
+            EventKind::Sent { .. } => {
+                let with = own.filter(|stamp| stamp.alone && stamp.event == event.cause);
+                if with.is_none() && self.scripted == Some(event.cause) {
+                    return;
+                }
+                if with.is_some() {
+                    // A local event and the send that it causes count as one event.
+                    self.by[event.node.index()].pop();
+                    self.count -= 1;
+                }
+                (last + u32::from(with.is_none()), false)
+            }
+            EventKind::Happened => {
+                self.scripted = Some(event.id);
+                (last + 1, true)
+            }
+            EventKind::TimerFired { .. } | EventKind::WorkDone { .. } => (last + 1, true),
+            _ => return,
+        };
+        self.count += 1;
+        self.by[event.node.index()].push(LamportTimestamp {
+            event: event.id,
+            at: event.at,
+            number,
+            alone,
+        });
+        if self.by.len() <= VECTOR_NODES && self.count <= MOST_VECTORS {
+            self.add_vector(event);
+        }
+    }
+
+    /// Stores the vector clock for the latest timestamp of the event's node.
+    fn add_vector(&mut self, event: &Event) {
+        let node = event.node.index();
+        let count = self.by[node].len();
+        self.vectors[node].truncate(count - 1);
+        let mut vector = self.vectors[node].last().copied().unwrap_or_default();
+        if let EventKind::Delivered(transit) = &event.what {
+            let sent = self.kept_vector(transit.from, event.cause);
+            for (own, sent) in vector.iter_mut().zip(sent.unwrap_or_default()) {
+                *own = (*own).max(*sent);
+            }
+        }
+        vector[node] = count as u32;
+        self.vectors[node].push(vector);
+    }
+
+    /// The stored vector clock of an event, or of its node's latest event before it. This needs no
+    /// search of the causal past, but is `None` with many nodes or late in a long run.
+    #[must_use]
+    pub fn kept_vector(&self, node: NodeId, event: EventId) -> Option<&[u32]> {
+        let last = self.known(node, event).checked_sub(1)?;
+        let vector = self.vectors.get(node.index())?.get(last)?;
+        vector.get(..self.by.len())
+    }
+
+    /// Whether all timestamps from the start of the run are known.
+    #[must_use]
+    pub const fn whole(&self) -> bool {
+        !self.torn && self.count <= MOST
+    }
+
+    /// The timestamps of a node between two instants, inclusive.
+    #[must_use]
+    pub fn within(&self, node: NodeId, from: Time, to: Time) -> &[LamportTimestamp] {
+        let all = self.by.get(node.index()).map_or(&[][..], Vec::as_slice);
+        let first = all.partition_point(|stamp| stamp.at < from);
+        let after = all.partition_point(|stamp| stamp.at <= to);
+        &all[first..after.max(first)]
+    }
+
+    /// The Lamport timestamp of an event, or of its node's latest event before it.
+    #[must_use]
+    pub fn number(&self, node: NodeId, event: EventId) -> Option<u32> {
+        let known = self.known(node, event);
+        let stamp = known.checked_sub(1).map(|last| self.by[node.index()][last]);
+        stamp.map(|stamp| stamp.number)
+    }
+
+    /// The vector clock of the event with this causal cone.
+    #[must_use]
+    pub fn vector(&self, cone: &Cone) -> Vec<usize> {
+        let past = (0..).map(NodeId).zip(&cone.past);
+        let known = past.map(|(node, last)| last.map_or(0, |(event, _)| self.known(node, event)));
+        known.collect()
+    }
+
+    /// How many timestamped events a node has up to and including `event`.
+    fn known(&self, node: NodeId, event: EventId) -> usize {
+        let all = self.by.get(node.index()).map_or(&[][..], Vec::as_slice);
+        all.partition_point(|stamp| stamp.event <= event)
+    }
+}
+
+/// The name that the script gives to a timestamped event, if any.
+#[must_use]
+pub fn name_of(
+    stamp: &LamportTimestamp,
+    event_log: &EventLog,
+    scenario: &Scenario,
+) -> Option<&'static str> {
+    let own = event_log.event(stamp.event)?;
+    let received = matches!(own.what, EventKind::Delivered(_));
+    let cause = |event: &Event| event_log.event(event.cause);
+    let mut event = if received { cause(own)? } else { own };
+    if matches!(event.what, EventKind::Sent { .. }) {
+        event = cause(event)?;
+    }
+    let (EventKind::Happened, EventKind::Ordered(index)) = (&event.what, &cause(event)?.what)
+    else {
+        return None;
+    };
+    let scripted = ScriptedEvent::of(&scenario.script.get(*index as usize)?.args);
+    match received {
+        true => scripted.receive_name(own.node),
+        false => scripted.name,
+    }
+}
+
+/// A vector clock in the usual notation: `[2,0,1]`.
+#[must_use]
+pub fn written(vector: &[usize]) -> String {
+    let parts: Vec<String> = vector.iter().map(ToString::to_string).collect();
+    format!("[{}]", parts.join(","))
+}

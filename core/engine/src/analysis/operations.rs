@@ -1,0 +1,237 @@
+//! Display names of operations: `put x = 7`, `get x`, `request 3 of C5` or `job 1 of C5`.
+//!
+//! Reports, traces, witnesses and node details identify an operation as `c5#3`. [`Operations`]
+//! replaces such identifiers in any text, using the verb and the key that the run issued.
+
+use crate::check::consistency::{has_siblings, value_of};
+use crate::check::property::Witness;
+use crate::model::key_value::WrittenValue;
+use crate::model::membership::Membership;
+use crate::model::protocol::{NodeId, Op};
+use crate::model::spec::Spec;
+use crate::scenario::Scenario;
+use crate::t;
+use crate::text::template::capital;
+use crate::trace::event_log::EventLog;
+use crate::world::World;
+
+pub use crate::model::key_value::key_name;
+
+/// The long or short form of an operation's name.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Form {
+    /// In a sentence: `put x = 7`, `request 3 of C5`.
+    Full,
+    /// In a cell or a batch: `x = 7`, `C5 req. 3`.
+    Compact,
+}
+
+/// Names the operations of one run. It is cheap to create and allocates nothing itself.
+#[derive(Clone, Copy, Debug)]
+pub struct Operations<'a> {
+    spec: &'static Spec,
+    cast: &'a Membership,
+    run: Option<&'a EventLog>,
+}
+
+impl<'a> Operations<'a> {
+    /// Without the run, verbs and keys are unknown, and every operation is named by its number.
+    #[must_use]
+    pub const fn new(scenario: &'a Scenario, run: Option<&'a EventLog>) -> Self {
+        Self {
+            spec: scenario.spec,
+            cast: &scenario.cast,
+            run,
+        }
+    }
+
+    /// The operations of a world's run.
+    #[must_use]
+    pub fn of(world: &'a dyn World) -> Self {
+        Self::new(world.scenario(), Some(world.event_log()))
+    }
+
+    /// The name of an operation in a sentence.
+    #[must_use]
+    pub fn name(&self, op: Op) -> String {
+        self.named(op, Form::Full)
+    }
+
+    /// The value that a write stores: the one that the script gave it, or else its number.
+    #[must_use]
+    pub fn written(&self, client: NodeId, number: u32) -> WrittenValue {
+        let numbered = || WrittenValue::Number(self.value(client, number).cast_signed());
+        self.scripted(client, number).unwrap_or_else(numbered)
+    }
+
+    /// The value that the script gave to a write, if it gave one.
+    #[must_use]
+    pub fn scripted(&self, client: NodeId, number: u32) -> Option<WrittenValue> {
+        self.run?.written.get(&(client, number)).copied()
+    }
+
+    /// The number of a write, which is its value unless the script gives one. Writes are numbered
+    /// from 1, taking the clients in turn and skipping the script's values.
+    #[must_use]
+    pub fn value(&self, client: NodeId, number: u32) -> u64 {
+        let asking = || self.cast.parts().filter(|(role, _)| role.asks);
+        let first = asking().next().map_or(0, |(_, nodes)| nodes.start);
+        let end = asking().last().map_or(0, |(_, nodes)| nodes.end);
+        let place = u64::from(client.0.saturating_sub(first));
+        let turn = u64::from(number.saturating_sub(1)) * u64::from(end - first) + place + 1;
+        let reserved = self.run.map_or(&[][..], |run| &run.reserved);
+        (reserved.iter()).fold(turn, |value, taken| value + u64::from(*taken <= value))
+    }
+
+    /// What a read of a key returned, as `x = 7`; `None` for any other operation.
+    #[must_use]
+    pub fn result(&self, op: Op, result: u64) -> Option<String> {
+        let key = key_name(self.keyed(op).filter(|op| op.read)?.key);
+        let write = value_of(result);
+        Some(match (NodeId((write >> 32) as u16), write as u32) {
+            (_, 0) => t!("the initial value of {key}", key),
+            (client, number) if has_siblings(result) => t!(
+                "{key} = {value} and its siblings",
+                key,
+                value = self.written(client, number)
+            ),
+            (client, number) => format!("{key} = {}", self.written(client, number)),
+        })
+    }
+
+    /// Replaces each operation identifier in a text with its display name.
+    #[must_use]
+    pub fn resolve(&self, text: &str) -> String {
+        self.replace(text, |_| Form::Full)
+    }
+
+    /// The same in the compact form, for a table cell or a chart label.
+    #[must_use]
+    pub fn compact(&self, text: &str) -> String {
+        self.replace(text, |_| Form::Compact)
+    }
+
+    /// The text of a witness. Writes that it lists beside another operation are values which that
+    /// operation observed, so they read `x = 7`.
+    #[must_use]
+    pub fn witness(&self, witness: &Witness) -> String {
+        let listed = |op: Op| witness.values.contains(&op.to_string());
+        let says = witness.says.as_str();
+        let mut mentioned = says
+            .char_indices()
+            .filter_map(|(at, _)| self.parse(&says[at..]));
+        let seen = self.spec.stores_keys() && mentioned.any(|(op, _)| !listed(op));
+        self.with_keys(self.replace(says, |op| match seen && listed(op) {
+            true => Form::Compact,
+            false => Form::Full,
+        }))
+    }
+
+    /// Replaces key numbers in a text with their display names: `key x` for `key 0`.
+    #[must_use]
+    pub fn with_keys(&self, text: String) -> String {
+        if !self.spec.stores_keys() {
+            return text;
+        }
+        let word = t!("key {key}", key = String::new());
+        let mut parts = text.split(word.as_str());
+        let first = parts.next().unwrap_or_default().to_owned();
+        parts.fold(first, |text, part| match digits(part) {
+            Some((key, rest)) => format!("{text}{word}{}{rest}", key_name(key)),
+            None => format!("{text}{word}{part}"),
+        })
+    }
+
+    /// The operation as the run issued it, if it reads or writes a key.
+    fn keyed(&self, op: Op) -> Option<Op> {
+        let asked = self.run?.asked.get(op.client.index())?;
+        let issued = asked.get((op.number as usize).checked_sub(1)?)?.op;
+        (issued.number == op.number && self.spec.stores_keys()).then_some(issued)
+    }
+
+    fn named(&self, op: Op, form: Form) -> String {
+        let variant = match op.variant {
+            0 => String::new(),
+            other => char::from(b'a' + other.min(25)).into(),
+        };
+        if let Some(issued) = self.keyed(op) {
+            let (key, value) = (key_name(issued.key), self.written(op.client, op.number));
+            return match (issued.read, form) {
+                (true, _) => format!("get {key}"),
+                (false, Form::Full) => format!("put {key} = {value}{variant}"),
+                (false, Form::Compact) => format!("{key} = {value}{variant}"),
+            };
+        }
+        let (client, number) = (
+            self.cast.short(op.client),
+            format!("{}{variant}", op.number),
+        );
+        // What a client submits is a job.
+        let job = self.spec.kinds.iter().any(|kind| kind.name == "submit");
+        match (job, form) {
+            (true, Form::Full) => t!("job {number} of {client}", number, client),
+            (true, Form::Compact) => t!("{client} job {number}", client, number),
+            (false, Form::Full) => t!("request {number} of {client}", number, client),
+            (false, Form::Compact) => t!("{client} req. {number}", client, number),
+        }
+    }
+
+    fn replace(&self, text: &str, form: impl Fn(Op) -> Form) -> String {
+        if !text.contains('#') {
+            return text.into();
+        }
+        let (mut resolved, mut rest) = (String::new(), text);
+        while let Some(letter) = rest.chars().next() {
+            let in_word = resolved.ends_with(char::is_alphanumeric);
+            let Some((op, after)) = self.parse(rest).filter(|_| !in_word) else {
+                resolved.push(letter);
+                rest = &rest[letter.len_utf8()..];
+                continue;
+            };
+            let mut batch = vec![op];
+            rest = after;
+            while let Some((op, after)) = rest.strip_prefix(',').and_then(|r| self.parse(r)) {
+                batch.push(op);
+                rest = after;
+            }
+            let name = match batch.len() {
+                1 => self.named(op, form(op)),
+                _ => self.batch(&batch),
+            };
+            // An identifier at the start of a sentence has a capital.
+            resolved.push_str(&if letter == 'C' { capital(&name) } else { name });
+        }
+        resolved
+    }
+
+    fn batch(&self, ops: &[Op]) -> String {
+        let names: Vec<String> = ops
+            .iter()
+            .map(|op| self.named(*op, Form::Compact))
+            .collect();
+        format!("[{}]", names.join(", "))
+    }
+
+    /// The identifier at the start of a text, and the text after it.
+    fn parse<'t>(&self, text: &'t str) -> Option<(Op, &'t str)> {
+        let (client, rest) = digits(text.strip_prefix(['c', 'C'])?)?;
+        let (number, rest) = digits(rest.strip_prefix('#')?)?;
+        let client = u16::try_from(client).ok();
+        let client = client.filter(|client| *client < self.cast.total())?;
+        let op = Op::plain(NodeId(client), number, false);
+        Some(match rest.bytes().next() {
+            Some(letter @ b'b'..=b'z') => {
+                let variant = letter - b'a';
+                (Op { variant, ..op }, &rest[1..])
+            }
+            _ => (op, rest),
+        })
+    }
+}
+
+/// The number at the start of a text, and the text after it.
+fn digits(text: &str) -> Option<(u32, &str)> {
+    let length = text.bytes().take_while(u8::is_ascii_digit).count();
+    let (number, rest) = text.split_at(length);
+    Some((number.parse().ok()?, rest))
+}

@@ -1,0 +1,83 @@
+//! Presets: named scenarios, each with a description and an expected outcome that a test checks.
+
+use crate::scenario::Scenario;
+pub use crate::trace::DropReason;
+
+/// A named scenario.
+#[derive(Clone, Copy, Debug)]
+pub struct Preset {
+    /// Its name in links.
+    pub name: &'static str,
+    /// A title for the gallery.
+    pub title: &'static str,
+    /// The chapter of the gallery in which it stands.
+    pub chapter: Chapter,
+    /// A description of one or two sentences.
+    pub story: &'static str,
+    /// What to watch for, in a line.
+    pub watch: &'static str,
+    /// The scenario document.
+    pub document: &'static str,
+    /// The contrasting preset: safe where this one violates a property, or the reverse.
+    pub counterpart: Option<&'static str>,
+    /// The expected outcome.
+    pub expects: Expect,
+}
+
+/// The chapters of the gallery.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Chapter {
+    /// Fault-free operation.
+    Normal,
+    /// Nodes crash and restart.
+    Crashes,
+    /// Messages are lost.
+    Omissions,
+    /// Delays and timing failures.
+    Timing,
+    /// Network partitions.
+    Partitions,
+    /// Byzantine faults that the protocol tolerates.
+    Traitors,
+    /// More faults than the protocol tolerates.
+    BeyondTheBound,
+}
+
+impl Chapter {
+    /// Its title.
+    #[must_use]
+    pub const fn title(self) -> &'static str {
+        match self {
+            Self::Normal => "Normal operation",
+            Self::Crashes => "Crash failures",
+            Self::Omissions => "Omission failures",
+            Self::Timing => "Timing and delays",
+            Self::Partitions => "Network partitions",
+            Self::Traitors => "Byzantine faults, tolerated",
+            Self::BeyondTheBound => "Beyond the guarantees",
+        }
+    }
+}
+
+/// The expected outcome of a preset, which a test checks.
+#[derive(Clone, Copy, Debug)]
+pub struct Expect {
+    /// The properties that are violated; all others hold.
+    pub breaks: &'static [&'static str],
+    /// The minimum and maximum number of requests answered.
+    pub answered: (usize, usize),
+    /// The minimum and maximum view that correct replicas reach.
+    pub view: (u32, u32),
+    /// Drop reasons that must occur in the run; others may occur too.
+    pub drops: &'static [DropReason],
+}
+
+impl Preset {
+    /// The scenario.
+    ///
+    /// Falls back to the default scenario if the document is invalid, which a test rules out.
+    #[must_use]
+    pub fn scenario(&self) -> Scenario {
+        Scenario::parse(self.document).unwrap_or_default()
+    }
+}

@@ -1,0 +1,157 @@
+//! Counterexample search: varies a scenario's seed, workload, delays and faults until a property is
+//! violated, then shrinks that run (see `docs/search.md`).
+//!
+//! A search is a sequence of independent [`Trial`]s of [`RUNS_PER_TRIAL`] runs each. A trial is a
+//! pure function of the [`Search`] and its number, so threads, workers and machines can share the
+//! trials in any way; the result is the [`Finding`] with the lowest run number. Nothing is kept from
+//! one trial to the next, so memory does not grow.
+
+mod coverage;
+mod dice;
+mod fault_model;
+mod judge;
+mod moves;
+mod shrink;
+mod story;
+mod trial;
+mod triggers;
+
+pub use coverage::Coverage;
+pub use fault_model::{FaultClass, FaultModel};
+pub use shrink::Shrinking;
+pub use story::{Counterexample, Step};
+pub use trial::{RUNS_PER_TRIAL, Trial};
+
+use crate::base::json::{Field, MAX_WHOLE};
+use crate::base::problem::Problem;
+use crate::base::time::Time;
+use crate::check::property::Property;
+use crate::model::removable::{self, RemovableRule};
+use crate::scenario::Scenario;
+use crate::text;
+use crate::world::{World, open};
+use serde_json::{Value, json};
+
+/// The most simulation steps of one run. A longer run is judged as far as it has come.
+pub const MOST_STEPS: u64 = 300_000;
+
+/// What to search for, and within which faults.
+#[derive(Clone, Debug)]
+#[non_exhaustive]
+pub struct Search {
+    /// The scenario whose system, nodes and settings are kept.
+    pub scenario: Scenario,
+    /// The faults that may be injected.
+    pub faults: FaultModel,
+    /// The property to violate; `None` for any that the system claims.
+    pub property: Option<&'static Property>,
+}
+
+/// A run that violates a property.
+#[derive(Clone, Debug)]
+#[non_exhaustive]
+pub struct Finding {
+    /// Its number in the search, from 0.
+    pub run: u64,
+    /// Its scenario.
+    pub scenario: Scenario,
+    /// The property.
+    pub property: &'static Property,
+}
+
+impl Search {
+    /// A search for any violation, within the faults that the system claims to tolerate.
+    #[must_use]
+    pub fn new(scenario: &Scenario) -> Self {
+        Self {
+            scenario: scenario.unannotated(),
+            faults: FaultModel::tolerated(scenario),
+            property: None,
+        }
+    }
+
+    /// Widens the fault model by the faults that the removed rule guards against; `rules` are those
+    /// of the scenario's system.
+    #[must_use]
+    pub fn against(mut self, rules: &[RemovableRule]) -> Self {
+        let removed = removable::removed(&self.scenario.settings);
+        let rule = rules.iter().find(|rule| Some(rule.name) == removed);
+        for &class in FaultClass::ALL {
+            if rule.is_some_and(|rule| rule.faults.contains(&class.name())) {
+                self.faults.set(class, self.faults.limit(class).max(1));
+            }
+        }
+        self
+    }
+
+    /// Whether the scenario's own script is within the fault model; if not, it is left out.
+    #[must_use]
+    pub fn keeps_script(&self) -> bool {
+        self.faults.admits(&self.scenario)
+    }
+
+    /// The search as a JSON document: `scenario`, `faults` and `property`.
+    #[must_use]
+    pub fn to_value(&self) -> Value {
+        json!({ "scenario": self.scenario.canonical(), "faults": self.faults.to_value(),
+            "property": self.property.map(|property| property.name) })
+    }
+
+    /// Reads what [`Self::to_value`] writes; `faults` and `property` may be left out.
+    ///
+    /// # Errors
+    /// Rejects an invalid document, and names the field.
+    pub fn from_value(document: &Value) -> Result<Self, Problem> {
+        let from = Field::new(document, "").object()?;
+        from.only(&["scenario", "faults", "property"])?;
+        let scenario = from.or("scenario", Scenario::default(), |it| {
+            Scenario::from_value(it.value)
+        })?;
+        let mut search = Self::new(&scenario);
+        if let Some(faults) = from.get("faults") {
+            search.faults.read(faults, &scenario)?;
+        }
+        if let Some(name) = from.get("property").filter(|it| !it.is_null()) {
+            search.property = Some(property(&name, &scenario)?);
+        }
+        Ok(search)
+    }
+}
+
+impl Finding {
+    /// The finding as a JSON document, to pass it between threads or workers.
+    #[must_use]
+    pub fn to_value(&self) -> Value {
+        json!({ "run": self.run, "scenario": self.scenario.canonical(),
+            "property": self.property.name })
+    }
+
+    /// Reads what [`Self::to_value`] writes.
+    ///
+    /// # Errors
+    /// Rejects an invalid document, and names the field.
+    pub fn from_value(document: &Value) -> Result<Self, Problem> {
+        let scenario = Scenario::from_value(&document["scenario"])?;
+        let field = |name| Field::new(&document[name], name);
+        Ok(Self {
+            run: field("run").whole(0, MAX_WHOLE)?.unsigned_abs(),
+            property: property(&field("property"), &scenario)?,
+            scenario,
+        })
+    }
+}
+
+fn property(name: &Field<'_>, scenario: &Scenario) -> Result<&'static Property, Problem> {
+    let all = || scenario.spec.promises.iter().copied();
+    let known = name.name(text!("property"), all().map(|it| it.name))?;
+    let found = all().find(|it| it.name == known);
+    found.ok_or_else(|| name.must_be("a text"))
+}
+
+/// Runs a scenario to its end, or for [`MOST_STEPS`].
+fn execute(scenario: &Scenario, records: bool) -> Box<dyn World> {
+    let mut world = open(scenario);
+    world.record(records);
+    world.run_until(Time::NEVER, MOST_STEPS);
+    world
+}

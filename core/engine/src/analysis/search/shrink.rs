@@ -1,0 +1,241 @@
+//! Shrinks a failing run until no fault, request or node can go.
+//!
+//! The result is a local minimum: no single simplification keeps the violation, but a shorter
+//! counterexample of another shape may exist.
+
+use super::judge::{self, Basis};
+use super::{Counterexample, Finding, Search, execute, story};
+use crate::base::time::Time;
+use crate::check::property::Property;
+use crate::fault::{FaultInjection, NodeReference};
+use crate::model::knob::{self, Value};
+use crate::model::protocol::NodeId;
+use crate::network::latency::Latency;
+use crate::scenario::Scenario;
+use crate::world::World;
+use std::rc::Rc;
+
+/// A smaller scenario is also tried with other seeds, because a fault may only have shifted the
+/// random draws: with as many as take this many events, up to a limit.
+const EVENTS_FOR_SEEDS: u64 = 2_000_000;
+const MOST_SEEDS: u64 = 100;
+/// Of how many nodes of a role, from its last, the removal is tried.
+const MOST_NODES: usize = 8;
+
+/// A shrinking in progress, which proceeds a run at a time.
+#[derive(Debug)]
+pub struct Shrinking {
+    search: Search,
+    property: &'static Property,
+    /// Why the best scenario is a counterexample; a smaller one needs as strong a reason.
+    basis: Basis,
+    best: Scenario,
+    /// The simplifications of `best`: first those that remove something.
+    candidates: Vec<Scenario>,
+    /// Which of them are left to try, and with which other seed; the next one last.
+    left: Vec<(usize, Option<u64>)>,
+}
+
+impl Shrinking {
+    /// Starts from a finding of this search.
+    #[must_use]
+    pub fn new(search: &Search, finding: &Finding) -> Self {
+        let world = execute(&finding.scenario, false);
+        let basis = judge::basis(search, &*world, finding.property);
+        let mut shrinking = Self {
+            search: search.clone(),
+            property: finding.property,
+            basis: basis.unwrap_or(Basis::Requested),
+            best: finding.scenario.clone(),
+            candidates: Vec::new(),
+            left: Vec::new(),
+        };
+        shrinking.plan(&*world);
+        shrinking
+    }
+
+    /// The smallest failing scenario so far.
+    #[must_use]
+    pub const fn best(&self) -> &Scenario {
+        &self.best
+    }
+
+    /// Tries one simplification; false when none is left.
+    pub fn step(&mut self) -> bool {
+        let Some((index, seed)) = self.left.pop() else {
+            return false;
+        };
+        let candidate = changed(&self.candidates[index], |it| {
+            it.seed = seed.unwrap_or(it.seed);
+        });
+        // The parser has the last word, so that the result is an ordinary scenario.
+        let candidate = Scenario::from_value(&candidate.canonical()).ok();
+        let is_allowed = |it: &Scenario| *it != self.best && self.search.faults.admits(it);
+        if let Some(candidate) = candidate.filter(is_allowed) {
+            let world = execute(&candidate, false);
+            let basis = judge::basis(&self.search, &*world, self.property);
+            if let Some(basis) = basis.filter(|basis| *basis <= self.basis) {
+                (self.best, self.basis) = (candidate, basis);
+                self.plan(&*world);
+            }
+        }
+        true
+    }
+
+    /// The smallest failing scenario so far, with its story.
+    #[must_use]
+    pub fn counterexample(&self) -> Counterexample {
+        story::tell(&self.best, self.property)
+    }
+
+    /// Lists the simplifications: removals, then what eases reading, and at last the removals with
+    /// other seeds.
+    fn plan(&mut self, world: &dyn World) {
+        let (best, given) = (&self.best, &self.search.scenario);
+        let mut all = without_actions(best);
+        all.extend(with_fewer_requests(best));
+        all.extend(without_nodes(best));
+        all.extend(as_given(best, given));
+        let removals = all.len();
+        all.extend(with_plainer_actions(best));
+        all.push(changed(best, |it| it.script.sort_by_key(|it| it.at)));
+        all.push(changed(best, |it| it.seed = given.seed));
+        let mut statuses = world.properties().iter();
+        let status = statuses.find(|it| it.promise.name == self.property.name);
+        let violated = status.and_then(|it| it.witnesses.first()).map(|it| it.at);
+        let end = violated.map_or(best.until, |at| Time((at.0 / 100_000 + 3) * 100_000));
+        let events = world.events().max(1) * removals.max(1) as u64;
+        let seeds = 1..=(EVENTS_FOR_SEEDS / events).min(MOST_SEEDS);
+        let reseeded = seeds.flat_map(|seed| (0..removals).map(move |it| (it, Some(seed))));
+        let plain = (0..all.len()).map(|it| (it, None));
+        self.left = plain.chain(reseeded).chain([(all.len(), None)]).collect();
+        self.left.reverse();
+        all.push(changed(best, |it| it.until = end.min(it.until)));
+        self.candidates = all;
+    }
+}
+
+fn changed(scenario: &Scenario, change: impl FnOnce(&mut Scenario)) -> Scenario {
+    let mut changed = scenario.clone();
+    change(&mut changed);
+    changed
+}
+
+/// Without all actions, without each two in a row, such as a crash and its restart, and without each.
+fn without_actions(scenario: &Scenario) -> Vec<Scenario> {
+    let count = scenario.script.len();
+    let mut lengths = vec![count, 2, 1];
+    lengths.retain(|length| (1..=count).contains(length));
+    lengths.dedup();
+    let ranges = lengths.into_iter().flat_map(|length| {
+        let starts = (0..=count - length).rev();
+        starts.map(move |start| start..start + length)
+    });
+    let without = |range| changed(scenario, |it| drop(it.script.drain(range)));
+    ranges.map(without).collect()
+}
+
+fn with_fewer_requests(scenario: &Scenario) -> Vec<Scenario> {
+    let requests = scenario.workload.number("requests").unwrap_or(0);
+    let mut fewer = vec![0, 1, requests / 2, requests - 1];
+    fewer.retain(|count| (0..requests).contains(count));
+    fewer.dedup();
+    let with = |count| {
+        changed(scenario, |it| {
+            it.workload.0.insert("requests", Value::Number(count));
+        })
+    };
+    fewer.into_iter().map(with).collect()
+}
+
+/// Without the second half of a large role, and without each of a role's last nodes.
+fn without_nodes(scenario: &Scenario) -> Vec<Scenario> {
+    let mut all = Vec::new();
+    for (role, nodes) in scenario.cast.parts() {
+        if nodes.len() > MOST_NODES {
+            let half = nodes.clone().rev().take(nodes.len() / 2);
+            all.push(half.fold(scenario.clone(), |it, node| without_node(&it, node)));
+        }
+        if nodes.len() > role.bounds.0.into() {
+            let last = nodes.rev().take(MOST_NODES);
+            all.extend(last.map(|node| without_node(scenario, node)));
+        }
+    }
+    all
+}
+
+/// Removes a node with the actions on it, and renumbers the nodes after it.
+fn without_node(scenario: &Scenario, gone: u16) -> Scenario {
+    let gone = NodeId(gone);
+    let renumber = |node: &mut NodeId| {
+        let stays = *node != gone;
+        if *node > gone && NodeReference::of(*node).is_none() {
+            node.0 -= 1;
+        }
+        stays
+    };
+    let keeps = |action: &mut FaultInjection| {
+        action.args.0.iter_mut().all(|(_, value)| match value {
+            Value::Node(node) => renumber(node),
+            Value::Nodes(nodes) => {
+                nodes.retain_mut(renumber);
+                true
+            }
+            Value::Groups(groups) => {
+                groups.iter_mut().for_each(|it| it.retain_mut(renumber));
+                groups.retain(|it| !it.is_empty());
+                true
+            }
+            _ => true,
+        })
+    };
+    changed(scenario, |it| {
+        let role = it.cast.role_index(gone);
+        it.cast = it.cast.with(role, it.cast.count(role) - 1);
+        it.script.retain_mut(keeps);
+        if let Latency::Regions(regions) = &mut it.latency
+            && gone.index() < regions.of.len()
+        {
+            Rc::make_mut(regions).of.remove(gone.index());
+        }
+    })
+}
+
+/// With the user's own latencies, or one of the user's own workload settings.
+fn as_given(scenario: &Scenario, given: &Scenario) -> Vec<Scenario> {
+    let knobs = scenario.spec.workload;
+    let settings = knobs.iter().filter(|knob| knob.name != "requests");
+    let reset = settings.map(|knob| {
+        let value = given.workload.0.get(knob.name).cloned();
+        changed(scenario, |it| {
+            it.workload = knob::with(knobs, &it.workload, knob.name, value);
+        })
+    });
+    let latency = changed(scenario, |it| it.latency = given.latency.clone());
+    // Regions are the user's own, without the nodes that were removed.
+    let latency = Some(latency).filter(|_| !matches!(scenario.latency, Latency::Regions(_)));
+    let all = latency.into_iter().chain(reset);
+    all.filter(|it| it != scenario).collect()
+}
+
+/// With one action made plainer: without an option, without an end, or with rounder times.
+fn with_plainer_actions(scenario: &Scenario) -> Vec<Scenario> {
+    let mut all = Vec::new();
+    for (index, action) in scenario.script.iter().enumerate() {
+        let mut add = |change: &dyn Fn(&mut FaultInjection)| {
+            all.push(changed(scenario, |it| change(&mut it.script[index])));
+        };
+        for option in ["hold", "one_way", "both"] {
+            if action.args.0.contains_key(option) {
+                add(&|it| drop(it.args.0.remove(option)));
+            }
+        }
+        add(&|it| it.until = None);
+        add(&|it| it.at = Time::ZERO);
+        for step in [100_000, 10_000] {
+            add(&|it| it.at = Time(it.at.0 / step * step));
+            add(&|it| it.until = it.until.map(|end| Time(end.0.next_multiple_of(step))));
+        }
+    }
+    all
+}

@@ -1,0 +1,190 @@
+//! Tells a counterexample: the few steps that lead to its violation, in order.
+
+use super::execute;
+use crate::analysis::operations::Operations;
+use crate::base::time::Time;
+use crate::check::assumptions::FaultAssumptions;
+use crate::check::property::{Property, Witness};
+use crate::fault::sentence;
+use crate::model::protocol::{About, Claim, Label, NodeId, Op, Rule};
+use crate::model::removable;
+use crate::scenario::{Commentary, Note, Scenario};
+use crate::t;
+use crate::text::template::{Fields, capital, say};
+use crate::trace::{Event, EventKind};
+use crate::world::{World, asked};
+
+/// The most leaders, and the most rules before the violation, that are told.
+const MOST_LEADERS: usize = 4;
+const MOST_RULES: usize = 2;
+
+/// A failing run with its explanation. Its texts are translated.
+#[derive(Clone, Debug)]
+#[non_exhaustive]
+pub struct Counterexample {
+    /// The scenario. It has a title, and a note for each step.
+    pub scenario: Scenario,
+    /// The violated property.
+    pub property: &'static Property,
+    /// The time of the violation.
+    pub at: Time,
+    /// The decisive steps in order; the violation is the last.
+    pub steps: Vec<Step>,
+    /// Why theory does not guarantee the property in this run; `None` if it does, which is a bug
+    /// of the simulator.
+    pub reason: Option<String>,
+}
+
+/// A step of a counterexample.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Step {
+    /// When it happens.
+    pub at: Time,
+    /// What happens, in one sentence.
+    pub text: String,
+}
+
+pub(super) fn tell(scenario: &Scenario, property: &'static Property) -> Counterexample {
+    let world = execute(scenario, true);
+    let mut statuses = world.properties().iter().enumerate();
+    let status = statuses.find(|(_, it)| it.promise.name == property.name);
+    let title = scenario.spec.property_title(property.name);
+    let violation = status.and_then(|(index, it)| Some((index, it.witnesses.first()?)));
+    let steps = violation.map_or(Vec::new(), |(index, it)| steps(&*world, index, it, &title));
+    let given = FaultAssumptions::of(&*world).gives(property);
+    let title = match removable::removed(&scenario.settings) {
+        Some(_) => t!(
+            "Counterexample to {some}, with a rule removed",
+            some = title
+        ),
+        None => t!("Counterexample to {some}", some = title),
+    };
+    Counterexample {
+        scenario: annotated(scenario, &title, &steps),
+        property,
+        at: violation.map_or(Time::ZERO, |(_, it)| it.at),
+        steps,
+        reason: given.why_not().map(String::from),
+    }
+}
+
+fn annotated(scenario: &Scenario, title: &str, steps: &[Step]) -> Scenario {
+    let clipped = |text: &str, most| text.chars().take(most).collect::<String>();
+    let mut notes: Vec<(Time, String)> = Vec::new();
+    // Only one note is shown at a time.
+    for together in steps.chunk_by(|one, next| one.at == next.at) {
+        let texts: Vec<&str> = together.iter().map(|step| step.text.as_str()).collect();
+        notes.push((
+            together[0].at,
+            clipped(&texts.join(" "), Note::MOST_CHARACTERS),
+        ));
+    }
+    let title = clipped(title, Commentary::MOST_TITLE_CHARACTERS);
+    let mut commentary = Commentary {
+        title: &title,
+        ..Commentary::default()
+    };
+    let skipped = notes.len().saturating_sub(Commentary::MOST_NOTES);
+    for (index, (at, text)) in notes.iter().enumerate().skip(skipped) {
+        commentary.add_note(Note::new(*at, text, index + 1 == notes.len()));
+    }
+    let mut annotated = scenario.clone();
+    annotated.set_commentary(&commentary);
+    annotated
+}
+
+/// The script's actions, the last changes of leader, the requests that the witness names, and the
+/// last rules that led to it.
+fn steps(world: &dyn World, property: usize, witness: &Witness, title: &str) -> Vec<Step> {
+    let (log, scenario) = (world.event_log(), world.scenario());
+    let is_violation = |event: &&Event| matches!(event.what, EventKind::Broken { promise, .. } if usize::from(promise) == property);
+    let violation = log.events.iter().find(is_violation);
+    let last = violation.map_or(u64::MAX, |event| event.id);
+    let before = log.events.iter();
+    let before = before.take_while(|event| event.at <= witness.at && event.id <= last);
+    // In a system without requests, rounds follow each other by the clock.
+    let elects = scenario.spec.roles.iter().any(|role| role.asks);
+    let (mut told, mut leaders) = (Vec::new(), Vec::new());
+    for event in before {
+        let action = |index: u32, over| {
+            let action = scenario.script.get(index as usize)?;
+            Some(sentence(action, scenario, None, over).text)
+        };
+        let text = match event.what {
+            EventKind::Ordered(index) => action(index, false),
+            EventKind::Lifted(index) => action(index, true),
+            EventKind::Claimed(Claim::Entered { round, leader })
+                if elects && leader == Some(event.node) =>
+            {
+                let fields = Fields::new(&scenario.cast).node("who", event.node);
+                let fields = fields.node("leader", event.node).number("round", round);
+                leaders.push((event, say(scenario.spec.sentences.entered, &fields).text));
+                None
+            }
+            EventKind::Claimed(Claim::Answered { op, result, .. }) if names(witness, op) => {
+                response(world, op, result)
+            }
+            _ => None,
+        };
+        told.extend(text.map(|text| (event, text)));
+    }
+    told.extend(leaders.into_iter().rev().take(MOST_LEADERS));
+    let causes = violation.into_iter().flat_map(|event| log.why(event.id));
+    let rules = causes.filter_map(|event| match event.what {
+        EventKind::Because(rule, label) if rule.news => {
+            Some((event, applied(world, event.node, rule, label)))
+        }
+        _ => None,
+    });
+    told.extend(rules.take(MOST_RULES));
+    told.retain(|(_, text)| !text.is_empty());
+    told.sort_by_key(|(event, _)| event.id);
+    let told = told.into_iter().map(|(event, text)| (event.at, text));
+    let by = Operations::of(world).witness(witness);
+    let end = t!("Violation of {some}: {by}.", some = title, by);
+    let all = told.chain([(witness.at, end)]);
+    all.map(|(at, text)| Step { at, text }).collect()
+}
+
+fn names(witness: &Witness, op: Op) -> bool {
+    let op = op.to_string();
+    witness.values.contains(&op) || witness.says.split([' ', ',']).any(|word| word == op)
+}
+
+fn response(world: &dyn World, op: Op, result: u64) -> Option<String> {
+    let names = Operations::of(world);
+    let sent = asked(world).find(|it| it.op == op)?.at;
+    let (client, some) = (world.scenario().cast.name(op.client), names.name(op));
+    let text = match names.result(op, result) {
+        Some(by) => t!(
+            "{client} gets {by} in response to {some}, which it sent at {sent}.",
+            client,
+            by,
+            some,
+            sent
+        ),
+        None => t!(
+            "{client} gets the response to {some}, which it sent at {sent}.",
+            client,
+            some,
+            sent
+        ),
+    };
+    Some(capital(&text))
+}
+
+fn applied(world: &dyn World, node: NodeId, rule: &Rule, label: Label) -> String {
+    let (scenario, names) = (world.scenario(), Operations::of(world));
+    let is_own_request = rule.about == About::Request && scenario.cast.role(node).asks;
+    let op = is_own_request.then(|| names.name(Op::plain(node, label.sequence as u32, false)));
+    let votes = scenario.votes();
+    let fields = Fields::new(&scenario.cast)
+        .node("who", node)
+        .maybe("op", op)
+        .number("quorum", votes.quorum)
+        .number("prepares", votes.prepares())
+        .number("weak", votes.weak());
+    let fields = scenario.spec.labelled(fields, rule.about, label);
+    say(rule.says, &fields).text
+}

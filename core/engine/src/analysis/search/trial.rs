@@ -1,0 +1,281 @@
+//! A trial: a seed, a workload and latencies, then one fault after another, each placed at an event
+//! that the run before it reached.
+
+use super::dice::Dice;
+use super::moves::{self, Aim, Move};
+use super::triggers::{Trigger, Triggers};
+use super::{Coverage, FaultClass, Finding, MOST_STEPS, Search, execute, judge};
+use crate::base::json::MAX_WHOLE;
+use crate::base::time::{MAX_MS, Span, Time};
+use crate::check::assumptions::{FaultAssumptions, LivenessExpectation};
+use crate::fault::FaultInjection;
+use crate::model::knob::{self, Value};
+use crate::model::workload;
+use crate::network::latency::Latency;
+use crate::scenario::{Scenario, order_from_value};
+use crate::trace::event_log::Asked;
+use crate::world::{World, asked, open};
+
+/// The number of runs in a trial: run `r` of a search belongs to trial `r / RUNS_PER_TRIAL`.
+pub const RUNS_PER_TRIAL: u64 = 16;
+/// With more moves than this, one is dropped before the next is added.
+const MOST_MOVES: usize = 8;
+/// How often a move is drawn again if the system or the fault model rejects it.
+const ATTEMPTS: usize = 12;
+/// How long a request is waited for in a system that states no bound.
+const LONGEST_WAIT: Span = Span::from_ms(1_000_000);
+
+/// One trial of a search, which proceeds a run at a time.
+#[derive(Debug)]
+pub struct Trial {
+    search: Search,
+    /// The number of its next run in the search.
+    run: u64,
+    dice: Dice,
+    /// The scenario without the moves.
+    base: Scenario,
+    /// The kinds of move in this trial. A few at a time reach deeper than all at once (Groce et
+    /// al., *Swarm Testing*, ISSTA 2012).
+    repertoire: Vec<Move>,
+    /// The moves so far.
+    moves: Vec<Played>,
+    /// What the run with these moves reached.
+    reached: Triggers,
+    /// For each kind of event, the orders of magnitude in which it has occurred, as bits.
+    seen: Vec<u16>,
+}
+
+/// A move that was made.
+#[derive(Clone, Debug)]
+struct Played {
+    kind: Move,
+    trigger: Trigger,
+    span: Span,
+    actions: Vec<FaultInjection>,
+}
+
+impl Trial {
+    /// The trial with this number. The first run of all is the scenario itself.
+    #[must_use]
+    pub fn new(search: &Search, number: u64) -> Self {
+        let mut dice = Dice::new(search.scenario.seed, number);
+        let mut base = search.scenario.clone();
+        if !search.keeps_script() || number > 0 && dice.one_in(2) {
+            base.script.retain(|it| FaultClass::of(it).is_none());
+        }
+        if number > 0 {
+            base.seed = base.seed.wrapping_add(number) & MAX_WHOLE as u64;
+            vary(&mut base, search, &mut dice);
+        }
+        let allowed = |(class, _): &Move| class.is_none_or(|it| search.faults.limit(it) > 0);
+        let mut repertoire: Vec<Move> = moves::ALL.iter().copied().filter(allowed).collect();
+        let kinds = dice.of([3, 5, 8, moves::ALL.len()]);
+        while repertoire.len() > kinds {
+            repertoire.remove(dice.index(repertoire.len()));
+        }
+        if !base.spec.extensions().actions.is_empty() {
+            let count = repertoire.len().div_ceil(dice.of([1, 2, 4]));
+            repertoire.extend(vec![moves::OWN; count.max(1)]);
+            repertoire.extend(Some(moves::REBOOT).filter(allowed));
+        }
+        Self {
+            search: search.clone(),
+            run: number * RUNS_PER_TRIAL,
+            dice,
+            base,
+            repertoire,
+            moves: Vec::new(),
+            reached: Triggers::default(),
+            seen: Vec::new(),
+        }
+    }
+
+    /// Makes up to `runs` of its [`RUNS_PER_TRIAL`] runs, and stops at the first finding.
+    pub fn finish(mut self, runs: u64, coverage: &mut Coverage) -> Option<Finding> {
+        (0..runs.min(RUNS_PER_TRIAL)).find_map(|_| self.step(coverage))
+    }
+
+    /// Makes its next run, and adds that to the coverage.
+    pub fn step(&mut self, coverage: &mut Coverage) -> Option<Finding> {
+        let (run, mut moves) = (self.run, self.moves.clone());
+        self.run += 1;
+        if run % RUNS_PER_TRIAL > 0 {
+            if moves.len() >= MOST_MOVES {
+                moves.remove(self.dice.index(moves.len()));
+            }
+            match (0..ATTEMPTS).find_map(|_| self.next_move(&moves)) {
+                Some(next) => moves.push(next),
+                None => (moves, self.base.seed) = (self.moves.clone(), self.dice.between(1, 999)),
+            }
+        }
+        let scenario = self.scenario(&moves);
+        let world = execute(&scenario, true);
+        let reached = Triggers::of(&*world);
+        coverage.note(&*world, &reached);
+        if self.is_new(&reached) || self.dice.one_in(2) {
+            (self.moves, self.reached) = (moves, reached);
+        }
+        let finding = |world: &dyn World| {
+            let (property, _) = judge::violation(&self.search, world)?;
+            let until = world.scenario().until;
+            let scenario = Scenario {
+                until,
+                ..scenario.clone()
+            };
+            Some(Finding {
+                run,
+                scenario,
+                property,
+            })
+        };
+        finding(&*world).or_else(|| finding(&*self.prolonged(&*world)?))
+    }
+
+    /// Whether some kind of event occurred in an order of magnitude that is new to this trial.
+    fn is_new(&mut self, reached: &Triggers) -> bool {
+        self.seen.resize(reached.counts().count(), 0);
+        let mut is_new = false;
+        for (seen, count) in self.seen.iter_mut().zip(reached.counts()) {
+            let bit = 1 << (count + 1).ilog2();
+            is_new |= *seen & bit == 0;
+            *seen |= bit;
+        }
+        is_new
+    }
+
+    /// Draws a kind of move, an event and a duration. The event mostly follows the last move's.
+    fn draw(&mut self, last: Option<&Played>) -> Option<(Move, Trigger, Span)> {
+        let dice = &mut self.dice;
+        // Deep bugs need the same harm done to one leader after another.
+        if let Some(last) = last.filter(|_| dice.one_in(3)) {
+            return Some((last.kind, self.reached.next_like(&last.trigger)?, last.span));
+        }
+        let last = last.map_or(Time::ZERO, |last| last.trigger.at);
+        let start = dice.of([last, last, Time::ZERO]);
+        let window = Span(self.base.until.0 / 2);
+        let trigger = self.reached.draw(dice, start, start + window)?;
+        let hop = self.base.latency.typical_most().max(Span::from_ms(1));
+        let timer = self.reached.timer(dice).unwrap_or(hop);
+        let timer = timer.clamp(hop, window.max(hop));
+        let span = Span(dice.of([hop, timer, timer]).0 / 4 * dice.between(1, 16));
+        Some((dice.pick(&self.repertoire)?, trigger, span))
+    }
+
+    /// Draws a move; `None` if the system or the fault model rejects it.
+    fn next_move(&mut self, moves: &[Played]) -> Option<Played> {
+        let (kind, trigger, span) = self.draw(moves.last())?;
+        let (dice, (_, write)) = (&mut self.dice, kind);
+        let scenario = &self.base;
+        let actions = write(&mut Aim {
+            dice,
+            scenario,
+            trigger,
+            span,
+        });
+        let actions = actions.iter().map(|it| order_from_value(it, scenario, ""));
+        let actions: Vec<_> = actions.collect::<Result<_, _>>().ok()?;
+        let mut extended = self.scenario(moves);
+        extended.script.extend(actions.iter().cloned());
+        (!actions.is_empty() && self.search.faults.admits(&extended)).then_some(Played {
+            kind,
+            trigger,
+            span,
+            actions,
+        })
+    }
+
+    /// The scenario with these moves, and time for their consequences.
+    fn scenario(&self, moves: &[Played]) -> Scenario {
+        let mut scenario = self.base.clone();
+        scenario
+            .script
+            .extend(moves.iter().flat_map(|it| it.actions.clone()));
+        if !moves.is_empty() {
+            let end = whole(calm(&scenario) + Span(self.base.until.0 / 2));
+            scenario.until = scenario.until.max(end);
+        }
+        scenario
+    }
+
+    /// If a request still waits at the end of a run, runs that again until all have ended or a
+    /// missing response violates liveness.
+    fn prolonged(&self, world: &dyn World) -> Option<Box<dyn World>> {
+        let is_due = || FaultAssumptions::of(world).progress() == LivenessExpectation::Promised;
+        if !(world.ended() && waits(world) && is_due()) {
+            return None;
+        }
+        let mut scenario = world.scenario().clone();
+        scenario.script.iter_mut().for_each(FaultInjection::unbind);
+        let bound = (scenario.spec.answers_within)(&scenario).unwrap_or(LONGEST_WAIT);
+        // Timeouts may have grown to the order of the time since the start.
+        scenario.until = whole(Time(world.now().0.saturating_mul(5)) + bound);
+        let (mut longer, mut pause) = (open(&scenario), world.now());
+        longer.record(false);
+        loop {
+            pause = Time(pause.0 + pause.0 / 2 + 1);
+            let is_reached = longer.run_until(pause, MOST_STEPS);
+            if !is_reached || !waits(&*longer) || longer.events() > MOST_STEPS {
+                return None;
+            } else if longer.ended() {
+                return Some(longer);
+            }
+        }
+    }
+}
+
+/// When the script's last action begins or ends.
+fn calm(scenario: &Scenario) -> Time {
+    let ends = scenario.script.iter().map(|it| it.until.unwrap_or(it.at));
+    ends.max().unwrap_or(Time::ZERO)
+}
+
+/// The next whole millisecond that a scenario can have.
+fn whole(time: Time) -> Time {
+    Time::ZERO + Span::from_ms(time.0.div_ceil(1000).min(MAX_MS as u64))
+}
+
+/// Whether a request has waited for a quarter of the run.
+fn waits(world: &dyn World) -> bool {
+    let is_open = |it: &&Asked| it.answered.is_none() && it.failed.is_none();
+    let long_ago = Time(world.now().0 / 4 * 3);
+    asked(world).filter(is_open).any(|it| it.at <= long_ago)
+}
+
+/// Draws a length, clients, a workload and, if the fault model has delays, latencies.
+fn vary(scenario: &mut Scenario, search: &Search, dice: &mut Dice) {
+    if scenario.script.is_empty() {
+        let sixths = dice.of([1, 1, 1, 1, 2, 2, 2, 6, 6, 18]);
+        scenario.until = whole(Time(scenario.until.0 / 6 * sixths));
+    }
+    let roles = scenario.spec.roles;
+    if let Some(clients) = roles.last().filter(|role| !role.serves)
+        && !matches!(scenario.latency, Latency::Regions(_))
+    {
+        let count = scenario.clients().max(dice.of([1, 2, 2, 3]));
+        let cast = (scenario.cast).with(roles.len() - 1, count.min(clients.bounds.1));
+        if (scenario.spec.check)(&scenario.settings, &cast).is_ok() {
+            scenario.cast = cast;
+        }
+    }
+    let hop = scenario.latency.typical_most().0.div_ceil(1000).max(1);
+    let gap = Span::from_ms(hop * dice.of([0, 1, 3, 8]));
+    for (name, value) in [
+        ("requests", Value::Number(dice.of([1, 3, 6, 12, 24]))),
+        ("gap_ms", Value::Span(gap)),
+        ("reads_per_mille", Value::Number(dice.of([0, 500, 700]))),
+        ("keys", Value::Number(dice.of([1, 1, 2]))),
+    ] {
+        let knobs = scenario.spec.workload;
+        let changed = knob::with(knobs, &scenario.workload, name, Some(value));
+        let is_known = knobs.iter().any(|knob| knob.name == name);
+        if is_known && !dice.one_in(4) && workload::check(&changed).is_ok() {
+            scenario.workload = changed;
+        }
+    }
+    if search.faults.limit(FaultClass::Delays) > 0 && dice.one_in(3) {
+        scenario.latency = Latency::Uniform {
+            min: Span::from_ms(1),
+            max: Span::from_ms(hop * dice.of([1, 2, 4])),
+        };
+    }
+}

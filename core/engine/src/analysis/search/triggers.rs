@@ -1,0 +1,134 @@
+//! The moments of a run at which a fault may be decisive, by kind of event.
+//!
+//! A trial draws the kind first, so a rare event, such as a vote or a change of leader, is as likely
+//! a target as a heartbeat.
+
+use super::dice::Dice;
+use crate::base::time::{Span, Time};
+use crate::check::property::ClaimFilter;
+use crate::model::protocol::{Claim, NodeId};
+use crate::trace::{EventKind, Recipients};
+use crate::world::World;
+
+/// The most events of one kind that are kept.
+const MOST_OF_A_KIND: usize = 128;
+/// The most lengths of timers that are kept.
+const MOST_TIMERS: usize = 8;
+
+/// An event that a fault can be placed at.
+#[derive(Clone, Copy, Debug)]
+pub(super) struct Trigger {
+    /// The index of its kind of event.
+    pub(super) place: usize,
+    pub(super) at: Time,
+    pub(super) node: NodeId,
+    /// The other end of its message, or of the message that its node received last.
+    pub(super) peer: Option<NodeId>,
+    /// The kind of its message, if it is the sending of one.
+    pub(super) kind: Option<&'static str>,
+    /// The latest leader.
+    pub(super) leader: Option<NodeId>,
+}
+
+/// What a run has reached.
+#[derive(Clone, Debug, Default)]
+pub(super) struct Triggers {
+    /// The events of each kind in order of time: rules, then messages, then claims.
+    by_kind: Vec<Vec<Trigger>>,
+    /// The length of one timer of each name.
+    timers: Vec<(&'static str, Span)>,
+    pub(super) leader_changes: u32,
+}
+
+impl Triggers {
+    pub(super) fn of(world: &dyn World) -> Self {
+        let spec = world.scenario().spec;
+        let (messages, claims) = (spec.rules.len(), spec.rules.len() + spec.kinds.len());
+        let mut all = Self {
+            by_kind: vec![Vec::new(); claims + ClaimFilter::Asked as usize],
+            ..Self::default()
+        };
+        let (mut leader, mut heard) = (None, vec![None; world.nodes()]);
+        for event in &world.event_log().events {
+            let (mut peer, mut kind) = (heard[event.node.index()], None);
+            let place = match &event.what {
+                EventKind::Because(rule, _) => {
+                    spec.rules.iter().position(|it| it.name == rule.name)
+                }
+                EventKind::Sent { kind: sent, to, .. } => {
+                    kind = spec.kinds.get(usize::from(*sent)).map(|it| it.name);
+                    peer = match to {
+                        Recipients::One(node) => Some(*node),
+                        _ => None,
+                    };
+                    Some(messages + usize::from(*sent))
+                }
+                EventKind::Claimed(claim) => {
+                    if let Claim::Entered { round, leader: new } = *claim
+                        && new == Some(event.node)
+                    {
+                        // The first election is no change; a first leader may need none.
+                        let is_change = leader.is_some() || round > 0 && !spec.uses.commands;
+                        all.leader_changes += u32::from(is_change && new != leader);
+                        leader = new;
+                    }
+                    Some(claims + ClaimFilter::of(claim) as usize)
+                }
+                EventKind::Delivered(transit) => {
+                    heard[event.node.index()] = Some(transit.from);
+                    None
+                }
+                EventKind::TimerSet { timer, until } => {
+                    all.note_timer(timer, until.since(event.at));
+                    None
+                }
+                _ => None,
+            };
+            if let Some(place) = place.filter(|it| all.by_kind[*it].len() < MOST_OF_A_KIND) {
+                all.by_kind[place].push(Trigger {
+                    place,
+                    at: event.at,
+                    node: event.node,
+                    peer,
+                    kind,
+                    leader,
+                });
+            }
+        }
+        all
+    }
+
+    fn note_timer(&mut self, name: &'static str, length: Span) {
+        if self.timers.len() < MOST_TIMERS && self.timers.iter().all(|(it, _)| *it != name) {
+            self.timers.push((name, length));
+        }
+    }
+
+    /// How often each kind of event occurred, up to a limit; the system's rules come first.
+    pub(super) fn counts(&self) -> impl Iterator<Item = usize> {
+        self.by_kind.iter().map(Vec::len)
+    }
+
+    /// The length of one of the run's timers.
+    pub(super) fn timer(&self, dice: &mut Dice) -> Option<Span> {
+        dice.pick(&self.timers).map(|(_, length)| length)
+    }
+
+    /// The first event of the same kind as an earlier one, at another node.
+    pub(super) fn next_like(&self, earlier: &Trigger) -> Option<Trigger> {
+        let mut all = self.by_kind.get(earlier.place)?.iter().copied();
+        all.find(|it| it.at > earlier.at && it.node != earlier.node)
+    }
+
+    /// An event from `start` to `end`: of any kind, and mostly one of the first of its kind.
+    pub(super) fn draw(&self, dice: &mut Dice, start: Time, end: Time) -> Option<Trigger> {
+        let within = self.by_kind.iter().map(|list| {
+            let list = &list[list.partition_point(|it| it.at < start)..];
+            &list[..list.partition_point(|it| it.at <= end)]
+        });
+        let within: Vec<&[Trigger]> = within.filter(|list| !list.is_empty()).collect();
+        let list = dice.pick(&within)?;
+        let first = dice.of([1, 3, 8, MOST_OF_A_KIND]);
+        dice.pick(&list[..first.min(list.len())])
+    }
+}

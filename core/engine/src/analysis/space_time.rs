@@ -1,0 +1,369 @@
+//! The layout and content of a space-time diagram, shared by the page and the exports.
+//!
+//! Time runs to the right and each node has a lane. A message is an arrow between lanes, and an
+//! event at a node is a marker ([`Sign`]) on its lane. Renderers choose colours and shapes.
+
+use crate::base::time::Time;
+use crate::check::property::PropertyStatus;
+use crate::model::membership::Membership;
+use crate::model::protocol::{Claim, NodeId, value_name};
+use crate::scenario::Scenario;
+use crate::trace::{DropReason, Event, EventId, EventKind, Transit};
+use crate::{t, text};
+use std::iter;
+
+/// One minute, in microseconds.
+const MINUTE: f64 = 6e7;
+/// The steps between ticks further apart than 20 seconds, in minutes.
+const MINUTES: [f64; 10] = [0.5, 1.0, 2.0, 5.0, 10.0, 15.0, 30.0, 60.0, 120.0, 360.0];
+
+/// Maps instants and lanes to coordinates, in the renderer's unit of length.
+#[derive(Clone, Copy, Debug)]
+pub struct Grid {
+    /// The instant at the left edge, in microseconds.
+    pub from: f64,
+    /// The time from there to the right edge, in microseconds.
+    pub span: f64,
+    /// The x coordinate of the left edge.
+    pub left: f64,
+    /// The distance from the left edge to the right edge.
+    pub width: f64,
+    /// The y coordinate of the first lane.
+    pub top: f64,
+    /// The distance between adjacent lanes.
+    pub gap: f64,
+    /// The nodes, which determine the order of the lanes.
+    pub cast: Membership,
+}
+
+impl Grid {
+    /// The x coordinate of an instant.
+    #[must_use]
+    pub fn x(&self, at: Time) -> f64 {
+        self.left + (at.0 as f64 - self.from) / self.span * self.width
+    }
+
+    /// The y coordinate of a node's lane.
+    #[must_use]
+    pub fn y(&self, node: NodeId) -> f64 {
+        self.top + f64::from(self.cast.lane(node)) * self.gap
+    }
+
+    /// The last instant.
+    #[must_use]
+    pub fn end(&self) -> Time {
+        Time((self.from + self.span) as u64)
+    }
+
+    /// The step between axis ticks in microseconds, and the ticks: round instants drawn at least
+    /// `apart` from each other.
+    pub fn ticks(&self, apart: f64) -> (u64, impl Iterator<Item = Time> + use<>) {
+        let step = round_step(self.span / self.width * apart) as u64;
+        let (from, end) = (self.from as u64, self.from + self.span);
+        let first = from.div_ceil(step) * step;
+        let all = iter::successors(Some(first), move |at: &u64| at.checked_add(step));
+        let seen = all.take_while(move |at| *at as f64 <= end);
+        (step, seen.map(Time))
+    }
+}
+
+/// The smallest round number of microseconds that is at least `least`.
+fn round_step(least: f64) -> f64 {
+    let minutes = MINUTES.iter().map(|minutes| minutes * MINUTE);
+    if least > 2e7
+        && let Some(step) = minutes.into_iter().find(|step| *step >= least)
+    {
+        return step;
+    }
+    let mut unit = 1.0;
+    loop {
+        for factor in [1.0, 2.0, 5.0] {
+            if factor * unit >= least {
+                return factor * unit;
+            }
+        }
+        unit *= 10.0;
+    }
+}
+
+/// One copy of a message, delivered or lost.
+#[derive(Clone, Copy, Debug)]
+pub struct Arrow {
+    /// The copy.
+    pub transit: Transit,
+    /// When it arrived or was lost.
+    pub ended: Time,
+    /// Why it was lost, if it was.
+    pub lost: Option<DropReason>,
+}
+
+impl Arrow {
+    /// The arrow that ends at an event, if that is a delivery or a drop.
+    #[must_use]
+    pub fn of(event: &Event) -> Option<Self> {
+        let (transit, lost) = match &event.what {
+            EventKind::Delivered(transit) => (transit, None),
+            EventKind::Dropped(transit, reason) => (transit, Some(*reason)),
+            _ => return None,
+        };
+        Some(Self {
+            transit: *transit,
+            ended: event.at,
+            lost,
+        })
+    }
+}
+
+/// The kind of event that a marker represents.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Kind {
+    /// A tentative stage, which may still change.
+    Reached(&'static str),
+    /// A final stage, which can no longer change.
+    Firm(&'static str),
+    /// A value was executed; holds the system's term for that.
+    Executed(&'static str),
+    /// A client accepted a response.
+    Answered,
+    /// A new round began; holds the system's term for a round.
+    Entered(&'static str),
+    /// A timer expired.
+    Timeout,
+    /// A script action started or ended.
+    Order,
+    /// A property was violated.
+    Broken,
+    /// Any other claim of a node, such as a suspicion; exports have no text for it.
+    Noted,
+}
+
+impl Kind {
+    /// Its name in a legend.
+    #[must_use]
+    pub fn name(self) -> String {
+        match self {
+            Self::Reached(stage) | Self::Firm(stage) | Self::Executed(stage) => t(stage).into(),
+            Self::Answered => t!("response accepted").into(),
+            Self::Entered(round) => t!("new {round}", round),
+            Self::Timeout => t!("timer expired").into(),
+            Self::Order => t!("fault or action").into(),
+            Self::Broken => t!("property violated").into(),
+            Self::Noted => t!("other").into(),
+        }
+    }
+
+    /// Whether it deserves a note in diagrams that have space for only a few.
+    #[must_use]
+    pub const fn notable(self) -> bool {
+        !matches!(self, Self::Reached(_) | Self::Firm(_) | Self::Noted)
+    }
+}
+
+/// A marker for an event at one node or at all of them.
+#[derive(Clone, Copy, Debug)]
+pub struct Sign {
+    /// The event.
+    pub event: EventId,
+    /// Its time.
+    pub at: Time,
+    /// Its node; `None` if it concerns all nodes.
+    pub node: Option<NodeId>,
+    /// Its kind.
+    pub kind: Kind,
+    /// Whether it marks the end of a script action.
+    pub over: bool,
+}
+
+impl Sign {
+    /// The marker for an event, if it has one.
+    #[must_use]
+    pub fn of(event: &Event, scenario: &Scenario) -> Option<Self> {
+        let mut node = Some(event.node);
+        let kind = match &event.what {
+            EventKind::Claimed(claim) => claimed(claim, scenario)?,
+            EventKind::TimerFired { .. } => Kind::Timeout,
+            EventKind::Ordered(index) | EventKind::Lifted(index) => {
+                // An action whose reference found no node did nothing.
+                let action = scenario.script.get(*index as usize);
+                node = action.filter(|it| it.is_resolved())?.args.node("node");
+                Kind::Order
+            }
+            EventKind::Broken { .. } => Kind::Broken,
+            _ => return None,
+        };
+        Some(Self {
+            event: event.id,
+            at: event.at,
+            node,
+            kind,
+            over: matches!(event.what, EventKind::Lifted(_)),
+        })
+    }
+}
+
+fn claimed(claim: &Claim, scenario: &Scenario) -> Option<Kind> {
+    let spec = scenario.spec;
+    Some(match claim {
+        Claim::Reached { stage, .. } => {
+            let stage = spec.stages.get(usize::from(*stage))?;
+            match stage.firm {
+                true => Kind::Firm(spec.word(stage.name)),
+                false => Kind::Reached(spec.word(stage.name)),
+            }
+        }
+        Claim::Applied { .. } => Kind::Executed(spec.words.done),
+        Claim::Answered { .. } => Kind::Answered,
+        Claim::Entered { round, .. } if *round > 0 => {
+            Kind::Entered(spec.words.round.unwrap_or(text!("round")))
+        }
+        Claim::Entered { .. } => return None,
+        Claim::GaveUp { .. }
+        | Claim::TookOver { .. }
+        | Claim::RolledBack { .. }
+        | Claim::Failed { .. }
+        | Claim::Worked { .. }
+        | Claim::SetClock { .. }
+        | Claim::Suspects { .. }
+        | Claim::Voted { .. }
+        | Claim::Erased { .. } => Kind::Noted,
+    })
+}
+
+/// The texts that a system writes at the markers of its stages, among some events in order. Those of
+/// one node and instant are joined, and come with the last of their events.
+#[must_use]
+pub fn stage_labels<'a>(
+    events: &mut dyn Iterator<Item = &'a Event>,
+    scenario: &Scenario,
+) -> Vec<(&'a Event, String)> {
+    let mut labels: Vec<(&Event, String)> = Vec::new();
+    for event in events {
+        let Some(text) = stage_label(event, scenario) else {
+            continue;
+        };
+        let mut together = labels.iter_mut().rev().take_while(|it| it.0.at == event.at);
+        match together.find(|it| it.0.node == event.node) {
+            Some(label) => *label = (event, format!("{}, {text}", label.1)),
+            None => labels.push((event, text)),
+        }
+    }
+    labels
+}
+
+/// The text that a system writes at the marker of one event, if any.
+#[must_use]
+pub fn stage_label(event: &Event, scenario: &Scenario) -> Option<String> {
+    match &event.what {
+        EventKind::Claimed(Claim::Reached { stage, label, .. }) => {
+            (scenario.spec.extensions().mark)(*stage, *label)
+        }
+        _ => None,
+    }
+}
+
+/// The label of an event's marker, and a short description.
+///
+/// Operations keep their identifiers, because resolving them needs the run.
+#[must_use]
+pub fn words(
+    event: &Event,
+    scenario: &Scenario,
+    promises: &[PropertyStatus],
+) -> Option<(String, String)> {
+    let title = |index: u32| {
+        let title = scenario.script.get(index as usize)?.fault.title;
+        // Translations keep their case: some languages capitalize nouns anywhere in a sentence.
+        Some(match t(title) {
+            english if english == title => {
+                let (first, rest) = title.split_at_checked(1)?;
+                first.to_ascii_lowercase() + rest
+            }
+            other => other.to_owned(),
+        })
+    };
+    let twice = |words: String| (words.clone(), words);
+    Some(match &event.what {
+        EventKind::Claimed(claim) => told(claim, scenario)?,
+        EventKind::TimerFired { timer } => {
+            let timer = scenario.spec.word(timer);
+            (t(timer).to_owned(), t!("{timer} timer expired", timer))
+        }
+        EventKind::Ordered(index) => twice(title(*index)?),
+        EventKind::Lifted(index) => twice(t!("end: {order}", order = title(*index)?)),
+        EventKind::Broken {
+            promise: property, ..
+        } => {
+            let name = promises.get(usize::from(*property))?.promise.name;
+            let name = scenario.spec.property_title(name);
+            (name.clone(), t!("{name} is violated", name))
+        }
+        _ => return None,
+    })
+}
+
+fn told(claim: &Claim, scenario: &Scenario) -> Option<(String, String)> {
+    let kind = claimed(claim, scenario)?;
+    if let (Claim::Reached { stage, label, .. }, Kind::Reached(name) | Kind::Firm(name)) =
+        (claim, kind)
+        && let Some(mark) = (scenario.spec.extensions().mark)(*stage, *label)
+    {
+        let says = match mark.contains(t(name)) {
+            true => mark.clone(),
+            false => format!("{}: {mark}", t(name)),
+        };
+        return Some((mark, says));
+    }
+    Some(match (claim, kind) {
+        (Claim::Reached { label, .. }, Kind::Reached(stage) | Kind::Firm(stage)) => (
+            label.sequence.to_string(),
+            format!("{} {}", t(stage), label.sequence),
+        ),
+        (Claim::Applied { label, ops, .. }, Kind::Executed(done)) => (
+            label.sequence.to_string(),
+            format!("{} {}: {}", t(done), label.sequence, value_name(ops)),
+        ),
+        (Claim::Answered { op, .. }, _) => {
+            (op.to_string(), t!("accepted the response to {op}", op))
+        }
+        (Claim::Entered { round, .. }, Kind::Entered(word)) => (
+            format!("{} {round}", t(word)),
+            t!("entered {word} {round}", word, round),
+        ),
+        _ => return None,
+    })
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn steps_are_round() {
+        assert_eq!(round_step(0.2), 1.0);
+        assert_eq!(round_step(3.0), 5.0);
+        assert_eq!(round_step(7_300.0), 10_000.0);
+        assert_eq!(round_step(20.0), 20.0);
+        assert_eq!(round_step(3e7), 3e7);
+        assert_eq!(round_step(4e9), 7.2e9);
+        assert_eq!(round_step(4e10), 5e10);
+    }
+
+    #[test]
+    fn clients_have_the_first_lanes_and_time_runs_to_the_right() {
+        let grid = Grid {
+            from: 1_000.0,
+            span: 10_000.0,
+            left: 40.0,
+            width: 100.0,
+            top: 20.0,
+            gap: 10.0,
+            cast: Scenario::default().cast,
+        };
+        assert_eq!((grid.y(NodeId(4)), grid.y(NodeId(0))), (20.0, 30.0));
+        assert_eq!(grid.x(Time(6_000)), 90.0);
+        assert_eq!(grid.end(), Time(11_000));
+        let (step, ticks) = grid.ticks(30.0);
+        let ticks: Vec<Time> = ticks.collect();
+        assert_eq!((step, ticks), (5_000, vec![Time(5_000), Time(10_000)]));
+    }
+}

@@ -1,0 +1,47 @@
+//! Executes one run of a sweep in slices, up to a limit.
+
+use crate::base::time::Time;
+use crate::scenario::Scenario;
+use crate::world::{World, open};
+
+/// The number of simulation steps in one slice.
+const SLICE: u64 = 2_000;
+/// A run is cut short, and measured as far as it has come, once it exceeds this many events.
+pub const MOST_EVENTS: u64 = 3_000_000;
+
+/// A run in progress, whose events are not recorded.
+pub struct Execution {
+    world: Box<dyn World>,
+    ended: bool,
+}
+
+impl Execution {
+    /// Starts a run.
+    #[must_use]
+    pub fn new(scenario: &Scenario) -> Self {
+        let mut world = open(scenario);
+        world.record(false);
+        Self {
+            world,
+            ended: false,
+        }
+    }
+
+    /// Executes one slice; true once the run has ended or is cut short.
+    pub fn advance(&mut self) -> bool {
+        self.ended = self.world.run_until(Time::NEVER, SLICE);
+        self.ended || self.is_cut_short()
+    }
+
+    /// Whether the run exceeded [`MOST_EVENTS`] before its end.
+    #[must_use]
+    pub fn is_cut_short(&self) -> bool {
+        !self.ended && self.world.events() > MOST_EVENTS
+    }
+
+    /// The run so far.
+    #[must_use]
+    pub fn world(&self) -> &dyn World {
+        &*self.world
+    }
+}

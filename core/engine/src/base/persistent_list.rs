@@ -1,0 +1,166 @@
+//! A persistent list with structural sharing, for cheap snapshots.
+//!
+//! Clones share all unchanged pages, so a snapshot of a long run costs little more than the changes
+//! since the previous one.
+
+use std::rc::Rc;
+
+/// Elements per page, and pages per book. A write copies one page and one book's page pointers.
+const PAGE: usize = 32;
+const BOOK: usize = PAGE * PAGE;
+
+type Page<T> = Rc<[T]>;
+
+/// An indexed list stored as full books, then full pages, then an unshared tail.
+#[derive(Clone, Debug)]
+pub struct PersistentList<T> {
+    books: Vec<Rc<[Page<T>]>>,
+    pages: Vec<Page<T>>,
+    rest: Vec<T>,
+    /// The number of elements before the tail, `rest`.
+    paged: usize,
+}
+
+impl<T> Default for PersistentList<T> {
+    fn default() -> Self {
+        Self {
+            books: Vec::new(),
+            pages: Vec::new(),
+            rest: Vec::new(),
+            paged: 0,
+        }
+    }
+}
+
+impl<T: Clone> PersistentList<T> {
+    pub fn len(&self) -> usize {
+        self.paged + self.rest.len()
+    }
+
+    pub fn get(&self, place: usize) -> Option<&T> {
+        if place >= self.paged {
+            return self.rest.get(place - self.paged);
+        }
+        let pages = self
+            .books
+            .get(place / BOOK)
+            .map_or(&*self.pages, |book| book);
+        pages.get(place / PAGE % PAGE)?.get(place % PAGE)
+    }
+
+    pub fn get_mut(&mut self, place: usize) -> Option<&mut T> {
+        if place >= self.paged {
+            return self.rest.get_mut(place - self.paged);
+        }
+        let pages = self
+            .books
+            .get_mut(place / BOOK)
+            .map_or(&mut *self.pages, Rc::make_mut);
+        Rc::make_mut(pages.get_mut(place / PAGE % PAGE)?).get_mut(place % PAGE)
+    }
+
+    pub fn last(&self) -> Option<&T> {
+        self.get(self.len().checked_sub(1)?)
+    }
+
+    pub fn push(&mut self, thing: T) {
+        self.rest.push(thing);
+        if self.rest.len() == PAGE {
+            self.pages.push(self.rest.drain(..).collect());
+            self.paged += PAGE;
+        }
+        if self.pages.len() == PAGE {
+            self.books.push(self.pages.drain(..).collect());
+        }
+    }
+
+    /// Pads the list with clones of `thing` to a length of at least `len`.
+    pub fn reach(&mut self, len: usize, thing: &T) {
+        (self.len()..len).for_each(|_| self.push(thing.clone()));
+    }
+
+    pub fn truncate(&mut self, len: usize) {
+        if let Some(book) = self.books.get(len / BOOK) {
+            self.pages = book.to_vec();
+            self.books.truncate(len / BOOK);
+        }
+        let pages = len / PAGE - self.books.len() * PAGE;
+        if let Some(page) = self.pages.get(pages) {
+            self.rest = page.to_vec();
+            self.pages.truncate(pages);
+        }
+        self.paged = self.books.len() * BOOK + self.pages.len() * PAGE;
+        self.rest.truncate(len - self.paged);
+    }
+
+    /// The elements from index `place` on, in order.
+    pub fn since(&self, place: usize) -> impl Iterator<Item = &T> + Clone {
+        (place..self.len()).filter_map(|place| self.get(place))
+    }
+
+    /// All elements, in order.
+    pub fn iter(&self) -> impl Iterator<Item = &T> + Clone {
+        self.since(0)
+    }
+}
+
+impl<T: Clone> FromIterator<T> for PersistentList<T> {
+    fn from_iter<I: IntoIterator<Item = T>>(things: I) -> Self {
+        let mut rows = Self::default();
+        things.into_iter().for_each(|thing| rows.push(thing));
+        rows
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::base::rng::mix;
+
+    #[test]
+    fn it_is_a_list_and_copies_keep_what_they_had() {
+        let (mut rows, mut list) = (PersistentList::default(), Vec::new());
+        let mut kept = Vec::new();
+        for step in 0..9000_u64 {
+            let place = mix(step) as usize % (list.len() + 1);
+            match step % 9 {
+                0 => {
+                    list.get_mut(place).into_iter().for_each(|at| *at = step);
+                    rows.get_mut(place).into_iter().for_each(|at| *at = step);
+                }
+                1 if step % 500 == 1 => {
+                    list.truncate(place);
+                    rows.truncate(place);
+                }
+                _ => {
+                    list.push(step);
+                    rows.push(step);
+                }
+            }
+            assert_eq!((rows.len(), rows.last()), (list.len(), list.last()));
+            if step % 300 == 0 {
+                kept.push((rows.clone(), list.clone()));
+            }
+        }
+        kept.push((rows, list));
+        for (rows, list) in kept {
+            assert!(rows.iter().eq(&list));
+            (0..list.len() + 70).for_each(|place| assert_eq!(rows.get(place), list.get(place)));
+        }
+    }
+
+    #[test]
+    fn a_copy_shares_what_did_not_change() {
+        let mut rows: PersistentList<usize> = (0..5 * BOOK).collect();
+        let before = rows.clone();
+        rows.get_mut(2 * BOOK).into_iter().for_each(|at| *at = 7);
+        rows.reach(5 * BOOK + 9, &0);
+        let apart = |one: &Rc<[Page<usize>]>, other: &Rc<[Page<usize>]>| {
+            let pages = one.iter().zip(other.iter());
+            pages.filter(|(one, other)| !Rc::ptr_eq(one, other)).count()
+        };
+        let books = before.books.iter().zip(&rows.books);
+        let apart: Vec<usize> = books.map(|(one, other)| apart(one, other)).collect();
+        assert_eq!(apart, [0, 0, 1, 0, 0]);
+    }
+}

@@ -1,0 +1,56 @@
+//! Shared sorting routines for integers, which keep the wasm binary small.
+//!
+//! The standard sort is monomorphized for each element type, at 4 kB of download each. Anything
+//! that can be sorted by integer keys is sorted here instead.
+
+use std::collections::BinaryHeap;
+
+/// The numbers in ascending order.
+pub fn ascending(numbers: impl Iterator<Item = u64>) -> Vec<u64> {
+    let mut all: Vec<u64> = numbers.collect();
+    all.sort_unstable();
+    all
+}
+
+/// Sorts indices by `key`. The sort is stable.
+pub fn by(places: Vec<usize>, key: &dyn Fn(usize) -> [u64; 2]) -> Vec<usize> {
+    // Heapsort takes a tenth of the code of the standard sort.
+    let keyed = places
+        .into_iter()
+        .enumerate()
+        .map(|(turn, place)| (key(place), turn, place));
+    let sorted = BinaryHeap::from_iter(keyed).into_sorted_vec();
+    sorted.iter().map(|(.., place)| *place).collect()
+}
+
+/// The numbers in ascending order, by heapsort: for code that loads before the first frame.
+pub fn few_ascending(numbers: impl Iterator<Item = u64>) -> Vec<u64> {
+    BinaryHeap::from_iter(numbers).into_sorted_vec()
+}
+
+/// The number of distinct values.
+pub fn distinct(numbers: impl Iterator<Item = u64>) -> usize {
+    let mut all = few_ascending(numbers);
+    all.dedup();
+    all.len()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn numbers_come_in_order_and_equal_ones_count_once() {
+        assert_eq!(ascending([3, 1, 2, 1].into_iter()), [1, 1, 2, 3]);
+        assert_eq!(distinct([3, 1, 2, 1].into_iter()), 3);
+    }
+
+    #[test]
+    fn places_come_by_their_keys_and_equal_ones_stay() {
+        let keys = [7, 3, 7, 1];
+        assert_eq!(
+            by((0..4).collect(), &|place| [0, keys[place]]),
+            [3, 1, 0, 2]
+        );
+    }
+}

@@ -1,0 +1,428 @@
+//! Fault assumptions: which nodes are Byzantine, have lost state, are available and are connected.
+//!
+//! Properties derive from this whether theory guarantees them, and the page explains why not.
+
+mod history;
+
+pub use history::FaultEffect;
+pub(crate) use history::effect;
+
+use crate::base::quorum::Quorums;
+use crate::base::time::{Span, Time};
+use crate::check::property::{Guarantee, Property};
+use crate::fault::{Family, FaultInjection};
+use crate::model::knob::{Args, KnobType};
+use crate::model::membership::Membership;
+use crate::model::protocol::NodeId;
+use crate::model::removable;
+use crate::network::LinkFaultKind;
+use crate::scenario::Scenario;
+use crate::text::template::{Fields, say};
+use crate::world::World;
+use crate::{t, text};
+
+/// With more nodes than this, connectivity is derived from partition sides, not from each link.
+const MOST_PAIRS: usize = 128;
+
+/// Why nothing is guaranteed if any node's messages may be corrupted undetected.
+const SPOILT: &str =
+    "Messages are corrupted in transit, and no checksum detects it: any node may appear Byzantine.";
+
+/// Whether liveness is guaranteed.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum LivenessExpectation {
+    /// Guaranteed.
+    Promised,
+    /// Not guaranteed while the network is partitioned.
+    NotWhileCut,
+    /// Not guaranteed.
+    None,
+}
+
+/// The faults among the servers of a run, and the guarantees that remain.
+#[derive(Clone, Debug, PartialEq)]
+pub struct FaultAssumptions {
+    /// The quorum sizes; all nodes if the system uses no quorums.
+    pub quorums: Quorums,
+    /// Whether the system uses quorums. If not, no guarantee depends on them.
+    pub by_votes: bool,
+    /// The noun for a server, singular and plural.
+    pub names: (&'static str, &'static str),
+    /// Byzantine servers that are not merely silent.
+    pub liars: u32,
+    /// All Byzantine servers, silent ones included.
+    pub traitors: u32,
+    /// Servers that lost persistent state in a restart and are not among the `liars`.
+    pub forgetful: u32,
+    /// The servers that `forgetful` counts.
+    pub forgot: Vec<NodeId>,
+    /// Whether any server lost persistent state in a restart, Byzantine ones included.
+    pub lost: bool,
+    /// Non-Byzantine servers that are down.
+    pub gone: u32,
+    /// Whether any fault other than crashes and Byzantine nodes has occurred, even if it has ended.
+    pub disturbed: bool,
+    /// Whether the script has requested a membership change.
+    pub changed: bool,
+    /// The upper bound on message latency without faults; `None` if it is unbounded.
+    pub slowest: Option<Span>,
+    /// How many servers have a clock that has drifted or was set.
+    pub adrift: u32,
+    /// Correct servers that are up, not silenced, and have lost no state.
+    pub left: u32,
+    /// The largest group found among those in which all can communicate.
+    pub together: u32,
+    /// The names of the behaviours of Byzantine clients.
+    pub askers_lie: Vec<&'static str>,
+    /// The nodes and their roles.
+    pub cast: Membership,
+    /// The system's settings, with defaults filled in.
+    pub settings: Args,
+    /// The workload, with defaults filled in.
+    pub workload: Args,
+    /// Why the settings void all guarantees of the protocol, if they do.
+    pub broken: Option<&'static str>,
+}
+
+impl FaultAssumptions {
+    /// The assumptions for the current state of a run.
+    #[must_use]
+    pub fn of(world: &dyn World) -> Self {
+        let (scenario, now) = (world.scenario(), world.now());
+        let (mut liars, mut traitors, mut adrift, mut forgot) = (0, 0, 0, Vec::new());
+        let (mut good, mut gone, mut lost) = (Vec::new(), 0, false);
+        for node in (0..scenario.servers()).map(NodeId) {
+            let condition = world.node_status(node);
+            let behaviour = scenario.behaviour_of(node, now);
+            traitors += u32::from(behaviour.is_some());
+            adrift += u32::from(condition.ahead != 0 || clock_changed(scenario, node, now));
+            lost |= condition.stale;
+            gone += u32::from(behaviour.is_none() && !condition.up);
+            match behaviour {
+                Some(lie) if lie != "silent" => liars += 1,
+                _ if condition.stale => forgot.push(node),
+                None if condition.up && !condition.silent => good.push(node),
+                _ => {}
+            }
+        }
+        // An action whose reference found no node did nothing.
+        let begun = || {
+            let script = scenario.script.iter();
+            script.filter(|order| order.at <= now && order.is_resolved())
+        };
+        Self {
+            quorums: scenario.votes(),
+            by_votes: scenario.quorums().is_some(),
+            names: names(scenario),
+            liars,
+            traitors,
+            forgetful: forgot.len() as u32,
+            forgot,
+            lost,
+            gone,
+            disturbed: begun().any(disturbs),
+            changed: begun().any(|order| {
+                let mut knobs = order.fault.knobs.iter();
+                knobs.any(|knob| knob.takes == KnobType::Members)
+            }),
+            slowest: scenario.latency.longest(),
+            adrift,
+            left: good.len() as u32,
+            together: together(world, &good),
+            askers_lie: (scenario.servers()..scenario.total_nodes())
+                .filter_map(|client| scenario.behaviour_of(NodeId(client), now))
+                .collect(),
+            cast: scenario.cast,
+            settings: scenario.settings.clone(),
+            workload: scenario.workload.clone(),
+            broken: broken(scenario)
+                .or_else(|| begun().any(FaultInjection::spoils_all).then_some(SPOILT)),
+        }
+        .with_history(world)
+    }
+
+    /// The assumptions with `liars` Byzantine servers and no other fault.
+    #[must_use]
+    pub fn with_liars(scenario: &Scenario, liars: u32) -> Self {
+        let quorums = scenario.votes();
+        let left = quorums.n.saturating_sub(liars);
+        Self {
+            quorums,
+            by_votes: scenario.quorums().is_some(),
+            names: names(scenario),
+            liars,
+            traitors: liars,
+            forgetful: 0,
+            forgot: Vec::new(),
+            lost: false,
+            gone: 0,
+            disturbed: false,
+            changed: false,
+            slowest: scenario.latency.longest(),
+            adrift: 0,
+            left,
+            together: left,
+            askers_lie: Vec::new(),
+            cast: scenario.cast,
+            settings: scenario.settings.clone(),
+            workload: scenario.workload.clone(),
+            broken: broken(scenario),
+        }
+    }
+
+    /// Whether theory guarantees a property under these assumptions.
+    #[must_use]
+    pub fn gives(&self, property: &Property) -> Guarantee {
+        match self.broken {
+            Some(why) => Guarantee::Never(t(why).into()),
+            None => (property.given)(self),
+        }
+    }
+
+    /// How many servers may contradict their earlier messages.
+    #[must_use]
+    pub const fn unreliable(&self) -> u32 {
+        self.liars + self.forgetful
+    }
+
+    /// Whether agreement is guaranteed.
+    #[must_use]
+    pub const fn safe(&self) -> bool {
+        !self.by_votes || self.quorums.safe_with(self.unreliable())
+    }
+
+    /// Whether liveness is guaranteed.
+    #[must_use]
+    pub const fn progress(&self) -> LivenessExpectation {
+        if !self.by_votes {
+            return LivenessExpectation::Promised;
+        }
+        match (self.safe(), self.quorums.live_with(self.left)) {
+            (true, true) if self.quorums.live_with(self.together) => LivenessExpectation::Promised,
+            (true, true) => LivenessExpectation::NotWhileCut,
+            _ => LivenessExpectation::None,
+        }
+    }
+
+    /// One sentence for each guarantee that does not apply.
+    #[must_use]
+    pub fn warnings(&self) -> Vec<String> {
+        let mut says = Vec::new();
+        says.extend(self.broken.map(|why| t(why).into()));
+        says.extend(self.danger());
+        if self.safe() {
+            says.extend(self.standstill());
+        }
+        says.extend(self.bought());
+        says
+    }
+
+    /// Whether theory guarantees agreement, and if not, why.
+    #[must_use]
+    pub fn agreement(&self) -> Guarantee {
+        match self.danger() {
+            None => Guarantee::Promised,
+            Some(why) if self.quorums.overlap() <= 0 => Guarantee::Never(why),
+            Some(why) => Guarantee::NotNow(why),
+        }
+    }
+
+    /// Whether theory guarantees that clients accept only results that a correct node computed.
+    #[must_use]
+    pub fn answer(&self) -> Guarantee {
+        self.bought().map_or(Guarantee::Promised, Guarantee::NotNow)
+    }
+
+    /// Whether theory guarantees that every request gets a response.
+    #[must_use]
+    pub fn progress_given(&self) -> Guarantee {
+        let why = self.danger().or_else(|| self.standstill());
+        why.map_or(Guarantee::Promised, Guarantee::NotNow)
+    }
+
+    /// Why correct nodes may execute different requests.
+    fn danger(&self) -> Option<String> {
+        let apart = self.quorums.overlap() <= 0;
+        if self.safe() || !apart && self.unreliable() == 0 {
+            return None;
+        }
+        let by_theory = Quorums::byzantine(self.quorums.n);
+        let template = match by_theory.safe_with(self.unreliable()) {
+            _ if apart => {
+                "Two quorums of {quorum} out of {n} need not intersect: correct {many} may execute different \
+                    requests."
+            }
+            true => self.may_share(),
+            false => self.have_in_common(),
+        };
+        Some(self.told(template))
+    }
+
+    /// Why a client may accept a result that no correct node computed.
+    fn bought(&self) -> Option<String> {
+        let template = "A client accepts {answers:# reply|# matching replies}, and the Byzantine nodes alone can \
+            send that many.";
+        (self.by_votes && !self.quorums.vouches_with(self.liars)).then(|| self.told(template))
+    }
+
+    /// The warning that two quorums may overlap only in unreliable nodes, although standard
+    /// Byzantine quorums would tolerate that many.
+    const fn may_share(&self) -> &'static str {
+        match (self.quorums.overlap(), self.liars, self.forgetful) {
+            (1, 1, 0) => {
+                "Two quorums of {quorum} out of {n} may overlap in a single {one}, which may be the \
+                    Byzantine one: correct {many} may execute different requests."
+            }
+            (1, _, 0) => {
+                "Two quorums of {quorum} out of {n} may overlap in a single {one}, which may be Byzantine: \
+                    correct {many} may execute different requests."
+            }
+            (1, 0, _) => {
+                "Two quorums of {quorum} out of {n} may overlap in a single {one}, which may have lost \
+                    persistent state: correct {many} may execute different requests."
+            }
+            (1, ..) => {
+                "Two quorums of {quorum} out of {n} may overlap in a single {one}, which may be Byzantine or \
+                    have lost persistent state: correct {many} may execute different requests."
+            }
+            (_, _, 0) => {
+                "Two quorums of {quorum} out of {n} may overlap in only {shared} {many}, all among the \
+                    {liars:# Byzantine node|# Byzantine nodes}: correct {many} may execute different requests."
+            }
+            (_, 0, _) => {
+                "Two quorums of {quorum} out of {n} may overlap in only {shared} {many}, all among the \
+                    {forgetful} {forgot} that lost persistent state: correct {many} may execute different \
+                    requests."
+            }
+            _ => {
+                "Two quorums of {quorum} out of {n} may overlap in only {shared} {many}, all among the \
+                    {liars:# Byzantine node|# Byzantine nodes} and {forgetful} {forgot} that lost persistent \
+                    state: correct {many} may execute different requests."
+            }
+        }
+    }
+
+    /// The same warning if there are more unreliable nodes than standard quorums tolerate.
+    const fn have_in_common(&self) -> &'static str {
+        match (self.liars, self.forgetful) {
+            (_, 0) => {
+                "With {liars:# Byzantine node|# Byzantine nodes} among {n}, two quorums may overlap only in \
+                    Byzantine nodes: correct {many} may execute different requests."
+            }
+            (0, _) => {
+                "With {forgetful} {forgot} out of {n} having lost persistent state, two quorums may overlap \
+                    only there: correct {many} may execute different requests."
+            }
+            _ => {
+                "With {liars:# Byzantine node|# Byzantine nodes} and {forgetful} {forgot} that lost \
+                    persistent state among {n}, two quorums may overlap only in those: correct {many} may \
+                    execute different requests."
+            }
+        }
+    }
+
+    /// Why liveness is not guaranteed.
+    fn standstill(&self) -> Option<String> {
+        let template = match self.progress() {
+            LivenessExpectation::Promised => return None,
+            LivenessExpectation::NotWhileCut => {
+                "The network is partitioned: at most {together} of {n} {many} reach one another, and a \
+                    quorum needs {quorum}. Liveness is not guaranteed until it heals."
+            }
+            LivenessExpectation::None if self.left == 0 => {
+                "No correct {one} is available, and a quorum needs {quorum}: nothing can be committed."
+            }
+            LivenessExpectation::None => {
+                "Only {left} of {n} {many} {left:is|are} correct and available, and a quorum needs {quorum}: \
+                    liveness is not guaranteed."
+            }
+        };
+        Some(self.told(template))
+    }
+
+    /// Fills a template with the numbers of this run.
+    fn told(&self, template: &str) -> String {
+        let (one, many) = self.names;
+        let forgot = if self.forgetful == 1 { one } else { many };
+        let shared = self.quorums.overlap().unsigned_abs();
+        let fields = Fields::new(&self.cast)
+            .number("n", self.quorums.n)
+            .number("quorum", self.quorums.quorum)
+            .number("answers", self.quorums.weak())
+            .number("shared", shared)
+            .number("left", self.left)
+            .number("together", self.together)
+            .number("liars", self.liars)
+            .number("forgetful", self.forgetful)
+            .text("forgot", forgot)
+            .text("one", one)
+            .text("many", many);
+        say(template, &fields).text
+    }
+}
+
+/// Why a setting turns the protocol into a variant without guarantees, if one does.
+fn broken(scenario: &Scenario) -> Option<&'static str> {
+    let mut knobs = scenario.spec.knobs.iter();
+    let set = knobs.find(|knob| match knob.name {
+        removable::SETTING => removable::removed(&scenario.settings).is_some(),
+        name => !knob.breaks.is_empty() && scenario.settings.flag(name),
+    });
+    set.map(|knob| knob.breaks)
+}
+
+/// Whether a node's clock has drifted or was set by now, even if it shows true time again.
+fn clock_changed(scenario: &Scenario, node: NodeId, now: Time) -> bool {
+    scenario.script.iter().any(|order| {
+        let changes = |knob| order.args.number(knob).is_some_and(|by| by != 0);
+        let clock = match order.fault.name {
+            "drift" => changes("ppm"),
+            "set-clock" => changes("offset_ms"),
+            _ => false,
+        };
+        clock && order.at <= now && order.args.node("node") == Some(node)
+    })
+}
+
+/// Whether a script action is a fault other than a crash or a Byzantine node.
+fn disturbs(order: &FaultInjection) -> bool {
+    let fault = order.fault;
+    match fault.family {
+        Family::Byzantine | Family::Control => false,
+        // A fault with a duration ends eventually, and a restarted node has missed messages.
+        Family::Node => fault.lasts || fault.knobs.iter().any(|knob| knob.takes == KnobType::Disk),
+        _ => true,
+    }
+}
+
+/// The noun for a server, singular and plural.
+fn names(scenario: &Scenario) -> (&'static str, &'static str) {
+    let serving = scenario.spec.roles.iter().find(|role| role.serves);
+    let nodes = (text!("node"), text!("nodes"));
+    serving.map_or(nodes, |role| (role.noun(), role.nouns()))
+}
+
+/// The size of the largest fully connected group that a greedy search from up to 8 nodes finds.
+fn together(world: &dyn World, good: &[NodeId]) -> u32 {
+    let side = |node: &NodeId| world.node_status(*node).side;
+    let mut ills = world.impairments().into_iter();
+    let broken = ills.any(|i| matches!(i.ill, LinkFaultKind::Cut | LinkFaultKind::Lossy));
+    if !broken && good.iter().all(|node| side(node).is_none()) {
+        return good.len() as u32;
+    }
+    let reach = |a: NodeId, b: NodeId| match good.len() {
+        ..=MOST_PAIRS => !world.severed(a, b) && !world.severed(b, a),
+        _ => side(&a).is_none() || side(&b).is_none() || side(&a) == side(&b),
+    };
+    let around = |start: &NodeId| {
+        let mut group = vec![*start];
+        for node in good {
+            if node != start && group.iter().all(|other| reach(*node, *other)) {
+                group.push(*node);
+            }
+        }
+        group.len() as u32
+    };
+    let starts = good.iter().step_by(good.len().div_ceil(8).max(1));
+    starts.map(around).max().unwrap_or(0)
+}

@@ -1,0 +1,132 @@
+//! What the faults of a run can have done to messages and nodes, for guarantees that tell message
+//! loss from delay.
+//!
+//! All fields of [`FaultAssumptions`] are public, so a new one would break other programs. The
+//! history is stored in its copy of the workload instead, under keys that begin with `$`.
+
+use super::FaultAssumptions;
+use crate::fault::{Family, FaultInjection};
+use crate::model::knob::Value;
+use crate::model::protocol::NodeId;
+use crate::world::World;
+
+const EFFECTS: &str = "$effects";
+const CRASHED: &str = "$crashed";
+const DOWN: &str = "$down";
+const ACTORS: &str = "$actors";
+
+/// Something that the faults of a run may have done.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum FaultEffect {
+    /// The network lost a message.
+    Loss,
+    /// It did so between two nodes that never crashed.
+    LossAmongCorrect,
+    /// A message was late, or a timer was early or late.
+    Delay,
+    /// A message arrived twice.
+    Duplication,
+    /// A node restarted; it missed the messages that were sent while it was down.
+    Restart,
+    /// A fault other than a crash has not ended.
+    Ongoing,
+}
+
+impl FaultAssumptions {
+    /// Whether the faults so far may have had an effect. Without a history, any disturbance may.
+    #[must_use]
+    pub fn may_have(&self, effect: FaultEffect) -> bool {
+        let known = self.workload.number(EFFECTS);
+        known.map_or(self.disturbed, |bits| bits >> effect as u8 & 1 == 1)
+    }
+
+    /// Whether a node that passes `test` has ever crashed. Without a history, any node may have.
+    #[must_use]
+    pub fn may_have_crashed(&self, test: impl Fn(NodeId) -> bool) -> bool {
+        match self.workload.0.contains_key(CRASHED) {
+            true => self.workload.nodes(CRASHED).iter().any(|node| test(*node)),
+            false => self.gone > 0,
+        }
+    }
+
+    /// How many nodes that pass `test` may be down.
+    #[must_use]
+    pub fn down_among(&self, test: impl Fn(NodeId) -> bool) -> u32 {
+        let down = self.workload.nodes(DOWN).iter();
+        match self.workload.0.contains_key(DOWN) {
+            true => down.filter(|node| test(**node)).count() as u32,
+            false => self.gone,
+        }
+    }
+
+    /// The nodes that have performed one of the system's own actions; a node may occur twice.
+    #[must_use]
+    pub fn actors(&self) -> &[NodeId] {
+        self.workload.nodes(ACTORS)
+    }
+
+    /// States that faults may have had these effects, and no others.
+    pub(crate) fn assume(&mut self, effects: &[FaultEffect]) {
+        let bits = effects.iter().fold(0, |bits, it| bits | 1 << *it as u8);
+        self.workload.0.insert(EFFECTS, Value::Number(bits));
+    }
+
+    /// Adds the history of a run.
+    pub(super) fn with_history(mut self, world: &dyn World) -> Self {
+        let (scenario, now) = (world.scenario(), world.now());
+        let (mut crashed, mut down, mut effects) = (Vec::new(), Vec::new(), Vec::new());
+        for node in (0..scenario.total_nodes()).map(NodeId) {
+            let status = world.node_status(node);
+            crashed.extend((status.crashes > 0).then_some(node));
+            down.extend((!status.up).then_some(node));
+            let has_restarted = status.crashes > u32::from(!status.up);
+            effects.extend(has_restarted.then_some(FaultEffect::Restart));
+        }
+        let begun = || {
+            let script = scenario.script.iter();
+            script.filter(|it| it.at <= now && it.is_resolved())
+        };
+        let heals = begun().filter(|it| it.fault.name == "heal");
+        let healed = heals.map(|it| it.at).max();
+        let mut actors = Vec::new();
+        for action in begun() {
+            let effect = effect(action);
+            let mut ends = ["node", "peer", "from", "to"].into_iter();
+            let spares_correct = ends.any(|end| {
+                action
+                    .args
+                    .node(end)
+                    .is_some_and(|it| crashed.contains(&it))
+            });
+            let is_over = action.until.is_some_and(|end| end <= now) || healed > Some(action.at);
+            effects.extend(effect);
+            if effect == Some(FaultEffect::Loss) && !spares_correct {
+                effects.push(FaultEffect::LossAmongCorrect);
+            }
+            effects.extend((action.fault.lasts && !is_over).then_some(FaultEffect::Ongoing));
+            actors.extend((action.args.node("node")).filter(|_| scenario.spec.owns(action.fault)));
+        }
+        self.assume(&effects);
+        for (key, nodes) in [(CRASHED, crashed), (DOWN, down), (ACTORS, actors)] {
+            self.workload.0.insert(key, Value::Nodes(nodes));
+        }
+        self
+    }
+}
+
+/// What an action does to messages or timers. A queue that can lose messages also delays them.
+pub(crate) fn effect(action: &FaultInjection) -> Option<FaultEffect> {
+    let args = &action.args;
+    Some(match (action.fault.name, action.fault.family) {
+        ("duplicate", _) => FaultEffect::Duplication,
+        ("tamper", _) if args.name("how") == Some("duplicate") => FaultEffect::Duplication,
+        ("tamper", _) if args.name("how") == Some("delay") => FaultEffect::Delay,
+        ("reorder", _) | (_, Family::Timing) => FaultEffect::Delay,
+        (_, Family::Partition) if args.flag("hold") => FaultEffect::Delay,
+        ("silence", _) | (_, Family::Omission | Family::Partition | Family::Byzantine) => {
+            FaultEffect::Loss
+        }
+        (_, Family::Node | Family::Control) => return None,
+    })
+}

@@ -1,0 +1,44 @@
+//! Properties that several systems share, one per file.
+//!
+//! A system lists its properties in its [`Spec`](crate::model::spec::Spec), each with a
+//! citation from its own literature: see [`from`].
+
+mod agreement;
+mod answer;
+mod exactly_once;
+mod fresh;
+mod linearizable;
+mod order;
+mod progress;
+mod validity;
+
+use crate::check::assumptions::FaultAssumptions;
+use crate::check::property::{Guarantee, Property};
+
+pub use agreement::AGREEMENT;
+pub use answer::ANSWER;
+pub use exactly_once::EXACTLY_ONCE;
+pub use fresh::FRESH;
+#[doc(hidden)]
+pub use fresh::{Fresh, Write, times, told, write_of};
+pub use linearizable::ATOMIC;
+pub use order::ORDER;
+pub use progress::PROGRESS;
+pub(crate) use progress::Unbounded;
+pub use validity::VALIDITY;
+
+/// A common property with the paper and section that state it for one system.
+#[must_use]
+pub const fn from(property: Property, source: &'static str) -> Property {
+    Property { source, ..property }
+}
+
+/// The guarantee of a property that each node ensures locally, however many others are Byzantine.
+#[must_use]
+pub const fn always(_: &FaultAssumptions) -> Guarantee {
+    Guarantee::Promised
+}
+
+/// The maximum number of witnesses stored per property.
+#[doc(hidden)]
+pub const MOST_WITNESSES: usize = 8;

@@ -1,0 +1,191 @@
+//! No stale reads: no read returns a value that was overwritten before the read began.
+
+use super::always;
+use crate::base::time::{Span, Time};
+use crate::check::consistency::{Operation, value_of};
+use crate::check::property::{CheckContext, Checker, ClaimFilter, Property, Witness};
+use crate::model::protocol::{Claim, NodeId, Op};
+use crate::text;
+use crate::text::template::{Fields, say};
+use crate::trace::event_log::EventLog;
+use litemap::LiteMap;
+
+/// No stale reads, for systems whose reads return a write's
+/// [`name_of`](crate::check::consistency::name_of). Each system supplies its own guarantee
+/// and the longest duration of a read.
+pub const FRESH: Property = Property {
+    name: text!("fresh"),
+    says: "No read returns a value that an acknowledged write had overwritten before the read began.",
+    source: "Lamport, On interprocess communication, Distributed Computing 1986 (regular registers)",
+    gravity: 8,
+    given: always,
+    hears: &[ClaimFilter::Answered],
+    judge: |_| Fresh::judge(Span::MAX),
+};
+
+/// A write, identified by its client and request number.
+pub type Write = (NodeId, u32);
+
+/// The write that a result identifies; `None` for the initial value.
+pub fn write_of(result: u64) -> Option<Write> {
+    let value = value_of(result);
+    (value > 0).then_some((NodeId((value >> 32) as u16), value as u32))
+}
+
+/// An operation's invocation time, and its response time if it has completed by `now`.
+pub fn times(
+    event_log: &EventLog,
+    (client, number): Write,
+    now: Time,
+) -> Option<(Time, Option<Time>)> {
+    let list = event_log.asked.get(client.index())?;
+    let asked = list.get((number as usize).checked_sub(1)?)?;
+    let answered = asked.answered.filter(|(at, _)| *at <= now);
+    Some((asked.at, answered.map(|(at, _)| at)))
+}
+
+/// An operation by its client and number, as far as it is known by now.
+pub(super) fn operation(
+    event_log: &EventLog,
+    (client, number): Write,
+    now: Time,
+) -> Option<Operation> {
+    let list = event_log.asked.get(client.index())?;
+    let asked = list.get((number as usize).checked_sub(1)?)?;
+    (asked.at <= now).then(|| Operation::of(asked, now))
+}
+
+/// The acknowledged write that overwrote a read's value before the read began, if one did.
+///
+/// The candidates are `latest` and the two writes that a client's own order can put in between:
+/// the operation before the read, and the one after the write that it returned.
+pub(super) fn overwriter(
+    context: &CheckContext<'_>,
+    read: Op,
+    value: Option<Write>,
+    latest: Option<Write>,
+) -> Option<Write> {
+    let find = |name| operation(context.chronicle, name, context.now);
+    let read = find((read.client, read.number))?;
+    let wrote = match value {
+        Some(write) => Some(find(write)?),
+        None => None,
+    };
+    let candidates = [
+        latest,
+        Some((read.client, read.number.saturating_sub(1))),
+        value.map(|(client, number)| (client, number.saturating_add(1))),
+    ];
+    // A write that was never acknowledged may take effect at any time, so nothing overwrites it.
+    let overwrites = |newer: Operation| {
+        let earlier = newer.writes && newer.key == read.key && newer.before(&read);
+        earlier && wrote.is_none_or(|wrote| wrote.before(&newer))
+    };
+    let mut candidates = candidates.into_iter().flatten();
+    candidates.find(|name| find(*name).is_some_and(overwrites))
+}
+
+/// A write as it appears in a sentence.
+pub fn told(write: Option<Write>) -> String {
+    match write {
+        Some((client, number)) => Op::plain(client, number, false).to_string(),
+        None => text!("nothing").into(),
+    }
+}
+
+/// Per key, the acknowledged writes in order, omitting any that began no later than an earlier one.
+#[derive(Clone, Debug)]
+pub struct Fresh {
+    done: LiteMap<u32, Vec<Done>>,
+    /// How long a write is retained; a slower read searches the event log.
+    longest: Span,
+}
+
+/// The write that began last among those that had completed by `ended`.
+#[derive(Clone, Copy, Debug)]
+struct Done {
+    ended: Time,
+    began: Time,
+    write: Write,
+}
+
+impl Fresh {
+    /// A checker for a system whose reads rarely take longer than `longest`.
+    pub fn judge(longest: Span) -> Box<dyn Checker> {
+        let done = LiteMap::new();
+        Box::new(Self { done, longest })
+    }
+
+    /// Records an acknowledged write.
+    fn wrote(&mut self, op: Op, began: Time, now: Time) {
+        if !self.done.contains_key(&op.key) {
+            self.done.insert(op.key, Vec::new());
+        }
+        let Some(done) = self.done.get_mut(&op.key) else {
+            return;
+        };
+        if done.last().is_some_and(|last| last.began >= began) {
+            return;
+        }
+        done.push(Done {
+            ended: now,
+            began,
+            write: (op.client, op.number),
+        });
+        let old = |done: &Done| done.ended + self.longest < now;
+        let old = done.iter().take_while(|one| old(one)).count();
+        done.drain(..old.saturating_sub(1));
+    }
+
+    /// Of the writes to a key that were acknowledged before an instant, the one that began last.
+    fn latest(&self, key: u32, instant: Time, context: &CheckContext<'_>) -> Option<Write> {
+        let done = self.done.get(&key)?;
+        let before = done.partition_point(|one| one.ended < instant);
+        if before > 0 || instant + self.longest >= context.now {
+            return Some(done[before.checked_sub(1)?].write);
+        }
+        let all = context.chronicle.asked.iter().flatten();
+        let writes = all.filter(|asked| asked.op.key == key && !asked.op.read);
+        let over = writes.filter(|asked| asked.answered.is_some_and(|(at, _)| at < instant));
+        let last = over.max_by_key(|asked| asked.at)?;
+        Some((last.op.client, last.op.number))
+    }
+}
+
+impl Checker for Fresh {
+    fn boxed(&self) -> Box<dyn Checker> {
+        Box::new(self.clone())
+    }
+
+    fn claim(&mut self, claim: &Claim, context: &mut CheckContext<'_>) {
+        let Claim::Answered { op, result, .. } = claim else {
+            return;
+        };
+        let now = context.now;
+        let own = times(context.chronicle, (op.client, op.number), now);
+        let began = own.map_or(now, |(began, _)| began);
+        if !op.read {
+            return self.wrote(*op, began, now);
+        }
+        let (read, latest) = (write_of(*result), self.latest(op.key, began, context));
+        let Some(newer) = overwriter(context, *op, read, latest) else {
+            return;
+        };
+        let fields = Fields::new(&context.cast)
+            .node("who", op.client)
+            .text("op", op.to_string())
+            .text("old", told(read))
+            .text("new", told(Some(newer)));
+        context.breaks.push(Witness {
+            at: now,
+            nodes: vec![op.client],
+            sequence: 0,
+            values: vec![told(read), told(Some(newer))],
+            says: say(
+                "{who} read {old} with {op}, although {new} had already overwritten it",
+                &fields,
+            )
+            .text,
+        });
+    }
+}

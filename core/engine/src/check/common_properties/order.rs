@@ -1,0 +1,75 @@
+//! In-order execution: correct nodes execute the log in order, without gaps.
+
+use super::always;
+use crate::check::property::{CheckContext, Checker, ClaimFilter, Property, Witness};
+use crate::model::protocol::{Claim, value_name};
+use crate::text;
+use crate::text::template::{Fields, say};
+
+/// In-order execution.
+pub const ORDER: Property = Property {
+    name: text!("order"),
+    says: "Correct nodes execute operations in log order, without gaps.",
+    source: "Schneider, Implementing fault-tolerant services using the state machine approach, Computing Surveys 1990",
+    gravity: 6,
+    given: always,
+    hears: &[
+        ClaimFilter::Applied,
+        ClaimFilter::TookOver,
+        ClaimFilter::RolledBack,
+    ],
+    judge: |scenario| {
+        Box::new(Order {
+            last: vec![0; scenario.servers().into()],
+        })
+    },
+};
+
+/// The last sequence number of each node.
+#[derive(Clone, Debug)]
+struct Order {
+    last: Vec<u64>,
+}
+
+impl Checker for Order {
+    fn boxed(&self) -> Box<dyn Checker> {
+        Box::new(self.clone())
+    }
+
+    fn claim(&mut self, claim: &Claim, context: &mut CheckContext<'_>) {
+        let node = context.node;
+        let Some(last) = self.last.get_mut(node.index()) else {
+            return;
+        };
+        let (label, ops) = match claim {
+            Claim::TookOver { label } => {
+                *last = label.sequence;
+                return;
+            }
+            Claim::RolledBack { to } => {
+                *last = *to;
+                return;
+            }
+            Claim::Applied { label, ops, .. } => (label, ops),
+            _ => return,
+        };
+        let before = std::mem::replace(last, label.sequence);
+        if label.sequence != before + 1 {
+            let fields = Fields::new(&context.cast)
+                .node("who", node)
+                .number("slot", label.sequence)
+                .number("before", before);
+            context.breaks.push(Witness {
+                at: context.now,
+                nodes: vec![node],
+                sequence: label.sequence,
+                values: vec![value_name(ops)],
+                says: say(
+                    "{who} executed position {slot} right after {before}",
+                    &fields,
+                )
+                .text,
+            });
+        }
+    }
+}

@@ -1,0 +1,63 @@
+//! Validity: only operations that a client requested are executed.
+
+use super::always;
+use crate::base::time::Time;
+use crate::check::property::{CheckContext, Checker, ClaimFilter, Property, Witness};
+use crate::model::protocol::{Claim, Op};
+use crate::text;
+use crate::text::template::{Fields, say};
+
+/// Validity.
+pub const VALIDITY: Property = Property {
+    name: text!("validity"),
+    says: "Only operations that a client requested, or no-ops, are executed.",
+    source: "Lamport, Shostak & Pease, The Byzantine generals problem, TOPLAS 1982",
+    gravity: 8,
+    given: always,
+    hears: &[ClaimFilter::Asked, ClaimFilter::Applied],
+    judge: |scenario| {
+        Box::new(Validity {
+            asked: vec![0; scenario.total_nodes().into()],
+        })
+    },
+};
+
+/// How many requests each node has issued.
+#[derive(Clone, Debug)]
+struct Validity {
+    asked: Vec<u32>,
+}
+
+impl Checker for Validity {
+    fn boxed(&self) -> Box<dyn Checker> {
+        Box::new(self.clone())
+    }
+
+    fn asked(&mut self, op: Op, _: Time) {
+        if let Some(asked) = self.asked.get_mut(op.client.index()) {
+            *asked = op.number;
+        }
+    }
+
+    fn claim(&mut self, claim: &Claim, context: &mut CheckContext<'_>) {
+        let Claim::Applied { label, ops, .. } = claim else {
+            return;
+        };
+        for op in ops.iter() {
+            let asked = self.asked.get(op.client.index()).copied().unwrap_or(0);
+            if op.number == 0 || op.number > asked {
+                let node = context.node;
+                let fields = Fields::new(&context.cast).node("who", node);
+                let fields = fields.text("op", op.to_string());
+                let says = say("{who} executed {op}, which no client requested", &fields);
+                context.breaks.push(Witness {
+                    at: context.now,
+                    nodes: vec![node],
+                    sequence: label.sequence,
+                    values: vec![op.to_string()],
+                    says: says.text,
+                });
+            }
+        }
+    }
+}

@@ -1,0 +1,314 @@
+//! Consistency checks of a read/write history, key by key: from linearizable to eventual.
+//!
+//! Every write has a unique value, so a read identifies the write that it saw, and the operations
+//! of a key form blocks: a write and all reads of it. A legal total order keeps each block
+//! contiguous, so one exists if and only if the precedence graph of the blocks has no cycle
+//! (Gibbons & Korach, Testing shared memories, SIAM Journal on Computing 1997). Deciding that costs
+//! as much as sorting, whereas searching the orders of a history of arbitrary operations takes
+//! exponential time (Wing & Gong, JPDC 1993).
+
+mod blocks;
+mod order;
+
+use crate::base::sorted::{ascending, by};
+use crate::base::time::Time;
+use crate::model::protocol::NodeId;
+use crate::text;
+use crate::trace::event_log::Asked;
+use crate::world::World;
+use crate::world::asked;
+use blocks::Blocks;
+
+/// A read or a write, from invocation to response.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Operation {
+    /// The client that invoked it.
+    pub client: NodeId,
+    /// Its number among those of its client.
+    pub number: u32,
+    /// The key that it accesses.
+    pub key: u32,
+    /// Whether it is a write rather than a read.
+    pub writes: bool,
+    /// The unique value written, or the value read; 0 is the initial value.
+    pub value: u64,
+    /// The invocation time.
+    pub called: Time,
+    /// The response time. A write without a response may have taken effect, or may yet do so.
+    pub returned: Option<Time>,
+}
+
+impl Operation {
+    /// An operation of a run, as far as it is known at an instant.
+    #[doc(hidden)]
+    pub fn of(asked: &Asked, now: Time) -> Self {
+        let Asked { op, at, .. } = *asked;
+        let answered = asked.answered.filter(|(at, _)| *at <= now);
+        Self {
+            client: op.client,
+            number: op.number,
+            key: op.key,
+            writes: !op.read,
+            value: match answered {
+                Some((_, result)) => value_of(result),
+                None => name_of(op.client, op.number),
+            },
+            called: at,
+            returned: answered.map(|(at, _)| at),
+        }
+    }
+
+    /// Whether it precedes `other`: it completed earlier, or at the instant at which its client
+    /// invoked `other` as its next operation.
+    pub(crate) fn before(&self, other: &Self) -> bool {
+        let next = self.client == other.client && self.number.checked_add(1) == Some(other.number);
+        let at_once = next && self.returned == Some(other.called) && self.called < other.called;
+        at_once || self.over_before(other.called)
+    }
+
+    fn over_before(&self, instant: Time) -> bool {
+        self.returned.is_some_and(|returned| returned < instant)
+    }
+}
+
+/// A consistency model; the strongest comes first.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Model {
+    /// Linearizability: each operation appears to take effect at one instant between its invocation
+    /// and its response (Herlihy & Wing, TOPLAS 1990).
+    Atomic,
+    /// Sequential consistency: some total order respects each client's program order (Lamport, IEEE
+    /// Transactions on Computers 1979). Checked per key, not across keys.
+    Sequential,
+    /// Regular register: no read returns a value overwritten before its invocation (Lamport, On
+    /// interprocess communication, Distributed Computing 1986).
+    Regular,
+    /// Eventual consistency: once writes stop, all reads converge (Vogels, CACM 2009).
+    Eventual,
+}
+
+impl Model {
+    /// All models, strongest first.
+    pub const ALL: [Self; 4] = [
+        Self::Atomic,
+        Self::Sequential,
+        Self::Regular,
+        Self::Eventual,
+    ];
+
+    /// Its name.
+    #[must_use]
+    pub const fn name(self) -> &'static str {
+        match self {
+            Self::Atomic => text!("linearizable"),
+            Self::Sequential => text!("sequential"),
+            Self::Regular => text!("regular"),
+            Self::Eventual => text!("eventual"),
+        }
+    }
+}
+
+/// Whether a history satisfies a consistency model.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Conformance {
+    /// It does.
+    Holds,
+    /// It does not. These operations are a counterexample: indices into the history, by invocation.
+    Fails(Vec<usize>),
+    /// Undecided: the last reads differ, or there are none since the last write.
+    NotYet,
+}
+
+/// Checks each key of a history against a model; of several violations, one is reported.
+#[must_use]
+pub fn judge(history: &[Operation], model: Model) -> Conformance {
+    let places = by_key(history);
+    let mut open = false;
+    let mut shown: Option<Vec<usize>> = None;
+    for key in places.chunk_by(|one, other| history[*one].key == history[*other].key) {
+        match of_key(history, key, model) {
+            Conformance::Holds => {}
+            Conformance::NotYet => open = true,
+            // The smallest counterexample is the clearest.
+            Conformance::Fails(witness) => {
+                if shown
+                    .as_ref()
+                    .is_none_or(|shown| witness.len() < shown.len())
+                {
+                    shown = Some(witness);
+                }
+            }
+        }
+    }
+    match shown {
+        Some(witness) => {
+            let called = |place: usize| [history[place].called.0, place as u64];
+            let mut witness = by(witness, &called);
+            witness.dedup();
+            Conformance::Fails(witness)
+        }
+        None if open => Conformance::NotYet,
+        None => Conformance::Holds,
+    }
+}
+
+/// Checks one key; `places` holds the indices of its operations in invocation order.
+fn of_key(history: &[Operation], places: &[usize], model: Model) -> Conformance {
+    if model == Model::Eventual {
+        return eventual(history, places);
+    }
+    let blocks = match Blocks::of(history, places) {
+        Ok(blocks) => blocks,
+        Err(read) => return Conformance::Fails(vec![read]),
+    };
+    let witness = match model {
+        Model::Atomic => blocks
+            .circle(history)
+            .or_else(|| replaced(history, places, &blocks).next()),
+        Model::Sequential => order::circle(history, places, &blocks),
+        _ => blocks
+            .early()
+            .or_else(|| replaced(history, places, &blocks).next()),
+    };
+    witness.map_or(Conformance::Holds, Conformance::Fails)
+}
+
+/// The stale reads, each listed after the write that it returned and the one that overwrote it.
+fn replaced<'a>(
+    history: &'a [Operation],
+    places: &'a [usize],
+    blocks: &'a Blocks,
+) -> impl Iterator<Item = Vec<usize>> + 'a {
+    let done = |place: &usize| history[*place].writes && history[*place].returned.is_some();
+    let returned = |place: usize| [0, history[place].returned.map_or(0, |at| at.0)];
+    let writes = by(places.iter().copied().filter(done).collect(), &returned);
+    // For each prefix of `writes`, the write that was invoked last.
+    let mut newest: Vec<usize> = Vec::with_capacity(writes.len());
+    for write in &writes {
+        let last = newest.last().copied().unwrap_or(*write);
+        let later = history[*write].called >= history[last].called;
+        newest.push(if later { *write } else { last });
+    }
+    let name = |place: usize| [history[place].client.0.into(), history[place].number.into()];
+    let by_name = by(writes.clone(), &name);
+    let reads = places
+        .iter()
+        .copied()
+        .filter(|place| !history[*place].writes && history[*place].returned.is_some());
+    reads.filter_map(move |read| {
+        let called = history[read].called;
+        let before = writes.partition_point(|write| history[*write].over_before(called));
+        let wrote = blocks.writer(history[read].value);
+        // Without think time, only program order puts a client's operations in sequence.
+        let neighbour = |place: usize, step: i64| {
+            let [client, number] = name(place);
+            let wanted = [client, number.checked_add_signed(step)?];
+            let found = by_name.binary_search_by_key(&wanted, |write| name(*write));
+            Some(by_name[found.ok()?])
+        };
+        let candidates = [
+            before.checked_sub(1).map(|last| newest[last]),
+            neighbour(read, -1),
+            wrote.and_then(|wrote| neighbour(wrote, 1)),
+        ];
+        let newer = candidates.into_iter().flatten().find(|newer| {
+            history[*newer].before(&history[read])
+                && wrote.is_none_or(|wrote| history[wrote].before(&history[*newer]))
+        })?;
+        Some(wrote.into_iter().chain([newer, read]).collect())
+    })
+}
+
+/// Whether the last reads of all clients that came after the last write agree.
+fn eventual(history: &[Operation], places: &[usize]) -> Conformance {
+    let writes = places.iter().filter(|place| history[**place].writes);
+    let mut quiet = Time::ZERO;
+    for write in writes {
+        match history[*write].returned {
+            Some(returned) => quiet = quiet.max(returned),
+            // A pending write may take effect at any time.
+            None => return Conformance::NotYet,
+        }
+    }
+    let mut last: Vec<(NodeId, u64)> = Vec::new();
+    for place in places {
+        let read = &history[*place];
+        if read.writes || read.called <= quiet || read.returned.is_none() {
+            continue;
+        }
+        match last.iter_mut().find(|(client, _)| *client == read.client) {
+            Some(known) => known.1 = read.value,
+            None => last.push((read.client, read.value)),
+        }
+    }
+    let agree = last.windows(2).all(|pair| pair[0].1 == pair[1].1);
+    match agree && !last.is_empty() {
+        true => Conformance::Holds,
+        false => Conformance::NotYet,
+    }
+}
+
+/// The unique value that identifies a write, and that reads of it return.
+#[must_use]
+pub const fn name_of(client: NodeId, number: u32) -> u64 {
+    (client.0 as u64) << 32 | number as u64
+}
+
+/// The low 48 bits of a result, which identify a write. Systems may use the rest for metadata.
+#[must_use]
+pub const fn value_of(result: u64) -> u64 {
+    result & ((1 << 48) - 1)
+}
+
+/// Marks, in the high bits of a read's result, that the read also returned concurrent versions.
+#[doc(hidden)]
+pub const SIBLINGS: u64 = 0x1f << 48;
+
+/// Whether a read returned several concurrent versions, of which its result names one.
+#[doc(hidden)]
+pub const fn has_siblings(result: u64) -> bool {
+    result ^ value_of(result) == SIBLINGS
+}
+
+/// The history of a run so far, for systems where a write's result is what later reads return.
+///
+/// The value of a pending write is not known in every system, so while there is one, reads of
+/// unknown values are omitted. Reads that returned siblings are omitted too, because the models
+/// describe a single-valued register.
+#[must_use]
+pub fn of_run(world: &dyn World) -> Vec<Operation> {
+    let now = world.now();
+    let several = |(at, result): (Time, u64)| at <= now && has_siblings(result);
+    let single = asked(world).filter(|asked| !asked.answered.is_some_and(several));
+    let mut history: Vec<Operation> = single.map(|asked| Operation::of(asked, now)).collect();
+    if history
+        .iter()
+        .any(|one| one.writes && one.returned.is_none())
+    {
+        let writes = history.iter().filter(|one| one.writes);
+        let written = ascending(writes.map(|one| one.value).chain([0]));
+        history.retain(|one| one.writes || written.binary_search(&one.value).is_ok());
+    }
+    history
+}
+
+/// The indices of the stale reads: those whose value was overwritten before their invocation.
+#[must_use]
+pub fn stale(history: &[Operation]) -> Vec<usize> {
+    let mut stale = Vec::new();
+    for key in by_key(history).chunk_by(|one, other| history[*one].key == history[*other].key) {
+        if let Ok(blocks) = Blocks::of(history, key) {
+            stale.extend(replaced(history, key, &blocks).filter_map(|shown| shown.last().copied()));
+        }
+    }
+    stale
+}
+
+/// The indices of all operations, sorted by key and then by invocation time.
+fn by_key(history: &[Operation]) -> Vec<usize> {
+    let called = |place: usize| [history[place].key.into(), history[place].called.0];
+    by((0..history.len()).collect(), &called)
+}
+
+#[cfg(test)]
+mod tests;

@@ -1,0 +1,183 @@
+//! Linearizability check of one key: operations grouped into blocks by the value written or read.
+
+use super::Operation;
+use crate::base::sorted::by;
+use crate::base::time::Time;
+
+/// The operations of one key by value: a write and its reads.
+pub(super) struct Blocks {
+    /// Sorted by value.
+    all: Vec<Block>,
+}
+
+/// A value, and the operations that bound when it was current.
+#[derive(Clone, Copy, Debug)]
+pub(super) struct Block {
+    pub(super) value: u64,
+    /// Its write; `None` for the initial value.
+    pub(super) write: Option<usize>,
+    /// The earliest response and its operation; `None` if there is no response, and for the initial
+    /// value, which precedes all others.
+    first: Option<(Time, usize)>,
+    /// A read that completed before the write was invoked, which no linearization allows.
+    early: Option<usize>,
+    /// The latest invocation and its operation.
+    last: Option<(Time, usize)>,
+}
+
+impl Blocks {
+    /// Groups the operations of a key; fails with a read of a value that none of them wrote.
+    pub(super) fn of(history: &[Operation], places: &[usize]) -> Result<Self, usize> {
+        // A pending read constrains nothing.
+        let says = |place: &&usize| {
+            let one = &history[**place];
+            one.writes || one.returned.is_some()
+        };
+        let value = |place: usize| [history[place].value, (!history[place].writes).into()];
+        let sorted = by(places.iter().filter(says).copied().collect(), &value);
+        let mut all = Vec::new();
+        for block in sorted.chunk_by(|one, other| history[*one].value == history[*other].value) {
+            all.extend(Block::of(history, block)?);
+        }
+        Ok(Self { all })
+    }
+
+    pub(super) fn all(&self) -> &[Block] {
+        &self.all
+    }
+
+    /// A read that completed before its write was invoked, and that write.
+    pub(super) fn early(&self) -> Option<Vec<usize>> {
+        let mut all = self.all.iter();
+        all.find_map(|block| Some(vec![block.early?, block.write?]))
+    }
+
+    /// The index of a value's block.
+    pub(super) fn place(&self, value: u64) -> Option<usize> {
+        self.all
+            .binary_search_by_key(&value, |block| block.value)
+            .ok()
+    }
+
+    /// The write of a value.
+    pub(super) fn writer(&self, value: u64) -> Option<usize> {
+        self.all[self.place(value)?].write
+    }
+
+    /// The operations that show two blocks to precede each other in real time. A cycle of any
+    /// length implies one of length two: the block with the latest invocation, and its successor.
+    pub(super) fn circle(&self, history: &[Operation]) -> Option<Vec<usize>> {
+        if let Some(early) = self.early() {
+            return Some(early);
+        }
+        let first = |place: usize| match self.all[place].first {
+            None => [0, 0],
+            Some((returned, first)) => [returned.0 + 1, first as u64],
+        };
+        let ended = (0..self.all.len()).filter(|place| self.all[*place].ends());
+        let by_first = by(ended.collect(), &first).into_iter();
+        let by_first: Vec<&Block> = by_first.map(|place| &self.all[place]).collect();
+        // For each prefix of `by_first`, the two blocks with the latest invocations.
+        let mut latest: Vec<[Option<&Block>; 2]> = Vec::with_capacity(by_first.len());
+        for block in &by_first {
+            let [one, two] = latest.last().copied().unwrap_or_default();
+            latest.push(match one {
+                Some(one) if one.last >= block.last => match two {
+                    Some(two) if two.last >= block.last => [Some(one), Some(two)],
+                    _ => [Some(one), Some(block)],
+                },
+                one => [Some(block), one],
+            });
+        }
+        self.all.iter().find_map(|block| {
+            let (called, last) = block.last?;
+            // The blocks that precede this one: they had a response before its last invocation.
+            let before = by_first.partition_point(|other| other.done_by(called));
+            let others = latest.get(before.checked_sub(1)?)?;
+            let mut others = others.iter().flatten();
+            let other = others.find(|other| other.value != block.value)?;
+            let (_, newest) = other.last.filter(|(called, _)| block.done_by(*called))?;
+            let firsts = [block.first, other.first].into_iter().flatten();
+            let shown = firsts.map(|(_, place)| place).chain([last, newest]);
+            let shown = shown.chain(block.write).chain(other.write);
+            let mut shown = by(shown.collect(), &|place| [0, place as u64]);
+            shown.dedup();
+            Some(fewest(history, shown))
+        })
+    }
+}
+
+impl Block {
+    /// A write with its reads, the write first.
+    fn of(history: &[Operation], places: &[usize]) -> Result<Option<Self>, usize> {
+        let (first, value) = (places[0], history[places[0]].value);
+        let write = history[first].writes.then_some(first);
+        if value != 0 {
+            write.ok_or(first)?;
+        }
+        let early =
+            |place: &&usize| write.is_some_and(|write| history[**place].before(&history[write]));
+        // A pending write that no read returned need not have taken effect.
+        if places.len() == 1 && history[first].returned.is_none() {
+            return Ok(None);
+        }
+        let returned = |place: &usize| Some((history[*place].returned?, *place));
+        Ok(Some(Self {
+            value,
+            write,
+            early: places.iter().find(early).copied(),
+            first: places
+                .iter()
+                .filter_map(returned)
+                .min()
+                .filter(|_| value != 0),
+            last: places
+                .iter()
+                .map(|place| (history[*place].called, *place))
+                .max(),
+        }))
+    }
+
+    /// Whether any of its operations completed, or it is the initial value.
+    const fn ends(&self) -> bool {
+        self.value == 0 || self.first.is_some()
+    }
+
+    /// Whether one of its operations completed before an instant; always true of the initial value.
+    fn done_by(&self, instant: Time) -> bool {
+        match self.first {
+            Some((returned, _)) => returned < instant,
+            None => self.value == 0,
+        }
+    }
+}
+
+/// Shrinks a counterexample by removing the operations that it does not need.
+fn fewest(history: &[Operation], mut shown: Vec<usize>) -> Vec<usize> {
+    let mut place = 0;
+    while place < shown.len() {
+        let mut fewer = shown.clone();
+        fewer.remove(place);
+        match Blocks::of(history, &fewer).is_ok_and(|blocks| blocks.circles()) {
+            true => shown = fewer,
+            false => place += 1,
+        }
+    }
+    shown
+}
+
+impl Blocks {
+    /// Whether two blocks must precede each other; quadratic, so only for a few operations.
+    fn circles(&self) -> bool {
+        let before = |one: &Block, other: &Block| {
+            one.value != other.value && other.last.is_some_and(|(called, _)| one.done_by(called))
+        };
+        let mut all = self.all.iter();
+        self.early().is_some()
+            || all.any(|one| {
+                self.all
+                    .iter()
+                    .any(|other| before(one, other) && before(other, one))
+            })
+    }
+}

@@ -1,0 +1,198 @@
+//! Tests of the consistency checks against brute-force search and histories with known verdicts.
+
+use super::*;
+use crate::base::rng::mix;
+
+/// `(client, writes, value, called, returned)`, where an operation that returns at 0 has not.
+type Row = (u16, bool, u64, u64, u64);
+
+fn history(rows: &[Row]) -> Vec<Operation> {
+    let operation = |&(client, writes, value, called, returned): &Row| Operation {
+        client: NodeId(client),
+        number: 0,
+        key: 0,
+        writes,
+        value,
+        called: Time(called),
+        returned: Some(Time(returned)).filter(|at| *at > Time::ZERO),
+    };
+    rows.iter().map(operation).collect()
+}
+
+/// Whether one operation has to come before another.
+type Precedes<'a> = &'a dyn Fn(&Operation, &Operation) -> bool;
+
+/// Whether one of all orders explains a history: each operation after those that must precede it,
+/// each read after the write that it saw and before the next one.
+fn explained(
+    history: &[Operation],
+    precedes: Precedes<'_>,
+    done: &mut Vec<usize>,
+    value: u64,
+) -> bool {
+    let open = |place: &usize| !done.contains(place);
+    let left: Vec<usize> = (0..history.len()).filter(open).collect();
+    // What was not answered need not have happened.
+    if left.iter().all(|place| history[*place].returned.is_none()) {
+        return true;
+    }
+    let may = |place: &usize| {
+        let one = &history[*place];
+        let first = left.iter().all(|other| !precedes(&history[*other], one));
+        first && (one.writes || one.value == value || one.returned.is_none())
+    };
+    let next: Vec<usize> = left.iter().copied().filter(may).collect();
+    next.into_iter().any(|place| {
+        let one = &history[place];
+        done.push(place);
+        let found = explained(
+            history,
+            precedes,
+            done,
+            if one.writes { one.value } else { value },
+        );
+        done.pop();
+        found
+    })
+}
+
+fn of_client(one: &Operation, other: &Operation) -> bool {
+    let ended = one
+        .returned
+        .is_some_and(|returned| returned <= other.called);
+    one.client == other.client && ended && one != other
+}
+
+/// A small history: three clients, each with one operation after another, some never answered.
+fn drawn(seed: u64) -> Vec<Operation> {
+    let mut rows: Vec<Row> = Vec::new();
+    let mut bits = mix(seed);
+    let mut next = |most: u64| {
+        bits = mix(bits);
+        bits % most
+    };
+    for client in 0..3 {
+        let mut now = 1 + next(6);
+        for _ in 0..next(4) {
+            let (called, long) = (now, 1 + next(12));
+            let returned = if next(8) == 0 { 0 } else { called + long };
+            rows.push((client, next(2) == 0, 0, called, returned));
+            now = called + long + 1 + next(3);
+        }
+    }
+    let writes = rows.iter_mut().filter(|row| row.1);
+    let written = (1..).zip(writes).map(|(value, row)| row.2 = value).count() as u64;
+    for row in rows.iter_mut().filter(|row| !row.1) {
+        row.2 = next(written + 1);
+    }
+    history(&rows)
+}
+
+#[test]
+fn a_verdict_is_that_of_all_orders_tried_one_by_one() {
+    let mut counts = [[0u32; 2]; 2];
+    for seed in 0..4_000 {
+        let history = drawn(seed);
+        let pairs: [(Model, Precedes<'_>); 2] = [
+            (Model::Atomic, &|one, other| one.before(other)),
+            (Model::Sequential, &of_client),
+        ];
+        for (which, (model, precedes)) in pairs.into_iter().enumerate() {
+            let explained = explained(&history, precedes, &mut Vec::new(), 0);
+            let verdict = judge(&history, model);
+            assert_eq!(
+                verdict == Conformance::Holds,
+                explained,
+                "{seed}: {model:?} {history:?}"
+            );
+            counts[which][usize::from(explained)] += 1;
+            if let Conformance::Fails(shown) = verdict {
+                let alone: Vec<Operation> = shown.iter().map(|place| history[*place]).collect();
+                let verdict = judge(&alone, model);
+                assert!(
+                    matches!(verdict, Conformance::Fails(_)),
+                    "{seed}: {alone:?}"
+                );
+            }
+        }
+    }
+    assert!(
+        counts.iter().flatten().all(|count| *count > 400),
+        "{counts:?}"
+    );
+}
+
+#[test]
+fn a_stronger_model_implies_the_weaker_ones() {
+    for seed in 0..4_000 {
+        let history = drawn(seed);
+        if judge(&history, Model::Atomic) == Conformance::Holds {
+            assert_eq!(
+                judge(&history, Model::Sequential),
+                Conformance::Holds,
+                "{seed}: {history:?}"
+            );
+            assert_eq!(
+                judge(&history, Model::Regular),
+                Conformance::Holds,
+                "{seed}"
+            );
+        }
+    }
+}
+
+/// The two histories of a register with which porcupine, a checker of linearizability, is tested.
+#[test]
+fn known_histories_of_a_register_are_judged_as_elsewhere() {
+    let sound = [
+        (0, true, 100, 1, 100),
+        (1, false, 100, 25, 75),
+        (2, false, 0, 30, 60),
+    ];
+    assert_eq!(judge(&history(&sound), Model::Atomic), Conformance::Holds);
+    let broken = [
+        (0, true, 200, 1, 100),
+        (1, false, 200, 10, 30),
+        (2, false, 0, 40, 90),
+    ];
+    let broken = history(&broken);
+    assert_eq!(
+        judge(&broken, Model::Atomic),
+        Conformance::Fails(vec![0, 1, 2])
+    );
+    assert_eq!(judge(&broken, Model::Regular), Conformance::Holds);
+    assert_eq!(judge(&broken, Model::Sequential), Conformance::Holds);
+}
+
+#[test]
+fn what_was_replaced_before_it_was_asked_for_is_shown_with_its_writes() {
+    let stale = history(&[
+        (0, true, 1, 1, 5),
+        (0, true, 2, 6, 10),
+        (1, true, 3, 2, 30),
+        (2, false, 1, 11, 15),
+    ]);
+    for model in [Model::Regular, Model::Atomic] {
+        assert_eq!(judge(&stale, model), Conformance::Fails(vec![0, 1, 3]));
+    }
+    assert_eq!(judge(&stale, Model::Sequential), Conformance::Holds);
+}
+
+#[test]
+fn what_comes_in_the_end_is_known_only_in_the_end() {
+    let mut rows = vec![(0, true, 1, 1, 5), (1, false, 0, 6, 8), (2, false, 1, 6, 9)];
+    assert_eq!(judge(&history(&rows), Model::Eventual), Conformance::NotYet);
+    rows.push((1, false, 1, 10, 12));
+    assert_eq!(judge(&history(&rows), Model::Eventual), Conformance::Holds);
+    rows.push((3, true, 2, 20, 0));
+    assert_eq!(judge(&history(&rows), Model::Eventual), Conformance::NotYet);
+}
+
+#[test]
+fn each_key_is_judged_for_itself() {
+    let mut rows = history(&[(0, true, 1, 1, 5), (1, false, 0, 6, 8)]);
+    rows[1].key = 7;
+    assert_eq!(judge(&rows, Model::Atomic), Conformance::Holds);
+    rows[1].key = 0;
+    assert_eq!(judge(&rows, Model::Atomic), Conformance::Fails(vec![0, 1]));
+}

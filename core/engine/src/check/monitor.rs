@@ -1,0 +1,196 @@
+//! Runtime monitor: dispatches the claims of correct nodes to the checkers of a run's properties.
+//!
+//! The monitor is a global observer: it sees more than any node can, and has no influence on the
+//! nodes. Byzantine nodes are not checked.
+
+use crate::base::time::{Span, Time};
+use crate::check::common_properties::MOST_WITNESSES;
+use crate::check::property::{
+    CheckContext, Checker, ClaimFilter, EnvironmentChange, EvaluationContext, Property,
+    PropertyStatus, RunStatus, Witness,
+};
+use crate::model::membership::Membership;
+use crate::model::protocol::{Claim, NodeId, Op};
+use crate::scenario::Scenario;
+use crate::trace::event_log::{EventLog, Executed};
+use std::ops::Range;
+
+/// The properties of one run, with their checkers.
+#[derive(Clone, Debug)]
+pub(crate) struct Monitor {
+    standings: Vec<PropertyStatus>,
+    /// Per property, how many witnesses came from claims; any later ones are from the last
+    /// evaluation.
+    by_claims: Vec<usize>,
+    judges: Vec<Box<dyn Checker>>,
+    /// Per kind of claim, the checkers that subscribe to it.
+    listeners: [Vec<u8>; ClaimFilter::COUNT],
+    /// The properties that the last claim violated, with their witnesses' indices.
+    pub(crate) broken: Vec<(u8, u32)>,
+    honest: Vec<bool>,
+    cast: Membership,
+    last_change: Time,
+}
+
+impl Monitor {
+    pub(crate) fn new(scenario: &Scenario) -> Self {
+        let promises = scenario.spec.promises.iter();
+        let standing = |property: &&'static Property| PropertyStatus {
+            promise: property,
+            judged: false,
+            witnesses: Vec::new(),
+        };
+        let mut listeners: [Vec<u8>; ClaimFilter::COUNT] = Default::default();
+        for (index, property) in scenario.spec.promises.iter().enumerate() {
+            for sort in property.hears {
+                listeners[*sort as usize].push(index as u8);
+            }
+        }
+        Self {
+            standings: promises.clone().map(standing).collect(),
+            judges: promises
+                .map(|property| (property.judge)(scenario))
+                .collect(),
+            by_claims: vec![0; scenario.spec.promises.len()],
+            listeners,
+            broken: Vec::new(),
+            honest: vec![true; scenario.total_nodes().into()],
+            cast: scenario.cast,
+            last_change: Time::ZERO,
+        }
+    }
+
+    pub(crate) fn standings(&self) -> &[PropertyStatus] {
+        &self.standings
+    }
+
+    pub(crate) fn checkers(&self) -> impl Iterator<Item = &Box<dyn Checker>> {
+        self.judges.iter()
+    }
+
+    pub(crate) fn why_unchecked(&self, property: usize) -> Option<String> {
+        self.judges.get(property)?.why_unchecked()
+    }
+
+    /// Marks a node as Byzantine: it is no longer checked, and its claims count against no other.
+    pub(crate) fn mark_faulty(&mut self, node: NodeId) {
+        if let Some(honest) = self.honest.get_mut(node.index()) {
+            *honest = false;
+        }
+    }
+
+    /// Notifies the checkers of a restart.
+    pub(crate) fn restarted(&mut self, node: NodeId) {
+        for checker in &mut self.judges {
+            checker.restarted(node);
+        }
+    }
+
+    /// Notifies the checkers of an environment change; the liveness bound counts from it.
+    pub(crate) fn changed(&mut self, change: &EnvironmentChange<'_>) {
+        self.last_change = change.now;
+        for checker in &mut self.judges {
+            checker.changed(change);
+        }
+    }
+
+    /// When the environment last changed.
+    pub(crate) const fn last_change(&self) -> Time {
+        self.last_change
+    }
+
+    /// Notifies the checkers of a client request.
+    pub(crate) fn asked(&mut self, op: Op, now: Time) {
+        for &index in &self.listeners[ClaimFilter::Asked as usize] {
+            self.judges[usize::from(index)].asked(op, now);
+        }
+    }
+
+    /// Checks a claim of a correct node; violations are left in [`Self::broken`].
+    ///
+    /// `standing` is what the node executed and has not lost; only a rollback needs it.
+    #[inline(always)]
+    pub(crate) fn judge(
+        &mut self,
+        now: Time,
+        node: NodeId,
+        claim: &Claim,
+        standing: &[Executed],
+        event_log: &mut EventLog,
+    ) {
+        let mut context = CheckContext {
+            now,
+            node,
+            cast: self.cast,
+            honest: &self.honest,
+            standing,
+            chronicle: event_log,
+            breaks: Vec::new(),
+        };
+        let judges = self.judges.as_mut_slice();
+        let standings = &mut self.standings[..judges.len()];
+        for &index in &self.listeners[ClaimFilter::of(claim) as usize] {
+            let place = usize::from(index);
+            standings[place].judged = true;
+            judges[place].claim(claim, &mut context);
+            if !context.breaks.is_empty() {
+                let new = note(
+                    &mut standings[place],
+                    &mut self.by_claims[place],
+                    &mut context.breaks,
+                );
+                new.for_each(|number| self.broken.push((index, number as u32)));
+            }
+        }
+    }
+
+    /// Evaluates the properties that depend on the current state rather than on claims.
+    ///
+    /// `asked` holds each node's number of requests, or 0 if it is down or Byzantine and so awaits
+    /// no response; `waiting` holds each node's queue length.
+    pub(crate) fn settle(
+        &mut self,
+        (now, bound, status): (Time, Option<Span>, &RunStatus),
+        (asked, waiting): (&[u32], &[u32]),
+        event_log: &EventLog,
+    ) {
+        let present = EvaluationContext {
+            now,
+            cast: self.cast,
+            last_change: self.last_change,
+            bound,
+            asked,
+            waiting,
+            chronicle: event_log,
+        };
+        let all = self.standings.iter_mut().zip(&mut self.judges);
+        for ((standing, checker), kept) in all.zip(&self.by_claims) {
+            checker.observe(status);
+            if let Some(settled) = checker.settle(&present) {
+                // Receiving claims does not by itself make the property checked.
+                standing.judged = settled.judged || *kept > 0;
+                standing.witnesses.truncate(*kept);
+                standing.witnesses.extend(settled.breaks);
+            }
+        }
+    }
+}
+
+/// Stores witnesses up to the limit, and returns their indices among those of the property.
+#[cold]
+#[inline(never)]
+fn note(
+    standing: &mut PropertyStatus,
+    kept: &mut usize,
+    witnesses: &mut Vec<Witness>,
+) -> Range<usize> {
+    let first = *kept;
+    for witness in std::mem::take(witnesses) {
+        if *kept < MOST_WITNESSES {
+            standing.witnesses.truncate(*kept);
+            standing.witnesses.push(witness);
+            *kept += 1;
+        }
+    }
+    first..*kept
+}

@@ -1,0 +1,324 @@
+//! Safety and liveness properties as data: statement, source, guarantee and checker.
+//!
+//! A [`Property`] describes itself. Shared ones are in
+//! [`common_properties`](super::common_properties), and a system's own are in its module; a
+//! [`Spec`](crate::model::spec::Spec) lists those that apply. A [`Checker`] observes the
+//! claims of correct nodes during a run. It sees more than any node can, and has no influence on
+//! the nodes.
+
+use crate::base::time::{Span, Time};
+use crate::check::assumptions::FaultAssumptions;
+use crate::model::membership::Membership;
+use crate::model::protocol::{AuthenticatedSender, Claim, NodeId, Op};
+use crate::scenario::Scenario;
+use crate::trace::event_log::{EventLog, Executed};
+use std::any::Any;
+use std::fmt::{self, Debug};
+
+/// A safety or liveness property that a system should satisfy.
+#[derive(Clone, Copy)]
+pub struct Property {
+    /// Its name, such as `agreement`.
+    pub name: &'static str,
+    /// Its statement, in one sentence.
+    pub says: &'static str,
+    /// Paper and section.
+    pub source: &'static str,
+    /// Severity: of several simultaneous violations, the highest is reported first.
+    pub gravity: u8,
+    /// Whether theory guarantees it under the given fault assumptions.
+    pub given: fn(&FaultAssumptions) -> Guarantee,
+    /// The claims that its checker subscribes to.
+    pub hears: &'static [ClaimFilter],
+    /// Creates its checker for a run.
+    pub judge: fn(&Scenario) -> Box<dyn Checker>,
+}
+
+impl Property {
+    /// Whether it is only evaluated against the current state, and never violated by a claim.
+    #[must_use]
+    pub const fn settles(&self) -> bool {
+        self.hears.is_empty()
+    }
+}
+
+impl Debug for Property {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(f, "Property({})", self.name)
+    }
+}
+
+/// Whether theory guarantees a property.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Guarantee {
+    /// Guaranteed.
+    Promised,
+    /// Not guaranteed under the faults of this run, with the reason.
+    NotNow(String),
+    /// Not guaranteed with these settings, even without faults, with the reason.
+    Never(String),
+}
+
+impl Guarantee {
+    /// Whether the property is guaranteed.
+    #[must_use]
+    pub const fn promised(&self) -> bool {
+        matches!(self, Self::Promised)
+    }
+
+    /// Why the property is not guaranteed, if it is not.
+    #[must_use]
+    pub fn why_not(&self) -> Option<&str> {
+        match self {
+            Self::Promised => None,
+            Self::NotNow(why) | Self::Never(why) => Some(why),
+        }
+    }
+}
+
+/// What a checker can subscribe to: each kind of claim, and client requests.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum ClaimFilter {
+    /// [`Claim::Reached`].
+    Reached,
+    /// [`Claim::Applied`].
+    Applied,
+    /// [`Claim::TookOver`].
+    TookOver,
+    /// [`Claim::RolledBack`].
+    RolledBack,
+    /// [`Claim::GaveUp`].
+    GaveUp,
+    /// [`Claim::Entered`].
+    Entered,
+    /// [`Claim::Answered`].
+    Answered,
+    /// [`Claim::Suspects`].
+    Suspects,
+    /// [`Claim::Failed`].
+    Failed,
+    /// [`Claim::Worked`].
+    Worked,
+    /// [`Claim::SetClock`].
+    SetClock,
+    /// [`Claim::Voted`].
+    Voted,
+    /// [`Claim::Erased`].
+    Erased,
+    /// Not a claim: a client request, passed to [`Checker::asked`].
+    Asked,
+}
+
+impl ClaimFilter {
+    /// The number of variants.
+    pub(crate) const COUNT: usize = Self::Asked as usize + 1;
+
+    /// The filter that matches a claim.
+    #[must_use]
+    pub const fn of(claim: &Claim) -> Self {
+        match claim {
+            Claim::Reached { .. } => Self::Reached,
+            Claim::Applied { .. } => Self::Applied,
+            Claim::TookOver { .. } => Self::TookOver,
+            Claim::RolledBack { .. } => Self::RolledBack,
+            Claim::GaveUp { .. } => Self::GaveUp,
+            Claim::Entered { .. } => Self::Entered,
+            Claim::Answered { .. } => Self::Answered,
+            Claim::Suspects { .. } => Self::Suspects,
+            Claim::Failed { .. } => Self::Failed,
+            Claim::Worked { .. } => Self::Worked,
+            Claim::SetClock { .. } => Self::SetClock,
+            Claim::Voted { .. } => Self::Voted,
+            Claim::Erased { .. } => Self::Erased,
+        }
+    }
+}
+
+/// What a checker can access while it checks a claim.
+#[derive(Debug)]
+pub struct CheckContext<'a> {
+    /// The current time.
+    pub now: Time,
+    /// The node that makes the claim.
+    pub node: NodeId,
+    /// The nodes, their roles and their names.
+    pub cast: Membership,
+    /// Per node, whether it is correct (not Byzantine) so far.
+    pub honest: &'a [bool],
+    /// What the claimant executed and has not lost, in order; only with [`Claim::RolledBack`].
+    pub standing: &'a [Executed],
+    /// The event log of the run.
+    pub chronicle: &'a mut EventLog,
+    /// Output: the violations found.
+    pub breaks: Vec<Witness>,
+}
+
+impl CheckContext<'_> {
+    /// The claimant as an authenticated sender, so that checkers can count votes as nodes do.
+    #[must_use]
+    pub const fn stamp(&self) -> AuthenticatedSender {
+        AuthenticatedSender::new(self.node)
+    }
+}
+
+/// The faults and the load in effect from an instant on.
+#[derive(Clone, Copy, Debug)]
+pub struct EnvironmentChange<'a> {
+    /// The time of the change.
+    pub now: Time,
+    /// Whether no network, clock, machine or load fault is active, and no node is Byzantine.
+    pub quiet: bool,
+    /// The servers that are down.
+    pub down: &'a [NodeId],
+    /// The total work queued or in progress at nodes, in systems that model work.
+    pub work: Span,
+}
+
+/// What a checker can access when it evaluates its property against the current state.
+#[derive(Debug)]
+pub struct EvaluationContext<'a> {
+    /// The current time.
+    pub now: Time,
+    /// The nodes, their roles and their names.
+    pub cast: Membership,
+    /// The time of the last [`EnvironmentChange`].
+    pub last_change: Time,
+    /// The bound on response time from the last change on, if theory guarantees one.
+    pub bound: Option<Span>,
+    /// Each node's number of requests; 0 for one that is down or Byzantine.
+    pub asked: &'a [u32],
+    /// Each node's queue length according to its summary, in systems that model work.
+    pub waiting: &'a [u32],
+    /// The event log of the run.
+    pub chronicle: &'a EventLog,
+}
+
+/// How far a run has come, for properties that are checked at its end.
+#[derive(Clone, Copy, Debug, Default)]
+#[non_exhaustive]
+pub struct RunStatus {
+    /// Whether no event is left before the time limit.
+    pub is_over: bool,
+    /// How many messages are in flight or held back.
+    pub in_flight: usize,
+}
+
+impl RunStatus {
+    /// Whether the run is over, and its time limit has cut off no message.
+    #[must_use]
+    pub const fn is_quiescent(&self) -> bool {
+        self.is_over && self.in_flight == 0
+    }
+}
+
+/// Checks one property in one run.
+///
+/// It is cloned with every snapshot, so its state should be small.
+pub trait Checker {
+    /// A boxed clone.
+    fn boxed(&self) -> Box<dyn Checker>;
+
+    /// Called for each client request, if the property subscribes to [`ClaimFilter::Asked`].
+    fn asked(&mut self, _op: Op, _now: Time) {}
+
+    /// Called when a script action begins or ends, and on a random crash or repair.
+    fn changed(&mut self, _change: &EnvironmentChange<'_>) {}
+
+    /// Called when a node restarts from the state on its disk.
+    fn restarted(&mut self, _node: NodeId) {}
+
+    /// Called for each claim of a correct node that the property subscribes to.
+    fn claim(&mut self, _claim: &Claim, _hearing: &mut CheckContext<'_>) {}
+
+    /// Called before each [`Self::settle`].
+    fn observe(&mut self, _status: &RunStatus) {}
+
+    /// Evaluates the property against the current state, and returns the current violations.
+    ///
+    /// `None` for properties that only claims violate. Violations by claims remain in either case.
+    fn settle(&mut self, _present: &EvaluationContext<'_>) -> Option<Evaluation> {
+        None
+    }
+
+    /// Why the property is not checked at present, as a translated sentence.
+    ///
+    /// Called only if the checker has received no claim, or its last [`Evaluation`] checked
+    /// nothing.
+    fn why_unchecked(&self) -> Option<String> {
+        None
+    }
+
+    /// Itself, if metrics or the stage read what it has observed, through `World::checker`.
+    fn as_any(&self) -> Option<&dyn Any> {
+        None
+    }
+}
+
+impl Debug for dyn Checker {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str("Checker")
+    }
+}
+
+impl Clone for Box<dyn Checker> {
+    fn clone(&self) -> Self {
+        self.boxed()
+    }
+}
+
+/// The result of evaluating a property against the current state.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Evaluation {
+    /// Whether there was anything to check.
+    pub judged: bool,
+    /// The violations.
+    pub breaks: Vec<Witness>,
+}
+
+/// Evidence of one violation of a property.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Witness {
+    /// The time of the violation.
+    pub at: Time,
+    /// The nodes involved.
+    pub nodes: Vec<NodeId>,
+    /// The sequence number concerned; 0 where there is none.
+    pub sequence: u64,
+    /// The names of the conflicting values.
+    pub values: Vec<String>,
+    /// What happened, as a clause without initial capital or full stop.
+    pub says: String,
+}
+
+/// A property and its status in a run.
+#[derive(Clone, Debug)]
+pub struct PropertyStatus {
+    /// The property.
+    pub promise: &'static Property,
+    /// Whether it was checked; an unchecked property is neither satisfied nor violated.
+    pub judged: bool,
+    /// Its violations, earliest first; only a few are stored.
+    pub witnesses: Vec<Witness>,
+}
+
+impl PropertyStatus {
+    /// Whether it has no violation so far; also true if it was not checked.
+    #[must_use]
+    pub fn holds(&self) -> bool {
+        self.witnesses.is_empty()
+    }
+
+    /// Whether it was checked and has no violation.
+    #[must_use]
+    pub fn kept(&self) -> bool {
+        self.judged && self.holds()
+    }
+}
+
+impl PartialEq for PropertyStatus {
+    fn eq(&self, other: &Self) -> bool {
+        self.promise.name == other.promise.name
+            && self.judged == other.judged
+            && self.witnesses == other.witnesses
+    }
+}

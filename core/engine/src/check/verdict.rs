@@ -1,0 +1,144 @@
+//! Verdicts: the outcome and the guarantee of each property in a run, and stall detection.
+
+use crate::base::time::{Span, Time};
+use crate::check::assumptions::FaultAssumptions;
+use crate::check::property::{Guarantee, PropertyStatus};
+use crate::model::protocol::NodeId;
+use crate::t;
+use crate::world::World;
+
+/// The outcome of a property in a run.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Status {
+    /// It was checked, and nothing violated it.
+    Holds,
+    /// It was violated; its [`PropertyStatus`] has the witnesses.
+    Violated,
+    /// The run shows neither, for this reason: a sentence.
+    NotChecked(String),
+}
+
+impl Status {
+    /// Its name in reports.
+    #[must_use]
+    pub const fn name(&self) -> &'static str {
+        match self {
+            Self::Holds => "holds",
+            Self::Violated => "violated",
+            Self::NotChecked(_) => "not-checked",
+        }
+    }
+
+    /// Why the property was not checked, if it was not.
+    #[must_use]
+    pub fn reason(&self) -> Option<&str> {
+        match self {
+            Self::NotChecked(why) => Some(why),
+            _ => None,
+        }
+    }
+}
+
+/// One property in one run.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Verdict {
+    /// What the run has shown.
+    pub status: Status,
+    /// Whether theory guarantees it in this run.
+    pub given: Guarantee,
+}
+
+/// The verdict on each property, in the order of [`World::properties`].
+#[must_use]
+pub fn verdicts(world: &dyn World) -> Vec<Verdict> {
+    let assumptions = FaultAssumptions::of(world);
+    let verdict = |(index, standing): (usize, &PropertyStatus)| {
+        let given = assumptions.gives(standing.promise);
+        let status = match (standing.holds(), standing.judged) {
+            (false, _) => Status::Violated,
+            (true, true) => Status::Holds,
+            (true, false) => {
+                let own = world.why_unchecked(index);
+                Status::NotChecked(own.unwrap_or_else(|| usual_reason(standing, &given)))
+            }
+        };
+        Verdict { status, given }
+    };
+    world.properties().iter().enumerate().map(verdict).collect()
+}
+
+/// Why a property is not checked, if its checker gives no reason.
+fn usual_reason(standing: &PropertyStatus, given: &Guarantee) -> String {
+    match given.why_not().filter(|_| standing.promise.settles()) {
+        Some(why) => why.into(),
+        None => t!("Nothing that it applies to has happened in this run.").into(),
+    }
+}
+
+/// A run that has ended while it could not make progress.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Stall {
+    /// Since when operations have waited without any of them ending.
+    pub since: Time,
+    /// How many operations wait.
+    pub waiting: usize,
+    /// Why, as the stage says it; `None` where the system cannot tell.
+    pub why: Option<String>,
+}
+
+impl Stall {
+    /// The stall in a sentence, without its reason.
+    #[must_use]
+    pub fn says(&self) -> String {
+        t!(
+            "The run has stalled since {since}: {waiting:# operation has|# operations have} no response.",
+            since = self.since,
+            waiting = self.waiting
+        )
+    }
+}
+
+/// A shorter wait may be an election or a retry that the end of the run cuts short.
+const SHORTEST_STALL: Span = Span::from_ms(2_000);
+
+/// Detects a permanent stall: the run has ended, and requests of live, correct nodes are pending.
+///
+/// A run that reaches its time limit must also have gone without a response for longer than its
+/// system allows, or for two seconds while the system cannot make progress.
+#[must_use]
+pub fn stall(world: &dyn World) -> Option<Stall> {
+    world.ended().then(|| stall_so_far(world))?
+}
+
+/// The same as if the time limit were now: for a run that only repeats itself from here on.
+#[must_use]
+pub fn stall_so_far(world: &dyn World) -> Option<Stall> {
+    let (now, scenario) = (world.now(), world.scenario());
+    let (mut last_end, mut oldest, mut waiting) = (Time::ZERO, Time::NEVER, 0);
+    for node in (0..scenario.total_nodes()).map(NodeId) {
+        let condition = world.node_status(node);
+        for asked in &world.event_log().asked[node.index()][..world.asked(node)] {
+            let end = (asked.answered.map(|(at, _)| at)).or(asked.failed.map(|(at, _)| at));
+            match end.filter(|at| *at <= now) {
+                Some(at) => last_end = last_end.max(at),
+                None if condition.up && condition.honest => {
+                    oldest = oldest.min(asked.at);
+                    waiting += 1;
+                }
+                None => {}
+            }
+        }
+    }
+    if waiting == 0 {
+        return None;
+    }
+    let since = last_end.max(oldest);
+    let (waited, alert) = (now.since(since), world.visuals().headline().alert);
+    let overdue = (scenario.spec.answers_within)(scenario).is_some_and(|bound| waited > bound);
+    let stuck = alert.is_some() && waited >= SHORTEST_STALL;
+    (world.ended() && now < scenario.until || overdue || stuck).then(|| Stall {
+        since,
+        waiting,
+        why: alert.map(|alert| alert.full),
+    })
+}

@@ -1,0 +1,164 @@
+//! Fault injection: script actions and Byzantine behaviours, described as data.
+//!
+//! A [`Fault`] describes itself: its name, its knobs (parameters), their meaning and its effect.
+//! The scenario parser, forms, links and tests all read this description, so a new fault is one
+//! file in `fault/actions/` and one line in [`actions::ALL`]. A [`Behaviour`] does the same for
+//! what a Byzantine node does.
+
+pub mod actions;
+pub mod behaviours;
+pub mod classes;
+pub(crate) mod reference;
+mod sentence;
+
+use crate::base::time::Time;
+use crate::model::knob::{Args, Knob, NodeFilter, ValidationError};
+use crate::model::membership::Membership;
+use crate::model::protocol::NodeId;
+use crate::model::spec::Spec;
+use crate::t;
+
+pub use crate::network::{Network, NodeAction};
+pub use reference::NodeReference;
+pub use sentence::{Sending, sentence};
+
+/// A type of script action: a fault, or an input such as a request.
+#[derive(Debug)]
+pub struct Fault {
+    /// Its name in the script's `do`.
+    pub name: &'static str,
+    /// A title for menus.
+    pub title: &'static str,
+    /// The same as a noun: "the crash".
+    pub noun: &'static str,
+    /// Its effect on the run, in one sentence.
+    pub says: &'static str,
+    /// The sentence for an action with these arguments: a template for
+    /// [`say`](crate::text::template::say). Its fields are the knobs, and a few more that
+    /// [`sentence()`] adds.
+    pub tells: fn(&Args) -> &'static str,
+    /// The template for the end of such an action; empty if it has no duration.
+    pub ends: fn(&Args) -> &'static str,
+    /// Which family it belongs to.
+    pub family: Family,
+    /// Its parameters.
+    pub knobs: &'static [Knob],
+    /// Whether it has a duration, so that it can be given an end time and be healed.
+    pub lasts: bool,
+    /// Whether it applies to a system; if not, the parser rejects it and menus hide it.
+    pub fits: fn(&Spec) -> bool,
+    /// Rejects arguments that are valid individually but not in combination.
+    pub check: fn(&Args) -> Result<(), ValidationError>,
+    /// Applies it to the network, and returns what the simulation must do to nodes.
+    pub apply: fn(&Scope<'_>, &mut Network) -> Option<NodeAction>,
+}
+
+/// The families of failure, as textbooks name them.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Family {
+    /// A node crashes, restarts or falls silent.
+    Node,
+    /// Messages are lost.
+    Omission,
+    /// Messages, clocks or processors violate their timing.
+    Timing,
+    /// The network is partitioned, or a link fails.
+    Partition,
+    /// A node deviates from the protocol arbitrarily.
+    Byzantine,
+    /// Not a failure: a request, or the end of failures.
+    Control,
+}
+
+/// A behaviour of a Byzantine node.
+#[derive(Debug)]
+pub struct Behaviour {
+    /// Its name in the scenario.
+    pub name: &'static str,
+    /// A title for menus.
+    pub title: &'static str,
+    /// What the Byzantine node does, in one sentence.
+    pub says: &'static str,
+    /// Which of the corruptible nodes can have it.
+    pub by: NodeFilter,
+    /// Its parameters.
+    pub knobs: &'static [Knob],
+    /// Turns the arguments into a plan that the simulation executes.
+    pub plan: fn(&Scope<'_>) -> crate::network::ByzantinePlan,
+}
+
+impl Behaviour {
+    /// What the Byzantine node does, as a phrase that follows "it".
+    #[must_use]
+    pub fn does(&self) -> String {
+        let first = t(self.says).split(". ").next().unwrap_or_default();
+        sentence::lower(first.trim_end_matches('.'))
+    }
+}
+
+/// The context in which a script action is applied.
+#[derive(Clone, Copy, Debug)]
+pub struct Scope<'a> {
+    /// Its arguments.
+    pub args: &'a Args,
+    /// Its index in the script.
+    pub order: u32,
+    /// The nodes and their roles.
+    pub cast: &'a Membership,
+    /// The current time.
+    pub now: Time,
+    /// The system that runs, to turn names into indices.
+    pub spec: &'static Spec,
+}
+
+impl Scope<'_> {
+    /// The named kinds as a bit mask over their indices; all kinds when none is named.
+    #[must_use]
+    pub fn kind_mask(&self, name: &str) -> u64 {
+        match self.args.names(name) {
+            [] => u64::MAX,
+            names => self.spec.mask_of(names),
+        }
+    }
+}
+
+/// A script action: a fault with its arguments, start time and optional end time.
+#[derive(Clone, Debug)]
+pub struct FaultInjection {
+    /// When it takes effect.
+    pub at: Time,
+    /// When it ends, if ever.
+    pub until: Option<Time>,
+    /// Its type.
+    pub fault: &'static Fault,
+    /// Its arguments. A node in them may be the placeholder of a [`NodeReference`].
+    pub args: Args,
+}
+
+impl FaultInjection {
+    /// The name of the Byzantine behaviour that it gives to `node`, if any.
+    #[must_use]
+    pub fn corrupts(&self, node: NodeId) -> Option<&'static str> {
+        let behaviour = self.args.name("behaviour")?;
+        (self.args.node("node") == Some(node) && self.is_resolved()).then_some(behaviour)
+    }
+
+    /// Whether it corrupts all nodes' messages without a checksum, so that any may seem Byzantine.
+    #[must_use]
+    pub fn spoils_all(&self) -> bool {
+        let unchecked = self.args.0.contains_key("checksum") && !self.args.flag("checksum");
+        unchecked && self.args.node("node").is_none()
+    }
+}
+
+impl PartialEq for FaultInjection {
+    fn eq(&self, other: &Self) -> bool {
+        self.at == other.at
+            && self.until == other.until
+            && self.fault.name == other.fault.name
+            && match self.is_bound() || other.is_bound() {
+                true => self.unbound().args == other.unbound().args,
+                false => self.args == other.args,
+            }
+    }
+}

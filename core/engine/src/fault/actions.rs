@@ -1,0 +1,183 @@
+//! The registry of script actions: one file and one line each.
+
+mod input;
+mod network;
+mod node;
+
+use crate::base::json::MAX_WHOLE;
+use crate::fault::{Fault, Scope};
+use crate::model::knob::{Knob, KnobType, NodeFilter};
+use crate::model::protocol::NodeId;
+use crate::model::spec::Spec;
+use crate::network::{LinkEffect, LinkRule, MessagePattern, Network};
+use crate::registry;
+
+/// The script actions that belong to no single system, in menu order.
+pub const ALL: &[&Fault] = &[
+    &node::crash::CRASH,
+    &node::restart::RESTART,
+    &node::wear::WEAR,
+    &node::silence::SILENCE,
+    &network::omit::OMIT,
+    &network::duplicate::DUPLICATE,
+    &network::reorder::REORDER,
+    &network::tamper::TAMPER,
+    &network::slow::SLOW,
+    &node::drift::DRIFT,
+    &node::time_out::TIME_OUT,
+    &node::set_clock::SET_CLOCK,
+    &node::weaken::WEAKEN,
+    &network::partition::PARTITION,
+    &network::isolate::ISOLATE,
+    &network::cut::CUT,
+    &network::corrupt::CORRUPT,
+    &node::dictate::DICTATE,
+    &input::request::REQUEST,
+    &input::read_write::READ,
+    &input::read_write::WRITE,
+    &input::surge::SURGE,
+    &input::event::EVENT,
+    &input::hand_over::HAND_OVER,
+    &input::members::MEMBERS,
+    &network::heal::HEAL,
+];
+
+/// The action of this name: one of [`ALL`], or of a loaded system.
+#[must_use]
+pub fn find(name: &str) -> Option<&'static Fault> {
+    known().find(|fault| fault.name == name)
+}
+
+/// [`ALL`], then the own actions of the loaded systems.
+pub fn known() -> impl Iterator<Item = &'static Fault> {
+    let own = registry::known().into_iter();
+    let own = own.flat_map(|spec| spec.extensions().actions);
+    ALL.iter().chain(own).copied()
+}
+
+/// The names of [`ALL`], and of the own actions of the listed systems, loaded or not.
+pub fn names() -> impl Iterator<Item = &'static str> {
+    let own = registry::listed()
+        .iter()
+        .flat_map(|entry| entry.own_actions);
+    ALL.iter().map(|fault| fault.name).chain(own.copied())
+}
+
+/// The actions that a system accepts, in menu order: its own come first.
+pub fn of(spec: &Spec) -> impl Iterator<Item = &'static Fault> {
+    let shared = ALL.iter().filter(|fault| (fault.fits)(spec));
+    spec.extensions().actions.iter().chain(shared).copied()
+}
+
+/// The node that receives an operator command.
+const LEADER: Knob = Knob::optional(
+    "node",
+    KnobType::Node(NodeFilter::Serving),
+    "The node that receives the command. Default: the leader.",
+);
+
+const CLIENT: Knob = Knob::optional(
+    "client",
+    KnobType::Node(NodeFilter::Asking),
+    "Which client. Default: the first.",
+);
+
+/// The client that [`CLIENT`] selects; `None` if there are no clients.
+fn client(scope: &Scope<'_>) -> Option<NodeId> {
+    let first = scope.cast.those(NodeFilter::Asking).next();
+    scope.args.node("client").or(first)
+}
+
+const FROM: Knob = Knob::optional(
+    "from",
+    KnobType::NodeOrAll,
+    "The sender. Default: every node.",
+);
+const TO: Knob = Knob::optional(
+    "to",
+    KnobType::NodeOrAll,
+    "The recipient. Default: every node.",
+);
+const BOTH: Knob = Knob::optional("both", KnobType::Flag, "Affects both directions.");
+const KINDS: Knob = Knob::optional(
+    "kinds",
+    KnobType::Kinds,
+    "Message types affected. Default: all.",
+);
+const PER_MILLE: Knob = Knob::optional(
+    "per_mille",
+    KnobType::Number { min: 0, max: 1000 },
+    "Fraction of messages affected. Default: all.",
+);
+
+/// The first of the knobs that describe a message, to find it even if its number has changed.
+const SENDER: Knob = Knob::optional(
+    "from",
+    KnobType::Node(NodeFilter::Any),
+    "The message's sender, used to find it again if its number changes. Default: any.",
+);
+const KIND: Knob = Knob::optional("kinds", KnobType::Kinds, "The message type. Default: any.");
+const VIEW: Knob = Knob::optional(
+    "view",
+    KnobType::Number {
+        min: 0,
+        max: u32::MAX as i64,
+    },
+    "The message's round number (view, term or epoch). Default: any.",
+);
+const SEQUENCE: Knob = Knob::optional(
+    "sequence",
+    KnobType::Number {
+        min: 0,
+        max: MAX_WHOLE,
+    },
+    "The message's sequence number or index. Default: any.",
+);
+
+/// The message pattern given by [`SENDER`], [`KIND`], [`VIEW`] and [`SEQUENCE`].
+fn likeness(scope: &Scope<'_>) -> MessagePattern {
+    let number = |name| scope.args.number(name).map(i64::unsigned_abs);
+    let named = !scope.args.names("kinds").is_empty();
+    MessagePattern {
+        from: scope.args.node("from"),
+        kinds: named.then(|| scope.kind_mask("kinds")),
+        view: number("view").map(|view| view as u32),
+        sequence: number("sequence"),
+    }
+}
+
+/// The fraction of messages that an action affects, in thousandths.
+fn per_mille(scope: &Scope<'_>) -> u32 {
+    scope.args.number("per_mille").unwrap_or(1000) as u32
+}
+
+/// Applies an effect to the links that [`FROM`], [`TO`] and [`BOTH`] select.
+fn lay(scope: &Scope<'_>, network: &mut Network, effect: LinkEffect) {
+    let (from, to) = (scope.args.node("from"), scope.args.node("to"));
+    lay_over(scope, network, (from, to), effect);
+    if scope.args.flag("both") && from != to {
+        lay_over(scope, network, (to, from), effect);
+    }
+}
+
+/// Applies an effect to the links from one endpoint to the other.
+fn lay_over(
+    scope: &Scope<'_>,
+    network: &mut Network,
+    (from, to): (Option<NodeId>, Option<NodeId>),
+    effect: LinkEffect,
+) {
+    network.lay(LinkRule {
+        order: scope.order,
+        from,
+        to,
+        kinds: scope.kind_mask("kinds"),
+        per_mille: per_mille(scope),
+        effect,
+    });
+}
+
+/// The check for actions whose knobs need no validation in combination.
+const fn fine(_: &crate::model::knob::Args) -> Result<(), crate::model::knob::ValidationError> {
+    Ok(())
+}

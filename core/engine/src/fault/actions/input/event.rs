@@ -1,0 +1,126 @@
+//! The `event` action: a local event or a send at a node.
+
+use crate::base::time::MAX_MS;
+use crate::fault::{Family, Fault};
+use crate::model::knob::{Args, Knob, KnobType, NodeFilter, ValidationError};
+use crate::model::protocol::ScriptedEvent;
+use crate::network::NodeAction;
+use crate::t;
+
+/// The most characters in the name of an event or a message.
+const LONGEST_NAME: usize = 16;
+
+pub(crate) const EVENT: Fault = Fault {
+    name: "event",
+    title: "Event",
+    noun: "the event",
+    says: "An event occurs at the node: a local event, or the sending of a message.",
+    tells: |args| match args.0.keys().all(|knob| matches!(*knob, "node" | "to")) {
+        true => "An event occurs at {node}[: it sends a message to {to}].",
+        false => {
+            "An event[ {name}] occurs at {node}[: it sends a message to {to}][: it sends a message to {recipients}][, named {message_name}][, to arrive at {arrives_ms} ms][, received as {received_as}]."
+        }
+    },
+    ends: |_| "",
+    family: Family::Control,
+    knobs: &[
+        Knob::required(
+            "node",
+            KnobType::Node(NodeFilter::Any),
+            "The node at which the event occurs.",
+        ),
+        Knob::optional(
+            "to",
+            KnobType::Node(NodeFilter::Any),
+            "The recipient of the message. Default: none, a local event.",
+        ),
+        Knob::optional(
+            "recipients",
+            KnobType::Nodes,
+            "Several recipients instead of one: a multicast, which is one event with one timestamp.",
+        ),
+        Knob::optional(
+            "name",
+            KnobType::TEXT,
+            "The name of the event, such as a; at most 16 characters.",
+        ),
+        Knob::optional(
+            "message_name",
+            KnobType::TEXT,
+            "The name of the message, such as m1. Default: the name of the event.",
+        ),
+        Knob::optional(
+            "received_as",
+            KnobType::TEXT,
+            "The names of the receive events, one for each recipient, separated by commas.",
+        ),
+        Knob::optional(
+            "arrives_ms",
+            KnobType::Numbers {
+                min: 0,
+                max: MAX_MS as i64,
+            },
+            "When the message arrives, in whole milliseconds from the start of the run: one time, or one \
+                for each recipient. It replaces latency and delays, but does not prevent a loss.",
+        ),
+    ],
+    lasts: false,
+    fits: |spec| spec.uses.events,
+    check,
+    apply: |scope, _| {
+        Some(NodeAction::Event {
+            node: scope.args.node("node")?,
+            to: scope.args.node("to"),
+        })
+    },
+};
+
+fn check(args: &Args) -> Result<(), ValidationError> {
+    let event = ScriptedEvent::of(args);
+    let given = |knob: &str| args.0.contains_key(knob);
+    if given("to") && given("recipients") {
+        let message = t!("cannot be combined with \"to\": list all recipients here");
+        return Err(ValidationError::new("recipients", message));
+    }
+    let to_itself = (args.node("node")).is_some_and(|node| event.recipients.contains(&node));
+    if to_itself && given("recipients") {
+        return Err(ValidationError::new(
+            "recipients",
+            t!("must not include the sender"),
+        ));
+    }
+    let count = event.recipients.len() - usize::from(to_itself);
+    let mut about_message = ["message_name", "received_as", "arrives_ms"].into_iter();
+    if let Some(knob) = about_message.find(|knob| count == 0 && given(knob)) {
+        let message = t!("requires another node in \"to\" or \"recipients\"");
+        return Err(ValidationError::new(knob, message));
+    }
+    if given("received_as") && event.received_as.len() != count {
+        let message = t!("must have one name for each recipient: {count}", count);
+        return Err(ValidationError::new("received_as", message));
+    }
+    if event.arrivals.len() > 1 && event.arrivals.len() != count {
+        let message = t!(
+            "must be one time, or one for each recipient: {count}",
+            count
+        );
+        return Err(ValidationError::new("arrives_ms", message));
+    }
+    check_names("name", event.name.as_slice())?;
+    check_names("message_name", event.message_name.as_slice())?;
+    check_names("received_as", &event.received_as)
+}
+
+fn check_names(knob: &'static str, names: &[&str]) -> Result<(), ValidationError> {
+    let fits = |name: &&str| {
+        (1..=LONGEST_NAME).contains(&name.chars().count()) && !name.contains(char::is_control)
+    };
+    if names.iter().all(fits) {
+        return Ok(());
+    }
+    let message = t!(
+        "must be a name of 1 to {most} characters on one line",
+        most = LONGEST_NAME
+    );
+    Err(ValidationError::new(knob, message))
+}

@@ -1,0 +1,29 @@
+//! The `hand-over` action: leadership transfer.
+
+use crate::fault::actions::{LEADER, fine};
+use crate::fault::{Family, Fault};
+use crate::model::knob::{Knob, KnobType, NodeFilter};
+use crate::model::protocol::Command;
+use crate::network::NodeAction;
+
+pub(crate) const HAND_OVER: Fault = Fault {
+    name: "hand-over",
+    title: "Leadership transfer",
+    noun: "the leadership transfer",
+    says: "The leader is asked to transfer leadership to another node.",
+    tells: |_| "{Node|The leader} is asked to transfer leadership to {to}.",
+    ends: |_| "",
+    family: Family::Control,
+    knobs: &[
+        Knob::required("to", KnobType::Node(NodeFilter::Serving), "The new leader."),
+        LEADER,
+    ],
+    lasts: false,
+    fits: |spec| spec.uses.commands,
+    check: fine,
+    apply: |scope, _| {
+        let to = scope.args.node("to")?;
+        let command = Command::HandOver(to);
+        Some(NodeAction::Command(scope.args.node("node"), command))
+    },
+};

@@ -1,0 +1,33 @@
+//! The `members` action: a membership change.
+
+use crate::fault::actions::{LEADER, fine};
+use crate::fault::{Family, Fault};
+use crate::model::knob::{Knob, KnobType};
+use crate::model::protocol::Command;
+use crate::network::NodeAction;
+
+pub(crate) const MEMBERS: Fault = Fault {
+    name: "members",
+    title: "Change membership",
+    noun: "the membership change",
+    says: "The leader is asked to change which nodes are members of the cluster.",
+    tells: |_| "{Node|The leader} is asked to change the membership to {members}.",
+    ends: |_| "",
+    family: Family::Control,
+    knobs: &[
+        Knob::required(
+            "members",
+            KnobType::Members,
+            "All members of the new configuration.",
+        ),
+        LEADER,
+    ],
+    lasts: false,
+    fits: |spec| spec.uses.commands,
+    check: fine,
+    apply: |scope, _| {
+        let members = scope.args.nodes("members").into();
+        let command = Command::Members(members);
+        Some(NodeAction::Command(scope.args.node("node"), command))
+    },
+};

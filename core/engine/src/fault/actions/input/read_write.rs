@@ -1,0 +1,81 @@
+//! The `read` and `write` actions: one client request for a given key.
+
+use crate::fault::actions::{CLIENT, client, fine};
+use crate::fault::{Family, Fault, Scope};
+use crate::model::knob::{Knob, KnobType};
+use crate::model::spec::Spec;
+use crate::model::workload;
+use crate::network::NodeAction;
+
+const KEY: Knob = Knob::optional(
+    "key",
+    KnobType::Number {
+        min: 0,
+        max: u32::MAX as i64,
+    },
+    "The key, by its name (x, y, z, k3, k4 and so on) or its number from 0. Default: x.",
+);
+
+pub(crate) const READ: Fault = Fault {
+    name: "read",
+    title: "Read",
+    noun: "the read",
+    says: "A client reads a key, besides its workload.",
+    tells: |_| "{Client|The first client} sends a read[ of {key}].",
+    ends: |_| "",
+    family: Family::Control,
+    knobs: &[CLIENT, KEY],
+    lasts: false,
+    fits,
+    check: fine,
+    apply: |scope, _| request(scope, true),
+};
+
+pub(crate) const WRITE: Fault = Fault {
+    name: "write",
+    title: "Write",
+    noun: "the write",
+    says: "A client writes a value to a key, besides its workload.",
+    tells: |_| "{Client|The first client} sends a write[ of {value}][ to {key}].",
+    ends: |_| "",
+    family: Family::Control,
+    knobs: &[
+        CLIENT,
+        KEY,
+        Knob::optional(
+            "value",
+            KnobType::TEXT,
+            "A whole number, or a text of at most 16 characters; each write to a key needs its own. \
+                Default: a number that no other write has.",
+        ),
+    ],
+    lasts: false,
+    fits,
+    check: fine,
+    apply: |scope, _| request(scope, false),
+};
+
+fn fits(spec: &Spec) -> bool {
+    spec.workload_has(&workload::READS)
+}
+
+fn request(scope: &Scope<'_>, read: bool) -> Option<NodeAction> {
+    Some(NodeAction::Request {
+        client: client(scope)?,
+        read,
+        key: Some(scope.args.number("key").unwrap_or(0) as u32),
+        work: None,
+    })
+}
+
+impl Fault {
+    /// Whether a system has a use for one of its knobs: not all have keys, or store values.
+    #[must_use]
+    pub fn uses(&self, knob: &Knob, spec: &Spec) -> bool {
+        match (self.name, knob.name) {
+            ("read" | "write", "key") => spec.workload_has(&workload::KEYS),
+            ("write", "value") => spec.stores_keys(),
+            _ => true,
+        }
+    }
+}

@@ -1,0 +1,47 @@
+//! The `request` action: one client request in addition to the workload.
+
+use crate::fault::actions::{CLIENT, client, fine};
+use crate::fault::{Family, Fault};
+use crate::model::knob::{Knob, KnobType};
+use crate::network::NodeAction;
+
+pub(crate) const REQUEST: Fault = Fault {
+    name: "request",
+    title: "Send a request",
+    noun: "the extra request",
+    says: "A client sends one more request, besides its workload.",
+    tells: |_| {
+        "{Client|The first client} sends one more request[{?read}, a read][, for key {key}][, with a \
+        service time of {work_ms}]."
+    },
+    ends: |_| "",
+    family: Family::Control,
+    knobs: &[
+        CLIENT,
+        Knob::optional("read", KnobType::Flag, "The request is a read."),
+        Knob::optional(
+            "key",
+            KnobType::Number {
+                min: 0,
+                max: u32::MAX as i64,
+            },
+            "The key to read or write. Default: chosen at random.",
+        ),
+        Knob::optional(
+            "work_ms",
+            KnobType::Span,
+            "The request's service time. Default: as in the workload.",
+        ),
+    ],
+    lasts: false,
+    fits: |spec| spec.roles.iter().any(|role| role.asks),
+    check: fine,
+    apply: |scope, _| {
+        Some(NodeAction::Request {
+            client: client(scope)?,
+            read: scope.args.flag("read"),
+            key: scope.args.number("key").map(|key| key as u32),
+            work: scope.args.span("work_ms"),
+        })
+    },
+};

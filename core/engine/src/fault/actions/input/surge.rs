@@ -1,0 +1,32 @@
+//! The `surge` action: a load spike, which scales the arrival rate of requests.
+
+use crate::fault::actions::fine;
+use crate::fault::{Family, Fault};
+use crate::model::knob::{Knob, KnobType};
+
+pub(crate) const SURGE: Fault = Fault {
+    name: "surge",
+    title: "Load spike",
+    noun: "the load spike",
+    says: "The arrival rate of requests rises or falls.",
+    tells: |_| "Requests arrive at {per_mille} of their normal rate.",
+    ends: |_| "The load spike ends.",
+    family: Family::Control,
+    knobs: &[Knob::required(
+        "per_mille",
+        KnobType::Number {
+            min: 1,
+            max: 1_000_000,
+        },
+        "The arrival rate, relative to the normal rate.",
+    )],
+    lasts: true,
+    fits: |spec| spec.roles.iter().any(|role| role.asks),
+    check: fine,
+    apply: |scope, network| {
+        if let Some(per_mille) = scope.args.number("per_mille") {
+            network.surge(scope.order, per_mille as u32);
+        }
+        None
+    },
+};

@@ -1,0 +1,64 @@
+//! Byzantine failure: a node starts to deviate from the protocol.
+
+use crate::fault::{Family, Fault, NodeReference};
+use crate::model::knob::{Args, Knob, KnobType, NodeFilter, ValidationError};
+use crate::model::protocol::Op;
+use crate::network::NodeAction;
+use crate::t;
+
+pub(crate) const CORRUPT: Fault = Fault {
+    name: "corrupt",
+    title: "Make Byzantine",
+    noun: "the Byzantine fault",
+    says: "From now on the node deviates from the protocol. Byzantine nodes may collude, but cannot \
+        forge a correct node's signature.",
+    tells: |_| "{Node} becomes Byzantine: it {behaviour}[ ({settings})].",
+    ends: |_| "",
+    family: Family::Byzantine,
+    knobs: &[
+        Knob::required(
+            "node",
+            KnobType::Node(NodeFilter::Corruptible),
+            "The node that becomes Byzantine.",
+        ),
+        Knob::required(
+            "behaviour",
+            KnobType::Behaviour,
+            "Its behaviour. The settings for it are below.",
+        ),
+    ],
+    lasts: false,
+    fits: |spec| !spec.behaviours.is_empty(),
+    check,
+    apply: |scope, _| {
+        let behaviour = scope.spec.behaviour(scope.args.name("behaviour")?)?;
+        Some(NodeAction::Corrupt(
+            scope.args.node("node")?,
+            (behaviour.plan)(scope),
+        ))
+    },
+};
+
+/// A two-faced node keeps a full copy of its state for each group, so groups are limited.
+const MOST_CAMPS: usize = 16;
+
+fn check(args: &Args) -> Result<(), ValidationError> {
+    let camps = args.groups("camps").len();
+    if camps > MOST_CAMPS {
+        let message = t!(
+            "must be at most {most} groups, not {camps}",
+            most = MOST_CAMPS,
+            camps
+        );
+        return Err(ValidationError::new("camps", message));
+    }
+    let blind = args.nodes("unverified_by").iter();
+    let blind = blind
+        .filter(|node| NodeReference::of(**node).is_none())
+        .max();
+    if blind.is_some_and(|last| last.0 >= Op::MARKED) {
+        let message = t!("must be among the first {most} nodes", most = Op::MARKED);
+        return Err(ValidationError::new("unverified_by", message));
+    }
+    Ok(())
+}

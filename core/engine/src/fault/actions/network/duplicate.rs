@@ -1,0 +1,40 @@
+//! Duplication: messages arrive twice.
+
+use crate::base::time::Span;
+use crate::fault::actions::{BOTH, FROM, KINDS, PER_MILLE, TO, fine, lay};
+use crate::fault::{Family, Fault};
+use crate::model::knob::{Knob, KnobType};
+use crate::network::LinkEffect;
+
+pub(crate) const DUPLICATE: Fault = Fault {
+    name: "duplicate",
+    title: "Duplicate messages",
+    noun: "the duplicates",
+    says: "Messages on these links arrive twice.",
+    tells: |_| {
+        "{Per_mille|All}[{?per_mille} of the][ {kinds}] messages[ from {from}][ to {to}][{?both} and back] \
+         arrive twice[, within {within_ms}]."
+    },
+    ends: |_| "The duplication of {kinds|all} messages[ from {from}][ to {to}][{?both} and back] ends.",
+    family: Family::Omission,
+    knobs: &[
+        FROM,
+        TO,
+        BOTH,
+        KINDS,
+        PER_MILLE,
+        Knob::optional(
+            "within_ms",
+            KnobType::Span,
+            "The duplicate arrives at most this long after the original. Default: 50 ms.",
+        ),
+    ],
+    lasts: true,
+    fits: |_| true,
+    check: fine,
+    apply: |scope, network| {
+        let within = scope.args.span("within_ms").unwrap_or(Span::from_ms(50));
+        lay(scope, network, LinkEffect::Duplicate(within));
+        None
+    },
+};

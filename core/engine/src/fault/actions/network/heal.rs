@@ -1,0 +1,21 @@
+//! The `heal` action: ends all ongoing faults.
+
+use crate::fault::actions::fine;
+use crate::fault::{Family, Fault};
+use crate::network::NodeAction;
+
+pub(crate) const HEAL: Fault = Fault {
+    name: "heal",
+    title: "Heal",
+    noun: "the healing",
+    says: "Ends all ongoing faults: partitions, link failures, omissions, delays, silence and clock \
+        drift. Crashed nodes stay down, and Byzantine nodes stay Byzantine.",
+    tells: |_| "All ongoing faults end; crashed and Byzantine nodes stay as they are.",
+    ends: |_| "",
+    family: Family::Control,
+    knobs: &[],
+    lasts: false,
+    fits: |_| true,
+    check: fine,
+    apply: |_, _| Some(NodeAction::Heal),
+};

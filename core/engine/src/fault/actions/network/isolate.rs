@@ -1,0 +1,35 @@
+//! Isolation: a partition between one node and all others.
+
+use super::partition::isolating;
+use crate::fault::actions::fine;
+use crate::fault::{Family, Fault};
+use crate::model::knob::{Knob, KnobType, NodeFilter};
+
+pub(crate) const ISOLATE: Fault = Fault {
+    name: "isolate",
+    title: "Isolate",
+    noun: "the isolation",
+    says: "A partition cuts one node off from all other nodes, clients included. It keeps running.",
+    tells: |_| "{Node} is cut off from all other nodes[{?hold}; messages are held back].",
+    ends: |_| "The isolation of {node} ends.",
+    family: Family::Partition,
+    knobs: &[
+        Knob::required(
+            "node",
+            KnobType::Node(NodeFilter::Any),
+            "The node that is cut off.",
+        ),
+        Knob::optional(
+            "hold",
+            KnobType::Flag,
+            "Its messages are held back until the isolation ends, instead of being lost.",
+        ),
+    ],
+    lasts: true,
+    fits: |_| true,
+    check: fine,
+    apply: |scope, network| {
+        network.part(isolating(scope, &[scope.args.node("node")?]));
+        None
+    },
+};

@@ -1,0 +1,203 @@
+//! Omission failure: a node's outgoing or incoming messages are lost.
+//!
+//! With a rate, loss is random. With a finite queue, it depends on load: the node's router queue or
+//! receive buffer has a fixed capacity and serves one message at a time, and messages that find it
+//! full are dropped.
+
+use crate::base::json::quoted;
+use crate::fault::actions::{KINDS, PER_MILLE, lay_over};
+use crate::fault::{Family, Fault, Scope};
+use crate::model::knob::{Args, Knob, KnobType, ValidationError};
+use crate::model::protocol::NodeId;
+use crate::network::{LinkEffect, Network, Queue, QueueAt};
+use crate::t;
+use crate::trace::DropReason;
+
+const ROUTER: &str = "router-queue-overflow";
+const BUFFER: &str = "receive-buffer-overflow";
+const DAMAGE: &str = "corruption";
+
+pub(crate) const OMIT: Fault = Fault {
+    name: "omit",
+    title: "Omission",
+    noun: "the message loss",
+    says: "A node's outgoing or incoming messages are lost, at random or through queue overflow.",
+    tells,
+    ends,
+    family: Family::Omission,
+    knobs: &[
+        Knob::optional(
+            "node",
+            KnobType::NodeOrAll,
+            "The node that loses them. Default: every node.",
+        ),
+        Knob::optional(
+            "direction",
+            KnobType::Choice(&["send", "receive"]),
+            "Send omission loses outgoing messages, receive omission incoming ones. Default: send.",
+        ),
+        Knob::optional(
+            "cause",
+            KnobType::Choice(&[ROUTER, DAMAGE, BUFFER]),
+            "The cause. Default: router queue overflow when sending, receive buffer overflow when receiving.",
+        ),
+        PER_MILLE,
+        Knob::optional(
+            "peer",
+            KnobType::NodeOrAll,
+            "The node at the other end. Default: every node.",
+        ),
+        KINDS,
+        Knob::optional(
+            "checksum",
+            KnobType::Flag,
+            "For corruption: with a checksum, corrupted messages are discarded; without one, they are delivered.",
+        ),
+        Knob::optional(
+            "capacity",
+            KnobType::Number {
+                min: 1,
+                max: 1_000_000,
+            },
+            "Instead of a loss rate: the capacity of the queue or buffer, in messages.",
+        ),
+        Knob::optional(
+            "service_ms",
+            KnobType::Period,
+            "Instead of a loss rate: the service time of the queue or buffer, per message.",
+        ),
+    ],
+    lasts: true,
+    fits: |_| true,
+    check,
+    apply: |scope, network| {
+        match scope.args.span("service_ms") {
+            Some(service) => narrow(scope, network, service),
+            None => roll(scope, network),
+        }
+        None
+    },
+};
+
+fn tells(args: &Args) -> &'static str {
+    match (receives(args), args.span("service_ms").is_some()) {
+        (false, true) => {
+            "The router's queue of {node|each node} holds {capacity:one message|# messages} and \
+             takes {service_ms} for each; messages that arrive when it is full are lost."
+        }
+        (true, true) => {
+            "The receive buffer of {node|each node} holds {capacity:one message|# messages} and \
+             takes {service_ms} for each; messages that arrive when it is full are lost."
+        }
+        (false, _) if unchecked(args) => {
+            "{Per_mille|All}[{?per_mille} of the][ {kinds}] messages from {node|any node}[ to {peer}] \
+                are corrupted, and no checksum detects it."
+        }
+        (true, _) if unchecked(args) => {
+            "{Per_mille|All}[{?per_mille} of the][ {kinds}] messages to {node|any node}[ from {peer}] \
+                are corrupted, and no checksum detects it."
+        }
+        (false, _) => {
+            "{Per_mille|All}[{?per_mille} of the][ {kinds}] messages from {node|any node}[ to {peer}] are lost\
+             [: {cause}]."
+        }
+        (true, _) => {
+            "{Per_mille|All}[{?per_mille} of the][ {kinds}] messages to {node|any node}[ from {peer}] are lost\
+             [: {cause}]."
+        }
+    }
+}
+
+fn ends(args: &Args) -> &'static str {
+    match (receives(args), args.span("service_ms").is_some()) {
+        (false, true) => "The limit on the router's queue of {node|each node} ends.",
+        (true, true) => "The limit on the receive buffer of {node|each node} ends.",
+        (false, _) => "The loss of {kinds|all} messages from {node|any node}[ to {peer}] ends.",
+        (true, _) => "The loss of {kinds|all} messages to {node|any node}[ from {peer}] ends.",
+    }
+}
+
+/// Whether corruption goes undetected because there is no checksum.
+fn unchecked(args: &Args) -> bool {
+    args.0.contains_key("checksum") && !args.flag("checksum")
+}
+
+fn receives(args: &Args) -> bool {
+    args.name("direction") == Some("receive")
+}
+
+fn cause(args: &Args) -> &'static str {
+    let usual = if receives(args) { BUFFER } else { ROUTER };
+    args.name("cause").unwrap_or(usual)
+}
+
+/// Adds random loss or corruption to the links.
+fn roll(scope: &Scope<'_>, network: &mut Network) {
+    let (node, peer) = (scope.args.node("node"), scope.args.node("peer"));
+    let ends = if receives(scope.args) {
+        (peer, node)
+    } else {
+        (node, peer)
+    };
+    let effect = match cause(scope.args) {
+        DAMAGE if unchecked(scope.args) => LinkEffect::Garble,
+        DAMAGE => LinkEffect::Lose(DropReason::Corruption),
+        BUFFER => LinkEffect::Lose(DropReason::ReceiveBufferOverflow),
+        _ => LinkEffect::Lose(DropReason::RouterQueueOverflow),
+    };
+    lay_over(scope, network, ends, effect);
+}
+
+/// Gives the node, or each node, a finite queue.
+fn narrow(scope: &Scope<'_>, network: &mut Network, service: crate::base::time::Span) {
+    let at = if receives(scope.args) {
+        QueueAt::Entrance
+    } else {
+        QueueAt::Exit
+    };
+    let capacity = scope.args.number("capacity").unwrap_or(1).unsigned_abs();
+    let all = 0..scope.cast.total();
+    let nodes: Vec<NodeId> = match scope.args.node("node") {
+        Some(node) => vec![node],
+        None => all.map(NodeId).collect(),
+    };
+    for node in nodes {
+        network.narrow(Queue::new(scope.order, node, at, service, capacity));
+    }
+}
+
+fn check(args: &Args) -> Result<(), ValidationError> {
+    let given = |name| args.0.contains_key(name);
+    if given("checksum") && cause(args) != DAMAGE {
+        return Err(ValidationError::new(
+            "checksum",
+            t!("applies only to cause \"corruption\""),
+        ));
+    }
+    if !given("capacity") && !given("service_ms") {
+        return Ok(());
+    }
+    if !given("capacity") {
+        let message = t!("is missing: service_ms requires it");
+        return Err(ValidationError::new("capacity", message));
+    }
+    if !given("service_ms") {
+        let message = t!("is missing: capacity requires it");
+        return Err(ValidationError::new("service_ms", message));
+    }
+    for name in ["per_mille", "peer", "kinds"] {
+        if given(name) {
+            let message = t!("does not apply to a finite queue, where loss depends on load");
+            return Err(ValidationError::new(name, message));
+        }
+    }
+    let fitting = if receives(args) { BUFFER } else { ROUTER };
+    if cause(args) != fitting {
+        let message = t!(
+            "must be {cause} for a finite queue in this direction",
+            cause = quoted(fitting)
+        );
+        return Err(ValidationError::new("cause", message));
+    }
+    Ok(())
+}

@@ -1,0 +1,69 @@
+//! Network partition: groups of nodes that cannot communicate.
+
+use crate::fault::actions::fine;
+use crate::fault::{Family, Fault, Scope};
+use crate::model::knob::{Knob, KnobType};
+use crate::model::protocol::NodeId;
+use crate::network::Partition;
+
+pub(crate) const PARTITION: Fault = Fault {
+    name: "partition",
+    title: "Network partition",
+    noun: "the partition",
+    says: "The network splits into groups of nodes that cannot communicate. A single group is cut off \
+        from all other nodes; with several, a node in no group still reaches every node.",
+    tells: |args| match args.groups("groups") {
+        [_] => {
+            "The network is partitioned: {groups} | all other nodes[{?one_way}; messages still pass from \
+                left to right][{?hold}; messages between them are held back]."
+        }
+        _ => {
+            "The network is partitioned: {groups}[{?one_way}; messages still pass from left to \
+                right][{?hold}; messages between them are held back]."
+        }
+    },
+    ends: |args| match args.groups("groups") {
+        [_] => "The partition ends: {groups} | all other nodes.",
+        _ => "The partition ends: {groups}.",
+    },
+    family: Family::Partition,
+    knobs: &[
+        Knob::required(
+            "groups",
+            KnobType::Groups,
+            "The groups; clients may be named too.",
+        ),
+        Knob::optional(
+            "one_way",
+            KnobType::Flag,
+            "Messages from an earlier group to a later one still pass.",
+        ),
+        Knob::optional(
+            "hold",
+            KnobType::Flag,
+            "Messages between groups are held back until the partition ends, instead of being lost.",
+        ),
+    ],
+    lasts: true,
+    fits: |_| true,
+    check: fine,
+    apply: |scope, network| {
+        network.part(match scope.args.groups("groups") {
+            [group] => isolating(scope, group),
+            groups => between(scope, groups),
+        });
+        None
+    },
+};
+
+/// The partition between a group and all other nodes.
+pub(super) fn isolating(scope: &Scope<'_>, group: &[NodeId]) -> Partition {
+    let all = (0..scope.cast.total()).map(NodeId);
+    let others = all.filter(|node| !group.contains(node)).collect();
+    between(scope, &[group.to_vec(), others])
+}
+
+fn between(scope: &Scope<'_>, groups: &[Vec<NodeId>]) -> Partition {
+    let (one_way, hold) = (scope.args.flag("one_way"), scope.args.flag("hold"));
+    Partition::new(scope.order, scope.cast.total(), groups, one_way, hold)
+}

@@ -1,0 +1,45 @@
+//! Reordering: messages overtake one another.
+
+use crate::base::time::Span;
+use crate::fault::actions::{BOTH, FROM, KINDS, PER_MILLE, TO, fine, lay};
+use crate::fault::{Family, Fault};
+use crate::model::knob::{Knob, KnobType};
+use crate::network::{LinkEffect, Tail};
+
+pub(crate) const REORDER: Fault = Fault {
+    name: "reorder",
+    title: "Reorder messages",
+    noun: "the reordering",
+    says: "Messages on these links may arrive out of order.",
+    tells: |_| {
+        "{Per_mille|All}[{?per_mille} of the][ {kinds}] messages[ from {from}][ to {to}][{?both} and \
+            back] may arrive out of order[, up to {spread_ms} late]."
+    },
+    ends: |_| "The reordering of {kinds|all} messages[ from {from}][ to {to}][{?both} and back] ends.",
+    family: Family::Omission,
+    knobs: &[
+        FROM,
+        TO,
+        BOTH,
+        KINDS,
+        PER_MILLE,
+        Knob::optional(
+            "spread_ms",
+            KnobType::Span,
+            "Each message gets a uniformly random delay of up to this much. Default: 200 ms.",
+        ),
+    ],
+    lasts: true,
+    fits: |_| true,
+    check: fine,
+    apply: |scope, network| {
+        let spread = scope.args.span("spread_ms").unwrap_or(Span::from_ms(200));
+        let effect = LinkEffect::Delay {
+            extra: Span::ZERO,
+            spread,
+            tail: Tail::Even,
+        };
+        lay(scope, network, effect);
+        None
+    },
+};

@@ -1,0 +1,80 @@
+//! Timing failure: added message latency.
+
+use crate::base::time::Span;
+use crate::fault::actions::{BOTH, FROM, KINDS, PER_MILLE, TO, lay};
+use crate::fault::{Family, Fault};
+use crate::model::knob::{Args, Knob, KnobType, ValidationError};
+use crate::network::{LinkEffect, Tail};
+use crate::t;
+
+pub(crate) const SLOW: Fault = Fault {
+    name: "slow",
+    title: "Delay messages",
+    noun: "the delay",
+    says: "Adds latency to a node's outgoing messages, to one link, or to the whole network.",
+    tells: |args| match args.name("tail") {
+        Some("exponential") => {
+            "{Per_mille|All}[{?per_mille} of the][ {kinds}] messages[ from {from}][ to {to}][{?both} and back] \
+             take {extra_ms} longer, and {spread_ms} more on average."
+        }
+        Some("pareto") => {
+            "{Per_mille|All}[{?per_mille} of the][ {kinds}] messages[ from {from}][ to {to}][{?both} and back] \
+             take {extra_ms} longer, and more with a heavy tail of scale {spread_ms}."
+        }
+        _ => {
+            "{Per_mille|All}[{?per_mille} of the][ {kinds}] messages[ from {from}][ to {to}][{?both} and back] \
+             take {extra_ms} longer[, and up to {spread_ms} on top]."
+        }
+    },
+    ends: |_| "The delay of {kinds|all} messages[ from {from}][ to {to}][{?both} and back] ends.",
+    family: Family::Timing,
+    knobs: &[
+        FROM,
+        TO,
+        BOTH,
+        KINDS,
+        PER_MILLE,
+        Knob::required(
+            "extra_ms",
+            KnobType::Span,
+            "The fixed delay added to each message.",
+        ),
+        Knob::optional(
+            "spread_ms",
+            KnobType::Span,
+            "Jitter: a further random delay for each message. Default: none.",
+        ),
+        Knob::optional(
+            "tail",
+            KnobType::Choice(&["even", "exponential", "pareto"]),
+            "The distribution of the random delay. Default: uniform.",
+        ),
+    ],
+    lasts: true,
+    fits: |_| true,
+    check,
+    apply: |scope, network| {
+        let tail = match scope.args.name("tail") {
+            Some("exponential") => Tail::Exponential,
+            Some("pareto") => Tail::Pareto,
+            _ => Tail::Even,
+        };
+        let effect = LinkEffect::Delay {
+            extra: scope.args.span("extra_ms").unwrap_or_default(),
+            spread: scope.args.span("spread_ms").unwrap_or(Span::ZERO),
+            tail,
+        };
+        lay(scope, network, effect);
+        None
+    },
+};
+
+fn check(args: &Args) -> Result<(), ValidationError> {
+    if args.name("tail").is_some() && args.span("spread_ms").is_none() {
+        return Err(ValidationError::new(
+            "spread_ms",
+            t!("is missing: a tail needs it"),
+        ));
+    }
+    Ok(())
+}

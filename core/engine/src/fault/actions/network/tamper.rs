@@ -1,0 +1,87 @@
+//! The `tamper` action: drops, delays or duplicates one message in flight.
+
+use crate::base::json::MAX_WHOLE;
+use crate::fault::actions::{KIND, SENDER, SEQUENCE, VIEW, likeness};
+use crate::fault::{Family, Fault};
+use crate::model::knob::{Args, Knob, KnobType, NodeFilter, ValidationError};
+use crate::network::{NodeAction, Tampering};
+use crate::t;
+
+pub(crate) const TAMPER: Fault = Fault {
+    name: "tamper",
+    title: "One message",
+    noun: "the change to one message",
+    says: "One message in flight is dropped, delayed or duplicated.",
+    tells: |args| match args.name("how") {
+        Some("drop") => "{Kind|Message}[ {message}][ ({about})][ from {from}] to {to} is dropped.",
+        Some("duplicate") => {
+            "{Kind|Message}[ {message}][ ({about})][ from {from}] to {to} is duplicated."
+        }
+        _ => {
+            "{Kind|Message}[ {message}][ ({about})][ from {from}] to {to} is delayed[ by {extra_ms}]."
+        }
+    },
+    ends: |_| "",
+    family: Family::Omission,
+    knobs: &[
+        Knob::required(
+            "message",
+            KnobType::Number {
+                min: 0,
+                max: MAX_WHOLE,
+            },
+            "The message, by its number in the trace.",
+        ),
+        Knob::required(
+            "to",
+            KnobType::Node(NodeFilter::Any),
+            "The recipient whose copy is affected.",
+        ),
+        Knob::required(
+            "how",
+            KnobType::Choice(&["drop", "delay", "duplicate"]),
+            "What happens to it.",
+        ),
+        Knob::optional(
+            "extra_ms",
+            KnobType::Span,
+            "For a delay: how much later it arrives.",
+        ),
+        SENDER,
+        KIND,
+        VIEW,
+        SEQUENCE,
+    ],
+    lasts: false,
+    fits: |_| true,
+    check,
+    apply: |scope, _| {
+        let args = scope.args;
+        let how = match args.name("how")? {
+            "drop" => Tampering::Drop,
+            "duplicate" => Tampering::Duplicate,
+            _ => Tampering::Delay(args.span("extra_ms")?),
+        };
+        Some(NodeAction::Tamper {
+            message: args.number("message")?.unsigned_abs(),
+            to: args.node("to")?,
+            like: likeness(scope),
+            how,
+        })
+    },
+};
+
+fn check(args: &Args) -> Result<(), ValidationError> {
+    let delays = args.name("how") == Some("delay");
+    match args.span("extra_ms") {
+        None if delays => Err(ValidationError::new(
+            "extra_ms",
+            t!("is missing: how \"delay\" needs it"),
+        )),
+        Some(_) if !delays => Err(ValidationError::new(
+            "extra_ms",
+            t!("applies only to how \"delay\""),
+        )),
+        _ => Ok(()),
+    }
+}

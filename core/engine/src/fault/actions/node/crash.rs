@@ -1,0 +1,25 @@
+//! Fail-stop: a node crashes.
+
+use crate::fault::actions::fine;
+use crate::fault::{Family, Fault};
+use crate::model::knob::{Knob, KnobType, NodeFilter};
+use crate::network::NodeAction;
+
+pub(crate) const CRASH: Fault = Fault {
+    name: "crash",
+    title: "Crash",
+    noun: "the crash",
+    says: "The node stops. Messages in flight to it are lost; other nodes can notice only by a timeout.",
+    tells: |_| "{Node} crashes.",
+    ends: |_| "",
+    family: Family::Node,
+    knobs: &[Knob::required(
+        "node",
+        KnobType::Node(NodeFilter::Any),
+        "The node that crashes.",
+    )],
+    lasts: false,
+    fits: |_| true,
+    check: fine,
+    apply: |scope, _| scope.args.node("node").map(NodeAction::Crash),
+};

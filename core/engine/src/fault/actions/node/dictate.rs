@@ -1,0 +1,58 @@
+//! The `dictate` action: what a user-controlled Byzantine node sends in place of a held message.
+
+use crate::base::json::MAX_WHOLE;
+use crate::fault::actions::{KIND, SENDER, SEQUENCE, VIEW, likeness};
+use crate::fault::{Family, Fault};
+use crate::model::knob::{Knob, KnobType, NodeFilter};
+use crate::network::NodeAction;
+
+pub(crate) const DICTATE: Fault = Fault {
+    name: "dictate",
+    title: "Choose a message",
+    noun: "your choice",
+    says: "A Byzantine node that you control sends this to one recipient.",
+    tells: |args| match args.name("choice") {
+        Some("genuine") => {
+            "{From|The Byzantine node} sends {to} {kind|message}[ {message}][ ({about})] unchanged."
+        }
+        Some("withhold") => {
+            "{From|The Byzantine node} withholds {kind|message}[ {message}][ ({about})] from {to}."
+        }
+        _ => {
+            "{From|The Byzantine node} sends {to} {choice} in place of {kind|message}[ {message}][ ({about})]."
+        }
+    },
+    ends: |_| "",
+    family: Family::Byzantine,
+    knobs: &[
+        Knob::required(
+            "message",
+            KnobType::Number {
+                min: 0,
+                max: MAX_WHOLE,
+            },
+            "The message that it holds back: in a script, its number.",
+        ),
+        Knob::required("to", KnobType::Node(NodeFilter::Any), "The recipient."),
+        Knob::required(
+            "choice",
+            KnobType::Answer,
+            "What the recipient gets. If the node cannot forge that, the message is sent unchanged.",
+        ),
+        SENDER,
+        KIND,
+        VIEW,
+        SEQUENCE,
+    ],
+    lasts: false,
+    fits: |spec| !spec.choices.is_empty(),
+    check: |_| Ok(()),
+    apply: |scope, _| {
+        Some(NodeAction::Dictate {
+            message: scope.args.number("message")?.unsigned_abs(),
+            to: scope.args.node("to")?,
+            like: likeness(scope),
+            choice: scope.args.name("choice")?,
+        })
+    },
+};

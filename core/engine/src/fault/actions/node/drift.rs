@@ -1,0 +1,43 @@
+//! Clock drift: a node's clock runs too fast or too slow.
+
+use crate::fault::actions::fine;
+use crate::fault::{Family, Fault};
+use crate::model::knob::{Knob, KnobType, NodeFilter};
+
+pub(crate) const DRIFT: Fault = Fault {
+    name: "drift",
+    title: "Clock drift",
+    noun: "the clock drift",
+    says: "The node's clock runs too fast or too slow, so its timers expire early or late.",
+    tells: |args| match args.number("ppm") {
+        Some(..0) => "The clock of {node} runs too slow, by {ppm}.",
+        _ => "The clock of {node} runs too fast, by {ppm}.",
+    },
+    ends: |_| "The drift of the clock of {node} ends.",
+    family: Family::Timing,
+    knobs: &[
+        Knob::required(
+            "node",
+            KnobType::Node(NodeFilter::Any),
+            "The node whose clock drifts.",
+        ),
+        Knob::required(
+            "ppm",
+            KnobType::Number {
+                min: -999_000,
+                max: 1_000_000_000,
+            },
+            "The drift rate: positive runs fast, negative runs slow.",
+        ),
+    ],
+    lasts: true,
+    fits: |spec| !spec.uses.untimed,
+    check: fine,
+    apply: |scope, network| {
+        let drift = scope.args.node("node").zip(scope.args.number("ppm"));
+        if let Some((node, ppm)) = drift {
+            network.drift(scope.order, node, ppm, scope.now);
+        }
+        None
+    },
+};

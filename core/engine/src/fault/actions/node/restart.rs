@@ -1,0 +1,78 @@
+//! Fail-restart: a node restarts from the state on its disk.
+
+use crate::fault::{Family, Fault};
+use crate::model::knob::{Args, Knob, KnobType, NodeFilter, ValidationError};
+use crate::model::protocol::DiskState;
+use crate::network::NodeAction;
+use crate::t;
+
+/// The default number of lost writes.
+const LOST_WRITES: u32 = 8;
+
+pub(crate) const RESTART: Fault = Fault {
+    name: "restart",
+    title: "Restart",
+    noun: "the restart",
+    says: "The node restarts from the state on its disk, which may be stale.",
+    tells,
+    ends: |_| "",
+    family: Family::Node,
+    knobs: &[
+        Knob::required(
+            "node",
+            KnobType::Node(NodeFilter::Any),
+            "The node that restarts. If it is running, it crashes first.",
+        ),
+        Knob::optional(
+            "keeps",
+            KnobType::Disk,
+            "The state that survives on its disk. Default: everything.",
+        ),
+        Knob::optional(
+            "lost_writes",
+            KnobType::Number {
+                min: 1,
+                max: 1_000_000,
+            },
+            "How many of its last writes are lost. Default: 8.",
+        ),
+    ],
+    lasts: false,
+    fits: |_| true,
+    check,
+    apply: |scope, _| {
+        let lost = scope.args.number("lost_writes").map(|lost| lost as u32);
+        let kept = match scope.args.name("keeps") {
+            Some("stale") => DiskState::AllBut(lost.unwrap_or(LOST_WRITES)),
+            Some("nothing") => DiskState::Nothing,
+            Some("everything") | None => DiskState::Everything,
+            Some(image) => DiskState::Image(image),
+        };
+        scope
+            .args
+            .node("node")
+            .map(|node| NodeAction::Restart(node, kept))
+    },
+};
+
+fn tells(args: &Args) -> &'static str {
+    match (args.name("keeps"), args.number("lost_writes")) {
+        (Some("stale"), Some(_)) => {
+            "{Node} restarts without its last {lost_writes:write|# writes}."
+        }
+        (Some("stale"), None) => "{Node} restarts without its last 8 writes.",
+        (Some("nothing"), _) => "{Node} restarts with an empty disk.",
+        (Some("everything") | None, _) => "{Node} restarts with its disk intact.",
+        _ => "{Node} restarts with {keeps}.",
+    }
+}
+
+fn check(args: &Args) -> Result<(), ValidationError> {
+    if args.number("lost_writes").is_some() && args.name("keeps") != Some("stale") {
+        return Err(ValidationError::new(
+            "lost_writes",
+            t!("applies only to keeps \"stale\""),
+        ));
+    }
+    Ok(())
+}

@@ -1,0 +1,43 @@
+//! Clock step: a node's clock jumps forward or back.
+
+use crate::fault::actions::fine;
+use crate::fault::{Family, Fault};
+use crate::model::knob::{Knob, KnobType, NodeFilter};
+
+pub(crate) const SET_CLOCK: Fault = Fault {
+    name: "set-clock",
+    title: "Set the clock",
+    noun: "the clock change",
+    says: "The node's clock jumps forward or back. Its running timers are not affected.",
+    tells: |args| match args.number("offset_ms") {
+        Some(..0) => "The clock of {node} is set back, by {offset_ms} ms.",
+        _ => "The clock of {node} is set ahead, by {offset_ms} ms.",
+    },
+    ends: |_| "",
+    family: Family::Timing,
+    knobs: &[
+        Knob::required(
+            "node",
+            KnobType::Node(NodeFilter::Any),
+            "The node whose clock is set.",
+        ),
+        Knob::required(
+            "offset_ms",
+            KnobType::Number {
+                min: -1_000_000_000,
+                max: 1_000_000_000,
+            },
+            "The offset in whole milliseconds: positive sets it ahead, negative back.",
+        ),
+    ],
+    lasts: false,
+    fits: |spec| spec.uses.clock,
+    check: fine,
+    apply: |scope, network| {
+        let set = scope.args.node("node").zip(scope.args.number("offset_ms"));
+        if let Some((node, ms)) = set {
+            network.set_clock(node, ms * 1000, scope.now);
+        }
+        None
+    },
+};

@@ -1,0 +1,25 @@
+//! Forced timeout: a node's timer expires early, although nothing has failed.
+
+use crate::fault::actions::fine;
+use crate::fault::{Family, Fault};
+use crate::model::knob::{Knob, KnobType, NodeFilter};
+use crate::network::NodeAction;
+
+pub(crate) const TIME_OUT: Fault = Fault {
+    name: "time-out",
+    title: "Force a timeout",
+    noun: "the timeout",
+    says: "The node's timeout expires now, as if an expected message had not arrived.",
+    tells: |_| "{Node} times out.",
+    ends: |_| "",
+    family: Family::Timing,
+    knobs: &[Knob::required(
+        "node",
+        KnobType::Node(NodeFilter::Serving),
+        "The node that times out.",
+    )],
+    lasts: false,
+    fits: |spec| spec.uses.commands || spec.extensions().forced_timeouts,
+    check: fine,
+    apply: |scope, _| scope.args.node("node").map(NodeAction::Expire),
+};

@@ -1,0 +1,50 @@
+//! Random crashes: repeated fail-restart with a given MTTF and MTTR.
+
+use crate::fault::actions::fine;
+use crate::fault::{Family, Fault};
+use crate::model::knob::{Knob, KnobType};
+use crate::network::NodeAction;
+
+pub(crate) const WEAR: Fault = Fault {
+    name: "wear",
+    title: "Random crashes",
+    noun: "the random crashes",
+    says: "Nodes crash and restart repeatedly. The times to failure and to repair are exponentially \
+        distributed.",
+    tells: |_| {
+        "{Node|Every node but the clients} crashes at random, with an MTTF of {mttf_ms} and an MTTR \
+        of {mttr_ms}."
+    },
+    ends: |_| "The random crashes[ of {node}] end.",
+    family: Family::Node,
+    knobs: &[
+        Knob::optional(
+            "node",
+            KnobType::NodeOrAll,
+            "The node. Default: every node but the clients.",
+        ),
+        Knob::required(
+            "mttf_ms",
+            KnobType::Period,
+            "Mean time to failure (MTTF): how long a node runs, on average, before it crashes.",
+        ),
+        Knob::required(
+            "mttr_ms",
+            KnobType::Period,
+            "Mean time to repair (MTTR): how long it stays down, on average.",
+        ),
+    ],
+    lasts: true,
+    fits: |_| true,
+    check: fine,
+    apply: |scope, network| {
+        let (runs, repair) = scope.args.span("mttf_ms").zip(scope.args.span("mttr_ms"))?;
+        network.wear(scope.order);
+        Some(NodeAction::Wear {
+            order: scope.order,
+            node: scope.args.node("node"),
+            runs,
+            repair,
+        })
+    },
+};

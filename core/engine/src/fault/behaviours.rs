@@ -1,0 +1,56 @@
+//! Protocol-independent Byzantine behaviours, one per file.
+//!
+//! A [`Spec`](crate::model::spec::Spec) lists those that apply to it, along with its own.
+
+use crate::fault::Scope;
+use crate::model::knob::{Knob, KnobType};
+use crate::network::{ByzantineAct, ByzantinePlan, ByzantineRule};
+
+mod delay;
+mod puppet;
+mod replay;
+mod silent;
+mod two_faced;
+mod withhold;
+
+pub use delay::DELAY;
+pub use puppet::PUPPET;
+pub use replay::REPLAY;
+pub use silent::SILENT;
+pub use two_faced::TWO_FACED;
+pub use withhold::WITHHOLD;
+
+/// The recipients that a rule applies to.
+pub const TO: Knob = Knob::optional(
+    "to",
+    KnobType::Nodes,
+    "Affects only these recipients. Default: all.",
+);
+/// The message kinds that a rule applies to.
+pub const KINDS: Knob = Knob::optional(
+    "kinds",
+    KnobType::Kinds,
+    "Message types affected. Default: all.",
+);
+/// The fraction of messages that a rule applies to.
+pub const PER_MILLE: Knob = Knob::optional(
+    "per_mille",
+    KnobType::Number { min: 0, max: 1000 },
+    "Fraction of messages affected. Default: all.",
+);
+
+/// A plan with one rule, for the packets that [`TO`], [`KINDS`] and [`PER_MILLE`] select.
+#[must_use]
+pub fn rule(scope: &Scope<'_>, act: ByzantineAct) -> ByzantinePlan {
+    let rule = ByzantineRule {
+        to: scope.args.nodes("to").to_vec(),
+        kinds: scope.kind_mask("kinds"),
+        sequence: None,
+        per_mille: scope.args.number("per_mille").unwrap_or(1000) as u32,
+        act,
+    };
+    ByzantinePlan {
+        rules: vec![rule],
+        ..ByzantinePlan::default()
+    }
+}

@@ -1,0 +1,29 @@
+//! Byzantine behaviour: delaying messages.
+
+use super::{KINDS, PER_MILLE, TO, rule};
+use crate::base::time::Span;
+use crate::fault::Behaviour;
+use crate::model::knob::{Knob, KnobType, NodeFilter};
+use crate::network::ByzantineAct;
+
+/// Sends the selected messages late.
+pub const DELAY: Behaviour = Behaviour {
+    name: "delay",
+    title: "Delay",
+    says: "Sends some of its messages late.",
+    by: NodeFilter::Corruptible,
+    knobs: &[
+        KINDS,
+        TO,
+        PER_MILLE,
+        Knob::optional(
+            "delay_ms",
+            KnobType::Span,
+            "The added delay. Default: 300 ms.",
+        ),
+    ],
+    plan: |scope| {
+        let delay = scope.args.span("delay_ms").unwrap_or(Span::from_ms(300));
+        rule(scope, ByzantineAct::Delay(delay))
+    },
+};

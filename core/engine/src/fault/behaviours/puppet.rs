@@ -1,0 +1,16 @@
+//! Byzantine behaviour: controlled by the user, message by message.
+
+use super::{KINDS, TO, rule};
+use crate::fault::Behaviour;
+use crate::model::knob::NodeFilter;
+use crate::network::ByzantineAct;
+
+/// Holds each selected message until the user decides what its recipient gets.
+pub const PUPPET: Behaviour = Behaviour {
+    name: "puppet",
+    title: "You decide",
+    says: "Holds each message back until you decide what each recipient gets.",
+    by: NodeFilter::Corruptible,
+    knobs: &[KINDS, TO],
+    plan: |scope| rule(scope, ByzantineAct::Await),
+};

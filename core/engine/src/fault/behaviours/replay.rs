@@ -1,0 +1,29 @@
+//! Byzantine behaviour: replaying old messages.
+
+use super::{KINDS, PER_MILLE, TO, rule};
+use crate::base::time::Span;
+use crate::fault::Behaviour;
+use crate::model::knob::{Knob, KnobType, NodeFilter};
+use crate::network::ByzantineAct;
+
+/// Sends the selected messages again after a delay.
+pub const REPLAY: Behaviour = Behaviour {
+    name: "replay",
+    title: "Replay",
+    says: "Sends its old messages a second time.",
+    by: NodeFilter::Corruptible,
+    knobs: &[
+        KINDS,
+        TO,
+        PER_MILLE,
+        Knob::optional(
+            "after_ms",
+            KnobType::Span,
+            "The delay before a message is replayed. Default: 1000 ms.",
+        ),
+    ],
+    plan: |scope| {
+        let after = scope.args.span("after_ms").unwrap_or(Span::from_ms(1000));
+        rule(scope, ByzantineAct::Replay(after))
+    },
+};

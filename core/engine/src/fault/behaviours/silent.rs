@@ -1,0 +1,16 @@
+//! Byzantine behaviour: silence.
+
+use super::rule;
+use crate::fault::Behaviour;
+use crate::model::knob::NodeFilter;
+use crate::network::ByzantineAct;
+
+/// Sends nothing.
+pub const SILENT: Behaviour = Behaviour {
+    name: "silent",
+    title: "Silent",
+    says: "Sends nothing at all.",
+    by: NodeFilter::Corruptible,
+    knobs: &[],
+    plan: |scope| rule(scope, ByzantineAct::Withhold),
+};

@@ -1,0 +1,23 @@
+//! Byzantine behaviour: equivocation.
+
+use crate::fault::Behaviour;
+use crate::model::knob::{Knob, KnobType, NodeFilter};
+use crate::network::ByzantinePlan;
+
+/// Shows each group of correct nodes a different but self-consistent behaviour.
+pub const TWO_FACED: Behaviour = Behaviour {
+    name: "two-faced",
+    title: "Two-faced",
+    says: "Equivocates, showing each group of correct nodes a different but self-consistent behaviour. \
+        Several two-faced nodes collude.",
+    by: NodeFilter::Serving,
+    knobs: &[Knob::optional(
+        "camps",
+        KnobType::Groups,
+        "The groups that receive conflicting messages. Default: two halves.",
+    )],
+    plan: |scope| ByzantinePlan {
+        camps: Some(scope.args.groups("camps").to_vec()),
+        ..ByzantinePlan::default()
+    },
+};

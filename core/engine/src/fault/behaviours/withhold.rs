@@ -1,0 +1,16 @@
+//! Byzantine behaviour: selective omission.
+
+use super::{KINDS, PER_MILLE, TO, rule};
+use crate::fault::Behaviour;
+use crate::model::knob::NodeFilter;
+use crate::network::ByzantineAct;
+
+/// Omits the selected messages.
+pub const WITHHOLD: Behaviour = Behaviour {
+    name: "withhold",
+    title: "Withhold",
+    says: "Omits some of the messages it should send.",
+    by: NodeFilter::Corruptible,
+    knobs: &[KINDS, TO, PER_MILLE],
+    plan: |scope| rule(scope, ByzantineAct::Withhold),
+};

@@ -1,0 +1,248 @@
+//! Describes a script action in one sentence, from its fault's template.
+//!
+//! The template's fields are the action's arguments, by knob name. In addition there are `{kind}`,
+//! one message of the first kind named; `{about}`, that message's view and sequence numbers; and
+//! `{settings}`, the arguments of a behaviour. If the message that an action refers to is known,
+//! the sentence gives its sender and those numbers instead of its `{message}` number.
+
+use super::reference::{lists, refers};
+use super::{Behaviour, FaultInjection, NodeReference};
+use crate::base::json::quoted;
+use crate::model::key_value::key_name;
+use crate::model::knob::Value;
+use crate::model::protocol::{About, Kind, Label, NodeId};
+use crate::model::spec::Spec;
+use crate::scenario::Scenario;
+use crate::text::language::numeral;
+use crate::text::template::{Arg, Fields, Said, capital, list, names, say};
+use crate::{t, text};
+
+/// The parts of a sent message that sentences mention.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Sending {
+    /// The sender.
+    pub from: NodeId,
+    /// Index of its kind.
+    pub kind: u8,
+    /// Its view, sequence number and digest.
+    pub label: Label,
+}
+
+/// Describes a script action, or its end if `over`. `sending` is the message that the action refers
+/// to by number, if known.
+#[must_use]
+pub fn sentence(
+    order: &FaultInjection,
+    scenario: &Scenario,
+    sending: Option<Sending>,
+    over: bool,
+) -> Said {
+    let template = if over {
+        (order.fault.ends)(&order.args)
+    } else {
+        (order.fault.tells)(&order.args)
+    };
+    say(template, &fields(order, scenario, sending))
+}
+
+fn fields<'a>(
+    order: &FaultInjection,
+    scenario: &'a Scenario,
+    sending: Option<Sending>,
+) -> Fields<'a> {
+    let (spec, args) = (scenario.spec, &order.args);
+    let known = |name: &str| order.fault.knobs.iter().any(|knob| knob.name == name);
+    let mut fields = Fields::new(&scenario.cast);
+    let mut settings = Vec::new();
+    for (name, value) in &order.unbound().args.0 {
+        let arg = match refers(value) {
+            true => Some(referred(value, args.0.get(name), scenario)),
+            false => arg(name, value, scenario),
+        };
+        match arg {
+            Some(arg) if known(name) => fields = fields.with(name, arg),
+            Some(arg) => settings.push(set(name, &arg, scenario)),
+            None => {}
+        }
+    }
+    if matches!(order.fault.name, "read" | "write") && spec.stores_keys() {
+        // The default; a key that is given was added before, and wins.
+        fields = fields.text("key", key_name(0));
+    }
+    let named = |name: &&'static str| spec.kinds.iter().find(|kind| kind.name == *name);
+    let kind = args.names("kinds").first().and_then(named);
+    let found = sending.map(|sending| (sending.from, sending.kind, sending.label));
+    let kind = kind.or_else(|| spec.kinds.get(usize::from(found?.1)));
+    if let Some((from, ..)) = found {
+        fields = fields.node("from", from);
+    }
+    let label = found.map(|(.., label)| label).or_else(|| looks(order));
+    let about = kind
+        .zip(label)
+        .map(|(kind, label)| about(scenario, kind, label));
+    let about = about.filter(|about| !about.is_empty());
+    let settings = Some(list(&settings)).filter(|all| !all.is_empty());
+    let fields = fields.maybe("about", about).maybe("settings", settings);
+    match kind {
+        Some(kind) if kind.one == kind.name => fields.without("message").text("kind", kind.title),
+        Some(kind) => fields.without("message").text("kind", kind.one),
+        None => fields,
+    }
+}
+
+/// An argument with references, and their nodes once they are bound: `the leader (server 4)`.
+fn referred(written: &Value, bound: Option<&Value>, scenario: &Scenario) -> Arg {
+    let bound = bound.filter(|bound| *bound != written).map(lists);
+    let group = |(place, entries): (usize, &[NodeId])| {
+        let references = entries.iter().filter_map(|node| NodeReference::of(*node));
+        let mut phrases: Vec<String> = references
+            .map(|reference| reference.phrase(scenario.spec).into())
+            .collect();
+        let bound = bound.as_ref().map(|groups| groups[place]);
+        let mut numbered = bound.unwrap_or(entries).to_vec();
+        numbered.retain(|node| NodeReference::of(*node).is_none() && entries.contains(node));
+        let mut meant = bound.unwrap_or_default().to_vec();
+        meant.retain(|node| !numbered.contains(node));
+        if !meant.is_empty() {
+            let nodes = names(&meant, &scenario.cast);
+            phrases = vec![format!("{} ({nodes})", list(&phrases))];
+        }
+        if !numbered.is_empty() {
+            phrases.push(names(&numbered, &scenario.cast));
+        }
+        match phrases.is_empty() {
+            true => t!("no node").into(),
+            false => list(&phrases),
+        }
+    };
+    let groups: Vec<String> = lists(written).into_iter().enumerate().map(group).collect();
+    Arg::Text(groups.join(" | "))
+}
+
+/// The view and sequence number by which an action identifies a single message.
+fn looks(order: &FaultInjection) -> Option<Label> {
+    let number = |name| order.args.number(name).map(i64::unsigned_abs);
+    Some(Label {
+        view: u32::try_from(number("view")?).ok()?,
+        sequence: number("sequence")?,
+        digest: 0,
+    })
+}
+
+/// What a message of a kind is about; empty if that would need its client.
+fn about(scenario: &Scenario, kind: &Kind, label: Label) -> String {
+    match kind.about {
+        About::Request => String::new(),
+        about => {
+            let fields = scenario
+                .spec
+                .labelled(Fields::new(&scenario.cast), about, label);
+            say(scenario.spec.sentences.about(about), &fields).text
+        }
+    }
+}
+
+/// Formats a knob's value for a sentence; `None` for an unset flag.
+fn arg(knob: &str, value: &Value, scenario: &Scenario) -> Option<Arg> {
+    let spec = scenario.spec;
+    let title = |name: &str| {
+        let kind = spec.kinds.iter().find(|kind| kind.name == name);
+        t(kind.map_or(name, |kind| kind.title)).to_string()
+    };
+    let percent = |share: f64| numeral(&format!("{share} %"));
+    Some(match value {
+        Value::Node(node) => Arg::Nodes(vec![*node]),
+        Value::Nodes(nodes) if nodes.is_empty() => Arg::Text(text!("no node").into()),
+        Value::Nodes(nodes) => Arg::Nodes(nodes.clone()),
+        Value::Groups(groups) => Arg::Sides(groups.clone()),
+        Value::Span(span) => Arg::Text(span.to_string()),
+        Value::Number(number) => match knob {
+            "per_mille" => Arg::Text(percent(*number as f64 / 10.0)),
+            "ppm" => Arg::Text(percent(number.unsigned_abs() as f64 / 1e4)),
+            "key" if spec.stores_keys() => Arg::Text(key_name(*number as u32)),
+            "value" => Arg::Text(number.to_string()),
+            _ => Arg::Number(number.unsigned_abs()),
+        },
+        Value::Numbers(numbers) => {
+            let numbers: Vec<String> = numbers.iter().map(ToString::to_string).collect();
+            Arg::Text(list(&numbers))
+        }
+        Value::Name(name) => Arg::Text(match knob {
+            "behaviour" => spec.behaviour(name).map_or((*name).into(), Behaviour::does),
+            "choice" => spec.title_of(name).unwrap_or(name).into(),
+            "keeps" => spec
+                .title_of(name)
+                .map_or_else(|| plain(name), |title| lower(t(title))),
+            "cause" => plain(name),
+            "value" if spec.stores_keys() => quoted(name),
+            "name" | "message_name" | "received_as" => (*name).into(),
+            _ => choice(spec, knob, name),
+        }),
+        Value::Names(names) => {
+            let titles: Vec<String> = names.iter().map(|name| title(name)).collect();
+            Arg::Text(list(&titles))
+        }
+        Value::Flag(true) => Arg::Text(text!("yes").into()),
+        Value::Flag(false) => return None,
+    })
+}
+
+/// The label of a setting's value, or its identifier in plain words if it has no label.
+fn choice(spec: &Spec, knob: &str, name: &str) -> String {
+    let label = spec.choice_label(knob, name);
+    match label == capital(t(name)) {
+        true => plain(name),
+        false => label,
+    }
+}
+
+/// A behaviour's argument with its name, unless it is self-explanatory, as `client 5` and the
+/// groups of an equivocation are.
+fn set(name: &str, arg: &Arg, scenario: &Scenario) -> String {
+    let (value, cast) = (arg.text(&scenario.cast), &scenario.cast);
+    let says_it = match arg {
+        Arg::Sides(_) => true,
+        Arg::Nodes(nodes) => nodes
+            .first()
+            .is_some_and(|node| cast.role(*node).name == name),
+        _ => false,
+    };
+    match name {
+        _ if says_it => value,
+        "to" => t!("to {value}", value),
+        "kinds" => t!("types {value}", value),
+        "per_mille" => t!("fraction {value}", value),
+        "delay_ms" => t!("delay {value}", value),
+        "after_ms" => t!("after {value}", value),
+        "every_ms" => t!("every {value}", value),
+        "ahead" => t!("ahead {value}", value),
+        "state" => t!("state {value}", value),
+        "attack" => t!("attack {value}", value),
+        "from_round" => t!("from round {value}", value),
+        "unverified_by" => t!("unverified by {value}", value),
+        _ => format!("{} {value}", plain(name)),
+    }
+}
+
+/// Lowercases a title's first letter, for use within a sentence; covers Latin-1 only.
+pub(super) fn lower(title: &str) -> String {
+    let mut letters = title.chars();
+    let first = letters.next().map(|letter| match letter {
+        // In Latin-1, a lowercase letter is 32 code points after its capital.
+        'À'..='Ö' | 'Ø'..='Þ' => char::from(letter as u8 + 32),
+        _ => letter.to_ascii_lowercase(),
+    });
+    first.into_iter().chain(letters).collect()
+}
+
+/// A scenario identifier as words. Those used in sentences are listed here to be translated.
+fn plain(name: &str) -> String {
+    match name {
+        "corruption" => text!("corruption").into(),
+        "router-queue-overflow" => "router queue overflow".into(),
+        "receive-buffer-overflow" => "receive buffer overflow".into(),
+        "wrong-state" => "wrong state".into(),
+        "old-state" => "old state".into(),
+        name => name.trim_end_matches("_ms").replace(['_', '-'], " "),
+    }
+}

@@ -1,0 +1,43 @@
+//! The engine: everything that is needed to run and analyse a scenario, for any system.
+//!
+//! A [`scenario::Scenario`] goes in, and a [`world::World`] comes out. The engine names no system;
+//! it looks them up in the [`registry`].
+//!
+//! This crate is internal: programs use it as `quorumscope_core::engine` and
+//! `quorumscope_core::analysis`. Items that are hidden from the documentation are public only for
+//! the other crates of this workspace, and can change in any release.
+
+#[forbid(unsafe_code)]
+pub mod analysis;
+#[forbid(unsafe_code)]
+pub mod base;
+#[forbid(unsafe_code)]
+pub mod check;
+#[forbid(unsafe_code)]
+mod compat;
+#[forbid(unsafe_code)]
+pub mod fault;
+#[forbid(unsafe_code)]
+pub mod model;
+#[forbid(unsafe_code)]
+pub mod network;
+pub mod registry;
+#[forbid(unsafe_code)]
+pub mod report;
+#[forbid(unsafe_code)]
+pub mod scenario;
+#[forbid(unsafe_code)]
+#[doc(hidden)]
+pub mod shared;
+#[forbid(unsafe_code)]
+pub mod simulation;
+#[forbid(unsafe_code)]
+pub mod text;
+#[forbid(unsafe_code)]
+pub mod trace;
+#[forbid(unsafe_code)]
+pub mod world;
+
+// The macro has a name of its own, so that the facade can export it without the module `text`.
+pub use mark_text as text;
+pub use text::language::t;

@@ -1,0 +1,72 @@
+//! The cost of one consensus decision: message complexity and message delays by cluster size.
+//!
+//! A consensus system supplies a fault-free scenario with one decision, and the theoretical message
+//! count. The measured count is the difference between runs with and without the decision.
+
+use crate::base::time::{Span, Time};
+use crate::scenario::Scenario;
+use crate::world::{World, open};
+
+/// The constant message latency in these runs.
+pub const DELAY: Span = Span::from_ms(10);
+
+/// How to measure one decision of a system.
+#[derive(Debug)]
+pub struct Decision {
+    /// The JSON of a fault-free scenario with this many nodes, with or without a decision; `None`
+    /// if no such run exists or it would be too long.
+    pub run: fn(u16, bool) -> Option<String>,
+    /// The theoretical message count for this many nodes.
+    pub messages: fn(u16) -> f64,
+    /// The same count as a formula, for display.
+    pub formula: &'static str,
+}
+
+/// The measured cost of a decision.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub struct Cost {
+    /// How many messages it took.
+    pub messages: f64,
+    /// Its latency, in message delays.
+    pub delays: f64,
+}
+
+impl Decision {
+    /// The two scenarios to compare, if they exist: with the decision, and without.
+    #[must_use]
+    pub fn runs(&self, nodes: u16) -> Option<[Scenario; 2]> {
+        let run = |decides| Scenario::parse(&(self.run)(nodes, decides)?).ok();
+        Some([run(true)?, run(false)?])
+    }
+
+    /// Measures the decision with this many nodes, if the system supports that size.
+    #[must_use]
+    pub fn cost(&self, nodes: u16) -> Option<Cost> {
+        let [with, without] = self.runs(nodes)?.map(|scenario| {
+            let mut world = open(&scenario);
+            world.record(false);
+            while !world.run_until(Time::NEVER, u64::MAX) {}
+            world
+        });
+        Some(Cost::between(&*with, &*without))
+    }
+}
+
+impl Cost {
+    /// Compares the finished runs of the scenarios of [`Decision::runs`].
+    #[must_use]
+    pub fn between(with: &dyn World, without: &dyn World) -> Self {
+        let sent = |world: &dyn World| world.stats().total_sent() as f64;
+        Self {
+            messages: sent(with) - sent(without),
+            delays: took(with).ms() / DELAY.ms(),
+        }
+    }
+}
+
+/// The decision's latency: until the client had its response, or else until the run ended.
+fn took(world: &dyn World) -> Span {
+    let asked = &mut world.event_log().asked.iter().flatten();
+    let answered = asked.find_map(|asked| Some(asked.answered?.0.since(asked.at)));
+    answered.unwrap_or_else(|| world.now().since(Time::ZERO))
+}

@@ -1,0 +1,109 @@
+//! What a system adds to the engine: script actions of its own, FIFO channels and diagram marks.
+//!
+//! All fields of [`Spec`] are public, so a new one would break other programs. These options belong
+//! to the [`Protocol`](super::protocol::Protocol) instead, and [`Spec::extensions`] returns them.
+
+use crate::base::setters::setters;
+use crate::fault::{Family, Fault};
+use crate::model::knob::{Args, Knob, ValidationError};
+use crate::model::membership::Membership;
+use crate::model::protocol::{Label, NodeId};
+use crate::model::spec::Spec;
+use crate::network::NodeAction;
+
+/// The optional features of a system. Start from [`Extensions::NONE`].
+#[derive(Clone, Copy, Debug)]
+#[non_exhaustive]
+pub struct Extensions {
+    /// Its own script actions, each made from [`ACTION`]. Their names are unique among all systems.
+    pub actions: &'static [&'static Fault],
+    /// Rejects one of those actions if it names a node of the wrong role. It is also called with
+    /// `node` alone, to find the nodes that can perform the action.
+    pub check_action: fn(&Args, &Membership) -> Result<(), ValidationError>,
+    /// Whether channels are FIFO with these settings, unless the scenario says otherwise.
+    pub fifo: fn(&Args) -> bool,
+    /// Whether it accepts the `time-out` action. A node that has no timeout pending, but
+    /// [`waiting`](super::node_view::NodeSummary::waiting) work, gets it as an action of its own.
+    pub forced_timeouts: bool,
+    /// The name of the value that a label's digest stands for: `{value}` in sentences.
+    pub value_name: fn(u64) -> Option<String>,
+    /// The text beside a node's line in diagrams when it reaches a stage, by the stage's index.
+    pub mark: fn(u8, Label) -> Option<String>,
+    /// The cuts that diagrams draw, if it records any.
+    pub cuts: Option<Cuts>,
+}
+
+impl Extensions {
+    /// No optional feature.
+    pub const NONE: Self = Self {
+        actions: &[],
+        check_action: |_, _| Ok(()),
+        fifo: |_| false,
+        forced_timeouts: false,
+        value_name: |_| None,
+        mark: |_, _| None,
+        cuts: None,
+    };
+
+    setters! {
+        actions: &'static [&'static Fault],
+        check_action: fn(&Args, &Membership) -> Result<(), ValidationError>,
+        fifo: fn(&Args) -> bool,
+        forced_timeouts: bool,
+        value_name: fn(u64) -> Option<String>,
+        mark: fn(u8, Label) -> Option<String>,
+        cuts: Option<Cuts>,
+    }
+}
+
+/// How to find the cuts of a run in its trace.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Cuts {
+    /// The index of the stage at which a cut meets a node; the label's view numbers the cut.
+    pub stage: u8,
+    /// The index of the kind of message that is highlighted if it crosses a cut.
+    pub kind: u8,
+}
+
+/// The base of a system's own action: `Fault { name, title, knobs, ..ACTION }`. The node in its knob
+/// `node` performs it in [`Protocol::perform`](super::protocol::Protocol::perform).
+pub const ACTION: Fault = Fault {
+    name: "",
+    title: "",
+    noun: "",
+    says: "",
+    tells: |_| "",
+    ends: |_| "",
+    family: Family::Control,
+    knobs: &[] as &[Knob],
+    lasts: false,
+    fits: |_| false,
+    check: |_| Ok(()),
+    apply: |scope, _| {
+        let node = scope.args.node("node")?;
+        Some(NodeAction::Event { node, to: None })
+    },
+};
+
+impl Spec {
+    /// Its optional features.
+    #[must_use]
+    pub const fn extensions(&self) -> &'static Extensions {
+        self.start.extensions
+    }
+
+    /// Whether an action is one of this system's own.
+    #[must_use]
+    pub fn owns(&self, action: &Fault) -> bool {
+        let mut own = self.extensions().actions.iter();
+        own.any(|it| it.name == action.name)
+    }
+
+    /// Whether a node's role can perform an action; true for all that are not the system's own.
+    #[must_use]
+    pub fn lets_perform(&self, action: &Fault, node: NodeId, cast: &Membership) -> bool {
+        let mut args = Args::default();
+        args.0.insert("node", super::knob::Value::Node(node));
+        !self.owns(action) || (self.extensions().check_action)(&args, cast).is_ok()
+    }
+}

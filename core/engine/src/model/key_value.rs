@@ -1,0 +1,83 @@
+//! The names of keys, and the values that a script writes to them.
+
+use crate::model::knob::{Args, Knob, Value};
+use crate::model::spec::Spec;
+use crate::model::workload;
+use std::fmt;
+
+/// The names of the first keys; the others are numbered.
+const KEYS: [&str; 3] = ["x", "y", "z"];
+
+/// The display name of a key: `x`, `y`, `z`, then `k3`.
+#[must_use]
+pub fn key_name(key: u32) -> String {
+    let letter = KEYS.get(key as usize);
+    letter.map_or_else(|| format!("k{key}"), |letter| (*letter).into())
+}
+
+/// The key with this display name or number, in any letter case.
+pub(crate) fn key_named(name: &str) -> Option<u32> {
+    let letter = KEYS.iter().position(|key| key.eq_ignore_ascii_case(name));
+    let number = name.strip_prefix(['k', 'K']).unwrap_or(name);
+    letter.map(|key| key as u32).or(number.parse().ok())
+}
+
+impl Spec {
+    /// Whether its operations are reads and writes of keys, and not pieces of work.
+    #[must_use]
+    pub fn stores_keys(&self) -> bool {
+        self.workload_has(&workload::KEYS) && !self.workload_has(&workload::WORK)
+    }
+
+    /// Whether its workload has this setting.
+    #[must_use]
+    pub fn workload_has(&self, knob: &Knob) -> bool {
+        self.workload.iter().any(|own| own.name == knob.name)
+    }
+}
+
+/// The value of a write.
+///
+/// Nodes store and send a write's identity: its client and request number. Each identity stands for
+/// one value, which the script gives or the run numbers.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum WrittenValue {
+    /// A whole number.
+    Number(i64),
+    /// A text.
+    Text(&'static str),
+}
+
+impl WrittenValue {
+    /// The maximum length of a text, in characters.
+    pub const MOST_CHARACTERS: usize = 16;
+
+    /// The value among the arguments of a script action, if there is one.
+    #[must_use]
+    pub fn of(args: &Args) -> Option<Self> {
+        match args.0.get("value")? {
+            Value::Number(number) => Some(Self::Number(*number)),
+            Value::Name(text) => Some(Self::Text(text)),
+            _ => None,
+        }
+    }
+}
+
+impl fmt::Display for WrittenValue {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            Self::Number(number) => number.fmt(f),
+            Self::Text(text) => text.fmt(f),
+        }
+    }
+}
+
+impl From<WrittenValue> for serde_json::Value {
+    fn from(value: WrittenValue) -> Self {
+        match value {
+            WrittenValue::Number(number) => number.into(),
+            WrittenValue::Text(text) => text.into(),
+        }
+    }
+}

@@ -1,0 +1,418 @@
+//! Typed parameters (knobs) of faults, Byzantine behaviours, systems and workloads.
+//!
+//! A [`Knob`] declares one field: its name, type, description and default. Parsers, serializers,
+//! forms, query links, random scenarios and shrinking all iterate over knobs, so a new parameter
+//! needs only its declaration.
+
+use crate::base::time::Span;
+use crate::model::protocol::NodeId;
+use litemap::LiteMap;
+use std::sync::{Mutex, PoisonError};
+
+/// The declaration of one parameter.
+#[derive(Clone, Copy, Debug)]
+pub struct Knob {
+    /// Its field in the scenario.
+    pub name: &'static str,
+    /// Its label in forms; if empty, forms use its name.
+    pub title: &'static str,
+    /// What it means, and what omitting it means.
+    pub says: &'static str,
+    /// Its type.
+    pub takes: KnobType,
+    /// Its default.
+    pub usual: DefaultValue,
+    /// Why setting this flag voids the system's guarantees; empty if it does not.
+    pub breaks: &'static str,
+}
+
+impl Knob {
+    /// A required parameter.
+    #[must_use]
+    pub const fn required(name: &'static str, takes: KnobType, says: &'static str) -> Self {
+        Self {
+            name,
+            title: "",
+            says,
+            takes,
+            usual: DefaultValue::Required,
+            breaks: "",
+        }
+    }
+
+    /// An optional parameter without a default.
+    #[must_use]
+    pub const fn optional(name: &'static str, takes: KnobType, says: &'static str) -> Self {
+        Self {
+            name,
+            title: "",
+            says,
+            takes,
+            usual: DefaultValue::Nothing,
+            breaks: "",
+        }
+    }
+
+    /// A parameter with a title and a default.
+    #[must_use]
+    pub const fn setting(
+        name: &'static str,
+        title: &'static str,
+        says: &'static str,
+        takes: KnobType,
+        usual: DefaultValue,
+    ) -> Self {
+        Self {
+            name,
+            title,
+            says,
+            takes,
+            usual,
+            breaks: "",
+        }
+    }
+
+    /// A flag that selects an unsound variant of the protocol, to show why a mechanism is needed.
+    /// It voids all guarantees.
+    #[must_use]
+    pub const fn breaking(
+        name: &'static str,
+        title: &'static str,
+        says: &'static str,
+        breaks: &'static str,
+    ) -> Self {
+        Self {
+            breaks,
+            ..Self::setting(name, title, says, KnobType::Flag, DefaultValue::Flag(false))
+        }
+    }
+
+    /// Sets its label in forms.
+    #[must_use]
+    pub const fn titled(self, title: &'static str) -> Self {
+        Self { title, ..self }
+    }
+
+    /// Whether it is required.
+    #[must_use]
+    pub const fn must(&self) -> bool {
+        matches!(self.usual, DefaultValue::Required)
+    }
+
+    /// Its default value given the other `args`, if it has one.
+    #[must_use]
+    pub fn default(&self, args: &Args) -> Option<Value> {
+        match self.usual {
+            DefaultValue::Required | DefaultValue::Nothing => None,
+            DefaultValue::Number(number) => Some(Value::Number(number)),
+            DefaultValue::Ms(ms) => Some(Value::Span(Span::from_ms(ms))),
+            DefaultValue::Flag(flag) => Some(Value::Flag(flag)),
+            DefaultValue::Name(name) => Some(Value::Name(name)),
+            DefaultValue::Of(from) => Some(from(args)),
+        }
+    }
+}
+
+/// The default of a knob.
+#[derive(Clone, Copy, Debug)]
+pub enum DefaultValue {
+    /// No default: it must be given.
+    Required,
+    /// No default: its absence has a meaning of its own, which the description gives.
+    Nothing,
+    /// This number.
+    Number(i64),
+    /// This many milliseconds.
+    Ms(u64),
+    /// This boolean.
+    Flag(bool),
+    /// This name.
+    Name(&'static str),
+    /// A value computed from the knobs declared before it.
+    Of(fn(&Args) -> Value),
+}
+
+/// Which nodes a parameter accepts.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum NodeFilter {
+    /// Any node.
+    Any,
+    /// Nodes whose role can be made Byzantine.
+    Corruptible,
+    /// Nodes whose role can be made Byzantine and is not a pure client.
+    Serving,
+    /// Nodes whose role issues requests.
+    Asking,
+}
+
+/// The type of a knob.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum KnobType {
+    /// A node that passes this filter.
+    Node(NodeFilter),
+    /// Any node; `null` for all.
+    NodeOrAll,
+    /// A list of distinct nodes.
+    Nodes,
+    /// A list of distinct nodes that pass [`NodeFilter::Serving`].
+    Members,
+    /// Disjoint lists of nodes.
+    Groups,
+    /// Relay paths of a message: lists of nodes, from the originator to the last recipient.
+    Paths,
+    /// Milliseconds with up to three decimals.
+    Span,
+    /// Like [`KnobType::Span`], but greater than zero.
+    Period,
+    /// An integer within inclusive bounds.
+    Number {
+        /// The minimum.
+        min: i64,
+        /// The maximum.
+        max: i64,
+    },
+    /// One or more integers within inclusive bounds.
+    Numbers {
+        /// The minimum.
+        min: i64,
+        /// The maximum.
+        max: i64,
+    },
+    /// A vote count, from 1 to the number of servers; `null` omits it.
+    Votes,
+    /// One of these names.
+    Choice(&'static [&'static str]),
+    /// One of the system's choices for a manually controlled Byzantine node.
+    Answer,
+    /// The disk state after a restart: `everything`, `stale`, one of the system's images,
+    /// `nothing`.
+    Disk,
+    /// Message kinds of the system, by name.
+    Kinds,
+    /// A Byzantine behaviour, by name; its own knobs are sibling fields.
+    Behaviour,
+    /// True or false.
+    Flag,
+}
+
+impl KnobType {
+    /// Free text of 1 to [`MOST_CHARACTERS`] characters: a choice that lists no names.
+    ///
+    /// Its value is a [`Value::Name`], made by [`Value::text`] and read by [`Args::name`]. A
+    /// `match` must list it before [`KnobType::Choice`]. Narrower limits belong in the `check` of
+    /// the knob's owner.
+    pub const TEXT: Self = Self::Choice(&[]);
+
+    /// Sequences of small numbers, read by [`Args::sequences`]. Each is a list, or a number whose
+    /// digits are its items.
+    ///
+    /// Its value is a [`Value::Numbers`] if all are written as digits, else a [`Value::Groups`]
+    /// whose items are not nodes. A `match` must list it before [`KnobType::Numbers`].
+    pub const SEQUENCES: Self = Self::Numbers {
+        min: 0,
+        max: MOST_DIGITS,
+    };
+}
+
+/// The maximum length of a [`KnobType::TEXT`], in characters.
+pub const MOST_CHARACTERS: usize = 2000;
+
+/// The largest number that encodes a sequence: fifteen digits.
+pub(crate) const MOST_DIGITS: i64 = 999_999_999_999_999;
+
+/// The decimal digits of a number, most significant first; none for 0.
+pub(crate) fn digits(mut number: i64) -> Vec<u32> {
+    let mut digits = Vec::new();
+    while number > 0 {
+        digits.insert(0, (number % 10) as u32);
+        number /= 10;
+    }
+    digits
+}
+
+/// The validated value of a knob.
+#[derive(Clone, Debug, PartialEq)]
+pub enum Value {
+    /// One node.
+    Node(NodeId),
+    /// A list of nodes.
+    Nodes(Vec<NodeId>),
+    /// Groups of nodes.
+    Groups(Vec<Vec<NodeId>>),
+    /// A duration.
+    Span(Span),
+    /// A number.
+    Number(i64),
+    /// Numbers, at least one.
+    Numbers(Vec<i64>),
+    /// One name from a list of choices.
+    Name(&'static str),
+    /// Several names from a list of choices.
+    Names(Vec<&'static str>),
+    /// A boolean.
+    Flag(bool),
+}
+
+impl Value {
+    /// The value of a [`KnobType::TEXT`].
+    #[must_use]
+    pub fn text(text: &str) -> Self {
+        Self::Name(interned(text))
+    }
+}
+
+/// Interns a string: each distinct text is stored once and never freed.
+pub(crate) fn interned(text: &str) -> &'static str {
+    static SORTED: Mutex<Vec<&'static str>> = Mutex::new(Vec::new());
+    let mut known = SORTED.lock().unwrap_or_else(PoisonError::into_inner);
+    let place = known.partition_point(|other| *other < text);
+    if known.get(place) != Some(&text) {
+        known.insert(place, text.to_owned().leak());
+    }
+    known[place]
+}
+
+/// Values by knob name; omitted knobs are absent unless a default was filled in.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct Args(pub LiteMap<&'static str, Value>);
+
+impl Args {
+    /// Inserts the default of `knob`, if it is unset and has one.
+    pub fn fill(&mut self, knob: &Knob) {
+        if !self.0.contains_key(knob.name)
+            && let Some(value) = knob.default(self)
+        {
+            self.0.insert(knob.name, value);
+        }
+    }
+
+    /// The node under `name`; `None` when absent, which means all for [`KnobType::NodeOrAll`].
+    #[must_use]
+    pub fn node(&self, name: &str) -> Option<NodeId> {
+        match self.0.get(name) {
+            Some(Value::Node(node)) => Some(*node),
+            _ => None,
+        }
+    }
+
+    /// The span under `name`.
+    #[must_use]
+    pub fn span(&self, name: &str) -> Option<Span> {
+        match self.0.get(name) {
+            Some(Value::Span(span)) => Some(*span),
+            _ => None,
+        }
+    }
+
+    /// The number under `name`.
+    #[must_use]
+    pub fn number(&self, name: &str) -> Option<i64> {
+        match self.0.get(name) {
+            Some(Value::Number(number)) => Some(*number),
+            _ => None,
+        }
+    }
+
+    /// The numbers under `name`; none when absent.
+    #[must_use]
+    pub fn numbers(&self, name: &str) -> &[i64] {
+        match self.0.get(name) {
+            Some(Value::Numbers(numbers)) => numbers,
+            _ => &[],
+        }
+    }
+
+    /// The sequences of a [`KnobType::SEQUENCES`] under `name`; none when absent.
+    #[must_use]
+    pub fn sequences(&self, name: &str) -> Vec<Vec<u32>> {
+        let items = |list: &Vec<NodeId>| list.iter().map(|item| item.0.into()).collect();
+        let spelled = self.numbers(name).iter().copied().map(digits);
+        spelled.chain(self.groups(name).iter().map(items)).collect()
+    }
+
+    /// The name under `name`.
+    #[must_use]
+    pub fn name(&self, name: &str) -> Option<&'static str> {
+        match self.0.get(name) {
+            Some(Value::Name(value)) => Some(value),
+            _ => None,
+        }
+    }
+
+    /// The flag under `name`; false when absent.
+    #[must_use]
+    pub fn flag(&self, name: &str) -> bool {
+        matches!(self.0.get(name), Some(Value::Flag(true)))
+    }
+
+    /// The names under `name`; none when absent.
+    #[must_use]
+    pub fn names(&self, name: &str) -> &[&'static str] {
+        match self.0.get(name) {
+            Some(Value::Names(names)) => names,
+            _ => &[],
+        }
+    }
+
+    /// The nodes under `name`; none when absent.
+    #[must_use]
+    pub fn nodes(&self, name: &str) -> &[NodeId] {
+        match self.0.get(name) {
+            Some(Value::Nodes(nodes)) => nodes,
+            _ => &[],
+        }
+    }
+
+    /// The groups under `name`; none when absent.
+    #[must_use]
+    pub fn groups(&self, name: &str) -> &[Vec<NodeId>] {
+        match self.0.get(name) {
+            Some(Value::Groups(groups)) => groups,
+            _ => &[],
+        }
+    }
+}
+
+/// The defaults of these knobs.
+#[must_use]
+pub fn filled(knobs: &[Knob]) -> Args {
+    let mut args = Args::default();
+    knobs.iter().for_each(|knob| args.fill(knob));
+    args
+}
+
+/// Sets one value, or resets it for `None`. Values that were at their defaults are recomputed.
+#[must_use]
+pub fn with(knobs: &[Knob], args: &Args, name: &'static str, value: Option<Value>) -> Args {
+    let mut changed = args.clone();
+    let follows = |knob: &&Knob| args.0.get(knob.name) == knob.default(args).as_ref();
+    for knob in knobs
+        .iter()
+        .filter(|knob| knob.name == name || follows(knob))
+    {
+        changed.0.remove(knob.name);
+    }
+    changed.0.extend(value.map(|value| (name, value)));
+    knobs.iter().for_each(|knob| changed.fill(knob));
+    changed
+}
+
+/// A value that is inconsistent with the others: which one, and why.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct ValidationError {
+    /// The knob.
+    pub knob: &'static str,
+    /// What was expected.
+    pub message: String,
+}
+
+impl ValidationError {
+    /// An error for `knob`.
+    #[must_use]
+    pub fn new(knob: &'static str, message: impl Into<String>) -> Self {
+        Self {
+            knob,
+            message: message.into(),
+        }
+    }
+}

@@ -1,0 +1,334 @@
+//! Cluster membership: the roles of a system and the number of nodes in each.
+
+use crate::model::knob::{NodeFilter, interned};
+use crate::model::protocol::NodeId;
+use crate::{t, text};
+use std::ops::Range;
+
+/// The most roles that a system may have.
+pub const MOST_ROLES: usize = 6;
+
+/// A role that nodes can have, such as replica or client.
+#[derive(Clone, Copy, Debug)]
+pub struct Role {
+    /// Its identifier, such as `replica`; people see [`Role::noun`].
+    pub name: &'static str,
+    /// Its plural label in the UI, such as `Replicas`.
+    pub title: &'static str,
+    /// The field of the scenario that counts them; people see [`Role::nouns`].
+    pub plural: &'static str,
+    /// The letter before its number, unless a display name gives another [`Role::prefix`].
+    pub letter: char,
+    /// Its position in the layout.
+    pub place: Place,
+    /// The minimum and maximum number of nodes.
+    pub bounds: (u16, u16),
+    /// The default number of nodes.
+    pub usual: u16,
+    /// Whether it issues the requests of the workload.
+    pub asks: bool,
+    /// Whether it is a server, that is, not a pure client. Clients are numbered after all servers.
+    pub serves: bool,
+    /// Whether it can be made Byzantine.
+    pub corruptible: bool,
+}
+
+impl Role {
+    /// A server role that can be made Byzantine; override its names, place and counts.
+    pub const SERVES: Self = Self {
+        name: text!("node"),
+        title: "Nodes",
+        plural: text!("nodes"),
+        letter: 'N',
+        place: Place::Ring,
+        bounds: (1, 1024),
+        usual: 4,
+        asks: false,
+        serves: true,
+        corruptible: true,
+    };
+
+    /// Pure clients: they only issue requests.
+    pub const CLIENT: Self = Self {
+        name: text!("client"),
+        title: "Clients",
+        plural: text!("clients"),
+        letter: 'C',
+        place: Place::Beside,
+        bounds: (0, 64),
+        usual: 1,
+        asks: true,
+        serves: false,
+        corruptible: false,
+    };
+
+    /// Whether its nodes pass the filter.
+    #[must_use]
+    pub const fn allows(&self, among: NodeFilter) -> bool {
+        match among {
+            NodeFilter::Any => true,
+            NodeFilter::Corruptible => self.corruptible,
+            NodeFilter::Serving => self.corruptible && self.serves,
+            NodeFilter::Asking => self.asks,
+        }
+    }
+
+    /// A count with the role's noun: `1 replica`, `4 replicas`.
+    #[must_use]
+    pub fn counted(&self, count: u16) -> String {
+        match count {
+            1 => format!("1 {}", t(self.noun())),
+            many => format!("{many} {}", t(self.nouns())),
+        }
+    }
+}
+
+/// The position of a role's nodes in the layout.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Place {
+    /// On the ring.
+    Ring,
+    /// Beside the ring.
+    Beside,
+    /// In the middle of the ring.
+    Centre,
+    /// In a row of its own, from the top.
+    Tier(u8),
+}
+
+/// The number of nodes in each role; node IDs are assigned in role order.
+#[derive(Clone, Copy, Debug)]
+pub struct Membership {
+    roles: &'static [Role],
+    counts: [u16; MOST_ROLES],
+    servers: u16,
+    total: u16,
+    /// The names that the scenario gives to nodes, one line for each node; an empty line is none.
+    names: &'static str,
+}
+
+impl PartialEq for Membership {
+    fn eq(&self, other: &Self) -> bool {
+        self.counts == other.counts && self.names == other.names
+    }
+}
+
+impl Membership {
+    /// The empty membership: no roles and no nodes.
+    pub const NOBODY: Self = Self {
+        roles: &[],
+        counts: [0; MOST_ROLES],
+        servers: 0,
+        total: 0,
+        names: "",
+    };
+
+    /// The default number of nodes in each role.
+    #[must_use]
+    pub fn usual(roles: &'static [Role]) -> Self {
+        let mut counts = [0; MOST_ROLES];
+        for (count, role) in counts.iter_mut().zip(roles) {
+            *count = role.usual;
+        }
+        Self::of(roles, counts)
+    }
+
+    fn of(roles: &'static [Role], counts: [u16; MOST_ROLES]) -> Self {
+        let total = counts.iter().sum();
+        let clients = roles.iter().zip(counts).filter(|(role, _)| !role.serves);
+        let clients: u16 = clients.map(|(_, count)| count).sum();
+        Self {
+            roles,
+            counts,
+            servers: total - clients,
+            total,
+            names: "",
+        }
+    }
+
+    /// Sets the node count of the role at `index`; an index out of range changes nothing.
+    ///
+    /// Nodes that remain keep their names.
+    #[must_use]
+    pub fn with(self, index: usize, count: u16) -> Self {
+        let mut counts = self.counts;
+        if index < self.roles.len()
+            && let Some(slot) = counts.get_mut(index)
+        {
+            *slot = count;
+        }
+        let resized = Self::of(self.roles, counts);
+        if self.names.is_empty() {
+            return resized;
+        }
+        let mut names = vec![""; resized.total.into()];
+        for (node, name) in self.given_names() {
+            if let Some(moved) = self.moved(node, &resized) {
+                names[moved.index()] = name;
+            }
+        }
+        resized.named(&names)
+    }
+
+    /// Replaces the names of the nodes, by node number; an empty name leaves a node unnamed.
+    ///
+    /// A name must not contain a line break.
+    #[must_use]
+    pub fn named(self, names: &[&str]) -> Self {
+        Self {
+            names: interned(names.join("\n").trim_end()),
+            ..self
+        }
+    }
+
+    /// The name that the scenario gives to a node, if any.
+    #[must_use]
+    pub fn given_name(&self, node: NodeId) -> Option<&'static str> {
+        let name = self.names.split('\n').nth(node.index());
+        name.filter(|name| !name.is_empty())
+    }
+
+    /// The named nodes with their names, in ascending order.
+    pub fn given_names(&self) -> impl Iterator<Item = (NodeId, &'static str)> + use<> {
+        let all = (0..).map(NodeId).zip(self.names.split('\n'));
+        all.filter(|(_, name)| !name.is_empty())
+    }
+
+    /// The roles.
+    #[must_use]
+    pub const fn roles(&self) -> &'static [Role] {
+        self.roles
+    }
+
+    /// The number of nodes in the role at `index`.
+    #[must_use]
+    pub fn count(&self, index: usize) -> u16 {
+        self.counts.get(index).copied().unwrap_or(0)
+    }
+
+    /// The node IDs of the role at `index`.
+    #[must_use]
+    pub fn nodes_of(&self, index: usize) -> Range<u16> {
+        let first: u16 = self.counts.iter().take(index).sum();
+        first..first + self.count(index)
+    }
+
+    /// Each role with its node IDs.
+    pub fn parts(&self) -> impl Iterator<Item = (&'static Role, Range<u16>)> + '_ {
+        let nodes = (0..self.roles.len()).map(|index| self.nodes_of(index));
+        self.roles.iter().zip(nodes)
+    }
+
+    /// The node IDs of the most numerous role that serves; of equal ones, the last.
+    #[must_use]
+    pub fn peers(&self) -> Range<u16> {
+        let serving = self.parts().filter(|(role, _)| role.serves);
+        let most = serving.map(|(_, nodes)| nodes).max_by_key(Range::len);
+        most.unwrap_or_default()
+    }
+
+    /// How many nodes there are.
+    #[must_use]
+    pub const fn total(&self) -> u16 {
+        self.total
+    }
+
+    /// The number of servers: nodes that are not pure clients. They have the lowest IDs.
+    #[must_use]
+    pub const fn servers(&self) -> u16 {
+        self.servers
+    }
+
+    /// The number of pure clients.
+    #[must_use]
+    pub const fn clients(&self) -> u16 {
+        self.total - self.servers
+    }
+
+    /// The index of a node's role; the last role for an ID out of range.
+    #[must_use]
+    pub fn role_index(&self, node: NodeId) -> usize {
+        let found = (0..self.roles.len()).find(|index| self.nodes_of(*index).contains(&node.0));
+        found.unwrap_or(self.roles.len().saturating_sub(1))
+    }
+
+    /// The role of a node.
+    #[must_use]
+    pub fn role(&self, node: NodeId) -> &'static Role {
+        &self.roles[self.role_index(node)]
+    }
+
+    /// The ID of a node in the resized membership `to`, if it still exists there.
+    #[must_use]
+    pub fn moved(&self, node: NodeId, to: &Self) -> Option<NodeId> {
+        let role = self.role_index(node);
+        let place = node.0.checked_sub(self.nodes_of(role).start)?;
+        let nodes = to.nodes_of(role);
+        (place < to.count(role)).then(|| NodeId(nodes.start + place))
+    }
+
+    /// Whether a node is a pure client.
+    #[must_use]
+    pub const fn is_client(&self, node: NodeId) -> bool {
+        node.0 >= self.servers
+    }
+
+    /// A node's lane in a space-time diagram: clients come first, as papers draw them.
+    #[must_use]
+    pub const fn lane(&self, node: NodeId) -> u16 {
+        match node.0.checked_sub(self.servers) {
+            Some(client) => client,
+            None => node.0 + self.clients(),
+        }
+    }
+
+    /// All nodes in the order of their lanes.
+    pub fn lanes(&self) -> impl Iterator<Item = NodeId> + use<> {
+        let clients = self.servers..self.total();
+        clients.chain(0..self.servers).map(NodeId)
+    }
+
+    /// Whether a node exists and passes the filter.
+    #[must_use]
+    pub fn allows(&self, node: NodeId, among: NodeFilter) -> bool {
+        node.0 < self.total() && self.role(node).allows(among)
+    }
+
+    /// The nodes that pass the filter.
+    pub fn those(&self, among: NodeFilter) -> impl Iterator<Item = NodeId> + '_ {
+        (0..self.total())
+            .map(NodeId)
+            .filter(move |node| self.allows(*node, among))
+    }
+
+    /// The singular and plural noun for the servers: `node` and `nodes` if they have several roles.
+    #[must_use]
+    pub fn serving(&self) -> (&'static str, &'static str) {
+        let mut serving = self.roles.iter().filter(|role| role.serves);
+        match (serving.next(), serving.next()) {
+            (Some(role), None) => (role.noun(), role.nouns()),
+            _ => (text!("node"), text!("nodes")),
+        }
+    }
+
+    /// What a node is called in a sentence: `replica 2`, or its given name.
+    #[must_use]
+    pub fn name(&self, node: NodeId) -> String {
+        let numbered = || format!("{} {node}", t(self.role(node).noun()));
+        self.given_name(node).map_or_else(numbered, String::from)
+    }
+
+    /// What a node is called where its role is clear: `2`, or its given name.
+    #[doc(hidden)]
+    pub fn bare_name(&self, node: NodeId) -> String {
+        self.given_name(node)
+            .map_or_else(|| node.to_string(), String::from)
+    }
+
+    /// A node's short name: `R2`, or its given name.
+    #[must_use]
+    pub fn short(&self, node: NodeId) -> String {
+        let numbered = || format!("{}{node}", self.role(node).prefix());
+        self.given_name(node).map_or_else(numbered, String::from)
+    }
+}

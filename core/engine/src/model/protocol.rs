@@ -1,0 +1,495 @@
+//! The sans-I/O interface between a protocol and the simulator.
+//!
+//! A protocol is a state machine: it receives an [`Input`], updates its own state, and emits
+//! [`Effect`]s. It gets its clock reading and its randomness from a [`Moment`] and does no I/O, so
+//! it can be replayed, cloned and run in two copies at once.
+//!
+//! Signatures are modelled by types. An [`AuthenticatedSender`] for another node comes only from
+//! the simulation; a [`Signed`] body needs the signer's own [`NodeContext`]; a set of [`Voters`]
+//! accepts only authenticated senders. So no protocol code can forge a certificate, only omit it.
+
+use crate::base::rng::{Rng, below};
+use crate::base::time::Span;
+use crate::model::extensions::Extensions;
+use crate::model::knob::Args;
+use crate::model::membership::Membership;
+use crate::model::spec::Spec;
+use crate::model::stage::Staging;
+use serde::Serialize;
+use std::fmt::{self, Debug};
+use std::rc::Rc;
+
+pub use crate::model::node_view::{
+    Cell, Facts, NodeDetails, NodeSummary, Votes, counted, op_names, value_name,
+};
+pub use crate::model::voters::Voters;
+pub use claim::{Claim, Command, Results};
+pub use context::{AuthenticatedSender, NodeContext, Signed};
+pub use effects::{Effect, Effects, Out};
+pub use scripted::ScriptedEvent;
+
+mod claim;
+mod context;
+mod effects;
+mod scripted;
+
+/// A node's ID: servers are 0..n, and clients follow.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize)]
+#[serde(transparent)]
+pub struct NodeId(pub u16);
+
+impl NodeId {
+    /// This node's index in per-node lists.
+    #[must_use]
+    pub const fn index(self) -> usize {
+        self.0 as usize
+    }
+}
+
+impl fmt::Display for NodeId {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(f, "{}", self.0)
+    }
+}
+
+/// One operation of one client: its name is `c<client>#<number>`.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize)]
+pub struct Op {
+    /// The client that issues it.
+    pub client: NodeId,
+    /// Its timestamp: increases with each request of that client, from 1.
+    pub number: u32,
+    /// Whether it is read-only.
+    pub read: bool,
+    /// The operation type: an index into [`Spec::verbs`].
+    #[serde(skip)]
+    pub verb: u8,
+    /// Its key, if operations have keys.
+    #[serde(skip)]
+    pub key: u32,
+    /// Its service time on a machine of normal speed, if the system models work.
+    #[serde(skip)]
+    pub work: Span,
+    /// Random bits fixed per operation. To make a random choice for it, mix them with a value that
+    /// identifies the choice.
+    #[serde(skip)]
+    pub ticket: u64,
+    /// Distinguishes operations that a Byzantine client gave the same number; 0 for a correct
+    /// client.
+    #[serde(skip)]
+    pub variant: u8,
+    /// A bit mask of those of the first sixteen nodes that cannot authenticate the request; 0 for a
+    /// correct client.
+    #[serde(skip)]
+    pub unverified_by: u16,
+}
+
+impl Op {
+    /// How many nodes, from ID 0, [`Op::unverified_by`] can mark.
+    pub const MARKED: u16 = 16;
+
+    /// An operation without key, service time or random bits, for tests and simple uses.
+    #[must_use]
+    pub const fn plain(client: NodeId, number: u32, read: bool) -> Self {
+        Self {
+            client,
+            number,
+            read,
+            verb: read as u8,
+            key: 0,
+            work: Span::ZERO,
+            ticket: 0,
+            variant: 0,
+            unverified_by: 0,
+        }
+    }
+
+    /// Whether `node` can authenticate the request as its client's.
+    #[must_use]
+    pub const fn verified_by(&self, node: NodeId) -> bool {
+        node.0 >= Self::MARKED || self.unverified_by >> node.0 & 1 == 0
+    }
+}
+
+impl fmt::Display for Op {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(f, "c{}#{}", self.client, self.number)?;
+        match self.variant {
+            0 => Ok(()),
+            other => write!(f, "{}", char::from(b'a' + other.min(25))),
+        }
+    }
+}
+
+/// The protocol-independent header of a message: view, sequence number and digest.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]
+pub struct Label {
+    /// View, round or term.
+    pub view: u32,
+    /// Sequence number or slot; for a client's request, its number.
+    pub sequence: u64,
+    /// The digest of the value that it refers to; 0 is the null request or none.
+    pub digest: u64,
+}
+
+/// How to interpret the [`Label`] of a message kind or a rule.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
+#[serde(rename_all = "kebab-case")]
+pub enum About {
+    /// A client's request: the sequence number is its number among that client's.
+    Request,
+    /// A sequence number in a view.
+    Number,
+    /// The state after executing up to a sequence number, in any view.
+    State,
+    /// A view, and no sequence number.
+    View,
+}
+
+/// A message type, with its names for the UI and reports.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
+pub struct Kind {
+    /// Its name in reports, such as `pre-prepare`.
+    pub name: &'static str,
+    /// Its name in sentences, such as `PRE-PREPARE`.
+    pub title: &'static str,
+    /// Its name with the indefinite article: `a PRE-PREPARE`.
+    pub one: &'static str,
+    /// The letter that stands for it on screen.
+    pub letter: char,
+    /// What it does, in a sentence that starts with a verb.
+    pub story: &'static str,
+    /// How to interpret its label.
+    pub about: About,
+    /// The narration for beginners when it is sent; empty if it is not narrated.
+    ///
+    /// A template for [`say`](crate::text::template::say): `{who}` are the senders and
+    /// `{to}` the recipients, except in a broadcast; `{slot}` and `{round}` come from the label,
+    /// and `{value}` is the value in that slot, if known.
+    pub news: &'static str,
+}
+
+impl Kind {
+    /// A kind without narration.
+    #[must_use]
+    pub const fn new(name: &'static str, letter: char, about: About, story: &'static str) -> Self {
+        Self {
+            name,
+            title: name,
+            one: name,
+            letter,
+            story,
+            about,
+            news: "",
+        }
+    }
+
+    /// Sets a display name, for a kind whose name in reports is not the standard term.
+    #[must_use]
+    pub const fn titled(self, title: &'static str) -> Self {
+        Self { title, ..self }
+    }
+}
+
+/// A message of a protocol.
+pub trait Message: Clone + Debug + 'static {
+    /// Its kind, an index into [`Spec::kinds`].
+    fn kind(&self) -> usize;
+    /// Its view, sequence number and digest.
+    fn label(&self) -> Label;
+    /// Its full contents as JSON, for inspection.
+    fn contents(&self) -> serde_json::Value;
+    /// This message after undetected corruption, as on a link without checksums; `bits` are random.
+    ///
+    /// `None`, the default, if no corrupted form would parse as a message.
+    fn garbled(&self, _bits: u64) -> Option<Self> {
+        None
+    }
+    /// The client whose request it carries or forwards, if any.
+    fn asker(&self) -> Option<NodeId> {
+        None
+    }
+    /// The operations that its label's digest stands for, if it carries them.
+    fn value(&self) -> Option<&Rc<[Op]>> {
+        None
+    }
+}
+
+/// A rule of a protocol, as its source states it.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
+pub struct Rule {
+    /// A short name that never changes, such as `prepared`.
+    pub name: &'static str,
+    /// The narration when a node applies it: a template for
+    /// [`say`](crate::text::template::say). `{who}` is the node; `{slot}`, `{round}` and
+    /// `{op}` come from the label. In a voting system, `{quorum}` is the quorum size, `{prepares}`
+    /// one fewer, and `{weak}` is f + 1.
+    pub says: &'static str,
+    /// Paper and section.
+    pub source: &'static str,
+    /// How to interpret its label.
+    pub about: About,
+    /// Whether it is narrated for beginners; `{who}` may then be several nodes.
+    pub news: bool,
+}
+
+/// An input to a node's state machine.
+#[derive(Debug)]
+pub enum Input<'a, P: Protocol> {
+    /// The node starts or restarts.
+    Start,
+    /// A message arrived.
+    Message {
+        /// Who sent it.
+        from: AuthenticatedSender,
+        /// The message, shared with its other recipients.
+        msg: &'a P::Msg,
+    },
+    /// A timer expired.
+    Timer(P::Timer),
+    /// The workload tells a client to issue this operation.
+    Request(Op),
+    /// Work submitted with [`Effects::work`] has completed.
+    Done(P::Timer),
+    /// A scripted event: a send to `to`, or a local event.
+    Event {
+        /// The recipient.
+        to: Option<NodeId>,
+    },
+    /// An administrative command from the cluster's operator.
+    Command(&'a Command),
+}
+
+/// The environment of one step: the node's clock readings and its randomness.
+///
+/// No node sees true time. Random draws are keyed by the node and its step count, so a fault
+/// elsewhere does not shift them.
+#[derive(Clone, Copy, Debug)]
+pub struct Moment {
+    local: i64,
+    steady: i64,
+    rng: Rng,
+    node: NodeId,
+    step: u64,
+}
+
+impl Moment {
+    /// The environment for a node's step number `step`.
+    pub(crate) const fn new(
+        (local, steady): (i64, i64),
+        rng: Rng,
+        node: NodeId,
+        step: u64,
+    ) -> Self {
+        Self {
+            local,
+            steady,
+            rng,
+            node,
+            step,
+        }
+    }
+
+    /// The reading of the node's own clock, in microseconds; negative before its zero.
+    #[must_use]
+    pub const fn local(&self) -> i64 {
+        self.local
+    }
+
+    /// The node's monotonic clock, in microseconds: it is never set, so use it for durations.
+    #[must_use]
+    pub const fn steady(&self) -> i64 {
+        self.steady
+    }
+
+    /// The `k`-th 64 random bits of this step.
+    #[must_use]
+    pub const fn bits(&self, k: u32) -> u64 {
+        self.rng.draw(self.node.0 as u32, k, self.step)
+    }
+
+    /// A uniformly random span in `least..=most`, from the `k`-th draw of this step.
+    #[must_use]
+    pub const fn between(&self, least: Span, most: Span, k: u32) -> Span {
+        let width = most.0.saturating_sub(least.0).saturating_add(1);
+        Span(least.0 + below(self.bits(k), width))
+    }
+}
+
+/// The destination of a message.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum To {
+    /// One node; a message to the sender itself is discarded.
+    One(NodeId),
+    /// All nodes of the role at this index, except the sender.
+    Role(u8),
+    /// These nodes, except the sender.
+    These(Rc<[NodeId]>),
+}
+
+/// The machine resource that a piece of work occupies; each has a FIFO queue.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Resource {
+    /// One of its cores.
+    Core,
+    /// Its disk.
+    Disk,
+}
+
+impl<P: Protocol> Clone for Input<'_, P> {
+    fn clone(&self) -> Self {
+        *self
+    }
+}
+
+impl<P: Protocol> Copy for Input<'_, P> {}
+
+/// What a restarted node finds on its disk.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum DiskState {
+    /// All that it had written.
+    Everything,
+    /// All but this many of its most recent writes.
+    AllBut(u32),
+    /// Its latest saved image of this name, such as a checkpoint.
+    Image(&'static str),
+    /// An empty disk.
+    Nothing,
+}
+
+/// A fast path for message delivery; returns whether it handled the message.
+///
+/// It may do so only if [`Protocol::step`] would emit no effect, and must then make the same state
+/// change. Otherwise it must leave the node unchanged, and the normal step follows.
+pub type Absorb<P> = fn(&mut P, AuthenticatedSender, &<P as Protocol>::Msg) -> bool;
+
+/// A protocol: one state machine for replicas and clients alike.
+///
+/// Snapshots hold clones of all nodes. A node whose state is behind an `Rc` adds no cost to a
+/// snapshot until its next step.
+pub trait Protocol: Clone + Debug + 'static {
+    /// Its messages.
+    type Msg: Message;
+    /// Its timer identifiers.
+    type Timer: Copy + Ord + Debug + 'static;
+    /// Its settings, parsed once at the start of a run.
+    type Settings: Clone + Debug + 'static;
+    /// Its static description, for parsers, menus, charts and tests.
+    const SPEC: &'static Spec;
+
+    /// An optional fast path for high-volume messages that rarely have effects, such as votes.
+    const ABSORB: Option<Absorb<Self>> = None;
+
+    /// How it appears on the stage: cards, their arrangement, labels of messages and figures.
+    const STAGING: Staging<Self> = Staging::DEFAULT;
+
+    /// Its optional features, such as script actions of its own.
+    const EXTENSIONS: &'static Extensions = &Extensions::NONE;
+
+    /// Converts a scenario's settings, which have their defaults filled in.
+    fn settings(args: &Args, cast: &Membership) -> Self::Settings;
+
+    /// The initial state of the node that `context` identifies.
+    fn new(context: NodeContext<Self::Settings>) -> Self;
+
+    /// The transition function: handles one input and emits effects to `out`.
+    fn step(&mut self, input: Input<'_, Self>, moment: &Moment, out: &mut Out<Self>);
+
+    /// The step for an `event` action. The default takes one [`Input::Event`] for each recipient.
+    fn step_scripted(&mut self, event: &ScriptedEvent, moment: &Moment, out: &mut Out<Self>) {
+        let local = event.recipients.is_empty().then_some(None);
+        for to in event.recipients.iter().copied().map(Some).chain(local) {
+            self.step(Input::Event { to }, moment, out);
+        }
+    }
+
+    /// The step for one of the system's own [actions](Extensions::actions), by its name.
+    fn perform(&mut self, _action: &str, _args: &Args, _moment: &Moment, _out: &mut Out<Self>) {}
+
+    /// The node's state after a restart, recovered from what its disk retained.
+    #[must_use]
+    fn rebooted(&self, kept: DiskState) -> Self;
+
+    /// The summary that the UI shows for all nodes at once.
+    fn sketch(&self) -> NodeSummary;
+
+    /// The node's full observable state; by default only its summary.
+    fn portrait(&self) -> NodeDetails {
+        NodeDetails {
+            sketch: self.sketch(),
+            ..NodeDetails::default()
+        }
+    }
+
+    /// Only the facts of its details. Override it to avoid building the logs of thousands of nodes.
+    fn facts(&self) -> Facts {
+        self.portrait().facts
+    }
+
+    /// The approximate heap size of its state in bytes: what a snapshot retains once the node has
+    /// changed.
+    fn bytes(&self) -> usize {
+        4096
+    }
+
+    /// What the node adds to its machine's clock, in microseconds, if it synchronizes that clock.
+    /// The simulation then tracks its
+    /// [`World::worst_clock_error`](crate::world::World::worst_clock_error).
+    fn clock_correction(&self) -> Option<i64> {
+        None
+    }
+
+    /// The display name of a timer or a piece of work.
+    fn timer_name(timer: Self::Timer) -> &'static str;
+
+    /// What a Byzantine node sends to `to` in place of `msg`; it cannot impersonate a correct node.
+    ///
+    /// An empty result withholds the message. `bits` are random, or a number configured for the
+    /// lie. The default sends `msg` unchanged.
+    fn lie(
+        &self,
+        _lie: &str,
+        msg: &Self::Msg,
+        _to: NodeId,
+        _bits: u64,
+        _fellows: &[&Self],
+    ) -> Vec<Self::Msg> {
+        vec![msg.clone()]
+    }
+
+    /// Another message that a Byzantine node could sign in place of `msg`, by choice name.
+    fn alternative(
+        &self,
+        _choice: &str,
+        _msg: &Self::Msg,
+        _fellows: &[&Self],
+    ) -> Option<Self::Msg> {
+        None
+    }
+
+    /// A message that a correct node does not send after this step, although recipients would count
+    /// it. Only a Byzantine node's [`Self::lie`] or [`Self::alternative`] for it is ever sent.
+    fn unsent(&self, _input: Input<'_, Self>) -> Option<(To, Self::Msg)> {
+        None
+    }
+
+    /// The step of an equivocating node's second copy (its twin), which sends valid but conflicting
+    /// messages to another group of nodes.
+    ///
+    /// The default behaves like the first copy.
+    fn step_as_twin(&mut self, input: Input<'_, Self>, moment: &Moment, out: &mut Out<Self>) {
+        self.step(input, moment, out);
+    }
+
+    /// The timer that a Byzantine node fires early to disrupt the others, if any.
+    fn provocation() -> Option<Self::Timer> {
+        None
+    }
+
+    /// For dynamic membership: each configuration that currently needs a quorum for progress, with
+    /// the size of that quorum. Empty if the scenario's own quorum applies.
+    #[must_use]
+    fn configurations(_nodes: &[Self]) -> Vec<(Rc<[NodeId]>, usize)> {
+        Vec::new()
+    }
+}

@@ -1,0 +1,118 @@
+//! Claims that a node reports about its own state, and operator commands to a cluster.
+
+use super::{Label, NodeId, Op};
+use crate::base::time::Span;
+use smallvec::SmallVec;
+use std::rc::Rc;
+
+/// A fact that a node asserts about itself; checkers evaluate the claims of correct nodes.
+///
+/// Narration is generated from claims, so each carries all the data that its sentence needs.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Claim {
+    /// A slot reached a stage at this node.
+    Reached {
+        /// Index into [`Spec::stages`](crate::model::spec::Spec::stages).
+        stage: u8,
+        /// The slot, and the value there.
+        label: Label,
+        /// How many nodes voted for it, itself included.
+        votes: u32,
+    },
+    /// It executed the value at a slot: no operations means null.
+    Applied {
+        /// Round in which it was decided, slot, digest.
+        label: Label,
+        /// What was executed, in order.
+        ops: Rc<[Op]>,
+        /// The results, in the same order.
+        results: Results,
+    },
+    /// It installed the state at a slot by state transfer, instead of executing up to it.
+    TookOver {
+        /// Last slot that the state contains, and the state's digest.
+        label: Label,
+    },
+    /// It has lost what it executed after this slot.
+    RolledBack {
+        /// The last slot that it retains.
+        to: u64,
+    },
+    /// It abandoned its round and requested a later one, as in a view change.
+    GaveUp {
+        /// The requested round.
+        round: u32,
+        /// Whether its own timer expired; otherwise it joined other nodes.
+        alone: bool,
+    },
+    /// It entered a round.
+    Entered {
+        /// The round.
+        round: u32,
+        /// The node that it believes to be the leader, if any.
+        leader: Option<NodeId>,
+    },
+    /// It accepted the result of its own request.
+    Answered {
+        /// The operation.
+        op: Op,
+        /// The result it accepted.
+        result: u64,
+        /// How many nodes gave it that result.
+        by: u32,
+        /// Whether the replies may be tentative: sent before the operation was committed.
+        early: bool,
+    },
+    /// It ended its own request without a response.
+    Failed {
+        /// The operation.
+        op: Op,
+        /// Whether it used a fallback response; otherwise it gave up.
+        degraded: bool,
+    },
+    /// It processed an operation.
+    Worked {
+        /// The operation.
+        op: Op,
+    },
+    /// It set its clock; readings are in microseconds.
+    SetClock {
+        /// What it read before.
+        before: i64,
+        /// What it reads now.
+        after: i64,
+        /// The error bound of the new reading, if the node knows it.
+        within: Option<Span>,
+    },
+    /// It started or stopped suspecting a node.
+    Suspects {
+        /// The node.
+        node: NodeId,
+        /// Whether it suspects it.
+        on: bool,
+    },
+    /// It votes for a leader.
+    Voted {
+        /// The round of the election.
+        round: u32,
+        /// The candidate that it votes for.
+        candidate: NodeId,
+    },
+    /// It truncated its log from a slot on.
+    Erased {
+        /// Round, slot and digest of the first deleted entry.
+        label: Label,
+    },
+}
+
+/// The results of a batch of operations; a single result needs no allocation.
+pub type Results = SmallVec<[u64; 1]>;
+
+/// An administrative command from the operator to the cluster's leader.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Command {
+    /// Transfer leadership to this node.
+    HandOver(NodeId),
+    /// Change the membership to these nodes.
+    Members(Rc<[NodeId]>),
+}

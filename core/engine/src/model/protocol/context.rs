@@ -1,0 +1,158 @@
+//! A node's identity and configuration, and the types that model authentication and signatures.
+
+use super::NodeId;
+use crate::base::quorum::Quorums;
+use crate::base::time::Span;
+use crate::model::membership::Membership;
+use crate::model::removable;
+use crate::model::workload::ServiceTime;
+use crate::network::latency::{Latency, Regions};
+use crate::scenario::Scenario;
+use std::rc::Rc;
+
+/// The authenticated sender of a message: proof of who sent it.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct AuthenticatedSender(NodeId);
+
+impl AuthenticatedSender {
+    /// Crate-private, so that a protocol cannot forge another node's identity.
+    pub(crate) const fn new(sender: NodeId) -> Self {
+        Self(sender)
+    }
+
+    /// Any node's identity, for unit tests of a single node.
+    #[cfg(feature = "test-support")]
+    #[doc(hidden)]
+    pub const fn forged(sender: NodeId) -> Self {
+        Self(sender)
+    }
+
+    /// Who sent it.
+    #[must_use]
+    pub const fn sender(self) -> NodeId {
+        self.0
+    }
+}
+
+/// A body with its author's signature; any node may forward it, and none can alter it.
+#[derive(Clone, Debug)]
+pub struct Signed<T> {
+    by: NodeId,
+    body: Rc<T>,
+}
+
+impl<T> Signed<T> {
+    /// Who signed it.
+    #[must_use]
+    pub const fn by(&self) -> NodeId {
+        self.by
+    }
+
+    /// What was signed.
+    #[must_use]
+    pub fn body(&self) -> &T {
+        &self.body
+    }
+}
+
+/// A node's identity and its static knowledge of the cluster.
+#[derive(Clone, Debug)]
+pub struct NodeContext<S> {
+    id: NodeId,
+    /// The cluster's membership.
+    pub cast: Membership,
+    /// The quorum sizes.
+    pub quorums: Quorums,
+    /// The system's settings from the scenario.
+    pub settings: S,
+    /// The service time distribution, for subtasks whose times are drawn separately.
+    pub effort: ServiceTime,
+    /// The nodes' regions, if any: a node is given its distance to others and does not measure it.
+    regions: Option<Rc<Regions>>,
+    /// The rule that is removed from the protocol, if any.
+    flaw: Option<&'static str>,
+}
+
+/// `==` for texts, which is not `const`.
+#[cold]
+#[inline(never)]
+const fn is_same(one: &str, other: &str) -> bool {
+    one.eq_ignore_ascii_case(other)
+}
+
+impl<S> NodeContext<S> {
+    /// The context of node `id` in a run of `scenario`; the simulation creates one per node.
+    pub(crate) fn new(id: NodeId, scenario: &Scenario, settings: S) -> Self {
+        Self {
+            id,
+            cast: scenario.cast,
+            quorums: scenario.votes(),
+            settings,
+            effort: ServiceTime::new(&scenario.workload),
+            regions: match &scenario.latency {
+                Latency::Regions(regions) => Some(Rc::clone(regions)),
+                _ => None,
+            },
+            #[cfg(feature = "flaws")]
+            flaw: scenario.flaw.or(removable::removed(&scenario.settings)),
+            #[cfg(not(feature = "flaws"))]
+            flaw: removable::removed(&scenario.settings),
+        }
+    }
+
+    /// The context of node `id` among `nodes` nodes of the first role, for single-node tests.
+    #[cfg(feature = "test-support")]
+    #[doc(hidden)]
+    pub fn among(id: u16, nodes: u16, settings: S) -> Self {
+        let usual = Scenario::default();
+        let scenario = Scenario {
+            cast: usual.cast.with(0, nodes),
+            ..usual
+        };
+        Self::new(NodeId(id), &scenario, settings)
+    }
+
+    /// This node's ID.
+    #[must_use]
+    pub const fn id(&self) -> NodeId {
+        self.id
+    }
+
+    /// The minimum latency to another node; zero unless the latency model has regions.
+    #[must_use]
+    pub fn way(&self, to: NodeId) -> Span {
+        let regions = self.regions.as_ref();
+        regions.map_or(Span::ZERO, |regions| regions.way(self.id, to))
+    }
+
+    /// This node as an authenticated sender, for counting its own votes.
+    #[must_use]
+    pub const fn stamp(&self) -> AuthenticatedSender {
+        AuthenticatedSender(self.id)
+    }
+
+    /// Signs a body in this node's name.
+    #[must_use]
+    pub fn sign<T>(&self, body: T) -> Signed<T> {
+        Signed {
+            by: self.id,
+            body: Rc::new(body),
+        }
+    }
+
+    /// Whether the named rule is removed: by the setting `broken`, or by a test.
+    #[must_use]
+    #[inline]
+    pub const fn flawed(&self, name: &str) -> bool {
+        match self.flaw {
+            None => false,
+            Some(flaw) => is_same(flaw, name),
+        }
+    }
+
+    /// Whether this node is a server, that is, not a pure client.
+    #[must_use]
+    pub const fn serves(&self) -> bool {
+        !self.cast.is_client(self.id)
+    }
+}

@@ -1,0 +1,106 @@
+//! The effects of a protocol step, and the write-only sink that receives them.
+
+use super::{Claim, Label, NodeId, Protocol, Resource, Rule, To};
+use crate::base::time::Span;
+use crate::trace::annotation::Annotation;
+
+/// An output of a step; effects are applied in the order emitted.
+#[derive(Clone, Debug)]
+pub enum Effect<P: Protocol> {
+    /// Send a message, one copy to each recipient.
+    Send(To, P::Msg),
+    /// Start or restart this timer.
+    SetTimer(P::Timer, Span),
+    /// Cancel this timer, if it is running.
+    CancelTimer(P::Timer),
+    /// Work that occupies a resource for this long at normal speed.
+    Work(P::Timer, Span, Resource),
+    /// A claim for the property checkers.
+    Claim(Claim),
+    /// The rule that caused the step, and what it was applied to.
+    Because(&'static Rule, Label),
+    /// An annotation for whole-run charts; it does not affect the run.
+    Note(Annotation),
+}
+
+/// The sink for a step's effects: the engine executes them, and a `Vec<Effect<P>>` records them.
+pub type Out<'a, P> = dyn Effects<P> + 'a;
+
+/// The actions available to a node; each emits one [`Effect`].
+pub trait Effects<P: Protocol> {
+    /// Sends `msg` to the destination `to`.
+    fn send_to(&mut self, to: To, msg: P::Msg);
+
+    /// Sends `msg` to one node.
+    fn send(&mut self, to: NodeId, msg: P::Msg) {
+        self.send_to(To::One(to), msg);
+    }
+
+    /// Sends `msg` to all nodes of the first role, except the sender.
+    fn multicast(&mut self, msg: P::Msg) {
+        self.send_to(To::Role(0), msg);
+    }
+
+    /// Submits work to the machine; [`Input::Done`](super::Input::Done) signals its completion.
+    fn work(&mut self, piece: P::Timer, span: Span, on: Resource);
+
+    /// Starts `timer`, or restarts it if it is running.
+    fn set_timer(&mut self, timer: P::Timer, span: Span);
+
+    /// Stops `timer`.
+    fn cancel_timer(&mut self, timer: P::Timer);
+
+    /// Asserts a fact about the node itself.
+    fn claim(&mut self, claim: Claim);
+
+    /// Records the rule that caused this step.
+    fn because(&mut self, rule: &'static Rule, label: Label);
+
+    /// Records an annotation for whole-run charts. It is not an event and does not affect the run.
+    fn note(&mut self, annotation: Annotation);
+}
+
+impl<P: Protocol> Effects<P> for Vec<Effect<P>> {
+    fn send_to(&mut self, to: To, msg: P::Msg) {
+        self.push(Effect::Send(to, msg));
+    }
+
+    fn work(&mut self, piece: P::Timer, span: Span, on: Resource) {
+        self.push(Effect::Work(piece, span, on));
+    }
+
+    fn set_timer(&mut self, timer: P::Timer, span: Span) {
+        self.push(Effect::SetTimer(timer, span));
+    }
+
+    fn cancel_timer(&mut self, timer: P::Timer) {
+        self.push(Effect::CancelTimer(timer));
+    }
+
+    fn claim(&mut self, claim: Claim) {
+        self.push(Effect::Claim(claim));
+    }
+
+    fn because(&mut self, rule: &'static Rule, label: Label) {
+        self.push(Effect::Because(rule, label));
+    }
+
+    fn note(&mut self, annotation: Annotation) {
+        self.push(Effect::Note(annotation));
+    }
+}
+
+impl<P: Protocol> Effect<P> {
+    /// Replays a recorded effect into `out`.
+    pub(crate) fn leave(self, out: &mut Out<P>) {
+        match self {
+            Self::Send(to, msg) => out.send_to(to, msg),
+            Self::SetTimer(timer, span) => out.set_timer(timer, span),
+            Self::CancelTimer(timer) => out.cancel_timer(timer),
+            Self::Work(piece, span, on) => out.work(piece, span, on),
+            Self::Claim(claim) => out.claim(claim),
+            Self::Because(rule, label) => out.because(rule, label),
+            Self::Note(annotation) => out.note(annotation),
+        }
+    }
+}

@@ -1,0 +1,57 @@
+//! Scripted events: the names, recipients and arrival times of an `event` action.
+
+use super::NodeId;
+use crate::base::time::{Span, Time};
+use crate::model::knob::Args;
+
+/// The values of an `event` action.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct ScriptedEvent {
+    /// The name of the event.
+    pub name: Option<&'static str>,
+    /// The recipients of its message; none for a local event.
+    pub recipients: Vec<NodeId>,
+    /// The name of its message, which by default is that of the event.
+    pub message_name: Option<&'static str>,
+    /// The names of the receive events, in the order of the recipients; empty if they have none.
+    pub received_as: Vec<&'static str>,
+    /// One arrival time for all recipients or one for each; empty if the network decides.
+    pub arrivals: Vec<Time>,
+}
+
+impl ScriptedEvent {
+    /// Reads the values of an `event` action.
+    #[must_use]
+    pub fn of(args: &Args) -> Self {
+        let several = args.nodes("recipients").iter().copied();
+        let name = args.name("name").map(str::trim);
+        let received_as = args.name("received_as").into_iter();
+        let received_as = received_as.flat_map(|names| names.split(','));
+        let instant = |ms: &i64| Time::ZERO + Span::from_ms(ms.unsigned_abs());
+        Self {
+            name,
+            recipients: args.node("to").into_iter().chain(several).collect(),
+            message_name: args.name("message_name").map(str::trim).or(name),
+            received_as: received_as.map(str::trim).collect(),
+            arrivals: args.numbers("arrives_ms").iter().map(instant).collect(),
+        }
+    }
+
+    /// The name of the receive event at a recipient.
+    #[must_use]
+    pub fn receive_name(&self, recipient: NodeId) -> Option<&'static str> {
+        self.received_as.get(self.place(recipient)?).copied()
+    }
+
+    /// When the message arrives at a recipient, if the script says so.
+    #[must_use]
+    pub fn arrival(&self, recipient: NodeId) -> Option<Time> {
+        let own = self.arrivals.get(self.place(recipient)?);
+        own.or(self.arrivals.first()).copied()
+    }
+
+    fn place(&self, recipient: NodeId) -> Option<usize> {
+        self.recipients.iter().position(|node| *node == recipient)
+    }
+}

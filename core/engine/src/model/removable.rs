@@ -1,0 +1,99 @@
+//! Removable rules: the setting `broken` runs a protocol without one of its rules, to show why
+//! that rule is needed.
+
+use crate::base::setters::setters;
+use crate::model::knob::{Args, DefaultValue, Knob, KnobType};
+
+/// The setting that names the removed rule.
+pub const SETTING: &str = "broken";
+/// Its value for the correct protocol.
+pub const NONE: &str = "none";
+
+/// A rule that a user can remove from a protocol.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct RemovableRule {
+    /// Its value of the setting; nodes test for it with
+    /// [`NodeContext::flawed`](crate::model::protocol::NodeContext::flawed).
+    pub name: &'static str,
+    /// What the broken protocol does, as a title.
+    pub title: &'static str,
+    /// The rule of the correct protocol, in one sentence.
+    pub rule: &'static str,
+    /// The paper and section that state the rule.
+    pub source: &'static str,
+    /// The URL of a public report of such a bug; empty if none is known.
+    pub bug: &'static str,
+    /// The property that can be violated without the rule; others may be too.
+    pub property: &'static str,
+    /// A hint for violating it by hand.
+    pub hint: &'static str,
+    /// The fields of a scenario under which the rule matters, as a JSON object; empty if it matters
+    /// by default.
+    pub setup: &'static str,
+    /// The classes of faults that the rule guards against although its system guarantees nothing
+    /// under them, by their names in a search's fault model.
+    pub faults: &'static [&'static str],
+}
+
+impl RemovableRule {
+    /// A rule that matters by default, and has no public bug.
+    #[must_use]
+    pub const fn new(name: &'static str, property: &'static str) -> Self {
+        Self {
+            name,
+            title: name,
+            rule: "",
+            source: "",
+            bug: "",
+            property,
+            hint: "",
+            setup: "",
+            faults: &[],
+        }
+    }
+
+    setters! {
+        title: &'static str,
+        rule: &'static str,
+        source: &'static str,
+        bug: &'static str,
+        hint: &'static str,
+        setup: &'static str,
+        faults: &'static [&'static str],
+    }
+}
+
+/// The setting, for these values: [`NONE`], then the names of the rules.
+#[must_use]
+pub const fn knob(values: &'static [&'static str]) -> Knob {
+    Knob {
+        breaks: "A rule of the protocol is removed, so nothing is guaranteed.",
+        ..Knob::setting(
+            SETTING,
+            "Removed rule",
+            "Runs the protocol without one of its rules, to show why that rule is needed.",
+            KnobType::Choice(values),
+            DefaultValue::Name(NONE),
+        )
+    }
+}
+
+/// The values for [`knob`]; `COUNT` is one more than the number of rules. Computed at compile time,
+/// they do not link the rules' texts into a program.
+#[must_use]
+pub const fn values<const COUNT: usize>(rules: &[RemovableRule]) -> [&'static str; COUNT] {
+    let mut values = [NONE; COUNT];
+    let mut index = 1;
+    while index < COUNT {
+        values[index] = rules[index - 1].name;
+        index += 1;
+    }
+    values
+}
+
+/// The name of the rule that these settings remove, if any.
+#[must_use]
+pub fn removed(settings: &Args) -> Option<&'static str> {
+    settings.name(SETTING).filter(|name| *name != NONE)
+}

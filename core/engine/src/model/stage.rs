@@ -1,0 +1,171 @@
+//! The view model of the stage (the main visualization): cards, layout, labels and figures.
+//!
+//! A system gives its [`Staging`] as [`Protocol::STAGING`]; what it leaves out has a default. The
+//! page draws the data with a few generic widgets and knows no system by name. Nothing in a run
+//! depends on any of it. All texts are translated already.
+
+mod arrangement;
+mod card;
+mod defaults;
+mod spoken;
+
+pub use arrangement::{Arrangement, Flow, Group, Link, Slot};
+pub use card::{Card, Cell, Cells, Dial, Fill, Hue, Row, Text, Tone};
+pub use spoken::duration;
+
+use crate::base::time::Time;
+use crate::model::membership::Membership;
+use crate::model::protocol::{NodeId, Protocol};
+use crate::trace::Transit;
+use crate::world::World;
+use serde_json::Value;
+
+/// The stage of a run at the current time, for any system.
+pub trait Visuals {
+    /// The layout of the cards; constant throughout a run.
+    fn arrangement(&self) -> Arrangement;
+    /// The title and the figures.
+    fn headline(&self) -> Headline;
+    /// The card of one node.
+    fn card(&self, node: NodeId) -> Card;
+    /// The one card of several nodes that behave alike.
+    fn shared_card(&self, nodes: &[NodeId]) -> Card;
+    /// What a message in flight carries.
+    fn label(&self, transit: &Transit) -> MessageLabel;
+    /// The state of one node for reports.
+    fn state(&self, node: NodeId) -> Value;
+}
+
+/// How a system appears on the stage: `Staging { card, ..Staging::DEFAULT }`.
+///
+/// The page calls these functions in every frame, so none may read the whole history of a long run.
+#[derive(Clone, Copy, Debug)]
+pub struct Staging<P: Protocol> {
+    /// The layout of the cards. It must depend only on the scenario.
+    pub arrangement: fn(&Observer<'_, P>) -> Arrangement,
+    /// The title and two to four figures.
+    pub headline: fn(&Observer<'_, P>) -> Headline,
+    /// The card of a node. It has the same kinds of row at every instant, so that nothing moves.
+    pub card: fn(&Observer<'_, P>, NodeId) -> Card,
+    /// The card of a [`Slot`] that holds several nodes.
+    pub shared_card: fn(&Observer<'_, P>, &[NodeId]) -> Card,
+    /// What a message carries.
+    pub label: fn(&Observer<'_, P>, &Transit, &P::Msg) -> MessageLabel,
+    /// The state of a node for programs: the object `state` of a report, in the system's own terms.
+    /// It is never translated, and its fields keep their names and meanings.
+    pub state: fn(&Observer<'_, P>, NodeId) -> Value,
+}
+
+impl<P: Protocol> Staging<P> {
+    /// Defaults for any system, derived from its roles and node summaries.
+    pub const DEFAULT: Self = Self {
+        arrangement: |run| Arrangement::of_roles(run.cast()),
+        headline: |run| run.world.default_headline(),
+        card: |run, node| run.world.default_card(node),
+        shared_card: |run, nodes| run.world.default_shared_card(nodes),
+        label: |run, transit, _| run.world.default_label(transit),
+        state: |run, node| run.world.default_state(node),
+    };
+}
+
+/// The global view of a run: the state of every node, and the world around them.
+///
+/// Card data that the card's own node cannot know must be marked, as by [`Text::observed`].
+pub struct Observer<'a, P> {
+    /// The run.
+    pub world: &'a dyn World,
+    /// Every node, indexed by ID.
+    pub nodes: &'a [P],
+}
+
+impl<'a, P> Observer<'a, P> {
+    /// The state of one node.
+    #[must_use]
+    pub fn node(&self, node: NodeId) -> &'a P {
+        &self.nodes[node.index()]
+    }
+
+    /// The cluster's membership.
+    #[must_use]
+    pub fn cast(&self) -> &'a Membership {
+        &self.world.scenario().cast
+    }
+
+    /// True time.
+    #[must_use]
+    pub fn now(&self) -> Time {
+        self.world.now()
+    }
+
+    /// A card with the name of a node, and no rows yet.
+    #[must_use]
+    pub fn card(&self, node: NodeId) -> Card {
+        Card::of(self.cast(), node)
+    }
+
+    /// The remaining fraction of a node's pending timeout, if it has one.
+    #[must_use]
+    pub fn timeout_left(&self, node: NodeId) -> Option<f32> {
+        self.world.timeout_left(node)
+    }
+}
+
+/// The top of the stage.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct Headline {
+    /// The system, and its variant if it has several: `Clock synchronisation: Cristian`.
+    pub title: Text,
+    /// Two to four, the most important first; a narrow stage drops the last.
+    pub figures: Vec<Figure>,
+    /// Why the system cannot make progress, while it cannot. Only the observer knows it.
+    pub alert: Option<Text>,
+}
+
+/// A live number at the top of the stage.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Figure {
+    /// What is measured, in lower case: `commit index`.
+    pub label: String,
+    /// Its value; [`Tone::Bad`] while something is wrong.
+    pub value: Text,
+}
+
+impl Figure {
+    /// A figure.
+    #[must_use]
+    pub fn new(label: impl Into<String>, value: impl Into<Text>) -> Self {
+        let (label, value) = (label.into(), value.into());
+        Self { label, value }
+    }
+}
+
+/// The label of a message in flight on the stage.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct MessageLabel {
+    /// What it carries: `put x = 7`.
+    pub text: Text,
+    /// Whether it is routine, as a heartbeat or an acknowledgement is.
+    pub faint: bool,
+    /// Its colour, where its content matters more than its type: a retry, an order to retreat.
+    pub hue: Option<Hue>,
+}
+
+impl MessageLabel {
+    /// A label in the colour of the message's type.
+    #[must_use]
+    pub fn new(text: impl Into<Text>) -> Self {
+        Self {
+            text: text.into(),
+            ..Self::default()
+        }
+    }
+
+    /// The label of a routine message.
+    #[must_use]
+    pub fn faint(text: impl Into<Text>) -> Self {
+        Self {
+            faint: true,
+            ..Self::new(text)
+        }
+    }
+}

@@ -1,0 +1,319 @@
+//! A node's card, and the generic widgets that it is composed of.
+
+use crate::model::membership::Membership;
+use crate::model::protocol::NodeId;
+use crate::text::template::capital;
+
+/// The state that matters in one node.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct Card {
+    /// Its role and number: `Replica 2`, or `R2` for short.
+    pub title: Text,
+    /// Its status: `leader`. The page adds what was done to the node, such as a crash.
+    pub tag: Text,
+    /// Whether others depend on it, as on a leader or a coordinator: its outline is strong.
+    pub central: bool,
+    /// The most important first: a small card drops the last, down to the first alone.
+    pub rows: Vec<Row>,
+}
+
+impl Card {
+    /// A card with the name of a node, and no rows yet.
+    #[must_use]
+    pub fn of(cast: &Membership, node: NodeId) -> Self {
+        let given = cast.given_name(node);
+        let name = given.map_or_else(|| capital(&cast.name(node)), String::from);
+        Self::titled(Text::from(name).or(cast.short(node)))
+    }
+
+    /// A card with this title, and no rows yet.
+    #[must_use]
+    pub fn titled(title: impl Into<Text>) -> Self {
+        Self {
+            title: title.into(),
+            ..Self::default()
+        }
+    }
+
+    /// Removes what only the observer knows. The rows stay, so that nothing moves.
+    pub fn conceal(&mut self) {
+        self.tag.conceal();
+        self.rows.iter_mut().for_each(Row::conceal);
+    }
+}
+
+/// One widget of a card. Unused texts are empty.
+#[derive(Clone, Debug, PartialEq)]
+pub enum Row {
+    /// A line of small text, and a note at its right end.
+    Line(Text, Text),
+    /// A value in large type, such as `x = 7`, and a note at its right end.
+    Value(Text, Text),
+    /// Log entries, blocks, keys or queue positions.
+    Cells(Cells),
+    /// A bar: a timeout, a time to live, progress, suspicion.
+    Meter {
+        /// What it measures, at its left.
+        label: Text,
+        /// How full it is, from 0 to 1; `None` while it is inactive.
+        level: Option<f32>,
+        /// The colour of the bar.
+        tone: Tone,
+        /// A note at its right end.
+        note: Text,
+    },
+    /// A ring of segments, such as votes held of votes needed, with a text beside it.
+    Arc {
+        /// How many segments are filled.
+        held: u32,
+        /// How many there are; none draws an empty ring.
+        of: u32,
+        /// The colour of those that are filled.
+        hue: Hue,
+        /// What is counted, with the numbers: `PREPARE 1 of 2`.
+        text: Text,
+    },
+    /// A clock face.
+    Dial(Dial),
+}
+
+impl Row {
+    /// A line of small text without a note.
+    #[must_use]
+    pub fn line(text: impl Into<Text>) -> Self {
+        Self::Line(text.into(), Text::default())
+    }
+
+    /// A value without a note.
+    #[must_use]
+    pub fn value(text: impl Into<Text>) -> Self {
+        Self::Value(text.into(), Text::default())
+    }
+
+    /// A bar in the plain colour, without a note.
+    #[must_use]
+    pub fn meter(label: impl Into<Text>, level: Option<f32>) -> Self {
+        Self::Meter {
+            label: label.into(),
+            level,
+            tone: Tone::Plain,
+            note: Text::default(),
+        }
+    }
+
+    fn conceal(&mut self) {
+        let (first, second) = match self {
+            Self::Line(first, second) | Self::Value(first, second) => (first, second),
+            Self::Meter { label, note, .. } => (label, note),
+            Self::Arc { text, .. } => return text.conceal(),
+            Self::Cells(row) => {
+                row.cells.iter_mut().for_each(|cell| cell.flag = None);
+                (&mut row.label, &mut row.note)
+            }
+            Self::Dial(dial) => {
+                dial.truth = None;
+                (&mut dial.reading, &mut dial.note)
+            }
+        };
+        first.conceal();
+        second.conceal();
+    }
+}
+
+/// A row of cells. Those that do not fit are shown as a count: `+12`.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct Cells {
+    /// The label at their left; omitted if it does not fit.
+    pub label: Text,
+    /// The cells, in order. A hundred are more than any card shows.
+    pub cells: Vec<Cell>,
+    /// How many more there are, which `cells` leaves out.
+    pub more: usize,
+    /// A note at their right; shown alone while there are no cells: `empty`.
+    pub note: Text,
+    /// How many lines they take beyond the first.
+    pub extra_lines: u8,
+    /// Whether the last cells matter most, as in a log, and not the first, as in a queue.
+    pub keep_last: bool,
+    /// Whether to reserve space above the cells for their [`Cell::heading`].
+    pub headings: bool,
+    /// Whether to reserve space below the cells for their [`Cell::level`].
+    pub levels: bool,
+}
+
+/// One log entry, block, key or queue position.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct Cell {
+    /// Its content, in a few characters. Cells without a text are narrow.
+    pub text: Text,
+    /// What it is, for screen readers and the inspector: `entry 4, term 2, committed`.
+    pub description: String,
+    /// Its colour.
+    pub hue: Hue,
+    /// Whether it is final, tentative or empty.
+    pub fill: Fill,
+    /// What identifies it in its row. A cell that has a key is highlighted when it changes.
+    pub key: Option<u64>,
+    /// A word above it: `from 2`.
+    pub heading: Text,
+    /// A small bar below it, from 0 to 1.
+    pub level: Option<f32>,
+    /// What only the observer knows to be wrong with it: `stale`.
+    pub flag: Option<String>,
+}
+
+impl Cell {
+    /// A cell with a text and a description.
+    #[must_use]
+    pub fn new(text: impl Into<Text>, hue: Hue, fill: Fill, description: String) -> Self {
+        Self {
+            text: text.into(),
+            description,
+            hue,
+            fill,
+            ..Self::default()
+        }
+    }
+}
+
+/// Whether the content of a cell is final, tentative or empty.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub enum Fill {
+    /// Filled with its colour: committed, stored, done.
+    #[default]
+    Solid,
+    /// A dashed outline in its colour: proposed, in progress, abandoned.
+    Tentative,
+    /// A dashed grey outline: nothing yet.
+    Empty,
+}
+
+/// A colour of the palette that message types use too; it is safe for colour-blind readers.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub struct Hue(pub u8);
+
+impl Hue {
+    /// Light blue.
+    pub const SKY: Self = Self(0);
+    /// Orange.
+    pub const ORANGE: Self = Self(1);
+    /// Dark blue.
+    pub const BLUE: Self = Self(2);
+    /// Green.
+    pub const GREEN: Self = Self(3);
+    /// Purple.
+    pub const PURPLE: Self = Self(4);
+    /// Grey.
+    pub const SLATE: Self = Self(5);
+    /// Vermilion.
+    pub const RED: Self = Self(6);
+    /// Yellow.
+    pub const YELLOW: Self = Self(7);
+
+    /// A colour that tells a term, a block or a version from its neighbours; never red or grey.
+    #[must_use]
+    pub const fn nth(number: u64) -> Self {
+        Self([7, 0, 1, 3, 4, 2][(number % 6) as usize])
+    }
+}
+
+/// A clock face. Angles are fractions of a turn, clockwise from the top.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct Dial {
+    /// Where the hand points.
+    pub hand: f32,
+    /// Where true time is; only the observer knows it. The face is drawn with it at the top.
+    pub truth: Option<f32>,
+    /// The error bound to either side of the hand.
+    pub bound: Option<f32>,
+    /// The reading, in large type beside the face.
+    pub reading: Text,
+    /// A line below the reading.
+    pub note: Text,
+}
+
+/// A short text on the stage.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Text {
+    /// The words. Where they do not fit, clauses after ` · ` are dropped from the end.
+    pub full: String,
+    /// A shorter form for where they still do not fit; may be empty.
+    pub short: String,
+    /// How they are coloured.
+    pub tone: Tone,
+    /// Whether only the observer knows it. It is drawn with an eye, and hidden in exercises and
+    /// where the run is seen through one node.
+    pub observed: bool,
+}
+
+impl Text {
+    /// The same with a shorter form.
+    #[must_use]
+    pub fn or(self, short: impl Into<String>) -> Self {
+        let short = short.into();
+        Self { short, ..self }
+    }
+
+    /// The same in another tone.
+    #[must_use]
+    pub fn toned(self, tone: Tone) -> Self {
+        Self { tone, ..self }
+    }
+
+    /// The same in [`Tone::Bad`] if something is wrong.
+    #[must_use]
+    pub fn bad_if(self, wrong: bool) -> Self {
+        let tone = if wrong { Tone::Bad } else { self.tone };
+        self.toned(tone)
+    }
+
+    /// The same, known to the observer alone.
+    #[must_use]
+    pub fn observed(self) -> Self {
+        let observed = true;
+        Self { observed, ..self }
+    }
+
+    /// Whether it says nothing.
+    #[must_use]
+    pub fn is_empty(&self) -> bool {
+        self.full.is_empty()
+    }
+
+    fn conceal(&mut self) {
+        if self.observed {
+            *self = Self::default();
+        }
+    }
+}
+
+impl From<String> for Text {
+    fn from(full: String) -> Self {
+        Self {
+            full,
+            ..Self::default()
+        }
+    }
+}
+
+impl From<&str> for Text {
+    fn from(full: &str) -> Self {
+        full.to_owned().into()
+    }
+}
+
+/// The semantic colour of a text or a bar.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub enum Tone {
+    /// Nothing special.
+    #[default]
+    Plain,
+    /// Work in progress.
+    Active,
+    /// It went well.
+    Good,
+    /// Something to look out for.
+    Warn,
+    /// Something is wrong.
+    Bad,
+}

@@ -1,0 +1,152 @@
+//! The default stage of a system without its own visuals, derived from node summaries.
+
+use super::{Arrangement, Card, Figure, Headline, Hue, MessageLabel, Row, Text, Tone, Visuals};
+use crate::model::protocol::NodeId;
+use crate::t;
+use crate::trace::Transit;
+use crate::world::World;
+use serde_json::Value;
+
+impl dyn World {
+    /// A node's facts as a JSON object, with `_` for the spaces in their names.
+    #[must_use]
+    pub fn default_state(&self, node: NodeId) -> Value {
+        let field = |(name, fact): (&str, String)| {
+            let number = fact.parse::<i64>().map(Value::from);
+            let value = number.unwrap_or(Value::String(fact));
+            (name.replace(' ', "_"), value)
+        };
+        Value::Object(self.facts(node).into_iter().map(field).collect())
+    }
+
+    /// The system's title, how many requests were answered, and how many messages are in flight.
+    #[must_use]
+    pub fn default_headline(&self) -> Headline {
+        let cast = &self.scenario().cast;
+        let clients: Vec<NodeId> = (cast.servers()..cast.total()).map(NodeId).collect();
+        let (done, asked) = self.answered(&clients);
+        let answered = Figure::new(t!("answered"), format!("{done} / {asked}"));
+        let mut figures = Vec::from_iter((!clients.is_empty()).then_some(answered));
+        let flights = self.in_flight_count().to_string();
+        figures.push(Figure::new(t!("in flight"), flights));
+        Headline {
+            title: t(self.scenario().spec.title).into(),
+            figures,
+            alert: None,
+        }
+    }
+
+    /// A node's phase, progress, round and votes; of a client, how many requests were answered.
+    #[must_use]
+    pub fn default_card(&self, node: NodeId) -> Card {
+        let (spec, cast) = (self.scenario().spec, &self.scenario().cast);
+        let mut card = Card::of(cast, node);
+        if cast.is_client(node) {
+            return self.with_requests(card, &[node]);
+        }
+        let sketch = self.sketch(node);
+        let leader = spec.words.leads.filter(|_| sketch.leads);
+        card.tag = t(leader.unwrap_or(spec.word(sketch.phase))).into();
+        card.central = sketch.leads;
+        let round = spec.words.round.map(t);
+        let round = round.map(|round| format!("{round} {}", sketch.round));
+        let done = format!("{} {}", sketch.done, t(spec.word(spec.words.done)));
+        let done = Text::from(done).or(sketch.done.to_string());
+        card.rows = vec![Row::Value(done, round.unwrap_or_default().into())];
+        if spec.quorums.is_some() {
+            card.rows.push(self.votes_row(node));
+        }
+        card
+    }
+
+    /// How many requests of these clients were answered.
+    #[must_use]
+    pub fn default_shared_card(&self, nodes: &[NodeId]) -> Card {
+        self.with_requests(self.shared_title(nodes), nodes)
+    }
+
+    /// The name of the message's type.
+    #[must_use]
+    pub fn default_label(&self, transit: &Transit) -> MessageLabel {
+        let kind = self.kinds().get(usize::from(transit.kind));
+        MessageLabel::new(kind.map_or("", |kind| t(kind.title)))
+    }
+
+    /// A card that counts several nodes of one role, such as `8 clients`, and has no rows yet.
+    #[must_use]
+    pub fn shared_title(&self, nodes: &[NodeId]) -> Card {
+        let first = nodes.first().copied().unwrap_or_default();
+        let (role, count) = (self.scenario().cast.role(first), nodes.len() as u16);
+        let short = format!("{count} × {}", role.prefix());
+        Card::titled(Text::from(role.counted(count)).or(short))
+    }
+
+    /// A node's votes out of those needed for its next step, in the colour of their message type.
+    #[must_use]
+    pub fn votes_row(&self, node: NodeId) -> Row {
+        let (sketch, kinds) = (self.sketch(node), self.kinds());
+        let counted = sketch.votes.filter(|_| sketch.phase != "idle");
+        let counted = counted.and_then(|votes| {
+            let kind = kinds.iter().position(|kind| kind.name == votes.kind)?;
+            let (title, held, needed) = (kinds[kind].title, votes.held, votes.needed);
+            let text = Text::from(t!("{title} {held} of {needed}", title, held, needed));
+            Some((held, needed, kind, text.or(format!("{held}/{needed}"))))
+        });
+        let (held, of, kind, text) = counted.unwrap_or_default();
+        let hue = Hue(kind as u8);
+        Row::Arc {
+            held,
+            of,
+            hue,
+            text,
+        }
+    }
+
+    pub(super) fn timeout_left(&self, node: NodeId) -> Option<f32> {
+        let (since, due) = self.node_status(node).waits?;
+        (due > since).then(|| due.since(self.now()).0 as f32 / due.since(since).0 as f32)
+    }
+
+    fn answered(&self, clients: &[NodeId]) -> (u64, u64) {
+        let done = clients.iter().map(|node| self.sketch(*node).done);
+        let asked = clients.iter().map(|node| self.asked(*node) as u64);
+        (done.sum(), asked.sum())
+    }
+
+    fn with_requests(&self, mut card: Card, clients: &[NodeId]) -> Card {
+        let (done, asked) = self.answered(clients);
+        if asked > done {
+            card.tag = Text::from(t!("waiting")).toned(Tone::Active);
+        }
+        let text = Text::from(t!("{done} of {asked} answered", done, asked));
+        card.rows = vec![Row::line(text.or(format!("{done}/{asked}")))];
+        card
+    }
+}
+
+/// The default stage, for a world whose typed node state is not accessible.
+impl Visuals for &dyn World {
+    fn arrangement(&self) -> Arrangement {
+        Arrangement::of_roles(&self.scenario().cast)
+    }
+
+    fn headline(&self) -> Headline {
+        self.default_headline()
+    }
+
+    fn card(&self, node: NodeId) -> Card {
+        self.default_card(node)
+    }
+
+    fn shared_card(&self, nodes: &[NodeId]) -> Card {
+        self.default_shared_card(nodes)
+    }
+
+    fn state(&self, node: NodeId) -> Value {
+        self.default_state(node)
+    }
+
+    fn label(&self, transit: &Transit) -> MessageLabel {
+        self.default_label(transit)
+    }
+}

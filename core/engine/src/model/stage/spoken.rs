@@ -1,0 +1,123 @@
+//! Text alternatives for cards and figures, for screen readers and the inspector.
+
+use super::{Card, Cell, Cells, Headline, Row, Text};
+use crate::base::time::Span;
+use crate::t;
+use crate::text::language::decimal;
+
+/// A duration with two or three significant digits: `0.4 ms`, `310 ms`, `1.9 s`, `12 min`.
+#[must_use]
+pub fn duration(span: Span) -> String {
+    let ms = span.ms();
+    let (value, unit) = match ms {
+        ..999.5 => (ms, "ms"),
+        ..120_000.0 => (ms / 1e3, "s"),
+        ..7_200_000.0 => (ms / 6e4, "min"),
+        _ => (ms / 3.6e6, "h"),
+    };
+    let digits = usize::from(value < 9.95 && value.fract() != 0.0);
+    format!("{} {unit}", decimal(value, digits))
+}
+
+/// Joins the non-empty parts with a separator.
+fn joined(parts: &[&str], separator: &str) -> String {
+    let mut parts = parts.to_vec();
+    parts.retain(|part| !part.is_empty());
+    parts.join(separator)
+}
+
+fn pair(first: &Text, second: &Text) -> String {
+    joined(&[&first.full, &second.full], ", ")
+}
+
+impl Card {
+    /// All that the card shows, in one sentence for each row.
+    #[must_use]
+    pub fn spoken(&self) -> String {
+        let mut all = pair(&self.title, &self.tag);
+        for row in &self.rows {
+            all = joined(&[&all, &row.spoken()], ". ");
+        }
+        all
+    }
+}
+
+impl Row {
+    /// What the widget shows; empty if nothing.
+    #[must_use]
+    pub fn spoken(&self) -> String {
+        match self {
+            Self::Line(text, note) | Self::Value(text, note) => pair(text, note),
+            Self::Cells(cells) => cells.spoken(),
+            Self::Meter {
+                label, level, note, ..
+            } => {
+                let percent = level.map(|level| format!("{} %", (level * 100.0).round() as u32));
+                let reading = joined(&[&percent.unwrap_or_default(), &note.full], ", ");
+                match reading.is_empty() {
+                    true => reading,
+                    false => joined(&[&label.full, &reading], ": "),
+                }
+            }
+            Self::Arc { text, .. } => text.full.clone(),
+            Self::Dial(dial) => pair(&dial.reading, &dial.note),
+        }
+    }
+}
+
+impl Cells {
+    /// The cells that matter most, and how many others there are; equal neighbours are counted.
+    fn spoken(&self) -> String {
+        const MOST: usize = 8;
+        let mut runs: Vec<(String, usize)> = Vec::new();
+        for says in self.cells.iter().map(Cell::spoken) {
+            match runs.last_mut().filter(|run| run.0 == says) {
+                Some(run) => run.1 += 1,
+                None => runs.push((says, 1)),
+            }
+        }
+        let dropped = match self.keep_last {
+            true => 0..runs.len().saturating_sub(MOST),
+            false => runs.len().min(MOST)..runs.len(),
+        };
+        let more = self.more + runs.drain(dropped).map(|run| run.1).sum::<usize>();
+        let mut all = String::new();
+        for (says, count) in runs {
+            let says = match count {
+                1 => says,
+                _ => format!("{count} × {says}"),
+            };
+            all = joined(&[&all, &says], "; ");
+        }
+        let more = (more > 0).then(|| t!("{more} more", more));
+        let all = joined(&[&all, &more.unwrap_or_default(), &self.note.full], "; ");
+        match all.is_empty() {
+            true => all,
+            false => joined(&[&self.label.full, &all], ": "),
+        }
+    }
+}
+
+impl Cell {
+    fn spoken(&self) -> String {
+        let what = match self.description.is_empty() {
+            true => &self.text.full,
+            false => &self.description,
+        };
+        joined(&[what, self.flag.as_deref().unwrap_or_default()], ", ")
+    }
+}
+
+impl Headline {
+    /// The title, the figures and the alert.
+    #[must_use]
+    pub fn spoken(&self) -> String {
+        let mut figures = String::new();
+        for figure in &self.figures {
+            let said = format!("{}: {}", figure.label, figure.value.full);
+            figures = joined(&[&figures, &said], ", ");
+        }
+        let alert = self.alert.as_ref().map_or("", |alert| &alert.full);
+        joined(&[&self.title.full, &figures, alert], ". ")
+    }
+}

@@ -1,0 +1,119 @@
+//! Vote sets: bit sets of replicas that accept only authenticated senders.
+
+use crate::model::protocol::{AuthenticatedSender, NodeId};
+
+/// The replicas that cast a matching vote.
+#[derive(Clone, Debug, Default)]
+pub struct Voters {
+    bits: Bits,
+    count: u32,
+}
+
+/// One bit per replica; the first 128 need no allocation.
+#[derive(Clone, Debug)]
+enum Bits {
+    Few([u64; 2]),
+    Many(Box<[u64]>),
+}
+
+impl Default for Bits {
+    fn default() -> Self {
+        Self::Few([0; 2])
+    }
+}
+
+impl Voters {
+    /// The heap size of a set for `n` replicas, in bytes.
+    #[doc(hidden)]
+    pub const fn bytes_among(n: u32) -> usize {
+        if n > 128 {
+            n.next_power_of_two() as usize / 8
+        } else {
+            0
+        }
+    }
+
+    /// Counts a vote; false if this replica has voted already.
+    #[inline(always)]
+    pub fn insert(&mut self, who: AuthenticatedSender) -> bool {
+        let index = who.sender().index();
+        let word = match &mut self.bits {
+            Bits::Few(words) if index < 128 => &mut words[index / 64],
+            Bits::Many(words) if index / 64 < words.len() => &mut words[index / 64],
+            _ => return self.insert_beyond(who),
+        };
+        let before = *word;
+        *word |= 1u64 << (index % 64);
+        // Not `before & bit == 0`: rustc 1.95 loses a comparison with a constant that is counted
+        // and then branched on (rust-lang/rust#158206).
+        let new = *word != before;
+        self.count += u32::from(new);
+        new
+    }
+
+    #[inline(always)]
+    fn words(&self) -> &[u64] {
+        match &self.bits {
+            Bits::Few(words) => words,
+            Bits::Many(words) => words,
+        }
+    }
+
+    #[cold]
+    #[inline(never)]
+    fn insert_beyond(&mut self, who: AuthenticatedSender) -> bool {
+        let mut words = vec![0; (who.sender().index() / 64 + 1).next_power_of_two()];
+        words[..self.words().len()].copy_from_slice(self.words());
+        self.bits = Bits::Many(words.into());
+        self.insert(who)
+    }
+
+    /// How many different replicas voted.
+    #[must_use]
+    pub const fn count(&self) -> u32 {
+        self.count
+    }
+
+    /// Whether `who` is among them.
+    #[must_use]
+    pub fn contains(&self, who: NodeId) -> bool {
+        let (word, bit) = (who.index() / 64, 1u64 << (who.index() % 64));
+        self.words().get(word).is_some_and(|bits| bits & bit != 0)
+    }
+
+    /// Removes all votes.
+    pub fn clear(&mut self) {
+        *self = Self::default();
+    }
+
+    /// The voters, lowest first.
+    pub fn iter(&self) -> impl Iterator<Item = NodeId> + '_ {
+        self.words().iter().enumerate().flat_map(|(word, &bits)| {
+            let left = std::iter::successors(Some(bits), |bits| Some(bits & bits.wrapping_sub(1)));
+            left.take_while(|bits| *bits != 0)
+                .map(move |bits| NodeId(word as u16 * 64 + bits.trailing_zeros() as u16))
+        })
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_replica_counts_once() {
+        let mut voters = Voters::default();
+        for id in [3, 64, 3, 999, 64, 3] {
+            voters.insert(AuthenticatedSender::new(NodeId(id)));
+        }
+        assert_eq!(voters.count(), 3);
+        assert_eq!(
+            voters.iter().collect::<Vec<_>>(),
+            [NodeId(3), NodeId(64), NodeId(999)]
+        );
+        assert!(voters.contains(NodeId(999)) && !voters.contains(NodeId(998)));
+        voters.clear();
+        assert_eq!(voters.count(), 0);
+        assert!(voters.iter().next().is_none());
+    }
+}

@@ -1,0 +1,406 @@
+//! Workload generation: the arrival process, and each operation's type, key and service time.
+//!
+//! An operation's verb, key, work and ticket are drawn from (seed, client, number), so a retry is
+//! the same operation. A system that needs a random choice for an operation mixes the ticket with a
+//! value that identifies the choice.
+
+use crate::base::rng::{Rng, Stream, below};
+use crate::base::time::Span;
+use crate::model::knob::{Args, DefaultValue, Knob, KnobType, ValidationError};
+use crate::model::protocol::{NodeId, Op};
+use crate::model::spec::Verb;
+use crate::network::latency::exponential;
+use crate::t;
+use std::rc::Rc;
+
+/// The maximum number of requests per client.
+const MOST_REQUESTS: i64 = 1_000_000;
+/// The maximum number of keys; their popularity is stored in a table.
+const MOST_KEYS: i64 = 100_000;
+
+const PER_MILLE: KnobType = KnobType::Number { min: 0, max: 1000 };
+
+/// The number of requests per client.
+pub const REQUESTS: Knob = Knob::setting(
+    "requests",
+    "Requests per client",
+    "How many requests each client issues.",
+    KnobType::Number {
+        min: 0,
+        max: MOST_REQUESTS,
+    },
+    DefaultValue::Number(5),
+);
+
+/// The think time of a closed loop.
+pub const GAP: Knob = Knob::setting(
+    "gap_ms",
+    "Think time",
+    "In a closed loop: the pause between a response and the client's next request.",
+    KnobType::Span,
+    DefaultValue::Ms(400),
+);
+
+/// The fraction of operations that are reads.
+pub const READS: Knob = Knob::setting(
+    "reads_per_mille",
+    "Reads",
+    "The fraction of requests that are reads.",
+    PER_MILLE,
+    DefaultValue::Number(0),
+);
+
+/// The arrival process.
+pub const ARRIVALS: Knob = Knob::setting(
+    "arrivals",
+    "Arrivals",
+    "Closed loop: each client waits for a response before its next request. Constant rate or \
+        Poisson process (open loop): requests arrive at a set rate, regardless of responses.",
+    KnobType::Choice(&["closed", "even", "poisson"]),
+    DefaultValue::Name("closed"),
+);
+
+/// The arrival rate of an open-loop workload.
+pub const RATE: Knob = Knob::setting(
+    "rate_per_s",
+    "Arrival rate",
+    "Requests per second from all clients together, for constant-rate or Poisson arrivals.",
+    KnobType::Number {
+        min: 1,
+        max: 1_000_000,
+    },
+    DefaultValue::Number(10),
+);
+
+/// How many keys there are.
+pub const KEYS: Knob = Knob::setting(
+    "keys",
+    "Keys",
+    "How many distinct keys the requests access.",
+    KnobType::Number {
+        min: 1,
+        max: MOST_KEYS,
+    },
+    DefaultValue::Number(1),
+);
+
+/// The Zipf exponent of key popularity.
+pub const ZIPF: Knob = Knob::setting(
+    "zipf_per_mille",
+    "Key skew (Zipf)",
+    "The Zipf exponent of key popularity: key k has weight 1/k to this power. 0 is uniform.",
+    KnobType::Number { min: 0, max: 4000 },
+    DefaultValue::Number(0),
+);
+
+/// The service time distribution.
+pub const WORK: Knob = Knob::setting(
+    "work",
+    "Service distribution",
+    "The distribution of service times: constant, exponential, or bimodal (fast and slow requests).",
+    KnobType::Choice(&["constant", "exponential", "two-point"]),
+    DefaultValue::Name("constant"),
+);
+
+/// The service time of an operation; the mean, if it is exponential.
+pub const WORK_MS: Knob = Knob::setting(
+    "work_ms",
+    "Service time",
+    "How long a request occupies a machine of normal speed; the mean, if it varies.",
+    KnobType::Span,
+    DefaultValue::Ms(10),
+);
+
+/// The service time of a slow operation.
+pub const SLOW_MS: Knob = Knob::setting(
+    "slow_ms",
+    "Slow service time",
+    "The service time of a slow request, in a bimodal distribution.",
+    KnobType::Span,
+    DefaultValue::Ms(100),
+);
+
+/// The share of slow operations.
+pub const SLOW_PER_MILLE: Knob = Knob::setting(
+    "slow_per_mille",
+    "Slow requests",
+    "The fraction of requests that are slow, in a bimodal distribution.",
+    PER_MILLE,
+    DefaultValue::Number(10),
+);
+
+/// The workload settings of a system whose operations are plain reads and writes.
+pub const PLAIN: &[Knob] = &[REQUESTS, GAP, READS, ARRIVALS, RATE];
+
+/// The workload settings of a system whose operations have keys.
+pub const KEYED: &[Knob] = &[REQUESTS, GAP, READS, ARRIVALS, RATE, KEYS, ZIPF];
+
+/// The workload settings of a system whose operations have keys and service times.
+pub const WORKING: &[Knob] = &[
+    REQUESTS,
+    GAP,
+    READS,
+    ARRIVALS,
+    RATE,
+    KEYS,
+    ZIPF,
+    WORK,
+    WORK_MS,
+    SLOW_MS,
+    SLOW_PER_MILLE,
+];
+
+/// Rejects settings that would have no effect given the others.
+///
+/// # Errors
+/// Names the knob, and the setting that it requires.
+pub fn check(args: &Args) -> Result<(), ValidationError> {
+    let idle = |knob: &Knob| {
+        let set = args.0.get(knob.name);
+        set.is_some() && set != knob.default(args).as_ref()
+    };
+    if args.name(ARRIVALS.name) == Some("closed") && idle(&RATE) {
+        return Err(ValidationError::new(
+            RATE.name,
+            t!("applies only to arrivals \"even\" or \"poisson\""),
+        ));
+    }
+    if args.name(WORK.name).is_some_and(|work| work != "two-point")
+        && let Some(knob) = [SLOW_MS, SLOW_PER_MILLE].iter().find(|knob| idle(knob))
+    {
+        let message = t!("applies only to work \"two-point\"");
+        return Err(ValidationError::new(knob.name, message));
+    }
+    Ok(())
+}
+
+/// Whether a workload knob has an effect given the others.
+#[must_use]
+pub fn applies(args: &Args, name: &str) -> bool {
+    let closed = args.name(ARRIVALS.name) == Some("closed");
+    let two_point = args.name(WORK.name) == Some("two-point");
+    match name {
+        "gap_ms" => closed,
+        "rate_per_s" => !closed,
+        "slow_ms" | "slow_per_mille" => two_point,
+        "zipf_per_mille" => args.number(KEYS.name).is_some_and(|keys| keys > 1),
+        _ => true,
+    }
+}
+
+/// The arrival process.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Arrivals {
+    /// Closed loop: the next request follows this long after the previous response.
+    Closed(Span),
+    /// Constant rate, in requests per second from all clients together.
+    Even(u32),
+    /// Poisson process, with this mean rate from all clients together.
+    Poisson(u32),
+}
+
+/// The shape of the service time distribution.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+enum Spread {
+    Constant,
+    Exponential,
+    TwoPoint { slow: Span, per_mille: u32 },
+}
+
+/// The service time distribution of operations.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct ServiceTime {
+    work: Span,
+    spread: Spread,
+}
+
+impl ServiceTime {
+    /// The distribution of a workload whose defaults are filled in; zero if it has no service time.
+    #[must_use]
+    pub fn new(args: &Args) -> Self {
+        let span = |knob: &Knob| args.span(knob.name).unwrap_or_default();
+        Self {
+            work: span(&WORK_MS),
+            spread: match args.name(WORK.name) {
+                Some("exponential") => Spread::Exponential,
+                Some("two-point") => Spread::TwoPoint {
+                    slow: span(&SLOW_MS),
+                    per_mille: args.number(SLOW_PER_MILLE.name).unwrap_or(0) as u32,
+                },
+                _ => Spread::Constant,
+            },
+        }
+    }
+
+    /// Samples a service time from 64 random bits.
+    #[must_use]
+    pub fn drawn(self, bits: u64) -> Span {
+        match self.spread {
+            Spread::Constant => self.work,
+            Spread::Exponential => exponential(self.work, bits),
+            Spread::TwoPoint { slow, per_mille } if crate::base::rng::happens(bits, per_mille) => {
+                slow
+            }
+            Spread::TwoPoint { .. } => self.work,
+        }
+    }
+
+    /// The mean, in microseconds.
+    #[must_use]
+    pub const fn mean(self) -> f64 {
+        let work = self.work.0 as f64;
+        match self.spread {
+            Spread::Constant | Spread::Exponential => work,
+            Spread::TwoPoint { slow, per_mille } => {
+                work + (slow.0 as f64 - work) * per_mille as f64 / 1000.0
+            }
+        }
+    }
+}
+
+/// The parsed workload of one run.
+#[derive(Clone, Debug)]
+pub struct Workload {
+    /// The number of requests per client.
+    pub requests: u32,
+    /// The arrival process.
+    pub arrivals: Arrivals,
+    reads_per_mille: u32,
+    effort: ServiceTime,
+    keys: u32,
+    /// The cumulative weights of the keys; empty if they are uniform.
+    popularity: Rc<[u64]>,
+    verbs: &'static [Verb],
+    /// The number of nodes that issue requests; the arrival rate is their total.
+    clients: u32,
+    rng: Rng,
+}
+
+/// The attribute being drawn. It is a coordinate of each draw, so the numbers must never change.
+#[derive(Clone, Copy)]
+#[repr(u32)]
+enum Of {
+    Read = 0,
+    Key = 1,
+    Work = 2,
+    Ticket = 3,
+    Verb = 4,
+    Arrival = 5,
+}
+
+impl Workload {
+    /// The workload of a scenario, whose defaults are filled in.
+    #[must_use]
+    pub fn new(args: &Args, verbs: &'static [Verb], clients: u32, seed: u64) -> Self {
+        let number = |knob: &Knob| args.number(knob.name).unwrap_or(0) as u32;
+        let span = |knob: &Knob| args.span(knob.name).unwrap_or_default();
+        let keys = number(&KEYS).max(1);
+        Self {
+            requests: number(&REQUESTS),
+            arrivals: match args.name(ARRIVALS.name) {
+                Some("even") => Arrivals::Even(number(&RATE).max(1)),
+                Some("poisson") => Arrivals::Poisson(number(&RATE).max(1)),
+                _ => Arrivals::Closed(span(&GAP)),
+            },
+            reads_per_mille: number(&READS),
+            effort: ServiceTime::new(args),
+            keys,
+            popularity: popularity(keys, number(&ZIPF)),
+            verbs,
+            clients,
+            rng: Rng::new(seed, Stream::Workload),
+        }
+    }
+
+    fn bits(&self, client: NodeId, of: Of, number: u32) -> u64 {
+        self.rng.draw(client.0.into(), of as u32, number.into())
+    }
+
+    /// A client's operation `number`; `read` overrides the random choice of read or write.
+    #[must_use]
+    pub fn op(&self, client: NodeId, number: u32, read: Option<bool>) -> Op {
+        let bits = |of| self.bits(client, of, number);
+        let reads = crate::base::rng::happens(bits(Of::Read), self.reads_per_mille);
+        let read = read.unwrap_or(reads);
+        Op {
+            client,
+            number,
+            read,
+            verb: self.verb(read, bits(Of::Verb)),
+            key: self.key(bits(Of::Key)),
+            work: self.effort.drawn(bits(Of::Work)),
+            ticket: bits(Of::Ticket),
+            variant: 0,
+            unverified_by: 0,
+        }
+    }
+
+    /// A random verb among the reads, or among the writes.
+    fn verb(&self, read: bool, bits: u64) -> u8 {
+        let fitting = || {
+            (0..)
+                .zip(self.verbs)
+                .filter(move |(_, verb)| verb.reads == read)
+        };
+        let count = fitting().count().max(1) as u64;
+        let chosen = fitting().nth(below(bits, count) as usize);
+        chosen.map_or(0, |(index, _)| index)
+    }
+
+    fn key(&self, bits: u64) -> u32 {
+        match self.popularity.last() {
+            None => below(bits, self.keys.into()) as u32,
+            Some(&all) => {
+                let drawn = below(bits, all.max(1));
+                self.popularity.partition_point(|&weight| weight <= drawn) as u32
+            }
+        }
+    }
+
+    /// The time of the first request of the client with index `place` among the clients.
+    #[must_use]
+    pub fn first(&self, client: NodeId, place: u32) -> Span {
+        match self.arrivals {
+            Arrivals::Closed(_) => Span::ZERO,
+            Arrivals::Even(rate) => Span(u64::from(place) * 1_000_000 / u64::from(rate)),
+            Arrivals::Poisson(_) => self.distance(client, 1).unwrap_or_default(),
+        }
+    }
+
+    /// The inter-arrival time before a client's request `number`; `None` in a closed loop.
+    #[must_use]
+    pub fn distance(&self, client: NodeId, number: u32) -> Option<Span> {
+        let clients = u64::from(self.clients.max(1));
+        // The due time of a client's k-th request, computed from zero to avoid rounding drift.
+        let due = |k: u32, rate: u32| u64::from(k) * clients * 1_000_000 / u64::from(rate);
+        match self.arrivals {
+            Arrivals::Closed(_) => None,
+            Arrivals::Even(rate) => {
+                let before = due(number.saturating_sub(2), rate);
+                Some(Span(due(number.saturating_sub(1), rate) - before))
+            }
+            Arrivals::Poisson(rate) => Some(exponential(
+                Span(due(1, rate)),
+                self.bits(client, Of::Arrival, number),
+            )),
+        }
+    }
+}
+
+/// Cumulative Zipf weights, in millionths of the first key's weight; empty if uniform.
+fn popularity(keys: u32, skew_per_mille: u32) -> Rc<[u64]> {
+    if skew_per_mille == 0 || keys < 2 {
+        return Rc::new([]);
+    }
+    let skew = f64::from(skew_per_mille) / 1000.0;
+    let weight = |key: u32| libm::round(1e6 / libm::pow(f64::from(key), skew)) as u64;
+    let mut sum = 0;
+    let cumulative = (1..=keys).map(|key| {
+        sum += weight(key).max(1);
+        sum
+    });
+    cumulative.collect()
+}
+
+#[cfg(test)]
+mod tests;

@@ -1,0 +1,549 @@
+//! The network model: the link, clock and machine faults in effect, and the fate of each packet.
+//!
+//! Faults install rules here, and the simulation asks for the fate of every packet. All state is
+//! plain data, so a snapshot is a clone. Random draws are keyed by the script action, the link and
+//! the packet's number on that link, so one fault's draws do not depend on another's. Fields and
+//! parameters named `order` hold the index of an action in the script.
+
+use crate::base::rng::{Rng, Stream, mix};
+use crate::base::time::{Span, Time};
+use crate::model::protocol::NodeId;
+use crate::trace::DropReason;
+use std::ops::Range;
+
+mod byzantine;
+pub mod latency;
+mod links;
+mod node_action;
+mod partitions;
+mod queues;
+mod unused;
+
+pub use byzantine::{ByzantineAct, ByzantinePlan, ByzantineRule};
+pub use links::{Impairment, LinkEffect, LinkFaultKind, LinkRule, Tail};
+pub use node_action::{MessagePattern, NodeAction, Tampering};
+pub use partitions::Partition;
+pub use queues::{Queue, QueueAt};
+use unused::Unused;
+
+/// A packet whose fate is to be decided.
+#[derive(Clone, Copy, Debug)]
+pub struct Packet {
+    /// Sender.
+    pub from: NodeId,
+    /// Recipient.
+    pub to: NodeId,
+    /// Index of its kind.
+    pub kind: u8,
+    /// How many packets preceded it on this link.
+    pub count: u32,
+}
+
+/// The fate of a packet, decided when it is sent.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub struct PacketFate {
+    /// Why it is lost, if it is.
+    pub lost: Option<DropReason>,
+    /// Its added delay.
+    pub extra: Span,
+    /// If it is duplicated, the duplicate's further delay.
+    pub duplicate: Option<Span>,
+    /// The script action that holds it until that action ends, if any.
+    pub held_by: Option<u32>,
+    /// Random bits to corrupt it with, if it is corrupted undetected.
+    pub garble: Option<u64>,
+}
+
+/// The fate of a packet on arrival.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Arrival {
+    /// It is delivered now.
+    Taken,
+    /// It waits in the receive buffer until this instant.
+    Waits(Time),
+    /// It is lost.
+    Lost(DropReason),
+}
+
+/// The network, clock, machine and load faults currently in effect.
+#[derive(Clone, Debug)]
+pub struct Network {
+    seed: u64,
+    fault_free: bool,
+    buffers: bool,
+    /// Whether `buffers` stays set after the last buffer has ended.
+    keeps_buffers: bool,
+    rules: Vec<LinkRule>,
+    /// Per rule, the random number generator of its script action.
+    dice: Vec<Rng>,
+    partitions: Vec<Partition>,
+    queues: Vec<Queue>,
+    /// Fail-silent nodes: script action and node.
+    silenced: Vec<(u32, NodeId)>,
+    /// Clock drifts: script action, node, and rate in parts per million.
+    drifts: Vec<(u32, NodeId, i64)>,
+    /// The lowest speed that any clock has had, as [`Self::speed`] gives it.
+    slowest: i64,
+    /// The clocks that have ever drifted or been set.
+    clocks: Vec<Clock>,
+    /// Slow CPUs: script action, node, and speed in thousandths.
+    weakened: Vec<(u32, NodeId, u32)>,
+    /// Load spikes: script action, and arrival rate in thousandths.
+    surges: Vec<(u32, u32)>,
+    /// The script actions that are causing random crashes.
+    wears: Vec<u32>,
+    /// The script actions whose faults have not affected a message yet.
+    pub(crate) unused: Unused,
+}
+
+/// A clock's reading at an instant, from which it advances at its own rate.
+#[derive(Clone, Copy, Debug, PartialEq)]
+struct Clock {
+    node: NodeId,
+    since: Time,
+    reading: i64,
+    /// The sum of the offsets by which it was set.
+    set: i64,
+}
+
+impl Clock {
+    /// Its reading at `now`, given a rate in microseconds per second.
+    const fn reading(&self, now: Time, speed: i64) -> i64 {
+        let passed = now.0.saturating_sub(self.since.0) as i128 * speed as i128 / 1_000_000;
+        self.reading.saturating_add(passed as i64)
+    }
+}
+
+impl Network {
+    /// A network without faults.
+    #[must_use]
+    pub fn new(seed: u64, _replicas: u16, _nodes: u16) -> Self {
+        Self {
+            seed,
+            fault_free: true,
+            buffers: false,
+            keeps_buffers: false,
+            rules: Vec::new(),
+            dice: Vec::new(),
+            partitions: Vec::new(),
+            queues: Vec::new(),
+            silenced: Vec::new(),
+            drifts: Vec::new(),
+            slowest: 1_000_000,
+            clocks: Vec::new(),
+            weakened: Vec::new(),
+            surges: Vec::new(),
+            wears: Vec::new(),
+            unused: Unused::default(),
+        }
+    }
+
+    /// Whether no fault can affect a packet as it is sent; checked before every multicast.
+    #[inline]
+    #[must_use]
+    pub const fn is_fault_free(&self) -> bool {
+        self.fault_free
+    }
+
+    /// Whether no network, clock, machine or load fault is active.
+    #[must_use]
+    pub fn quiet(&self) -> bool {
+        self.fault_free
+            && self.queues.is_empty()
+            && self.drifts.is_empty()
+            && self.weakened.is_empty()
+            && self.surges.is_empty()
+            && self.wears.is_empty()
+    }
+
+    /// Whether any node has a finite receive buffer; checked before every delivery.
+    #[inline]
+    #[must_use]
+    pub const fn buffers(&self) -> bool {
+        self.buffers
+    }
+
+    /// Makes [`Self::buffers`] stay true, so that arrivals can be kept behind those that wait.
+    pub(crate) const fn keep_buffers(&mut self) {
+        self.keeps_buffers = true;
+    }
+
+    /// Adds a link rule.
+    pub fn lay(&mut self, rule: LinkRule) {
+        self.unused.add(rule.order);
+        self.rules.push(rule);
+        self.settle();
+    }
+
+    /// Adds a partition; several may be active at once.
+    pub fn part(&mut self, partition: Partition) {
+        self.unused.add(partition.order);
+        self.partitions.push(partition);
+        self.settle();
+    }
+
+    /// Gives a node a finite queue.
+    pub fn narrow(&mut self, queue: Queue) {
+        self.unused.add(queue.order);
+        self.queues.push(queue);
+        self.settle();
+    }
+
+    /// Makes a node fail-silent: it sends nothing.
+    pub fn silence(&mut self, order: u32, node: NodeId) {
+        self.unused.add(order);
+        self.silenced.push((order, node));
+        self.settle();
+    }
+
+    /// Makes a node's clock run fast by `millionths` from now on; slow if negative.
+    pub fn drift(&mut self, order: u32, node: NodeId, millionths: i64, now: Time) {
+        self.rebase(node, now, 0);
+        self.drifts.push((order, node, millionths));
+        self.note_slowest();
+    }
+
+    /// Sets a node's clock forward by `ahead` microseconds; back if negative.
+    pub fn set_clock(&mut self, node: NodeId, ahead: i64, now: Time) {
+        self.rebase(node, now, ahead);
+    }
+
+    /// Scales a machine's speed by `per_mille` thousandths.
+    pub fn weaken(&mut self, order: u32, node: NodeId, per_mille: u32) {
+        self.weakened.push((order, node, per_mille));
+    }
+
+    /// Scales the arrival rate of requests by `per_mille` thousandths.
+    pub fn surge(&mut self, order: u32, per_mille: u32) {
+        self.surges.push((order, per_mille));
+    }
+
+    /// Enables random crashes until the script action ends.
+    pub fn wear(&mut self, order: u32) {
+        self.wears.push(order);
+    }
+
+    /// Whether a script action still causes random crashes.
+    #[must_use]
+    pub fn wears(&self, order: u32) -> bool {
+        self.wears.contains(&order)
+    }
+
+    /// The speed of a node's machine, in thousandths of its normal speed.
+    #[must_use]
+    pub fn strength(&self, node: NodeId) -> u64 {
+        let own = self.weakened.iter().filter(|(_, who, _)| *who == node);
+        own.fold(1000, |speed, (_, _, per_mille)| {
+            speed * u64::from(*per_mille) / 1000
+        })
+    }
+
+    /// Scales an inter-arrival time by the active load spikes.
+    #[must_use]
+    pub fn hurried(&self, distance: Span) -> Span {
+        let shorter = |span: u64, (_, per_mille): &(u32, u32)| {
+            (u128::from(span) * 1000 / u128::from((*per_mille).max(1))) as u64
+        };
+        Span(self.surges.iter().fold(distance.0, shorter))
+    }
+
+    /// The reading of a node's own clock, in microseconds.
+    #[inline]
+    #[must_use]
+    pub fn reading(&self, node: NodeId, now: Time) -> i64 {
+        let clock = self.clocks.iter().find(|clock| clock.node == node);
+        clock.map_or(now.0 as i64, |clock| clock.reading(now, self.speed(node)))
+    }
+
+    /// A node's clock reading, and that of a monotonic clock: same rate, but never set.
+    #[inline(always)]
+    pub(crate) fn readings(&self, node: NodeId, now: Time) -> (i64, i64) {
+        match self.clocks.is_empty() {
+            true => (now.0 as i64, now.0 as i64),
+            false => self.readings_off(node, now),
+        }
+    }
+
+    #[inline(never)]
+    fn readings_off(&self, node: NodeId, now: Time) -> (i64, i64) {
+        let local = self.reading(node, now);
+        (local, local.saturating_sub(self.set_ahead(node)))
+    }
+
+    /// The sum of the offsets by which a node's clock was set, in microseconds.
+    pub fn set_ahead(&self, node: NodeId) -> i64 {
+        let clock = self.clocks.iter().find(|clock| clock.node == node);
+        clock.map_or(0, |clock| clock.set)
+    }
+
+    /// Restarts a clock from its current reading plus `ahead` microseconds.
+    fn rebase(&mut self, node: NodeId, now: Time, ahead: i64) {
+        let reading = self.reading(node, now).saturating_add(ahead);
+        let set = self.set_ahead(node).saturating_add(ahead);
+        self.clocks.retain(|clock| clock.node != node);
+        self.clocks.push(Clock {
+            node,
+            since: now,
+            reading,
+            set,
+        });
+    }
+
+    /// How many microseconds a node's clock counts in a second.
+    fn speed(&self, node: NodeId) -> i64 {
+        const MILLION: i64 = 1_000_000;
+        let own = self.drifts.iter().filter(|(_, who, _)| *who == node);
+        let fast: i64 = own.map(|(_, _, millionths)| millionths).sum();
+        (MILLION + fast).max(1)
+    }
+
+    fn note_slowest(&mut self) {
+        let speeds = self.drifts.iter().map(|(_, node, _)| self.speed(*node));
+        self.slowest = speeds.fold(self.slowest, i64::min);
+    }
+
+    /// The real time that a timer of this length takes if it was set on the slowest clock so far.
+    pub(crate) fn by_slowest_clock(&self, span: Span) -> Span {
+        Span(span.0.saturating_mul(1_000_000) / self.slowest.unsigned_abs()).max(span)
+    }
+
+    /// Recomputes the cached flags and generators that are read for every message.
+    fn settle(&mut self) {
+        let dice = |order| Rng::new(mix(self.seed ^ mix(u64::from(order) + 1)), Stream::Loss);
+        self.dice = self.rules.iter().map(|rule| dice(rule.order)).collect();
+        let at = |wanted| move |queue: &Queue| queue.at == wanted;
+        self.buffers = self.keeps_buffers || self.queues.iter().any(at(QueueAt::Entrance));
+        let leaving = self.queues.iter().any(at(QueueAt::Exit));
+        self.fault_free = self.rules.is_empty()
+            && self.partitions.is_empty()
+            && self.silenced.is_empty()
+            && !leaving;
+    }
+
+    /// Decides the fate of a packet that is sent now.
+    ///
+    /// It passes its sender's router first, then partitions, then link rules in the order in which
+    /// they were added; the first loss decides.
+    pub fn judge(&mut self, now: Time, packet: &Packet) -> PacketFate {
+        let mut verdict = PacketFate::default();
+        if self.silent(packet.from) {
+            self.silenced_message(packet.from);
+            verdict.lost = Some(DropReason::Silent);
+            return verdict;
+        }
+        for queue in self
+            .queues
+            .iter_mut()
+            .filter(|q| q.holds(packet.from, QueueAt::Exit))
+        {
+            self.unused.remove(queue.order);
+            match queue.enter(now + verdict.extra) {
+                Some(out) => verdict.extra = out.since(now),
+                None => {
+                    verdict.lost = Some(DropReason::RouterQueueOverflow);
+                    return verdict;
+                }
+            }
+        }
+        for partition in &self.partitions {
+            if partition.parts(packet.from, packet.to) {
+                self.unused.remove(partition.order);
+                verdict.cut_off(partition.order, partition.hold);
+            }
+        }
+        for (rule, dice) in self.rules.iter().zip(&self.dice) {
+            if rule.judge(*dice, packet, &mut verdict) {
+                self.unused.remove(rule.order);
+            }
+        }
+        verdict
+    }
+
+    /// The first recipient in `to` whose next packet a fault may affect, or the end of the range.
+    /// The sender is skipped and must not be silenced; `count` gives the number of packets that it
+    /// has sent to each recipient.
+    #[inline(never)]
+    pub(crate) fn first_touched(
+        &self,
+        from: NodeId,
+        kind: u8,
+        to: Range<u16>,
+        count: impl Fn(NodeId) -> u32,
+    ) -> u16 {
+        let queued = self
+            .queues
+            .iter()
+            .any(|queue| queue.holds(from, QueueAt::Exit));
+        let touched = |&to: &NodeId| {
+            let packet = Packet {
+                from,
+                to,
+                kind,
+                count: count(to),
+            };
+            queued
+                || self
+                    .partitions
+                    .iter()
+                    .any(|partition| partition.parts(from, to))
+                || self
+                    .rules
+                    .iter()
+                    .zip(&self.dice)
+                    .any(|(rule, dice)| rule.hits(*dice, &packet).is_some())
+        };
+        let mut others = to.clone().map(NodeId).filter(|to| *to != from);
+        others.find(touched).map_or(to.end, |first| first.0)
+    }
+
+    /// The length and capacity of a node's queue at `now`; of several queues, the fullest.
+    #[must_use]
+    pub fn queue(&self, node: NodeId, at: QueueAt, now: Time) -> Option<(u64, u64)> {
+        let own = self.queues.iter().filter(|queue| queue.holds(node, at));
+        let held = own.map(|queue| queue.held(now));
+        held.min_by_key(|(inside, capacity)| capacity - inside)
+    }
+
+    /// Decides the fate of a packet that arrives now; `waited` if it comes out of the buffer.
+    pub fn arrive(&mut self, now: Time, packet: &Packet, waited: bool) -> Arrival {
+        if waited {
+            return Arrival::Taken;
+        }
+        let mut until = now;
+        let inward = |queue: &&mut Queue| queue.holds(packet.to, QueueAt::Entrance);
+        for queue in self.queues.iter_mut().filter(inward) {
+            self.unused.remove(queue.order);
+            match queue.enter(until) {
+                Some(out) => until = out,
+                None => return Arrival::Lost(DropReason::ReceiveBufferOverflow),
+            }
+        }
+        if until > now {
+            return Arrival::Waits(until);
+        }
+        Arrival::Taken
+    }
+
+    /// Whether a partition, a link failure or total loss blocks the link from `from` to `to`.
+    #[must_use]
+    pub fn severed(&self, from: NodeId, to: NodeId) -> bool {
+        self.partitions
+            .iter()
+            .any(|partition| partition.parts(from, to))
+            || self.rules.iter().any(|rule| rule.severs(from, to))
+    }
+
+    /// The active link faults, oldest first; for partitions see [`Self::side`].
+    #[must_use]
+    pub fn impairments(&self) -> Vec<Impairment> {
+        self.rules.iter().map(LinkRule::impairment).collect()
+    }
+
+    /// Whether a node is fail-silent.
+    #[must_use]
+    pub fn silent(&self, node: NodeId) -> bool {
+        self.silenced.iter().any(|(_, who)| *who == node)
+    }
+
+    /// Notes that a fail-silent node would have sent a message.
+    pub(crate) fn silenced_message(&mut self, node: NodeId) {
+        for (order, _) in self.silenced.iter().filter(|(_, who)| *who == node) {
+            self.unused.remove(*order);
+        }
+    }
+
+    /// The minimum delay added to a node's outgoing messages.
+    #[must_use]
+    pub fn slowness(&self, node: NodeId) -> Span {
+        let slowed = self.rules.iter().filter_map(|rule| rule.slows(node));
+        slowed.fold(Span::ZERO, |sum, extra| sum + extra)
+    }
+
+    /// A node's side of the newest partition in which it is named.
+    #[must_use]
+    pub fn side(&self, node: NodeId) -> Option<u8> {
+        let newest_first = self.partitions.iter().rev();
+        newest_first
+            .filter_map(|partition| partition.side(node))
+            .next()
+    }
+
+    /// Converts a span on a node's own clock to real time.
+    #[must_use]
+    pub fn by_clock_of(&self, node: NodeId, span: Span) -> Span {
+        if self.drifts.is_empty() {
+            return span;
+        }
+        let speed = self.speed(node) as u128;
+        let micros = u128::from(span.0) * 1_000_000 / speed;
+        Span(u64::try_from(micros).unwrap_or(u64::MAX))
+    }
+
+    /// Ends the faults of one script action.
+    pub fn lift(&mut self, order: u32, now: Time) {
+        self.keep_readings(now, |by| by == order);
+        self.weakened.retain(|(by, _, _)| *by != order);
+        self.surges.retain(|(by, _)| *by != order);
+        self.wears.retain(|by| *by != order);
+        self.rules.retain(|rule| rule.order != order);
+        self.partitions.retain(|partition| partition.order != order);
+        self.queues.retain(|queue| queue.order != order);
+        self.silenced.retain(|(by, _)| *by != order);
+        self.drifts.retain(|(by, _, _)| *by != order);
+        self.note_slowest();
+        self.settle();
+    }
+
+    /// Rebases the clocks whose drift ends, so that they continue from their current reading.
+    fn keep_readings(&mut self, now: Time, ends: impl Fn(u32) -> bool) {
+        let drifting: Vec<NodeId> = self
+            .drifts
+            .iter()
+            .filter(|(by, _, _)| ends(*by))
+            .map(|(_, node, _)| *node)
+            .collect();
+        drifting
+            .into_iter()
+            .for_each(|node| self.rebase(node, now, 0));
+    }
+
+    /// Ends all ongoing faults, and returns the indices of their script actions, ascending.
+    pub fn heal(&mut self, now: Time) -> Vec<u32> {
+        self.keep_readings(now, |_| true);
+        let rules = self.rules.drain(..).map(|rule| rule.order);
+        let partitions = self.partitions.drain(..).map(|partition| partition.order);
+        let queues = self.queues.drain(..).map(|queue| queue.order);
+        let silenced = self.silenced.drain(..).map(|(order, _)| order);
+        let drifts = self.drifts.drain(..).map(|(order, _, _)| order);
+        let weakened = self.weakened.drain(..).map(|(order, _, _)| order);
+        let surges = self.surges.drain(..).map(|(order, _)| order);
+        let between = rules.chain(partitions).chain(queues).chain(silenced);
+        let within = drifts
+            .chain(weakened)
+            .chain(surges)
+            .chain(self.wears.drain(..));
+        let mut ended: Vec<u32> = Vec::new();
+        for order in between.chain(within) {
+            if let Err(place) = ended.binary_search(&order) {
+                ended.insert(place, order);
+            }
+        }
+        self.settle();
+        ended
+    }
+}
+
+impl PacketFate {
+    /// Blocks the packet at a partition or failed link; with `hold` it waits until that fault ends.
+    const fn cut_off(&mut self, order: u32, hold: bool) {
+        match hold {
+            true if self.held_by.is_none() => self.held_by = Some(order),
+            true => {}
+            false if self.lost.is_none() => self.lost = Some(DropReason::Partition),
+            false => {}
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests;

@@ -1,0 +1,54 @@
+//! Byzantine plans: protocol-independent rules for how a node deviates.
+
+use crate::base::time::Span;
+use crate::model::protocol::NodeId;
+
+/// How a Byzantine node deviates, independent of the protocol.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct ByzantinePlan {
+    /// The rules for its outgoing packets; the first match applies.
+    pub rules: Vec<ByzantineRule>,
+    /// The groups between which it equivocates, if it does.
+    ///
+    /// An empty list stands for two halves of the correct replicas: only the simulation knows which
+    /// are correct.
+    pub camps: Option<Vec<Vec<NodeId>>>,
+    /// The period at which its disruptive timer is fired early.
+    pub provoke: Option<Span>,
+    /// Whether it sends each unicast message to all servers.
+    pub spreads: bool,
+    /// The client whose requests it ignores.
+    pub ignores: Option<NodeId>,
+}
+
+/// What a Byzantine node does with some of its packets.
+#[derive(Clone, Debug, PartialEq)]
+pub struct ByzantineRule {
+    /// The recipients affected; empty means all.
+    pub to: Vec<NodeId>,
+    /// Bit mask of the message kinds affected.
+    pub kinds: u64,
+    /// The sequence number affected; `None` for all.
+    pub sequence: Option<u64>,
+    /// The probability, in thousandths.
+    pub per_mille: u32,
+    /// What it does with them.
+    pub act: ByzantineAct,
+}
+
+/// What a Byzantine node can do with a message.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum ByzantineAct {
+    /// Sends nothing.
+    Withhold,
+    /// Sends it later.
+    Delay(Span),
+    /// Sends it, and again after this time.
+    Replay(Span),
+    /// Sends a forgery instead, made by the protocol's lie of this name.
+    Lie(&'static str),
+    /// The same, but the lie gets this number instead of random bits.
+    LieWith(&'static str, u64),
+    /// Holds it until the user decides what to send.
+    Await,
+}

@@ -1,0 +1,139 @@
+//! Latency by region: half the round-trip time from a table, plus jitter.
+
+use crate::base::rng::below;
+use crate::base::time::Span;
+use crate::model::protocol::NodeId;
+
+/// The region of each node, and the round-trip times between regions.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Regions {
+    /// The names of the regions.
+    pub places: Vec<String>,
+    /// The region of each node, replicas first; nodes beyond the list are assigned round robin.
+    pub of: Vec<u16>,
+    /// Round-trip times, from row to column.
+    pub round_trip: Vec<Vec<Span>>,
+    /// The maximum uniform jitter added to each message.
+    pub jitter: Span,
+}
+
+impl Regions {
+    /// The first `count` of [`PLACES`], with nodes assigned round robin.
+    #[must_use]
+    pub fn known(count: usize, jitter: Span) -> Self {
+        let places: Vec<String> = PLACES
+            .iter()
+            .take(count.max(1))
+            .map(|&p| p.into())
+            .collect();
+        Self {
+            round_trip: known_round_trips(&places).unwrap_or_default(),
+            places,
+            of: Vec::new(),
+            jitter,
+        }
+    }
+
+    /// The minimum one-way latency between two nodes: half the round-trip time.
+    #[must_use]
+    pub fn way(&self, from: NodeId, to: NodeId) -> Span {
+        let row = self.round_trip.get(self.place(from));
+        let round_trip = row.and_then(|row| row.get(self.place(to)));
+        Span(round_trip.map_or(0, |span| span.0 / 2))
+    }
+
+    /// The maximum one-way latency between any two regions, jitter included.
+    pub(super) fn longest(&self) -> Span {
+        let ways = self.round_trip.iter().flatten().map(|span| span.0 / 2);
+        Span(ways.max().unwrap_or(0) + self.jitter.0)
+    }
+
+    /// Moves one node to a region, leaving the others where they are.
+    pub fn settle(&mut self, node: NodeId, place: u16) {
+        let places = self.places.len().max(1);
+        let first = self.of.len();
+        self.of
+            .extend((first..=node.index()).map(|at| (at % places) as u16));
+        self.of[node.index()] = place;
+    }
+
+    /// The index of a node's region.
+    #[must_use]
+    pub fn place(&self, node: NodeId) -> usize {
+        let given = self.of.get(node.index()).map(|place| usize::from(*place));
+        given.unwrap_or(node.index() % self.places.len().max(1))
+    }
+
+    /// Samples a latency from 64 random bits.
+    #[inline(never)]
+    pub(super) fn draw(&self, from: NodeId, to: NodeId, bits: u64) -> Span {
+        Span(self.way(from, to).0 + below(bits, self.jitter.0 + 1))
+    }
+}
+
+/// The regions with built-in round-trip times: a scenario may name them without a table.
+pub const PLACES: [&str; 8] = [
+    "virginia",
+    "oregon",
+    "sao-paulo",
+    "ireland",
+    "frankfurt",
+    "mumbai",
+    "tokyo",
+    "sydney",
+];
+
+/// Round-trip times between [`PLACES`] in milliseconds, as seen between data centres.
+///
+/// Published links rely on these numbers: they must never change.
+const ROUND_TRIPS: [[u64; 8]; 8] = [
+    [1, 66, 115, 68, 90, 190, 146, 198],
+    [66, 1, 176, 124, 142, 218, 98, 140],
+    [115, 176, 1, 178, 204, 304, 256, 312],
+    [68, 124, 178, 1, 26, 122, 202, 256],
+    [90, 142, 204, 26, 1, 112, 226, 288],
+    [190, 218, 304, 122, 112, 1, 122, 152],
+    [146, 98, 256, 202, 226, 122, 1, 106],
+    [198, 140, 312, 256, 288, 152, 106, 1],
+];
+
+/// The round-trip times between these regions, if all are built in.
+pub(super) fn known_round_trips(places: &[String]) -> Option<Vec<Vec<Span>>> {
+    let index = |place: &String| PLACES.iter().position(|known| known == place);
+    let at: Option<Vec<usize>> = places.iter().map(index).collect();
+    let at = at?;
+    let row = |&from: &usize| {
+        at.iter()
+            .map(move |&to| Span::from_ms(ROUND_TRIPS[from][to]))
+    };
+    Some(at.iter().map(|from| row(from).collect()).collect())
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn the_way_there_is_as_long_as_the_way_back() {
+        for (from, row) in ROUND_TRIPS.iter().enumerate() {
+            for (to, ms) in row.iter().enumerate() {
+                assert_eq!(*ms, ROUND_TRIPS[to][from]);
+            }
+        }
+    }
+
+    #[test]
+    fn nodes_beyond_the_list_take_the_places_in_turn() {
+        let places: Vec<String> = ["tokyo", "oregon"].map(String::from).into();
+        let regions = Regions {
+            round_trip: known_round_trips(&places).unwrap(),
+            places,
+            of: vec![1],
+            jitter: Span::ZERO,
+        };
+        let took = |from, to| regions.draw(NodeId(from), NodeId(to), u64::MAX);
+        assert_eq!(took(0, 1), Span(500), "both in Oregon");
+        assert_eq!(took(1, 2), Span::from_ms(49), "Oregon to Tokyo");
+        assert!(known_round_trips(&["atlantis".to_string()]).is_none());
+    }
+}

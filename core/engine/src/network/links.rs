@@ -1,0 +1,184 @@
+//! Link faults: loss, delay, duplication, corruption and link failure.
+
+use super::{Packet, PacketFate};
+use crate::base::rng::{Rng, below, happens, mix};
+use crate::base::time::Span;
+use crate::model::protocol::NodeId;
+use crate::network::latency::{exponential, pareto};
+use crate::trace::DropReason;
+
+/// The effect of one script action on a set of links.
+#[derive(Clone, Debug, PartialEq)]
+pub struct LinkRule {
+    /// The index of the script action that added it; the rule ends with that action.
+    pub order: u32,
+    /// The sender affected; `None` for all.
+    pub from: Option<NodeId>,
+    /// The recipient affected; `None` for all.
+    pub to: Option<NodeId>,
+    /// Bit mask of the message kinds affected.
+    pub kinds: u64,
+    /// The probability, in thousandths.
+    pub per_mille: u32,
+    /// What it does.
+    pub effect: LinkEffect,
+}
+
+/// What a link rule does to a packet.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum LinkEffect {
+    /// Drops it.
+    Lose(DropReason),
+    /// Fails the link; with `hold`, packets wait until it recovers.
+    Cut {
+        /// Whether packets wait instead of being lost.
+        hold: bool,
+    },
+    /// Delays it.
+    Delay {
+        /// The fixed added delay.
+        extra: Span,
+        /// The scale of a further random delay.
+        spread: Span,
+        /// The distribution of the random delay.
+        tail: Tail,
+    },
+    /// Delivers a duplicate within this span.
+    Duplicate(Span),
+    /// Delivers it corrupted.
+    Garble,
+}
+
+/// A link rule as observers see it: the links affected and the kind of fault.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Impairment {
+    /// The sender affected; `None` for all.
+    pub from: Option<NodeId>,
+    /// The recipient affected; `None` for all.
+    pub to: Option<NodeId>,
+    /// The kind of fault.
+    pub ill: LinkFaultKind,
+}
+
+/// The kinds of link fault.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub enum LinkFaultKind {
+    /// Nothing gets through.
+    Cut,
+    /// Some messages are lost.
+    Lossy,
+    /// Messages arrive corrupted.
+    Garbled,
+    /// Messages are delayed.
+    Slow,
+    /// Messages are duplicated.
+    Doubled,
+}
+
+impl Impairment {
+    /// Whether it affects the link from one node to another.
+    #[must_use]
+    pub fn joins(&self, from: NodeId, to: NodeId) -> bool {
+        self.from.is_none_or(|node| node == from) && self.to.is_none_or(|node| node == to)
+    }
+}
+
+/// How an extra delay is distributed.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub enum Tail {
+    /// Uniform, from zero to the spread.
+    #[default]
+    Even,
+    /// Exponential, with the spread as its mean.
+    Exponential,
+    /// Pareto: the median is about 0.6 times the spread, the 99.9th percentile about 100 times.
+    Pareto,
+}
+
+impl Tail {
+    /// Samples a delay from 64 random bits.
+    fn draw(self, spread: Span, bits: u64) -> Span {
+        match self {
+            Self::Even => Span(below(bits, spread.0 + 1)),
+            Self::Exponential => exponential(spread, bits),
+            Self::Pareto => pareto(spread, 1500, bits) - spread,
+        }
+    }
+}
+
+impl LinkRule {
+    /// The rule's random bits for a packet, if it affects that packet.
+    #[inline(always)]
+    pub(super) fn hits(&self, dice: Rng, packet: &Packet) -> Option<u64> {
+        if !self.joins(packet.from, packet.to) || self.kinds >> packet.kind & 1 == 0 {
+            return None;
+        }
+        let bits = dice.draw(
+            packet.from.0.into(),
+            packet.to.0.into(),
+            packet.count.into(),
+        );
+        happens(bits, self.per_mille).then_some(bits)
+    }
+
+    fn joins(&self, from: NodeId, to: NodeId) -> bool {
+        self.from.is_none_or(|node| node == from) && self.to.is_none_or(|node| node == to)
+    }
+
+    /// The rule as observers see it.
+    pub(super) fn impairment(&self) -> Impairment {
+        let ill = match self.effect {
+            LinkEffect::Cut { .. } => LinkFaultKind::Cut,
+            LinkEffect::Lose(_) => LinkFaultKind::Lossy,
+            LinkEffect::Garble => LinkFaultKind::Garbled,
+            LinkEffect::Delay { .. } => LinkFaultKind::Slow,
+            LinkEffect::Duplicate(_) => LinkFaultKind::Doubled,
+        };
+        Impairment {
+            from: self.from,
+            to: self.to,
+            ill,
+        }
+    }
+
+    /// Whether it fails this link, or drops everything on it.
+    pub(super) fn severs(&self, from: NodeId, to: NodeId) -> bool {
+        let nothing_passes = match self.effect {
+            LinkEffect::Cut { .. } => true,
+            LinkEffect::Lose(_) => self.per_mille >= 1000 && self.kinds == u64::MAX,
+            _ => false,
+        };
+        nothing_passes && self.joins(from, to)
+    }
+
+    /// The minimum delay that it adds to a node's messages, if it covers all recipients.
+    pub(super) fn slows(&self, node: NodeId) -> Option<Span> {
+        match self.effect {
+            LinkEffect::Delay { extra, .. } if self.from == Some(node) && self.to.is_none() => {
+                Some(extra)
+            }
+            _ => None,
+        }
+    }
+
+    /// Applies the rule to a packet's fate; returns whether it affects that packet.
+    pub(super) fn judge(&self, dice: Rng, packet: &Packet, verdict: &mut PacketFate) -> bool {
+        let Some(bits) = self.hits(dice, packet).map(mix) else {
+            return false;
+        };
+        match self.effect {
+            LinkEffect::Lose(reason) => verdict.lost = verdict.lost.or(Some(reason)),
+            LinkEffect::Cut { hold } => verdict.cut_off(self.order, hold),
+            LinkEffect::Delay {
+                extra,
+                spread,
+                tail,
+            } => verdict.extra = verdict.extra + extra + tail.draw(spread, bits),
+            LinkEffect::Duplicate(within) => {
+                verdict.duplicate = verdict.duplicate.or(Some(Span(below(bits, within.0 + 1))));
+            }
+            LinkEffect::Garble => verdict.garble = verdict.garble.or(Some(bits)),
+        }
+        true
+    }
+}

@@ -1,0 +1,117 @@
+//! Effects of script actions on nodes and single messages, which the simulation applies.
+
+use super::ByzantinePlan;
+use crate::base::time::Span;
+use crate::model::protocol::{Command, DiskState, Label, NodeId};
+
+/// The effect of a script action on nodes; the simulation applies it.
+#[derive(Clone, Debug, PartialEq)]
+pub enum NodeAction {
+    /// Crashes a node; it stays down unless it is restarted.
+    Crash(NodeId),
+    /// Restarts a node from the state on its disk.
+    Restart(NodeId, DiskState),
+    /// Makes a node Byzantine.
+    Corrupt(NodeId, ByzantinePlan),
+    /// Makes a client issue one more request.
+    Request {
+        /// The client.
+        client: NodeId,
+        /// Whether it is a read.
+        read: bool,
+        /// Its key; `None` for a random one.
+        key: Option<u32>,
+        /// Its service time; `None` for that of the workload.
+        work: Option<Span>,
+    },
+    /// Triggers a scripted event at a node.
+    Event {
+        /// The node.
+        node: NodeId,
+        /// The recipient, if the event is a send.
+        to: Option<NodeId>,
+    },
+    /// Forces a node's pending timeout to expire.
+    Expire(NodeId),
+    /// Gives an operator command to a node; to the leader if none is named.
+    Command(Option<NodeId>, Command),
+    /// Starts random crashes and repairs.
+    Wear {
+        /// The index of the script action, which keys the random draws.
+        order: u32,
+        /// The node; `None` for all but the clients.
+        node: Option<NodeId>,
+        /// Mean time to failure.
+        runs: Span,
+        /// Mean time to repair.
+        repair: Span,
+    },
+    /// Ends all ongoing faults.
+    Heal,
+    /// Drops, delays or duplicates one message in flight.
+    Tamper {
+        /// The message's number.
+        message: u64,
+        /// The recipient whose copy is affected.
+        to: NodeId,
+        /// A pattern that the message must match.
+        like: MessagePattern,
+        /// What to do with it.
+        how: Tampering,
+    },
+    /// Decides what a user-controlled Byzantine node sends to one recipient.
+    Dictate {
+        /// The number of the held message.
+        message: u64,
+        /// The recipient.
+        to: NodeId,
+        /// A pattern that the message must match.
+        like: MessagePattern,
+        /// One of the choices that the protocol offers.
+        choice: &'static str,
+    },
+}
+
+/// Attributes of a message that a script action refers to by number.
+///
+/// A number is specific to one run: if anything earlier changes, it may belong to another message,
+/// or to none. The pattern lets the action find the intended message again.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub struct MessagePattern {
+    /// Its sender.
+    pub from: Option<NodeId>,
+    /// Its kind, as a bit mask over their indices.
+    pub kinds: Option<u64>,
+    /// Its view.
+    pub view: Option<u32>,
+    /// Its sequence number.
+    pub sequence: Option<u64>,
+}
+
+impl MessagePattern {
+    /// Whether the pattern is empty, so that only the number identifies the message.
+    #[must_use]
+    pub fn is_blank(&self) -> bool {
+        *self == Self::default()
+    }
+
+    /// Whether a message matches.
+    #[must_use]
+    pub fn fits(&self, from: NodeId, kind: u8, label: Label) -> bool {
+        self.from.is_none_or(|wanted| wanted == from)
+            && self.kinds.is_none_or(|kinds| kinds >> kind & 1 == 1)
+            && self.view.is_none_or(|view| view == label.view)
+            && self.sequence.is_none_or(|number| number == label.sequence)
+    }
+}
+
+/// What can be done to one message in flight.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Tampering {
+    /// Drop it.
+    Drop,
+    /// Delay it by this span.
+    Delay(Span),
+    /// Deliver it twice.
+    Duplicate,
+}

@@ -1,0 +1,138 @@
+//! The registry of systems: which exist, which are loaded, and what each one brings.
+
+#[doc(hidden)]
+pub mod linked;
+#[forbid(unsafe_code)]
+pub mod presets;
+#[forbid(unsafe_code)]
+mod system;
+
+use crate::analysis::chart::Chart;
+use crate::analysis::lesson::{Lesson, Reason};
+use crate::analysis::metric::{self, Metric};
+use crate::analysis::preset::Preset;
+use crate::base::problem::Absent;
+use crate::model::spec::Spec;
+use linked::{Entry, registry};
+use std::sync::{PoisonError, RwLock};
+pub use system::{Extras, System};
+
+/// The systems registered at run time.
+static ADDED: RwLock<Vec<System>> = RwLock::new(Vec::new());
+
+/// Registers a system and its presets, unless it is already loaded with at least as many presets.
+pub fn add(system: System) {
+    let knows = |known: &System| known.spec.name == system.spec.name;
+    let mut added = ADDED.write().unwrap_or_else(PoisonError::into_inner);
+    let whole = |known: &&System| knows(known) && known.presets.len() >= system.presets.len();
+    if !registry()
+        .built_in
+        .iter()
+        .chain(added.iter())
+        .any(|known| whole(&known))
+    {
+        added.push(system);
+    }
+}
+
+/// The loaded systems, in the order in which they were registered.
+#[must_use]
+pub fn known() -> Vec<&'static Spec> {
+    let mut known: Vec<&'static Spec> = Vec::new();
+    each(|system| {
+        if !known.iter().any(|spec| spec.name == system.spec.name) {
+            known.push(system.spec);
+        }
+    });
+    known
+}
+
+/// The names of all loaded or listed systems, in menu order.
+#[must_use]
+pub fn names() -> Vec<&'static str> {
+    let mut names: Vec<_> = listed().iter().map(|entry| entry.name).collect();
+    each(|system| {
+        if !names.contains(&system.spec.name) {
+            names.push(system.spec.name);
+        }
+    });
+    names
+}
+
+/// What must be loaded to run a system, if it is listed but not loaded.
+#[must_use]
+pub fn absent(name: &str) -> Option<Absent> {
+    let entry = entry(name)?;
+    find(name).is_none().then_some(Absent::System(entry.name))
+}
+
+/// Every listed system, loaded or not, in menu order.
+pub(crate) fn listed() -> &'static [Entry] {
+    registry().listed
+}
+
+/// The listed system with this name, loaded or not.
+pub(crate) fn entry(name: &str) -> Option<&'static Entry> {
+    listed().iter().find(|entry| entry.name == name)
+}
+
+/// The latest registration of a system, which is the most complete one.
+fn here(name: &str) -> Option<System> {
+    let mut here = None;
+    each(|system| {
+        if system.spec.name == name {
+            here = Some(*system);
+        }
+    });
+    here
+}
+
+/// The loaded presets of a system, in gallery order.
+#[must_use]
+pub fn presets_of(name: &str) -> &'static [&'static Preset] {
+    here(name).map_or(&[], |system| system.presets)
+}
+
+/// The explanations of a system's phases; empty if it has none.
+#[must_use]
+pub fn reasons_of(name: &str) -> &'static [Reason] {
+    here(name).map_or(&[], |system| system.reasons)
+}
+
+/// The lessons of a system, in order.
+#[must_use]
+pub fn lessons_of(name: &str) -> &'static [Lesson] {
+    here(name).map_or(&[], |system| system.lessons)
+}
+
+/// The metrics of a system, in report order.
+#[must_use]
+pub fn metrics_of(name: &str) -> &'static [&'static Metric] {
+    here(name).map_or(metric::USUAL, |system| system.metrics)
+}
+
+/// The charts of a system, in tab order.
+#[must_use]
+pub fn charts_of(name: &str) -> &'static [&'static Chart] {
+    here(name).map_or(&[], |system| system.charts)
+}
+
+fn each(mut visit: impl FnMut(&System)) {
+    let added = ADDED.read().unwrap_or_else(PoisonError::into_inner);
+    registry()
+        .built_in
+        .iter()
+        .chain(added.iter())
+        .for_each(&mut visit);
+}
+
+/// The loaded system with this name.
+#[must_use]
+pub fn find(name: &str) -> Option<&'static Spec> {
+    known().into_iter().find(|spec| spec.name == name)
+}
+
+/// The default system, used by a scenario that names none.
+pub fn first() -> &'static Spec {
+    registry().built_in[0].spec
+}

@@ -1,0 +1,93 @@
+//! The link-time symbol through which the engine reaches the systems, whose crates depend on it.
+//!
+//! `Scenario::parse` and `Scenario::default` take no registry argument, and must keep their
+//! signatures. So the engine declares a function, and exactly one crate of a program defines it with
+//! [`define_registry!`](crate::define_registry). With none, the program does not link.
+
+use super::{Extras, System};
+use crate::analysis::comparable::Comparable;
+use crate::analysis::opening::Opening;
+use crate::model::spec::Spec;
+use crate::text::display_names::DisplayNames;
+
+/// The systems of a program. All that it refers to is in the page's first download.
+pub struct Registry {
+    /// The systems that are loaded from the start; the first is the default.
+    pub built_in: &'static [System],
+    /// Every system, loaded or not, in menu order.
+    pub listed: &'static [Entry],
+}
+
+/// What the engine knows of a system that need not be loaded.
+pub struct Entry {
+    pub(crate) name: &'static str,
+    pub(crate) display_names: &'static DisplayNames,
+    pub(crate) opening: Opening,
+    pub(crate) comparable: Comparable,
+    pub(crate) own_actions: &'static [&'static str],
+}
+
+impl Entry {
+    /// The entry of a system, with the result of [`action_names`].
+    pub const fn new(spec: &Spec, extras: &Extras, own_actions: &'static [&'static str]) -> Self {
+        Self {
+            name: spec.name,
+            display_names: extras.display_names,
+            opening: extras.opening,
+            comparable: extras.comparable,
+            own_actions,
+        }
+    }
+}
+
+/// Only the names of a system's own script actions, so that listing them does not link their code.
+pub const fn action_names<const COUNT: usize>(spec: &Spec) -> [&'static str; COUNT] {
+    let mut names = [""; COUNT];
+    let mut at = 0;
+    while at < COUNT {
+        names[at] = spec.extensions().actions[at].name;
+        at += 1;
+    }
+    names
+}
+
+// SAFETY: only `define_registry!` defines this symbol, as a safe function with this signature.
+#[expect(
+    unsafe_code,
+    reason = "the compiler cannot check a declaration against another crate"
+)]
+unsafe extern "Rust" {
+    #[link_name = concat!("quorumscope_registry_", env!("CARGO_PKG_VERSION"))]
+    pub(super) safe fn registry() -> &'static Registry;
+}
+
+/// Defines the program's registry, from its `built_in` systems and the crates of the `listed` ones.
+#[macro_export]
+macro_rules! define_registry {
+    (built_in: $built_in:expr, listed: [$($system:ident),*]) => {
+        // SAFETY: the name holds the project and its version, so no other function has it, even in a
+        // program that links two versions of the engine.
+        #[unsafe(export_name = concat!("quorumscope_registry_", env!("CARGO_PKG_VERSION")))]
+        fn linked_registry() -> &'static $crate::registry::linked::Registry {
+            use $crate::registry::linked;
+            const REGISTRY: &linked::Registry = &linked::Registry {
+                built_in: $built_in,
+                listed: &[$(linked::Entry::new(
+                    $system::SPEC,
+                    &$system::EXTRAS,
+                    &linked::action_names::<{ $system::SPEC.extensions().actions.len() }>($system::SPEC),
+                )),*],
+            };
+            REGISTRY
+        }
+    };
+}
+
+#[cfg(test)]
+#[expect(
+    unsafe_code,
+    reason = "the unit tests of this crate need a default system"
+)]
+mod tests {
+    define_registry!(built_in: &[super::System::bare(crate::simulation::tests::TICKER)], listed: []);
+}

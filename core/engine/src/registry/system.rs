@@ -1,0 +1,69 @@
+//! The constants `SYSTEM` and `EXTRAS`, with which the crate of a system describes it.
+
+use crate::analysis::chart::Chart;
+use crate::analysis::comparable::{Comparable, Counterpart};
+use crate::analysis::lesson::{Lesson, Reason};
+use crate::analysis::metric::{self, Metric};
+use crate::analysis::opening::Opening;
+use crate::analysis::preset::Preset;
+use crate::analysis::sweep::ClosedForm;
+use crate::model::spec::Spec;
+use crate::text::display_names::DisplayNames;
+
+/// A complete system: its specification, with its presets, lessons, metrics and charts.
+#[derive(Clone, Copy, Debug)]
+pub struct System {
+    /// Its specification.
+    pub spec: &'static Spec,
+    /// Its presets, in gallery order.
+    pub presets: &'static [&'static Preset],
+    /// Its lessons, in order.
+    pub lessons: &'static [Lesson],
+    /// Its metrics, in report order.
+    pub metrics: &'static [&'static Metric],
+    /// Its charts, in tab order.
+    pub charts: &'static [&'static Chart],
+    /// The purpose of each protocol phase, in the order in which an operation passes them.
+    pub reasons: &'static [Reason],
+}
+
+impl System {
+    /// A system with only its specification and the default metrics; a base for struct updates.
+    #[must_use]
+    pub const fn bare(spec: &'static Spec) -> Self {
+        Self {
+            spec,
+            presets: &[],
+            lessons: &[],
+            metrics: metric::USUAL,
+            charts: &[],
+            reasons: &[],
+        }
+    }
+}
+
+/// What is known of a system before it is loaded. Each field is linked only where it is used.
+#[derive(Clone, Copy, Debug)]
+pub struct Extras {
+    /// The display names of its roles, messages and properties.
+    pub display_names: &'static DisplayNames,
+    /// Its initial view on the page.
+    pub opening: Opening,
+    /// How its Byzantine behaviours and presets compare with those of other systems.
+    pub comparable: Comparable,
+    /// How other systems are set up to do the same work beside it.
+    pub counterparts: &'static [Counterpart],
+    /// The formulas that a sweep draws beside its measurements.
+    pub closed_forms: &'static [ClosedForm],
+}
+
+impl Extras {
+    /// The defaults; a base for struct updates.
+    pub const NONE: Self = Self {
+        display_names: &DisplayNames::NONE,
+        opening: Opening::DEFAULT,
+        comparable: Comparable::NONE,
+        counterparts: &[],
+        closed_forms: &[],
+    };
+}

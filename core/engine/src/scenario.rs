@@ -1,0 +1,188 @@
+//! The scenario document: the JSON input that fully determines a run.
+//!
+//! | field | means | left out |
+//! |---|---|---|
+//! | `version` | of the document: 1 | 1 |
+//! | `protocol` | the system's name | `pbft` |
+//! | `cast` | how many nodes play each role, by the role's plural; numbered in the order of the roles | as the system says |
+//! | `nodes` | short for the one role that serves, where there is but one: pBFT's replicas, 1 to 1024 | 4 |
+//! | `clients` | short for the clients, 0 to 64; they come after all others | 1 |
+//! | `seed` | the random seed, 0 to 2^53-1 | 1 |
+//! | `quorum` | the votes that decide, 1 to n, in place of those of theory; a setting, for systems that have it | `null` |
+//! | `latency` | how long messages take: see `network/latency/document.rs` | uniform, 20 to 60 ms |
+//! | `fifo` | whether each channel delivers in the order of sending | as the system says; mostly `false` |
+//! | `workload` | what is asked: those knobs of `model/workload.rs` that the system takes | as the knobs say |
+//! | `settings` | what may be set about the system: its knobs, which `quorumscope describe` prints | as the knobs say |
+//! | `script` | what is done to the run: see `fault/actions/` | nothing |
+//! | `script[].at_ms` | when it is done | 0 |
+//! | `script[].do` | what is done; its own fields stand beside it | |
+//! | `script[].until_ms` | when it ends, if it is something that lasts | never |
+//! | `until_ms` | when the run ends at the latest | 20000 |
+//! | `title`, `description`, `notes` | the author's [`Commentary`], which does not affect the run | none |
+//! | `names` | display names of nodes, which do not affect the run either | none |
+//!
+//! Times are milliseconds with up to three decimals. Anything else is rejected. Every later version
+//! of the parser must accept this version.
+
+use crate::base::json;
+use crate::base::problem::Problem;
+use crate::base::quorum::Quorums;
+use crate::base::time::{Span, Time};
+use crate::fault::FaultInjection;
+use crate::model::knob::{Args, filled};
+use crate::model::membership::Membership;
+use crate::model::protocol::NodeId;
+use crate::model::spec::Spec;
+use crate::network::latency::{self, Latency};
+use crate::registry;
+use serde_json::Value;
+
+mod action;
+mod commentary;
+mod fifo;
+mod key_value;
+mod knob;
+mod names;
+mod node;
+mod read;
+mod seed;
+mod write;
+
+pub use action::{order_from_value, order_to_value};
+pub use commentary::{Commentary, Note};
+pub use fifo::is_fifo;
+pub use knob::write_value;
+pub use names::MOST_NAME_CHARACTERS;
+#[doc(hidden)]
+pub use read::FIELDS;
+pub use seed::{MOST_SEED_CHARACTERS, parse_seed, seed_of_text};
+
+/// The version of the document that is written.
+pub const VERSION: i64 = 1;
+
+/// A validated scenario, with defaults filled in.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Scenario {
+    /// The system that runs.
+    pub spec: &'static Spec,
+    /// How many nodes play each of its roles.
+    pub cast: Membership,
+    /// The random seed; at most 2^53 - 1, so that every JSON parser represents it exactly.
+    pub seed: u64,
+    /// The latency model.
+    pub latency: Latency,
+    /// The workload, with defaults filled in.
+    pub workload: Args,
+    /// The system's settings, with defaults filled in.
+    pub settings: Args,
+    /// The script actions, in document order.
+    pub script: Vec<FaultInjection>,
+    /// When the run ends at the latest.
+    pub until: Time,
+    /// The name of a deliberately injected bug, which tests must detect.
+    #[cfg(feature = "flaws")]
+    pub flaw: Option<&'static str>,
+}
+
+impl Default for Scenario {
+    fn default() -> Self {
+        Self::of(registry::first())
+    }
+}
+
+impl Scenario {
+    /// The default scenario of a system.
+    #[must_use]
+    pub fn of(spec: &'static Spec) -> Self {
+        Self {
+            spec,
+            cast: Membership::usual(spec.roles),
+            seed: 1,
+            latency: Latency::default(),
+            workload: filled(spec.workload),
+            settings: spec.usual(),
+            script: Vec::new(),
+            until: Time::ZERO + Span::from_ms(20_000),
+            #[cfg(feature = "flaws")]
+            flaw: None,
+        }
+    }
+
+    /// Reads a document.
+    ///
+    /// # Errors
+    /// Rejects invalid JSON or an invalid scenario, and names the field.
+    pub fn parse(text: &str) -> Result<Self, Problem> {
+        Self::from_value(&json::parse(text)?)
+    }
+
+    /// Reads a document that is JSON already.
+    ///
+    /// # Errors
+    /// Rejects an invalid scenario, and names the field.
+    pub fn from_value(document: &Value) -> Result<Self, Problem> {
+        read::scenario(document)
+    }
+
+    /// The document with its defaults filled in, as reports print it.
+    #[must_use]
+    pub fn to_value(&self) -> Value {
+        write::scenario(self, false)
+    }
+
+    /// The canonical document, without defaults: equal scenarios give equal text.
+    #[must_use]
+    pub fn canonical(&self) -> Value {
+        write::scenario(self, true)
+    }
+
+    /// The quorum sizes in force, if the system uses quorums.
+    #[must_use]
+    pub fn quorums(&self) -> Option<Quorums> {
+        self.spec
+            .quorums
+            .map(|count| count(&self.settings, &self.cast))
+    }
+
+    /// The quorum sizes given to the nodes; unanimity if the system uses no quorums.
+    #[must_use]
+    pub fn votes(&self) -> Quorums {
+        let all = || Quorums::unanimous(self.servers().into());
+        self.quorums().unwrap_or_else(all)
+    }
+
+    /// A node's Byzantine behaviour, if the script has given it one by an instant.
+    ///
+    /// Of several behaviours, one other than `silent` is preferred.
+    #[must_use]
+    pub fn behaviour_of(&self, node: NodeId, by: Time) -> Option<&'static str> {
+        let orders = self.script.iter().filter(|order| order.at <= by);
+        let mut behaviours = orders.filter_map(|order| order.corrupts(node));
+        let first = behaviours.next()?;
+        Some(behaviours.find(|name| *name != "silent").unwrap_or(first))
+    }
+
+    /// The nodes that the script has made Byzantine by an instant, in ascending order.
+    pub fn traitors_by(&self, by: Time) -> impl Iterator<Item = NodeId> + '_ {
+        let nodes = (0..self.total_nodes()).map(NodeId);
+        nodes.filter(move |node| self.behaviour_of(*node, by).is_some())
+    }
+
+    /// The number of servers, that is, of nodes other than clients; they are numbered first.
+    #[must_use]
+    pub const fn servers(&self) -> u16 {
+        self.cast.servers()
+    }
+
+    /// The number of clients.
+    #[must_use]
+    pub const fn clients(&self) -> u16 {
+        self.cast.clients()
+    }
+
+    /// The total number of nodes.
+    #[must_use]
+    pub const fn total_nodes(&self) -> u16 {
+        self.cast.total()
+    }
+}

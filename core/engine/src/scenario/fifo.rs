@@ -1,0 +1,39 @@
+//! The field `fifo`: whether every channel delivers its messages in the order of sending.
+//!
+//! Like the commentary, it is stored among the settings, and only if it differs from its default.
+
+use super::Scenario;
+use crate::model::knob::{Args, Value};
+
+const KEY: &str = "$fifo";
+
+impl Scenario {
+    /// Whether channels are FIFO.
+    #[must_use]
+    pub fn is_fifo(&self) -> bool {
+        is_fifo(&self.settings, self.is_fifo_by_default())
+    }
+
+    /// Whether channels are FIFO in this system, with these settings, if `fifo` is left out.
+    #[must_use]
+    pub fn is_fifo_by_default(&self) -> bool {
+        (self.spec.extensions().fifo)(&self.settings)
+    }
+
+    /// Turns FIFO channels on or off.
+    pub fn set_fifo(&mut self, on: bool) {
+        match on == self.is_fifo_by_default() {
+            true => self.settings.0.remove(KEY),
+            false => self.settings.0.insert(KEY, Value::Flag(on)),
+        };
+    }
+}
+
+/// Whether channels are FIFO in a scenario with these settings, for code that has only those.
+#[must_use]
+pub fn is_fifo(settings: &Args, by_default: bool) -> bool {
+    match settings.0.get(KEY) {
+        Some(Value::Flag(on)) => *on,
+        _ => by_default,
+    }
+}

@@ -1,0 +1,81 @@
+//! Reads the `key` and the `value` of a scripted request.
+
+use crate::base::json::{Field, MAX_WHOLE, Object, quoted};
+use crate::base::problem::Problem;
+use crate::fault::{Fault, FaultInjection};
+use crate::model::key_value::{WrittenValue, key_name, key_named};
+use crate::model::knob::Value;
+use crate::model::spec::Spec;
+use crate::t;
+
+/// Reads a key by its display name.
+pub(super) fn key(field: &Field<'_>) -> Result<Value, Problem> {
+    let key = key_named(field.text()?.trim());
+    let expected = || field.must_be(t!("a key: x, y, z, k3, k4 and so on, or its number from 0"));
+    key.map(|key| Value::Number(key.into()))
+        .ok_or_else(expected)
+}
+
+/// Reads a whole number, also in quotes, or a short text.
+pub(super) fn value(field: &Field<'_>) -> Result<Value, Problem> {
+    let most = WrittenValue::MOST_CHARACTERS;
+    let text = field.value.as_str().unwrap_or_default().trim();
+    let exact = |number: &i64| number.to_string() == text && number.unsigned_abs() < 1 << 53;
+    let number = field.whole(-MAX_WHOLE, MAX_WHOLE).ok();
+    if let Some(number) = number.or(text.parse().ok().filter(exact)) {
+        return Ok(Value::Number(number));
+    }
+    if (1..=most).contains(&text.chars().count()) && !text.contains(char::is_control) {
+        return Ok(Value::text(text));
+    }
+    Err(field.must_be(&t!(
+        "a whole number, or a text of 1 to {most} characters on one line",
+        most
+    )))
+}
+
+/// Rejects a key or a value that the system's operations do not have.
+pub(super) fn refuse_unused(from: &Object<'_>, fault: &Fault, spec: &Spec) -> Result<(), Problem> {
+    let unused = fault.knobs.iter().filter(|knob| !fault.uses(knob, spec));
+    for knob in unused {
+        if let Some(field) = from.get(knob.name) {
+            let system = quoted(spec.name);
+            return Err(field.refuse(match knob.name {
+                "key" => t!(
+                    "does not apply to {system}, whose requests have no keys",
+                    system
+                ),
+                _ => t!("does not apply to {system}, which stores no values", system),
+            }));
+        }
+    }
+    Ok(())
+}
+
+/// Rejects a write of a value that an `earlier` action writes to the same key: the consistency
+/// checks need to know which write a read returned.
+pub(super) fn refuse_repeated(
+    from: &Object<'_>,
+    order: &FaultInjection,
+    earlier: &[FaultInjection],
+) -> Result<(), Problem> {
+    let entry = |order: &FaultInjection| {
+        let value = WrittenValue::of(&order.args)?;
+        Some((order.args.number("key").unwrap_or(0), value))
+    };
+    let Some((key, value)) = entry(order).filter(|_| order.fault.name == "write") else {
+        return Ok(());
+    };
+    if !earlier
+        .iter()
+        .any(|other| entry(other) == Some((key, value)))
+    {
+        return Ok(());
+    }
+    let says = t!(
+        "writes {entry} a second time: each write to a key needs its own value, so that the checks can \
+         tell which one a read returned",
+        entry = format!("{} = {value}", key_name(key as u32))
+    );
+    Err(Problem::new(from.path_to("value"), says))
+}

@@ -1,0 +1,84 @@
+//! Reads and writes the field `names`: the display names that a scenario gives to its nodes.
+
+use super::knob::free_text;
+use crate::base::json::{Field, Object, clipped, quoted};
+use crate::base::problem::Problem;
+use crate::fault::NodeReference;
+use crate::model::membership::Membership;
+use crate::t;
+use serde_json::{Map, Value};
+
+/// The maximum length of a node's name, in characters.
+pub const MOST_NAME_CHARACTERS: usize = 24;
+
+/// Reads a list of names by node number, or an object whose keys are node numbers.
+pub(super) fn read(from: &Object<'_>, cast: Membership) -> Result<Membership, Problem> {
+    let Some(field) = from.get("names") else {
+        return Ok(cast);
+    };
+    let mut names = vec![""; cast.total().into()];
+    for (node, entry) in entries(field, names.len())? {
+        if entry.is_null() || entry.value.as_str() == Some("") {
+            continue;
+        }
+        let name = name(&entry)?;
+        if names.iter().any(|other| other.eq_ignore_ascii_case(name)) {
+            let name = quoted(name);
+            return Err(entry.refuse(t!("{name} is already the name of another node", name)));
+        }
+        names[node] = name;
+    }
+    Ok(cast.named(&names))
+}
+
+fn entries(field: Field<'_>, nodes: usize) -> Result<Vec<(usize, Field<'_>)>, Problem> {
+    let Some(by_number) = field.value.as_object() else {
+        return Ok(field.list(nodes)?.into_iter().enumerate().collect());
+    };
+    let mut entries = Vec::new();
+    for (key, value) in by_number {
+        let entry = Field::new(value, format!("{}.{}", field.path, clipped(key)));
+        let Some(node) = key.parse().ok().filter(|node| *node < nodes) else {
+            let last = nodes.saturating_sub(1);
+            return Err(entry.refuse(t!("the key must be a node number from 0 to {last}", last)));
+        };
+        entries.push((node, entry));
+    }
+    Ok(entries)
+}
+
+fn name<'a>(field: &Field<'a>) -> Result<&'a str, Problem> {
+    let name = free_text(field, MOST_NAME_CHARACTERS)?.trim();
+    if name.contains(char::is_control) {
+        return Err(field.refuse(t!("must not contain control characters")));
+    }
+    if name.bytes().all(|byte| byte.is_ascii_digit()) {
+        return Err(field.refuse(t!(
+            "must not be a number, which would refer to another node"
+        )));
+    }
+    // Documents write references as these words, and a node's name would take their place.
+    let mut reserved = NodeReference::ALL
+        .iter()
+        .map(|reference| reference.words()[0]);
+    if reserved.any(|word| word.eq_ignore_ascii_case(name)) {
+        let name = quoted(name);
+        return Err(field.refuse(t!(
+            "{name} has its own meaning in scripts: choose another name",
+            name
+        )));
+    }
+    Ok(name)
+}
+
+/// Writes the names as a list, with `null` for an unnamed node before the last named one.
+pub(super) fn write(cast: &Membership, fields: &mut Map<String, Value>) {
+    let mut names = Vec::new();
+    for (node, name) in cast.given_names() {
+        names.resize(node.index(), Value::Null);
+        names.push(name.into());
+    }
+    if !names.is_empty() {
+        fields.insert("names".into(), names.into());
+    }
+}

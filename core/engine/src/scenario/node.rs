@@ -1,0 +1,243 @@
+//! Reads nodes: by number, by name, by role, or as a [`NodeReference`].
+//!
+//! Names are those of the English page, whatever the current language.
+
+use super::action::Setting;
+use crate::base::json::{Field, closest, quoted};
+use crate::base::problem::Problem;
+use crate::fault::NodeReference;
+use crate::model::knob::NodeFilter;
+use crate::model::membership::{Membership, Role};
+use crate::model::protocol::NodeId;
+use crate::t;
+use crate::text::template::capital;
+use std::ops::Range;
+
+/// A place in a document that takes nodes.
+#[derive(Clone, Copy)]
+pub(super) struct Position<'a> {
+    pub(super) setting: &'a Setting,
+    /// Which nodes it accepts.
+    pub(super) among: NodeFilter,
+    /// Whether it accepts references that are resolved during the run.
+    pub(super) references: bool,
+}
+
+impl Position<'_> {
+    /// Reads one node.
+    pub(super) fn node(self, field: &Field<'_>) -> Result<NodeId, Problem> {
+        self.entry(field, false).map(|nodes| nodes[0])
+    }
+
+    /// Reads a list of distinct nodes, none of which is in `taken` already.
+    pub(super) fn nodes(
+        self,
+        field: Field<'_>,
+        taken: &mut Vec<NodeId>,
+    ) -> Result<Vec<NodeId>, Problem> {
+        let empty = field.refuse(t!("is empty: it must name at least one node"));
+        let first = taken.len();
+        for entry in field.list(self.setting.cast.total().into())? {
+            for node in self.entry(&entry, true)? {
+                if taken.contains(&node) {
+                    let node = NodeReference::of(node)
+                        .map_or_else(|| node.to_string(), |it| quoted(it.words()[0]));
+                    return Err(entry.refuse(t!("names node {node} a second time", node)));
+                }
+                taken.push(node);
+            }
+        }
+        match &taken[first..] {
+            [] => Err(empty),
+            nodes => Ok(nodes.to_vec()),
+        }
+    }
+
+    /// The nodes that one value names: exactly one, or `in_list` at least one.
+    fn entry(self, field: &Field<'_>, in_list: bool) -> Result<Vec<NodeId>, Problem> {
+        let (cast, text) = (&self.setting.cast, field.value.as_str().map(str::trim));
+        let single = match text {
+            Some(text) => given(cast, text).or_else(|| numbered(cast, text)),
+            None => (field.whole(0, u16::MAX.into()).ok()).map(|index| NodeId(index as u16)),
+        };
+        let nodes = match (single, text) {
+            (Some(node), _) => vec![node],
+            (None, None) => return Err(self.expected(field)),
+            (None, Some(text)) => match role(field, cast, text, in_list)? {
+                Some(nodes) => nodes.map(NodeId).collect(),
+                None => return Ok(vec![self.reference(field, text, in_list)?]),
+            },
+        };
+        match nodes.iter().all(|node| cast.allows(*node, self.among)) {
+            true => Ok(nodes),
+            false => Err(self.expected(field)),
+        }
+    }
+
+    /// The placeholder of the reference that a text names.
+    fn reference(self, field: &Field<'_>, text: &str, in_list: bool) -> Result<NodeId, Problem> {
+        let Setting { cast, spec } = self.setting;
+        let mut all = NodeReference::ALL.iter().copied();
+        let found = all.find(|it| it.words().iter().any(|word| alike(word, text)));
+        let own_word = spec.words.leads.filter(|word| alike(word, text));
+        let Some(reference) = found.or(own_word.map(|_| NodeReference::Leader)) else {
+            return Err(self.unknown(field, text));
+        };
+        let (name, by_lead) = (quoted(text), reference != NodeReference::Crashed);
+        let possible = |node| !by_lead || !cast.is_client(node);
+        let why = if by_lead && spec.words.leads.is_none() {
+            let system = quoted(spec.name);
+            t!("is {name}, but {system} has no leader", name, system)
+        } else if !self.references {
+            t!("is {name}, which is known only during the run", name)
+        } else if reference == NodeReference::Followers && !in_list {
+            t!("is {name}, but it takes only one node", name)
+        } else if cast.those(self.among).any(possible) {
+            return Ok(reference.placeholder());
+        } else {
+            return Err(self.expected(field));
+        };
+        let nodes = self.listed();
+        Err(field.refuse(t!("{why}: {nodes}", why, nodes)))
+    }
+
+    /// The roles that it accepts, with their nodes.
+    fn parts(self) -> Vec<(&'static Role, Range<u16>)> {
+        let parts = self.setting.cast.parts();
+        let fitting = parts.filter(|(role, nodes)| role.allows(self.among) && !nodes.is_empty());
+        fitting.collect()
+    }
+
+    /// Those roles with the numbers of their nodes: `replicas are 0 to 3; 4 is the client`.
+    fn listed(self) -> String {
+        let part = |(role, nodes): &(&'static Role, Range<u16>)| match nodes.len() {
+            1 => t!(
+                "{node} is the {role}",
+                node = nodes.start,
+                role = role.noun()
+            ),
+            _ => {
+                let (roles, first, last) = (role.nouns(), nodes.start, nodes.end - 1);
+                t!("{roles} are {first} to {last}", roles, first, last)
+            }
+        };
+        self.parts().iter().map(part).collect::<Vec<_>>().join("; ")
+    }
+
+    /// The error that says which nodes it accepts.
+    fn expected(self, field: &Field<'_>) -> Problem {
+        match (self.among, self.parts().as_slice()) {
+            (NodeFilter::Asking, []) => {
+                field.refuse(t!("names a client, but there are no clients"))
+            }
+            (NodeFilter::Any, _) => field.must_be(&t!("a node: {nodes}", nodes = self.listed())),
+            (_, [(role, nodes)]) => {
+                let (roles, first, last) = (role.nouns(), nodes.start, nodes.end - 1);
+                field.must_be(&t!(
+                    "one of the {roles}, from {first} to {last}",
+                    roles,
+                    first,
+                    last
+                ))
+            }
+            _ => field.must_be(&t!("one of these: {nodes}", nodes = self.listed())),
+        }
+    }
+
+    /// The error for a text that names nothing, with the closest name or some that would be right.
+    fn unknown(self, field: &Field<'_>, text: &str) -> Problem {
+        let Setting { cast, spec } = self.setting;
+        let (mut known, mut examples) = (Vec::new(), Vec::new());
+        if self.references && self.among != NodeFilter::Asking {
+            let possible =
+                |it: &&NodeReference| spec.words.leads.is_some() || **it == NodeReference::Crashed;
+            for reference in NodeReference::ALL.iter().filter(possible) {
+                known.extend(reference.words());
+                if *reference != NodeReference::Followers {
+                    examples.push(quoted(reference.words()[0]));
+                }
+            }
+        }
+        known.extend(cast.given_names().map(|(_, name)| name));
+        for (role, nodes) in self.parts() {
+            examples.push(quoted(&cast.short(NodeId(nodes.start))));
+            // A text that ends in a number means one node, and no role.
+            if !text.ends_with(|sign: char| sign.is_ascii_digit()) {
+                known.extend([role.name, role.noun(), role.plural, role.nouns()]);
+            }
+        }
+        let problem = self.expected(field).message.clone();
+        let lower: Vec<String> = known.iter().map(|name| name.to_ascii_lowercase()).collect();
+        let meant = closest(text, &lower.iter().map(String::as_str).collect::<Vec<_>>());
+        let meant = meant.and_then(|meant| known.iter().find(|name| alike(name, meant)));
+        field.refuse(match meant.map(|name| quoted(name)) {
+            Some(meant) => t!("{problem}; did you mean {meant}?", problem, meant),
+            None if examples.is_empty() => problem,
+            None => {
+                let names = examples.join(", ");
+                t!(
+                    "{problem}; it also takes names such as {names}",
+                    problem,
+                    names
+                )
+            }
+        })
+    }
+}
+
+/// Whether two names are equal apart from letter case, spaces, hyphens and underscores.
+fn alike(one: &str, other: &str) -> bool {
+    fn letters(name: &str) -> impl Iterator<Item = u8> {
+        let letters = name.bytes().filter(|byte| !b" -_".contains(byte));
+        letters.map(|byte| byte.to_ascii_lowercase())
+    }
+    letters(one).eq(letters(other))
+}
+
+/// The node to which the scenario gives this name.
+fn given(cast: &Membership, text: &str) -> Option<NodeId> {
+    let wanted = capital(text);
+    let exact = cast.given_names().find(|(_, name)| *name == text);
+    let mut all = cast.given_names();
+    let found = exact.or_else(|| all.find(|(_, name)| capital(name).eq_ignore_ascii_case(&wanted)));
+    found.map(|(node, _)| node)
+}
+
+/// The node that a text names by number: `2`, `S2`, `server 2` or `node 2`.
+fn numbered(cast: &Membership, text: &str) -> Option<NodeId> {
+    let word = text.trim_end_matches(|sign: char| sign.is_ascii_digit());
+    let node = NodeId(text[word.len()..].parse().ok()?);
+    let role = cast.role(node);
+    let words = ["node", &role.prefix(), role.name, role.noun()];
+    (word.is_empty() || words.iter().any(|known| alike(known, word))).then_some(node)
+}
+
+/// The nodes of the role that a text names, if it names one. Only a plural in a list means several.
+fn role(
+    field: &Field<'_>,
+    cast: &Membership,
+    text: &str,
+    in_list: bool,
+) -> Result<Option<Range<u16>>, Problem> {
+    for (role, nodes) in cast.parts() {
+        let plural = alike(role.plural, text) || alike(role.nouns(), text);
+        if !(plural || alike(role.name, text) || alike(role.noun(), text)) {
+            continue;
+        }
+        let (name, roles, count) = (quoted(text), role.nouns(), nodes.len());
+        let short = |node| quoted(&cast.short(NodeId(node)));
+        return match count {
+            0 => Err(field.refuse(t!("is {name}, but there are no {roles}", name, roles))),
+            2.. if !(plural && in_list) => Err(field.refuse(t!(
+                "is {name}, but there are {count} {roles}: name one, from {first} to {last}",
+                name,
+                count,
+                roles,
+                first = short(nodes.start),
+                last = short(nodes.end - 1)
+            ))),
+            _ => Ok(Some(nodes)),
+        };
+    }
+    Ok(None)
+}

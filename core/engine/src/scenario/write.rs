@@ -1,0 +1,115 @@
+//! Writes a scenario document, version 1.
+
+use super::knob::write_value;
+use super::read::{AT_TOP, short_form};
+use super::{Scenario, VERSION, latency, names, order_to_value};
+use crate::base::json::ms;
+use crate::base::time::Time;
+use crate::fault::FaultInjection;
+use crate::model::knob::{self, Args, Knob};
+use crate::registry;
+use serde_json::{Map, Value, json};
+
+/// Builds a JSON object, optionally omitting default values.
+struct Writer {
+    brief: bool,
+    fields: Map<String, Value>,
+}
+
+impl Writer {
+    fn new(brief: bool) -> Self {
+        Self {
+            brief,
+            fields: Map::new(),
+        }
+    }
+
+    /// Writes a field, unless it has its default value and the writer is brief.
+    fn put(&mut self, name: &str, value: impl Into<Value>, usual: impl Into<Value>) {
+        let value = value.into();
+        if !self.brief || value != usual.into() {
+            self.fields.insert(name.into(), value);
+        }
+    }
+
+    fn done(self) -> Value {
+        Value::Object(self.fields)
+    }
+}
+
+pub(super) fn scenario(of: &Scenario, brief: bool) -> Value {
+    let usual = Scenario::of(of.spec);
+    let until = |time: Time| ms(time.since(Time::ZERO));
+    let script: Vec<Value> = of.script.iter().map(|order| entry(order, brief)).collect();
+    let usual_latency = latency::write(&usual.latency, brief);
+    let empty = || json!({});
+    let mut to = Writer::new(brief);
+    to.fields.insert("version".into(), VERSION.into());
+    to.put("protocol", of.spec.name, registry::first().name);
+    cast(of, &mut to);
+    to.put("seed", of.seed, usual.seed);
+    if of.spec.knobs.iter().any(|knob| knob.name == AT_TOP) {
+        to.put(AT_TOP, of.settings.number(AT_TOP), Value::Null);
+    }
+    to.put("latency", latency::write(&of.latency, brief), usual_latency);
+    if of.is_fifo() || of.is_fifo_by_default() {
+        to.put("fifo", of.is_fifo(), of.is_fifo_by_default());
+    }
+    to.put(
+        "workload",
+        knobs(of.spec.workload, &of.workload, brief),
+        empty(),
+    );
+    to.put(
+        "settings",
+        knobs(of.spec.knobs, &of.settings, brief),
+        empty(),
+    );
+    to.put("script", script, Vec::<Value>::new());
+    to.put("until_ms", until(of.until), until(usual.until));
+    names::write(&of.cast, &mut to.fields);
+    of.commentary().write(&mut to.fields);
+    to.done()
+}
+
+/// A script action; `brief` omits defaults.
+fn entry(of: &FaultInjection, brief: bool) -> Value {
+    let mut entry = order_to_value(of);
+    if let Some(fields) = entry.as_object_mut()
+        && brief
+    {
+        let at_start = |name: &str, value: &Value| name == "at_ms" && *value == json!(0);
+        fields.retain(|name, value| !value.is_null() && !at_start(name, value));
+    }
+    entry
+}
+
+/// The values of knobs, except the one at the top level.
+fn knobs(knobs: &[Knob], args: &Args, brief: bool) -> Value {
+    let mut to = Writer::new(brief);
+    for knob in knobs.iter().filter(|knob| knob.name != AT_TOP) {
+        let value = |value: Option<&knob::Value>| value.map_or(Value::Null, write_value);
+        let (is, usual) = (args.0.get(knob.name), knob.default(args));
+        // A setting that voids the protocol's guarantees is written only if it is changed.
+        if !knob.breaks.is_empty() && is == usual.as_ref() {
+            continue;
+        }
+        to.put(knob.name, value(is), value(usual.as_ref()));
+    }
+    to.done()
+}
+
+/// Writes the node count of each role, in the short form where there is one.
+fn cast(of: &Scenario, to: &mut Writer) {
+    let mut long = Writer::new(to.brief);
+    for (index, role) in of.spec.roles.iter().enumerate() {
+        let count = of.cast.count(index);
+        match short_form(of.spec, index) {
+            Some(name) => to.put(name, count, role.usual),
+            None => long.put(role.plural, count, role.usual),
+        }
+    }
+    if !long.fields.is_empty() {
+        to.fields.insert("cast".into(), long.done());
+    }
+}

@@ -1,0 +1,14 @@
+//! Protocol-independent data structures and helpers that several systems share.
+
+pub mod chain;
+pub mod deadlines;
+pub mod decisions;
+pub mod deduplication;
+pub mod disk;
+pub mod kinds;
+pub mod liveness;
+pub mod numbers;
+pub mod rules;
+pub mod stage;
+pub mod stages;
+pub mod table;

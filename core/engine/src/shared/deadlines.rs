@@ -1,0 +1,69 @@
+//! A deadline queue that multiplexes all of a node's timeouts onto one timer.
+//!
+//! Deadlines are measured on the node's local clock.
+
+use super::table::Table;
+use crate::base::time::Span;
+use crate::model::protocol::{Out, Protocol};
+
+/// Pending deadlines, each with a key that identifies its purpose.
+#[derive(Clone, Debug)]
+pub struct Deadlines<K> {
+    all: Table<(i64, K), ()>,
+    /// The deadline for which the timer is set, if any.
+    armed: Option<i64>,
+}
+
+impl<K: Ord + Copy> Deadlines<K> {
+    pub const fn new() -> Self {
+        Self {
+            all: Table::new(),
+            armed: None,
+        }
+    }
+
+    /// Adds a deadline `span` after `now`, and returns it for use with [`Self::drop`].
+    pub fn set(&mut self, now: i64, span: Span, key: K) -> i64 {
+        let due = now.saturating_add_unsigned(span.0);
+        self.all.insert((due, key), ());
+        due
+    }
+
+    /// Cancels a deadline.
+    pub fn drop(&mut self, due: i64, key: K) {
+        self.all.remove((due, key));
+    }
+
+    /// Handles the timer's expiry and returns the time to pass to [`Self::due`]. The deadline that
+    /// the timer was set for is due, whatever the clock says.
+    pub fn fired(&mut self, now: i64) -> i64 {
+        let armed = self.armed.take();
+        armed.map_or(now, |armed| armed.max(now))
+    }
+
+    /// Removes the earliest deadline if it is due, and returns its key.
+    pub fn due(&mut self, now: i64) -> Option<K> {
+        let (due, key) = self.all.first()?;
+        if due > now {
+            return None;
+        }
+        self.all.remove((due, key));
+        Some(key)
+    }
+
+    /// Sets `timer` for the next deadline. A timer that is set for an earlier, cancelled deadline
+    /// is left to expire.
+    pub fn arm<P: Protocol>(&mut self, now: i64, timer: P::Timer, out: &mut Out<P>) {
+        match (self.all.first(), self.armed) {
+            (None, Some(_)) => {
+                out.cancel_timer(timer);
+                self.armed = None;
+            }
+            (Some((due, _)), armed) if armed.is_none_or(|armed| due < armed) => {
+                out.set_timer(timer, Span(due.saturating_sub(now).max(0) as u64));
+                self.armed = Some(due);
+            }
+            _ => {}
+        }
+    }
+}

@@ -1,0 +1,170 @@
+//! Agreement and unanimity checkers for systems whose nodes decide one of two or three values.
+//!
+//! The stages of such a system are, in order: start with the first value, start with the second,
+//! decide the first, decide the second and, if there is a third value, start with it and decide it.
+
+use crate::check::property::{CheckContext, Checker, Evaluation, EvaluationContext, Witness};
+use crate::model::protocol::{Claim, NodeId};
+use crate::t;
+use crate::text::template::{Fields, say};
+
+/// If a claim reaches one of these stages, its slot and the stage's index among them.
+fn reached(claim: &Claim, stages: [u8; 3]) -> Option<(u64, usize)> {
+    let Claim::Reached { stage, label, .. } = claim else {
+        return None;
+    };
+    let value = stages.iter().position(|known| known == stage)?;
+    Some((label.sequence, value))
+}
+
+/// The slot and the value that a claim decides; `None` if it is not a decision.
+pub fn decided(claim: &Claim) -> Option<(u64, usize)> {
+    reached(claim, [2, 3, 5])
+}
+
+/// Why a property of decisions is not checked before the first one.
+pub fn no_decision() -> String {
+    t!("No correct node has decided.").into()
+}
+
+/// Checks agreement: all correct nodes decide the same value.
+#[derive(Clone, Debug)]
+pub struct OneValue {
+    /// The names of the values.
+    names: &'static [&'static str],
+    /// The template of the violation message, with both nodes and their values.
+    says: &'static str,
+    /// Each decision: its slot, its node and its value.
+    decisions: Vec<(u64, NodeId, usize)>,
+}
+
+impl OneValue {
+    pub const fn new(names: &'static [&'static str], says: &'static str) -> Self {
+        let decisions = Vec::new();
+        Self {
+            names,
+            says,
+            decisions,
+        }
+    }
+}
+
+impl Checker for OneValue {
+    fn boxed(&self) -> Box<dyn Checker> {
+        Box::new(self.clone())
+    }
+
+    fn claim(&mut self, claim: &Claim, context: &mut CheckContext<'_>) {
+        let Some((slot, value)) = decided(claim) else {
+            return;
+        };
+        let node = context.node;
+        self.decisions.push((slot, node, value));
+        let mut earlier = self.decisions.iter();
+        let first = earlier.find(|(other, by, _)| *other == slot && context.honest[by.index()]);
+        let Some(first) = first.filter(|first| first.2 != value) else {
+            return;
+        };
+        let fields = Fields::new(&context.cast)
+            .node("first", first.1)
+            .text("one", self.names[first.2])
+            .node("second", node)
+            .text("other", self.names[value]);
+        context.breaks.push(Witness {
+            at: context.now,
+            nodes: vec![first.1, node],
+            sequence: slot,
+            values: [first.2, value]
+                .map(|value| self.names[value].into())
+                .into(),
+            says: say(self.says, &fields).text,
+        });
+    }
+
+    fn settle(&mut self, _: &EvaluationContext<'_>) -> Option<Evaluation> {
+        Some(Evaluation {
+            judged: !self.decisions.is_empty(),
+            breaks: Vec::new(),
+        })
+    }
+
+    fn why_unchecked(&self) -> Option<String> {
+        Some(no_decision())
+    }
+}
+
+/// Checks unanimity: if all initial values are equal, that value is decided.
+#[derive(Clone, Debug)]
+pub struct Unanimity {
+    names: &'static [&'static str],
+    says: &'static str,
+    /// The initial values; one that has a node counts only while that node is correct.
+    began: Vec<(Option<NodeId>, usize)>,
+    /// Whether a decision followed equal initial values, and whether one followed mixed ones.
+    judged: bool,
+    mixed: bool,
+}
+
+impl Unanimity {
+    /// `inputs` are initial values that count even if their nodes are faulty.
+    pub fn new(names: &'static [&'static str], says: &'static str, inputs: &[usize]) -> Self {
+        Self {
+            names,
+            says,
+            began: inputs.iter().map(|value| (None, *value)).collect(),
+            judged: false,
+            mixed: inputs.iter().any(|value| *value != inputs[0]),
+        }
+    }
+}
+
+impl Checker for Unanimity {
+    fn boxed(&self) -> Box<dyn Checker> {
+        Box::new(self.clone())
+    }
+
+    fn claim(&mut self, claim: &Claim, context: &mut CheckContext<'_>) {
+        if let Some((_, value)) = reached(claim, [0, 1, 4]) {
+            self.began.push((Some(context.node), value));
+        }
+        let began = self.began.iter();
+        let began = began.filter(|(node, _)| node.is_none_or(|node| context.honest[node.index()]));
+        let mut began = began.map(|(_, value)| *value);
+        let (Some((slot, value)), Some(wanted)) = (decided(claim), began.next()) else {
+            return;
+        };
+        self.mixed = began.any(|other| other != wanted);
+        self.judged |= !self.mixed;
+        if self.mixed || value == wanted {
+            return;
+        }
+        let fields = Fields::new(&context.cast)
+            .text("wanted", self.names[wanted])
+            .node("who", context.node)
+            .text("other", self.names[value]);
+        context.breaks.push(Witness {
+            at: context.now,
+            nodes: vec![context.node],
+            sequence: slot,
+            values: [wanted, value].map(|value| self.names[value].into()).into(),
+            says: say(self.says, &fields).text,
+        });
+    }
+
+    fn settle(&mut self, _: &EvaluationContext<'_>) -> Option<Evaluation> {
+        Some(Evaluation {
+            judged: self.judged,
+            breaks: Vec::new(),
+        })
+    }
+
+    fn why_unchecked(&self) -> Option<String> {
+        Some(match (self.mixed, self.began.is_empty()) {
+            (true, _) => {
+                t!("The initial values differ, so the property allows any decision.").into()
+            }
+            (_, true) => t!("No correct node has an initial value in this run.").into(),
+            _ => no_decision(),
+        })
+    }
+}

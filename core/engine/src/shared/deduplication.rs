@@ -1,0 +1,46 @@
+//! Duplicate suppression with per-peer sequence numbers, as in TCP.
+//!
+//! A message that causes work is processed once, even if the network duplicates it or a Byzantine
+//! node replays it.
+
+use super::numbers::Numbers;
+use crate::model::protocol::NodeId;
+
+/// A node's sequence number state for each peer.
+#[derive(Clone, Debug, Default)]
+pub struct Lines {
+    /// How many messages were sent to each node.
+    sent: Vec<u32>,
+    /// The sequence numbers received from each node.
+    heard: Vec<Numbers>,
+}
+
+impl Lines {
+    /// Allocates the sequence number of the next message to a node.
+    pub fn next(&mut self, to: NodeId) -> u32 {
+        let sent = at(&mut self.sent, to);
+        *sent += 1;
+        *sent - 1
+    }
+
+    /// Records a received sequence number, and returns whether it is new.
+    pub fn hears(&mut self, from: NodeId, number: u32) -> bool {
+        at(&mut self.heard, from).insert(number)
+    }
+
+    /// The state after a restart: sent numbers are not reused, and received ones are forgotten.
+    pub fn rebooted(&self) -> Self {
+        Self {
+            sent: self.sent.clone(),
+            heard: Vec::new(),
+        }
+    }
+}
+
+/// The entry of a node, created if it is missing.
+fn at<T: Clone + Default>(list: &mut Vec<T>, node: NodeId) -> &mut T {
+    if node.index() >= list.len() {
+        list.resize(node.index() + 1, T::default());
+    }
+    &mut list[node.index()]
+}

@@ -1,0 +1,105 @@
+//! Simulated stable storage: a key-value map that can lose its latest writes in a restart.
+
+use crate::model::protocol::DiskState;
+use litemap::LiteMap;
+use std::rc::Rc;
+
+/// At least this many of the latest writes can be undone.
+const UNDOABLE: usize = 256;
+
+/// A node's stored values by key.
+#[derive(Clone, Debug)]
+pub struct Disk<T> {
+    /// The contents; copy-on-write, so clones are cheap.
+    pub table: Rc<LiteMap<u32, T>>,
+    /// The undo log: the key and previous value of each recent write.
+    replaced: Vec<(u32, Option<T>)>,
+    /// The total number of writes.
+    pub written: u64,
+}
+
+impl<T: Clone> Disk<T> {
+    pub fn new() -> Self {
+        Self {
+            table: Rc::default(),
+            replaced: Vec::new(),
+            written: 0,
+        }
+    }
+
+    pub fn get(&self, key: u32) -> Option<T> {
+        self.table.get(&key).cloned()
+    }
+
+    /// The values that recent writes to a key replaced, newest first.
+    pub fn earlier(&self, key: u32) -> impl Iterator<Item = T> {
+        let replaced = self.replaced.iter().rev();
+        replaced.filter_map(move |(written, before)| before.clone().filter(|_| *written == key))
+    }
+
+    /// Writes a value, or deletes the key if given `None`.
+    pub fn put(&mut self, key: u32, thing: Option<T>) {
+        let before = self.get(key);
+        self.set(key, thing);
+        if self.replaced.len() >= 2 * UNDOABLE {
+            self.replaced.drain(..UNDOABLE);
+        }
+        self.replaced.push((key, before));
+        self.written += 1;
+    }
+
+    fn set(&mut self, key: u32, thing: Option<T>) {
+        let table = Rc::make_mut(&mut self.table);
+        match thing {
+            Some(thing) => table.insert(key, thing),
+            None => table.remove(&key),
+        };
+    }
+
+    /// The disk after a restart and, if writes were lost, the number of the last surviving write.
+    pub fn rebooted(&self, kept: DiskState) -> (Self, Option<u64>) {
+        match kept {
+            DiskState::Everything => (self.clone(), None),
+            DiskState::AllBut(lost) => {
+                let mut disk = self.clone();
+                let undone = disk.undo(lost as usize);
+                let left = disk.written.saturating_sub(undone).max(1);
+                (disk, (undone > 0).then_some(left))
+            }
+            _ => (Self::new(), (self.written > 0).then_some(0)),
+        }
+    }
+
+    /// Undoes up to `lost` of the latest writes, and returns how many it undid.
+    fn undo(&mut self, lost: usize) -> u64 {
+        let from = self.replaced.len().saturating_sub(lost);
+        let undone = self.replaced.split_off(from);
+        let count = undone.len() as u64;
+        for (key, before) in undone.into_iter().rev() {
+            self.set(key, before);
+        }
+        count
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_disk_loses_its_last_writes_or_all_of_them() {
+        let mut disk = Disk::new();
+        for (key, thing) in [(1, 'a'), (2, 'b'), (1, 'c')] {
+            disk.put(key, Some(thing));
+        }
+        let (found, lost) = disk.rebooted(DiskState::AllBut(2));
+        assert_eq!(
+            (found.get(1), found.get(2), lost),
+            (Some('a'), None, Some(1))
+        );
+        let (found, lost) = disk.rebooted(DiskState::Nothing);
+        assert_eq!((found.get(1), lost), (None, Some(0)));
+        assert_eq!(disk.rebooted(DiskState::Everything).1, None);
+        assert_eq!(Disk::<char>::new().rebooted(DiskState::Nothing).1, None);
+    }
+}

@@ -1,0 +1,56 @@
+//! Decides at the end of a run whether a node that still waits violates liveness.
+
+use crate::base::time::{Span, Time};
+use crate::check::assumptions::{FaultEffect, effect};
+use crate::check::property::{EnvironmentChange, RunStatus};
+use crate::model::protocol::NodeId;
+use crate::scenario::Scenario;
+
+/// The time that a protocol with retries gets after the last fault.
+#[derive(Clone, Debug)]
+pub struct Deadline {
+    /// `None` if the latency has no bound.
+    bound: Option<Span>,
+    /// The first fault that may delay a message or a timer beyond its own end.
+    first_delay: Time,
+    last_change: Time,
+    is_quiet: bool,
+    /// Whether no event is left before the time limit.
+    pub is_over: bool,
+    /// The nodes that are down.
+    pub down: Vec<NodeId>,
+}
+
+impl Deadline {
+    /// For a protocol that needs at most `timers` and so many message delays without faults.
+    pub fn new(scenario: &Scenario, timers: Span, delays: u64) -> Self {
+        let late = scenario.script.iter().filter(|action| {
+            let queues = action.args.0.contains_key("capacity");
+            let duplicates = effect(action) == Some(FaultEffect::Duplication);
+            effect(action) == Some(FaultEffect::Delay) || queues || duplicates && scenario.is_fifo()
+        });
+        Self {
+            bound: (scenario.latency.longest()).map(|it| timers + it.times(delays)),
+            first_delay: late.map(|it| it.at).min().unwrap_or(Time::NEVER),
+            last_change: Time::ZERO,
+            is_quiet: true,
+            is_over: false,
+            down: Vec::new(),
+        }
+    }
+
+    pub fn changed(&mut self, change: &EnvironmentChange<'_>) {
+        (self.last_change, self.is_quiet) = (change.now, change.quiet);
+        self.down = change.down.to_vec();
+    }
+
+    pub const fn observe(&mut self, status: &RunStatus) {
+        self.is_over = status.is_over;
+    }
+
+    /// Whether the run is over, and the protocol has had its time.
+    pub fn has_passed(&self, now: Time) -> bool {
+        let is_due = (self.bound).is_some_and(|bound| now.since(self.last_change) > bound);
+        self.is_over && is_due && !(self.is_quiet && self.first_delay <= now)
+    }
+}

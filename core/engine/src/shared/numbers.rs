@@ -1,0 +1,75 @@
+//! A compact set of sequence numbers that mostly arrive in order.
+
+/// A bitset of numbers from 0, stored only from the first word that has a gap.
+///
+/// A node keeps one for each other node, so where nothing is out of order nothing is allocated.
+#[derive(Clone, Debug, Default)]
+pub struct Numbers {
+    /// How many full words precede the first one with a gap.
+    full: u32,
+    /// The first word with a gap.
+    word: u64,
+    /// The words after it, up to the highest number.
+    more: Vec<u64>,
+}
+
+impl Numbers {
+    /// Whether the set contains a number.
+    pub fn contains(&self, number: u32) -> bool {
+        let Some(word) = (number / 64).checked_sub(self.full) else {
+            return true;
+        };
+        let word = match word.checked_sub(1) {
+            None => self.word,
+            Some(place) => self.more.get(place as usize).copied().unwrap_or(0),
+        };
+        word >> (number % 64) & 1 == 1
+    }
+
+    /// Adds a number, and returns whether it is new.
+    pub fn insert(&mut self, number: u32) -> bool {
+        let Some(word) = (number / 64).checked_sub(self.full) else {
+            return false;
+        };
+        let (after, bit) = (word as usize, 1 << (number % 64));
+        self.more.resize(self.more.len().max(after), 0);
+        let word = match after.checked_sub(1) {
+            None => &mut self.word,
+            Some(place) => &mut self.more[place],
+        };
+        let new = *word & bit == 0;
+        *word |= bit;
+        if self.word == u64::MAX {
+            self.close();
+        }
+        new
+    }
+
+    /// Advances to the next word with a gap.
+    fn close(&mut self) {
+        let closed = self.more.iter().take_while(|word| **word == u64::MAX);
+        let closed = closed.count();
+        self.full += closed as u32 + 1;
+        self.word = self.more.get(closed).copied().unwrap_or(0);
+        self.more.drain(..(closed + 1).min(self.more.len()));
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_number_is_new_once_and_full_words_are_let_go() {
+        let mut numbers = Numbers::default();
+        assert!(numbers.insert(200));
+        for number in (0..150).rev() {
+            assert!(numbers.insert(number), "{number}");
+        }
+        assert!(numbers.contains(3) && numbers.contains(200));
+        assert!(!numbers.contains(199) && !numbers.contains(1000));
+        assert!((0..150).all(|number| !numbers.insert(number)));
+        assert!(!numbers.insert(200));
+        assert_eq!((numbers.full, numbers.more.len()), (2, 1));
+    }
+}

@@ -1,0 +1,41 @@
+//! Helpers for systems whose nodes claim only stages: declaring, claiming and checking them.
+
+use crate::base::time::Time;
+use crate::check::property::Witness;
+use crate::model::protocol::{Claim, Label, NodeId};
+use crate::model::spec::Stage;
+
+pub const fn stage(name: &'static str, says: &'static str, firm: bool) -> Stage {
+    Stage { name, says, firm }
+}
+
+/// The claim of the stage with this index.
+pub const fn reached(stage: u8, label: Label) -> Claim {
+    let votes = 0;
+    Claim::Reached {
+        stage,
+        label,
+        votes,
+    }
+}
+
+/// The index and the label of a claimed stage.
+pub const fn claimed(claim: &Claim) -> Option<(u8, Label)> {
+    match claim {
+        Claim::Reached { stage, label, .. } => Some((*stage, *label)),
+        _ => None,
+    }
+}
+
+/// A witness that concerns no sequence number.
+pub fn witness(at: Time, nodes: &[NodeId], values: &[&str], says: String) -> Witness {
+    let mut nodes = nodes.to_vec();
+    nodes.dedup();
+    Witness {
+        at,
+        nodes,
+        sequence: 0,
+        values: values.iter().map(|it| (*it).into()).collect(),
+        says,
+    }
+}

@@ -1,0 +1,134 @@
+//! A sorted map for short-lived entries whose keys mostly arrive in ascending order.
+
+/// A map in a sorted vector. Removal leaves a tombstone; they are compacted once they dominate.
+#[derive(Debug)]
+pub struct Table<K, T> {
+    rows: Vec<(K, Option<T>)>,
+    /// The index of the first live entry, or the end if there is none.
+    first: usize,
+    len: usize,
+}
+
+/// A clone has no tombstones.
+impl<K: Clone, T: Clone> Clone for Table<K, T> {
+    fn clone(&self) -> Self {
+        let mut rows = Vec::with_capacity(self.len);
+        let there = self.rows.iter().filter(|row| row.1.is_some());
+        rows.extend(there.cloned());
+        Self {
+            rows,
+            first: 0,
+            len: self.len,
+        }
+    }
+}
+
+impl<K: Ord + Copy, T> Table<K, T> {
+    pub const fn new() -> Self {
+        Self {
+            rows: Vec::new(),
+            first: 0,
+            len: 0,
+        }
+    }
+
+    /// The number of live entries.
+    pub const fn len(&self) -> usize {
+        self.len
+    }
+
+    pub const fn is_empty(&self) -> bool {
+        self.len == 0
+    }
+
+    /// The index of a key, or its insertion point.
+    fn find(&self, key: K) -> Result<usize, usize> {
+        self.rows.binary_search_by(|row| row.0.cmp(&key))
+    }
+
+    pub fn get(&self, key: K) -> Option<&T> {
+        self.rows[self.find(key).ok()?].1.as_ref()
+    }
+
+    pub fn get_mut(&mut self, key: K) -> Option<&mut T> {
+        let at = self.find(key).ok()?;
+        self.rows[at].1.as_mut()
+    }
+
+    /// Inserts a value, replacing any previous one.
+    pub fn insert(&mut self, key: K, thing: T) {
+        let at = self.find(key).unwrap_or_else(|at| {
+            self.rows.insert(at, (key, None));
+            at
+        });
+        self.first = self.first.min(at);
+        self.len += usize::from(self.rows[at].1.is_none());
+        self.rows[at].1 = Some(thing);
+    }
+
+    /// Removes and returns a value.
+    pub fn remove(&mut self, key: K) -> Option<T> {
+        let at = self.find(key).ok()?;
+        let gone = self.rows[at].1.take()?;
+        self.len -= 1;
+        while self.rows.get(self.first).is_some_and(|row| row.1.is_none()) {
+            self.first += 1;
+        }
+        if self.rows.len() > 2 * self.len + 32 {
+            self.rows.retain(|row| row.1.is_some());
+            self.first = 0;
+        }
+        Some(gone)
+    }
+
+    /// The lowest key.
+    pub fn first(&self) -> Option<K> {
+        Some(self.rows.get(self.first)?.0)
+    }
+
+    /// The entries in key order.
+    pub fn iter(&self) -> impl Iterator<Item = (K, &T)> {
+        let rows = self.rows.iter();
+        rows.filter_map(|(key, thing)| Some((*key, thing.as_ref()?)))
+    }
+
+    /// The values in key order.
+    pub fn values(&self) -> impl Iterator<Item = &T> {
+        self.iter().map(|(_, thing)| thing)
+    }
+
+    /// The entries in key order, with mutable values.
+    pub fn iter_mut(&mut self) -> impl Iterator<Item = (K, &mut T)> {
+        let rows = self.rows.iter_mut();
+        rows.filter_map(|(key, thing)| Some((*key, thing.as_mut()?)))
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::base::rng::mix;
+    use std::collections::BTreeMap;
+
+    #[test]
+    fn it_is_a_map_whatever_comes_and_goes() {
+        let (mut table, mut map) = (Table::new(), BTreeMap::new());
+        for step in 0..20_000_u64 {
+            let bits = mix(step);
+            // Keys rise with time, and some arrive late.
+            let key = step / 4 + bits % 64;
+            if bits >> 32 & 1 == 0 {
+                table.insert(key, step);
+                map.insert(key, step);
+            } else {
+                assert_eq!(table.remove(key), map.remove(&key));
+            }
+            assert_eq!(table.get(key), map.get(&key));
+            assert_eq!(table.first(), map.keys().next().copied());
+            assert_eq!((table.len(), table.is_empty()), (map.len(), map.is_empty()));
+        }
+        assert!(table.values().eq(map.values()));
+        assert!(table.clone().iter().eq(table.iter()));
+        assert!(table.rows.len() <= 2 * table.len() + 32);
+    }
+}

@@ -1,0 +1,86 @@
+//! The discrete-event simulator: one event queue, one step at a time, no state shared by nodes.
+//!
+//! Events at the same instant run in this order: script actions that end, script actions that begin
+//! (both in script order), and then queue entries in the order in which they were scheduled.
+//! Traces, hashes and links depend on it.
+//!
+//! The engine is compiled once; only `nodes::typed`, `nodes::outlet`, `visuals` and half of
+//! `messages::absorb` are instantiated for each protocol.
+
+mod counters;
+mod item;
+mod messages;
+mod nodes;
+mod observe;
+pub mod plain;
+pub(crate) mod queue;
+mod run;
+mod script;
+mod visuals;
+
+use crate::model::extensions::Extensions;
+use crate::model::protocol::Protocol;
+use crate::scenario::Scenario;
+use crate::world::World;
+use nodes::Nodes;
+use nodes::typed::TypedNodes;
+use run::Run;
+
+/// A run of one scenario, with the nodes of some protocol in it.
+struct Simulation {
+    run: Run,
+    nodes: Box<dyn Nodes>,
+    /// Creates the nodes in their initial state.
+    open: fn(&Scenario) -> Box<dyn Nodes>,
+}
+
+/// The factory for runs of a system; all code instantiated for its protocol is behind it.
+#[derive(Clone, Copy)]
+pub struct Start {
+    open: fn(&Scenario) -> Box<dyn Nodes>,
+    pub(crate) extensions: &'static Extensions,
+}
+
+/// The factory for protocol `P`: the value of a system's
+/// [`Spec::start`](crate::model::spec::Spec::start).
+#[must_use]
+pub const fn start<P: Protocol>() -> Start {
+    Start {
+        open: TypedNodes::<P>::open,
+        extensions: P::EXTENSIONS,
+    }
+}
+
+impl Start {
+    #[doc(hidden)]
+    pub fn run(self, scenario: &Scenario) -> Box<dyn World> {
+        Box::new(Simulation::new(scenario, self.open))
+    }
+}
+
+impl Simulation {
+    /// A run that has not begun.
+    fn new(scenario: &Scenario, open: fn(&Scenario) -> Box<dyn Nodes>) -> Self {
+        Self {
+            run: Run::new(scenario),
+            nodes: open(scenario),
+            open,
+        }
+    }
+}
+
+#[cfg(test)]
+pub(crate) mod tests;
+
+/// The most bytes that the event queue takes in a run, and the most messages that are in flight.
+#[cfg(feature = "test-support")]
+#[doc(hidden)]
+pub fn peak_queue_size(scenario: &Scenario) -> (usize, usize) {
+    let mut world = Simulation::new(scenario, scenario.spec.start.open);
+    let (mut bytes, mut in_flight) = (0, 0);
+    while !world.run_until(crate::base::time::Time::NEVER, 100) {
+        bytes = bytes.max(world.run.state.queue.bytes());
+        in_flight = in_flight.max(world.in_flight_count());
+    }
+    (bytes, in_flight)
+}

@@ -1,0 +1,70 @@
+//! Batched delivery of messages that their recipients absorb without any effect.
+//!
+//! One loop hands all of them to the nodes, and a second one counts them: short loops stall less on
+//! memory.
+
+use crate::base::time::Time;
+use crate::model::protocol::{AuthenticatedSender, Protocol};
+use crate::simulation::item::Item;
+use crate::simulation::nodes::Bodies;
+use crate::simulation::run::{Run, State};
+use std::rc::Rc;
+
+/// The minimum cluster size for batching; in smaller ones, too many messages have effects.
+pub(crate) const MANY: usize = 12;
+
+impl State {
+    /// Offers up to `most` next arrivals that are due by `limit`; returns how many were absorbed.
+    #[inline(never)]
+    pub(crate) fn offer<P: Protocol>(
+        &mut self,
+        nodes: &mut [P],
+        bodies: &[Rc<P::Msg>],
+        limit: Time,
+        most: u64,
+    ) -> usize {
+        let entries = self.queue.all_at_hand();
+        let entries = &entries[..most.min(entries.len() as u64) as usize];
+        let gates = &mut self.gates[..nodes.len()];
+        let mut count = 0;
+        while let Some(absorb) = P::ABSORB
+            && let Some(&(at, word)) = entries.get(count)
+            && at <= limit
+            && let Item::Arrive { envelope: body, to } = Item::of(word)
+        {
+            let (envelope, gate) = (self.envelopes.at(body), &mut gates[to.index()]);
+            let (from, msg) = (
+                AuthenticatedSender::new(envelope.from),
+                &bodies[body as usize],
+            );
+            if envelope.cause < gate.plain_from || !absorb(&mut nodes[to.index()], from, msg) {
+                break;
+            }
+            gate.steps += 1;
+            count += 1;
+        }
+        count
+    }
+}
+
+impl Run {
+    /// Counts, records and dequeues the next `count` arrivals, which were absorbed.
+    #[inline(never)]
+    pub(crate) fn absorbed(&mut self, bodies: &mut dyn Bodies, count: usize) {
+        let state = &mut self.state;
+        let entries = &state.queue.all_at_hand()[..count];
+        for &(at, word) in entries {
+            let (body, to) = Item::parts(word);
+            let envelope = state.envelopes.at(body);
+            let id = state.counters.delivered(at, envelope, to);
+            if self.recording && self.chronicle.lacks(id) {
+                self.chronicle.events.push(envelope.delivery(id, at, to));
+            }
+            if state.envelopes.done(body, 1) {
+                bodies.discard(body);
+            }
+        }
+        state.now = entries[count - 1].0;
+        state.queue.take(count, state.now);
+    }
+}

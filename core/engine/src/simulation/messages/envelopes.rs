@@ -1,0 +1,127 @@
+//! Envelopes: the metadata of messages in flight, shared by all copies of a multicast.
+//!
+//! An envelope has the same number as its body, and is freed with its last copy.
+
+use crate::base::time::Time;
+use crate::model::protocol::{Label, NodeId};
+use crate::simulation::item::Fan;
+use crate::trace::{Event, EventId, EventKind, MessageId, Transit};
+
+/// The metadata of a message in flight.
+#[derive(Clone, Copy, Debug, Default)]
+pub(crate) struct Envelope {
+    pub(crate) from: NodeId,
+    /// The sender's twin that sent it.
+    pub(crate) face: u8,
+    pub(crate) kind: u8,
+    pub(crate) label: Label,
+    pub(crate) id: MessageId,
+    pub(crate) sent: Time,
+    pub(crate) lie: bool,
+    /// The send event.
+    pub(crate) cause: EventId,
+    /// How many copies are in flight; zero before the first is sent and after the last arrives.
+    pub(crate) copies: u32,
+}
+
+impl Envelope {
+    /// The delivery event of one copy.
+    #[inline(always)]
+    pub(crate) const fn delivery(&self, id: EventId, at: Time, to: NodeId) -> Event {
+        Event {
+            id,
+            at,
+            node: to,
+            cause: self.cause,
+            what: EventKind::Delivered(self.transit(to)),
+        }
+    }
+
+    /// The copy of it that goes to one node.
+    pub(crate) const fn transit(&self, to: NodeId) -> Transit {
+        Transit {
+            message: self.id,
+            from: self.from,
+            to,
+            kind: self.kind,
+            label: self.label,
+            sent: self.sent,
+            lie: self.lie,
+        }
+    }
+}
+
+/// All envelopes in flight, indexed by body number.
+#[derive(Clone, Debug, Default)]
+pub(crate) struct Envelopes {
+    slots: Vec<Envelope>,
+    copies: usize,
+}
+
+impl Envelopes {
+    /// Adds an envelope; [`Self::copied`] counts further copies.
+    #[inline(always)]
+    pub(crate) fn add(&mut self, body: u32, envelope: Envelope) {
+        let slot = body as usize;
+        if slot >= self.slots.len() {
+            self.reach(slot);
+        }
+        self.copies += envelope.copies as usize;
+        self.slots[slot] = envelope;
+    }
+
+    #[cold]
+    fn reach(&mut self, slot: usize) {
+        self.slots.resize(slot + 1, Envelope::default());
+    }
+
+    /// The envelope of a body that has not been discarded.
+    #[inline(always)]
+    pub(crate) fn at(&self, body: u32) -> &Envelope {
+        &self.slots.as_slice()[body as usize]
+    }
+
+    /// Adds copies in flight; returns true if there are none at all, which frees the envelope.
+    #[inline(always)]
+    pub(crate) fn copied(&mut self, body: u32, copies: u32) -> bool {
+        let envelope = &mut self.slots.as_mut_slice()[body as usize];
+        envelope.copies += copies;
+        self.copies += copies as usize;
+        envelope.copies == 0
+    }
+
+    /// Removes delivered or dropped copies; returns true if none is left, which frees the envelope.
+    #[inline(always)]
+    pub(crate) fn done(&mut self, body: u32, copies: u32) -> bool {
+        let envelope = &mut self.slots.as_mut_slice()[body as usize];
+        envelope.copies -= copies;
+        self.copies -= copies as usize;
+        envelope.copies == 0
+    }
+
+    /// The recipients of copies that share an entry.
+    pub(crate) fn recipients(&self, fan: Fan) -> impl Iterator<Item = NodeId> + use<> {
+        fan.recipients(self.at(fan.envelope).from)
+    }
+
+    /// Every envelope in flight.
+    pub(crate) fn iter(&self) -> impl Iterator<Item = &Envelope> {
+        self.slots.iter().filter(|envelope| envelope.copies > 0)
+    }
+
+    /// How many copies are in flight.
+    pub(crate) const fn copies(&self) -> usize {
+        self.copies
+    }
+
+    /// The number of the body of this message.
+    pub(crate) fn find(&self, id: MessageId) -> Option<u32> {
+        let named = |envelope: &Envelope| envelope.id == id && envelope.copies > 0;
+        Some(self.slots.iter().position(named)? as u32)
+    }
+
+    /// How many bytes the envelopes take.
+    pub(crate) fn bytes(&self) -> usize {
+        self.slots.len() * size_of::<Envelope>()
+    }
+}

@@ -1,0 +1,209 @@
+//! FIFO channels: a copy arrives at the later of its own time and its predecessor's arrival.
+//!
+//! Sending compares with one time for each channel. Script actions that move, drop or release a
+//! copy in flight recompute the arrivals behind it.
+
+use crate::base::sorted;
+use crate::base::time::{Span, Time};
+use crate::model::protocol::NodeId;
+use crate::network::Arrival;
+use crate::simulation::item::Item;
+use crate::simulation::run::{Run, State};
+use crate::trace::MessageId;
+use litemap::LiteMap;
+use std::collections::VecDeque;
+use std::rc::Rc;
+
+/// The state of all channels of a run with FIFO channels.
+#[derive(Clone, Debug)]
+pub(crate) struct Channels {
+    /// The last arrival by sender and recipient; [`Time::NEVER`] while a fault holds a copy back.
+    last: Vec<Rc<Vec<Time>>>,
+    /// The copies that arrive later than their own times; those that have arrived leave gradually.
+    postponed: VecDeque<Postponed>,
+    /// The copies behind one that a fault holds back.
+    pub(crate) blocked: Vec<Pending>,
+    /// When the last copy leaves each node's receive buffer, which outlasts the fault that made it.
+    buffered: LiteMap<NodeId, Time>,
+    /// The longest time from now until an arrival that there has been.
+    pub(crate) longest: Span,
+}
+
+#[derive(Clone, Copy, Debug)]
+struct Postponed {
+    message: MessageId,
+    to: NodeId,
+    own: Time,
+    lands: Time,
+}
+
+/// A copy in flight, with its arrival time on a channel of its own.
+#[derive(Clone, Copy, Debug)]
+pub(crate) struct Pending {
+    pub(crate) envelope: u32,
+    pub(crate) to: NodeId,
+    own: Time,
+}
+
+impl Channels {
+    pub(crate) fn new(nodes: usize) -> Self {
+        Self {
+            last: std::iter::repeat_n(Rc::new(vec![Time::ZERO; nodes]), nodes).collect(),
+            postponed: VecDeque::new(),
+            blocked: Vec::new(),
+            buffered: LiteMap::new(),
+            longest: Span::ZERO,
+        }
+    }
+
+    fn last(&mut self, from: NodeId, to: NodeId) -> &mut Time {
+        &mut Rc::make_mut(&mut self.last[from.index()])[to.index()]
+    }
+
+    /// Blocks a channel, because a fault holds one of its copies back.
+    pub(crate) fn block(&mut self, from: NodeId, to: NodeId) {
+        *self.last(from, to) = Time::NEVER;
+    }
+
+    /// Lets a copy that reaches a node wait for those in that node's receive buffer.
+    pub(crate) fn behind_buffered(&mut self, to: NodeId, now: Time, arrival: Arrival) -> Arrival {
+        let last = self.buffered.get(&to).copied().filter(|last| *last >= now);
+        let until = match (arrival, last) {
+            (Arrival::Waits(until), _) => until.max(last.unwrap_or(now)),
+            (Arrival::Taken, Some(last)) => last,
+            (other, _) => return other,
+        };
+        self.buffered.insert(to, until);
+        Arrival::Waits(until)
+    }
+
+    /// Takes the own time of a copy that is scheduled for `lands`.
+    fn own_time(&mut self, message: MessageId, to: NodeId, lands: Time) -> Time {
+        let same = |it: &Postponed| (it.message, it.to, it.lands) == (message, to, lands);
+        let found = self.postponed.iter().position(same);
+        (found.and_then(|index| self.postponed.remove(index))).map_or(lands, |it| it.own)
+    }
+
+    /// The approximate size of a snapshot in bytes, without shared rows.
+    pub(crate) fn bytes(&self) -> usize {
+        let own = self.last.iter().filter(|row| Rc::strong_count(row) == 1);
+        own.count() * self.last.len() * size_of::<Time>()
+            + (self.postponed.len() + self.blocked.len()) * size_of::<Postponed>()
+    }
+}
+
+impl Run {
+    /// Schedules the arrival of a copy for `own`, or later if its channel is FIFO.
+    pub(crate) fn arrive_in_order(&mut self, envelope: u32, to: NodeId, own: Time) {
+        let State {
+            channels,
+            envelopes,
+            now,
+            ..
+        } = &mut self.state;
+        let mut lands = own;
+        if let Some(channels) = channels {
+            let sent = envelopes.at(envelope);
+            let last = channels.last(sent.from, to);
+            if *last == Time::NEVER {
+                return channels.blocked.push(Pending { envelope, to, own });
+            }
+            lands = own.max(*last).max(*now);
+            *last = lands;
+            channels.longest = channels.longest.max(lands.since(*now));
+            if lands > own {
+                while channels.postponed.front().is_some_and(|it| it.lands < *now) {
+                    channels.postponed.pop_front();
+                }
+                channels.postponed.push_back(Postponed {
+                    message: sent.id,
+                    to,
+                    own,
+                    lands,
+                });
+            }
+        }
+        self.schedule(lands, Item::Arrive { envelope, to });
+    }
+
+    /// Recomputes the arrivals of the messages from `since` on, on the channels that `changed` selects.
+    pub(crate) fn restore_order(
+        &mut self,
+        since: MessageId,
+        changed: &dyn Fn(NodeId, NodeId) -> bool,
+    ) {
+        let Some(mut channels) = self.state.channels.take() else {
+            return;
+        };
+        let pending = self.take_pending(&mut channels, since, changed);
+        self.state.channels = Some(channels);
+        let sent = |index: usize| {
+            let Pending { envelope, own, .. } = pending[index];
+            [self.state.envelopes.at(envelope).id.0, own.0]
+        };
+        for index in sorted::by((0..pending.len()).collect(), &sent) {
+            let Pending { envelope, to, own } = pending[index];
+            let from = self.state.envelopes.at(envelope).from;
+            match (own, self.is_doomed(envelope, to), &mut self.state.channels) {
+                (Time::NEVER, false, Some(channels)) => channels.block(from, to),
+                (Time::NEVER, ..) => {}
+                (_, true, _) => {
+                    self.schedule(own.max(self.state.now), Item::Arrive { envelope, to });
+                }
+                _ => self.arrive_in_order(envelope, to, own),
+            }
+        }
+    }
+
+    /// Unschedules those messages, and resets their channels to the copies that stay. A copy that a
+    /// fault holds back is listed with [`Time::NEVER`].
+    fn take_pending(
+        &mut self,
+        channels: &mut Channels,
+        since: MessageId,
+        changed: &dyn Fn(NodeId, NodeId) -> bool,
+    ) -> Vec<Pending> {
+        let all = || (0..self.scenario.total_nodes()).map(NodeId);
+        for (from, to) in all().flat_map(|from| all().map(move |to| (from, to))) {
+            if channels.last[from.index()][to.index()] > Time::ZERO && changed(from, to) {
+                *channels.last(from, to) = Time::ZERO;
+            }
+        }
+        let (mut pending, mut kept) = (Vec::new(), Vec::new());
+        for (at, word) in self.state.queue.entries() {
+            if let Item::Arrive { envelope, to } = Item::of(word)
+                && let sent = *self.state.envelopes.at(envelope)
+                && changed(sent.from, to)
+            {
+                if sent.id >= since {
+                    let own = channels.own_time(sent.id, to, at);
+                    pending.push(Pending { envelope, to, own });
+                    self.state.live -= 1;
+                    continue;
+                } else if !self.is_doomed(envelope, to) {
+                    let last = channels.last(sent.from, to);
+                    *last = at.max(*last);
+                }
+            }
+            kept.push((at, word));
+        }
+        self.state.queue.replace(&kept);
+        let is_changed = |it: &Pending| changed(self.state.envelopes.at(it.envelope).from, it.to);
+        let held = self.state.held.iter().map(|it| Pending {
+            envelope: it.envelope,
+            to: it.to,
+            own: Time::NEVER,
+        });
+        pending.extend(
+            held.chain(channels.blocked.iter().copied())
+                .filter(is_changed),
+        );
+        channels.blocked.retain(|it| !is_changed(it));
+        pending
+    }
+
+    /// Whether a copy will be lost because its recipient has crashed since it was sent.
+    fn is_doomed(&self, envelope: u32, to: NodeId) -> bool {
+        self.state.envelopes.at(envelope).cause < self.state.nodes[to.index()].crashed
+    }
+}

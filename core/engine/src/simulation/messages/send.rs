@@ -1,0 +1,478 @@
+//! Sending: unicast and multicast, on the fault-free fast path or through network faults.
+
+use super::envelopes::Envelope;
+use crate::base::rng::{Rng, mix};
+use crate::base::time::{Span, Time};
+use crate::model::protocol::{NodeId, To};
+use crate::network::latency::{Latency, uniform};
+use crate::network::{Packet, PacketFate};
+use crate::simulation::counters::{Tag, words};
+use crate::simulation::item::{Fan, Item};
+use crate::simulation::nodes::{Bodies, Body, Speaker};
+use crate::simulation::run::{Held, Run, State};
+use crate::trace::{DropReason, Event, EventId, EventKind, Recipients, Transit};
+use std::ops::Range;
+
+impl Run {
+    /// Sends to one node, taking ownership of the body.
+    pub(crate) fn send(
+        &mut self,
+        bodies: &mut dyn Bodies,
+        who: Speaker,
+        to: NodeId,
+        body: &Body,
+        cause: EventId,
+    ) {
+        if who.0 == to || to.index() >= self.state.nodes.len() {
+            bodies.discard(body.number);
+        } else if self.state.conditions.is_fault_free() && self.state.channels.is_none() {
+            let envelope = self.wrap(bodies, who, body, (&Recipients::One(to), 1), cause);
+            let count = self.state.links.count(who.0, to);
+            let lands = self.state.now + self.latency(who.0, to, count);
+            self.schedule(lands, Item::Arrive { envelope, to });
+        } else {
+            self.post(bodies, (who, to), *body, Span::ZERO, cause);
+        }
+    }
+
+    /// Sends to all nodes of a role except the sender.
+    pub(crate) fn multicast(
+        &mut self,
+        bodies: &mut dyn Bodies,
+        who: Speaker,
+        role: u8,
+        body: &Body,
+        cause: EventId,
+    ) {
+        let calm = self.state.conditions.is_fault_free();
+        if !calm && self.state.conditions.silent(who.0) {
+            return self.send_each(bodies, who, &To::Role(role), body, cause);
+        }
+        let range = self.scenario.cast.nodes_of(role.into());
+        let copies = others(who.0, &range);
+        let whom = Recipients::Role { role, copies };
+        let envelope = self.wrap(bodies, who, body, (&whom, 0), cause);
+        let sent = match calm {
+            _ if self.state.channels.is_some() => self.in_order(bodies, who.0, body, range.clone()),
+            true => self.spread(who.0, envelope, range.clone()),
+            false => self.fan_out(bodies, who.0, body, range.clone()),
+        };
+        self.state.links.count_all(who.0, range);
+        self.copied(bodies, envelope, sent);
+    }
+
+    /// Sends to the nodes that `to` selects.
+    pub(crate) fn send_to(
+        &mut self,
+        bodies: &mut dyn Bodies,
+        who: Speaker,
+        to: &To,
+        body: &Body,
+        cause: EventId,
+    ) {
+        match *to {
+            To::One(to) => self.send(bodies, who, to, body, cause),
+            To::Role(role) => self.multicast(bodies, who, role, body, cause),
+            To::These(_) => self.send_each(bodies, who, to, body, cause),
+        }
+    }
+
+    /// The existing nodes that `to` selects, except the sender.
+    pub(crate) fn recipients(&self, from: NodeId, to: &To) -> Vec<NodeId> {
+        let mut all = match to {
+            To::One(to) => vec![*to],
+            To::Role(role) => self
+                .scenario
+                .cast
+                .nodes_of((*role).into())
+                .map(NodeId)
+                .collect(),
+            To::These(these) => these.to_vec(),
+        };
+        all.retain(|to| *to != from && to.index() < self.state.nodes.len());
+        all
+    }
+
+    /// Sends one copy at a time: to an explicit list of nodes, or from a silenced node.
+    #[inline(never)]
+    fn send_each(
+        &mut self,
+        bodies: &mut dyn Bodies,
+        who: Speaker,
+        to: &To,
+        body: &Body,
+        cause: EventId,
+    ) {
+        let all = self.recipients(who.0, to);
+        let recipients = all.iter().copied();
+        if self.state.conditions.silent(who.0) {
+            recipients.for_each(|to| self.suppress(who, to, body, cause, DropReason::Silent));
+            bodies.discard(body.number);
+            return;
+        }
+        let whom = Recipients::These(all[..].into());
+        let envelope = self.wrap(bodies, who, body, (&whom, 0), cause);
+        let sent = recipients
+            .map(|to| self.dispatch(bodies, envelope, to, Span::ZERO))
+            .sum();
+        self.copied(bodies, envelope, sent);
+    }
+
+    /// Adds an envelope's copies in flight, and discards the body if there are none.
+    pub(crate) fn copied(&mut self, bodies: &mut dyn Bodies, envelope: u32, copies: u32) {
+        if self.state.envelopes.copied(envelope, copies) {
+            bodies.discard(envelope);
+        }
+    }
+
+    /// Sends a copy to each of these nodes except the sender; returns how many are in flight.
+    ///
+    /// Ranges of recipients that no fault affects are sent in bulk; only the others get a
+    /// [`PacketFate`].
+    #[inline(never)]
+    fn fan_out(
+        &mut self,
+        bodies: &mut dyn Bodies,
+        from: NodeId,
+        body: &Body,
+        mut to: Range<u16>,
+    ) -> u32 {
+        let mut sent = 0;
+        loop {
+            let State {
+                conditions, links, ..
+            } = &self.state;
+            let end =
+                conditions.first_touched(from, body.kind, to.clone(), |to| links.sent(from, to));
+            sent += self.spread(from, body.number, to.start..end);
+            if end == to.end {
+                return sent;
+            }
+            let count = self.state.links.sent(from, NodeId(end));
+            sent += self.transmit(bodies, (body.number, NodeId(end)), count, Span::ZERO);
+            to.start = end + 1;
+        }
+    }
+
+    /// The same on FIFO channels, where each copy has to follow its predecessor.
+    #[inline(never)]
+    fn in_order(
+        &mut self,
+        bodies: &mut dyn Bodies,
+        from: NodeId,
+        body: &Body,
+        to: Range<u16>,
+    ) -> u32 {
+        let mut sent = 0;
+        for to in to.map(NodeId).filter(|to| *to != from) {
+            let count = self.state.links.sent(from, to);
+            sent += self.transmit(bodies, (body.number, to), count, Span::ZERO);
+        }
+        sent
+    }
+
+    /// Sends to a range of nodes that no fault affects.
+    #[inline(always)]
+    fn spread(&mut self, from: NodeId, envelope: u32, to: Range<u16>) -> u32 {
+        let copies = others(from, &to);
+        match self.scenario.latency.constant() {
+            Some(latency) => self.share(from, envelope, to, latency),
+            None => self.scatter(from, envelope, to),
+        }
+        copies.into()
+    }
+
+    /// Schedules each copy with its own latency.
+    #[inline(always)]
+    fn scatter(&mut self, from: NodeId, envelope: u32, to: Range<u16>) {
+        let (state, rng) = (&mut self.state, self.latency_rng);
+        match self.scenario.latency {
+            // The default model has a specialized loop, without a dispatch per copy.
+            Latency::Uniform { min, max } => {
+                state.scatter(from, envelope, to, rng, |_, bits| uniform(min, max, bits));
+            }
+            ref model => state.scatter(from, envelope, to, rng, |to, bits| {
+                model.draw(from, to, bits)
+            }),
+        }
+    }
+
+    /// Schedules copies that arrive at the same instant in shared queue entries.
+    #[inline(always)]
+    fn share(&mut self, from: NodeId, envelope: u32, to: Range<u16>, latency: Span) {
+        let (lands, mut left) = (self.state.now + latency, others(from, &to));
+        let mut to = NodeId(to.start + u16::from(to.start == from.0));
+        while left > 0 {
+            let copies = left.min(Fan::MOST.into()) as u8;
+            let fan = Fan {
+                envelope,
+                to,
+                copies,
+            };
+            self.state
+                .push(lands, Item::ArriveAll(fan).packed(), copies);
+            to = fan.after(copies, from).to;
+            left -= u16::from(copies);
+        }
+    }
+
+    /// Sends one message unchanged, with an extra delay.
+    #[inline(never)]
+    pub(crate) fn post(
+        &mut self,
+        bodies: &mut dyn Bodies,
+        (who, to): (Speaker, NodeId),
+        body: Body,
+        extra: Span,
+        cause: EventId,
+    ) {
+        if self.state.conditions.silent(who.0) {
+            self.suppress(who, to, &body, cause, DropReason::Silent);
+            bodies.discard(body.number);
+            return;
+        }
+        let envelope = self.wrap(bodies, who, &body, (&Recipients::One(to), 0), cause);
+        let copies = self.dispatch(bodies, envelope, to, extra);
+        self.copied(bodies, envelope, copies);
+    }
+
+    /// Records a send, and the value behind its digest, in the event log.
+    #[inline(never)]
+    fn write_sent(&mut self, bodies: &dyn Bodies, body: u32, to: &Recipients, cause: EventId) {
+        let envelope = *self.state.envelopes.at(body);
+        if let Some(ops) = bodies.value(body) {
+            self.chronicle
+                .values
+                .get_or(envelope.label.digest, || ops.clone());
+        }
+        let what = EventKind::Sent {
+            message: envelope.id,
+            kind: envelope.kind,
+            label: envelope.label,
+            to: to.clone(),
+        };
+        self.write(envelope.cause, envelope.from, cause, what);
+    }
+
+    /// Counts a send and wraps its body in an envelope with `copies` copies already in flight;
+    /// returns the envelope's number.
+    #[inline(always)]
+    fn wrap(
+        &mut self,
+        bodies: &dyn Bodies,
+        who: Speaker,
+        body: &Body,
+        (to, copies): (&Recipients, u32),
+        cause: EventId,
+    ) -> u32 {
+        let (kind, label, now) = (body.kind, body.label, self.state.now);
+        let message = self.state.counters.next_message();
+        self.state.counters.stats.sent[usize::from(kind)] += to.copies();
+        let (a, b) = words(label);
+        let whom = match to {
+            Recipients::One(node) => u64::from(node.0),
+            Recipients::Role { role, .. } => u64::from(u16::MAX - u16::from(*role)),
+            Recipients::These(nodes) => {
+                let mixed = |whom: u64, node: &NodeId| mix(whom ^ u64::from(node.0)) >> 48;
+                nodes.iter().fold(0, mixed)
+            }
+        };
+        let a = a ^ u64::from(kind) << 56 ^ whom << 24;
+        let event = self.state.counters.count(Tag::Sent, now, who.0, a, b);
+        let envelope = Envelope {
+            from: who.0,
+            face: who.1,
+            kind,
+            label,
+            id: message,
+            sent: now,
+            lie: body.lie,
+            cause: event,
+            copies,
+        };
+        self.state.envelopes.add(body.number, envelope);
+        if self.recording {
+            self.write_sent(bodies, body.number, to, cause);
+        }
+        body.number
+    }
+
+    /// Sends one copy; returns how many copies that adds to the envelope.
+    pub(crate) fn dispatch(
+        &mut self,
+        bodies: &mut dyn Bodies,
+        envelope: u32,
+        to: NodeId,
+        extra: Span,
+    ) -> u32 {
+        let from = self.state.envelopes.at(envelope).from;
+        let count = self.state.links.count(from, to);
+        self.transmit(bodies, (envelope, to), count, extra)
+    }
+
+    /// The same for a copy that follows `count` others on its link; the caller counts it.
+    fn transmit(
+        &mut self,
+        bodies: &mut dyn Bodies,
+        (envelope, to): (u32, NodeId),
+        count: u32,
+        extra: Span,
+    ) -> u32 {
+        let Envelope { from, kind, .. } = *self.state.envelopes.at(envelope);
+        let latency = self.latency(from, to, count) + extra;
+        if self.state.conditions.is_fault_free() {
+            self.arrive_in_order(envelope, to, self.state.now + latency);
+            return 1;
+        }
+        let packet = Packet {
+            from,
+            to,
+            kind,
+            count,
+        };
+        let verdict = self.state.conditions.judge(self.state.now, &packet);
+        self.carry_out(bodies, (envelope, to), latency, verdict)
+    }
+
+    /// The latency of the packet that follows `count` others on its link.
+    #[inline]
+    fn latency(&self, from: NodeId, to: NodeId, count: u32) -> Span {
+        let model = &self.scenario.latency;
+        model.constant().unwrap_or_else(|| {
+            let rng = self.latency_rng;
+            model.draw(from, to, rng.draw(from.0.into(), to.0.into(), count.into()))
+        })
+    }
+
+    /// Applies a packet's fate to one copy.
+    fn carry_out(
+        &mut self,
+        bodies: &mut dyn Bodies,
+        (envelope, to): (u32, NodeId),
+        latency: Span,
+        verdict: PacketFate,
+    ) -> u32 {
+        let lands = self.state.now + latency + verdict.extra;
+        if let Some(reason) = verdict.lost {
+            let why = reason as u8;
+            self.schedule(lands, Item::Lose { envelope, to, why });
+            return 1;
+        }
+        if let Some(order) = verdict.held_by {
+            if let Some(channels) = &mut self.state.channels {
+                channels.block(self.state.envelopes.at(envelope).from, to);
+            }
+            self.state.held.push(Held {
+                order,
+                envelope,
+                to,
+            });
+            return 1;
+        }
+        if let Some(bits) = verdict.garble {
+            return self.garble(bodies, (envelope, to), lands, bits);
+        }
+        self.arrive_in_order(envelope, to, lands);
+        if let Some(later) = verdict.duplicate {
+            self.arrive_in_order(envelope, to, lands + later);
+            return 2;
+        }
+        1
+    }
+
+    /// Sends a corrupted copy in place of the original.
+    fn garble(
+        &mut self,
+        bodies: &mut dyn Bodies,
+        (envelope, to): (u32, NodeId),
+        lands: Time,
+        bits: u64,
+    ) -> u32 {
+        let genuine = *self.state.envelopes.at(envelope);
+        let Some(damaged) = bodies.garbled(envelope, bits) else {
+            let why = DropReason::Corruption as u8;
+            self.schedule(lands, Item::Lose { envelope, to, why });
+            return 1;
+        };
+        let (envelope, label) = (damaged.number, damaged.label);
+        let copies = 0;
+        self.state.envelopes.add(
+            envelope,
+            Envelope {
+                label,
+                copies,
+                ..genuine
+            },
+        );
+        self.arrive_in_order(envelope, to, lands);
+        self.copied(bodies, envelope, 1);
+        0
+    }
+
+    /// Records a message that its own sender withholds; it never counts as sent.
+    pub(crate) fn suppress(
+        &mut self,
+        who: Speaker,
+        to: NodeId,
+        body: &Body,
+        cause: EventId,
+        why: DropReason,
+    ) {
+        if why == DropReason::Silent {
+            self.state.conditions.silenced_message(who.0);
+        }
+        let transit = Transit {
+            message: self.state.counters.next_message(),
+            from: who.0,
+            to,
+            kind: body.kind,
+            label: body.label,
+            sent: self.state.now,
+            lie: false,
+        };
+        self.drop_passage(transit, cause, why, who.0);
+    }
+
+    /// Appends an event to the event log, unless it is there already.
+    #[inline(never)]
+    pub(crate) fn write(&mut self, id: EventId, node: NodeId, cause: EventId, what: EventKind) {
+        if self.chronicle.lacks(id) {
+            let at = self.state.now;
+            self.chronicle.events.push(Event {
+                id,
+                at,
+                node,
+                cause,
+                what,
+            });
+        }
+    }
+}
+
+impl State {
+    /// Enqueues a copy for each of these nodes but the sender; `latency` maps random bits to a
+    /// span.
+    #[inline(never)]
+    fn scatter(
+        &mut self,
+        from: NodeId,
+        envelope: u32,
+        to: Range<u16>,
+        rng: Rng,
+        latency: impl Fn(NodeId, u64) -> Span,
+    ) {
+        self.live += usize::from(others(from, &to));
+        self.links.each(from, to, |to, count| {
+            let bits = rng.draw(from.0.into(), to.0.into(), count.into());
+            self.queue.push(
+                self.now + latency(to, bits),
+                Item::Arrive { envelope, to }.packed(),
+            );
+        });
+    }
+}
+
+/// How many of these nodes are not the sender.
+const fn others(from: NodeId, nodes: &Range<u16>) -> u16 {
+    nodes.end - nodes.start - (nodes.start <= from.0 && from.0 < nodes.end) as u16
+}

@@ -1,0 +1,168 @@
+//! The type-erased interface between the engine and the nodes of any protocol.
+//!
+//! The engine is compiled once. Whatever depends on a protocol's own types (states, message bodies,
+//! timer names) is behind [`Nodes`] and is referred to by number.
+
+pub(super) mod effects;
+pub(super) mod machines;
+pub(super) mod outlet;
+pub(super) mod state;
+pub(super) mod timers;
+pub(super) mod typed;
+
+use super::item::Fan;
+use super::{Run, Simulation};
+use crate::base::time::{Span, Time};
+use crate::model::knob::Args;
+use crate::model::protocol::{
+    Command, DiskState, Facts, Label, NodeDetails, NodeId, NodeSummary, Op, ScriptedEvent,
+};
+use crate::model::stage::Visuals;
+use crate::trace::EventId;
+use serde_json::Value;
+use std::rc::Rc;
+
+/// A node and one of its twins ("faces"). An equivocating node runs one twin, a copy of its state
+/// machine, for each group ("camp") that it deceives. Twin 0 is the node itself.
+pub(super) type Speaker = (NodeId, u8);
+
+/// A handle to a message body: its number, and the fields that the engine reads.
+///
+/// A number is valid until [`Bodies::discard`], and may be reused after that.
+#[derive(Clone, Copy, Debug)]
+pub(super) struct Body {
+    pub(super) number: u32,
+    pub(super) kind: u8,
+    pub(super) label: Label,
+    /// Whether it differs from what the protocol would send.
+    pub(super) lie: bool,
+}
+
+/// The input of a node's step.
+#[derive(Clone, Debug)]
+pub(super) enum Handed {
+    /// The node starts or restarts.
+    Start,
+    /// A message arrived: its sender and body number.
+    Message(NodeId, u32),
+    /// The timer with this number expired.
+    Timer(u32),
+    /// A Byzantine node's disruptive timer fires, although it was not set.
+    EarlyTimer,
+    /// A client is to issue this request.
+    Request(Op),
+    /// The piece of work of this number is done.
+    Done(u32),
+    /// The script places an event at the node.
+    Event(Rc<ScriptedEvent>),
+    /// One of the system's own script actions, by its name.
+    Action(&'static str, Rc<Args>),
+    /// An operator command.
+    Command(Rc<Command>),
+}
+
+/// The bodies of messages in flight.
+pub(super) trait Bodies {
+    /// Frees a body.
+    fn discard(&mut self, body: u32);
+
+    /// A corrupted version of a body; `None` if the result could not pass for a message.
+    fn garbled(&mut self, body: u32, bits: u64) -> Option<Body>;
+
+    /// The operations behind the digest in a body's label, if the body carries them.
+    fn value(&self, body: u32) -> Option<&Rc<[Op]>>;
+}
+
+/// The nodes of one run, and the bodies of their messages in flight.
+pub(super) trait Nodes {
+    /// A boxed clone.
+    fn copied(&self) -> Box<dyn Nodes>;
+
+    /// Delivers `first`, then the copies that [`Run::next_arrival`] yields by `limit`, up to `most`
+    /// in all; returns how many. No node may have a receive buffer.
+    fn deliver(&mut self, run: &mut Run, first: (u32, NodeId), limit: Time, most: u64) -> u64;
+
+    /// Delivers the copies of one entry in order. No node may have a receive buffer.
+    fn deliver_in_turn(&mut self, run: &mut Run, fan: Fan);
+
+    /// Runs one step of a twin, caused by event `cause`; `run` applies its effects.
+    fn step(&mut self, run: &mut Run, who: Speaker, handed: Handed, cause: EventId);
+
+    /// Restarts a node and its twins from disk, with no timer running.
+    fn reboot(&mut self, node: NodeId, kept: DiskState);
+
+    /// Replaces a node's twins so that it has `faces` identical copies, itself included.
+    fn set_faces(&mut self, node: NodeId, faces: u8);
+
+    /// The numbers of twin 0's running timers, ordered by name.
+    fn running(&self, node: NodeId) -> Vec<u32>;
+
+    /// Registers timer `number` for another twin as a copy of timer `like`.
+    fn timer_copied(&mut self, who: Speaker, like: u32, number: u32);
+
+    /// All timers of a node were stopped.
+    fn timers_stopped(&mut self, node: NodeId);
+
+    /// A second handle to the same content.
+    fn copy(&mut self, body: &Body) -> Body;
+
+    /// The bodies of their messages.
+    fn bodies(&mut self) -> &mut dyn Bodies;
+
+    /// The forgeries that a Byzantine node sends in place of a body, given the lie's name and
+    /// random bits; `fellows` collude.
+    fn lies(
+        &mut self,
+        who: Speaker,
+        lie: (&str, u64),
+        body: u32,
+        to: NodeId,
+        fellows: &[NodeId],
+    ) -> Vec<Body>;
+
+    /// What a Byzantine node could send in place of a body, by the name of the choice.
+    fn alternative(
+        &mut self,
+        who: Speaker,
+        choice: &str,
+        body: u32,
+        fellows: &[NodeId],
+    ) -> Option<Body>;
+
+    /// Whether there is an alternative of this name.
+    fn offers(&self, node: NodeId, choice: &str, body: u32, fellows: &[NodeId]) -> bool;
+
+    /// The name of the timer that a Byzantine node fires early to disrupt others, if any.
+    fn early_timer(&self) -> Option<&'static str>;
+
+    /// The client whose request a body carries, if any.
+    fn asker(&self, body: u32) -> Option<NodeId>;
+
+    /// A body's contents as JSON, for display.
+    fn contents(&self, body: u32) -> Option<Value>;
+
+    /// The groups that must each have a quorum, and its size, where membership changes.
+    fn configurations(&self) -> Vec<(Rc<[NodeId]>, usize)>;
+
+    /// The largest error so far of a node's synchronized clock, the present one included.
+    fn worst_clock_error(&self, run: &Run, node: NodeId) -> Option<Span>;
+
+    /// Records the error of every synchronized clock; call before and after anything may change
+    /// one.
+    fn watch_clocks(&mut self, run: &Run);
+
+    /// A summary of a node's state.
+    fn sketch(&self, node: NodeId) -> NodeSummary;
+
+    /// A node's full observable state.
+    fn portrait(&self, node: NodeId) -> NodeDetails;
+
+    /// Only the facts of that state.
+    fn facts(&self, node: NodeId) -> Facts;
+
+    /// What the stage shows of the nodes, which are those of `world`.
+    fn visuals<'a>(&'a self, world: &'a Simulation) -> Box<dyn Visuals + 'a>;
+
+    /// The approximate size of a clone in bytes.
+    fn bytes(&self) -> usize;
+}

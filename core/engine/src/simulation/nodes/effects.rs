@@ -1,0 +1,264 @@
+//! Applies the effects of a node's step: timers, claims, annotations and rule citations.
+
+use super::Speaker;
+use super::timers::Timer;
+use crate::base::time::Span;
+use crate::model::protocol::{Claim, Label, NodeId, Op, Rule};
+use crate::model::workload::Arrivals;
+use crate::simulation::counters::{Tag, words};
+use crate::simulation::item::Item;
+use crate::simulation::run::{Run, State};
+use crate::trace::annotation::{Annotation, TimedAnnotation};
+use crate::trace::event_log::{Asked, Executed, note};
+use crate::trace::{EventId, EventKind};
+
+impl Run {
+    /// Records the protocol rule behind a step; returns the event that causes the later effects.
+    #[inline]
+    pub(crate) fn because(
+        &mut self,
+        node: NodeId,
+        rule: &'static Rule,
+        label: Label,
+        cause: EventId,
+    ) -> EventId {
+        let (a, b) = words(label);
+        let event = self.count(Tag::Because, node, a, b);
+        if self.recording {
+            self.write(event, node, cause, EventKind::Because(rule, label));
+        }
+        event
+    }
+
+    #[inline(always)]
+    pub(crate) fn count(&mut self, tag: Tag, node: NodeId, a: u64, b: u64) -> EventId {
+        let State { counters, now, .. } = &mut self.state;
+        counters.count(tag, *now, node, a, b)
+    }
+
+    /// Starts a timer and returns its number.
+    pub(crate) fn set_timer(
+        &mut self,
+        (node, face): Speaker,
+        name: &'static str,
+        span: Span,
+        cause: EventId,
+    ) -> u32 {
+        let until = self.state.now + self.state.conditions.by_clock_of(node, span);
+        let event = self.count(Tag::TimerSet, node, until.0, 0);
+        let number = self.state.timers.add(Timer {
+            node,
+            face,
+            running: true,
+            since: self.state.now,
+            due: until,
+            name,
+            cause: event,
+        });
+        self.schedule(until, Item::Expire(number));
+        if self.recording {
+            let what = EventKind::TimerSet { timer: name, until };
+            self.write(event, node, cause, what);
+        }
+        number
+    }
+
+    /// Stops a running timer without recording an event.
+    pub(crate) fn stop_timer(&mut self, number: u32) {
+        self.state.timers.stop(number);
+        self.state.live -= 1;
+    }
+
+    /// Cancels a running timer at a node's request, and records the event.
+    pub(crate) fn cancel_timer(&mut self, node: NodeId, number: u32, cause: EventId) {
+        self.stop_timer(number);
+        let event = self.count(Tag::TimerCancelled, node, 0, 0);
+        if self.recording {
+            let timer = self.state.timers.get(number).name;
+            self.write(event, node, cause, EventKind::TimerCancelled { timer });
+        }
+    }
+
+    /// Records a node's claim and, if the node is correct, checks the properties against it.
+    pub(crate) fn claim(&mut self, (node, face): Speaker, claim: Claim, cause: EventId) {
+        let (a, b) = words(about(&claim));
+        let event = self.count(Tag::Claimed, node, a, b);
+        if face == 0 {
+            self.keep(node, &claim);
+        }
+        if self.state.nodes[node.index()].byzantine.is_none() {
+            match claim {
+                Claim::RolledBack { .. } => self.judge_rollback(node, &claim),
+                _ => self.judge(node, &claim, &[]),
+            }
+        }
+        if self.recording {
+            self.write(event, node, cause, EventKind::Claimed(claim));
+        }
+        if !self.state.monitor.broken.is_empty() {
+            self.report_breaks(node, event);
+        }
+    }
+
+    #[inline(always)]
+    fn judge(&mut self, node: NodeId, claim: &Claim, standing: &[Executed]) {
+        let State { monitor, now, .. } = &mut self.state;
+        monitor.judge(*now, node, claim, standing, &mut self.chronicle);
+    }
+
+    /// Records the violations that the last claim caused.
+    #[cold]
+    fn report_breaks(&mut self, node: NodeId, cause: EventId) {
+        for (property, witness) in std::mem::take(&mut self.state.monitor.broken) {
+            let event = self.count(Tag::Broken, node, property.into(), witness.into());
+            if self.recording {
+                self.write(
+                    event,
+                    node,
+                    cause,
+                    EventKind::Broken {
+                        promise: property,
+                        witness,
+                    },
+                );
+            }
+        }
+    }
+
+    /// Stores a node's annotation for visualizations; of several twins, only the first one's.
+    pub(crate) fn note(&mut self, (node, face): Speaker, annotation: Annotation) {
+        if face > 0 {
+            return;
+        }
+        let (at, place) = (self.state.now, &mut self.state.counters.noted);
+        note(
+            &mut self.chronicle.history,
+            *place as usize,
+            TimedAnnotation {
+                at,
+                node,
+                deed: annotation,
+            },
+        );
+        *place += 1;
+    }
+
+    /// Checks a rollback; the checkers get what the node executed and has not lost.
+    #[cold]
+    fn judge_rollback(&mut self, node: NodeId, claim: &Claim) {
+        let extent = self.state.counters.executed[node.index()];
+        let standing = self.chronicle.standing(node, extent);
+        let standing: Vec<Executed> = standing.into_iter().cloned().collect();
+        self.judge(node, claim, &standing);
+    }
+
+    /// Stores executions and responses in the event log.
+    pub(crate) fn keep(&mut self, node: NodeId, claim: &Claim) {
+        match claim {
+            Claim::Applied { label, ops, .. } => {
+                let executed = Executed {
+                    sequence: label.sequence,
+                    view: label.view,
+                    at: self.state.now,
+                    digest: label.digest,
+                    ops: ops.clone(),
+                };
+                let extent = &mut self.state.counters.executed[node.index()];
+                let list = &mut self.chronicle.executed[node.index()];
+                note(list, extent.written as usize, executed);
+                extent.written += 1;
+                extent.upto = label.sequence;
+            }
+            Claim::RolledBack { to } => {
+                self.state.counters.executed[node.index()].upto = *to;
+            }
+            Claim::Answered { op, result, .. } => {
+                let answer = (self.state.now, *result);
+                self.ended(node, *op, |asked| asked.answered = Some(answer));
+            }
+            Claim::Failed { op, degraded } => {
+                let failure = (self.state.now, *degraded);
+                self.ended(node, *op, |asked| asked.failed = Some(failure));
+            }
+            Claim::Worked { .. } => {
+                let place = &mut self.state.counters.worked;
+                note(&mut self.chronicle.worked, *place as usize, self.state.now);
+                *place += 1;
+            }
+            _ => {}
+        }
+    }
+
+    /// Completes a request, by response or failure; a closed-loop workload then continues.
+    fn ended(&mut self, client: NodeId, op: Op, note: impl FnOnce(&mut Asked)) {
+        let index = client.index();
+        let now = self.state.now;
+        if let Some(asked) = self.chronicle.asked[index].get_mut(op.number as usize - 1) {
+            note(asked);
+        }
+        let host = &self.state.nodes[client.index()];
+        if let Arrivals::Closed(gap) = self.workload.arrivals
+            && host.awaited == op.number
+            && host.to_ask > 0
+        {
+            let gap = self.state.conditions.hurried(gap);
+            self.schedule(now + gap, Item::Ask(client));
+        }
+    }
+}
+
+/// The label under which a claim is hashed; released values must never change.
+fn about(claim: &Claim) -> Label {
+    let turned = |label: &Label, by| Label {
+        digest: label.digest.rotate_left(by),
+        ..*label
+    };
+    match claim {
+        Claim::Reached { stage, label, .. } => turned(label, u32::from(*stage).wrapping_sub(1)),
+        Claim::Applied { label, .. } | Claim::TookOver { label } => turned(label, 2),
+        Claim::RolledBack { to } => Label {
+            sequence: *to,
+            ..Label::default()
+        },
+        Claim::GaveUp { round, alone } => Label {
+            view: *round,
+            digest: u64::from(*alone),
+            ..Label::default()
+        },
+        Claim::Entered { round, .. } => Label {
+            view: *round,
+            ..Label::default()
+        },
+        Claim::Answered { op, result, .. } => Label {
+            sequence: op.number.into(),
+            digest: *result,
+            ..Label::default()
+        },
+        Claim::Failed { op, degraded } => Label {
+            sequence: op.number.into(),
+            digest: u64::from(*degraded),
+            ..Label::default()
+        },
+        Claim::Worked { op } => Label {
+            sequence: op.number.into(),
+            digest: op.client.0.into(),
+            ..Label::default()
+        },
+        Claim::SetClock { before, after, .. } => Label {
+            sequence: before.cast_unsigned(),
+            digest: after.cast_unsigned(),
+            ..Label::default()
+        },
+        Claim::Suspects { node, on } => Label {
+            sequence: node.0.into(),
+            digest: u64::from(*on),
+            ..Label::default()
+        },
+        Claim::Voted { round, candidate } => Label {
+            view: *round,
+            sequence: candidate.0.into(),
+            digest: 0,
+        },
+        Claim::Erased { label } => turned(label, 3),
+    }
+}

@@ -1,0 +1,310 @@
+//! The CPU and disk model: pieces of work queue for a core or the disk, first come, first served.
+//!
+//! Script actions may change a machine's speed while it works; the remainder of each piece is then
+//! rescheduled. A crash loses all queued and running work.
+
+use super::{Handed, Nodes, Speaker};
+use crate::base::time::{Span, Time};
+use crate::model::protocol::{NodeId, Resource};
+use crate::simulation::Simulation;
+use crate::simulation::counters::Tag;
+use crate::simulation::item::Item;
+use crate::simulation::run::Run;
+use crate::trace::{EventId, EventKind};
+use crate::world::World;
+use std::any::Any;
+use std::collections::VecDeque;
+use std::rc::Rc;
+
+/// The work of all machines; empty if no node submits any.
+#[derive(Clone, Debug, Default)]
+pub(crate) struct Machines {
+    /// Per node; snapshots share those that have not changed.
+    of: Vec<Option<Rc<Lanes>>>,
+    /// Piece numbers that are free for reuse.
+    free: Vec<u32>,
+    /// How many piece numbers were allocated.
+    numbers: u32,
+    /// The serial number of the latest completion entry in the event queue.
+    serial: u32,
+}
+
+/// One machine: its cores, and its disk.
+#[derive(Clone, Debug)]
+struct Lanes {
+    /// In thousandths of the standard speed.
+    speed: u64,
+    cores: Lane,
+    disk: Lane,
+}
+
+/// The running and waiting pieces of one resource.
+#[derive(Clone, Debug)]
+struct Lane {
+    /// How many can run at once.
+    width: usize,
+    running: Vec<Running>,
+    waiting: VecDeque<Piece>,
+}
+
+/// A piece of work.
+#[derive(Clone, Copy, Debug)]
+struct Piece {
+    number: u32,
+    /// The node's twin that submitted it.
+    face: u8,
+    name: &'static str,
+    /// The remaining work: microseconds at the standard speed, times 1000.
+    left: u64,
+    /// The event that submitted or started it.
+    cause: EventId,
+}
+
+/// A piece in service.
+#[derive(Clone, Copy, Debug)]
+struct Running {
+    piece: Piece,
+    /// Since when it has run at `speed`.
+    since: Time,
+    speed: u64,
+    /// The serial number of its completion entry; any other entry for it is stale.
+    serial: u32,
+}
+
+impl Lane {
+    const fn new(width: usize) -> Self {
+        Self {
+            width,
+            running: Vec::new(),
+            waiting: VecDeque::new(),
+        }
+    }
+}
+
+impl Lanes {
+    fn lane(&mut self, on: Resource) -> &mut Lane {
+        match on {
+            Resource::Core => &mut self.cores,
+            Resource::Disk => &mut self.disk,
+        }
+    }
+
+    fn running(&self) -> impl Iterator<Item = &Running> {
+        self.cores.running.iter().chain(&self.disk.running)
+    }
+}
+
+impl Machines {
+    fn lanes(&self, node: NodeId) -> Option<&Lanes> {
+        self.of.get(node.index())?.as_deref()
+    }
+
+    fn lanes_mut(&mut self, node: NodeId) -> Option<&mut Lanes> {
+        self.of.get_mut(node.index())?.as_mut().map(Rc::make_mut)
+    }
+
+    /// Whether a completion entry is still valid.
+    pub(crate) fn awaits(&self, node: NodeId, serial: u32) -> bool {
+        let lanes = self.lanes(node);
+        lanes.is_some_and(|lanes| lanes.running().any(|running| running.serial == serial))
+    }
+
+    /// How many pieces a node's machine works on, and how many wait.
+    pub(crate) fn load(&self, node: NodeId) -> (u32, u32) {
+        let Some(lanes) = self.lanes(node) else {
+            return (0, 0);
+        };
+        let waiting = lanes.cores.waiting.len() + lanes.disk.waiting.len();
+        (lanes.running().count() as u32, waiting as u32)
+    }
+
+    fn next_number(&mut self) -> u32 {
+        self.free.pop().unwrap_or_else(|| {
+            self.numbers += 1;
+            self.numbers - 1
+        })
+    }
+}
+
+impl dyn World {
+    /// A node's current CPU speed under faults, in thousandths of its normal speed.
+    #[doc(hidden)]
+    pub fn cpu_per_mille(&self, node: NodeId) -> u64 {
+        let simulation = (self as &dyn Any).downcast_ref::<Simulation>();
+        simulation.map_or(1000, |it| it.run.state.conditions.strength(node))
+    }
+
+    /// The remainder of the oldest piece on a node's cores, as time at the standard speed.
+    #[doc(hidden)]
+    pub fn work_left(&self, node: NodeId) -> Span {
+        let simulation = (self as &dyn Any).downcast_ref::<Simulation>();
+        let lanes = simulation.and_then(|it| it.run.state.machines.lanes(node));
+        let running = lanes.and_then(|lanes| lanes.cores.running.first());
+        running.map_or(Span::ZERO, |running| {
+            let worked = self.now().since(running.since).0;
+            let done = worked.saturating_mul(running.speed);
+            Span(running.piece.left.saturating_sub(done) / 1000)
+        })
+    }
+}
+
+impl Run {
+    /// Submits a piece of work to a node's machine, and returns the piece's number.
+    pub(crate) fn work(
+        &mut self,
+        (node, face): Speaker,
+        (name, span): (&'static str, Span),
+        on: Resource,
+        cause: EventId,
+    ) -> u32 {
+        let scenario = &self.scenario;
+        let machines = &mut self.state.machines;
+        let number = machines.next_number();
+        if machines.of.is_empty() {
+            machines.of = vec![None; self.state.nodes.len()];
+        }
+        let lanes = machines.of[node.index()].get_or_insert_with(|| {
+            let machine = (scenario.spec.machine)(scenario, node);
+            Rc::new(Lanes {
+                speed: machine.speed_per_mille.into(),
+                cores: Lane::new(machine.cores.max(1).into()),
+                disk: Lane::new(1),
+            })
+        });
+        Rc::make_mut(lanes).lane(on).waiting.push_back(Piece {
+            number,
+            face,
+            name,
+            left: span.0.saturating_mul(1000),
+            cause,
+        });
+        self.begin_work(node, on);
+        number
+    }
+
+    /// Starts waiting pieces while the resource has free capacity.
+    fn begin_work(&mut self, node: NodeId, on: Resource) {
+        loop {
+            let speed = self.speed_of(node);
+            let Some(lanes) = self.state.machines.lanes_mut(node) else {
+                return;
+            };
+            let lane = lanes.lane(on);
+            if lane.running.len() >= lane.width {
+                return;
+            }
+            let Some(mut piece) = lane.waiting.pop_front() else {
+                return;
+            };
+            let until = self.state.now + Span(piece.left.div_ceil(speed));
+            let event = self.count(Tag::WorkBegun, node, until.0, 0);
+            if self.recording {
+                let name = piece.name;
+                let what = EventKind::WorkBegun { piece: name, until };
+                self.write(event, node, piece.cause, what);
+            }
+            piece.cause = event;
+            self.run_piece(node, on, piece, speed, until);
+        }
+    }
+
+    fn run_piece(&mut self, node: NodeId, on: Resource, piece: Piece, speed: u64, until: Time) {
+        let machines = &mut self.state.machines;
+        machines.serial = (machines.serial + 1) % Item::NUMBERS;
+        let serial = machines.serial;
+        if let Some(lanes) = machines.lanes_mut(node) {
+            lanes.lane(on).running.push(Running {
+                piece,
+                since: self.state.now,
+                speed,
+                serial,
+            });
+        }
+        self.schedule(until, Item::Finish { node, serial });
+    }
+
+    /// The current speed of a node's machine, in thousandths of the standard speed.
+    fn speed_of(&self, node: NodeId) -> u64 {
+        let lanes = self.state.machines.lanes(node);
+        let own = lanes.map_or(1000, |lanes| lanes.speed);
+        (own * self.state.conditions.strength(node) / 1000).max(1)
+    }
+
+    /// Completes a piece of work: the node takes a step, and the next piece starts.
+    pub(crate) fn finish_work(&mut self, nodes: &mut dyn Nodes, node: NodeId, serial: u32) {
+        let Some(lanes) = self.state.machines.lanes_mut(node) else {
+            return;
+        };
+        let done = [Resource::Core, Resource::Disk].into_iter().find_map(|on| {
+            let running = &mut lanes.lane(on).running;
+            let place = running
+                .iter()
+                .position(|running| running.serial == serial)?;
+            Some((on, running.remove(place).piece))
+        });
+        let Some((on, piece)) = done else { return };
+        self.state.machines.free.push(piece.number);
+        let event = self.count(Tag::WorkDone, node, 0, 0);
+        if self.recording {
+            let name = piece.name;
+            self.write(
+                event,
+                node,
+                piece.cause,
+                EventKind::WorkDone { piece: name },
+            );
+        }
+        nodes.step(self, (node, piece.face), Handed::Done(piece.number), event);
+        self.begin_work(node, on);
+    }
+
+    /// Discards all work of a node that has crashed.
+    pub(crate) fn drop_work(&mut self, node: NodeId) {
+        let machines = &mut self.state.machines;
+        let Some(lanes) = machines.of.get_mut(node.index()).and_then(Option::take) else {
+            return;
+        };
+        self.state.live -= lanes.running().count();
+        let running = lanes.running().map(|running| running.piece.number);
+        machines.free.extend(running);
+        let waiting = lanes.cores.waiting.iter().chain(&lanes.disk.waiting);
+        machines.free.extend(waiting.map(|piece| piece.number));
+    }
+
+    /// Reschedules running work after a change of speed.
+    pub(crate) fn retime_work(&mut self) {
+        let nodes = self.state.machines.of.len() as u16;
+        for node in (0..nodes).map(NodeId) {
+            let speed = self.speed_of(node);
+            for on in [Resource::Core, Resource::Disk] {
+                self.retime_lane(node, on, speed);
+            }
+        }
+    }
+
+    fn retime_lane(&mut self, node: NodeId, on: Resource, speed: u64) {
+        let now = self.state.now;
+        let Some(lanes) = self.state.machines.lanes_mut(node) else {
+            return;
+        };
+        let lane = lanes.lane(on);
+        if lane.running.iter().all(|running| running.speed == speed) {
+            return;
+        }
+        let running = std::mem::take(&mut lane.running);
+        self.state.live -= running.len();
+        for Running {
+            mut piece,
+            since,
+            speed: was,
+            ..
+        } in running
+        {
+            piece.left = piece
+                .left
+                .saturating_sub(now.since(since).0.saturating_mul(was));
+            let until = now + Span(piece.left.div_ceil(speed));
+            self.run_piece(node, on, piece, speed, until);
+        }
+    }
+}

@@ -1,0 +1,93 @@
+//! The timer table: a slab of the timers that nodes have set, with lazy cancellation.
+//!
+//! A number is in the event queue exactly once, and is reused only after it has left the queue, so
+//! a stale entry cannot fire another timer.
+
+use crate::base::time::Time;
+use crate::model::protocol::NodeId;
+use crate::trace::EventId;
+
+/// One setting of a timer.
+#[derive(Clone, Copy, Debug)]
+pub(crate) struct Timer {
+    pub(crate) node: NodeId,
+    /// Which twin of the node set it.
+    pub(crate) face: u8,
+    /// Whether it has been neither stopped nor reset.
+    pub(crate) running: bool,
+    /// When it was set, and when it expires.
+    pub(crate) since: Time,
+    pub(crate) due: Time,
+    /// Its display name.
+    pub(crate) name: &'static str,
+    /// The event that set it.
+    pub(crate) cause: EventId,
+}
+
+/// All timers that have an entry in the queue.
+#[derive(Clone, Debug, Default)]
+pub(crate) struct Timers {
+    slots: Vec<Timer>,
+    free: Vec<u32>,
+}
+
+impl Timers {
+    /// Adds a timer and returns its number.
+    pub(crate) fn add(&mut self, timer: Timer) -> u32 {
+        match self.free.pop() {
+            Some(number) => {
+                self.slots[number as usize] = timer;
+                number
+            }
+            None => {
+                self.slots.push(timer);
+                (self.slots.len() - 1) as u32
+            }
+        }
+    }
+
+    pub(crate) fn get(&self, number: u32) -> &Timer {
+        &self.slots[number as usize]
+    }
+
+    /// Stops a timer; its entry stays in the queue.
+    pub(crate) fn stop(&mut self, number: u32) {
+        self.slots[number as usize].running = false;
+    }
+
+    /// Stops the timers of a node's twins from `face` on; returns how many were running.
+    pub(crate) fn stop_all(&mut self, node: NodeId, face: u8) -> usize {
+        let theirs = self.slots.iter_mut();
+        let theirs = theirs.filter(|timer| timer.node == node && timer.face >= face);
+        theirs
+            .filter_map(|timer| std::mem::take(&mut timer.running).then_some(()))
+            .count()
+    }
+
+    /// Frees the number of a timer whose entry leaves the queue if it was stopped; true if it was.
+    pub(crate) fn free_stopped(&mut self, number: u32) -> bool {
+        let stopped = !self.slots[number as usize].running;
+        self.free.extend(stopped.then_some(number));
+        stopped
+    }
+
+    /// Takes a timer whose entry has left the queue.
+    pub(crate) fn take(&mut self, number: u32) -> Timer {
+        self.free.push(number);
+        let timer = &mut self.slots[number as usize];
+        let taken = *timer;
+        timer.running = false;
+        taken
+    }
+
+    /// How many bytes the timers take.
+    pub(crate) fn bytes(&self) -> usize {
+        self.slots.len() * size_of::<Timer>()
+    }
+
+    /// The peak number of slots in use.
+    #[cfg(test)]
+    pub(crate) fn most(&self) -> usize {
+        self.slots.len()
+    }
+}

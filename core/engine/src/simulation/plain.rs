@@ -1,0 +1,291 @@
+//! A minimal reference simulator on a binary heap: no faults, properties, trace or snapshots.
+//!
+//! Tests compare the real engine with it, and benchmarks measure the real engine's overhead.
+
+use crate::base::rng::{Rng, Stream};
+use crate::base::time::{Span, Time};
+use crate::model::knob::NodeFilter;
+use crate::model::protocol::{
+    AuthenticatedSender, Claim, Effect, Input, Moment, NodeContext, NodeId, Op, Protocol, Resource,
+    To,
+};
+use crate::model::workload::{Arrivals, Workload};
+use crate::scenario::Scenario;
+use std::cmp::Reverse;
+use std::collections::{BinaryHeap, VecDeque};
+use std::rc::Rc;
+
+/// A run of protocol `P`; the scenario's script is ignored.
+#[derive(Debug)]
+pub struct Plain<P: Protocol> {
+    scenario: Scenario,
+    workload: Workload,
+    latency: Rng,
+    chance: Rng,
+    now: Time,
+    /// Pending events by time, then by sequence number.
+    heap: BinaryHeap<Reverse<(Time, u64)>>,
+    /// The events by sequence number, from `first` on; `None` once they have run.
+    items: VecDeque<Option<Item<P>>>,
+    first: u64,
+    places: Vec<Place<P>>,
+    out: Vec<Effect<P>>,
+    sent: u64,
+}
+
+/// A pending event.
+#[derive(Debug)]
+enum Item<P: Protocol> {
+    Start(NodeId),
+    Ask(NodeId),
+    Arrive(NodeId, NodeId, Rc<P::Msg>),
+    Expire(NodeId, P::Timer),
+    Done(NodeId, P::Timer, Resource),
+}
+
+/// The pieces of work that wait for a resource, and its free capacity.
+#[derive(Debug)]
+struct Lane<P: Protocol> {
+    waiting: VecDeque<(P::Timer, Span)>,
+    room: u16,
+}
+
+/// A node, and what the engine keeps for it.
+#[derive(Debug)]
+struct Place<P: Protocol> {
+    node: P,
+    steps: u64,
+    /// How many messages went to each node.
+    sent: Vec<u32>,
+    /// When the last of them arrives, if channels are FIFO.
+    arrivals: Vec<Time>,
+    /// Its running timers, each with the sequence number of its event.
+    timers: Vec<(P::Timer, u64)>,
+    /// The speed of its machine, in thousandths of the standard speed.
+    speed: u64,
+    /// Its cores, and its disk.
+    lanes: [Lane<P>; 2],
+    to_ask: u32,
+    asked: u32,
+    awaited: u32,
+}
+
+impl<P: Protocol> Plain<P> {
+    /// A run that has not begun.
+    #[must_use]
+    pub fn new(scenario: &Scenario) -> Self {
+        let asking: Vec<NodeId> = scenario.cast.those(NodeFilter::Asking).collect();
+        let (args, verbs) = (&scenario.workload, scenario.spec.verbs);
+        let workload = Workload::new(args, verbs, asking.len() as u32, scenario.seed);
+        let settings = P::settings(&scenario.settings, &scenario.cast);
+        let total = scenario.total_nodes();
+        let place = |id| {
+            let machine = (scenario.spec.machine)(scenario, NodeId(id));
+            let context = NodeContext::new(NodeId(id), scenario, settings.clone());
+            Place {
+                node: P::new(context),
+                steps: 0,
+                sent: vec![0; total.into()],
+                arrivals: vec![Time::ZERO; if scenario.is_fifo() { total.into() } else { 0 }],
+                timers: Vec::new(),
+                speed: machine.speed_per_mille.max(1).into(),
+                lanes: [machine.cores.max(1), 1].map(|room| Lane {
+                    waiting: VecDeque::new(),
+                    room,
+                }),
+                to_ask: workload.requests,
+                asked: 0,
+                awaited: 0,
+            }
+        };
+        let mut plain = Self {
+            places: (0..total).map(place).collect(),
+            latency: Rng::new(scenario.seed, Stream::Latency),
+            chance: Rng::new(scenario.seed, Stream::Nodes),
+            now: Time::ZERO,
+            heap: BinaryHeap::new(),
+            items: VecDeque::new(),
+            first: 0,
+            out: Vec::new(),
+            sent: 0,
+            scenario: scenario.clone(),
+            workload: workload.clone(),
+        };
+        for id in 0..total {
+            plain.push(Span::ZERO, Item::Start(NodeId(id)));
+        }
+        let asking = asking.into_iter().filter(|_| workload.requests > 0);
+        for (place, client) in (0..).zip(asking) {
+            let first = workload.first(client, place);
+            plain.push(first, Item::Ask(client));
+        }
+        plain
+    }
+
+    /// How many messages were sent.
+    #[must_use]
+    pub const fn sent(&self) -> u64 {
+        self.sent
+    }
+
+    /// A node as it is now.
+    #[must_use]
+    pub fn node(&self, node: NodeId) -> &P {
+        &self.places[node.index()].node
+    }
+
+    fn push(&mut self, after: Span, item: Item<P>) -> u64 {
+        let number = self.first + self.items.len() as u64;
+        self.heap.push(Reverse((self.now + after, number)));
+        self.items.push_back(Some(item));
+        number
+    }
+
+    /// Runs the next event; returns false if there is none within the scenario's time limit.
+    pub fn step(&mut self) -> bool {
+        let Some(Reverse((at, number))) = self.heap.pop() else {
+            return false;
+        };
+        if at > self.scenario.until {
+            return false;
+        }
+        let item = self.items[(number - self.first) as usize].take();
+        while self.items.front().is_some_and(Option::is_none) {
+            self.items.pop_front();
+            self.first += 1;
+        }
+        // A stopped timer is no event, and does not advance time.
+        if let Some(Item::Expire(node, timer)) = item {
+            let running = &mut self.places[node.index()].timers;
+            let Some(place) = running
+                .iter()
+                .position(|running| *running == (timer, number))
+            else {
+                return true;
+            };
+            running.remove(place);
+        }
+        self.now = at;
+        match item {
+            Some(Item::Start(node)) => self.hand(node, Input::Start),
+            Some(Item::Ask(client)) => self.ask(client),
+            Some(Item::Arrive(from, to, msg)) => {
+                let from = AuthenticatedSender::new(from);
+                self.hand(to, Input::Message { from, msg: &msg });
+            }
+            Some(Item::Expire(node, timer)) => self.hand(node, Input::Timer(timer)),
+            Some(Item::Done(node, piece, on)) => {
+                self.places[node.index()].lanes[on as usize].room += 1;
+                self.hand(node, Input::Done(piece));
+                self.work(node, on);
+            }
+            None => {}
+        }
+        true
+    }
+
+    fn hand(&mut self, node: NodeId, input: Input<'_, P>) {
+        let mut out = std::mem::take(&mut self.out);
+        let place = &mut self.places[node.index()];
+        let read = (self.now.0 as i64, self.now.0 as i64);
+        let moment = Moment::new(read, self.chance, node, place.steps);
+        place.steps += 1;
+        place.node.step(input, &moment, &mut out);
+        out.drain(..).for_each(|effect| self.act(node, effect));
+        self.out = out;
+    }
+
+    fn act(&mut self, node: NodeId, effect: Effect<P>) {
+        match effect {
+            Effect::Send(to, msg) => {
+                let msg = Rc::new(msg);
+                match to {
+                    To::One(to) => self.send(node, to, &msg),
+                    To::Role(role) => {
+                        let nodes = self.scenario.cast.nodes_of(role.into());
+                        nodes.for_each(|to| self.send(node, NodeId(to), &msg));
+                    }
+                    To::These(these) => these.iter().for_each(|to| self.send(node, *to, &msg)),
+                }
+            }
+            Effect::SetTimer(timer, span) => {
+                let number = self.push(span, Item::Expire(node, timer));
+                let running = &mut self.places[node.index()].timers;
+                running.retain(|(name, _)| *name != timer);
+                running.push((timer, number));
+            }
+            Effect::CancelTimer(timer) => {
+                let running = &mut self.places[node.index()].timers;
+                running.retain(|(name, _)| *name != timer);
+            }
+            Effect::Work(piece, span, on) => {
+                let lane = &mut self.places[node.index()].lanes[on as usize];
+                lane.waiting.push_back((piece, span));
+                self.work(node, on);
+            }
+            Effect::Claim(Claim::Answered { op, .. } | Claim::Failed { op, .. }) => {
+                self.ended(node, op);
+            }
+            Effect::Claim(_) | Effect::Because(..) | Effect::Note(_) => {}
+        }
+    }
+
+    fn send(&mut self, from: NodeId, to: NodeId, msg: &Rc<P::Msg>) {
+        let count = self.places[from.index()].sent.get_mut(to.index());
+        let Some(count) = count.filter(|_| from != to) else {
+            return;
+        };
+        let bits = self
+            .latency
+            .draw(from.0.into(), to.0.into(), (*count).into());
+        *count += 1;
+        self.sent += 1;
+        let mut span = self.scenario.latency.draw(from, to, bits);
+        if let Some(last) = self.places[from.index()].arrivals.get_mut(to.index()) {
+            span = span.max(last.since(self.now));
+            *last = self.now + span;
+        }
+        self.push(span, Item::Arrive(from, to, Rc::clone(msg)));
+    }
+
+    /// Starts waiting pieces of work while the resource has free capacity.
+    fn work(&mut self, node: NodeId, on: Resource) {
+        let place = &mut self.places[node.index()];
+        let (speed, lane) = (place.speed, &mut place.lanes[on as usize]);
+        if lane.room > 0
+            && let Some((piece, span)) = lane.waiting.pop_front()
+        {
+            lane.room -= 1;
+            let span = Span(span.0.saturating_mul(1000).div_ceil(speed));
+            self.push(span, Item::Done(node, piece, on));
+            self.work(node, on);
+        }
+    }
+
+    fn ask(&mut self, client: NodeId) {
+        let place = &mut self.places[client.index()];
+        if place.to_ask == 0 {
+            return;
+        }
+        (place.to_ask, place.asked) = (place.to_ask - 1, place.asked + 1);
+        let (number, left) = (place.asked, place.to_ask);
+        let op = self.workload.op(client, number, None);
+        self.hand(client, Input::Request(op));
+        self.places[client.index()].awaited = number;
+        let next = self.workload.distance(client, number + 1);
+        if let Some(distance) = next.filter(|_| left > 0) {
+            self.push(distance, Item::Ask(client));
+        }
+    }
+
+    /// In a closed-loop workload, schedules the next request after a response.
+    fn ended(&mut self, client: NodeId, op: Op) {
+        let place = &self.places[client.index()];
+        if let Arrivals::Closed(gap) = self.workload.arrivals
+            && place.awaited == op.number
+            && place.to_ask > 0
+        {
+            self.push(gap, Item::Ask(client));
+        }
+    }
+}

@@ -1,0 +1,359 @@
+//! The event queue: a stable three-tier priority queue, like a ladder queue.
+//!
+//! The tiers are a sorted list of imminent entries, a ring of short buckets after it, and pages of
+//! far-future entries (Tang, Goh & Thng, TOMACS 2005).
+//!
+//! If few entries wait, or all arrive in order, the list covers the ring's range and nothing is
+//! ever sorted. If many wait, the list holds one slot of the ring.
+//!
+//! Order is part of the contract: entries come out by time, and first-in first-out within an
+//! instant. This holds because an instant belongs to one tier at a time, and moves between tiers
+//! whole and in order; only [`Late`] shares instants with the list, and its entries are newer.
+
+mod late;
+mod ring;
+
+use crate::base::time::Time;
+use late::Late;
+use litemap::LiteMap;
+use ring::{COARSE, Ring};
+
+/// A bucket is 2^8 microseconds wide.
+const WIDTH: u32 = 8;
+/// How many instants a bucket has.
+const INSTANTS: usize = 1 << WIDTH;
+/// A page is 2^8 buckets; list and ring hold the present page and the next.
+const PAGE: u32 = 8;
+/// The most entries that an insertion into the list may shift.
+const FEW: usize = 24;
+
+/// An item, packed into the lower 52 bits.
+pub(crate) type Word = u64;
+/// A due time and its item.
+pub(crate) type Entry = (Time, Word);
+
+/// A queue by time, first-in first-out within an instant. Buckets are counted from time zero.
+#[derive(Clone, Debug)]
+pub(crate) struct Queue {
+    /// The current bucket: that of the last entry popped.
+    bucket: u64,
+    /// The entries due before the horizon, sorted, from `next` on.
+    list: Vec<Entry>,
+    next: usize,
+    /// Entries for the current bucket that would have shifted too many in the list.
+    late: Late,
+    /// The first bucket that belongs to the ring; it is after the current one.
+    horizon: u64,
+    ring: Ring,
+    /// The first bucket of the far tier.
+    end: u64,
+    /// The far tier, by page.
+    far: LiteMap<u64, Vec<Entry>>,
+    /// An emptied page's allocation, for reuse.
+    spare: Vec<Entry>,
+}
+
+impl Queue {
+    pub(crate) fn new() -> Self {
+        Self::starting(0, COARSE)
+    }
+
+    fn starting(bucket: u64, grain: u64) -> Self {
+        Self {
+            bucket,
+            list: Vec::new(),
+            next: 0,
+            late: Late::new(),
+            horizon: end_from(bucket),
+            ring: Ring::new(grain),
+            end: end_from(bucket),
+            far: LiteMap::new(),
+            spare: Vec::new(),
+        }
+    }
+
+    /// The approximate size of a clone in bytes.
+    pub(crate) fn bytes(&self) -> usize {
+        let far: usize = self.far.values().map(Vec::len).sum();
+        self.ring.bytes() + (self.list.len() + self.late.waiting + far) * size_of::<Entry>()
+    }
+
+    /// Enqueues `word` after all entries already due at `at`.
+    #[inline(always)]
+    pub(crate) fn push(&mut self, at: Time, word: Word) {
+        if bucket_of(at) < self.horizon {
+            self.push_soon(at, word);
+        } else if bucket_of(at) < self.end {
+            self.ring.push(at, word);
+        } else {
+            self.push_far(at, word);
+        }
+    }
+
+    #[inline(never)]
+    fn push_soon(&mut self, at: Time, word: Word) {
+        let len = self.list.len();
+        let deep = len - self.next > FEW && self.list[len - FEW].0 > at;
+        let first = self.bucket + u64::from(self.late.waiting > 0);
+        if deep || bucket_of(at) < first {
+            return self.push_aside(at, word);
+        }
+        if len == self.list.capacity() {
+            self.make_room();
+        }
+        insert(&mut self.list, self.next, (at, word));
+    }
+
+    /// Discards popped entries, and reserves capacity for as many again as remain.
+    #[cold]
+    fn make_room(&mut self) {
+        self.list.drain(..std::mem::take(&mut self.next));
+        self.list.reserve(self.list.len() + 4 * FEW);
+    }
+
+    /// Enqueues an entry that is due before the horizon but does not belong near the list's end.
+    #[inline(never)]
+    fn push_aside(&mut self, at: Time, word: Word) {
+        let bucket = bucket_of(at);
+        let being_taken = self.next > 0 && self.ring.first_with(bucket) <= self.bucket;
+        if bucket == self.bucket {
+            self.late.push(at, word);
+        } else if bucket < self.bucket || being_taken {
+            let mut all = self.entries();
+            all.push((at, word));
+            match bucket < self.bucket {
+                true => self.bucket = bucket,
+                // With delays this short, a slot would be re-sorted for each of its buckets.
+                false => self.ring.grain = 1,
+            }
+            self.replace(&all);
+        } else {
+            // Too many entries for the list: the ring takes over from this bucket on.
+            self.horizon = bucket;
+            let stay = self
+                .listed()
+                .partition_point(|(at, _)| bucket_of(*at) < bucket);
+            self.list.push((at, word));
+            for (at, word) in self.list.drain(self.next + stay..) {
+                self.ring.push(at, word);
+            }
+        }
+    }
+
+    #[inline(never)]
+    fn push_far(&mut self, at: Time, word: Word) {
+        let page = bucket_of(at) >> PAGE;
+        if let Some(entries) = self.far.get_mut(&page) {
+            return entries.push((at, word));
+        }
+        let mut entries = std::mem::take(&mut self.spare);
+        entries.push((at, word));
+        self.far.insert(page, entries);
+    }
+
+    /// Pops the first live entry, if it is due by `limit`.
+    ///
+    /// Entries for which `over` holds are stale, and are discarded lazily.
+    #[inline(always)]
+    pub(crate) fn pop(&mut self, limit: Time, mut over: impl FnMut(Word) -> bool) -> Option<Entry> {
+        loop {
+            let (at, word) = match self.at_hand(limit) {
+                Some(first) => {
+                    self.next += 1;
+                    first
+                }
+                _ => self.pop_elsewhere(limit, &mut over)?,
+            };
+            self.bucket = bucket_of(at);
+            if self.bucket + (1 << PAGE) >= self.end {
+                self.turn_page(&mut over);
+            }
+            if !over(word) {
+                return Some((at, word));
+            }
+        }
+    }
+
+    /// The first entry, if it is due by `limit` and ready at the head of the list.
+    #[inline(always)]
+    pub(crate) fn at_hand(&self, limit: Time) -> Option<Entry> {
+        match self.list.get(self.next) {
+            Some(&first) if self.late.waiting == 0 && first.0 <= limit => Some(first),
+            _ => None,
+        }
+    }
+
+    /// The entries that are ready at the head of the list, in order.
+    #[inline(always)]
+    pub(crate) fn all_at_hand(&self) -> &[Entry] {
+        match self.late.waiting {
+            0 => self.listed(),
+            _ => &[],
+        }
+    }
+
+    /// Pops `entries` ready entries; the last is due at `at`, no later than [`Self::page_end`].
+    #[inline(always)]
+    pub(crate) fn take(&mut self, entries: usize, at: Time) {
+        debug_assert!(at <= self.page_end());
+        self.next += entries;
+        self.bucket = bucket_of(at);
+    }
+
+    /// The last instant of the current page.
+    #[inline(always)]
+    pub(crate) const fn page_end(&self) -> Time {
+        Time(self.bucket << WIDTH | ((1 << (WIDTH + PAGE)) - 1))
+    }
+
+    /// The slow path of `pop`: the list is empty, or there are late entries.
+    #[inline(never)]
+    fn pop_elsewhere(&mut self, limit: Time, over: &mut impl FnMut(Word) -> bool) -> Option<Entry> {
+        while self.listed().is_empty() && self.late.waiting == 0 {
+            self.list.clear();
+            self.next = 0;
+            if self.horizon < self.end {
+                self.horizon = self.ring.take(self.horizon..self.end, &mut self.list);
+            } else {
+                let first = self.far.first().map(|(page, _)| page << PAGE);
+                self.bucket = first.filter(|first| *first <= bucket_of(limit))?;
+                self.turn_page(over);
+            }
+        }
+        let listed = self
+            .listed()
+            .first()
+            .copied()
+            .filter(|(at, _)| *at <= limit);
+        let late = self
+            .late
+            .pop_if(|at| listed.map_or(at <= limit, |older| at < older.0));
+        self.next += usize::from(late.is_none() && listed.is_some());
+        late.or(listed)
+    }
+
+    /// Moves far entries to the nearer tiers when the current bucket enters a new page.
+    #[inline(never)]
+    fn turn_page(&mut self, over: &mut impl FnMut(Word) -> bool) {
+        let end = end_from(self.bucket);
+        if self.horizon == self.end {
+            self.horizon = end;
+        }
+        self.end = end;
+        while let Some((&page, _)) = self.far.first()
+            && page << PAGE < end
+            && let Some(mut entries) = self.far.remove(&page)
+        {
+            for &(at, word) in &entries {
+                if !over(word) {
+                    self.push(at, word);
+                }
+            }
+            entries.clear();
+            self.spare = entries;
+        }
+    }
+
+    fn listed(&self) -> &[Entry] {
+        &self.list[self.next..]
+    }
+
+    /// The earliest time among entries for which `live` holds.
+    pub(crate) fn first(&self, live: impl Fn(Word) -> bool) -> Option<Time> {
+        let live = |entry: &Entry| live(entry.1).then_some(entry.0);
+        let listed = self.listed().iter().find_map(live);
+        let soon = listed.into_iter().chain(self.late.iter().find_map(live));
+        let of_bucket = |bucket| {
+            self.ring
+                .entries(bucket)
+                .filter_map(|entry| live(&entry))
+                .min()
+        };
+        let near = || {
+            self.ring
+                .occupied(self.horizon..self.end)
+                .find_map(of_bucket)
+        };
+        let far = || {
+            self.far
+                .values()
+                .find_map(|page| page.iter().filter_map(live).min())
+        };
+        soon.min().or_else(near).or_else(far)
+    }
+
+    /// Whether `found` holds for any entry; those of one instant are visited in order.
+    pub(crate) fn any(&self, found: &mut dyn FnMut(Time, Word) -> bool) -> bool {
+        let mut found = |(at, word): Entry| found(at, word);
+        let mut near = self.ring.occupied(self.horizon..self.end);
+        self.listed()
+            .iter()
+            .chain(self.late.iter())
+            .copied()
+            .any(&mut found)
+            || near.any(|bucket| self.ring.entries(bucket).any(&mut found))
+            || self.far.values().flatten().copied().any(found)
+    }
+
+    /// Visits every entry; those of one instant in order.
+    pub(crate) fn each(&self, mut visit: impl FnMut(Time, Word)) {
+        self.any(&mut |at, word| {
+            visit(at, word);
+            false
+        });
+    }
+
+    /// Every entry; those of one instant in order.
+    pub(crate) fn entries(&self) -> Vec<Entry> {
+        let mut all = Vec::new();
+        self.each(|at, word| all.push((at, word)));
+        all
+    }
+
+    /// Removes the first entry found for which `chosen` holds; slow, meant for script actions.
+    pub(crate) fn extract(&mut self, chosen: impl Fn(Word) -> bool) -> Option<Entry> {
+        let mut all = self.entries();
+        let found = all.remove(all.iter().position(|(_, word)| chosen(*word))?);
+        self.replace(&all);
+        Some(found)
+    }
+
+    /// Replaces all entries; those of one instant must be given in order.
+    pub(crate) fn replace(&mut self, entries: &[Entry]) {
+        *self = Self::starting(self.bucket, self.ring.grain);
+        for &(at, word) in entries {
+            self.push(at, word);
+        }
+    }
+}
+
+#[inline(always)]
+const fn bucket_of(at: Time) -> u64 {
+    at.0 >> WIDTH
+}
+
+/// The first bucket of the far tier, given the current bucket.
+const fn end_from(bucket: u64) -> u64 {
+    ((bucket >> PAGE) + 2) << PAGE
+}
+
+/// Stable insertion into a list that is sorted from `first` on.
+#[inline(always)]
+fn insert(list: &mut Vec<Entry>, first: usize, entry: Entry) {
+    let place = list.len();
+    list.push(entry);
+    sink(list, first, place, entry);
+}
+
+/// One insertion sort step for the entry at `place`; the list is sorted up to there.
+#[inline(always)]
+fn sink(list: &mut [Entry], first: usize, mut place: usize, entry: Entry) {
+    while place > first && list[place - 1].0 > entry.0 {
+        list[place] = list[place - 1];
+        place -= 1;
+    }
+    list[place] = entry;
+}
+
+#[cfg(test)]
+mod tests;

@@ -1,0 +1,262 @@
+//! The event queue's middle tier: a ring of FIFO buckets, each sorted stably when it is taken.
+//!
+//! Consecutive buckets may share a slot, and are then taken and sorted together: fewer and longer
+//! sorts take less time, and writes alternate among fewer locations.
+//!
+//! A slot is a linked list of blocks in one arena, so cloning the ring copies plain memory.
+
+use super::{Entry, FEW, PAGE, WIDTH, Word, bucket_of, insert, sink};
+use crate::base::time::Time;
+use std::ops::Range;
+
+/// The buckets of two pages.
+const SLOTS: usize = 2 << PAGE;
+/// Entries per block, which makes 256 bytes.
+const BLOCK: u32 = 32;
+/// The largest slot that is sorted by insertion.
+const SHORT: usize = 8;
+const _: () = assert!(SHORT < BLOCK as usize, "a short block is the only one");
+/// How many low bits of its time an entry stores.
+const KEPT: u32 = 12;
+/// How many buckets can share a slot.
+pub(super) const COARSE: u64 = 1 << (KEPT - WIDTH);
+const NIL: u32 = u32::MAX;
+
+/// A slot: its first block, and the index after its last entry. A push reads nothing else.
+#[derive(Clone, Copy, Debug)]
+struct Slot {
+    head: u32,
+    end: u32,
+}
+
+const EMPTY: Slot = Slot { head: NIL, end: 0 };
+
+impl Slot {
+    /// The last block of a slot that is not empty.
+    #[inline(always)]
+    const fn tail(self) -> usize {
+        ((self.end - 1) / BLOCK) as usize
+    }
+}
+
+/// Entries of buckets that lie less than two pages apart.
+#[derive(Clone, Debug)]
+pub(super) struct Ring {
+    /// How many buckets share a slot: one, or [`COARSE`].
+    pub(super) grain: u64,
+    occupied: [u64; SLOTS / 64],
+    slots: Box<[Slot; SLOTS]>,
+    /// The blocks. Each entry is a word, shifted above the low bits of its time.
+    arena: Vec<u64>,
+    /// Per block, its successor.
+    next: Vec<u32>,
+    /// The head of the free list of blocks.
+    free: u32,
+    /// Scratch space for sorting; empty at other times.
+    starts: Vec<u32>,
+}
+
+impl Ring {
+    pub(super) fn new(grain: u64) -> Self {
+        Self {
+            grain,
+            occupied: [0; SLOTS / 64],
+            slots: Box::new([EMPTY; SLOTS]),
+            arena: Vec::new(),
+            next: Vec::new(),
+            free: NIL,
+            starts: Vec::new(),
+        }
+    }
+
+    /// How many bytes a copy takes.
+    pub(super) fn bytes(&self) -> usize {
+        size_of_val(&*self.arena) + size_of_val(&*self.next) + size_of_val(&*self.slots)
+    }
+
+    /// The first of the buckets that share a slot with this one.
+    #[inline(always)]
+    pub(super) const fn first_with(&self, bucket: u64) -> u64 {
+        bucket & self.grain.wrapping_neg()
+    }
+
+    #[inline(always)]
+    pub(super) fn push(&mut self, at: Time, word: Word) {
+        let slot = slot(self.first_with(bucket_of(at)));
+        let mut place = self.slots[slot].end;
+        if place.is_multiple_of(BLOCK) {
+            place = self.grow(slot);
+        }
+        self.slots[slot].end = place + 1;
+        self.arena.as_mut_slice()[place as usize] = word << KEPT | kept(at.0);
+    }
+
+    /// Adds a block to a slot and returns its first index. Not inlined, to keep the hot path short.
+    #[inline(never)]
+    fn grow(&mut self, slot: usize) -> u32 {
+        if self.free == NIL {
+            self.add_block();
+        }
+        let (block, next) = (self.free, self.next.as_mut_slice());
+        self.free = std::mem::replace(&mut next[block as usize], NIL);
+        self.occupied[slot / 64] |= 1 << (slot % 64);
+        let slot = &mut self.slots[slot];
+        match slot.head {
+            NIL => slot.head = block,
+            _ => next[slot.tail()] = block,
+        }
+        block * BLOCK
+    }
+
+    #[cold]
+    fn add_block(&mut self) {
+        if self.arena.len() == self.arena.capacity() {
+            // Grow by only a quarter: during reallocation, the old and the new arena coexist.
+            let blocks = (self.next.len() / 4).max(16);
+            self.arena.reserve_exact(blocks * BLOCK as usize);
+        }
+        self.free = self.next.len() as u32;
+        self.next.push(NIL);
+        self.arena.extend_from_slice(&[0; BLOCK as usize]);
+    }
+
+    /// A slot's entries in one of its blocks.
+    #[inline(always)]
+    fn filled(&self, slot: Slot, block: u32) -> &[u64] {
+        let first = block * BLOCK;
+        let end = if block as usize == slot.tail() {
+            slot.end
+        } else {
+            first + BLOCK
+        };
+        &self.arena.as_slice()[first as usize..end as usize]
+    }
+
+    /// Drains the first slots of these buckets into an empty list, sorted: one long slot, or
+    /// several short ones. Returns the first bucket that remains.
+    pub(super) fn take(&mut self, mut buckets: Range<u64>, list: &mut Vec<Entry>) -> u64 {
+        while let Some(bucket) = self.next_occupied(&mut buckets) {
+            let slot = slot(bucket);
+            let taken = self.slots[slot];
+            let block = self.filled(taken, taken.head);
+            if block.len() <= SHORT && list.len() < FEW {
+                for packed in block {
+                    insert(list, 0, unpacked(bucket, *packed));
+                }
+            } else if list.is_empty() {
+                self.sort_by_counting(bucket, list);
+            } else {
+                return bucket;
+            }
+            self.next[taken.tail()] = std::mem::replace(&mut self.free, taken.head);
+            self.slots[slot] = EMPTY;
+            self.occupied[slot / 64] &= !(1 << (slot % 64));
+        }
+        buckets.end
+    }
+
+    /// Copies a slot into an empty list by counting sort over time intervals. There are more
+    /// intervals than entries, or one per instant, so the final insertion sort moves few entries.
+    #[inline(never)]
+    fn sort_by_counting(&mut self, bucket: u64, list: &mut Vec<Entry>) {
+        let (len, first, last) = self.extent(bucket);
+        let shift = ((last - first) / (4 * len as u64) + 1)
+            .next_power_of_two()
+            .trailing_zeros();
+        let part = |packed| ((kept(packed) - first) >> shift) as usize;
+        let parts = part(last) + 1;
+        let mut room = std::mem::take(&mut self.starts);
+        room.resize(parts, 0);
+        list.resize(len, (Time::ZERO, 0));
+        let (starts, list) = (&mut room[..parts], list.as_mut_slice());
+        for block in self.chain(bucket) {
+            for &packed in block {
+                starts[part(packed)] += 1;
+            }
+        }
+        let mut sum = 0;
+        for start in &mut *starts {
+            sum += std::mem::replace(start, sum);
+        }
+        for block in self.chain(bucket) {
+            for &packed in block {
+                let start = &mut starts[part(packed)];
+                list[*start as usize] = unpacked(bucket, packed);
+                *start += 1;
+            }
+        }
+        if shift > 0 {
+            for place in 1..list.len() {
+                if list[place - 1].0 > list[place].0 {
+                    sink(list, 0, place, list[place]);
+                }
+            }
+        }
+        room.clear();
+        self.starts = room;
+    }
+
+    /// A slot's number of entries, and the minimum and maximum of their stored time bits.
+    fn extent(&self, bucket: u64) -> (usize, u64, u64) {
+        let (mut len, mut first, mut last) = (0, u16::MAX, 0);
+        for block in self.chain(bucket) {
+            len += block.len();
+            for &packed in block {
+                let at = kept(packed) as u16;
+                (first, last) = (first.min(at), last.max(at));
+            }
+        }
+        (len, first.into(), last.into())
+    }
+
+    /// The first bucket of the first non-empty slot in `buckets`, which is advanced past that slot.
+    /// The range must end at a page boundary.
+    #[inline(always)]
+    fn next_occupied(&self, buckets: &mut Range<u64>) -> Option<u64> {
+        buckets.start = self.first_with(buckets.start);
+        while buckets.start < buckets.end {
+            let slot = slot(buckets.start);
+            let bits = self.occupied[slot / 64] >> (slot % 64);
+            if bits != 0 {
+                buckets.start += u64::from(bits.trailing_zeros()) + self.grain;
+                return Some(buckets.start - self.grain);
+            }
+            buckets.start = (buckets.start | 63) + 1;
+        }
+        None
+    }
+
+    /// The first bucket of each non-empty slot in the range.
+    pub(super) fn occupied(&self, mut buckets: Range<u64>) -> impl Iterator<Item = u64> {
+        std::iter::from_fn(move || self.next_occupied(&mut buckets))
+    }
+
+    /// The entries of the slot that begins with a bucket, oldest first.
+    pub(super) fn entries(&self, bucket: u64) -> impl Iterator<Item = Entry> {
+        let all = self.chain(bucket).flatten();
+        all.map(move |packed| unpacked(bucket, *packed))
+    }
+
+    fn chain(&self, bucket: u64) -> impl Iterator<Item = &[u64]> {
+        let slot = self.slots[slot(bucket)];
+        let mut block = slot.head;
+        std::iter::from_fn(move || {
+            let next = *self.next.get(block as usize)?;
+            Some(self.filled(slot, std::mem::replace(&mut block, next)))
+        })
+    }
+}
+
+/// A bucket's index in the ring.
+const fn slot(bucket: u64) -> usize {
+    bucket as usize % SLOTS
+}
+
+/// The low bits of a time, or the time bits of a packed entry.
+const fn kept(bits: u64) -> u64 {
+    bits % (1 << KEPT)
+}
+
+const fn unpacked(bucket: u64, packed: u64) -> Entry {
+    (Time(bucket << WIDTH | kept(packed)), packed >> KEPT)
+}

@@ -1,0 +1,506 @@
+//! Script execution: starts and ends script actions, and applies their effects to nodes.
+
+mod binding;
+pub(super) mod byzantine;
+pub(super) mod events;
+pub(super) mod puppets;
+pub(super) mod wear;
+
+use super::counters::Tag;
+use super::item::Item;
+use super::nodes::timers::Timer;
+use super::nodes::{Handed, Nodes};
+use super::run::{Held, NO_CAMP, Run, State, TRAITOR};
+use crate::base::time::{Span, Time};
+use crate::check::property::EnvironmentChange;
+use crate::fault::{FaultInjection, NodeReference, Scope};
+use crate::model::key_value::WrittenValue;
+use crate::model::knob::Args;
+use crate::model::protocol::{Command, DiskState, NodeId};
+use crate::network::{ByzantinePlan, MessagePattern, NodeAction, Tampering};
+use crate::simulation::queue::Entry;
+use crate::trace::annotation::Annotation;
+use crate::trace::event_log::{ActionWarning, NoEffectReason};
+use crate::trace::{DropReason, EventId, EventKind, MessageId, NO_CAUSE};
+use litemap::LiteMap;
+use std::rc::Rc;
+
+impl Run {
+    /// Recomputes when the next action begins or ends; call it after the script or state changes.
+    pub(super) fn look_ahead(&mut self) {
+        let ending = self.state.endings.last().map_or(Time::NEVER, |end| end.0);
+        let next = self.agenda.get(self.state.next_order);
+        let beginning = next.map_or(Time::NEVER, |&index| {
+            self.scenario.script[index as usize].at
+        });
+        self.next_change = ending.min(beginning);
+    }
+
+    /// Runs the next end or start of a script action, due at `at`.
+    pub(super) fn run_order(&mut self, nodes: &mut dyn Nodes, at: Time) {
+        nodes.watch_clocks(self);
+        match self.state.endings.pop_if(|(end, _)| *end == at) {
+            Some((_, order)) => self.lift(nodes, order),
+            None => {
+                let index = self.agenda[self.state.next_order];
+                self.state.next_order += 1;
+                self.begin(nodes, index);
+            }
+        }
+        nodes.watch_clocks(self);
+        self.look_ahead();
+    }
+
+    fn begin(&mut self, nodes: &mut dyn Nodes, index: u32) {
+        let written = self.scenario.script[index as usize].unbound();
+        let (order, warning) = match self.bound(nodes, &written) {
+            Ok(order) => (order, None),
+            Err(warning) => (written, Some(warning)),
+        };
+        self.scenario.script[index as usize].clone_from(&order);
+        let node = order.args.node("node");
+        let node = node.filter(|node| NodeReference::of(*node).is_none());
+        let node = node.unwrap_or_default();
+        self.state.counters.stats.other += 1;
+        let event = self.count(Tag::Ordered, node, index.into(), 0);
+        if self.recording {
+            self.write(event, node, NO_CAUSE, EventKind::Ordered(index));
+        }
+        self.chronicle.idle.remove(&index);
+        // Replay keeps what is known about the end of a fault.
+        if self.chronicle.warnings.get(&index) != Some(&ActionWarning::NoMessage) {
+            self.chronicle.warnings.remove(&index);
+        }
+        if let Some(warning) = warning {
+            if warning == ActionWarning::NoLeader {
+                self.chronicle
+                    .idle
+                    .insert(index, NoEffectReason::Leaderless);
+            }
+            self.chronicle.warnings.insert(index, warning);
+            return;
+        }
+        if let Some(until) = order.until {
+            let endings = &mut self.state.endings;
+            let place = endings.partition_point(|&later| later > (until, index));
+            endings.insert(place, (until, index));
+        }
+        let scope = Scope {
+            args: &order.args,
+            order: index,
+            cast: &self.scenario.cast,
+            now: self.state.now,
+            spec: self.scenario.spec,
+        };
+        let action = (order.fault.apply)(&scope, &mut self.state.conditions);
+        let idle = action.and_then(|action| self.perform(nodes, action, &order, event));
+        if let Some(why) = idle {
+            self.chronicle.idle.insert(index, why);
+        }
+        self.retime_work();
+        self.changed(nodes);
+    }
+
+    /// Tells the checkers which faults are in effect from now on.
+    pub(super) fn changed(&mut self, nodes: &dyn Nodes) {
+        let State {
+            now,
+            nodes: states,
+            conditions,
+            monitor,
+            ..
+        } = &mut self.state;
+        let all = || (0..).map(NodeId).zip(states.iter());
+        let honest = states.iter().all(|state| state.byzantine.is_none());
+        let serving = usize::from(self.scenario.servers());
+        let down = all().take(serving).filter(|(_, state)| !state.up);
+        let works = self.scenario.spec.uses.work;
+        let work = all()
+            .filter(|_| works)
+            .map(|(node, _)| nodes.sketch(node).work);
+        monitor.changed(&EnvironmentChange {
+            now: *now,
+            quiet: honest && conditions.quiet(),
+            down: &down.map(|(node, _)| node).collect::<Vec<_>>(),
+            work: Span(work.map(|span| span.0).sum()),
+        });
+    }
+
+    /// Ends the faults of one script action.
+    fn lift(&mut self, nodes: &mut dyn Nodes, order: u32) {
+        self.state.conditions.lift(order, self.state.now);
+        if self.state.conditions.unused.remove(order) {
+            self.chronicle
+                .warnings
+                .insert(order, ActionWarning::NoMessage);
+        }
+        let event = self.count(Tag::Lifted, NodeId(0), order.into(), 0);
+        if self.recording {
+            self.write(event, NodeId(0), NO_CAUSE, EventKind::Lifted(order));
+        }
+        self.release_held(nodes, order);
+        self.retime_work();
+        self.changed(nodes);
+    }
+
+    /// Resends the copies that an action held back; faults that are still active apply to them.
+    fn release_held(&mut self, nodes: &mut dyn Nodes, order: u32) {
+        let held = std::mem::take(&mut self.state.held);
+        let (freed, kept): (Vec<Held>, Vec<Held>) =
+            held.into_iter().partition(|held| held.order == order);
+        self.state.held = kept;
+        let mut released = LiteMap::<_, _>::new();
+        for Held { envelope, to, .. } in freed {
+            if self.state.channels.is_some() {
+                released.insert((self.state.envelopes.at(envelope).from, to), ());
+            }
+            let copies = self.dispatch(nodes.bodies(), envelope, to, Span::ZERO);
+            self.copied(nodes.bodies(), envelope, copies);
+            self.done(nodes.bodies(), envelope, 1);
+        }
+        if !released.is_empty() {
+            // Their channels are still blocked, so no released copy is scheduled yet.
+            self.restore_order(MessageId(u64::MAX), &|from, to| {
+                released.contains_key(&(from, to))
+            });
+        }
+    }
+
+    /// Applies an action; returns the reason if it has no effect.
+    fn perform(
+        &mut self,
+        nodes: &mut dyn Nodes,
+        action: NodeAction,
+        order: &FaultInjection,
+        event: EventId,
+    ) -> Option<NoEffectReason> {
+        let args = &order.args;
+        match action {
+            NodeAction::Crash(node) => {
+                let was_up = self.state.nodes[node.index()].up;
+                self.crash(nodes, node, event);
+                (!was_up).then_some(NoEffectReason::Down)
+            }
+            NodeAction::Restart(node, kept) => {
+                self.restart(nodes, node, kept, event);
+                None
+            }
+            NodeAction::Corrupt(node, plan) => {
+                self.corrupt(nodes, node, plan);
+                None
+            }
+            NodeAction::Request {
+                client,
+                read,
+                key,
+                work,
+            } => self.request(nodes, client, (Some(read), key, work), args, event),
+            NodeAction::Event { node, .. } if self.scenario.spec.owns(order.fault) => {
+                self.own_action(nodes, node, (order.fault.name, args), event)
+            }
+            NodeAction::Event { node, .. } => self.scripted_event(nodes, node, args, event),
+            NodeAction::Expire(node) => self.expire_early(nodes, node, event),
+            NodeAction::Command(node, command) => self.command(nodes, node, command, event),
+            NodeAction::Wear {
+                order,
+                node,
+                runs,
+                repair,
+            } => {
+                self.begin_wear(order, node, runs, repair);
+                None
+            }
+            NodeAction::Heal => self.heal(nodes),
+            NodeAction::Dictate {
+                message,
+                to,
+                like,
+                choice,
+            } => {
+                let told = self.dictate(nodes, (MessageId(message), like), to, choice, event);
+                (!told).then_some(NoEffectReason::NotAsked)
+            }
+            NodeAction::Tamper {
+                message,
+                to,
+                like,
+                how,
+            } => {
+                let found = self.tamper(nodes, (MessageId(message), like), to, how);
+                (!found).then_some(NoEffectReason::NotUnderWay)
+            }
+        }
+    }
+
+    /// Makes a client issue one more request.
+    fn request(
+        &mut self,
+        nodes: &mut dyn Nodes,
+        client: NodeId,
+        overrides: (Option<bool>, Option<u32>, Option<Span>),
+        args: &Args,
+        event: EventId,
+    ) -> Option<NoEffectReason> {
+        if !self.state.nodes[client.index()].up {
+            return Some(NoEffectReason::Down);
+        }
+        let number = self.ask(nodes, client, overrides, event);
+        if let Some(value) = WrittenValue::of(args) {
+            self.chronicle.written.insert((client, number), value);
+        }
+        None
+    }
+
+    /// Forces a node's earliest timeout to expire now.
+    fn expire_early(
+        &mut self,
+        nodes: &mut dyn Nodes,
+        node: NodeId,
+        event: EventId,
+    ) -> Option<NoEffectReason> {
+        self.start_first(nodes, node);
+        let Some(number) = self.first_alarm(nodes, node) else {
+            if self.scenario.spec.extensions().forced_timeouts && nodes.sketch(node).waiting > 0 {
+                return self.own_action(nodes, node, ("time-out", &Args::default()), event);
+            }
+            return Some(NoEffectReason::Patient);
+        };
+        let name = self.state.timers.get(number).name;
+        self.state.timers.stop(number);
+        self.state.live -= 1;
+        let fired = self.timer_fired(node, name, event);
+        nodes.step(self, (node, 0), Handed::Timer(number), fired);
+        None
+    }
+
+    /// Actions at time 0 precede the start of the nodes: starts this one now, to set its timers.
+    fn start_first(&mut self, nodes: &mut dyn Nodes, node: NodeId) {
+        let starts = |word| matches!(Item::of(word), Item::Start(other) if other == node);
+        if self.state.now == Time::ZERO && self.state.queue.extract(starts).is_some() {
+            self.state.live -= 1;
+            self.start(nodes, node);
+        }
+    }
+
+    /// A node's earliest running timeout: a timer that detects a missing message.
+    fn first_alarm(&self, nodes: &dyn Nodes, node: NodeId) -> Option<u32> {
+        let timers = &self.state.timers;
+        let alarms = self.scenario.spec.alarms;
+        let running = nodes.running(node).into_iter();
+        let alarms = running.filter(|number| alarms.contains(&timers.get(*number).name));
+        alarms.min_by_key(|number| timers.get(*number).due)
+    }
+
+    /// When a node's earliest timeout was set, and when it expires.
+    pub(super) fn alarm(&self, nodes: &dyn Nodes, node: NodeId) -> Option<(Time, Time)> {
+        let timer = self.state.timers.get(self.first_alarm(nodes, node)?);
+        Some((timer.since, timer.due))
+    }
+
+    /// Gives a command to a node; by default to the leader of the latest round.
+    fn command(
+        &mut self,
+        nodes: &mut dyn Nodes,
+        node: Option<NodeId>,
+        command: Command,
+        event: EventId,
+    ) -> Option<NoEffectReason> {
+        let Some(node) = node.or_else(|| self.leader(nodes)) else {
+            return Some(NoEffectReason::Leaderless);
+        };
+        if !self.state.nodes[node.index()].up {
+            return Some(NoEffectReason::Down);
+        }
+        self.step_all(nodes, node, &Handed::Command(Rc::new(command)), event);
+        None
+    }
+
+    fn heal(&mut self, nodes: &mut dyn Nodes) -> Option<NoEffectReason> {
+        let healed = self.state.conditions.heal(self.state.now);
+        let idle = healed.is_empty().then_some(NoEffectReason::Whole);
+        for order in healed {
+            self.state.endings.retain(|ending| ending.1 != order);
+            self.lift(nodes, order);
+        }
+        idle
+    }
+
+    pub(super) fn crash(&mut self, nodes: &mut dyn Nodes, node: NodeId, event: EventId) {
+        if self.state.nodes[node.index()].up {
+            self.note((node, 0), Annotation::Down);
+        }
+        let now = self.state.now;
+        self.state.change(node, |state| state.goes_down(now, event));
+        self.state.live -= self.state.timers.stop_all(node, 0);
+        nodes.timers_stopped(node);
+        self.drop_work(node);
+    }
+
+    /// Restarts a node from the state on its disk; a running node crashes first.
+    pub(super) fn restart(
+        &mut self,
+        nodes: &mut dyn Nodes,
+        node: NodeId,
+        kept: DiskState,
+        event: EventId,
+    ) {
+        self.crash(nodes, node, event);
+        self.restore_order(MessageId(u64::MAX), &|_, to| to == node);
+        nodes.reboot(node, kept);
+        self.state.monitor.restarted(node);
+        let now = self.state.now;
+        self.state.change(node, |state| state.comes_up(now));
+        let state = &mut self.state.nodes[node.index()];
+        // State lost once stays lost, even if a later restart keeps the disk intact.
+        state.stale |= kept != DiskState::Everything;
+        let missed = std::mem::take(&mut state.missed);
+        self.note((node, 0), Annotation::Up);
+        self.step_all(nodes, node, &Handed::Start, event);
+        if missed {
+            self.schedule(self.state.now, Item::Ask(node));
+        }
+    }
+
+    fn corrupt(&mut self, nodes: &mut dyn Nodes, node: NodeId, byzantine: ByzantinePlan) {
+        self.state.live -= self.state.timers.stop_all(node, 1);
+        let mut faces = 1;
+        if let Some(wanted) = &byzantine.camps {
+            let camps = self.camps(node, wanted);
+            let named = camps.iter().filter(|&&camp| camp < TRAITOR);
+            faces = named.max().map_or(1, |last| last + 1);
+            self.state.camps = Some(camps);
+        }
+        nodes.set_faces(node, faces);
+        (1..faces).for_each(|face| self.copy_timers(nodes, node, face));
+        if let Some(every) = byzantine.provoke {
+            self.schedule(self.state.now + every, Item::FireEarly(node));
+        }
+        self.state.change(node, |state| {
+            state.faces = faces;
+            state.byzantine = Some(Rc::new(byzantine));
+        });
+        self.state.monitor.mark_faulty(node);
+    }
+
+    /// A new twin is a copy of the first, so it inherits the running timers.
+    fn copy_timers(&mut self, nodes: &mut dyn Nodes, node: NodeId, face: u8) {
+        for like in nodes.running(node) {
+            let timer = *self.state.timers.get(like);
+            let cause = NO_CAUSE;
+            let number = self.state.timers.add(Timer {
+                face,
+                cause,
+                ..timer
+            });
+            nodes.timer_copied((node, face), like, number);
+            self.schedule(timer.due, Item::Expire(number));
+        }
+    }
+
+    /// The groups that all equivocating nodes share: the first ones given, or two halves of the
+    /// rest.
+    ///
+    /// Halves are recomputed while nodes turn Byzantine at one instant; later ones use them as they
+    /// are. Future actions are not consulted: an interactive run and its recording must split the
+    /// same way.
+    fn camps(&mut self, node: NodeId, wanted: &[Vec<NodeId>]) -> Rc<[u8]> {
+        let made = self.state.camps.take();
+        let mut camps = match &made {
+            Some(made) => made.to_vec(),
+            None => vec![NO_CAMP; self.state.nodes.len()],
+        };
+        camps[node.index()] = TRAITOR;
+        if made.is_none() && !wanted.is_empty() {
+            for (camp, nodes) in wanted.iter().enumerate() {
+                let honest = nodes.iter().filter(|member| **member != node);
+                honest.for_each(|member| camps[member.index()] = camp as u8);
+            }
+        } else if made.is_none() || self.state.halved == Some(self.state.now) {
+            self.state.halved = Some(self.state.now);
+            halve(&mut camps[..usize::from(self.scenario.servers())]);
+        }
+        camps.into()
+    }
+
+    /// Removes one copy in flight from the queue: the one with this number if it matches the
+    /// pattern, or else the first that matches.
+    pub(super) fn pick(
+        &mut self,
+        (message, like): (MessageId, MessagePattern),
+        to: NodeId,
+    ) -> Option<Entry> {
+        self.part();
+        let envelopes = &self.state.envelopes;
+        let suits = |word, numbered: bool| match Item::of(word) {
+            Item::Arrive { envelope, to: whom } if whom == to => {
+                let e = envelopes.at(envelope);
+                (!numbered || e.id == message) && like.fits(e.from, e.kind, e.label)
+            }
+            _ => false,
+        };
+        let queue = &mut self.state.queue;
+        let exact = queue.extract(|item| suits(item, true));
+        exact.or_else(|| {
+            let known = !like.is_blank();
+            queue.extract(|item| known && suits(item, false))
+        })
+    }
+
+    /// Gives each copy an entry of its own, so that one can be taken out.
+    fn part(&mut self) {
+        let mut entries = Vec::new();
+        let mut alone = |at, word| match Item::of(word) {
+            Item::ArriveAll(fan) => {
+                for to in self.state.envelopes.recipients(fan) {
+                    let envelope = fan.envelope;
+                    entries.push((at, Item::Arrive { envelope, to }.packed()));
+                }
+            }
+            _ => entries.push((at, word)),
+        };
+        if let Some(fan) = self.state.rest.take() {
+            alone(self.state.now, Item::ArriveAll(fan).packed());
+        }
+        self.state.queue.each(alone);
+        self.state.queue.replace(&entries);
+    }
+
+    /// Drops, delays or duplicates one copy in flight; returns false if it is not in flight.
+    fn tamper(
+        &mut self,
+        nodes: &mut dyn Nodes,
+        which: (MessageId, MessagePattern),
+        to: NodeId,
+        how: Tampering,
+    ) -> bool {
+        let Some((at, word)) = self.pick(which, to) else {
+            return false;
+        };
+        let item = Item::of(word);
+        let Item::Arrive { envelope, .. } = item else {
+            return false;
+        };
+        self.state.live -= 1;
+        let sent = *self.state.envelopes.at(envelope);
+        match how {
+            Tampering::Drop => self.lose(nodes, envelope, to, DropReason::Chosen as u8),
+            Tampering::Delay(span) => self.schedule(at + span, item),
+            Tampering::Duplicate => {
+                self.copied(nodes.bodies(), envelope, 1);
+                self.schedule(at, item);
+                self.schedule(at, item);
+            }
+        }
+        self.restore_order(sent.id, &|one, other| (one, other) == (sent.from, to));
+        true
+    }
+}
+
+/// Splits all but the equivocating nodes into two groups.
+fn halve(camps: &mut [u8]) {
+    let honest = |camp: &&mut u8| **camp != TRAITOR;
+    let half = camps.iter_mut().filter(honest).count().div_ceil(2);
+    for (index, camp) in camps.iter_mut().filter(honest).enumerate() {
+        *camp = u8::from(index >= half);
+    }
+}

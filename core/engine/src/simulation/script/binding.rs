@@ -1,0 +1,132 @@
+//! Binds the node references of a script action to the nodes that they mean when it begins.
+
+use crate::fault::reference::{lists, refers};
+use crate::fault::{FaultInjection, NodeReference};
+use crate::model::knob::{KnobType, NodeFilter, Value};
+use crate::model::protocol::NodeId;
+use crate::simulation::nodes::Nodes;
+use crate::simulation::run::Run;
+use crate::trace::event_log::ActionWarning;
+
+impl Run {
+    /// The running node that leads in the latest round.
+    pub(super) fn leader(&self, nodes: &dyn Nodes) -> Option<NodeId> {
+        let sketches = self.running().map(|node| (node, nodes.sketch(node)));
+        let leaders = sketches.filter(|(_, sketch)| sketch.leads);
+        let leader = leaders.max_by_key(|(_, sketch)| sketch.round);
+        leader.map(|(node, _)| node)
+    }
+
+    /// The servers that are up.
+    fn running(&self) -> impl Iterator<Item = NodeId> {
+        let servers = (0..self.scenario.servers()).map(NodeId);
+        servers.filter(|node| self.state.nodes[node.index()].up)
+    }
+
+    /// An action as written, with its references bound; or why it cannot run now.
+    pub(super) fn bound(
+        &self,
+        nodes: &dyn Nodes,
+        written: &FaultInjection,
+    ) -> Result<FaultInjection, ActionWarning> {
+        let mut order = written.clone();
+        for (knob, value) in written.args.0.iter().filter(|(_, value)| refers(value)) {
+            let mut groups = self.resolve(nodes, &lists(value))?;
+            let value = match value {
+                Value::Node(_) => Value::Node(groups[0][0]),
+                Value::Nodes(_) => Value::Nodes(groups.remove(0)),
+                _ => Value::Groups(groups),
+            };
+            order.bind(knob, value);
+        }
+        match !order.is_bound() || self.accepts(&order) {
+            true => Ok(order),
+            false => Err(ActionWarning::WrongNode),
+        }
+    }
+
+    /// Lists without placeholders, in which each node occurs once. A reference to one node takes
+    /// precedence over a number, and a number over [`NodeReference::Followers`].
+    fn resolve(
+        &self,
+        nodes: &dyn Nodes,
+        written: &[&[NodeId]],
+    ) -> Result<Vec<Vec<NodeId>>, ActionWarning> {
+        let rank = |entry: NodeId| match NodeReference::of(entry) {
+            Some(NodeReference::Followers) => 2,
+            Some(_) => 0,
+            None => 1,
+        };
+        // For each node, the entry that names it.
+        let mut named_by = vec![None; self.state.nodes.len()];
+        for &entry in written.iter().copied().flatten() {
+            for node in self.meant(nodes, entry)? {
+                let known = &mut named_by[node.index()];
+                if known.is_none_or(|other| rank(entry) < rank(other)) {
+                    *known = Some(entry);
+                }
+            }
+        }
+        let mut groups = Vec::new();
+        for list in written {
+            let mut group = Vec::new();
+            for &entry in *list {
+                let all = (0..).map(NodeId).zip(&named_by);
+                let own = all.filter(|(_, by)| **by == Some(entry));
+                group.extend(own.map(|(node, _)| node));
+            }
+            groups.push(group);
+        }
+        Ok(groups)
+    }
+
+    /// The nodes that an entry of a list means now: at least one.
+    fn meant(&self, nodes: &dyn Nodes, entry: NodeId) -> Result<Vec<NodeId>, ActionWarning> {
+        let node = match NodeReference::of(entry) {
+            None => Ok(entry),
+            Some(NodeReference::Leader) => self.leader(nodes).ok_or(ActionWarning::NoLeader),
+            Some(NodeReference::Follower) => {
+                let follower = self.running().find(|node| !nodes.sketch(*node).leads);
+                follower.ok_or(ActionWarning::NoFollower)
+            }
+            Some(NodeReference::Crashed) => {
+                let all = (0..).map(NodeId).zip(&self.state.nodes);
+                let down = all.filter(|(_, state)| !state.up);
+                let last = down.max_by_key(|(_, state)| (state.down_since, state.crashed));
+                last.map(|(node, _)| node).ok_or(ActionWarning::NoneCrashed)
+            }
+            Some(NodeReference::Followers) => {
+                let leader = self.leader(nodes).ok_or(ActionWarning::NoLeader)?;
+                let servers = (0..self.scenario.servers()).map(NodeId);
+                let others: Vec<NodeId> = servers.filter(|node| *node != leader).collect();
+                return match others.is_empty() {
+                    true => Err(ActionWarning::NoFollower),
+                    false => Ok(others),
+                };
+            }
+        };
+        node.map(|node| vec![node])
+    }
+
+    /// Whether the parser would accept these nodes if they were given by number.
+    fn accepts(&self, order: &FaultInjection) -> bool {
+        let (spec, cast, args) = (self.scenario.spec, &self.scenario.cast, &order.args);
+        let behaviour = args.name("behaviour");
+        let behaviour = behaviour.and_then(|name| spec.behaviour(name));
+        let allowed = |knob, among| {
+            let nodes = args.0.get(knob).map(lists).unwrap_or_default();
+            (nodes.into_iter().flatten()).all(|node| cast.allows(*node, among))
+        };
+        let more = behaviour.map_or(&[][..], |behaviour| behaviour.knobs);
+        let mut knobs = order.fault.knobs.iter().chain(more);
+        let in_role = knobs.all(|knob| match knob.takes {
+            KnobType::Node(among) => allowed(knob.name, among),
+            KnobType::Members => allowed(knob.name, NodeFilter::Serving),
+            _ => true,
+        });
+        in_role
+            && behaviour.is_none_or(|behaviour| allowed("node", behaviour.by))
+            && (order.fault.check)(args).is_ok()
+            && (!spec.owns(order.fault) || (spec.extensions().check_action)(args, cast).is_ok())
+    }
+}

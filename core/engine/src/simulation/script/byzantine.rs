@@ -1,0 +1,126 @@
+//! The send path of Byzantine nodes: applies their plans to outgoing messages.
+
+use crate::base::rng::{Rng, Stream, happens};
+use crate::base::time::Span;
+use crate::model::protocol::{NodeId, To};
+use crate::network::{ByzantineAct, ByzantineRule};
+use crate::simulation::nodes::{Body, Nodes, Speaker};
+use crate::simulation::run::{NO_CAMP, Run};
+use crate::trace::{DropReason, EventId};
+
+impl Run {
+    /// Sends according to the node's Byzantine plan, taking ownership of the body.
+    pub(crate) fn send_as_traitor(
+        &mut self,
+        nodes: &mut dyn Nodes,
+        who: Speaker,
+        to: &To,
+        body: &Body,
+        cause: EventId,
+    ) {
+        let mut recipients = self.recipients(who.0, to);
+        let plan = self.state.nodes[who.0.index()].byzantine.as_ref();
+        if matches!(to, To::One(_))
+            && !recipients.is_empty()
+            && plan.is_some_and(|plan| plan.spreads)
+        {
+            recipients = (0..self.scenario.servers()).map(NodeId).collect();
+        }
+        for to in recipients.into_iter().filter(|to| *to != who.0) {
+            self.send_by_plan(nodes, (who, to), body, cause);
+        }
+        nodes.bodies().discard(body.number);
+    }
+
+    /// Sends to one recipient: copies of the body, or forgeries.
+    fn send_by_plan(
+        &mut self,
+        nodes: &mut dyn Nodes,
+        (who, to): (Speaker, NodeId),
+        body: &Body,
+        cause: EventId,
+    ) {
+        let Some(byzantine) = self.state.nodes[who.0.index()].byzantine.clone() else {
+            return;
+        };
+        if byzantine.camps.is_some() && !self.face_reaches(who.1, to) {
+            return;
+        }
+        let mut rules = byzantine.rules.iter();
+        let rule = rules.find(|rule| self.applies(rule, (who.0, to), body));
+        let mut post = |run: &mut Self, extra| {
+            let copy = nodes.copy(body);
+            run.post(nodes.bodies(), (who, to), copy, extra, cause);
+        };
+        let act = rule.map(|rule| rule.act);
+        let invents = matches!(
+            act,
+            Some(ByzantineAct::Lie(_) | ByzantineAct::LieWith(..) | ByzantineAct::Await)
+        );
+        // The protocol itself does not send this body.
+        if body.lie && !invents {
+            return;
+        }
+        match act {
+            None => post(self, Span::ZERO),
+            Some(ByzantineAct::Withhold) => {
+                self.suppress(who, to, body, cause, DropReason::Withheld);
+            }
+            Some(ByzantineAct::Await) => self.hold_back(nodes, who, to, body, cause),
+            Some(ByzantineAct::Delay(span)) => post(self, span),
+            Some(ByzantineAct::Replay(span)) => {
+                post(self, Span::ZERO);
+                post(self, span);
+            }
+            Some(act @ (ByzantineAct::Lie(name) | ByzantineAct::LieWith(name, _))) => {
+                let bits = match act {
+                    ByzantineAct::LieWith(_, number) => number,
+                    _ => self.byzantine_bits(who.0, to),
+                };
+                let fellows = self.traitors();
+                let genuine = (body.kind, nodes.contents(body.number));
+                for mut said in nodes.lies(who, (name, bits), body.number, to, &fellows) {
+                    said.lie = (said.kind, nodes.contents(said.number)) != genuine;
+                    self.post(nodes.bodies(), (who, to), said, Span::ZERO, cause);
+                }
+            }
+        }
+    }
+
+    fn applies(&self, rule: &ByzantineRule, (from, to): (NodeId, NodeId), body: &Body) -> bool {
+        let number = body.label.sequence;
+        rule.kinds >> body.kind & 1 == 1
+            && (rule.to.is_empty() || rule.to.contains(&to))
+            && rule.sequence.is_none_or(|wanted| wanted == number)
+            && happens(self.byzantine_bits(from, to), rule.per_mille)
+    }
+
+    /// The nodes that are currently Byzantine; they collude.
+    pub(crate) fn traitors(&self) -> Vec<NodeId> {
+        let nodes = (0..).map(NodeId).zip(&self.state.nodes);
+        let traitors = nodes.filter(|(_, node)| node.byzantine.is_some());
+        traitors.map(|(id, _)| id).collect()
+    }
+
+    fn byzantine_bits(&self, from: NodeId, to: NodeId) -> u64 {
+        let count = self.state.links.sent(from, to);
+        Rng::new(self.scenario.seed, Stream::Byzantine).draw(
+            from.0.into(),
+            to.0.into(),
+            count.into(),
+        )
+    }
+
+    /// Whether a twin sends to a node: to its own group, to other equivocating nodes and to
+    /// clients; the first twin also to nodes in no group.
+    fn face_reaches(&self, face: u8, to: NodeId) -> bool {
+        let camp = self
+            .state
+            .camps
+            .as_deref()
+            .map_or(NO_CAMP, |camps| camps[to.index()]);
+        let fellow = self.state.nodes[to.index()].faces > 1;
+        let client = to.0 >= self.scenario.servers();
+        fellow || client || camp == face || (camp == NO_CAMP && face == 0)
+    }
+}

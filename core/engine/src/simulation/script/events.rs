@@ -1,0 +1,73 @@
+//! Actions at which a node takes a step: `event`, whose message arrives when the script says, and
+//! those that a system adds.
+
+use crate::base::time::Time;
+use crate::model::knob::Args;
+use crate::model::protocol::{NodeId, ScriptedEvent};
+use crate::network::MessagePattern;
+use crate::simulation::counters::Tag;
+use crate::simulation::item::Item;
+use crate::simulation::nodes::{Handed, Nodes};
+use crate::simulation::run::Run;
+use crate::trace::event_log::NoEffectReason;
+use crate::trace::{EventId, EventKind, MessageId};
+use std::rc::Rc;
+
+impl Run {
+    /// Lets a node perform one of its system's own actions, or says why it cannot.
+    pub(crate) fn own_action(
+        &mut self,
+        nodes: &mut dyn Nodes,
+        node: NodeId,
+        (name, args): (&'static str, &Args),
+        cause: EventId,
+    ) -> Option<NoEffectReason> {
+        if !self.state.nodes[node.index()].up {
+            return Some(NoEffectReason::Down);
+        }
+        self.step_all(
+            nodes,
+            node,
+            &Handed::Action(name, Rc::new(args.clone())),
+            cause,
+        );
+        None
+    }
+
+    /// Lets the event occur, or says why it cannot.
+    pub(crate) fn scripted_event(
+        &mut self,
+        nodes: &mut dyn Nodes,
+        node: NodeId,
+        args: &Args,
+        cause: EventId,
+    ) -> Option<NoEffectReason> {
+        if !self.state.nodes[node.index()].up {
+            return Some(NoEffectReason::Down);
+        }
+        let happened = self.count(Tag::Happened, node, 0, 0);
+        if self.recording {
+            self.write(happened, node, cause, EventKind::Happened);
+        }
+        let event = Rc::new(ScriptedEvent::of(args));
+        let first = self.state.counters.messages + 1;
+        self.step_all(nodes, node, &Handed::Event(Rc::clone(&event)), happened);
+        for message in (first..=self.state.counters.messages).map(MessageId) {
+            for &to in &event.recipients {
+                if let Some(at) = event.arrival(to) {
+                    self.arrive_at(message, to, at);
+                    self.restore_order(message, &|one, other| (one, other) == (node, to));
+                }
+            }
+        }
+        None
+    }
+
+    /// Moves the arrival of a copy in flight. One that is lost or held back stays so.
+    fn arrive_at(&mut self, message: MessageId, to: NodeId, at: Time) {
+        if let Some((_, word)) = self.pick((message, MessagePattern::default()), to) {
+            self.state.live -= 1;
+            self.schedule(at.max(self.state.now), Item::of(word));
+        }
+    }
+}

@@ -1,0 +1,118 @@
+//! User-controlled Byzantine nodes: their held messages, and what is sent instead.
+
+use crate::base::time::{Span, Time};
+use crate::model::protocol::NodeId;
+use crate::network::MessagePattern;
+use crate::simulation::nodes::{Body, Nodes, Speaker};
+use crate::simulation::run::Run;
+use crate::trace::{DropReason, EventId, MessageId, Transit, place};
+use crate::world;
+
+/// A message that waits for a `dictate` action.
+#[derive(Clone, Copy, Debug)]
+pub(crate) struct Awaited {
+    id: MessageId,
+    who: Speaker,
+    to: NodeId,
+    body: Body,
+    since: Time,
+    cause: EventId,
+}
+
+impl Run {
+    /// Holds a copy of a message until the user decides what its recipient gets.
+    pub(crate) fn hold_back(
+        &mut self,
+        nodes: &mut dyn Nodes,
+        who: Speaker,
+        to: NodeId,
+        body: &Body,
+        cause: EventId,
+    ) {
+        let id = self.state.counters.next_message();
+        self.state.awaited.push(Awaited {
+            id,
+            who,
+            to,
+            body: nodes.copy(body),
+            since: self.state.now,
+            cause,
+        });
+    }
+
+    /// Sends the chosen alternative, or the original if the protocol does not offer that choice.
+    ///
+    /// The message is the one with this number if it matches the pattern, or else the first that
+    /// matches; returns false if none is held.
+    pub(crate) fn dictate(
+        &mut self,
+        nodes: &mut dyn Nodes,
+        (id, like): (MessageId, MessagePattern),
+        to: NodeId,
+        choice: &str,
+        cause: EventId,
+    ) -> bool {
+        let suits = |held: &Awaited, numbered: bool| {
+            let Body { kind, label, .. } = held.body;
+            held.to == to && (!numbered || held.id == id) && like.fits(held.who.0, kind, label)
+        };
+        let mut all = self.state.awaited.iter();
+        let exact = all.position(|held| suits(held, true));
+        let place = exact.or_else(|| {
+            let mut all = self.state.awaited.iter();
+            all.position(|held| !like.is_blank() && suits(held, false))
+        });
+        let Some(held) = place.map(|place| self.state.awaited.remove(place)) else {
+            return false;
+        };
+        let mut body = held.body;
+        if choice == "withhold" {
+            self.suppress(held.who, to, &body, cause, DropReason::Withheld);
+            nodes.bodies().discard(body.number);
+            return true;
+        }
+        if let Some(other) = nodes.alternative(held.who, choice, body.number, &self.traitors()) {
+            nodes.bodies().discard(body.number);
+            body = other;
+        } else if body.lie {
+            // A correct node sends nothing here.
+            nodes.bodies().discard(body.number);
+            return true;
+        }
+        self.post(nodes.bodies(), (held.who, to), body, Span::ZERO, held.cause);
+        true
+    }
+
+    /// Sends a choice in place of the first message that is held back.
+    pub(crate) fn answer(&mut self, nodes: &mut dyn Nodes, choice: &str) {
+        // This choice is not in the script, so events recorded after another choice are invalid.
+        let events = &mut self.chronicle.events;
+        events.truncate(place(events, self.state.counters.events));
+        if let Some(Awaited { id, to, cause, .. }) = self.state.awaited.first().copied() {
+            self.dictate(nodes, (id, MessagePattern::default()), to, choice, cause);
+        }
+    }
+
+    /// A held message with what could be sent in its place.
+    pub(crate) fn offer(&self, nodes: &dyn Nodes, held: &Awaited) -> world::Awaited {
+        let (traitor, body) = (held.who.0, &held.body);
+        let fellows = self.traitors();
+        let offered = |choice: &&str| {
+            matches!(*choice, "genuine" | "withhold")
+                || nodes.offers(traitor, choice, body.number, &fellows)
+        };
+        let names = self.scenario.spec.choices.iter().map(|choice| choice.name);
+        world::Awaited {
+            transit: Transit {
+                message: held.id,
+                from: traitor,
+                to: held.to,
+                kind: body.kind,
+                label: body.label,
+                sent: held.since,
+                lie: false,
+            },
+            choices: names.filter(offered).collect(),
+        }
+    }
+}

@@ -1,0 +1,144 @@
+//! Tests of timers, with a node that never reuses a timer name.
+
+mod work;
+
+use super::Simulation;
+use super::nodes::typed::TypedNodes;
+use crate::base::time::{Span, Time};
+use crate::model::knob::Args;
+use crate::model::membership::{Membership, Role};
+use crate::model::protocol::{
+    DiskState, Input, Label, Message, Moment, NodeContext, NodeDetails, NodeId, NodeSummary, Out,
+    Protocol,
+};
+use crate::model::spec::Spec;
+use crate::scenario::Scenario;
+use crate::world::World;
+
+/// Sets timer 0, and with each timer that runs out the next; between them one that it stops again.
+#[derive(Clone, Debug)]
+struct Ticker {
+    next: u32,
+}
+
+/// No message is ever sent.
+#[derive(Clone, Debug)]
+enum Silence {}
+
+impl Message for Silence {
+    fn kind(&self) -> usize {
+        match *self {}
+    }
+
+    fn label(&self) -> Label {
+        match *self {}
+    }
+
+    fn contents(&self) -> serde_json::Value {
+        match *self {}
+    }
+
+    fn garbled(&self, _bits: u64) -> Option<Self> {
+        match *self {}
+    }
+}
+
+/// Timers from here on are stopped before they run out.
+const STOPPED: u32 = 1_000_000;
+
+pub(crate) const TICKER: &Spec = &Spec {
+    roles: &[
+        Role {
+            name: "replica",
+            plural: "replicas",
+            ..Role::SERVES
+        },
+        Role::CLIENT,
+    ],
+    ..Spec::bare::<Ticker>("ticker")
+};
+
+impl Protocol for Ticker {
+    type Msg = Silence;
+    type Timer = u32;
+    type Settings = ();
+    const SPEC: &'static Spec = TICKER;
+
+    fn settings(_args: &Args, _cast: &Membership) {}
+
+    fn new(_seat: NodeContext<()>) -> Self {
+        Self { next: 0 }
+    }
+
+    fn step(&mut self, input: Input<'_, Self>, _: &Moment, out: &mut Out<Self>) {
+        if let Input::Timer(name) = input {
+            assert_eq!(name, self.next, "no other timer was left running");
+            out.cancel_timer(STOPPED + name);
+            self.next += 1;
+        }
+        out.set_timer(self.next, Span(10));
+        // It would run out at the same instant as a later one.
+        out.set_timer(STOPPED + self.next, Span(50));
+    }
+
+    fn rebooted(&self, _kept: DiskState) -> Self {
+        self.clone()
+    }
+
+    fn sketch(&self) -> NodeSummary {
+        NodeSummary {
+            done: self.next.into(),
+            ..NodeSummary::default()
+        }
+    }
+
+    fn portrait(&self) -> NodeDetails {
+        NodeDetails::default()
+    }
+
+    fn timer_name(_timer: u32) -> &'static str {
+        "tick"
+    }
+}
+
+fn tickers() -> Simulation {
+    let text = r#"{"nodes":4,"until_ms":10000,"workload":{"requests":0}}"#;
+    let scenario = Scenario::parse(text).expect("a valid scenario");
+    Simulation::new(&scenario, TypedNodes::<Ticker>::open)
+}
+
+#[test]
+fn a_hundred_thousand_names_of_timers_take_the_room_of_those_that_wait() {
+    let mut world = tickers();
+    assert!(world.run_until(Time(250_000), u64::MAX));
+    for node in 0..4 {
+        let ticks = world.sketch(NodeId(node)).done;
+        assert_eq!(ticks, 25_000);
+    }
+    let most = world.run.state.timers.most();
+    assert!(most <= 4 * 8, "{most} numbers for four nodes");
+    assert!(world.run.state.bytes() + world.nodes.bytes() < 1 << 17);
+}
+
+#[test]
+fn a_run_is_over_when_nothing_is_due_any_more() {
+    let mut world = tickers();
+    let mut steps = 0;
+    while world.step() {
+        assert_eq!(world.ended(), world.due().is_none(), "after {steps} steps");
+        steps += 1;
+    }
+    assert!(world.ended() && steps > 1000, "{steps}");
+}
+
+#[test]
+fn a_kept_instant_keeps_its_timers() {
+    let mut world = tickers();
+    world.run_until(Time(1005), u64::MAX);
+    let kept = world.save();
+    world.run_until(Time(5000), u64::MAX);
+    let hash = world.trace_hash();
+    world.load(&kept);
+    world.run_until(Time(5000), u64::MAX);
+    assert_eq!(world.trace_hash(), hash);
+}

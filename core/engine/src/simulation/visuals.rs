@@ -1,0 +1,60 @@
+//! Visualization of a run: applies a system's staging functions to its nodes.
+//!
+//! See [`Staging`](crate::model::stage::Staging).
+
+use super::Simulation;
+use crate::model::protocol::{NodeId, Protocol};
+use crate::model::stage::{Arrangement, Card, Headline, MessageLabel, Observer, Visuals};
+use crate::trace::Transit;
+use crate::world::World;
+use serde_json::Value;
+use std::any::Any;
+
+/// Finds the body of a message in flight.
+pub(super) type BodyOf<'a, P> = Box<dyn Fn(&Transit) -> Option<&'a <P as Protocol>::Msg> + 'a>;
+
+/// The nodes of one protocol, as the stage shows them.
+pub(super) struct VisualsOf<'a, P: Protocol> {
+    pub(super) run: Observer<'a, P>,
+    pub(super) body: BodyOf<'a, P>,
+}
+
+impl<P: Protocol> Visuals for VisualsOf<'_, P> {
+    fn arrangement(&self) -> Arrangement {
+        (P::STAGING.arrangement)(&self.run)
+    }
+
+    fn headline(&self) -> Headline {
+        (P::STAGING.headline)(&self.run)
+    }
+
+    fn card(&self, node: NodeId) -> Card {
+        (P::STAGING.card)(&self.run, node)
+    }
+
+    fn shared_card(&self, nodes: &[NodeId]) -> Card {
+        (P::STAGING.shared_card)(&self.run, nodes)
+    }
+
+    fn state(&self, node: NodeId) -> Value {
+        (P::STAGING.state)(&self.run, node)
+    }
+
+    fn label(&self, transit: &Transit) -> MessageLabel {
+        match (self.body)(transit) {
+            Some(body) => (P::STAGING.label)(&self.run, transit, body),
+            None => self.run.world.default_label(transit),
+        }
+    }
+}
+
+impl dyn World {
+    /// What the stage shows of the run at its present instant.
+    #[must_use]
+    pub fn visuals(&self) -> Box<dyn Visuals + '_> {
+        match (self as &dyn Any).downcast_ref::<Simulation>() {
+            Some(simulation) => simulation.nodes.visuals(simulation),
+            None => Box::new(self),
+        }
+    }
+}

@@ -1,0 +1,354 @@
+//! Sentence templates: interpolation, plural forms and optional parts.
+//!
+//! A template is a whole sentence, so that it can be translated as a whole; no code adds endings,
+//! articles or full stops to it. The syntax:
+//!
+//! - `{who}` is the value of a field, and `{Who}` the same capitalized;
+//! - `{node|each node}` gives a fallback text for a field without a value;
+//! - `{votes:one replica agrees|# replicas agree}` chooses a plural form by the count of a field,
+//!   and `#` is the number. [`form`] is the plural rule of the current language;
+//! - `[ to {peer}]` is omitted if a field in it has no value, and `{?both}` in it requires
+//!   a value but prints nothing.
+//!
+//! Both the template and interpolated terms are translated. A value is never read as a template,
+//! and the name that a scenario gives to a node is neither translated nor capitalized. The interpolated values are returned
+//! with the text, so that tests can check the narration against the trace.
+
+use crate::model::membership::Membership;
+use crate::model::protocol::{About, Label, NodeId};
+use crate::text::language::{form, t};
+use std::fmt::Display;
+
+/// A node list with more items or ranges than this is truncated, with a count of the rest.
+const MOST_PIECES: usize = 6;
+
+/// The fields that hold the name of a node, a message or a run, or part of a list: their texts may
+/// come from a scenario's author, and are not translated.
+const VERBATIM: &[&str] = &[
+    "node",
+    "client",
+    "primary",
+    "sender",
+    "commander",
+    "king",
+    "from",
+    "to",
+    "by",
+    "message_name",
+    "received_as",
+    "run",
+    "some",
+    "last",
+];
+
+/// A value in a sentence.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Arg {
+    /// Nodes, printed by name; their number selects the plural form.
+    Nodes(Vec<NodeId>),
+    /// Groups of nodes.
+    Sides(Vec<Vec<NodeId>>),
+    /// A whole number.
+    Number(u64),
+    /// A name, or a quantity with its unit.
+    Text(String),
+}
+
+/// The values of a sentence's fields.
+#[derive(Clone, Debug)]
+pub struct Fields<'a> {
+    cast: &'a Membership,
+    values: Vec<(&'static str, Arg)>,
+}
+
+/// A rendered sentence, and the values interpolated into it.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Said {
+    /// The sentence.
+    pub text: String,
+    /// The fields that appear in it, in order, with their values.
+    pub told: Vec<(&'static str, Arg)>,
+}
+
+impl<'a> Fields<'a> {
+    /// An empty set of fields; `cast` provides the node names.
+    #[must_use]
+    pub const fn new(cast: &'a Membership) -> Self {
+        let values = Vec::new();
+        Self { cast, values }
+    }
+
+    /// Adds a value; if a name is added twice, the first value wins.
+    #[must_use]
+    pub fn with(mut self, name: &'static str, value: Arg) -> Self {
+        self.values.push((name, value));
+        self
+    }
+
+    /// Adds a node.
+    #[must_use]
+    pub fn node(self, name: &'static str, node: NodeId) -> Self {
+        self.with(name, Arg::Nodes(vec![node]))
+    }
+
+    /// Adds nodes, unless there are none.
+    #[must_use]
+    pub fn nodes(self, name: &'static str, nodes: &[NodeId]) -> Self {
+        match nodes {
+            [] => self,
+            some => self.with(name, Arg::Nodes(some.to_vec())),
+        }
+    }
+
+    /// Adds a number.
+    #[must_use]
+    pub fn number(self, name: &'static str, number: impl Into<u64>) -> Self {
+        self.with(name, Arg::Number(number.into()))
+    }
+
+    /// Adds a text.
+    #[must_use]
+    pub fn text(self, name: &'static str, text: impl Into<String>) -> Self {
+        self.with(name, Arg::Text(text.into()))
+    }
+
+    /// Adds a text, if there is one.
+    #[must_use]
+    pub fn maybe(self, name: &'static str, text: Option<impl Into<String>>) -> Self {
+        match text {
+            Some(text) => self.text(name, text),
+            None => self,
+        }
+    }
+
+    /// Adds a label's numbers: `slot` and `round`, or the `number` of a request whose `op` is
+    /// unknown. A state before the first slot adds none.
+    #[must_use]
+    pub fn label(self, about: About, label: Label) -> Self {
+        let Label { view, sequence, .. } = label;
+        match about {
+            About::Number => self.number("slot", sequence).number("round", view),
+            About::View => self.number("round", view),
+            About::State if sequence > 0 => self.number("slot", sequence),
+            About::Request if self.get("op").is_none() => self.number("number", sequence),
+            About::State | About::Request => self,
+        }
+    }
+
+    /// Removes the value of a field.
+    #[must_use]
+    pub fn without(mut self, name: &str) -> Self {
+        self.values.retain(|(known, _)| *known != name);
+        self
+    }
+
+    /// Looks up a field, ignoring case.
+    fn get(&self, name: &str) -> Option<&(&'static str, Arg)> {
+        let mut all = self.values.iter();
+        all.find(|(known, _)| known.eq_ignore_ascii_case(name))
+    }
+}
+
+/// Translates and renders a template.
+#[must_use]
+pub fn say(template: &str, fields: &Fields<'_>) -> Said {
+    let mut said = Said::default();
+    let mut rest = t(template);
+    while let Some((before, optional)) = rest.split_once('[') {
+        let (part, after) = optional.split_once(']').unwrap_or((optional, ""));
+        said.add(before, fields);
+        let mut whole = Said::default();
+        if whole.add(part, fields) {
+            said.text.push_str(&whole.text);
+            said.told.append(&mut whole.told);
+        }
+        rest = after;
+    }
+    said.add(rest, fields);
+    said
+}
+
+/// Renders a template whose values are independent of any run; used by [`t!`](crate::t!).
+#[must_use]
+pub fn filled(template: &str, values: &[(&'static str, &dyn Display)]) -> String {
+    let mut fields = Fields::new(&Membership::NOBODY);
+    for (name, value) in values {
+        let text = value.to_string();
+        let number = text.parse().ok();
+        let arg = match number.filter(|number: &u64| number.to_string() == text) {
+            Some(number) => Arg::Number(number),
+            None => Arg::Text(text),
+        };
+        fields = fields.with(name, arg);
+    }
+    say(template, &fields).text
+}
+
+impl Said {
+    /// Appends a fragment that has no optional parts; returns whether all its fields have values.
+    fn add(&mut self, mut part: &str, fields: &Fields<'_>) -> bool {
+        let mut complete = true;
+        while let Some((before, field)) = part.split_once('{') {
+            let (field, after) = field.split_once('}').unwrap_or((field, ""));
+            self.text.push_str(before);
+            complete &= self.fill(field, fields);
+            part = after;
+        }
+        self.text.push_str(part);
+        complete
+    }
+
+    /// Appends a field; returns whether it has a value or a fallback.
+    fn fill(&mut self, field: &str, fields: &Fields<'_>) -> bool {
+        let end = field.find([':', '|']).unwrap_or(field.len());
+        let (name, more) = field.split_at(end);
+        let found = fields.get(name.trim_start_matches('?'));
+        let Some((known, value)) = found else {
+            self.text.push_str(more.strip_prefix('|').unwrap_or(""));
+            return more.starts_with('|');
+        };
+        if name.starts_with('?') {
+            return true;
+        }
+        match more.strip_prefix(':') {
+            Some(forms) => {
+                let count = value.count();
+                let mut forms = forms.split('|');
+                // A translation may omit a rare plural form; its last form is used instead.
+                let chosen = forms.clone().nth(form(count)).or(forms.next_back());
+                let chosen = chosen.unwrap_or_default();
+                if chosen.contains('#') {
+                    self.told.push((known, value.clone()));
+                }
+                self.text.push_str(&chosen.replace('#', &count.to_string()));
+            }
+            None => {
+                let text = match value {
+                    Arg::Text(name) if VERBATIM.contains(known) => name.clone(),
+                    _ => value.text(fields.cast),
+                };
+                let starts = name.starts_with(|letter: char| letter.is_ascii_uppercase());
+                self.text.push_str(&if starts {
+                    sentence_case(&text, fields.cast)
+                } else {
+                    text
+                });
+                self.told.push((known, value.clone()));
+            }
+        }
+        true
+    }
+}
+
+impl Arg {
+    fn count(&self) -> u64 {
+        match self {
+            Self::Nodes(nodes) => nodes.len() as u64,
+            Self::Sides(sides) => sides.len() as u64,
+            Self::Number(number) => *number,
+            Self::Text(_) => 1,
+        }
+    }
+
+    /// The value as it appears in a sentence.
+    #[must_use]
+    pub fn text(&self, cast: &Membership) -> String {
+        match self {
+            Self::Nodes(nodes) => names(nodes, cast),
+            Self::Sides(sides) => {
+                let sides = sides.iter().map(|side| names(side, cast));
+                sides.collect::<Vec<_>>().join(" | ")
+            }
+            Self::Number(number) => number.to_string(),
+            Self::Text(text) if cast.given_names().any(|(_, name)| name == text) => text.clone(),
+            Self::Text(text) => t(text).into(),
+        }
+    }
+}
+
+/// Capitalizes the first letter; supports ASCII and Latin-1 only.
+///
+/// The standard library's full Unicode case table would add 12 kB to the download.
+#[must_use]
+pub fn capital(text: &str) -> String {
+    let mut letters = text.chars();
+    let first = letters.next().map(|letter| match letter {
+        // Latin-1 capitals are 32 code points lower.
+        'à'..='ö' | 'ø'..='þ' => char::from(letter as u8 - 32),
+        _ => letter.to_ascii_uppercase(),
+    });
+    first.into_iter().chain(letters).collect()
+}
+
+/// Capitalizes a text, unless it begins with a name that the scenario gives to a node.
+fn sentence_case(text: &str, cast: &Membership) -> String {
+    let mut rests = cast
+        .given_names()
+        .filter_map(|(_, name)| text.strip_prefix(name));
+    match rests.any(|rest| !rest.starts_with(|next: char| next.is_ascii_alphanumeric())) {
+        true => text.into(),
+        false => capital(text),
+    }
+}
+
+/// Joins items into a list: `a, b and c`.
+#[must_use]
+pub fn list(things: &[String]) -> String {
+    match things {
+        [] => String::new(),
+        [one] => one.clone(),
+        [some @ .., last] => crate::t!("{some} and {last}", some = some.join(", "), last),
+    }
+}
+
+/// Names a list of nodes: `replica 1`, `replicas 0 and 1 and client 4`, `Alice and Bob`.
+#[must_use]
+pub fn names(nodes: &[NodeId], cast: &Membership) -> String {
+    let numbered = |node: &NodeId| cast.given_name(*node).is_none();
+    let alike = |one: &NodeId, other: &NodeId| {
+        cast.role_index(*one) == cast.role_index(*other) && numbered(one) && numbered(other)
+    };
+    let (mut named, mut left) = (Vec::new(), nodes.len());
+    for group in nodes.chunk_by(alike) {
+        if named.len() == MOST_PIECES - 1 && left > group.len() && !nodes.iter().all(numbered) {
+            named.push(crate::t!("{left} others", left));
+            break;
+        }
+        named.push(match group {
+            [one] => cast.name(*one),
+            some => format!("{} {}", t(cast.role(some[0]).nouns()), numbers(some)),
+        });
+        left -= group.len();
+    }
+    list(&named)
+}
+
+/// Lists node IDs: `0, 1 and 3`, or `0 to 6 and 9`, or `0, 2, 4, 6, 8 and 7 others`.
+fn numbers(nodes: &[NodeId]) -> String {
+    let all: Vec<String> = nodes.iter().map(ToString::to_string).collect();
+    if all.len() <= MOST_PIECES {
+        return list(&all);
+    }
+    let mut runs: Vec<&[NodeId]> = Vec::new();
+    for run in nodes.chunk_by(|one, other| one.0 + 1 == other.0) {
+        match run.len() {
+            ..=2 => runs.extend(run.chunks(1)),
+            _ => runs.push(run),
+        }
+    }
+    let piece = |run: &&[NodeId]| match run {
+        [first, .., last] => crate::t!("{first} to {last}", first, last),
+        _ => run.first().map(ToString::to_string).unwrap_or_default(),
+    };
+    if runs.len() <= MOST_PIECES {
+        return list(&runs.iter().map(piece).collect::<Vec<_>>());
+    }
+    let shown = &runs[..MOST_PIECES - 1];
+    let left = nodes.len() - shown.iter().map(|run| run.len()).sum::<usize>();
+    let mut pieces: Vec<String> = shown.iter().map(piece).collect();
+    pieces.push(crate::t!("{left} others", left));
+    list(&pieces)
+}
+
+#[cfg(test)]
+mod tests;

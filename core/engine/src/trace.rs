@@ -1,0 +1,243 @@
+//! The execution trace: the events that the UI, checkers, golden tests and narration read.
+//!
+//! Events are numbered in execution order. Each names the event that caused it, so any of them can
+//! be traced back to a client's request or a script action. The trace hash covers all events,
+//! recorded or not.
+
+pub mod annotation;
+pub mod event_log;
+pub mod stats;
+
+use crate::base::time::Time;
+use crate::model::membership::{Membership, Role};
+use crate::model::protocol::{Claim, Label, NodeId, Rule};
+use serde::Serialize;
+use std::rc::Rc;
+
+/// An event's index in the total order of the run's events.
+pub type EventId = u64;
+
+/// The `cause` of an event that has none.
+pub const NO_CAUSE: EventId = u64::MAX;
+
+/// The ID of one send; all copies of a multicast share it.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize)]
+#[serde(transparent)]
+pub struct MessageId(pub u64);
+
+/// Something that happened at a node.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Event {
+    /// Its ID.
+    pub id: EventId,
+    /// When.
+    pub at: Time,
+    /// Where.
+    pub node: NodeId,
+    /// The event that led to it, or [`NO_CAUSE`].
+    pub cause: EventId,
+    /// What it was.
+    pub what: EventKind,
+}
+
+/// The index of event `id` in a slice of consecutive events, clamped to `0..=events.len()`.
+#[must_use]
+pub fn place(events: &[Event], id: EventId) -> usize {
+    let first = events.first().map_or(id, |first| first.id);
+    id.saturating_sub(first).min(events.len() as u64) as usize
+}
+
+/// The kinds of event.
+#[derive(Clone, Debug, PartialEq)]
+pub enum EventKind {
+    /// A message left the node, in one copy for each recipient.
+    Sent {
+        /// Its ID.
+        message: MessageId,
+        /// Index of its kind.
+        kind: u8,
+        /// Its view, sequence number and digest.
+        label: Label,
+        /// Its recipients.
+        to: Recipients,
+    },
+    /// A message arrived and was handed to the node.
+    Delivered(Transit),
+    /// A message was lost in transit or discarded on arrival.
+    Dropped(Transit, DropReason),
+    /// A timer was set.
+    TimerSet {
+        /// Its name.
+        timer: &'static str,
+        /// When it will expire.
+        until: Time,
+    },
+    /// A timer was cancelled before it expired.
+    TimerCancelled {
+        /// Its name.
+        timer: &'static str,
+    },
+    /// A timer expired.
+    TimerFired {
+        /// Its name.
+        timer: &'static str,
+    },
+    /// The node's machine begins a piece of work.
+    WorkBegun {
+        /// Its name.
+        piece: &'static str,
+        /// When it would complete at the machine's current speed.
+        until: Time,
+    },
+    /// A piece of work is done.
+    WorkDone {
+        /// Its name.
+        piece: &'static str,
+    },
+    /// A scripted event occurred at the node.
+    Happened,
+    /// The node's machine failed in a random crash.
+    WornOut,
+    /// The node's machine was repaired and is up again.
+    Repaired,
+    /// A rule of the protocol applied.
+    Because(&'static Rule, Label),
+    /// The node asserts something about itself.
+    Claimed(Claim),
+    /// The script action at this index took effect.
+    Ordered(u32),
+    /// The script action at this index expired or was healed.
+    Lifted(u32),
+    /// A client was handed a request of its workload.
+    Asked {
+        /// The request's number.
+        number: u32,
+    },
+    /// A property was violated.
+    Broken {
+        /// Index of the property.
+        promise: u8,
+        /// Index of the witness among that property's violations.
+        witness: u32,
+    },
+}
+
+/// One copy of a message in transit.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Transit {
+    /// The message's ID.
+    pub message: MessageId,
+    /// Who sent it.
+    pub from: NodeId,
+    /// Its recipient.
+    pub to: NodeId,
+    /// Index of its kind.
+    pub kind: u8,
+    /// Its view, sequence number and digest.
+    pub label: Label,
+    /// When it was sent.
+    pub sent: Time,
+    /// Whether a Byzantine sender made it differ from what the protocol prescribes.
+    pub lie: bool,
+}
+
+/// The recipients of a message.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Recipients {
+    /// One node.
+    One(NodeId),
+    /// All nodes of a role but the sender.
+    Role {
+        /// Index of the role.
+        role: u8,
+        /// How many copies there are.
+        copies: u16,
+    },
+    /// These nodes.
+    These(Rc<[NodeId]>),
+}
+
+impl Recipients {
+    /// How many copies there are.
+    #[must_use]
+    pub fn copies(&self) -> u64 {
+        match self {
+            Self::One(_) => 1,
+            Self::Role { copies, .. } => u64::from(*copies),
+            Self::These(nodes) => nodes.len() as u64,
+        }
+    }
+
+    /// The plural noun of their role for a multicast to a role; `nodes` otherwise.
+    #[must_use]
+    pub fn plural(&self, cast: &Membership) -> &'static str {
+        match self {
+            Self::Role { role, .. } => {
+                let role = cast.roles().get(usize::from(*role));
+                role.map_or("nodes", Role::nouns)
+            }
+            Self::One(_) | Self::These(_) => "nodes",
+        }
+    }
+}
+
+/// Why a message was lost; the names are those of reports and scenarios.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
+#[serde(rename_all = "kebab-case")]
+pub enum DropReason {
+    /// The recipient is down, or was while the message was in flight.
+    Crashed,
+    /// The sender is silenced.
+    Silent,
+    /// A partition or a failed link separates sender and recipient.
+    Partition,
+    /// The router's queue was full.
+    RouterQueueOverflow,
+    /// It was corrupted, and the checksum detected it.
+    Corruption,
+    /// The recipient's buffer was full.
+    ReceiveBufferOverflow,
+    /// A script action dropped this specific message.
+    Chosen,
+    /// A Byzantine sender withheld it.
+    Withheld,
+}
+
+impl DropReason {
+    /// All reasons, in the order of reports.
+    pub const ALL: [Self; 8] = [
+        Self::Crashed,
+        Self::Silent,
+        Self::Partition,
+        Self::RouterQueueOverflow,
+        Self::Corruption,
+        Self::ReceiveBufferOverflow,
+        Self::Chosen,
+        Self::Withheld,
+    ];
+
+    /// Where along the link such a loss occurs: 0 at the sender, 1 at the recipient.
+    #[must_use]
+    pub const fn place(self) -> f32 {
+        match self {
+            Self::Silent | Self::Withheld | Self::RouterQueueOverflow => 0.0,
+            Self::Partition | Self::Chosen => 0.5,
+            Self::Crashed | Self::Corruption | Self::ReceiveBufferOverflow => 1.0,
+        }
+    }
+
+    /// Its name in reports.
+    #[must_use]
+    pub const fn name(self) -> &'static str {
+        match self {
+            Self::Crashed => "crashed",
+            Self::Silent => "silent",
+            Self::Partition => "partition",
+            Self::RouterQueueOverflow => "router-queue-overflow",
+            Self::Corruption => "corruption",
+            Self::ReceiveBufferOverflow => "receive-buffer-overflow",
+            Self::Chosen => "chosen",
+            Self::Withheld => "withheld",
+        }
+    }
+}

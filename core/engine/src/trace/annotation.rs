@@ -1,0 +1,47 @@
+//! Annotations: compact records of tasks, downtime and suspicions for whole-run charts.
+//!
+//! Unlike events, they are never evicted. Nothing in a run depends on them.
+
+use crate::base::time::Time;
+use crate::model::protocol::NodeId;
+
+/// The identity of a task that a node reports.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub struct Task {
+    /// Its job; tasks of different jobs are unrelated.
+    pub job: u32,
+    /// Its type, as numbered by the system.
+    pub sort: u8,
+    /// Its index among the tasks of that type, from 0.
+    pub number: u32,
+    /// The attempt number, from 1.
+    pub attempt: u16,
+}
+
+/// A record about a node, for whole-run charts.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Annotation {
+    /// It is down from now on.
+    Down,
+    /// It is up again.
+    Up,
+    /// It starts a task.
+    Began(Task),
+    /// Its task has fetched the output of the task with this number.
+    Took(Task, u32),
+    /// It starts (`true`) or stops suspecting a node.
+    Suspects(NodeId, bool),
+    /// Its task completed (`true`) or was abandoned.
+    Ended(Task, bool),
+}
+
+/// An annotation with its node and time.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct TimedAnnotation {
+    /// When.
+    pub at: Time,
+    /// At which node.
+    pub node: NodeId,
+    /// The annotation.
+    pub deed: Annotation,
+}

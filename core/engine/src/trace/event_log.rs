@@ -1,0 +1,361 @@
+//! The event log: the append-only history of a run, which snapshots need not copy.
+//!
+//! Entries are written by index. Rewinding leaves later entries in place, and replaying writes the
+//! same entries again, because a run is a pure function of its scenario. A fork drops the later
+//! entries.
+//!
+//! Only events may be evicted: a caller that holds snapshots can recompute them, and sets the limit
+//! with [`World::remember`](crate::world::World::remember).
+
+use crate::base::persistent_map::PersistentMap;
+use crate::base::time::Time;
+use crate::model::key_value::WrittenValue;
+use crate::model::protocol::{NodeId, Op};
+use crate::t;
+use crate::trace::annotation::TimedAnnotation;
+use crate::trace::{Event, EventId, place};
+use litemap::LiteMap;
+use std::rc::Rc;
+
+/// A value that a replica executed.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Executed {
+    /// Its sequence number.
+    pub sequence: u64,
+    /// The view in which it was committed.
+    pub view: u32,
+    /// When.
+    pub at: Time,
+    /// Its digest.
+    pub digest: u64,
+    /// The requests in it; none for null.
+    pub ops: Rc<[Op]>,
+}
+
+/// A client's request and its outcome.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Asked {
+    /// The request.
+    pub op: Op,
+    /// When the client sent it first.
+    pub at: Time,
+    /// When it accepted a result, and the result, if it did.
+    pub answered: Option<(Time, u64)>,
+    /// When it gave up without a result, if it did, and whether it used a fallback.
+    pub failed: Option<(Time, bool)>,
+}
+
+/// The first execution of a sequence number by a correct replica.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Decided {
+    /// The value's digest.
+    pub digest: u64,
+    /// Who executed it first.
+    pub node: NodeId,
+    /// When.
+    pub at: Time,
+    /// The requests in it; none for null.
+    pub ops: Rc<[Op]>,
+}
+
+/// Why a script action had no effect.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum NoEffectReason {
+    /// No such message was in flight.
+    NotUnderWay,
+    /// No Byzantine node was waiting for that choice.
+    NotAsked,
+    /// The node was down.
+    Down,
+    /// There was nothing to heal.
+    Whole,
+    /// The node had no timeout pending.
+    Patient,
+    /// There was no leader.
+    Leaderless,
+}
+
+impl NoEffectReason {
+    /// The reason as a sentence.
+    #[must_use]
+    pub fn why(self) -> &'static str {
+        match self {
+            Self::NotUnderWay => t!("No effect: no such message is in flight."),
+            Self::NotAsked => t!("No effect: no Byzantine node is waiting for that choice."),
+            Self::Down => t!("No effect: the node is down."),
+            Self::Whole => t!("No effect: there is nothing to heal."),
+            Self::Patient => t!("No effect: the node has no timeout pending."),
+            Self::Leaderless => t!("No effect: there is no leader."),
+        }
+    }
+}
+
+/// Script actions that had no effect, by their index in the script.
+pub type NoEffectActions = LiteMap<u32, NoEffectReason>;
+
+/// Further reasons why a script action had no effect; [`NoEffectReason`] is closed.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum ActionWarning {
+    /// It refers to the leader, and there was none.
+    NoLeader,
+    /// It refers to a follower, and there was none.
+    NoFollower,
+    /// It refers to a crashed node, and none was down.
+    NoneCrashed,
+    /// It does not apply to the node that its reference meant.
+    WrongNode,
+    /// It affected no message while it lasted.
+    NoMessage,
+}
+
+impl ActionWarning {
+    /// The reason as a sentence.
+    #[must_use]
+    pub fn why(self) -> &'static str {
+        match self {
+            Self::NoLeader => NoEffectReason::Leaderless.why(),
+            Self::NoFollower => t!("No effect: there is no follower."),
+            Self::NoneCrashed => t!("No effect: no node is down."),
+            Self::WrongNode => t!("No effect: it does not apply to the node that it refers to."),
+            Self::NoMessage => t!("No effect: it affected no message."),
+        }
+    }
+}
+
+/// The recorded history of a run.
+#[derive(Clone, Debug)]
+pub struct EventLog {
+    /// Consecutive events, while recording is on: all of them, or the most recent if there is a
+    /// limit. [`place`] finds one by its ID.
+    pub events: Vec<Event>,
+    /// The maximum number of events retained.
+    pub(crate) most: usize,
+    /// What each node executed, in order; a value re-executed after a rollback appears twice.
+    pub executed: Vec<Vec<Executed>>,
+    /// The requests that each node issued, in order.
+    pub asked: Vec<Vec<Asked>>,
+    /// The times at which operations were processed, in order.
+    pub worked: Vec<Time>,
+    /// The annotations for whole-run charts, in order.
+    pub history: Vec<TimedAnnotation>,
+    /// The first execution of each sequence number.
+    pub decided: LiteMap<u64, Decided>,
+    /// The operations for each digest, as far as sent messages carried them.
+    pub(crate) values: PersistentMap<u64, Rc<[Op]>>,
+    /// Script actions that had no effect, by their index in the script.
+    pub idle: NoEffectActions,
+    /// The same for further reasons; [`warnings`](crate::check::no_effect::warnings) has all.
+    pub warnings: LiteMap<u32, ActionWarning>,
+    /// The values that the script gave to writes, by client and request number.
+    pub(crate) written: LiteMap<(NodeId, u32), WrittenValue>,
+    /// The positive numbers among the script's values, ascending: numbered writes skip them.
+    pub(crate) reserved: Vec<u64>,
+}
+
+/// The prefix of one replica's execution log that exists at a given time.
+#[derive(Clone, Copy, Debug, Default)]
+pub(crate) struct Extent {
+    /// The number of entries written.
+    pub(crate) written: u32,
+    /// The last sequence number that was not rolled back.
+    pub(crate) upto: u64,
+}
+
+/// Writes `entry` at `index`, or appends it there.
+#[inline]
+pub(crate) fn note<T>(list: &mut Vec<T>, index: usize, entry: T) {
+    match list.get_mut(index) {
+        Some(slot) => *slot = entry,
+        None => list.push(entry),
+    }
+}
+
+/// The prefix of a sorted list that satisfies `so`.
+fn until<T: Clone>(list: &[T], so: impl FnMut(&T) -> bool) -> Vec<T> {
+    list[..list.partition_point(so)].to_vec()
+}
+
+impl EventLog {
+    pub(crate) fn new(nodes: usize) -> Self {
+        Self {
+            events: Vec::new(),
+            most: usize::MAX,
+            executed: vec![Vec::new(); nodes],
+            asked: vec![Vec::new(); nodes],
+            worked: Vec::new(),
+            history: Vec::new(),
+            decided: LiteMap::new(),
+            values: PersistentMap::default(),
+            idle: LiteMap::new(),
+            warnings: LiteMap::new(),
+            written: LiteMap::new(),
+            reserved: Vec::new(),
+        }
+    }
+
+    /// The log for a run forked at `now`: a copy of the history up to that time.
+    ///
+    /// The arguments give the state at the fork: the event count, each node's executions and
+    /// request count, the script actions that had started, and those of them that might still have
+    /// an effect.
+    pub(crate) fn as_of(
+        &self,
+        (now, events): (Time, u64),
+        executed: &[Extent],
+        asked: &[u32],
+        (begun, open): (&[u32], &[u32]),
+    ) -> Self {
+        let past = &self.events[..place(&self.events, events)];
+        let mut events = Vec::with_capacity(self.room_for(past.len()));
+        events.extend_from_slice(past);
+        let executed = self.executed.iter().zip(executed);
+        let mut written = self.written.clone();
+        written.retain(|(client, number), _| *number <= asked[client.index()]);
+        let mut warnings = self.warnings.clone();
+        warnings.retain(|order, _| begun.contains(order) && !open.contains(order));
+        let asked = self.asked.iter().zip(asked);
+        let known = |entry: &Asked| Asked {
+            answered: entry.answered.filter(|(at, _)| *at <= now),
+            failed: entry.failed.filter(|(at, _)| *at <= now),
+            ..*entry
+        };
+        let mut decided = LiteMap::new();
+        for (&slot, entry) in self.decided.iter().filter(|(_, entry)| entry.at <= now) {
+            decided.insert(slot, entry.clone());
+        }
+        let mut idle = LiteMap::new();
+        for (&order, &why) in self.idle.iter().filter(|(order, _)| begun.contains(order)) {
+            idle.insert(order, why);
+        }
+        Self {
+            events,
+            most: self.most,
+            executed: executed
+                .map(|(list, extent)| list[..extent.written as usize].to_vec())
+                .collect(),
+            asked: asked
+                .map(|(list, count)| list[..*count as usize].iter().map(known).collect())
+                .collect(),
+            worked: until(&self.worked, |at| *at <= now),
+            history: until(&self.history, |past| past.at <= now),
+            decided,
+            values: self.values.clone(),
+            idle,
+            warnings,
+            written,
+            reserved: Vec::new(),
+        }
+    }
+
+    /// What a replica executed within `extent`, excluding rolled-back entries.
+    pub(crate) fn standing(&self, replica: NodeId, extent: Extent) -> Vec<&Executed> {
+        let written = &self.executed[replica.index()][..extent.written as usize];
+        let mut standing: Vec<&Executed> = Vec::with_capacity(written.len());
+        for entry in written {
+            while standing
+                .pop_if(|last| last.sequence >= entry.sequence)
+                .is_some()
+            {}
+            standing.push(entry);
+        }
+        standing.retain(|entry| entry.sequence <= extent.upto);
+        standing
+    }
+
+    /// Limits the log to `most` events and frees unused capacity.
+    pub(crate) fn hold(&mut self, most: usize) {
+        self.most = most.max(1);
+        let surplus = self.events.len().saturating_sub(self.most);
+        self.events.drain(..surplus);
+        self.events.shrink_to_fit();
+    }
+
+    /// Whether event `id` is not yet in the log; if so, makes space to append it.
+    #[inline(always)]
+    #[doc(hidden)]
+    pub fn lacks(&mut self, id: EventId) -> bool {
+        let first = self.events.first().map_or(id, |first| first.id);
+        let (place, held) = (id.wrapping_sub(first), self.events.len() as u64);
+        if place < held {
+            return false;
+        }
+        if place > held || self.events.len() == self.events.capacity() {
+            self.make_room(place > held);
+        }
+        true
+    }
+
+    /// Makes space for the next event; clears the log if the event is not contiguous with it.
+    #[cold]
+    #[inline(never)]
+    fn make_room(&mut self, apart: bool) {
+        let held = self.events.len();
+        if apart {
+            self.events.clear();
+        } else if held >= self.most {
+            self.forget();
+        } else {
+            self.events.reserve_exact(self.room_for(held) - held);
+        }
+    }
+
+    /// The capacity to reserve for `held` events. Growing copies them all, so with a limit the
+    /// capacity grows fourfold up to it: at most a third of the limit is copied in total.
+    fn room_for(&self, held: usize) -> usize {
+        let step = if self.most == usize::MAX { 2 } else { 4 };
+        let mut room = self.most;
+        while room / step > held.max(64) {
+            room /= step;
+        }
+        room
+    }
+
+    /// Evicts the older half of the events, and the digest entries of old operations.
+    #[cold]
+    fn forget(&mut self) {
+        /// How many operations count as recent, over all clients.
+        const RECENT: usize = 20_000;
+        self.events.drain(..self.events.len().div_ceil(2));
+        let asked = &self.asked;
+        let clients = asked.iter().filter(|list| !list.is_empty()).count();
+        let recent = |op: &Op| {
+            let all = asked[op.client.index()].len();
+            op.number as usize + RECENT / clients.max(1) >= all
+        };
+        self.values.retain(|_, ops| ops.iter().any(recent));
+    }
+
+    /// Keeps a value of the script from being given to a numbered write.
+    pub(crate) fn reserve(&mut self, value: WrittenValue) {
+        if let WrittenValue::Number(number @ 1..) = value
+            && let Err(place) = self.reserved.binary_search(&number.unsigned_abs())
+        {
+            self.reserved.insert(place, number.unsigned_abs());
+        }
+    }
+
+    /// How many more events fit before the oldest are evicted.
+    #[must_use]
+    pub fn room(&self) -> usize {
+        self.most.saturating_sub(self.events.len())
+    }
+
+    /// The operations for a digest, if a recorded message carried them.
+    #[must_use]
+    pub fn value(&self, digest: u64) -> Option<&Rc<[Op]>> {
+        self.values.get(digest)
+    }
+
+    /// The event with this ID, if it is retained.
+    #[must_use]
+    pub fn event(&self, id: EventId) -> Option<&Event> {
+        let found = self.events.get(place(&self.events, id))?;
+        (found.id == id).then_some(found)
+    }
+
+    /// The causal chain of an event, from the event itself back to its root cause.
+    pub fn why(&self, id: u64) -> impl Iterator<Item = &Event> + '_ {
+        std::iter::successors(self.event(id), |event| self.event(event.cause))
+    }
+}

@@ -1,0 +1,43 @@
+//! CSV export of a system's charts, one table after another.
+
+use super::csv::text_cell;
+use crate::{Format, Stretch, Way};
+use quorumscope_engine::analysis::chart::{Pick, Source};
+use quorumscope_engine::base::problem::Problem;
+use quorumscope_engine::world::World;
+use quorumscope_systems::charts_of;
+
+pub(crate) const CHARTS_CSV: Format = Format {
+    name: "charts-csv",
+    title: "Charts (CSV)",
+    says: "The system's chart data at the end of the time range, for spreadsheets.",
+    mime: "text/csv",
+    extension: "csv",
+    write: Way::Whole(write),
+};
+
+fn write(world: &dyn World, _: Stretch) -> Result<String, Problem> {
+    let charts = charts_of(world.scenario().spec.name);
+    let mut text = String::new();
+    for chart in charts {
+        let plot = match chart.plot {
+            Source::Run(plot) => plot(world),
+            Source::Picked(plot) => plot(world, Pick::default()),
+            Source::Sweep(_) => continue,
+        };
+        let table = plot.table();
+        for row in std::iter::once(&table.head).chain(&table.rows) {
+            text.push_str(chart.name);
+            for value in row {
+                text.push(',');
+                text.push_str(&text_cell(value));
+            }
+            text.push_str("\r\n");
+        }
+    }
+    if text.is_empty() {
+        // A system without a chart of its run has an empty table.
+        text.push_str("chart\r\n");
+    }
+    Ok(text)
+}

@@ -1,0 +1,115 @@
+//! CSV export of events: one column for each field of the JSON Lines export.
+//!
+//! Systems with scripted events also fill the columns for logical time. A scenario that names its
+//! nodes has one more column, `node_name`.
+
+use super::csv::{cell, inert, text_cell};
+use crate::trace_json;
+use crate::{Format, Way};
+use quorumscope_engine::analysis::logical_time::timeline::Timeline;
+use quorumscope_engine::analysis::logical_time::written;
+use quorumscope_engine::model::protocol::Claim;
+use quorumscope_engine::model::spec::Spec;
+use quorumscope_engine::scenario::Scenario;
+use quorumscope_engine::trace::{Event, EventKind};
+use quorumscope_engine::world::World;
+use serde_json::Value;
+
+pub(crate) const EVENTS_CSV: Format = Format {
+    name: "events-csv",
+    title: "Events (CSV)",
+    says: "Every event, for spreadsheets and notebooks.",
+    mime: "text/csv",
+    extension: "csv",
+    write: Way::Lines(head, line),
+};
+
+/// The columns; new ones are added at the end.
+pub(crate) const COLUMNS: [&str; 37] = [
+    "event",
+    "at_ms",
+    "node",
+    "cause",
+    "what",
+    "message",
+    "kind",
+    "from",
+    "to",
+    "sent_at_ms",
+    "reason",
+    "view",
+    "sequence",
+    "digest",
+    "value",
+    "operation",
+    "result",
+    "number",
+    "timer",
+    "until_ms",
+    "rule",
+    "source",
+    "script",
+    "promise",
+    "witness",
+    "alone",
+    "piece",
+    "suspect",
+    "on",
+    "before_us",
+    "after_us",
+    "within_us",
+    "candidate",
+    "lamport",
+    "vector",
+    "name",
+    "message_name",
+];
+
+fn head(world: &dyn World) -> String {
+    let mut head = COLUMNS.join(",") + "\r\n";
+    if has_names(world.scenario()) {
+        add_name(&mut head, Some("node_name"));
+    }
+    head
+}
+
+/// Whether the table has the column `node_name`.
+pub(crate) fn has_names(scenario: &Scenario) -> bool {
+    scenario.cast.given_names().next().is_some()
+}
+
+/// Adds the cell of that column to the last row.
+pub(crate) fn add_name(rows: &mut String, name: Option<&str>) {
+    let cell = format!(",{}", text_cell(name.unwrap_or_default()));
+    rows.insert_str(rows.len() - "\r\n".len(), &cell);
+}
+
+fn line(event: &Event, spec: &Spec) -> String {
+    row(&trace_json::event(event, spec))
+}
+
+/// A line with logical time. Of the records of one event, the node's claim carries the timestamps.
+pub(crate) fn stamped_line(event: &Event, spec: &Spec, timeline: &Timeline) -> String {
+    let mut fields = trace_json::event(event, spec);
+    let about = match &event.what {
+        EventKind::Claimed(Claim::Reached { .. }) => {
+            if let Some(own) = timeline.latest(event.node) {
+                fields["lamport"] = own.lamport.into();
+                fields["vector"] = written(&own.vector).into();
+                fields["name"] = own.name.map(inert).into();
+            }
+            None
+        }
+        EventKind::Sent { message, .. } => timeline.send_of(*message),
+        EventKind::Delivered(transit) | EventKind::Dropped(transit, _) => {
+            timeline.send_of(transit.message)
+        }
+        _ => None,
+    };
+    fields["message_name"] = about.map(|send| inert(&send.message)).into();
+    row(&fields)
+}
+
+fn row(fields: &Value) -> String {
+    COLUMNS.map(|column| cell(&fields[column])).join(",") + "\r\n"
+}

@@ -1,0 +1,152 @@
+//! Composes an exam sheet: title, question, diagram, table of events, and the solution's notes.
+
+use super::super::logical::{self, Entry, Item};
+use super::diagram::Diagram;
+use super::drawing::{Anchor, Drawing, Face, SIZE, Shape, Stroke, TITLE_SIZE};
+use crate::writing::{names, notes, text};
+use crate::{Stretch, at_most};
+use quorumscope_engine::analysis::logical_time::timeline::NodeEvent;
+use quorumscope_engine::analysis::logical_time::written;
+use quorumscope_engine::base::problem::Problem;
+use quorumscope_engine::t;
+use quorumscope_engine::world::World;
+
+/// The most events and lost messages on a sheet.
+const MOST: usize = 100;
+const MARGIN: f64 = 16.0;
+/// The least width between the margins: 16 cm, the text width of a printed page.
+const MEASURE: f64 = 604.0;
+/// The height of a table row, which is enough for handwriting, and the padding of a cell.
+const ROW: f64 = 26.0;
+const PADDING: f64 = 8.0;
+
+/// The sheet of a time range. Notes appear only in the solution, as they may give answers away.
+pub(super) fn of(world: &dyn World, stretch: Stretch, solved: bool) -> Result<Drawing, Problem> {
+    let timeline = logical::timeline(world)?;
+    let mut entries = logical::entries(world, &timeline, stretch);
+    entries.retain(|entry| !matches!(entry.item, Item::Sign(_)));
+    let instants: Vec<_> = entries.iter().map(|entry| entry.at).collect();
+    at_most(MOST, "events and lost messages", &instants, stretch)?;
+    let mut events = timeline.by_node();
+    events.retain(|(_, event)| stretch.holds(event.at));
+
+    let commentary = world.scenario().commentary();
+    let mut page = Page {
+        y: MARGIN,
+        right: MARGIN + MEASURE,
+        parts: Vec::new(),
+    };
+    page.paragraph("title", commentary.title, Face::Title);
+    page.paragraph("description", commentary.description, Face::Plain);
+
+    let corner = (MARGIN, page.y);
+    let diagram = Diagram::new(world, &timeline, &entries, &events, corner, MEASURE);
+    let (right, bottom) = diagram.far_corner();
+    page.parts.push(("diagram", diagram.shapes(solved)));
+    (page.right, page.y) = (page.right.max(right), bottom);
+
+    let lost = |entry: &Entry<'_>| matches!(entry.item, Item::Loss(..));
+    page.paragraph("key", &key(world, entries.iter().any(lost)), Face::Plain);
+    page.table(world, &events, solved);
+    if solved {
+        let notes = notes::of(world, stretch);
+        let texts = Vec::from_iter(notes.iter().map(|note| note.text));
+        page.paragraph("notes", &texts.join("\n"), Face::Plain);
+    }
+    let or = |own: &str, other: String| if own.is_empty() { other } else { own.into() };
+    let counts = format!("{} nodes, {} events.", world.nodes(), events.len());
+    Ok(Drawing {
+        title: or(commentary.title, names::title(world)),
+        description: or(commentary.description, counts),
+        size: (page.right + MARGIN, page.y + MARGIN / 2.0),
+        parts: page.parts,
+    })
+}
+
+/// How to read the diagram and the vectors.
+fn key(world: &dyn World, losses: bool) -> String {
+    let order = names::order(world).into_iter();
+    let nodes = Vec::from_iter(order.map(|node| names::long(world, node))).join(", ");
+    let key = t!(
+        "Time runs to the right. The entries of a vector clock are in this order: {nodes}.",
+        nodes
+    );
+    match losses {
+        true => format!("{key}\n{}", t!("A cross marks a lost message.")),
+        false => key,
+    }
+}
+
+/// A sheet that is filled from the top.
+struct Page {
+    y: f64,
+    right: f64,
+    parts: Vec<(&'static str, Vec<Shape>)>,
+}
+
+impl Page {
+    fn paragraph(&mut self, part: &'static str, words: &str, face: Face) {
+        let size = match face {
+            Face::Title => TITLE_SIZE + 1.0,
+            _ => SIZE,
+        };
+        let mut shapes = Vec::new();
+        for line in text::wrap(words, size, MEASURE) {
+            let at = (MARGIN, self.y + size);
+            shapes.push(Shape::Text(at, line, face, Anchor::Start));
+            self.y += 1.4 * size;
+        }
+        if !shapes.is_empty() {
+            self.parts.push((part, shapes));
+            self.y += 10.0;
+        }
+    }
+
+    fn table(&mut self, world: &dyn World, events: &[(String, &NodeEvent)], solved: bool) {
+        let head = [
+            t!("Event"),
+            t!("Process"),
+            t!("Action"),
+            t!("Lamport timestamp"),
+            t!("Vector clock"),
+        ];
+        let mut rows = vec![head.map(String::from)];
+        rows.extend(events.iter().map(|(name, event)| {
+            [
+                name.clone(),
+                names::long(world, event.node),
+                logical::action(event, &|node| names::long(world, node), str::to_owned),
+                event.lamport.to_string(),
+                written(&event.vector),
+            ]
+        }));
+        let mut edges = vec![MARGIN];
+        for column in 0..head.len() {
+            let widths = rows.iter().map(|row| text::width(&row[column], SIZE + 1.0));
+            edges.push(edges[column] + widths.fold(0.0, f64::max) + 2.0 * PADDING);
+        }
+        let right = edges[head.len()].max(MARGIN + MEASURE);
+        edges[head.len()] = right;
+        let (top, bottom) = (self.y, self.y + ROW * rows.len() as f64);
+        let rule = |from, to| Shape::Line(from, to, Stroke::Rule);
+        let mut shapes = Vec::from_iter(edges.iter().map(|x| rule((*x, top), (*x, bottom))));
+        shapes.push(rule((MARGIN, top), (right, top)));
+        for (row, cells) in rows.into_iter().enumerate() {
+            let y = top + ROW * (row + 1) as f64;
+            shapes.push(rule((MARGIN, y), (right, y)));
+            for (column, cell) in cells.into_iter().enumerate() {
+                let face = match (row, column) {
+                    (0, _) => Face::Bold,
+                    (_, 0) => Face::Italic,
+                    (_, 3..) if !solved => continue,
+                    (_, 3) => Face::Bold,
+                    _ => Face::Plain,
+                };
+                let at = (edges[column] + PADDING, y - 9.0);
+                shapes.push(Shape::Text(at, cell, face, Anchor::Start));
+            }
+        }
+        self.parts.push(("table", shapes));
+        (self.right, self.y) = (self.right.max(right), bottom + 12.0);
+    }
+}

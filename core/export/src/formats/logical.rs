@@ -1,0 +1,107 @@
+//! The content of logical time diagrams, in trace order: events, message losses and faults.
+
+use crate::Stretch;
+use crate::writing::signs::{self, Sign};
+use crate::writing::{arrows, names};
+use quorumscope_engine::analysis::logical_time::timeline::{Action, NodeEvent, Timeline};
+use quorumscope_engine::analysis::logical_time::written;
+use quorumscope_engine::base::problem::Problem;
+use quorumscope_engine::base::time::Time;
+use quorumscope_engine::model::protocol::{Claim, NodeId};
+use quorumscope_engine::trace::{DropReason, Event, EventId, EventKind, Transit};
+use quorumscope_engine::world::World;
+
+/// One element of a diagram.
+pub(crate) enum Item<'a> {
+    /// An event, with the message copy that it receives, if any.
+    Event(&'a NodeEvent, Option<&'a Transit>),
+    /// A copy of a message is lost.
+    Loss(&'a Transit, DropReason),
+    /// A fault, or a violated property.
+    Sign(Sign),
+}
+
+/// An item with its record in the trace.
+pub(crate) struct Entry<'a> {
+    pub(crate) record: EventId,
+    pub(crate) at: Time,
+    pub(crate) item: Item<'a>,
+}
+
+/// The timeline of a run, for the formats that need one.
+pub(crate) fn timeline(world: &dyn World) -> Result<Timeline, Problem> {
+    Timeline::of(world)?.ok_or_else(|| {
+        let message = format!(
+            "is for the system \"logical\", and this run is of \"{}\": use svg-stamps or shiviz",
+            world.scenario().spec.name
+        );
+        Problem::new("format", message)
+    })
+}
+
+/// The entries in a time range.
+pub(crate) fn entries<'a>(
+    world: &'a dyn World,
+    timeline: &'a Timeline,
+    stretch: Stretch,
+) -> Vec<Entry<'a>> {
+    let entry = |record: &'a Event| {
+        Some(Entry {
+            record: record.id,
+            at: record.at,
+            item: item(world, timeline, record)?,
+        })
+    };
+    let records = arrows::events(world, stretch).iter();
+    records.filter_map(entry).collect()
+}
+
+fn item<'a>(world: &dyn World, timeline: &'a Timeline, record: &'a Event) -> Option<Item<'a>> {
+    let places_event = |index: u32| {
+        let order = world.scenario().script.get(index as usize);
+        order.is_some_and(|order| order.fault.name == "event")
+    };
+    Some(match (&record.what, timeline.started_by(record.id)) {
+        (EventKind::Delivered(transit), Some(event)) => Item::Event(event, Some(transit)),
+        (_, Some(event)) => Item::Event(event, None),
+        (EventKind::Dropped(transit, reason), _) => Item::Loss(transit, *reason),
+        (EventKind::Claimed(Claim::Reached { .. }), _) => return None,
+        (EventKind::Ordered(index), _) if places_event(*index) => return None,
+        _ => Item::Sign(signs::sign(world, record)?),
+    })
+}
+
+/// The name of the message of which this is a copy.
+pub(crate) fn message<'a>(timeline: &'a Timeline, transit: &Transit) -> &'a str {
+    let send = timeline.send_of(transit.message);
+    send.map_or("", |send| &send.message)
+}
+
+/// The timestamps of an event: `L=2 [2,0,0]`.
+pub(crate) fn stamps(event: &NodeEvent) -> String {
+    format!("L={} {}", event.lamport, written(&event.vector))
+}
+
+/// An event in words: `b: sends m1 to n1`. All names go through `escape`.
+pub(crate) fn words(world: &dyn World, event: &NodeEvent, escape: fn(&str) -> String) -> String {
+    let does = action(event, &|node| names::brief(world, node), escape);
+    match event.name {
+        Some(name) => format!("{}: {does}", escape(name)),
+        None => does,
+    }
+}
+
+/// What an event does: `sends m1 to n1`.
+pub(crate) fn action(
+    event: &NodeEvent,
+    name: &dyn Fn(NodeId) -> String,
+    escape: fn(&str) -> String,
+) -> String {
+    let peers = event.peers().iter().map(|node| escape(&name(*node)));
+    let (message, peers) = (escape(&event.message), Vec::from_iter(peers).join(", "));
+    match event.action {
+        Action::Local => "local event".into(),
+        Action::Send(_) => format!("sends {message} to {peers}"),
+        Action::Receive(_) => format!("receives {message} from {peers}"),
+    }
+}

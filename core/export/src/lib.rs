@@ -1,0 +1,207 @@
+//! Export and import of runs: file formats, reports, links and recorded traces.
+//!
+//! Each format is a file in `formats/` and an entry in [`ALL`]. Every export is a pure
+//! function of the event log and a time range, so the page and the command line write the same
+//! bytes.
+//!
+//! This crate is internal: programs use it as `quorumscope_core::export`.
+
+use quorumscope_engine::base::problem::Problem;
+use quorumscope_engine::base::time::Time;
+use quorumscope_engine::model::spec::Spec;
+use quorumscope_engine::scenario::Scenario;
+use quorumscope_engine::trace::Event;
+use quorumscope_engine::world::World;
+
+pub mod foreign;
+mod formats;
+pub mod link;
+pub mod recorded;
+pub mod source;
+pub mod sweep;
+pub mod trace_json;
+mod writing;
+pub mod yaml;
+
+pub use formats::space_time::escape;
+pub use quorumscope_engine::report;
+pub use writing::{Piece, Writing};
+
+/// Every format: those of [`NAMES`], then those of [`LOGICAL_NAMES`].
+pub const ALL: &[&Format] = &[
+    &formats::space_time::SVG,
+    &formats::space_time::STAMPS,
+    &formats::mermaid::MERMAID,
+    &formats::tikz::TIKZ,
+    &formats::events_csv::EVENTS_CSV,
+    &formats::events_jsonl::EVENTS_JSONL,
+    &formats::metrics_csv::METRICS_CSV,
+    &formats::metrics_json::METRICS_JSON,
+    &formats::charts_csv::CHARTS_CSV,
+    &formats::shiviz::SHIVIZ,
+    &formats::trace::TRACE,
+    &formats::scenario::SCENARIO,
+    &formats::exam::EXAM_SVG,
+    &formats::exam::SOLUTION_SVG,
+    &formats::exam::EXAM_TIKZ,
+    &formats::exam::SOLUTION_TIKZ,
+    &formats::stamps_csv::STAMPS_CSV,
+];
+
+/// The names of the formats that every system supports, for callers that do not need the writers.
+pub const NAMES: [&str; 12] = [
+    "svg",
+    "svg-stamps",
+    "mermaid",
+    "tikz",
+    "events-csv",
+    "events-jsonl",
+    "metrics-csv",
+    "metrics-json",
+    "charts-csv",
+    "shiviz",
+    "trace",
+    "scenario",
+];
+
+/// The names of the other formats, which need a system with logical clocks.
+pub const LOGICAL_NAMES: &[&str] = &[
+    "exam-svg",
+    "solution-svg",
+    "exam-tikz",
+    "solution-tikz",
+    "stamps-csv",
+];
+
+/// Whether runs of a system can be exported in the format of this name.
+#[must_use]
+pub fn supports(spec: &Spec, format: &str) -> bool {
+    spec.uses.events || !LOGICAL_NAMES.contains(&format)
+}
+
+/// A warning about a probable mistake in a scenario that is exported in this format.
+#[must_use]
+pub fn warning(format: &Format, scenario: &Scenario) -> Option<String> {
+    let scripted = (scenario.script.iter()).any(|action| action.fault.name == "event");
+    let count = scenario
+        .settings
+        .number("events")
+        .filter(|count| *count > 0)?;
+    (scripted && LOGICAL_NAMES.contains(&format.name)).then(|| {
+        format!(
+            "besides the events of the script, each node generates {count} at random: \
+             set settings.events to 0 to export only the scripted ones"
+        )
+    })
+}
+
+/// The format of this name.
+#[must_use]
+pub fn find(name: &str) -> Option<&'static Format> {
+    ALL.iter().copied().find(|format| format.name == name)
+}
+
+/// A file format for a run, or for a time range of it.
+#[derive(Clone, Copy, Debug)]
+pub struct Format {
+    /// Its name on the command line.
+    pub name: &'static str,
+    /// A title for menus.
+    pub title: &'static str,
+    /// A one-sentence description of its use.
+    pub says: &'static str,
+    /// Its MIME type.
+    pub mime: &'static str,
+    /// Its file name extension.
+    pub extension: &'static str,
+    /// Its writer.
+    pub write: Way,
+}
+
+/// How a format is written.
+#[derive(Clone, Copy, Debug)]
+pub enum Way {
+    /// All at once; the writer rejects a time range that is too long.
+    Whole(fn(&dyn World, Stretch) -> Result<String, Problem>),
+    /// Streamed, without a size limit: one function for the header and one for each event's line.
+    Lines(fn(&dyn World) -> String, fn(&Event, &Spec) -> String),
+}
+
+/// A time range of a run, inclusive at both ends.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Stretch {
+    /// Its first instant.
+    pub from: Time,
+    /// Its last instant.
+    pub to: Time,
+}
+
+impl Stretch {
+    /// The whole run.
+    pub const ALL: Self = Self {
+        from: Time::ZERO,
+        to: Time::NEVER,
+    };
+
+    /// Whether an instant lies in it.
+    #[must_use]
+    pub fn holds(self, at: Time) -> bool {
+        self.from <= at && at <= self.to
+    }
+
+    /// Rejects a range that ends before it begins.
+    fn check(self) -> Result<(), Problem> {
+        if self.from <= self.to {
+            return Ok(());
+        }
+        let (from, to) = (self.from, self.to);
+        let message = format!("must not end ({to}) before it begins ({from})");
+        Err(Problem::new("span", message))
+    }
+
+    /// The range clamped to the simulated part: up to the last event or the current time.
+    fn known(self, world: &dyn World) -> Self {
+        let last = world.event_log().events.last();
+        let known = last.map_or(Time::ZERO, |event| event.at).max(world.now());
+        Self {
+            from: self.from.min(known),
+            to: self.to.min(known).max(self.from.min(known)),
+        }
+    }
+}
+
+/// Exports a time range of a run that was recorded from its start.
+///
+/// # Errors
+/// Fails if the range is reversed, is too long for the format, or needs events that were evicted,
+/// and if the system does not support the format.
+pub fn export(format: &Format, world: &dyn World, stretch: Stretch) -> Result<String, Problem> {
+    stretch.check()?;
+    match format.write {
+        Way::Whole(write) => write(world, stretch.known(world)),
+        Way::Lines(head, _) => {
+            let mut lines = writing::lines::Lines::new(format, world.scenario());
+            Ok(head(world) + &lines.more(world, stretch.known(world)))
+        }
+    }
+}
+
+/// Rejects more items than a format supports, and says where the range would have to end.
+fn at_most(most: usize, what: &str, instants: &[Time], stretch: Stretch) -> Result<(), Problem> {
+    if instants.len() <= most {
+        return Ok(());
+    }
+    let mut instants = instants.to_vec();
+    let (_, &mut first_too_many, _) = instants.select_nth_unstable(most);
+    let message = format!(
+        "from {} to {} contains {} {what}, and at most {most} can be exported: end it before {}",
+        stretch.from,
+        stretch.to,
+        instants.len(),
+        first_too_many
+    );
+    Err(Problem::new("span", message))
+}
+
+#[cfg(test)]
+mod tests;

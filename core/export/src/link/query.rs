@@ -1,0 +1,338 @@
+//! The readable form of a link: `?protocol=pbft&n=7&f=2&behaviour=two-faced`.
+
+use quorumscope_engine::base::json::{self, clipped, quoted, unknown};
+use quorumscope_engine::base::problem::Problem;
+use quorumscope_engine::model::knob::{Knob, KnobType, NodeFilter};
+use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_engine::model::spec::Spec;
+use quorumscope_engine::scenario::Scenario;
+use quorumscope_engine::{t, text};
+use quorumscope_systems::presets;
+use quorumscope_systems::{self as systems, Absent, LISTED};
+use serde_json::{Value, json};
+
+/// Applies a parameter's value to a document, or returns why the value is invalid.
+type Edit<'a> = dyn Fn(&mut Value, &str) -> Result<(), String> + 'a;
+
+/// Parameters in the order in which they are applied.
+///
+/// | name | means |
+/// |---|---|
+/// | `preset` | the scenario to start from |
+/// | `protocol` | the system; if it is not the preset's, all is as usual there |
+/// | `n`, `clients`, `quorum` | as in the document |
+/// | `seed` | a number or any text, as in the document |
+/// | `latency` | `40`: constant; `20..60`: uniform |
+/// | `fifo` | `true` or `false` |
+/// | `requests`, `gap`, `until` | as in the document, times in ms |
+/// | `timeout` | the first timeout among the system's settings, in ms |
+/// | `loss` | per cent of all messages |
+/// | `f` | how many nodes are Byzantine, from the first that can be |
+/// | `behaviour` | what they do; `silent` if left out |
+///
+/// After these, each knob of the system and of its workload by its own name, such as `batch`.
+const PARAMETERS: [(&str, &Edit<'static>); 16] = [
+    ("preset", &|to, text| preset(to, text)),
+    ("protocol", &|to, text| {
+        if read(to)?.spec.name != text {
+            *to = json!({ "protocol": text });
+        }
+        Ok(())
+    }),
+    ("n", &|to, text| set(to, "/nodes", number(text)?)),
+    ("nodes", &|to, text| set(to, "/nodes", number(text)?)),
+    ("clients", &|to, text| set(to, "/clients", number(text)?)),
+    ("seed", &|to, text| set(to, "/seed", text.into())),
+    ("quorum", &|to, text| set(to, "/quorum", number(text)?)),
+    ("latency", &|to, text| set(to, "/latency", latency(text)?)),
+    ("fifo", &|to, text| {
+        set(to, "/fifo", value(KnobType::Flag, text)?)
+    }),
+    ("requests", &|to, text| {
+        set(to, "/workload/requests", number(text)?)
+    }),
+    ("gap", &|to, text| {
+        set(to, "/workload/gap_ms", number(text)?)
+    }),
+    ("until", &|to, text| set(to, "/until_ms", number(text)?)),
+    ("timeout", &|to, text| timeout(to, number(text)?)),
+    ("loss", &|to, text| loss(to, text)),
+    ("f", &|to, text| traitors(to, text)),
+    ("behaviour", &|to, text| behaviour(to, text)),
+];
+
+/// Builds a scenario from query parameters; unknown names are ignored.
+///
+/// An invalid value is skipped, and yields a notice that names the parameter.
+#[must_use]
+pub fn read_query(pairs: &[(String, String)]) -> (Scenario, Vec<Problem>) {
+    let mut reading = Reading {
+        pairs,
+        document: json!({}),
+        scenario: Scenario::default(),
+        notices: Vec::new(),
+    };
+    for (name, edit) in PARAMETERS {
+        reading.apply(name, edit);
+    }
+    for (object, knob) in knobs(reading.scenario.spec).filter(|(_, knob)| !is_general(knob.name)) {
+        reading.apply(knob.name, &|to, text| {
+            let pointer = format!("/{object}/{}", knob.name);
+            set(to, &pointer, value(knob.takes, text)?)
+        });
+    }
+    (reading.scenario, reading.notices)
+}
+
+/// The state of parsing a query.
+struct Reading<'a> {
+    pairs: &'a [(String, String)],
+    /// Only the fields that were given explicitly, so that dependent defaults still apply.
+    document: Value,
+    scenario: Scenario,
+    notices: Vec<Problem>,
+}
+
+impl Reading<'_> {
+    /// Applies the last parameter with this name, if there is one.
+    fn apply(&mut self, name: &str, edit: &Edit<'_>) {
+        let given = |pair: &&(String, String)| pair.0.eq_ignore_ascii_case(name);
+        let Some((_, text)) = self.pairs.iter().rfind(given) else {
+            return;
+        };
+        match edited(&self.document, edit, text) {
+            Ok(changed) => (self.document, self.scenario) = changed,
+            Err(message) => self
+                .notices
+                .push(Problem::new(name, message).lacking(absent(name, text))),
+        }
+    }
+}
+
+/// The system that must be loaded before a parameter can be applied, if any.
+fn absent(name: &str, text: &str) -> Option<Absent> {
+    match name {
+        "preset" if presets::find(text).is_none() => {
+            let mut listed = LISTED.iter();
+            let found = listed.find(|listed| listed.presets.contains(&text))?;
+            Some(Absent::Whole(found.name))
+        }
+        "protocol" => systems::absent(text),
+        _ => None,
+    }
+}
+
+/// The knobs of a system with the objects of the document that hold them.
+fn knobs(spec: &'static Spec) -> impl Iterator<Item = (&'static str, &'static Knob)> {
+    let settings = spec.knobs.iter().map(|knob| ("settings", knob));
+    settings.chain(spec.workload.iter().map(|knob| ("workload", knob)))
+}
+
+/// Whether a parameter with this name is common to all systems.
+fn is_general(name: &str) -> bool {
+    let mut known = PARAMETERS.iter().map(|(known, _)| known);
+    known.any(|known| known.eq_ignore_ascii_case(name))
+}
+
+/// Whether a parameter with this name affects the scenario.
+#[must_use]
+pub fn is_parameter(name: &str) -> bool {
+    let systems = systems::known().into_iter();
+    let mut knobs = systems.flat_map(knobs);
+    is_general(name) || knobs.any(|(_, knob)| knob.name.eq_ignore_ascii_case(name))
+}
+
+/// The edited document and its parsed scenario.
+fn edited(document: &Value, edit: &Edit<'_>, text: &str) -> Result<(Value, Scenario), String> {
+    let mut document = document.clone();
+    edit(&mut document, text)?;
+    let scenario = read(&document)?;
+    Ok((document, scenario))
+}
+
+fn read(document: &Value) -> Result<Scenario, String> {
+    Scenario::from_value(document).map_err(|problem| problem.message.clone())
+}
+
+fn set(document: &mut Value, pointer: &str, value: Value) -> Result<(), String> {
+    let parts = pointer.split('/').skip(1);
+    *parts.fold(document, |within, part| &mut within[part]) = value;
+    Ok(())
+}
+
+/// A value as error messages quote it.
+fn given(text: &str) -> String {
+    quoted(&clipped(text))
+}
+
+fn number(text: &str) -> Result<Value, String> {
+    let refuse = || t!("must be a number, not {value}", value = given(text));
+    let whole = text.parse::<i64>().map(Value::from);
+    whole.or_else(|_| {
+        let number: f64 = serde_json::from_str(text).map_err(|_| refuse())?;
+        serde_json::Number::from_f64(number)
+            .map(Value::from)
+            .ok_or_else(refuse)
+    })
+}
+
+/// Parses a value according to its knob's type.
+fn value(takes: KnobType, text: &str) -> Result<Value, String> {
+    match takes {
+        KnobType::Span | KnobType::Period | KnobType::Number { .. } | KnobType::Votes => {
+            number(text)
+        }
+        // `9,10|9|` is three lists, the last of them empty.
+        KnobType::SEQUENCES if text.contains('|') => {
+            let list = |list: &str| -> Result<Value, String> {
+                let items = list.split(',').map(str::trim);
+                items.filter(|item| !item.is_empty()).map(number).collect()
+            };
+            text.split('|').map(list).collect()
+        }
+        KnobType::Numbers { .. } => text.split(',').map(|part| number(part.trim())).collect(),
+        KnobType::Nodes => Ok(text.split(',').map(|node| json!(node.trim())).collect()),
+        KnobType::Flag => Ok(text.parse().map_or_else(|_| json!(text), Value::Bool)),
+        _ => Ok(json!(text)),
+    }
+}
+
+fn timeout(document: &mut Value, value: Value) -> Result<(), String> {
+    let mut knobs = read(document)?.spec.knobs.iter();
+    match knobs.find(|knob| knob.name.ends_with("timeout_ms")) {
+        Some(knob) => set(document, &format!("/settings/{}", knob.name), value),
+        None => Err(t!("does not apply to this system, which has no timeout").into()),
+    }
+}
+
+fn latency(text: &str) -> Result<Value, String> {
+    match text.split_once("..") {
+        None => Ok(json!({ "model": "constant", "ms": number(text)? })),
+        Some((min, max)) => {
+            Ok(json!({ "model": "uniform", "min_ms": number(min)?, "max_ms": number(max)? }))
+        }
+    }
+}
+
+/// The names of all presets, loaded or not.
+fn preset_names() -> Vec<&'static str> {
+    let listed = LISTED.iter().flat_map(|listed| listed.presets);
+    let mut names: Vec<&'static str> = listed.copied().collect();
+    for preset in presets::known() {
+        if !names.contains(&preset.name) {
+            names.push(preset.name);
+        }
+    }
+    names
+}
+
+fn preset(document: &mut Value, text: &str) -> Result<(), String> {
+    let preset =
+        presets::find(text).ok_or_else(|| unknown(text!("preset"), text, &preset_names()))?;
+    *document = json::parse(preset.document).map_err(|problem| problem.message.clone())?;
+    Ok(())
+}
+
+/// Appends an action to the script.
+fn order(document: &mut Value, order: Value) {
+    let script = &mut document["script"];
+    if script.is_null() {
+        *script = json!([]);
+    }
+    if let Some(orders) = script.as_array_mut() {
+        orders.push(order);
+    }
+}
+
+fn loss(document: &mut Value, text: &str) -> Result<(), String> {
+    let text = text.trim_end_matches('%');
+    let refuse = || {
+        t!(
+            "must be a percentage from 0 to 100, with one decimal at most, not {value}",
+            value = given(text)
+        )
+    };
+    let per_cent: f64 = serde_json::from_str(text).map_err(|_| refuse())?;
+    let per_mille = libm::round(per_cent * 10.0);
+    if !(0.0..=1000.0).contains(&per_mille) {
+        return Err(refuse());
+    }
+    order(document, json!({ "do": "omit", "per_mille": per_mille }));
+    Ok(())
+}
+
+/// The nodes that can be made Byzantine, and their default behaviour.
+fn corruptible(document: &Value) -> Result<(Vec<NodeId>, &'static str), String> {
+    let scenario = read(document)?;
+    let nodes = scenario.cast.those(NodeFilter::Serving).collect();
+    let spec = scenario.spec;
+    let first = spec
+        .behaviour("silent")
+        .or(spec.behaviours.first().copied());
+    let name = first
+        .ok_or_else(|| t!("does not apply to this system, which has no Byzantine nodes"))?
+        .name;
+    Ok((nodes, name))
+}
+
+fn traitors(document: &mut Value, text: &str) -> Result<(), String> {
+    let (nodes, behaviour) = corruptible(document)?;
+    let most = nodes.len();
+    let traitors = text.parse::<usize>().ok().filter(|count| *count <= most);
+    let refuse = || {
+        t!(
+            "must be a number of Byzantine nodes from 0 to {most}, not {value}",
+            most,
+            value = given(text)
+        )
+    };
+    for node in &nodes[..traitors.ok_or_else(refuse)?] {
+        order(
+            document,
+            json!({ "do": "corrupt", "node": node, "behaviour": behaviour }),
+        );
+    }
+    Ok(())
+}
+
+/// Gives the Byzantine nodes this behaviour; adds one such node if there is none.
+fn behaviour(document: &mut Value, text: &str) -> Result<(), String> {
+    let (nodes, _) = corruptible(document)?;
+    let traitor = |node: &Value| json!({ "do": "corrupt", "node": node, "behaviour": text });
+    let mut found = false;
+    let script = document["script"].as_array_mut().into_iter().flatten();
+    for entry in script.filter(|entry| entry["do"] == "corrupt") {
+        *entry = traitor(&entry["node"]);
+        found = true;
+    }
+    if !found {
+        order(document, traitor(&json!(nodes.first())));
+    }
+    Ok(())
+}
+
+/// The listed systems that `preset` and `protocol` name, loaded or not.
+pub(super) fn required_systems(pairs: &[(String, String)]) -> Vec<Absent> {
+    let last = |name: &str| {
+        let pair = pairs.iter().rfind(|pair| pair.0.eq_ignore_ascii_case(name));
+        pair.map(|(_, text)| text.as_str())
+    };
+    let of_preset = last("preset")
+        .and_then(|preset| {
+            LISTED
+                .iter()
+                .find(|listed| listed.presets.contains(&preset))
+        })
+        .map(|listed| listed.name);
+    let mut required = Vec::new();
+    if let Some(name) = of_preset {
+        required.push(Absent::Whole(name));
+    }
+    // A system's presets bring the system with them.
+    if let Some(name) = last("protocol").and_then(super::listed_name)
+        && of_preset != Some(name)
+    {
+        required.push(Absent::System(name));
+    }
+    required
+}

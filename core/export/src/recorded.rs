@@ -1,0 +1,335 @@
+//! Import of recorded runs: reads a file, replays its scenario and compares the two.
+//!
+//! Scenario documents, reports and traces are distinguished by their content. A recording that
+//! differs from its replay is not an error: the result says where the two diverge.
+
+use crate::report::{report, trace_hash};
+use crate::{source, trace_json};
+use quorumscope_engine::base::json::{self, Field};
+use quorumscope_engine::base::problem::Problem;
+use quorumscope_engine::base::time::Time;
+use quorumscope_engine::scenario::Scenario;
+use quorumscope_engine::t;
+use quorumscope_engine::trace::EventId;
+use quorumscope_engine::world::{World, open};
+use serde_json::Value;
+
+/// The maximum size of a file.
+pub const MOST_BYTES: usize = 64_000_000;
+/// The maximum size of a scenario document or a report.
+const MOST_DOCUMENT: usize = 1_000_000;
+/// The maximum number of events in a replay.
+pub const MOST_EVENTS: u64 = 3_000_000;
+
+/// An imported file.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Recorded {
+    /// Its scenario.
+    pub scenario: Scenario,
+    /// The comparison with the replay; `None` for a plain scenario.
+    pub verdict: Option<ReplayComparison>,
+}
+
+/// How a recording compares with its replay.
+#[derive(Clone, Debug, PartialEq)]
+pub struct ReplayComparison {
+    /// Whether the replay matches everything that was recorded.
+    pub same: bool,
+    /// A description of what matches, or of the first difference.
+    pub says: String,
+    /// The first event that differs.
+    pub event: Option<EventId>,
+}
+
+/// Reads a scenario, in any form that [`source::scenario`] accepts, a report or a trace.
+///
+/// A trace without a scenario is compared with a run of `present`.
+///
+/// # Errors
+/// Describes what is invalid, and where.
+pub fn read(text: &str, present: &Scenario) -> Result<Recorded, Problem> {
+    if text.len() > MOST_BYTES {
+        return Err(Problem::new(
+            "",
+            t!("is longer than 64 MB: record a shorter time range"),
+        ));
+    }
+    let text: &str = &source::with_line_feeds(text);
+    match head(text) {
+        Some(head) if head.get("event").is_some_and(Value::is_u64) => trace(None, text, present),
+        Some(head) if head.get("trace_hash").is_some() && head.get("messages").is_none() => {
+            trace(Some(&head), text, present)
+        }
+        _ if text.len() > MOST_DOCUMENT => {
+            let message =
+                t!("is longer than 1 MB and not a recorded trace; scenarios are shorter than that");
+            Err(Problem::new("", message))
+        }
+        _ => document(text),
+    }
+}
+
+/// The scenario in a text: a document, or that of a report or a recorded trace.
+///
+/// # Errors
+/// Describes what is invalid, and where.
+pub fn scenario(text: &str) -> Result<Scenario, Problem> {
+    Ok(source::scenario(text)?)
+}
+
+/// The first line that is not empty, if it is JSON.
+fn head(text: &str) -> Option<Value> {
+    let first = text.lines().find(|line| !line.trim().is_empty())?;
+    json::parse(first).ok()
+}
+
+fn document(text: &str) -> Result<Recorded, Problem> {
+    let (scenario, report) = source::document(text)?;
+    let verdict = match report.filter(|report| report.get("trace_hash").is_some()) {
+        Some(report) => Some(against_report(&report, &scenario)?),
+        None => None,
+    };
+    Ok(Recorded { scenario, verdict })
+}
+
+/// The scenario that a recording holds.
+fn inside(own: &Value) -> Result<Scenario, Problem> {
+    Scenario::from_value(own).map_err(|problem| {
+        let path = format!("scenario.{}", problem.path);
+        Problem::new(path.trim_end_matches('.'), &problem.message)
+    })
+}
+
+fn replay(scenario: &Scenario, record: bool, until: Time) -> Result<Box<dyn World>, Problem> {
+    let mut world = open(scenario);
+    world.record(record);
+    while !world.run_until(until, 1 << 16) {
+        if world.events() > MOST_EVENTS {
+            let message = t!(
+                "has more than {most} events: too long to be replayed",
+                most = MOST_EVENTS
+            );
+            return Err(Problem::new("scenario", message));
+        }
+    }
+    Ok(world)
+}
+
+fn against_report(recorded: &Value, scenario: &Scenario) -> Result<ReplayComparison, Problem> {
+    let world = replay(scenario, false, Time::NEVER)?;
+    let here = report(world.as_ref());
+    let differs = difference(recorded, &here, "");
+    Ok(ReplayComparison {
+        same: differs.is_none(),
+        says: match differs {
+            Some(found) => t!("the report differs from its replay here: {found}", found),
+            None => t!(
+                "the report and its replay are the same, trace hash {hash}",
+                hash = trace_hash(world.as_ref())
+            ),
+        },
+        event: None,
+    })
+}
+
+fn trace(head: Option<&Value>, text: &str, present: &Scenario) -> Result<Recorded, Problem> {
+    let scenario = match head {
+        Some(head) => inside(head.get("scenario").unwrap_or(&Value::Null))?,
+        None => present.clone(),
+    };
+    let world = replay(&scenario, true, last_instant(text))?;
+    let missing = || Problem::new("event", t!("is missing: its number"));
+    let mut next = None;
+    let mut count = 0;
+    let lines = text
+        .lines()
+        .enumerate()
+        .filter(|(_, line)| !line.trim().is_empty());
+    for (at, line) in lines.skip(usize::from(head.is_some())) {
+        let recorded = json::parse(line).map_err(|problem| on_line(at, &problem))?;
+        let id = recorded.get("event").and_then(Value::as_u64);
+        let id = id.ok_or_else(|| on_line(at, &missing()))?;
+        let verdict = against_event(&recorded, id, next, world.as_ref());
+        if let Some(verdict) = verdict {
+            return Ok(Recorded {
+                scenario,
+                verdict: Some(verdict),
+            });
+        }
+        next = Some(id + 1);
+        count += 1;
+    }
+    let verdict = Some(at_the_end(head, count, next, world.as_ref()));
+    Ok(Recorded { scenario, verdict })
+}
+
+/// The time of the last recorded event, after which the replay can stop.
+fn last_instant(text: &str) -> Time {
+    let last = text.lines().rev().find(|line| !line.trim().is_empty());
+    let last = last.and_then(|line| json::parse(line).ok());
+    let at = last.and_then(|last| Field::new(&last["at_ms"], "at_ms").span().ok());
+    at.map_or(Time::NEVER, |at| Time::ZERO + at)
+}
+
+/// Adds the line number to a problem in a JSON Lines file.
+fn on_line(at: usize, problem: &Problem) -> Problem {
+    let message = problem.message.replace(" at line 1 column ", " at column ");
+    let path = format!("{} {}", t!("line {line}", line = at + 1), problem.path);
+    Problem::new(path.trim_end(), message)
+}
+
+/// How an event differs from its replay, if it does.
+fn against_event(
+    recorded: &Value,
+    id: EventId,
+    next: Option<EventId>,
+    world: &dyn World,
+) -> Option<ReplayComparison> {
+    let differs = |event, says| {
+        Some(ReplayComparison {
+            same: false,
+            says,
+            event,
+        })
+    };
+    if let Some(next) = next.filter(|next| *next != id) {
+        return differs(
+            Some(next),
+            t!(
+                "the recorded trace goes from event {last} to event {id}",
+                last = next - 1,
+                id
+            ),
+        );
+    }
+    let Some(event) = world.event_log().event(id) else {
+        let says = t!(
+            "the recorded trace goes on with event {id}, and its replay ends with event {last}",
+            id,
+            last = world.events().saturating_sub(1)
+        );
+        return differs(None, says);
+    };
+    let here = trace_json::event(event, world.scenario().spec);
+    let found = difference(recorded, &here, "")?;
+    differs(
+        Some(id),
+        t!(
+            "the recorded trace differs from its replay, first in event {id} at {at}: {found}",
+            id,
+            at = event.at,
+            found
+        ),
+    )
+}
+
+/// The result once all recorded lines have matched: compares the trace hashes if possible.
+fn at_the_end(
+    head: Option<&Value>,
+    count: u64,
+    next: Option<EventId>,
+    world: &dyn World,
+) -> ReplayComparison {
+    let here = trace_hash(world);
+    let seen = head
+        .and_then(|head| head.get("trace_hash"))
+        .and_then(Value::as_str);
+    let whole = next == Some(world.events()) && world.ended();
+    // A trace that was exported mid-run has the hash of its last instant.
+    let other = seen.filter(|seen| *seen != here && ends_with(head, world));
+    ReplayComparison {
+        same: other.is_none(),
+        says: match other {
+            Some(seen) => t!(
+                "{count} recorded {count:event is|events are} the same in the replay, but the trace \
+                 hash was recorded as {seen} and is {here}",
+                count,
+                seen,
+                here
+            ),
+            None if whole => t!(
+                "{count} recorded {count:event is|events are} the same in the replay, to the end, \
+                 trace hash {here}",
+                count,
+                here
+            ),
+            None => t!(
+                "{count} recorded {count:event is|events are} the same in the replay; the run goes on \
+                 after them",
+                count
+            ),
+        },
+        event: None,
+    }
+}
+
+/// Whether the trace was exported at the replay's current position, as far as its header tells.
+fn ends_with(head: Option<&Value>, world: &dyn World) -> bool {
+    // Traces of earlier versions have their lines under "events".
+    let lines = head.and_then(|head| head.get("lines").or(head.get("events")));
+    let lines = lines.and_then(Value::as_u64);
+    let here = world.events();
+    lines.is_none_or(|lines| lines == here || lines > here && world.ended())
+}
+
+/// Describes the first difference between two JSON values; numbers are compared by value.
+fn difference(recorded: &Value, here: &Value, path: &str) -> Option<String> {
+    match (recorded, here) {
+        (Value::Object(then), Value::Object(now)) => {
+            let mut names: Vec<&String> = then.keys().chain(now.keys()).collect();
+            names.sort();
+            names.dedup();
+            // The text of a violation is in the language of whoever recorded it.
+            names.retain(|name| *name != "says");
+            names.into_iter().find_map(|name| {
+                let path = if path.is_empty() {
+                    name.clone()
+                } else {
+                    format!("{path}.{name}")
+                };
+                part(then.get(name), now.get(name), &path)
+            })
+        }
+        (Value::Array(then), Value::Array(now)) => {
+            let most = then.len().max(now.len());
+            (0..most).find_map(|at| part(then.get(at), now.get(at), &format!("{path}[{at}]")))
+        }
+        (Value::Number(then), Value::Number(now)) if then.as_f64() == now.as_f64() => None,
+        _ if recorded == here => None,
+        _ => Some(t!(
+            "{path} was recorded as {then} and is {now}",
+            path,
+            then = clipped(recorded),
+            now = clipped(here)
+        )),
+    }
+}
+
+fn part(recorded: Option<&Value>, here: Option<&Value>, path: &str) -> Option<String> {
+    match (recorded, here) {
+        (Some(recorded), Some(here)) => difference(recorded, here, path),
+        (Some(recorded), None) => Some(t!(
+            "{path} was recorded as {then} and is not there",
+            path,
+            then = clipped(recorded)
+        )),
+        (None, Some(here)) => Some(t!(
+            "{path} was not recorded and is {now}",
+            path,
+            now = clipped(here)
+        )),
+        (None, None) => None,
+    }
+}
+
+/// A value truncated to fit into a message.
+fn clipped(value: &Value) -> String {
+    let text = value.to_string();
+    match text.char_indices().nth(60) {
+        Some((end, _)) => format!("{}…", &text[..end]),
+        None => text,
+    }
+}
+
+#[cfg(test)]
+mod tests;

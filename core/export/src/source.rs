@@ -1,0 +1,196 @@
+//! Scenario files as people write them: YAML or relaxed JSON, with errors at their line.
+//!
+//! A text is parsed into a tree with positions. Its names and values are then rewritten to their
+//! standard spelling, and [`Scenario::from_value`] validates the result. The path of a validation
+//! error leads back to a position in the tree. Links never use this module.
+
+use crate::foreign;
+use quorumscope_engine::base::json::{self, MAX_TEXT};
+use quorumscope_engine::base::problem::Problem;
+use quorumscope_engine::scenario::Scenario;
+use quorumscope_engine::t;
+use serde_json::Value;
+use std::borrow::Cow;
+use std::fmt;
+use tree::Node;
+
+mod detect;
+mod encoding;
+mod fields;
+mod fragment;
+mod hints;
+mod jsonc;
+mod normalize;
+mod numbers;
+mod spelling;
+mod tree;
+mod yaml;
+
+pub use encoding::decode;
+#[doc(hidden)]
+pub use fragment::Fragment;
+
+/// A position in a text; both numbers start at 1, and columns count characters.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Position {
+    /// The line.
+    pub line: usize,
+    /// The column.
+    pub column: usize,
+}
+
+impl Position {
+    #[doc(hidden)]
+    pub const fn new(line: usize, column: usize) -> Self {
+        Self { line, column }
+    }
+
+    #[doc(hidden)]
+    pub const START: Self = Self { line: 1, column: 1 };
+
+    /// The line of `text` at this position, without its line end.
+    #[must_use]
+    pub fn line_in(self, text: &str) -> Option<String> {
+        let text = with_line_feeds(text);
+        let line = text.lines().nth(self.line.checked_sub(1)?);
+        line.map(String::from)
+    }
+
+    /// The position at the end of `text`, if that begins here.
+    #[doc(hidden)]
+    pub fn after(self, text: &str) -> Self {
+        match text.rsplit_once('\n') {
+            Some((before, last)) => Self {
+                line: self.line + 1 + before.matches('\n').count(),
+                column: 1 + last.chars().count(),
+            },
+            None => Self {
+                line: self.line,
+                column: self.column + text.chars().count(),
+            },
+        }
+    }
+
+    /// An error at this position.
+    #[doc(hidden)]
+    pub fn refuse(self, message: impl Into<String>) -> SourceError {
+        self.with(Problem::new("", message))
+    }
+
+    #[doc(hidden)]
+    pub fn with(self, problem: Problem) -> SourceError {
+        SourceError {
+            problem,
+            position: Some(self),
+        }
+    }
+}
+
+/// An error in a scenario file, with its position if it has one.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct SourceError {
+    /// What is wrong, and in which field.
+    pub problem: Problem,
+    /// Where it is; `None` if it concerns the whole file.
+    pub position: Option<Position>,
+}
+
+impl From<Problem> for SourceError {
+    fn from(problem: Problem) -> Self {
+        Self {
+            problem,
+            position: None,
+        }
+    }
+}
+
+/// The problem, with the position at the end of its message.
+impl From<SourceError> for Problem {
+    fn from(error: SourceError) -> Self {
+        let mut problem = error.problem;
+        if let Some(Position { line, column }) = error.position {
+            let message = &problem.message;
+            problem.message = t!(
+                "{message} (line {line} column {column})",
+                message,
+                line,
+                column
+            );
+        }
+        problem
+    }
+}
+
+impl fmt::Display for SourceError {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        Problem::from(self.clone()).fmt(f)
+    }
+}
+
+impl std::error::Error for SourceError {}
+
+/// Reads the scenario in a text: a scenario file, a report or a recorded trace.
+///
+/// A scenario file is YAML or JSON, possibly in a Markdown code block. It has at most 1 MB and 64
+/// levels of nesting.
+///
+/// # Errors
+/// Describes what is invalid, and where.
+pub fn scenario(text: &str) -> Result<Scenario, SourceError> {
+    let text = with_line_feeds(text);
+    let text = trace_header(&text).unwrap_or(&text);
+    document(text).map(|(scenario, _)| scenario)
+}
+
+/// The text without a byte order mark, and with LF for every line end.
+#[doc(hidden)]
+pub fn with_line_feeds(text: &str) -> Cow<'_, str> {
+    let text = text.trim_start_matches('\u{feff}');
+    match text.contains('\r') {
+        true => text.replace("\r\n", "\n").replace('\r', "\n").into(),
+        false => text.into(),
+    }
+}
+
+/// The text up to the end of its first line, if that line is a recording's header.
+fn trace_header(text: &str) -> Option<&str> {
+    let rest = text.trim_start();
+    let first = rest.lines().next()?;
+    json::parse(first).ok()?.get("scenario")?;
+    Some(&text[..text.len() - rest.len() + first.len()])
+}
+
+/// Reads a text with LF line ends: its scenario, and the report around it if there is one.
+pub(super) fn document(text: &str) -> Result<(Scenario, Option<Value>), SourceError> {
+    if text.len() > MAX_TEXT {
+        return Err(match detect::syntax(text) {
+            Some(_) => Problem::new("", t!("is longer than {most} bytes", most = MAX_TEXT)),
+            None => foreign::refusal(text),
+        }
+        .into());
+    }
+    let mut root = detect::parse(text)?;
+    let Some(own) = root.get_mut("scenario") else {
+        return Ok((validated(&mut root)?, None));
+    };
+    let scenario = validated(own).map_err(|mut error| {
+        let path = format!("scenario.{}", error.problem.path);
+        error.problem.path = path.trim_end_matches('.').into();
+        error
+    })?;
+    Ok((scenario, Some(root.to_value())))
+}
+
+fn validated(root: &mut Node) -> Result<Scenario, SourceError> {
+    let spec = normalize::scenario(root)?;
+    Scenario::from_value(&root.to_value()).map_err(|mut problem| {
+        let (position, entry) = root.locate(&problem.path);
+        let hint = entry.and_then(|entry| hints::message(root, spec?, &problem.path, entry));
+        if let Some(hint) = hint {
+            problem.message = hint;
+        }
+        position.with(problem)
+    })
+}

@@ -1,0 +1,143 @@
+//! Finds the scenario in a text, and tells JSON, YAML and Markdown from other files.
+
+use super::tree::Node;
+use super::{Position, SourceError, fields, jsonc, spelling, yaml};
+use crate::foreign;
+use quorumscope_engine::base::json::closest;
+use quorumscope_engine::registry;
+use quorumscope_engine::scenario::FIELDS;
+use quorumscope_engine::t;
+
+/// Only this many top-level fields decide whether a document is a scenario.
+const MOST_EXAMINED: usize = 32;
+/// Only this many code blocks are searched for a scenario.
+const MOST_BLOCKS: usize = 1000;
+/// Scenario fields that many other documents have too.
+const COMMON: [&str; 5] = ["$schema", "title", "description", "names", "notes"];
+
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum Syntax {
+    Json,
+    Yaml,
+}
+
+/// Parses a scenario or a report, which may stand in a Markdown code block.
+pub(super) fn parse(text: &str) -> Result<Node, SourceError> {
+    let is_object = jsonc::after_comments(text).starts_with('{');
+    // A YAML text, such as a description, may contain an indented code block.
+    let is_fenced = text.lines().any(|line| fence(line).is_some());
+    if !is_object && (is_fenced || syntax(text) != Some(Syntax::Yaml)) {
+        let blocks = code_blocks(text).into_iter().take(MOST_BLOCKS);
+        let mut found = blocks.filter(|(_, block)| !matches!(whole(block), Ok(None)));
+        match (found.next(), found.next()) {
+            (Some((first, _)), Some((line, _))) => {
+                return Err(Position { line, column: 1 }.refuse(t!(
+                    "a second code block with a scenario begins here, after that on line {first}: keep one",
+                    first
+                )));
+            }
+            (Some((line, block)), None) => {
+                let in_place = "\n".repeat(line) + block;
+                return whole(&in_place)?.ok_or_else(|| foreign::refusal(text).into());
+            }
+            (None, _) => {}
+        }
+    }
+    whole(text)?.ok_or_else(|| {
+        match syntax(text) {
+            Some(Syntax::Json) => foreign::seems(foreign::JSON),
+            _ => foreign::refusal(text),
+        }
+        .into()
+    })
+}
+
+/// Parses a whole text; `None` if it is some other kind of file.
+fn whole(text: &str) -> Result<Option<Node>, SourceError> {
+    let root = match syntax(text) {
+        Some(Syntax::Json) => jsonc::parse(text)?,
+        Some(Syntax::Yaml) => yaml::parse(text)?,
+        None => return Ok(None),
+    };
+    let entries = root.entries().iter();
+    let fields = entries.map(|entry| (entry.key.as_str(), entry.value.text().unwrap_or_default()));
+    Ok((root.is_object() && resembles(fields)).then_some(root))
+}
+
+/// The syntax in which a text may be a scenario.
+///
+/// Nearly any text is valid YAML, so that needs the fields of a scenario at the start of its lines.
+pub(super) fn syntax(text: &str) -> Option<Syntax> {
+    if foreign::may_be_document(jsonc::after_comments(text)) {
+        return Some(Syntax::Json);
+    }
+    let skipped = |line: &str| {
+        let marks = ["#", "//", "/*", "-", "%YAML", "..."];
+        line.is_empty() || marks.iter().any(|mark| line.starts_with(mark))
+    };
+    let mut lines = text.lines().filter(|line| !skipped(line.trim())).peekable();
+    let first = *lines.peek()?;
+    if first.trim_start().starts_with('{') {
+        // An object in flow style, after YAML's comments or document marker.
+        let is_yaml = text.trim_start().starts_with(['#', '-', '%']);
+        return is_yaml.then_some(Syntax::Yaml);
+    }
+    let indent = |line: &str| line.chars().take_while(|sign| sign.is_whitespace()).count();
+    let top = lines.filter(|line| indent(line) <= indent(first));
+    let fields = top.map(|line| line.split_once(':').unwrap_or_default());
+    let fields = fields.map(|(key, value)| (key.trim().trim_matches(['"', '\'']), value));
+    (resembles(fields) && !text.contains('\0')).then_some(Syntax::Yaml)
+}
+
+/// Whether these top-level keys, each with its value's text, are those of a scenario or a report.
+///
+/// A scenario field scores 2, a common, misspelt or misplaced one 1; the mean must reach 1.
+fn resembles<'a>(fields: impl Iterator<Item = (&'a str, &'a str)>) -> bool {
+    let (mut score, mut count) = (0, 0);
+    for (key, value) in fields.take(MOST_EXAMINED) {
+        let is_misplaced = || {
+            let mut systems = registry::known().into_iter();
+            systems.any(|spec| !fields::paths_of(key, spec).is_empty())
+        };
+        score += match spelling::find(key, &FIELDS) {
+            Some("protocol") if spelling::find(value, &registry::names()).is_some() => return true,
+            Some(field) if COMMON.contains(&field) => 1,
+            Some(_) => 2,
+            None if key == "scenario" => return true,
+            None if key.is_empty() => 0,
+            None => usize::from(closest(key, &FIELDS).is_some() || is_misplaced()),
+        };
+        count += 1;
+    }
+    score >= count
+}
+
+/// The run of backticks or tildes with which a line begins, if it has at least three.
+fn fence(line: &str) -> Option<&str> {
+    let mark = line
+        .chars()
+        .next()
+        .filter(|mark| matches!(mark, '`' | '~'))?;
+    let length = line.len() - line.trim_start_matches(mark).len();
+    (length >= 3).then(|| &line[..length])
+}
+
+/// The contents of Markdown's fenced code blocks, each with the line of its opening fence.
+fn code_blocks(text: &str) -> Vec<(usize, &str)> {
+    let (mut blocks, mut offset) = (Vec::new(), 0);
+    let mut open: Option<(usize, usize, &str)> = None;
+    for (number, line) in (1..).zip(text.split_inclusive('\n')) {
+        let end = offset + line.len();
+        match (open, fence(line.trim_start())) {
+            (None, Some(mark)) => open = Some((number, end, mark)),
+            (Some((first, start, opening)), Some(mark)) if mark.starts_with(opening) => {
+                blocks.push((first, &text[start..offset]));
+                open = None;
+            }
+            _ => {}
+        }
+        offset = end;
+    }
+    blocks.extend(open.map(|(first, start, _)| (first, &text[start..])));
+    blocks
+}

@@ -1,0 +1,140 @@
+//! The fields of each part of a scenario with their types, derived from the registries.
+
+use super::spelling::same;
+use quorumscope_engine::fault::actions;
+use quorumscope_engine::model::knob::{Knob, KnobType};
+use quorumscope_engine::model::membership::Role;
+use quorumscope_engine::model::spec::Spec;
+use quorumscope_engine::network::latency::MODELS;
+use quorumscope_engine::registry;
+use quorumscope_engine::scenario::FIELDS;
+
+/// What a field holds, alone or in lists. It decides how a scalar is read.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(super) enum Type {
+    /// The user's own text, which stays as typed.
+    Text,
+    /// One of these identifiers.
+    Name(Vec<&'static str>),
+    Number,
+    /// A number or a list of numbers.
+    Numbers,
+    Flag,
+    Seed,
+    /// A node, a key or a value: a number or a text, and the two may differ in meaning.
+    NumberOrText,
+    /// An object or a list of objects, with fields of its own.
+    Section,
+}
+
+pub(super) type Fields = Vec<(&'static str, Type)>;
+
+pub(super) fn top() -> Fields {
+    let typed = |name| match name {
+        "protocol" => Type::Name(registry::names()),
+        "seed" => Type::Seed,
+        "fifo" => Type::Flag,
+        "version" | "nodes" | "clients" | "quorum" | "until_ms" => Type::Number,
+        "$schema" | "title" | "description" | "names" => Type::Text,
+        _ => Type::Section,
+    };
+    FIELDS.iter().map(|name| (*name, typed(*name))).collect()
+}
+
+pub(super) fn cast(spec: &Spec) -> Fields {
+    let roles = spec.roles.iter();
+    roles.map(|role| (role.plural, Type::Number)).collect()
+}
+
+/// The role that a key names, by its identifier or display name, in the singular or plural.
+pub(super) fn role(key: &str, spec: &Spec) -> Option<&'static Role> {
+    let by_plural = spec.roles.iter().find(|role| same(role.plural, key));
+    by_plural.or_else(|| {
+        spec.roles.iter().find(|role| {
+            let names = [role.name, role.noun(), role.nouns()];
+            names.iter().any(|name| same(name, key))
+        })
+    })
+}
+
+pub(super) fn knobs(knobs: &[Knob], spec: &Spec) -> Fields {
+    let typed = |knob: &Knob| match knob.takes {
+        KnobType::TEXT | KnobType::Number { .. } if matches!(knob.name, "key" | "value") => {
+            Type::NumberOrText
+        }
+        KnobType::TEXT => Type::Text,
+        KnobType::Span | KnobType::Period | KnobType::Number { .. } | KnobType::Votes => {
+            Type::Number
+        }
+        KnobType::Numbers { .. } => Type::Numbers,
+        KnobType::Flag => Type::Flag,
+        takes => match spec.names(takes) {
+            names if names.is_empty() => Type::NumberOrText,
+            names => Type::Name(names),
+        },
+    };
+    knobs.iter().map(|knob| (knob.name, typed(knob))).collect()
+}
+
+/// The fields that all script actions have.
+pub(super) fn action() -> Fields {
+    let names = actions::names().collect();
+    vec![
+        ("do", Type::Name(names)),
+        ("at_ms", Type::Number),
+        ("until_ms", Type::Number),
+    ]
+}
+
+pub(super) fn note() -> Fields {
+    vec![
+        ("at_ms", Type::Number),
+        ("text", Type::Text),
+        ("pause", Type::Flag),
+    ]
+}
+
+/// The fields of all latency models.
+pub(super) fn latency() -> Fields {
+    let numbers = [
+        "ms",
+        "min_ms",
+        "max_ms",
+        "mean_ms",
+        "sd_ms",
+        "shape",
+        "round_trip_ms",
+        "jitter_ms",
+    ];
+    let mut fields = vec![
+        ("model", Type::Name(MODELS.to_vec())),
+        ("places", Type::Text),
+        ("of", Type::NumberOrText),
+    ];
+    fields.extend(numbers.map(|name| (name, Type::Number)));
+    fields
+}
+
+/// The paths at which a system accepts a field of this name, other than in actions and notes.
+pub(super) fn paths_of(key: &str, spec: &Spec) -> Vec<String> {
+    let is_key = |name: &&str| same(name, key) || is_without_unit(key, name);
+    let mut paths: Vec<String> = FIELDS
+        .into_iter()
+        .filter(is_key)
+        .map(String::from)
+        .collect();
+    if !paths.is_empty() {
+        return paths;
+    }
+    paths.extend(role(key, spec).map(|role| format!("cast.{}", role.plural)));
+    for (section, knobs) in [("settings", spec.knobs), ("workload", spec.workload)] {
+        let names = knobs.iter().map(|knob| knob.name).filter(is_key);
+        paths.extend(names.map(|name| format!("{section}.{name}")));
+    }
+    paths
+}
+
+/// Whether a key is the name of a time without its unit: `at` for `at_ms`.
+pub(super) fn is_without_unit(key: &str, name: &str) -> bool {
+    name.strip_suffix("_ms").is_some_and(|stem| same(stem, key))
+}

@@ -1,0 +1,180 @@
+//! YAML or JSON inside another file, such as a lesson, with its positions in that file.
+
+use super::tree::{Content, Entry, Node};
+use super::{Position, SourceError, jsonc, spelling, validated, yaml};
+use quorumscope_engine::base::json::unknown;
+use quorumscope_engine::scenario::Scenario;
+use quorumscope_engine::{t, text};
+use serde_json::Value;
+use std::rc::Rc;
+
+/// The scenario fields that an overlay changes key by key; it replaces all others as a whole.
+const MERGED: [&str; 3] = ["settings", "workload", "cast"];
+/// The field of an overlay whose actions are appended to the script.
+const APPENDED: &str = "faults";
+
+/// A value with its position. Keys match regardless of letter case and separators.
+#[derive(Clone, Debug)]
+pub struct Fragment(Node);
+
+impl Fragment {
+    /// Parses the fields of a block whose first line is line `line` of its file; it may be empty.
+    pub fn fields(text: &str, line: usize) -> Result<Self, SourceError> {
+        let at = Position { line, column: 1 };
+        let mut lines = text.lines().map(str::trim);
+        if lines.all(|line| line.is_empty() || line.starts_with('#')) {
+            return Ok(Self(built(&Value::Object(serde_json::Map::new()), at)));
+        }
+        let in_place = "\n".repeat(line - 1) + text;
+        let root = match jsonc::after_comments(text).starts_with('{') {
+            true => jsonc::parse(&in_place).or_else(|_| yaml::parse(&in_place))?,
+            false => yaml::parse(&in_place)?,
+        };
+        Self(root).object()
+    }
+
+    /// Itself, if it has fields.
+    pub fn object(self) -> Result<Self, SourceError> {
+        match self.0.is_object() {
+            true => Ok(self),
+            false => Err(self.refuse(t!("expected fields such as \"name: value\""))),
+        }
+    }
+
+    /// Where it begins.
+    pub const fn at(&self) -> Position {
+        self.0.at
+    }
+
+    /// An error at that position.
+    pub fn refuse(&self, message: impl Into<String>) -> SourceError {
+        self.at().refuse(message)
+    }
+
+    /// Removes a field and returns its value, unless that is empty.
+    pub fn take(&mut self, key: &str) -> Option<Self> {
+        let entries = entries(&mut self.0)?;
+        let index = entries.iter().position(|it| spelling::same(&it.key, key))?;
+        let value = entries.remove(index).value;
+        (!value.is_null()).then_some(Self(value))
+    }
+
+    /// Rejects a field that is not among `keys`.
+    pub fn only(&self, keys: &[&'static str]) -> Result<(), SourceError> {
+        let mut entries = self.0.entries().iter();
+        match entries.find(|entry| spelling::find(&entry.key, keys).is_none()) {
+            Some(entry) => Err(entry.at.refuse(unknown(text!("field"), &entry.key, keys))),
+            None => Ok(()),
+        }
+    }
+
+    /// The fields that are left, in order.
+    pub fn into_fields(mut self) -> Vec<(String, Self)> {
+        let entries = entries(&mut self.0).map(std::mem::take).unwrap_or_default();
+        let field = |entry: Entry| (entry.key, Self(entry.value));
+        entries.into_iter().map(field).collect()
+    }
+
+    /// The items of a list; any other value is a list of one.
+    pub fn into_items(self) -> Vec<Self> {
+        match self.0.content {
+            Content::List(items) => items.into_iter().map(Self).collect(),
+            _ => vec![self],
+        }
+    }
+
+    /// The text of a scalar, without the white space around it.
+    pub fn text(&self) -> Result<&str, SourceError> {
+        let refusal =
+            || t!("expected a text: put it in quotes if it contains a colon or a bracket");
+        let text = self.0.text().map(str::trim);
+        text.ok_or_else(|| self.refuse(refusal()))
+    }
+
+    /// The one of `names` that a scalar spells.
+    pub fn name(&self, names: &[&'static str]) -> Result<&'static str, SourceError> {
+        let text = self.text()?;
+        spelling::find(text, names).ok_or_else(|| self.refuse(unknown(text!("value"), text, names)))
+    }
+
+    /// A whole number from 0 to `most`.
+    pub fn whole(&self, most: u32) -> Result<u32, SourceError> {
+        let number = self.0.text().and_then(|text| text.trim().parse().ok());
+        let refusal = || self.refuse(t!("must be a whole number from 0 to {most}", most));
+        number.filter(|number| *number <= most).ok_or_else(refusal)
+    }
+
+    /// The scenario that results from laying `overlays` over a document, one after the other.
+    ///
+    /// An error within the document is reported at `at`.
+    pub fn scenario(
+        document: &Value,
+        at: Position,
+        overlays: &[Rc<Self>],
+    ) -> Result<Scenario, SourceError> {
+        let mut root = built(document, at);
+        for overlay in overlays {
+            let mut overlay = Self::clone(overlay);
+            let appended = overlay.take(APPENDED);
+            for entry in overlay.0.entries() {
+                let merged = spelling::find(&entry.key, &MERGED).is_some();
+                lay(&mut root, entry, merged);
+            }
+            if let Some(appended) = appended {
+                append(&mut root, appended);
+            }
+        }
+        validated(&mut root)
+    }
+}
+
+const fn entries(node: &mut Node) -> Option<&mut Vec<Entry>> {
+    match &mut node.content {
+        Content::Object(entries) => Some(entries),
+        _ => None,
+    }
+}
+
+/// Sets a field of an object; if `merged`, only those fields of its value that `entry` has.
+fn lay(object: &mut Node, entry: &Entry, merged: bool) {
+    let Some(entries) = entries(object) else {
+        return;
+    };
+    let mut known = entries.iter_mut();
+    match known.find(|known| spelling::same(&known.key, &entry.key)) {
+        Some(known) if merged && known.value.is_object() && entry.value.is_object() => {
+            for inner in entry.value.entries() {
+                lay(&mut known.value, inner, false);
+            }
+        }
+        Some(known) => *known = entry.clone(),
+        None => entries.push(entry.clone()),
+    }
+}
+
+/// Appends actions to the script of a scenario.
+fn append(root: &mut Node, actions: Fragment) {
+    let at = actions.at();
+    let mut scenario = Fragment(root.clone());
+    let mut script = scenario
+        .take("script")
+        .map_or_else(Vec::new, Fragment::into_items);
+    script.extend(actions.into_items());
+    let content = Content::List(script.into_iter().map(|action| action.0).collect());
+    lay(
+        root,
+        &Entry::new("script".into(), at, Node { at, content }),
+        false,
+    );
+}
+
+/// A JSON value as a tree, all of it at one position.
+fn built(value: &Value, at: Position) -> Node {
+    let entry = |(key, value): (&String, _)| Entry::new(key.clone(), at, built(value, at));
+    let content = match value {
+        Value::Array(items) => Content::List(items.iter().map(|item| built(item, at)).collect()),
+        Value::Object(fields) => Content::Object(fields.iter().map(entry).collect()),
+        scalar => Content::Typed(scalar.clone()),
+    };
+    Node { at, content }
+}

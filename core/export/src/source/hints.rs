@@ -1,0 +1,108 @@
+//! Better messages for validation errors: where a misplaced field belongs, and its right form.
+
+use super::fields::{is_without_unit, paths_of};
+use super::spelling::same;
+use super::tree::{Entry, Node};
+use quorumscope_engine::base::json::{clipped, quoted};
+use quorumscope_engine::model::spec::Spec;
+use quorumscope_engine::registry;
+use quorumscope_engine::t;
+
+/// Words that people use for a field, which are too unlike it to be taken for typos.
+const SYNONYMS: [(&str, &[&str]); 7] = [
+    ("protocol", &["system", "algorithm"]),
+    ("cast", &["roles"]),
+    ("nodes", &["n", "servers", "replicas", "processes"]),
+    ("script", &["actions", "events", "faults", "steps"]),
+    ("until_ms", &["duration", "duration_ms", "end", "end_ms"]),
+    ("at_ms", &["time", "time_ms", "start", "start_ms"]),
+    ("description", &["comment", "remarks", "story"]),
+];
+
+/// A replacement for the message of the error in the field at `path`, if there is a better one.
+pub(super) fn message(root: &Node, spec: &Spec, path: &str, entry: &Entry) -> Option<String> {
+    let Some(expected) = &entry.expected else {
+        return misused(spec, path, entry);
+    };
+    let name = quoted(&clipped(&entry.key));
+    let meant = meant(spec, path, &entry.key, expected);
+    match meant.as_slice() {
+        [] => of_another_system(root, spec, &entry.key).filter(|_| !path.contains('[')),
+        [meant] if same(meant, &entry.key) => Some(t!(
+            "unknown field {name} here; it belongs at the top level of the scenario",
+            name
+        )),
+        [meant] => Some(t!(
+            "unknown field {name}; did you mean {meant}?",
+            name,
+            meant = quoted(meant)
+        )),
+        [one, other, ..] => Some(t!(
+            "unknown field {name}; did you mean {one} or {other}?",
+            name,
+            one = quoted(one),
+            other = quoted(other)
+        )),
+    }
+}
+
+/// The fields that an unknown key may stand for.
+fn meant(spec: &Spec, path: &str, key: &str, expected: &[&'static str]) -> Vec<String> {
+    if let Some(name) = expected.iter().find(|name| is_without_unit(key, name)) {
+        return vec![(*name).into()];
+    }
+    // A stray field of an action or a note is not a misplaced setting.
+    let mut paths = match path.contains('[') {
+        true => Vec::new(),
+        false => paths_of(key, spec),
+    };
+    if paths.is_empty() {
+        let synonyms = SYNONYMS.iter().filter(|(name, words)| {
+            expected.contains(name) && words.iter().any(|word| same(word, key))
+        });
+        paths.extend(synonyms.map(|(name, _)| String::from(*name)));
+    }
+    paths
+}
+
+/// The message for a field of another system, in a scenario that names none.
+fn of_another_system(root: &Node, spec: &Spec, key: &str) -> Option<String> {
+    let name = quoted(&clipped(key));
+    if root.entries().iter().any(|entry| entry.key == "protocol") {
+        return None;
+    }
+    let mut systems = registry::known().into_iter();
+    let owner = systems.find(|other| !paths_of(key, other).is_empty());
+    let owner = owner.filter(|owner| owner.name != spec.name)?;
+    Some(t!(
+        "unknown field {name} in {system}, the default protocol; did you mean {meant} with the protocol {owner}?",
+        name,
+        system = quoted(spec.name),
+        meant = quoted(paths_of(key, owner).first()?),
+        owner = quoted(owner.name)
+    ))
+}
+
+/// The right form of a known field whose value has the wrong one.
+fn misused(spec: &Spec, path: &str, entry: &Entry) -> Option<String> {
+    let servers = || spec.roles.iter().filter(|role| role.serves);
+    match path {
+        "latency" if !entry.value.is_object() => Some(t!(
+            "must be a latency model, such as {example}",
+            example = r#"{"model": "constant", "ms": 40}"#
+        )),
+        "script" | "notes" if entry.value.is_object() => Some(
+            t!("must be a list: put its items in square brackets, or in YAML begin each with a dash")
+                .into(),
+        ),
+        "nodes" if servers().count() > 1 => {
+            let paths: Vec<String> = servers().map(|role| format!("cast.{}", role.plural)).collect();
+            Some(t!(
+                "does not apply to {system}, which has several roles: set {paths}",
+                system = quoted(spec.name),
+                paths = paths.join(", ")
+            ))
+        }
+        _ => None,
+    }
+}

@@ -1,0 +1,59 @@
+//! Compares names regardless of letter case, separators and word processors' characters.
+
+use quorumscope_engine::t;
+
+/// The typographic quotation marks that word processors put in place of `"`.
+pub(super) const CURLY_DOUBLE: [char; 5] = ['“', '”', '„', '«', '»'];
+
+/// Whether a character is a typographic quotation mark, single or double.
+pub(super) fn is_curly(sign: char) -> bool {
+    CURLY_DOUBLE.contains(&sign) || matches!(sign, '‘' | '’' | '‚')
+}
+
+/// Whether a character looks like a space, but is none in YAML: above all the no-break space.
+pub(super) fn is_odd_space(sign: char) -> bool {
+    sign.is_whitespace() && !sign.is_ascii()
+}
+
+pub(super) fn curly_quotes() -> &'static str {
+    t!("curly quotes, as word processors type them, are not quotes here: use straight ones (\")")
+}
+
+/// The text without white space, zero-width characters and curly quotes around it.
+pub(super) fn bare(text: &str) -> &str {
+    let invisible = |sign| matches!(sign, '\u{200b}' | '\u{2060}' | '\u{feff}');
+    text.trim_matches(|sign: char| sign.is_whitespace() || invisible(sign) || is_curly(sign))
+}
+
+/// The ASCII form of a full-width character, as East Asian keyboards type it.
+pub(super) fn narrow(sign: char) -> char {
+    match sign {
+        '\u{ff01}'..='\u{ff5e}' => char::from_u32(u32::from(sign) - 0xfee0).unwrap_or(sign),
+        _ => sign,
+    }
+}
+
+/// The characters that distinguish a name: in lower case, without separators or a full stop.
+pub(super) fn folded(text: &str) -> impl Iterator<Item = char> {
+    let separates =
+        |sign: &char| sign.is_whitespace() || matches!(sign, '-' | '_' | '\u{2010}'..='\u{2014}');
+    let signs = bare(text).trim_end_matches('.').chars().map(narrow);
+    signs
+        .filter(move |sign| !separates(sign))
+        .map(|sign| sign.to_ascii_lowercase())
+}
+
+/// Whether two texts are spellings of the same name.
+pub(super) fn same(one: &str, other: &str) -> bool {
+    /// A longer text is no name, and is not worth comparing with each.
+    const MOST_BYTES: usize = 200;
+    one.len().max(other.len()) <= MOST_BYTES && folded(one).eq(folded(other))
+}
+
+/// The name that a text spells; an exact match is preferred.
+pub(super) fn find<'a>(text: &str, names: &[&'a str]) -> Option<&'a str> {
+    let exact = names.iter().find(|name| **name == text);
+    exact
+        .or_else(|| names.iter().find(|name| same(name, text)))
+        .copied()
+}

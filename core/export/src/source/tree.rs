@@ -1,0 +1,186 @@
+//! The syntax tree that YAML and JSON share: values with their positions.
+
+use super::{Position, SourceError, numbers};
+use quorumscope_engine::base::json::{clipped, quoted};
+use quorumscope_engine::t;
+use serde_json::Value;
+use std::collections::BTreeMap;
+use std::rc::Rc;
+
+/// The maximum nesting of lists and objects.
+const MOST_DEPTH: usize = 64;
+
+#[derive(Clone, Debug)]
+pub(super) struct Node {
+    pub(super) at: Position,
+    pub(super) content: Content,
+}
+
+#[derive(Clone, Debug)]
+pub(super) enum Content {
+    /// A scalar as it was written; its type depends on its field.
+    Scalar(String, Style),
+    /// A scalar whose type is decided.
+    Typed(Value),
+    List(Vec<Node>),
+    Object(Vec<Entry>),
+}
+
+/// How a scalar was written.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Style {
+    /// A JSON number, boolean or `null`.
+    Literal,
+    /// YAML without quotes.
+    Plain,
+    /// In quotes, or as a YAML block.
+    Quoted,
+}
+
+/// A field of an object.
+#[derive(Clone, Debug)]
+pub(super) struct Entry {
+    pub(super) key: String,
+    /// The position of the key.
+    pub(super) at: Position,
+    pub(super) value: Node,
+    /// If the key is unknown: the keys that its object accepts.
+    pub(super) expected: Option<Rc<[&'static str]>>,
+}
+
+impl Entry {
+    pub(super) const fn new(key: String, at: Position, value: Node) -> Self {
+        Self {
+            key,
+            at,
+            value,
+            expected: None,
+        }
+    }
+}
+
+impl Node {
+    /// The fields of an object; none for any other value.
+    pub(super) fn entries(&self) -> &[Entry] {
+        match &self.content {
+            Content::Object(entries) => entries,
+            _ => &[],
+        }
+    }
+
+    pub(super) const fn is_object(&self) -> bool {
+        matches!(self.content, Content::Object(_))
+    }
+
+    pub(super) fn get_mut(&mut self, key: &str) -> Option<&mut Self> {
+        let Content::Object(entries) = &mut self.content else {
+            return None;
+        };
+        let entry = entries.iter_mut().find(|entry| entry.key == key);
+        entry.map(|entry| &mut entry.value)
+    }
+
+    /// The text of a scalar.
+    pub(super) fn text(&self) -> Option<&str> {
+        match &self.content {
+            Content::Scalar(text, _) | Content::Typed(Value::String(text)) => Some(text),
+            _ => None,
+        }
+    }
+
+    pub(super) fn is_null(&self) -> bool {
+        match &self.content {
+            Content::Scalar(text, Style::Literal | Style::Plain) => {
+                matches!(text.trim(), "" | "~" | "null" | "Null" | "NULL")
+            }
+            _ => false,
+        }
+    }
+
+    /// The JSON value; a scalar of undecided type has the type that its spelling suggests.
+    pub(super) fn to_value(&self) -> Value {
+        match &self.content {
+            _ if self.is_null() => Value::Null,
+            Content::Typed(value) => value.clone(),
+            Content::Scalar(text, Style::Quoted) => text.as_str().into(),
+            Content::Scalar(text, _) => {
+                let flag = text.parse().ok().map(Value::Bool);
+                let typed = flag.or_else(|| numbers::numeral(text));
+                typed.unwrap_or_else(|| text.as_str().into())
+            }
+            Content::List(items) => items.iter().map(Self::to_value).collect(),
+            Content::Object(entries) => {
+                let field = |entry: &Entry| (entry.key.clone(), entry.value.to_value());
+                Value::Object(entries.iter().map(field).collect())
+            }
+        }
+    }
+
+    /// Follows a path such as `script[2].node` as far as it exists.
+    ///
+    /// Returns the position reached, and the field if the whole path leads to one.
+    pub(super) fn locate(&self, path: &str) -> (Position, Option<&Entry>) {
+        let (mut node, mut at, mut rest) = (self, self.at, path);
+        loop {
+            if let Some((item, after)) = node.item(rest) {
+                (node, at, rest) = (item, item.at, after);
+            } else if let Some((entry, after)) = node.field(rest) {
+                if after.is_empty() {
+                    return (entry.at, Some(entry));
+                }
+                (node, at, rest) = (&entry.value, entry.at, after);
+            } else {
+                return (at, None);
+            }
+            rest = rest.strip_prefix('.').unwrap_or(rest);
+        }
+    }
+
+    /// The list item that a path begins with, and the rest of the path.
+    fn item<'a>(&self, path: &'a str) -> Option<(&Self, &'a str)> {
+        let Content::List(items) = &self.content else {
+            return None;
+        };
+        let (index, rest) = path.strip_prefix('[')?.split_once(']')?;
+        Some((items.get(index.parse::<usize>().ok()?)?, rest))
+    }
+
+    /// The field that a path begins with, and the rest of the path. A key may contain dots.
+    fn field<'a>(&self, path: &'a str) -> Option<(&Entry, &'a str)> {
+        let found = self.entries().iter().filter_map(|entry| {
+            let rest = path.strip_prefix(&clipped(&entry.key))?;
+            (rest.is_empty() || rest.starts_with(['.', '['])).then_some((entry, rest))
+        });
+        found.min_by_key(|(_, rest)| rest.len())
+    }
+}
+
+/// Rejects a value that lies within `depth` lists and objects, if those are too many.
+pub(super) fn check_depth(depth: usize, at: Position) -> Result<(), SourceError> {
+    match depth > MOST_DEPTH {
+        true => Err(at.refuse(too_deep())),
+        false => Ok(()),
+    }
+}
+
+pub(super) fn too_deep() -> String {
+    t!(
+        "lists and objects are nested more than {most} levels deep",
+        most = MOST_DEPTH
+    )
+}
+
+/// Rejects the second of two fields with the same key.
+pub(super) fn check_unique(entries: &[Entry]) -> Result<(), SourceError> {
+    let mut lines = BTreeMap::new();
+    for entry in entries {
+        if let Some(line) = lines.insert(entry.key.as_str(), entry.at.line) {
+            return Err(entry.at.refuse(t!(
+                "field {name} is given twice, first on line {line}: remove one",
+                name = quoted(&clipped(&entry.key)),
+                line
+            )));
+        }
+    }
+    Ok(())
+}

@@ -1,0 +1,161 @@
+//! Common mistakes in hand-written YAML: repairs no-break spaces, and names the others.
+
+use crate::source::spelling::{CURLY_DOUBLE, curly_quotes, is_odd_space};
+use crate::source::tree::{Entry, Node, too_deep};
+use crate::source::{Position, SourceError, numbers};
+use quorumscope_engine::t;
+
+/// Replaces no-break spaces in indentation and after a line's key; texts keep theirs.
+pub(super) fn with_plain_spaces(text: &str) -> String {
+    let mut plain = String::with_capacity(text.len());
+    // The indentation of the key whose block of text is being copied.
+    let mut block: Option<usize> = None;
+    for line in text.split_inclusive('\n') {
+        let content = line.trim_start();
+        let indent = line[..line.len() - content.len()].chars().count();
+        block = block.filter(|outer| content.is_empty() || indent > *outer);
+        let mut value = content;
+        if block.is_none() {
+            let item = content.trim_start_matches(|sign: char| sign == '-' || sign.is_whitespace());
+            value = after_key(item).map_or(item, str::trim_start);
+            if value.starts_with(['|', '>']) {
+                let dashes = content[..content.len() - item.len()].chars().count();
+                block = Some(indent + if value == item { 0 } else { dashes });
+            }
+        }
+        let (layout, value) = line.split_at(line.len() - value.len());
+        plain += &layout.replace(is_odd_space, " ");
+        plain += value;
+    }
+    plain
+}
+
+/// What follows the colon, if the text begins with a one-word key.
+fn after_key(text: &str) -> Option<&str> {
+    let (key, rest) = text.split_once(':')?;
+    let key = key.trim_end();
+    let in_key = |sign: char| sign.is_alphanumeric() || "_-$".contains(sign);
+    let key = key
+        .strip_prefix('"')
+        .and_then(|key| key.strip_suffix('"'))
+        .unwrap_or(key);
+    (!key.is_empty() && key.chars().all(in_key)).then_some(rest)
+}
+
+/// The mistake in a text that should be `key: value`, if it is a well-known one.
+fn in_field(text: &str) -> Option<&'static str> {
+    match after_key(text) {
+        _ if text.starts_with("//") || text.starts_with("/*") => {
+            Some(t!("a comment in YAML begins with #"))
+        }
+        _ if text.starts_with(['–', '—', '•']) => Some(t!(
+            "a list item begins with a hyphen (-), not with a word processor's dash or bullet"
+        )),
+        Some(rest) if rest.starts_with(is_odd_space) => Some(t!(
+            "a no-break space follows the colon: replace it with an ordinary space"
+        )),
+        Some(rest) if rest.starts_with(|sign: char| !sign.is_whitespace()) => {
+            Some(t!("a space must follow the colon"))
+        }
+        _ => None,
+    }
+}
+
+fn invalid(at: Position, error: &str) -> SourceError {
+    at.refuse(t!("not valid YAML: {error}", error))
+}
+
+/// Rejects a document that YAML reads as one text, such as `nodes:3`.
+pub(super) fn check_root(root: &Node) -> Result<(), SourceError> {
+    let mistake = root.text().and_then(in_field);
+    mistake.map_or(Ok(()), |mistake| Err(invalid(root.at, mistake)))
+}
+
+/// Rejects an unquoted key that is valid YAML only by accident, as in `{do:crash}` or `{ms: 1,5}`.
+pub(super) fn check_key(entry: &Entry, previous: Option<&Entry>) -> Result<(), SourceError> {
+    if let Some(mistake) = in_field(&entry.key) {
+        return Err(invalid(entry.at, mistake));
+    }
+    let digit = |sign: char| sign.is_ascii_digit();
+    let continues = previous.is_some_and(|previous| {
+        let number = previous.value.text().filter(|text| text.ends_with(digit));
+        number.is_some_and(|number| previous.value.at.after(number).after(",") == entry.at)
+    });
+    match continues && entry.key.starts_with(digit) && entry.value.is_null() {
+        true => Err(entry.at.refuse(numbers::split_by_comma())),
+        false => Ok(()),
+    }
+}
+
+/// The error for the parser's complaint `info`, with its likely cause.
+///
+/// The parser often notices a mistake only on the next line, so the line before is examined too.
+pub(super) fn explained(text: &str, at: Position, info: &str) -> SourceError {
+    if info.contains("tab")
+        && let Some(tab) = indenting_tab(text, at.line)
+    {
+        return invalid(tab, t!("this line is indented with a tab: use spaces"));
+    }
+    let lines = (1..=at.line).zip(text.lines());
+    let lines = lines.filter(|(_, line)| !line.trim().is_empty() && !line.trim().starts_with('#'));
+    let lines: Vec<(usize, &str)> = lines.collect();
+    let near = &lines[lines.len().saturating_sub(2)..];
+    for &(number, line) in near {
+        let field = line.trim_start_matches([' ', '-']);
+        if let Some(mistake) = in_field(field) {
+            let (line, column) = (number, line.len() - field.len() + 1);
+            return invalid(Position { line, column }, mistake);
+        }
+    }
+    let line = near.last().map_or("", |(_, line)| line);
+    let value = line.split_once(": ").map_or("", |(_, value)| value.trim());
+    let cause = match () {
+        () if value.starts_with(CURLY_DOUBLE) => curly_quotes(),
+        () if info.contains("recursion") => return at.refuse(too_deep()),
+        () if info.contains("flow") || info.contains("placement") => {
+            t!("a comma or a closing bracket is missing")
+        }
+        () if value.starts_with(['[', '{', '@', '%', '`']) && !value.ends_with([']', '}']) => {
+            t!("a text that begins with a bracket or a symbol must be in quotes")
+        }
+        () if info.contains("escape") => {
+            t!("a backslash in double quotes begins an escape: double it, or use single quotes")
+        }
+        () if info.contains("quoted scalar") => {
+            t!("a quote is missing, or a text goes on after its closing quote")
+        }
+        () if info.contains("anchor") => {
+            t!("an alias needs an earlier anchor; put a text that begins with * or & in quotes")
+        }
+        () if info.starts_with("mapping values")
+            && (value.contains(": ") || value.ends_with(':')) =>
+        {
+            t!("a text that contains a colon must be in quotes")
+        }
+        () if info.starts_with("simple key") => {
+            let before = near.iter().rfind(|(_, line)| !line.contains(':'));
+            let at = before.map_or(at, |&(line, _)| Position { line, column: 1 });
+            return invalid(at, t!("a colon must follow the field's name"));
+        }
+        () if ["mapping", "block", "indentation"]
+            .iter()
+            .any(|word| info.contains(word)) =>
+        {
+            t!(
+                "check the indentation: the fields of an object, like the items of a list, must begin in the same column"
+            )
+        }
+        () => info,
+    };
+    invalid(at, cause)
+}
+
+/// The first tab in the indentation of a line, from line `first` on.
+fn indenting_tab(text: &str, first: usize) -> Option<Position> {
+    let mut lines = (1..).zip(text.lines()).skip(first.saturating_sub(1));
+    lines.find_map(|(line, text)| {
+        let rest = text.trim_start_matches([' ', '-']);
+        let column = text.len() - rest.len() + 1;
+        rest.starts_with('\t').then_some(Position { line, column })
+    })
+}

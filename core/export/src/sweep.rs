@@ -1,0 +1,79 @@
+//! A sweep as a link, a CSV table and an SVG chart.
+
+mod heat_map;
+mod lines;
+mod scale;
+mod svg;
+
+pub use lines::MOST_LINES;
+pub use svg::{Drawing, Figure, shown};
+
+use crate::link::{ENGINE, LinkExtras, fragment};
+use quorumscope_engine::analysis::metric::Metric;
+use quorumscope_engine::analysis::sweep::{Row, Sweep, VIOLATIONS, written};
+use quorumscope_engine::base::problem::Problem;
+use serde_json::json;
+
+/// The metric that a chart shows unless one is chosen.
+#[must_use]
+pub fn usual_metric(sweep: &Sweep) -> &'static Metric {
+    let path = sweep.varied()[0].field.path.as_str();
+    let is_fault = path.starts_with("script") || path.contains("election");
+    let first: &[&str] = match path {
+        "nodes" => &["messages_per_answer", "messages"],
+        _ if is_fault && sweep.scenario().spec.decision.is_some() => &["availability"],
+        _ => &[],
+    };
+    let then = [
+        "hit",
+        "finished_ms",
+        "latency_mean_ms",
+        "mistakes_per_hour",
+        "error_ms",
+    ];
+    let named = |name: &&str| sweep.metrics().iter().find(|it| it.name == *name);
+    let found = first.iter().chain(&then).find_map(named);
+    found
+        .or(sweep.metrics().first())
+        .map_or(&VIOLATIONS, |it| it)
+}
+
+/// The URL fragment that opens a sweep in the page, with a chart of `metric`.
+///
+/// # Errors
+/// Fails if the link would be too long.
+pub fn link(sweep: &Sweep, metric: &Metric, heat_map: bool) -> Result<String, Problem> {
+    let mut view = json!({ "vary": sweep.to_value()["vary"], "seeds": sweep.seeds(),
+        "metrics": [metric.name] });
+    if heat_map {
+        view["heat_map"] = true.into();
+    }
+    let extras = LinkExtras {
+        engine: Some(ENGINE.into()),
+        view: Some(json!({ "sweep": view })),
+        ..LinkExtras::default()
+    };
+    fragment(sweep.scenario(), &extras)
+}
+
+/// The first line of the CSV table.
+#[must_use]
+pub fn csv_header(sweep: &Sweep) -> String {
+    let mut names: Vec<&str> = sweep.varied().iter().map(|it| &*it.field.path).collect();
+    names.push("seed");
+    names.extend(sweep.metrics().iter().map(|it| it.name));
+    names.extend(["violated", "status"]);
+    names.join(",") + "\n"
+}
+
+/// The line of one run. Its cells are numbers and identifiers, which need no quoting.
+#[must_use]
+pub fn csv_line(sweep: &Sweep, row: &Row) -> String {
+    let values = sweep.values(row.run / sweep.seeds());
+    let mut cells: Vec<String> = values.into_iter().map(written).collect();
+    cells.push(sweep.seed(row.run).to_string());
+    let number = |value: &Option<f64>| value.map(|it| it.to_string()).unwrap_or_default();
+    cells.extend(row.values.iter().map(number));
+    cells.extend([row.violated.join(" "), row.status.name().into()]);
+    cells.join(",") + "\n"
+}

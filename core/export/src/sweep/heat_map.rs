@@ -1,0 +1,112 @@
+//! Draws a sweep of two fields as a heat map.
+
+use super::scale::labels;
+use super::svg::{ACCENT, Canvas, Figure, INK, MUTED, Mark, shown, width_of};
+use quorumscope_engine::analysis::sweep::{Point, VIOLATIONS, Varied};
+use quorumscope_engine::t;
+use quorumscope_engine::text::language::decimal;
+
+/// The opacity of the least and the greatest value; text stays legible on both, in either theme.
+const OPACITY: (f64, f64) = (0.05, 0.5);
+
+/// Draws the chart, and returns the position of each cell.
+pub(super) fn draw(figure: &Figure<'_>, second: &Varied, canvas: &mut Canvas) -> Vec<(f64, f64)> {
+    let values = figure.points.iter().filter_map(|it| it.value);
+    let range = values.clone().reduce(f64::min).zip(values.reduce(f64::max));
+    figure.heading(canvas);
+    legend(figure, canvas, range);
+    let (first, names) = (&figure.sweep.varied()[0], labels(second));
+    let left = names.iter().map(|it| width_of(it)).fold(0.0, f64::max) + 10.0;
+    let (top, bottom) = (canvas.top() + 4.0, figure.size.1 - 42.0);
+    let width = (figure.size.0 - left) / first.values.len() as f64;
+    let height = (bottom - top) / names.len() as f64;
+    let x = |column: usize| left + (column as f64 + 0.5) * width;
+    let y = |row: usize| bottom - (row as f64 + 0.5) * height;
+    canvas.text((0.0, top - 8.0), "", INK, &second.field.label());
+    let every = libm::ceil(14.0 / height).max(1.0) as usize;
+    for (row, name) in names.iter().enumerate().step_by(every) {
+        canvas.text(
+            (left - 6.0, y(row) + 4.0),
+            r#"text-anchor="end""#,
+            MUTED,
+            name,
+        );
+    }
+    let xs: Vec<f64> = (0..first.values.len()).map(x).collect();
+    canvas.x_axis(first, &xs, bottom);
+    let place = |cell: usize| (x(cell / names.len()), y(cell % names.len()));
+    let places: Vec<(f64, f64)> = (0..figure.points.len()).map(place).collect();
+    let (least, most) = range.unwrap_or_default();
+    let number = |value: f64| {
+        let value = value * figure.factor();
+        let is_whole = most * figure.factor() >= 100.0 || value == libm::trunc(value);
+        decimal(value, usize::from(!is_whole))
+    };
+    let numbers = figure.points.iter().filter_map(|it| it.value.map(number));
+    let has_room = height >= 14.0 && numbers.map(|it| width_of(&it)).all(|it| it + 4.0 <= width);
+    for (point, at) in figure.points.iter().zip(&places) {
+        if let Some(value) = point.value {
+            let part = if most > least {
+                (value - least) / (most - least)
+            } else {
+                0.0
+            };
+            shade(canvas, *at, (width - 1.0, height - 1.0), part);
+        }
+        let text = point.value.filter(|_| has_room).map(number);
+        annotate(canvas, point, *at, (width, height), text.as_deref());
+    }
+    places
+}
+
+/// Fills a rectangle around a centre, for a value at this part of the range.
+fn shade(canvas: &mut Canvas, (x, y): (f64, f64), (width, height): (f64, f64), part: f64) {
+    let (width, height) = (width.max(0.5), height.max(0.5));
+    let (left, top) = (x - width / 2.0, y - height / 2.0);
+    let path = format!("M{left:.1} {top:.1}h{width:.1}v{height:.1}h-{width:.1}z");
+    canvas.fill(&path, ACCENT, OPACITY.0 + part * (OPACITY.1 - OPACITY.0));
+}
+
+/// Writes a cell's number and its marks, which move to the corners if the centre is taken.
+fn annotate(
+    canvas: &mut Canvas,
+    point: &Point,
+    (x, y): (f64, f64),
+    size: (f64, f64),
+    text: Option<&str>,
+) {
+    if let Some(text) = text {
+        canvas.text((x, y + 4.0), r#"text-anchor="middle""#, INK, text);
+    }
+    let (across, up) = ((size.0 / 2.0 - 6.0).max(0.0), (size.1 / 2.0 - 6.0).max(0.0));
+    for (mark, at) in [
+        (Mark::Missing, (x, y)),
+        (Mark::Rejected, (x, y)),
+        (Mark::Violation, (x + across, y - up)),
+        (Mark::CutShort, (x - across, y - up)),
+    ] {
+        if mark.fits(point) {
+            mark.draw(canvas, at);
+        }
+    }
+}
+
+fn legend(figure: &Figure<'_>, canvas: &mut Canvas, range: Option<(f64, f64)>) {
+    if let Some((least, most)) = range {
+        let parts: &[f64] = if most > least {
+            &[0.0, 0.5, 1.0]
+        } else {
+            &[0.0]
+        };
+        for part in parts {
+            let at = canvas.key(&shown(figure.metric.unit, least + part * (most - least)));
+            shade(canvas, at, (18.0, 12.0), *part);
+        }
+    }
+    let seeds = figure.sweep.seeds();
+    canvas.caption(&match figure.metric.name == VIOLATIONS.name {
+        true => t!("of {seeds:# seed|# seeds}", seeds),
+        false => t!("median of {seeds:# seed|# seeds}", seeds),
+    });
+    figure.mark_keys(canvas);
+}

@@ -1,0 +1,207 @@
+//! Draws a sweep as lines: the median, its band and the closed form, for each value of a second field.
+
+use super::scale::{labels, positions, ticks};
+use super::svg::{ACCENT, Canvas, EDGE, Figure, INK, Ink, LINE, MUTED, Mark, width_of};
+use quorumscope_engine::analysis::sweep::{Point, VIOLATIONS};
+use quorumscope_engine::t;
+
+/// The most lines of a chart; a second field with more values gives a heat map.
+pub const MOST_LINES: usize = 6;
+
+/// The colour of each line, and its marker as a relative path.
+const SERIES: [(Ink, &str); MOST_LINES] = [
+    (ACCENT, "m-3.5 0a3.5 3.5 0 1 0 7 0a3.5 3.5 0 1 0-7 0"),
+    (("kind-1", "#e69f00"), "m-3.2-3.2h6.4v6.4h-6.4z"),
+    (("kind-3", "#009e73"), "m0-4.5l4.2 7.5h-8.4z"),
+    (("kind-4", "#cc79a7"), "m0-4.5l4.5 4.5l-4.5 4.5l-4.5-4.5z"),
+    (("kind-5", "#6b7683"), "m0 4.5l4.2-7.5h-8.4z"),
+    (
+        ("kind-6", "#d55e00"),
+        "m-1.5-4.5h3v3h3v3h-3v3h-3v-3h-3v-3h3z",
+    ),
+];
+const DASHED: &str = r#"stroke-width="1.5" stroke-dasharray="5 4""#;
+const BAND_OPACITY: f64 = 0.18;
+
+/// The place of the plot, and its vertical scale.
+struct Frame {
+    top: f64,
+    bottom: f64,
+    /// The values at the bottom and at the top.
+    range: (f64, f64),
+    /// The position of each value of the first field.
+    xs: Vec<f64>,
+    is_numeric: bool,
+}
+
+impl Frame {
+    fn y(&self, value: f64) -> f64 {
+        let (least, most) = self.range;
+        self.bottom - (value - least) / (most - least) * (self.bottom - self.top)
+    }
+
+    /// The height of a point; one without a value lies on the axis.
+    fn height(&self, point: &Point) -> f64 {
+        point.value.map_or(self.bottom, |it| self.y(it))
+    }
+
+    /// A line through the values, with a gap where one is missing.
+    fn path(&self, values: impl Iterator<Item = Option<f64>>) -> String {
+        let (mut path, mut is_joined) = (String::new(), false);
+        for (x, value) in self.xs.iter().zip(values) {
+            if let Some(y) = value.map(|it| self.y(it)) {
+                path += &match is_joined {
+                    true => format!("L{x:.1} {y:.1}"),
+                    false => format!("M{x:.1} {y:.1}"),
+                };
+            }
+            is_joined = value.is_some();
+        }
+        path
+    }
+}
+
+/// Draws the chart, and returns the position of each cell.
+pub(super) fn draw(figure: &Figure<'_>, canvas: &mut Canvas) -> Vec<(f64, f64)> {
+    figure.heading(canvas);
+    legend(figure, canvas);
+    let frame = axes(figure, canvas);
+    let count = figure.second().map_or(1, |it| it.values.len());
+    let series = |index| figure.points.iter().skip(index).step_by(count).collect();
+    let series: Vec<Vec<&Point>> = (0..count).map(series).collect();
+    for (points, (ink, _)) in series.iter().zip(SERIES) {
+        band(canvas, &frame, points, ink);
+    }
+    for (points, look) in series.iter().zip(SERIES) {
+        line(canvas, &frame, points, look);
+    }
+    let place = |(cell, point)| (frame.xs[cell / count], frame.height(point));
+    figure.points.iter().enumerate().map(place).collect()
+}
+
+fn legend(figure: &Figure<'_>, canvas: &mut Canvas) {
+    let (seeds, is_share) = (figure.sweep.seeds(), figure.metric.name == VIOLATIONS.name);
+    let what = match is_share {
+        true => t!("of {seeds:# seed|# seeds}", seeds),
+        false => t!("median of {seeds:# seed|# seeds}", seeds),
+    };
+    let names = match figure.second() {
+        Some(second) => {
+            canvas.caption(&format!("{}:", second.field.label()));
+            labels(second)
+        }
+        None => vec![what.clone()],
+    };
+    for (name, (ink, marker)) in names.iter().zip(SERIES) {
+        let (x, y) = canvas.key(name);
+        canvas.stroke(&format!("M{} {y}h18", x - 9.0), ink, r#"stroke-width="2""#);
+        canvas.fill(&format!("M{x} {y}{marker}"), ink, 1.0);
+    }
+    if figure.second().is_some() {
+        canvas.caption(&what);
+    }
+    if !is_share && seeds > 1 {
+        let (x, y) = canvas.key(t!("10th to 90th percentile"));
+        canvas.fill(&format!("M{x} {y}m-9-5h18v10h-18z"), ACCENT, BAND_OPACITY);
+    }
+    if figure.points.iter().any(|it| it.theory.is_some()) {
+        let (x, y) = canvas.key(t!("closed form"));
+        canvas.stroke(&format!("M{} {y}h18", x - 9.0), INK, DASHED);
+    }
+    figure.mark_keys(canvas);
+}
+
+fn axes(figure: &Figure<'_>, canvas: &mut Canvas) -> Frame {
+    let values = figure.points.iter().flat_map(|point| {
+        let band = point.band.into_iter().flatten();
+        band.chain(point.value).chain(point.theory)
+    });
+    let (least, most) = values.fold((0.0, 0.0), |(a, b), it| (it.min(a), it.max(b)));
+    let most = if most > 0.0 || least < 0.0 { most } else { 1.0 };
+    let (factor, top, bottom) = (figure.factor(), canvas.top(), figure.size.1 - 42.0);
+    let count = ((bottom - top) / 40.0).clamp(2.0, 7.0);
+    let ticks = ticks(least * factor, most * factor, count);
+    let left = ticks.iter().map(|it| width_of(&it.1)).fold(0.0, f64::max) + 12.0;
+    let (first, right) = (&figure.sweep.varied()[0], figure.size.0 - 4.0);
+    let (positions, x) = (positions(first), |at: f64| left + at * (right - left));
+    let frame = Frame {
+        top,
+        bottom,
+        range: (ticks[0].0 / factor, ticks[ticks.len() - 1].0 / factor),
+        xs: positions.of_values.iter().copied().map(x).collect(),
+        is_numeric: positions.is_numeric,
+    };
+    for (value, label) in &ticks {
+        let (y, ink) = (
+            frame.y(value / factor),
+            if *value == 0.0 { EDGE } else { LINE },
+        );
+        canvas.stroke(&format!("M{left:.1} {y:.1}H{right:.1}"), ink, "");
+        canvas.text((left - 6.0, y + 4.0), r#"text-anchor="end""#, MUTED, label);
+    }
+    if let Some(x) = positions.own.map(x) {
+        let (name, path) = (t!("this scenario"), format!("M{x:.1} {top:.1}V{bottom:.1}"));
+        canvas.stroke(&path, EDGE, r#"stroke-dasharray="2 3""#);
+        let half = width_of(name) / 2.0;
+        let at = (x.min(right - half).max(left + half), top - 7.0);
+        canvas.text(at, r#"text-anchor="middle""#, MUTED, name);
+    }
+    canvas.x_axis(first, &frame.xs, bottom);
+    frame
+}
+
+/// The band between neighbouring points, or as a bar where a point has no neighbour.
+fn band(canvas: &mut Canvas, frame: &Frame, points: &[&Point], ink: Ink) {
+    let ends = |index: usize| Some(points.get(index)?.band?.map(|it| frame.y(it)));
+    let mut path = String::new();
+    for (index, x) in frame.xs.iter().enumerate() {
+        let Some([low, high]) = ends(index) else {
+            continue;
+        };
+        let is_first = index.checked_sub(1).and_then(ends).is_none();
+        match ends(index + 1).filter(|_| frame.is_numeric) {
+            Some([next_low, next_high]) => {
+                let next = frame.xs[index + 1];
+                path +=
+                    &format!("M{x:.1} {low:.1}V{high:.1}L{next:.1} {next_high:.1}V{next_low:.1}z");
+            }
+            None if is_first || !frame.is_numeric => {
+                path += &format!("M{:.1} {low:.1}V{high:.1}h12V{low:.1}z", x - 6.0);
+            }
+            None => {}
+        }
+    }
+    canvas.fill(&path, ink, BAND_OPACITY);
+}
+
+fn line(canvas: &mut Canvas, frame: &Frame, points: &[&Point], (ink, marker): (Ink, &str)) {
+    if frame.is_numeric {
+        let medians = frame.path(points.iter().map(|it| it.value));
+        canvas.stroke(&medians, ink, r#"stroke-width="2""#);
+    }
+    let mut theory = frame.path(points.iter().map(|it| it.theory));
+    let is_sparse = frame.xs.len() <= 60 || !frame.is_numeric;
+    for (index, (x, point)) in frame.xs.iter().zip(points).enumerate() {
+        let y = frame.height(point);
+        if point.value.is_some() && is_sparse {
+            canvas.fill(&format!("M{x:.1} {y:.1}{marker}"), ink, 1.0);
+        }
+        let near = &points[index.saturating_sub(1)..points.len().min(index + 2)];
+        let is_alone = near.iter().filter(|it| it.theory.is_some()).count() == 1;
+        if let Some(value) = point.theory.filter(|_| is_alone) {
+            theory += &format!("M{:.1} {:.1}h23", x - 11.5, frame.y(value));
+        }
+        let marks = [
+            (Mark::Missing, 0.0),
+            (Mark::Rejected, 0.0),
+            (Mark::Violation, 11.0),
+            (Mark::CutShort, -11.0),
+        ];
+        for (mark, above) in marks.into_iter().filter(|(mark, _)| mark.fits(point)) {
+            mark.draw(canvas, (*x, y - above));
+        }
+    }
+    if !theory.is_empty() {
+        canvas.stroke(&theory, INK, DASHED);
+    }
+}

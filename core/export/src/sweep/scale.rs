@@ -1,0 +1,81 @@
+//! The scales of a sweep's chart: where values lie on an axis, and which of them are labelled.
+
+use quorumscope_engine::analysis::sweep::{Varied, written};
+use quorumscope_engine::text::language::numeral;
+
+/// Positive values that span this factor, and are not evenly spaced, get a logarithmic axis.
+const WIDE: f64 = 50.0;
+
+/// Where a field's values lie on an axis, from 0 to 1.
+pub(super) struct Positions {
+    pub(super) of_values: Vec<f64>,
+    /// The scenario's own value, if it is within the range.
+    pub(super) own: Option<f64>,
+    /// Whether the values are numbers, between which a line has a meaning.
+    pub(super) is_numeric: bool,
+}
+
+pub(super) fn positions(varied: &Varied) -> Positions {
+    let count = varied.values.len();
+    let numbers: Vec<f64> = varied
+        .values
+        .iter()
+        .filter_map(serde_json::Value::as_f64)
+        .collect();
+    if numbers.len() < count.max(2) || !numbers.is_sorted() {
+        return Positions {
+            of_values: (0..count)
+                .map(|it| (it as f64 + 0.5) / count as f64)
+                .collect(),
+            own: None,
+            is_numeric: false,
+        };
+    }
+    let (least, most) = (numbers[0], numbers[count - 1]);
+    let is_uneven = most - numbers[count - 2] > 4.0 * (numbers[1] - least);
+    let is_logarithmic = least > 0.0 && most >= least * WIDE && is_uneven;
+    let scaled = |value: f64| {
+        if is_logarithmic {
+            libm::log(value)
+        } else {
+            value
+        }
+    };
+    let at =
+        |value: f64| 0.02 + 0.96 * (scaled(value) - scaled(least)) / (scaled(most) - scaled(least));
+    Positions {
+        own: varied
+            .field
+            .value
+            .filter(|it| (least..=most).contains(it))
+            .map(at),
+        of_values: numbers.iter().copied().map(at).collect(),
+        is_numeric: true,
+    }
+}
+
+/// The label of each value of a field.
+pub(super) fn labels(varied: &Varied) -> Vec<String> {
+    varied
+        .values
+        .iter()
+        .map(|it| numeral(&written(it)))
+        .collect()
+}
+
+/// At most about `most` round values that span zero and the given range, each with its label.
+pub(super) fn ticks(least: f64, greatest: f64, most: f64) -> Vec<(f64, String)> {
+    let (least, greatest) = (least.min(0.0), greatest.max(0.0));
+    let greatest = if greatest > least { greatest } else { 1.0 };
+    let rough = (greatest - least) / most;
+    let power = libm::pow(10.0, libm::floor(libm::log10(rough)));
+    let mut rounds = [1.0, 2.0, 5.0].into_iter().map(|digit| digit * power);
+    let step = rounds.find(|it| *it >= rough).unwrap_or(10.0 * power);
+    let digits = (-libm::floor(libm::log10(step) + 1e-9)).max(0.0) as usize;
+    let first = libm::floor(least / step) as i64;
+    let last = (libm::ceil(greatest / step - 1e-9) as i64).max(first + 1);
+    let values = (first..=last).map(|index| index as f64 * step);
+    values
+        .map(|it| (it, numeral(&format!("{it:.digits$}"))))
+        .collect()
+}

@@ -1,0 +1,294 @@
+//! Draws a sweep as SVG: the parts that line charts and heat maps share.
+
+use super::{MOST_LINES, heat_map, lines};
+use crate::escape;
+use quorumscope_engine::analysis::metric::{Metric, Unit};
+use quorumscope_engine::analysis::sweep::{Point, Sweep, Varied};
+use quorumscope_engine::t;
+use quorumscope_engine::text::language::numeral;
+
+/// A colour: the page's CSS variable, and its value in the light theme.
+pub(super) type Ink = (&'static str, &'static str);
+pub(super) const INK: Ink = ("ink", "#18222e");
+pub(super) const MUTED: Ink = ("muted", "#566170");
+pub(super) const LINE: Ink = ("line", "#dcd7ca");
+pub(super) const EDGE: Ink = ("edge", "#8a8f96");
+pub(super) const SURFACE: Ink = ("surface", "#fffefb");
+pub(super) const ACCENT: Ink = ("accent", "#0b5c9e");
+pub(super) const BAD: Ink = ("bad", "#b13c00");
+
+/// The height of a line of text.
+pub(super) const ROW: f64 = 18.0;
+
+/// What to draw, and how.
+#[derive(Clone, Copy, Debug)]
+#[non_exhaustive]
+pub struct Figure<'a> {
+    /// The sweep, of one or two fields.
+    pub sweep: &'a Sweep,
+    /// The metric that is shown.
+    pub metric: &'a Metric,
+    /// Its cells, aggregated for that metric.
+    pub points: &'a [Point],
+    /// Whether a second field gives a heat map even if it has few values.
+    pub heat_map: bool,
+    /// The width and the height, in pixels.
+    pub size: (f64, f64),
+    /// Whether colours are the page's CSS variables, and not fixed as a file needs them.
+    pub themed: bool,
+}
+
+/// A chart, and where its cells are.
+#[derive(Clone, Debug, PartialEq)]
+#[non_exhaustive]
+pub struct Drawing {
+    /// The SVG document.
+    pub svg: String,
+    /// The position of each cell, in pixels.
+    pub places: Vec<(f64, f64)>,
+}
+
+/// A value of a metric with its unit, in the active language.
+#[must_use]
+pub fn shown(unit: Unit, value: f64) -> String {
+    format!("{} {}", numeral(&unit.shown(value)), unit.sign())
+        .trim_end()
+        .into()
+}
+
+impl<'a> Figure<'a> {
+    /// The chart as a file has it.
+    #[must_use]
+    pub const fn new(sweep: &'a Sweep, metric: &'a Metric, points: &'a [Point]) -> Self {
+        Self {
+            sweep,
+            metric,
+            points,
+            heat_map: false,
+            size: (800.0, 480.0),
+            themed: false,
+        }
+    }
+
+    /// Whether it is drawn as a heat map.
+    #[must_use]
+    pub fn is_heat_map(&self) -> bool {
+        self.second()
+            .is_some_and(|it| self.heat_map || it.values.len() > MOST_LINES)
+    }
+
+    /// What the chart shows, in a few words.
+    #[must_use]
+    pub fn title(&self) -> String {
+        let (metric, some) = (self.metric.title, &self.sweep.varied()[0].field.title);
+        match self.second() {
+            Some(second) => t!(
+                "{metric} against {some} and {last}",
+                metric,
+                some,
+                last = second.field.title
+            ),
+            None => t!("{metric} against {some}", metric, some),
+        }
+    }
+
+    /// Draws the chart.
+    #[must_use]
+    pub fn draw(&self) -> Drawing {
+        let (width, height) = self.size;
+        let mut canvas = Canvas {
+            svg: String::new(),
+            themed: self.themed,
+            width,
+            cursor: (0.0, ROW + 14.0),
+        };
+        let places = match self.second().filter(|_| self.is_heat_map()) {
+            Some(second) => heat_map::draw(self, second, &mut canvas),
+            None => lines::draw(self, &mut canvas),
+        };
+        let (title, ground) = (escape(&self.title()), canvas.colour(SURFACE));
+        let (head, body) = match self.themed {
+            true => (String::new(), canvas.svg),
+            // A file has a margin, a ground and a title of its own.
+            false => (
+                format!(r#" font-family="system-ui, sans-serif"><title>{title}</title"#),
+                format!(
+                    r#"<rect x="-12" y="-12" width="{}" height="{}" fill="{ground}"/>{}"#,
+                    width + 24.0,
+                    height + 24.0,
+                    canvas.svg
+                ),
+            ),
+        };
+        let margin = if self.themed { 0.0 } else { 12.0 };
+        let (from, width, height) = (0.0 - margin, width + 2.0 * margin, height + 2.0 * margin);
+        let svg = format!(
+            "<svg xmlns=\"http://www.w3.org/2000/svg\" viewBox=\"{from} {from} {width} {height}\" width=\"{width}\" \
+             height=\"{height}\" role=\"img\" aria-label=\"{title}\" font-size=\"12\"{head}>\n{body}</svg>\n"
+        );
+        Drawing { svg, places }
+    }
+
+    pub(super) fn second(&self) -> Option<&'a Varied> {
+        self.sweep.varied().get(1)
+    }
+
+    /// The factor from a metric's values to the numbers on its axis.
+    pub(super) fn factor(&self) -> f64 {
+        if self.metric.unit == Unit::Share {
+            100.0
+        } else {
+            1.0
+        }
+    }
+
+    /// Writes the metric's name and unit above the legend.
+    pub(super) fn heading(&self, canvas: &mut Canvas) {
+        let heading = match self.metric.unit.sign() {
+            "" => t(self.metric.title).into(),
+            unit => format!("{} ({unit})", t(self.metric.title)),
+        };
+        canvas.text(
+            (0.0, 13.0),
+            r#"font-size="14" font-weight="600""#,
+            INK,
+            &heading,
+        );
+    }
+
+    /// Adds the legend entries of the marks that occur.
+    pub(super) fn mark_keys(&self, canvas: &mut Canvas) {
+        for (mark, name) in [
+            (Mark::Violation, t!("a property is violated")),
+            (Mark::CutShort, t!("cut short")),
+            (Mark::Missing, t!("no value")),
+            (Mark::Rejected, t!("not a valid scenario")),
+        ] {
+            if self.points.iter().any(|point| mark.fits(point)) {
+                let at = canvas.key(name);
+                mark.draw(canvas, at);
+            }
+        }
+    }
+}
+
+/// A sign that qualifies a point.
+#[derive(Clone, Copy)]
+pub(super) enum Mark {
+    Violation,
+    CutShort,
+    Missing,
+    Rejected,
+}
+
+impl Mark {
+    pub(super) const fn fits(self, point: &Point) -> bool {
+        match self {
+            Self::Violation => point.violating > 0,
+            Self::CutShort => point.cut_short > 0,
+            Self::Missing => point.runs > 0 && point.value.is_none(),
+            Self::Rejected => point.rejected.is_some(),
+        }
+    }
+
+    pub(super) fn draw(self, canvas: &mut Canvas, (x, y): (f64, f64)) {
+        let (shape, ink) = match self {
+            Self::Violation => ("m-3.5-3.5l7 7m0-7l-7 7", BAD),
+            Self::CutShort => ("m-2-4v8m4-8v8", MUTED),
+            Self::Missing => ("m-3.5 0a3.5 3.5 0 1 0 7 0a3.5 3.5 0 1 0-7 0", EDGE),
+            Self::Rejected => ("m-3.5 3.5l7-7", EDGE),
+        };
+        canvas.stroke(
+            &format!("M{x:.1} {y:.1}{shape}"),
+            ink,
+            r#"stroke-width="1.8""#,
+        );
+    }
+}
+
+/// The approximate width of a text.
+pub(super) fn width_of(text: &str) -> f64 {
+    text.chars().count() as f64 * 6.8
+}
+
+/// The elements of a chart so far.
+pub(super) struct Canvas {
+    svg: String,
+    themed: bool,
+    width: f64,
+    /// Where the next legend entry goes.
+    cursor: (f64, f64),
+}
+
+impl Canvas {
+    fn colour(&self, (name, fixed): Ink) -> String {
+        match self.themed {
+            true => format!("var(--{name})"),
+            false => fixed.into(),
+        }
+    }
+
+    pub(super) fn text(&mut self, (x, y): (f64, f64), more: &str, ink: Ink, text: &str) {
+        let (fill, text) = (self.colour(ink), escape(text));
+        self.svg +=
+            &format!("<text x=\"{x:.1}\" y=\"{y:.1}\" fill=\"{fill}\" {more}>{text}</text>\n");
+    }
+
+    pub(super) fn stroke(&mut self, path: &str, ink: Ink, more: &str) {
+        let ink = self.colour(ink);
+        self.svg += &format!(
+            "<path d=\"{path}\" fill=\"none\" stroke=\"{ink}\" stroke-linejoin=\"round\" {more}/>\n"
+        );
+    }
+
+    pub(super) fn fill(&mut self, path: &str, ink: Ink, opacity: f64) {
+        let ink = self.colour(ink);
+        self.svg += &format!("<path d=\"{path}\" fill=\"{ink}\" fill-opacity=\"{opacity:.2}\"/>\n");
+    }
+
+    /// Takes room in the legend, on a new line if necessary, and returns its left end.
+    fn reserve(&mut self, width: f64) -> (f64, f64) {
+        if self.cursor.0 > 0.0 && self.cursor.0 + width > self.width {
+            self.cursor = (0.0, self.cursor.1 + ROW);
+        }
+        let at = self.cursor;
+        self.cursor.0 += width + 10.0;
+        at
+    }
+
+    /// Adds a text without a sign to the legend.
+    pub(super) fn caption(&mut self, text: &str) {
+        let (x, y) = self.reserve(width_of(text));
+        self.text((x, y + 4.0), "", MUTED, text);
+    }
+
+    /// Adds an entry to the legend, and returns the centre of its sign.
+    pub(super) fn key(&mut self, name: &str) -> (f64, f64) {
+        let (x, y) = self.reserve(22.0 + width_of(name));
+        self.text((x + 22.0, y + 4.0), "", MUTED, name);
+        (x + 9.0, y)
+    }
+
+    /// Where the plot can begin, below the legend.
+    pub(super) fn top(&self) -> f64 {
+        self.cursor.1 + ROW + 8.0
+    }
+
+    /// Labels the horizontal axis at `bottom`, with as many of its values as fit.
+    pub(super) fn x_axis(&mut self, varied: &Varied, xs: &[f64], bottom: f64) {
+        const MIDDLE: &str = r#"text-anchor="middle""#;
+        let labels = super::scale::labels(varied);
+        let widest = labels.iter().map(|it| width_of(it)).fold(0.0, f64::max);
+        let mut free = f64::NEG_INFINITY;
+        for (label, x) in labels.iter().zip(xs) {
+            if *x >= free {
+                self.stroke(&format!("M{x:.1} {bottom:.1}v4"), EDGE, "");
+                let inside = x.min(self.width - width_of(label) / 2.0);
+                self.text((inside, bottom + 17.0), MIDDLE, MUTED, label);
+                free = x + widest + 10.0;
+            }
+        }
+        let middle = (xs[0] + xs[xs.len() - 1]) / 2.0;
+        self.text((middle, bottom + 36.0), MIDDLE, INK, &varied.field.label());
+    }
+}

@@ -1,0 +1,105 @@
+//! Incremental export: writes a file while the run is simulated, with progress and cancellation.
+
+pub(super) mod arrows;
+pub(super) mod lines;
+pub(super) mod metrics;
+pub(super) mod names;
+pub(super) mod notes;
+pub(super) mod signs;
+pub(super) mod text;
+
+use super::{Format, Stretch, Way, export};
+use lines::Lines;
+use quorumscope_engine::base::problem::Problem;
+use quorumscope_engine::base::time::Time;
+use quorumscope_engine::scenario::Scenario;
+use quorumscope_engine::world::{World, open};
+
+/// The steps per call are limited so that their events fit into the event log.
+const MOST_STEPS: u64 = 1 << 12;
+const MOST_HELD: usize = 1 << 20;
+
+/// An export in progress.
+pub struct Writing {
+    world: Box<dyn World>,
+    format: &'static Format,
+    stretch: Stretch,
+    lines: Lines,
+}
+
+/// The output of one call to [`Writing::go_on`].
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Piece {
+    /// The next part of the text; more is to come.
+    More(String),
+    /// The last part of the text, and the header that goes before all parts.
+    Last(String, String),
+}
+
+impl Writing {
+    /// Starts the export of a time range of a run.
+    ///
+    /// # Errors
+    /// Rejects a range that ends before it begins.
+    pub fn new(
+        scenario: &Scenario,
+        format: &'static Format,
+        stretch: Stretch,
+    ) -> Result<Self, Problem> {
+        stretch.check()?;
+        let mut world = open(scenario);
+        world.record(true);
+        if let Way::Lines(..) = format.write {
+            // Events that have been written can be evicted.
+            world.remember(MOST_HELD);
+        }
+        Ok(Self {
+            world,
+            format,
+            stretch,
+            lines: Lines::new(format, scenario),
+        })
+    }
+
+    /// Advances the run by at most `steps` steps.
+    ///
+    /// # Errors
+    /// Fails if the format cannot hold the time range.
+    pub fn go_on(&mut self, steps: u64) -> Result<Piece, Problem> {
+        let over = self.world.run_until(self.stretch.to, steps.min(MOST_STEPS));
+        let Way::Lines(head, _) = self.format.write else {
+            return Ok(match over && self.ends(steps) {
+                true => Piece::Last(self.whole()?, String::new()),
+                false => Piece::More(String::new()),
+            });
+        };
+        let lines = self.lines.more(self.world.as_ref(), self.stretch);
+        Ok(match over {
+            true => Piece::Last(lines, head(self.world.as_ref())),
+            false => Piece::More(lines),
+        })
+    }
+
+    /// Runs on to the end without recording: the export of a range carries the whole run's hash.
+    fn ends(&mut self, steps: u64) -> bool {
+        self.world.record(false);
+        self.world.run_until(Time::NEVER, steps)
+    }
+
+    /// The progress through the time range, from 0 to 1.
+    #[must_use]
+    pub fn part(&self) -> f64 {
+        let end = self.stretch.to.min(self.world.scenario().until);
+        (self.world.now().ms() / end.ms().max(f64::MIN_POSITIVE)).min(1.0)
+    }
+
+    /// How many events the run had so far.
+    #[must_use]
+    pub fn events(&self) -> u64 {
+        self.world.events()
+    }
+
+    fn whole(&self) -> Result<String, Problem> {
+        export(self.format, self.world.as_ref(), self.stretch)
+    }
+}

@@ -1,0 +1,59 @@
+//! Streaming writer for the formats with one line per event.
+
+use crate::formats::events_csv;
+use crate::{Format, Stretch, Way};
+use quorumscope_engine::analysis::logical_time::timeline::Timeline;
+use quorumscope_engine::scenario::Scenario;
+use quorumscope_engine::trace::{EventId, place};
+use quorumscope_engine::world::World;
+
+/// The state of a streaming export.
+pub(crate) struct Lines {
+    way: Way,
+    /// The first event that is not read yet.
+    next: EventId,
+    /// Present if the lines carry logical time and no event was missed.
+    timeline: Option<Timeline>,
+    /// Whether the lines end with the name of the node.
+    named: bool,
+}
+
+impl Lines {
+    pub(crate) fn new(format: &Format, scenario: &Scenario) -> Self {
+        let stamped = format.name == events_csv::EVENTS_CSV.name;
+        Self {
+            way: format.write,
+            next: 0,
+            timeline: Timeline::new(scenario).filter(|_| stamped),
+            named: stamped && events_csv::has_names(scenario),
+        }
+    }
+
+    /// The lines of the events that are new since the last call and lie in the time range.
+    pub(crate) fn more(&mut self, world: &dyn World, stretch: Stretch) -> String {
+        let mut text = String::new();
+        let Way::Lines(_, line) = self.way else {
+            return text;
+        };
+        let (events, scenario) = (&world.event_log().events, world.scenario());
+        if events.first().is_some_and(|first| first.id > self.next) {
+            self.timeline = None;
+        }
+        for event in &events[place(events, self.next)..] {
+            self.next = event.id + 1;
+            if let Some(timeline) = &mut self.timeline {
+                timeline.read(event, scenario);
+            }
+            if stretch.holds(event.at) {
+                text += &match &self.timeline {
+                    Some(timeline) => events_csv::stamped_line(event, scenario.spec, timeline),
+                    None => line(event, scenario.spec),
+                };
+                if self.named {
+                    events_csv::add_name(&mut text, scenario.cast.given_name(event.node));
+                }
+            }
+        }
+        text
+    }
+}

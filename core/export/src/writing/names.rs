@@ -1,0 +1,58 @@
+//! The names and order of nodes in exported files.
+
+use super::text;
+use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_engine::text::language::t;
+use quorumscope_engine::world::World;
+
+/// Nodes from top to bottom or left to right: clients first, as papers draw them.
+pub(crate) fn order(world: &dyn World) -> Vec<NodeId> {
+    world.scenario().cast.lanes().collect()
+}
+
+/// The index of a node in that order.
+pub(crate) fn place(world: &dyn World, node: NodeId) -> usize {
+    world.scenario().cast.lane(node).into()
+}
+
+/// A one-word identifier, such as `r0` or `c4`, which is independent of display names.
+pub(crate) fn short(world: &dyn World, node: NodeId) -> String {
+    format!("{}{node}", world.scenario().cast.role(node).letter).to_ascii_lowercase()
+}
+
+/// The name that the scenario gives to a node, or else its one-word identifier.
+pub(crate) fn brief(world: &dyn World, node: NodeId) -> String {
+    let given = world.scenario().cast.given_name(node);
+    given.map_or_else(|| short(world, node), String::from)
+}
+
+/// The width of the longest name that the scenario gives to a node, in a font of this size.
+pub(crate) fn widest(world: &dyn World, size: f64) -> f64 {
+    let given = world.scenario().cast.given_names();
+    given.fold(0.0, |most, (_, name)| text::width(name, size).max(most))
+}
+
+/// The key of a node in data files, such as `balancer 0`.
+pub(crate) fn key(world: &dyn World, node: NodeId) -> String {
+    format!("{} {node}", t(world.scenario().cast.role(node).name))
+}
+
+/// The display name, such as `replica 0`.
+pub(crate) fn long(world: &dyn World, node: NodeId) -> String {
+    world.scenario().cast.name(node)
+}
+
+/// The default title of a diagram: system, size and seed.
+pub(crate) fn title(world: &dyn World) -> String {
+    let scenario = world.scenario();
+    let parts = scenario.cast.parts();
+    let parts: Vec<String> = parts
+        .map(|(role, nodes)| role.counted(nodes.len() as u16))
+        .collect();
+    format!(
+        "{}, {}, seed {}",
+        t(scenario.spec.title),
+        parts.join(", "),
+        scenario.seed
+    )
+}

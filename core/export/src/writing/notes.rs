@@ -1,0 +1,40 @@
+//! The notes of a scenario in exported diagrams: numbered markers, and a list of their texts.
+
+use super::text::wrap;
+use crate::Stretch;
+use quorumscope_engine::scenario::Note;
+use quorumscope_engine::world::World;
+
+/// The notes in a time range. A range that reaches the end of the run also has those after it.
+pub(crate) fn of(world: &dyn World, stretch: Stretch) -> Vec<Note<'static>> {
+    let to_the_end = world.ended() && stretch.to >= world.now();
+    let mut notes = world.scenario().commentary().notes;
+    notes.retain(|note| stretch.holds(note.at) || to_the_end && note.at > stretch.to);
+    notes
+}
+
+/// The labels of notes at these ascending positions: `1`, or `2–4` for those closer than `apart`.
+pub(crate) fn markers(places: &[f64], apart: f64) -> Vec<(f64, String)> {
+    let (mut markers, mut first) = (Vec::new(), 0);
+    while let Some(place) = places.get(first) {
+        let near = |other: &&f64| (**other - place).abs() < apart;
+        let last = first + places[first..].iter().take_while(near).count();
+        markers.push(match last - first {
+            1 => (*place, last.to_string()),
+            _ => (*place, format!("{}–{last}", first + 1)),
+        });
+        first = last;
+    }
+    markers
+}
+
+/// The lines of the list of notes; the first line of each note has its number.
+pub(crate) fn list(notes: &[Note<'_>], size: f64, width: f64) -> Vec<(Option<usize>, String)> {
+    let mut list = Vec::new();
+    for (number, note) in (1..).zip(notes) {
+        let mut number = Some(number);
+        let lines = wrap(&format!("{}: {}", note.at, note.text), size, width);
+        list.extend(lines.into_iter().map(|line| (number.take(), line)));
+    }
+    list
+}

@@ -1,0 +1,44 @@
+//! Event markers with their labels, for exported diagrams.
+
+use super::arrows;
+use crate::Stretch;
+use quorumscope_engine::analysis::operations::Operations;
+use quorumscope_engine::analysis::space_time::{self, Kind};
+use quorumscope_engine::base::time::Time;
+use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_engine::trace::Event;
+use quorumscope_engine::world::World;
+
+/// A marker with its texts.
+#[derive(Clone, Debug)]
+pub(crate) struct Sign {
+    pub(crate) at: Time,
+    /// Its node; `None` if it concerns all nodes.
+    pub(crate) node: Option<NodeId>,
+    pub(crate) kind: Kind,
+    /// A label of one word or number.
+    pub(crate) word: String,
+    /// A short description.
+    pub(crate) says: String,
+}
+
+/// The markers in a time range, in event order.
+pub(crate) fn of(world: &dyn World, stretch: Stretch) -> Vec<Sign> {
+    let events = arrows::events(world, stretch).iter();
+    events.filter_map(|event| sign(world, event)).collect()
+}
+
+/// The marker for an event, if it has one.
+pub(crate) fn sign(world: &dyn World, event: &Event) -> Option<Sign> {
+    let scenario = world.scenario();
+    let sign = space_time::Sign::of(event, scenario)?;
+    let (word, says) = space_time::words(event, scenario, world.properties())?;
+    let names = Operations::of(world);
+    Some(Sign {
+        at: sign.at,
+        node: sign.node,
+        kind: sign.kind,
+        word: names.compact(&word),
+        says: names.resolve(&says),
+    })
+}

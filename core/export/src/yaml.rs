@@ -1,0 +1,243 @@
+//! Writes a scenario as YAML for people to edit: fields in reading order, one line for each action.
+
+use crate::source;
+use quorumscope_engine::scenario::Scenario;
+use serde_json::{Map, Value};
+use std::fmt::Write;
+
+/// The order of a document's fields; any other field follows them.
+const DOCUMENT: [&str; 16] = [
+    "title",
+    "description",
+    "protocol",
+    "nodes",
+    "clients",
+    "cast",
+    "names",
+    "seed",
+    "quorum",
+    "latency",
+    "fifo",
+    "workload",
+    "settings",
+    "until_ms",
+    "script",
+    "notes",
+];
+/// The fields that are written even if they have their default value.
+const ALWAYS: [&str; 6] = ["protocol", "nodes", "clients", "cast", "seed", "until_ms"];
+/// The fields that do not affect the run.
+const ANNOTATIONS: [&str; 4] = ["title", "description", "names", "notes"];
+/// The fields that come first in a nested object.
+const NESTED: [&str; 7] = ["at_ms", "do", "model", "node", "from", "to", "text"];
+/// Words that some YAML parser reads as something other than text.
+const RESERVED: [&str; 12] = [
+    "true", "false", "null", "yes", "no", "on", "off", "y", "n", "nan", "inf", "infinity",
+];
+/// An example for a scenario without a script.
+const EXAMPLE: &str = "script:\n  - { at_ms: 500, do: crash, node: 0 }\n";
+
+/// The scenario as YAML, which [`source::scenario`] reads back as the same scenario.
+#[must_use]
+pub fn write(scenario: &Scenario) -> String {
+    let mut document = scenario.canonical();
+    let full = scenario.to_value();
+    for name in ALWAYS {
+        if let Some(value) = full.get(name) {
+            document[name] = value.clone();
+        }
+    }
+    let fields = document.as_object().into_iter();
+    let mut text: String = fields
+        .flat_map(|fields| ordered(fields, &DOCUMENT))
+        .filter(|(name, _)| *name != "version")
+        .map(|(name, value)| field(name, value))
+        .collect();
+    if scenario.script.is_empty() && source::scenario(&format!("{text}{EXAMPLE}")).is_ok() {
+        text += &commented(EXAMPLE);
+    }
+    text
+}
+
+/// Updates `previous`, the source of a scenario, so that it describes `scenario`.
+///
+/// If only the title, description, names or notes differ and the source is YAML in block style, all
+/// other lines stay as they are. Otherwise the scenario is written anew, and a source that may have
+/// comments is kept below it as a comment.
+#[must_use]
+pub fn update(previous: &str, scenario: &Scenario) -> String {
+    if let Ok(before) = source::scenario(previous) {
+        let (before, after) = (before.canonical(), scenario.canonical());
+        let mut text = previous.to_owned();
+        for name in ANNOTATIONS {
+            if before.get(name) != after.get(name) {
+                text = replace(&text, name, after.get(name));
+            }
+        }
+        if source::scenario(&text).is_ok_and(|read| read == *scenario) {
+            return text;
+        }
+    }
+    let text = write(scenario);
+    match ["#", "//", "/*"].iter().any(|mark| previous.contains(mark)) {
+        true => format!("{text}\n{}", commented(previous)),
+        false => text,
+    }
+}
+
+fn commented(text: &str) -> String {
+    text.lines().flat_map(|line| ["# ", line, "\n"]).collect()
+}
+
+/// Sets or removes a top-level field. The comments among its old lines move above it.
+fn replace(text: &str, name: &str, value: Option<&Value>) -> String {
+    let lines: Vec<&str> = text.lines().collect();
+    let (start, end) = lines_of(&lines, name).unwrap_or_else(|| {
+        let earlier = DOCUMENT.iter().take_while(|other| **other != name);
+        let after = earlier.filter_map(|other| lines_of(&lines, other)).last();
+        let first = lines.iter().position(|line| key_of(line).is_some());
+        let place = after.map_or(first.unwrap_or(0), |(_, end)| end);
+        (place, place)
+    });
+    let comments = lines[start..end].iter().filter_map(|line| comment(line));
+    let above = lines[..start].iter().copied().chain(comments);
+    let mut text: String = above.flat_map(|line| [line, "\n"]).collect();
+    text.extend(value.map(|value| field(name, value)));
+    text.extend(lines[end..].iter().flat_map(|line| [*line, "\n"]));
+    text
+}
+
+/// The key of a line that begins a top-level field.
+fn key_of(line: &str) -> Option<&str> {
+    let (key, _) = line.split_once(':')?;
+    key.starts_with(char::is_alphabetic).then(|| key.trim_end())
+}
+
+/// The first line of a top-level field, and the line after its last.
+fn lines_of(lines: &[&str], name: &str) -> Option<(usize, usize)> {
+    let begins = |line: &&str| key_of(line).is_some_and(|key| key.eq_ignore_ascii_case(name));
+    let start = lines.iter().position(begins)?;
+    let mut end = start + 1;
+    for (index, line) in lines.iter().enumerate().skip(end) {
+        if line.trim().is_empty() || line.starts_with('#') {
+            continue;
+        }
+        if !line.starts_with([' ', ']', '}']) && !line.starts_with("- ") {
+            break;
+        }
+        end = index + 1;
+    }
+    Some((start, end))
+}
+
+/// The comment that ends a line: from a `#` that follows a space and is not in double quotes.
+fn comment(line: &str) -> Option<&str> {
+    let (mut quoted, mut before) = (false, ' ');
+    for (at, sign) in line.char_indices() {
+        match sign {
+            '"' if before != '\\' => quoted = !quoted,
+            '#' if !quoted && before.is_whitespace() => return Some(&line[at..]),
+            _ => {}
+        }
+        before = sign;
+    }
+    None
+}
+
+/// The fields of an object: those in `first` in that order, then the others.
+fn ordered<'a>(fields: &'a Map<String, Value>, first: &[&str]) -> Vec<(&'a str, &'a Value)> {
+    let all = || fields.iter().map(|(name, value)| (name.as_str(), value));
+    let known = first
+        .iter()
+        .filter_map(|wanted| all().find(|(name, _)| name == wanted));
+    known
+        .chain(all().filter(|(name, _)| !first.contains(name)))
+        .collect()
+}
+
+/// A top-level field, with one line for each of its parts.
+fn field(name: &str, value: &Value) -> String {
+    let parts: Vec<String> = match value {
+        Value::Object(fields) => ordered(fields, &NESTED).into_iter().map(pair).collect(),
+        Value::Array(names) if name == "names" => {
+            let named = names.iter().enumerate().filter(|(_, name)| !name.is_null());
+            let line = |(node, name)| format!("{node}: {}", inline(name));
+            named.map(line).collect()
+        }
+        Value::Array(entries) => {
+            let line = |entry| format!("- {}", inline(entry));
+            entries.iter().map(line).collect()
+        }
+        Value::String(text) if fits_block(text) => {
+            let lines: Vec<String> = text.lines().map(|line| format!("  {line}")).collect();
+            let lines: Vec<&str> = lines.iter().map(|line| line.trim_end()).collect();
+            return format!("{name}: |-\n{}\n", lines.join("\n"));
+        }
+        Value::String(text) if is_plain(text, " ,?!()'") => return format!("{name}: {text}\n"),
+        _ => Vec::new(),
+    };
+    match parts.is_empty() {
+        true => format!("{}\n", pair((name, value))),
+        false => format!("{name}:\n  {}\n", parts.join("\n  ")),
+    }
+}
+
+fn pair((name, value): (&str, &Value)) -> String {
+    format!("{}: {}", scalar(name), inline(value))
+}
+
+/// A value on one line, in flow style.
+fn inline(value: &Value) -> String {
+    match value {
+        Value::Object(fields) if !fields.is_empty() => {
+            let pairs: Vec<String> = ordered(fields, &NESTED).into_iter().map(pair).collect();
+            format!("{{ {} }}", pairs.join(", "))
+        }
+        Value::Array(entries) => {
+            let entries: Vec<String> = entries.iter().map(inline).collect();
+            format!("[{}]", entries.join(", "))
+        }
+        Value::String(text) => scalar(text),
+        _ => value.to_string(),
+    }
+}
+
+/// A text, in double quotes unless it is one safe word, so that adding a comma to a sentence is safe.
+fn scalar(text: &str) -> String {
+    if is_plain(text, "") {
+        return text.into();
+    }
+    let mut quoted = String::new();
+    for sign in Value::from(text).to_string().chars() {
+        if is_printable(sign) {
+            quoted.push(sign);
+        } else {
+            let _ = write!(quoted, "\\u{:04x}", u32::from(sign));
+        }
+    }
+    quoted
+}
+
+/// Whether a text needs no quotes, in a place where the signs in `also` have no meaning.
+fn is_plain(text: &str, also: &str) -> bool {
+    let safe = |sign: char| sign.is_alphanumeric() || "_-./".contains(sign);
+    text.starts_with(char::is_alphabetic)
+        && !text.ends_with(' ')
+        && text.chars().all(|sign| safe(sign) || also.contains(sign))
+        && !RESERVED.iter().any(|word| word.eq_ignore_ascii_case(text))
+}
+
+/// Whether a text has several lines, and a literal block keeps all of them exactly.
+fn fits_block(text: &str) -> bool {
+    // A line that begins with a backtick or a tilde could be taken for a Markdown fence.
+    let kept = |line: &str| {
+        line == line.trim() && !line.starts_with(['`', '~']) && line.chars().all(is_printable)
+    };
+    text.contains('\n') && text == text.trim() && text.split('\n').all(kept)
+}
+
+/// Whether a character may stand in YAML as it is, and is neither a line break nor an unusual space.
+fn is_printable(sign: char) -> bool {
+    let unusual = sign.is_control() || sign.is_whitespace();
+    sign == ' ' || !unusual && !matches!(sign, '\u{feff}' | '\u{fffe}' | '\u{ffff}')
+}

@@ -1,7 +1,0 @@
-//! The service's Byzantine behaviours: only those that falsify no message.
-
-use crate::engine::fault::Behaviour;
-use crate::engine::fault::behaviours::{DELAY, REPLAY, SILENT, WITHHOLD};
-
-/// In the order of menus.
-pub(super) const ALL: &[&Behaviour] = &[&SILENT, &WITHHOLD, &DELAY, &REPLAY];

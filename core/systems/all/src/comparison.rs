@@ -1,0 +1,294 @@
+//! Side-by-side comparison: maps the fault script of one system's run onto another system.
+
+use super::extras::{COMPARABLE, COUNTERPARTS};
+use quorumscope_engine::analysis::comparable::{Comparable, Counterpart};
+use quorumscope_engine::base::time::Time;
+use quorumscope_engine::fault::{FaultInjection, NodeReference};
+use quorumscope_engine::model::knob::{KnobType, Value};
+use quorumscope_engine::model::membership::Membership;
+use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_engine::model::spec::Spec;
+use quorumscope_engine::scenario::{Scenario, order_from_value, order_to_value};
+use quorumscope_engine::t;
+use quorumscope_engine::world::{World, open};
+use std::ops::Range;
+
+/// The event budget for finding leaders; once it is spent, nodes are matched by position only.
+const MOST_EVENTS: u64 = 100_000;
+
+/// The system that a preset opens side by side with, if any.
+#[must_use]
+pub fn paired_with(preset: &str) -> Option<&'static str> {
+    let all = COMPARABLE.iter();
+    let mut pairings = all.flat_map(|(_, comparable)| comparable.pairings);
+    let found = pairings.find(|(name, _)| *name == preset);
+    found.map(|(_, system)| *system)
+}
+
+fn counterpart(first: &Spec, other: &Spec) -> Option<&'static Counterpart> {
+    let (_, all) = COUNTERPARTS.iter().find(|(name, _)| *name == first.name)?;
+    all.iter().find(|it| it.system == other.name)
+}
+
+/// The scenario in which another system does the work of a run, if the run's system defines one.
+#[must_use]
+pub fn equivalent(first: &Scenario, other: &Spec) -> Option<Scenario> {
+    Scenario::from_value(&(counterpart(first.spec, other)?.document)(first)).ok()
+}
+
+/// A system's short name in comparisons: the abbreviation in its title, or the title's first part.
+#[must_use]
+pub fn short_title(spec: &Spec) -> &'static str {
+    let title = t(spec.title);
+    let abbreviation = title
+        .strip_suffix(')')
+        .and_then(|rest| rest.split_once('('));
+    match abbreviation {
+        Some((_, abbreviation)) => abbreviation,
+        None => title.split([',', ':']).next().unwrap_or(title),
+    }
+}
+
+/// How one script action maps onto the other run.
+#[derive(Clone, Debug, PartialEq)]
+pub enum Carried {
+    /// It applies unchanged.
+    Same,
+    /// It is replaced by this action, with other nodes or that system's equivalent behaviour.
+    As(FaultInjection),
+    /// It has no equivalent, for this reason: a clause without a full stop.
+    Not(String),
+}
+
+/// Appends the equivalent of each action of `first` to `other`, and returns how each was mapped.
+///
+/// The leader maps to the leader, and a node keeps its counterpart for the whole script. An
+/// action's mapping does not depend on the actions added after it.
+pub fn carry_over(first: &Scenario, other: &mut Scenario) -> Vec<Carried> {
+    let mut carrier = Carrier {
+        first: Scenario {
+            script: Vec::new(),
+            ..first.clone()
+        },
+        other,
+        pairs: Vec::new(),
+        budget: MOST_EVENTS,
+    };
+    let mut all = Vec::new();
+    for order in &first.script {
+        all.push(match carrier.carry(order) {
+            Ok(carried) => {
+                carrier.other.script.push(carried.clone());
+                match carried == *order {
+                    true => Carried::Same,
+                    false => Carried::As(carried),
+                }
+            }
+            Err(why) => Carried::Not(why),
+        });
+        carrier.first.script.push(order.clone());
+    }
+    all
+}
+
+/// Both runs, with their scripts as far as they are carried over.
+struct Carrier<'a> {
+    first: Scenario,
+    other: &'a mut Scenario,
+    /// Nodes of the first run, each with its counterpart.
+    pairs: Vec<(NodeId, NodeId)>,
+    budget: u64,
+}
+
+impl Carrier<'_> {
+    fn carry(&mut self, order: &FaultInjection) -> Result<FaultInjection, String> {
+        let (spec, mut order) = (self.other.spec, order.unbound());
+        let system = short_title(spec);
+        let replaced = counterpart(self.first.spec, spec).map_or(&[][..], |it| it.actions);
+        if let Some((_, theirs)) = replaced.iter().find(|(ours, _)| *ours == order.fault.name) {
+            let action = serde_json::json!({ "at_ms": order.at.ms(), "do": theirs });
+            return order_from_value(&action, self.other, "")
+                .map_err(|_| t!("{system} has no equivalent of it", system));
+        }
+        if !(order.fault.fits)(spec) {
+            return Err(t!("this fault does not apply to {system}", system));
+        }
+        if order.args.0.contains_key("message") {
+            return Err(t!("it concerns one message that exists only in this run").into());
+        }
+        let fault = order.fault;
+        for knob in fault.knobs.iter().filter(|knob| !fault.uses(knob, spec)) {
+            order.args.0.remove(knob.name);
+        }
+        let needs_lead = self.change_behaviour(&mut order)?;
+        let named = order.args.names("kinds");
+        let lacks = |name: &str| !spec.kinds.iter().any(|kind| kind.name == name);
+        let mut kinds = self.first.spec.kinds.iter();
+        if let Some(kind) = kinds.find(|kind| named.contains(&kind.name) && lacks(kind.name)) {
+            let kind = kind.title;
+            return Err(t!("{system} has no {kind} messages", system, kind));
+        }
+        self.change_nodes(&mut order, needs_lead)?;
+        self.change_byzantine_leader(&mut order, needs_lead);
+        order_from_value(&order_to_value(&order), self.other, "")
+            .map_err(|_| t!("{system} has no equivalent of it", system))
+    }
+
+    /// Substitutes the other system's equivalent Byzantine behaviour. Returns `true` if that needs
+    /// a leader although the original does not.
+    fn change_behaviour(&self, order: &mut FaultInjection) -> Result<bool, String> {
+        let (from, to) = (self.first.spec, self.other.spec);
+        let Some(name) = order.args.name("behaviour") else {
+            return Ok(false);
+        };
+        if name == quorumscope_engine::fault::behaviours::PUPPET.name {
+            return Err(t!("you can play a Byzantine node only in this run").into());
+        }
+        if to.behaviour(name).is_some() {
+            return Ok(false);
+        }
+        let comparable = Comparable::of(from).lie(name).and_then(|ours| {
+            let mut lies = Comparable::of(to).lies.iter();
+            let theirs = lies.find(|lie| lie.attack == ours.attack)?;
+            let needs_lead = theirs.leader_only && !ours.leader_only;
+            Some((to.behaviour(theirs.behaviour)?, needs_lead))
+        });
+        let Some((behaviour, needs_lead)) = comparable else {
+            return Err(t!(
+                "no comparable Byzantine behaviour is modelled for {system}",
+                system = short_title(to)
+            ));
+        };
+        let knobs = || order.fault.knobs.iter().chain(behaviour.knobs);
+        let args = &mut order.args.0;
+        args.retain(|name, _| {
+            knobs().any(|knob| knob.name == *name && knob.takes != KnobType::Paths)
+        });
+        args.insert("behaviour", Value::Name(behaviour.name));
+        Ok(needs_lead)
+    }
+
+    /// Replaces the nodes that an action names with their counterparts.
+    fn change_nodes(&mut self, order: &mut FaultInjection, needs_lead: bool) -> Result<(), String> {
+        let (at, subject) = (order.at, order.args.node("node"));
+        let mut named: Vec<&mut NodeId> = Vec::new();
+        for (_, value) in order.args.0.iter_mut() {
+            match value {
+                Value::Node(node) => named.push(node),
+                Value::Nodes(nodes) => named.extend(nodes),
+                Value::Groups(groups) => named.extend(groups.iter_mut().flatten()),
+                _ => {}
+            }
+        }
+        // A reference means the same in both systems.
+        named.retain(|node| NodeReference::of(**node).is_none());
+        let new = |node: NodeId| !self.first.cast.is_client(node) && self.paired(node).is_none();
+        let mut leaders = None;
+        if named.iter().any(|node| new(**node)) {
+            let ours = match needs_lead {
+                true => subject,
+                false => leader(&self.first, at, &mut self.budget),
+            };
+            leaders = ours.and_then(|ours| Some((ours, leader(self.other, at, &mut self.budget)?)));
+        }
+        if let Some((ours, theirs)) = leaders
+            && named.iter().any(|node| **node == ours)
+            && self.paired(ours).is_none()
+            && self.is_free(theirs)
+        {
+            self.pairs.push((ours, theirs));
+        }
+        for node in named {
+            *node = self.counterpart(*node, leaders).ok_or_else(|| {
+                t!(
+                    "{node} has no counterpart in {system}",
+                    node = self.first.cast.name(*node),
+                    system = short_title(self.other.spec)
+                )
+            })?;
+        }
+        Ok(())
+    }
+
+    /// Names the other run's present or next leader by number, where a reference would miss it:
+    /// a node is often Byzantine from the start, when Raft has not elected a leader yet.
+    fn change_byzantine_leader(&mut self, order: &mut FaultInjection, needs_lead: bool) {
+        let reference = order.args.node("node").and_then(NodeReference::of);
+        if order.args.name("behaviour").is_some()
+            && reference.is_some_and(|it| needs_lead || it == NodeReference::Leader)
+            && let Some(node) = leader(self.other, order.at, &mut self.budget)
+        {
+            order.args.0.insert("node", Value::Node(node));
+        }
+    }
+
+    fn paired(&self, node: NodeId) -> Option<NodeId> {
+        let found = self.pairs.iter().find(|(ours, _)| *ours == node);
+        found.map(|(_, theirs)| *theirs)
+    }
+
+    fn is_free(&self, theirs: NodeId) -> bool {
+        !self.pairs.iter().any(|(_, taken)| *taken == theirs)
+    }
+
+    /// The node with the same index among its peers, or another if that one leads or is taken.
+    fn counterpart(&mut self, node: NodeId, leaders: Option<(NodeId, NodeId)>) -> Option<NodeId> {
+        if let Some(known) = self.paired(node) {
+            return Some(known);
+        }
+        let client = self.first.cast.is_client(node);
+        let [ours, theirs] = [&self.first.cast, &self.other.cast].map(|cast| peers(cast, client));
+        let same_place = |node: NodeId| {
+            let place = ours.contains(&node.0).then(|| node.0 - ours.start)?;
+            let number = theirs.start + place;
+            theirs.contains(&number).then_some(NodeId(number))
+        };
+        let (our_leader, their_leader) = leaders.unzip();
+        let preferred = [Some(same_place(node)?), our_leader.and_then(same_place)];
+        let candidates = preferred.into_iter().flatten();
+        let followers = candidates
+            .chain(theirs.clone().map(NodeId))
+            .filter(|one| Some(*one) != their_leader);
+        let found = followers
+            .chain(their_leader)
+            .find(|one| self.is_free(*one))?;
+        self.pairs.push((node, found));
+        Some(found)
+    }
+}
+
+/// The clients, or the most numerous of the roles that serve.
+fn peers(cast: &Membership, clients: bool) -> Range<u16> {
+    if clients {
+        return cast.servers()..cast.total();
+    }
+    cast.peers()
+}
+
+/// The leader at an instant or, if there is none, the next node to become leader.
+fn leader(scenario: &Scenario, at: Time, budget: &mut u64) -> Option<NodeId> {
+    /// The number of simulation steps between two checks of the budget and the nodes.
+    const STEPS: u64 = 16;
+    scenario.spec.words.leads?;
+    let mut world = open(scenario);
+    world.record(false);
+    let mut found = None;
+    while world.events() < *budget {
+        if world.now() <= at && !world.run_until(at, STEPS) {
+            continue;
+        }
+        found = leading(world.as_ref());
+        if found.is_some() || !(0..STEPS).all(|_| world.step()) {
+            break;
+        }
+    }
+    *budget = budget.saturating_sub(world.events());
+    found
+}
+
+/// The running node that leads in the latest round.
+fn leading(world: &dyn World) -> Option<NodeId> {
+    let servers = (0..world.scenario().servers()).map(NodeId);
+    let leaders = servers.filter(|node| world.node_status(*node).up && world.sketch(*node).leads);
+    leaders.max_by_key(|node| world.sketch(*node).round)
+}

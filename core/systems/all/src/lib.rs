@@ -1,0 +1,56 @@
+//! The simulated systems, one crate each, and their registry.
+//!
+//! No system depends on another; code that several use is in the engine's module `shared`.
+//!
+//! This crate is internal: programs use it as `quorumscope_core::systems`.
+
+pub mod comparison;
+mod extras;
+mod list;
+
+#[doc(inline)]
+pub use {
+    quorumscope_broadcast as broadcast, quorumscope_cache as cache, quorumscope_clocks as clocks,
+    quorumscope_commit as commit, quorumscope_detector as detector,
+    quorumscope_generals as generals, quorumscope_hadoop as hadoop, quorumscope_logical as logical,
+    quorumscope_paxos as paxos, quorumscope_pbft as pbft, quorumscope_raft as raft,
+    quorumscope_service as service, quorumscope_snapshot as snapshot, quorumscope_store as store,
+    quorumscope_vote as vote,
+};
+
+pub use extras::closed_forms;
+pub use list::{
+    ALL, FIRST, LISTED, Listed, absent_deciders, first, removable_rules, titles, unseen,
+};
+pub use quorumscope_engine::base::problem::Absent;
+pub use quorumscope_engine::registry::{
+    System, absent, add, charts_of, find, known, lessons_of, metrics_of, names, presets,
+    presets_of, reasons_of,
+};
+
+/// Calls a macro with the module name of every system, in menu order.
+///
+/// This is the only list of systems: the registry and the page's lazily loaded parts are both
+/// generated from it.
+#[macro_export]
+macro_rules! for_each_system {
+    ($generate:ident) => {
+        $generate! {
+            pbft,
+            raft,
+            service,
+            hadoop,
+            store,
+            cache,
+            generals,
+            vote,
+            detector,
+            clocks,
+            logical,
+            broadcast,
+            snapshot,
+            commit,
+            paxos,
+        }
+    };
+}

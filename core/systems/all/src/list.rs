@@ -1,0 +1,179 @@
+//! The list of systems: what is known of each one before it is loaded.
+//!
+//! The first system is always loaded. The feature `every-system` compiles in the others. Without
+//! it, a program loads a system with [`add`](crate::add), and until then knows only what [`LISTED`] says.
+
+use quorumscope_engine::analysis::preset::Preset;
+use quorumscope_engine::base::problem::Absent;
+use quorumscope_engine::model::membership::{Place, Role};
+use quorumscope_engine::model::removable::RemovableRule;
+use quorumscope_engine::model::spec::Spec;
+use quorumscope_engine::registry::{System, absent, known, presets_of};
+
+/// The metadata of a system, available before it is loaded.
+#[derive(Clone, Copy, Debug)]
+pub struct Listed {
+    /// Its name.
+    pub name: &'static str,
+    /// Its title.
+    pub title: &'static str,
+    /// The question that it answers.
+    pub asks: &'static str,
+    /// For each role: its place in pictures, its default node count, and whether it is client-only.
+    pub roles: &'static [(Place, u16, bool)],
+    /// The names of its presets.
+    pub presets: &'static [&'static str],
+}
+
+/// Lists the systems in menu order; the first is the default.
+macro_rules! list {
+    ($($system:ident,)*) => {
+        use super::{$($system),*};
+
+        quorumscope_engine::define_registry!(built_in: BUILT_IN, listed: [$($system),*]);
+
+        /// The metadata of every system, loaded or not.
+        pub const LISTED: &[Listed] = &[$(Listed {
+            name: $system::SYSTEM.spec.name,
+            title: $system::SYSTEM.spec.title,
+            asks: $system::SYSTEM.spec.asks,
+            roles: &roles_of::<{ $system::SYSTEM.spec.roles.len() }>($system::SYSTEM.spec.roles),
+            presets: &names_of::<{ $system::SYSTEM.presets.len() }>($system::SYSTEM.presets),
+        }),*];
+
+        /// The removable rules of every system, loaded or not.
+        const REMOVABLE: &[(&str, &[RemovableRule])] =
+            &[$(($system::SYSTEM.spec.name, $system::flaw::REMOVABLE)),*];
+
+        /// For every system, loaded or not, whether it defines a consensus decision.
+        const DECIDES: &[(&str, bool)] =
+            &[$(($system::SPEC.name, $system::SPEC.decision.is_some())),*];
+
+        /// Every system of the core. Using this constant links all of them into the program.
+        pub const ALL: &[System] = &[$($system::SYSTEM),*];
+    };
+}
+
+crate::for_each_system!(list);
+
+/// The default system, with its presets.
+pub const FIRST: System = pbft::SYSTEM;
+
+#[cfg(feature = "every-system")]
+const BUILT_IN: &[System] = ALL;
+
+/// Only the default system; its presets are loaded on demand.
+#[cfg(not(feature = "every-system"))]
+const BUILT_IN: &[System] = &[System::bare(pbft::SPEC)];
+
+/// The rules that the setting `broken` can remove from the system with this name, loaded or not.
+#[must_use]
+pub fn removable_rules(system: &str) -> &'static [RemovableRule] {
+    let own = REMOVABLE.iter().find(|(name, _)| *name == system);
+    own.map_or(&[], |(_, rules)| rules)
+}
+
+/// Only the parts of roles that a picture needs.
+const fn roles_of<const COUNT: usize>(roles: &[Role]) -> [(Place, u16, bool); COUNT] {
+    let mut all = [(Place::Ring, 0, false); COUNT];
+    let mut at = 0;
+    while at < COUNT {
+        all[at] = (roles[at].place, roles[at].usual, !roles[at].serves);
+        at += 1;
+    }
+    all
+}
+
+/// Only the names, so that listing presets does not link in their content.
+const fn names_of<const COUNT: usize>(presets: &[&Preset]) -> [&'static str; COUNT] {
+    let mut names = [""; COUNT];
+    let mut at = 0;
+    while at < COUNT {
+        names[at] = presets[at].name;
+        at += 1;
+    }
+    names
+}
+
+/// What must be loaded for the message complexity chart to show every system with a decision.
+#[must_use]
+pub fn absent_deciders() -> Vec<Absent> {
+    let deciding = DECIDES.iter().filter(|(_, decides)| *decides);
+    deciding.filter_map(|(name, _)| absent(name)).collect()
+}
+
+/// The names and titles of all loaded or listed systems, in menu order.
+#[must_use]
+pub fn titles() -> Vec<(&'static str, &'static str)> {
+    let listed = LISTED.iter().map(|listed| (listed.name, listed.title));
+    let mut titles: Vec<_> = listed.collect();
+    for spec in known() {
+        if !titles.iter().any(|(name, _)| *name == spec.name) {
+            titles.push((spec.name, spec.title));
+        }
+    }
+    titles
+}
+
+/// What must be loaded for a listed system's presets, metrics and charts, if they are missing.
+#[must_use]
+pub fn unseen(name: &str) -> Option<Absent> {
+    let listed = LISTED.iter().find(|listed| listed.name == name)?;
+    let here = presets_of(name).len() >= listed.presets.len();
+    (!here).then_some(Absent::Whole(listed.name))
+}
+
+/// The default system, used by a scenario that names none.
+#[must_use]
+pub const fn first() -> &'static Spec {
+    pbft::SPEC
+}
+
+#[cfg(all(test, feature = "every-system"))]
+mod tests {
+    use super::*;
+    use crate::{add, presets, reasons_of};
+    use quorumscope_engine::analysis::lesson::Reason;
+    use quorumscope_engine::scenario::Scenario;
+
+    #[test]
+    fn the_first_is_listed_first_and_each_with_its_runs() {
+        assert_eq!(first().name, LISTED[0].name);
+        let names = LISTED.iter().flat_map(|listed| listed.presets).copied();
+        let built_in = BUILT_IN.iter().flat_map(|system| system.presets);
+        assert!(names.eq(built_in.map(|preset| preset.name)));
+        assert_eq!(unseen(LISTED[0].name), None);
+    }
+
+    #[test]
+    fn reasons_are_given_for_phases_that_a_request_meets() {
+        for spec in known() {
+            let name = spec.name;
+            let place = |reason: &Reason| spec.path.iter().position(|kind| *kind == reason.kind);
+            let places: Vec<_> = reasons_of(name).iter().map(place).collect();
+            assert!(
+                places.is_sorted() && !places.contains(&None),
+                "{name}: {places:?}"
+            );
+        }
+    }
+
+    #[test]
+    fn a_system_is_known_once() {
+        let before = (known().len(), presets::known().len());
+        add(pbft::SYSTEM);
+        assert_eq!((known().len(), presets::known().len()), before);
+    }
+
+    #[test]
+    fn every_preset_is_a_scenario_under_a_name_of_its_own() {
+        let all = presets::known();
+        for (index, preset) in all.iter().enumerate() {
+            if let Err(problem) = Scenario::parse(preset.document) {
+                panic!("{}: {problem}", preset.name);
+            }
+            let first = all.iter().position(|other| other.name == preset.name);
+            assert_eq!(first, Some(index), "{}", preset.name);
+        }
+    }
+}

@@ -1,0 +1,21 @@
+//! Deliberate bugs of the broadcast algorithms, each of which is switched on alone by the setting `broken`.
+
+use quorumscope_engine::model::knob::Knob;
+use quorumscope_engine::model::removable::{self, RemovableRule};
+
+/// Duplicates are delivered.
+pub const NO_DEDUP: &str = "no-dedup";
+/// Every message is delivered on receipt.
+pub const NO_HOLD_BACK: &str = "no-hold-back";
+/// A sender delivers its own message immediately.
+pub const OWN_AT_ONCE: &str = "own-at-once";
+/// Lamport's algorithm sends no acknowledgements.
+pub const NO_ACKS: &str = "no-acks";
+
+/// The bugs with their descriptions.
+#[doc(hidden)]
+pub const REMOVABLE: &[RemovableRule] = super::removable::RULES;
+
+/// The setting `broken`.
+pub(super) const SETTING: Knob =
+    removable::knob(&removable::values::<{ REMOVABLE.len() + 1 }>(REMOVABLE));

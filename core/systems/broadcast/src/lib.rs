@@ -1,0 +1,40 @@
+//! Broadcast: best-effort, reliable, FIFO, causal and total order delivery.
+//!
+//! Bracketed numbers in comments refer to the rules in `docs/systems/broadcast.md`.
+//!
+//! This crate is internal: programs use it as `quorumscope_core::systems::broadcast`.
+
+#![allow(rustdoc::broken_intra_doc_links, reason = "`[12]` cites a rule")]
+
+mod display;
+pub mod flaw;
+mod hold_back;
+mod message;
+mod node;
+mod presets;
+mod removable;
+mod rules;
+mod settings;
+mod spec;
+mod stage;
+
+pub use message::{Broadcast, Msg};
+pub use node::Node;
+use quorumscope_engine::registry::{Extras, System};
+pub use settings::Settings;
+pub use spec::SPEC;
+
+/// The broadcast algorithms and their presets.
+pub const SYSTEM: System = System {
+    presets: presets::ALL,
+    reasons: rules::REASONS,
+    metrics: spec::metrics::ALL,
+    ..System::bare(SPEC)
+};
+
+#[doc(hidden)]
+pub const EXTRAS: Extras = Extras {
+    display_names: &display::NAMES,
+    opening: stage::OPENING,
+    ..Extras::NONE
+};

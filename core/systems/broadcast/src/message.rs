@@ -1,0 +1,157 @@
+//! The identifiers of broadcasts, and the messages that carry them.
+
+use quorumscope_engine::base::json::object::object;
+use quorumscope_engine::model::protocol::About::{Number, View};
+use quorumscope_engine::model::protocol::{Kind, Label, Message, NodeId};
+use quorumscope_engine::shared::kinds::kind;
+use quorumscope_engine::text;
+use serde_json::Value;
+use std::rc::Rc;
+
+pub(super) const MOST_LABEL: i64 = 9999;
+/// The decimal places of the origin and of the label in an [`Id`].
+const ORIGINS: u64 = 1_000_000;
+const LABELS: u64 = 100 * ORIGINS;
+
+/// A broadcast's origin, its number there and its label, as one sequence number: `2000003` is 2.3.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) struct Id(pub(super) u64);
+
+impl Id {
+    pub(super) fn new(origin: NodeId, number: u32, label: Option<u64>) -> Self {
+        Self(
+            label.map_or(0, |it| it + 1) * LABELS
+                + u64::from(origin.0) * ORIGINS
+                + u64::from(number),
+        )
+    }
+
+    pub(super) const fn origin(self) -> NodeId {
+        NodeId((self.0 % LABELS / ORIGINS) as u16)
+    }
+
+    /// Its number among its origin's broadcasts, from 1.
+    pub(super) const fn number(self) -> u32 {
+        (self.0 % ORIGINS) as u32
+    }
+
+    /// Its identifier in reports: `2.3`.
+    pub(super) fn plain(self) -> String {
+        format!("{}.{}", self.origin(), self.number())
+    }
+
+    /// Its label, or else its identifier.
+    pub(super) fn name(self) -> String {
+        match (self.0 / LABELS).checked_sub(1) {
+            Some(label) => format!("m{label}"),
+            None => self.plain(),
+        }
+    }
+
+    pub(super) const fn label(self, view: u32) -> Label {
+        Label {
+            view,
+            sequence: self.0,
+            digest: 0,
+        }
+    }
+}
+
+/// One broadcast, with what its algorithm attaches to it.
+#[derive(Clone, Debug)]
+pub struct Broadcast {
+    pub(super) id: Id,
+    /// How many messages of each origin its sender had delivered [5]; empty in other algorithms.
+    pub(super) vector: Box<[u32]>,
+    /// Its Lamport timestamp [7] or its number from the sequencer [6]; 0 if it has neither.
+    pub(super) order: u32,
+}
+
+/// A message of a broadcast algorithm.
+#[derive(Clone, Debug)]
+pub enum Msg {
+    /// A broadcast from its origin.
+    Data(Rc<Broadcast>),
+    /// A broadcast from another node.
+    Relay(Rc<Broadcast>),
+    /// A broadcast for the sequencer to number.
+    Submit(Rc<Broadcast>),
+    /// A numbered broadcast from the sequencer.
+    Ordered(Rc<Broadcast>),
+    /// The sender's Lamport clock.
+    Ack(u32),
+}
+
+impl Message for Msg {
+    fn kind(&self) -> usize {
+        match self {
+            Self::Data(_) => 0,
+            Self::Relay(_) => 1,
+            Self::Submit(_) => 2,
+            Self::Ordered(_) => 3,
+            Self::Ack(_) => 4,
+        }
+    }
+
+    fn label(&self) -> Label {
+        match self {
+            Self::Data(it) | Self::Relay(it) | Self::Submit(it) | Self::Ordered(it) => {
+                it.id.label(it.order)
+            }
+            Self::Ack(clock) => Id(0).label(*clock),
+        }
+    }
+
+    fn contents(&self) -> Value {
+        match self {
+            Self::Ack(clock) => object!({ "timestamp": clock }),
+            Self::Ordered(it) => object!({ "id": it.id.plain(), "number": it.order }),
+            Self::Data(it) if it.order > 0 => {
+                object!({ "id": it.id.plain(), "timestamp": it.order })
+            }
+            Self::Data(it) | Self::Relay(it) if !it.vector.is_empty() => {
+                object!({ "id": it.id.plain(), "vector": &it.vector[..] })
+            }
+            Self::Data(it) | Self::Relay(it) | Self::Submit(it) => object!({ "id": it.id.plain() }),
+        }
+    }
+}
+
+/// In the order of [`Msg::kind`].
+pub(super) const KINDS: &[Kind] = &[
+    kind(
+        text!("data"),
+        'D',
+        Number,
+        "a data message",
+        "carries a broadcast from its origin",
+    ),
+    kind(
+        text!("relay"),
+        'R',
+        Number,
+        "a relayed message",
+        "passes a broadcast on, in case its origin has crashed",
+    ),
+    kind(
+        text!("submit"),
+        'S',
+        Number,
+        "a submission",
+        "asks the sequencer to number a broadcast",
+    ),
+    kind(
+        text!("ordered"),
+        'O',
+        Number,
+        "a numbered message",
+        "carries a broadcast with its place in the total order",
+    ),
+    kind(
+        text!("ack"),
+        'A',
+        View,
+        "an acknowledgement",
+        "says that the sender's later broadcasts will have higher timestamps",
+    ),
+];

@@ -1,0 +1,320 @@
+//! The state machine of a node: it broadcasts, receives, holds back and delivers.
+
+use super::hold_back::HoldBack;
+use super::message::Id;
+use super::settings::{self, Algorithm};
+use super::spec::{BROADCAST, DELIVERED, EXTENSIONS, HELD};
+use super::{Broadcast, Msg, SPEC, Settings, flaw, rules, stage};
+use quorumscope_engine::base::persistent_list::PersistentList;
+use quorumscope_engine::base::time::Span;
+use quorumscope_engine::model::extensions::Extensions;
+use quorumscope_engine::model::knob::Args;
+use quorumscope_engine::model::membership::Membership;
+use quorumscope_engine::model::protocol::{
+    DiskState, Input, Moment, NodeContext, NodeDetails, NodeId, NodeSummary, Out, Protocol, counted,
+};
+use quorumscope_engine::model::spec::Spec;
+use quorumscope_engine::model::stage::Staging;
+use quorumscope_engine::shared::numbers::Numbers;
+use quorumscope_engine::shared::stages::reached;
+use quorumscope_engine::text;
+use std::rc::Rc;
+
+pub(super) const SEQUENCER: NodeId = NodeId(0);
+
+/// What a message in the hold-back queue waits for.
+#[derive(Clone, Copy, Debug)]
+pub(super) enum Awaited {
+    /// The broadcast of this origin and number.
+    Message(NodeId, u32),
+    /// The message with this number from the sequencer.
+    Number(u32),
+    /// A timestamp from this node that is at least the message's own.
+    Timestamp(NodeId),
+}
+
+/// A node of a broadcast algorithm.
+#[derive(Clone, Debug)]
+pub struct Node {
+    pub(super) context: NodeContext<Settings>,
+    /// For each origin, the numbers that it has received, from 0.
+    seen: Vec<Numbers>,
+    pub(super) held: HoldBack,
+    pub(super) delivered: PersistentList<Id>,
+    /// For each origin, how many of its messages have left the hold-back queue.
+    pub(super) vector: Vec<u32>,
+    /// The last number from the sequencer that has left it [6].
+    pub(super) last_number: u32,
+    /// Its Lamport clock, and the highest timestamp from each node [7].
+    pub(super) clock: u32,
+    latest: Vec<u32>,
+    /// For each own broadcast, how many messages it had delivered before.
+    pub(super) sent_after: PersistentList<u32>,
+    /// How many automatic broadcasts are still to come.
+    left: u32,
+}
+
+impl Protocol for Node {
+    type Msg = Msg;
+    type Timer = ();
+    type Settings = Settings;
+    const SPEC: &'static Spec = SPEC;
+    const STAGING: Staging<Self> = stage::STAGING;
+    const EXTENSIONS: &'static Extensions = EXTENSIONS;
+
+    fn settings(args: &Args, _: &Membership) -> Settings {
+        settings::read(args)
+    }
+
+    fn new(context: NodeContext<Settings>) -> Self {
+        let nodes = context.cast.total().into();
+        Self {
+            seen: vec![Numbers::default(); nodes],
+            held: HoldBack::new(nodes),
+            delivered: PersistentList::default(),
+            vector: vec![0; nodes],
+            last_number: 0,
+            clock: 0,
+            latest: vec![0; nodes],
+            sent_after: PersistentList::default(),
+            left: context.settings.messages,
+            context,
+        }
+    }
+
+    fn step(&mut self, input: Input<'_, Self>, moment: &Moment, out: &mut Out<Self>) {
+        match input {
+            Input::Start => self.schedule(moment, out),
+            Input::Timer(()) => {
+                self.left -= 1;
+                self.broadcast(None, out);
+                self.schedule(moment, out);
+            }
+            Input::Message { from, msg } => match msg {
+                Msg::Ack(timestamp) => {
+                    self.witness(from.sender(), *timestamp);
+                    self.drain(out);
+                }
+                Msg::Data(it) | Msg::Relay(it) | Msg::Submit(it) | Msg::Ordered(it) => {
+                    self.receive(Rc::clone(it), out);
+                }
+            },
+            _ => {}
+        }
+    }
+
+    fn perform(&mut self, _: &str, args: &Args, _: &Moment, out: &mut Out<Self>) {
+        self.broadcast(args.number("label").map(i64::unsigned_abs), out);
+    }
+
+    /// All state is on disk. A stale one lacks the last deliveries, but no identifier is used twice.
+    fn rebooted(&self, kept: DiskState) -> Self {
+        let kept = match kept {
+            DiskState::Everything => return self.clone(),
+            DiskState::AllBut(lost) => self.delivered.len().saturating_sub(lost as usize),
+            DiskState::Image(_) | DiskState::Nothing => 0,
+        };
+        let mut node = Self {
+            sent_after: self.sent_after.clone(),
+            left: self.left,
+            clock: self.clock,
+            ..Self::new(self.context.clone())
+        };
+        for id in self.delivered.iter().take(kept) {
+            node.seen[id.origin().index()].insert(id.number() - 1);
+            node.vector[id.origin().index()] += 1;
+            node.last_number += 1;
+            node.delivered.push(*id);
+        }
+        node
+    }
+
+    fn sketch(&self) -> NodeSummary {
+        NodeSummary {
+            phase: if self.held.len() > 0 {
+                text!("holding back")
+            } else {
+                text!("idle")
+            },
+            done: self.delivered.len() as u64,
+            waiting: self.held.len() as u32,
+            ..NodeSummary::default()
+        }
+    }
+
+    fn portrait(&self) -> NodeDetails {
+        NodeDetails {
+            sketch: self.sketch(),
+            facts: vec![
+                counted(text!("broadcasts"), self.sent_after.len() as u64),
+                counted(text!("held back"), self.held.len() as u64),
+            ],
+            ..NodeDetails::default()
+        }
+    }
+
+    fn timer_name((): ()) -> &'static str {
+        text!("next broadcast")
+    }
+}
+
+impl Node {
+    pub(super) fn is_sequencer(&self) -> bool {
+        self.context.settings.algorithm == Algorithm::Sequencer && self.context.id() == SEQUENCER
+    }
+
+    fn schedule(&self, moment: &Moment, out: &mut Out<Self>) {
+        if self.left > 0 {
+            let longest = self.context.settings.gap.times(2);
+            out.set_timer((), moment.between(Span::ZERO, longest, 0));
+        }
+    }
+
+    /// [1, 5, 6, 7]
+    fn broadcast(&mut self, label: Option<u64>, out: &mut Out<Self>) {
+        let algorithm = self.context.settings.algorithm;
+        self.sent_after.push(self.delivered.len() as u32);
+        let id = Id::new(self.context.id(), self.sent_after.len() as u32, label);
+        self.clock += u32::from(algorithm == Algorithm::Lamport);
+        let message = Rc::new(Broadcast {
+            id,
+            vector: match algorithm {
+                Algorithm::Causal => self.vector[..].into(),
+                _ => Box::default(),
+            },
+            order: self.clock,
+        });
+        out.claim(reached(BROADCAST, id.label(0)));
+        if self.delivers_own_at_once() {
+            self.deliver(id, out);
+        }
+        if algorithm != Algorithm::Sequencer {
+            out.multicast(Msg::Data(Rc::clone(&message)));
+        } else if !self.is_sequencer() {
+            return out.send(SEQUENCER, Msg::Submit(message));
+        }
+        self.receive(message, out);
+    }
+
+    fn delivers_own_at_once(&self) -> bool {
+        self.context.flawed(flaw::OWN_AT_ONCE)
+    }
+
+    /// A message has arrived, or is the node's own copy [1, 2, 8].
+    fn receive(&mut self, message: Rc<Broadcast>, out: &mut Out<Self>) {
+        let (
+            id,
+            Settings {
+                algorithm, relays, ..
+            },
+        ) = (message.id, self.context.settings);
+        let is_new = self.seen[id.origin().index()].insert(id.number() - 1);
+        if !is_new {
+            return match self.context.flawed(flaw::NO_DEDUP) {
+                true => self.deliver(id, out),
+                false => out.because(rules::DUPLICATE, id.label(0)),
+            };
+        }
+        let is_own = id.origin() == self.context.id();
+        if relays && !is_own {
+            out.because(rules::RELAY, id.label(0));
+            out.multicast(Msg::Relay(Rc::clone(&message)));
+        }
+        if algorithm == Algorithm::Lamport && !is_own {
+            self.witness(id.origin(), message.order);
+            if !self.context.flawed(flaw::NO_ACKS) {
+                out.multicast(Msg::Ack(self.clock));
+            }
+        }
+        // With other messages in the queue, Lamport's algorithm has to compare timestamps.
+        let is_alone = algorithm != Algorithm::Lamport || self.held.len() == 0;
+        if is_alone && self.awaited(&message).is_none() || self.context.flawed(flaw::NO_HOLD_BACK) {
+            self.release(id, out);
+            return self.drain(out);
+        }
+        self.held.insert(message);
+        let before = self.vector[id.origin().index()];
+        if !is_alone {
+            self.drain(out);
+        }
+        if self.vector[id.origin().index()] == before {
+            out.claim(reached(HELD, id.label(0)));
+        }
+    }
+
+    /// Advances the Lamport clock past a timestamp [7].
+    fn witness(&mut self, from: NodeId, timestamp: u32) {
+        self.clock = self.clock.max(timestamp) + 1;
+        self.latest[from.index()] = self.latest[from.index()].max(timestamp);
+    }
+
+    /// What keeps a message from being delivered [4 to 7]; in Lamport's algorithm, apart from its
+    /// place in the queue.
+    pub(super) fn awaited(&self, message: &Broadcast) -> Option<Awaited> {
+        let nodes = (0..self.context.cast.total()).map(NodeId);
+        let lacks = |(origin, count): (NodeId, u32)| {
+            (self.vector[origin.index()] < count).then_some(Awaited::Message(origin, count))
+        };
+        let predecessor = (message.id.origin(), message.id.number() - 1);
+        match self.context.settings.algorithm {
+            Algorithm::BestEffort | Algorithm::Reliable => None,
+            Algorithm::Fifo => lacks(predecessor),
+            Algorithm::Causal => nodes.zip(message.vector.iter().copied()).find_map(lacks),
+            Algorithm::Sequencer if self.is_sequencer() => lacks(predecessor),
+            Algorithm::Sequencer => {
+                (message.order > self.last_number + 1).then(|| Awaited::Number(message.order - 1))
+            }
+            Algorithm::Lamport => {
+                let mut others = nodes.filter(|node| *node != self.context.id());
+                let behind = others.find(|node| self.latest[node.index()] < message.order);
+                behind.map(Awaited::Timestamp)
+            }
+        }
+    }
+
+    /// The message with the least timestamp and origin [7].
+    pub(super) fn least(&self) -> Option<&Broadcast> {
+        let heads = self.held.heads().map(|(_, message)| message);
+        heads.min_by_key(|it| (it.order, it.id.origin()))
+    }
+
+    /// Delivers from the hold-back queue until nothing is deliverable; the first received goes first [3].
+    fn drain(&mut self, out: &mut Out<Self>) {
+        while self.held.len() > 0 {
+            let next = match self.context.settings.algorithm {
+                Algorithm::Lamport => self.least().filter(|it| self.awaited(it).is_none()),
+                _ => {
+                    let ready = self
+                        .held
+                        .heads()
+                        .filter(|(_, it)| self.awaited(it).is_none());
+                    ready.min_by_key(|(place, _)| *place).map(|(_, it)| it)
+                }
+            };
+            let origin = next.map(|it| it.id.origin().index());
+            match origin.and_then(|origin| self.held.take(origin)) {
+                Some(message) => self.release(message.id, out),
+                None => return,
+            }
+        }
+    }
+
+    /// A message has its turn. The sequencer numbers it for the others [6].
+    fn release(&mut self, id: Id, out: &mut Out<Self>) {
+        self.vector[id.origin().index()] += 1;
+        self.last_number += 1;
+        if self.is_sequencer() {
+            let (vector, order) = (Box::default(), self.last_number);
+            out.because(rules::SEQUENCE, id.label(order));
+            out.multicast(Msg::Ordered(Rc::new(Broadcast { id, vector, order })));
+        }
+        if id.origin() != self.context.id() || !self.delivers_own_at_once() {
+            self.deliver(id, out);
+        }
+    }
+
+    fn deliver(&mut self, id: Id, out: &mut Out<Self>) {
+        self.delivered.push(id);
+        out.claim(reached(DELIVERED, id.label(0)));
+    }
+}

@@ -1,0 +1,103 @@
+//! The settings of broadcast: their definitions and their parsed values.
+
+use super::flaw;
+use quorumscope_engine::base::time::Span;
+use quorumscope_engine::model::knob::{Args, DefaultValue, Knob, KnobType};
+
+/// From the weakest delivery order to the strongest.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(super) enum Algorithm {
+    BestEffort,
+    Reliable,
+    Fifo,
+    Causal,
+    Sequencer,
+    Lamport,
+}
+
+const ALGORITHMS: &[&str] = &[
+    "best-effort",
+    "reliable",
+    "fifo",
+    "causal",
+    "sequencer",
+    "lamport",
+];
+
+/// The settings of one run.
+#[derive(Clone, Copy, Debug)]
+pub struct Settings {
+    pub(super) algorithm: Algorithm,
+    /// Whether nodes relay eagerly [2].
+    pub(super) relays: bool,
+    pub(super) messages: u32,
+    pub(super) gap: Span,
+}
+
+pub(super) const KNOBS: &[Knob] = &[
+    Knob::setting(
+        "algorithm",
+        "Algorithm",
+        "What delivery guarantees: nothing, reliability, FIFO order, causal order, or total order by a sequencer or by Lamport timestamps.",
+        KnobType::Choice(ALGORITHMS),
+        DefaultValue::Name("causal"),
+    ),
+    Knob::setting(
+        "relay",
+        "Eager relay",
+        "FIFO and causal broadcast pass each message on at its first receipt, as reliable broadcast always does.",
+        KnobType::Flag,
+        DefaultValue::Flag(false),
+    ),
+    Knob::setting(
+        "messages",
+        "Automatic broadcasts",
+        "How many messages each node broadcasts by itself, besides those of the script.",
+        KnobType::Number { min: 0, max: 1000 },
+        DefaultValue::Number(2),
+    ),
+    Knob::setting(
+        "gap_ms",
+        "Mean gap",
+        "Each automatic broadcast follows a uniformly random wait of up to twice this time.",
+        KnobType::Span,
+        DefaultValue::Ms(60),
+    ),
+    Knob::setting(
+        "also_check",
+        "Also check",
+        "A property to check although the algorithm does not provide it, to see it violated.",
+        KnobType::Choice(&[
+            "none",
+            "integrity",
+            "validity",
+            "agreement",
+            "fifo-order",
+            "causal-order",
+            "total-order",
+        ]),
+        DefaultValue::Name("none"),
+    ),
+    flaw::SETTING,
+];
+
+pub(super) fn read(args: &Args) -> Settings {
+    let algorithm = match args.name("algorithm") {
+        Some("best-effort") => Algorithm::BestEffort,
+        Some("reliable") => Algorithm::Reliable,
+        Some("fifo") => Algorithm::Fifo,
+        Some("sequencer") => Algorithm::Sequencer,
+        Some("lamport") => Algorithm::Lamport,
+        _ => Algorithm::Causal,
+    };
+    Settings {
+        algorithm,
+        relays: match algorithm {
+            Algorithm::Reliable => true,
+            Algorithm::Fifo | Algorithm::Causal => args.flag("relay"),
+            _ => false,
+        },
+        messages: args.number("messages").unwrap_or(0) as u32,
+        gap: args.span("gap_ms").unwrap_or_default(),
+    }
+}

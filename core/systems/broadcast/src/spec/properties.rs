@@ -1,0 +1,228 @@
+//! The properties of broadcast, and which algorithm provides each under which faults.
+
+mod order;
+mod reliability;
+
+use crate::message::Id;
+use crate::node::SEQUENCER;
+use crate::rules::NOTES;
+use crate::settings::{self, Algorithm, Settings};
+use order::{CausalOrder, FifoOrder, TotalOrder};
+use quorumscope_engine::base::persistent_list::PersistentList;
+use quorumscope_engine::check::assumptions::{FaultAssumptions, FaultEffect};
+use quorumscope_engine::check::property::{
+    Checker, ClaimFilter, Evaluation, EvaluationContext, Guarantee, Property,
+};
+use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_engine::scenario::{Scenario, is_fifo};
+use quorumscope_engine::shared::numbers::Numbers;
+use quorumscope_engine::{t, text};
+use reliability::Completeness;
+pub(crate) use reliability::Integrity;
+
+pub(crate) const ALL: &[&Property] = &[&INTEGRITY, &VALIDITY, &AGREEMENT, &FIFO, &CAUSAL, &TOTAL];
+
+const INTEGRITY: Property = Property {
+    name: text!("integrity"),
+    says: "A node delivers a message at most once, and only if it was broadcast.",
+    source: NOTES,
+    gravity: 9,
+    given: intact,
+    hears: &[ClaimFilter::Reached],
+    judge: |scenario| Box::new(Integrity::new(scenario)),
+};
+
+const VALIDITY: Property = Property {
+    name: text!("validity"),
+    says: "At the end of the run, the nodes that never crashed have delivered all of each other's broadcasts.",
+    gravity: 2,
+    given: valid,
+    judge: |scenario| Box::new(Completeness::new(scenario, false)),
+    ..INTEGRITY
+};
+
+const AGREEMENT: Property = Property {
+    name: text!("agreement"),
+    says: "At the end of the run, the nodes that never crashed have delivered the same set of messages.",
+    gravity: 3,
+    given: |faults| match settings::read(&faults.settings).relays {
+        true if faults.may_have(FaultEffect::LossAmongCorrect) => lossy(),
+        true => intact(faults),
+        false => Guarantee::Never(
+            t!("Without eager relay, a sender that crashes may reach only some nodes.").into(),
+        ),
+    },
+    judge: |scenario| {
+        checked(
+            scenario,
+            "agreement",
+            |it| it.relays,
+            || Completeness::new(scenario, true),
+        )
+    },
+    ..INTEGRITY
+};
+
+const FIFO: Property = Property {
+    name: "fifo-order",
+    says: "A node delivers each sender's messages in the order of their broadcast.",
+    gravity: 8,
+    given: |faults| ordered(faults, Algorithm::Fifo),
+    judge: |scenario| {
+        checked(
+            scenario,
+            "fifo-order",
+            |it| it.algorithm >= Algorithm::Fifo,
+            || FifoOrder::new(scenario),
+        )
+    },
+    ..INTEGRITY
+};
+
+const CAUSAL: Property = Property {
+    name: "causal-order",
+    says: "A node delivers a message only after all that its sender had broadcast or delivered before.",
+    gravity: 7,
+    given: |faults| ordered(faults, Algorithm::Causal),
+    judge: |scenario| {
+        checked(
+            scenario,
+            "causal-order",
+            |it| it.algorithm >= Algorithm::Causal,
+            || CausalOrder::new(scenario),
+        )
+    },
+    ..INTEGRITY
+};
+
+const TOTAL: Property = Property {
+    name: "total-order",
+    says: "No two nodes deliver two messages in opposite orders.",
+    gravity: 6,
+    given: |faults| ordered(faults, Algorithm::Sequencer),
+    judge: |scenario| {
+        checked(
+            scenario,
+            "total-order",
+            |it| it.algorithm >= Algorithm::Sequencer,
+            || TotalOrder::new(scenario),
+        )
+    },
+    ..INTEGRITY
+};
+
+fn intact(faults: &FaultAssumptions) -> Guarantee {
+    match faults.lost {
+        true => Guarantee::NotNow(t!("A node has lost its state in a restart.").into()),
+        false => Guarantee::Promised,
+    }
+}
+
+fn lossy() -> Guarantee {
+    Guarantee::NotNow(
+        t!("The algorithm assumes reliable links: it never retransmits a lost message.").into(),
+    )
+}
+
+fn valid(faults: &FaultAssumptions) -> Guarantee {
+    let Settings {
+        algorithm, relays, ..
+    } = settings::read(&faults.settings);
+    let stalls = |node: NodeId| match algorithm {
+        Algorithm::Sequencer => node == SEQUENCER,
+        Algorithm::Causal => !relays,
+        _ => algorithm == Algorithm::Lamport,
+    };
+    if faults.may_have(FaultEffect::LossAmongCorrect) {
+        lossy()
+    } else if faults.may_have_crashed(stalls) {
+        Guarantee::NotNow(
+            t!("Other nodes may wait forever for a message from a node that crashed.").into(),
+        )
+    } else {
+        intact(faults)
+    }
+}
+
+/// The guarantee of an order that `weakest` and all stronger algorithms provide.
+fn ordered(faults: &FaultAssumptions, weakest: Algorithm) -> Guarantee {
+    let algorithm = settings::read(&faults.settings).algorithm;
+    let loses = faults.may_have(FaultEffect::Loss) || faults.may_have(FaultEffect::Restart);
+    match algorithm {
+        _ if algorithm < weakest => {
+            Guarantee::Never(t!("This algorithm does not provide that order.").into())
+        }
+        Algorithm::Lamport if !is_fifo(&faults.settings, true) => {
+            Guarantee::Never(t!("Ordering by Lamport timestamps needs FIFO channels.").into())
+        }
+        Algorithm::Lamport if loses => lossy(),
+        _ => intact(faults),
+    }
+}
+
+/// A property is checked if the algorithm provides it, or if `also_check` names it.
+fn checked<C: Checker + 'static>(
+    scenario: &Scenario,
+    name: &str,
+    is_provided: fn(Settings) -> bool,
+    checker: impl FnOnce() -> C,
+) -> Box<dyn Checker> {
+    let is_named = scenario.settings.name("also_check") == Some(name);
+    match is_named || is_provided(settings::read(&scenario.settings)) {
+        true => Box::new(checker()),
+        false => Box::new(Unchecked),
+    }
+}
+
+struct Unchecked;
+
+impl Checker for Unchecked {
+    fn boxed(&self) -> Box<dyn Checker> {
+        Box::new(Self)
+    }
+
+    fn settle(&mut self, _: &EvaluationContext<'_>) -> Option<Evaluation> {
+        Some(Evaluation::default())
+    }
+
+    fn why_unchecked(&self) -> Option<String> {
+        Some(t!("This algorithm does not provide it. Choose it under \"Also check\" to check it anyway.").into())
+    }
+}
+
+/// What was broadcast, and what each node has delivered.
+#[derive(Clone)]
+struct Ledger {
+    /// The broadcasts of each origin, in order.
+    sent: Vec<PersistentList<Id>>,
+    /// By node and origin, the delivered numbers from 0.
+    delivered: Vec<Numbers>,
+}
+
+impl Ledger {
+    fn new(scenario: &Scenario) -> Self {
+        let nodes = usize::from(scenario.total_nodes());
+        Self {
+            sent: vec![PersistentList::default(); nodes],
+            delivered: vec![Numbers::default(); nodes * nodes],
+        }
+    }
+
+    fn place(&self, node: NodeId, id: Id) -> usize {
+        node.index() * self.sent.len() + id.origin().index()
+    }
+
+    fn broadcast(&mut self, id: Id) {
+        self.sent[id.origin().index()].push(id);
+    }
+
+    /// Records a delivery, and returns whether it is the first of that message there.
+    fn deliver(&mut self, node: NodeId, id: Id) -> bool {
+        let place = self.place(node, id);
+        self.delivered[place].insert(id.number() - 1)
+    }
+
+    fn has(&self, node: NodeId, id: Id) -> bool {
+        self.delivered[self.place(node, id)].contains(id.number() - 1)
+    }
+}

@@ -1,0 +1,204 @@
+//! The checkers of the order of deliveries: FIFO, causal and total.
+
+use super::{Id, Ledger};
+use crate::spec::{BROADCAST, DELIVERED};
+use quorumscope_engine::base::persistent_list::PersistentList;
+use quorumscope_engine::check::property::{CheckContext, Checker};
+use quorumscope_engine::model::protocol::{Claim, NodeId};
+use quorumscope_engine::scenario::Scenario;
+use quorumscope_engine::shared::stages::{claimed, witness};
+use quorumscope_engine::t;
+
+#[derive(Clone)]
+pub(super) struct FifoOrder(Ledger);
+
+impl FifoOrder {
+    pub(super) fn new(scenario: &Scenario) -> Self {
+        Self(Ledger::new(scenario))
+    }
+}
+
+impl Checker for FifoOrder {
+    fn boxed(&self) -> Box<dyn Checker> {
+        Box::new(self.clone())
+    }
+
+    fn claim(&mut self, claim: &Claim, context: &mut CheckContext<'_>) {
+        let id = match claimed(claim) {
+            Some((BROADCAST, label)) => return self.0.broadcast(Id(label.sequence)),
+            Some((DELIVERED, label)) => Id(label.sequence),
+            _ => return,
+        };
+        self.0.deliver(context.node, id);
+        let place = (id.number() as usize).checked_sub(2);
+        let earlier = place.and_then(|place| self.0.sent[id.origin().index()].get(place));
+        if let Some(earlier) = earlier.filter(|it| !self.0.has(context.node, **it)) {
+            let (node, some, last) = (context.cast.name(context.node), id.name(), earlier.name());
+            let says = t!(
+                "{node} delivered {some} before {last}, an earlier message of the same sender",
+                node,
+                some,
+                last
+            );
+            let values: [&str; 2] = [&id.plain(), &earlier.plain()];
+            (context.breaks).push(witness(context.now, &[context.node], &values, says));
+        }
+    }
+}
+
+#[derive(Clone)]
+pub(super) struct CausalOrder {
+    ledger: Ledger,
+    /// What each node has broadcast or delivered, in order.
+    pasts: Vec<PersistentList<Id>>,
+    /// For each origin's broadcasts, the length of its past before them.
+    depends_on: Vec<PersistentList<u32>>,
+    /// By node and origin: the node has delivered this much of the origin's past.
+    covered: Vec<u32>,
+}
+
+impl CausalOrder {
+    pub(super) fn new(scenario: &Scenario) -> Self {
+        let nodes = usize::from(scenario.total_nodes());
+        Self {
+            ledger: Ledger::new(scenario),
+            pasts: vec![PersistentList::default(); nodes],
+            depends_on: vec![PersistentList::default(); nodes],
+            covered: vec![0; nodes * nodes],
+        }
+    }
+
+    /// The first message that precedes `id` and that a node has not delivered.
+    fn missing(&mut self, node: NodeId, id: Id) -> Option<Id> {
+        let origin = id.origin().index();
+        let needed = *self.depends_on[origin].get(id.number() as usize - 1)?;
+        let covered = &mut self.covered[self.ledger.place(node, id)];
+        while *covered < needed {
+            let earlier = *self.pasts[origin].get(*covered as usize)?;
+            if !self.ledger.has(node, earlier) {
+                return Some(earlier);
+            }
+            *covered += 1;
+        }
+        None
+    }
+}
+
+impl Checker for CausalOrder {
+    fn boxed(&self) -> Box<dyn Checker> {
+        Box::new(self.clone())
+    }
+
+    fn claim(&mut self, claim: &Claim, context: &mut CheckContext<'_>) {
+        let Some((stage @ (BROADCAST | DELIVERED), label)) = claimed(claim) else {
+            return;
+        };
+        let (node, id) = (context.node, Id(label.sequence));
+        let past = &mut self.pasts[node.index()];
+        if stage == BROADCAST {
+            self.depends_on[node.index()].push(past.len() as u32);
+            return past.push(id);
+        } else if id.origin() != node {
+            past.push(id);
+        }
+        self.ledger.deliver(node, id);
+        if let Some(earlier) = self.missing(node, id) {
+            let nodes = [node, id.origin()];
+            let ([node, by], some, last) = (
+                nodes.map(|it| context.cast.name(it)),
+                id.name(),
+                earlier.name(),
+            );
+            let says = t!(
+                "{node} delivered {some} before {last}, which {by} knew when it broadcast {some}",
+                node,
+                some,
+                last,
+                by
+            );
+            let values: [&str; 2] = [&id.plain(), &earlier.plain()];
+            context
+                .breaks
+                .push(witness(context.now, &nodes, &values, says));
+        }
+    }
+}
+
+#[derive(Clone)]
+pub(super) struct TotalOrder {
+    nodes: usize,
+    /// How many messages each node has delivered.
+    counts: Vec<u32>,
+    /// For each origin, by number and node: the message's place at that node from 1, or else 0.
+    places: Vec<PersistentList<u32>>,
+    /// By node and other node: of the messages that both delivered, the last at the first, and its place.
+    last_common: Vec<(u32, Id)>,
+}
+
+impl TotalOrder {
+    pub(super) fn new(scenario: &Scenario) -> Self {
+        let nodes = usize::from(scenario.total_nodes());
+        Self {
+            nodes,
+            counts: vec![0; nodes],
+            places: vec![PersistentList::default(); nodes],
+            last_common: vec![(0, Id(0)); nodes * nodes],
+        }
+    }
+
+    /// Records a delivery, and returns a node and a message that it ordered the other way.
+    fn deliver(&mut self, node: usize, id: Id) -> Option<(NodeId, Id)> {
+        let (places, first) = (
+            &mut self.places[id.origin().index()],
+            (id.number() as usize - 1) * self.nodes,
+        );
+        places.reach(first + self.nodes, &0);
+        let own = places.get_mut(first + node).filter(|place| **place == 0)?;
+        self.counts[node] += 1;
+        *own = self.counts[node];
+        let mut conflict = None;
+        for (other, &place) in (0..self.nodes).zip(places.since(first)) {
+            if place == 0 || other == node {
+                continue;
+            }
+            self.last_common[node * self.nodes + other] = (self.counts[node], id);
+            let last = &mut self.last_common[other * self.nodes + node];
+            match last.0 > place {
+                true => conflict = conflict.or(Some((NodeId(other as u16), last.1))),
+                false => *last = (place, id),
+            }
+        }
+        conflict
+    }
+}
+
+impl Checker for TotalOrder {
+    fn boxed(&self) -> Box<dyn Checker> {
+        Box::new(self.clone())
+    }
+
+    fn claim(&mut self, claim: &Claim, context: &mut CheckContext<'_>) {
+        if let Some((DELIVERED, label)) = claimed(claim)
+            && let id = Id(label.sequence)
+            && let Some((other, earlier)) = self.deliver(context.node.index(), id)
+        {
+            let nodes = [context.node, other];
+            let ([node, by], some, last) = (
+                nodes.map(|it| context.cast.name(it)),
+                earlier.name(),
+                id.name(),
+            );
+            let says = t!(
+                "{node} delivered {some} before {last}, but {by} delivered {last} before {some}",
+                node,
+                some,
+                last,
+                by
+            );
+            let values: [&str; 2] = [&earlier.plain(), &id.plain()];
+            context
+                .breaks
+                .push(witness(context.now, &nodes, &values, says));
+        }
+    }
+}

@@ -1,0 +1,187 @@
+//! The checkers of which messages are delivered: integrity, validity and agreement.
+
+use super::{Id, Ledger};
+use crate::spec::{BROADCAST, DELIVERED};
+use quorumscope_engine::base::time::Time;
+use quorumscope_engine::check::property::{
+    CheckContext, Checker, EnvironmentChange, Evaluation, EvaluationContext, RunStatus, Witness,
+};
+use quorumscope_engine::model::protocol::{Claim, NodeId};
+use quorumscope_engine::scenario::Scenario;
+use quorumscope_engine::shared::stages::{claimed, witness};
+use quorumscope_engine::t;
+use std::any::Any;
+
+/// Checks integrity, and counts for the metrics.
+#[derive(Clone)]
+pub(crate) struct Integrity {
+    ledger: Ledger,
+    pub(crate) broadcasts: u64,
+    pub(crate) deliveries: u64,
+    pub(crate) last_delivery: Option<Time>,
+}
+
+impl Integrity {
+    pub(super) fn new(scenario: &Scenario) -> Self {
+        Self {
+            ledger: Ledger::new(scenario),
+            broadcasts: 0,
+            deliveries: 0,
+            last_delivery: None,
+        }
+    }
+
+    /// The broadcast of this origin and number, with its label.
+    pub(crate) fn find(&self, origin: NodeId, number: u32) -> Option<Id> {
+        self.ledger.sent[origin.index()]
+            .get(number as usize - 1)
+            .copied()
+    }
+
+    fn deliver(&mut self, id: Id, context: &mut CheckContext<'_>) {
+        self.deliveries += 1;
+        self.last_delivery = Some(context.now);
+        let was_broadcast = id.number() as usize <= self.ledger.sent[id.origin().index()].len();
+        if self.ledger.deliver(context.node, id) && was_broadcast {
+            return;
+        }
+        let (node, some) = (context.cast.name(context.node), id.name());
+        let says = match was_broadcast {
+            true => t!("{node} delivered {some} a second time", node, some),
+            false => t!(
+                "{node} delivered {some}, which was never broadcast",
+                node,
+                some
+            ),
+        };
+        (context.breaks).push(witness(context.now, &[context.node], &[&id.plain()], says));
+    }
+}
+
+impl Checker for Integrity {
+    fn boxed(&self) -> Box<dyn Checker> {
+        Box::new(self.clone())
+    }
+
+    fn as_any(&self) -> Option<&dyn Any> {
+        Some(self)
+    }
+
+    fn claim(&mut self, claim: &Claim, context: &mut CheckContext<'_>) {
+        match claimed(claim) {
+            Some((BROADCAST, label)) => {
+                self.broadcasts += 1;
+                self.ledger.broadcast(Id(label.sequence));
+            }
+            Some((DELIVERED, label)) => self.deliver(Id(label.sequence), context),
+            _ => {}
+        }
+    }
+}
+
+/// Checks at the end of a run that no correct node lacks a message that another has.
+#[derive(Clone)]
+pub(super) struct Completeness {
+    ledger: Ledger,
+    /// For agreement a message counts if a correct node delivered it, for validity if one broadcast it.
+    is_agreement: bool,
+    /// The nodes that have never crashed.
+    correct: Vec<NodeId>,
+    status: RunStatus,
+}
+
+impl Completeness {
+    pub(super) fn new(scenario: &Scenario, is_agreement: bool) -> Self {
+        Self {
+            ledger: Ledger::new(scenario),
+            is_agreement,
+            correct: (0..scenario.total_nodes()).map(NodeId).collect(),
+            status: RunStatus::default(),
+        }
+    }
+
+    /// The correct node because of which all must deliver a message, if there is one.
+    fn vouches(&self, id: Id) -> Option<NodeId> {
+        self.correct
+            .iter()
+            .copied()
+            .find(|node| match self.is_agreement {
+                true => self.ledger.has(*node, id),
+                false => *node == id.origin(),
+            })
+    }
+
+    fn violation(&self, id: Id, by: NodeId, present: &EvaluationContext<'_>) -> Option<Witness> {
+        let lacking = *self
+            .correct
+            .iter()
+            .find(|node| !self.ledger.has(**node, id))?;
+        let nodes = [lacking, by];
+        let ([node, by], some) = (nodes.map(|node| present.cast.name(node)), id.name());
+        let says = match self.is_agreement {
+            true => t!(
+                "{by} delivered {some}, but {node} never did",
+                by,
+                some,
+                node
+            ),
+            false => t!(
+                "{by} broadcast {some}, but {node} never delivered it",
+                by,
+                some,
+                node
+            ),
+        };
+        Some(witness(present.now, &nodes, &[&id.plain()], says))
+    }
+}
+
+impl Checker for Completeness {
+    fn boxed(&self) -> Box<dyn Checker> {
+        Box::new(self.clone())
+    }
+
+    fn claim(&mut self, claim: &Claim, context: &mut CheckContext<'_>) {
+        match claimed(claim) {
+            Some((BROADCAST, label)) => self.ledger.broadcast(Id(label.sequence)),
+            Some((DELIVERED, label)) => drop(self.ledger.deliver(context.node, Id(label.sequence))),
+            _ => {}
+        }
+    }
+
+    fn changed(&mut self, change: &EnvironmentChange<'_>) {
+        self.correct.retain(|node| !change.down.contains(node));
+    }
+
+    fn restarted(&mut self, node: NodeId) {
+        self.correct.retain(|other| *other != node);
+    }
+
+    fn observe(&mut self, status: &RunStatus) {
+        self.status = *status;
+    }
+
+    fn settle(&mut self, present: &EvaluationContext<'_>) -> Option<Evaluation> {
+        if !self.status.is_quiescent() {
+            return Some(Evaluation::default());
+        }
+        let all = self
+            .ledger
+            .sent
+            .iter()
+            .flat_map(|sent| sent.iter().copied());
+        let mut due = all
+            .filter_map(|id| Some((id, self.vouches(id)?)))
+            .peekable();
+        Some(Evaluation {
+            judged: due.peek().is_some(),
+            breaks: Vec::from_iter(due.find_map(|(id, by)| self.violation(id, by, present))),
+        })
+    }
+
+    fn why_unchecked(&self) -> Option<String> {
+        let why =
+            || t!("It is checked at the end of the run, if no message is in flight then.").into();
+        (!self.status.is_quiescent()).then(why)
+    }
+}

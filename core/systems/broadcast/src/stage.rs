@@ -1,0 +1,223 @@
+//! Broadcast on the stage: each node's order of delivery, and what its hold-back queue waits for.
+
+use super::message::Id;
+use super::node::Awaited;
+use super::settings::Algorithm;
+use super::spec::properties::Integrity;
+use super::{Broadcast, Msg, Node, SPEC};
+use quorumscope_engine::analysis::logical_time;
+use quorumscope_engine::analysis::opening::{Opening, Panel};
+use quorumscope_engine::base::json::object::object;
+use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_engine::model::stage::{
+    Arrangement, Card, Cell, Cells, Figure, Fill, Flow, Group, Headline, Hue, MessageLabel,
+    Observer, Row, Staging, Text, Tone,
+};
+use quorumscope_engine::t;
+use quorumscope_engine::trace::Transit;
+use serde_json::Value;
+
+type Run<'a> = Observer<'a, Node>;
+
+pub(super) const STAGING: Staging<Node> = Staging {
+    arrangement: |run| {
+        Arrangement::new(
+            Flow::Ring,
+            vec![vec![Group::each(0..run.cast().total(), 220)]],
+        )
+    },
+    headline,
+    card,
+    label,
+    state,
+    ..Staging::DEFAULT
+};
+
+pub(crate) const OPENING: Opening = Opening {
+    preset: Some("broadcast-causal"),
+    speed: Some(8.0),
+    still_ms: 45,
+    panel: Panel::SpaceTime,
+    settings: &["algorithm", "nodes", "messages", "also_check"],
+};
+
+/// No card shows more messages in a row, and no label a longer vector.
+const MOST_CELLS: usize = 12;
+const SHORT_VECTOR: usize = 6;
+
+fn written(vector: &[u32]) -> String {
+    logical_time::written(&Vec::from_iter(vector.iter().map(|it| *it as usize)))
+}
+
+fn state(run: &Run<'_>, node: NodeId) -> Value {
+    let node = run.node(node);
+    let delivered: Vec<String> = node.delivered.iter().map(|id| id.plain()).collect();
+    let held: Vec<String> = node
+        .held
+        .in_order(usize::MAX)
+        .iter()
+        .map(|it| it.id.plain())
+        .collect();
+    let sent_after: Vec<u32> = node.sent_after.iter().copied().collect();
+    object!({ "delivered": delivered, "held": held, "sent_after": sent_after })
+}
+
+fn headline(run: &Run<'_>) -> Headline {
+    let sum = |count: fn(&Node) -> usize| run.nodes.iter().map(count).sum::<usize>();
+    let (broadcasts, held) = (sum(|it| it.sent_after.len()), sum(|it| it.held.len()));
+    let (some, all) = (sum(|it| it.delivered.len()), broadcasts * run.nodes.len());
+    let algorithm = run
+        .world
+        .scenario()
+        .settings
+        .name("algorithm")
+        .unwrap_or_default();
+    let tone = if held > 0 { Tone::Warn } else { Tone::Plain };
+    let is_stalled = held > 0 && run.world.in_flight_count() == 0;
+    let stalled = || {
+        Text::from(t!(
+            "Stalled: what the held messages wait for is not in flight"
+        ))
+        .or(t!("Stalled"))
+    };
+    Headline {
+        title: Text::from(SPEC.choice_label("algorithm", algorithm)).or(t!("Broadcast")),
+        figures: vec![
+            Figure::new(t!("held back"), Text::from(held.to_string()).toned(tone)),
+            Figure::new(t!("deliveries"), t!("{some} of {all}", some, all)),
+            Figure::new(t!("broadcasts"), broadcasts.to_string()),
+        ],
+        alert: is_stalled.then(stalled),
+    }
+}
+
+fn card(run: &Run<'_>, id: NodeId) -> Card {
+    let (node, mut card) = (run.node(id), run.card(id));
+    card.central = node.is_sequencer();
+    card.tag = match node.context.settings.algorithm {
+        Algorithm::BestEffort | Algorithm::Reliable => Text::default(),
+        Algorithm::Fifo | Algorithm::Causal => written(&node.vector).into(),
+        Algorithm::Sequencer => {
+            let (next, role) = (
+                t!("next #{number}", number = node.last_number + 1),
+                t!("sequencer"),
+            );
+            if card.central {
+                Text::from(format!("{role} · {next}"))
+            } else {
+                next.into()
+            }
+        }
+        Algorithm::Lamport => t!("clock {clock}", clock = node.clock).into(),
+    };
+    let more = node.delivered.len().saturating_sub(MOST_CELLS);
+    let delivered = node
+        .delivered
+        .since(more)
+        .map(|id| cell(*id, Fill::Solid, id.name()));
+    card.rows = vec![Row::Cells(Cells {
+        label: t!("delivered").into(),
+        cells: delivered.collect(),
+        more,
+        note: if node.delivered.len() == 0 {
+            t!("nothing")
+        } else {
+            ""
+        }
+        .into(),
+        keep_last: true,
+        ..Cells::default()
+    })];
+    if node.context.settings.algorithm >= Algorithm::Fifo {
+        card.rows.extend(hold_back(run, node));
+    }
+    card
+}
+
+/// A message has the colour of its origin.
+fn cell(id: Id, fill: Fill, description: String) -> Cell {
+    Cell {
+        key: Some(id.0),
+        ..Cell::new(
+            id.name(),
+            Hue::nth(u64::from(id.origin().0) + 1),
+            fill,
+            description,
+        )
+    }
+}
+
+/// The hold-back queue, and a line that says what its first message waits for.
+fn hold_back(run: &Run<'_>, node: &Node) -> [Row; 2] {
+    let mut held = node.held.in_order(MOST_CELLS);
+    held.truncate(MOST_CELLS);
+    let waits = |it: &Broadcast| {
+        t!(
+            "{some} waits for {last}",
+            some = it.id.name(),
+            last = awaited(run, node, it).full
+        )
+    };
+    let entry = |it: &&Broadcast| Cell {
+        heading: format!("← {}", awaited(run, node, it).short).into(),
+        ..cell(it.id, Fill::Tentative, waits(it))
+    };
+    let queue = Cells {
+        label: t!("held back").into(),
+        cells: held.iter().map(entry).collect(),
+        more: node.held.len() - held.len(),
+        note: if held.is_empty() { t!("nothing") } else { "" }.into(),
+        headings: true,
+        ..Cells::default()
+    };
+    let first = held.first().map(|it| {
+        let short = format!("{} ← {}", it.id.name(), awaited(run, node, it).short);
+        Text::from(waits(it)).or(short).toned(Tone::Warn)
+    });
+    [Row::Cells(queue), Row::line(first.unwrap_or_default())]
+}
+
+/// What a held message waits for, with a short form.
+fn awaited(run: &Run<'_>, node: &Node, message: &Broadcast) -> Text {
+    let least = node
+        .least()
+        .filter(|_| node.context.settings.algorithm == Algorithm::Lamport);
+    let name = match (
+        least.filter(|it| it.id != message.id),
+        node.awaited(message),
+    ) {
+        (Some(earlier), _) => earlier.id.name(),
+        (_, Some(Awaited::Message(origin, number))) => {
+            let known = run
+                .world
+                .checker::<Integrity>()
+                .and_then(|it| it.find(origin, number));
+            known.unwrap_or(Id::new(origin, number, None)).name()
+        }
+        (_, Some(Awaited::Number(number))) => format!("#{number}"),
+        (_, Some(Awaited::Timestamp(from))) => {
+            let (from, time) = (run.cast().short(from), message.order);
+            return Text::from(t!("t ≥ {time} from {from}", time, from)).or(from);
+        }
+        (_, None) => String::new(),
+    };
+    Text::from(name.as_str()).or(name)
+}
+
+fn label(_: &Run<'_>, _: &Transit, msg: &Msg) -> MessageLabel {
+    let (message, stamp) = match msg {
+        Msg::Ack(clock) => {
+            return MessageLabel::faint(
+                Text::from(format!("{} t={clock}", t!("ack"))).or(format!("t={clock}")),
+            );
+        }
+        Msg::Ordered(it) => (it, format!(" #{}", it.order)),
+        Msg::Data(it) if it.order > 0 => (it, format!(" t={}", it.order)),
+        Msg::Data(it) | Msg::Relay(it) if (1..=SHORT_VECTOR).contains(&it.vector.len()) => {
+            (it, format!(" {}", written(&it.vector)))
+        }
+        Msg::Data(it) | Msg::Relay(it) | Msg::Submit(it) => (it, String::new()),
+    };
+    let name = message.id.name();
+    MessageLabel::new(Text::from(format!("{name}{stamp}")).or(name))
+}

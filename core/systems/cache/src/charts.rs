@@ -1,0 +1,26 @@
+//! The caching charts: the map, cache contents, hit ratio and key placement.
+
+mod map;
+mod shares;
+mod theory;
+mod tiles;
+mod who;
+
+use quorumscope_engine::analysis::chart::{Chart, Key, Look};
+use quorumscope_engine::analysis::common_charts::{HISTORY, LATENCIES, RATES};
+pub(crate) use theory::CLOSED_FORMS;
+
+/// In the order of tabs.
+pub(super) const ALL: &[&Chart] = &[
+    &map::MAP,
+    &tiles::TILES,
+    &shares::SHARES,
+    &who::WHO,
+    &HISTORY,
+    &LATENCIES,
+    &RATES,
+];
+
+const fn key(name: &'static str, look: Look) -> Key {
+    Key { name, look }
+}

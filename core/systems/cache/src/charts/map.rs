@@ -1,0 +1,160 @@
+//! The map of the origin server, edge caches and clients, with the distances between them.
+
+use super::key;
+use crate::{EDGES, How, ORIGIN};
+use quorumscope_engine::analysis::chart::{
+    Chart, Head, Line, Look, Map, Plot, Shape, Source, Spot, places, round,
+};
+use quorumscope_engine::analysis::metric::asked;
+use quorumscope_engine::base::time::Span;
+use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_engine::network::latency::{Latency, Regions};
+use quorumscope_engine::text::template::{filled, list};
+use quorumscope_engine::world::World;
+use quorumscope_engine::{t, text};
+
+pub(super) const MAP: Chart = Chart {
+    name: "map",
+    title: "Map",
+    asks: "How far away is the nearest cache?",
+    plot: Source::Run(plot),
+};
+
+const HERE: u8 = 0;
+const NONE: u8 = 1;
+const DOWN: u8 = 2;
+const KEYS: &[quorumscope_engine::analysis::chart::Key] = &[
+    key(text!("cache or origin"), Look::Main),
+    key("clients only", Look::Faint),
+    key(text!("down"), Look::Bad),
+];
+
+fn plot(world: &dyn World) -> Plot {
+    let scenario = world.scenario();
+    match &scenario.latency {
+        Latency::Regions(regions) => of_regions(world, regions),
+        _ => everywhere_alike(world),
+    }
+}
+
+/// The mean latency of answers to the clients of a place.
+fn latency(world: &dyn World, here: &dyn Fn(NodeId) -> bool) -> Option<Span> {
+    let (now, mut count, mut sum) = (world.now(), 0, 0);
+    for one in asked(world).filter(|one| here(one.op.client)) {
+        if let Some((at, _)) = one.answered.filter(|(at, _)| *at <= now) {
+            count += 1;
+            sum += at.since(one.at).0;
+        }
+    }
+    (count > 0).then(|| Span(sum / count).about())
+}
+
+fn of_regions(world: &dyn World, regions: &Regions) -> Plot {
+    let home = regions.place(ORIGIN);
+    let others = (0..regions.places.len()).filter(|place| *place != home);
+    let lines = others.map(|place| Line {
+        ends: (home, place),
+        state: None,
+        says: regions.round_trip[home][place].to_string(),
+    });
+    let spots = places(&regions.places).into_iter().enumerate();
+    Plot {
+        says: says(world),
+        shape: Shape::Map(Map {
+            keys: KEYS,
+            lines: lines.collect(),
+            spots: spots
+                .map(|(place, at)| spot(world, regions, place, at))
+                .collect(),
+        }),
+    }
+}
+
+/// A place: who serves there, and how long its clients wait.
+fn spot(world: &dyn World, regions: &Regions, place: usize, at: (f64, f64)) -> Spot {
+    let cast = &world.scenario().cast;
+    let here = |node: NodeId| regions.place(node) == place;
+    let serves = || (0..cast.servers()).map(NodeId).filter(|node| here(*node));
+    let names: Vec<String> = serves().map(|node| cast.short(node)).collect();
+    let mean = latency(world, &here).map(|mean| t!("latency {mean}", mean));
+    let up = serves().any(|node| world.node_status(node).up);
+    Spot {
+        at,
+        state: match (names.is_empty(), up) {
+            (true, _) => NONE,
+            (_, true) => HERE,
+            _ => DOWN,
+        },
+        head: Head {
+            name: regions.places[place].clone(),
+            node: serves().next(),
+            note: names.into_iter().chain(mean).collect::<Vec<_>>().join(", "),
+            ..Head::default()
+        },
+    }
+}
+
+/// Without regions no place is nearer than another.
+fn everywhere_alike(world: &dyn World) -> Plot {
+    let cast = &world.scenario().cast;
+    let count = usize::from(cast.count(EDGES));
+    let spot = |node: NodeId, at| Spot {
+        at,
+        state: if world.node_status(node).up {
+            HERE
+        } else {
+            DOWN
+        },
+        head: Head {
+            name: cast.short(node),
+            node: Some(node),
+            ..Head::default()
+        },
+    };
+    let edges = cast.nodes_of(EDGES).map(NodeId).enumerate();
+    let mut spots = vec![spot(ORIGIN, (0.5, 0.5))];
+    spots.extend(edges.map(|(place, edge)| spot(edge, round(place as f64 / count as f64, 1.0))));
+    let lines = (1..spots.len()).map(|edge| Line {
+        ends: (0, edge),
+        state: None,
+        says: String::new(),
+    });
+    Plot {
+        says: t!(
+            "{says} All sites are equally far apart. Set the latency by region to model distance.",
+            says = says(world)
+        ),
+        shape: Shape::Map(Map {
+            keys: KEYS,
+            lines: lines.collect(),
+            spots,
+        }),
+    }
+}
+
+/// What an answer from nearby takes, and one from the origin.
+fn says(world: &dyn World) -> String {
+    let now = world.now();
+    let mean = |how: &[How]| {
+        let answers = asked(world).filter(|one| one.op.read).filter_map(|one| {
+            let (at, result) = one.answered.filter(|(at, _)| *at <= now)?;
+            how.iter()
+                .any(|how| how.made(result))
+                .then(|| at.since(one.at).0)
+        });
+        let (count, sum) = answers.fold((0, 0), |(count, sum), span| (count + 1, sum + span));
+        (count > 0).then(|| Span(sum / count).about())
+    };
+    let parts = [
+        ("{mean} on a cache hit", mean(&[How::Hit])),
+        ("{mean} from the origin", mean(&[How::Miss, How::Origin])),
+    ];
+    let parts = parts
+        .into_iter()
+        .filter_map(|(how, mean)| Some(filled(how, &[("mean", &mean?)])));
+    let parts: Vec<String> = parts.collect();
+    match parts.is_empty() {
+        true => t!("No response yet.").into(),
+        false => t!("Mean response time: {parts}.", parts = list(&parts)),
+    }
+}

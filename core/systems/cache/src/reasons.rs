@@ -1,0 +1,35 @@
+//! Introductory explanations of why the caching system sends each kind of message.
+
+use quorumscope_engine::analysis::lesson::Reason;
+use quorumscope_engine::t;
+
+/// In the order in which an operation meets them.
+pub(super) const REASONS: &[Reason] = &[
+    Reason {
+        kind: "fetch",
+        says: |_| {
+            t!(
+                "Cache miss: the edge cache has no valid entry for the key, so it fetches it from the origin."
+            )
+            .into()
+        },
+    },
+    Reason {
+        kind: "object",
+        says: |scenario| {
+            let settings = super::spec::settings(&scenario.settings, &scenario.cast);
+            match settings.counts() {
+                Some(span) => t!(
+                    "The cache entry is valid for up to {span}. While it is, GETs for this key are cache hits \
+                        and do not reach the origin.",
+                    span
+                ),
+                None => t!(
+                    "The cache entry is valid until the origin invalidates it. Until then, GETs for this key are \
+                        cache hits."
+                )
+                .into(),
+            }
+        },
+    },
+];

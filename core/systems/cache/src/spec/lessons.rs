@@ -1,0 +1,67 @@
+//! The lessons for the caching system: guided experiments to try.
+
+use super::settings;
+use quorumscope_engine::analysis::lesson::{Lesson, asked_and_answered};
+use quorumscope_engine::base::time::Time;
+use quorumscope_engine::t;
+use serde_json::json;
+
+/// When things go wrong in a lesson where they do, in milliseconds.
+const WRONG_MS: u64 = 1500;
+
+/// The ladder.
+pub(crate) const LADDER: &[Lesson] = &[
+    Lesson {
+        asks: "",
+        button: "Start over",
+        script: |_| Vec::new(),
+        watch: |_| {
+            t!("Follow one GET that goes all the way to the origin, then the next GET for the same key.").into()
+        },
+        shown: |world| asked_and_answered(world).1 > 3,
+        taught: |bare| {
+            match settings::read(&bare.settings, &bare.cast).counts() {
+            Some(span) => {
+                t!(
+                    "The first GET for a key is a cache miss. For up to {span}, later GETs at that edge cache \
+                        are cache hits.",
+                    span
+                )
+            }
+            None => t!("The first GET for a key is a cache miss. Later GETs at that edge cache are cache hits until \
+                the entry is invalidated.").into(),
+        }
+        },
+    },
+    Lesson {
+        asks: "What if an edge cache crashes?",
+        button: "Crash an edge cache",
+        script: |bare| match bare.servers() {
+            1 => Vec::new(),
+            _ => vec![json!({ "at_ms": WRONG_MS, "do": "crash", "node": 1 })],
+        },
+        watch: |_| t!("An edge cache crashes. Where do its clients send their GETs now?").into(),
+        shown: |world| world.now() > Time((WRONG_MS + 1500) * 1000),
+        taught: |_| {
+            t!(
+                "Its clients time out once and fail over to another server, which may be farther away and \
+                    may not have their keys cached."
+            )
+            .into()
+        },
+    },
+    Lesson {
+        asks: "What if the origin crashes?",
+        button: "Crash the origin",
+        script: |_| vec![json!({ "at_ms": WRONG_MS, "do": "crash", "node": 0 })],
+        watch: |_| t!("The origin crashes. How long do the edge caches mask the failure?").into(),
+        shown: |world| world.now() > Time((WRONG_MS + 1500) * 1000),
+        taught: |_| {
+            t!(
+                "Cache hits are served as before. Whatever needs the origin fails: PUTs, and GETs for keys \
+                    that are not cached."
+            )
+            .into()
+        },
+    },
+];

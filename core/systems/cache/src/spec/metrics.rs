@@ -1,0 +1,74 @@
+//! The metrics that are measured in a run of the caching system.
+
+use super::super::How;
+use quorumscope_engine::analysis::metric::{
+    ANSWERED, ASKED, DROPPED, FAILED, LATENCY_MEAN, LATENCY_P50, LATENCY_P90, LATENCY_P99,
+    MESSAGES_PER_ANSWER, Metric, STALE, THROUGHPUT, Unit, asked,
+};
+use quorumscope_engine::world::World;
+
+/// In the order of reports.
+pub(crate) const ALL: &[&Metric] = &[
+    &ASKED,
+    &ANSWERED,
+    &FAILED,
+    &HIT,
+    &WAITED,
+    &MISS,
+    &STALE,
+    &ORIGIN,
+    &THROUGHPUT,
+    &LATENCY_MEAN,
+    &LATENCY_P50,
+    &LATENCY_P90,
+    &LATENCY_P99,
+    &MESSAGES_PER_ANSWER,
+    &DROPPED,
+];
+
+/// The share of answered gets whose answer came about in one of these ways.
+fn share(world: &dyn World, ways: &[How]) -> Option<f64> {
+    let (now, mut all, mut such) = (world.now(), 0u64, 0u64);
+    for asked in asked(world).filter(|asked| asked.op.read) {
+        if let Some((_, result)) = asked.answered.filter(|(at, _)| *at <= now) {
+            all += 1;
+            such += u64::from(ways.iter().any(|how| how.made(result)));
+        }
+    }
+    (all > 0).then(|| such as f64 / all as f64)
+}
+
+const HIT: Metric = Metric {
+    name: "hit",
+    title: "Hit ratio",
+    says: "Share of completed GETs that an edge cache served from a valid entry.",
+    unit: Unit::Share,
+    measure: |world| share(world, &[How::Hit]),
+};
+
+const WAITED: Metric = Metric {
+    name: "waited",
+    title: "Coalesced GETs",
+    says: "Share of completed GETs that waited for an origin fetch already in progress.",
+    unit: Unit::Share,
+    measure: |world| share(world, &[How::Waited]),
+};
+
+const MISS: Metric = Metric {
+    name: "miss",
+    title: "Miss ratio",
+    says: "Share of completed GETs that went to the origin.",
+    unit: Unit::Share,
+    measure: |world| share(world, &[How::Miss, How::Origin]),
+};
+
+const ORIGIN: Metric = Metric {
+    name: "origin_per_s",
+    title: "Origin load",
+    says: "GETs, fetches and PUTs handled by the origin per second of simulated time.",
+    unit: Unit::PerSecond,
+    measure: |world| {
+        let seconds = world.now().ms() / 1000.0;
+        (seconds > 0.0).then(|| world.worked().len() as f64 / seconds)
+    },
+};

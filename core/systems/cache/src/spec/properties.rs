@@ -1,0 +1,56 @@
+//! The properties of the caching system, which are checked as a run proceeds.
+
+mod bounded;
+mod changes;
+mod converges;
+mod one_fetch;
+
+use super::super::{EDGES, ORIGIN};
+use super::settings::{self, Coherence};
+use quorumscope_engine::check::assumptions::FaultAssumptions;
+use quorumscope_engine::check::common_properties::{self, Fresh};
+use quorumscope_engine::check::property::{Guarantee, Property};
+use quorumscope_engine::t;
+
+/// In the order of reports.
+pub(super) const ALL: &[&Property] = &[
+    &bounded::BOUNDED,
+    &FRESH,
+    &converges::CONVERGES,
+    &one_fetch::ONE_FETCH,
+];
+
+/// Nobody is given what had been replaced before he asked: with leases, or without caches.
+const FRESH: Property = Property {
+    source: "Gray & Cheriton, Leases, SOSP 1989",
+    given: |assumptions| {
+        let settings = settings::read(&assumptions.settings, &assumptions.cast);
+        let alone = assumptions.cast.count(EDGES) == 0;
+        match alone || settings.coherence == Coherence::Lease {
+            true => believed(assumptions),
+            false => Guarantee::Never(
+                t!("Without leases, a PUT is acknowledged while edge caches may still serve older versions.").into(),
+            ),
+        }
+    },
+    judge: |scenario| {
+        // Each edge may be silent in turn.
+        let settings = settings::read(&scenario.settings, &scenario.cast);
+        Fresh::judge(settings.timeout.times(u64::from(scenario.servers()) + 1))
+    },
+    ..common_properties::FRESH
+};
+
+/// What holds among machines that believe each other, and each its own clock.
+fn believed(assumptions: &FaultAssumptions) -> Guarantee {
+    let why = if assumptions.liars > 0 {
+        "Edge caches and the origin trust each other: Byzantine faults are not tolerated."
+    } else if assumptions.forgot.contains(&ORIGIN) {
+        "The origin has lost writes."
+    } else if assumptions.adrift > 0 {
+        "A clock is wrong, so cache entries expire too early or too late."
+    } else {
+        return Guarantee::Promised;
+    };
+    Guarantee::NotNow(t(why).into())
+}

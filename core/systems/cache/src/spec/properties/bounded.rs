@@ -1,0 +1,120 @@
+//! Bounded staleness: a stale value is served only for a limited time after it is overwritten.
+
+use super::super::settings;
+use super::{believed, changes::Changes};
+use crate::stages;
+use quorumscope_engine::base::time::Span;
+use quorumscope_engine::check::assumptions::FaultAssumptions;
+use quorumscope_engine::check::property::{
+    CheckContext, Checker, ClaimFilter, Evaluation, EvaluationContext, Guarantee, Property, Witness,
+};
+use quorumscope_engine::model::protocol::Claim;
+use quorumscope_engine::scenario::Scenario;
+use quorumscope_engine::text::template::{Fields, say};
+use quorumscope_engine::{t, text};
+
+pub(super) const BOUNDED: Property = Property {
+    name: text!("bounded-stale"),
+    says: "No edge cache serves a cached value that has been stale for longer than the TTL or lease, \
+        plus the longer of the stale-if-error and stale-while-revalidate periods.",
+    source: "RFC 9111, HTTP caching, section 4.2; RFC 5861, sections 3 and 4",
+    gravity: 6,
+    given,
+    hears: &[
+        ClaimFilter::Worked,
+        ClaimFilter::Reached,
+        ClaimFilter::RolledBack,
+    ],
+    judge: |scenario| {
+        let longest = longest(scenario);
+        Box::new(Bounded {
+            changes: Changes::new(longest.unwrap_or_default()),
+            longest,
+            served: false,
+        })
+    },
+};
+
+fn given(assumptions: &FaultAssumptions) -> Guarantee {
+    let settings = settings::read(&assumptions.settings, &assumptions.cast);
+    match settings.counts() {
+        Some(_) => believed(assumptions),
+        None => Guarantee::Never(
+            t!(
+                "Entries have no TTL: an edge cache that misses an invalidation serves the stale entry forever."
+            )
+            .into(),
+        ),
+    }
+}
+
+/// How long after a change an older copy may be given.
+pub(super) fn longest(scenario: &Scenario) -> Option<Span> {
+    let settings = settings::read(&scenario.settings, &scenario.cast);
+    let counts = settings.counts()?;
+    Some(counts + settings.grace())
+}
+
+#[derive(Clone, Debug)]
+struct Bounded {
+    changes: Changes,
+    longest: Option<Span>,
+    /// Whether any cached value was served.
+    served: bool,
+}
+
+impl Checker for Bounded {
+    fn boxed(&self) -> Box<dyn Checker> {
+        Box::new(self.clone())
+    }
+
+    fn settle(&mut self, _: &EvaluationContext<'_>) -> Option<Evaluation> {
+        Some(Evaluation {
+            judged: self.served && self.longest.is_some(),
+            breaks: Vec::new(),
+        })
+    }
+
+    fn why_unchecked(&self) -> Option<String> {
+        let why = match self.longest {
+            Some(_) => t!("No edge cache has served a cached value."),
+            None => t!("Entries have no TTL or lease, so there is no bound to check."),
+        };
+        Some(why.into())
+    }
+
+    fn claim(&mut self, claim: &Claim, context: &mut CheckContext<'_>) {
+        let Claim::Reached {
+            stage: stages::GIVEN,
+            label,
+            ..
+        } = claim
+        else {
+            return self.changes.hear(claim, context.now);
+        };
+        self.served = true;
+        let (key, now) = (label.sequence as u32, context.now);
+        let replaced = self.changes.replaced(key, label.digest);
+        let Some((replaced, longest)) = replaced.zip(self.longest) else {
+            return;
+        };
+        if replaced + longest >= now {
+            return;
+        }
+        let fields = Fields::new(&context.cast)
+            .node("who", context.node)
+            .number("key", label.sequence)
+            .text("ago", now.since(replaced).to_string());
+        context.breaks.push(Witness {
+            at: now,
+            nodes: vec![context.node],
+            sequence: key.into(),
+            values: Vec::new(),
+            says: say(
+                "{who} served a value of key {key} that had been stale for {ago}",
+                &fields,
+            )
+            .text,
+        });
+    }
+}

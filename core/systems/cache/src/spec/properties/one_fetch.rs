@@ -1,0 +1,73 @@
+//! Request coalescing: concurrent GETs for a key cause one origin fetch per edge cache.
+
+use super::super::settings;
+use crate::stages;
+use quorumscope_engine::check::property::{
+    CheckContext, Checker, ClaimFilter, EnvironmentChange, Guarantee, Property, Witness,
+};
+use quorumscope_engine::model::protocol::{Claim, NodeId};
+use quorumscope_engine::text::template::{Fields, say};
+use quorumscope_engine::{t, text};
+
+pub(super) const ONE_FETCH: Property = Property {
+    name: text!("one-fetch"),
+    says: "An edge cache has at most one origin fetch in progress per key, however many GETs are waiting; \
+        a fetch that has timed out or was overtaken by an invalidation does not count.",
+    source: "Nishtala et al., Scaling Memcache at Facebook, NSDI 2013, section 3.2.1",
+    gravity: 3,
+    given: |assumptions| match settings::read(&assumptions.settings, &assumptions.cast).coalesce {
+        true => Guarantee::Promised,
+        false => Guarantee::Never(
+            t!("Request coalescing is off: every cache miss causes its own origin fetch.").into(),
+        ),
+    },
+    hears: &[ClaimFilter::Reached],
+    judge: |_| Box::new(OneFetch::default()),
+};
+
+/// What edges are asking for.
+#[derive(Clone, Debug, Default)]
+struct OneFetch(Vec<(NodeId, u64)>);
+
+impl Checker for OneFetch {
+    fn boxed(&self) -> Box<dyn Checker> {
+        Box::new(self.clone())
+    }
+
+    fn why_unchecked(&self) -> Option<String> {
+        Some(t!("No edge cache has fetched a key.").into())
+    }
+
+    /// Whoever crashes forgets what it asked for.
+    fn changed(&mut self, change: &EnvironmentChange<'_>) {
+        self.0.retain(|(edge, _)| !change.down.contains(edge));
+    }
+
+    fn claim(&mut self, claim: &Claim, context: &mut CheckContext<'_>) {
+        let Claim::Reached { stage, label, .. } = claim else {
+            return;
+        };
+        let asks = (context.node, label.sequence);
+        match *stage {
+            stages::ASKED if self.0.contains(&asks) => {
+                let fields = Fields::new(&context.cast)
+                    .node("who", context.node)
+                    .number("key", label.sequence);
+                context.breaks.push(Witness {
+                    at: context.now,
+                    nodes: vec![context.node],
+                    sequence: label.sequence,
+                    values: Vec::new(),
+                    says: say(
+                        "{who} fetched key {key} while another fetch for it was in progress",
+                        &fields,
+                    )
+                    .text,
+                });
+            }
+            stages::ASKED => self.0.push(asks),
+            stages::GIVEN => {}
+            _ => self.0.retain(|known| *known != asks),
+        }
+    }
+}

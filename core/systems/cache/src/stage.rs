@@ -1,0 +1,226 @@
+//! How the caches appear on the stage: the origin above its edge caches, and clients under theirs.
+
+mod clients;
+mod entries;
+mod headline;
+mod state;
+
+use super::route::Routing;
+use super::{Cache, EDGES, How, Msg, ORIGIN, Object, Settings};
+use quorumscope_engine::analysis::opening::{Opening, Panel};
+use quorumscope_engine::analysis::operations::{Operations, key_name};
+use quorumscope_engine::model::key_value::WrittenValue;
+use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_engine::model::stage::{
+    Arrangement, Card, Flow, Group, Link, MessageLabel, Observer, Slot, Staging, Text, duration,
+};
+use quorumscope_engine::network::latency::{Latency, Regions};
+use quorumscope_engine::text::template::capital;
+use quorumscope_engine::trace::Transit;
+use quorumscope_engine::{t, text};
+
+type Run<'a> = Observer<'a, Cache>;
+
+pub(super) const STAGING: Staging<Cache> = Staging {
+    arrangement,
+    headline: headline::headline,
+    card,
+    shared_card: clients::card,
+    label,
+    state: state::state,
+};
+
+pub(crate) const OPENING: Opening = Opening {
+    preset: Some("hit-miss-stale"),
+    speed: Some(40.0),
+    still_ms: 400,
+    panel: Panel::Chart(2),
+    settings: &[
+        "ttl_ms",
+        "coherence",
+        "edges",
+        "capacity",
+        "keys",
+        "reads_per_mille",
+    ],
+};
+
+const WIDTH: u16 = 150;
+/// Beyond this many regions, cards are narrow and have their region for a title.
+const ROOMY_REGIONS: usize = 4;
+const NARROW_WIDTH: u16 = 100;
+/// How many characters of a region fit the narrowest card.
+const SHORT_REGION: usize = 7;
+
+fn settings<'a>(run: &Run<'a>) -> &'a Settings {
+    match run.node(ORIGIN) {
+        Cache::Origin(origin) => &origin.context.settings,
+        Cache::Edge(edge) => &edge.context.settings,
+        Cache::Client(client) => &client.context.settings,
+    }
+}
+
+fn regions<'a>(run: &Run<'a>) -> Option<&'a Regions> {
+    match &run.world.scenario().latency {
+        Latency::Regions(regions) => Some(regions),
+        _ => None,
+    }
+}
+
+/// The name of a node's region, as `Sao Paulo` for `sao-paulo`; empty without regions.
+fn region(run: &Run<'_>, node: NodeId) -> Text {
+    let name = regions(run).and_then(|regions| regions.places.get(regions.place(node)));
+    let words = name.map_or("", String::as_str).split('-');
+    words.map(capital).collect::<Vec<_>>().join(" ").into()
+}
+
+fn is_crowded(run: &Run<'_>) -> bool {
+    regions(run).is_some_and(|regions| regions.places.len() > ROOMY_REGIONS)
+}
+
+/// A card with the region of a node: as its tag, or first in its title where cards are narrow.
+fn located(run: &Run<'_>, node: NodeId, card: Card) -> Card {
+    let region = region(run, node);
+    if !is_crowded(run) {
+        return Card {
+            tag: region,
+            ..card
+        };
+    }
+    let mut short = region.full.clone();
+    if short.chars().count() > SHORT_REGION {
+        short = short.chars().take(SHORT_REGION - 2).chain(['.']).collect();
+    }
+    let title = format!("{} · {}", region.full, card.title.short);
+    Card {
+        title: Text::from(title).or(short),
+        tag: Text::default(),
+        ..card
+    }
+}
+
+/// The server that a client uses while nothing fails; none if that depends on the key.
+fn home(run: &Run<'_>, node: NodeId) -> Option<NodeId> {
+    let Cache::Client(client) = run.node(node) else {
+        return None;
+    };
+    match client.near.first() {
+        Some(edge) => (settings(run).routing == Routing::Near).then_some(*edge),
+        None => Some(ORIGIN),
+    }
+}
+
+/// A link, labelled with its round-trip time where that is fixed.
+fn link(run: &Run<'_>, from: NodeId, to: NodeId, labelled: bool) -> Link {
+    let round_trip = match regions(run) {
+        Some(regions) => Some(regions.way(from, to) + regions.way(to, from)),
+        None => (run.world.scenario().latency.constant()).map(|way| way + way),
+    };
+    let label = round_trip.filter(|_| labelled).map(duration);
+    Link {
+        ends: (from, to),
+        label: label.map_or_else(String::new, |time| t!("{time} RTT", time)),
+    }
+}
+
+/// Clients of one server and one region share a card.
+fn arrangement(run: &Run<'_>) -> Arrangement {
+    /// With more links than this between clients and hashed caches, none is drawn.
+    const MOST_LINKS: usize = 256;
+    let (cast, edges) = (run.cast(), run.cast().nodes_of(EDGES));
+    let places = regions(run).map_or(1, |regions| regions.places.len().max(1));
+    let mut alike = vec![Vec::new(); usize::from(cast.servers()) * places];
+    let mut links = Vec::new();
+    for edge in edges.clone() {
+        links.push(link(run, ORIGIN, NodeId(edge), true));
+    }
+    for client in (cast.servers()..cast.total()).map(NodeId) {
+        let home = home(run, client);
+        let place = regions(run).map_or(0, |regions| regions.place(client));
+        alike[home.unwrap_or(ORIGIN).index() * places + place].push(client);
+        match home {
+            Some(home) => links.push(link(run, home, client, true)),
+            None if edges.len() * usize::from(cast.clients()) <= MOST_LINKS => {
+                links.extend(
+                    edges
+                        .clone()
+                        .map(|edge| link(run, NodeId(edge), client, false)),
+                );
+            }
+            None => {}
+        }
+    }
+    let width = if is_crowded(run) { NARROW_WIDTH } else { WIDTH };
+    let mut clients = Group::default();
+    for nodes in alike.into_iter().filter(|nodes| !nodes.is_empty()) {
+        clients.slots.push(Slot { nodes, width });
+    }
+    let mut tiers = [
+        Group::each([ORIGIN.0], WIDTH),
+        Group::each(edges.clone(), width),
+        clients,
+    ];
+    // A single cache needs no breadth, so the length goes to the links.
+    let mut flow = Flow::Down;
+    if edges.len() == 1 {
+        flow = Flow::Across;
+        tiers.reverse();
+    }
+    Arrangement {
+        links: Some(links),
+        ..Arrangement::new(flow, tiers.map(|tier| vec![tier]).into())
+    }
+}
+
+fn card(run: &Run<'_>, node: NodeId) -> Card {
+    match run.node(node) {
+        Cache::Origin(origin) => entries::origin(run, origin),
+        Cache::Edge(edge) => entries::edge(run, node, edge),
+        Cache::Client(_) => clients::card(run, &[node]),
+    }
+}
+
+/// A version of a key by its value, as captions name it: `x = 7`. The initial one is `x v0`.
+fn versioned(run: &Run<'_>, key: u32, object: Object) -> String {
+    let (key, operations) = (key_name(key), Operations::of(run.world));
+    match object.write {
+        (_, 0) => format!("{key} v{}", object.version),
+        (client, number) => format!("{key} = {}", operations.written(client, number)),
+    }
+}
+
+/// The value that the script gave to a version, if it gave one.
+fn scripted(run: &Run<'_>, object: Object) -> Option<WrittenValue> {
+    Operations::of(run.world).scripted(object.write.0, object.write.1)
+}
+
+/// How a response came about, in a word.
+fn outcome(how: How) -> &'static str {
+    match how {
+        How::Hit => t!("hit"),
+        How::Miss => t!("miss"),
+        How::Waited => t!("coalesced"),
+        How::Old => t(text!("card" | "expired")),
+        How::Origin => t(text!("card" | "origin")),
+    }
+}
+
+fn label(run: &Run<'_>, _: &Transit, msg: &Msg) -> MessageLabel {
+    let entry = |key, object: Object| versioned(run, key, object);
+    let text = match *msg {
+        Msg::Get { op } => Operations::of(run.world).name(op).into(),
+        Msg::Put { op, .. } => clients::name(run, op).into(),
+        Msg::Fetch { op, .. } => t!("fetch {key}", key = key_name(op.key)).into(),
+        Msg::Fetched { op, object, .. } => entry(op.key, object).into(),
+        Msg::Object { op, object, how } => match how {
+            How::Origin => entry(op.key, object).into(),
+            _ => Text::from(format!("{} · {}", entry(op.key, object), outcome(how))),
+        },
+        Msg::Invalidate { key, .. } => {
+            let key = key_name(key);
+            Text::from(t!("invalidate {key}", key)).or(t!("drop {key}", key))
+        }
+        Msg::Stored { .. } | Msg::Invalidated { .. } => return MessageLabel::faint(t!("ack")),
+    };
+    MessageLabel::new(text)
+}

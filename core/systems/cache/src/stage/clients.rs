@@ -1,0 +1,139 @@
+//! The card of one client or several: the last result, and what is outstanding.
+
+use super::super::{Cache, EDGES, How, ORIGIN, Object};
+use super::{Run, home, located, outcome, region, settings, versioned};
+use quorumscope_engine::analysis::operations::Operations;
+use quorumscope_engine::base::time::Time;
+use quorumscope_engine::check::common_properties::{times, write_of};
+use quorumscope_engine::model::protocol::{NodeId, Op};
+use quorumscope_engine::model::stage::{Card, Row, Text, Tone, duration};
+use quorumscope_engine::trace::event_log::Asked;
+use quorumscope_engine::{t, text};
+
+/// When a request completed, if it has, and its result unless it failed.
+pub(super) fn completion(asked: &Asked, now: Time) -> Option<(Time, Option<u64>)> {
+    let answered = asked.answered.map(|(at, result)| (at, Some(result)));
+    let end = answered.or(asked.failed.map(|(at, _)| (at, None)));
+    end.filter(|(at, _)| *at <= now)
+}
+
+/// Whether a GET returned a value that an acknowledged write had overwritten before it began.
+pub(super) fn is_stale(run: &Run<'_>, get: &Asked, result: u64) -> bool {
+    let Cache::Origin(origin) = run.node(ORIGIN) else {
+        return false;
+    };
+    let (read, now) = (write_of(result), run.now());
+    let times = |write| times(run.world.event_log(), write, now);
+    let acknowledged = read.map(|write| times(write).and_then(|(_, ended)| ended));
+    let newer = origin.versions(get.op.key).map(|object| object.write);
+    let mut newer = newer
+        .take_while(|write| Some(*write) != read)
+        .filter_map(times);
+    newer.any(|(began, ended)| {
+        let overwrote = acknowledged.is_none_or(|at| at.is_some_and(|at| at < began));
+        overwrote && ended.is_some_and(|ended| ended < get.at)
+    })
+}
+
+pub(super) fn name(run: &Run<'_>, op: Op) -> String {
+    Operations::of(run.world).name(op)
+}
+
+pub(super) fn card(run: &Run<'_>, nodes: &[NodeId]) -> Card {
+    let card = activity(run, nodes);
+    // Clients under a cache in their own region need not name it again.
+    let first = nodes.first().copied().unwrap_or(ORIGIN);
+    let cache = home(run, first).filter(|home| *home != ORIGIN);
+    let own = region(run, first);
+    match own.is_empty() || cache.is_some_and(|cache| region(run, cache) == own) {
+        true => card,
+        false => located(run, first, card),
+    }
+}
+
+fn activity(run: &Run<'_>, nodes: &[NodeId]) -> Card {
+    let mut card = match nodes {
+        [node] => run.card(*node),
+        _ => run.world.shared_title(nodes),
+    };
+    let mut last: Option<(Time, &Asked, Option<u64>, u32)> = None;
+    let (mut open, mut oldest) = (0, None);
+    for &node in nodes {
+        let Cache::Client(client) = run.node(node) else {
+            continue;
+        };
+        if run.world.node_status(node).up {
+            open += client.open();
+            oldest = oldest.or(client.oldest());
+        }
+        let (number, version) = client.last;
+        let asked =
+            run.world.event_log().asked[node.index()].get((number as usize).wrapping_sub(1));
+        if let Some(asked) = asked
+            && let Some((at, result)) = completion(asked, run.now())
+            && last.is_none_or(|(latest, ..)| latest <= at)
+        {
+            last = Some((at, asked, result, version));
+        }
+    }
+    let mut row = Row::value("–");
+    if let Some((at, asked, result, version)) = last {
+        row = last_result(run, asked, at, result);
+        card.tag = match asked.op.read && result.is_some() {
+            true => {
+                let write = result.and_then(write_of).unwrap_or_default();
+                let entry = versioned(run, asked.op.key, Object { version, write });
+                Text::from(t!("got {entry}", entry)).or(entry)
+            }
+            false => name(run, asked.op).into(),
+        };
+    }
+    card.rows = vec![row];
+    if let Some(op) = oldest.filter(|_| open > 1 || last.is_none()) {
+        let text = match open {
+            1 => format!("{} …", name(run, op)),
+            count => t!("{count} waiting", count),
+        };
+        card.tag = Text::from(text).toned(Tone::Active);
+    }
+    // A request that outlasts an origin fetch matters more than the one before it.
+    if let Some(op) = oldest
+        && let Some((began, _)) = times(run.world.event_log(), (op.client, op.number), run.now())
+        && run.now().since(began) > settings(run).fetch_timeout
+    {
+        let text = format!("{} … · {}", name(run, op), duration(run.now().since(began)));
+        card.rows = vec![Row::value(Text::from(text).toned(Tone::Warn))];
+        card.tag = Text::from(t!("{count} waiting", count = open)).toned(Tone::Active);
+    }
+    card
+}
+
+/// How a request ended and how long it took.
+fn last_result(run: &Run<'_>, asked: &Asked, at: Time, result: Option<u64>) -> Row {
+    let stale = asked.op.read && result.is_some_and(|result| is_stale(run, asked, result));
+    let stale = Text::from(if stale { t!("stale") } else { "" });
+    let ((word, tone), time) = (verdict(asked.op, result), duration(at.since(asked.at)));
+    let value = match run.cast().count(EDGES) == 0 && result.is_some() {
+        true => Text::from(time),
+        false => Text::from(format!("{word} · {time}")),
+    };
+    Row::Value(value.toned(tone), stale.toned(Tone::Bad).observed())
+}
+
+fn verdict(op: Op, result: Option<u64>) -> (&'static str, Tone) {
+    let Some(result) = result else {
+        return (t!("failed"), Tone::Bad);
+    };
+    if !op.read {
+        return (t(text!("card" | "written")), Tone::Plain);
+    }
+    let ways = [
+        (How::Hit, Tone::Good),
+        (How::Miss, Tone::Warn),
+        (How::Waited, Tone::Warn),
+        (How::Old, Tone::Warn),
+    ];
+    let found = ways.into_iter().find(|(how, _)| how.made(result));
+    let (how, tone) = found.unwrap_or((How::Origin, Tone::Plain));
+    (outcome(how), tone)
+}

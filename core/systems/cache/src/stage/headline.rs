@@ -1,0 +1,128 @@
+//! The figures of the caches, over the most recent GETs, and the alert when the origin is gone.
+
+use super::super::route::Routing;
+use super::super::{EDGES, How, ORIGIN, SPEC};
+use super::clients::{completion, is_stale};
+use super::{Run, settings};
+use quorumscope_engine::base::sorted::few_ascending;
+use quorumscope_engine::base::time::Span;
+use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_engine::model::stage::{Figure, Headline, Text, Tone, duration};
+use quorumscope_engine::model::workload;
+use quorumscope_engine::shared::stage::Connectivity;
+use quorumscope_engine::{t, text};
+
+/// The figures are those of about this many GETs, the same number from each client.
+const WINDOW: usize = 240;
+/// How many requests are searched for each of them, as some are PUTs or outstanding.
+const SEARCHED: usize = 8;
+
+#[derive(Default)]
+struct Recent {
+    gets: usize,
+    hits: usize,
+    stale: usize,
+    latencies: Vec<u64>,
+    /// Whether older GETs are left out.
+    partial: bool,
+    /// Whether any request is yet to come, is outstanding, or has failed.
+    unserved: bool,
+}
+
+fn recent(run: &Run<'_>) -> Recent {
+    let (cast, now, mut sum) = (run.cast(), run.now(), Recent::default());
+    let planned = run
+        .world
+        .scenario()
+        .workload
+        .number(workload::REQUESTS.name);
+    let each = WINDOW.div_ceil(cast.clients().max(1).into());
+    for node in (cast.servers()..cast.total()).map(NodeId) {
+        let asked = &run.world.event_log().asked[node.index()][..run.world.asked(node)];
+        sum.unserved |= (asked.len() as i64) < planned.unwrap_or(0);
+        sum.partial |= asked.len() > each * SEARCHED;
+        let mut left = each;
+        for request in asked.iter().rev().take(each * SEARCHED) {
+            let end = completion(request, now);
+            sum.unserved |= end.is_none_or(|(_, result)| result.is_none());
+            let Some((at, result)) = end.filter(|_| request.op.read) else {
+                continue;
+            };
+            if left == 0 {
+                sum.partial = true;
+                break;
+            }
+            left -= 1;
+            sum.gets += 1;
+            if let Some(result) = result {
+                sum.hits += usize::from(How::Hit.made(result));
+                sum.stale += usize::from(is_stale(run, request, result));
+                sum.latencies.push(at.since(request.at).0);
+            }
+        }
+    }
+    sum
+}
+
+pub(super) fn headline(run: &Run<'_>) -> Headline {
+    let recent = recent(run);
+    let Recent {
+        gets, hits, stale, ..
+    } = recent;
+    let ratio = (hits * 100 + gets / 2).checked_div(gets);
+    let ratio = ratio.map_or_else(|| "–".into(), |percent| format!("{percent} %"));
+    let latencies = few_ascending(recent.latencies.into_iter());
+    let median = latencies.get(latencies.len().saturating_sub(1) / 2);
+    let median = median.map_or_else(|| "–".into(), |median| duration(Span(*median)));
+    let stale = Text::from(stale.to_string()).bad_if(stale > 0).observed();
+    let counted = match recent.partial {
+        true => t!("last {gets}", gets),
+        false => gets.to_string(),
+    };
+    Headline {
+        title: title(run),
+        figures: vec![
+            Figure::new(t!("hit ratio"), ratio),
+            Figure::new(t!("median latency"), median),
+            Figure::new(t!("stale reads"), stale),
+            Figure::new(t!("GETs"), counted),
+        ],
+        alert: alert(run).filter(|_| recent.unserved),
+    }
+}
+
+fn title(run: &Run<'_>) -> Text {
+    if run.cast().count(EDGES) == 0 {
+        return t!("No caches").into();
+    }
+    let setting = match settings(run).routing {
+        Routing::Near => "coherence",
+        Routing::Mod | Routing::Ring => "routing",
+    };
+    let value = run.world.scenario().settings.name(setting);
+    let variant = SPEC.choice_label(setting, value.unwrap_or_default());
+    let mut title = t!("Caching: {variant}", variant);
+    if !settings(run).coalesce {
+        title = format!("{title} · {}", t!("no coalescing"));
+    }
+    Text::from(title).or(t(text!("card" | "Caching")))
+}
+
+/// Clients fall back to the origin, so only its loss stalls anything.
+fn alert(run: &Run<'_>) -> Option<Text> {
+    let (cast, origin) = (run.cast(), run.world.node_status(ORIGIN));
+    let network = Connectivity::of(run.world);
+    let reached = (1..cast.total()).any(|node| network.joins(ORIGIN, NodeId(node)));
+    let full = match (origin.up, cast.count(EDGES)) {
+        (true, _) if reached => return None,
+        (true, 0) => t!("Stalled: the origin is unreachable"),
+        (false, 0) => t!("Stalled: the origin is down"),
+        (true, _) => t!("The origin is unreachable: only cached keys can be read"),
+        (false, _) => t!("The origin is down: only cached keys can be read"),
+    };
+    let short = match origin.up {
+        true => t!("Origin unreachable"),
+        false => t!("Origin down"),
+    };
+    Some(Text::from(full).or(short).toned(Tone::Bad))
+}

@@ -1,0 +1,50 @@
+//! What cannot be is refused, with the field and what would be right.
+
+use quorumscope_engine::scenario::Scenario;
+use serde_json::json;
+
+#[test]
+fn what_cannot_be_is_refused_with_the_field_that_is_wrong() {
+    for (settings, field, says) in [
+        (
+            json!({ "lease_ms": 5 }),
+            "settings.lease_ms",
+            "coherence to \"lease\"",
+        ),
+        (
+            json!({ "points": 5 }),
+            "settings.points",
+            "routing to \"ring\"",
+        ),
+        (json!({ "capacity": 0 }), "settings.capacity", "1"),
+        (
+            json!({ "coherence": "lease", "stale_if_error_ms": 5 }),
+            "settings.stale_if_error_ms",
+            "no stale reads",
+        ),
+        (
+            json!({ "coherence": "invalidate", "stale_if_error_ms": 5 }),
+            "settings.stale_if_error_ms",
+            "ttl_ms",
+        ),
+        (
+            json!({ "coherence": "lease", "stale_while_revalidate_ms": 5 }),
+            "settings.stale_while_revalidate_ms",
+            "no stale reads",
+        ),
+        (
+            json!({ "coherence": "invalidate", "stale_while_revalidate_ms": 5 }),
+            "settings.stale_while_revalidate_ms",
+            "ttl_ms",
+        ),
+    ] {
+        let document = json!({ "protocol": "cache", "settings": settings });
+        let problem = Scenario::from_value(&document).expect_err("is refused");
+        assert_eq!(problem.path, field, "{settings}");
+        assert!(
+            problem.message.contains(says),
+            "{settings}: {}",
+            problem.message
+        );
+    }
+}

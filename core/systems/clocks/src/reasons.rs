@@ -1,0 +1,16 @@
+//! Introductory explanations of why clock synchronization sends each kind of message.
+
+use quorumscope_engine::analysis::lesson::Reason;
+use quorumscope_engine::t;
+
+/// In the order in which one meets them.
+pub(super) const REASONS: &[Reason] = &[Reason {
+    kind: "time",
+    says: |_| {
+        t!(
+            "The timestamp is already out of date when it arrives. The node cannot measure the one-way \
+                delay, so it assumes half the round-trip time (RTT/2)."
+        )
+        .into()
+    },
+}];

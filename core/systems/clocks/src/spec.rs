@@ -1,0 +1,80 @@
+//! The specification of clock synchronization: roles, message kinds, settings and properties.
+
+mod lessons;
+mod metrics;
+mod properties;
+mod settings;
+
+use super::{Timepiece, kinds, rules};
+use quorumscope_engine::fault::behaviours::{self, SILENT, WITHHOLD};
+use quorumscope_engine::model::membership::{Place, Role};
+use quorumscope_engine::model::spec::{Sentences, Spec, Uses, Words};
+use quorumscope_engine::text;
+
+pub(super) use lessons::LADDER as LESSONS;
+pub(super) use metrics::{ALL as METRICS, error};
+pub(super) use settings::read as settings;
+pub use settings::{Config, Mode, Settings};
+
+/// Where clocks are corrected without ever going back. NTP is no source for that: it steps a clock
+/// that is off by more than 125 ms (RFC 5905, section 11.3).
+pub(super) const MONOTONIC_SOURCE: &str =
+    "Coulouris et al., Distributed Systems: Concepts and Design, 5th edition, 2012, section 14.3";
+
+/// The index of the role that is asked.
+pub(super) const SERVERS: usize = 0;
+/// The facts of portraits that say what is added to a machine's clock, and how far off it believes to be.
+pub(super) const OFFSET: &str = "added to its clock, µs";
+pub(super) const WITHIN: &str = "off at most, µs";
+
+/// Clocks that are set by messages.
+pub const SPEC: &Spec = &Spec {
+    title: "Clock synchronization",
+    says: "Nodes synchronize their physical clocks over a network with unknown delays, using \
+        Cristian's algorithm, NTP or the Berkeley algorithm.",
+    asks: "How accurate are Cristian's algorithm, NTP and Berkeley?",
+    source: "Cristian, Probabilistic clock synchronization, Distributed Computing 1989",
+    roles: ROLES,
+    kinds: kinds::KINDS,
+    path: kinds::PATH,
+    rules: rules::ALL,
+    words: Words {
+        leads: Some(text!("time server")),
+        done: "set",
+        ..Words::NONE
+    },
+    sentences: Sentences::PLAIN,
+    knobs: settings::KNOBS,
+    check: settings::check,
+    behaviours: &[&SILENT, &WITHHOLD, &behaviours::DELAY],
+    no_lies: "nodes trust the time server's messages, so nothing is guaranteed if one is falsified",
+    promises: properties::ALL,
+    workload: &[],
+    uses: Uses {
+        clock: true,
+        ..Uses::MESSAGES
+    },
+    ..Spec::bare::<Timepiece>("clocks")
+};
+
+const ROLES: &[Role] = &[
+    Role {
+        name: "server",
+        plural: "servers",
+        title: "Time servers",
+        letter: 'S',
+        place: Place::Centre,
+        bounds: (1, 5),
+        usual: 1,
+        ..Role::SERVES
+    },
+    Role {
+        name: "node",
+        plural: "nodes",
+        title: "Nodes",
+        letter: 'N',
+        bounds: (1, 40),
+        usual: 4,
+        ..Role::SERVES
+    },
+];

@@ -1,0 +1,320 @@
+//! The properties of clock synchronization: error bound, monotonicity and bounded skew.
+
+use super::MONOTONIC_SOURCE;
+use super::settings::{self, Config, Mode};
+use quorumscope_engine::base::time::{Span, Time};
+use quorumscope_engine::check::assumptions::FaultAssumptions;
+use quorumscope_engine::check::property::{
+    CheckContext, Checker, ClaimFilter, Evaluation, EvaluationContext, Guarantee, Property, Witness,
+};
+use quorumscope_engine::model::protocol::{Claim, NodeId};
+use quorumscope_engine::text::template::{Fields, say};
+use quorumscope_engine::{t, text};
+use std::rc::Rc;
+
+/// In the order of reports.
+pub(super) const ALL: &[&Property] = &[&BOUND, &MONOTONIC, &CLOSE];
+
+const BOUND: Property = Property {
+    name: text!("bound"),
+    says: "Right after a clock is stepped, its error is at most its error bound: half the round-trip \
+        time, minus the minimum delay (Cristian) or plus 15 ppm of the sample's age (NTP).",
+    source: "Cristian, Probabilistic clock synchronization, Distributed Computing 1989",
+    gravity: 6,
+    given: bounded,
+    hears: &[ClaimFilter::SetClock],
+    judge: |scenario| {
+        Box::new(Bound {
+            config: settings::read(&scenario.settings).into(),
+            checked: false,
+        })
+    },
+};
+
+fn bounded(assumptions: &FaultAssumptions) -> Guarantee {
+    let config = settings::read(&assumptions.settings);
+    match config.mode {
+        Mode::None | Mode::Berkeley => Guarantee::Never(no_time_source()),
+        _ if assumptions.adrift > 0 => Guarantee::NotNow(
+            t!("A clock drifts or was set by hand, possibly the time server's.").into(),
+        ),
+        Mode::Cristian if config.min_delay > Span::ZERO => Guarantee::NotNow(
+            t!("The bound holds only if no message is faster than the assumed minimum delay.")
+                .into(),
+        ),
+        _ => Guarantee::Promised,
+    }
+}
+
+fn no_time_source() -> String {
+    t!("The clocks are not synchronized with an external time source.").into()
+}
+
+/// Why no clock has been stepped.
+fn never_stepped(mode: Mode, slew: bool) -> String {
+    match (mode, slew) {
+        (Mode::None, _) => t!("The clocks are not synchronized."),
+        (Mode::Ntp, false) => t!(
+            "NTP has never set a clock: that takes a majority of the time servers that reply within \
+                the sync interval and agree."
+        ),
+        (Mode::Ntp, true) => t!(
+            "NTP has never stepped a clock: that takes a majority of the time servers that reply \
+                within the sync interval and agree, and a clock that is not ahead."
+        ),
+        (_, false) => t!("No clock has been set: no synchronization was completed in time."),
+        (_, true) => t!(
+            "No clock has been stepped: no synchronization was completed in time, or the clocks are \
+                ahead and only slewed."
+        ),
+    }
+    .into()
+}
+
+const MONOTONIC: Property = Property {
+    name: text!("monotonic"),
+    says: "Synchronization never steps a clock back. Real NTP does, above an offset of 125 ms.",
+    source: MONOTONIC_SOURCE,
+    gravity: 5,
+    given: |assumptions| match settings::read(&assumptions.settings).slew {
+        true => Guarantee::Promised,
+        false => {
+            Guarantee::Never(t!("Without slewing, a clock that is ahead is stepped back.").into())
+        }
+    },
+    hears: &[ClaimFilter::SetClock],
+    judge: |scenario| Box::new(Monotonic(settings::read(&scenario.settings).into())),
+};
+
+const CLOSE: Property = Property {
+    name: text!("close"),
+    says: "The skew between clocks that were just stepped in the same round is within a bound that \
+        follows from the maximum message delay.",
+    source: "Gusella & Zatti, The accuracy of the clock synchronization achieved by TEMPO in Berkeley UNIX 4.3BSD, IEEE TSE 1989",
+    gravity: 5,
+    given: |assumptions| {
+        let settings = settings::read(&assumptions.settings);
+        if settings.mode == Mode::None || apart(&settings, assumptions.slowest).is_none() {
+            return Guarantee::Never(
+                t!("The clocks are not synchronized, or message delay is unbounded.").into(),
+            );
+        }
+        if settings.slew {
+            return Guarantee::Never(
+                t!("Slewing corrects a clock that is ahead only gradually.").into(),
+            );
+        }
+        let late = |slowest: Span| slowest.times(4) >= settings.period;
+        if settings.mode == Mode::Berkeley && assumptions.slowest.is_some_and(late) {
+            return Guarantee::Never(
+                t!("A poll reply may miss the coordinator's deadline.").into(),
+            );
+        }
+        match assumptions.disturbed || assumptions.traitors > 0 || assumptions.adrift > 0 {
+            true => {
+                Guarantee::NotNow(t!("A fault has disturbed the messages or the clocks.").into())
+            }
+            false => Guarantee::Promised,
+        }
+    },
+    hears: &[ClaimFilter::SetClock],
+    judge: |scenario| {
+        let settings = settings::read(&scenario.settings);
+        Box::new(Close {
+            apart: apart(&settings, scenario.latency.longest()),
+            round: Span(settings.period.0 / 2),
+            last: vec![None; scenario.cast.total().into()],
+            compared: false,
+            config: settings.into(),
+        })
+    },
+};
+
+/// How far apart two clocks can be that were just set, if there is a limit: each was read with an error
+/// of half of both ways at most.
+fn apart(settings: &Config, slowest: Option<Span>) -> Option<Span> {
+    // Halves are rounded down.
+    let rounding = Span(4);
+    let given = settings.round_trips.iter().copied().max();
+    slowest.map(|slowest| match settings.mode {
+        Mode::Berkeley => slowest + rounding,
+        mode => {
+            let round_trip = (slowest.times(2) + settings.process).max(given.unwrap_or_default());
+            // NTP may use a sample of up to 8 polls ago, whose interval has grown by 15 ppm each way.
+            let aged = Span(settings.period.0 / 4000 * u64::from(mode == Mode::Ntp));
+            round_trip + aged + rounding
+        }
+    })
+}
+
+/// When a clock was set last, and how far it was off then, in microseconds.
+type Set = (Time, i64);
+
+#[derive(Clone, Debug)]
+struct Close {
+    apart: Option<Span>,
+    /// What was set within this time was set in the same round.
+    round: Span,
+    last: Vec<Option<Set>>,
+    /// Whether two clocks were ever set in the same round.
+    compared: bool,
+    config: Rc<Config>,
+}
+
+impl Checker for Close {
+    fn boxed(&self) -> Box<dyn Checker> {
+        Box::new(self.clone())
+    }
+
+    fn claim(&mut self, claim: &Claim, context: &mut CheckContext<'_>) {
+        let (Claim::SetClock { after, .. }, Some(most)) = (claim, self.apart) else {
+            return;
+        };
+        let (now, off) = (context.now, after - context.now.0 as i64);
+        self.last[context.node.index()] = Some((now, off));
+        let others = (0..).map(NodeId).zip(&self.last);
+        let same_round = others.filter_map(|(node, set)| {
+            let (at, other) = (*set)?;
+            let apart = Span(off.abs_diff(other));
+            (node != context.node && now <= at + self.round).then_some((node, apart))
+        });
+        let mut same_round = same_round.peekable();
+        self.compared |= same_round.peek().is_some();
+        let Some((other, apart)) = same_round.find(|(_, apart)| *apart > most) else {
+            return;
+        };
+        let fields = Fields::new(&context.cast)
+            .node("who", context.node)
+            .node("other", other)
+            .text("apart", apart.to_string())
+            .text("most", most.to_string());
+        context.breaks.push(Witness {
+            at: now,
+            nodes: vec![context.node, other],
+            sequence: 0,
+            values: Vec::new(),
+            says: say(
+                "{who} and {other} have just synchronized, but their clock skew is {apart}, above \
+                    the bound of {most}",
+                &fields,
+            )
+            .text,
+        });
+    }
+
+    fn settle(&mut self, _: &EvaluationContext<'_>) -> Option<Evaluation> {
+        Some(checked(self.compared && !self.config.slew))
+    }
+
+    fn why_unchecked(&self) -> Option<String> {
+        Some(match self.apart {
+            None => t!("Message delay is unbounded, so no bound on the skew follows.").into(),
+            Some(_) if self.config.slew && self.compared => {
+                t!("Slewing corrects a clock that is ahead only gradually.").into()
+            }
+            Some(_) if self.last.iter().any(Option::is_some) => {
+                t!("No two clocks have been stepped in the same round.").into()
+            }
+            Some(_) => never_stepped(self.config.mode, self.config.slew),
+        })
+    }
+}
+
+/// Says only whether there was anything to check.
+const fn checked(judged: bool) -> Evaluation {
+    Evaluation {
+        judged,
+        breaks: Vec::new(),
+    }
+}
+
+#[derive(Clone, Debug)]
+struct Bound {
+    config: Rc<Config>,
+    /// Whether any clock was stepped with an error bound.
+    checked: bool,
+}
+
+impl Checker for Bound {
+    fn boxed(&self) -> Box<dyn Checker> {
+        Box::new(self.clone())
+    }
+
+    fn claim(&mut self, claim: &Claim, context: &mut CheckContext<'_>) {
+        let Claim::SetClock {
+            after,
+            within: Some(within),
+            ..
+        } = claim
+        else {
+            return;
+        };
+        let off = Span(after.abs_diff(context.now.0 as i64));
+        self.checked = true;
+        if off <= *within {
+            return;
+        }
+        let fields = Fields::new(&context.cast)
+            .node("who", context.node)
+            .text("off", off.to_string())
+            .text("within", within.to_string());
+        context.breaks.push(Witness {
+            at: context.now,
+            nodes: vec![context.node],
+            sequence: 0,
+            values: Vec::new(),
+            says: say(
+                "{who} has a clock error of {off}, above its error bound of {within}",
+                &fields,
+            )
+            .text,
+        });
+    }
+
+    fn settle(&mut self, _: &EvaluationContext<'_>) -> Option<Evaluation> {
+        Some(checked(self.checked))
+    }
+
+    fn why_unchecked(&self) -> Option<String> {
+        Some(match self.config.mode {
+            Mode::None | Mode::Berkeley => no_time_source(),
+            mode => never_stepped(mode, self.config.slew),
+        })
+    }
+}
+
+#[derive(Clone, Debug)]
+struct Monotonic(Rc<Config>);
+
+impl Checker for Monotonic {
+    fn why_unchecked(&self) -> Option<String> {
+        Some(never_stepped(self.0.mode, self.0.slew))
+    }
+
+    fn boxed(&self) -> Box<dyn Checker> {
+        Box::new(self.clone())
+    }
+
+    fn claim(&mut self, claim: &Claim, context: &mut CheckContext<'_>) {
+        let Claim::SetClock { before, after, .. } = claim else {
+            return;
+        };
+        if after >= before {
+            return;
+        }
+        let fields = Fields::new(&context.cast)
+            .node("who", context.node)
+            .text("by", Span(before.abs_diff(*after)).to_string());
+        context.breaks.push(Witness {
+            at: context.now,
+            nodes: vec![context.node],
+            sequence: 0,
+            values: Vec::new(),
+            says: say(
+                "the clock of {who} steps back by {by}, so later events can get earlier timestamps",
+                &fields,
+            )
+            .text,
+        });
+    }
+}

@@ -1,0 +1,232 @@
+//! The settings of clock synchronization: their definitions and their parsed values.
+
+use quorumscope_engine::base::time::Span;
+use quorumscope_engine::model::knob::{Args, DefaultValue, Knob, KnobType, ValidationError, Value};
+use quorumscope_engine::model::membership::Membership;
+use quorumscope_engine::{t, text};
+use std::ops::Deref;
+
+/// How clocks are set.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Mode {
+    /// Not at all.
+    None,
+    /// By a server that knows the time [6].
+    Cristian,
+    /// By several, and what they needed to answer does not count [7].
+    Ntp,
+    /// By the average of all [8].
+    Berkeley,
+}
+
+/// The settings of one run.
+#[derive(Clone, Debug)]
+pub struct Settings {
+    /// How clocks are set.
+    pub mode: Mode,
+    /// How often.
+    pub period: Span,
+    /// How many questions a node asks each time: the fastest answer counts.
+    pub tries: u32,
+    /// Clocks that are further apart do not count in the average.
+    pub gamma: Option<Span>,
+    /// Whether a clock that is ahead is slowed, and never set back [5].
+    pub slew: bool,
+    /// How long a server needs to answer.
+    pub process: Span,
+    /// How far clocks are behind as it begins, at most.
+    pub spread: Span,
+}
+
+/// The [`Settings`], and what a textbook exercise gives beside them.
+#[derive(Clone, Debug)]
+pub struct Config {
+    settings: Settings,
+    /// The shortest one-way delay that Cristian's algorithm assumes.
+    pub(crate) min_delay: Span,
+    /// The true time of day at the start, since midnight, if it is given.
+    pub(crate) time_of_day: Option<Span>,
+    /// The shortest round-trip time of each request in turn.
+    pub(crate) round_trips: Vec<Span>,
+}
+
+impl Deref for Config {
+    type Target = Settings;
+
+    fn deref(&self) -> &Settings {
+        &self.settings
+    }
+}
+
+/// The most samples of one synchronization, and the most given round-trip times.
+const MOST_TRIES: i64 = 20;
+const LONGEST_ROUND_TRIP: Span = Span::from_ms(60_000);
+
+/// What may be set, in the order of forms.
+pub(super) const KNOBS: &[Knob] = &[
+    Knob::setting(
+        "mode",
+        "Algorithm",
+        "Cristian's algorithm: query one time server. NTP: query all time servers and filter the \
+            samples. Berkeley: average all clocks, with no external time source. None: no \
+            synchronization.",
+        KnobType::Choice(&[text!("none"), "cristian", "ntp", "berkeley"]),
+        DefaultValue::Name("cristian"),
+    ),
+    Knob::setting(
+        "period_ms",
+        "Sync interval",
+        "How often the clocks are synchronized.",
+        KnobType::Period,
+        DefaultValue::Ms(1000),
+    ),
+    Knob::optional(
+        "round_trips",
+        KnobType::TEXT,
+        "The round-trip times of successive time requests in ms, such as 22, 25, 20. A reply that \
+            arrives earlier is held back until then, so choose a latency of at most half the shortest.",
+    )
+    .titled("Round-trip times"),
+    Knob::setting(
+        "tries",
+        "Samples",
+        "Cristian's algorithm: how many time requests a node sends per synchronization. It uses the \
+            reply with the shortest round-trip time. Default: one, or one for each given round-trip time.",
+        KnobType::Number {
+            min: 1,
+            max: MOST_TRIES,
+        },
+        DefaultValue::Of(one_for_each_round_trip),
+    ),
+    Knob::setting(
+        "min_delay_ms",
+        "Minimum delay",
+        "Cristian's algorithm: the shortest one-way delay that a node assumes. Its error bound is \
+            half the round-trip time minus this.",
+        KnobType::Span,
+        DefaultValue::Ms(0),
+    ),
+    Knob::setting(
+        "gamma_ms",
+        "Outlier threshold",
+        "Berkeley algorithm: only the largest group of clocks within this distance of each other is \
+            averaged; 0 averages all.",
+        KnobType::Span,
+        DefaultValue::Ms(0),
+    ),
+    Knob::setting(
+        "slew",
+        "Slewing",
+        "A clock that is ahead runs 0.05 % slower until it is on time. Without slewing, it is \
+            stepped back at once. Real NTP slews only offsets of up to 125 ms, and steps larger ones.",
+        KnobType::Flag,
+        DefaultValue::Flag(true),
+    ),
+    Knob::setting(
+        "process_ms",
+        "Server processing time",
+        "How long a time server takes to reply. NTP subtracts this from the round-trip time.",
+        KnobType::Span,
+        DefaultValue::Ms(0),
+    ),
+    Knob::setting(
+        "spread_ms",
+        "Initial offset",
+        "Each clock starts behind by between half of this and all of it. Time servers start on time, \
+            except with the Berkeley algorithm.",
+        KnobType::Span,
+        DefaultValue::Ms(500),
+    ),
+    Knob::optional(
+        "time_of_day",
+        KnobType::TEXT,
+        "The true time of day at which the run starts, such as 10:54:28.285. Default: noon.",
+    )
+    .titled("Time of day"),
+    super::super::flaw::SETTING,
+];
+
+fn one_for_each_round_trip(args: &Args) -> Value {
+    let given = args.name("round_trips").and_then(round_trips);
+    Value::Number(given.map_or(1, |all| all.len() as i64))
+}
+
+/// A whole number of one to six digits.
+fn digits(text: &str) -> Option<u64> {
+    let plain = text.len() <= 6 && text.bytes().all(|byte| byte.is_ascii_digit());
+    text.parse().ok().filter(|_| plain)
+}
+
+/// A number with up to three decimals, in thousandths.
+fn thousandths(text: &str) -> Option<u64> {
+    let (whole, fraction) = text.split_once('.').unwrap_or((text, "0"));
+    let missing = 3usize.checked_sub(fraction.len())?;
+    Some(digits(whole)? * 1000 + digits(fraction)? * 10u64.pow(missing as u32))
+}
+
+/// Reads `22, 25, 20`.
+fn round_trips(text: &str) -> Option<Vec<Span>> {
+    let parts = text.split(|sign: char| sign == ',' || sign.is_whitespace());
+    let parts = parts.filter(|part| !part.is_empty());
+    let spans = parts.map(|part| thousandths(part).map(Span));
+    let spans = spans.map(|span| span.filter(|span| *span <= LONGEST_ROUND_TRIP));
+    let all: Vec<Span> = spans.collect::<Option<_>>()?;
+    (1..=MOST_TRIES)
+        .contains(&(all.len() as i64))
+        .then_some(all)
+}
+
+/// Reads `10:54`, `10:54:28` or `10:54:28.285`.
+fn time_of_day(text: &str) -> Option<Span> {
+    let mut parts = text.trim().splitn(3, ':');
+    let (hours, minutes) = (digits(parts.next()?)?, digits(parts.next()?)?);
+    let ms = parts.next().map_or(Some(0), thousandths)?;
+    (hours < 24 && minutes < 60 && ms < 60_000)
+        .then(|| Span::from_ms((hours * 60 + minutes) * 60_000 + ms))
+}
+
+/// The settings of a scenario, whose defaults are filled in.
+pub(crate) fn read(args: &Args) -> Config {
+    let span = |name| args.span(name).unwrap_or_default();
+    let settings = Settings {
+        mode: match args.name("mode") {
+            Some("none") => Mode::None,
+            Some("ntp") => Mode::Ntp,
+            Some("berkeley") => Mode::Berkeley,
+            _ => Mode::Cristian,
+        },
+        period: span("period_ms"),
+        tries: args.number("tries").unwrap_or(1).unsigned_abs() as u32,
+        gamma: Some(span("gamma_ms")).filter(|gamma| *gamma > Span::ZERO),
+        slew: args.flag("slew"),
+        process: span("process_ms"),
+        spread: span("spread_ms"),
+    };
+    let given = args.name("round_trips").and_then(round_trips);
+    Config {
+        settings,
+        min_delay: span("min_delay_ms"),
+        time_of_day: args.name("time_of_day").and_then(time_of_day),
+        round_trips: given.unwrap_or_default(),
+    }
+}
+
+/// Refuses what floods the network, and texts that cannot be read.
+pub(super) fn check(args: &Args, _: &Membership) -> Result<(), ValidationError> {
+    let config = read(args);
+    if config.period < Span::from_ms(10) {
+        return Err(ValidationError::new(
+            "period_ms",
+            t!("must be at least 10 ms"),
+        ));
+    }
+    if args.name("round_trips").is_some() && config.round_trips.is_empty() {
+        let message = t!("must be 1 to 20 times in ms, each at most 60000, such as 22, 25, 20");
+        return Err(ValidationError::new("round_trips", message));
+    }
+    if args.name("time_of_day").is_some() && config.time_of_day.is_none() {
+        let message = t!("must be a time from 00:00 to 23:59:59.999, such as 10:54:28.285");
+        return Err(ValidationError::new("time_of_day", message));
+    }
+    Ok(())
+}

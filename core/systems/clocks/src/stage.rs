@@ -1,0 +1,252 @@
+//! Clock synchronization on the stage: time servers, clock skew and the timestamps in messages.
+
+mod card;
+mod state;
+
+use super::asking::Obstacle;
+use super::spec::{Mode, SERVERS, SPEC};
+use super::{Config, Msg, Timepiece};
+use quorumscope_engine::analysis::opening::{Opening, Panel};
+use quorumscope_engine::base::time::Span;
+use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_engine::model::stage::{
+    Arrangement, Figure, Flow, Group, Headline, Link, MessageLabel, Observer, Staging, Text,
+    duration,
+};
+use quorumscope_engine::t;
+use quorumscope_engine::trace::Transit;
+use std::ops::Range;
+
+pub(super) const STAGING: Staging<Timepiece> = Staging {
+    arrangement,
+    headline,
+    card: card::card,
+    label,
+    state: state::state,
+    ..Staging::DEFAULT
+};
+
+pub(crate) const OPENING: Opening = Opening {
+    preset: Some("drift-and-resync"),
+    speed: Some(35.0),
+    still_ms: 70,
+    panel: Panel::Chart(0),
+    settings: &["mode", "period_ms", "latency", "spread_ms", "slew", "nodes"],
+};
+
+type Run<'a> = Observer<'a, Timepiece>;
+
+fn settings<'a>(run: &Run<'a>) -> &'a Config {
+    &run.node(NodeId(0)).context.settings
+}
+
+/// The nodes from which the others take their time.
+fn sources(run: &Run<'_>) -> Range<u16> {
+    match settings(run).mode {
+        Mode::None => 0..0,
+        Mode::Ntp => run.cast().nodes_of(SERVERS),
+        Mode::Cristian | Mode::Berkeley => 0..1,
+    }
+}
+
+/// The nodes of the lower tier.
+fn followers(run: &Run<'_>) -> Range<u16> {
+    match settings(run).mode {
+        Mode::Berkeley => 1..run.cast().total(),
+        _ => run.cast().count(SERVERS)..run.cast().total(),
+    }
+}
+
+/// How far a clock is ahead of true time, in microseconds.
+fn offset(run: &Run<'_>, node: NodeId) -> i64 {
+    run.world.node_status(node).ahead + run.node(node).offset
+}
+
+/// How far a node believes its clock to be off at most, including what it has yet to slew away.
+fn error_bound(node: &Timepiece) -> Option<Span> {
+    Some(node.within? + Span(node.ahead.unsigned_abs()))
+}
+
+/// Whether a clock that should show true time is further off than its node believes.
+fn out_of_bounds(run: &Run<'_>, node: NodeId) -> bool {
+    let bound = error_bound(run.node(node)).unwrap_or_default();
+    settings(run).mode != Mode::Berkeley && offset(run, node).unsigned_abs() > bound.0
+}
+
+/// A difference between clocks with its sign: `+240 ms`.
+fn signed(micros: i64) -> String {
+    let sign = match micros {
+        ..0 => "−",
+        0 => "",
+        1.. => "+",
+    };
+    format!("{sign}{}", duration(Span(micros.unsigned_abs())))
+}
+
+/// The reading of a node's monotonic clock.
+fn steady(run: &Run<'_>, node: NodeId) -> i64 {
+    let condition = run.world.node_status(node);
+    run.now().0 as i64 + condition.ahead - condition.set_ahead
+}
+
+/// Why a live node cannot synchronize, if it cannot.
+fn obstacle(run: &Run<'_>, node: NodeId) -> Option<Obstacle> {
+    let obstacle = run.node(node).obstacle(steady(run, node));
+    obstacle.filter(|_| run.world.node_status(node).up)
+}
+
+/// A clock reading as hours and minutes, `12:00`, and as seconds with this decimal sign, `:01.080`.
+/// A run starts at noon unless a time of day is given.
+fn clock_face(run: &Run<'_>, micros: i64, point: &str) -> (String, String) {
+    const DAY: i64 = 86_400_000;
+    let start = settings(run).time_of_day;
+    let start = start.map_or(DAY / 2, |start| start.0 as i64 / 1000);
+    let ms = (micros.div_euclid(1000) + start).rem_euclid(DAY);
+    (
+        format!("{:02}:{:02}", ms / 3_600_000, ms / 60_000 % 60),
+        format!(":{:02}{point}{:03}", ms / 1000 % 60, ms % 1000),
+    )
+}
+
+/// A clock reading as a time of day, `12:00:01.080`, or its seconds alone.
+fn time_of_day(run: &Run<'_>, micros: i64) -> Text {
+    let (minutes, seconds) = clock_face(run, micros, t!("."));
+    Text::from(format!("{minutes}{seconds}")).or(seconds)
+}
+
+fn arrangement(run: &Run<'_>) -> Arrangement {
+    const WIDTH: u16 = 175;
+    let followers = followers(run);
+    let mut links = Vec::new();
+    for source in sources(run) {
+        links.extend(followers.clone().map(|node| Link {
+            ends: (NodeId(source), NodeId(node)),
+            label: String::new(),
+        }));
+    }
+    let tiers = vec![
+        vec![Group::each(0..followers.start, WIDTH)],
+        vec![Group::each(followers, WIDTH)],
+    ];
+    Arrangement {
+        links: Some(links),
+        ..Arrangement::new(Flow::Down, tiers)
+    }
+}
+
+fn headline(run: &Run<'_>) -> Headline {
+    let mode = settings(run).mode;
+    let (mut least, mut most, mut wrong) = (i64::MAX, i64::MIN, false);
+    for node in (0..run.cast().total()).map(NodeId) {
+        let offset = offset(run, node);
+        (least, most) = (least.min(offset), most.max(offset));
+        wrong |= out_of_bounds(run, node);
+    }
+    let skew = Span(most.abs_diff(least));
+    let worst = Span(least.unsigned_abs().max(most.unsigned_abs()));
+    let apart = match (mode, run.world.scenario().latency.longest()) {
+        // The coordinator misreads each clock by half a message delay at most.
+        (Mode::Berkeley, Some(longest)) => skew > longest,
+        _ => wrong && skew > Span::ZERO,
+    };
+    let figure = |label: &str, value, bad| {
+        Figure::new(label, Text::from(duration(value)).bad_if(bad).observed())
+    };
+    let system = t(SPEC.title);
+    let named = |variant| Text::from(format!("{system}: {variant}")).or(variant);
+    Headline {
+        title: match mode {
+            Mode::None => Text::from(t!("Clocks without synchronization")).or(t!("Clock drift")),
+            Mode::Cristian => named("Cristian"),
+            Mode::Ntp => named("NTP"),
+            Mode::Berkeley => named("Berkeley"),
+        },
+        figures: vec![
+            figure(t!("largest skew"), skew, apart),
+            figure(t!("largest offset"), worst, wrong),
+        ],
+        alert: unreachable(run).or_else(|| failing(run)),
+    }
+}
+
+/// Why every live node fails to synchronize although messages get through.
+fn failing(run: &Run<'_>) -> Option<Text> {
+    if settings(run).mode == Mode::Berkeley {
+        obstacle(run, NodeId(0))?;
+        let full = t!("Stalled: no poll reply arrives within half the sync interval");
+        return Some(Text::from(full).or(t!("Stalled: no reply in time")));
+    }
+    let nodes = followers(run).map(NodeId);
+    let live = nodes.filter(|node| run.world.node_status(*node).up);
+    let mut obstacles = live.map(|node| obstacle(run, node));
+    let first = obstacles.next()??;
+    let (full, short) = match first {
+        Obstacle::NoReply => (
+            t!("Stalled: no time reply arrives within the sync interval"),
+            t!("Stalled: no reply in time"),
+        ),
+        Obstacle::NoMajority => (
+            t!("Stalled: no majority of the time servers replies in time"),
+            t!("Stalled: no majority"),
+        ),
+        Obstacle::Disagreement => (
+            t!("Stalled: no majority of the time servers agrees on the time"),
+            t!("Stalled: no majority"),
+        ),
+    };
+    let all = obstacles.all(|other| other.is_some());
+    all.then(|| Text::from(full).or(short))
+}
+
+/// Why no node reaches a source of time, while none does.
+fn unreachable(run: &Run<'_>) -> Option<Text> {
+    let (world, mode) = (run.world, settings(run).mode);
+    let live = |nodes: Range<u16>| nodes.map(NodeId).filter(|node| world.node_status(*node).up);
+    let exchanges = |a, b| {
+        let silent = world.node_status(a).silent || world.node_status(b).silent;
+        !silent && !world.severed(a, b) && !world.severed(b, a)
+    };
+    let reached = |source| live(followers(run)).any(|node| exchanges(source, node));
+    if mode == Mode::None || live(sources(run)).any(reached) {
+        return None;
+    }
+    let down = live(sources(run)).next().is_none();
+    let (full, short) = match (mode == Mode::Berkeley, down) {
+        (true, true) => (
+            t!("Stalled: the coordinator is down"),
+            t!("Stalled: no coordinator"),
+        ),
+        (true, false) => (
+            t!("Stalled: the coordinator reaches no node"),
+            t!("Stalled: no node reached"),
+        ),
+        (false, true) if sources(run).len() > 1 => (
+            t!("Stalled: all time servers are down"),
+            t!("Stalled: no time server"),
+        ),
+        (false, true) => (
+            t!("Stalled: the time server is down"),
+            t!("Stalled: no time server"),
+        ),
+        (false, false) => (
+            t!("Stalled: no node reaches a time server"),
+            t!("Stalled: no time server"),
+        ),
+    };
+    Some(Text::from(full).or(short))
+}
+
+fn label(run: &Run<'_>, _: &Transit, msg: &Msg) -> MessageLabel {
+    MessageLabel::new(match *msg {
+        Msg::Ask { .. } => Text::from(t!("time request")).or(t!("time?")),
+        Msg::Poll { .. } => t!("poll").into(),
+        Msg::Time {
+            server: (_, clock), ..
+        }
+        | Msg::Reading { clock, .. } => time_of_day(run, clock),
+        Msg::Adjust { by, .. } => {
+            let by = signed(by);
+            Text::from(t!("adjust {by}", by)).or(by)
+        }
+    })
+}

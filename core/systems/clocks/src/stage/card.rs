@@ -1,0 +1,227 @@
+//! A clock's card: its reading against true time, what it measured, and how it was corrected.
+
+use super::{
+    Run, error_bound, followers, obstacle, offset, out_of_bounds, signed, sources, time_of_day,
+};
+use crate::Timepiece;
+use crate::asking::Obstacle;
+use crate::average::{average, counted};
+use crate::spec::{Mode, SERVERS};
+use quorumscope_engine::base::time::Span;
+use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_engine::model::stage::{
+    Card, Cell, Cells, Dial, Fill, Hue, Row, Text, Tone, duration,
+};
+use quorumscope_engine::t;
+use quorumscope_engine::text::language::numeral;
+
+pub(super) fn card(run: &Run<'_>, id: NodeId) -> Card {
+    let node = run.node(id);
+    let mut card = run.card(id);
+    card.central = sources(run).contains(&id.0);
+    card.rows.push(dial(run, id));
+    match (node.context.settings.mode, node.serves()) {
+        (Mode::Berkeley, _) if card.central => {
+            card.tag = Text::from(t!("coordinator")).or(t!("coord."));
+            card.rows.extend(poll(run, node));
+        }
+        (Mode::Berkeley, _) => card.tag = correction(node),
+        (Mode::None, _) | (_, true) => {}
+        (mode, false) => {
+            card.tag = status(run, id);
+            card.rows.push(match mode {
+                Mode::Ntp => samples(node),
+                _ => Row::line(round_trip(node)),
+            });
+            let bound = error_bound(node).map(|bound| format!("± {}", duration(bound)));
+            let bound = bound.unwrap_or_default().into();
+            card.rows.push(Row::Line(correction(node), bound));
+            if node.context.settings.time_of_day.is_some() {
+                card.rows.push(Row::line(estimate(run, node)));
+            }
+        }
+    }
+    if let Some(drift) = drift(run, id) {
+        card.rows.push(Row::line(drift.observed()));
+    }
+    card
+}
+
+/// The angle for a difference between clocks. The scale is logarithmic, so that 5 ms and 5 s both
+/// show on it, and the same in every run, so that it gives nothing away.
+fn angle(micros: i64) -> f32 {
+    const UNIT: f64 = 5_000.0;
+    const TURN: f64 = 17.0;
+    let turns = libm::log(1.0 + micros.unsigned_abs() as f64 / UNIT) / TURN;
+    turns.min(0.47).copysign(micros as f64) as f32
+}
+
+/// The face is seen from the node, which knows only its own reading: the hand is the origin, and
+/// true time lies within the wedge exactly if the error bound holds.
+fn dial(run: &Run<'_>, id: NodeId) -> Row {
+    let (offset, up) = (offset(run, id), run.world.node_status(id).up);
+    let note = match offset {
+        0 => Text::from(t!("on time")).toned(Tone::Good),
+        _ => {
+            let by = duration(Span(offset.unsigned_abs()));
+            let words = match offset < 0 {
+                true => t!("{by} behind", by),
+                false => t!("{by} ahead", by),
+            };
+            let text = Text::from(words).or(signed(offset));
+            text.bad_if(out_of_bounds(run, id))
+        }
+    };
+    let bound = error_bound(run.node(id)).filter(|_| up);
+    Row::Dial(Dial {
+        hand: 0.0,
+        truth: Some(angle(-offset)),
+        bound: bound.map(|bound| angle(bound.0 as i64)),
+        reading: match up {
+            true => time_of_day(run, run.now().0 as i64 + offset),
+            false => "–".into(),
+        },
+        note: note.observed(),
+    })
+}
+
+/// The time of day that the last synchronization gave.
+fn estimate(run: &Run<'_>, node: &Timepiece) -> Text {
+    node.estimate.map_or_else(Text::default, |reading| {
+        let time = time_of_day(run, reading).full;
+        Text::from(t!("set to {time}", time)).or(time)
+    })
+}
+
+fn status(run: &Run<'_>, id: NodeId) -> Text {
+    let (node, up) = (run.node(id), run.world.node_status(id).up);
+    let answered = |sent| node.samples.iter().any(|sample| sample.sent == sent);
+    if !up {
+        Text::default()
+    } else if let Some(obstacle) = obstacle(run, id) {
+        let text = match obstacle {
+            Obstacle::NoReply => t!("no reply"),
+            Obstacle::NoMajority | Obstacle::Disagreement => t!("no majority"),
+        };
+        Text::from(text).or(t!("unsynced")).toned(Tone::Bad)
+    } else if node.asked.is_some_and(|sent| !answered(sent)) {
+        Text::from(t!("waiting")).toned(Tone::Active)
+    } else if node.ahead > 0 {
+        Text::from(t!("slewing")).toned(Tone::Warn)
+    } else if node.within.is_some() {
+        Text::from(t!("synchronized")).or(t!("synced"))
+    } else {
+        Text::from(t!("unsynchronized")).or(t!("unsynced"))
+    }
+}
+
+/// The round trip behind the last synchronization.
+fn round_trip(node: &Timepiece) -> Text {
+    let time = node.round_trip.map_or_else(|| "–".into(), duration);
+    Text::from(t!("round trip {time}", time)).or(format!("RTT {time}"))
+}
+
+/// What remains to be slewed away, or else the last step of the clock.
+fn correction(node: &Timepiece) -> Text {
+    let (text, by) = match (node.ahead, node.last_step) {
+        (0, None) => return Text::default(),
+        (0, Some(step)) => (t!("step {by}", by = signed(step)), step),
+        (ahead, _) => (t!("slew {by}", by = signed(-ahead)), -ahead),
+    };
+    let tone = if by < 0 { Tone::Warn } else { Tone::Plain };
+    Text::from(text).or(signed(by)).toned(tone)
+}
+
+/// NTP's round-trip delays in milliseconds: of each server, the sample with the smallest error bound counts.
+fn samples(node: &Timepiece) -> Row {
+    let cast = &node.context.cast;
+    let several = cast.count(SERVERS) > 1;
+    let mut cells = Vec::new();
+    for server in cast.nodes_of(SERVERS).map(NodeId) {
+        let own = || node.samples.iter().filter(|one| one.server == server);
+        let best = node.best_of(server);
+        for sample in own().filter(|one| !several || Some(*one) == best) {
+            let delay = Span(sample.delay.unsigned_abs());
+            let (time, server) = (duration(delay), cast.short(server));
+            let (fill, says) = match Some(sample) == best {
+                true => (Fill::Solid, t!("{server}: {time}, selected", server, time)),
+                false => (Fill::Tentative, format!("{server}: {time}")),
+            };
+            let ms = ((delay.0 + 500) / 1000).to_string();
+            cells.push(Cell {
+                key: Some(sample.sent.cast_unsigned() << 3 | u64::from(sample.server.0)),
+                ..Cell::new(ms, Hue::SKY, fill, says)
+            });
+        }
+    }
+    Row::Cells(Cells {
+        label: "RTT".into(),
+        cells,
+        extra_lines: 1,
+        keep_last: true,
+        ..Cells::default()
+    })
+}
+
+/// How far the coordinator found each clock ahead of its own, and the average that it chose.
+fn poll(run: &Run<'_>, node: &Timepiece) -> [Row; 2] {
+    let open = node.asked.is_some();
+    let round = if open { &node.round } else { &node.last_round };
+    let ahead: Vec<i64> = round.iter().map(|(_, ahead)| *ahead).collect();
+    let gamma = node.context.settings.gamma;
+    let counted = counted(&ahead, gamma);
+    let cell = |peer: NodeId| {
+        let name = run.cast().short(peer);
+        let cell = match round.iter().find(|(node, _)| *node == peer) {
+            None => Cell::new("", Hue::SLATE, Fill::Empty, t!("{name}: no reply", name)),
+            Some((_, ahead)) => {
+                let by = signed(*ahead);
+                let text = by.trim_end_matches(" ms").replace(' ', "");
+                match open || counted.contains(ahead) {
+                    true => Cell::new(text, Hue::SKY, Fill::Solid, format!("{name}: {by}")),
+                    false => {
+                        let says = t!("{name}: {by}, outlier", name, by);
+                        Cell::new(text, Hue::RED, Fill::Tentative, says)
+                    }
+                }
+            }
+        };
+        Cell {
+            key: Some(peer.0.into()),
+            heading: name.into(),
+            ..cell
+        }
+    };
+    let result = match open {
+        true if run.world.node_status(node.context.id()).up => t!("polling offsets (ms)").into(),
+        true => String::new(),
+        false => t!("average {by}", by = signed(average(&ahead, gamma))),
+    };
+    let cells = Cells {
+        cells: followers(run).map(NodeId).map(cell).collect(),
+        headings: true,
+        ..Cells::default()
+    };
+    [Row::Cells(cells), Row::line(result)]
+}
+
+/// The present drift rate of a clock; `None` if the scenario never makes it drift.
+fn drift(run: &Run<'_>, id: NodeId) -> Option<Text> {
+    let (now, mut total) = (run.now(), None);
+    for order in &run.world.scenario().script {
+        if order.fault.name == "drift" && order.args.node("node") == Some(id) {
+            let active = order.at <= now && order.until.is_none_or(|until| now < until);
+            let ppm = order.args.number("ppm").filter(|_| active);
+            *total.get_or_insert(0) += ppm.unwrap_or(0);
+        }
+    }
+    let ppm: i64 = total?;
+    let (sign, size) = (if ppm < 0 { "−" } else { "+" }, ppm.unsigned_abs());
+    let rate = match size {
+        0 => return Some(Text::default()),
+        1..1000 => format!("{sign}{size} ppm"),
+        _ if size % 1000 == 0 => format!("{sign}{} ms/s", size / 1000),
+        _ => numeral(&format!("{sign}{}.{} ms/s", size / 1000, size % 1000 / 100)),
+    };
+    Some(Text::from(t!("drift {rate}", rate)).or(rate))
+}

@@ -1,0 +1,72 @@
+//! A clock's state in reports: its reading, its error, and what it has measured.
+
+use super::{Run, clock_face, error_bound, obstacle, offset, sources, steady};
+use crate::asking::Obstacle;
+use crate::spec::Mode;
+use quorumscope_engine::base::json::object::object;
+use quorumscope_engine::base::time::Span;
+use quorumscope_engine::model::protocol::NodeId;
+use serde_json::Value;
+
+fn ms(micros: i64) -> f64 {
+    micros as f64 / 1000.0
+}
+
+pub(super) fn state(run: &Run<'_>, id: NodeId) -> Value {
+    let (node, offset) = (run.node(id), offset(run, id));
+    let time_of_day = |reading| {
+        let (minutes, seconds) = clock_face(run, reading, ".");
+        minutes + &seconds
+    };
+    let mut state = object!({
+        "status": status(run, id),
+        "time_of_day": time_of_day(run.now().0 as i64 + offset),
+        "offset_ms": ms(offset),
+        "worst_error_ms": run.world.worst_clock_error(id).map(Span::ms),
+        "correction_ms": ms(node.offset),
+        "slew_remaining_ms": ms(node.ahead),
+        "set_to": node.estimate.map(time_of_day),
+        "error_bound_ms": error_bound(node).map(Span::ms),
+    });
+    match (node.context.settings.mode, node.serves()) {
+        (Mode::Cristian, false) => state["round_trip_ms"] = node.round_trip.map(Span::ms).into(),
+        (Mode::Ntp, false) => state["servers"] = servers(run, id),
+        (Mode::Berkeley, _) if id.0 == 0 => {
+            let readings = node.last_round.iter();
+            let one =
+                |&(node, ahead): &(NodeId, i64)| object!({ "node": node, "ahead_ms": ms(ahead) });
+            state["readings"] = readings.map(one).collect();
+        }
+        _ => {}
+    }
+    state
+}
+
+fn status(run: &Run<'_>, id: NodeId) -> &'static str {
+    let node = run.node(id);
+    let reference = node.context.settings.mode != Mode::Berkeley && sources(run).contains(&id.0);
+    match obstacle(run, id) {
+        Some(Obstacle::NoReply) => "no-reply",
+        Some(Obstacle::NoMajority) => "no-majority",
+        Some(Obstacle::Disagreement) => "servers-disagree",
+        None if reference => "reference",
+        None if node.ahead > 0 => "slewing",
+        None if node.estimate.is_some() => "synchronized",
+        None => "unsynchronized",
+    }
+}
+
+/// NTP's best sample of each server; whether that is a falseticker is known only beside a majority.
+fn servers(run: &Run<'_>, id: NodeId) -> Value {
+    let node = run.node(id);
+    let selection = node.select(steady(run, id));
+    let entries = node.candidates().into_iter().map(|sample| {
+        object!({
+            "server": sample.server,
+            "offset_ms": ms(sample.offset - node.offset),
+            "delay_ms": ms(sample.delay),
+            "falseticker": selection.as_ref().map(|all| !all.truechimers.contains(&sample)),
+        })
+    });
+    entries.collect()
+}

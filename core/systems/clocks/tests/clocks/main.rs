@@ -1,0 +1,49 @@
+//! Clocks that are set by messages: how wrong they are, and what can be promised.
+
+mod cases;
+mod errors;
+mod flaws;
+mod presets;
+mod properties;
+mod stage;
+
+use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_engine::scenario::Scenario;
+use quorumscope_engine::world::{World, open};
+use quorumscope_testkit::{finish, read};
+use serde_json::{Value, json};
+
+quorumscope_testkit::register!(quorumscope_clocks);
+
+/// A scenario of clocks whose messages take ten milliseconds, with some of its fields.
+fn scenario(fields: &Value) -> Scenario {
+    let latency = json!({ "model": "constant", "ms": 10 });
+    let mut document = json!({ "protocol": "clocks", "latency": latency, "until_ms": 3000 });
+    for (name, value) in fields.as_object().into_iter().flatten() {
+        document[name] = value.clone();
+    }
+    read(&document)
+}
+
+/// Its run, at the end.
+fn run(fields: &Value) -> Box<dyn World> {
+    let mut world = open(&scenario(fields));
+    finish(world.as_mut());
+    world
+}
+
+/// The state of a node, as reports have it.
+fn state(world: &dyn World, node: u16) -> Value {
+    world.visuals().state(NodeId(node))
+}
+
+/// How far the clock of a node is ahead of true time, in milliseconds.
+fn off(world: &dyn World, node: u16) -> f64 {
+    let added = world.portrait(NodeId(node));
+    let added: i64 = added
+        .fact("added to its clock, µs")
+        .expect("a clock")
+        .parse()
+        .expect("a number");
+    (world.node_status(NodeId(node)).ahead + added) as f64 / 1000.0
+}

@@ -1,0 +1,217 @@
+//! The cards, labels and figures of `clocks` equal the state of its run.
+
+use quorumscope_clocks as clocks;
+use quorumscope_engine::analysis::chart::{Shape, Source};
+use quorumscope_engine::analysis::opening::Opening;
+use quorumscope_engine::base::time::{Span, Time};
+use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_engine::model::stage::{Card, Dial, Fill, Row, Tone, duration};
+use quorumscope_engine::registry::charts_of;
+use quorumscope_engine::registry::presets;
+use quorumscope_engine::world::{World, open};
+use quorumscope_testkit::judge::metric;
+use quorumscope_testkit::{read, run};
+use serde_json::{Value, json};
+
+fn preset_at(name: &str, ms: u64) -> Box<dyn World> {
+    let mut world = open(&presets::find(name).expect("a preset").scenario());
+    world.run_until(Time(ms * 1000), u64::MAX);
+    world
+}
+
+fn card(world: &dyn World, node: u16) -> Card {
+    world.visuals().card(NodeId(node))
+}
+
+fn dial(world: &dyn World, node: u16) -> Dial {
+    match card(world, node).rows.swap_remove(0) {
+        Row::Dial(dial) => dial,
+        other => panic!("{other:?}"),
+    }
+}
+
+fn labels(world: &dyn World) -> Vec<String> {
+    let (visuals, mut all) = (world.visuals(), Vec::new());
+    world.in_flight(&mut |flight| all.push(visuals.label(&flight.transit).text.full));
+    all
+}
+
+/// The offset of each clock in microseconds, as the chart has it.
+fn offsets(world: &dyn World) -> Vec<i64> {
+    let Source::Run(plot) = charts_of("clocks")[0].plot else {
+        panic!("a chart of one run");
+    };
+    let Shape::Dials(dials) = plot(world).shape else {
+        panic!("a chart of dials");
+    };
+    let micros = dials.iter().map(|dial| (dial.value * 1e3).round() as i64);
+    micros.collect()
+}
+
+/// A time of day in milliseconds after noon.
+fn after_noon(reading: &str) -> i64 {
+    let parts = reading.split([':', '.']).zip([3_600_000, 60_000, 1000, 1]);
+    let ms = parts.map(|(part, unit)| part.parse::<i64>().expect("digits") * unit);
+    ms.sum::<i64>() - 12 * 3_600_000
+}
+
+#[test]
+fn dials_and_figures_equal_the_chart_and_the_metrics_of_every_preset() {
+    for preset in clocks::SYSTEM.presets {
+        let mut world = open(&preset.scenario());
+        let end = world.scenario().until.0;
+        let start = world.scenario().settings.name("time_of_day");
+        let start = start.map_or(0, after_noon);
+        for now in [1000, end / 7, end / 2, end - 1] {
+            world.run_until(Time(now), u64::MAX);
+            for (node, offset) in (0..).zip(offsets(&*world)) {
+                let dial = dial(&*world, node);
+                let reading = (world.now().0 as i64 + offset).div_euclid(1000) + start;
+                assert_eq!(after_noon(&dial.reading.full), reading, "{}", preset.name);
+                let by = duration(Span(offset.unsigned_abs()));
+                let lead = dial.hand - dial.truth.unwrap();
+                match offset {
+                    0 => assert!(dial.note.full == "on time" && lead == 0.0),
+                    ..0 => assert!(dial.note.full == format!("{by} behind") && lead < 0.0),
+                    1.. => assert!(dial.note.full == format!("{by} ahead") && lead > 0.0),
+                }
+            }
+            let headline = world.visuals().headline();
+            for (figure, name) in headline.figures.iter().zip(["apart_ms", "error_ms"]) {
+                let value = Span((metric(&*world, name) * 1e3).round() as u64);
+                assert_eq!(figure.value.full, duration(value));
+            }
+            assert_eq!(headline.alert, None);
+        }
+    }
+}
+
+#[test]
+fn an_asymmetric_delay_shows_on_the_dial_and_stays_within_the_error_bound() {
+    let waiting = preset_at("cristian-lopsided", 30);
+    assert_eq!(card(&*waiting, 1).tag.full, "waiting");
+    assert_eq!(labels(&*waiting), ["12:00:00.010"; 4]);
+    let world = preset_at("cristian-lopsided", 500);
+    let spoken = card(&*world, 1).spoken();
+    let start = "Node 1, synchronized. 12:00:00.480, 20 ms behind. round trip 60 ms. step +";
+    assert!(
+        spoken.starts_with(start) && spoken.ends_with("± 30 ms"),
+        "{spoken}"
+    );
+    let dial = dial(&*world, 1);
+    let apart = (dial.hand - dial.truth.unwrap()).abs();
+    assert!(0.05 < apart && apart < dial.bound.unwrap());
+}
+
+#[test]
+fn a_concealed_card_holds_only_the_reading() {
+    // A clock that gains 10 % reads after one second what an exact one reads after 1.1.
+    let [mut exact, mut fast] = [(0, 1100), (100_000, 1000)].map(|(ppm, until_ms)| {
+        let world = run(&read(&json!({
+            "protocol": "clocks",
+            "settings": { "mode": "none", "spread_ms": 0 },
+            "script": [{ "do": "drift", "node": 1, "ppm": ppm }],
+            "until_ms": until_ms,
+        })));
+        card(&*world, 1)
+    });
+    assert_eq!(
+        fast.spoken(),
+        "Node 1. 12:00:01.100, 100 ms ahead. drift +100 ms/s"
+    );
+    exact.conceal();
+    fast.conceal();
+    assert_eq!(exact, fast);
+}
+
+#[test]
+fn ntp_marks_the_sample_that_gives_the_error_bound() {
+    let world = preset_at("ntp-filter", 12_500);
+    let Row::Cells(row) = &card(&*world, 1).rows[1] else {
+        panic!("no samples");
+    };
+    let selected = row.cells.iter().filter(|cell| cell.fill == Fill::Solid);
+    let selected: Vec<&str> = selected.map(|cell| cell.text.full.as_str()).collect();
+    let portrait = world.portrait(NodeId(1));
+    let bound: u64 = portrait.fact("off at most, µs").unwrap().parse().unwrap();
+    assert_eq!(row.cells.len(), 8);
+    assert_eq!(selected, [((2 * bound + 498) / 1000).to_string()]);
+}
+
+#[test]
+fn the_berkeley_coordinator_shows_the_outlier_and_the_average_that_it_applies() {
+    let (before, after) = (
+        preset_at("one-false-clock", 499),
+        preset_at("one-false-clock", 510),
+    );
+    let moved = offsets(&*after)[0] - offsets(&*before)[0];
+    let spoken = card(&*after, 0).spoken();
+    assert_eq!(spoken.matches("outlier").count(), 1);
+    let by = duration(Span(moved.unsigned_abs()));
+    let sign = if moved < 0 { "−" } else { "+" };
+    assert!(
+        spoken.ends_with(&format!("s, outlier. average {sign}{by}")),
+        "{spoken}"
+    );
+    let labels = labels(&*after);
+    assert!(labels.len() == 4 && labels.iter().all(|label| label.starts_with("adjust ")));
+}
+
+#[test]
+fn a_slewing_clock_shows_what_remains() {
+    let spoken = card(&*preset_at("slowed-down", 30_500), 1).spoken();
+    assert!(
+        spoken.contains("slewing") && spoken.contains("286 ms ahead"),
+        "{spoken}"
+    );
+    assert!(spoken.contains("slew −286 ms"), "{spoken}");
+}
+
+#[test]
+fn the_alert_names_why_no_clock_is_synchronized() {
+    let alert = |mode: &str, fault: &Value| {
+        let world = run(&read(&json!({
+            "protocol": "clocks",
+            "cast": { "servers": 2, "nodes": 2 },
+            "settings": { "mode": mode },
+            "script": [fault],
+            "until_ms": 500,
+        })));
+        let alert = world.visuals().headline().alert;
+        alert.unwrap_or_default().full
+    };
+    let crash = json!({ "at_ms": 200, "do": "crash", "node": 0 });
+    assert_eq!(
+        alert("cristian", &crash),
+        "Stalled: the time server is down"
+    );
+    assert_eq!(
+        alert("berkeley", &crash),
+        "Stalled: the coordinator is down"
+    );
+    assert_eq!([alert("ntp", &crash), alert("none", &crash)], [""; 2]);
+    let split = json!({ "do": "partition", "groups": [[0, 1], [2, 3]] });
+    assert_eq!(
+        alert("ntp", &split),
+        "Stalled: no node reaches a time server"
+    );
+    assert_eq!(alert("berkeley", &split), "");
+}
+
+#[test]
+fn the_opening_run_synchronizes_within_ten_seconds_and_drifts_again() {
+    let opening = Opening::of("clocks");
+    let preset = opening.preset.unwrap();
+    let skew = |ms| {
+        preset_at(preset, ms).visuals().headline().figures[0]
+            .value
+            .tone
+    };
+    let soon = (opening.speed.unwrap() * 4.0) as u64;
+    assert_eq!(
+        [1, soon, 1000].map(skew),
+        [Tone::Bad, Tone::Plain, Tone::Bad]
+    );
+    let labels = labels(&*preset_at(preset, opening.still_ms));
+    assert!(labels.iter().any(|label| label.starts_with("12:00:00.0")));
+}

@@ -1,0 +1,19 @@
+//! Deliberate bugs of atomic commit, each of which is switched on alone by the setting `broken`.
+
+use quorumscope_engine::model::knob::Knob;
+use quorumscope_engine::model::removable::{self, RemovableRule};
+
+/// A participant in doubt aborts when its timer expires.
+pub const ABORT_IN_DOUBT: &str = "abort-in-doubt";
+/// The coordinator does not log its decision.
+pub const DECISION_UNLOGGED: &str = "decision-unlogged";
+/// A participant does not log that it is prepared.
+pub const VOTE_UNLOGGED: &str = "vote-unlogged";
+
+/// The bugs with their descriptions.
+#[doc(hidden)]
+pub const REMOVABLE: &[RemovableRule] = super::removable::RULES;
+
+/// The setting `broken`.
+pub(super) const SETTING: Knob =
+    removable::knob(&removable::values::<{ REMOVABLE.len() + 1 }>(REMOVABLE));

@@ -1,0 +1,44 @@
+//! Atomic commit: two-phase commit (2PC) and three-phase commit (3PC) of one transaction.
+//!
+//! Bracketed numbers in comments refer to the rules in `docs/systems/commit.md`.
+//!
+//! This crate is internal: programs use it as `quorumscope_core::systems::commit`.
+
+#![allow(rustdoc::broken_intra_doc_links, reason = "`[12]` cites a rule")]
+
+mod comparable;
+mod display;
+pub mod flaw;
+mod message;
+mod node;
+mod presets;
+mod removable;
+mod rules;
+mod settings;
+mod spec;
+mod stage;
+
+pub use message::{Msg, Phase};
+pub use node::{Node, Timer};
+use quorumscope_engine::analysis::common_charts::COST;
+use quorumscope_engine::registry::{Extras, System};
+pub use settings::Settings;
+pub use spec::SPEC;
+
+/// Atomic commit and its presets.
+pub const SYSTEM: System = System {
+    presets: presets::ALL,
+    reasons: rules::REASONS,
+    metrics: spec::metrics::ALL,
+    charts: &[&COST],
+    ..System::bare(SPEC)
+};
+
+#[doc(hidden)]
+pub const EXTRAS: Extras = Extras {
+    display_names: &display::NAMES,
+    opening: stage::OPENING,
+    comparable: comparable::COMPARABLE,
+    counterparts: comparable::COUNTERPARTS,
+    ..Extras::NONE
+};

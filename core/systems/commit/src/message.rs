@@ -1,0 +1,213 @@
+//! The phases of a node, and the messages of atomic commit.
+
+use quorumscope_engine::base::json::object::object;
+use quorumscope_engine::model::protocol::About::State;
+use quorumscope_engine::model::protocol::{Kind, Label, Message};
+use quorumscope_engine::shared::kinds::kind;
+use quorumscope_engine::text;
+use serde_json::Value;
+
+/// The state of the transaction at one node.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Phase {
+    /// It has not voted, and may still abort on its own.
+    Working,
+    /// It has voted yes, and is in doubt.
+    Prepared,
+    /// It knows that all voted yes, and is still in doubt (3PC).
+    Precommitted,
+    /// It has committed.
+    Committed,
+    /// It has aborted.
+    Aborted,
+}
+
+impl Phase {
+    const ALL: [Self; 5] = [
+        Self::Working,
+        Self::Prepared,
+        Self::Precommitted,
+        Self::Committed,
+        Self::Aborted,
+    ];
+
+    /// Its name in reports.
+    #[must_use]
+    pub const fn name(self) -> &'static str {
+        match self {
+            Self::Working => text!("working"),
+            Self::Prepared => text!("prepared"),
+            Self::Precommitted => text!("precommitted"),
+            Self::Committed => text!("committed"),
+            Self::Aborted => text!("aborted"),
+        }
+    }
+
+    /// Whether the node has voted yes and does not know the decision.
+    #[must_use]
+    pub const fn is_in_doubt(self) -> bool {
+        matches!(self, Self::Prepared | Self::Precommitted)
+    }
+
+    /// Whether the node has decided.
+    #[must_use]
+    pub const fn is_final(self) -> bool {
+        matches!(self, Self::Committed | Self::Aborted)
+    }
+
+    /// Its index among the stages, which leave out [`Self::Working`].
+    pub(super) const fn stage(self) -> u8 {
+        self as u8 - 1
+    }
+
+    pub(super) const fn of_stage(stage: u8) -> Self {
+        Self::ALL[stage as usize + 1]
+    }
+}
+
+/// A message of atomic commit.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Msg {
+    /// Asks for a vote.
+    Prepare,
+    /// The sender is prepared.
+    VoteYes,
+    /// The sender has aborted.
+    VoteNo,
+    /// The decision to commit.
+    Commit,
+    /// The decision to abort.
+    Abort,
+    /// The sender has the coordinator's decision.
+    Ack,
+    /// Asks for the decision.
+    DecisionRequest,
+    /// All have voted yes (3PC).
+    Precommit,
+    /// The sender is precommitted (3PC).
+    PrecommitAck,
+    /// A backup coordinator asks for the recipient's phase (3PC).
+    StateRequest,
+    /// The sender's phase (3PC).
+    StateReport(Phase),
+}
+
+impl Message for Msg {
+    fn kind(&self) -> usize {
+        match self {
+            Self::Prepare => 0,
+            Self::VoteYes => 1,
+            Self::VoteNo => 2,
+            Self::Commit => 3,
+            Self::Abort => 4,
+            Self::Ack => 5,
+            Self::DecisionRequest => 6,
+            Self::Precommit => 7,
+            Self::PrecommitAck => 8,
+            Self::StateRequest => 9,
+            Self::StateReport(_) => 10,
+        }
+    }
+
+    fn label(&self) -> Label {
+        let digest = match self {
+            Self::StateReport(phase) => *phase as u64,
+            _ => 0,
+        };
+        Label {
+            digest,
+            ..Label::default()
+        }
+    }
+
+    fn contents(&self) -> Value {
+        match self {
+            Self::StateReport(phase) => object!({ "phase": phase.name() }),
+            _ => object!({}),
+        }
+    }
+}
+
+/// In the order of [`Msg::kind`].
+pub(super) const KINDS: &[Kind] = &[
+    Kind {
+        news: "{Who} asks every participant for its vote.",
+        ..kind(
+            text!("prepare"),
+            'P',
+            State,
+            "a prepare message",
+            "asks a participant for its vote",
+        )
+    },
+    kind(
+        text!("vote-yes"),
+        'Y',
+        State,
+        "a yes vote",
+        "promises that the sender can commit, and will not abort on its own",
+    ),
+    kind(
+        text!("vote-no"),
+        'N',
+        State,
+        "a no vote",
+        "says that the sender has aborted",
+    ),
+    kind(
+        text!("commit"),
+        'C',
+        State,
+        "a commit message",
+        "carries the decision to commit",
+    ),
+    kind(
+        text!("abort"),
+        'A',
+        State,
+        "an abort message",
+        "carries the decision to abort",
+    ),
+    kind(
+        text!("ack"),
+        'K',
+        State,
+        "an acknowledgement",
+        "confirms that the coordinator's decision has arrived",
+    ),
+    kind(
+        text!("decision-request"),
+        'D',
+        State,
+        "a decision request",
+        "asks for the decision on behalf of a node in doubt",
+    ),
+    kind(
+        text!("precommit"),
+        'R',
+        State,
+        "a precommit message",
+        "says that every participant has voted yes",
+    ),
+    kind(
+        text!("precommit-ack"),
+        'J',
+        State,
+        "a precommit acknowledgement",
+        "confirms that the sender is precommitted",
+    ),
+    kind(
+        text!("state-request"),
+        'Q',
+        State,
+        "a state request",
+        "asks for the recipient's phase on behalf of a backup coordinator",
+    ),
+    kind(
+        text!("state-report"),
+        'S',
+        State,
+        "a state report",
+        "tells a backup coordinator the sender's phase",
+    ),
+];

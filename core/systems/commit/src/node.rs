@@ -1,0 +1,426 @@
+//! The state machine of a coordinator or a participant: two-phase commit and recovery.
+
+mod three_phase;
+
+use super::message::{KINDS, Msg, Phase};
+use super::{SPEC, Settings, flaw, rules, settings, stage};
+use quorumscope_engine::model::extensions::Extensions;
+use quorumscope_engine::model::knob::Args;
+use quorumscope_engine::model::membership::Membership;
+use quorumscope_engine::model::protocol::{
+    AuthenticatedSender, DiskState, Input, Label, Message, Moment, NodeContext, NodeDetails,
+    NodeId, NodeSummary, Out, Protocol, Rule, To, Voters, Votes,
+};
+use quorumscope_engine::model::spec::Spec;
+use quorumscope_engine::model::stage::Staging;
+use quorumscope_engine::shared::stages::reached;
+use quorumscope_engine::{t, text};
+use std::rc::Rc;
+
+pub(super) const COORDINATOR: NodeId = NodeId(0);
+const PARTICIPANTS: To = To::Role(1);
+
+/// What a node waits for. It has at most one timer.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Timer {
+    /// The coordinator waits for votes.
+    Votes,
+    /// A participant waits for the vote request.
+    Prepare,
+    /// A node in doubt waits for the decision.
+    Decision,
+    /// The coordinator waits for the acknowledgements of its decision.
+    Acks,
+    /// A backup coordinator waits for state reports.
+    Reports,
+    /// A coordinator or its backup waits for precommit acknowledgements.
+    PrecommitAcks,
+}
+
+/// A record of the log on disk.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Record {
+    Start,
+    Entered(Phase),
+    End,
+}
+
+impl Record {
+    pub(super) const fn name(self) -> &'static str {
+        match self {
+            Self::Start => text!("start"),
+            Self::Entered(phase) => phase.name(),
+            Self::End => text!("end"),
+        }
+    }
+}
+
+/// The replies that a coordinator or its backup collects, or collected last.
+#[derive(Clone, Debug)]
+pub(super) struct Tally {
+    pub(super) reply: Msg,
+    pub(super) heard: Voters,
+    pub(super) needed: u32,
+}
+
+/// The coordinator, or a participant.
+#[derive(Clone, Debug)]
+pub struct Node {
+    pub(super) context: NodeContext<Rc<Settings>>,
+    pub(super) phase: Phase,
+    pub(super) log: Vec<Record>,
+    pub(super) has_restarted: bool,
+    has_started: bool,
+    pub(super) timer: Option<Timer>,
+    pub(super) tally: Option<Tally>,
+    /// The state reports that it has as a backup coordinator.
+    reports: Vec<(NodeId, Phase)>,
+}
+
+impl Protocol for Node {
+    type Msg = Msg;
+    type Timer = Timer;
+    type Settings = Rc<Settings>;
+    const SPEC: &'static Spec = SPEC;
+    const STAGING: Staging<Self> = stage::STAGING;
+    const EXTENSIONS: &'static Extensions = &Extensions::NONE
+        .forced_timeouts(true)
+        .mark(|stage, _| Some(t(Phase::of_stage(stage).name()).into()));
+
+    fn settings(args: &Args, _: &Membership) -> Rc<Settings> {
+        settings::read(args).into()
+    }
+
+    fn new(context: NodeContext<Rc<Settings>>) -> Self {
+        Self {
+            context,
+            phase: Phase::Working,
+            log: Vec::new(),
+            has_restarted: false,
+            has_started: false,
+            timer: None,
+            tally: None,
+            reports: Vec::new(),
+        }
+    }
+
+    fn step(&mut self, input: Input<'_, Self>, _: &Moment, out: &mut Out<Self>) {
+        match input {
+            Input::Start if !self.has_started => self.start(out),
+            Input::Message { from, msg } => self.receive(from, *msg, out),
+            Input::Timer(timer) => {
+                self.timer = None;
+                self.expire(timer, out);
+            }
+            _ => {}
+        }
+    }
+
+    /// The phase is read from the log [6].
+    fn rebooted(&self, kept: DiskState) -> Self {
+        let mut node = Self::new(self.context.clone());
+        let kept = match kept {
+            DiskState::Everything => self.log.len(),
+            DiskState::AllBut(lost) => self.log.len().saturating_sub(lost as usize),
+            DiskState::Image(_) | DiskState::Nothing => 0,
+        };
+        node.log = self.log[..kept].to_vec();
+        for record in &node.log {
+            if let Record::Entered(phase) = record {
+                node.phase = *phase;
+            }
+        }
+        node.has_restarted = true;
+        node
+    }
+
+    fn sketch(&self) -> NodeSummary {
+        let tally = self.tally.as_ref().filter(|_| self.is_collecting());
+        NodeSummary {
+            leads: self.is_coordinator(),
+            leader: Some(COORDINATOR),
+            phase: self.phase.name(),
+            votes: tally.map(|it| Votes {
+                kind: KINDS[it.reply.kind()].name,
+                held: it.heard.count(),
+                needed: it.needed,
+            }),
+            done: self.phase.is_final().into(),
+            state: self.phase as u64,
+            ..NodeSummary::default()
+        }
+    }
+
+    fn portrait(&self) -> NodeDetails {
+        let log: Vec<&str> = self.log.iter().map(|it| t(it.name())).collect();
+        NodeDetails {
+            sketch: self.sketch(),
+            facts: vec![(text!("log"), log.join(", "))],
+            ..NodeDetails::default()
+        }
+    }
+
+    fn timer_name(timer: Timer) -> &'static str {
+        match timer {
+            Timer::Votes => text!("vote"),
+            Timer::Prepare => text!("prepare"),
+            Timer::Decision => text!("decision"),
+            Timer::Acks => text!("acknowledgement"),
+            Timer::Reports => text!("state report"),
+            Timer::PrecommitAcks => text!("precommit"),
+        }
+    }
+}
+
+fn because(rule: &'static Rule, out: &mut Out<Node>) {
+    out.because(rule, Label::default());
+}
+
+impl Node {
+    pub(super) fn is_coordinator(&self) -> bool {
+        self.context.id() == COORDINATOR
+    }
+
+    /// Whether it waits for replies, as a coordinator or as its backup.
+    pub(super) const fn is_collecting(&self) -> bool {
+        !matches!(self.timer, None | Some(Timer::Prepare | Timer::Decision))
+    }
+
+    fn participants(&self) -> u32 {
+        self.context.cast.count(1).into()
+    }
+
+    /// Whether the termination protocol of 3PC replaces asking for the decision [8].
+    pub(super) fn may_take_over(&self) -> bool {
+        self.context.settings.three_phases && !self.has_restarted
+    }
+
+    fn start(&mut self, out: &mut Out<Self>) {
+        self.has_started = true;
+        if self.has_restarted {
+            self.recover(out);
+        } else if self.is_coordinator() {
+            // [1]
+            self.log.push(Record::Start);
+            out.send_to(PARTICIPANTS, Msg::Prepare);
+            self.collect(Timer::Votes, Msg::VoteYes, self.participants(), out);
+        } else {
+            self.wait(Timer::Prepare, out);
+        }
+    }
+
+    /// [6]
+    fn recover(&mut self, out: &mut Out<Self>) {
+        if self.phase == Phase::Working {
+            because(rules::RECOVER, out);
+            match self.is_coordinator() {
+                true => self.decide(Phase::Aborted, out),
+                false => self.enter(Phase::Aborted, out),
+            }
+        } else if self.phase.is_in_doubt() {
+            out.claim(reached(self.phase.stage(), Label::default()));
+            self.ask(out);
+        } else if self.is_coordinator() && !self.log.contains(&Record::End) {
+            because(rules::RESEND, out);
+            out.send_to(PARTICIPANTS, self.decision());
+            self.await_acks(out);
+        }
+    }
+
+    fn receive(&mut self, sender: AuthenticatedSender, msg: Msg, out: &mut Out<Self>) {
+        let from = sender.sender();
+        match (msg, self.timer) {
+            (Msg::Prepare, _) => self.vote(out),
+            (Msg::VoteYes, Some(Timer::Votes)) if self.completes(sender) => {
+                because(rules::ALL_YES, out);
+                match self.context.settings.three_phases {
+                    true => self.precommit(PARTICIPANTS, self.participants(), out),
+                    false => self.decide(Phase::Committed, out),
+                }
+            }
+            (Msg::VoteNo, Some(Timer::Votes)) => {
+                because(rules::VETO, out);
+                self.decide(Phase::Aborted, out);
+            }
+            (Msg::Commit, _) => self.adopt(Phase::Committed, from, out),
+            (Msg::Abort, _) => self.adopt(Phase::Aborted, from, out),
+            (Msg::Ack, Some(Timer::Acks)) if self.completes(sender) => {
+                because(rules::END, out);
+                self.log.push(Record::End);
+                self.stop_waiting(out);
+            }
+            (Msg::DecisionRequest, _) => self.tell(from, out),
+            (Msg::Precommit, _) => self.acknowledge_precommit(from, out),
+            (Msg::PrecommitAck, Some(Timer::PrecommitAcks)) if self.completes(sender) => {
+                self.decide(Phase::Committed, out);
+            }
+            (Msg::StateRequest, _) => self.report(from, out),
+            (Msg::StateReport(phase), Some(Timer::Reports)) => {
+                self.reports.push((from, phase));
+                if self.completes(sender) {
+                    self.terminate(out);
+                }
+            }
+            _ => {}
+        }
+    }
+
+    fn expire(&mut self, timer: Timer, out: &mut Out<Self>) {
+        match timer {
+            Timer::Votes => {
+                because(rules::MISSING_VOTE, out);
+                self.decide(Phase::Aborted, out);
+            }
+            Timer::Prepare => self.withdraw(out),
+            Timer::Decision if self.context.flawed(flaw::ABORT_IN_DOUBT) => {
+                self.enter(Phase::Aborted, out);
+            }
+            Timer::Decision if self.may_take_over() => self.take_over(out),
+            Timer::Decision => self.ask(out),
+            Timer::Acks => self.resend(out),
+            Timer::Reports => self.terminate(out),
+            Timer::PrecommitAcks => self.decide(Phase::Committed, out),
+        }
+    }
+
+    /// [2]
+    fn vote(&mut self, out: &mut Out<Self>) {
+        let refuses = self.context.settings.vote_no.contains(&self.context.id());
+        if self.phase == Phase::Aborted || self.phase == Phase::Working && refuses {
+            because(rules::REFUSE, out);
+            self.enter(Phase::Aborted, out);
+            out.send(COORDINATOR, Msg::VoteNo);
+        } else if self.phase == Phase::Working {
+            self.enter(Phase::Prepared, out);
+            out.send(COORDINATOR, Msg::VoteYes);
+            self.wait(Timer::Decision, out);
+        }
+    }
+
+    /// A participant that has not voted aborts [2, 5, 8].
+    fn withdraw(&mut self, out: &mut Out<Self>) {
+        if self.phase == Phase::Working && !self.is_coordinator() {
+            because(rules::NO_REQUEST, out);
+            self.enter(Phase::Aborted, out);
+        }
+    }
+
+    /// Decides as a coordinator or as its backup, and tells the participants [3, 8].
+    fn decide(&mut self, decision: Phase, out: &mut Out<Self>) {
+        self.enter(decision, out);
+        out.send_to(PARTICIPANTS, self.decision());
+        self.await_acks(out);
+    }
+
+    /// [4]
+    fn adopt(&mut self, decision: Phase, from: NodeId, out: &mut Out<Self>) {
+        if !self.phase.is_final() {
+            self.enter(decision, out);
+            self.await_acks(out);
+        }
+        if from == COORDINATOR && self.context.settings.acks {
+            out.send(COORDINATOR, Msg::Ack);
+        }
+    }
+
+    fn await_acks(&mut self, out: &mut Out<Self>) {
+        if self.is_coordinator() && self.context.settings.acks {
+            self.collect(Timer::Acks, Msg::Ack, self.participants(), out);
+        }
+    }
+
+    /// [4]
+    fn resend(&mut self, out: &mut Out<Self>) {
+        let has_acked = |node| {
+            self.tally
+                .as_ref()
+                .is_some_and(|it| it.heard.contains(node))
+        };
+        let participants = self.context.cast.nodes_of(1).map(NodeId);
+        let missing = participants.filter(|node| !has_acked(*node)).collect();
+        because(rules::RESEND, out);
+        out.send_to(To::These(missing), self.decision());
+        self.wait(Timer::Acks, out);
+    }
+
+    /// [5]
+    fn ask(&mut self, out: &mut Out<Self>) {
+        because(rules::ASK, out);
+        out.send(COORDINATOR, Msg::DecisionRequest);
+        if self.is_coordinator() || self.context.settings.cooperative && self.participants() > 1 {
+            out.send_to(PARTICIPANTS, Msg::DecisionRequest);
+        }
+        self.wait(Timer::Decision, out);
+    }
+
+    /// [5]
+    fn tell(&mut self, to: NodeId, out: &mut Out<Self>) {
+        self.withdraw(out);
+        if self.phase.is_final() {
+            because(rules::TELL, out);
+            out.send(to, self.decision());
+        }
+    }
+
+    fn decision(&self) -> Msg {
+        match self.phase {
+            Phase::Committed => Msg::Commit,
+            _ => Msg::Abort,
+        }
+    }
+
+    /// Logs a new phase, before anything is sent. A decided node waits no longer.
+    fn enter(&mut self, phase: Phase, out: &mut Out<Self>) {
+        if std::mem::replace(&mut self.phase, phase) == phase {
+            return;
+        }
+        let is_unlogged = match phase {
+            Phase::Prepared => self.context.flawed(flaw::VOTE_UNLOGGED),
+            Phase::Committed | Phase::Aborted if self.is_coordinator() => {
+                self.context.flawed(flaw::DECISION_UNLOGGED)
+            }
+            _ => false,
+        };
+        if !is_unlogged {
+            self.log.push(Record::Entered(phase));
+        }
+        out.claim(reached(phase.stage(), Label::default()));
+        if phase.is_final() {
+            self.stop_waiting(out);
+        }
+    }
+
+    fn collect(&mut self, timer: Timer, reply: Msg, needed: u32, out: &mut Out<Self>) {
+        self.tally = Some(Tally {
+            reply,
+            heard: Voters::default(),
+            needed,
+        });
+        self.wait(timer, out);
+    }
+
+    /// Counts a reply, and returns whether all have come.
+    fn completes(&mut self, sender: AuthenticatedSender) -> bool {
+        let tally = self.tally.as_mut();
+        tally.is_some_and(|it| it.heard.insert(sender) && it.heard.count() == it.needed)
+    }
+
+    fn wait(&mut self, timer: Timer, out: &mut Out<Self>) {
+        self.stop_waiting(out);
+        let Settings { timeout, doubt, .. } = *self.context.settings;
+        let span = match timer {
+            // Fixed turns replace the election of a backup [8].
+            Timer::Decision if self.may_take_over() => doubt.times(self.context.id().0.into()),
+            Timer::Prepare | Timer::Decision => doubt,
+            _ => timeout,
+        };
+        self.timer = Some(timer);
+        out.set_timer(timer, span);
+    }
+
+    fn stop_waiting(&mut self, out: &mut Out<Self>) {
+        if let Some(timer) = self.timer.take() {
+            out.cancel_timer(timer);
+        }
+    }
+}

@@ -1,0 +1,88 @@
+//! The settings of atomic commit: their definitions and their parsed values.
+
+use super::flaw;
+use quorumscope_engine::base::time::Span;
+use quorumscope_engine::model::knob::{Args, DefaultValue, Knob, KnobType, ValidationError};
+use quorumscope_engine::model::membership::Membership;
+use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_engine::t;
+
+/// The settings of one run.
+#[derive(Clone, Debug)]
+pub struct Settings {
+    pub(super) three_phases: bool,
+    pub(super) vote_no: Vec<NodeId>,
+    pub(super) acks: bool,
+    pub(super) cooperative: bool,
+    /// T: how long a coordinator waits for replies.
+    pub(super) timeout: Span,
+    /// D: how long a participant waits for the coordinator.
+    pub(super) doubt: Span,
+}
+
+pub(super) const KNOBS: &[Knob] = &[
+    Knob::setting(
+        "phases",
+        "Phases",
+        "Two-phase commit, or three-phase commit, which adds a precommit round and lets a \
+            participant replace a crashed coordinator.",
+        KnobType::Number { min: 2, max: 3 },
+        DefaultValue::Number(2),
+    ),
+    Knob::optional(
+        "vote_no",
+        KnobType::Nodes,
+        "The participants that vote no. Default: none.",
+    )
+    .titled("No votes"),
+    Knob::setting(
+        "acks",
+        "Acknowledgements",
+        "Participants acknowledge the decision, and the coordinator resends it until all have.",
+        KnobType::Flag,
+        DefaultValue::Flag(true),
+    ),
+    Knob::setting(
+        "cooperative",
+        "Cooperative termination",
+        "A participant in doubt asks the other participants for the decision, besides the coordinator.",
+        KnobType::Flag,
+        DefaultValue::Flag(true),
+    ),
+    Knob::setting(
+        "timeout_ms",
+        "Coordinator timeout",
+        "How long a coordinator waits for votes, acknowledgements or state reports (T).",
+        KnobType::Period,
+        DefaultValue::Ms(100),
+    ),
+    Knob::setting(
+        "doubt_ms",
+        "Participant timeout",
+        "How long a participant waits for the vote request, and then for the decision (D).",
+        KnobType::Period,
+        DefaultValue::Ms(250),
+    ),
+    flaw::SETTING,
+];
+
+pub(super) fn read(args: &Args) -> Settings {
+    Settings {
+        three_phases: args.number("phases") == Some(3),
+        vote_no: args.nodes("vote_no").to_vec(),
+        acks: args.flag("acks"),
+        cooperative: args.flag("cooperative"),
+        timeout: args.span("timeout_ms").unwrap_or_default(),
+        doubt: args.span("doubt_ms").unwrap_or_default(),
+    }
+}
+
+pub(super) fn check(args: &Args, _: &Membership) -> Result<(), ValidationError> {
+    match args.nodes("vote_no").contains(&super::node::COORDINATOR) {
+        true => Err(ValidationError::new(
+            "vote_no",
+            t!("must list only participants: the coordinator does not vote"),
+        )),
+        false => Ok(()),
+    }
+}

@@ -1,0 +1,287 @@
+//! The properties of atomic commit: agreement, stability, validity and termination.
+
+use crate::node::COORDINATOR;
+use crate::rules::GRAY;
+use crate::{Phase, settings};
+use quorumscope_engine::base::time::{Span, Time};
+use quorumscope_engine::check::assumptions::{FaultAssumptions, FaultEffect};
+use quorumscope_engine::check::property::{
+    CheckContext, Checker, ClaimFilter, EnvironmentChange, Evaluation, EvaluationContext,
+    Guarantee, Property, RunStatus,
+};
+use quorumscope_engine::model::protocol::{Claim, NodeId, Voters};
+use quorumscope_engine::scenario::Scenario;
+use quorumscope_engine::shared::liveness::Deadline;
+use quorumscope_engine::shared::stages::{claimed, witness};
+use quorumscope_engine::text::template::{Fields, say};
+use quorumscope_engine::{t, text};
+use std::any::Any;
+
+pub(crate) const ALL: &[&Property] = &[&AGREEMENT, &STABILITY, &VALIDITY, &TERMINATION];
+
+const AGREEMENT: Property = Property {
+    name: text!("agreement"),
+    says: "No node commits if another aborts, even if one of them has crashed since.",
+    source: GRAY,
+    gravity: 9,
+    given: |faults| match settings::read(&faults.settings).three_phases {
+        true => synchronous(faults),
+        false => intact_logs(faults),
+    },
+    hears: &[ClaimFilter::Reached],
+    judge: |_| Box::new(Agreement::default()),
+};
+
+const STABILITY: Property = Property {
+    name: text!("stability"),
+    says: "A node never changes its decision.",
+    source: GRAY,
+    gravity: 8,
+    given: intact_logs,
+    hears: &[ClaimFilter::Reached],
+    judge: |scenario| Box::new(Stability(vec![None; scenario.total_nodes().into()])),
+};
+
+const VALIDITY: Property = Property {
+    name: text!("validity"),
+    says: "A node commits only after every participant has voted yes.",
+    source: GRAY,
+    gravity: 7,
+    given: intact_logs,
+    hears: &[ClaimFilter::Reached],
+    judge: |_| Box::new(Validity::default()),
+};
+
+const TERMINATION: Property = Property {
+    name: text!("termination"),
+    says: "At the end of the run, every participant that is up has decided.",
+    source: GRAY,
+    gravity: 1,
+    given: terminates,
+    hears: &[ClaimFilter::Reached],
+    judge: |scenario| Box::new(Termination::new(scenario)),
+};
+
+fn intact_logs(faults: &FaultAssumptions) -> Guarantee {
+    match faults.lost {
+        true => Guarantee::NotNow(t!("A node has lost part of its log in a restart.").into()),
+        false => Guarantee::Promised,
+    }
+}
+
+/// 3PC takes a timeout for a crash, which is right only in a synchronous network.
+fn synchronous(faults: &FaultAssumptions) -> Guarantee {
+    let own = settings::read(&faults.settings);
+    let suffices =
+        |delay: Span| own.timeout > delay.times(2) && own.doubt > (own.timeout + delay).times(2);
+    if !faults.slowest.is_some_and(suffices) {
+        Guarantee::Never(t!("Three-phase commit needs timeouts that only a crash lets expire: T > 2d and D > 2T + 2d, where d is the maximum latency.").into())
+    } else if faults.may_have(FaultEffect::Loss) || faults.may_have(FaultEffect::Delay) {
+        Guarantee::NotNow(t!("Three-phase commit takes silence for a crash, so it tolerates no partition, message loss or delay.").into())
+    } else {
+        intact_logs(faults)
+    }
+}
+
+fn terminates(faults: &FaultAssumptions) -> Guarantee {
+    let is_cut_off =
+        faults.down_among(|node| node == COORDINATOR) > 0 || faults.may_have(FaultEffect::Ongoing);
+    let may_be_back = faults.may_have(FaultEffect::Restart)
+        && faults.may_have_crashed(|node| node != COORDINATOR);
+    match settings::read(&faults.settings).three_phases {
+        true if may_be_back => Guarantee::NotNow(
+            t!("Three-phase commit guarantees a decision only to participants that never crash.")
+                .into(),
+        ),
+        true => synchronous(faults),
+        false if is_cut_off => Guarantee::NotNow(
+            t!("Two-phase commit blocks while the coordinator is down or unreachable.").into(),
+        ),
+        false => intact_logs(faults),
+    }
+}
+
+fn entered(claim: &Claim) -> Option<Phase> {
+    claimed(claim).map(|(stage, _)| Phase::of_stage(stage))
+}
+
+#[derive(Clone, Default)]
+struct Agreement {
+    /// The first two nodes that committed, and that aborted: one of them differs from any claimant.
+    first: [Vec<NodeId>; 2],
+    is_violated: bool,
+}
+
+impl Checker for Agreement {
+    fn boxed(&self) -> Box<dyn Checker> {
+        Box::new(self.clone())
+    }
+
+    fn claim(&mut self, claim: &Claim, context: &mut CheckContext<'_>) {
+        let Some(decision) = entered(claim).filter(|phase| phase.is_final()) else {
+            return;
+        };
+        let (node, side) = (context.node, usize::from(decision == Phase::Aborted));
+        if self.first[side].len() < 2 && !self.first[side].contains(&node) {
+            self.first[side].push(node);
+        }
+        let other = self.first[1 - side].iter().find(|other| **other != node);
+        if let Some(&other) = other.filter(|_| !self.is_violated) {
+            self.is_violated = true;
+            let nodes = if side == 0 {
+                [node, other]
+            } else {
+                [other, node]
+            };
+            let [node, by] = nodes.map(|node| context.cast.name(node));
+            let says = t!("{node} committed, but {by} aborted", node, by);
+            (context.breaks).push(witness(
+                context.now,
+                &nodes,
+                &["committed", "aborted"],
+                says,
+            ));
+        }
+    }
+}
+
+/// The first decision of each node.
+#[derive(Clone)]
+struct Stability(Vec<Option<Phase>>);
+
+impl Checker for Stability {
+    fn boxed(&self) -> Box<dyn Checker> {
+        Box::new(self.clone())
+    }
+
+    fn claim(&mut self, claim: &Claim, context: &mut CheckContext<'_>) {
+        let Some(decision) = entered(claim).filter(|phase| phase.is_final()) else {
+            return;
+        };
+        let first = *self.0[context.node.index()].get_or_insert(decision);
+        if first != decision {
+            let node = context.cast.name(context.node);
+            let says = match decision {
+                Phase::Aborted => t!("{node} aborted after it had committed", node),
+                _ => t!("{node} committed after it had aborted", node),
+            };
+            let values = [first.name(), decision.name()];
+            (context.breaks).push(witness(context.now, &[context.node], &values, says));
+        }
+    }
+}
+
+#[derive(Clone, Default)]
+struct Validity {
+    prepared: Voters,
+}
+
+impl Checker for Validity {
+    fn boxed(&self) -> Box<dyn Checker> {
+        Box::new(self.clone())
+    }
+
+    fn claim(&mut self, claim: &Claim, context: &mut CheckContext<'_>) {
+        let mut participants = context.cast.nodes_of(1).map(NodeId);
+        match entered(claim) {
+            Some(Phase::Prepared) => drop(self.prepared.insert(context.stamp())),
+            Some(Phase::Committed) if (self.prepared.count() as usize) < participants.len() => {
+                let missing = participants.find(|node| !self.prepared.contains(*node));
+                let nodes = [context.node, missing.unwrap_or_default()];
+                let [node, by] = nodes.map(|node| context.cast.name(node));
+                let says = t!(
+                    "{node} committed, although {by} had not voted yes",
+                    node,
+                    by
+                );
+                context.breaks.push(witness(context.now, &nodes, &[], says));
+            }
+            _ => {}
+        }
+    }
+}
+
+/// Which participants have decided, and since when the others are in doubt.
+#[derive(Clone)]
+pub(crate) struct Termination {
+    deadline: Deadline,
+    needs_coordinator: bool,
+    decided: Vec<bool>,
+    /// When each node was first in doubt.
+    pub(crate) in_doubt_since: Vec<Option<Time>>,
+    /// The latest decision of a participant.
+    pub(crate) last_decision: Option<Time>,
+    is_cut_short: bool,
+}
+
+impl Termination {
+    fn new(scenario: &Scenario) -> Self {
+        let (own, nodes) = (settings::read(&scenario.settings), scenario.total_nodes());
+        let turns = if own.three_phases { nodes.into() } else { 2 };
+        Self {
+            deadline: Deadline::new(scenario, own.doubt.times(turns) + own.timeout.times(2), 4),
+            needs_coordinator: !own.three_phases,
+            decided: vec![false; nodes.into()],
+            in_doubt_since: vec![None; nodes.into()],
+            last_decision: None,
+            is_cut_short: false,
+        }
+    }
+}
+
+impl Checker for Termination {
+    fn boxed(&self) -> Box<dyn Checker> {
+        Box::new(self.clone())
+    }
+
+    fn as_any(&self) -> Option<&dyn Any> {
+        Some(self)
+    }
+
+    fn claim(&mut self, claim: &Claim, context: &mut CheckContext<'_>) {
+        let (is_final, node) = (entered(claim).is_some_and(Phase::is_final), context.node);
+        self.decided[node.index()] = is_final;
+        if !is_final {
+            self.in_doubt_since[node.index()].get_or_insert(context.now);
+        } else if node != COORDINATOR {
+            self.last_decision = Some(context.now);
+        }
+    }
+
+    fn changed(&mut self, change: &EnvironmentChange<'_>) {
+        self.deadline.changed(change);
+    }
+
+    fn observe(&mut self, status: &RunStatus) {
+        self.deadline.observe(status);
+    }
+
+    fn settle(&mut self, present: &EvaluationContext<'_>) -> Option<Evaluation> {
+        let down = &self.deadline.down;
+        let participants = present.cast.nodes_of(1).map(NodeId);
+        let waits = |node: &NodeId| !self.decided[node.index()] && !down.contains(node);
+        let waiting: Vec<NodeId> = participants.filter(waits).collect();
+        let is_blocked =
+            self.needs_coordinator && down.contains(&COORDINATOR) && self.deadline.is_over;
+        let is_violated =
+            !waiting.is_empty() && (is_blocked || self.deadline.has_passed(present.now));
+        self.is_cut_short = !waiting.is_empty();
+        let violation = is_violated.then(|| {
+            let fields = Fields::new(&present.cast).nodes("who", &waiting);
+            let says = say(
+                "{who} {who:has|have} not decided at the end of the run",
+                &fields,
+            );
+            witness(present.now, &waiting, &[], says.text)
+        });
+        Some(Evaluation {
+            judged: is_violated || waiting.is_empty() && self.last_decision.is_some(),
+            breaks: Vec::from_iter(violation),
+        })
+    }
+
+    fn why_unchecked(&self) -> Option<String> {
+        let why = || t!("Some participants have not decided, but may still do so.").into();
+        self.is_cut_short.then(why)
+    }
+}

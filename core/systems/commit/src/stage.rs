@@ -1,0 +1,220 @@
+//! Atomic commit on the stage: each node's phase and log, and the locks of those in doubt.
+
+use super::message::KINDS;
+use super::node::{COORDINATOR, Record};
+use super::spec::properties::Termination;
+use super::{Msg, Node, Phase};
+use quorumscope_engine::analysis::opening::{Opening, Panel};
+use quorumscope_engine::base::json::object::object;
+use quorumscope_engine::model::protocol::{Message, NodeId, Protocol};
+use quorumscope_engine::model::stage::{
+    Arrangement, Card, Cell, Cells, Figure, Fill, Flow, Group, Headline, Hue, MessageLabel,
+    Observer, Row, Staging, Text, Tone, duration,
+};
+use quorumscope_engine::shared::stage::Connectivity;
+use quorumscope_engine::t;
+use quorumscope_engine::trace::Transit;
+
+type Run<'a> = Observer<'a, Node>;
+
+pub(super) const STAGING: Staging<Node> = Staging {
+    arrangement,
+    headline,
+    card,
+    label,
+    state: |run, node| {
+        let node = run.node(node);
+        let log: Vec<&str> = node.log.iter().map(|it| it.name()).collect();
+        object!({ "phase": node.phase.name(), "log": log })
+    },
+    ..Staging::DEFAULT
+};
+
+pub(crate) const OPENING: Opening = Opening {
+    preset: Some("commit-blocked"),
+    speed: Some(12.0),
+    still_ms: 265,
+    panel: Panel::SpaceTime,
+    settings: &["phases", "participants", "vote_no", "cooperative"],
+};
+
+fn arrangement(run: &Run<'_>) -> Arrangement {
+    let tiers = [(0, 236), (1, 196)];
+    let tiers = tiers.map(|(role, width)| vec![Group::each(run.cast().nodes_of(role), width)]);
+    Arrangement::new(Flow::Down, tiers.into())
+}
+
+fn participants<'a>(run: &Run<'a>) -> impl Iterator<Item = (NodeId, &'a Node)> + Clone + use<'a> {
+    (1..).map(NodeId).zip(&run.nodes[1..])
+}
+
+fn headline(run: &Run<'_>) -> Headline {
+    let title = match run.node(COORDINATOR).context.settings.three_phases {
+        true => Text::from(t!("Three-phase commit")).or("3PC"),
+        false => Text::from(t!("Two-phase commit")).or("2PC"),
+    };
+    let count = |phase| {
+        participants(run)
+            .filter(|(_, it)| it.phase == phase)
+            .count()
+    };
+    let (committed, aborted) = (count(Phase::Committed), count(Phase::Aborted));
+    let is_split = committed > 0 && aborted > 0;
+    let waits =
+        |(id, node): &(NodeId, &Node)| node.phase.is_in_doubt() && run.world.node_status(*id).up;
+    let in_doubt: Vec<NodeId> = participants(run).filter(waits).map(|(id, _)| id).collect();
+    let alert = blocked(run, &in_doubt);
+    let figure = |label: &str, count: usize, is_bad| {
+        Figure::new(label, Text::from(count.to_string()).bad_if(is_bad))
+    };
+    Headline {
+        title,
+        figures: vec![
+            figure(t!("in doubt"), in_doubt.len(), alert.is_some()),
+            figure(t!("committed"), committed, is_split),
+            figure(t!("aborted"), aborted, is_split),
+        ],
+        alert,
+    }
+}
+
+/// Why the first participant in doubt cannot learn the decision, if it cannot.
+fn blocked(run: &Run<'_>, in_doubt: &[NodeId]) -> Option<Text> {
+    let (first, links) = (*in_doubt.first()?, Connectivity::of(run.world));
+    let settings = &run.node(first).context.settings;
+    let helps = |(id, peer): (NodeId, &Node)| {
+        let knows = settings.cooperative && !peer.phase.is_in_doubt();
+        (knows || peer.may_take_over() && peer.phase.is_in_doubt()) && links.joins(first, id)
+    };
+    let flights = run.world.in_flight_by_kind();
+    let is_coming = flights[Msg::Commit.kind()] + flights[Msg::Abort.kind()] > 0;
+    let (coordinator, reaches) = (run.node(COORDINATOR), links.joins(first, COORDINATOR));
+    let is_stuck = coordinator.phase.is_in_doubt() && !coordinator.is_collecting();
+    if is_coming || reaches && !is_stuck || participants(run).any(helps) {
+        return None;
+    } else if reaches {
+        return Some(t!("Blocked in doubt").into());
+    }
+    let why = match run.world.node_status(COORDINATOR).up {
+        true => t!("Blocked: in doubt, and the coordinator is unreachable"),
+        false => t!("Blocked: in doubt, and the coordinator is down"),
+    };
+    Some(Text::from(why).or(t!("Blocked in doubt")))
+}
+
+fn card(run: &Run<'_>, id: NodeId) -> Card {
+    let (node, mut card) = (run.node(id), run.card(id));
+    let is_backup = !node.is_coordinator() && node.is_collecting();
+    card.central = node.is_coordinator() || is_backup;
+    if is_backup {
+        card.tag = Text::from(t!("backup coordinator")).or(t!("backup"));
+    }
+    let phase = Text::from(t(node.phase.name()));
+    card.rows = vec![match node.phase {
+        Phase::Working => Row::value(phase),
+        Phase::Committed => Row::value(phase.toned(Tone::Good)),
+        Phase::Aborted => Row::value(phase.toned(Tone::Bad)),
+        _ if node.is_coordinator() => Row::value(phase.toned(Tone::Active)),
+        _ => Row::Value(Text::from(t!("in doubt")).toned(Tone::Warn), phase),
+    }];
+    card.rows.push(match node.is_coordinator() {
+        true => tally(node),
+        false => locks(run, id),
+    });
+    card.rows.push(log(node));
+    if node.context.settings.three_phases && !node.is_coordinator() {
+        card.rows.push(tally(node));
+    }
+    let timer = node.timer.filter(|_| run.world.node_status(id).up);
+    let timer = timer.map_or("", |timer| t(Node::timer_name(timer)));
+    card.rows.push(Row::Meter {
+        label: t!("timer").into(),
+        level: run.timeout_left(id),
+        tone: Tone::Plain,
+        note: timer.into(),
+    });
+    card
+}
+
+/// A participant holds its locks for as long as it is in doubt.
+fn locks(run: &Run<'_>, id: NodeId) -> Row {
+    let phase = run.node(id).phase;
+    let observer = run.world.checker::<Termination>();
+    let since = observer.and_then(|it| it.in_doubt_since[id.index()]);
+    let (text, fill, note) = match since.filter(|_| phase.is_in_doubt()) {
+        Some(since) => {
+            let time = duration(run.now().since(since));
+            (t!("locks held"), Fill::Solid, t!("for {time}", time))
+        }
+        None if phase.is_final() => (t!("locks released"), Fill::Empty, String::new()),
+        None => (t!("free to abort"), Fill::Empty, String::new()),
+    };
+    Row::Cells(Cells {
+        cells: vec![Cell::new(text, Hue::ORANGE, fill, text.into())],
+        note: note.into(),
+        ..Cells::default()
+    })
+}
+
+fn log(node: &Node) -> Row {
+    let record = |(place, record): (u64, &Record)| {
+        let (hue, short) = match record {
+            Record::Start => (Hue::SLATE, "S"),
+            Record::End => (Hue::SLATE, "E"),
+            Record::Entered(Phase::Committed) => (Hue::GREEN, "C"),
+            Record::Entered(Phase::Aborted) => (Hue::RED, "A"),
+            Record::Entered(Phase::Precommitted) => (Hue::YELLOW, "PC"),
+            Record::Entered(_) => (Hue::SKY, "P"),
+        };
+        let name = t(record.name());
+        Cell {
+            key: Some(place),
+            ..Cell::new(Text::from(name).or(short), hue, Fill::Solid, name.into())
+        }
+    };
+    Row::Cells(Cells {
+        label: t!("log").into(),
+        cells: (0..).zip(&node.log).map(record).collect(),
+        note: if node.log.is_empty() { t!("empty") } else { "" }.into(),
+        keep_last: true,
+        ..Cells::default()
+    })
+}
+
+/// The replies that a coordinator or its backup has, of those that it needs.
+fn tally(node: &Node) -> Row {
+    let counted = node.tally.as_ref().map(|it| {
+        let (kind, held, needed) = (it.reply.kind(), it.heard.count(), it.needed);
+        let text = t!(
+            "{title} {held} of {needed}",
+            title = KINDS[kind].title,
+            held,
+            needed
+        );
+        (
+            held,
+            needed,
+            Hue(kind as u8),
+            Text::from(text).or(format!("{held}/{needed}")),
+        )
+    });
+    let (held, of, hue, text) = counted.unwrap_or_default();
+    Row::Arc {
+        held,
+        of,
+        hue,
+        text,
+    }
+}
+
+fn label(run: &Run<'_>, transit: &Transit, msg: &Msg) -> MessageLabel {
+    let kind = run.world.default_label(transit).text;
+    match msg {
+        Msg::StateReport(phase) => {
+            let phase = t(phase.name());
+            MessageLabel::new(Text::from(format!("{}({phase})", kind.full)).or(phase))
+        }
+        Msg::Ack => MessageLabel::faint(kind),
+        _ => MessageLabel::new(kind),
+    }
+}

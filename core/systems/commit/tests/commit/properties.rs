@@ -1,0 +1,109 @@
+//! When the properties of atomic commit are guaranteed, violated or not checked.
+
+use super::{document, preset, report};
+use proptest::collection::vec;
+use proptest::prelude::*;
+use quorumscope_commit::SPEC;
+use quorumscope_testkit::judge::{hold_to_promises, hold_to_promises_in};
+use quorumscope_testkit::report_on;
+use quorumscope_testkit::short_runs::{
+    act, drop_at, early_crash, early_fault, jittered, verdict, with,
+};
+use serde_json::json;
+
+const SAFETY: [&str; 3] = ["agreement", "stability", "validity"];
+
+#[test]
+fn guaranteed_properties_hold_in_any_scenario() {
+    hold_to_promises(SPEC, 100);
+}
+
+#[test]
+fn guaranteed_properties_hold_with_dense_early_faults() {
+    let documents = (1..5u16).prop_flat_map(|n| {
+        let settings = (
+            2..=3,
+            any::<[bool; 2]>(),
+            prop::option::weighted(0.1, 1..=n),
+        );
+        (settings, vec(early_fault(n + 1), 0..8)).prop_map(move |((phases, flags, no), script)| {
+            let settings = json!({ "phases": phases, "acks": flags[0], "cooperative": flags[1],
+                "vote_no": Vec::from_iter(no) });
+            with(document(settings, script.into()), "cast.participants", n)
+        })
+    });
+    hold_to_promises_in(SPEC, jittered(documents), 600, &[]);
+}
+
+#[test]
+fn three_phase_commit_tolerates_crashes_with_the_shortest_safe_timeouts() {
+    let documents = vec(early_crash(5), 1..6).prop_map(|script| {
+        let settings = json!({ "phases": 3, "timeout_ms": 41, "doubt_ms": 123 });
+        with(document(settings, script.into()), "cast.participants", 4)
+    });
+    hold_to_promises_in(SPEC, jittered(documents), 600, &[]);
+}
+
+#[test]
+fn two_phase_commit_is_safe_under_a_partition_and_blocks_until_it_heals() {
+    let split = with(preset("3pc-partition"), "settings.phases", 2);
+    let report = report_on(&split);
+    for property in SAFETY {
+        assert_eq!(verdict(&report, property), ("holds", true), "{property}");
+    }
+    assert_eq!(verdict(&report, "termination"), ("violated", false));
+    let mut healed = split;
+    healed["script"][0]["until_ms"] = 500.into();
+    assert_eq!(verdict(&report_on(&healed), "termination"), ("holds", true));
+}
+
+#[test]
+fn three_phase_commit_guarantees_agreement_only_in_a_synchronous_network() {
+    let slow = json!({ "do": "slow", "extra_ms": 1 });
+    // With d = 10 ms, the conditions are T > 20 ms and D > 2T + 20 ms.
+    for (timeout, doubt, script, guaranteed) in [
+        (21, 63, json!([]), true),
+        (20, 250, json!([]), false),
+        (21, 62, json!([]), false),
+        (100, 250, json!([act(15, "crash", 0)]), true),
+        (100, 250, json!([drop_at(20, "precommit")]), false),
+        (100, 250, json!([slow]), false),
+        (100, 250, json!([act(25, "time-out", 0)]), false),
+    ] {
+        let settings = json!({ "phases": 3, "timeout_ms": timeout, "doubt_ms": doubt });
+        let report = report(settings.clone(), script.clone());
+        for property in ["agreement", "termination"] {
+            let expected = ("holds", guaranteed);
+            assert_eq!(verdict(&report, property), expected, "{settings} {script}");
+        }
+    }
+    let unbounded = json!({ "model": "exponential", "mean_ms": 1 });
+    let report = report_on(&with(preset("3pc"), "latency", unbounded));
+    assert_eq!(verdict(&report, "agreement"), ("holds", false));
+}
+
+#[test]
+fn a_partition_of_three_phase_commit_violates_only_agreement() {
+    let report = report_on(&preset("3pc-partition"));
+    let verdicts = SAFETY.map(|property| verdict(&report, property));
+    assert_eq!(
+        verdicts,
+        [("violated", false), ("holds", true), ("holds", true)]
+    );
+    let witness = &report["properties"][0]["witness"];
+    assert_eq!(
+        witness["says"],
+        "coordinator 0 committed, but participant 2 aborted"
+    );
+    assert_eq!(witness["at_ms"], 610.0);
+}
+
+#[test]
+fn termination_is_not_checked_while_a_decision_may_still_come() {
+    let cut_short = report_on(&with(preset("normal"), "until_ms", 25));
+    assert_eq!(verdict(&cut_short, "termination"), ("not-checked", true));
+    let recovered = report_on(&preset("blocked"));
+    assert_eq!(verdict(&recovered, "termination"), ("holds", true));
+    let blocked = report_on(&preset("beside-paxos"));
+    assert_eq!(verdict(&blocked, "termination"), ("violated", false));
+}

@@ -1,0 +1,160 @@
+//! The detectors' charts: who suspects whom, when and whether rightly, and the timeout trade-off.
+
+mod curve;
+mod gauge;
+
+use super::spec::suspicions;
+pub(crate) use curve::CLOSED_FORMS;
+use quorumscope_engine::analysis::chart::{
+    Chart, Head, Key, Lanes, Look, Matrix, Piece, Plot, Shape, Source,
+};
+use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_engine::world::World;
+use quorumscope_engine::{t, text};
+
+/// In the order of tabs.
+pub(super) const ALL: &[&Chart] = &[&WHOM, &WHEN, &gauge::GAUGE, &curve::CURVE];
+
+const fn key(name: &'static str, look: Look) -> Key {
+    Key { name, look }
+}
+
+const WHOM: Chart = Chart {
+    name: "whom",
+    title: "Suspicion matrix",
+    asks: "Who suspects whom?",
+    plot: Source::Run(whom),
+};
+
+const TRUSTS: u8 = 0;
+const MISSES: u8 = 1;
+const RIGHTLY: u8 = 2;
+const WRONGLY: u8 = 3;
+const STATES: &[Key] = &[
+    key(text!("trusts"), Look::Faint),
+    key("crash not yet detected", Look::Warn),
+    key("crash detected", Look::Main),
+    key("false positive", Look::Bad),
+];
+
+/// So many nodes have a row and a column at most.
+const MOST: u16 = 40;
+
+fn whom(world: &dyn World) -> Plot {
+    let cast = &world.scenario().cast;
+    let nodes: Vec<NodeId> = (0..cast.total().min(MOST)).map(NodeId).collect();
+    let head = |node: &NodeId| Head {
+        name: cast.short(*node),
+        node: Some(*node),
+        note: if world.node_status(*node).up {
+            ""
+        } else {
+            t!("down")
+        }
+        .into(),
+        ..Head::default()
+    };
+    let (mut wrong, mut right) = (0, 0);
+    let rows = nodes.iter().map(|by| {
+        let log = world.portrait(*by).log;
+        let mut state = |node: &NodeId| {
+            let cell = log.iter().find(|cell| cell.slot == u64::from(node.0) + 1)?;
+            let (suspects, up) = (cell.stage == Some(1), world.node_status(*node).up);
+            wrong += u32::from(suspects && up && world.node_status(*by).up);
+            right += u32::from(suspects && !up && world.node_status(*by).up);
+            Some(match (suspects, up) {
+                (false, true) => TRUSTS,
+                (false, false) => MISSES,
+                (true, false) => RIGHTLY,
+                (true, true) => WRONGLY,
+            })
+        };
+        (head(by), nodes.iter().map(&mut state).collect())
+    });
+    let rows = rows.collect();
+    Plot {
+        says: match (right, wrong) {
+            (0, 0) => t!("No node is suspected.").into(),
+            (right, 0) => t!(
+                "{right:# suspicion|# suspicions}, and no false positives.",
+                right
+            ),
+            (0, wrong) => t!(
+                "{wrong:# suspicion, a false positive|# suspicions, all false positives}.",
+                wrong
+            ),
+            (right, wrong) => t!(
+                "{right:# correct suspicion|# correct suspicions} and {wrong:# false positive|# false positives}.",
+                right,
+                wrong
+            ),
+        },
+        shape: Shape::Matrix(Matrix {
+            of: (text!("observer"), text!("of")),
+            states: STATES,
+            rows,
+            columns: nodes.iter().map(head).collect(),
+        }),
+    }
+}
+
+const WHEN: Chart = Chart {
+    name: "when",
+    title: "Suspicions",
+    asks: "Which nodes were suspected, and had they crashed?",
+    plot: Source::Run(when),
+};
+
+/// A lane for each pair of nodes one of which ever suspected the other.
+fn when(world: &dyn World) -> Plot {
+    const LANES: usize = 30;
+    const RIGHT: u8 = 0;
+    const WRONG: u8 = 1;
+    const STATES: &[Key] = &[
+        key("crash detected", Look::Main),
+        key("false positive", Look::Bad),
+    ];
+    let cast = &world.scenario().cast;
+    let all = suspicions(world);
+    let mut rows: Vec<(Head, Vec<Piece>)> = Vec::new();
+    for one in &all {
+        let (by, node) = (cast.short(one.by), cast.short(one.node));
+        let name = t!("{by} on {node}", by, node);
+        let known = rows.iter().position(|(head, _)| head.name == name);
+        let place = known.unwrap_or_else(|| {
+            rows.push((
+                Head {
+                    name,
+                    node: Some(one.by),
+                    ..Head::default()
+                },
+                Vec::new(),
+            ));
+            rows.len() - 1
+        });
+        rows[place].1.push(Piece {
+            from: one.at,
+            to: one.until.unwrap_or(world.now()),
+            state: if one.down.is_some() { RIGHT } else { WRONG },
+            name: t!("suspects {node}", node),
+            ticks: Vec::new(),
+        });
+    }
+    let wrong = all.iter().filter(|one| one.down.is_none()).count();
+    rows.truncate(LANES);
+    Plot {
+        says: match all.len() {
+            0 => t!("No node has been suspected so far.").into(),
+            some => t!(
+                "{some:# suspicion|# suspicions} so far, including {wrong:# false positive|# false positives}.",
+                some,
+                wrong
+            ),
+        },
+        shape: Shape::Lanes(Lanes {
+            until: world.now(),
+            states: STATES,
+            rows,
+        }),
+    }
+}

@@ -1,0 +1,157 @@
+//! The detection trade-off: a longer timeout means slower detection but fewer false positives.
+
+use super::key;
+use crate::spec::{self, Mode, mistakes_per_hour};
+use quorumscope_engine::analysis::chart::sweep::{Sweep, Turn, valid};
+use quorumscope_engine::analysis::chart::{
+    Axis, Chart, Curve, Curves, Look, Plot, Shape, Source, Stroke,
+};
+use quorumscope_engine::analysis::metric::Unit;
+use quorumscope_engine::analysis::sweep::ClosedForm;
+use quorumscope_engine::base::time::{Span, Time};
+use quorumscope_engine::model::knob::Value;
+use quorumscope_engine::network::latency::Latency;
+use quorumscope_engine::scenario::{Scenario, order_from_value};
+use quorumscope_engine::{t, text};
+use serde_json::json;
+
+pub(super) const CURVE: Chart = Chart {
+    name: "curve",
+    title: "Detection trade-off",
+    asks: "How does the timeout trade detection time against false positives?",
+    plot: Source::Sweep(Sweep {
+        turn: Some(Turn {
+            knob: "timeout_ms",
+            reach: |scenario| [0, TIMEOUTS - 1].map(|step| timeout(scenario, step)),
+        }),
+        runs,
+        enough: |_| false,
+        measure: |world| mistakes_per_hour(world).unwrap_or_default(),
+        plot,
+    }),
+};
+
+/// So many timeouts are tried, a fifth of a beat apart, each with so many seeds.
+const TIMEOUTS: u64 = 20;
+const SEEDS: u64 = 50;
+/// One message in ten is lost: without that nobody would be wrong.
+const LOST: u64 = 100;
+/// A run lasts for so many beats.
+const BEATS: u64 = 400;
+
+fn timeout(scenario: &Scenario, step: u64) -> Span {
+    let beat = spec::settings(&scenario.settings).beat;
+    Span(beat.0 * (2 * step + 15) / 10)
+}
+
+/// Two nodes that watch each other while messages are lost, with one timeout after another; and again
+/// with another seed, so that the whole curve is there soon.
+fn runs(scenario: &Scenario) -> Vec<Scenario> {
+    let beat = spec::settings(&scenario.settings).beat;
+    let fixed = scenario.spec.with(&scenario.settings, "mode", None);
+    let mut bare = Scenario {
+        cast: scenario.cast.with(0, 2),
+        script: Vec::new(),
+        until: Time::ZERO + beat.times(BEATS),
+        ..scenario.clone()
+    };
+    let loss = order_from_value(&json!({ "do": "omit", "per_mille": LOST }), &bare, "");
+    bare.script.extend(loss.ok());
+    let run = |place: u64| {
+        let (seed, step) = (place / TIMEOUTS, place % TIMEOUTS);
+        let timeout = Value::Span(timeout(scenario, step));
+        Scenario {
+            seed: scenario.seed.wrapping_add(seed),
+            settings: scenario.spec.with(&fixed, "timeout_ms", Some(timeout)),
+            ..bare.clone()
+        }
+    };
+    valid((0..SEEDS * TIMEOUTS).map(run)).collect()
+}
+
+/// How many mistakes an hour a pair makes by the formula: as many beats as fit the timeout are lost
+/// one after another, and the one before them was not.
+fn theory(run: &Scenario, per_mille: u64) -> f64 {
+    let settings = spec::settings(&run.settings);
+    let (lost, beats) = (
+        per_mille as f64 / 1000.0,
+        settings.timeout.0 / settings.beat.0,
+    );
+    let hour = 3_600_000.0 / settings.beat.ms();
+    hour * (1.0 - lost) * libm::pow(lost, beats as f64)
+}
+
+pub(crate) const CLOSED_FORMS: &[ClosedForm] = &[ClosedForm::new("mistakes_per_hour", mistakes)];
+
+/// The formula's value, if uniform loss is the only fault and jitter cannot decide a timeout.
+fn mistakes(run: &Scenario) -> Option<f64> {
+    let jitter = match run.latency {
+        Latency::Constant(_) => 0,
+        Latency::Uniform { min, max } => max.0 - min.0,
+        _ => return None,
+    };
+    let [loss] = &run.script[..] else {
+        return None;
+    };
+    let is_uniform = loss.fault.name == "omit"
+        && loss.args.0.len() == 1
+        && loss.at == Time::ZERO
+        && loss.until.is_none();
+    let own = spec::settings(&run.settings);
+    let slack = own.timeout.0 % own.beat.0;
+    let is_clear = own.timeout > own.beat && jitter < slack.min(own.beat.0 - slack);
+    let per_mille = loss.args.number("per_mille")?.unsigned_abs();
+    (is_uniform && is_clear && own.mode == Mode::Fixed).then(|| theory(run, per_mille))
+}
+
+fn plot(scenario: &Scenario, runs: &[Scenario], taken: &[f64]) -> Plot {
+    let own = spec::settings(&scenario.settings);
+    let hop = scenario.latency.longest().unwrap_or_default();
+    // The worst case: a crash just after a beat left.
+    let noticed = |run: &Scenario| (spec::settings(&run.settings).timeout + hop).ms();
+    let first = &runs[..runs.len().min(TIMEOUTS as usize)];
+    let mean = |place: usize| {
+        let all = taken.iter().skip(place).step_by(first.len().max(1));
+        let (count, sum) = all.fold((0u32, 0.0), |(count, sum), one| (count + 1, sum + one));
+        (count > 0).then(|| sum / f64::from(count))
+    };
+    let counted = first.iter().enumerate();
+    let counted = counted.filter_map(|(place, run)| Some((noticed(run), mean(place)?)));
+    let curve = |name, look, stroke, points| Curve {
+        key: key(name, look),
+        stroke,
+        points,
+    };
+    Plot {
+        says: match taken.len() == runs.len() {
+            true => t!(
+                "With 10 % message loss, each heartbeat interval added to the timeout delays detection by \
+                    that interval and makes false positives ten times rarer. A fraction of an interval helps \
+                    little."
+            )
+            .into(),
+            false => t!("Testing timeouts: {tried} of {all} runs.", tried = taken.len(), all = runs.len()),
+        },
+        shape: Shape::Curves(Curves {
+            tenfold: true,
+            x: Axis {
+                title: "detection time",
+                unit: Unit::Ms,
+            },
+            y: Axis {
+                title: "false positives per hour",
+                unit: Unit::Count,
+            },
+            curves: vec![
+                curve(text!("measured"), Look::Main, Stroke::Joined, counted.collect()),
+                curve(
+                    "in theory",
+                    Look::Second,
+                    Stroke::Theory,
+                    first.iter().map(|run| (noticed(run), theory(run, LOST))).collect(),
+                ),
+            ],
+            marks: vec![((own.timeout + hop).ms(), t!("this run").into())],
+        }),
+    }
+}

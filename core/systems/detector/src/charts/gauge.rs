@@ -1,0 +1,84 @@
+//! How close each node is to being suspected: phi as a gauge that fills.
+
+use super::key;
+use crate::heartbeats::phi;
+use crate::spec::{self, Mode};
+use quorumscope_engine::analysis::chart::{Axis, Bars, Chart, Head, Look, Plot, Shape, Source};
+use quorumscope_engine::analysis::metric::Unit;
+use quorumscope_engine::model::node_view::ArrivalStats;
+use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_engine::t;
+use quorumscope_engine::world::World;
+
+pub(super) const GAUGE: Chart = Chart {
+    name: "phi",
+    title: "Phi",
+    asks: "How strongly does each node suspect the others?",
+    plot: Source::Run(plot),
+};
+
+/// So many pairs have a gauge at most.
+const MOST: usize = 30;
+
+fn plot(world: &dyn World) -> Plot {
+    let scenario = world.scenario();
+    let settings = spec::settings(&scenario.settings);
+    let limit = f64::from(settings.phi);
+    let cast = &scenario.cast;
+    let mut rows = Vec::new();
+    for by in (0..cast.total()).map(NodeId) {
+        let known = world.portrait(by).log;
+        let known = known.into_iter().filter_map(|cell| {
+            let node = NodeId(cell.slot.checked_sub(1)? as u16);
+            Some((node, cell.rhythm?))
+        });
+        rows.extend(known.map(|(node, rhythm)| {
+            let sure = phi(silence(world, by, &rhythm), &rhythm).min(limit);
+            let head = Head {
+                name: t!(
+                    "{by} on {node}",
+                    by = cast.short(by),
+                    node = cast.short(node)
+                ),
+                node: Some(by),
+                group: by.0.into(),
+                note: if sure < limit { "" } else { t!("suspected") }.into(),
+            };
+            (head, vec![sure, limit - sure])
+        }));
+    }
+    let suspected = rows.iter().filter(|(_, parts)| parts[1] <= 0.0).count();
+    rows.truncate(MOST);
+    Plot {
+        says: match (settings.mode, rows.is_empty()) {
+            (Mode::Phi, true) => t!("No node has received two heartbeats from another yet.").into(),
+            (Mode::Phi, false) => t!(
+                "The suspicion level phi rises while a heartbeat is overdue: each step of 1 means that a gap \
+                    this long is ten times less likely. The threshold is {limit}. Current suspicions: \
+                    {suspected}.",
+                limit,
+                suspected
+            ),
+            _ => t!("Only the phi accrual detector computes phi.").into(),
+        },
+        shape: Shape::Bars(Bars {
+            axis: Axis {
+                title: "phi",
+                unit: Unit::Count,
+            },
+            keys: vec![
+                key("current phi", Look::Main),
+                key("margin to the threshold", Look::Faint),
+            ],
+            stacked: true,
+            rows,
+        }),
+    }
+}
+
+/// For how long `by` has not heard the other one, in microseconds of its own clock.
+fn silence(world: &dyn World, by: NodeId, rhythm: &ArrivalStats) -> f64 {
+    let condition = world.node_status(by);
+    let now = world.now().0 as i64 + condition.ahead - condition.set_ahead;
+    (now - rhythm.last) as f64
+}

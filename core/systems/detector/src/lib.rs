@@ -1,0 +1,301 @@
+//! Failure detection: each node infers from missing messages which peers have crashed.
+//!
+//! `heartbeats` has fixed and adaptive timeouts and phi accrual [14-16]. `probes` is SWIM's direct
+//! and indirect probing [17], and `gossip` disseminates its suspicions [20-22].
+//!
+//! Bracketed numbers in comments refer to the rules in `docs/systems/detector.md`.
+//!
+//! This crate is internal: programs use it as `quorumscope_core::systems::detector`.
+
+#![allow(rustdoc::broken_intra_doc_links, reason = "`[12]` cites a rule")]
+
+mod charts;
+mod display;
+pub mod flaw;
+mod gossip;
+mod heartbeats;
+mod kinds;
+mod presets;
+mod probes;
+mod reasons;
+mod removable;
+mod rules;
+mod spec;
+mod stage;
+
+pub use gossip::{Gossip, News};
+use heartbeats::Beats;
+pub use heartbeats::threshold;
+use probes::Probes;
+use quorumscope_engine::base::json::object::object;
+use quorumscope_engine::model::knob::Args;
+use quorumscope_engine::model::membership::Membership;
+use quorumscope_engine::model::protocol::{
+    Cell, Claim, DiskState, Input, Label, Message, Moment, NodeDetails, NodeId, NodeSummary, Out,
+    Protocol, counted,
+};
+use quorumscope_engine::model::spec::Spec;
+use quorumscope_engine::model::stage::Staging;
+use quorumscope_engine::registry::{Extras, System};
+use quorumscope_engine::trace::annotation::Annotation;
+use quorumscope_engine::{t, text};
+use serde_json::Value;
+pub use spec::{Config, Mode, SPEC, Settings};
+use std::rc::Rc;
+
+/// The detectors and their prepared runs.
+pub const SYSTEM: System = System {
+    presets: presets::ALL,
+    reasons: reasons::REASONS,
+    lessons: spec::LESSONS,
+    metrics: spec::METRICS,
+    charts: charts::ALL,
+    ..System::bare(SPEC)
+};
+
+#[doc(hidden)]
+pub const EXTRAS: Extras = Extras {
+    display_names: &display::NAMES,
+    opening: stage::OPENING,
+    closed_forms: charts::CLOSED_FORMS,
+    ..Extras::NONE
+};
+
+type NodeContext = quorumscope_engine::model::protocol::NodeContext<Rc<Config>>;
+
+/// What monitors say to each other.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Msg {
+    /// It is there [14].
+    Beat(u32),
+    /// Is the recipient there? [17]
+    Ping {
+        /// The period.
+        period: u32,
+        /// Who wants to know, if it is another than the sender.
+        by: Option<NodeId>,
+        /// Who is suspected, and who denies it.
+        news: Gossip,
+    },
+    /// It is.
+    Ack {
+        /// The period.
+        period: u32,
+        /// Who is there.
+        whom: NodeId,
+        /// Who wants to know, if it is another than the recipient.
+        by: Option<NodeId>,
+        /// Who is suspected, and who denies it.
+        news: Gossip,
+    },
+    /// The recipient is to ask another one [17].
+    Ask {
+        /// The period.
+        period: u32,
+        /// Whom.
+        whom: NodeId,
+        /// Who is suspected, and who denies it.
+        news: Gossip,
+    },
+}
+
+impl Msg {
+    /// What is said beside it.
+    const fn news(&self) -> Gossip {
+        match *self {
+            Self::Beat(_) => [None; 2],
+            Self::Ping { news, .. } | Self::Ack { news, .. } | Self::Ask { news, .. } => news,
+        }
+    }
+}
+
+impl Message for Msg {
+    fn kind(&self) -> usize {
+        match self {
+            Self::Beat(_) => 0,
+            Self::Ping { .. } => 1,
+            Self::Ack { .. } => 2,
+            Self::Ask { .. } => 3,
+        }
+    }
+
+    fn label(&self) -> Label {
+        let (Self::Beat(number)
+        | Self::Ping { period: number, .. }
+        | Self::Ack { period: number, .. }
+        | Self::Ask { period: number, .. }) = *self;
+        about(number)
+    }
+
+    fn contents(&self) -> Value {
+        let fields = match self {
+            Self::Beat(number) => object!({ "beat": number }),
+            Self::Ping { period, by, .. } => object!({ "period": period, "asked_by": by }),
+            Self::Ack { period, whom, .. } => object!({ "period": period, "alive": whom }),
+            Self::Ask { period, whom, .. } => object!({ "period": period, "ask": whom }),
+        };
+        gossip::written(fields, self.news())
+    }
+}
+
+/// Timers.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Timer {
+    /// The next beat, or the next period, is due.
+    Beat,
+    /// The next of all silences is too long.
+    Silence,
+    /// No answer to a ping came in time.
+    Ack,
+}
+
+/// A monitor.
+#[derive(Clone, Debug)]
+pub struct Monitor {
+    context: NodeContext,
+    /// Whom it suspects, by number.
+    suspects: Vec<bool>,
+    /// How many beats it sent, or periods it began.
+    count: u32,
+    /// When its present period began, by its monotonic clock; only the stage reads it.
+    period_start: i64,
+    way: Way,
+}
+
+/// How it guesses.
+#[derive(Clone, Debug)]
+enum Way {
+    Beats(Beats),
+    Probes(Probes),
+}
+
+impl Protocol for Monitor {
+    type Msg = Msg;
+    type Timer = Timer;
+    type Settings = Rc<Config>;
+    const SPEC: &'static Spec = SPEC;
+    const STAGING: Staging<Self> = stage::STAGING;
+
+    fn settings(args: &Args, _: &Membership) -> Rc<Config> {
+        spec::settings(args).into()
+    }
+
+    fn new(context: NodeContext) -> Self {
+        let total = context.cast.total();
+        Self {
+            suspects: vec![false; total.into()],
+            count: 0,
+            period_start: 0,
+            way: match context.settings.mode {
+                Mode::Swim => Way::Probes(Probes::new(total)),
+                _ => Way::Beats(Beats::new(total, &context.settings)),
+            },
+            context,
+        }
+    }
+
+    fn step(&mut self, input: Input<'_, Self>, moment: &Moment, out: &mut Out<Self>) {
+        match input {
+            Input::Start => self.start(moment, out),
+            Input::Message { from, msg } => match *msg {
+                Msg::Beat(number) => self.hear_beat(from.sender(), number, moment, out),
+                msg => self.hear_probe(from.sender(), msg, out),
+            },
+            Input::Timer(Timer::Beat) => self.beat(moment, out),
+            Input::Timer(Timer::Silence) => self.look_around(moment, out),
+            Input::Timer(Timer::Ack) => self.ask_others(out),
+            _ => {}
+        }
+    }
+
+    /// Who comes back has heard nobody yet, and goes on counting.
+    fn rebooted(&self, kept: DiskState) -> Self {
+        let fresh = Self::new(self.context.clone());
+        Self {
+            count: if kept == DiskState::Nothing {
+                0
+            } else {
+                self.count
+            },
+            ..fresh
+        }
+    }
+
+    fn sketch(&self) -> NodeSummary {
+        let suspected = self.suspects.iter().position(|suspected| *suspected);
+        NodeSummary {
+            phase: if suspected.is_some() {
+                text!("suspects")
+            } else {
+                text!("idle")
+            },
+            done: self.count.into(),
+            suspects: suspected.map(|place| NodeId(place as u16)),
+            waiting: self.suspects.iter().filter(|suspected| **suspected).count() as u32,
+            ..NodeSummary::default()
+        }
+    }
+
+    fn portrait(&self) -> NodeDetails {
+        let others = (0..self.context.cast.total()).map(NodeId);
+        let others = others.filter(|other| *other != self.context.id());
+        let cell = |other: NodeId| Cell {
+            slot: u64::from(other.0) + 1,
+            name: Some(self.context.cast.name(other)),
+            stage: Some(u8::from(self.suspects[other.index()])),
+            value: Some(
+                if self.suspects[other.index()] {
+                    t!("suspected")
+                } else {
+                    t!("trusted")
+                }
+                .into(),
+            ),
+            digest: match &self.way {
+                Way::Beats(beats) => Some(beats.patience(other).0),
+                Way::Probes(_) => None,
+            },
+            rhythm: match &self.way {
+                Way::Beats(beats) => beats.rhythm(other, &self.context.settings),
+                Way::Probes(_) => None,
+            },
+            ..Cell::default()
+        };
+        NodeDetails {
+            sketch: self.sketch(),
+            log: others.map(cell).collect(),
+            waiting: Vec::new(),
+            facts: vec![counted(text!("beats"), self.count.into())],
+            ..NodeDetails::default()
+        }
+    }
+
+    fn timer_name(timer: Timer) -> &'static str {
+        match timer {
+            Timer::Beat => text!("beat"),
+            Timer::Silence => text!("silence"),
+            Timer::Ack => text!("ack"),
+        }
+    }
+}
+
+impl Monitor {
+    /// It takes a node for faulty from now on, or no longer.
+    fn judge(&mut self, node: NodeId, on: bool, out: &mut Out<Self>) {
+        self.suspects[node.index()] = on;
+        out.claim(Claim::Suspects { node, on });
+        out.note(Annotation::Suspects(node, on));
+    }
+}
+
+/// What a step is about.
+const fn about(number: u32) -> Label {
+    Label {
+        view: number,
+        sequence: 0,
+        digest: 0,
+    }
+}
+
+#[cfg(test)]
+quorumscope_testkit::register!(crate);

@@ -1,0 +1,59 @@
+//! The lessons for the failure detectors: guided experiments to try.
+
+use quorumscope_engine::analysis::lesson::Lesson;
+use quorumscope_engine::base::time::Time;
+use quorumscope_engine::t;
+use quorumscope_engine::trace::annotation::Annotation;
+use quorumscope_engine::world::World;
+use serde_json::json;
+
+/// When things go wrong, in milliseconds.
+const WRONG_MS: u64 = 1000;
+
+/// Whether anybody was suspected since then.
+fn suspected(world: &dyn World) -> bool {
+    let mut past = world.history().iter();
+    past.any(|past| matches!(past.deed, Annotation::Suspects(_, true)))
+}
+
+/// The ladder.
+pub(crate) const LADDER: &[Lesson] = &[
+    Lesson {
+        asks: "",
+        button: "Start over",
+        script: |_| Vec::new(),
+        watch: |_| t!("Watch the nodes show each other periodically that they are alive.").into(),
+        shown: |world| world.now() > Time(500_000),
+        taught: |_| {
+            t!("A node is trusted while its heartbeats or acks arrive in time. Missing ones lead to suspicion.").into()
+        },
+    },
+    Lesson {
+        asks: "What if a node crashes?",
+        button: "Crash a node",
+        script: |bare| {
+            vec![json!({ "at_ms": WRONG_MS, "do": "crash", "node": bare.cast.total() - 1 })]
+        },
+        watch: |_| t!("A node crashes. How long do the others take to detect it?").into(),
+        shown: suspected,
+        taught: |_| {
+            t!("The crash was detected only when a timeout expired: until then, the node might just have been slow.")
+                .into()
+        },
+    },
+    Lesson {
+        asks: "What if a node is only slow?",
+        button: "Delay its messages",
+        script: |bare| {
+            let last = bare.cast.total() - 1;
+            vec![
+                json!({ "at_ms": WRONG_MS, "do": "slow", "from": last, "extra_ms": 500, "until_ms": 3000 }),
+            ]
+        },
+        watch: |_| t!("The node stays alive, but its messages arrive late.").into(),
+        shown: suspected,
+        taught: |_| {
+            t!("A false positive: a timeout cannot tell a slow node from a crashed one.").into()
+        },
+    },
+];

@@ -1,0 +1,127 @@
+//! The metrics of a failure detector: detection time and false positives.
+
+use quorumscope_engine::analysis::metric::{DROPPED, Metric, Unit, rank};
+use quorumscope_engine::base::sorted::ascending;
+use quorumscope_engine::base::time::{Span, Time};
+use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_engine::trace::annotation::Annotation;
+use quorumscope_engine::world::World;
+
+/// In the order of reports.
+pub(crate) const ALL: &[&Metric] = &[
+    &DETECTION_MEAN,
+    &DETECTION_P95,
+    &MISTAKES,
+    &MISTAKES_PER_HOUR,
+    &MESSAGES,
+    &DROPPED,
+];
+
+/// A node that was suspected: by whom, who, when, and since when it was down, if it was.
+#[derive(Clone, Copy, Debug)]
+pub(crate) struct Suspicion {
+    /// Who suspects.
+    pub by: NodeId,
+    /// Whom.
+    pub node: NodeId,
+    /// When.
+    pub at: Time,
+    /// When that ended, if it did.
+    pub until: Option<Time>,
+    /// Since when the other was down, if it was.
+    pub down: Option<Time>,
+}
+
+/// All suspicions so far, in the order in which they began.
+pub(crate) fn suspicions(world: &dyn World) -> Vec<Suspicion> {
+    let total = world.nodes();
+    let mut down: Vec<Option<Time>> = vec![None; total];
+    let mut open: Vec<Option<usize>> = vec![None; total * total];
+    let mut all: Vec<Suspicion> = Vec::new();
+    for past in world.history() {
+        let place = |node: NodeId| past.node.index() * total + node.index();
+        match past.deed {
+            Annotation::Down => down[past.node.index()] = Some(past.at),
+            Annotation::Up => down[past.node.index()] = None,
+            Annotation::Suspects(node, true) => {
+                open[place(node)] = Some(all.len());
+                all.push(Suspicion {
+                    by: past.node,
+                    node,
+                    at: past.at,
+                    until: None,
+                    down: down[node.index()],
+                });
+            }
+            Annotation::Suspects(node, false) => {
+                if let Some(known) = open[place(node)].take() {
+                    all[known].until = Some(past.at);
+                }
+            }
+            _ => {}
+        }
+    }
+    all
+}
+
+/// How long it took to notice each crash, shortest first.
+fn detections(world: &dyn World) -> Vec<Span> {
+    let all = suspicions(world);
+    let took = all.iter().filter_map(|one| Some(one.at.since(one.down?).0));
+    ascending(took).into_iter().map(Span).collect()
+}
+
+fn mistakes(world: &dyn World) -> f64 {
+    let all = suspicions(world);
+    all.iter().filter(|one| one.down.is_none()).count() as f64
+}
+
+const DETECTION_MEAN: Metric = Metric {
+    name: "detection_mean_ms",
+    title: "Mean detection time",
+    says: "The mean time from a crash until another node suspects the crashed one.",
+    unit: Unit::Ms,
+    measure: |world| {
+        let all = detections(world);
+        let sum: u64 = all.iter().map(|took| took.0).sum();
+        (!all.is_empty()).then(|| Time(sum).ms() / all.len() as f64)
+    },
+};
+
+const DETECTION_P95: Metric = Metric {
+    name: "detection_p95_ms",
+    title: "Detection time, p95",
+    says: "The 95th percentile: 95 % of detections took at most this long.",
+    unit: Unit::Ms,
+    measure: |world| rank(&detections(world), 95).map(Span::ms),
+};
+
+const MISTAKES: Metric = Metric {
+    name: "mistakes",
+    title: "False positives",
+    says: "How often a live node was suspected.",
+    unit: Unit::Count,
+    measure: |world| Some(mistakes(world)),
+};
+
+const MISTAKES_PER_HOUR: Metric = Metric {
+    name: "mistakes_per_hour",
+    title: "False positives per hour",
+    says: "False positives per hour of simulated time, for each pair of observer and observed node.",
+    unit: Unit::Count,
+    measure: mistakes_per_hour,
+};
+
+pub(crate) fn mistakes_per_hour(world: &dyn World) -> Option<f64> {
+    let pairs = world.nodes() * world.nodes().saturating_sub(1);
+    let hours = world.now().ms() / 3_600_000.0;
+    (hours > 0.0).then(|| mistakes(world) / hours / pairs as f64)
+}
+
+const MESSAGES: Metric = Metric {
+    name: "messages",
+    title: "Messages",
+    says: "Messages that were sent.",
+    unit: Unit::Count,
+    measure: |world| Some(world.stats().total_sent() as f64),
+};

@@ -1,0 +1,160 @@
+//! Failure detection on the stage: a ring of nodes, detection times and false positives.
+
+mod card;
+mod state;
+
+use super::spec::{Mode, SPEC};
+use super::{Monitor, Msg};
+use quorumscope_engine::analysis::opening::{Opening, Panel};
+use quorumscope_engine::base::time::{Span, Time};
+use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_engine::model::stage::{
+    Arrangement, Figure, Flow, Group, Headline, Hue, MessageLabel, Observer, Staging, Text, Tone,
+    duration,
+};
+use quorumscope_engine::t;
+use quorumscope_engine::trace::Transit;
+use quorumscope_engine::trace::annotation::Annotation;
+use quorumscope_engine::world::World;
+
+pub(super) const STAGING: Staging<Monitor> = Staging {
+    arrangement,
+    headline,
+    card: card::card,
+    label,
+    state: state::state,
+    ..Staging::DEFAULT
+};
+
+pub(crate) const OPENING: Opening = Opening {
+    preset: Some("crashed-or-slow"),
+    speed: Some(70.0),
+    still_ms: 1020,
+    panel: Panel::Chart(1),
+    settings: &["mode", "timeout_ms", "beat_ms", "loss", "monitors"],
+};
+
+type Run<'a> = Observer<'a, Monitor>;
+
+/// The figures cover this many of the latest entries in the run's history.
+const WINDOW: usize = 4096;
+
+fn arrangement(run: &Run<'_>) -> Arrangement {
+    let nodes = Group::each(0..run.cast().total(), 180);
+    Arrangement::new(Flow::Ring, vec![vec![nodes]])
+}
+
+/// The mean detection time and the number of false positives in the last [`WINDOW`] entries.
+fn quality(world: &dyn World) -> (Option<Span>, u64) {
+    let history = world.history();
+    let recent = &history[history.len().saturating_sub(WINDOW)..];
+    // Who was down when the window began: the present, with the window undone.
+    let nodes = (0..world.scenario().cast.total()).map(NodeId);
+    let mut down: Vec<bool> = nodes.map(|node| !world.node_status(node).up).collect();
+    for past in recent.iter().rev() {
+        if let Annotation::Down | Annotation::Up = past.deed {
+            down[past.node.index()] = past.deed == Annotation::Up;
+        }
+    }
+    let mut crashed_at: Vec<Option<Time>> = vec![None; down.len()];
+    let (mut total, mut detections, mut false_positives) = (0, 0, 0);
+    for past in recent {
+        match past.deed {
+            Annotation::Down | Annotation::Up => {
+                down[past.node.index()] = past.deed == Annotation::Down;
+                crashed_at[past.node.index()] = Some(past.at);
+            }
+            Annotation::Suspects(peer, true) if !down[peer.index()] => false_positives += 1,
+            Annotation::Suspects(peer, true) => {
+                if let Some(crash) = crashed_at[peer.index()] {
+                    total += past.at.since(crash).0;
+                    detections += 1;
+                }
+            }
+            _ => {}
+        }
+    }
+    (total.checked_div(detections).map(Span), false_positives)
+}
+
+fn headline(run: &Run<'_>) -> Headline {
+    let settings = &run.node(NodeId(0)).context.settings;
+    let (variant, setting) = match settings.mode {
+        Mode::Fixed => (
+            t!("heartbeats"),
+            Figure::new(t!("timeout"), duration(settings.timeout)),
+        ),
+        Mode::Adaptive => (
+            t!("adaptive timeout"),
+            Figure::new(t!("initial timeout"), duration(settings.timeout)),
+        ),
+        Mode::Phi => (
+            t!("phi accrual"),
+            Figure::new(t!("phi threshold"), settings.phi.to_string()),
+        ),
+        Mode::Swim => (
+            "SWIM",
+            Figure::new(t!("indirect probes"), settings.k.to_string()),
+        ),
+    };
+    let (detection, false_positives) = quality(run.world);
+    let detection = Text::from(detection.map_or_else(|| "–".into(), duration));
+    let count = Text::from(false_positives.to_string()).bad_if(false_positives > 0);
+    let counted = match run.world.history().len() > WINDOW {
+        true => t!("recent false positives"),
+        false => t!("false positives"),
+    };
+    let mut nodes = (0..run.cast().total()).map(NodeId);
+    let stalled = nodes.all(|node| !run.world.node_status(node).up);
+    let system = t(SPEC.title);
+    Headline {
+        title: Text::from(format!("{system}: {variant}")).or(system),
+        figures: vec![
+            Figure::new(t!("detection time"), detection.observed()),
+            Figure::new(counted, count.observed()),
+            setting,
+        ],
+        alert: stalled.then(|| t!("Stalled: all nodes are down").into()),
+    }
+}
+
+fn label(run: &Run<'_>, transit: &Transit, msg: &Msg) -> MessageLabel {
+    let name = |node| run.cast().short(node);
+    let (text, routine) = match *msg {
+        Msg::Beat(_) => return heartbeat(run, transit),
+        Msg::Ping { by: None, .. } => (t!("ping").into(), false),
+        Msg::Ping { by: Some(by), .. } => (t!("ping for {node}", node = name(by)), false),
+        Msg::Ack { whom, .. } if whom == transit.from => (t!("ack").into(), true),
+        Msg::Ack { whom, .. } => (t!("ack from {node}", node = name(whom)), false),
+        Msg::Ask { whom, .. } => (format!("{} {}", t!("ping-req"), name(whom)), false),
+    };
+    let Some(news) = msg.news().into_iter().flatten().next() else {
+        let short = run.world.default_label(transit).text.full;
+        return MessageLabel {
+            faint: routine,
+            ..MessageLabel::new(Text::from(text).or(short))
+        };
+    };
+    let node = name(news.node);
+    let gossip = match news.suspected {
+        true => t!("suspect {node}", node),
+        false => t!("{node} alive", node),
+    };
+    MessageLabel {
+        hue: news.suspected.then_some(Hue::RED),
+        ..MessageLabel::new(Text::from(format!("{text} · {gossip}")).or(text))
+    }
+}
+
+/// A heartbeat is routine until it has taken longer than the latency model allows.
+fn heartbeat(run: &Run<'_>, transit: &Transit) -> MessageLabel {
+    let longest = run.world.scenario().latency.longest();
+    if longest.is_none_or(|longest| run.now().since(transit.sent) <= longest) {
+        return MessageLabel::faint(t!("heartbeat"));
+    }
+    let text = Text::from(t!("late heartbeat")).or(t!("late"));
+    MessageLabel {
+        hue: Some(Hue::ORANGE),
+        ..MessageLabel::new(text.toned(Tone::Warn).observed())
+    }
+}

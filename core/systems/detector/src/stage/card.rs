@@ -1,0 +1,231 @@
+//! A node's card: how close each peer is to being suspected, and whether its suspicions are right.
+
+use super::Run;
+use crate::heartbeats::{Beats, phi};
+use crate::probes::Probes;
+use crate::spec::Mode;
+use crate::{Monitor, Way};
+use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_engine::model::stage::{Card, Cell, Cells, Fill, Hue, Row, Text, Tone, duration};
+use quorumscope_engine::t;
+use quorumscope_engine::text::language::decimal;
+
+/// Up to this many peers have a meter each; more have a cell each.
+const METERS: usize = 4;
+/// This many cells fit in a line.
+const LINE: usize = 6;
+/// No card shows more cells than this.
+const CELLS: usize = 100;
+
+/// One node and its peers.
+struct View<'a> {
+    run: &'a Run<'a>,
+    node: &'a Monitor,
+    peers: Vec<NodeId>,
+    /// The reading of its monotonic clock, unless it is down.
+    now: Option<i64>,
+}
+
+pub(super) fn card(run: &Run<'_>, id: NodeId) -> Card {
+    let condition = run.world.node_status(id);
+    let now = run.now().0 as i64 + condition.ahead - condition.set_ahead;
+    let all = (0..run.cast().total()).map(NodeId);
+    let view = View {
+        run,
+        node: run.node(id),
+        peers: all.filter(|peer| *peer != id).collect(),
+        now: condition.up.then_some(now),
+    };
+    let mut card = run.card(id);
+    card.tag = view.tag();
+    card.rows = match &view.node.way {
+        Way::Beats(beats) if view.peers.len() <= METERS => {
+            let meter = |peer: &NodeId| view.meter(beats, *peer);
+            view.peers.iter().map(meter).collect()
+        }
+        Way::Beats(_) => vec![view.cells()],
+        Way::Probes(probes) => vec![view.cells(), view.probe(probes)],
+    };
+    card.rows.push(Row::line(view.verdict().observed()));
+    card
+}
+
+impl View<'_> {
+    fn suspects(&self, peer: NodeId) -> bool {
+        self.now.is_some() && self.node.suspects[peer.index()]
+    }
+
+    fn is_up(&self, peer: NodeId) -> bool {
+        self.run.world.node_status(peer).up
+    }
+
+    /// The peers that pass a test, as `N1, N3` or `N1 +4`; `None` if there are none.
+    fn named(&self, test: &dyn Fn(NodeId) -> bool) -> Option<String> {
+        let mut found = self.peers.iter().filter(|peer| test(**peer));
+        let first = self.run.cast().short(*found.next()?);
+        Some(match (found.next(), found.count()) {
+            (None, _) => first,
+            (Some(second), 0) => format!("{first}, {}", self.run.cast().short(*second)),
+            (_, rest) => format!("{first} +{}", rest + 1),
+        })
+    }
+
+    /// Whom it suspects; otherwise its incarnation, once it has refuted a suspicion.
+    fn tag(&self) -> Text {
+        if let Some(nodes) = self.named(&|peer| self.suspects(peer)) {
+            let text = Text::from(t!("suspects {node}", node = nodes));
+            return text.or(t!("suspects")).toned(Tone::Bad);
+        }
+        let number = match &self.node.way {
+            Way::Probes(probes) => probes.lives[self.node.context.id().index()].incarnation,
+            Way::Beats(_) => 0,
+        };
+        match number {
+            0 => Text::default(),
+            _ => Text::from(t!("incarnation {number}", number)).or(t!("inc. {number}", number)),
+        }
+    }
+
+    /// What the observer knows of its suspicions: the worst first.
+    fn verdict(&self) -> Text {
+        if self.now.is_none() {
+            return Text::default();
+        }
+        let those = |suspected, up| {
+            self.named(&|peer| self.suspects(peer) == suspected && self.is_up(peer) == up)
+        };
+        if let Some(nodes) = those(true, true) {
+            let text = Text::from(t!("false positive: {nodes}", nodes));
+            text.or(t!("wrong: {nodes}", nodes)).toned(Tone::Bad)
+        } else if let Some(nodes) = those(false, false) {
+            let text = Text::from(t!("undetected crash: {nodes}", nodes));
+            text.or(t!("undetected: {nodes}", nodes)).toned(Tone::Warn)
+        } else if let Some(nodes) = those(true, false) {
+            let text = Text::from(t!("crash detected: {nodes}", nodes));
+            text.or(t!("correct: {nodes}", nodes)).toned(Tone::Good)
+        } else {
+            Text::default()
+        }
+    }
+
+    /// The silence of a peer as a fraction of its timeout, which is where phi reaches its threshold.
+    fn level(&self, beats: &Beats, peer: NodeId) -> Option<f32> {
+        let silence = beats.silence(peer, self.now?).0 as f32;
+        Some(match self.suspects(peer) {
+            true => 1.0,
+            false => (silence / beats.patience(peer).0.max(1) as f32).min(1.0),
+        })
+    }
+
+    fn meter(&self, beats: &Beats, peer: NodeId) -> Row {
+        let label = Text::from(self.run.cast().short(peer));
+        let Some(now) = self.now else {
+            return Row::meter(label, None);
+        };
+        let settings = &self.node.context.settings;
+        let silence = beats.silence(peer, now);
+        let level = self.level(beats, peer);
+        // Jitter alone seldom delays a heartbeat by half its interval.
+        let overdue = silence.0 > settings.beat.0 * 3 / 2;
+        let mut tone = if overdue { Tone::Warn } else { Tone::Plain };
+        let note = if self.suspects(peer) {
+            tone = Tone::Bad;
+            t!("suspected").into()
+        } else if let Some(rhythm) = beats.rhythm(peer, settings) {
+            let phi = phi(silence.0 as f64, &rhythm).abs();
+            Text::from(format!("phi {}", decimal(phi, 1)))
+        } else if settings.mode == Mode::Adaptive {
+            let time = duration(beats.patience(peer));
+            Text::from(t!("timeout {time}", time)).or(time)
+        } else if overdue {
+            let time = duration(silence);
+            Text::from(t!("silent {time}", time)).or(time)
+        } else {
+            t!("trusted").into()
+        };
+        let note = note.toned(tone);
+        Row::Meter {
+            label,
+            level,
+            tone,
+            note,
+        }
+    }
+
+    fn cell(&self, peer: NodeId) -> Cell {
+        let (cast, suspected) = (self.run.cast(), self.suspects(peer));
+        let (hue, state) = match (suspected, self.now) {
+            (true, _) => (Hue::RED, t!("suspected")),
+            (false, Some(_)) => (Hue::GREEN, t!("trusted")),
+            (false, None) => (Hue::SLATE, t!("unknown")),
+        };
+        let (level, probed) = match &self.node.way {
+            Way::Beats(beats) => (self.level(beats, peer), false),
+            Way::Probes(_) => (None, self.node.silent() == Some(peer)),
+        };
+        let fill = match self.now {
+            None => Fill::Empty,
+            Some(_) if probed && !suspected => Fill::Tentative,
+            Some(_) => Fill::Solid,
+        };
+        let text = match self.peers.len() <= METERS {
+            true => cast.short(peer),
+            false => peer.0.to_string(),
+        };
+        Cell {
+            key: Some(peer.0.into()),
+            level,
+            flag: (suspected && self.is_up(peer)).then(|| t!("false positive").into()),
+            ..Cell::new(text, hue, fill, format!("{} {state}", cast.name(peer)))
+        }
+    }
+
+    /// A cell for each peer; where not all fit, the suspected ones come first.
+    fn cells(&self) -> Row {
+        let crowded = self.peers.len() > 2 * LINE;
+        let mut cells = Vec::new();
+        for first in [true, false] {
+            for peer in &self.peers {
+                if (crowded && self.suspects(*peer)) == first && cells.len() < CELLS {
+                    cells.push(self.cell(*peer));
+                }
+            }
+        }
+        Row::Cells(Cells {
+            more: self.peers.len() - cells.len(),
+            cells,
+            extra_lines: u8::from(self.peers.len() > LINE),
+            levels: matches!(self.node.way, Way::Beats(_)),
+            ..Cells::default()
+        })
+    }
+
+    /// SWIM's probe of this period: the target is suspected if the meter fills before an ack comes.
+    fn probe(&self, probes: &Probes) -> Row {
+        let Some((now, target)) = self.now.zip(probes.target) else {
+            return Row::meter("", None);
+        };
+        let (cast, settings) = (self.run.cast(), &self.node.context.settings);
+        let waited = (now - self.node.period_start).max(0).unsigned_abs();
+        let (note, tone) = match (probes.acked_by, probes.helpers) {
+            (Some(node), _) if node == target => (t!("ack").into(), Tone::Good),
+            (Some(node), _) => {
+                let via = t!("ack via {node}", node = cast.short(node));
+                (Text::from(via).or(t!("ack")), Tone::Good)
+            }
+            (None, 0) if waited < settings.ack.0 => (t!("waiting").into(), Tone::Plain),
+            (None, 0) => (t!("no ack").into(), Tone::Warn),
+            (None, count) => {
+                let asked = Text::from(format!("{count} × {}", t!("ping-req")));
+                (asked.or(t!("ping-req")), Tone::Warn)
+            }
+        };
+        let level = (waited as f32 / settings.beat.0 as f32).min(1.0);
+        Row::Meter {
+            label: format!("{} {}", t!("ping"), cast.short(target)).into(),
+            level: probes.acked_by.is_none().then_some(level),
+            tone,
+            note: note.toned(tone),
+        }
+    }
+}

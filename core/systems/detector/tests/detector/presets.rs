@@ -1,0 +1,34 @@
+//! Each preset keeps its promise, with its own seed and with twenty others.
+
+use quorumscope_detector as detector;
+use quorumscope_engine::world::World;
+use quorumscope_testkit::judge::{hold_to_counterparts, hold_to_presets, metric};
+
+/// Whether a run shows what its preset is about.
+fn shows(name: &str, world: &dyn World) -> bool {
+    let value = |name| metric(world, name);
+    match name {
+        "crashed-or-slow" => value("detection_mean_ms") < 270.0 && value("mistakes") == 1.0,
+        "silence-is-noticed" => (150.0..=330.0).contains(&value("detection_mean_ms")),
+        "too-nervous" => value("mistakes") > 50.0,
+        "too-patient" => value("mistakes") == 0.0 && value("detection_mean_ms") > 1500.0,
+        "slow-not-dead" | "no-second-opinion" | "each-buries-the-other" => value("mistakes") > 0.0,
+        "patience-that-grows" => (1.0..150.0).contains(&value("mistakes")),
+        "phi-learns" => value("detection_mean_ms") < 190.0,
+        "phi-poisoned" => value("detection_mean_ms") > 1000.0,
+        "phi-ignores-outage" => (value("detection_mean_ms") - 1521.2).abs() < 0.1,
+        "phi-acceptable-pause" => (value("detection_mean_ms") - 4521.2).abs() < 0.1,
+        "second-opinion" => value("mistakes") == 0.0,
+        other => panic!("nobody says what {other} shows"),
+    }
+}
+
+#[test]
+fn every_preset_keeps_its_promise_with_its_own_seed_and_twenty_others() {
+    hold_to_presets(detector::SYSTEM.presets, shows);
+}
+
+#[test]
+fn presets_are_found_by_name_and_have_two_sides() {
+    hold_to_counterparts(detector::SYSTEM.presets);
+}

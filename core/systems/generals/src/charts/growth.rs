@@ -1,0 +1,101 @@
+//! Message complexity against the number of traitors: measured in runs, beside the formulas.
+
+use super::key;
+use crate::spec::{self, Algorithm, messages};
+use quorumscope_engine::analysis::chart::sweep::{Sweep, valid};
+use quorumscope_engine::analysis::chart::{
+    Axis, Chart, Curve, Curves, Look, Plot, Shape, Source, Stroke,
+};
+use quorumscope_engine::analysis::metric::Unit;
+use quorumscope_engine::model::knob::Value;
+use quorumscope_engine::model::spec::Spec;
+use quorumscope_engine::scenario::Scenario;
+use quorumscope_engine::{t, text};
+
+pub(super) const GROWTH: Chart = Chart {
+    name: "growth",
+    title: "Message complexity",
+    asks: "How many messages does each additional traitor cost?",
+    plot: Source::Sweep(Sweep {
+        turn: None,
+        runs,
+        enough: |_| false,
+        measure: |world| world.stats().total_sent() as f64,
+        plot,
+    }),
+};
+
+/// Up to so many traitors are tried; more would take word of mouth a hundred thousand messages.
+const MOST: u16 = 3;
+const WAYS: [(Algorithm, &str, &str, Look); 3] = [
+    (Algorithm::Om, "om", "OM", Look::Bad),
+    (Algorithm::Sm, "sm", "SM", Look::Main),
+    (Algorithm::King3, "king3", text!("phase king"), Look::Second),
+];
+
+/// As few generals as cope with so many traitors by word of mouth, and all loyal.
+fn runs(scenario: &Scenario) -> Vec<Scenario> {
+    let run = |name: &'static str, m: u16| {
+        let spec: &Spec = scenario.spec;
+        let settings = spec.with(&spec.usual(), "algorithm", Some(Value::Name(name)));
+        Scenario {
+            cast: scenario.cast.with(0, 3 * m + 1),
+            settings: spec.with(&settings, "m", Some(Value::Number(m.into()))),
+            script: Vec::new(),
+            ..scenario.clone()
+        }
+    };
+    let all = WAYS
+        .iter()
+        .flat_map(|(_, name, ..)| (1..=MOST).map(move |m| run(name, m)));
+    valid(all).collect()
+}
+
+fn plot(_: &Scenario, runs: &[Scenario], taken: &[f64]) -> Plot {
+    let mut curves = Vec::new();
+    for (algorithm, _, name, look) in WAYS {
+        let settings = |run: &Scenario| spec::settings(&run.settings, &run.cast);
+        let of = |run: &&Scenario| settings(run).algorithm == algorithm;
+        let traitors = |run: &Scenario| f64::from(settings(run).m);
+        let formula = runs.iter().filter(of).map(|run| {
+            let told = messages(algorithm, run.cast.total(), settings(run).m);
+            (traitors(run), told as f64)
+        });
+        let counted = runs.iter().zip(taken).filter(|(run, _)| of(run));
+        let counted = counted.map(|(run, sent)| (traitors(run), *sent));
+        let curve = |stroke, points| Curve {
+            key: key(name, look),
+            stroke,
+            points,
+        };
+        curves.push(curve(Stroke::Joined, counted.collect::<Vec<_>>()));
+        curves.push(curve(Stroke::Theory, formula.collect()));
+    }
+    let last = |way: usize| taken.get(way * usize::from(MOST) + usize::from(MOST) - 1);
+    Plot {
+        says: match (last(0), last(1), last(2)) {
+            (Some(mouth), Some(seals), Some(kings)) => t!(
+                "Tolerating {traitors} traitors takes {mouth} oral messages (OM), {kings} messages with \
+                    phase king and {seals} signed messages (SM), as the formulas predict.",
+                traitors = MOST,
+                mouth,
+                kings,
+                seals
+            ),
+            _ => t!("Counting messages in runs without traitors.").into(),
+        },
+        shape: Shape::Curves(Curves {
+            tenfold: false,
+            x: Axis {
+                title: "traitors tolerated",
+                unit: Unit::Count,
+            },
+            y: Axis {
+                title: text!("messages"),
+                unit: Unit::Count,
+            },
+            curves,
+            marks: Vec::new(),
+        }),
+    }
+}

@@ -1,0 +1,271 @@
+//! The message tree: a general's orders by relay path, with majorities taken from the leaves up.
+
+use super::{NOTHING, key, obeys, state};
+use crate::order::Order;
+use crate::path::Path;
+use crate::spec::{self, Algorithm};
+use quorumscope_engine::analysis::chart::{
+    Branch, Chart, Head, Key, Look, Pick, Plot, Shape, Source, Tree,
+};
+use quorumscope_engine::model::membership::Membership;
+use quorumscope_engine::model::node_view::Cell;
+use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_engine::world::World;
+use quorumscope_engine::{t, text};
+
+pub(super) const TREE: Chart = Chart {
+    name: "tree",
+    title: "Message tree",
+    asks: "How does a general decide from the messages he received?",
+    plot: Source::Picked(plot),
+};
+
+const TIE: u8 = 4;
+const TRAITOR: u8 = 5;
+const STATES: &[Key] = &[
+    key(text!("ATTACK"), Look::Main),
+    key(text!("RETREAT"), Look::Warn),
+    key(text!("HOLD"), Look::Good),
+    key("no message", Look::Faint),
+    key("a tie", Look::Second),
+    key("sent by a traitor", Look::Bad),
+];
+
+fn plot(world: &dyn World, pick: Pick) -> Plot {
+    let scenario = world.scenario();
+    let settings = spec::settings(&scenario.settings, &scenario.cast);
+    let all = (0..scenario.cast.total()).map(NodeId);
+    let kings = settings.algorithm.phase() > 1;
+    let have: Vec<NodeId> = all
+        .filter(|node| kings || !world.sketch(*node).leads)
+        .collect();
+    let chosen = have.iter().position(|node| Some(*node) == pick.node);
+    let chosen = chosen.unwrap_or(0);
+    let node = have[chosen];
+    let log = world.portrait(node).log;
+    let rows = match settings.algorithm {
+        Algorithm::Om => by_mouth(world, &log, pick.reveal),
+        Algorithm::Sm => under_seals(world, &log),
+        _ => by_phase(&log, &scenario.cast),
+    };
+    let head = |node: &NodeId| Head {
+        name: scenario.cast.short(*node),
+        node: Some(*node),
+        ..Head::default()
+    };
+    Plot {
+        says: says(world, node, &log, settings.algorithm),
+        shape: Shape::Tree(Tree {
+            keys: if pick.reveal {
+                STATES
+            } else {
+                &STATES[..=usize::from(TIE)]
+            },
+            of: have.iter().map(head).collect(),
+            chosen,
+            rows,
+        }),
+    }
+}
+
+/// What came of it, in a sentence.
+fn says(world: &dyn World, node: NodeId, log: &[Cell], algorithm: Algorithm) -> String {
+    let name = world.scenario().cast.name(node);
+    let Some(order) = obeys(world, node) else {
+        return t!("The messages that {name} has received so far.", name);
+    };
+    let (votes, of) = log.first().map_or((0, 0), |cell| {
+        (cell.digest.unwrap_or(0), u64::from(cell.round))
+    });
+    let holds = |cell: &Cell| cell.value.as_deref() == Some(Order::Hold.name());
+    match algorithm {
+        Algorithm::Om if 2 * votes <= of && log.iter().any(holds) => t!(
+            "No order has a majority among the {of} values: by the tie-break, {name} obeys {order}.",
+            of,
+            name,
+            order
+        ),
+        Algorithm::Om if 2 * votes == of => {
+            t!(
+                "The {of} values are tied {votes} to {votes}: by the tie-break, {name} obeys {order}.",
+                votes,
+                of,
+                name,
+                order
+            )
+        }
+        Algorithm::Om => t!(
+            "The majority is {order}, {votes} of {of}, so {name} obeys it.",
+            votes,
+            of,
+            order,
+            name
+        ),
+        Algorithm::Sm => match log.len() {
+            0 => t!(
+                "No order arrived, so {name} obeys the default, {order}.",
+                name,
+                order
+            ),
+            1 => t!(
+                "Only one order carries the commander's signature: {name} obeys {order}.",
+                name,
+                order
+            ),
+            _ => t!(
+                "The commander signed conflicting orders, so he is a traitor: {name} obeys the default, {order}.",
+                name,
+                order
+            ),
+        },
+        _ => t!(
+            "After {kings:# phase|# phases}, {name} obeys {order}.",
+            kings = log.len(),
+            name,
+            order
+        ),
+    }
+}
+
+/// An order in words, and as a letter.
+fn said(order: &str) -> (String, String) {
+    let order = t(order);
+    (order.into(), order.chars().take(1).collect())
+}
+
+/// A row for each length of the path; those that go on from one stand below it.
+fn by_mouth(world: &dyn World, log: &[Cell], reveal: bool) -> Vec<Vec<Branch>> {
+    let cast = &world.scenario().cast;
+    let mut rows: Vec<Vec<Branch>> = Vec::new();
+    let lies = |path: Path| {
+        path.last()
+            .is_some_and(|node| !world.node_status(node).honest)
+    };
+    let mut rest = log;
+    while let Some(length) = rest.first().map(|cell| Path::from_number(cell.slot).len()) {
+        let same = |cell: &&Cell| Path::from_number(cell.slot).len() == length;
+        let count = rest.iter().take_while(same).count();
+        let (row, longer) = rest.split_at(count);
+        let wide = 1.0 / count as f64;
+        let branch = |(place, cell): (usize, &Cell)| {
+            let path = Path::from_number(cell.slot);
+            let told = cell.value.as_deref();
+            let mut orders = Order::ALL.into_iter();
+            let weighed = orders.find(|order| cell.stage == Some(order.begun()));
+            let weighed = weighed.map(Order::name);
+            let (votes, of) = (cell.digest.unwrap_or(0), u64::from(cell.round));
+            let tied = weighed.is_some() && 2 * votes <= of;
+            let is = weighed.or(told);
+            let last = path
+                .last()
+                .map_or_else(String::new, |node| cast.short(node));
+            let (name, letter) = is.map_or_else(|| ("–".into(), String::new()), said);
+            let came = told.unwrap_or(text!("nothing"));
+            Branch {
+                at: (place as f64 * wide, wide),
+                state: match () {
+                    () if reveal && lies(path) => TRAITOR,
+                    () if tied => TIE,
+                    () => state(is),
+                },
+                name: (format!("{last}: {name}"), letter),
+                says: match weighed {
+                    None => t!("path {path}: {came}", path, came),
+                    Some(_) if of == 1 => t!("path {path}: received {came}", path, came),
+                    Some(order) => t!(
+                        "path {path}: received {came}; with the relayed values the result is {order}, {votes} of {of}",
+                        path,
+                        came,
+                        order,
+                        votes,
+                        of
+                    ),
+                },
+            }
+        };
+        rows.push(row.iter().enumerate().map(branch).collect());
+        rest = longer;
+    }
+    rows
+}
+
+/// Each order that he has seen, and below it the seals, the commander's first.
+fn under_seals(world: &dyn World, log: &[Cell]) -> Vec<Vec<Branch>> {
+    let cast = &world.scenario().cast;
+    let wide = 1.0 / log.len().max(1) as f64;
+    let place = |place: usize| (place as f64 * wide, wide);
+    let order = |(at, cell): (usize, &Cell)| {
+        let order = cell.value.clone().unwrap_or_default();
+        Branch {
+            at: place(at),
+            state: state(Some(&order)),
+            says: t!(
+                "{order}, signed by {path}",
+                order,
+                path = Path::from_number(cell.slot)
+            ),
+            name: said(&order),
+        }
+    };
+    let mut rows = vec![log.iter().enumerate().map(order).collect::<Vec<_>>()];
+    let longest = log
+        .iter()
+        .map(|cell| Path::from_number(cell.slot).len())
+        .max();
+    for depth in 0..longest.unwrap_or(0) {
+        let seal = |(at, cell): (usize, &Cell)| {
+            let by = Path::from_number(cell.slot).names().nth(depth)?;
+            Some(Branch {
+                at: place(at),
+                state: NOTHING,
+                name: (
+                    t!("signed by {general}", general = cast.short(by)),
+                    cast.short(by),
+                ),
+                says: t!(
+                    "signature {number} is by {general}",
+                    number = depth + 1,
+                    general = cast.name(by)
+                ),
+            })
+        };
+        rows.push(log.iter().enumerate().filter_map(seal).collect());
+    }
+    rows
+}
+
+/// One phase after another, from the top.
+fn by_phase(log: &[Cell], cast: &Membership) -> Vec<Vec<Branch>> {
+    let phase = |cell: &Cell| {
+        let order = cell.value.clone().unwrap_or_default();
+        let (king, count) = (NodeId(cell.slot as u16 - 1), cell.digest.unwrap_or(0));
+        let firm = if cell.age.is_some() {
+            "keeps his value"
+        } else {
+            "adopts the king's value"
+        };
+        vec![Branch {
+            at: (0.0, 1.0),
+            state: state(Some(&order)),
+            says: t!(
+                "phase {phase}, king {king}: {order}, {count:# vote|# votes}: {firm}",
+                phase = cell.slot,
+                king = cast.bare_name(king),
+                order,
+                count,
+                firm
+            ),
+            name: (
+                t!(
+                    "king {king}: {order}, {count:# vote|# votes}, {firm}",
+                    king = cast.short(king),
+                    order,
+                    count,
+                    firm
+                ),
+                said(&order).1,
+            ),
+        }]
+    };
+    log.iter().map(phase).collect()
+}

@@ -1,0 +1,40 @@
+//! Deliberate bugs of the Byzantine generals, each of which is switched on alone.
+//!
+//! Tests inject any of them (feature `flaws`); the setting `broken` offers those in `removable.rs`.
+
+use quorumscope_engine::model::knob::Knob;
+use quorumscope_engine::model::removable::{self, RemovableRule};
+
+/// Only the orders of the last round count.
+pub const LAST_ROUND: &str = "last-round";
+/// One majority is taken over all orders, instead of recursively by path.
+pub const ALL_AT_ONCE: &str = "all-at-once";
+/// The order that a lieutenant received directly is left out of the majority.
+pub const WITHOUT_OWN: &str = "without-own";
+/// Orders that arrived on different paths overwrite each other.
+pub const MIXED_PATHS: &str = "mixed-paths";
+/// A signed order is accepted in any round.
+pub const NO_DEADLINE: &str = "no-deadline";
+/// Phase king runs one phase too few.
+pub const KING_TOO_FEW: &str = "king-too-few";
+/// A general adopts the king's value even with n − m proposals for another.
+pub const NEVER_FIRM: &str = "never-firm";
+
+/// The names of all these bugs.
+pub const ALL: &[&str] = &[
+    LAST_ROUND,
+    ALL_AT_ONCE,
+    WITHOUT_OWN,
+    MIXED_PATHS,
+    NO_DEADLINE,
+    KING_TOO_FEW,
+    NEVER_FIRM,
+];
+
+/// The bugs that users can choose, with their descriptions.
+#[doc(hidden)]
+pub const REMOVABLE: &[RemovableRule] = super::removable::RULES;
+
+/// The setting `broken`.
+pub(super) const SETTING: Knob =
+    removable::knob(&removable::values::<{ REMOVABLE.len() + 1 }>(REMOVABLE));

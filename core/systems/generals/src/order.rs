@@ -1,0 +1,76 @@
+//! The orders of a run: the two of the binary problem, and a third for the paper's figure 4.
+
+use super::message;
+use quorumscope_engine::text;
+use std::fmt;
+
+/// What a general may say or obey.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+#[non_exhaustive]
+pub enum Order {
+    /// To attack.
+    Attack,
+    /// To retreat: the default, where nothing came or no order has a majority [12].
+    Retreat,
+    /// To hold the position; it occurs only where a scenario names it.
+    Hold,
+}
+
+pub(super) type Msg = message::Msg<Order>;
+pub(super) type Sealed = message::Sealed<Order>;
+pub(super) type Seals = message::Seals<Order>;
+
+impl Order {
+    /// In the order of the kinds of message.
+    pub(super) const ALL: [Self; 3] = [Self::Attack, Self::Retreat, Self::Hold];
+
+    /// What a lie or a corrupted message makes of it.
+    pub(super) const fn other(self) -> message::Order {
+        match self {
+            Self::Attack => message::Order::Retreat,
+            Self::Retreat | Self::Hold => message::Order::Attack,
+        }
+    }
+
+    /// Its place among all.
+    pub(super) const fn index(self) -> usize {
+        self as usize
+    }
+
+    /// The stage of a general whose initial value it is.
+    pub(super) const fn begun(self) -> u8 {
+        [0, 1, 4][self.index()]
+    }
+
+    /// The stage of a general who obeys it.
+    pub(super) const fn obeyed(self) -> u8 {
+        [2, 3, 5][self.index()]
+    }
+
+    /// Its name on screen and in reports.
+    pub(super) const fn name(self) -> &'static str {
+        match self {
+            Self::Attack => text!("ATTACK"),
+            Self::Retreat => text!("RETREAT"),
+            Self::Hold => text!("HOLD"),
+        }
+    }
+
+    /// The order of this name in scenarios.
+    pub(super) fn named(name: &str) -> Option<Self> {
+        let mut all = Self::ALL.into_iter();
+        all.find(|order| order.name().eq_ignore_ascii_case(name))
+    }
+}
+
+impl From<message::Order> for Order {
+    fn from(order: message::Order) -> Self {
+        Self::ALL[order.index()]
+    }
+}
+
+impl fmt::Display for Order {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str(self.name())
+    }
+}

@@ -1,0 +1,112 @@
+//! The relay path of an order: the commander first, the latest sender last.
+
+use quorumscope_engine::model::protocol::NodeId;
+use std::fmt;
+
+/// So many bits hold a name.
+const BITS: u32 = 6;
+/// The most names on a path.
+pub const MOST_NAMES: usize = 10;
+/// The most generals whose names fit.
+pub const MOST_GENERALS: u16 = 40;
+
+/// A path, in one number: equal paths, equal numbers.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
+pub struct Path(u64);
+
+impl Path {
+    /// The commander's own word.
+    #[must_use]
+    pub const fn of(commander: NodeId) -> Self {
+        Self(0).then(commander)
+    }
+
+    /// The path of a number, as labels have it.
+    #[must_use]
+    pub const fn from_number(number: u64) -> Self {
+        Self(number)
+    }
+
+    /// The path as a number.
+    #[must_use]
+    pub const fn number(self) -> u64 {
+        self.0
+    }
+
+    /// The same, passed on by another general.
+    #[must_use]
+    pub const fn then(self, next: NodeId) -> Self {
+        Self(self.0 << BITS | (next.0 as u64 + 1))
+    }
+
+    /// How many names it has.
+    #[must_use]
+    pub const fn len(self) -> usize {
+        (u64::BITS - self.0.leading_zeros()).div_ceil(BITS) as usize
+    }
+
+    /// Whether nobody said anything.
+    #[must_use]
+    pub const fn is_empty(self) -> bool {
+        self.0 == 0
+    }
+
+    /// Its names, the commander first.
+    pub fn names(self) -> impl Iterator<Item = NodeId> + Clone {
+        let name = move |place: usize| (self.0 >> (place as u32 * BITS) & ((1 << BITS) - 1)) as u16;
+        (0..self.len())
+            .rev()
+            .map(move |place| NodeId(name(place).saturating_sub(1)))
+    }
+
+    /// The commander.
+    #[must_use]
+    pub fn first(self) -> Option<NodeId> {
+        self.names().next()
+    }
+
+    /// Who said it last.
+    #[must_use]
+    pub fn last(self) -> Option<NodeId> {
+        self.names().last()
+    }
+
+    /// Whether it came by this general.
+    #[must_use]
+    pub fn has(self, node: NodeId) -> bool {
+        self.names().any(|name| name == node)
+    }
+}
+
+impl fmt::Display for Path {
+    /// As the paper writes it beside an order: `0:3:2`.
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        for (place, name) in self.names().enumerate() {
+            let colon = if place > 0 { ":" } else { "" };
+            write!(f, "{colon}{name}")?;
+        }
+        Ok(())
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_path_has_its_names_in_order() {
+        let names = [0, 39, 12, 0].map(NodeId);
+        let path = names[1..]
+            .iter()
+            .fold(Path::of(names[0]), |path, name| path.then(*name));
+        assert!(path.names().eq(names) && path.len() == 4);
+        assert_eq!(path.to_string(), "0:39:12:0");
+        assert!(path.has(NodeId(12)) && !path.has(NodeId(13)));
+        assert_eq!(Path::from_number(path.number()), path);
+        assert!(Path::default().is_empty() && Path::default().names().next().is_none());
+        let longest = (1..MOST_NAMES as u16).fold(Path::of(NodeId(39)), |path, _| {
+            path.then(NodeId(MOST_GENERALS - 1))
+        });
+        assert_eq!(longest.len(), MOST_NAMES);
+    }
+}

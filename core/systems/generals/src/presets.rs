@@ -1,0 +1,26 @@
+//! The prepared runs of the generals: the figures of the paper first.
+
+use quorumscope_engine::analysis::preset::Preset;
+
+mod beyond;
+mod figures;
+mod kings;
+
+/// In the order of the gallery.
+pub(super) const ALL: &[&Preset] = &[
+    &figures::ONE,
+    &figures::TWO,
+    &figures::THREE,
+    &figures::FOUR,
+    &figures::FOUR_XYZ,
+    &figures::FIVE,
+    &beyond::TIE_HELPS,
+    &beyond::TIE_HARMS,
+    &beyond::SEVEN,
+    &beyond::SURPRISE,
+    &beyond::NO_SURPRISE,
+    &kings::FOUR,
+    &kings::TOO_FEW,
+    &kings::EACH,
+    &kings::YOURS,
+];

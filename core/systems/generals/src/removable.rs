@@ -1,0 +1,42 @@
+//! The rules that the setting `broken` can remove from the Byzantine generals.
+
+use super::flaw;
+use quorumscope_engine::model::removable::RemovableRule;
+
+pub(super) const RULES: &[RemovableRule] = &[
+    RemovableRule::new(flaw::WITHOUT_OWN, "IC2")
+        .title("Leave the commander's order out of the majority")
+        .rule(
+            "A lieutenant takes the majority of the order that he received directly and the \
+            orders that the others relayed.",
+        )
+        .source(
+            "Lamport, Shostak & Pease, The Byzantine generals problem, TOPLAS 1982, section \
+            3",
+        )
+        .hint("Make one lieutenant a traitor who relays the opposite order."),
+    RemovableRule::new(flaw::NO_DEADLINE, "IC1")
+        .title("Accept a signed order in any round")
+        .rule("An order with k signatures is accepted only until the end of round k.")
+        .source(
+            "Lamport, Shostak & Pease, The Byzantine generals problem, TOPLAS 1982, section \
+            6",
+        )
+        .hint(
+            "Use two traitors. The commander gives a second order only to his accomplice, who \
+            reveals it to one lieutenant in the last round.",
+        )
+        .setup(r#"{ "settings": { "algorithm": "sm", "m": 2 } }"#),
+    RemovableRule::new(flaw::KING_TOO_FEW, "IC1")
+        .title("Run only m phases for m traitors")
+        .rule("Phase king runs m + 1 phases, so that at least one king is loyal.")
+        .source("Berman, Garay & Perry, Towards optimal distributed consensus, FOCS 1989")
+        .hint("Make the first king a traitor who sends conflicting orders.")
+        .setup(r#"{ "settings": { "algorithm": "king3" } }"#),
+    RemovableRule::new(flaw::NEVER_FIRM, "IC2")
+        .title("Always adopt the king's value")
+        .rule("A general who has n − m proposals for one value keeps it, whatever the king says.")
+        .source("Berman, Garay & Perry, Towards optimal distributed consensus, FOCS 1989")
+        .hint("Make the last king a traitor who sends the opposite order.")
+        .setup(r#"{ "settings": { "algorithm": "king3" } }"#),
+];

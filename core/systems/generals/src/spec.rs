@@ -1,0 +1,158 @@
+//! The specification of the Byzantine generals: roles, message kinds, settings and properties.
+
+mod behaviours;
+mod lessons;
+mod metrics;
+mod properties;
+mod settings;
+
+use super::path::{MOST_GENERALS, Path};
+use super::{General, kinds, rules};
+pub(crate) use metrics::CLOSED_FORMS;
+use quorumscope_engine::model::decision::Decision;
+use quorumscope_engine::model::membership::Role;
+use quorumscope_engine::model::spec::{Choice, Sentences, Spec, Stage, Words};
+use quorumscope_engine::{t, text};
+
+pub(super) use lessons::LADDER as LESSONS;
+pub(super) use metrics::ALL as METRICS;
+pub(super) use settings::read as settings;
+pub use settings::{Algorithm, Settings, Tie, messages};
+
+/// The Byzantine generals.
+pub const SPEC: &Spec = &Spec {
+    title: "Byzantine generals",
+    says: "Byzantine agreement in synchronous rounds: all loyal lieutenants must obey the same order, \
+        although some generals, even the commander, may be traitors.",
+    asks: "Can loyal generals agree by oral or signed messages?",
+    source: "Lamport, Shostak & Pease, The Byzantine generals problem, TOPLAS 1982",
+    roles: ROLES,
+    kinds: kinds::KINDS,
+    path: kinds::PATH,
+    rules: rules::ALL,
+    stages: STAGES,
+    words: Words {
+        round: Some(text!("round")),
+        leads: Some(text!("commander")),
+        done: "decided",
+        ..Words::NONE
+    },
+    sentences: SENTENCES,
+    knobs: settings::KNOBS,
+    meant: settings::meant,
+    check: settings::check,
+    behaviours: behaviours::ALL,
+    promises: properties::ALL,
+    workload: &[],
+    choices: CHOICES,
+    tries: settings::tries,
+    names_slot: |number| {
+        let relays = Path::from_number(number).names().skip(1);
+        let relays: Vec<String> = relays.map(|general| general.to_string()).collect();
+        Some(match relays.len() {
+            0 => t!("the commander's order").into(),
+            1 => t!(
+                "the order relayed by general {path}",
+                path = relays.concat()
+            ),
+            _ => t!(
+                "the order relayed by generals {path}",
+                path = relays.join(" → ")
+            ),
+        })
+    },
+    decision: Some(&DECISION),
+    ..Spec::bare::<General>("generals")
+};
+
+/// One order by word of mouth, with as many traitors as so many generals cope with; more than ten of
+/// them would need a hundred thousand messages.
+const DECISION: Decision = Decision {
+    run: |nodes, decides| {
+        let m = (nodes - 1) / 3;
+        // Without a general who is up nobody says anything.
+        let crash = |node| format!(r#"{{"do":"crash","node":{node}}}"#);
+        let down: Vec<String> = (0..nodes).filter(|_| !decides).map(crash).collect();
+        (m > 0 && nodes <= 10).then(|| {
+            format!(
+                r#"{{"protocol":"generals","nodes":{nodes},"latency":{{"model":"constant","ms":10}},
+                    "settings":{{"m":{m},"round_ms":10.001}},"script":[{}]}}"#,
+                down.join(",")
+            )
+        })
+    },
+    messages: |nodes| messages(Algorithm::Om, nodes, u32::from(nodes - 1) / 3) as f64,
+    formula: "(n − 1) + (n − 1)(n − 2) + …, with m + 1 summands for m traitors",
+};
+
+const ROLES: &[Role] = &[Role {
+    name: "general",
+    plural: "generals",
+    title: "Generals",
+    letter: 'G',
+    bounds: (3, MOST_GENERALS),
+    usual: 4,
+    ..Role::SERVES
+}];
+
+const fn stage(name: &'static str, says: &'static str, firm: bool) -> Stage {
+    Stage { name, says, firm }
+}
+
+const STAGES: &[Stage] = &[
+    stage(
+        "begins with ATTACK",
+        "{Who} {who:starts|start} with the value ATTACK.",
+        false,
+    ),
+    stage(
+        "begins with RETREAT",
+        "{Who} {who:starts|start} with the value RETREAT.",
+        false,
+    ),
+    stage(
+        "obeys ATTACK",
+        "{Who} {who:decides|decide} to obey ATTACK.",
+        true,
+    ),
+    stage(
+        "obeys RETREAT",
+        "{Who} {who:decides|decide} to obey RETREAT.",
+        true,
+    ),
+    stage(
+        "begins with HOLD",
+        "{Who} {who:starts|start} with the value HOLD.",
+        false,
+    ),
+    stage(
+        "obeys HOLD",
+        "{Who} {who:decides|decide} to obey HOLD.",
+        true,
+    ),
+];
+
+const SENTENCES: Sentences = Sentences {
+    entered: "{Who} {who:begins|begin} round {round}[, led by {leader}].",
+    slot: "{slot}",
+    ..Sentences::PLAIN
+};
+
+const CHOICES: &[Choice] = &[
+    Choice {
+        name: "genuine",
+        title: "As if loyal",
+    },
+    Choice {
+        name: "attack",
+        title: "ATTACK",
+    },
+    Choice {
+        name: "retreat",
+        title: "RETREAT",
+    },
+    Choice {
+        name: "withhold",
+        title: "Nothing",
+    },
+];

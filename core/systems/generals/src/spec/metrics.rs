@@ -1,0 +1,105 @@
+//! The metrics that are measured in a run of the Byzantine generals.
+
+use crate::order::Order;
+use crate::spec::settings;
+use crate::spec::settings::{Algorithm, messages};
+use quorumscope_engine::analysis::metric::{DROPPED, Metric, Unit};
+use quorumscope_engine::analysis::sweep::ClosedForm;
+use quorumscope_engine::base::time::Time;
+use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_engine::scenario::Scenario;
+use quorumscope_engine::world::World;
+
+/// In the order of reports.
+pub(crate) const ALL: &[&Metric] = &[
+    &FOOLED, &ATTACK, &RETREAT, &HOLD, &MESSAGES, &FORMULA, &DROPPED,
+];
+
+const MESSAGES: Metric = Metric {
+    name: "messages",
+    title: "Messages",
+    says: "Total number of messages sent.",
+    unit: Unit::Count,
+    measure: |world| Some(world.stats().total_sent() as f64),
+};
+
+const FORMULA: Metric = Metric {
+    name: "messages_by_formula",
+    title: "Predicted messages",
+    says: "The message count by the algorithm's formula if all generals are loyal; an upper bound for \
+        phase king.",
+    unit: Unit::Count,
+    measure: |world| Some(formula(world.scenario())),
+};
+
+fn formula(scenario: &Scenario) -> f64 {
+    let settings = settings::read(&scenario.settings, &scenario.cast);
+    let m = settings.rounds / settings.algorithm.phase() - 1;
+    let commanders = if settings.each {
+        scenario.cast.total()
+    } else {
+        1
+    };
+    let one = messages(settings.algorithm, scenario.cast.total(), m);
+    one as f64 * f64::from(commanders)
+}
+
+/// The formula is exact for OM and SM if nothing fails and every message arrives within its round.
+pub(crate) const CLOSED_FORMS: &[ClosedForm] = &[ClosedForm::new(MESSAGES.name, |scenario| {
+    let own = settings::read(&scenario.settings, &scenario.cast);
+    let is_exact = matches!(own.algorithm, Algorithm::Om | Algorithm::Sm)
+        && scenario.script.is_empty()
+        && scenario.latency.longest()? < own.round
+        && Time::ZERO + own.round.times(own.rounds.into()) <= scenario.until;
+    is_exact.then(|| formula(scenario))
+})];
+
+const FOOLED: Metric = Metric {
+    name: "fooled",
+    title: "Misled generals",
+    says: "Loyal generals who disobey a loyal commander or, if there is none, differ from the loyal majority.",
+    unit: Unit::Count,
+    measure: |world| {
+        let scenario = world.scenario();
+        let settings = settings::read(&scenario.settings, &scenario.cast);
+        let loyal = world.node_status(NodeId(0)).honest && settings.starts.is_none();
+        let counts = Order::ALL.map(|order| obeying(world, order.name()));
+        let right = match loyal {
+            true => counts[settings.order.index()],
+            false => counts.into_iter().fold(0.0, f64::max),
+        };
+        Some(counts.iter().sum::<f64>() - right)
+    },
+};
+
+const ATTACK: Metric = Metric {
+    name: "attack",
+    title: "Obey ATTACK",
+    says: "Loyal generals whose latest decision is ATTACK.",
+    unit: Unit::Count,
+    measure: |world| Some(obeying(world, "ATTACK")),
+};
+
+const RETREAT: Metric = Metric {
+    name: "retreat",
+    title: "Obey RETREAT",
+    says: "Loyal generals whose latest decision is RETREAT.",
+    unit: Unit::Count,
+    measure: |world| Some(obeying(world, "RETREAT")),
+};
+
+const HOLD: Metric = Metric {
+    name: "hold",
+    title: "Obey HOLD",
+    says: "Loyal generals whose latest decision is HOLD.",
+    unit: Unit::Count,
+    measure: |world| Some(obeying(world, "HOLD")),
+};
+
+fn obeying(world: &dyn World, order: &str) -> f64 {
+    let nodes = (0..world.scenario().cast.total()).map(NodeId);
+    let loyal = nodes.filter(|node| world.node_status(*node).honest);
+    loyal
+        .filter(|node| world.sketch(*node).phase == order)
+        .count() as f64
+}

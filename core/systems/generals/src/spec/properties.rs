@@ -1,0 +1,90 @@
+//! The generals' properties (§1), and the conditions under which they are guaranteed.
+
+mod obedience;
+mod one_order;
+mod unanimity;
+
+use super::super::Setup;
+use super::settings::{self, Algorithm};
+use quorumscope_engine::check::assumptions::FaultAssumptions;
+use quorumscope_engine::check::property::{Guarantee, Property};
+use quorumscope_engine::t;
+
+/// What the orders are called.
+const ORDERS: &[&str] = &["ATTACK", "RETREAT", "HOLD"];
+
+/// In the order of reports.
+pub(super) const ALL: &[&Property] = &[&one_order::IC1, &obedience::IC2, &unanimity::UNANIMITY];
+
+/// The settings of a run, and how many of its generals may say anything; or why nothing is promised.
+fn traitors(assumptions: &FaultAssumptions) -> Result<(Setup, u32), Guarantee> {
+    let settings = settings::read(&assumptions.settings, &assumptions.cast);
+    if assumptions
+        .slowest
+        .is_none_or(|slowest| slowest > settings.round)
+    {
+        let why = "The algorithm assumes synchronous rounds, but here a message can take longer than a round \
+            and is then treated as missing.";
+        return Err(Guarantee::Never(t(why).into()));
+    }
+    if assumptions.disturbed {
+        let why = "The algorithm assumes reliable links: a lost or late message is indistinguishable from a \
+            traitor at one end.";
+        return Err(Guarantee::NotNow(t(why).into()));
+    }
+    Ok((settings, assumptions.traitors + assumptions.gone))
+}
+
+/// Why word of mouth may fail a loyal commander, if it may [Lemma 1].
+fn outnumbered(n: u32, m: u32, traitors: u32) -> Option<Guarantee> {
+    let enough = traitors == 0 || n > 2 * traitors + m;
+    (!enough).then(|| {
+        Guarantee::NotNow(t!(
+            "With {traitors:# traitor|# traitors} and {rounds:# round|# rounds}, oral messages need more \
+                than {most} generals, but there are {n}.",
+            n,
+            traitors,
+            rounds = m + 1,
+            most = 2 * traitors + m
+        ))
+    })
+}
+
+/// Why there are too many traitors for the rounds that are made, if there are.
+fn too_short(traitors: u32, m: u32) -> Option<Guarantee> {
+    (traitors > m).then(|| {
+        Guarantee::NotNow(t!(
+            "Tolerating {traitors:# traitor|# traitors} takes at least {rounds} rounds.",
+            traitors,
+            rounds = traitors + 1
+        ))
+    })
+}
+
+/// Why kings may not see to it, if they may not.
+fn kings(settings: &Setup, n: u32, traitors: u32) -> Option<Guarantee> {
+    let (f, of) = (settings.m, settings.algorithm.of());
+    if n <= of * f {
+        return Some(Guarantee::Never(t!(
+            "This phase king algorithm needs more than {n} generals to tolerate {f:# traitor|# traitors}.",
+            f,
+            n = of * f
+        )));
+    }
+    (traitors > f).then(|| {
+        Guarantee::NotNow(t!(
+            "The algorithm is configured for {f:# traitor|# traitors}, not {traitors}.",
+            f,
+            traitors
+        ))
+    })
+}
+
+/// How many traitors the rounds that are made are for.
+fn rounds_for(settings: &Setup) -> u32 {
+    let phases = settings.rounds / settings.algorithm.phase();
+    match settings.algorithm {
+        Algorithm::Sm => settings.m.min(phases - 1),
+        _ => phases - 1,
+    }
+}

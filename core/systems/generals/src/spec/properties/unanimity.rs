@@ -1,0 +1,34 @@
+//! Unanimity: if all loyal generals start with the same value, they decide on it.
+
+use super::{ORDERS, kings, traitors};
+use quorumscope_engine::check::assumptions::FaultAssumptions;
+use quorumscope_engine::check::property::{ClaimFilter, Guarantee, Property};
+use quorumscope_engine::shared::decisions::Unanimity;
+use quorumscope_engine::{t, text};
+
+pub(in super::super) const UNANIMITY: Property = Property {
+    name: text!("unanimity"),
+    says: "If all loyal generals start the first phase with the same value, they decide on that value.",
+    source: "Berman, Garay & Perry, Towards optimal distributed consensus, FOCS 1989",
+    gravity: 7,
+    given,
+    hears: &[ClaimFilter::Reached],
+    judge: |_| {
+        let says = "all loyal generals started with {wanted}, but {who} obeys {other}";
+        Box::new(Unanimity::new(ORDERS, says, &[]))
+    },
+};
+
+fn given(assumptions: &FaultAssumptions) -> Guarantee {
+    let (settings, traitors) = match traitors(assumptions) {
+        Ok(known) => known,
+        Err(why) => return why,
+    };
+    if settings.algorithm.phase() == 1 {
+        return Guarantee::Never(
+            t!("This applies only to phase king, where every general has an initial value.").into(),
+        );
+    }
+    let n = u32::from(assumptions.cast.total());
+    kings(&settings, n, traitors).unwrap_or(Guarantee::Promised)
+}

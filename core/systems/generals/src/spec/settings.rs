@@ -1,0 +1,345 @@
+//! The settings of the Byzantine generals: their definitions and their parsed values.
+
+use super::super::order::Order;
+use super::super::path::MOST_NAMES;
+use super::super::{Setup, message};
+use quorumscope_engine::base::time::Span;
+use quorumscope_engine::model::knob::{Args, DefaultValue, Knob, KnobType, ValidationError, Value};
+use quorumscope_engine::model::membership::Membership;
+use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_engine::{t, text};
+
+/// How an order is spread.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Algorithm {
+    /// By word of mouth: OM(m) [10].
+    Om,
+    /// Under seals: SM(m) [20].
+    Sm,
+    /// With kings, in three rounds each [30].
+    King3,
+    /// With kings, in two rounds each [31].
+    King2,
+}
+
+impl Algorithm {
+    /// How many rounds each traitor more costs.
+    #[must_use]
+    pub const fn phase(self) -> u32 {
+        match self {
+            Self::Om | Self::Sm => 1,
+            Self::King3 => 3,
+            Self::King2 => 2,
+        }
+    }
+
+    /// Of how many generals one may be a traitor, where any seal can be forged.
+    #[must_use]
+    pub const fn of(self) -> u32 {
+        match self {
+            Self::King2 => 4,
+            _ => 3,
+        }
+    }
+}
+
+/// What a general does where as many say the one as the other [12].
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Tie {
+    /// He retreats.
+    Retreat,
+    /// He goes by what he was told himself.
+    Own,
+}
+
+/// The settings of one run.
+#[derive(Clone, Debug)]
+pub struct Settings<O = message::Order> {
+    /// How the order is spread.
+    pub algorithm: Algorithm,
+    /// How many traitors it is to cope with.
+    pub m: u32,
+    /// How many rounds it takes.
+    pub rounds: u32,
+    /// The commander's order.
+    pub order: O,
+    /// What a tie comes to.
+    pub tie: Tie,
+    /// How long a round lasts [1].
+    pub round: Span,
+    /// Whether each general commands in turn.
+    pub each: bool,
+    /// Who begins with ATTACK, if all begin with something.
+    pub starts: Option<Vec<NodeId>>,
+}
+
+impl<O: Copy + From<message::Order>> Settings<O> {
+    /// What a general would order, or begins with.
+    #[must_use]
+    pub fn order_of(&self, node: NodeId) -> O {
+        match &self.starts {
+            None => self.order,
+            Some(attack) if attack.contains(&node) => message::Order::Attack.into(),
+            Some(_) => message::Order::Retreat.into(),
+        }
+    }
+}
+
+const ORDERS: &[&str] = &[text!("attack"), text!("retreat"), text!("hold")];
+
+/// What may be set, in the order of forms.
+pub(super) const KNOBS: &[Knob] = &[
+    Knob::setting(
+        "algorithm",
+        "Algorithm",
+        "Oral messages (OM): lieutenants relay orders and take the majority. Signed messages (SM): \
+            orders carry unforgeable signatures. Phase king: generals exchange values, and a rotating \
+            king decides for those without a strong majority. It needs n > 3m with three rounds per \
+            phase, n > 4m with two.",
+        KnobType::Choice(&["om", "sm", "king3", "king2"]),
+        DefaultValue::Name("om"),
+    ),
+    Knob::optional(
+            "m",
+            KnobType::Number {
+                min: 0,
+                max: MOST_NAMES as i64 - 1,
+            },
+            "The number of traitors that the algorithm is configured for. Default: the largest m with n \
+                > 3m (n > 4m for two-round phase king), lowered if it would take thousands of messages, and \
+                at least 1.",
+    )
+    .titled("Traitors tolerated, m"),
+    Knob::setting(
+        "order",
+        "Commander's order",
+        "The order that the commander sends if he is loyal.",
+        KnobType::Choice(ORDERS),
+        DefaultValue::Name("attack"),
+    ),
+    Knob::setting(
+        "tie",
+        "Tie-break",
+        "What a lieutenant decides when no order has a majority: the default, RETREAT, as in the \
+            paper, or the order that he received directly.",
+        KnobType::Choice(&[text!("retreat"), text!("own")]),
+        DefaultValue::Name("retreat"),
+    ),
+    Knob::setting(
+        "round_ms",
+        "Round length",
+        "The length of one synchronous round. A message that arrives later is treated as missing.",
+        KnobType::Period,
+        DefaultValue::Ms(100),
+    ),
+    Knob::optional(
+            "rounds",
+            KnobType::Number {
+                min: 1,
+                max: MOST_NAMES as i64,
+            },
+            "The number of rounds, or of phases for phase king. Default: m + 1.",
+    )
+    .titled("Rounds"),
+    Knob::setting(
+        "commanders",
+        "Commander",
+        "General 0 alone, or each general in turn, so that all agree on a vector of everyone's \
+            values (interactive consistency).",
+        KnobType::Choice(&[text!("first"), text!("each")]),
+        DefaultValue::Name("first"),
+    ),
+    Knob::optional(
+            "starts",
+            KnobType::Nodes,
+            "The generals whose initial value is ATTACK; the others start with RETREAT. Applies to phase \
+                king, or when each commands in turn. Default: the commander's order is used.",
+    )
+    .titled("Initial value ATTACK"),
+    super::super::flaw::SETTING,
+];
+
+/// How many messages an order takes if all are loyal, and at most so many where nobody is [10, 20, 30].
+#[must_use]
+pub fn messages(algorithm: Algorithm, generals: u16, m: u32) -> u64 {
+    let n = u64::from(generals);
+    let kings = u64::from(m) + 1;
+    match algorithm {
+        Algorithm::Om => {
+            let rounds = (1..=kings).scan(1u64, |round, length| {
+                *round = round.saturating_mul(n.saturating_sub(length));
+                Some(*round)
+            });
+            rounds.fold(0, u64::saturating_add)
+        }
+        Algorithm::Sm if m == 0 => n - 1,
+        Algorithm::Sm => (n - 1) * (n - 1),
+        Algorithm::King3 => n - 1 + kings * (n - 1) * (2 * n + 1),
+        Algorithm::King2 => n - 1 + kings * (n - 1) * (n + 1),
+    }
+}
+
+/// What m is where it is left out: for no more messages than this.
+const EASY: u64 = 4_000;
+
+fn usual_m(algorithm: Algorithm, generals: u16) -> u32 {
+    let most = u32::from(generals - 1) / algorithm.of();
+    let eases = |m: &u32| messages(algorithm, generals, *m) <= EASY;
+    (1..=most.min(MOST_NAMES as u32 - 1))
+        .rev()
+        .find(eases)
+        .unwrap_or(1)
+}
+
+/// The settings of a scenario, whose defaults are filled in.
+pub(crate) fn read(args: &Args, cast: &Membership) -> Setup {
+    let number = |name| args.number(name).map(|number| number.unsigned_abs() as u32);
+    let algorithm = match args.name("algorithm") {
+        Some("sm") => Algorithm::Sm,
+        Some("king3") => Algorithm::King3,
+        Some("king2") => Algorithm::King2,
+        _ => Algorithm::Om,
+    };
+    let m = number("m").unwrap_or_else(|| usual_m(algorithm, cast.total()));
+    let starts = Some(args.nodes("starts").to_vec()).filter(|starts| !starts.is_empty());
+    let kings = algorithm.phase() > 1;
+    let phases = number("rounds").unwrap_or(m + 1);
+    Settings {
+        algorithm,
+        m,
+        rounds: phases * algorithm.phase() + u32::from(kings && starts.is_none()),
+        order: args
+            .name("order")
+            .and_then(Order::named)
+            .unwrap_or(Order::Attack),
+        tie: match args.name("tie") {
+            Some("own") => Tie::Own,
+            _ => Tie::Retreat,
+        },
+        round: args.span("round_ms").unwrap_or_default(),
+        each: args.name("commanders") == Some("each"),
+        starts,
+    }
+}
+
+/// How many traitors it is made for, and how many rounds there are, where that is left out.
+pub(super) fn meant(name: &str, args: &Args, cast: &Membership) -> Option<Value> {
+    let settings = read(args, cast);
+    match name {
+        "m" => Some(Value::Number(settings.m.into())),
+        "rounds" => Some(Value::Number(
+            (settings.rounds / settings.algorithm.phase()).into(),
+        )),
+        _ => None,
+    }
+}
+
+/// By word of mouth, to say nothing is to say RETREAT.
+pub(super) fn tries(args: &Args, cast: &Membership) -> &'static [&'static str] {
+    match read(args, cast).algorithm {
+        Algorithm::Om => &["genuine", "attack", "retreat"],
+        _ => &["genuine", "attack", "retreat", "withhold"],
+    }
+}
+
+/// More messages than this no browser holds at once.
+const MOST_MESSAGES: u64 = 250_000;
+
+/// Refuses what cannot be, and what would have no effect beside the rest.
+pub(super) fn check(args: &Args, cast: &Membership) -> Result<(), ValidationError> {
+    let settings = read(args, cast);
+    if let Some(traitor) = args.node("node") {
+        let checked = check_path(&settings, traitor, args.nodes("path"));
+        return checked.map_err(|message| ValidationError::new("path", message));
+    }
+    let n = cast.total();
+    let kings = settings.algorithm.phase() > 1;
+    let phases = (settings.rounds / settings.algorithm.phase()).max(1);
+    let orders = if settings.each { u64::from(n) } else { 1 };
+    let sent = messages(settings.algorithm, n, phases - 1).saturating_mul(orders);
+    if sent > MOST_MESSAGES {
+        let name = if args.0.contains_key("rounds") {
+            "rounds"
+        } else {
+            "m"
+        };
+        let name = if args.0.contains_key("m") || name == "rounds" {
+            name
+        } else {
+            "commanders"
+        };
+        let message = t!(
+            "would take {sent} messages among {n} generals, above the limit of {most}: oral messages \
+                multiply by about {n} each round. Signed messages and phase king need far fewer",
+            sent,
+            n,
+            most = MOST_MESSAGES
+        );
+        return Err(ValidationError::new(name, message));
+    }
+    if kings && settings.each {
+        let message =
+            "must be \"first\" for phase king, where all generals send their values at once";
+        return Err(ValidationError::new("commanders", t(message)));
+    }
+    if settings.starts.is_some() && !kings && !settings.each {
+        let message = "applies only to phase king, or with commanders set to \"each\"";
+        return Err(ValidationError::new("starts", t(message)));
+    }
+    if settings.tie == Tie::Own && settings.algorithm != Algorithm::Om {
+        return Err(ValidationError::new(
+            "tie",
+            t!("applies only to oral messages: set algorithm to \"om\""),
+        ));
+    }
+    if kings && phases > u32::from(n) {
+        let message = t!(
+            "must be at most {n}, not {phases}: each phase needs a different king",
+            n,
+            phases
+        );
+        return Err(ValidationError::new("rounds", message));
+    }
+    Ok(())
+}
+
+/// Refuses a path of a strategy table on which this traitor never sends a message.
+fn check_path(settings: &Setup, traitor: NodeId, path: &[NodeId]) -> Result<(), String> {
+    let sender = path.iter().rev().nth(1).copied();
+    if settings.algorithm.phase() > 1 {
+        return match path.len() == 2 && sender == Some(traitor) {
+            true => Ok(()),
+            false => Err(t!(
+                "must be the traitor, general {traitor}, and one recipient: phase king relays nothing",
+                traitor
+            )),
+        };
+    }
+    if !settings.each && path.first() != Some(&NodeId(0)) {
+        return Err(t!(
+            "must start with the commander, general 0: a path lists the commander, each general who \
+                relays the order, and the recipient"
+        )
+        .into());
+    }
+    if sender != Some(traitor) {
+        return Err(t!(
+            "must end with the traitor, general {traitor}, and then the recipient",
+            traitor
+        ));
+    }
+    let rounds = match settings.algorithm {
+        Algorithm::Sm => settings.rounds.min(settings.m + 1),
+        _ => settings.rounds,
+    };
+    match path.len() > rounds as usize + 1 {
+        true => Err(t!(
+            "has {length} generals, but an order travels for {rounds:# round|# rounds}, so a path has at \
+                most {most}",
+            length = path.len(),
+            rounds,
+            most = rounds + 1
+        )),
+        false => Ok(()),
+    }
+}

@@ -1,0 +1,139 @@
+//! How the generals appear on the stage: what each heard from whom, and what he decides.
+
+mod cards;
+mod received;
+mod state;
+
+use super::algorithms::kings::{self, Step};
+use super::order::{Msg, Order};
+use super::{Algorithm, General, Setup};
+use quorumscope_engine::analysis::opening::{Opening, Panel};
+use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_engine::model::stage::{
+    Arrangement, Figure, Flow, Group, Headline, MessageLabel, Observer, Staging, Text,
+};
+use quorumscope_engine::t;
+use quorumscope_engine::trace::Transit;
+
+type Run<'a> = Observer<'a, General>;
+
+pub(super) const STAGING: Staging<General> = Staging {
+    arrangement,
+    headline,
+    card: cards::card,
+    label,
+    state: state::state,
+    ..Staging::DEFAULT
+};
+
+pub(crate) const OPENING: Opening = Opening {
+    preset: Some("four-generals-liar"),
+    speed: Some(18.0),
+    still_ms: 145,
+    panel: Panel::Chart(1),
+    settings: &["generals", "byzantine", "algorithm", "order", "m"],
+};
+
+fn settings<'a>(run: &Run<'a>) -> &'a Setup {
+    &run.node(NodeId(0)).context.settings
+}
+
+fn is_loyal(run: &Run<'_>, node: NodeId) -> bool {
+    run.world.node_status(node).honest
+}
+
+/// The name of an order, or its initial for short.
+fn named(order: Order) -> Text {
+    let name = t(order.name());
+    Text::from(name).or(name.chars().take(1).collect::<String>())
+}
+
+fn arrangement(run: &Run<'_>) -> Arrangement {
+    let generals = Group::each(0..run.cast().total(), 180);
+    Arrangement::new(Flow::Ring, vec![vec![generals]])
+}
+
+fn headline(run: &Run<'_>) -> Headline {
+    let settings = settings(run);
+    let (title, short) = match settings.algorithm {
+        Algorithm::Om => (t!("Byzantine generals: oral messages"), t!("Oral messages")),
+        Algorithm::Sm => (
+            t!("Byzantine generals: signed messages"),
+            t!("Signed messages"),
+        ),
+        _ => (t!("Byzantine generals: phase king"), t!("Phase king")),
+    };
+    let rounds = run.nodes.iter().map(|general| general.round);
+    let (some, all) = (rounds.max().unwrap_or(0), run.node(NodeId(0)).rounds());
+    let round = Figure::new(t!("round"), t!("{some} of {all}", some, all));
+    let outcome = match settings.each {
+        true => {
+            let commanders = run.nodes.iter().map(|general| general.commander);
+            let commander = commanders.max().unwrap_or_default();
+            Figure::new(t!("commander"), run.cast().short(commander))
+        }
+        false => Figure::new(t!("loyal decision"), loyal_decision(run).observed()),
+    };
+    Headline {
+        title: Text::from(title).or(short),
+        figures: vec![round, traitors(run), outcome],
+        // Rounds end by the clock, whatever is lost: the generals never stall.
+        alert: None,
+    }
+}
+
+/// How many traitors there are; red if the algorithm does not tolerate so many.
+fn traitors(run: &Run<'_>) -> Figure {
+    let (settings, all) = (settings(run), run.cast().total());
+    let traitors = (0..all).filter(|node| !is_loyal(run, NodeId(*node)));
+    let some = traitors.count() as u32;
+    let phases = settings.rounds / settings.algorithm.phase();
+    let outnumbered =
+        settings.algorithm != Algorithm::Sm && some * settings.algorithm.of() >= all.into();
+    let beyond = some > settings.m || some >= phases || outnumbered;
+    let count = Text::from(t!("{some} of {all}", some, all));
+    Figure::new(t!("traitors"), count.bad_if(beyond).observed())
+}
+
+/// What the loyal generals have decided so far; red if they disagree or disobey a loyal commander.
+fn loyal_decision(run: &Run<'_>) -> Text {
+    let mut decided = None;
+    for (node, general) in (0..).map(NodeId).zip(run.nodes) {
+        let Some((_, order, _)) = general.obeys.last().filter(|_| is_loyal(run, node)) else {
+            continue;
+        };
+        if *decided.get_or_insert(*order) != *order {
+            return Text::from(t!("disagree")).bad_if(true);
+        }
+    }
+    decided.map_or_else(
+        || "–".into(),
+        |order| Text::from(t(order.name())).bad_if(disobeys(run, NodeId(0), order)),
+    )
+}
+
+/// Whether this decision goes against the order of a loyal commander who never crashed.
+fn disobeys(run: &Run<'_>, commander: NodeId, order: Order) -> bool {
+    let (settings, condition) = (settings(run), run.world.node_status(commander));
+    let commands = settings.each || settings.starts.is_none();
+    commands && condition.honest && condition.crashes == 0 && order != settings.order_of(commander)
+}
+
+fn label(run: &Run<'_>, _: &Transit, msg: &Msg) -> MessageLabel {
+    let (settings, order, path) = (settings(run), t(msg.order.name()), msg.path);
+    let full = match (settings.algorithm, path.len()) {
+        (Algorithm::Om, 2) => {
+            let commander = run.cast().short(path.first().unwrap_or_default());
+            t!("{commander} said {order}", commander, order)
+        }
+        (Algorithm::Om, 3..) => format!("{order} {path}"),
+        (Algorithm::Om, _) => order.into(),
+        (Algorithm::Sm, _) => t!("{order}, signed {path}", order, path),
+        _ => match kings::step(settings, msg.round).0 {
+            Step::Order | Step::Values => order.into(),
+            Step::Proposals => t!("propose {order}", order),
+            Step::King => t!("king: {order}", order),
+        },
+    };
+    MessageLabel::new(Text::from(full).or(order))
+}

@@ -1,0 +1,190 @@
+//! The card of a general: the commander's order, or what a lieutenant received and decides.
+
+use super::super::algorithms::kings;
+use super::super::order::Order;
+use super::super::{General, Mind};
+use super::received::{self, Received, order_cell};
+use super::{Run, disobeys, is_loyal};
+use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_engine::model::stage::{Card, Cell, Cells, Row, Text};
+use quorumscope_engine::t;
+
+/// Among more generals than this a card may keep only one row, and the decision comes first.
+const DETAILED: u16 = 5;
+
+pub(super) fn card(run: &Run<'_>, node: NodeId) -> Card {
+    let (general, mut card) = (run.node(node), run.card(node));
+    let each = general.context.settings.each;
+    let kings = matches!(general.mind, Mind::King(_));
+    let commands = general.commands() && !kings;
+    card.central = run.world.sketch(node).leads;
+    card.tag = tag(run, general, card.central);
+    if !each && !kings {
+        // Messages and cells call a general by his short name.
+        let node = &card.title.short;
+        card.title.full = match commands {
+            true => t!("Commander {node}", node),
+            false => t!("Lieutenant {node}", node),
+        };
+    }
+    if commands && !each {
+        card.rows = vec![order_row(general), Row::line(betrayal(run, general))];
+        return card;
+    }
+    let received = match &general.mind {
+        _ if commands => None,
+        Mind::Oral(tree) => Some(received::oral(run, general, tree)),
+        Mind::Signed(orders) => Some(received::signed(orders)),
+        Mind::King(subject) => Some(received::king(run, general, subject)),
+    };
+    card.rows = match received {
+        Some(received) => lieutenant_rows(general, received),
+        None => {
+            let (order, what) = (general.context.settings.order_of(node), t!("own value"));
+            let own = Cell {
+                heading: what.into(),
+                ..order_cell(Some(order), true, what)
+            };
+            let sent = Cells {
+                cells: vec![own],
+                note: betrayal(run, general),
+                headings: true,
+                ..Cells::default()
+            };
+            vec![Row::Cells(sent), order_row(general)]
+        }
+    };
+    if run.cast().total() > DETAILED {
+        card.rows.reverse();
+    }
+    if each {
+        card.rows.push(vector_row(run, general));
+    }
+    card
+}
+
+/// What a general decided on the order of a commander.
+fn decision(general: &General, commander: NodeId) -> Option<Order> {
+    let decided = general.obeys.iter().find(|entry| entry.0 == commander);
+    decided.map(|entry| entry.1)
+}
+
+fn tag(run: &Run<'_>, general: &General, leads: bool) -> Text {
+    let (settings, commander) = (&general.context.settings, general.commander);
+    let wrong = decision(general, commander).is_some_and(|order| disobeys(run, commander, order));
+    match &general.mind {
+        _ if general.round == 0 => Text::from(t!("not participating")).or(t!("out")),
+        Mind::King(_) if leads => match kings::step(settings, general.round).0 {
+            kings::Step::Order => t!("commander").into(),
+            _ => t!("king").into(),
+        },
+        _ if leads && settings.each => t!("commander").into(),
+        _ if wrong && is_loyal(run, general.context.id()) => {
+            Text::from(t!("disobeys")).bad_if(true).observed()
+        }
+        _ => Text::default(),
+    }
+}
+
+fn order_row(commander: &General) -> Row {
+    let order = commander.context.settings.order_of(commander.context.id());
+    let order = t(order.name());
+    Row::value(Text::from(t!("orders {order}", order)).or(order))
+}
+
+fn lieutenant_rows(general: &General, received: Received) -> Vec<Row> {
+    let outcome = match decision(general, general.commander) {
+        Some(order) => {
+            let order = t(order.name());
+            let decides = Text::from(t!("decides {order}", order)).or(order);
+            Row::Value(decides, received.finally)
+        }
+        None if general.round == 0 => Row::value("–"),
+        None => Row::Value(received.favours, received.so_far),
+    };
+    vec![Row::Cells(received.cells), outcome]
+}
+
+/// Whom a traitorous commander has told another order than his own.
+fn betrayal(run: &Run<'_>, commander: &General) -> Text {
+    let me = commander.context.id();
+    if is_loyal(run, me) {
+        return Text::default();
+    }
+    let own = commander.context.settings.order_of(me);
+    let others = Order::ALL.into_iter().filter(|order| *order != own);
+    let mut lies: Vec<_> = others
+        .map(|order| (t(order.name()), told(run, commander, order)))
+        .collect();
+    lies.retain(|(_, misled)| !misled.is_empty());
+    let full = match &lies[..] {
+        [] => return Text::default(),
+        [(order, misled)] => match misled[..] {
+            [one] => t!(
+                "but tells {who} {order}",
+                who = run.cast().short(one),
+                order = *order
+            ),
+            _ => t!(
+                "but tells {count} of them {order}",
+                count = misled.len(),
+                order = *order
+            ),
+        },
+        [(one, _), (other, _), ..] => t!("but sends {one} and {other}", one = *one, other = *other),
+    };
+    let short = match &lies[..] {
+        [(order, misled)] => format!("{} × {order}", misled.len()),
+        _ => t!("conflict").into(),
+    };
+    Text::from(full).or(short).bad_if(true).observed()
+}
+
+/// The generals to whom a commander has sent this order.
+fn told(run: &Run<'_>, commander: &General, order: Order) -> Vec<NodeId> {
+    let me = commander.context.id();
+    let mut recipients: Vec<NodeId> = Vec::new();
+    for general in run.nodes.iter().filter(|general| general.commander == me) {
+        let told = match &general.mind {
+            Mind::Oral(tree) => tree.told[0][0] == Some(order),
+            Mind::Signed(orders) => {
+                let seals = orders.seen[order.index()].as_ref();
+                seals.is_some_and(|seals| seals.len() == 1)
+            }
+            Mind::King(_) => false,
+        };
+        recipients.extend(told.then_some(general.context.id()));
+    }
+    // Later rounds have thousands of messages, and none from the commander.
+    if commander.round == 1 {
+        run.world.in_flight(&mut |flight| {
+            let transit = flight.transit;
+            let told = transit.from == me && usize::from(transit.kind) == order.index();
+            if told && !recipients.contains(&transit.to) {
+                recipients.push(transit.to);
+            }
+        });
+    }
+    recipients
+}
+
+/// Interactive consistency: the value that a general holds for each commander.
+fn vector_row(run: &Run<'_>, general: &General) -> Row {
+    let me = general.context.id();
+    let cell = |commander: NodeId| {
+        let own = (commander == me).then(|| general.context.settings.order_of(me));
+        let what = t!(
+            "order of {commander}",
+            commander = run.cast().name(commander)
+        );
+        Cell {
+            key: Some(commander.0.into()),
+            ..order_cell(own.or_else(|| decision(general, commander)), false, &what)
+        }
+    };
+    Row::Cells(Cells {
+        label: t!("vector").into(),
+        cells: (0..run.cast().total()).map(NodeId).map(cell).collect(),
+        ..Cells::default()
+    })
+}

@@ -1,0 +1,241 @@
+//! The orders that a general received, as cells, and the order that they amount to so far.
+
+use super::super::algorithms::kings::{self, Step, Subject};
+use super::super::algorithms::oral::Tree;
+use super::super::algorithms::signed::Orders;
+use super::super::order::Order;
+use super::super::{General, Mind};
+use super::{Run, is_loyal, named};
+use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_engine::model::stage::{Cell, Cells, Fill, Hue, Text};
+use quorumscope_engine::{t, text};
+
+/// Among more generals than this, a cell has room only for the initial of an order.
+const SPELLED_OUT: u16 = 4;
+
+/// What a general has received, and what follows from it.
+pub(super) struct Received {
+    pub(super) cells: Cells,
+    /// The order that he favours so far.
+    pub(super) favours: Text,
+    /// Why, until he decides.
+    pub(super) so_far: Text,
+    /// Why, once he has decided.
+    pub(super) finally: Text,
+}
+
+/// A cell in the colour of the messages that carry its order; without an order, an empty one.
+pub(super) fn order_cell(order: Option<Order>, spelled_out: bool, what: &str) -> Cell {
+    let Some(order) = order else {
+        let description = format!("{what}: {}", t!("nothing"));
+        return Cell::new("?", Hue::SLATE, Fill::Empty, description);
+    };
+    let name = named(order);
+    let description = format!("{what}: {}", name.full);
+    let word = match (spelled_out, order) {
+        (true, Order::Attack) => Text::from(t!("attack")).or(name.short),
+        (true, Order::Retreat) => Text::from(t!("retreat")).or(name.short),
+        (true, Order::Hold) => Text::from(t!("hold")).or(name.short),
+        (false, _) => name.short.into(),
+    };
+    Cell::new(word, Hue(order.index() as u8), Fill::Solid, description)
+}
+
+/// What one general said, below his name.
+fn cell_from(run: &Run<'_>, sender: NodeId, order: Option<Order>, spelled_out: bool) -> Cell {
+    let what = t!("from {sender}", sender = run.cast().name(sender));
+    let short = run.cast().short(sender);
+    Cell {
+        key: Some(sender.0.into()),
+        heading: match spelled_out {
+            true => Text::from(t!("from {sender}", sender = short)).or(short),
+            false => short.into(),
+        },
+        ..order_cell(order, spelled_out, &what)
+    }
+}
+
+/// Flags what a traitor said in place of what a loyal general would have said.
+fn lie(run: &Run<'_>, sender: NodeId, said: Option<Order>, due: Option<Order>) -> Option<String> {
+    let differs = said.zip(due).is_some_and(|(said, due)| said != due);
+    (differs && !is_loyal(run, sender)).then(|| t(text!("noun" | "lie")).into())
+}
+
+/// What a loyal general in the place of `sender` says of a commander's order, as far as it is known.
+fn due_from(sender: &General, commander: NodeId) -> Option<Order> {
+    match &sender.mind {
+        _ if sender.context.id() == commander => Some(sender.context.settings.order_of(commander)),
+        Mind::Oral(tree) if sender.round > 0 && sender.commander == commander => {
+            Some(tree.told[0][0].unwrap_or(Order::Retreat))
+        }
+        _ => None,
+    }
+}
+
+fn with_headings(cells: Vec<Cell>) -> Cells {
+    Cells {
+        cells,
+        headings: true,
+        ..Cells::default()
+    }
+}
+
+/// The commander's order and what each other lieutenant relayed of it. Where relays are relayed in
+/// turn, a cell is tentative until the majority of those replaces it.
+pub(super) fn oral(run: &Run<'_>, general: &General, tree: &Tree) -> Received {
+    let (me, commander, generals) = (general.context.id(), general.commander, run.cast().total());
+    let others = (0..generals).map(NodeId);
+    let others = others.filter(|other| *other != me && *other != commander);
+    let told = tree.told.iter().take(2).flatten();
+    let (mut cells, mut votes) = (Vec::new(), [0; Order::ALL.len()]);
+    for (place, (sender, told)) in [commander].into_iter().chain(others).zip(told).enumerate() {
+        let level = place.min(1);
+        let nested = level == 1 && tree.told.len() > 2;
+        let weighed = nested.then(|| tree.weighed[1].get(place - 1)).flatten();
+        let mut order = weighed.map(|verdict| verdict.order).or(*told);
+        let over = general.round as usize > level + 1 || tree.verdict().is_some();
+        let missing = order.is_none() && over;
+        if missing {
+            order = Some(Order::Retreat);
+        }
+        let mut cell = cell_from(run, sender, order, generals <= SPELLED_OUT);
+        if missing {
+            cell.description = t!(
+                "nothing from {sender}: counts as RETREAT",
+                sender = run.cast().name(sender)
+            );
+            cell.text = match generals <= SPELLED_OUT {
+                true => Text::from(t!("nothing")).or("–"),
+                false => "–".into(),
+            };
+        }
+        if missing || nested && order.is_some() && weighed.is_none() {
+            cell.fill = Fill::Tentative;
+        }
+        match weighed {
+            Some(verdict) => {
+                let order = t(verdict.order.name());
+                cell.description = t!(
+                    "majority on {sender}: {order}",
+                    sender = run.cast().name(sender),
+                    order
+                );
+            }
+            None => cell.flag = lie(run, sender, *told, due_from(run.node(sender), commander)),
+        }
+        if let Some(order) = order {
+            votes[order.index()] += 1;
+        }
+        cells.push(cell);
+    }
+    counted(cells, votes)
+}
+
+/// These cells with the majority of their orders, which are counted in `votes`.
+fn counted(cells: Vec<Cell>, votes: [u32; Order::ALL.len()]) -> Received {
+    let all: u32 = votes.iter().sum();
+    let mut orders = Order::ALL.into_iter();
+    let majority = orders.find(|order| 2 * votes[order.index()] > all);
+    let tie = majority.is_none();
+    let undecided = || match votes.contains(&0) {
+        true => Text::from(t!("tie")),
+        false => Text::from(t!("no majority")).or(t!("tie")),
+    };
+    Received {
+        cells: with_headings(cells),
+        favours: match (all, majority) {
+            (0, _) => "–".into(),
+            (_, None) => undecided(),
+            (_, Some(order)) => named(order),
+        },
+        so_far: match (all, tie) {
+            (0, _) => t!("no order yet").into(),
+            (_, true) => t!("so far").into(),
+            _ => Text::from(t!("majority so far")).or(t!("so far")),
+        },
+        finally: match majority {
+            None => undecided(),
+            Some(order) => t!("{some} of {all}", some = votes[order.index()], all).into(),
+        },
+    }
+}
+
+/// The orders that bear the commander's signature, each with all who signed it.
+pub(super) fn signed(orders: &Orders) -> Received {
+    let mut cells = Vec::new();
+    for (order, seals) in Order::ALL.into_iter().zip(&orders.seen) {
+        if let Some(seal) = seals.as_ref().and_then(|seals| seals.last()) {
+            let path = seal.body().path;
+            let signers = t!("signed {path}", path);
+            let cell = order_cell(Some(order), true, &signers);
+            cells.push(Cell {
+                key: Some(order.index() as u64),
+                heading: Text::from(signers).or(path.to_string()),
+                ..cell
+            });
+        }
+    }
+    let (order, seen) = orders.verdict();
+    let conflict = || Text::from(t!("conflict")).bad_if(true);
+    let (favours, so_far, finally) = match seen {
+        0 => ("–".into(), t!("no order yet").into(), t!("no order").into()),
+        1 => (named(order), t!("so far").into(), Text::default()),
+        _ => (named(order), conflict(), conflict()),
+    };
+    if cells.is_empty() {
+        cells.push(order_cell(None, true, t!("commander")));
+    }
+    Received {
+        cells: with_headings(cells),
+        favours,
+        so_far,
+        finally,
+    }
+}
+
+/// What each general who speaks in the present round has said, and the general's own value.
+pub(super) fn king(run: &Run<'_>, general: &General, subject: &Subject) -> Received {
+    let (step, king) = kings::step(&general.context.settings, general.round.max(1));
+    let speakers = match step {
+        Step::Order | Step::King => king.0..king.0 + 1,
+        Step::Values | Step::Proposals => 0..run.cast().total(),
+    };
+    let alone = speakers.len() == 1;
+    let mut cells = Vec::new();
+    for sender in speakers.map(NodeId) {
+        let (said, other) = (subject.said(sender), run.node(sender));
+        let due = match &other.mind {
+            Mind::King(own) if other.round == general.round => own.said(sender),
+            _ => None,
+        };
+        cells.push(Cell {
+            flag: lie(run, sender, said, due),
+            ..cell_from(run, sender, said, alone)
+        });
+    }
+    let label = match step {
+        Step::Order => t!("commander"),
+        Step::Values => t!("values"),
+        Step::Proposals => t!("proposals"),
+        Step::King => t!("king"),
+    };
+    let so_far = match step {
+        Step::King if subject.firm => Text::from(t!("strong majority")).or(t!("firm")),
+        Step::King if king != general.context.id() => t!("follows king").into(),
+        _ => t!("so far").into(),
+    };
+    let unordered = step == Step::Order && king != general.context.id();
+    let value = match unordered {
+        true => subject.said(king),
+        false => Some(subject.value),
+    };
+    Received {
+        cells: Cells {
+            label: label.into(),
+            ..with_headings(cells)
+        },
+        favours: value.map_or_else(|| "–".into(), named),
+        so_far: value.map_or_else(|| t!("no order yet").into(), |_| so_far),
+        finally: Text::default(),
+    }
+}

@@ -1,0 +1,80 @@
+//! The state of a general in reports: what he received, and what he decided.
+
+use super::super::algorithms::kings;
+use super::super::algorithms::oral::Tree;
+use super::super::algorithms::signed::Orders;
+use super::super::order::Order;
+use super::super::{General, Mind};
+use super::Run;
+use quorumscope_engine::base::json::object::object;
+use quorumscope_engine::model::protocol::{NodeId, Signed};
+use serde_json::Value;
+
+pub(super) fn state(run: &Run<'_>, node: NodeId) -> Value {
+    let general = run.node(node);
+    let settings = &general.context.settings;
+    let kings = matches!(general.mind, Mind::King(_));
+    let has_own = settings.each || node == NodeId(0) || settings.starts.is_some();
+    let own = has_own.then(|| settings.order_of(node).name());
+    let mut state = object!({
+        "round": general.round,
+        "commander": (!kings || settings.starts.is_none()).then_some(general.commander),
+        "initial_value": own,
+        "decision": decision(general, general.commander),
+    });
+    match &general.mind {
+        Mind::Oral(_) if general.commands() => state["received"] = Value::Array(Vec::new()),
+        Mind::Oral(tree) => state["received"] = received(tree),
+        Mind::Signed(orders) => state["signed_orders"] = signed(orders),
+        Mind::King(subject) => {
+            state["phases"] = subject.phases.iter().zip(0..).map(phase).collect();
+        }
+    }
+    if settings.each {
+        let entry = |other: NodeId| match other == node {
+            true => own,
+            false => decision(general, other),
+        };
+        state["vector"] = (0..run.cast().total()).map(NodeId).map(entry).collect();
+    }
+    state
+}
+
+fn decision(general: &General, commander: NodeId) -> Option<&'static str> {
+    let decided = general.obeys.iter().find(|entry| entry.0 == commander);
+    decided.map(|entry| entry.1.name())
+}
+
+/// The two top levels of the message tree, whose majority is the decision.
+fn received(tree: &Tree) -> Value {
+    let mut entries = Vec::new();
+    for (level, told) in tree.told.iter().enumerate().take(2) {
+        for (place, (path, told)) in tree.paths(level + 1).into_iter().zip(told).enumerate() {
+            let resolved = tree.weighed[level].get(place);
+            entries.push(object!({
+                "path": Vec::from_iter(path.names()),
+                "order": told.map(Order::name),
+                "resolved": resolved.map(|verdict| verdict.order.name()),
+            }));
+        }
+    }
+    entries.into()
+}
+
+fn signed(orders: &Orders) -> Value {
+    let seen = Order::ALL.into_iter().zip(&orders.seen);
+    seen.filter_map(|(order, seals)| {
+        let signers: Vec<NodeId> = seals.as_ref()?.iter().map(Signed::by).collect();
+        Some(object!({ "order": order.name(), "signers": signers }))
+    })
+    .collect()
+}
+
+fn phase((phase, king): (&kings::Phase, u16)) -> Value {
+    object!({
+        "king": king,
+        "value": phase.value.name(),
+        "votes": phase.count,
+        "strong_majority": phase.firm,
+    })
+}

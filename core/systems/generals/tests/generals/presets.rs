@@ -1,0 +1,43 @@
+//! Each preset keeps its promise, with its own seed and with twenty others.
+
+use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_engine::world::World;
+use quorumscope_generals as generals;
+use quorumscope_testkit::judge::{hold_to_counterparts, hold_to_presets, metric};
+
+fn obey(world: &dyn World, nodes: &[u16], order: &str) -> bool {
+    nodes
+        .iter()
+        .all(|node| world.sketch(NodeId(*node)).phase == order)
+}
+
+/// Whether a run shows what its preset is about.
+fn shows(name: &str, world: &dyn World) -> bool {
+    match name {
+        "three-generals-liar" => obey(world, &[1], "RETREAT"),
+        "three-generals-traitor" | "sealed-orders" => obey(world, &[1, 2], "RETREAT"),
+        "three-different-orders" => obey(world, &[1, 2, 3], "RETREAT"),
+        "four-generals-liar" => obey(world, &[1, 2], "ATTACK"),
+        "four-generals-traitor" => obey(world, &[1, 2, 3], "ATTACK"),
+        "tie-for-the-commander" => obey(world, &[1], "ATTACK"),
+        "tie-for-a-traitor" => obey(world, &[1], "ATTACK") && obey(world, &[2], "RETREAT"),
+        "last-round-surprise" => obey(world, &[1], "RETREAT") && obey(world, &[2], "ATTACK"),
+        "no-surprise" => obey(world, &[1, 2], "RETREAT"),
+        "a-king-too-few" => metric(world, "fooled") > 0.0,
+        "seven-generals" | "a-loyal-king" | "each-commands-in-turn" => {
+            metric(world, "fooled") == 0.0
+        }
+        "you-are-the-traitor" => !world.awaited().is_empty(),
+        other => panic!("nobody says what {other} shows"),
+    }
+}
+
+#[test]
+fn every_preset_keeps_its_promise_with_its_own_seed_and_twenty_others() {
+    hold_to_presets(generals::SYSTEM.presets, shows);
+}
+
+#[test]
+fn presets_are_found_by_name_and_have_two_sides() {
+    hold_to_counterparts(generals::SYSTEM.presets);
+}

@@ -1,0 +1,459 @@
+//! Hadoop's charts: block placement, task attempts, the shuffle and the word counts.
+
+mod backups;
+
+use super::content::WORDS;
+use super::spec::settings;
+use super::{WORKERS, stages};
+use crate::master::team::rack;
+use litemap::LiteMap;
+use quorumscope_engine::analysis::chart::{
+    Axis, Bars, Chart, Head, Key, Lanes, Look, Matrix, Piece, Plot, Shape, Source,
+};
+use quorumscope_engine::analysis::metric::Unit;
+use quorumscope_engine::base::time::Time;
+use quorumscope_engine::model::knob::NodeFilter;
+use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_engine::trace::annotation::{Annotation, Task};
+use quorumscope_engine::world::World;
+use quorumscope_engine::{t, text};
+
+/// In the order of tabs.
+pub(super) const ALL: &[&Chart] = &[&BLOCKS, &TASKS, &SHUFFLE, &COUNTED, &backups::BACKUPS];
+
+const BLOCKS: Chart = Chart {
+    name: "blocks",
+    title: "Blocks",
+    asks: "Where are the replicas of each block?",
+    plot: Source::Run(blocks),
+};
+
+const ON_ITS_WAY: u8 = 1;
+const DAMAGED: u8 = 2;
+const COPIES: &[Key] = &[
+    key(text!("stored"), Look::Main),
+    key("in transit", Look::Faint),
+    key(text!("corrupted"), Look::Bad),
+];
+
+const fn key(name: &'static str, look: Look) -> Key {
+    Key { name, look }
+}
+
+/// The workers, with the rack that each is in.
+fn workers(world: &dyn World) -> impl Iterator<Item = Head> + '_ {
+    let scenario = world.scenario();
+    let cast = &scenario.cast;
+    let racks = settings(&scenario.settings, cast).racks;
+    let nodes = cast.nodes_of(WORKERS);
+    let (first, count) = (nodes.start, nodes.len() as u32);
+    nodes.map(NodeId).map(move |node| Head {
+        name: cast.short(node),
+        node: Some(node),
+        group: rack(node.0 - first, count, racks),
+        note: if world.node_status(node).up {
+            ""
+        } else {
+            t!("down")
+        }
+        .into(),
+    })
+}
+
+fn blocks(world: &dyn World) -> Plot {
+    let wanted = settings(&world.scenario().settings, &world.scenario().cast).replication as usize;
+    let mut copies: LiteMap<u64, usize> = LiteMap::new();
+    for block in destroyed(world) {
+        copies.insert(block, 0);
+    }
+    let (mut held, mut arriving) = (Vec::new(), Vec::new());
+    for head in workers(world) {
+        let up = head.note.is_empty();
+        let portrait = head
+            .node
+            .map(|node| world.portrait(node))
+            .unwrap_or_default();
+        let log = portrait.log.iter().map(|cell| {
+            let state = match (cell.stage, cell.value.as_deref()) {
+                (Some(stages::PLACED), _) => ON_ITS_WAY,
+                (_, Some("corrupted")) => DAMAGED,
+                _ => 0,
+            };
+            (cell.slot, state)
+        });
+        let log: Vec<(u64, u8)> = log.collect();
+        for (block, state) in &log {
+            let known = copies.get(block).copied().unwrap_or(0);
+            copies.insert(*block, known + usize::from(up && *state == 0));
+            if up && *state == ON_ITS_WAY {
+                arriving.push(*block);
+            }
+        }
+        held.push((head, log));
+    }
+    let known: Vec<u64> = copies.keys().copied().collect();
+    let rows = held.into_iter().map(|(head, log)| {
+        let mut states = vec![None; known.len()];
+        for (block, state) in log {
+            if let Ok(place) = known.binary_search(&block) {
+                states[place] = Some(state);
+            }
+        }
+        (head, states)
+    });
+    let rows = rows.collect();
+    let is_lost = |block: &u64| copies.get(block) == Some(&0) && !arriving.contains(block);
+    let lost = known.iter().filter(|block| is_lost(block)).count();
+    let column = |(block, count): (&u64, &usize)| Head {
+        name: block.to_string(),
+        note: match count {
+            _ if is_lost(block) => t!("lost").into(),
+            count if *count < wanted => t!("{count} of {wanted}", count, wanted),
+            _ => String::new(),
+        },
+        ..Head::default()
+    };
+    let columns: Vec<Head> = copies.iter().map(column).collect();
+    let short = columns
+        .iter()
+        .filter(|column| !column.note.is_empty())
+        .count();
+    Plot {
+        says: copied(known.len(), lost, short - lost, wanted),
+        shape: Shape::Matrix(Matrix {
+            of: (text!("DataNode"), text!("block")),
+            states: COPIES,
+            rows,
+            columns,
+        }),
+    }
+}
+
+/// The blocks that are on no disk any more. Durability names only the first few, so those that a
+/// NameNode lists without a replica are added.
+fn destroyed(world: &dyn World) -> Vec<u64> {
+    let properties = world.properties().iter();
+    let durable = properties.filter(|one| one.promise.name == "durable");
+    let witnesses = durable.flat_map(|one| &one.witnesses);
+    let mut blocks: Vec<u64> = witnesses.map(|witness| witness.sequence).collect();
+    if blocks.is_empty() {
+        return blocks;
+    }
+    for namenode in 0..world.scenario().cast.nodes_of(WORKERS).start {
+        let state = world.visuals().state(NodeId(namenode));
+        let listed = state["blocks"].as_array().into_iter().flatten();
+        let missing = listed.filter(|block| block["replicas"][0].is_null());
+        blocks.extend(missing.filter_map(|block| block["block"].as_u64()));
+    }
+    blocks
+}
+
+/// How many blocks have no usable replica, and how many others too few, in a sentence.
+fn copied(all: usize, lost: usize, short: usize, wanted: usize) -> String {
+    match (all, short) {
+        (all, 0) if lost > 0 => t!(
+            "{lost} of {all:# block|# blocks} {lost:has|have} no intact replica on a live DataNode.",
+            lost,
+            all
+        ),
+        (all, short) if lost > 0 => t!(
+            "{lost} of {all} blocks {lost:has|have} no intact replica on a live DataNode, and {short} \
+                {short:is|are} under-replicated.",
+            lost,
+            all,
+            short
+        ),
+        (0, _) => t!("No block has been written yet.").into(),
+        (all, 0) => t!(
+            "{all:# block|# blocks}, each with {wanted:# live replica|# live replicas}.",
+            all,
+            wanted
+        ),
+        (all, short) => t!(
+            "{short} of {all} blocks {short:is|are} under-replicated: the replication factor is {wanted}.",
+            short,
+            all,
+            wanted
+        ),
+    }
+}
+
+const TASKS: Chart = Chart {
+    name: "tasks",
+    title: "Tasks",
+    asks: "Which DataNode runs which task?",
+    plot: Source::Run(tasks),
+};
+
+const DROPPED: u8 = 2;
+const DOWN: u8 = 3;
+const WORK: &[Key] = &[
+    key(text!("map"), Look::Main),
+    key(text!("reduce"), Look::Good),
+    key(text!("killed or lost"), Look::Faint),
+    key(text!("down"), Look::Bad),
+];
+
+fn tasks(world: &dyn World) -> Plot {
+    let now = world.now();
+    let first = world.scenario().cast.nodes_of(WORKERS).start;
+    let mut rows: Vec<(Head, Vec<Piece>)> = workers(world).map(|head| (head, Vec::new())).collect();
+    // What goes on at each worker: its task, or none while it is down; and since when.
+    let mut open: Vec<Vec<(Option<Task>, Time)>> = vec![Vec::new(); rows.len()];
+    for past in world.history() {
+        let Some(place) = past.node.0.checked_sub(first).map(usize::from) else {
+            continue;
+        };
+        let (Some(open), Some((_, pieces))) = (open.get_mut(place), rows.get_mut(place)) else {
+            continue;
+        };
+        match past.deed {
+            Annotation::Began(task) => open.push((Some(task), past.at)),
+            Annotation::Ended(task, done) => {
+                if let Some(at) = open.iter().position(|(known, _)| *known == Some(task)) {
+                    let (_, since) = open.remove(at);
+                    pieces.push(piece(Some(task), (since, past.at), done));
+                }
+            }
+            Annotation::Down => {
+                let lost = open
+                    .drain(..)
+                    .map(|(task, since)| piece(task, (since, past.at), false));
+                pieces.extend(lost);
+                open.push((None, past.at));
+            }
+            Annotation::Up => {
+                let down = open
+                    .drain(..)
+                    .map(|(task, since)| piece(task, (since, past.at), true));
+                pieces.extend(down);
+            }
+            Annotation::Took(..) | Annotation::Suspects(..) => {}
+        }
+    }
+    let running = open
+        .iter()
+        .flatten()
+        .filter(|(task, _)| task.is_some())
+        .count();
+    for ((_, pieces), open) in rows.iter_mut().zip(open) {
+        pieces.extend(
+            open.into_iter()
+                .map(|(task, since)| piece(task, (since, now), true)),
+        );
+    }
+    let pieces = rows.iter().flat_map(|(_, pieces)| pieces);
+    let dropped = pieces.filter(|piece| piece.state == DROPPED).count();
+    Plot {
+        says: t!(
+            "{running:# task is|# tasks are} running. {dropped:# attempt was|# attempts were} killed or lost.",
+            running,
+            dropped
+        ),
+        shape: Shape::Lanes(Lanes {
+            until: now,
+            states: WORK,
+            rows,
+        }),
+    }
+}
+
+/// What a worker did from one instant to another; without a task it was down.
+fn piece(task: Option<Task>, (from, to): (Time, Time), kept: bool) -> Piece {
+    let Some(task) = task else {
+        let (state, name) = (DOWN, t!("down").into());
+        return Piece {
+            from,
+            to,
+            state,
+            name,
+            ticks: Vec::new(),
+        };
+    };
+    let sort = WORK[usize::from(task.sort)].name;
+    let name = format!("{} {}", t(sort), task.number + 1);
+    Piece {
+        from,
+        to,
+        state: if kept { task.sort } else { DROPPED },
+        name: match task.attempt {
+            1 => name,
+            attempt => t!("{task}, attempt {attempt}", task = name, attempt),
+        },
+        ticks: Vec::new(),
+    }
+}
+
+const SHUFFLE: Chart = Chart {
+    name: "shuffle",
+    title: "Shuffle",
+    asks: "Why does every reduce task wait for every map task?",
+    plot: Source::Run(shuffle),
+};
+
+const FETCHED: &[Key] = &[
+    key("map done", Look::Faint),
+    key(text!("fetched"), Look::Main),
+];
+
+fn shuffle(world: &dyn World) -> Plot {
+    let scenario = world.scenario();
+    let settings = settings(&scenario.settings, &scenario.cast);
+    let (maps, reduces) = (settings.blocks as usize, settings.reduces as usize);
+    let history = world.history().iter();
+    let job = history.clone().rev().find_map(|past| match past.deed {
+        Annotation::Began(task) => Some(task.job),
+        _ => None,
+    });
+    let mut states = vec![vec![None; maps]; reduces];
+    for past in history {
+        match past.deed {
+            Annotation::Ended(task, true) if Some(task.job) == job && task.sort == 0 => {
+                for state in states
+                    .iter_mut()
+                    .filter_map(|row| row.get_mut(task.number as usize))
+                {
+                    *state = state.or(Some(0));
+                }
+            }
+            // An attempt begins with nothing.
+            Annotation::Began(task) if Some(task.job) == job && task.sort == 1 => {
+                if let Some(row) = states.get_mut(task.number as usize) {
+                    row.iter_mut().for_each(|state| *state = state.map(|_| 0));
+                }
+            }
+            Annotation::Took(task, map) if Some(task.job) == job => {
+                let row = states.get_mut(task.number as usize);
+                if let Some(state) = row.and_then(|row| row.get_mut(map as usize)) {
+                    *state = Some(1);
+                }
+            }
+            _ => {}
+        }
+    }
+    let fetched = states
+        .iter()
+        .flatten()
+        .filter(|state| **state == Some(1))
+        .count();
+    let named = |count: usize, name: fn(usize) -> String| {
+        let head = |number: usize| Head {
+            name: name(number),
+            ..Head::default()
+        };
+        (1..=count).map(head).collect::<Vec<_>>()
+    };
+    Plot {
+        says: t!(
+            "{fetched} of {all} map output partitions have been fetched: each reduce task needs one from \
+                each map task.",
+            fetched,
+            all = maps * reduces
+        ),
+        shape: Shape::Matrix(Matrix {
+            of: (text!("reduce"), text!("map")),
+            states: FETCHED,
+            rows: named(reduces, |number| t!("reduce {number}", number))
+                .into_iter()
+                .zip(states)
+                .collect(),
+            columns: named(maps, |number| number.to_string()),
+        }),
+    }
+}
+
+const COUNTED: Chart = Chart {
+    name: "words",
+    title: "Word counts",
+    asks: "Is the job's output correct?",
+    plot: Source::Run(words),
+};
+
+fn words(world: &dyn World) -> Plot {
+    let scenario = world.scenario();
+    let settings = settings(&scenario.settings, &scenario.cast);
+    // The client that was answered last, and what it was answered.
+    let clients = scenario.cast.those(NodeFilter::Asking);
+    let answers = clients.flat_map(|client| {
+        let asked = &world.event_log().asked[client.index()][..world.asked(client)];
+        asked
+            .iter()
+            .filter_map(|asked| Some((asked.answered?.0, asked.op)))
+    });
+    let last = answers
+        .filter(|(at, _)| *at <= world.now())
+        .max_by_key(|(at, _)| *at);
+    let counts = last.map(|(_, op)| {
+        let counted = world.visuals().state(op.client)["word_counts"].take();
+        (counted, settings.input(op).to_value())
+    });
+    let says = match &counts {
+        None => t!("No client has read its job's output yet."),
+        Some((counted, truth)) if counted == truth => t!("All counts are correct."),
+        Some(_) => t!("Some counts are wrong."),
+    };
+    let (counted, truth) = counts.unwrap_or_default();
+    let vocabulary: Vec<&str> = match settings.lines.is_empty() {
+        true => WORDS.into(),
+        false => settings.given().occurring().map(|(word, _)| word).collect(),
+    };
+    let rows = vocabulary.into_iter().map(|word| {
+        let head = Head {
+            name: word.into(),
+            ..Head::default()
+        };
+        let bars = [&counted, &truth].map(|counts| counts[word].as_f64().unwrap_or(0.0));
+        (head, bars.to_vec())
+    });
+    Plot {
+        says: says.into(),
+        shape: Shape::Bars(Bars {
+            axis: Axis {
+                title: text!("occurrences"),
+                unit: Unit::Count,
+            },
+            keys: vec![
+                key(text!("counted"), Look::Main),
+                key("in the input", Look::Faint),
+            ],
+            stacked: false,
+            rows: rows.collect(),
+        }),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use quorumscope_engine::scenario::Scenario;
+    use quorumscope_engine::world::open;
+
+    /// What the charts show of a course whose first worker dies while it maps.
+    #[test]
+    fn a_lost_task_is_run_again_and_its_parts_are_fetched_once_more() {
+        let script =
+            r#"{ "protocol": "hadoop", "script": [{ "at_ms": 3400, "do": "crash", "node": 1 }] }"#;
+        let mut world = open(&Scenario::parse(script).unwrap());
+        world.run_until(Time(3_500_000), u64::MAX);
+        let lanes = |world: &dyn World| match tasks(world).shape {
+            Shape::Lanes(lanes) => lanes.rows,
+            other => panic!("{other:?}"),
+        };
+        let first = lanes(world.as_ref()).swap_remove(0).1;
+        assert_eq!((first[0].state, first[1].state), (DROPPED, DOWN));
+        world.run_until(Time::NEVER, u64::MAX);
+        let again = lanes(world.as_ref());
+        let pieces = again.iter().flat_map(|(_, pieces)| pieces);
+        assert!(
+            pieces
+                .into_iter()
+                .any(|piece| piece.name == format!("{}, attempt 2", first[0].name))
+        );
+        assert_eq!(words(world.as_ref()).says, "All counts are correct.");
+        assert!(
+            shuffle(world.as_ref())
+                .says
+                .starts_with("16 of 16 map output partitions")
+        );
+    }
+}

@@ -1,0 +1,154 @@
+//! The contents of blocks: words from a vocabulary small enough for one chart [9].
+
+use super::names::Attempt;
+use super::tally::{self, Given, Tally};
+use quorumscope_engine::base::rng::{below, mix};
+use quorumscope_engine::model::protocol::Op;
+use std::rc::Rc;
+
+/// The words of generated blocks, the most frequent first.
+pub const WORDS: [&str; 12] = [
+    "the", "of", "and", "to", "in", "is", "node", "clock", "fault", "quorum", "leader", "zeal",
+];
+
+/// How often each word occurs.
+pub type Counts = [u32; WORDS.len()];
+
+/// The least common multiple of 1 to 12: word k has the weight of this over k, as Zipf has it.
+const WHOLE: u64 = 27_720;
+
+/// The weight of each word and all before it together.
+const UPTO: [u64; WORDS.len()] = {
+    let mut upto = [WHOLE; WORDS.len()];
+    let mut word = 1;
+    while word < WORDS.len() {
+        upto[word] = upto[word - 1] + WHOLE / (word as u64 + 1);
+        word += 1;
+    }
+    upto
+};
+
+/// What a block holds, and the checksum that was written beside it [8].
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Content {
+    /// The generated words, counted; all zero where the input is a given text.
+    pub counts: Counts,
+    given: Given,
+    sum: u64,
+    /// The reduce and the map, if this is a partition of a map's output and not a block.
+    pub(super) partition: Option<(Attempt, u32)>,
+}
+
+impl Content {
+    pub(super) fn new(words: Tally) -> Rc<Self> {
+        Rc::new(Self {
+            sum: words.digest(),
+            counts: words.drawn,
+            given: words.given,
+            partition: None,
+        })
+    }
+
+    /// Its words, counted.
+    pub(super) fn tally(&self) -> Tally {
+        Tally {
+            drawn: self.counts,
+            given: self.given.clone(),
+        }
+    }
+
+    /// Whether the checksum fits.
+    pub(super) fn good(&self) -> bool {
+        tally::digest(&self.counts, &self.given) == self.sum
+    }
+
+    /// The same with a bit of it turned on the way, where no checksum of the line tells.
+    pub(super) fn damaged(&self, bits: u64) -> Rc<Self> {
+        let mut damaged = self.clone();
+        match self.given.len() as u64 {
+            0 => damaged.counts[below(bits, WORDS.len() as u64) as usize] ^= 1,
+            words => damaged.given[below(bits, words) as usize].1 ^= 1,
+        }
+        Rc::new(damaged)
+    }
+}
+
+/// The block of a client's text at a place, of so many words: drawn in the name of its operation [9].
+pub(super) fn written(op: Op, place: u32, words: u32) -> Counts {
+    let mut counts = [0; WORDS.len()];
+    for index in 0..words {
+        counts[word_at(op, place, index)] += 1;
+    }
+    counts
+}
+
+/// One word of that block, as an index into [`WORDS`].
+#[inline]
+pub(super) fn word_at(op: Op, place: u32, index: u32) -> usize {
+    let name = u64::from(place) << 32 | u64::from(index);
+    let all = UPTO[WORDS.len() - 1];
+    let drawn = below(mix(op.ticket ^ mix(name.wrapping_add(1))), all);
+    UPTO.partition_point(|upto| *upto <= drawn)
+}
+
+/// The words of one part of several, by the hash of each [21].
+pub(super) fn part(counts: &Counts, part: u32, of: u32) -> Counts {
+    let mut own = *counts;
+    for (word, count) in (1..).zip(&mut own) {
+        if below(mix(word), of.into()) != u64::from(part) {
+            *count = 0;
+        }
+    }
+    own
+}
+
+/// Adds counts up.
+pub(super) fn add(sums: &mut Counts, counts: &Counts) {
+    for (sum, count) in sums.iter_mut().zip(counts) {
+        *sum += count;
+    }
+}
+
+/// All words of a client's text.
+pub(super) fn truth(op: Op, blocks: u32, words: u32) -> Counts {
+    let mut all = [0; WORDS.len()];
+    for place in 0..blocks {
+        add(&mut all, &written(op, place, words));
+    }
+    all
+}
+
+/// A number that differs where counts do.
+pub(super) fn digest(counts: &Counts) -> u64 {
+    counts.iter().fold(1, |digest, count| {
+        mix(digest ^ u64::from(*count).wrapping_add(1))
+    })
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use quorumscope_engine::model::protocol::NodeId;
+
+    #[test]
+    fn each_word_is_in_one_part_and_none_is_lost() {
+        let op = Op {
+            ticket: 7,
+            ..Op::plain(NodeId(5), 1, false)
+        };
+        let all = written(op, 3, 1000);
+        assert_eq!(all.iter().sum::<u32>(), 1000);
+        assert!(all[0] > 2 * all[5], "{all:?}");
+        let mut sums = [0; WORDS.len()];
+        (0..4).for_each(|index| add(&mut sums, &part(&all, index, 4)));
+        assert_eq!(sums, all);
+        assert_ne!(written(op, 4, 1000), all);
+    }
+
+    #[test]
+    fn a_checksum_tells_of_any_damage() {
+        let block = Content::new([3; WORDS.len()].into());
+        assert!(block.good());
+        assert!((0..99).all(|bits| !block.damaged(mix(bits)).good()));
+    }
+}

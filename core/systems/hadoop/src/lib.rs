@@ -1,0 +1,172 @@
+//! Hadoop: HDFS stores a file in replicated blocks, and MapReduce counts its words.
+//!
+//! `master` is the NameNode, which also schedules tasks; `worker` is a DataNode, which also runs
+//! them; `client` writes the input, submits the job and reads the result.
+//!
+//! Bracketed numbers in comments refer to the rules in `docs/systems/hadoop.md`.
+//!
+//! This crate is internal: programs use it as `quorumscope_core::systems::hadoop`.
+
+#![allow(rustdoc::broken_intra_doc_links, reason = "`[12]` cites a rule")]
+
+mod charts;
+mod client;
+pub mod content;
+mod display;
+pub mod flaw;
+mod kinds;
+pub mod ledger;
+mod master;
+pub mod message;
+pub mod names;
+mod presets;
+mod removable;
+mod rules;
+mod spec;
+mod stage;
+mod tally;
+mod worker;
+
+use client::Client;
+use master::Master;
+pub use message::Msg;
+use quorumscope_engine::model::knob::Args;
+use quorumscope_engine::model::membership::Membership;
+use quorumscope_engine::model::protocol::{
+    DiskState, Facts, Input, Moment, NodeDetails, NodeSummary, Out, Protocol,
+};
+use quorumscope_engine::model::spec::Spec;
+use quorumscope_engine::model::stage::Staging;
+use quorumscope_engine::registry::{Extras, System};
+use quorumscope_engine::text;
+pub use spec::{SPEC, Settings};
+use std::rc::Rc;
+use worker::Worker;
+
+/// Hadoop and its prepared runs.
+pub const SYSTEM: System = System {
+    presets: presets::ALL,
+    lessons: spec::LESSONS,
+    metrics: spec::METRICS,
+    charts: charts::ALL,
+    ..System::bare(SPEC)
+};
+
+#[doc(hidden)]
+pub const EXTRAS: Extras = Extras {
+    display_names: &display::NAMES,
+    opening: stage::OPENING,
+    ..Extras::NONE
+};
+
+/// A place in the team.
+type NodeContext = quorumscope_engine::model::protocol::NodeContext<Rc<Settings>>;
+
+/// The roles by index, in the order of their numbers.
+const MASTERS: usize = 0;
+const STANDBYS: usize = 1;
+const WORKERS: usize = 2;
+
+/// How far a node can be with a block, by index into [`Spec::stages`].
+mod stages {
+    pub(super) const PLACED: u8 = 0;
+    pub(super) const STORED: u8 = 1;
+    pub(super) const ACKNOWLEDGED: u8 = 2;
+    pub(super) const COUNTED: u8 = 3;
+    pub(super) const DELETED: u8 = 4;
+}
+
+/// A machine of the team, or a client.
+#[derive(Clone, Debug)]
+pub enum Hadoop {
+    /// Knows names and gives out work; or stands by for one that does.
+    Master(Rc<Master>),
+    /// Stores and works.
+    Worker(Rc<Worker>),
+    /// Wants words counted.
+    Client(Rc<Client>),
+}
+
+/// Timers, and pieces of work by their number at a machine.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Timer {
+    /// The next deadline of a node: one timer for all that it waits for.
+    Deadline,
+    /// A worker's next beat, or a master's next sign of life.
+    Beat,
+    /// A block is being stored.
+    Store(u32),
+    /// A piece of a task.
+    Piece(u32),
+}
+
+impl Protocol for Hadoop {
+    type Msg = Msg;
+    type Timer = Timer;
+    type Settings = Rc<Settings>;
+    const SPEC: &'static Spec = SPEC;
+    const STAGING: Staging<Self> = stage::STAGING;
+
+    fn settings(args: &Args, cast: &Membership) -> Rc<Settings> {
+        Rc::new(spec::settings(args, cast))
+    }
+
+    fn new(context: NodeContext) -> Self {
+        match context.cast.role_index(context.id()) {
+            MASTERS | STANDBYS => Self::Master(Rc::new(Master::new(context))),
+            WORKERS => Self::Worker(Rc::new(Worker::new(context))),
+            _ => Self::Client(Rc::new(Client::new(context))),
+        }
+    }
+
+    fn step(&mut self, input: Input<'_, Self>, moment: &Moment, out: &mut Out<Self>) {
+        match self {
+            Self::Master(master) => Rc::make_mut(master).step(input, moment, out),
+            Self::Worker(worker) => Rc::make_mut(worker).step(input, moment, out),
+            Self::Client(client) => Rc::make_mut(client).step(input, moment, out),
+        }
+    }
+
+    fn rebooted(&self, kept: DiskState) -> Self {
+        match self {
+            Self::Master(master) => Self::Master(Rc::new(master.rebooted(kept))),
+            Self::Worker(worker) => Self::Worker(Rc::new(worker.rebooted(kept))),
+            Self::Client(client) => Self::Client(Rc::new(client.rebooted())),
+        }
+    }
+
+    fn sketch(&self) -> NodeSummary {
+        match self {
+            Self::Master(master) => master.sketch(),
+            Self::Worker(worker) => worker.sketch(),
+            Self::Client(client) => client.sketch(),
+        }
+    }
+
+    fn portrait(&self) -> NodeDetails {
+        match self {
+            Self::Master(master) => master.portrait(),
+            Self::Worker(worker) => worker.portrait(),
+            Self::Client(client) => client.portrait(),
+        }
+    }
+
+    fn facts(&self) -> Facts {
+        match self {
+            Self::Worker(worker) => worker.facts(),
+            other => other.portrait().facts,
+        }
+    }
+
+    fn timer_name(timer: Timer) -> &'static str {
+        match timer {
+            Timer::Deadline => text!("deadline"),
+            Timer::Beat => text!("beat"),
+            Timer::Store(_) => text!("store"),
+            Timer::Piece(_) => text!("work"),
+        }
+    }
+}
+
+#[cfg(test)]
+quorumscope_testkit::register!(crate);

@@ -1,0 +1,542 @@
+//! Job scheduling: task assignment, completion and re-execution [20-25].
+
+use super::super::ledger::Change;
+use super::super::message::{Input, Nodes, PENDING};
+use super::super::names::{
+    Attempt, Block, Course, File, Job, about_course, about_task, course, digest_of,
+};
+use super::super::{Hadoop, Msg, flaw, rules, stages};
+use super::team::Hand;
+use super::waiting::Waiting;
+use super::{Master, kill, reached};
+use quorumscope_engine::base::persistent_list::PersistentList;
+use quorumscope_engine::model::protocol::{Moment, NodeId, Out};
+use quorumscope_engine::t;
+use std::rc::Rc;
+
+/// So many complaints of reduces, and a done map is run again elsewhere [24].
+const COMPLAINTS: u8 = 3;
+
+/// A task.
+#[derive(Clone, Debug, Default)]
+pub(in super::super) struct Task {
+    /// How many attempts there were.
+    attempts: u32,
+    pub(in super::super) runs: Vec<Run>,
+    pub(in super::super) done: Option<Done>,
+    complaints: u8,
+    /// Where it is not to run again, if that can be helped.
+    not_at: Option<NodeId>,
+}
+
+/// An attempt that runs.
+#[derive(Clone, Copy, Debug)]
+pub(in super::super) struct Run {
+    pub(in super::super) number: u32,
+    pub(in super::super) worker: NodeId,
+    /// Its progress, in tenths, and the beats that told of it.
+    pub(super) tenths: u8,
+    pub(super) beats: u32,
+    /// Its place among all that was ever assigned in this job.
+    pub(super) order: u32,
+    /// Of a reduce that began before the last map ended: the beats without progress since that end.
+    pub(super) idle: Option<u32>,
+}
+
+/// The attempt that counts.
+#[derive(Clone, Copy, Debug)]
+pub(in super::super) struct Done {
+    number: u32,
+    worker: NodeId,
+    block: Block,
+}
+
+/// The maps or the reduces of a job.
+#[derive(Clone, Debug, Default)]
+pub(in super::super) struct Phase {
+    pub(in super::super) tasks: PersistentList<Task>,
+    pub(in super::super) waiting: Waiting,
+    pub(in super::super) done: usize,
+}
+
+impl Phase {
+    fn new(tasks: u32) -> Self {
+        let task = |_| Task::default();
+        Self {
+            tasks: (0..tasks).map(task).collect(),
+            waiting: Waiting::all(tasks),
+            done: 0,
+        }
+    }
+
+    pub(super) fn finished(&self) -> bool {
+        self.done == self.tasks.len()
+    }
+
+    /// A task waits for a worker, unless it runs or is done.
+    fn wait(&mut self, task: u32) {
+        let idle = |known: &Task| known.runs.is_empty() && known.done.is_none();
+        if self.tasks.get(task as usize).is_some_and(idle) {
+            self.waiting.set(task, true);
+        }
+    }
+}
+
+/// A job.
+#[derive(Clone, Debug)]
+pub(in super::super) struct Work {
+    pub(in super::super) id: Job,
+    pub(in super::super) client: NodeId,
+    pub(in super::super) input: Rc<[Block]>,
+    /// Where the output of each map is.
+    pub(super) sources: Nodes,
+    /// Maps, then reduces.
+    pub(in super::super) phases: [Phase; 2],
+    pub(super) assigned: u32,
+}
+
+impl Work {
+    pub(super) fn running(&self) -> usize {
+        let tasks = self.phases.iter().flat_map(|phase| phase.tasks.iter());
+        tasks.map(|task| task.runs.len()).sum()
+    }
+
+    /// The tasks that run, by name.
+    pub(super) fn names(&self) -> Vec<String> {
+        let named = |(phase, sort): (&Phase, &str)| {
+            let tasks = (1..).zip(phase.tasks.iter());
+            let running = tasks.filter(|(_, task)| !task.runs.is_empty());
+            running
+                .map(|(task, _): (u32, _)| format!("{} {task}", t(sort)))
+                .collect::<Vec<_>>()
+        };
+        self.phases
+            .iter()
+            .zip(["map", "reduce"])
+            .flat_map(named)
+            .collect()
+    }
+
+    pub(super) fn task(&mut self, attempt: &Attempt) -> Option<&mut Task> {
+        let phase = &mut self.phases[usize::from(attempt.reduce)];
+        phase.tasks.get_mut(attempt.task as usize)
+    }
+
+    fn attempt(&self, reduce: bool, task: u32, number: u32) -> Attempt {
+        Attempt {
+            job: self.id,
+            reduce,
+            task,
+            number,
+        }
+    }
+}
+
+impl Master {
+    pub(super) fn work(&mut self, job: Job) -> Option<&mut Work> {
+        self.jobs.iter_mut().find(|work| work.id == job)
+    }
+
+    /// Hears what clients and workers say of jobs.
+    pub(super) fn hear_of_work(
+        &mut self,
+        from: NodeId,
+        msg: &Msg,
+        moment: &Moment,
+        out: &mut Out<Hadoop>,
+    ) {
+        match *msg {
+            Msg::Submit { op, turn } => self.submit(from, (course(op), turn), out),
+            Msg::MapDone { attempt } => self.done(from, attempt, 0, moment, out),
+            Msg::ReduceDone { attempt, block } => {
+                self.done(from, attempt, block, moment, out);
+            }
+            Msg::MapFailed { attempt } => self.lose(from, attempt, out),
+            Msg::FetchFailed {
+                attempt,
+                map,
+                asked,
+            } => self.complain(from, attempt, (map, asked), out),
+            _ => {}
+        }
+    }
+
+    /// A job begins; asked for again, it goes on, or is finished [7].
+    fn submit(&mut self, from: NodeId, (course, turn): (Course, u32), out: &mut Out<Hadoop>) {
+        if self.catalog.result(course).is_some() {
+            return self.answer(from, Msg::Finished { course }, out);
+        }
+        let Some(input) = self.catalog.input(course) else {
+            return;
+        };
+        if self.jobs.iter().any(|work| work.id.course == course) {
+            return;
+        }
+        self.offers += 1;
+        out.because(rules::SPLIT, about_course(course));
+        let maps = input.len() as u32;
+        self.jobs.push(Work {
+            id: Job { course, turn },
+            client: from,
+            sources: vec![PENDING; input.len()].into(),
+            input,
+            phases: [Phase::new(maps), Phase::new(self.context.settings.reduces)],
+            assigned: 0,
+        });
+        self.schedule(out);
+    }
+
+    /// Gives waiting tasks to workers with room, worker by worker [20].
+    pub(super) fn schedule(&mut self, out: &mut Out<Hadoop>) {
+        for reduce in [false, true] {
+            let mut from = NodeId(0);
+            while let Some(worker) = self.team.next_free(from, reduce) {
+                let next = self.next_task(worker, reduce);
+                if let Some(hand) = self.team.hand_mut(worker).filter(|_| !reduce) {
+                    let local = next.is_some_and(|(far, ..)| far == 0);
+                    hand.none_local = Some(self.offers).filter(|_| !local);
+                }
+                match next {
+                    Some((_, job, task)) => self.assign(job, (reduce, task), worker, out),
+                    // Whatever waits for another worker waits for that one, too.
+                    None if !self.any_waiting(reduce) => break,
+                    None => from = NodeId(worker.0 + 1),
+                }
+            }
+        }
+    }
+
+    /// Whether tasks of a phase may begin: reduces do when all maps are done, or early [22].
+    fn may_begin(&self, work: &Work, reduce: bool) -> bool {
+        let maps = &work.phases[0];
+        let early = self.context.flawed(flaw::REDUCES_EARLY) && maps.done + 1 >= maps.tasks.len();
+        let early = early || self.shuffles_early(maps);
+        !reduce || maps.finished() || early || self.context.flawed(flaw::ONE_KIND_OF_SLOT)
+    }
+
+    fn any_waiting(&self, reduce: bool) -> bool {
+        self.jobs.iter().any(|work| {
+            self.may_begin(work, reduce) && !work.phases[usize::from(reduce)].waiting.is_empty()
+        })
+    }
+
+    /// The lowest waiting task whose block is at this worker, else in its rack, else anywhere [20]:
+    /// how far that is, its job and itself.
+    fn next_task(&self, worker: NodeId, reduce: bool) -> Option<(u8, usize, u32)> {
+        let hand = self.team.hand(worker);
+        // Where no local task waited, none does until there is a new offer.
+        let none_local = hand.is_some_and(|hand| hand.none_local == Some(self.offers));
+        let nearest = u8::from(none_local && !reduce);
+        let mut best: Option<(u8, usize, u32)> = None;
+        for (job, work) in self.jobs.iter().enumerate() {
+            if !self.may_begin(work, reduce) {
+                continue;
+            }
+            let phase = &work.phases[usize::from(reduce)];
+            for task in phase.waiting.iter() {
+                let block = work.input.get(task as usize).copied().unwrap_or(0);
+                let far = match (reduce, best) {
+                    (true, _) => Some(0),
+                    // Only a block of its own is nearer.
+                    (_, Some((1, ..))) => self.copies.has(block, worker).then_some(0),
+                    _ => self.distance(worker, block),
+                };
+                let nearer = |far: &u8| best.is_none_or(|(least, ..)| *far < least);
+                let Some(far) = far
+                    .filter(nearer)
+                    .filter(|_| !self.avoids(phase, task, worker))
+                else {
+                    continue;
+                };
+                best = Some((far, job, task));
+                if far <= nearest {
+                    return best;
+                }
+            }
+        }
+        best
+    }
+
+    /// Whether a task is better run elsewhere, if there is anybody else.
+    fn avoids(&self, phase: &Phase, task: u32, worker: NodeId) -> bool {
+        let task = phase.tasks.get(task as usize);
+        task.is_some_and(|task| task.not_at == Some(worker)) && self.team.count() > 1
+    }
+
+    /// How far a block is: 0 at the worker, 1 in its rack, 2 elsewhere; none if no copy is known.
+    fn distance(&self, worker: NodeId, block: Block) -> Option<u8> {
+        let rack = self.team.rack(worker);
+        let far = |holder: NodeId| match holder == worker {
+            true => 0,
+            false => 1 + u8::from(self.team.rack(holder) != rack),
+        };
+        self.copies.holders(block).map(far).min()
+    }
+
+    pub(super) fn assign(
+        &mut self,
+        job: usize,
+        (reduce, task): (bool, u32),
+        worker: NodeId,
+        out: &mut Out<Hadoop>,
+    ) {
+        let jobs = self.jobs.iter().map(|work| work.id).collect();
+        let work = &mut self.jobs[job];
+        let early = reduce && !work.phases[0].finished();
+        let phase = &mut work.phases[usize::from(reduce)];
+        phase.waiting.set(task, false);
+        let Some(known) = phase.tasks.get_mut(task as usize) else {
+            return;
+        };
+        known.attempts += 1;
+        let number = known.attempts;
+        work.assigned += 1;
+        known.runs.push(Run {
+            number,
+            worker,
+            tenths: 0,
+            beats: 0,
+            order: work.assigned,
+            idle: early.then_some(0),
+        });
+        let attempt = work.attempt(reduce, task, number);
+        let input = match reduce {
+            true => Input::Reduce {
+                sources: Rc::clone(&work.sources),
+            },
+            false => {
+                let block = work.input[task as usize];
+                let holders: Nodes = self.copies.holders(block).collect();
+                self.books.remote += u64::from(!holders.contains(&worker));
+                Input::Map { block, holders }
+            }
+        };
+        self.books.again += u64::from(number > 1);
+        self.team.take(worker, attempt);
+        out.because(
+            if reduce { rules::REDUCE } else { rules::MAP },
+            about_task(task),
+        );
+        out.send(
+            worker,
+            Msg::Assign {
+                attempt,
+                input,
+                jobs,
+            },
+        );
+    }
+
+    /// Whether an attempt runs at a worker, as far as the master knows.
+    pub(super) fn runs(&self, worker: NodeId, attempt: &Attempt) -> bool {
+        let hand = self.team.hand(worker);
+        hand.is_some_and(|hand| hand.runs(attempt))
+    }
+
+    /// Notes how far an attempt is: whether it is wanted.
+    pub(super) fn progress(&mut self, worker: NodeId, attempt: &Attempt, tenths: u8) -> bool {
+        let runs = self.runs(worker, attempt);
+        // A beat may have been overtaken by the word that the attempt is done, or the job.
+        let over = self.catalog.result(attempt.job.course).is_some();
+        let Some(task) = self.work(attempt.job).and_then(|work| work.task(attempt)) else {
+            return over;
+        };
+        if let Some(run) = task
+            .runs
+            .iter_mut()
+            .find(|run| run.number == attempt.number)
+        {
+            run.tenths = tenths;
+            run.beats += 1;
+        }
+        runs || task.done.is_some_and(|done| done.number == attempt.number)
+    }
+
+    /// An attempt is done. The first of a task counts, and the master alone decides [25].
+    pub(super) fn done(
+        &mut self,
+        from: NodeId,
+        attempt: Attempt,
+        block: Block,
+        moment: &Moment,
+        out: &mut Out<Hadoop>,
+    ) {
+        self.team.give_back(from, attempt);
+        self.told.remove(&File::Output(attempt));
+        let twice = self.context.flawed(flaw::COUNTS_BOTH);
+        let Some(work) = self.work(attempt.job) else {
+            return self.schedule(out);
+        };
+        let Some(task) = work.task(&attempt) else {
+            return;
+        };
+        if let Some(done) = task.done {
+            if done.number != attempt.number {
+                if twice && attempt.reduce {
+                    reached(
+                        stages::COUNTED,
+                        done.block,
+                        attempt.task + 1,
+                        digest_of(attempt.job),
+                        out,
+                    );
+                }
+                self.undo(from, attempt, block, out);
+            }
+            return self.schedule(out);
+        }
+        task.done = Some(Done {
+            number: attempt.number,
+            worker: from,
+            block,
+        });
+        let others = std::mem::take(&mut task.runs);
+        let phase = &mut work.phases[usize::from(attempt.reduce)];
+        phase.waiting.set(attempt.task, false);
+        phase.done += 1;
+        self.books.tasks += 1;
+        let others = others.iter().filter(|run| run.number != attempt.number);
+        for run in others.filter(|_| !(twice && attempt.reduce)) {
+            let other = Attempt {
+                number: run.number,
+                ..attempt
+            };
+            self.team.give_back(run.worker, other);
+            out.because(rules::FIRST_COUNTS, about_task(attempt.task));
+            out.send(run.worker, kill(other));
+        }
+        match attempt.reduce {
+            true => self.reduced(attempt, block, moment, out),
+            false => self.mapped(attempt, from, out),
+        }
+        self.schedule(out);
+    }
+
+    /// The output of a map is somewhere; reduces that wait for it are told [23].
+    fn mapped(&mut self, attempt: Attempt, at: NodeId, out: &mut Out<Hadoop>) {
+        self.team.keep(at, attempt);
+        let Some(work) = self.work(attempt.job) else {
+            return;
+        };
+        Rc::make_mut(&mut work.sources)[attempt.task as usize] = at;
+        let reducing = work.phases[1].tasks.iter().flat_map(|task| &task.runs);
+        for run in reducing {
+            out.send(
+                run.worker,
+                Msg::Moved {
+                    job: attempt.job,
+                    map: attempt.task,
+                    to: at,
+                },
+            );
+        }
+    }
+
+    /// A reduce counts, and its output is re-replicated from now on; the last one ends the job.
+    fn reduced(&mut self, attempt: Attempt, block: Block, moment: &Moment, out: &mut Out<Hadoop>) {
+        let (course, task) = (attempt.job.course, attempt.task + 1);
+        reached(stages::COUNTED, block, task, digest_of(attempt.job), out);
+        let Some(place) = self.jobs.iter().position(|work| work.id == attempt.job) else {
+            return;
+        };
+        if !self.jobs[place].phases[1].finished() {
+            self.catalog.set(block, super::State::Whole);
+            self.look_at(&[block], out);
+            return self.mend(moment.local(), moment, out);
+        }
+        let work = self.jobs.remove(place);
+        self.team.forget(work.id);
+        let blocks = work.phases[1].tasks.iter();
+        let blocks = blocks.filter_map(|task| Some(task.done?.block)).collect();
+        out.because(rules::FINISH, about_course(course));
+        self.write(Change::Finish(course, blocks), moment, out);
+        self.answer(work.client, Msg::Finished { course }, out);
+    }
+
+    /// An attempt came too late: what it left goes [25].
+    fn undo(&mut self, from: NodeId, attempt: Attempt, block: Block, out: &mut Out<Hadoop>) {
+        out.because(rules::FIRST_COUNTS, about_task(attempt.task));
+        out.send(from, kill(attempt));
+        if attempt.reduce {
+            self.catalog.set(block, super::State::Gone);
+            self.look_at(&[block], out);
+        }
+    }
+
+    /// An attempt came to nothing, or what it did is gone: the task waits again.
+    pub(super) fn lose(&mut self, worker: NodeId, attempt: Attempt, out: &mut Out<Hadoop>) {
+        self.team.give_back(worker, attempt);
+        self.offers += 1;
+        if let Some(work) = self.work(attempt.job) {
+            work.lose(&attempt);
+        }
+        out.because(rules::AGAIN, about_task(attempt.task));
+        self.schedule(out);
+    }
+
+    /// All that a worker ran is lost, and the maps that it had done, too: their output was on its
+    /// own disk. What its reduces wrote is in the file system, and stays [23].
+    pub(super) fn lose_work_of(&mut self, worker: NodeId, out: &mut Out<Hadoop>) {
+        self.offers += 1;
+        let keeps = self.context.flawed(flaw::KEEPS_LOST_MAPS);
+        let hand = self.team.hand(worker);
+        let lost: Vec<Attempt> = hand.into_iter().flat_map(Hand::all).collect();
+        for attempt in lost {
+            if keeps && !self.runs(worker, &attempt) {
+                continue;
+            }
+            out.because(rules::AGAIN, about_task(attempt.task));
+            self.team.give_back(worker, attempt);
+            if let Some(work) = self.work(attempt.job) {
+                work.lose(&attempt);
+            }
+        }
+    }
+
+    /// A reduce gets nothing from where a map's output should be [24].
+    fn complain(
+        &mut self,
+        from: NodeId,
+        attempt: Attempt,
+        (map, asked): (u32, NodeId),
+        out: &mut Out<Hadoop>,
+    ) {
+        let Some(work) = self.work(attempt.job) else {
+            return;
+        };
+        let Some(task) = work.phases[0].tasks.get_mut(map as usize) else {
+            return;
+        };
+        let Some(done) = task.done else {
+            return;
+        };
+        if done.worker != asked {
+            let (job, to) = (attempt.job, done.worker);
+            return out.send(from, Msg::Moved { job, map, to });
+        }
+        task.complaints += 1;
+        if task.complaints >= COMPLAINTS {
+            task.complaints = 0;
+            task.not_at = Some(asked);
+            let lost = work.attempt(false, map, done.number);
+            out.because(rules::UNREACHABLE, about_task(map));
+            self.lose(asked, lost, out);
+        }
+    }
+}
+
+impl Work {
+    /// An attempt is gone, whether it ran or was done.
+    fn lose(&mut self, attempt: &Attempt) {
+        let phase = &mut self.phases[usize::from(attempt.reduce)];
+        let Some(task) = phase.tasks.get_mut(attempt.task as usize) else {
+            return;
+        };
+        task.runs.retain(|run| run.number != attempt.number);
+        if task.done.is_some_and(|done| done.number == attempt.number) {
+            task.done = None;
+            phase.done -= 1;
+        }
+        phase.wait(attempt.task);
+    }
+}

@@ -1,0 +1,508 @@
+//! The messages between clients, NameNodes and DataNodes.
+
+use super::content::{Content, Counts};
+use super::ledger::Entry;
+use super::names::{
+    Attempt, Block, Course, File, Job, about_block, about_course, about_task, course,
+};
+use super::tally::Tally;
+use quorumscope_engine::base::json::object::object;
+use quorumscope_engine::model::protocol::{Label, Message, NodeId, Op};
+use serde_json::{Value, json};
+use std::rc::Rc;
+
+/// Nodes in an order that means something.
+pub type Nodes = Rc<[NodeId]>;
+
+/// The source of a map that has not finished yet: the first NameNode, which holds no map output.
+pub(super) const PENDING: NodeId = NodeId(0);
+
+/// A message.
+#[derive(Clone, Debug)]
+pub enum Msg {
+    /// Somebody who writes a file wants to know where its next block goes [1].
+    Allocate {
+        /// The file.
+        file: File,
+        /// The place of the block in it.
+        place: u32,
+        /// The how many-th try to write it there.
+        turn: u32,
+        /// Workers that did not answer before.
+        without: Nodes,
+    },
+    /// The master names the workers that are to store it.
+    Placed {
+        /// The file.
+        file: File,
+        /// The place of the block in it.
+        place: u32,
+        /// The try that this answers.
+        turn: u32,
+        /// The block.
+        block: Block,
+        /// The workers, in the order in which they pass it on.
+        nodes: Nodes,
+    },
+    /// A block on its way through its workers.
+    Block {
+        /// The block.
+        block: Block,
+        /// The workers in order.
+        nodes: Nodes,
+        /// The place of this recipient among them.
+        place: u8,
+        /// What is in it.
+        content: Rc<Content>,
+        /// Whether who sends it waits for an answer: none where a copy is mended.
+        answered: bool,
+    },
+    /// A worker and those behind it have stored a block.
+    Ack {
+        /// The block.
+        block: Block,
+    },
+    /// A worker tells the master that it has a block.
+    Received {
+        /// The block.
+        block: Block,
+        /// The number of the message on its way there: a copy of it says nothing new.
+        line: u32,
+    },
+    /// A file is written.
+    Complete {
+        /// The file.
+        course: Course,
+    },
+    /// The master knows that.
+    Completed {
+        /// The file.
+        course: Course,
+    },
+    /// A worker says what it holds.
+    Register {
+        /// How often it has started.
+        life: u32,
+        /// Its blocks.
+        blocks: Rc<[Block]>,
+    },
+    /// The master does not know a worker, or took it for dead [6].
+    RegisterAgain,
+    /// A worker is there; what was lost on the way shows in this [4].
+    Heartbeat {
+        /// How often it has started.
+        life: u32,
+        /// What it does.
+        beat: Rc<Beat>,
+    },
+    /// A worker is to send a copy of a block to another [5].
+    Replicate {
+        /// The block.
+        block: Block,
+        /// The other.
+        to: NodeId,
+    },
+    /// A worker is to drop a copy.
+    Delete {
+        /// The block.
+        block: Block,
+        /// The number of the message on its way there.
+        line: u32,
+    },
+    /// A reader found a copy whose checksum does not fit [8].
+    BadCopy {
+        /// The block.
+        block: Block,
+        /// Who has the copy.
+        at: NodeId,
+    },
+    /// A client wants its words counted.
+    Submit {
+        /// The course.
+        op: Op,
+        /// The how many-th submission.
+        turn: u32,
+    },
+    /// The master gives a worker a task [20].
+    Assign {
+        /// The attempt.
+        attempt: Attempt,
+        /// What it works on.
+        input: Input,
+        /// The jobs that run: what is left of others can go.
+        jobs: Rc<[Job]>,
+    },
+    /// A map is done, and its partitions lie on the worker's disk [21].
+    MapDone {
+        /// The attempt.
+        attempt: Attempt,
+    },
+    /// A map found its block nowhere.
+    MapFailed {
+        /// The attempt.
+        attempt: Attempt,
+    },
+    /// A reduce asks for its partition of a map [22].
+    Fetch {
+        /// The reduce.
+        attempt: Attempt,
+        /// The map.
+        map: u32,
+    },
+    /// It gets it. Words of a given text do not fit [`Counts`], and travel in a [`Msg::Data`] that
+    /// is of this kind.
+    Partition {
+        /// The reduce.
+        attempt: Attempt,
+        /// The map.
+        map: u32,
+        /// The words of this partition.
+        counts: Counts,
+    },
+    /// A reduce got no answer from where a map's output should be [24].
+    FetchFailed {
+        /// The reduce.
+        attempt: Attempt,
+        /// The map.
+        map: u32,
+        /// Whom it asked.
+        asked: NodeId,
+    },
+    /// The output of a map is elsewhere now [23].
+    Moved {
+        /// The job.
+        job: Job,
+        /// The map.
+        map: u32,
+        /// Where.
+        to: NodeId,
+    },
+    /// A reduce is done, and its output is a block.
+    ReduceDone {
+        /// The attempt.
+        attempt: Attempt,
+        /// The block.
+        block: Block,
+    },
+    /// An attempt is not wanted any more [25].
+    Kill {
+        /// The attempt.
+        attempt: Attempt,
+    },
+    /// The words are counted.
+    Finished {
+        /// The course.
+        course: Course,
+    },
+    /// A client asks where the counts are.
+    Locate {
+        /// The course.
+        course: Course,
+    },
+    /// The master says where the blocks are.
+    Located {
+        /// The course.
+        course: Course,
+        /// Each block with who has it.
+        blocks: Rc<[(Block, Nodes)]>,
+    },
+    /// A reader wants a block.
+    Read {
+        /// The block.
+        block: Block,
+    },
+    /// It gets it.
+    Data {
+        /// The block.
+        block: Block,
+        /// What is in it.
+        content: Rc<Content>,
+    },
+    /// The master that works hands on what it has written [31, 32]; with nothing in it, a sign of life.
+    Edit {
+        /// Its epoch.
+        epoch: u32,
+        /// So many changes come before these.
+        after: u32,
+        /// The changes.
+        entries: Rc<[Entry]>,
+    },
+    /// So much of that is written.
+    Edited {
+        /// The highest epoch that is known here.
+        epoch: u32,
+        /// How many changes are written.
+        have: u32,
+    },
+    /// A master wants to take over, and journals are to hear no older one [32].
+    Epoch {
+        /// The epoch that it wants.
+        epoch: u32,
+    },
+    /// A journal will not.
+    Promised {
+        /// The epoch.
+        epoch: u32,
+        /// All that is written there.
+        log: Rc<Vec<Entry>>,
+    },
+}
+
+/// What a task works on.
+#[derive(Clone, Debug)]
+pub enum Input {
+    /// A map: a block, and who has it.
+    Map {
+        /// The block.
+        block: Block,
+        /// Who has it.
+        holders: Nodes,
+    },
+    /// A reduce: the workers that have the output of each map.
+    Reduce {
+        /// By map.
+        sources: Nodes,
+    },
+}
+
+/// What a worker says with each beat.
+#[derive(Clone, Debug, Default)]
+pub struct Beat {
+    /// Its number since the worker started: one that was overtaken says nothing new.
+    pub number: u32,
+    /// Attempts that run, with their progress in tenths.
+    pub running: Vec<(Attempt, u8)>,
+    /// Attempts that are done, with the block of a reduce.
+    pub done: Rc<Vec<(Attempt, Block)>>,
+    /// The blocks that it has; the same list as long as they are the same.
+    pub blocks: Rc<[Block]>,
+}
+
+impl Msg {
+    /// The message that brings a reduce its partition of a map's output.
+    pub(super) fn partition(attempt: Attempt, map: u32, words: Tally) -> Self {
+        if words.given.is_empty() {
+            let counts = words.drawn;
+            return Self::Partition {
+                attempt,
+                map,
+                counts,
+            };
+        }
+        let mut content = Content::new(words);
+        Rc::make_mut(&mut content).partition = Some((attempt, map));
+        Self::Data { block: 0, content }
+    }
+
+    /// The reduce, the map and the words, if this is such a message.
+    pub(super) fn as_partition(&self) -> Option<(Attempt, u32, Tally)> {
+        match self {
+            Self::Partition {
+                attempt,
+                map,
+                counts,
+            } => Some((*attempt, *map, Tally::from(*counts))),
+            Self::Data { content, .. } => {
+                let (attempt, map) = content.partition?;
+                Some((attempt, map, content.tally()))
+            }
+            _ => None,
+        }
+    }
+}
+
+impl Message for Msg {
+    fn kind(&self) -> usize {
+        match self {
+            Self::Allocate { .. } => 0,
+            Self::Placed { .. } => 1,
+            Self::Block { .. } => 2,
+            Self::Ack { .. } => 3,
+            Self::Received { .. } => 4,
+            Self::Complete { .. } => 5,
+            Self::Completed { .. } => 6,
+            Self::Submit { .. } => 7,
+            Self::Assign { .. } => 8,
+            Self::MapDone { .. } => 9,
+            Self::MapFailed { .. } => 10,
+            Self::Fetch { .. } => 11,
+            Self::Partition { .. } => 12,
+            Self::FetchFailed { .. } => 13,
+            Self::Moved { .. } => 14,
+            Self::ReduceDone { .. } => 15,
+            Self::Kill { .. } => 16,
+            Self::Finished { .. } => 17,
+            Self::Locate { .. } => 18,
+            Self::Located { .. } => 19,
+            Self::Read { .. } => 20,
+            Self::Data { content, .. } => content.partition.map_or(21, |_| 12),
+            Self::Register { .. } => 22,
+            Self::RegisterAgain => 23,
+            Self::Heartbeat { .. } => 24,
+            Self::Replicate { .. } => 25,
+            Self::Delete { .. } => 26,
+            Self::BadCopy { .. } => 27,
+            Self::Edit { .. } => 28,
+            Self::Edited { .. } => 29,
+            Self::Epoch { .. } => 30,
+            Self::Promised { .. } => 31,
+        }
+    }
+
+    fn label(&self) -> Label {
+        if let Self::Data { content, .. } = self
+            && let Some((_, map)) = content.partition
+        {
+            return about_task(map);
+        }
+        match *self {
+            Self::Placed { block, .. }
+            | Self::Block { block, .. }
+            | Self::Ack { block }
+            | Self::Received { block, .. }
+            | Self::Replicate { block, .. }
+            | Self::Delete { block, .. }
+            | Self::BadCopy { block, .. }
+            | Self::Read { block }
+            | Self::Data { block, .. } => about_block(block),
+            Self::Allocate { file, .. } => match file {
+                File::Input(course) => about_course(course),
+                File::Output(attempt) => about_course(attempt.job.course),
+            },
+            Self::Complete { course }
+            | Self::Completed { course }
+            | Self::Finished { course }
+            | Self::Locate { course }
+            | Self::Located { course, .. } => about_course(course),
+            Self::Submit { op, .. } => about_course(course(op)),
+            Self::Assign { attempt, .. }
+            | Self::MapDone { attempt }
+            | Self::MapFailed { attempt }
+            | Self::ReduceDone { attempt, .. }
+            | Self::Kill { attempt } => about_task(attempt.task),
+            Self::Fetch { map, .. }
+            | Self::Partition { map, .. }
+            | Self::FetchFailed { map, .. }
+            | Self::Moved { map, .. } => about_task(map),
+            Self::Edit { epoch, .. }
+            | Self::Edited { epoch, .. }
+            | Self::Epoch { epoch }
+            | Self::Promised { epoch, .. } => Label {
+                view: epoch,
+                ..Label::default()
+            },
+            Self::Register { .. } | Self::RegisterAgain | Self::Heartbeat { .. } => {
+                Label::default()
+            }
+        }
+    }
+
+    fn contents(&self) -> Value {
+        match self {
+            Self::Allocate { place, turn, .. } => object!({ "place": place + 1, "try": turn }),
+            Self::Placed { block, nodes, .. } => object!({ "block": block, "workers": nodes }),
+            Self::Block {
+                block,
+                nodes,
+                place,
+                content,
+                ..
+            } => {
+                let next = nodes.get(usize::from(*place) + 1..).unwrap_or_default();
+                object!({ "block": block, "then": next, "words": content.tally().to_value() })
+            }
+            Self::Data { block, content } => {
+                let words = content.tally().to_value();
+                match content.partition {
+                    Some((_, map)) => object!({ "map": map + 1, "words": words }),
+                    None => object!({ "block": block, "words": words }),
+                }
+            }
+            Self::Ack { block }
+            | Self::Received { block, .. }
+            | Self::Delete { block, .. }
+            | Self::Read { block } => object!({ "block": block }),
+            Self::Replicate { block, to } => object!({ "block": block, "to": to }),
+            Self::BadCopy { block, at } => object!({ "block": block, "at": at }),
+            Self::Register { life, blocks } => object!({ "starts": life, "blocks": blocks }),
+            Self::Heartbeat { life, beat } => beat.contents(*life),
+            Self::Submit { op, turn } => object!({ "op": op.to_string(), "try": turn }),
+            Self::Assign { attempt, input, .. } => assignment(attempt, input),
+            Self::MapDone { attempt } | Self::MapFailed { attempt } | Self::Kill { attempt } => {
+                task(attempt)
+            }
+            Self::ReduceDone { attempt, block } => {
+                object!({ "task": task(attempt), "block": block })
+            }
+            Self::Fetch { attempt, map } => object!({ "for": task(attempt), "map": map + 1 }),
+            Self::Partition { map, counts, .. } => {
+                object!({ "map": map + 1, "words": Tally::from(*counts).to_value() })
+            }
+            Self::FetchFailed { map, asked, .. } => object!({ "map": map + 1, "asked": asked }),
+            Self::Moved { map, to, .. } => object!({ "map": map + 1, "to": to }),
+            Self::Located { blocks, .. } => object!({ "blocks": blocks }),
+            Self::Edit {
+                epoch,
+                after,
+                entries,
+            } => {
+                object!({ "epoch": epoch, "after": after, "changes": entries.len() })
+            }
+            Self::Edited { epoch, have } => object!({ "epoch": epoch, "written": have }),
+            Self::Epoch { epoch } => object!({ "epoch": epoch }),
+            Self::Promised { epoch, log } => object!({ "epoch": epoch, "changes": log.len() }),
+            Self::Complete { .. }
+            | Self::Completed { .. }
+            | Self::Finished { .. }
+            | Self::Locate { .. }
+            | Self::RegisterAgain => object!({}),
+        }
+    }
+
+    /// A block is kept as it arrives; its checksum tells whoever reads it [8].
+    fn garbled(&self, bits: u64) -> Option<Self> {
+        let mut damaged = self.clone();
+        match &mut damaged {
+            Self::Data { content, .. } if content.partition.is_some() => None,
+            Self::Block { content, .. } | Self::Data { content, .. } => {
+                *content = content.damaged(bits);
+                Some(damaged)
+            }
+            _ => None,
+        }
+    }
+
+    fn asker(&self) -> Option<NodeId> {
+        match self {
+            Self::Submit { op, .. } => Some(op.client),
+            _ => None,
+        }
+    }
+}
+
+impl Beat {
+    fn contents(&self, life: u32) -> Value {
+        let running = self.running.iter().map(|(attempt, tenths)| {
+            let mut said = task(attempt);
+            said["tenths"] = json!(tenths);
+            said
+        });
+        let done = self.done.iter().map(|(attempt, _)| task(attempt));
+        object!({ "starts": life, "running": running.collect::<Vec<_>>(),
+            "done": done.collect::<Vec<_>>(), "blocks": self.blocks.len() })
+    }
+}
+
+fn task(attempt: &Attempt) -> Value {
+    let sort = if attempt.reduce { "reduce" } else { "map" };
+    object!({ sort: attempt.task + 1, "attempt": attempt.number })
+}
+
+fn assignment(attempt: &Attempt, input: &Input) -> Value {
+    let mut said = task(attempt);
+    if let Input::Map { block, holders } = input {
+        said["block"] = json!(block);
+        said["at"] = json!(holders);
+    }
+    said
+}

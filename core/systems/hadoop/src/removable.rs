@@ -1,0 +1,43 @@
+//! The rules that the setting `broken` can remove from Hadoop.
+
+use super::flaw;
+use quorumscope_engine::model::removable::RemovableRule;
+
+pub(super) const RULES: &[RemovableRule] = &[
+    RemovableRule::new(flaw::REDUCES_EARLY, "counts")
+        .title("Reduce before the last map task has finished")
+        .rule("A reduce task runs only after it has fetched its partition from every map task.")
+        .source("Dean & Ghemawat, MapReduce, OSDI 2004, section 3.1")
+        .hint(
+            "No fault is needed. Let the job finish, and compare the word counts with the \
+            input.",
+        ),
+    RemovableRule::new(flaw::COUNTS_BOTH, "counted-once")
+        .title("Commit every attempt of a task")
+        .rule("Only the first attempt of a task to finish is committed.")
+        .source("Dean & Ghemawat, MapReduce, OSDI 2004, section 3.3")
+        .hint(
+            "Slow down a DataNode during its reduce task, just enough that both it and the \
+            speculative attempt finish before the job does.",
+        )
+        .setup(r#"{ "settings": { "backups": "near-end", "reduces": 4 } }"#),
+    RemovableRule::new(flaw::MISSES_BLINKS, "progress")
+        .title("Overlook a quick restart")
+        .rule(
+            "The tasks of a DataNode that has restarted are scheduled again, even if it was never \
+            declared dead.",
+        )
+        .source("Dean & Ghemawat, MapReduce, OSDI 2004, section 3.3")
+        .hint(
+            "Crash a DataNode during its task, and restart it before it is declared dead. Then \
+            let the run continue for some minutes.",
+        ),
+    RemovableRule::new(flaw::WAITS_FOR_EVER, "progress")
+        .title("Never recover a lost command")
+        .rule(
+            "The master compares each heartbeat with the tasks that it has assigned, and \
+            schedules a missing task again.",
+        )
+        .source("Dean & Ghemawat, MapReduce, OSDI 2004, section 3.3")
+        .hint("Lose the message that assigns a task. Then let the run continue for some minutes."),
+];

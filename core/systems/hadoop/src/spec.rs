@@ -1,0 +1,150 @@
+//! The specification of Hadoop: roles, message kinds, settings and properties.
+
+mod lessons;
+mod metrics;
+mod properties;
+mod settings;
+
+use super::{Hadoop, WORKERS, kinds, rules};
+use quorumscope_engine::fault::behaviours::{DELAY, REPLAY, SILENT, WITHHOLD};
+use quorumscope_engine::model::membership::{Place, Role};
+use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_engine::model::spec::{Machine, Sentences, Spec, Stage, Uses, Words};
+use quorumscope_engine::scenario::Scenario;
+use quorumscope_engine::text;
+
+pub(super) use lessons::LADDER as LESSONS;
+pub(super) use metrics::ALL as METRICS;
+pub use settings::Settings;
+pub(super) use settings::read as settings;
+pub(super) use settings::{Backups, Placement, Standby};
+
+/// Hadoop.
+pub const SPEC: &Spec = &Spec {
+    title: "Hadoop: HDFS and MapReduce",
+    says: "MapReduce counts the words of a file that HDFS stores as replicated blocks; here the \
+        NameNode also schedules tasks, and the DataNodes also run them.",
+    asks: "How does word count run over replicated blocks?",
+    source: "Dean & Ghemawat, MapReduce, OSDI 2004; Ghemawat, Gobioff & Leung, The Google file system, SOSP 2003",
+    roles: ROLES,
+    kinds: kinds::KINDS,
+    path: kinds::PATH,
+    rules: rules::ALL,
+    stages: STAGES,
+    words: Words {
+        round: Some(text!("task")),
+        slot: Some(text!("block")),
+        leads: Some(text!("active NameNode")),
+        follows: None,
+        done: "done",
+    },
+    sentences: SENTENCES,
+    knobs: settings::KNOBS,
+    check: settings::check,
+    behaviours: &[&SILENT, &WITHHOLD, &DELAY, &REPLAY],
+    no_lies: "Hadoop nodes trust each other, so nothing is guaranteed if one sends false messages",
+    promises: properties::ALL,
+    workload: settings::WORKLOAD,
+    uses: Uses {
+        work: true,
+        ..Uses::MESSAGES
+    },
+    machine,
+    ..Spec::bare::<Hadoop>("hadoop")
+};
+
+const ROLES: &[Role] = &[
+    Role {
+        name: "master",
+        plural: "masters",
+        title: "NameNodes",
+        letter: 'M',
+        place: Place::Tier(1),
+        bounds: (1, 1),
+        usual: 1,
+        ..Role::SERVES
+    },
+    Role {
+        name: "standby",
+        plural: "standbys",
+        title: "Standby NameNodes",
+        letter: 'Y',
+        place: Place::Tier(1),
+        bounds: (0, 1),
+        usual: 0,
+        ..Role::SERVES
+    },
+    Role {
+        name: "worker",
+        plural: "workers",
+        title: "DataNodes",
+        letter: 'W',
+        place: Place::Tier(2),
+        bounds: (1, 1000),
+        usual: 4,
+        ..Role::SERVES
+    },
+    Role {
+        place: Place::Tier(0),
+        ..Role::CLIENT
+    },
+];
+
+const fn stage(name: &'static str, says: &'static str, firm: bool) -> Stage {
+    Stage { name, says, firm }
+}
+
+/// In the order of `stages`.
+const STAGES: &[Stage] = &[
+    stage(
+        text!("placed"),
+        "{Who} {who:allocates|allocate} block {slot}.",
+        false,
+    ),
+    stage(
+        text!("stored"),
+        "{Who} {who:stores|store} block {slot}.",
+        false,
+    ),
+    stage(
+        text!("acknowledged"),
+        "{Who} {who:receives|receive} the acknowledgement for block {slot}.",
+        true,
+    ),
+    stage(
+        text!("counted"),
+        "{Who} commits block {slot} as the output of a reduce task.",
+        true,
+    ),
+    stage(
+        text!("deleted"),
+        "{Who} no longer {who:has|have} block {slot}.",
+        false,
+    ),
+];
+
+const SENTENCES: Sentences = Sentences {
+    asked: "{Who} starts {op}: write a file, run word count on it and read the output.",
+    answered: "{Who} has read the word counts: {op} is complete.",
+    suspects: "{Who} declares {node} dead.",
+    trusts: "{Who} marks {node} as alive again.",
+    entered: "{Who} becomes active in epoch {round}.",
+    slot: "block {slot}",
+    round: "task {round}",
+    state: "",
+    ..Sentences::PLAIN
+};
+
+/// Workers have a core for each slot, and speeds [20].
+fn machine(scenario: &Scenario, node: NodeId) -> Machine {
+    let settings = settings::read(&scenario.settings, &scenario.cast);
+    let workers = scenario.cast.nodes_of(WORKERS);
+    let place = node.0.wrapping_sub(workers.start);
+    Machine {
+        cores: 2 * settings.slots as u16,
+        speed_per_mille: match workers.contains(&node.0) {
+            true => settings.speed(place.into()),
+            false => 1000,
+        },
+    }
+}

@@ -1,0 +1,82 @@
+//! The lessons for Hadoop: guided experiments to try.
+
+use super::super::WORKERS;
+use quorumscope_engine::analysis::lesson::{Lesson, asked_and_answered, unbroken};
+use quorumscope_engine::base::time::Time;
+use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_engine::t;
+use quorumscope_engine::world::World;
+use serde_json::json;
+
+/// When something goes wrong in a lesson where it does, in milliseconds.
+const WRONG_MS: u64 = 3_500;
+
+/// The ladder.
+pub(crate) const LADDER: &[Lesson] = &[
+    Lesson {
+        asks: "",
+        button: "Start over",
+        script: |_| Vec::new(),
+        watch: |_| {
+            t!("Follow one file: HDFS stores it block by block, map tasks count the words of each block, \
+                and reduce tasks sum the counts.").into()
+        },
+        shown: answered,
+        taught: |_| {
+            t!("The job is done. Data locality brings the work to the data: map tasks run near their \
+                blocks, and the shuffle moves only counts.").into()
+        },
+    },
+    Lesson {
+        asks: "What if a DataNode crashes during the job?",
+        button: "Crash a DataNode",
+        script: |bare| {
+            let worker = bare.cast.nodes_of(WORKERS).start;
+            vec![json!({ "at_ms": WRONG_MS, "do": "crash", "node": worker })]
+        },
+        watch: |_| {
+            t!("A DataNode crashes. Watch how long failure detection takes, and which tasks are re-executed.")
+                .into()
+        },
+        shown: answered,
+        taught: |_| {
+            t!("The output is the same: any tasks lost in the crash were re-executed, using other replicas.").into()
+        },
+    },
+    Lesson {
+        asks: "What if one DataNode is slow?",
+        button: "Slow down a DataNode",
+        script: |bare| {
+            let worker = bare.cast.nodes_of(WORKERS).start;
+            vec![json!({ "at_ms": 0, "do": "weaken", "node": worker, "per_mille": 200 })]
+        },
+        watch: |_| {
+            t!("One DataNode is a straggler: alive, but slow. Watch how long the job waits for it.")
+                .into()
+        },
+        shown: answered,
+        taught: |_| {
+            t!("A job waits for its slowest task. Speculative execution shortens the wait by rerunning that \
+            task elsewhere.").into()
+        },
+    },
+    Lesson {
+        asks: "What if the NameNode crashes?",
+        button: "Crash the NameNode",
+        script: |_| vec![json!({ "at_ms": WRONG_MS, "do": "crash", "node": 0 })],
+        watch: |_| {
+            t!("The NameNode crashes. Watch whether the DataNodes can finish the job without it.")
+                .into()
+        },
+        shown: |world| !world.node_status(NodeId(0)).up && world.now() > Time(12_000_000),
+        taught: |_| {
+            t!("The blocks are intact, but only a NameNode can locate them. Without a standby, it is a \
+                single point of failure.")
+                .into()
+        },
+    },
+];
+
+fn answered(world: &dyn World) -> bool {
+    asked_and_answered(world).1 > 0 && unbroken(world)
+}

@@ -1,0 +1,142 @@
+//! The metrics that are measured in a run of Hadoop.
+
+use super::super::{STANDBYS, WORKERS};
+use quorumscope_engine::analysis::metric::{ANSWERED, ASKED, DROPPED, Metric, Unit};
+use quorumscope_engine::model::node_view;
+use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_engine::world::World;
+use std::ops::Range;
+
+/// In the order of reports.
+pub(crate) const ALL: &[&Metric] = &[
+    &ASKED, &ANSWERED, &WRITTEN, &FINISHED, &SHOWN, &TASKS, &AGAIN, &BACKUPS, &REMOTE, &DEAD,
+    &COPIES, &SHORT, &DROPPED,
+];
+
+/// A metric of the time that courses took to a point, on average.
+macro_rules! course {
+    ($id:ident, $name:literal, $title:literal, $says:literal, $fact:literal) => {
+        const $id: Metric = Metric {
+            name: $name,
+            title: $title,
+            says: $says,
+            unit: Unit::Ms,
+            measure: |world| mean_of(world, $fact),
+        };
+    };
+}
+
+course!(
+    WRITTEN,
+    "written_ms",
+    "Input write time",
+    "Mean time from a client's request until its input file is written.",
+    "written after, µs"
+);
+course!(
+    FINISHED,
+    "finished_ms",
+    "Job completion time",
+    "Mean time from a client's request until it learns that its job has finished.",
+    "counted after, µs"
+);
+course!(
+    SHOWN,
+    "shown_ms",
+    "End-to-end time",
+    "Mean time from a client's request until it has read the job's output.",
+    "shown after, µs"
+);
+
+/// A metric that masters count.
+macro_rules! counted {
+    ($id:ident, $name:literal, $title:literal, $says:literal, $fact:literal) => {
+        const $id: Metric = Metric {
+            name: $name,
+            title: $title,
+            says: $says,
+            unit: Unit::Count,
+            measure: |world| Some(sum_of(world, masters(world), $fact)),
+        };
+    };
+}
+
+counted!(
+    TASKS,
+    "tasks",
+    "Completed tasks",
+    "Map and reduce tasks whose output was accepted, including re-executions.",
+    "tasks that count"
+);
+counted!(
+    AGAIN,
+    "attempts_again",
+    "Extra task attempts",
+    "Task attempts beyond the first of each task.",
+    "tasks run again"
+);
+counted!(
+    BACKUPS,
+    "backups",
+    "Speculative attempts",
+    "Second attempts launched for slow tasks by speculative execution.",
+    "backups"
+);
+counted!(
+    REMOTE,
+    "remote_maps",
+    "Non-local map tasks",
+    "Map tasks without data locality: they read their block from another DataNode.",
+    "maps away from their block"
+);
+counted!(
+    DEAD,
+    "taken_for_dead",
+    "Declared dead",
+    "How often a NameNode declared a DataNode dead.",
+    "taken for dead"
+);
+counted!(
+    SHORT,
+    "short_blocks",
+    "Under-replicated blocks",
+    "Blocks with fewer replicas than the replication factor, as far as the NameNodes know.",
+    "blocks short of copies"
+);
+
+const COPIES: Metric = Metric {
+    name: "copies",
+    title: "Replicas on disk",
+    says: "Block replicas on the disks of all DataNodes, including crashed ones.",
+    unit: Unit::Count,
+    measure: |world| {
+        let workers = world.scenario().cast.nodes_of(WORKERS);
+        Some(sum_of(world, workers, "blocks"))
+    },
+};
+
+/// Those that lead, and those that stand by: they have the first numbers.
+fn masters(world: &dyn World) -> Range<u16> {
+    0..world.scenario().cast.nodes_of(STANDBYS).end
+}
+
+/// What these nodes count under a name, all together.
+fn sum_of(world: &dyn World, nodes: Range<u16>, name: &str) -> f64 {
+    let facts = nodes.map(|node| fact(world, NodeId(node), name));
+    facts.flatten().sum()
+}
+
+/// The mean of what clients say under a name, if any has something to say.
+fn mean_of(world: &dyn World, name: &str) -> Option<f64> {
+    let cast = world.scenario().cast;
+    let clients = cast.servers()..cast.total();
+    let said: Vec<f64> = clients
+        .filter_map(|node| fact(world, NodeId(node), name))
+        .collect();
+    (!said.is_empty()).then(|| said.iter().sum::<f64>() / said.len() as f64 / 1000.0)
+}
+
+fn fact(world: &dyn World, node: NodeId, name: &str) -> Option<f64> {
+    let facts = world.facts(node);
+    Some(node_view::fact(&facts, name)?.parse::<u64>().ok()? as f64)
+}

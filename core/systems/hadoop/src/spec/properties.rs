@@ -1,0 +1,46 @@
+//! The properties of Hadoop, which are checked as a run proceeds.
+
+mod copies;
+mod counts;
+mod one_master;
+mod progress;
+
+use super::super::WORKERS;
+use super::settings;
+use quorumscope_engine::check::assumptions::FaultAssumptions;
+use quorumscope_engine::check::property::{Guarantee, Property};
+use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_engine::t;
+
+/// What holds among machines that believe each other.
+fn believed(assumptions: &FaultAssumptions) -> Guarantee {
+    if settings::read(&assumptions.settings, &assumptions.cast).standby == settings::Standby::Pair {
+        return Guarantee::Never(
+            t!(
+                "The standby takes over on a timeout alone, without fencing: a link failure between the \
+                    NameNodes makes both active."
+            )
+            .into(),
+        );
+    }
+    let lost = |node: &NodeId| assumptions.cast.role_index(*node) != WORKERS;
+    if assumptions.forgot.iter().any(lost) {
+        return Guarantee::NotNow(t!("A NameNode has restarted without its latest edits.").into());
+    }
+    match assumptions.liars {
+        0 => Guarantee::Promised,
+        _ => Guarantee::NotNow(
+            t!("Hadoop nodes trust each other: Byzantine faults are not tolerated.").into(),
+        ),
+    }
+}
+
+/// In the order of reports.
+pub(super) const ALL: &[&Property] = &[
+    &copies::DURABLE,
+    &copies::READABLE,
+    &counts::COUNTS,
+    &counts::COUNTED_ONCE,
+    &one_master::ONE_MASTER,
+    &progress::PROGRESS,
+];

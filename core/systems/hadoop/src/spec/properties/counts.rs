@@ -1,0 +1,113 @@
+//! Correct and exactly-once output: the word counts are right, and no task is counted twice.
+
+use super::super::super::{Settings, stages};
+use super::super::settings;
+use super::believed;
+use quorumscope_engine::base::persistent_map::PersistentMap;
+use quorumscope_engine::check::property::{CheckContext, Checker, ClaimFilter, Property, Witness};
+use quorumscope_engine::model::protocol::Claim;
+use quorumscope_engine::text::template::{Fields, say};
+use quorumscope_engine::{t, text};
+use std::rc::Rc;
+
+pub(super) const COUNTS: Property = Property {
+    name: text!("counts"),
+    says: "The word counts that a client reads match its input file, despite any crashes.",
+    source: "Dean & Ghemawat, MapReduce, OSDI 2004, section 3.3",
+    gravity: 10,
+    given: believed,
+    hears: &[ClaimFilter::Answered],
+    judge: |scenario| {
+        let settings = settings::read(&scenario.settings, &scenario.cast);
+        Box::new(Counts(Rc::new(settings)))
+    },
+};
+
+pub(super) const COUNTED_ONCE: Property = Property {
+    name: text!("counted-once"),
+    says: "The output of each reduce task of a job is committed at most once, however many attempts ran.",
+    source: "Dean & Ghemawat, MapReduce, OSDI 2004, section 3.3",
+    gravity: 8,
+    given: believed,
+    hears: &[ClaimFilter::Reached],
+    judge: |_| Box::new(Once::default()),
+};
+
+/// What the input files are made from.
+#[derive(Clone, Debug)]
+struct Counts(Rc<Settings>);
+
+impl Checker for Counts {
+    fn why_unchecked(&self) -> Option<String> {
+        Some(t!("No client has read its job's output yet.").into())
+    }
+
+    fn boxed(&self) -> Box<dyn Checker> {
+        Box::new(self.clone())
+    }
+
+    fn claim(&mut self, claim: &Claim, context: &mut CheckContext<'_>) {
+        let Claim::Answered { op, result, .. } = claim else {
+            return;
+        };
+        if self.0.input(*op).digest() != *result {
+            let fields = Fields::new(&context.cast).node("who", context.node);
+            context.breaks.push(Witness {
+                at: context.now,
+                nodes: vec![context.node],
+                sequence: 0,
+                values: vec![op.to_string()],
+                says: say(
+                    "{who} reads word counts that do not match its input file",
+                    &fields,
+                )
+                .text,
+            });
+        }
+    }
+}
+
+/// The reduces that counted, by job and task.
+#[derive(Clone, Debug, Default)]
+struct Once {
+    counted: PersistentMap<(u64, u32), ()>,
+}
+
+impl Checker for Once {
+    fn why_unchecked(&self) -> Option<String> {
+        Some(t!("No reduce task has finished yet.").into())
+    }
+
+    fn boxed(&self) -> Box<dyn Checker> {
+        Box::new(self.clone())
+    }
+
+    fn claim(&mut self, claim: &Claim, context: &mut CheckContext<'_>) {
+        let Claim::Reached {
+            stage: stages::COUNTED,
+            label,
+            ..
+        } = claim
+        else {
+            return;
+        };
+        let before = self.counted.len();
+        self.counted.get_or((label.digest, label.view), || ());
+        if self.counted.len() == before {
+            let fields = Fields::new(&context.cast)
+                .node("who", context.node)
+                .number("round", label.view);
+            context.breaks.push(Witness {
+                at: context.now,
+                nodes: vec![context.node],
+                sequence: label.sequence,
+                values: Vec::new(),
+                says: say(
+                    "{who} commits the output of reduce task {round} twice",
+                    &fields,
+                )
+                .text,
+            });
+        }
+    }
+}

@@ -1,0 +1,64 @@
+//! No split brain: two NameNodes never allocate the same block.
+
+use super::super::super::stages;
+use super::believed;
+use quorumscope_engine::base::persistent_list::PersistentList;
+use quorumscope_engine::check::property::{CheckContext, Checker, ClaimFilter, Property, Witness};
+use quorumscope_engine::model::protocol::{Claim, NodeId};
+use quorumscope_engine::text::template::{Fields, say};
+use quorumscope_engine::{t, text};
+
+pub(super) const ONE_MASTER: Property = Property {
+    name: text!("one-master"),
+    says: "No two NameNodes allocate the same block ID, even while both consider themselves active.",
+    source: "Apache Hadoop, HDFS high availability using the quorum journal manager",
+    gravity: 9,
+    given: believed,
+    hears: &[ClaimFilter::Reached],
+    judge: |_| Box::new(OneMaster::default()),
+};
+
+/// By block, who gave it out, and in which epoch.
+#[derive(Clone, Debug, Default)]
+struct OneMaster {
+    given: PersistentList<Option<(NodeId, u32)>>,
+}
+
+impl Checker for OneMaster {
+    fn why_unchecked(&self) -> Option<String> {
+        Some(t!("No block has been allocated yet.").into())
+    }
+
+    fn boxed(&self) -> Box<dyn Checker> {
+        Box::new(self.clone())
+    }
+
+    fn claim(&mut self, claim: &Claim, context: &mut CheckContext<'_>) {
+        let Claim::Reached {
+            stage: stages::PLACED,
+            label,
+            ..
+        } = claim
+        else {
+            return;
+        };
+        let own = (context.node, label.view);
+        let block = label.sequence as usize;
+        self.given.reach(block + 1, &None);
+        let given = self.given.get_mut(block);
+        let first = given.map_or(own, |given| *given.get_or_insert(own));
+        if first.0 != own.0 {
+            let fields = Fields::new(&context.cast)
+                .node("who", first.0)
+                .node("node", own.0)
+                .number("slot", label.sequence);
+            context.breaks.push(Witness {
+                at: context.now,
+                nodes: vec![first.0, own.0],
+                sequence: label.sequence,
+                values: Vec::new(),
+                says: say("{who} and {node} both allocated block {slot}", &fields).text,
+            });
+        }
+    }
+}

@@ -1,0 +1,490 @@
+//! The settings of Hadoop: their definitions and their parsed values.
+
+use super::super::tally::Tally;
+use super::super::{STANDBYS, WORKERS, content};
+use quorumscope_engine::base::time::Span;
+use quorumscope_engine::model::knob::{Args, DefaultValue, Knob, KnobType, ValidationError, Value};
+use quorumscope_engine::model::membership::Membership;
+use quorumscope_engine::model::protocol::Op;
+use quorumscope_engine::model::workload;
+use quorumscope_engine::{t, text};
+use std::rc::Rc;
+
+/// Which workers are to hold a block [3].
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Placement {
+    /// The second copy in another rack, the third in that of the second.
+    RackAware,
+    /// Anywhere.
+    Random,
+    /// One after the other.
+    InTurn,
+}
+
+/// Which tasks are run a second time [26].
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Backups {
+    /// None.
+    None,
+    /// The one that was assigned first, once nothing waits.
+    NearEnd,
+    /// One that lags behind the mean.
+    Gap,
+    /// The one with the most time left.
+    Late,
+}
+
+/// Who takes over from the master [30-32].
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Standby {
+    /// Nobody.
+    None,
+    /// A second master that is told of each change.
+    Pair,
+    /// A second master, and journals that hear only one of them.
+    Quorum,
+}
+
+/// The settings of one run.
+#[derive(Clone, Debug)]
+pub struct Settings {
+    /// The blocks of a text, each of which is a map.
+    pub blocks: u32,
+    /// The words of a generated block.
+    pub words: u32,
+    /// The lines of the given text that are not blank, one for each block; none without a text.
+    pub(in super::super) lines: Rc<[&'static str]>,
+    /// Whether reduces start to fetch before the last map has finished [22].
+    pub(in super::super) early_shuffle: bool,
+    /// How many reduces add up.
+    pub reduces: u32,
+    /// How many copies a block should have.
+    pub replication: u32,
+    /// Which workers hold them.
+    pub placement: Placement,
+    /// How many racks there are.
+    pub racks: u32,
+    /// How many maps a worker runs at once, and as many reduces.
+    pub slots: u32,
+    speeds: Rc<[u32]>,
+    /// The work of a map.
+    pub map: Span,
+    /// The work of a reduce.
+    pub reduce: Span,
+    /// How long a block keeps a disk busy.
+    pub store: Span,
+    /// How long it takes until silence tells, for each node that should have answered.
+    pub ack: Span,
+    /// How long a reader waits.
+    pub fetch: Span,
+    /// How often a worker says that it is there.
+    pub heartbeat: Span,
+    /// After so much silence it is dead.
+    pub dead_after: Span,
+    /// How many copies a worker makes at once for others.
+    pub streams: u32,
+    /// How long a master stays in safe mode after it knows enough.
+    pub safe_extension: Span,
+    /// How long a client waits for its counts before it asks again.
+    pub job_timeout: Span,
+    /// Which tasks are run a second time.
+    pub backups: Backups,
+    /// Who takes over from the master.
+    pub standby: Standby,
+    /// After so much silence of the master.
+    pub failover: Span,
+}
+
+impl Settings {
+    /// The speed of the worker at a place, in thousandths of the usual.
+    #[must_use]
+    pub fn speed(&self, place: usize) -> u32 {
+        self.speeds[place % self.speeds.len()]
+    }
+
+    /// The words of one block of an operation's input file.
+    pub(in super::super) fn block(&self, op: Op, place: u32) -> Tally {
+        match self.lines.get(place as usize) {
+            Some(line) => Tally::of(line),
+            None => content::written(op, place, self.words).into(),
+        }
+    }
+
+    /// The words of the whole file.
+    pub(in super::super) fn input(&self, op: Op) -> Tally {
+        match self.lines.is_empty() {
+            true => content::truth(op, self.blocks, self.words).into(),
+            false => self.given(),
+        }
+    }
+
+    /// The words of the given text; none without one.
+    pub(in super::super) fn given(&self) -> Tally {
+        let mut all = Tally::default();
+        self.lines.iter().for_each(|line| all.add(&Tally::of(line)));
+        all
+    }
+}
+
+const fn count(min: i64, max: i64) -> KnobType {
+    KnobType::Number { min, max }
+}
+
+/// One text is written and counted; more by order.
+const REQUESTS: Knob = Knob {
+    usual: DefaultValue::Number(1),
+    ..workload::REQUESTS
+};
+
+/// What is asked of the team.
+pub(super) const WORKLOAD: &[Knob] = &[REQUESTS, workload::GAP, workload::ARRIVALS, workload::RATE];
+
+/// What may be set, in the order of forms.
+pub(super) const KNOBS: &[Knob] = &[
+    Knob::setting(
+        "blocks",
+        "Blocks",
+        "The number of blocks in the input file. Each block gets one map task.",
+        count(1, 100_000),
+        DefaultValue::Number(USUAL_BLOCKS),
+    ),
+    Knob::setting(
+        "reduces",
+        "Reduce tasks",
+        "The number of reduce tasks. Each sums the counts for one partition of the words.",
+        count(1, 1000),
+        DefaultValue::Number(2),
+    ),
+    Knob::setting(
+        "words",
+        "Words per block",
+        "The number of words in each input block.",
+        count(1, 10_000),
+        DefaultValue::Number(USUAL_WORDS),
+    ),
+    Knob::optional(
+        "text",
+        KnobType::TEXT,
+        "The input file, instead of generated words. Each line that is not blank is one block. As in \
+            Hadoop's WordCount, white space separates words, and case and punctuation are kept. \
+            Limits: 2000 characters, 100 distinct words, 24 characters per word.",
+    )
+    .titled("Input text"),
+    Knob::optional(
+        "early_shuffle",
+        KnobType::Flag,
+        "Reduce tasks start once 5 % of the map tasks have finished, as in Hadoop, and fetch each map \
+            output when it is ready. They still sum only after the last one. Default: they start \
+            after the last map task.",
+    )
+    .titled("Early shuffle"),
+    Knob::optional(
+        "replication",
+        count(1, 8),
+        "The target number of replicas of each block. Default: 3, or the number of DataNodes if that \
+            is smaller.",
+    )
+    .titled("Replication factor"),
+    Knob::setting(
+        "placement",
+        "Replica placement",
+        "Rack-aware: the second replica goes to another rack, the third to the same rack as the \
+            second, and a block that is left in one rack is copied to another. Random: any DataNodes. Round robin: consecutive DataNodes.",
+        KnobType::Choice(&[text!("rack-aware"), text!("random"), text!("in-turn")]),
+        DefaultValue::Name("rack-aware"),
+    ),
+    Knob::setting(
+        "racks",
+        "Racks",
+        "The number of racks over which the DataNodes are spread.",
+        count(1, 1000),
+        DefaultValue::Number(2),
+    ),
+    Knob::setting(
+        "slots",
+        "Task slots",
+        "Each DataNode runs up to this many map tasks and this many reduce tasks at once, each on \
+            its own core.",
+        count(1, 16),
+        DefaultValue::Number(1),
+    ),
+    Knob::setting(
+        "speeds_per_mille",
+        "DataNode speeds (‰)",
+        "The speed of each DataNode, where 1000 is normal speed. The list repeats if there are more \
+            DataNodes.",
+        KnobType::Numbers {
+            min: 1,
+            max: 100_000,
+        },
+        DefaultValue::Of(|_| Value::Numbers(vec![1000])),
+    ),
+    Knob::setting(
+        "map_ms",
+        "Map task time",
+        "The CPU time of one map task at normal speed.",
+        KnobType::Span,
+        DefaultValue::Ms(1000),
+    ),
+    Knob::setting(
+        "reduce_ms",
+        "Reduce task time",
+        "The CPU time of one reduce task at normal speed.",
+        KnobType::Span,
+        DefaultValue::Ms(1000),
+    ),
+    Knob::setting(
+        "store_ms",
+        "Block write time",
+        "The time to write one block to disk.",
+        KnobType::Span,
+        DefaultValue::Ms(10),
+    ),
+    Knob::setting(
+        "ack_ms",
+        "Ack timeout",
+        "How long a node waits for a response. For a block write, it waits this long per DataNode in \
+            the pipeline.",
+        KnobType::Period,
+        DefaultValue::Ms(500),
+    ),
+    Knob::setting(
+        "fetch_ms",
+        "Read timeout",
+        "How long a reader waits for a block or a map output before it retries or tries another replica.",
+        KnobType::Period,
+        DefaultValue::Ms(500),
+    ),
+    Knob::setting(
+        "heartbeat_ms",
+        "Heartbeat interval",
+        "The time between a DataNode's heartbeats. HDFS default: 3000 ms.",
+        KnobType::Period,
+        DefaultValue::Ms(500),
+    ),
+    Knob::setting(
+        "dead_after_ms",
+        "Heartbeat timeout",
+        "A DataNode is declared dead after this long without a heartbeat. HDFS default: 630000 ms.",
+        KnobType::Period,
+        DefaultValue::Ms(2000),
+    ),
+    Knob::setting(
+        "streams",
+        "Replication streams",
+        "How many blocks a DataNode sends at once during re-replication.",
+        count(1, 100),
+        DefaultValue::Number(2),
+    ),
+    Knob::setting(
+        "safe_extension_ms",
+        "Safe mode extension",
+        "How long a starting NameNode stays in safe mode after it has learned the block locations. \
+            HDFS default: 30000 ms.",
+        KnobType::Span,
+        DefaultValue::Ms(1000),
+    ),
+    Knob::setting(
+        "job_timeout_ms",
+        "Job timeout",
+        "How long a client waits for its job to finish before it resubmits it.",
+        KnobType::Period,
+        DefaultValue::Ms(6000),
+    ),
+    Knob::setting(
+        "backups",
+        "Speculative execution",
+        "Which running task gets a second attempt once no task is waiting. Backup tasks: the one \
+            that started first. Progress gap: one that is over 20 percentage points behind the mean. \
+            LATE: the one with the longest estimated time left. Off by default here, but on in Hadoop \
+            (mapreduce.map.speculative).",
+        KnobType::Choice(&[text!("none"), text!("near-end"), text!("gap"), text!("late")]),
+        DefaultValue::Name("none"),
+    ),
+    Knob::optional(
+        "standby",
+        KnobType::Choice(&[text!("none"), text!("pair"), text!("quorum")]),
+        "High availability (HA) for the NameNode. Standby pair: the standby receives every edit, \
+            without fencing. Quorum journal: the first three DataNodes also act as JournalNodes and \
+            accept edits from one NameNode only. Default with a standby: quorum journal, or standby \
+            pair with fewer than three DataNodes.",
+    )
+    .titled("HA mode"),
+    Knob::setting(
+        "failover_ms",
+        "Failover timeout",
+        "The standby takes over after this long without a message from the active NameNode.",
+        KnobType::Period,
+        DefaultValue::Ms(1500),
+    ),
+    super::super::flaw::SETTING,
+];
+
+const USUAL_BLOCKS: i64 = 8;
+const USUAL_WORDS: i64 = 100;
+/// How many copies there are where nothing is said.
+const USUAL_COPIES: u32 = 3;
+/// How many workers are journals, if any are [32].
+const JOURNALS: u32 = 3;
+
+/// The settings of a scenario, whose defaults are filled in.
+pub(crate) fn read(args: &Args, cast: &Membership) -> Settings {
+    let workers = u32::from(cast.count(WORKERS));
+    let span = |name| args.span(name).unwrap_or_default();
+    let count = |name| args.number(name).unwrap_or(1).unsigned_abs().max(1) as u32;
+    let speeds = args.numbers("speeds_per_mille").iter();
+    let speeds: Rc<[u32]> = speeds.map(|speed| *speed as u32).collect();
+    let lines = args.name("text").unwrap_or_default().split(['\n', '\r']);
+    let lines: Rc<[&str]> = lines.filter(|line| !line.trim().is_empty()).collect();
+    Settings {
+        blocks: match lines.len() {
+            0 => count("blocks"),
+            lines => lines as u32,
+        },
+        lines,
+        early_shuffle: args.flag("early_shuffle"),
+        words: count("words"),
+        reduces: count("reduces"),
+        replication: match args.number("replication") {
+            Some(_) => count("replication"),
+            None => USUAL_COPIES.min(workers),
+        },
+        placement: match args.name("placement") {
+            Some("random") => Placement::Random,
+            Some("in-turn") => Placement::InTurn,
+            _ => Placement::RackAware,
+        },
+        racks: count("racks"),
+        slots: count("slots"),
+        speeds: match speeds.is_empty() {
+            true => Rc::new([1000]),
+            false => speeds,
+        },
+        map: span("map_ms"),
+        reduce: span("reduce_ms"),
+        store: span("store_ms"),
+        ack: span("ack_ms"),
+        fetch: span("fetch_ms"),
+        heartbeat: span("heartbeat_ms"),
+        dead_after: span("dead_after_ms"),
+        streams: count("streams"),
+        safe_extension: span("safe_extension_ms"),
+        job_timeout: span("job_timeout_ms"),
+        backups: match args.name("backups") {
+            Some("near-end") => Backups::NearEnd,
+            Some("gap") => Backups::Gap,
+            Some("late") => Backups::Late,
+            _ => Backups::None,
+        },
+        standby: match args.name("standby") {
+            Some("pair") => Standby::Pair,
+            Some("quorum") => Standby::Quorum,
+            None if cast.count(STANDBYS) > 0 && workers >= JOURNALS => Standby::Quorum,
+            None if cast.count(STANDBYS) > 0 => Standby::Pair,
+            _ => Standby::None,
+        },
+        failover: span("failover_ms"),
+    }
+}
+
+/// Each reduce fetches from each map: more than this many partitions no browser holds.
+const MOST_PARTITIONS: u64 = 2_000_000;
+
+/// Below this a period floods the network with nothing but itself.
+const SHORTEST: Span = Span::from_ms(1);
+
+/// The most distinct words of a given text, and the most characters of one: a chart has a row for each.
+const MOST_WORDS: usize = 100;
+const LONGEST_WORD: usize = 24;
+
+/// Refuses a given text beyond the limits, and settings that it would override.
+fn check_text(args: &Args, settings: &Settings) -> Result<(), ValidationError> {
+    let (words, lines) = (settings.given().given, settings.blocks);
+    let (count, mut all) = (words.len(), words.iter());
+    if count > MOST_WORDS {
+        let most = MOST_WORDS;
+        let why = t!(
+            "has {count} distinct words, and the limit is {most}",
+            count,
+            most
+        );
+        return Err(ValidationError::new("text", why));
+    }
+    if all.any(|(word, _)| word.chars().count() > LONGEST_WORD) {
+        let most = LONGEST_WORD;
+        let why = t!("has a word of more than {most} characters", most);
+        return Err(ValidationError::new("text", why));
+    }
+    let blocks = args.number("blocks").unwrap_or(USUAL_BLOCKS);
+    if blocks != USUAL_BLOCKS && blocks != i64::from(lines) {
+        let why = t!(
+            "must be left out, or be {lines}: each line of the input text is one block",
+            lines
+        );
+        return Err(ValidationError::new("blocks", why));
+    }
+    if i64::from(settings.words) != USUAL_WORDS {
+        let why = t!("must be left out: the input text gives the words of each block");
+        return Err(ValidationError::new("words", why));
+    }
+    Ok(())
+}
+
+/// Refuses settings that are fine each by itself and do not go together.
+///
+/// # Errors
+/// Names the knob, and what would be right.
+pub(super) fn check(args: &Args, cast: &Membership) -> Result<(), ValidationError> {
+    let settings = read(args, cast);
+    let workers = u32::from(cast.count(WORKERS));
+    let misfit = |name, why: String| Err(ValidationError::new(name, why));
+    if !settings.lines.is_empty() {
+        check_text(args, &settings)?;
+    }
+    if settings.replication > workers {
+        let why = t!(
+            "must be at most {workers}, the number of DataNodes",
+            workers
+        );
+        return misfit("replication", why);
+    }
+    let partitions = u64::from(settings.blocks) * u64::from(settings.reduces);
+    if partitions > MOST_PARTITIONS {
+        let most = MOST_PARTITIONS / u64::from(settings.blocks);
+        return misfit(
+            "reduces",
+            t!(
+                "must be at most {most}: each of the {blocks} map outputs has one partition per reduce task, \
+                    and the limit is {all} partitions",
+                most,
+                blocks = settings.blocks,
+                all = MOST_PARTITIONS
+            ),
+        );
+    }
+    for name in ["heartbeat_ms", "job_timeout_ms", "ack_ms", "fetch_ms"] {
+        if args.span(name).is_some_and(|period| period < SHORTEST) {
+            return misfit(name, t!("must be at least 1 ms").into());
+        }
+    }
+    if settings.dead_after <= settings.heartbeat {
+        let why = "must be longer than heartbeat_ms, or live DataNodes are declared dead";
+        return misfit("dead_after_ms", t(why).into());
+    }
+    match (settings.standby, cast.count(STANDBYS)) {
+        (Standby::None, 1) => misfit(
+            "standby",
+            t!("must be \"pair\" or \"quorum\" where cast.standbys is 1, or left out").into(),
+        ),
+        (Standby::Pair | Standby::Quorum, 0) => misfit(
+            "standby",
+            t!("needs a standby NameNode: set cast.standbys to 1").into(),
+        ),
+        (Standby::Quorum, _) if workers < JOURNALS => misfit(
+            "standby",
+            t!("needs three DataNodes to act as JournalNodes: set cast.workers to 3 or more")
+                .into(),
+        ),
+        _ => Ok(()),
+    }
+}

@@ -1,0 +1,173 @@
+//! Hadoop on the stage: clients and NameNodes above, and the DataNodes in their racks below.
+
+mod client;
+mod datanode;
+mod labels;
+mod namenode;
+mod stall;
+mod state;
+
+use super::master::Master;
+use super::master::team::rack;
+use super::names::{Attempt, Block};
+use super::tally::Tally;
+use super::{Hadoop, STANDBYS, Settings, WORKERS};
+use quorumscope_engine::analysis::opening::{Opening, Panel};
+use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_engine::model::stage::{
+    Arrangement, Figure, Flow, Group, Headline, Link, Observer, Staging, Text, Tone,
+};
+use quorumscope_engine::t;
+
+type Run<'a> = Observer<'a, Hadoop>;
+
+pub(super) const STAGING: Staging<Hadoop> = Staging {
+    arrangement,
+    headline,
+    card: |run, node| match run.node(node) {
+        Hadoop::Master(master) => namenode::card(run, node, master),
+        Hadoop::Worker(worker) => datanode::card(run, node, worker),
+        Hadoop::Client(client) => client::card(run, node, client),
+    },
+    shared_card: client::shared_card,
+    label: labels::label,
+    state: state::state,
+};
+
+pub(crate) const OPENING: Opening = Opening {
+    preset: Some("fifteen-words"),
+    speed: Some(100.0),
+    still_ms: 1450,
+    panel: Panel::Chart(1),
+    settings: &["workers", "replication", "backups", "blocks", "racks"],
+};
+
+/// No row lists more cells than this, and no search looks at more tasks or clients.
+const MOST: usize = 64;
+
+fn arrangement(run: &Run<'_>) -> Arrangement {
+    let cast = run.cast();
+    let (masters, workers) = (0..cast.nodes_of(STANDBYS).end, cast.nodes_of(WORKERS));
+    let (count, all_racks) = (workers.len() as u32, settings(run).racks);
+    let mut racks = Vec::new();
+    let mut first = workers.start;
+    for node in workers.clone() {
+        let of = |node| rack(node - workers.start, count, all_racks);
+        if node + 1 == workers.end || of(node + 1) != of(node) {
+            let title = t!("rack {rack}", rack = racks.len() + 1);
+            racks.push(Group::each(first..=node, 138).framed(title));
+            first = node + 1;
+        }
+    }
+    let mut links = Vec::new();
+    for master in masters.clone() {
+        links.extend((master + 1..cast.total()).map(|node| Link {
+            ends: (NodeId(master), NodeId(node)),
+            label: String::new(),
+        }));
+    }
+    // Beside a single NameNode, a single client has room for more of its word counts.
+    let alone = cast.clients() == 1 && masters.len() == 1;
+    let width = if alone { 280 } else { 190 };
+    let clients = Group::clients(cast.servers()..cast.total(), width);
+    let top = vec![clients, Group::each(masters, 190)];
+    Arrangement {
+        links: Some(links),
+        ..Arrangement::new(Flow::Down, vec![top, racks])
+    }
+}
+
+fn headline(run: &Run<'_>) -> Headline {
+    let Some((node, master)) = in_charge(run) else {
+        return run.world.default_headline();
+    };
+    let phase = |label: &str, reduce| {
+        let (done, all) = namenode::progress(master, reduce);
+        let tone = if done == all { Tone::Good } else { Tone::Plain };
+        Figure::new(label, Text::from(format!("{done} / {all}")).toned(tone))
+    };
+    // A NameNode that is down or in safe mode has no current block locations.
+    let short = match is_up(run, node) && !master.safe {
+        true => {
+            let count = master.copies.short_count();
+            Text::from(count.to_string()).bad_if(count > 0)
+        }
+        false => "–".into(),
+    };
+    let mut figures = vec![
+        phase(t!("maps"), false),
+        phase(t!("reduces"), true),
+        Figure::new(t!("under-replicated"), short.observed()),
+    ];
+    let serving = |(node, master): &(NodeId, &Master)| is_up(run, *node) && master.leads();
+    let active = namenodes(run).filter(serving).count();
+    if run.cast().count(STANDBYS) > 0 {
+        let value = Text::from(active.to_string()).bad_if(active != 1);
+        figures.insert(0, Figure::new(t!("active NameNodes"), value.observed()));
+    }
+    Headline {
+        title: Text::from(t!("Hadoop: HDFS and MapReduce")).or("Hadoop"),
+        figures,
+        alert: stall::alert(run),
+    }
+}
+
+fn settings<'a>(run: &Run<'a>) -> &'a Settings {
+    match &run.nodes[0] {
+        Hadoop::Master(master) => &master.context.settings,
+        Hadoop::Worker(worker) => &worker.context.settings,
+        Hadoop::Client(client) => &client.context.settings,
+    }
+}
+
+fn is_up(run: &Run<'_>, node: NodeId) -> bool {
+    run.world.node_status(node).up
+}
+
+/// The NameNode and its standby.
+fn namenodes<'a>(run: &Run<'a>) -> impl Iterator<Item = (NodeId, &'a Master)> + use<'a> {
+    (0..).zip(run.nodes).map_while(|(node, state)| match state {
+        Hadoop::Master(master) => Some((NodeId(node), &**master)),
+        _ => None,
+    })
+}
+
+/// The NameNode whose view the figures show: the active one of the latest epoch.
+fn in_charge<'a>(run: &Run<'a>) -> Option<(NodeId, &'a Master)> {
+    let rank = |(_, master): &(NodeId, &Master)| (master.leads(), master.journal.epoch());
+    namenodes(run).max_by_key(rank)
+}
+
+fn block_name(block: Block) -> String {
+    format!("b{block}")
+}
+
+fn task_name(reduce: bool, task: u32) -> String {
+    match reduce {
+        true => t!("reduce {task}", task = task + 1),
+        false => t!("map {task}", task = task + 1),
+    }
+}
+
+fn attempt_name(attempt: &Attempt) -> String {
+    task_name(attempt.reduce, attempt.task)
+}
+
+/// The first two words with their counts, such as `the: 3, of: 2, …`; only one for short.
+fn counts_text(counts: &Tally) -> Text {
+    let first = |most: usize| {
+        let mut text = String::new();
+        for (place, (word, count)) in counts.occurring().enumerate() {
+            if place == most {
+                return format!("{text}, …");
+            }
+            let comma = if place > 0 { ", " } else { "" };
+            text = format!("{text}{comma}{word}: {count}");
+        }
+        text
+    };
+    match counts.occurring().next() {
+        Some(_) => Text::from(first(2)).or(first(1)),
+        None => t!("no words").into(),
+    }
+}

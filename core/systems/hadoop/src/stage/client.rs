@@ -1,0 +1,129 @@
+//! A client's card: the text that goes in, and the word counts that come out.
+
+use super::super::client::{Client, Step};
+use super::super::content::{WORDS, word_at};
+use super::super::tally::{Tally, hash};
+use super::super::{Hadoop, Settings};
+use super::{MOST, Run, settings};
+use quorumscope_engine::model::protocol::{NodeId, Op};
+use quorumscope_engine::model::stage::{Card, Cell, Cells, Fill, Hue, Row, Text, Tone};
+use quorumscope_engine::t;
+
+/// A file of at most this many blocks has a line for each; a longer one has one line.
+const LINES: u32 = 3;
+
+pub(super) fn card(run: &Run<'_>, node: NodeId, client: &Client) -> Card {
+    let blocks = settings(run).blocks;
+    let mut card = run.card(node);
+    let (mut op, mut writing, mut counts) = (None, None, None);
+    if let Some(course) = client.courses.first() {
+        op = Some(course.op);
+        let tag = match &course.step {
+            Step::Placing { .. } | Step::Storing { .. } => {
+                writing = Some(course.place);
+                let block = course.place + 1;
+                Text::from(t!("writing {block} of {blocks}", block, blocks)).or(t!("writing"))
+            }
+            Step::Closing => Text::from(t!("closing file")).or(t!("writing")),
+            Step::Counting => Text::from(t!("waiting for job")).or(t!("waiting")),
+            Step::Locating => Text::from(t!("reading output")).or(t!("output")),
+            Step::Reading { sums, .. } => {
+                counts = Some((sums, Fill::Tentative));
+                Text::from(t!("reading output")).or(t!("output"))
+            }
+        };
+        card.tag = tag.toned(Tone::Active);
+    } else if let Some((done, sums)) = &client.chart {
+        (op, counts) = (Some(*done), Some((sums, Fill::Solid)));
+        card.tag = Text::from(t!("done")).toned(Tone::Good);
+    }
+    let shown = match blocks <= LINES {
+        true => 0..blocks,
+        false => writing.map_or(0..1, |place| place..place + 1),
+    };
+    for place in shown {
+        let text = op.map(|op| excerpt(op, place, settings(run)));
+        let tone = match writing == Some(place) {
+            true => Tone::Active,
+            false => Tone::Plain,
+        };
+        card.rows
+            .push(Row::line(text.unwrap_or_default().toned(tone)));
+    }
+    let spare_line = card.rows.len() == 1;
+    card.rows.push(counts_row(counts, spare_line));
+    card
+}
+
+/// How many jobs are done, above the rows of the first client that has one in progress.
+pub(super) fn shared_card(run: &Run<'_>, nodes: &[NodeId]) -> Card {
+    let mut shared = run.world.default_shared_card(nodes);
+    let busy = |node: &&NodeId| run.world.sketch(**node).waiting > 0;
+    if let Some(&node) = nodes.iter().find(busy).or(nodes.first())
+        && let Hadoop::Client(client) = run.node(node)
+    {
+        let mut own = card(run, node, client);
+        let name = run.cast().short(node);
+        if let Some(Row::Line(_, note)) = shared.rows.first_mut() {
+            *note = t!("{name} shown", name).into();
+        }
+        shared.rows.append(&mut own.rows);
+    }
+    shared
+}
+
+/// The first words of a block, in quotation marks.
+fn excerpt(op: Op, place: u32, settings: &Settings) -> Text {
+    // More words than these fit on no line.
+    const ENOUGH: usize = 16;
+    let words: Vec<&str> = match settings.lines.get(place as usize) {
+        Some(line) => line.split_whitespace().take(ENOUGH).collect(),
+        None => {
+            let drawn = |index| WORDS[word_at(op, place, index)];
+            (0..settings.words).take(ENOUGH).map(drawn).collect()
+        }
+    };
+    let within = |room: usize| {
+        let mut text = String::new();
+        for (index, word) in words.iter().enumerate() {
+            let is_last = index + 1 == words.len();
+            if text.chars().chain(word.chars()).count() + usize::from(!is_last) * 2 > room {
+                return format!("“{text}…”");
+            }
+            text = format!("{text}{word}{}", if is_last { "" } else { " " });
+        }
+        format!("“{text}”")
+    };
+    Text::from(within(26)).or(within(13))
+}
+
+fn counts_row(counts: Option<(&Tally, Fill)>, spare_line: bool) -> Row {
+    let (mut cells, mut more) = (Vec::new(), 0);
+    if let Some((counts, fill)) = counts {
+        let key = |word| {
+            let drawn = WORDS.iter().position(|known| *known == word);
+            drawn.map_or_else(|| hash(word).into(), |at| at as u64)
+        };
+        cells.extend(counts.occurring().take(MOST).map(|(word, count)| Cell {
+            key: Some(key(word)),
+            ..Cell::new(
+                format!("{word} {count}"),
+                Hue::GREEN,
+                fill,
+                format!("{word}: {count}"),
+            )
+        }));
+        more = counts.occurring().count() - cells.len();
+    }
+    let note = match cells.is_empty() {
+        true => Text::from(t!("no word counts yet")).or(t!("no output")),
+        false => Text::default(),
+    };
+    Row::Cells(Cells {
+        cells,
+        more,
+        note,
+        extra_lines: spare_line.into(),
+        ..Cells::default()
+    })
+}

@@ -1,0 +1,141 @@
+//! A NameNode's card: the tasks of its job, and what it knows of blocks and DataNodes.
+
+use super::super::STANDBYS;
+use super::super::ledger::Change;
+use super::super::master::Master;
+use super::{MOST, Run, block_name, is_up, task_name};
+use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_engine::model::stage::{Card, Cell, Cells, Fill, Hue, Row, Text, Tone};
+use quorumscope_engine::t;
+
+/// Up to this many tasks of a phase are numbered in their cells.
+const NUMBERED: usize = 5;
+
+pub(super) fn card(run: &Run<'_>, node: NodeId, master: &Master) -> Card {
+    let up = is_up(run, node);
+    let mut card = run.card(node);
+    card.central = master.leads();
+    let epoch = master.journal.epoch();
+    card.tag = match master.jobs.len() {
+        _ if !up => Text::default(),
+        _ if !master.leads() => t!("standby").into(),
+        _ if master.safe => Text::from(t!("safe mode")).toned(Tone::Warn),
+        _ if run.cast().count(STANDBYS) > 0 => t!("active · epoch {epoch}", epoch).into(),
+        0 => t!("no job").into(),
+        count => {
+            let tag = Text::from(t!("{count:job running|# jobs running}", count));
+            tag.or(t!("{count:# job|# jobs}", count))
+                .toned(Tone::Active)
+        }
+    };
+    card.rows = vec![
+        tasks(run, master, false, up),
+        tasks(run, master, true, up),
+        storage(run, master, up),
+    ];
+    card
+}
+
+/// How many maps or reduces of its oldest job are done, and how many there are.
+pub(super) fn progress(master: &Master, reduce: bool) -> (usize, usize) {
+    if let Some(job) = master.jobs.first() {
+        let phase = &job.phases[usize::from(reduce)];
+        return (phase.done, phase.tasks.len());
+    }
+    let settings = &master.context.settings;
+    let all = if reduce {
+        settings.reduces
+    } else {
+        settings.blocks
+    } as usize;
+    let last = master.journal.log().last();
+    let finished = last.is_some_and(|entry| matches!(entry.change, Change::Finish(..)));
+    (if finished { all } else { 0 }, all)
+}
+
+/// A cell for each task; of a long list, those from near the first that is not done.
+fn tasks(run: &Run<'_>, master: &Master, reduce: bool, up: bool) -> Row {
+    let (done, all) = progress(master, reduce);
+    let phase = master.jobs.first();
+    let phase = phase.map(|job| &job.phases[usize::from(reduce)]);
+    let mut row = Cells {
+        label: if reduce { t!("reduces") } else { t!("maps") }.into(),
+        ..Cells::default()
+    };
+    if phase.is_none() && done == 0 {
+        row.note = "–".into();
+        return Row::Cells(row);
+    }
+    let long = all > MOST && done < all;
+    let first = if long { done.saturating_sub(4) } else { 0 };
+    for index in (first..all).take(MOST) {
+        let task = task_name(reduce, index as u32);
+        let state = phase.and_then(|phase| phase.tasks.get(index));
+        let runs = state.map_or(&[][..], |state| &state.runs);
+        let (hue, fill, description) = match runs {
+            _ if state.is_none_or(|state| state.done.is_some()) => {
+                (Hue::GREEN, Fill::Solid, t!("{task} done", task))
+            }
+            [.., last] if up => {
+                let node = run.cast().short(last.worker);
+                match last.number {
+                    1 => (
+                        Hue::BLUE,
+                        Fill::Tentative,
+                        t!("{task} on {node}", task, node),
+                    ),
+                    number => {
+                        let says = t!("{task} on {node}, try {number}", task, node, number);
+                        (Hue::ORANGE, Fill::Tentative, says)
+                    }
+                }
+            }
+            _ => (Hue::SLATE, Fill::Empty, t!("{task} pending", task)),
+        };
+        let text = (all <= NUMBERED).then(|| (index + 1).to_string());
+        row.cells.push(Cell {
+            key: Some(index as u64),
+            ..Cell::new(text.unwrap_or_default(), hue, fill, description)
+        });
+    }
+    row.more = all - row.cells.len();
+    Row::Cells(row)
+}
+
+/// Its blocks or the re-replication in progress, and the DataNodes that it has declared dead.
+fn storage(run: &Run<'_>, master: &Master, up: bool) -> Row {
+    if !master.leads() {
+        let count = master.journal.log().len();
+        let text = Text::from(t!("edit log: {count:# entry|# entries}", count));
+        return Row::line(text.or(t!("{count:# entry|# entries}", count)));
+    }
+    let (live, all) = (master.team.count(), master.team.all().count());
+    if master.safe {
+        let text = Text::from(t!("{live} of {all} block reports", live, all));
+        return Row::line(text.or(format!("{live}/{all}")));
+    }
+    let (count, replicas) = (master.catalog.in_use(), master.context.settings.replication);
+    let blocks = t!("{count:# block|# blocks}", count);
+    let text = match master.copies.mends.first().filter(|_| up) {
+        Some(mend) => {
+            let block = block_name(mend.block);
+            let text = Text::from(t!("re-replicating {block}", block));
+            text.or(t!("copying {block}", block)).toned(Tone::Active)
+        }
+        None if count == 0 => t!("no blocks").into(),
+        None => {
+            let text = t!(
+                "{blocks} × {replicas:# replica|# replicas}",
+                blocks,
+                replicas
+            );
+            Text::from(text).or(blocks)
+        }
+    };
+    let dead = match master.team.all().find(|node| !master.team.live(*node)) {
+        None => String::new(),
+        Some(node) if live + 1 == all => t!("{node} dead", node = run.cast().short(node)),
+        Some(_) => t!("{count} dead", count = all - live),
+    };
+    Row::Line(text, Text::from(dead).toned(Tone::Bad))
+}

@@ -1,0 +1,443 @@
+//! A DataNode: stores blocks, sends heartbeats and runs map and reduce tasks [1, 2, 4, 21, 22].
+
+mod mapping;
+mod pipeline;
+mod reducing;
+
+use super::content::Content;
+use super::ledger::Ledger;
+use super::message::{Beat, Input as Task};
+use super::names::{Attempt, Block, Job};
+use super::{Hadoop, MASTERS, Msg, NodeContext, STANDBYS, Timer, flaw, stages};
+use litemap::LiteMap;
+use mapping::Mapping;
+use pipeline::Pipe;
+use quorumscope_engine::base::persistent_map::PersistentMap;
+use quorumscope_engine::base::time::Span;
+use quorumscope_engine::model::node_view::Cell;
+use quorumscope_engine::model::protocol::{
+    DiskState, Facts, Input, Moment, NodeDetails, NodeId, NodeSummary, Out, Resource, To,
+};
+use quorumscope_engine::shared::deadlines::Deadlines;
+use quorumscope_engine::shared::deduplication::Lines;
+use quorumscope_engine::trace::annotation::Annotation;
+use quorumscope_engine::{t, text};
+use reducing::Reducing;
+use std::rc::Rc;
+
+/// The work of a task goes in so many pieces, and those that are done are its progress [21].
+pub(super) const PIECES: u8 = 10;
+
+/// What a worker waits for.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+enum Due {
+    /// Those behind it should have stored a block.
+    Ack(Block),
+    /// A block should have come for a map.
+    Data(Attempt),
+    /// Partitions should have come, or the master's answer.
+    Reduce(Attempt),
+}
+
+/// A worker.
+#[derive(Clone, Debug)]
+pub struct Worker {
+    pub(super) context: NodeContext,
+    /// How often it has started.
+    life: u32,
+    pub(super) disk: PersistentMap<Block, Rc<Content>>,
+    /// Blocks that it lost with its disk, to be told when it starts.
+    lost: Vec<Block>,
+    pipes: LiteMap<Block, Pipe>,
+    /// The NameNode that last assigned it a task.
+    scheduler: Option<NodeId>,
+    pub(super) maps: Vec<Mapping>,
+    pub(super) reduces: Vec<Reducing>,
+    /// What its maps left, by job and map: the words of their blocks, counted.
+    pub(super) outputs: Rc<LiteMap<(Job, u32), Rc<Content>>>,
+    /// Where map outputs are, for an early reduce whose assignment was overtaken by that news [22].
+    located: Rc<LiteMap<(Job, u32), NodeId>>,
+    /// Attempts that are done, with the block of a reduce.
+    done: Rc<Vec<(Attempt, Block)>>,
+    /// The blocks on its disk as it told them last, if they are still the same [4].
+    told: Option<Rc<[Block]>>,
+    /// The number of the next piece of work.
+    piece: u32,
+    deadlines: Deadlines<Due>,
+    /// What it writes as a journal of masters [32].
+    pub(super) journal: Ledger,
+    tasks: u64,
+    lines: Lines,
+    /// How many beats it has sent.
+    beats: u32,
+}
+
+impl Worker {
+    pub(super) fn new(context: NodeContext) -> Self {
+        Self {
+            context,
+            life: 1,
+            disk: PersistentMap::default(),
+            lost: Vec::new(),
+            pipes: LiteMap::new(),
+            scheduler: None,
+            maps: Vec::new(),
+            reduces: Vec::new(),
+            outputs: Rc::default(),
+            located: Rc::default(),
+            done: Rc::default(),
+            told: None,
+            piece: 0,
+            deadlines: Deadlines::new(),
+            journal: Ledger::default(),
+            tasks: 0,
+            lines: Lines::default(),
+            beats: 0,
+        }
+    }
+
+    /// Its disk keeps blocks; tasks and what they left are of no use to a worker that registers anew.
+    pub(super) fn rebooted(&self, kept: DiskState) -> Self {
+        let keeps = match kept {
+            DiskState::Nothing => 0,
+            DiskState::AllBut(lost) => self.disk.len().saturating_sub(lost as usize),
+            _ => self.disk.len(),
+        };
+        let lost = self.disk.iter().map(|(block, _)| *block).skip(keeps);
+        let lost: Vec<Block> = lost.collect();
+        let mut disk = self.disk.clone();
+        disk.retain(|block, _| lost.first().is_none_or(|first| block < first));
+        Self {
+            life: self.life + 1,
+            disk,
+            lost,
+            piece: self.piece,
+            journal: match kept {
+                DiskState::Nothing => Ledger::default(),
+                DiskState::AllBut(lost) => self.journal.without_last(lost),
+                _ => self.journal.clone(),
+            },
+            tasks: self.tasks,
+            lines: self.lines.rebooted(),
+            ..Self::new(self.context.clone())
+        }
+    }
+
+    pub(super) fn step(
+        &mut self,
+        input: Input<'_, Hadoop>,
+        moment: &Moment,
+        out: &mut Out<Hadoop>,
+    ) {
+        let now = moment.local();
+        match input {
+            Input::Start => self.start(out),
+            Input::Message { from, msg } => self.hear(from.sender(), msg, now, out),
+            Input::Done(Timer::Store(block)) => self.stored(block, out),
+            Input::Done(Timer::Piece(piece)) => self.worked(piece, now, out),
+            Input::Timer(Timer::Beat) => self.beat(out),
+            Input::Timer(Timer::Deadline) => {
+                let now = self.deadlines.fired(now);
+                while let Some(due) = self.deadlines.due(now) {
+                    match due {
+                        Due::Ack(block) => self.unheard(block, out),
+                        Due::Data(attempt) => self.no_data(attempt, now, out),
+                        Due::Reduce(attempt) => self.no_partition(attempt, now, out),
+                    }
+                }
+            }
+            _ => return,
+        }
+        self.deadlines.arm(now, Timer::Deadline, out);
+    }
+
+    /// After a restart it tells what it holds; at the very start everybody knows everybody.
+    fn start(&mut self, out: &mut Out<Hadoop>) {
+        for block in std::mem::take(&mut self.lost) {
+            super::master::reached(stages::DELETED, block, 0, 0, out);
+        }
+        if self.life > 1 {
+            self.register(None, out);
+        }
+        out.set_timer(Timer::Beat, self.context.settings.heartbeat);
+    }
+
+    /// The blocks on its disk.
+    fn blocks(&mut self) -> Rc<[Block]> {
+        let disk = &self.disk;
+        let told = self
+            .told
+            .get_or_insert_with(|| disk.iter().map(|(block, _)| *block).collect());
+        Rc::clone(told)
+    }
+
+    fn register(&mut self, to: Option<NodeId>, out: &mut Out<Hadoop>) {
+        let (life, blocks) = (self.life, self.blocks());
+        let msg = Msg::Register { life, blocks };
+        match to {
+            Some(master) => out.send(master, msg),
+            None => self.tell_masters(msg, out),
+        }
+    }
+
+    /// The master that works and the one that stands by hear the same of workers [32].
+    fn tell_masters(&self, msg: Msg, out: &mut Out<Hadoop>) {
+        if self.context.cast.count(STANDBYS) > 0 {
+            out.send_to(To::Role(STANDBYS as u8), msg.clone());
+        }
+        out.send_to(To::Role(MASTERS as u8), msg);
+    }
+
+    /// Tells each master that it has a block.
+    fn report(&mut self, block: Block, out: &mut Out<Hadoop>) {
+        let cast = &self.context.cast;
+        for master in cast.nodes_of(MASTERS).chain(cast.nodes_of(STANDBYS)) {
+            let line = self.lines.next(NodeId(master));
+            out.send(NodeId(master), Msg::Received { block, line });
+        }
+    }
+
+    fn hear(&mut self, from: NodeId, msg: &Msg, now: i64, out: &mut Out<Hadoop>) {
+        if let Some((attempt, map, words)) = msg.as_partition() {
+            return self.partition(attempt, map, &words, now, out);
+        }
+        match msg {
+            Msg::Block {
+                block,
+                nodes,
+                place,
+                content,
+                answered,
+            } => {
+                let upstream = answered.then_some(from);
+                self.take_block(*block, (nodes, *place), content, upstream, now, out);
+            }
+            Msg::Ack { block } => self.acked(*block, out),
+            Msg::Read { block } => {
+                if let Some(content) = self.disk.get(*block) {
+                    let (block, content) = (*block, Rc::clone(content));
+                    out.send(from, Msg::Data { block, content });
+                }
+            }
+            Msg::Data { block, content } => self.read(from, *block, content, now, out),
+            Msg::Replicate { block, to } => self.copy(*block, *to, out),
+            Msg::Delete { block, line } => {
+                if self.lines.hears(from, *line) && self.disk.get(*block).is_some() {
+                    self.disk.retain(|held, _| held != block);
+                    self.told = None;
+                    super::master::reached(stages::DELETED, *block, 0, 0, out);
+                }
+            }
+            Msg::RegisterAgain => {
+                // The other NameNode, such as a restarted standby, has no say in its tasks [6].
+                if self.scheduler == Some(from) {
+                    self.forget_work(out);
+                }
+                self.register(Some(from), out);
+            }
+            Msg::Assign {
+                attempt,
+                input,
+                jobs,
+            } => self.assigned(from, *attempt, input, jobs, now, out),
+            Msg::Edit {
+                epoch,
+                after,
+                entries,
+            } => out.send(from, self.journal.take(*epoch, *after, entries)),
+            Msg::Epoch { epoch } => out.send(from, self.journal.promise(*epoch)),
+            _ => self.hear_of_work(from, msg, now, out),
+        }
+    }
+
+    fn hear_of_work(&mut self, from: NodeId, msg: &Msg, now: i64, out: &mut Out<Hadoop>) {
+        match *msg {
+            Msg::Fetch { attempt, map } => self.fetched(from, attempt, map, out),
+            Msg::Moved { job, map, to } => self.moved((job, map), to, now, out),
+            Msg::Placed {
+                file,
+                block,
+                ref nodes,
+                ..
+            } => self.placed(file, (block, nodes), now, out),
+            Msg::Kill { attempt } => self.kill(attempt, out),
+            _ => {}
+        }
+    }
+
+    fn assigned(
+        &mut self,
+        master: NodeId,
+        attempt: Attempt,
+        input: &Task,
+        jobs: &[Job],
+        now: i64,
+        out: &mut Out<Hadoop>,
+    ) {
+        self.scheduler = Some(master);
+        // What is left of jobs that are over can go.
+        let runs = |job: &Job| jobs.contains(job);
+        if !self.outputs.keys().all(|(job, _)| runs(job)) {
+            Rc::make_mut(&mut self.outputs).retain(|(job, _), _| runs(job));
+        }
+        if !self.located.keys().all(|(job, _)| runs(job)) {
+            Rc::make_mut(&mut self.located).retain(|(job, _), _| runs(job));
+        }
+        if let (Task::Reduce { sources }, Some(place)) = (input, self.place_of(attempt)) {
+            return self.locate(place, sources, now, out);
+        }
+        if !self.done.iter().all(|(attempt, _)| runs(&attempt.job)) {
+            Rc::make_mut(&mut self.done).retain(|(attempt, _)| runs(&attempt.job));
+        }
+        let maps = self.maps.iter().any(|map| map.attempt == attempt);
+        if maps || self.done.iter().any(|(done, _)| *done == attempt) {
+            return;
+        }
+        match input {
+            Task::Map { block, holders } => {
+                self.map(master, attempt, (*block, holders), now, out);
+            }
+            Task::Reduce { sources } => self.reduce(master, attempt, sources, now, out),
+        }
+    }
+
+    /// It has no tasks any more, and nothing of what they left [6].
+    fn forget_work(&mut self, out: &mut Out<Hadoop>) {
+        let maps = self.maps.drain(..).map(|map| map.attempt);
+        let reduces = self.reduces.drain(..).map(|reduce| reduce.attempt);
+        for attempt in maps.chain(reduces) {
+            out.note(Annotation::Ended(attempt.told(), false));
+        }
+        self.outputs = Rc::default();
+        self.done = Rc::default();
+    }
+
+    /// An attempt is not wanted any more [25].
+    fn kill(&mut self, attempt: Attempt, out: &mut Out<Hadoop>) {
+        let running = self.maps.len() + self.reduces.len();
+        self.maps.retain(|map| map.attempt != attempt);
+        self.reduces.retain(|reduce| reduce.attempt != attempt);
+        if self.maps.len() + self.reduces.len() < running {
+            out.note(Annotation::Ended(attempt.told(), false));
+        }
+        let done = self.done.len();
+        Rc::make_mut(&mut self.done).retain(|(known, _)| *known != attempt);
+        let others = |(known, _): &(Attempt, Block)| {
+            !known.reduce && (known.job, known.task) == (attempt.job, attempt.task)
+        };
+        if self.done.len() < done && !attempt.reduce && !self.done.iter().any(others) {
+            Rc::make_mut(&mut self.outputs).remove(&(attempt.job, attempt.task));
+        }
+    }
+
+    /// Leaves the next piece of a task to the machine.
+    fn work_on(&mut self, whole: Span, tenths: u8, out: &mut Out<Hadoop>) -> u32 {
+        self.piece += 1;
+        let until = |pieces: u8| whole.0 * u64::from(pieces) / u64::from(PIECES);
+        let span = Span(until(tenths + 1) - until(tenths));
+        out.work(Timer::Piece(self.piece), span, Resource::Core);
+        self.piece
+    }
+
+    /// A piece of work is done; of an attempt that was killed nothing is left to do.
+    fn worked(&mut self, piece: u32, now: i64, out: &mut Out<Hadoop>) {
+        if let Some(map) = self.maps.iter().position(|map| map.piece == piece) {
+            return self.mapped_on(map, out);
+        }
+        if let Some(reduce) = self.reduces.iter().position(|reduce| reduce.piece == piece) {
+            self.reduced_on(reduce, now, out);
+        }
+    }
+
+    /// Says that it is there, and what it does [4].
+    fn beat(&mut self, out: &mut Out<Hadoop>) {
+        out.set_timer(Timer::Beat, self.context.settings.heartbeat);
+        let busy = !self.maps.is_empty() || !self.reduces.is_empty();
+        if busy && self.context.flawed(flaw::SILENT_AT_WORK) {
+            return;
+        }
+        let maps = self.maps.iter().map(|map| (map.attempt, map.tenths));
+        let reduces = self
+            .reduces
+            .iter()
+            .map(|reduce| (reduce.attempt, reduce.tenths));
+        self.beats += 1;
+        let beat = Beat {
+            number: self.beats,
+            running: maps.chain(reduces).collect(),
+            done: Rc::clone(&self.done),
+            blocks: self.blocks(),
+        };
+        let life = self.life;
+        let beat = Rc::new(beat);
+        self.tell_masters(Msg::Heartbeat { life, beat }, out);
+    }
+
+    pub(super) fn sketch(&self) -> NodeSummary {
+        let working = |tenths: &mut dyn Iterator<Item = u8>| tenths.max().is_some();
+        let maps = working(&mut self.maps.iter().map(|map| map.tenths));
+        let reduces = working(&mut self.reduces.iter().map(|reduce| reduce.tenths));
+        NodeSummary {
+            phase: match (reduces, maps, self.pipes.is_empty()) {
+                (true, ..) => text!("reducing"),
+                (_, true, _) => text!("mapping"),
+                (.., false) => text!("storing"),
+                _ => text!("idle"),
+            },
+            done: self.tasks,
+            waiting: (self.maps.len() + self.reduces.len()) as u32,
+            ..NodeSummary::default()
+        }
+    }
+
+    pub(super) fn portrait(&self) -> NodeDetails {
+        let sort = |attempt: &Attempt| if attempt.reduce { "reduce" } else { "map" };
+        let task = |attempt: &Attempt, tenths: u8| {
+            format!("{} {}, {tenths}0 %", t(sort(attempt)), attempt.task + 1)
+        };
+        let maps = self.maps.iter().map(|map| task(&map.attempt, map.tenths));
+        let reduces = self
+            .reduces
+            .iter()
+            .map(|reduce| task(&reduce.attempt, reduce.tenths));
+        let cell = |(block, content): &(Block, Rc<Content>)| Cell {
+            slot: (*block).into(),
+            stage: Some(stages::STORED),
+            value: Some(
+                if content.good() {
+                    text!("stored")
+                } else {
+                    text!("corrupted")
+                }
+                .into(),
+            ),
+            ..Cell::default()
+        };
+        let mut log: Vec<Cell> = self.disk.iter().map(cell).collect();
+        for block in self.arriving() {
+            let slot = u64::from(block);
+            let place = log.partition_point(|cell| cell.slot < slot);
+            let cell = Cell {
+                slot,
+                stage: Some(stages::PLACED),
+                ..Cell::default()
+            };
+            log.insert(place, cell);
+        }
+        NodeDetails {
+            sketch: self.sketch(),
+            log,
+            waiting: maps.chain(reduces).collect(),
+            facts: self.facts(),
+            ..NodeDetails::default()
+        }
+    }
+
+    pub(super) fn facts(&self) -> Facts {
+        vec![
+            (text!("blocks"), self.disk.len().to_string()),
+            ("maps kept for reduces", self.outputs.len().to_string()),
+            ("tasks done", self.tasks.to_string()),
+        ]
+    }
+}

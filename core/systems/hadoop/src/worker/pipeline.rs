@@ -1,0 +1,168 @@
+//! The write pipeline: each DataNode forwards a block at once, stores it and acknowledges [1, 2].
+
+use super::super::content::Content;
+use super::super::message::Nodes;
+use super::super::names::{Attempt, Block, about_block};
+use super::super::{Hadoop, Msg, Timer, flaw, rules, stages};
+use super::{Due, Worker};
+use quorumscope_engine::model::protocol::{NodeId, Out, Resource};
+use std::rc::Rc;
+
+/// Who hears that a block is stored here and behind.
+#[derive(Clone, Copy, Debug)]
+pub(super) enum Upstream {
+    /// Who sent it.
+    Node(NodeId),
+    /// A reduce of its own, whose output it is.
+    Own(Attempt),
+    /// Nobody: a copy was mended.
+    Nobody,
+}
+
+/// A block that is not stored yet here or behind.
+#[derive(Clone, Debug)]
+pub(super) struct Pipe {
+    content: Rc<Content>,
+    upstream: Upstream,
+    /// Until when those behind should have answered, if there are any.
+    behind: Option<i64>,
+    stored: bool,
+}
+
+impl Worker {
+    /// The blocks that are on their way to its disk.
+    pub(in super::super) fn arriving(&self) -> impl Iterator<Item = Block> + '_ {
+        let pipes = self.pipes.iter().filter(|(_, pipe)| !pipe.stored);
+        pipes.map(|(block, _)| *block)
+    }
+
+    /// A block comes.
+    pub(super) fn take_block(
+        &mut self,
+        block: Block,
+        (nodes, place): (&Nodes, u8),
+        content: &Rc<Content>,
+        from: Option<NodeId>,
+        now: i64,
+        out: &mut Out<Hadoop>,
+    ) {
+        let upstream = from.map_or(Upstream::Nobody, Upstream::Node);
+        if self.disk.get(block).is_some() {
+            self.report(block, out);
+            if !self.pipes.contains_key(&block)
+                && let Some(from) = from
+            {
+                out.send(from, Msg::Ack { block });
+            }
+            return;
+        }
+        if !self.pipes.contains_key(&block) {
+            self.pass(block, (nodes, place), content, upstream, now, out);
+        }
+    }
+
+    /// Passes a block on, and stores it.
+    pub(super) fn pass(
+        &mut self,
+        block: Block,
+        (nodes, place): (&Nodes, u8),
+        content: &Rc<Content>,
+        upstream: Upstream,
+        now: i64,
+        out: &mut Out<Hadoop>,
+    ) {
+        let next = nodes.get(usize::from(place) + 1);
+        let behind = next.map(|next| {
+            let msg = Msg::Block {
+                block,
+                nodes: Rc::clone(nodes),
+                place: place + 1,
+                content: Rc::clone(content),
+                answered: true,
+            };
+            out.send(*next, msg);
+            let behind = nodes.len() - usize::from(place) - 1;
+            let patience = self.context.settings.ack.times(behind as u64);
+            match self.context.flawed(flaw::PATIENT_PIPELINE) {
+                true => i64::MAX,
+                false => self.deadlines.set(now, patience, Due::Ack(block)),
+            }
+        });
+        let pipe = Pipe {
+            content: Rc::clone(content),
+            upstream,
+            behind,
+            stored: false,
+        };
+        self.pipes.insert(block, pipe);
+        out.work(
+            Timer::Store(block),
+            self.context.settings.store,
+            Resource::Disk,
+        );
+    }
+
+    /// A block is on the disk.
+    pub(super) fn stored(&mut self, block: Block, out: &mut Out<Hadoop>) {
+        let Some(pipe) = self.pipes.get_mut(&block) else {
+            return;
+        };
+        pipe.stored = true;
+        self.disk.insert(block, Rc::clone(&pipe.content));
+        self.told = None;
+        out.because(rules::STORE, about_block(block));
+        super::super::master::reached(stages::STORED, block, 0, 0, out);
+        self.report(block, out);
+        self.answer_for(block, out);
+    }
+
+    /// Those behind have stored a block.
+    pub(super) fn acked(&mut self, block: Block, out: &mut Out<Hadoop>) {
+        if let Some(pipe) = self.pipes.get_mut(&block)
+            && let Some(due) = pipe.behind.take()
+        {
+            self.deadlines.drop(due, Due::Ack(block));
+            self.answer_for(block, out);
+        }
+    }
+
+    /// Those behind are silent: it answers alone, and the master mends what is missing [2].
+    pub(super) fn unheard(&mut self, block: Block, out: &mut Out<Hadoop>) {
+        if let Some(pipe) = self.pipes.get_mut(&block) {
+            pipe.behind = None;
+            out.because(rules::ALONE, about_block(block));
+            self.answer_for(block, out);
+        }
+    }
+
+    /// Answers once a block is stored here and behind.
+    fn answer_for(&mut self, block: Block, out: &mut Out<Hadoop>) {
+        let pipe = self.pipes.get(&block);
+        let Some(pipe) = pipe.filter(|pipe| pipe.stored && pipe.behind.is_none()) else {
+            return;
+        };
+        let upstream = pipe.upstream;
+        self.pipes.remove(&block);
+        match upstream {
+            Upstream::Node(from) => out.send(from, Msg::Ack { block }),
+            Upstream::Own(attempt) => self.written(attempt, block, out),
+            Upstream::Nobody => {}
+        }
+    }
+
+    /// Sends a copy to another worker, as the master ordered [5].
+    pub(super) fn copy(&self, block: Block, to: NodeId, out: &mut Out<Hadoop>) {
+        if let Some(content) = self.disk.get(block) {
+            out.send(
+                to,
+                Msg::Block {
+                    block,
+                    nodes: [to].into(),
+                    place: 0,
+                    content: Rc::clone(content),
+                    answered: false,
+                },
+            );
+        }
+    }
+}

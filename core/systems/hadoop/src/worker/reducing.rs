@@ -1,0 +1,334 @@
+//! A reduce task: fetches its partition of every map output, sums it and writes the result [22].
+
+use super::super::content::Content;
+use super::super::message::{Nodes, PENDING};
+use super::super::names::{Attempt, Block, File, Job, about_task};
+use super::super::tally::Tally;
+use super::super::{Hadoop, Msg, flaw, rules};
+use super::pipeline::Upstream;
+use super::{Due, PIECES, Worker};
+use quorumscope_engine::base::time::Span;
+use quorumscope_engine::model::protocol::{NodeId, Out};
+use quorumscope_engine::trace::annotation::Annotation;
+use std::collections::BTreeSet;
+use std::rc::Rc;
+
+/// Each such silence of a source is told to the master [22].
+const SILENCES: u32 = 3;
+
+/// A reduce at work.
+#[derive(Clone, Debug)]
+pub(in super::super) struct Reducing {
+    pub(in super::super) attempt: Attempt,
+    master: NodeId,
+    /// By map, who has its output; [`PENDING`] until it has finished.
+    pub(in super::super) sources: Vec<NodeId>,
+    pub(in super::super) missing: BTreeSet<u64>,
+    pub(in super::super) sums: Tally,
+    /// Maps that it first asked for since its last timeout: their answers are not overdue yet.
+    fresh: Vec<u32>,
+    silences: u32,
+    pub(in super::super) tenths: u8,
+    pub(super) piece: u32,
+    /// Whether it waits to hear where its output goes.
+    asks: bool,
+    /// Until when it waits for others, if it does.
+    due: Option<i64>,
+}
+
+impl Reducing {
+    /// The finished maps whose partitions are missing, but for those that it has only just asked for.
+    fn awaited(&self) -> Vec<u32> {
+        let due = |map: &u32| self.sources[*map as usize] != PENDING && !self.fresh.contains(map);
+        let missing = self.missing.iter().map(|map| *map as u32);
+        missing.filter(due).collect()
+    }
+}
+
+impl Worker {
+    /// Begins with a reduce.
+    pub(super) fn reduce(
+        &mut self,
+        master: NodeId,
+        attempt: Attempt,
+        sources: &Nodes,
+        now: i64,
+        out: &mut Out<Hadoop>,
+    ) {
+        // The output of a map that is not done is at the master's, which has none.
+        let there = |map: &u64| {
+            !self.context.flawed(flaw::REDUCES_EARLY) || sources[*map as usize] != master
+        };
+        // Not `collect`, which brings a sort of its own.
+        let mut missing = BTreeSet::new();
+        missing.extend((0..sources.len() as u64).filter(there));
+        let source = |(map, source): (u32, &NodeId)| match *source {
+            PENDING => *self.located.get(&(attempt.job, map)).unwrap_or(source),
+            known => known,
+        };
+        let sources = (0..).zip(sources.iter()).map(source).collect();
+        self.reduces.push(Reducing {
+            attempt,
+            master,
+            sources,
+            missing,
+            sums: Tally::default(),
+            fresh: Vec::new(),
+            silences: 0,
+            tenths: 0,
+            piece: 0,
+            asks: false,
+            due: None,
+        });
+        out.note(Annotation::Began(attempt.told()));
+        let place = self.reduces.len() - 1;
+        self.fetch(place, out);
+        self.wait(place, now, Some(self.context.settings.fetch));
+        self.add_up(place, now, out);
+    }
+
+    /// Takes what is here, and asks for the rest.
+    fn fetch(&mut self, place: usize, out: &mut Out<Hadoop>) {
+        for map in self.reduces[place].awaited() {
+            self.fetch_one(place, map, out);
+        }
+    }
+
+    fn fetch_one(&mut self, place: usize, map: u32, out: &mut Out<Hadoop>) {
+        let reduce = &mut self.reduces[place];
+        let (attempt, source) = (reduce.attempt, reduce.sources[map as usize]);
+        if source != self.context.id() {
+            out.send(source, Msg::Fetch { attempt, map });
+        } else if let Some(output) = self.outputs.get(&(attempt.job, map)) {
+            let reduces = self.context.settings.reduces;
+            reduce.sums.add(&output.tally().part(attempt.task, reduces));
+            reduce.missing.remove(&map.into());
+            out.note(Annotation::Took(attempt.told(), map));
+        }
+    }
+
+    /// A map that an early reduce waits for has finished at a worker.
+    fn ready(&mut self, place: usize, map: u32, at: NodeId, out: &mut Out<Hadoop>) {
+        let reduce = &mut self.reduces[place];
+        reduce.sources[map as usize] = at;
+        if reduce.missing.contains(&map.into()) {
+            reduce.fresh.push(map);
+            self.fetch_one(place, map, out);
+        }
+    }
+
+    /// The master repeats the assignment of a reduce, with all sources that it knows by now.
+    pub(super) fn locate(
+        &mut self,
+        place: usize,
+        sources: &Nodes,
+        now: i64,
+        out: &mut Out<Hadoop>,
+    ) {
+        for (map, at) in (0..).zip(sources.iter()) {
+            if *at != PENDING && self.reduces[place].sources.get(map as usize) == Some(&PENDING) {
+                self.ready(place, map, *at, out);
+            }
+        }
+        self.add_up(place, now, out);
+    }
+
+    /// Another worker's reduce wants its partition; it gets none of what is not here.
+    pub(super) fn fetched(&self, from: NodeId, attempt: Attempt, map: u32, out: &mut Out<Hadoop>) {
+        if let Some(output) = self.outputs.get(&(attempt.job, map)) {
+            let words = output
+                .tally()
+                .part(attempt.task, self.context.settings.reduces);
+            out.send(from, Msg::partition(attempt, map, words));
+        }
+    }
+
+    /// A partition comes; one that came before is not added again.
+    pub(super) fn partition(
+        &mut self,
+        attempt: Attempt,
+        map: u32,
+        words: &Tally,
+        now: i64,
+        out: &mut Out<Hadoop>,
+    ) {
+        let Some(place) = self.place_of(attempt) else {
+            return;
+        };
+        let reduce = &mut self.reduces[place];
+        if reduce.missing.remove(&map.into()) {
+            reduce.sums.add(words);
+            out.note(Annotation::Took(attempt.told(), map));
+            self.add_up(place, now, out);
+        }
+    }
+
+    pub(super) fn place_of(&self, attempt: Attempt) -> Option<usize> {
+        self.reduces
+            .iter()
+            .position(|reduce| reduce.attempt == attempt)
+    }
+
+    /// Waits for others for so long from now on, or no longer.
+    fn wait(&mut self, place: usize, now: i64, span: Option<Span>) {
+        let reduce = &mut self.reduces[place];
+        let key = Due::Reduce(reduce.attempt);
+        if let Some(due) = reduce.due.take() {
+            self.deadlines.drop(due, key);
+        }
+        reduce.due = span.map(|span| self.deadlines.set(now, span, key));
+    }
+
+    /// Begins with the work once nothing is missing.
+    fn add_up(&mut self, place: usize, now: i64, out: &mut Out<Hadoop>) {
+        let reduce = &self.reduces[place];
+        if reduce.missing.is_empty() && reduce.piece == 0 {
+            let attempt = reduce.attempt;
+            out.because(rules::SHUFFLED, about_task(attempt.task));
+            self.wait(place, now, None);
+            self.reduces[place].piece = self.work_on(self.context.settings.reduce, 0, out);
+        }
+    }
+
+    /// Some of those that it asked did not answer in time: it asks again, and tells the master of
+    /// every third silence; or the master did not say where its output goes.
+    pub(super) fn no_partition(&mut self, attempt: Attempt, now: i64, out: &mut Out<Hadoop>) {
+        let Some(place) = self.place_of(attempt) else {
+            return;
+        };
+        let reduce = &mut self.reduces[place];
+        if reduce.asks {
+            return self.allocate(place, now, out);
+        }
+        if reduce.missing.is_empty() {
+            return;
+        }
+        let overdue = reduce.awaited();
+        reduce.silences = if overdue.is_empty() {
+            0
+        } else {
+            reduce.silences + 1
+        };
+        if reduce.silences.is_multiple_of(SILENCES) {
+            for map in overdue {
+                let asked = reduce.sources[map as usize];
+                out.because(rules::SILENT_SOURCE, about_task(map));
+                out.send(
+                    reduce.master,
+                    Msg::FetchFailed {
+                        attempt,
+                        map,
+                        asked,
+                    },
+                );
+            }
+        }
+        self.fetch(place, out);
+        self.reduces[place].fresh.clear();
+        self.wait(place, now, Some(self.context.settings.fetch));
+        self.add_up(place, now, out);
+    }
+
+    /// The output of a map is elsewhere now.
+    pub(super) fn moved(
+        &mut self,
+        (job, map): (Job, u32),
+        to: NodeId,
+        now: i64,
+        out: &mut Out<Hadoop>,
+    ) {
+        if self.context.settings.early_shuffle {
+            Rc::make_mut(&mut self.located).insert((job, map), to);
+        }
+        for place in 0..self.reduces.len() {
+            let reduce = &mut self.reduces[place];
+            let (attempt, own) = (reduce.attempt, to == self.context.id());
+            if attempt.job != job || reduce.sources.len() <= map as usize {
+                continue;
+            }
+            if reduce.sources[map as usize] == PENDING {
+                self.ready(place, map, to, out);
+                self.add_up(place, now, out);
+                continue;
+            }
+            reduce.sources[map as usize] = to;
+            if !reduce.missing.contains(&map.into()) {
+                continue;
+            }
+            match own {
+                true => {
+                    self.fetch(place, out);
+                    self.add_up(place, now, out);
+                }
+                false => out.send(to, Msg::Fetch { attempt, map }),
+            }
+        }
+    }
+
+    /// A piece of a reduce is done; after the last its output is written.
+    pub(super) fn reduced_on(&mut self, place: usize, now: i64, out: &mut Out<Hadoop>) {
+        let reduce = &mut self.reduces[place];
+        reduce.tenths += 1;
+        let tenths = reduce.tenths;
+        if tenths < PIECES {
+            self.reduces[place].piece = self.work_on(self.context.settings.reduce, tenths, out);
+            return;
+        }
+        reduce.piece = u32::MAX;
+        reduce.asks = true;
+        self.allocate(place, now, out);
+    }
+
+    /// Asks the master where the output goes, until it answers.
+    fn allocate(&mut self, place: usize, now: i64, out: &mut Out<Hadoop>) {
+        let reduce = &self.reduces[place];
+        let attempt = reduce.attempt;
+        out.send(
+            reduce.master,
+            Msg::Allocate {
+                file: File::Output(attempt),
+                place: 0,
+                turn: 1,
+                without: [].into(),
+            },
+        );
+        self.wait(place, now, Some(self.context.settings.ack));
+    }
+
+    /// The master says where the output of a reduce goes: the first copy here.
+    pub(super) fn placed(
+        &mut self,
+        file: File,
+        (block, nodes): (Block, &Nodes),
+        now: i64,
+        out: &mut Out<Hadoop>,
+    ) {
+        let File::Output(attempt) = file else {
+            return;
+        };
+        let Some(place) = self.place_of(attempt) else {
+            return;
+        };
+        let reduce = &mut self.reduces[place];
+        if std::mem::take(&mut reduce.asks) {
+            self.wait(place, now, None);
+            let reduce = &self.reduces[place];
+            let content = Content::new(reduce.sums.clone());
+            let upstream = Upstream::Own(attempt);
+            self.pass(block, (nodes, 0), &content, upstream, now, out);
+        }
+    }
+
+    /// Its output is stored, here and elsewhere.
+    pub(super) fn written(&mut self, attempt: Attempt, block: Block, out: &mut Out<Hadoop>) {
+        let Some(place) = self.place_of(attempt) else {
+            return;
+        };
+        let reduce = self.reduces.remove(place);
+        self.tasks += 1;
+        Rc::make_mut(&mut self.done).push((attempt, block));
+        out.because(rules::REDUCED, about_task(attempt.task));
+        out.note(Annotation::Ended(attempt.told(), true));
+        out.send(reduce.master, Msg::ReduceDone { attempt, block });
+    }
+}

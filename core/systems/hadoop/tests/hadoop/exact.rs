@@ -1,0 +1,147 @@
+//! Times and counts of messages that follow from the rules, for equal machines and one delay.
+
+use super::{followed, metric, recorded, sent};
+use quorumscope_engine::world::World;
+use serde_json::{Value, json};
+
+/// A team, its text and its job; times in milliseconds.
+#[derive(Clone, Copy, Debug)]
+struct Team {
+    workers: u32,
+    blocks: u32,
+    reduces: u32,
+    copies: u32,
+    delay: u32,
+    map: u32,
+    reduce: u32,
+}
+
+const TEAMS: [Team; 6] = [
+    team(4, 8, 2, 3, 5),
+    team(4, 4, 4, 3, 1),
+    team(5, 10, 3, 2, 20),
+    team(3, 9, 3, 1, 5),
+    team(6, 12, 7, 3, 7),
+    team(10, 20, 1, 4, 2),
+];
+
+const fn team(workers: u32, blocks: u32, reduces: u32, copies: u32, delay: u32) -> Team {
+    Team {
+        workers,
+        blocks,
+        reduces,
+        copies,
+        delay,
+        map: 700,
+        reduce: 300,
+    }
+}
+
+impl Team {
+    fn run(&self) -> Box<dyn World> {
+        recorded(&self.fields())
+    }
+
+    fn fields(&self) -> Value {
+        json!({ "latency": { "model": "constant", "ms": self.delay },
+            "cast": { "workers": self.workers },
+            "settings": { "blocks": self.blocks, "reduces": self.reduces,
+                "replication": self.copies, "placement": "in-turn", "store_ms": 0,
+                "map_ms": self.map, "reduce_ms": self.reduce } })
+    }
+
+    fn written(&self) -> u32 {
+        self.blocks * (2 * self.copies + 2) * self.delay + 2 * self.delay
+    }
+
+    fn finished(&self) -> u32 {
+        let (delay, copies) = (self.delay, self.copies);
+        let maps = self.blocks.div_ceil(self.workers) * (self.map + 2 * delay);
+        let reduces =
+            self.reduces.div_ceil(self.workers) * (self.reduce + (2 * copies + 4) * delay);
+        self.written() + 2 * delay + maps + reduces
+    }
+}
+
+#[test]
+fn a_text_is_written_counted_and_shown_when_the_rules_say() {
+    for team in TEAMS {
+        let world = team.run();
+        let value = |name| metric(&*world, name);
+        assert_eq!(value("written_ms"), f64::from(team.written()), "{team:?}");
+        assert_eq!(value("finished_ms"), f64::from(team.finished()), "{team:?}");
+        let shown = team.finished() + 4 * team.delay;
+        assert_eq!(value("shown_ms"), f64::from(shown), "{team:?}");
+    }
+}
+
+#[test]
+fn as_many_messages_are_sent_as_the_rules_ask_for() {
+    for team in TEAMS {
+        let world = team.run();
+        let (blocks, reduces, copies) = (team.blocks, team.reduces, team.copies);
+        let writing = blocks * (2 + 3 * copies) + 2;
+        // The maps are spread evenly, and what a reduce has on its own disk it does not fetch.
+        let own = blocks / team.workers;
+        let shuffle = 2 * reduces * (blocks - own);
+        let job = 2 + 2 * (blocks + reduces) + shuffle + 3 * copies * reduces;
+        let reading = 2 + 2 * reduces;
+        let all = world.stats().total_sent() - sent(&*world, "heartbeat");
+        assert_eq!(all, u64::from(writing + job + reading), "{team:?}");
+    }
+}
+
+#[test]
+fn time_to_store_counts_once_for_each_block() {
+    let mut fields = TEAMS[0].fields();
+    fields["settings"]["store_ms"] = json!(30);
+    let written = metric(&*recorded(&fields), "written_ms");
+    assert_eq!(written, f64::from(TEAMS[0].written() + 8 * 30));
+}
+
+#[test]
+fn a_worker_is_dead_so_long_after_its_last_word() {
+    let crash = json!({ "at_ms": 12_250, "do": "crash", "node": 2 });
+    for after in [2000, 5000] {
+        let world = recorded(&json!({ "settings": { "dead_after_ms": after }, "script": [crash] }));
+        // The last beat left at 12,000 ms, and took five.
+        assert_eq!(followed(&*world, "dead"), [f64::from(12_005 + after)]);
+    }
+}
+
+#[test]
+fn hdfs_waits_for_ten_minutes_and_a_half() {
+    let world = recorded(&json!({ "until_ms": 700_000,
+        "settings": { "heartbeat_ms": 3000, "dead_after_ms": 630_000 },
+        "script": [{ "at_ms": 13_000, "do": "crash", "node": 2 }] }));
+    assert_eq!(followed(&*world, "dead"), [642_005.0]);
+}
+
+#[test]
+fn a_copy_that_is_mended_takes_three_messages() {
+    let world = recorded(&json!({ "settings": { "placement": "in-turn" },
+        "script": [{ "at_ms": 12_250, "do": "crash", "node": 2 }] }));
+    let copies = sent(&*world, "replicate");
+    // Seven or eight of ten blocks have a copy there; each gets one more.
+    assert!((7..=8).contains(&copies), "{copies}");
+    let blocks = sent(&*world, "block");
+    let calm = recorded(&json!({ "settings": { "placement": "in-turn" } }));
+    assert_eq!(blocks - sent(&*calm, "block"), copies);
+    assert_eq!(sent(&*world, "received") - sent(&*calm, "received"), copies);
+    assert_eq!(sent(&*world, "ack"), sent(&*calm, "ack"));
+}
+
+/// Amdahl: what one machine does alone takes as long however many there are.
+#[test]
+fn what_cannot_be_shared_takes_as_long_with_more_machines() {
+    let time = |workers: u32| {
+        let world = recorded(&json!({ "latency": { "model": "constant", "ms": 0 },
+            "cast": { "workers": workers },
+            "settings": { "blocks": 16, "reduces": 1, "store_ms": 0, "reduce_ms": 4000 } }));
+        metric(&*world, "shown_ms")
+    };
+    for workers in [4, 8, 16] {
+        let right = 16.0 * 1000.0 / f64::from(workers) + 4000.0;
+        assert_eq!(time(workers), right, "{workers}");
+    }
+}

@@ -1,0 +1,15 @@
+//! Each lesson shows what it is about.
+
+use super::scenario;
+use quorumscope_testkit::judge::hold_to_lessons;
+use serde_json::json;
+
+#[test]
+fn every_lesson_shows_what_it_is_about() {
+    for fields in [
+        json!({}),
+        json!({ "cast": { "workers": 6 }, "settings": { "reduces": 3 } }),
+    ] {
+        hold_to_lessons(&scenario(&fields));
+    }
+}

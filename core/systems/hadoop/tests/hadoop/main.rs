@@ -1,0 +1,58 @@
+//! Hadoop: its rules by hand-made numbers, its promises, its mistakes and its presets.
+
+mod cases;
+mod exact;
+mod flaws;
+mod lessons;
+mod presets;
+mod properties;
+mod refusals;
+mod rules;
+mod stage;
+
+use quorumscope_engine::scenario::Scenario;
+use quorumscope_engine::trace::EventKind;
+use quorumscope_engine::world::{World, open};
+use quorumscope_testkit::{finish, read};
+use serde_json::{Value, json};
+
+quorumscope_testkit::register!(quorumscope_hadoop);
+
+/// A scenario of a team whose messages take five milliseconds, with some of its fields.
+fn scenario(fields: &Value) -> Scenario {
+    let mut document = json!({ "protocol": "hadoop", "latency": { "model": "constant", "ms": 5 } });
+    for (name, value) in fields.as_object().into_iter().flatten() {
+        document[name] = value.clone();
+    }
+    read(&document)
+}
+
+/// Its run, at the end, with all events.
+fn recorded(fields: &Value) -> Box<dyn World> {
+    let mut world = open(&scenario(fields));
+    world.record(true);
+    finish(world.as_mut());
+    world
+}
+
+/// What is measured of a run under this name.
+fn metric(world: &dyn World, name: &str) -> f64 {
+    let mut metrics = quorumscope_engine::registry::metrics_of(world.scenario().spec.name).iter();
+    let metric = metrics.find(|metric| metric.name == name);
+    let measure = metric.unwrap_or_else(|| panic!("no metric {name}")).measure;
+    measure(world).unwrap_or_else(|| panic!("nothing to measure {name} by"))
+}
+
+/// How many messages of a kind were sent.
+fn sent(world: &dyn World, kind: &str) -> u64 {
+    let place = world.kinds().iter().position(|known| known.name == kind);
+    world.stats().sent[place.unwrap_or_else(|| panic!("no kind {kind}"))]
+}
+
+/// When a rule of this name was followed, in milliseconds.
+fn followed(world: &dyn World, name: &str) -> Vec<f64> {
+    let events = world.event_log().events.iter();
+    let by = events
+        .filter(|event| matches!(event.what, EventKind::Because(rule, _) if rule.name == name));
+    by.map(|event| event.at.ms()).collect()
+}

@@ -1,0 +1,104 @@
+//! Each preset keeps its promise: what breaks, how far it gets, and what it is there to show, with
+//! its own seed and with twenty others.
+
+use super::{followed, metric, sent};
+use quorumscope_engine::analysis::preset::Preset;
+use quorumscope_engine::base::time::Time;
+use quorumscope_engine::registry::presets::find;
+use quorumscope_engine::scenario::Scenario;
+use quorumscope_engine::world::{World, open};
+use quorumscope_hadoop as hadoop;
+use quorumscope_testkit::broken;
+
+const ALL: &[&Preset] = hadoop::SYSTEM.presets;
+
+/// Whether a run shows what its preset is about.
+fn shows(name: &str, world: &dyn World) -> bool {
+    let value = |name| metric(world, name);
+    let did = |rule| !followed(world, rule).is_empty();
+    let within = |name, least: f64, most: f64| (least..=most).contains(&value(name));
+    match name {
+        "team-of-four" => value("attempts_again") == 0.0 && value("tasks") == 10.0,
+        "fifteen-words" => value("tasks") == 5.0 && value("copies") == 10.0,
+        "deer-bear-river" => {
+            let counts = serde_json::json!({ "Bear": 2, "Car": 3, "Deer": 2, "River": 2 });
+            super::cases::state(world, 4)["word_counts"] == counts
+        }
+        "early-shuffle" => super::cases::overlaps(world) && value("attempts_again") == 0.0,
+        "rack-returns" => did("spread") && did("too-many"),
+        "four-machines" => within("finished_ms", 8000.0, 8400.0),
+        "eight-machines" => within("finished_ms", 6000.0, 6400.0),
+        "worker-dies-mapping" => did("dead") && did("again") && did("mend"),
+        // Its done maps are run again, too: more tasks than there are.
+        "worker-dies-reducing" => value("tasks") > 10.0,
+        "worker-blinks" => did("again") && !did("dead"),
+        "straggler" => value("finished_ms") > 12_000.0 && !did("dead"),
+        "straggler-backed-up" => value("finished_ms") < 9_500.0 && did("first-counts"),
+        "old-and-new-workers" => value("backups") > 0.0,
+        "master-falls" | "master-loses-its-disk" => value("copies") >= 24.0 && !did("finish"),
+        "master-comes-back" => did("out-of-safe-mode") && did("submit-again"),
+        "standby-takes-over" => did("take-over") && did("submit-again"),
+        "two-masters" => did("take-over"),
+        "two-masters-and-journals" => did("take-over") && sent(world, "epoch") > 3,
+        "two-of-three" => value("short_blocks") == 0.0 && did("mend"),
+        "three-of-three" | "ten-at-once" => value("short_blocks") > 0.0,
+        "rack-goes-dark" | "rack-goes-dark-random" => value("taken_for_dead") == 5.0,
+        "ten-at-once-in-turn" => did("mend"),
+        "bad-block" => did("bad") && did("too-many"),
+        "cut-off-but-alive" => did("dead") && did("registered"),
+        "two-cannot-talk" => did("unreachable") && !did("dead"),
+        "six-hundred-and-thirty-seconds" => value("finished_ms") > 630_000.0,
+        other => panic!("nobody says what {other} shows"),
+    }
+}
+
+fn run(scenario: &Scenario) -> Box<dyn World> {
+    let mut world = open(scenario);
+    world.record(true);
+    world.run_until(Time::NEVER, u64::MAX);
+    world
+}
+
+fn disappoints(preset: &Preset, seed: Option<u64>) -> Option<String> {
+    let own = preset.scenario();
+    let seed = seed.unwrap_or(own.seed);
+    let world = run(&Scenario { seed, ..own });
+    let (world, expects) = (world.as_ref(), &preset.expects);
+    let (breaks, answered) = (broken(world), metric(world, "answered") as usize);
+    let (least, most) = expects.answered;
+    if breaks != expects.breaks {
+        return Some(format!("breaks {breaks:?}"));
+    }
+    if !(least..=most).contains(&answered) {
+        return Some(format!("{answered} answers"));
+    }
+    let lost = |reason: &&quorumscope_engine::analysis::preset::DropReason| {
+        world.stats().dropped[**reason as usize] == 0
+    };
+    if let Some(reason) = expects.drops.iter().find(lost) {
+        return Some(format!("loses nothing to {}", reason.name()));
+    }
+    (!shows(preset.name, world)).then(|| "does not show what it is about".into())
+}
+
+#[test]
+fn every_preset_keeps_its_promise_with_its_own_seed_and_twenty_others() {
+    let seeds = || [None].into_iter().chain((100..120).map(Some));
+    let mut disappointments = Vec::new();
+    for preset in ALL {
+        let why = seeds().filter_map(|seed| Some((seed, disappoints(preset, seed)?)));
+        disappointments.extend(why.map(|why| (preset.name, why)).next());
+    }
+    assert!(disappointments.is_empty(), "{disappointments:#?}");
+}
+
+#[test]
+fn presets_are_found_by_name_and_have_two_sides() {
+    for preset in ALL {
+        assert_eq!(find(preset.name).map(|found| found.name), Some(preset.name));
+        assert!(Scenario::parse(preset.document).is_ok(), "{}", preset.name);
+        if let Some(name) = preset.counterpart {
+            assert!(find(name).is_some(), "no {name}");
+        }
+    }
+}

@@ -1,0 +1,138 @@
+//! Promises hold where theory gives them, and jobs end once faults are over, in any scenario.
+
+use super::{followed, recorded, scenario};
+use proptest::prelude::*;
+use proptest::test_runner::{Config, RngAlgorithm, TestRng, TestRunner};
+use quorumscope_engine::check::assumptions::FaultAssumptions;
+use quorumscope_engine::check::property::Guarantee;
+use quorumscope_engine::scenario::Scenario;
+use quorumscope_engine::world::World;
+use quorumscope_hadoop as hadoop;
+use quorumscope_testkit::arbitrary::scenarios_of;
+use quorumscope_testkit::judge::hold_to_promises_in;
+use quorumscope_testkit::{broken, run};
+use serde_json::{Value, json};
+
+fn given(world: &dyn World, name: &str) -> Guarantee {
+    let assumptions = FaultAssumptions::of(world);
+    let mut standings = world.properties().iter();
+    let standing = standings.find(|standing| standing.promise.name == name);
+    (standing.expect(name).promise.given)(&assumptions)
+}
+
+fn runner(cases: u32) -> TestRunner {
+    let config = Config {
+        cases,
+        failure_persistence: None,
+        ..Config::default()
+    };
+    TestRunner::new_with_rng(config, TestRng::deterministic_rng(RngAlgorithm::ChaCha))
+}
+
+#[test]
+fn no_promise_breaks_that_theory_gives() {
+    // Few jobs of any size finish; the next test counts the cases.
+    let all: Vec<&str> = hadoop::SPEC.promises.iter().map(|one| one.name).collect();
+    hold_to_promises_in(hadoop::SPEC, scenarios_of(hadoop::SPEC), 150, &all);
+}
+
+#[test]
+fn small_jobs_check_every_guaranteed_property() {
+    let kept = [
+        "replication",
+        "placement",
+        "racks",
+        "slots",
+        "backups",
+        "early_shuffle",
+    ];
+    let small = scenarios_of(hadoop::SPEC).prop_map(move |drawn| {
+        let mut small = Scenario::of(hadoop::SPEC);
+        for name in kept {
+            let value = drawn.settings.0.get(name).cloned();
+            small.settings = small.spec.with(&small.settings, name, value);
+        }
+        Scenario {
+            settings: small.settings,
+            workload: small.workload,
+            until: small.until,
+            ..drawn
+        }
+    });
+    hold_to_promises_in(hadoop::SPEC, small, 100, &[]);
+}
+
+/// A fault among the first seconds that is over after some more.
+fn passing(machines: u16) -> impl Strategy<Value = Vec<Value>> {
+    let parts = (0..6u8, 0..machines, 0..machines, 0..6000u32, 50..5000u32);
+    parts.prop_map(|(sort, node, other, from, long)| {
+        let until = from + long;
+        let other = if other == node { (node + 1) % 4 } else { other };
+        let lasting = |mut order: Value| {
+            order["at_ms"] = json!(from);
+            order["until_ms"] = json!(until);
+            vec![order]
+        };
+        match sort {
+            0 => vec![
+                json!({ "at_ms": from, "do": "crash", "node": node }),
+                json!({ "at_ms": until, "do": "restart", "node": node }),
+            ],
+            1 => lasting(json!({ "do": "omit", "node": node, "per_mille": 500 })),
+            2 => lasting(json!({ "do": "cut", "from": node, "to": other })),
+            3 => lasting(json!({ "do": "partition", "groups": [[node], [other]] })),
+            4 => lasting(json!({ "do": "duplicate" })),
+            _ => lasting(json!({ "do": "silence", "node": node })),
+        }
+    })
+}
+
+#[test]
+fn once_faults_are_over_every_job_ends_with_the_true_counts() {
+    let standby = prop_oneof![Just("none"), Just("quorum")];
+    let team = (3..8u16, standby, 1..4u32, 1..4u32);
+    let drawn = team.prop_flat_map(|(workers, standby, copies, reduces)| {
+        let standbys = u16::from(standby != "none");
+        let faults = proptest::collection::vec(passing(1 + standbys + workers), 1..4);
+        (any::<u32>(), any::<bool>(), faults).prop_map(move |(seed, early, faults)| {
+            json!({ "seed": seed, "until_ms": 200_000, "cast": { "workers": workers, "standbys": standbys },
+                "latency": { "model": "uniform", "min_ms": 5, "max_ms": 60 },
+                "settings": { "standby": standby, "replication": copies.min(workers.into()),
+                    "reduces": reduces, "backups": "late", "early_shuffle": early },
+                "script": faults.concat() })
+        })
+    });
+    let outcome = runner(100).run(&drawn, |fields| {
+        let world = run(&scenario(&fields));
+        prop_assert_eq!(broken(&*world), [""; 0], "{}", fields);
+        prop_assert_eq!(super::metric(&*world, "answered"), 1.0, "{}", fields);
+        Ok(())
+    });
+    outcome.unwrap_or_else(|failure| panic!("{failure}"));
+}
+
+#[test]
+fn theory_says_what_it_does_not_give() {
+    let crash = |node| json!({ "at_ms": 9000, "do": "crash", "node": node });
+    let down = recorded(&json!({ "script": [crash(1), crash(2), crash(3)] }));
+    assert!(
+        matches!(given(&*down, "readable"), Guarantee::NotNow(why) if why.contains("replication factor is 3"))
+    );
+    let pair = recorded(&json!({ "cast": { "standbys": 1 }, "settings": { "standby": "pair" } }));
+    assert!(
+        matches!(given(&*pair, "one-master"), Guarantee::Never(why) if why.contains("timeout alone"))
+    );
+}
+
+/// A master takes over while the answer of the one before it is on its way: both name one block, so
+/// what the client then writes is kept.
+#[test]
+fn a_client_that_asks_two_masters_for_one_block_loses_nothing() {
+    let world = recorded(&json!({
+        "cast": { "workers": 3, "standbys": 1 }, "clients": 3, "seed": 10462, "until_ms": 8000,
+        "latency": { "model": "exponential", "mean_ms": 48, "min_ms": 13 },
+        "settings": { "failover_ms": 34, "heartbeat_ms": 1265, "racks": 79 },
+    }));
+    assert!(!followed(world.as_ref(), "take-over").is_empty());
+    assert_eq!(broken(world.as_ref()), [""; 0]);
+}

@@ -1,0 +1,88 @@
+//! What cannot be is refused, with the field and what would be right.
+
+use quorumscope_engine::scenario::Scenario;
+use serde_json::{Value, json};
+
+/// The field that is refused, and why.
+fn refused(fields: &Value) -> (String, String) {
+    let mut document = json!({ "protocol": "hadoop" });
+    for (name, value) in fields.as_object().into_iter().flatten() {
+        document[name] = value.clone();
+    }
+    match Scenario::from_value(&document) {
+        Ok(_) => panic!("{document} is taken"),
+        Err(problem) => (problem.path.clone(), problem.message.clone()),
+    }
+}
+
+#[test]
+fn a_given_text_has_limits() {
+    let many: Vec<String> = (0..101).map(|word| word.to_string()).collect();
+    for (settings, path, says) in [
+        (json!({ "text": " \n" }), "text", "is empty"),
+        (json!({ "text": 7 }), "text", "must be text"),
+        (json!({ "text": "a\u{0}" }), "text", "control characters"),
+        (
+            json!({ "text": "a ".repeat(1001) }),
+            "text",
+            "the limit is 2000",
+        ),
+        (
+            json!({ "text": many.join(" ") }),
+            "text",
+            "the limit is 100",
+        ),
+        (json!({ "text": "a".repeat(25) }), "text", "24 characters"),
+        (json!({ "text": "a\nb", "blocks": 3 }), "blocks", "or be 2"),
+        (json!({ "text": "a", "words": 3 }), "words", "left out"),
+    ] {
+        let (field, why) = refused(&json!({ "settings": settings }));
+        assert_eq!(field, format!("settings.{path}"), "{why}");
+        assert!(why.contains(says), "{why}");
+    }
+}
+
+#[test]
+fn impossible_teams_are_refused_with_what_would_be_right() {
+    for (fields, path, says) in [
+        (
+            json!({ "cast": { "workers": 0 } }),
+            "cast.workers",
+            "from 1 to 1000",
+        ),
+        (
+            json!({ "cast": { "standbys": 2 } }),
+            "cast.standbys",
+            "from 0 to 1",
+        ),
+        (
+            json!({ "settings": { "replication": 5 } }),
+            "settings.replication",
+            "at most 4",
+        ),
+        (
+            json!({ "settings": { "blocks": 100_000, "reduces": 100 } }),
+            "settings.reduces",
+            "at most 20",
+        ),
+        (
+            json!({ "settings": { "standby": "pair" } }),
+            "settings.standby",
+            "cast.standbys",
+        ),
+        (
+            json!({ "cast": { "standbys": 1 }, "settings": { "standby": "none" } }),
+            "settings.standby",
+            "quorum",
+        ),
+        (
+            json!({ "settings": { "heartbeat_ms": 3000 } }),
+            "settings.dead_after_ms",
+            "longer than heartbeat_ms",
+        ),
+    ] {
+        let (field, why) = refused(&fields);
+        assert_eq!(field, path, "{fields}: {why}");
+        assert!(why.contains(says), "{fields}: {why}");
+    }
+}

@@ -1,0 +1,128 @@
+//! Single rules, each in a run made for it.
+
+use super::{followed, metric, recorded, sent};
+use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_engine::world::World;
+use serde_json::{Value, json};
+
+/// The blocks that a worker has.
+fn blocks(world: &dyn World, node: u16) -> Vec<u64> {
+    let portrait = world.portrait(NodeId(node));
+    portrait.log.iter().map(|cell| cell.slot).collect()
+}
+
+/// The workers that have a block.
+fn holders(world: &dyn World, block: u64) -> Vec<u16> {
+    let workers = world.scenario().cast.nodes_of(2);
+    workers
+        .filter(|node| blocks(world, *node).contains(&block))
+        .collect()
+}
+
+#[test]
+fn copies_are_in_two_racks_where_the_master_minds_racks() {
+    let world = recorded(&json!({ "cast": { "workers": 10 }, "settings": { "blocks": 40 } }));
+    for block in 1..=40 {
+        let holders = holders(&*world, block);
+        let first = holders.iter().filter(|node| **node <= 5).count();
+        assert!(
+            holders.len() == 3 && (1..=2).contains(&first),
+            "{block}: {holders:?}"
+        );
+    }
+}
+
+#[test]
+fn copies_are_on_neighbours_where_they_go_in_turn() {
+    let world = recorded(&json!({ "settings": { "placement": "in-turn" } }));
+    assert_eq!(holders(&*world, 1), [1, 2, 3]);
+    assert_eq!(holders(&*world, 2), [2, 3, 4]);
+    assert_eq!(holders(&*world, 3), [1, 3, 4]);
+    assert_eq!(holders(&*world, 5), [1, 2, 3]);
+}
+
+#[test]
+fn a_pipeline_goes_on_without_the_one_behind_and_is_mended() {
+    let world = recorded(&json!({ "settings": { "placement": "in-turn" },
+        "script": [{ "do": "crash", "node": 3 }] }));
+    assert!(!followed(&*world, "alone").is_empty());
+    assert_eq!(metric(&*world, "answered"), 1.0);
+    // Blocks that nobody wants any more are nowhere, all others on the three that live.
+    let copies = (1..=8).map(|block| holders(&*world, block).len());
+    assert!(copies.into_iter().all(|count| count == 0 || count == 3));
+}
+
+#[test]
+fn a_client_whose_first_worker_is_silent_asks_for_others() {
+    let world = recorded(&json!({ "settings": { "placement": "in-turn" },
+        "script": [{ "do": "crash", "node": 1 }] }));
+    // Three times half a second after the block left, which is at 10 ms.
+    assert_eq!(followed(&*world, "elsewhere")[0], 1510.0);
+    assert_eq!(metric(&*world, "answered"), 1.0);
+}
+
+#[test]
+fn a_master_that_starts_changes_nothing_until_it_knows_where_blocks_are() {
+    let world = recorded(&json!({ "script": [{ "at_ms": 12_000, "do": "restart", "node": 0 }] }));
+    let out = followed(&*world, "out-of-safe-mode");
+    // The next beats come at 12,005 ms, and registering takes two more messages; then a second.
+    assert_eq!(out, [13_015.0]);
+    assert_eq!(sent(&*world, "replicate") + sent(&*world, "delete"), 0);
+}
+
+#[test]
+fn done_maps_of_a_dead_worker_run_again_and_done_reduces_do_not() {
+    let tasks = |at: u32, reduces: u32| {
+        let world = recorded(
+            &json!({ "settings": { "placement": "in-turn", "reduces": reduces },
+            "script": [{ "at_ms": at, "do": "crash", "node": 1 }] }),
+        );
+        assert_eq!(metric(&*world, "answered"), 1.0);
+        metric(&*world, "tasks")
+    };
+    // All eight maps are done at 2,440 ms, and two of them lay there.
+    assert_eq!(tasks(2600, 2), 12.0);
+    assert_eq!(tasks(15_000, 2), 10.0);
+}
+
+#[test]
+fn a_bad_copy_is_found_mended_and_deleted() {
+    let damage = json!({ "do": "omit", "node": 1, "direction": "receive", "cause": "corruption",
+        "checksum": false, "kinds": ["block"], "until_ms": 20 });
+    let world = recorded(
+        &json!({ "settings": { "placement": "in-turn", "replication": 1 },
+        "script": [damage] }),
+    );
+    // The only copy is bad: nothing can be counted, and nothing wrong is.
+    assert_eq!(metric(&*world, "answered"), 0.0);
+    assert!(!followed(&*world, "bad").is_empty());
+}
+
+/// How long a job takes with a slow worker, by the policy for second attempts.
+fn finished(backups: &str) -> f64 {
+    let world = recorded(&json!({ "settings": { "backups": backups },
+        "script": [{ "do": "weaken", "node": 1, "per_mille": 200 }] }));
+    metric(&*world, "finished_ms")
+}
+
+#[test]
+fn every_policy_of_second_attempts_helps_against_a_straggler() {
+    let alone = finished("none");
+    for policy in ["near-end", "gap", "late"] {
+        let helped = finished(policy);
+        assert!(helped < 0.75 * alone, "{policy}: {helped} of {alone}");
+    }
+}
+
+#[test]
+fn a_standby_knows_what_was_written() {
+    for standby in ["pair", "quorum"] {
+        let script: Value = json!([{ "at_ms": 3000, "do": "crash", "node": 0 }]);
+        let world = recorded(
+            &json!({ "cast": { "standbys": 1 }, "settings": { "standby": standby },
+            "script": script }),
+        );
+        assert_eq!(metric(&*world, "answered"), 1.0, "{standby}");
+        assert!(world.sketch(NodeId(1)).leads);
+    }
+}

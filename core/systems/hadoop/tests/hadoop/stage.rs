@@ -1,0 +1,216 @@
+//! The cards, labels and figures of `hadoop` equal the state of its run.
+
+use quorumscope_engine::analysis::opening::Opening;
+use quorumscope_engine::base::time::Time;
+use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_engine::model::stage::{Cells, Fill, Row};
+use quorumscope_engine::registry::presets;
+use quorumscope_engine::trace::annotation::Annotation;
+use quorumscope_engine::world::{World, open};
+use quorumscope_hadoop::SYSTEM;
+use quorumscope_testkit::judge::metric;
+use std::collections::BTreeMap;
+
+fn at(preset: &str, ms: u64) -> Box<dyn World> {
+    let mut world = open(&presets::find(preset).expect("a preset").scenario());
+    world.run_until(Time(ms * 1000), u64::MAX);
+    world
+}
+
+/// Visits a preset every 50 ms of its first 15 s.
+fn throughout(preset: &str, mut visit: impl FnMut(&dyn World)) {
+    let mut world = at(preset, 0);
+    for ms in (0..15_000).step_by(50) {
+        world.run_until(Time(ms * 1000), u64::MAX);
+        visit(world.as_ref());
+    }
+}
+
+fn cells(world: &dyn World, node: u16, row: usize) -> Cells {
+    match world.visuals().card(NodeId(node)).rows.swap_remove(row) {
+        Row::Cells(cells) => cells,
+        other => panic!("{other:?}"),
+    }
+}
+
+fn figure(world: &dyn World, label: &str) -> String {
+    let mut figures = world.visuals().headline().figures.into_iter();
+    let found = figures.find(|figure| figure.label == label);
+    found.expect("a figure").value.full
+}
+
+fn alert(world: &dyn World) -> String {
+    world.visuals().headline().alert.unwrap_or_default().full
+}
+
+#[test]
+fn the_counts_that_come_out_are_those_of_the_text_that_goes_in() {
+    let world = at("fifteen-words", 5000);
+    let mut by_hand: BTreeMap<String, u32> = BTreeMap::new();
+    for row in &world.visuals().card(NodeId(5)).rows[..3] {
+        for word in row.spoken().trim_matches(['“', '”']).split(' ') {
+            *by_hand.entry(word.into()).or_default() += 1;
+        }
+    }
+    assert_eq!(by_hand.values().sum::<u32>(), 15);
+    let counts = cells(world.as_ref(), 5, 3).cells.into_iter();
+    let counts = counts.map(|cell| {
+        let (word, count) = cell.text.full.split_once(' ').unwrap();
+        (word.into(), count.parse().unwrap())
+    });
+    assert_eq!(counts.collect::<BTreeMap<String, u32>>(), by_hand);
+    assert!(
+        cells(at("fifteen-words", 1500).as_ref(), 5, 3)
+            .cells
+            .is_empty()
+    );
+}
+
+#[test]
+fn a_datanode_shows_the_blocks_and_the_task_of_its_portrait() {
+    let (mut corrupted, mut tasks) = (0, 0);
+    for preset in ["worker-dies-mapping", "straggler-backed-up", "bad-block"] {
+        throughout(preset, |world| {
+            for node in 1..=4 {
+                let portrait = world.portrait(NodeId(node));
+                let stored = portrait.log.iter().filter_map(|cell| {
+                    Some((
+                        format!("b{}", cell.slot),
+                        cell.value.as_ref()? == "corrupted",
+                    ))
+                });
+                let shown = cells(world, node, 0).cells.into_iter();
+                let shown = shown.filter(|cell| cell.fill == Fill::Solid);
+                let shown: Vec<_> = shown
+                    .map(|one| (one.text.full, one.flag.is_some()))
+                    .collect();
+                assert_eq!(shown, stored.collect::<Vec<_>>(), "{preset}");
+                corrupted += shown.iter().filter(|(_, flagged)| *flagged).count();
+                let card = world.visuals().card(NodeId(node));
+                let Row::Meter { label, level, .. } = &card.rows[1] else {
+                    panic!("{card:?}");
+                };
+                let task =
+                    level.map(|level| format!("{}, {:02} %", label.full, (level * 100.0).round()));
+                let up = world.node_status(NodeId(node)).up;
+                assert_eq!(task.as_ref(), portrait.waiting.first().filter(|_| up));
+                tasks += usize::from(task.is_some());
+            }
+        });
+    }
+    assert!(corrupted > 0 && tasks > 0);
+}
+
+#[test]
+fn the_task_list_and_the_figures_are_the_view_of_the_namenode() {
+    throughout("team-of-four", |world| {
+        let count = |row, fill| {
+            let cells = cells(world, 0, row).cells;
+            cells.iter().filter(|cell| cell.fill == fill).count()
+        };
+        let (maps, reduces) = (count(0, Fill::Solid), count(1, Fill::Solid));
+        assert_eq!(maps + reduces, metric(world, "tasks") as usize);
+        assert_eq!(figure(world, "maps"), format!("{maps} / 8"));
+        assert_eq!(figure(world, "reduces"), format!("{reduces} / 2"));
+        let running = count(0, Fill::Tentative) + count(1, Fill::Tentative);
+        assert_eq!(running, world.portrait(NodeId(0)).waiting.len());
+    });
+    let mut most = 0;
+    throughout("worker-dies-mapping", |world| {
+        let short = metric(world, "short_blocks") as u32;
+        assert_eq!(figure(world, "under-replicated"), short.to_string());
+        most = most.max(short);
+        let says = world.visuals().card(NodeId(0)).spoken();
+        assert_eq!(
+            says.contains("DN1 dead"),
+            metric(world, "taken_for_dead") > 0.0
+        );
+    });
+    assert!(most > 0);
+    assert_eq!(
+        figure(at("two-masters", 4000).as_ref(), "active NameNodes"),
+        "2"
+    );
+}
+
+#[test]
+fn a_stall_names_its_cause() {
+    for (preset, ms, cause) in [
+        ("master-falls", 3400, "Stalled: the NameNode is down"),
+        ("master-falls", 20_000, "Stalled: the NameNode is down"),
+        ("master-comes-back", 5500, "safe mode"),
+        ("master-loses-its-disk", 9000, "lost the file's metadata"),
+        ("standby-takes-over", 4500, "no NameNode is active"),
+        ("two-masters-and-journals", 5000, "client 9 cannot reach"),
+        ("three-of-three", 15_000, "has no live replica"),
+        ("six-hundred-and-thirty-seconds", 60_000, "DataNode 1"),
+    ] {
+        let says = alert(at(preset, ms).as_ref());
+        assert!(says.contains(cause), "{preset}: {says}");
+    }
+    let down = cells(at("master-falls", 3400).as_ref(), 0, 0).cells;
+    assert!(down.len() == 8 && down.iter().all(|cell| cell.fill == Fill::Empty));
+}
+
+#[test]
+fn there_is_an_alert_at_the_end_exactly_if_a_job_is_unfinished() {
+    for preset in SYSTEM.presets {
+        let world = quorumscope_testkit::run(&preset.scenario());
+        let world = world.as_ref();
+        let unfinished = metric(world, "answered") < metric(world, "asked");
+        assert_eq!(!alert(world).is_empty(), unfinished, "{}", preset.name);
+    }
+    for preset in ["team-of-four", "fifteen-words", "straggler", "bad-block"] {
+        throughout(preset, |world| assert_eq!(alert(world), "", "{preset}"));
+    }
+}
+
+#[test]
+fn labels_name_the_block_and_the_counts_that_a_message_carries() {
+    let mut checked = [0, 0];
+    throughout("fifteen-words", |world| {
+        world.in_flight(&mut |flight| {
+            let transit = flight.transit;
+            let label = world.visuals().label(&transit);
+            let contents = world.contents(transit.message).unwrap();
+            match world.kinds()[usize::from(transit.kind)].name {
+                "block" => {
+                    assert_eq!(label.text.full, format!("block {}", contents["block"]));
+                    checked[0] += 1;
+                }
+                "partition" => {
+                    let pairs = label.text.full.split(", ");
+                    for (word, count) in pairs.filter_map(|pair| pair.split_once(": ")) {
+                        assert_eq!(contents["words"][word].to_string(), count);
+                        checked[1] += 1;
+                    }
+                }
+                "heartbeat" | "ack" => assert!(label.faint),
+                _ => {}
+            }
+        });
+    });
+    assert!(checked[0] > 0 && checked[1] > 0);
+}
+
+#[test]
+fn racks_are_framed_groups() {
+    let tiers = at("rack-goes-dark", 0).visuals().arrangement().tiers;
+    let racks = tiers[1].iter();
+    let racks = racks.map(|rack| (&*rack.title, rack.slots[0].nodes[0].0, rack.slots.len()));
+    assert_eq!(
+        racks.collect::<Vec<_>>(),
+        [("rack 1", 1, 5), ("rack 2", 6, 5)]
+    );
+}
+
+#[test]
+fn the_opening_stores_its_blocks_and_starts_its_maps_within_ten_seconds() {
+    let opening = Opening::of("hadoop");
+    let world = at(opening.preset.unwrap(), opening.speed.unwrap() as u64 * 10);
+    assert_eq!(metric(world.as_ref(), "copies") as u32, 6);
+    let history = world.history().iter();
+    let begun = history.filter(|past| matches!(past.deed, Annotation::Began(_)));
+    assert_eq!(begun.count(), 3);
+    assert!(at(opening.preset.unwrap(), opening.still_ms).in_flight_count() > 0);
+}

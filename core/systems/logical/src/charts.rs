@@ -1,0 +1,121 @@
+//! The charts of logical clocks: each event's timestamps, and how many pairs are causally ordered.
+
+use super::spec::pairs;
+use quorumscope_engine::analysis::chart::{Chart, Head, Key, Look, Matrix, Plot, Shape, Source};
+use quorumscope_engine::model::protocol::{Cell, NodeId};
+use quorumscope_engine::world::World;
+use quorumscope_engine::{t, text};
+
+/// In the order of tabs.
+pub(super) const ALL: &[&Chart] = &[&STAMPS];
+
+const STAMPS: Chart = Chart {
+    name: "stamps",
+    title: "Timestamps",
+    asks: "Which events are ordered by happened-before?",
+    plot: Source::Run(plot),
+};
+
+const fn key(name: &'static str, look: Look) -> Key {
+    Key { name, look }
+}
+
+const SELF: u8 = 0;
+const BEFORE: u8 = 1;
+const AFTER: u8 = 2;
+const NEITHER: u8 = 3;
+const STATES: &[Key] = &[
+    key(text!("same event"), Look::Second),
+    key(text!("before"), Look::Main),
+    key(text!("after"), Look::Warn),
+    key(text!("concurrent"), Look::Faint),
+];
+
+/// So many events have a row and a column: those with the highest Lamport timestamps.
+const MOST: usize = 40;
+
+/// The events that are shown, node by node.
+fn latest(world: &dyn World) -> Vec<(NodeId, Cell)> {
+    let mut all = Vec::new();
+    for node in (0..world.scenario().cast.total()).map(NodeId) {
+        let log = world.portrait(node).log.into_iter();
+        all.extend(log.rev().take(MOST).map(|cell| (node, cell)));
+    }
+    all.sort_by_key(|(node, cell)| (cell.round, *node));
+    let mut latest = all.split_off(all.len().saturating_sub(MOST));
+    latest.sort_by_key(|(node, cell)| (*node, cell.slot));
+    latest
+}
+
+/// The name of each event after a space; empty for one without a name.
+fn names(world: &dyn World, events: &[(NodeId, Cell)]) -> Vec<String> {
+    let mut names = Vec::new();
+    for own in events.chunk_by(|one, other| one.0 == other.0) {
+        let state = world.visuals().state(own[0].0);
+        let listed = state["events"].as_array().map_or(&[][..], Vec::as_slice);
+        names.extend(own.iter().map(|(_, cell)| {
+            let event = listed.iter().rfind(|event| event["number"] == cell.slot);
+            let name = event.and_then(|event| event["name"].as_str());
+            name.map_or_else(String::new, |name| format!(" {name}"))
+        }));
+    }
+    names
+}
+
+/// Each event by each other: whether the one of the row happened before that of the column.
+fn plot(world: &dyn World) -> Plot {
+    let cast = &world.scenario().cast;
+    let all = latest(world);
+    let names = names(world, &all);
+    let head = |(place, (node, cell)): (usize, &(NodeId, Cell))| Head {
+        name: format!("{}:{}{}", cast.short(*node), cell.round, names[place]),
+        node: Some(*node),
+        group: node.0.into(),
+        note: cell.value.clone().unwrap_or_default(),
+    };
+    let knows =
+        |of: &Cell, (node, cell): &(NodeId, Cell)| of.votes[0].1[node.index()].1 >= cell.slot;
+    let rows = all.iter().enumerate().map(|(row, one)| {
+        let state = |(column, other): (usize, &(NodeId, Cell))| {
+            Some(
+                match (row == column, knows(&other.1, one), knows(&one.1, other)) {
+                    (true, ..) => SELF,
+                    (_, true, _) => BEFORE,
+                    (_, _, true) => AFTER,
+                    _ => NEITHER,
+                },
+            )
+        };
+        (
+            head((row, one)),
+            all.iter().enumerate().map(state).collect(),
+        )
+    });
+    let [events, ordered, apart, misled] = pairs(world);
+    Plot {
+        says: match events {
+            0 | 1 => t!("Nothing to compare yet.").into(),
+            _ => t!(
+                "Among {events} events, {ordered} pairs are causally ordered and {apart} are concurrent; \
+                    {misled} of the concurrent pairs have different Lamport timestamps.",
+                events,
+                ordered,
+                apart,
+                misled
+            ),
+        },
+        shape: Shape::Matrix(Matrix {
+            of: (text!("event"), text!("compared with")),
+            states: STATES,
+            rows: rows.collect(),
+            columns: all
+                .iter()
+                .enumerate()
+                .map(|one| Head {
+                    note: String::new(),
+                    ..head(one)
+                })
+                .collect(),
+        }),
+    }
+}

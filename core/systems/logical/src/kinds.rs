@@ -1,0 +1,18 @@
+//! The only message kind: it carries the timestamps of its send event.
+
+use quorumscope_engine::model::protocol::About::View;
+use quorumscope_engine::model::protocol::Kind;
+use quorumscope_engine::shared::kinds::kind;
+use quorumscope_engine::text;
+
+/// What is said where nothing goes wrong.
+pub(super) const PATH: &[&str] = &["message"];
+
+/// All kinds.
+pub(super) const KINDS: &[Kind] = &[kind(
+    text!("message"),
+    'M',
+    View,
+    "a message",
+    "carries the Lamport timestamp and vector clock of its send event",
+)];

@@ -1,0 +1,16 @@
+//! Introductory explanations of why logical clocks send their messages.
+
+use quorumscope_engine::analysis::lesson::Reason;
+use quorumscope_engine::t;
+
+/// In the order in which one meets them.
+pub(super) const REASONS: &[Reason] = &[Reason {
+    kind: "message",
+    says: |_| {
+        t!(
+            "The receiver sets its Lamport clock to max(own, received) + 1. So an effect always has a \
+                higher timestamp than its cause, without any physical clock."
+        )
+        .into()
+    },
+}];

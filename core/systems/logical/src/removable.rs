@@ -1,0 +1,26 @@
+//! The rules that the setting `broken` can remove from logical clocks.
+
+use super::flaw;
+use quorumscope_engine::model::removable::RemovableRule;
+
+pub(super) const RULES: &[RemovableRule] = &[
+    RemovableRule::new(flaw::WITHOUT_ONE, "clock-condition")
+        .title("Give a receive event the sender's timestamp")
+        .rule("A receive event gets a Lamport timestamp greater than that of the message.")
+        .source(
+            "Lamport, Time, clocks, and the ordering of events in a distributed system, CACM \
+            1978, rule IR2",
+        )
+        .hint("Send a message to a node whose Lamport clock is behind the sender's."),
+    RemovableRule::new(flaw::OWN_ONLY, "vector-exact")
+        .title("Never merge vector clocks")
+        .rule(
+            "A receiver takes the entry-wise maximum of its own vector clock and that of the \
+            message.",
+        )
+        .source("Mattern, Virtual time and global states of distributed systems, 1989")
+        .hint(
+            "No fault is needed. Send any message, and look at the vector clock of its receive \
+            event.",
+        ),
+];

@@ -1,0 +1,70 @@
+//! The metrics of logical clocks: how many pairs of events are causally ordered.
+
+use quorumscope_engine::analysis::metric::{Metric, Unit};
+use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_engine::world::World;
+use std::collections::BTreeMap;
+
+/// In the order of reports.
+pub(crate) const ALL: &[&Metric] = &[&EVENTS, &ORDERED, &CONCURRENT, &MISLED];
+
+/// How many events there are, how many pairs of them are ordered, how many are concurrent, and how many
+/// of those have different Lamport timestamps.
+///
+/// The entries of a vector add up to the event and its causal past, and events with equal Lamport
+/// timestamps are concurrent, so no pair has to be compared.
+pub(crate) fn pairs(world: &dyn World) -> [u64; 4] {
+    let (mut events, mut ordered, mut tied) = (0_u64, 0, 0);
+    let mut by_timestamp: BTreeMap<u32, u64> = BTreeMap::new();
+    let nodes = (0..world.scenario().cast.total()).map(NodeId);
+    for cell in nodes.flat_map(|node| world.portrait(node).log) {
+        let (_, vector) = &cell.votes[0];
+        events += 1;
+        ordered += vector.iter().map(|(_, count)| count).sum::<u64>() - 1;
+        let earlier = by_timestamp.entry(cell.round).or_default();
+        tied += *earlier;
+        *earlier += 1;
+    }
+    let concurrent = (events * events.saturating_sub(1) / 2).saturating_sub(ordered);
+    [events, ordered, concurrent, concurrent.saturating_sub(tied)]
+}
+
+const fn metric(
+    name: &'static str,
+    title: &'static str,
+    says: &'static str,
+    measure: fn(&dyn World) -> Option<f64>,
+) -> Metric {
+    Metric {
+        name,
+        title,
+        says,
+        unit: Unit::Count,
+        measure,
+    }
+}
+
+const EVENTS: Metric = metric(
+    "events",
+    "Events",
+    "Local, send and receive events at all nodes.",
+    |world| Some(pairs(world)[0] as f64),
+);
+const ORDERED: Metric = metric(
+    "ordered",
+    "Causally ordered pairs",
+    "Pairs of events one of which happened before the other.",
+    |world| Some(pairs(world)[1] as f64),
+);
+const CONCURRENT: Metric = metric(
+    "concurrent",
+    "Concurrent pairs",
+    "Pairs of events neither of which happened before the other.",
+    |world| Some(pairs(world)[2] as f64),
+);
+const MISLED: Metric = metric(
+    "misleading",
+    "Falsely ordered pairs",
+    "Concurrent pairs with different Lamport timestamps: these timestamps cannot detect concurrency.",
+    |world| Some(pairs(world)[3] as f64),
+);

@@ -1,0 +1,150 @@
+//! The properties of logical clocks: the clock condition and exact causal history.
+
+use super::super::{hashed, written};
+use quorumscope_engine::check::assumptions::FaultAssumptions;
+use quorumscope_engine::check::property::{
+    CheckContext, Checker, ClaimFilter, Evaluation, EvaluationContext, Guarantee, Property, Witness,
+};
+use quorumscope_engine::model::protocol::{Claim, Label};
+use quorumscope_engine::text::template::{Fields, say};
+use quorumscope_engine::{t, text};
+
+/// In the order of reports.
+pub(super) const ALL: &[&Property] = &[&CONDITION, &EXACT];
+
+const CONDITION: Property = Property {
+    name: text!("clock-condition"),
+    says: "If event a happened before event b, then a has the lower Lamport timestamp.",
+    source: "Lamport, Time, clocks, and the ordering of events in a distributed system, CACM 1978",
+    gravity: 7,
+    given: honest,
+    hears: &[ClaimFilter::Reached],
+    judge: |scenario| Box::new(Truth::new(scenario.cast.total(), false)),
+};
+
+const EXACT: Property = Property {
+    name: text!("vector-exact"),
+    says: "An event's vector clock counts exactly that event and those that happened before it.",
+    source: "Mattern, Virtual time and global states of distributed systems, 1989",
+    gravity: 6,
+    given: honest,
+    hears: &[ClaimFilter::Reached],
+    judge: |scenario| Box::new(Truth::new(scenario.cast.total(), true)),
+};
+
+fn honest(assumptions: &FaultAssumptions) -> Guarantee {
+    match assumptions.traitors {
+        0 => Guarantee::Promised,
+        _ => Guarantee::NotNow(t!("The timestamps of a Byzantine node are not checked.").into()),
+    }
+}
+
+/// An event as the checker knows it.
+#[derive(Clone, Debug)]
+struct Known {
+    /// The Lamport timestamp that its node gave it.
+    lamport: u32,
+    /// Its true causal history; `None` if that includes an event that was not heard.
+    history: Option<Vec<u32>>,
+}
+
+/// The true causal history of each event, from node order and messages alone.
+#[derive(Clone, Debug)]
+struct Truth {
+    /// Whether vectors are checked; else Lamport timestamps.
+    vectors: bool,
+    /// By node, its events.
+    known: Vec<Vec<Known>>,
+    /// Whether a correct node has received a message whose send event was not heard.
+    incomplete: bool,
+}
+
+impl Truth {
+    fn new(nodes: u16, vectors: bool) -> Self {
+        Self {
+            vectors,
+            known: vec![Vec::new(); nodes.into()],
+            incomplete: false,
+        }
+    }
+
+    /// The send event that the label of a receive event names, if it was heard.
+    fn sent(&self, label: &Label) -> Option<&Known> {
+        let from = (label.digest >> 32).checked_sub(1)? as usize;
+        let count = (label.digest as u32).checked_sub(1)? as usize;
+        self.known.get(from)?.get(count)
+    }
+
+    /// The highest Lamport timestamp directly before a node's next event, and that event's history.
+    fn next(&self, node: usize, label: &Label) -> (u32, Option<Vec<u32>>) {
+        let sent = self.sent(label);
+        let heard = label.digest == 0 || sent.is_some();
+        let (mut least, mut history) = (0, heard.then(|| vec![0; self.known.len()]));
+        for before in self.known[node].last().into_iter().chain(sent) {
+            least = least.max(before.lamport);
+            history = history.zip(before.history.as_ref()).map(|(own, other)| {
+                let both = own.iter().zip(other);
+                both.map(|(one, other)| *one.max(other)).collect()
+            });
+        }
+        if let Some(history) = &mut history {
+            history[node] += 1;
+        }
+        (least, history)
+    }
+}
+
+impl Checker for Truth {
+    fn boxed(&self) -> Box<dyn Checker> {
+        Box::new(self.clone())
+    }
+
+    fn claim(&mut self, claim: &Claim, context: &mut CheckContext<'_>) {
+        let Claim::Reached { label, votes, .. } = claim else {
+            return;
+        };
+        let own = context.node.index();
+        let (least, history) = self.next(own, label);
+        let says = match &history {
+            Some(history) if self.vectors && hashed(history) != *votes => Some(
+                "event {event} of {who} has the causal history {history}, but a different vector clock",
+            ),
+            _ if !self.vectors && label.view <= least => Some(
+                "{who} gives timestamp {number} to an event that happened after one with timestamp {least}",
+            ),
+            _ => None,
+        };
+        if let Some(says) = says {
+            let fields = Fields::new(&context.cast)
+                .node("who", context.node)
+                .number("event", label.sequence)
+                .maybe("history", history.as_deref().map(written))
+                .number("number", label.view)
+                .number("least", least);
+            context.breaks.push(Witness {
+                at: context.now,
+                nodes: vec![context.node],
+                sequence: 0,
+                values: Vec::new(),
+                says: say(says, &fields).text,
+            });
+        }
+        self.incomplete |= history.is_none();
+        let lamport = label.view;
+        self.known[own].push(Known { lamport, history });
+    }
+
+    fn settle(&mut self, _: &EvaluationContext<'_>) -> Option<Evaluation> {
+        self.incomplete.then(Evaluation::default)
+    }
+
+    fn why_unchecked(&self) -> Option<String> {
+        Some(match self.incomplete {
+            true => t!(
+                "A correct node has received a message from a Byzantine node, whose events are not known to the checker."
+            ),
+            false => t!("No correct node has had an event."),
+        }
+        .into())
+    }
+}

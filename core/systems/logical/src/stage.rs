@@ -1,0 +1,119 @@
+//! How logical time appears on the stage: each node's two clocks, above the space-time diagram.
+
+use super::{Msg, Sort, Stamp, Stamper, state, written};
+use quorumscope_engine::analysis::opening::{Opening, Panel};
+use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_engine::model::stage::{
+    Arrangement, Card, Cell, Cells, Figure, Fill, Flow, Group, Headline, Hue, MessageLabel,
+    Observer, Row, Staging, Text,
+};
+use quorumscope_engine::t;
+use quorumscope_engine::trace::Transit;
+
+type Run<'a> = Observer<'a, Stamper>;
+
+pub(super) const STAGING: Staging<Stamper> = Staging {
+    arrangement,
+    headline,
+    card,
+    label,
+    state: state::state,
+    ..Staging::DEFAULT
+};
+
+pub(crate) const OPENING: Opening = Opening {
+    preset: Some("vector-tells"),
+    speed: Some(4.0),
+    still_ms: 26,
+    panel: Panel::LargeSpaceTime,
+    settings: &["nodes", "events", "gap_ms", "latency"],
+};
+
+/// A longer vector does not fit on a message, or on one line of a card.
+const SHORT_VECTOR: u16 = 6;
+
+fn arrangement(run: &Run<'_>) -> Arrangement {
+    let nodes = run.cast().total();
+    let width = 72 + 23 * nodes.clamp(3, SHORT_VECTOR);
+    Arrangement::new(Flow::Down, vec![vec![Group::each(0..nodes, width)]])
+}
+
+fn headline(run: &Run<'_>) -> Headline {
+    let (mut events, mut ordered) = (0, 0);
+    for node in run.nodes {
+        events += node.stamps.len() as u64;
+        ordered += node.ordered_pairs;
+    }
+    let pairs = events * events.saturating_sub(1) / 2;
+    let concurrent = pairs.saturating_sub(ordered);
+    Headline {
+        title: t!("Logical clocks").into(),
+        figures: vec![
+            Figure::new(t!("events"), events.to_string()),
+            Figure::new(t!("concurrent pairs"), concurrent.to_string()),
+            Figure::new(t!("ordered pairs"), ordered.to_string()),
+        ],
+        // No node ever waits for another.
+        alert: None,
+    }
+}
+
+fn card(run: &Run<'_>, node: NodeId) -> Card {
+    let (stamper, mut card) = (run.node(node), run.card(node));
+    let last = (stamper.stamps.last()).map_or_else(Text::default, |last| event(run, node, last));
+    let entry = |(other, count): (NodeId, &u32)| {
+        let what = t!(
+            "{count:# event|# events} of {node}",
+            count,
+            node = run.cast().name(other)
+        );
+        let hue = if other == node { Hue::BLUE } else { Hue::SKY };
+        Cell {
+            key: Some(other.0.into()),
+            ..Cell::new(count.to_string(), hue, Fill::Solid, what)
+        }
+    };
+    let entries = (0..).map(NodeId).zip(stamper.vector.iter());
+    let vector = Cells {
+        // Unlike a label, a note gives way to the entries.
+        note: t!("vector").into(),
+        cells: entries.map(entry).collect(),
+        extra_lines: ((run.cast().total() - 1) / SHORT_VECTOR) as u8,
+        ..Cells::default()
+    };
+    let lamport = stamper.lamport;
+    let lamport = Text::from(format!("Lamport {lamport}")).or(format!("L {lamport}"));
+    // A low card keeps its tag and its first row: both clocks, as long as the vector fits.
+    (card.tag, card.rows) = match run.cast().total() <= SHORT_VECTOR {
+        true => (lamport, vec![Row::Cells(vector), Row::line(last)]),
+        false => (last, vec![Row::value(lamport), Row::Cells(vector)]),
+    };
+    card
+}
+
+/// What an event was, with its name if it has one.
+fn event(run: &Run<'_>, node: NodeId, stamp: &Stamp) -> Text {
+    let (full, short) = match stamp.sort {
+        Sort::Own => (t!("local event"), t!("local")),
+        Sort::Sent => (t!("sent a message"), t!("sent")),
+        Sort::Received => (t!("received a message"), t!("received")),
+    };
+    match state::name(run, node, stamp) {
+        Some(name) => Text::from(format!("{name}: {short}")).or(name),
+        None => Text::from(full).or(short),
+    }
+}
+
+fn label(run: &Run<'_>, transit: &Transit, msg: &Msg) -> MessageLabel {
+    let lamport = msg.lamport.to_string();
+    let scripted = state::scripted(run, transit.from, msg.count);
+    let name = scripted.and_then(|event| event.message_name);
+    let stamps = match run.cast().total() <= SHORT_VECTOR {
+        true => format!("{lamport} {}", written(&msg.vector)),
+        false => format!("Lamport {lamport}"),
+    };
+    MessageLabel::new(match name {
+        Some(name) => Text::from(format!("{name}: {stamps}")).or(name),
+        None => Text::from(stamps).or(lamport),
+    })
+}

@@ -1,0 +1,57 @@
+//! A node's clocks and events for reports, and the names that the script gives events.
+
+use super::{Origin, Sort, Stamp, Stamper};
+use quorumscope_engine::base::json::object::object;
+use quorumscope_engine::model::protocol::{NodeId, ScriptedEvent};
+use quorumscope_engine::model::stage::Observer;
+use serde_json::Value;
+
+type Run<'a> = Observer<'a, Stamper>;
+
+/// So many events of a node are listed: the latest.
+const MOST_EVENTS: usize = 200;
+
+pub(super) fn state(run: &Run<'_>, node: NodeId) -> Value {
+    let stamper = run.node(node);
+    let event = |(index, stamp): (usize, &Stamp)| {
+        let kind = match stamp.sort {
+            Sort::Own => "local",
+            Sort::Sent => "send",
+            Sort::Received => "receive",
+        };
+        object!({
+            "number": index + 1,
+            "name": name(run, node, stamp),
+            "kind": kind,
+            "lamport": stamp.lamport,
+            "vector": &stamp.vector[..],
+        })
+    };
+    let count = stamper.stamps.len();
+    let latest = stamper.stamps.iter().enumerate();
+    let events: Vec<Value> = (latest.skip(count.saturating_sub(MOST_EVENTS)).map(event)).collect();
+    object!({
+        "lamport": stamper.lamport,
+        "vector": &stamper.vector[..],
+        "event_count": count,
+        "events": events,
+    })
+}
+
+/// The name of an event of a node.
+pub(super) fn name(run: &Run<'_>, node: NodeId, stamp: &Stamp) -> Option<&'static str> {
+    match &stamp.origin {
+        Origin::Node => None,
+        Origin::Script(event) => event.name,
+        Origin::Message(from, count) => scripted(run, *from, *count)?.receive_name(node),
+    }
+}
+
+/// The action behind a node's event of this number, counted from 1.
+pub(super) fn scripted<'a>(run: &Run<'a>, node: NodeId, number: u32) -> Option<&'a ScriptedEvent> {
+    let stamp = run.node(node).stamps.get(number.checked_sub(1)? as usize)?;
+    match &stamp.origin {
+        Origin::Script(event) => Some(event),
+        _ => None,
+    }
+}

@@ -1,0 +1,90 @@
+//! An acceptor: it promises ballots and accepts proposals, and writes both to disk first.
+
+use super::message::Table;
+use super::node::Context;
+use super::spec::{ACCEPTED, LEARNERS, PROMISED};
+use super::{Ballot, Msg, Node, Proposal, flaw};
+use quorumscope_engine::model::protocol::{DiskState, NodeId, Out, To};
+use quorumscope_engine::shared::disk::Disk;
+use quorumscope_engine::shared::stages::reached;
+use std::rc::Rc;
+
+/// The key of the promise on disk; slots begin at 1.
+const PROMISE: u32 = 0;
+
+#[derive(Clone, Debug)]
+pub(super) struct Acceptor {
+    disk: Disk<Proposal>,
+}
+
+impl Acceptor {
+    pub(super) fn new() -> Self {
+        Self { disk: Disk::new() }
+    }
+
+    pub(super) fn promised(&self) -> Option<Ballot> {
+        self.disk.get(PROMISE).map(|it| it.ballot)
+    }
+
+    pub(super) const fn table(&self) -> &Table {
+        &self.disk.table
+    }
+
+    /// For how many slots it has accepted a proposal.
+    pub(super) fn slots(&self) -> usize {
+        self.disk.table.len() - usize::from(self.promised().is_some())
+    }
+
+    pub(super) fn receive(
+        &mut self,
+        context: &Context,
+        from: NodeId,
+        msg: &Msg,
+        out: &mut Out<Node>,
+    ) {
+        let promised = self.promised().unwrap_or_default();
+        match *msg {
+            // [2]
+            Msg::Prepare(ballot) if ballot > promised => {
+                self.promise(ballot);
+                out.claim(reached(PROMISED, ballot.label()));
+                out.send(from, Msg::Promise(ballot, Rc::clone(self.table())));
+            }
+            // [4]
+            Msg::Accept(proposal)
+                if proposal.ballot >= promised || context.flawed(flaw::ACCEPT_ALWAYS) =>
+            {
+                if proposal.ballot > promised && !context.flawed(flaw::NO_RAISE) {
+                    self.promise(proposal.ballot);
+                }
+                self.disk.put(proposal.slot, Some(proposal));
+                out.claim(reached(ACCEPTED, proposal.label()));
+                out.send(from, Msg::Accepted(proposal));
+                if context.settings.all_learn && context.cast.count(LEARNERS) > 0 {
+                    out.send_to(To::Role(LEARNERS as u8), Msg::Accepted(proposal));
+                }
+            }
+            Msg::Prepare(_) | Msg::Accept(_) => out.send(from, Msg::Nack(promised)),
+            _ => {}
+        }
+    }
+
+    fn promise(&mut self, ballot: Ballot) {
+        let promise = Proposal {
+            ballot,
+            ..Proposal::default()
+        };
+        self.disk.put(PROMISE, Some(promise));
+    }
+
+    pub(super) fn rebooted(&self, context: &Context, kept: DiskState) -> Self {
+        let (mut disk, _) = self.disk.rebooted(kept);
+        let table = Rc::make_mut(&mut disk.table);
+        if context.flawed(flaw::FORGET_ACCEPTED) {
+            table.retain(|key, _| *key == PROMISE);
+        } else if context.flawed(flaw::FORGET_PROMISE) {
+            table.remove(&PROMISE);
+        }
+        Self { disk }
+    }
+}

@@ -1,0 +1,27 @@
+//! How Paxos compares with other systems.
+
+use super::settings;
+use super::spec::ACCEPTORS;
+use quorumscope_engine::analysis::comparable::{Comparable, Counterpart};
+use quorumscope_engine::text;
+use serde_json::json;
+
+pub(super) const COMPARABLE: Comparable = Comparable {
+    overhead: text!(
+        "Paxos has proposers and learners besides its acceptors, and sends no heartbeats: a new leader arises only when another proposer has a value."
+    ),
+    pairings: &[("paxos-beside-raft", "raft")],
+    ..Comparable::NONE
+};
+
+/// A server for each acceptor, and a client's request for each proposal.
+pub(super) const COUNTERPARTS: &[Counterpart] = &[Counterpart::new(
+    "raft",
+    |scenario| {
+        let requests =
+            vec![json!({ "do": "request" }); settings::read(&scenario.settings).starters.into()];
+        json!({ "protocol": "raft", "nodes": scenario.cast.count(ACCEPTORS),
+            "workload": { "requests": 0 }, "script": requests })
+    },
+    &[("propose", "request")],
+)];

@@ -1,0 +1,25 @@
+//! Deliberate bugs of Paxos, each of which is switched on alone by the setting `broken`.
+
+use quorumscope_engine::model::knob::Knob;
+use quorumscope_engine::model::removable::{self, RemovableRule};
+
+/// A proposer ignores the values that promises report.
+pub const OWN_VALUE: &str = "own-value";
+/// A proposer adopts the value of the lowest ballot reported.
+pub const LOWEST_BALLOT: &str = "lowest-ballot";
+/// An acceptor accepts a ballot below its promise.
+pub const ACCEPT_ALWAYS: &str = "accept-always";
+/// Accepting a ballot does not raise the promise.
+pub const NO_RAISE: &str = "no-raise";
+/// Accepted values are not on disk.
+pub const FORGET_ACCEPTED: &str = "forget-accepted";
+/// The promise is not on disk.
+pub const FORGET_PROMISE: &str = "forget-promise";
+
+/// The bugs with their descriptions.
+#[doc(hidden)]
+pub const REMOVABLE: &[RemovableRule] = super::removable::RULES;
+
+/// The setting `broken`.
+pub(super) const SETTING: Knob =
+    removable::knob(&removable::values::<{ REMOVABLE.len() + 1 }>(REMOVABLE));

@@ -1,0 +1,66 @@
+//! A learner, and the decided values that it and a proposer keep.
+
+use super::node::{Context, majority};
+use super::spec::LEARNED;
+use super::votes::Votes;
+use super::{Msg, Node, Proposal, Value};
+use quorumscope_engine::base::persistent_list::PersistentList;
+use quorumscope_engine::model::protocol::{AuthenticatedSender, Out};
+use quorumscope_engine::shared::stages::reached;
+
+/// The decided values by slot.
+#[derive(Clone, Debug, Default)]
+pub(super) struct Decisions {
+    /// From slot 1 to the last that is decided; `None` in gaps.
+    pub(super) slots: PersistentList<Option<Value>>,
+    count: u64,
+}
+
+impl Decisions {
+    pub(super) fn get(&self, slot: u32) -> Option<Value> {
+        *self.slots.get(slot as usize - 1)?
+    }
+
+    pub(super) const fn count(&self) -> u64 {
+        self.count
+    }
+
+    /// Stores a decision, unless its slot has one.
+    pub(super) fn insert(&mut self, Proposal { slot, value, .. }: Proposal) {
+        self.slots.reach(slot as usize, &None);
+        if let Some(entry @ None) = self.slots.get_mut(slot as usize - 1) {
+            *entry = Some(value);
+            self.count += 1;
+        }
+    }
+}
+
+/// A learner has no disk.
+#[derive(Clone, Debug, Default)]
+pub(super) struct Learner {
+    pub(super) decided: Decisions,
+    votes: Votes,
+}
+
+impl Learner {
+    /// [6]
+    pub(super) fn receive(
+        &mut self,
+        context: &Context,
+        from: AuthenticatedSender,
+        msg: &Msg,
+        out: &mut Out<Node>,
+    ) {
+        let proposal = match *msg {
+            Msg::Decided(proposal) => proposal,
+            Msg::Accepted(proposal) if self.votes.add(proposal, from, majority(&context.cast)) => {
+                proposal
+            }
+            _ => return,
+        };
+        if self.decided.get(proposal.slot) != Some(proposal.value) {
+            self.decided.insert(proposal);
+            out.claim(reached(LEARNED, proposal.label()));
+        }
+    }
+}

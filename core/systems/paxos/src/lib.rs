@@ -1,0 +1,48 @@
+//! Paxos: consensus on one value, or with Multi-Paxos on a sequence of values.
+//!
+//! Bracketed numbers in comments refer to the rules in `docs/systems/paxos.md`.
+//!
+//! This crate is internal: programs use it as `quorumscope_core::systems::paxos`.
+
+#![allow(rustdoc::broken_intra_doc_links, reason = "`[12]` cites a rule")]
+
+mod acceptor;
+mod comparable;
+mod display;
+pub mod flaw;
+mod learner;
+mod message;
+mod node;
+mod presets;
+mod proposer;
+mod removable;
+mod rules;
+mod settings;
+mod spec;
+mod stage;
+mod votes;
+
+pub use message::{Ballot, Msg, Proposal, Table, Value};
+pub use node::Node;
+use quorumscope_engine::analysis::common_charts::COST;
+use quorumscope_engine::registry::{Extras, System};
+pub use settings::Settings;
+pub use spec::SPEC;
+
+/// Paxos and its presets.
+pub const SYSTEM: System = System {
+    presets: presets::ALL,
+    reasons: rules::REASONS,
+    metrics: spec::metrics::ALL,
+    charts: &[&COST],
+    ..System::bare(SPEC)
+};
+
+#[doc(hidden)]
+pub const EXTRAS: Extras = Extras {
+    display_names: &display::NAMES,
+    opening: stage::OPENING,
+    comparable: comparable::COMPARABLE,
+    counterparts: comparable::COUNTERPARTS,
+    ..Extras::NONE
+};

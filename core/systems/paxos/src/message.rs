@@ -1,0 +1,212 @@
+//! Ballots, values, and the messages of Paxos.
+
+use litemap::LiteMap;
+use quorumscope_engine::base::json::object::object;
+use quorumscope_engine::model::protocol::About::{Number, View};
+use quorumscope_engine::model::protocol::{Kind, Label, Message, NodeId};
+use quorumscope_engine::shared::kinds::kind;
+use quorumscope_engine::text;
+use serde_json::Value as Json;
+use std::rc::Rc;
+
+pub(super) const LETTERS: &[&str] = &[
+    "A", "B", "C", "D", "E", "F", "G", "H", "I", "J", "K", "L", "M", "N", "O", "P", "Q", "R", "S",
+    "T", "U", "V", "W", "X", "Y", "Z",
+];
+
+/// A value: a letter from A = 1, or the no-op that fills a gap.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub struct Value(pub(super) u8);
+
+impl Value {
+    pub(super) const NO_OP: Self = Self(0);
+
+    pub(super) fn named(name: &str) -> Self {
+        Self(
+            LETTERS
+                .iter()
+                .position(|it| *it == name)
+                .map_or(0, |place| place as u8 + 1),
+        )
+    }
+
+    /// Its name in reports.
+    #[must_use]
+    pub fn name(self) -> &'static str {
+        let letter = self
+            .0
+            .checked_sub(1)
+            .and_then(|it| LETTERS.get(usize::from(it)));
+        letter.unwrap_or(&text!("no-op"))
+    }
+}
+
+/// A ballot. Ballots are ordered by number, and then by proposer.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
+pub struct Ballot {
+    /// Its number, from 1.
+    pub number: u32,
+    /// The proposer that it belongs to.
+    pub proposer: NodeId,
+}
+
+impl Ballot {
+    pub(super) const fn label(self) -> Label {
+        Label {
+            view: self.number,
+            sequence: 0,
+            digest: (self.proposer.0 as u64) << 8,
+        }
+    }
+
+    /// As reports write it: `[number, proposer]`.
+    pub(super) fn pair(self) -> [u32; 2] {
+        [self.number, self.proposer.0.into()]
+    }
+}
+
+/// A value for a slot in a ballot.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub struct Proposal {
+    /// The slot, from 1.
+    pub slot: u32,
+    /// The ballot.
+    pub ballot: Ballot,
+    /// The value.
+    pub value: Value,
+}
+
+impl Proposal {
+    /// The digest holds the value in its lowest byte, and the proposer above it.
+    pub(super) const fn label(self) -> Label {
+        Label {
+            view: self.ballot.number,
+            sequence: self.slot as u64,
+            digest: self.ballot.label().digest | self.value.0 as u64,
+        }
+    }
+
+    pub(super) const fn of(label: Label) -> Self {
+        Self {
+            slot: label.sequence as u32,
+            ballot: Ballot {
+                number: label.view,
+                proposer: NodeId((label.digest >> 8) as u16),
+            },
+            value: Value(label.digest as u8),
+        }
+    }
+
+    pub(super) fn to_value(self) -> Json {
+        object!({ "slot": self.slot, "ballot": self.ballot.pair(), "value": self.value.name() })
+    }
+}
+
+/// An acceptor's disk: its last accepted proposal for each slot, and its promise under the key 0.
+pub type Table = Rc<LiteMap<u32, Proposal>>;
+
+/// The accepted proposals of a table, by slot.
+pub(super) fn accepted(table: &Table) -> impl DoubleEndedIterator<Item = Proposal> {
+    table.values().copied().filter(|it| it.slot > 0)
+}
+
+/// A message of Paxos.
+#[derive(Clone, Debug)]
+pub enum Msg {
+    /// Asks for a promise.
+    Prepare(Ballot),
+    /// Promises a ballot, and reports what the sender has accepted.
+    Promise(Ballot, Table),
+    /// Asks to accept a proposal.
+    Accept(Proposal),
+    /// The sender has accepted a proposal.
+    Accepted(Proposal),
+    /// The sender has promised this ballot, and so refuses.
+    Nack(Ballot),
+    /// A majority has accepted a proposal.
+    Decided(Proposal),
+}
+
+impl Message for Msg {
+    fn kind(&self) -> usize {
+        match self {
+            Self::Prepare(_) => 0,
+            Self::Promise(..) => 1,
+            Self::Accept(_) => 2,
+            Self::Accepted(_) => 3,
+            Self::Nack(_) => 4,
+            Self::Decided(_) => 5,
+        }
+    }
+
+    fn label(&self) -> Label {
+        match self {
+            Self::Prepare(ballot) | Self::Promise(ballot, _) | Self::Nack(ballot) => ballot.label(),
+            Self::Accept(it) | Self::Accepted(it) | Self::Decided(it) => it.label(),
+        }
+    }
+
+    fn contents(&self) -> Json {
+        match self {
+            Self::Prepare(ballot) => object!({ "ballot": ballot.pair() }),
+            Self::Promise(ballot, table) => {
+                let accepted: Vec<Json> = accepted(table).map(Proposal::to_value).collect();
+                object!({ "ballot": ballot.pair(), "accepted": accepted })
+            }
+            Self::Nack(ballot) => object!({ "promised": ballot.pair() }),
+            Self::Accept(it) | Self::Accepted(it) | Self::Decided(it) => it.to_value(),
+        }
+    }
+}
+
+/// In the order of [`Msg::kind`].
+pub(super) const KINDS: &[Kind] = &[
+    kind(
+        text!("prepare"),
+        'P',
+        View,
+        "a prepare message",
+        "asks an acceptor to promise a ballot",
+    ),
+    kind(
+        text!("promise"),
+        'R',
+        View,
+        "a promise",
+        "says that the sender will accept no lower ballot, and reports what it has accepted",
+    ),
+    Kind {
+        news: "{Who} {who:asks|ask} the acceptors to accept {value} in ballot {round}.",
+        ..kind(
+            text!("accept"),
+            'A',
+            Number,
+            "an accept request",
+            "asks an acceptor to accept a value in a ballot",
+        )
+    },
+    kind(
+        text!("accepted"),
+        'K',
+        Number,
+        "an acceptance",
+        "says that the sender has accepted a value in a ballot",
+    ),
+    Kind {
+        news: "{Who} {who:has|have} promised ballot {round}, and {who:refuses|refuse}.",
+        ..kind(
+            text!("nack"),
+            'N',
+            View,
+            "a refusal",
+            "says that the sender has already promised a ballot at least as high",
+        )
+    },
+    kind(
+        text!("decided"),
+        'D',
+        Number,
+        "a decision",
+        "tells a learner the chosen value",
+    ),
+];

@@ -1,0 +1,44 @@
+//! The rules that the setting `broken` can remove from Paxos.
+
+use super::flaw;
+use super::rules::PAPER;
+use quorumscope_engine::model::removable::RemovableRule;
+
+pub(super) const RULES: &[RemovableRule] = &[
+    RemovableRule::new(flaw::OWN_VALUE, "agreement")
+        .title("Always propose one's own value")
+        .rule("If a promise reports an accepted value, the proposer adopts that value instead of its own.")
+        .source(PAPER)
+        .hint("After a value is chosen, let another proposer propose a different one."),
+    RemovableRule::new(flaw::LOWEST_BALLOT, "agreement")
+        .title("Adopt the value of the lowest ballot")
+        .rule("Of several reported values, the proposer adopts the one from the highest ballot.")
+        .source(PAPER)
+        .hint("Let one acceptor accept A, and the other two choose B. Then start a third ballot that hears of both."),
+    RemovableRule::new(flaw::ACCEPT_ALWAYS, "agreement")
+        .title("Accept despite a promise")
+        .rule("An acceptor refuses a proposal whose ballot is below the one that it has promised.")
+        .source(PAPER)
+        .hint("Delay the accept requests of one ballot until a higher ballot has its promises."),
+    RemovableRule::new(flaw::NO_RAISE, "agreement")
+        .title("Keep the old promise when accepting")
+        .rule("An acceptor that accepts a proposal raises its promise to that ballot.")
+        .source("MIT 6.824, Distributed Systems, 2015, lecture 5")
+        .hint("Let an acceptor accept a ballot whose prepare it missed, and then a delayed lower one. A third ballot hears only of the lower.")
+        .setup(r#"{ "script": [{ "do": "propose", "node": 4, "value": "B", "prepare_to": [0, 1], "accept_to": [1, 2] }] }"#),
+    RemovableRule::new(flaw::FORGET_ACCEPTED, "agreement")
+        .title("Forget accepted values in a restart")
+        .rule("An acceptor writes an accepted proposal to stable storage before it replies.")
+        .source(PAPER)
+        .hint("Let a bare majority choose a value, restart one of its acceptors, and propose another value to a majority without the other."),
+    RemovableRule::new(flaw::FORGET_PROMISE, "agreement")
+        .title("Forget the promise in a restart")
+        .rule("An acceptor writes its promise to stable storage before it replies.")
+        .source(PAPER)
+        .hint("Restart an acceptor between its promise for a higher ballot and the delayed accept request of a lower one.")
+        .setup(concat!(
+            r#"{ "settings": { "starters": 0, "retry_ms": 0 }, "script": ["#,
+            r#"{ "do": "propose", "node": 3, "value": "A", "prepare_to": [0, 1], "accept_to": [0, 1] }, "#,
+            r#"{ "at_ms": 20, "do": "propose", "node": 4, "value": "B", "prepare_to": [1, 2], "accept_to": [1, 2] }] }"#,
+        )),
+];

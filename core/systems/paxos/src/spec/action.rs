@@ -1,0 +1,66 @@
+//! The `propose` action: a proposer proposes a value, perhaps to some acceptors only.
+
+use crate::message::LETTERS;
+use crate::spec::{ACCEPTORS, PROPOSERS};
+use quorumscope_engine::fault::{Fault, NodeReference};
+use quorumscope_engine::model::extensions::ACTION;
+use quorumscope_engine::model::knob::{Args, Knob, KnobType, NodeFilter, ValidationError};
+use quorumscope_engine::model::membership::Membership;
+use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_engine::t;
+
+pub(crate) const PROPOSE: Fault = Fault {
+    name: "propose",
+    title: "Propose",
+    noun: "the proposal",
+    says: "A proposer proposes a value. To follow a given schedule, name its ballot and the acceptors that it reaches.",
+    tells: |_| "{Node} is given the value {value}[, for ballot {ballot}][; its prepare goes to {prepare_to}][; its accept request goes to {accept_to}].",
+    knobs: &[
+        Knob::required("node", KnobType::Node(NodeFilter::Any), "The proposer."),
+        Knob::required("value", KnobType::Choice(LETTERS), "The value that it proposes."),
+        Knob::optional(
+            "ballot",
+            KnobType::Number { min: 1, max: 1_000_000 },
+            "The number of its ballot, if that is above its last. Default: one more than the highest that it knows.",
+        )
+        .titled("Ballot"),
+        Knob::optional("prepare_to", KnobType::Nodes, "The acceptors that get its prepare message. Default: all.").titled("Prepare to"),
+        Knob::optional("accept_to", KnobType::Nodes, "The acceptors that get its accept request. Default: all.").titled("Accept to"),
+    ],
+    fits: |spec| spec.name == "paxos",
+    ..ACTION
+};
+
+pub(crate) fn check(args: &Args, cast: &Membership) -> Result<(), ValidationError> {
+    let is_foreign =
+        |role, node: &NodeId| NodeReference::of(*node).is_none() && cast.role_index(*node) != role;
+    let bounds = |role| (cast.nodes_of(role).start, cast.nodes_of(role).end - 1);
+    if args
+        .node("node")
+        .is_some_and(|node| is_foreign(PROPOSERS, &node))
+    {
+        let (first, last) = bounds(PROPOSERS);
+        return Err(ValidationError::new(
+            "node",
+            t!("must be a proposer, from {first} to {last}", first, last),
+        ));
+    }
+    for knob in ["prepare_to", "accept_to"] {
+        if args
+            .nodes(knob)
+            .iter()
+            .any(|node| is_foreign(ACCEPTORS, node))
+        {
+            let (first, last) = bounds(ACCEPTORS);
+            return Err(ValidationError::new(
+                knob,
+                t!(
+                    "must list only acceptors, from {first} to {last}",
+                    first,
+                    last
+                ),
+            ));
+        }
+    }
+    Ok(())
+}

@@ -1,0 +1,344 @@
+//! The properties of Paxos: agreement, validity, that only chosen values are learned, and progress.
+
+use crate::node::majority;
+use crate::rules::PAPER;
+use crate::spec::{
+    ACCEPTED, ACCEPTORS, DECIDED, LEARNED, LEARNERS, PREPARING, PROPOSED, PROPOSERS,
+};
+use crate::votes::Votes;
+use crate::{Proposal, Value, settings};
+use quorumscope_engine::base::time::Time;
+use quorumscope_engine::check::assumptions::{FaultAssumptions, FaultEffect};
+use quorumscope_engine::check::common_properties::always;
+use quorumscope_engine::check::property::{
+    CheckContext, Checker, ClaimFilter, EnvironmentChange, Evaluation, EvaluationContext,
+    Guarantee, Property, RunStatus, Witness,
+};
+use quorumscope_engine::model::protocol::{Claim, NodeId};
+use quorumscope_engine::scenario::Scenario;
+use quorumscope_engine::shared::liveness::Deadline;
+use quorumscope_engine::shared::stages::{claimed, witness};
+use quorumscope_engine::text::template::{Fields, say};
+use quorumscope_engine::{t, text};
+use std::any::Any;
+
+pub(crate) const ALL: &[&Property] = &[&AGREEMENT, &VALIDITY, &LEARNED_CHOSEN, &PROGRESS];
+
+const AGREEMENT: Property = Property {
+    name: text!("agreement"),
+    says: "At most one value is chosen for a slot.",
+    source: PAPER,
+    gravity: 9,
+    given: intact,
+    hears: &[ClaimFilter::Reached],
+    judge: |_| Box::new(Agreement::default()),
+};
+
+const VALIDITY: Property = Property {
+    name: text!("validity"),
+    says: "Only a value that was proposed, or a no-op, is accepted.",
+    gravity: 8,
+    given: always,
+    judge: |_| Box::new(Validity::default()),
+    ..AGREEMENT
+};
+
+const LEARNED_CHOSEN: Property = Property {
+    name: "learned-chosen",
+    says: "A proposer or a learner decides a value only if it is chosen.",
+    gravity: 7,
+    judge: |_| Box::new(LearnedChosen::default()),
+    ..AGREEMENT
+};
+
+const PROGRESS: Property = Property {
+    name: text!("progress"),
+    says: "At the end of the run, every proposer that is up has a decision for what it proposed.",
+    gravity: 1,
+    given: progresses,
+    judge: |scenario| Box::new(Progress::new(scenario)),
+    ..AGREEMENT
+};
+
+fn intact(faults: &FaultAssumptions) -> Guarantee {
+    // A learner has no disk.
+    let has_disk = |node: &NodeId| faults.cast.role_index(*node) != LEARNERS;
+    match faults.forgot.iter().any(has_disk) {
+        true => Guarantee::NotNow(t!("A node has lost its state in a restart.").into()),
+        false => Guarantee::Promised,
+    }
+}
+
+fn progresses(faults: &FaultAssumptions) -> Guarantee {
+    let (own, cast) = (settings::read(&faults.settings), &faults.cast);
+    let starters = cast
+        .nodes_of(PROPOSERS)
+        .take(own.starters.into())
+        .map(NodeId);
+    let mut proposers = starters.chain(faults.actors().iter().copied());
+    let competes = proposers
+        .next()
+        .is_some_and(|first| proposers.any(|other| other != first));
+    let down = faults.down_among(|node| cast.role_index(node) == ACCEPTORS);
+    if own
+        .retry
+        .zip(faults.slowest)
+        .is_none_or(|(retry, delay)| retry <= delay.times(4))
+    {
+        Guarantee::Never(
+            t!("Progress needs a retry timeout that is longer than four message delays.").into(),
+        )
+    } else if competes {
+        Guarantee::NotNow(t!("Several proposers can preempt each other forever. Random backoff only makes that unlikely.").into())
+    } else if down + majority(cast) > cast.count(ACCEPTORS).into()
+        || faults.may_have(FaultEffect::Ongoing)
+    {
+        Guarantee::NotNow(
+            t!("Progress needs a proposer that reaches a majority of the acceptors in time.")
+                .into(),
+        )
+    } else {
+        intact(faults)
+    }
+}
+
+fn proposal(claim: &Claim) -> Option<(u8, Proposal)> {
+    claimed(claim).map(|(stage, label)| (stage, Proposal::of(label)))
+}
+
+/// Knows which values are chosen [5], for agreement, the metrics and the stage.
+#[derive(Clone, Default)]
+pub(crate) struct Agreement {
+    pub(crate) votes: Votes,
+    pub(crate) ballots: u64,
+    /// How many distinct pairs of slot and value are chosen.
+    pub(crate) chosen: u64,
+    pub(crate) first_chosen: Option<Time>,
+    /// The first value that was chosen for slot 1.
+    pub(crate) first_value: Option<Value>,
+    /// The last of those pairs, and when it was chosen.
+    pub(crate) latest: Option<(Proposal, Time)>,
+    pub(crate) first_learned: Option<Time>,
+}
+
+impl Agreement {
+    fn choose(&mut self, new: Proposal, context: &mut CheckContext<'_>) {
+        let earlier = || {
+            self.votes
+                .chosen(new.slot, majority(&context.cast))
+                .filter(|it| *it != new)
+        };
+        if earlier().any(|it| it.value == new.value) {
+            return;
+        }
+        if let Some(old) = earlier().next() {
+            let (some, last, slot) = (t(old.value.name()), t(new.value.name()), new.slot);
+            let (first, second) = (old.ballot.number, new.ballot.number);
+            let nodes = [old.ballot.proposer, new.ballot.proposer];
+            let [node, by] = nodes.map(|it| context.cast.name(it));
+            let says = t!(
+                "for slot {slot}, {some} was chosen in ballot {first} of {node}, and {last} in ballot {second} of {by}",
+                slot,
+                some,
+                first,
+                node,
+                last,
+                second,
+                by
+            );
+            context.breaks.push(Witness {
+                sequence: slot.into(),
+                ..witness(
+                    context.now,
+                    &nodes,
+                    &[old.value.name(), new.value.name()],
+                    says,
+                )
+            });
+        }
+        self.chosen += 1;
+        self.first_chosen.get_or_insert(context.now);
+        self.first_value = self.first_value.or((new.slot == 1).then_some(new.value));
+        self.latest = Some((new, context.now));
+    }
+}
+
+impl Checker for Agreement {
+    fn boxed(&self) -> Box<dyn Checker> {
+        Box::new(self.clone())
+    }
+
+    fn as_any(&self) -> Option<&dyn Any> {
+        Some(self)
+    }
+
+    fn claim(&mut self, claim: &Claim, context: &mut CheckContext<'_>) {
+        match proposal(claim) {
+            Some((PREPARING, _)) => self.ballots += 1,
+            Some((ACCEPTED, it))
+                if self.votes.add(it, context.stamp(), majority(&context.cast)) =>
+            {
+                self.choose(it, context);
+            }
+            Some((LEARNED, _)) => self.first_learned = self.first_learned.or(Some(context.now)),
+            _ => {}
+        }
+    }
+}
+
+#[derive(Clone, Default)]
+struct Validity {
+    /// A bit for each proposed value.
+    proposed: u32,
+}
+
+impl Checker for Validity {
+    fn boxed(&self) -> Box<dyn Checker> {
+        Box::new(self.clone())
+    }
+
+    fn claim(&mut self, claim: &Claim, context: &mut CheckContext<'_>) {
+        match proposal(claim) {
+            Some((PROPOSED, it)) => self.proposed |= 1 << it.value.0,
+            Some((ACCEPTED, it))
+                if it.value != Value::NO_OP && self.proposed >> it.value.0 & 1 == 0 =>
+            {
+                let (node, some) = (context.cast.name(context.node), it.value.name());
+                let says = t!(
+                    "{node} accepted {some}, which no proposer proposed",
+                    node,
+                    some
+                );
+                context
+                    .breaks
+                    .push(witness(context.now, &[context.node], &[some], says));
+            }
+            _ => {}
+        }
+    }
+}
+
+#[derive(Clone, Default)]
+struct LearnedChosen(Votes);
+
+impl Checker for LearnedChosen {
+    fn boxed(&self) -> Box<dyn Checker> {
+        Box::new(self.clone())
+    }
+
+    fn claim(&mut self, claim: &Claim, context: &mut CheckContext<'_>) {
+        let majority = majority(&context.cast);
+        match proposal(claim) {
+            Some((ACCEPTED, it)) => drop(self.0.add(it, context.stamp(), majority)),
+            Some((DECIDED | LEARNED, it)) if !self.0.is_chosen(it.slot, it.value, majority) => {
+                let (node, some) = (context.cast.name(context.node), t(it.value.name()));
+                let says = t!(
+                    "{node} decided {some}, which no majority had accepted in one ballot",
+                    node,
+                    some
+                );
+                context.breaks.push(witness(
+                    context.now,
+                    &[context.node],
+                    &[it.value.name()],
+                    says,
+                ));
+            }
+            _ => {}
+        }
+    }
+}
+
+#[derive(Clone)]
+struct Progress {
+    deadline: Deadline,
+    multi: bool,
+    retries: bool,
+    /// By node and value: how many of its proposals wait for a decision.
+    waiting: Vec<[u32; 27]>,
+    has_decision: bool,
+    is_waiting: bool,
+}
+
+impl Progress {
+    fn new(scenario: &Scenario) -> Self {
+        let own = settings::read(&scenario.settings);
+        let attempt = own.retry.unwrap_or_default() + own.backoff;
+        Self {
+            deadline: Deadline::new(scenario, attempt.times(3), 8),
+            multi: own.multi,
+            retries: own.retry.is_some(),
+            waiting: vec![[0; 27]; scenario.cast.nodes_of(PROPOSERS).end.into()],
+            has_decision: false,
+            is_waiting: false,
+        }
+    }
+}
+
+impl Checker for Progress {
+    fn boxed(&self) -> Box<dyn Checker> {
+        Box::new(self.clone())
+    }
+
+    fn claim(&mut self, claim: &Claim, context: &mut CheckContext<'_>) {
+        let Some((stage @ (PROPOSED | DECIDED), it)) = proposal(claim) else {
+            return;
+        };
+        // For a single value, any decision ends the wait.
+        let value = if self.multi { it.value.0 } else { 0 };
+        let waiting = &mut self.waiting[context.node.index()][usize::from(value)];
+        *waiting = match stage {
+            PROPOSED if self.multi => *waiting + 1,
+            PROPOSED => 1,
+            _ => waiting.saturating_sub(1),
+        };
+        self.has_decision |= stage == DECIDED;
+    }
+
+    fn restarted(&mut self, node: NodeId) {
+        if let Some(waiting) = self.waiting.get_mut(node.index()) {
+            waiting.fill(0);
+        }
+    }
+
+    fn changed(&mut self, change: &EnvironmentChange<'_>) {
+        self.deadline.changed(change);
+    }
+
+    fn observe(&mut self, status: &RunStatus) {
+        self.deadline.observe(status);
+    }
+
+    fn settle(&mut self, present: &EvaluationContext<'_>) -> Option<Evaluation> {
+        let waits = |node: &NodeId| {
+            self.waiting[node.index()] != [0; 27] && !self.deadline.down.contains(node)
+        };
+        let waiting: Vec<NodeId> = present
+            .cast
+            .nodes_of(PROPOSERS)
+            .map(NodeId)
+            .filter(waits)
+            .collect();
+        self.is_waiting = !waiting.is_empty();
+        let is_violated = self.is_waiting && self.retries && self.deadline.has_passed(present.now);
+        let violation = is_violated.then(|| {
+            let fields = Fields::new(&present.cast).nodes("who", &waiting);
+            let says = say(
+                "{who} {who:has|have} not decided at the end of the run",
+                &fields,
+            );
+            witness(present.now, &waiting, &[], says.text)
+        });
+        Some(Evaluation {
+            judged: is_violated || !self.is_waiting && self.has_decision,
+            breaks: Vec::from_iter(violation),
+        })
+    }
+
+    fn why_unchecked(&self) -> Option<String> {
+        self.is_waiting.then(|| match self.retries {
+            true => t!("Some proposers have not decided, but may still do so.").into(),
+            false => t!("Some proposers have not decided, and the retry timeout is off.").into(),
+        })
+    }
+}

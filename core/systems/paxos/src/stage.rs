@@ -1,0 +1,145 @@
+//! Paxos on the stage: promised and accepted ballots, and the chosen value that only the observer sees.
+
+mod cards;
+
+use super::message::{KINDS, accepted};
+use super::node::{Role, majority};
+use super::spec::properties::Agreement;
+use super::spec::{ACCEPTORS, LEARNERS, PROPOSERS};
+use super::{Ballot, Msg, Node, Proposal, Value};
+use quorumscope_engine::analysis::opening::{Opening, Panel};
+use quorumscope_engine::base::json::object::object;
+use quorumscope_engine::base::time::Time;
+use quorumscope_engine::model::protocol::{Message, NodeId};
+use quorumscope_engine::model::stage::{
+    Arrangement, Figure, Flow, Group, Headline, MessageLabel, Observer, Staging, Text, Tone,
+    duration,
+};
+use quorumscope_engine::t;
+use quorumscope_engine::trace::Transit;
+use serde_json::Value as Json;
+
+type Run<'a> = Observer<'a, Node>;
+
+pub(super) const STAGING: Staging<Node> = Staging {
+    arrangement,
+    headline,
+    card: cards::card,
+    label,
+    state,
+    ..Staging::DEFAULT
+};
+
+pub(crate) const OPENING: Opening = Opening {
+    preset: Some("paxos-adopt"),
+    speed: Some(12.0),
+    still_ms: 35,
+    panel: Panel::SpaceTime,
+    settings: &["acceptors", "multi", "starters", "backoff_ms"],
+};
+
+fn state(run: &Run<'_>, node: NodeId) -> Json {
+    let node = run.node(node);
+    if let Role::Acceptor(it) = &node.role {
+        let accepted: Vec<Json> = accepted(it.table()).map(Proposal::to_value).collect();
+        return object!({ "promised": it.promised().map(Ballot::pair), "accepted": accepted });
+    }
+    let slots = node.decisions().into_iter().flat_map(|it| it.slots.iter());
+    let decided: Vec<Option<&str>> = slots.map(|it| it.map(Value::name)).collect();
+    object!({ "decided": decided })
+}
+
+fn is_multi(run: &Run<'_>) -> bool {
+    run.node(NodeId(0)).context.settings.multi
+}
+
+/// Learners stand beside the proposers, because both exchange messages with the acceptors.
+fn arrangement(run: &Run<'_>) -> Arrangement {
+    let wider = if is_multi(run) { 30 } else { 0 };
+    let group = |role, width: u16| Group::each(run.cast().nodes_of(role), width + wider);
+    let top = vec![group(PROPOSERS, 146), group(LEARNERS, 104)];
+    Arrangement::new(Flow::Down, vec![top, vec![group(ACCEPTORS, 170)]])
+}
+
+fn headline(run: &Run<'_>) -> Headline {
+    let observer = run.world.checker::<Agreement>();
+    let latest = observer.and_then(|it| it.latest);
+    let chosen = observer.zip(latest).map(|(observer, (it, at))| {
+        let all = || observer.votes.chosen(it.slot, majority(run.cast()));
+        let other = all().find(|other| other.value != it.value);
+        let (some, time) = (t(it.value.name()), duration(at.since(Time::ZERO)));
+        match other {
+            Some(other) => Text::from(t!(
+                "{some} and {last}",
+                some = t(other.value.name()),
+                last = some
+            ))
+            .toned(Tone::Bad),
+            None if is_multi(run) => t!("{some} in slot {slot}", some, slot = it.slot).into(),
+            None => t!("{some} at {time}", some, time).into(),
+        }
+    });
+    let decisions = run.nodes.iter().filter_map(Node::decisions);
+    let count = decisions
+        .filter(|node| latest.is_some_and(|(it, _)| node.get(it.slot) == Some(it.value)))
+        .count();
+    let known = match count {
+        0 if latest.is_some() => Text::from(t!("no node")).toned(Tone::Warn),
+        0 => "–".into(),
+        count => t!("{count:# node|# nodes}", count).into(),
+    };
+    let acceptors = run.cast().nodes_of(ACCEPTORS).map(NodeId);
+    let (all, needed) = (acceptors.len(), majority(run.cast()));
+    let up = acceptors.filter(|it| run.world.node_status(*it).up).count() as u32;
+    let stalled = || {
+        Text::from(t!(
+            "Stalled: only {up} of {all} acceptors are up, {needed} needed",
+            up,
+            all,
+            needed
+        ))
+    };
+    Headline {
+        title: if is_multi(run) {
+            "Multi-Paxos"
+        } else {
+            "Paxos"
+        }
+        .into(),
+        figures: vec![
+            Figure::new(
+                t!("chosen"),
+                chosen.unwrap_or_else(|| t!("nothing").into()).observed(),
+            ),
+            Figure::new(t!("known to"), known.observed()),
+            Figure::new(
+                t!("ballots"),
+                observer.map_or(0, |it| it.ballots).to_string(),
+            ),
+            Figure::new(t!("quorum"), t!("{some} of {all}", some = needed, all)),
+        ],
+        alert: (up < needed && (latest.is_none() || is_multi(run)))
+            .then(|| stalled().or(t!("Stalled: no quorum"))),
+    }
+}
+
+fn label(run: &Run<'_>, _: &Transit, msg: &Msg) -> MessageLabel {
+    let placed = |it: &Proposal| match is_multi(run) {
+        true => format!("{}@{}", t(it.value.name()), it.slot),
+        false => t(it.value.name()).into(),
+    };
+    let inner = match msg {
+        Msg::Prepare(ballot) | Msg::Nack(ballot) => ballot.number.to_string(),
+        Msg::Promise(ballot, table) => {
+            let mut reports = accepted(table).rev();
+            let last = reports
+                .next()
+                .map(|it| format!(", {}:{}", it.ballot.number, placed(&it)));
+            let more = reports.next().map_or("", |_| ", …");
+            format!("{}{more}{}", ballot.number, last.unwrap_or_default())
+        }
+        Msg::Accept(it) | Msg::Accepted(it) => format!("{}, {}", it.ballot.number, placed(it)),
+        Msg::Decided(it) => placed(it),
+    };
+    MessageLabel::new(Text::from(format!("{}({inner})", t(KINDS[msg.kind()].title))).or(inner))
+}

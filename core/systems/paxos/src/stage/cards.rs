@@ -1,0 +1,205 @@
+//! The cards of acceptors, proposers and learners.
+
+use super::super::acceptor::Acceptor;
+use super::super::learner::Decisions;
+use super::super::message::{KINDS, accepted};
+use super::super::node::{Role, majority};
+use super::super::proposer::Proposer;
+use super::super::spec::properties::Agreement;
+use super::super::{Ballot, Proposal, Value};
+use super::{Run, is_multi};
+use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_engine::model::stage::{Card, Cell, Cells, Fill, Hue, Row, Text, Tone};
+use quorumscope_engine::t;
+
+/// No card shows more slots.
+const MOST_SLOTS: usize = 12;
+
+pub(super) fn card(run: &Run<'_>, id: NodeId) -> Card {
+    let mut card = run.card(id);
+    match &run.node(id).role {
+        Role::Acceptor(acceptor) => {
+            card.rows = vec![accepted_row(run, acceptor), promised_row(run, acceptor)];
+        }
+        Role::Proposer(proposer) => fill_proposer(run, proposer, &mut card),
+        Role::Learner(learner) => card.rows = vec![decided_row(run, &learner.decided)],
+    }
+    card
+}
+
+/// A ballot's number, and its proposer, which breaks ties.
+fn written(run: &Run<'_>, ballot: Ballot) -> Text {
+    let number = ballot.number;
+    Text::from(t!(
+        "ballot {number} of {node}",
+        number,
+        node = run.cast().short(ballot.proposer)
+    ))
+    .or(number.to_string())
+}
+
+fn promised_row(run: &Run<'_>, acceptor: &Acceptor) -> Row {
+    let ballot = acceptor
+        .promised()
+        .map_or_else(|| t!("nothing").into(), |it| written(run, it));
+    Row::Line(t!("promised").into(), ballot)
+}
+
+fn accepted_row(run: &Run<'_>, acceptor: &Acceptor) -> Row {
+    let observer = run.world.checker::<Agreement>();
+    let is_chosen = |it: &Proposal| {
+        observer.is_some_and(|all| all.votes.is_chosen(it.slot, it.value, majority(run.cast())))
+    };
+    let mut last: Vec<Proposal> = accepted(acceptor.table()).rev().take(MOST_SLOTS).collect();
+    last.reverse();
+    let entry = |it: &Proposal| {
+        let (some, number, slot) = (t(it.value.name()), it.ballot.number, it.slot);
+        let description = t!(
+            "{some} for slot {slot} in ballot {number}",
+            some,
+            slot,
+            number
+        );
+        Cell {
+            heading: slot.to_string().into(),
+            ..cell(
+                it.value,
+                slot,
+                Text::from(format!("{number}:{some}")).or(short(it.value)),
+                description,
+            )
+        }
+    };
+    let note = match last.last() {
+        None => t!("nothing").into(),
+        Some(it) if is_chosen(it) && !is_multi(run) => Text::from(t!("chosen")).observed(),
+        Some(_) => Text::default(),
+    };
+    Row::Cells(Cells {
+        label: if is_multi(run) { "" } else { t!("accepted") }.into(),
+        cells: last.iter().map(entry).collect(),
+        more: acceptor.slots() - last.len(),
+        note,
+        keep_last: true,
+        headings: is_multi(run),
+        ..Cells::default()
+    })
+}
+
+fn short(value: Value) -> &'static str {
+    if value == Value::NO_OP {
+        "∅"
+    } else {
+        value.name()
+    }
+}
+
+/// A value has the same colour on every card.
+fn cell(value: Value, slot: u32, text: Text, description: String) -> Cell {
+    let hue = if value == Value::NO_OP {
+        Hue::SLATE
+    } else {
+        Hue::nth(value.0.into())
+    };
+    Cell {
+        key: Some(slot.into()),
+        ..Cell::new(text, hue, Fill::Solid, description)
+    }
+}
+
+fn decided(value: Value) -> Text {
+    let some = t(value.name());
+    Text::from(t!("decided {some}", some))
+        .or(format!("✓ {some}"))
+        .toned(Tone::Good)
+}
+
+fn decided_row(run: &Run<'_>, decisions: &Decisions) -> Row {
+    if !is_multi(run) {
+        return Row::value(
+            decisions
+                .get(1)
+                .map_or_else(|| Text::from(t!("undecided")).or("?"), decided),
+        );
+    }
+    let more = decisions.slots.len().saturating_sub(MOST_SLOTS);
+    let entry = |(slot, value): (u32, &Option<Value>)| match value {
+        Some(value) => {
+            let some = t(value.name());
+            cell(
+                *value,
+                slot,
+                Text::from(some).or(short(*value)),
+                t!("{some} in slot {slot}", some, slot),
+            )
+        }
+        None => Cell::new(" ", Hue::SLATE, Fill::Empty, t!("undecided").into()),
+    };
+    Row::Cells(Cells {
+        cells: (more as u32 + 1..)
+            .zip(decisions.slots.since(more))
+            .map(entry)
+            .collect(),
+        more,
+        note: if decisions.count() == 0 {
+            t!("nothing decided")
+        } else {
+            ""
+        }
+        .into(),
+        keep_last: true,
+        ..Cells::default()
+    })
+}
+
+fn fill_proposer(run: &Run<'_>, proposer: &Proposer, card: &mut Card) {
+    let own = proposer.pending.front().map(|it| it.value);
+    let proposed = proposer.open.front().map(|(it, _)| it.value);
+    card.central = proposer.next_slot.is_some();
+    card.tag = match (&proposer.preparing, proposed) {
+        _ if card.central => t!("leader").into(),
+        (Some(_), _) => Text::from(t!("phase 1")).toned(Tone::Active),
+        (None, Some(_)) => Text::from(t!("phase 2")).toned(Tone::Active),
+        (None, None) => Text::default(),
+    };
+    let value = match proposed.or(own).map(|it| t(it.name())) {
+        Some(some) if proposed.is_some() => Text::from(t!("proposes {some}", some)).or(some),
+        Some(some) => Text::from(t!("wants {some}", some)).or(some),
+        None => (proposer.decided.get(1).filter(|_| !is_multi(run)))
+            .map_or_else(|| t!("idle").into(), decided),
+    };
+    let counted = proposer.tally().map(|(kind, held)| {
+        let needed = majority(run.cast());
+        let text = t!(
+            "{title} {held} of {needed}",
+            title = KINDS[kind].title,
+            held,
+            needed
+        );
+        (
+            held,
+            needed,
+            Hue(kind as u8),
+            Text::from(text).or(format!("{held}/{needed}")),
+        )
+    });
+    let (held, of, hue, text) = counted.unwrap_or_default();
+    let ballot = proposer
+        .ballot
+        .map(|it| Text::from(t!("ballot {number}", number = it.number)).or(it.number.to_string()));
+    let replaced = own.filter(|it| !is_multi(run) && proposed.is_some_and(|other| other != *it));
+    let replaced =
+        replaced.map(|it| Text::from(t!("not its own {some}", some = it.name())).toned(Tone::Warn));
+    card.rows = vec![
+        Row::value(value),
+        Row::Line(ballot.unwrap_or_default(), replaced.unwrap_or_default()),
+        Row::Arc {
+            held,
+            of,
+            hue,
+            text,
+        },
+    ];
+    card.rows
+        .extend(is_multi(run).then(|| decided_row(run, &proposer.decided)));
+}

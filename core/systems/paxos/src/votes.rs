@@ -1,0 +1,45 @@
+//! Counts acceptances by slot and ballot, for learners and for the observer.
+
+use super::{Proposal, Value};
+use quorumscope_engine::base::persistent_list::PersistentList;
+use quorumscope_engine::model::protocol::{AuthenticatedSender, Voters};
+use smallvec::SmallVec;
+
+/// For each slot, the proposals that some acceptor has accepted, with those acceptors.
+#[derive(Clone, Debug, Default)]
+pub(super) struct Votes(PersistentList<SmallVec<[(Proposal, Voters); 1]>>);
+
+impl Votes {
+    /// Counts an acceptance, and returns whether it completes a majority.
+    pub(super) fn add(
+        &mut self,
+        proposal: Proposal,
+        by: AuthenticatedSender,
+        majority: u32,
+    ) -> bool {
+        self.0.reach(proposal.slot as usize, &SmallVec::new());
+        let Some(tallies) = self.0.get_mut(proposal.slot as usize - 1) else {
+            return false;
+        };
+        let place = tallies.iter().rposition(|(it, _)| *it == proposal);
+        let place = place.unwrap_or_else(|| {
+            tallies.push((proposal, Voters::default()));
+            tallies.len() - 1
+        });
+        let voters = &mut tallies[place].1;
+        voters.insert(by) && voters.count() == majority
+    }
+
+    /// The proposals for a slot that a majority has accepted.
+    pub(super) fn chosen(&self, slot: u32, majority: u32) -> impl Iterator<Item = Proposal> {
+        let tallies = self.0.get(slot as usize - 1).into_iter().flatten();
+        tallies
+            .filter(move |(_, voters)| voters.count() >= majority)
+            .map(|(it, _)| *it)
+    }
+
+    /// Whether a majority has accepted a value for a slot in one ballot.
+    pub(super) fn is_chosen(&self, slot: u32, value: Value, majority: u32) -> bool {
+        self.chosen(slot, majority).any(|it| it.value == value)
+    }
+}

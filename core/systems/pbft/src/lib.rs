@@ -1,0 +1,201 @@
+//! Practical Byzantine fault tolerance (Castro & Liskov, OSDI 1999).
+//!
+//! The code of a correct replica has no Byzantine branch: falsified messages are built in
+//! `replica/lies.rs`. Comments cite the paper by section.
+//!
+//! Bracketed numbers in comments refer to the rules in `docs/systems/pbft.md`.
+//!
+//! This crate is internal: programs use it as `quorumscope_core::systems::pbft`.
+
+#![allow(rustdoc::broken_intra_doc_links, reason = "`[12]` cites a rule")]
+
+mod certificate;
+mod client;
+mod comparable;
+mod compat;
+mod display;
+pub mod flaw;
+mod kinds;
+mod message;
+mod node_view;
+mod presets;
+mod reasons;
+mod removable;
+mod replica;
+mod rules;
+mod spec;
+mod stage;
+
+use client::Client;
+pub use message::Msg;
+use quorumscope_engine::base::copy_on_write::own;
+use quorumscope_engine::model::knob::Args;
+use quorumscope_engine::model::membership::Membership;
+use quorumscope_engine::model::protocol::{
+    Absorb, AuthenticatedSender, DiskState, Input, Moment, NodeDetails, NodeId, NodeSummary, Out,
+    Protocol,
+};
+use quorumscope_engine::model::spec::Spec;
+use quorumscope_engine::model::stage::Staging;
+use quorumscope_engine::registry::{Extras, System};
+use quorumscope_engine::text;
+use replica::Replica;
+pub use spec::{SPEC, Settings};
+use std::rc::Rc;
+
+/// pBFT and its prepared runs.
+pub const SYSTEM: System = System {
+    spec: SPEC,
+    presets: presets::ALL,
+    reasons: reasons::REASONS,
+    lessons: spec::LESSONS,
+    metrics: spec::METRICS,
+    charts: &[&quorumscope_engine::analysis::common_charts::HISTORY],
+};
+
+#[doc(hidden)]
+pub const EXTRAS: Extras = Extras {
+    display_names: &display::NAMES,
+    opening: stage::OPENING,
+    comparable: comparable::COMPARABLE,
+    closed_forms: spec::CLOSED_FORMS,
+    ..Extras::NONE
+};
+
+/// A place in a pBFT cluster.
+type NodeContext = quorumscope_engine::model::protocol::NodeContext<Settings>;
+
+/// A node of pBFT: a replica, or a client of the service.
+#[derive(Clone, Debug)]
+pub enum Pbft {
+    /// Orders and executes requests.
+    Replica(Rc<Replica>),
+    /// Asks, and accepts what f+1 replicas answer.
+    Client(Rc<Client>),
+}
+
+/// The timers of pBFT.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Timer {
+    /// A backup waits for a request to execute, or for a new view.
+    View,
+    /// A VIEW-CHANGE without an answer is sent again.
+    Repeat,
+    /// A replica that lacks something asks for it.
+    CatchUp,
+    /// A client waits for its reply.
+    Retry,
+    /// A replica says how far it is.
+    Status,
+}
+
+/// Replicas absorb votes, unless a kept instant shares their state.
+#[inline(always)]
+fn absorb(node: &mut Pbft, from: AuthenticatedSender, msg: &Msg) -> bool {
+    if let Pbft::Replica(replica) = node
+        && let Some(replica) = Rc::get_mut(replica)
+    {
+        return replica.absorb(from, msg);
+    }
+    false
+}
+
+impl Protocol for Pbft {
+    type Msg = Msg;
+    type Timer = Timer;
+    type Settings = Settings;
+    const SPEC: &'static Spec = SPEC;
+    const STAGING: Staging<Self> = stage::STAGING;
+    const ABSORB: Option<Absorb<Self>> = Some(absorb);
+
+    fn settings(args: &Args, _: &Membership) -> Settings {
+        spec::settings(args)
+    }
+
+    fn new(context: NodeContext) -> Self {
+        if context.serves() {
+            Self::Replica(Rc::new(Replica::new(context)))
+        } else {
+            Self::Client(Rc::new(Client::new(context)))
+        }
+    }
+
+    #[inline(always)]
+    fn step(&mut self, input: Input<'_, Self>, _: &Moment, out: &mut Out<Self>) {
+        match self {
+            Self::Replica(replica) => own(replica).step(input, out),
+            Self::Client(client) => own(client).step(input, out),
+        }
+    }
+
+    fn rebooted(&self, kept: DiskState) -> Self {
+        match self {
+            Self::Replica(replica) => {
+                Self::Replica(Rc::new(replica::disk::rebooted(replica, kept)))
+            }
+            Self::Client(client) => Self::Client(Rc::new(client.rebooted(kept))),
+        }
+    }
+
+    fn sketch(&self) -> NodeSummary {
+        match self {
+            Self::Replica(replica) => node_view::sketch(replica),
+            Self::Client(client) => client.sketch(),
+        }
+    }
+
+    fn portrait(&self) -> NodeDetails {
+        match self {
+            Self::Replica(replica) => node_view::portrait(replica),
+            Self::Client(client) => client.portrait(),
+        }
+    }
+
+    fn bytes(&self) -> usize {
+        match self {
+            Self::Replica(replica) => replica.bytes(),
+            Self::Client(_) => size_of::<Client>(),
+        }
+    }
+
+    fn timer_name(timer: Timer) -> &'static str {
+        match timer {
+            Timer::View => text!("view"),
+            Timer::Repeat => text!("repeat"),
+            Timer::CatchUp => text!("catch-up"),
+            Timer::Retry => text!("retry"),
+            Timer::Status => text!("status"),
+        }
+    }
+
+    fn lie(&self, lie: &str, msg: &Msg, _to: NodeId, bits: u64, _: &[&Self]) -> Vec<Msg> {
+        match self {
+            Self::Replica(replica) => replica::lies::lie(replica, lie, msg, bits),
+            Self::Client(client) => replica::lies::ask(client, lie, msg, bits),
+        }
+    }
+
+    fn alternative(&self, choice: &str, msg: &Msg, _: &[&Self]) -> Option<Msg> {
+        match self {
+            Self::Replica(replica) => replica::lies::alternative(replica, choice, msg),
+            Self::Client(client) => replica::lies::another_request(client, choice, msg),
+        }
+    }
+
+    fn step_as_twin(&mut self, input: Input<'_, Self>, moment: &Moment, out: &mut Out<Self>) {
+        if let Self::Replica(replica) = self {
+            replica::lies::tell_another_story(own(replica), &input, out);
+        }
+        self.step(input, moment, out);
+    }
+
+    fn provocation() -> Option<Timer> {
+        Some(Timer::View)
+    }
+}
+
+#[cfg(test)]
+mod tests;
+
+#[cfg(test)]
+quorumscope_testkit::register!(crate);

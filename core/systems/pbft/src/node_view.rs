@@ -1,0 +1,151 @@
+//! A replica as observers see it.
+
+use super::message::hex;
+use super::replica::log::{Ballots, Slot, Stage};
+use super::replica::{Replica, primary};
+use super::spec;
+use quorumscope_engine::model::node_view::{Cell, NodeDetails, NodeSummary, Votes, value_name};
+use quorumscope_engine::model::protocol::{NodeId, counted};
+use quorumscope_engine::{t, text};
+
+/// What a screen shows of it among others.
+pub(super) fn sketch(replica: &Replica) -> NodeSummary {
+    let working = replica.executed + 1;
+    let slot = replica.log.get(working);
+    let (phase, votes) = progress(replica, slot);
+    NodeSummary {
+        leads: replica.is_primary(),
+        phase,
+        round: replica.view,
+        slot: slot.map_or(0, |_| working),
+        votes: Some(votes),
+        done: replica.executed,
+        state: replica.state,
+        behind: replica.is_behind(),
+        leader: Some(primary(replica.view, replica.context.quorums.n)),
+        suspects: suspects(replica),
+        ..NodeSummary::default()
+    }
+}
+
+/// The primary whose view it has left for the next one (§4.4).
+fn suspects(replica: &Replica) -> Option<NodeId> {
+    let left = replica.view.checked_sub(1).filter(|_| !replica.active)?;
+    Some(primary(left, replica.context.quorums.n))
+}
+
+/// The phase, and the matching votes for the next one.
+fn progress(replica: &Replica, slot: Option<&Slot>) -> (&'static str, Votes) {
+    let quorums = replica.context.quorums;
+    let votes = |kind, held, needed| Votes { kind, held, needed };
+    let idle = (text!("idle"), votes("prepare", 0, quorums.prepares()));
+    if !replica.active {
+        let same = |view| view == replica.view;
+        let held = replica
+            .changes
+            .values()
+            .filter(|change| same(change.body().view))
+            .count();
+        let votes = votes("view-change", held as u32, quorums.quorum);
+        return ("view-change", votes);
+    }
+    let Some(slot) = slot else {
+        return idle;
+    };
+    let digest = slot.digest().unwrap_or_default();
+    let prepares = votes("prepare", slot.prepares.count(digest), quorums.prepares());
+    let commits = votes("commit", slot.commits.count(digest), quorums.quorum);
+    match slot.stage {
+        Stage::Empty => idle,
+        Stage::PrePrepared => ("pre-prepared", prepares),
+        Stage::Prepared => ("prepared", commits),
+        Stage::Committed => ("committed", commits),
+    }
+}
+
+/// All that can be seen of it.
+pub(super) fn portrait(replica: &Replica) -> NodeDetails {
+    let quorums = replica.context.quorums;
+    let changes = replica.changes.values();
+    let wanted: Vec<String> = changes
+        .map(|change| {
+            t!(
+                "{replica} → view {view}",
+                replica = replica.context.cast.bare_name(change.by()),
+                view = change.body().view
+            )
+        })
+        .collect();
+    let mut facts = vec![
+        counted(spec::STABLE, replica.log.low()),
+        counted("low watermark", replica.log.low()),
+        counted("high watermark", replica.log.high()),
+        (text!("state"), hex(replica.state)),
+        (
+            text!("quorum"),
+            t!("{quorum} of {n}", quorum = quorums.quorum, n = quorums.n),
+        ),
+        ("view timeout", replica.patience().to_string()),
+    ];
+    if !wanted.is_empty() {
+        facts.push(("VIEW-CHANGEs received", wanted.join(", ")));
+    }
+    if !replica.early.is_empty() {
+        facts.push(("messages set aside", replica.early.len().to_string()));
+    }
+    NodeDetails {
+        sketch: sketch(replica),
+        log: replica
+            .log
+            .iter()
+            .map(|(at, slot)| cell(replica, at, slot))
+            .collect(),
+        waiting: replica.waiting.iter().map(ToString::to_string).collect(),
+        facts,
+        ..NodeDetails::default()
+    }
+}
+
+fn cell(replica: &Replica, sequence: u64, slot: &Slot) -> Cell {
+    let executed = sequence <= replica.executed;
+    let stage = match slot.stage {
+        _ if executed => Some(spec::EXECUTED),
+        _ if slot.committed.is_some() => Some(spec::COMMITTED),
+        Stage::Empty => None,
+        Stage::PrePrepared => Some(spec::PRE_PREPARED),
+        Stage::Prepared => Some(spec::PREPARED),
+        Stage::Committed => Some(spec::COMMITTED),
+    };
+    let settled = slot.committed.as_ref();
+    let accepted = slot
+        .accepted
+        .as_ref()
+        .map(|(digest, batch)| (*digest, batch));
+    let value = settled.map(|c| (c.label().digest, c.batch())).or(accepted);
+    Cell {
+        slot: sequence,
+        round: settled.map_or(replica.view, |certificate| certificate.label().view),
+        stage,
+        digest: value.map(|(digest, _)| digest),
+        value: value.map(|(_, batch)| value_name(batch)),
+        votes: vec![
+            ("prepare", votes(&slot.prepares)),
+            ("commit", votes(&slot.commits)),
+        ],
+        ..Cell::default()
+    }
+}
+
+fn votes(ballots: &Ballots) -> Vec<(NodeId, u64)> {
+    let all = ballots.all();
+    let mut votes = Vec::new();
+    for vote in all.flat_map(|(digest, voters)| voters.iter().map(|who| (who, *digest))) {
+        // Voters come in order, and nearly always there is one digest: this is the end.
+        let place = votes.partition_point(|other| *other < vote);
+        votes.insert(place, vote);
+    }
+    votes
+}
+
+#[cfg(test)]
+mod tests;

@@ -1,0 +1,240 @@
+//! A replica's message log: one record for each sequence number in the window.
+
+use crate::certificate::{Committed, Prepared};
+use crate::message::Batch;
+use quorumscope_engine::base::copy_on_write::grow_gently;
+use quorumscope_engine::model::protocol::{AuthenticatedSender, Voters};
+
+/// Votes by digest: matching ones count together, each voter once for each digest.
+#[derive(Clone, Debug, Default)]
+pub(crate) struct Ballots {
+    first: Option<(u64, Voters)>,
+    /// Votes for other digests: none unless somebody lies.
+    others: Vec<(u64, Voters)>,
+}
+
+impl Ballots {
+    /// Counts a vote: how many there are now for its digest, or 0 if it was counted before.
+    #[inline(always)]
+    pub(crate) fn add(&mut self, digest: u64, who: AuthenticatedSender) -> u32 {
+        let voters = match &mut self.first {
+            Some((known, voters)) if *known == digest => voters,
+            None => &mut self.first.insert((digest, Voters::default())).1,
+            Some(_) => other(&mut self.others, digest),
+        };
+        if voters.insert(who) {
+            voters.count()
+        } else {
+            0
+        }
+    }
+
+    /// The voters for a digest, if the first vote was for it.
+    #[inline(always)]
+    pub(crate) fn first_for(&mut self, digest: u64) -> Option<&mut Voters> {
+        match &mut self.first {
+            Some((known, voters)) if *known == digest => Some(voters),
+            _ => None,
+        }
+    }
+
+    /// The voters for a digest.
+    pub(crate) fn of(&self, digest: u64) -> Option<&Voters> {
+        self.all()
+            .find(|(known, _)| *known == digest)
+            .map(|(_, voters)| voters)
+    }
+
+    /// How many votes a digest has.
+    #[inline]
+    pub(crate) fn count(&self, digest: u64) -> u32 {
+        match &self.first {
+            Some((known, voters)) if *known == digest => voters.count(),
+            _ => self.of(digest).map_or(0, Voters::count),
+        }
+    }
+
+    /// All digests with their voters.
+    pub(crate) fn all(&self) -> impl Iterator<Item = &(u64, Voters)> {
+        self.first.iter().chain(&self.others)
+    }
+
+    fn clear(&mut self) {
+        self.first = None;
+        self.others.clear();
+    }
+}
+
+#[cold]
+fn other(others: &mut Vec<(u64, Voters)>, digest: u64) -> &mut Voters {
+    let at = others.iter().position(|(known, _)| *known == digest);
+    let at = at.unwrap_or_else(|| {
+        others.push((digest, Voters::default()));
+        others.len() - 1
+    });
+    &mut others[at].1
+}
+
+/// How far a proposal is in the present view.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) enum Stage {
+    #[default]
+    Empty,
+    PrePrepared,
+    Prepared,
+    Committed,
+}
+
+/// One sequence number.
+#[derive(Clone, Debug, Default)]
+pub(crate) struct Slot {
+    pub(crate) stage: Stage,
+    /// What the primary proposed in the present view.
+    pub(crate) accepted: Option<(u64, Batch)>,
+    pub(crate) prepares: Ballots,
+    pub(crate) commits: Ballots,
+    /// The prepared certificate of the highest view, whichever that was (section 4.4).
+    pub(crate) prepared: Option<Prepared>,
+    /// Once committed, it stands for ever.
+    pub(crate) committed: Option<Committed>,
+}
+
+impl Slot {
+    /// The digest accepted in the present view.
+    pub(crate) fn digest(&self) -> Option<u64> {
+        self.accepted.as_ref().map(|(digest, _)| *digest)
+    }
+
+    fn leave_view(&mut self) {
+        self.stage = Stage::Empty;
+        self.accepted = None;
+        self.prepares.clear();
+        self.commits.clear();
+    }
+}
+
+/// The records between the watermarks (section 4.3).
+#[derive(Clone, Debug)]
+pub(crate) struct Log {
+    low: u64,
+    window: u64,
+    slots: Vec<Slot>,
+}
+
+impl Log {
+    pub(crate) fn new(window: u64) -> Self {
+        Self {
+            low: 0,
+            window,
+            slots: Vec::new(),
+        }
+    }
+
+    /// About how many bytes the records take among so many replicas; each has two sets of voters.
+    pub(crate) const fn bytes(&self, n: u32) -> usize {
+        self.slots.capacity() * size_of::<Slot>() + self.slots.len() * 2 * Voters::bytes_among(n)
+    }
+
+    /// The low watermark h: the last stable checkpoint.
+    pub(crate) const fn low(&self) -> u64 {
+        self.low
+    }
+
+    /// The high watermark H.
+    pub(crate) const fn high(&self) -> u64 {
+        self.low + self.window
+    }
+
+    /// How far beyond the window what comes too early is kept: as far as the window of another
+    /// replica may reach whose last stable checkpoint is still in the window here.
+    pub(crate) const fn horizon(&self) -> u64 {
+        self.high() + self.window
+    }
+
+    /// The record of a sequence number in (h, H]; `None` outside.
+    #[inline(always)]
+    pub(crate) fn slot(&mut self, sequence: u64) -> Option<&mut Slot> {
+        let index = sequence.wrapping_sub(self.low + 1);
+        match index < self.slots.len() as u64 {
+            true => self.slots.get_mut(index as usize),
+            false => self.reach(index),
+        }
+    }
+
+    /// The same if anything is known of it.
+    #[inline(always)]
+    pub(crate) fn known(&mut self, sequence: u64) -> Option<&mut Slot> {
+        let index = sequence.wrapping_sub(self.low + 1);
+        self.slots.get_mut(usize::try_from(index).ok()?)
+    }
+
+    /// Makes room for a record, if it is within the window.
+    #[cold]
+    fn reach(&mut self, index: u64) -> Option<&mut Slot> {
+        if index >= self.window {
+            return None;
+        }
+        grow_gently(&mut self.slots);
+        self.slots.resize_with(index as usize + 1, Slot::default);
+        self.slots.last_mut()
+    }
+
+    /// The records after a sequence number.
+    pub(crate) fn after(&self, sequence: u64) -> &[Slot] {
+        let passed = sequence
+            .saturating_sub(self.low)
+            .min(self.slots.len() as u64);
+        &self.slots[passed as usize..]
+    }
+
+    /// The record of a sequence number, if anything is known of it.
+    pub(crate) fn get(&self, sequence: u64) -> Option<&Slot> {
+        let index = sequence.checked_sub(self.low + 1)?;
+        self.slots.get(usize::try_from(index).ok()?)
+    }
+
+    /// All records with their sequence numbers.
+    pub(crate) fn iter(&self) -> impl Iterator<Item = (u64, &Slot)> {
+        (self.low + 1..).zip(&self.slots)
+    }
+
+    /// Discards what a stable checkpoint makes needless that is newer than the last one.
+    pub(crate) fn collect_garbage(&mut self, stable: u64) {
+        let gone = (stable.saturating_sub(self.low) as usize).min(self.slots.len());
+        self.slots.drain(..gone);
+        self.low = stable;
+    }
+
+    /// Votes and proposals count in their own view only; certificates stay.
+    pub(crate) fn leave_view(&mut self) {
+        self.slots.iter_mut().for_each(Slot::leave_view);
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use quorumscope_engine::model::protocol::NodeId;
+
+    #[test]
+    fn each_vote_counts_once_for_its_digest() {
+        let mut ballots = Ballots::default();
+        let votes = [(7, 3), (7, 1), (7, 3), (8, 3), (7, 70), (8, 1)];
+        let counts = votes
+            .map(|(digest, who)| ballots.add(digest, AuthenticatedSender::forged(NodeId(who))));
+        assert_eq!(counts, [1, 2, 0, 1, 3, 2]);
+        assert_eq!([7, 8, 9].map(|digest| ballots.count(digest)), [3, 2, 0]);
+    }
+
+    #[test]
+    fn there_are_records_for_the_window_alone() {
+        let mut log = Log::new(4);
+        let within = |log: &mut Log| -> Vec<u64> {
+            let all = 0..12;
+            all.filter(|at| log.slot(*at).is_some()).collect()
+        };
+        assert_eq!(within(&mut log), [1, 2, 3, 4]);
+        log.collect_garbage(6);
+        assert_eq!(within(&mut log), [7, 8, 9, 10]);
+    }
+}

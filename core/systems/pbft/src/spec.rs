@@ -1,0 +1,180 @@
+//! The specification of pBFT: roles, message kinds, settings and properties.
+
+mod behaviours;
+mod lessons;
+mod metrics;
+mod properties;
+mod settings;
+
+use super::{Pbft, kinds, rules};
+use quorumscope_engine::model::decision::Decision;
+use quorumscope_engine::model::membership::{Place, Role};
+use quorumscope_engine::model::spec::{
+    Choice, Sentences, Spec, Stage, Uses, WRITE_AND_READ, Words, usual_machine,
+};
+use quorumscope_engine::model::workload;
+use quorumscope_engine::text;
+use quorumscope_engine::world;
+
+pub(super) use lessons::LADDER as LESSONS;
+pub(super) use metrics::ALL as METRICS;
+pub(crate) use metrics::CLOSED_FORMS;
+pub use settings::Settings;
+pub(super) use settings::read as settings;
+
+/// A replica has accepted a proposal.
+pub(super) const PRE_PREPARED: u8 = 0;
+/// A replica holds a prepared certificate.
+pub(super) const PREPARED: u8 = 1;
+/// A replica holds a committed certificate.
+pub(super) const COMMITTED: u8 = 2;
+/// A replica has executed the request.
+pub(super) const EXECUTED: u8 = 3;
+/// The fact of a portrait that says up to where a replica's state is stable (§4.3).
+pub(super) const STABLE: &str = "stable checkpoint";
+
+/// Practical Byzantine fault tolerance.
+pub const SPEC: &Spec = &Spec {
+    name: "pbft",
+    title: "Practical Byzantine Fault Tolerance (pBFT)",
+    says: "Consensus with f Byzantine replicas among 3f + 1: all honest replicas execute the same \
+        requests in the same order.",
+    asks: "How can replicas agree if some of them are Byzantine?",
+    source: "Castro & Liskov, Practical Byzantine fault tolerance, OSDI 1999",
+    roles: &[
+        Role {
+            name: "replica",
+            plural: "replicas",
+            title: "Replicas",
+            letter: 'R',
+            place: Place::Ring,
+            bounds: (1, 1024),
+            usual: 4,
+            asks: false,
+            serves: true,
+            corruptible: true,
+        },
+        Role {
+            corruptible: true,
+            ..Role::CLIENT
+        },
+    ],
+    kinds: kinds::KINDS,
+    path: kinds::PATH,
+    rules: rules::ALL,
+    alarms: &["view", "repeat", "catch-up", "retry"],
+    stages: STAGES,
+    words: Words {
+        round: Some(text!("view")),
+        slot: Some(text!("sequence number")),
+        leads: Some(text!("primary")),
+        follows: Some(text!("backup")),
+        done: "executed",
+    },
+    sentences: SENTENCES,
+    knobs: settings::KNOBS,
+    check: settings::check,
+    quorums: Some(settings::quorums),
+    behaviours: behaviours::ALL,
+    no_lies: "",
+    promises: properties::ALL,
+    workload: workload::PLAIN,
+    verbs: WRITE_AND_READ,
+    uses: Uses::MESSAGES,
+    machine: usual_machine,
+    reported: &[STABLE],
+    answers_within: settings::answers_within,
+    choices: CHOICES,
+    disks: &[Choice {
+        name: "checkpoint",
+        title: "Its last checkpoint",
+    }],
+    tries: |_, _| &[],
+    meant: |_, _, _| None,
+    names_slot: |_| None,
+    decision: Some(&DECISION),
+    start: world::start::<Pbft>(),
+};
+
+/// One request, from the client and back (OSDI 1999, section 4).
+const DECISION: Decision = Decision {
+    run: |nodes, decides| {
+        Some(format!(
+            r#"{{"nodes":{nodes},"latency":{{"model":"constant","ms":10}},"workload":{{"requests":{}}}}}"#,
+            u8::from(decides)
+        ))
+    },
+    messages: |nodes| {
+        let n = f64::from(nodes);
+        2.0 * n * n - n + 1.0
+    },
+    formula: "2n² − n + 1",
+};
+
+const STAGES: &[Stage] = &[
+    Stage {
+        name: "pre-prepared",
+        says: "{Who} {who:has|have} accepted a proposal for number {slot}.",
+        firm: false,
+    },
+    Stage {
+        name: "prepared",
+        says: "{Who} {who:is|are} prepared for number {slot}: \
+               {votes:one replica has|# replicas have} accepted the same request.",
+        firm: false,
+    },
+    Stage {
+        name: "committed",
+        says: "{Who} {who:has|have} committed number {slot}: \
+               {votes:one replica is|# replicas are} prepared.",
+        firm: true,
+    },
+    Stage {
+        name: "executed",
+        says: "{Who} {who:has|have} executed number {slot}.",
+        firm: true,
+    },
+];
+
+const SENTENCES: Sentences = Sentences {
+    asked: "{Who} submits {op}.",
+    applied: "{Who} {who:executes|execute} {value} as number {slot}.",
+    took_over: "{Who} {who:takes|take} over the state up to number {slot}.",
+    rolled_back: "{Who} {who:has|have} lost everything {who:it|they} executed[ after number {slot}].",
+    gave_up: "{Who} {who:times|time} out and {who:asks|ask} for view {round}.",
+    joined: "{Who} {who:joins|join} the others in asking for view {round}.",
+    entered: "{Who} {who:works|work} in view {round} now[, led by {leader}].",
+    answered: "{Who} accepts the result of {op}: {by:one replica reports|# replicas agree on} it.",
+    suspects: "{Who} {who:suspects|suspect} {node}.",
+    trusts: "{Who} no longer {who:suspects|suspect} {node}.",
+    request: "[{op}][request {number}][, digest {digest}]",
+    slot: "[{value} as ]number {slot} in view {round}[, digest {digest}]",
+    state: "[up to number {slot}][, digest {digest}]",
+    round: "view {round}",
+    null: "a null request",
+    ..Sentences::PLAIN
+};
+
+const CHOICES: &[Choice] = &[
+    choice("genuine", "the truth"),
+    choice("withhold", text!("nothing")),
+    choice("null-proposal", "a null request"),
+    choice("other-request", "another request"),
+    choice("unverifiable", "a request that half of them cannot verify"),
+    choice("other-digest", "a vote for another digest"),
+    choice("false-result", "a false result"),
+    choice("empty-view", "an empty NEW-VIEW"),
+    choice(
+        "hidden-prepared",
+        "a VIEW-CHANGE without its prepared certificates",
+    ),
+    choice("far-view", "a VIEW-CHANGE for a view far ahead"),
+    choice("far-number", "the request at a sequence number far ahead"),
+    choice("other-state", "the digest of another state"),
+    choice("wrong-state", "a wrong state"),
+    choice("old-state", "the initial state"),
+];
+
+const fn choice(name: &'static str, title: &'static str) -> Choice {
+    Choice { name, title }
+}

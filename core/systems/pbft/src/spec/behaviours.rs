@@ -1,0 +1,42 @@
+//! The list of Byzantine behaviours specific to pBFT; each has its own file.
+
+mod corrupt_reply;
+mod double_vote;
+mod equivocate;
+mod false_view_change;
+mod hiding_view_change;
+mod ignored_client;
+mod lying_checkpoint;
+mod lying_new_view;
+mod lying_state;
+mod skipped_numbers;
+mod slow_primary;
+mod two_requests;
+mod unverifiable;
+
+use quorumscope_engine::fault::Behaviour;
+use quorumscope_engine::fault::behaviours::{DELAY, PUPPET, REPLAY, SILENT, TWO_FACED, WITHHOLD};
+pub(super) use unverifiable::UNVERIFIABLE;
+
+/// All that a traitor can do here, in the order of menus.
+pub(super) const ALL: &[&Behaviour] = &[
+    &TWO_FACED,
+    &equivocate::EQUIVOCATE,
+    &double_vote::DOUBLE_VOTE,
+    &SILENT,
+    &WITHHOLD,
+    &DELAY,
+    &slow_primary::SLOW_PRIMARY,
+    &ignored_client::IGNORED_CLIENT,
+    &skipped_numbers::SKIPPED_NUMBERS,
+    &false_view_change::FALSE_VIEW_CHANGE,
+    &hiding_view_change::HIDING_VIEW_CHANGE,
+    &lying_new_view::LYING_NEW_VIEW,
+    &lying_checkpoint::LYING_CHECKPOINT,
+    &lying_state::LYING_STATE,
+    &REPLAY,
+    &corrupt_reply::CORRUPT_REPLY,
+    &two_requests::TWO_REQUESTS,
+    &UNVERIFIABLE,
+    &PUPPET,
+];

@@ -1,0 +1,29 @@
+//! A Byzantine primary skips sequence numbers.
+
+use quorumscope_engine::fault::Behaviour;
+use quorumscope_engine::fault::behaviours::{PER_MILLE, rule};
+use quorumscope_engine::model::knob::{Knob, KnobType, NodeFilter};
+use quorumscope_engine::network::ByzantineAct;
+
+pub(super) const SKIPPED_NUMBERS: Behaviour = Behaviour {
+    name: "skipped-numbers",
+    title: "Skipped sequence numbers",
+    says: "Skips sequence numbers as primary. Nothing after a gap can be executed, and with large \
+           steps all numbers would soon be used up.",
+    by: NodeFilter::Serving,
+    knobs: &[
+        Knob::optional(
+            "ahead",
+            KnobType::Number {
+                min: 1,
+                max: 1_000_000,
+            },
+            "How many numbers it skips. Default: one.",
+        ),
+        PER_MILLE,
+    ],
+    plan: |scope| {
+        let ahead = scope.args.number("ahead").unwrap_or(1).unsigned_abs();
+        rule(scope, ByzantineAct::LieWith("far-number", ahead))
+    },
+};

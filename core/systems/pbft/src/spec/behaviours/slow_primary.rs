@@ -1,0 +1,32 @@
+//! A Byzantine primary delays its proposals to just under the view-change timeout.
+
+use quorumscope_engine::base::time::Span;
+use quorumscope_engine::fault::Behaviour;
+use quorumscope_engine::model::knob::{Knob, KnobType, NodeFilter};
+use quorumscope_engine::network::{ByzantineAct, ByzantinePlan, ByzantineRule};
+
+pub(super) const SLOW_PRIMARY: Behaviour = Behaviour {
+    name: "slow-primary",
+    title: "Slow primary",
+    says: "Proposes late when it is primary: just under the timeout, so that nobody replaces it.",
+    by: NodeFilter::Serving,
+    knobs: &[Knob::optional(
+        "delay_ms",
+        KnobType::Span,
+        "How late each proposal leaves. Default: 300 ms.",
+    )],
+    plan: |scope| {
+        let delay = scope.args.span("delay_ms").unwrap_or(Span::from_ms(300));
+        let rule = ByzantineRule {
+            to: Vec::new(),
+            kinds: scope.spec.mask_of(&["pre-prepare"]),
+            sequence: None,
+            per_mille: 1000,
+            act: ByzantineAct::Delay(delay),
+        };
+        ByzantinePlan {
+            rules: vec![rule],
+            ..ByzantinePlan::default()
+        }
+    },
+};

@@ -1,0 +1,43 @@
+//! A Byzantine client sends two different requests with the same timestamp.
+
+use quorumscope_engine::fault::Behaviour;
+use quorumscope_engine::fault::behaviours::PER_MILLE;
+use quorumscope_engine::model::knob::{Knob, KnobType, NodeFilter};
+use quorumscope_engine::network::{ByzantineAct, ByzantinePlan, ByzantineRule};
+
+pub(super) const TWO_REQUESTS: Behaviour = Behaviour {
+    name: "two-requests",
+    title: "Conflicting requests",
+    says: "Sends two different requests with the same timestamp: one to some replicas, the other to the rest.",
+    by: NodeFilter::Asking,
+    knobs: &[
+        Knob::optional(
+            "to",
+            KnobType::Nodes,
+            "Who gets the other request. Default: every second replica.",
+        ),
+        PER_MILLE,
+    ],
+    plan: |scope| {
+        let to = match scope.args.nodes("to") {
+            [] => scope
+                .cast
+                .those(NodeFilter::Serving)
+                .skip(1)
+                .step_by(2)
+                .collect(),
+            some => some.to_vec(),
+        };
+        ByzantinePlan {
+            rules: vec![ByzantineRule {
+                to,
+                kinds: u64::MAX,
+                sequence: None,
+                per_mille: scope.args.number("per_mille").unwrap_or(1000) as u32,
+                act: ByzantineAct::Lie("other-request"),
+            }],
+            spreads: true,
+            ..ByzantinePlan::default()
+        }
+    },
+};

@@ -1,0 +1,32 @@
+//! A client whose requests only some replicas can verify.
+
+use crate::replica::lies::half;
+use quorumscope_engine::fault::Behaviour;
+use quorumscope_engine::fault::behaviours::{PER_MILLE, rule};
+use quorumscope_engine::model::knob::{Knob, KnobType, NodeFilter};
+use quorumscope_engine::network::ByzantineAct;
+
+pub(in crate::spec) const UNVERIFIABLE: Behaviour = Behaviour {
+    name: "unverifiable",
+    title: "Unverifiable requests",
+    says: "Authenticates its requests so that only some replicas can verify them; the others reject \
+        them. MAC authenticators allow this attack (Clement et al., NSDI 2009).",
+    by: NodeFilter::Asking,
+    knobs: &[
+        Knob::optional(
+            "unverified_by",
+            KnobType::Nodes,
+            "Who cannot verify them, among the first 16 replicas. Default: half of the replicas, from \
+             replica 1 on.",
+        ),
+        PER_MILLE,
+    ],
+    plan: |scope| {
+        let named = scope.args.nodes("unverified_by").iter();
+        let mask = match named.fold(0, |mask, node| mask | 1 << node.0) {
+            0 => half(scope.cast.servers().into()),
+            some => some,
+        };
+        rule(scope, ByzantineAct::LieWith("unverifiable", mask))
+    },
+};

@@ -1,0 +1,53 @@
+//! The metrics that are measured in a run of pBFT, and the closed form of its message count.
+
+use super::settings;
+use quorumscope_engine::analysis::metric::{
+    ANSWERED, ASKED, AVAILABILITY, DROPPED, LATENCY_MEAN, LATENCY_P50, LATENCY_P90, LATENCY_P99,
+    MESSAGES_PER_ANSWER, Metric, THROUGHPUT,
+};
+use quorumscope_engine::analysis::sweep::ClosedForm;
+use quorumscope_engine::base::time::Time;
+use quorumscope_engine::scenario::Scenario;
+
+/// In the order of reports.
+pub(crate) const ALL: &[&Metric] = &[
+    &ASKED,
+    &ANSWERED,
+    &THROUGHPUT,
+    &LATENCY_MEAN,
+    &LATENCY_P50,
+    &LATENCY_P90,
+    &LATENCY_P99,
+    &MESSAGES_PER_ANSWER,
+    &DROPPED,
+    &AVAILABILITY,
+];
+
+pub(crate) const CLOSED_FORMS: &[ClosedForm] =
+    &[ClosedForm::new(MESSAGES_PER_ANSWER.name, messages)];
+
+/// The cost of one decision, if the run has only the normal case: no fault, timeout or checkpoint.
+fn messages(scenario: &Scenario) -> Option<f64> {
+    let (spec, workload) = (scenario.spec, &scenario.workload);
+    let own = settings(&scenario.settings);
+    let free = [
+        "view_timeout_ms",
+        "client_timeout_ms",
+        "checkpoint_interval",
+        "window",
+    ];
+    let reset = |args, name| spec.with(&args, name, None);
+    let is_plain = scenario.script.is_empty()
+        && free.into_iter().fold(scenario.settings.clone(), reset) == spec.usual()
+        && workload.name("arrivals") == Some("closed");
+    let (requests, answer) = (
+        workload.number("requests")?.unsigned_abs(),
+        scenario.latency.longest()?.times(5),
+    );
+    let all = requests * u64::from(scenario.clients());
+    let is_calm = (1..own.checkpoint_interval).contains(&all)
+        && answer < own.view_timeout.min(own.client_timeout)
+        && Time::ZERO + (answer + workload.span("gap_ms")?).times(requests) < scenario.until;
+    let decision = spec.decision.filter(|_| is_plain && is_calm)?;
+    Some((decision.messages)(scenario.servers()))
+}

@@ -1,0 +1,76 @@
+//! No forced view change: the view changes only after a correct replica's own timeout.
+
+use quorumscope_engine::check::assumptions::FaultAssumptions;
+use quorumscope_engine::check::property::{
+    CheckContext, Checker, ClaimFilter, Guarantee, Property, Witness,
+};
+use quorumscope_engine::model::protocol::Claim;
+use quorumscope_engine::text::template::{Fields, say};
+use quorumscope_engine::{t, text};
+
+pub(super) const UNMOVED: Property = Property {
+    name: text!("unmoved"),
+    says: "No group of f replicas can force an honest replica into a view change.",
+    source: "Castro & Liskov, OSDI 1999, section 4.5.2",
+    gravity: 4,
+    given,
+    hears: &[ClaimFilter::GaveUp, ClaimFilter::Entered],
+    judge: |_| Box::new(Unmoved::default()),
+};
+
+/// A replica joins f+1 others and enters a view by Q: an honest one must be among them.
+fn given(assumptions: &FaultAssumptions) -> Guarantee {
+    let enough = assumptions.quorums.weak().min(assumptions.quorums.quorum);
+    if assumptions.liars < enough {
+        return Guarantee::Promised;
+    }
+    Guarantee::NotNow(t!(
+        "It takes {enough} replicas to force a view change, and at least that many are Byzantine.",
+        enough
+    ))
+}
+
+/// The highest view that an honest replica asked for by its own clock: who joins others asks for
+/// none above it.
+#[derive(Clone, Debug, Default)]
+struct Unmoved {
+    vouched: u32,
+}
+
+impl Checker for Unmoved {
+    fn boxed(&self) -> Box<dyn Checker> {
+        Box::new(self.clone())
+    }
+
+    fn claim(&mut self, claim: &Claim, context: &mut CheckContext<'_>) {
+        let round = match *claim {
+            Claim::GaveUp { round, alone } => {
+                if alone {
+                    self.vouched = self.vouched.max(round);
+                }
+                round
+            }
+            Claim::Entered { round, .. } => round,
+            _ => return,
+        };
+        if round <= self.vouched {
+            return;
+        }
+        let node = context.node;
+        let fields = Fields::new(&context.cast).node("who", node);
+        let fields = fields.number("round", round);
+        context.breaks.push(Witness {
+            at: context.now,
+            nodes: vec![node],
+            sequence: 0,
+            values: vec![format!("view {}", self.vouched), format!("view {round}")],
+            says: say(
+                "{who} moved to view {round}, although no honest replica had timed out and asked for it",
+                &fields,
+            )
+            .text,
+        });
+        // Those that follow it are no further witnesses.
+        self.vouched = round;
+    }
+}

@@ -1,0 +1,86 @@
+//! pBFT on the stage: a ring of replicas with their votes and the requests in their recent slots.
+
+mod cards;
+mod headline;
+mod state;
+
+use super::Pbft;
+use super::message::{Msg, NULL};
+use quorumscope_engine::analysis::opening::Opening;
+use quorumscope_engine::analysis::operations::Operations;
+use quorumscope_engine::model::protocol::Op;
+use quorumscope_engine::model::stage::{Hue, MessageLabel, Observer, Staging, Text};
+use quorumscope_engine::shared::stage::ring;
+use quorumscope_engine::trace::Transit;
+
+pub(super) const STAGING: Staging<Pbft> = Staging {
+    arrangement: |run| ring(run.cast(), 170, 132),
+    headline: headline::headline,
+    card: cards::card,
+    label,
+    state: state::state,
+    ..Staging::DEFAULT
+};
+
+pub(crate) const OPENING: Opening = Opening {
+    still_ms: 100,
+    settings: &["replicas", "byzantine", "latency", "view_timeout_ms"],
+    ..Opening::DEFAULT
+};
+
+type Run<'a> = Observer<'a, Pbft>;
+
+/// A request in a few characters, numbered across all clients: `m3`. A conflicting request with the
+/// same timestamp is `m3b`, and a batch of three that starts with it `m3+2`.
+fn request_name(run: &Run<'_>, batch: &[Op]) -> String {
+    let Some((op, others)) = batch.split_first() else {
+        return "null".into();
+    };
+    let number = Operations::of(run.world).value(op.client, op.number);
+    let variant = if op.variant > 0 { "b" } else { "" };
+    match others.len() {
+        0 => format!("m{number}{variant}"),
+        others => format!("m{number}{variant}+{others}"),
+    }
+}
+
+/// The message's type and what it is about: `PREPARE m3`.
+fn label(run: &Run<'_>, transit: &Transit, msg: &Msg) -> MessageLabel {
+    let label = transit.label;
+    let about = match msg {
+        Msg::Request(op) | Msg::Read(op) | Msg::Relay(op) | Msg::Reply { op, .. } => {
+            request_name(run, &[*op])
+        }
+        Msg::PrePrepare(_, batch) => request_name(run, batch),
+        Msg::Prepare(_) | Msg::Commit(_) => voted_for(run, transit),
+        Msg::ViewChange(_) | Msg::NewView(_) => format!("v{}", label.view),
+        Msg::Checkpoint { .. } | Msg::StateRequest(_) | Msg::StateReply(_) | Msg::Status(_) => {
+            label.sequence.to_string()
+        }
+    };
+    let about_null = about == request_name(run, &[]);
+    let kind = run.world.default_label(transit).text.full;
+    MessageLabel {
+        text: Text::from(format!("{kind} {about}")).or(about),
+        faint: matches!(msg, Msg::Status(_)),
+        hue: about_null.then_some(Hue::SLATE),
+    }
+}
+
+/// The request that a vote is for, or `?` for the digest of no request. The sender's log knows it
+/// even where events are not recorded.
+fn voted_for(run: &Run<'_>, transit: &Transit) -> String {
+    let digest = transit.label.digest;
+    if let Pbft::Replica(sender) = run.node(transit.from)
+        && let Some(slot) = sender.log.get(transit.label.sequence)
+        && let Some((accepted, batch)) = &slot.accepted
+        && *accepted == digest
+    {
+        return request_name(run, batch);
+    }
+    match run.world.event_log().value(digest) {
+        Some(batch) => request_name(run, batch),
+        None if digest == NULL => request_name(run, &[]),
+        None => "?".into(),
+    }
+}

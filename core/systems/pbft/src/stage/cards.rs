@@ -1,0 +1,169 @@
+//! The cards of replicas and clients.
+
+use super::{Run, request_name};
+use crate::Pbft;
+use crate::replica::Replica;
+use crate::replica::log::{Slot, Stage};
+use quorumscope_engine::analysis::operations::Operations;
+use quorumscope_engine::model::protocol::{NodeId, Op, value_name};
+use quorumscope_engine::model::stage::{Card, Cell, Cells, Fill, Hue, Row, Text, Tone};
+use quorumscope_engine::t;
+
+/// A card holds this many sequence numbers up to the last one executed, and this many after it.
+const BEHIND: u64 = 10;
+const AHEAD: u64 = 3;
+
+pub(super) fn card(run: &Run<'_>, node: NodeId) -> Card {
+    match run.node(node) {
+        Pbft::Replica(replica) => replica_card(run, node, replica),
+        Pbft::Client(_) => client_card(run, node),
+    }
+}
+
+fn replica_card(run: &Run<'_>, node: NodeId, replica: &Replica) -> Card {
+    let (up, view) = (run.world.node_status(node).up, replica.view);
+    let (role, tone) = match (replica.active, replica.is_primary()) {
+        (false, _) => ("→", Tone::Warn),
+        (true, true) => (t!("primary"), Tone::Good),
+        (true, false) => (t!("backup"), Tone::Plain),
+    };
+    let comma = if replica.active { "," } else { "" };
+    let tag = Text::from(format!("{role}{comma} {}", t!("view {view}", view)));
+    let phase = match run.world.sketch(node).phase {
+        _ if !up => "",
+        "view-change" => t!("view change"),
+        "idle" if replica.is_behind() => t!("catching up"),
+        "idle" if !replica.waiting.is_empty() => t!("waiting"),
+        phase => t(phase),
+    };
+    let level = run.timeout_left(node).filter(|_| up);
+    let timer = Row::Meter {
+        label: phase.into(),
+        level,
+        tone: Tone::Plain,
+        note: level.map_or("", |_| t!("timeout")).into(),
+    };
+    let executed = t!("last executed: {slot}", slot = replica.executed);
+    let executed = Text::from(executed).or(replica.executed.to_string());
+    Card {
+        tag: tag.or(format!("{role} v{view}")).toned(tone),
+        central: up && replica.active && replica.is_primary(),
+        rows: vec![votes(run, node, executed), log(run, replica), timer],
+        ..run.card(node)
+    }
+}
+
+/// The vote arc, with another text while the node counts no votes.
+fn votes(run: &Run<'_>, node: NodeId, text: Text) -> Row {
+    match run.world.votes_row(node) {
+        row @ Row::Arc { of: 1.., .. } if run.world.node_status(node).up => row,
+        _ => Row::Arc {
+            held: 0,
+            of: 0,
+            hue: Hue::SLATE,
+            text,
+        },
+    }
+}
+
+/// The recent slots: the sequence number above each, its request in it, solid once committed.
+fn log(run: &Run<'_>, replica: &Replica) -> Row {
+    let low = replica.log.low();
+    let hidden = replica.executed.saturating_sub(BEHIND).max(low);
+    let mut cells = Vec::new();
+    if low > 0 && hidden == low {
+        let description = t!("stable checkpoint at {sequence}", sequence = low);
+        cells.push(Cell {
+            key: Some(0),
+            heading: format!("≤{low}").into(),
+            ..Cell::new("ckpt", Hue::SLATE, Fill::Solid, description)
+        });
+    }
+    let last = replica.executed.max(low) + AHEAD;
+    for (sequence, slot) in (hidden + 1..=last).zip(replica.log.after(hidden)) {
+        cells.push(Cell {
+            key: Some(sequence),
+            heading: sequence.to_string().into(),
+            ..slot_cell(run, replica, sequence, slot)
+        });
+    }
+    let note = match replica.log.after(last).len() {
+        0 if cells.is_empty() => t!("empty log").into(),
+        0 => String::new(),
+        later => format!("+{later}"),
+    };
+    Row::Cells(Cells {
+        cells,
+        more: if hidden > low { hidden as usize } else { 0 },
+        note: note.into(),
+        keep_last: true,
+        headings: true,
+        ..Cells::default()
+    })
+}
+
+fn slot_cell(run: &Run<'_>, replica: &Replica, sequence: u64, slot: &Slot) -> Cell {
+    let (digest, batch, phase) = match (&slot.committed, &slot.accepted, &slot.prepared) {
+        (Some(proof), ..) if sequence <= replica.executed => {
+            (proof.label().digest, proof.batch(), t!("executed"))
+        }
+        (Some(proof), ..) => (proof.label().digest, proof.batch(), t!("committed")),
+        (_, Some((digest, batch)), _) if slot.stage == Stage::PrePrepared => {
+            (*digest, batch, t!("pre-prepared"))
+        }
+        (_, Some((digest, batch)), _) => (*digest, batch, t!("prepared")),
+        // A prepared certificate outlives its view.
+        (_, _, Some(proof)) => (proof.label().digest, proof.batch(), t!("prepared")),
+        _ => {
+            let description = format!("{sequence}: {}", t!("no PRE-PREPARE"));
+            return Cell::new("?", Hue::SLATE, Fill::Empty, description);
+        }
+    };
+    let request = Operations::of(run.world).resolve(&value_name(batch));
+    let description = format!("{sequence}: {request}, {phase}");
+    let decided = run.world.event_log().decided.get(&sequence);
+    let other = decided.filter(|decided| decided.at <= run.now() && decided.digest != digest);
+    Cell {
+        flag: other.map(|other| {
+            let (name, request) = (run.cast().short(other.node), request_name(run, &other.ops));
+            t!("{name} executed {request} here", name, request)
+        }),
+        ..request_cell(run, batch, slot.committed.is_some(), description)
+    }
+}
+
+/// A request has the same colour wherever it stands; the null request is grey.
+fn request_cell(run: &Run<'_>, batch: &[Op], firm: bool, description: String) -> Cell {
+    let hue = batch.first().map_or(Hue::SLATE, |op| {
+        let number = Operations::of(run.world).value(op.client, op.number);
+        Hue::nth(number + 3 * u64::from(op.variant))
+    });
+    let fill = if firm { Fill::Solid } else { Fill::Tentative };
+    Cell::new(request_name(run, batch), hue, fill, description)
+}
+
+/// The matching replies that a client holds, and its latest request.
+fn client_card(run: &Run<'_>, node: NodeId) -> Card {
+    let (mut card, sketch) = (run.world.default_card(node), run.world.sketch(node));
+    if sketch.phase == "retrying" {
+        card.tag = Text::from(t!("retrying")).toned(Tone::Warn);
+    }
+    let answered = match card.rows.pop() {
+        Some(Row::Line(text, _)) => text,
+        _ => Text::default(),
+    };
+    let (waits, mut cells) = (sketch.slot > 0, Vec::new());
+    let number = if waits { sketch.slot } else { sketch.done };
+    if number > 0 {
+        let op = Op::plain(node, number as u32, false);
+        let name = Operations::of(run.world).name(op);
+        cells.push(request_cell(run, &[op], !waits, name));
+    }
+    let request = Row::Cells(Cells {
+        label: t!("request").into(),
+        cells,
+        ..Cells::default()
+    });
+    card.rows = vec![votes(run, node, answered), request];
+    card
+}

@@ -1,0 +1,97 @@
+//! The view, the requests executed and the quorum, and why nothing executes while nothing can.
+
+use super::Run;
+use crate::Pbft;
+use crate::replica::{Replica, primary};
+use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_engine::model::stage::{Figure, Headline, Text, Tone};
+use quorumscope_engine::shared::stage::Connectivity;
+use quorumscope_engine::t;
+
+pub(super) fn headline(run: &Run<'_>) -> Headline {
+    let mut replicas = Vec::new();
+    let (mut view, mut executed) = (0, 0);
+    for node in run.nodes {
+        if let Pbft::Replica(replica) = node {
+            view = view.max(if replica.active { replica.view } else { 0 });
+            executed = executed.max(replica.executed);
+            replicas.push(&**replica);
+        }
+    }
+    let Some(first) = replicas.first() else {
+        return run.world.default_headline();
+    };
+    let (quorums, settings) = (first.context.quorums, first.context.settings);
+    let (mut leaving, mut next) = (0, u32::MAX);
+    for replica in &replicas {
+        if !replica.active && replica.view > view {
+            leaving += 1;
+            next = next.min(replica.view);
+        }
+    }
+    // The view goes on as long as a quorum has not left it.
+    let next = (leaving > quorums.n.saturating_sub(quorums.quorum)).then_some(next);
+    let shown = match next {
+        Some(next) => Text::from(format!("{view} → {next}")).toned(Tone::Warn),
+        None => view.to_string().into(),
+    };
+    let without = |phase: &str| t!("pBFT without {phase}", phase);
+    let title = match (settings.without_pre_prepare, settings.without_commit) {
+        (true, _) => without("PRE-PREPARE"),
+        (_, true) => without("COMMIT"),
+        _ => t!("pBFT consensus").into(),
+    };
+    let (needed, all) = (quorums.quorum, quorums.n);
+    Headline {
+        title: Text::from(title).or("pBFT"),
+        figures: vec![
+            Figure::new(t!("view"), shown),
+            Figure::new(t!("executed"), executed.to_string()),
+            Figure::new(t!("quorum"), t!("{needed} of {all}", needed, all)),
+            Figure::new("n, f", format!("{all}, {}", quorums.f)),
+        ],
+        alert: stall(run, replicas[primary(view, all).index()], next),
+    }
+}
+
+/// Why no request can execute in the view of this primary, which may be giving way to the next.
+fn stall(run: &Run<'_>, primary: &Replica, next: Option<u32>) -> Option<Text> {
+    let (world, cast, id) = (run.world, run.cast(), primary.context.id());
+    let replicas: Vec<NodeId> = (0..cast.servers()).map(NodeId).collect();
+    let (all, needed) = (replicas.len(), primary.context.quorums.quorum as usize);
+    let network = Connectivity::of(world);
+    if let Some(connected) = network.short_of(needed, &replicas) {
+        let full = t!(
+            "Stalled: only {connected} of {all} replicas connected, {needed} needed",
+            connected,
+            all,
+            needed
+        );
+        return Some(Text::from(full).or(t!("Stalled: no quorum")));
+    }
+    let (mut waiting, mut retrying) = (0, 0);
+    for client in cast.servers()..cast.total() {
+        let phase = world.sketch(NodeId(client)).phase;
+        waiting += u32::from(phase != "idle");
+        retrying += u32::from(phase == "retrying");
+    }
+    let name = cast.short(id);
+    let full = if waiting == 0 {
+        return None;
+    } else if next.is_some() {
+        t!("Stalled until the view change ends").into()
+    } else if !world.node_status(id).up {
+        t!("Stalled: primary {name} has crashed", name)
+    } else if network.reach(id, &replicas) < needed {
+        t!("Stalled: primary {name} cannot reach a quorum", name)
+    } else if retrying < waiting {
+        return None;
+    } else if primary.executed >= primary.log.high() {
+        t!("Stalled: log full, no stable checkpoint").into()
+    } else if !world.node_status(id).honest {
+        t!("Stalled: primary {name} is Byzantine", name)
+    } else {
+        return None;
+    };
+    Some(Text::from(full).or(t!("Stalled")))
+}

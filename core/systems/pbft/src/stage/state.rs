@@ -1,0 +1,26 @@
+//! The state of replicas and clients in reports.
+
+use super::Run;
+use crate::Pbft;
+use crate::message::hex;
+use quorumscope_engine::base::json::object::object;
+use quorumscope_engine::model::protocol::NodeId;
+use serde_json::Value;
+
+pub(super) fn state(run: &Run<'_>, node: NodeId) -> Value {
+    let sketch = run.world.sketch(node);
+    let Pbft::Replica(replica) = run.node(node) else {
+        return object!({ "view": sketch.round, "answered": sketch.done });
+    };
+    object!({
+        "view": replica.view,
+        "primary": replica.primary().0,
+        "changing_view": !replica.active,
+        "last_executed": replica.executed,
+        "state_digest": hex(replica.state),
+        "low_watermark": replica.log.low(),
+        "high_watermark": replica.log.high(),
+        "pending_requests": replica.waiting.len() as u64,
+        "view_timeout_ms": quorumscope_engine::base::json::ms(replica.patience()),
+    })
+}

@@ -1,0 +1,86 @@
+//! pBFT: its view timer, its state in reports, and its properties in random scenarios.
+
+mod cases;
+mod counts;
+mod flaws;
+mod orders;
+mod puppets;
+mod stage;
+
+use proptest::strategy::Strategy;
+use quorumscope_pbft as pbft;
+use quorumscope_testkit::arbitrary::scenarios_of;
+use quorumscope_testkit::judge::hold_to_promises_in;
+use quorumscope_testkit::{read, report_on};
+use serde_json::{Value, json};
+
+quorumscope_testkit::register!(quorumscope_pbft);
+
+/// The final view of replica 1 under a primary that delays each PRE-PREPARE.
+fn view_after_delay(clients: u16, delay: u32) -> Value {
+    let report = report_on(&json!({
+        "nodes": 4, "clients": clients, "latency": { "model": "constant", "ms": 1 },
+        "workload": { "requests": 1 },
+        "settings": { "view_timeout_ms": 10, "client_timeout_ms": 20 },
+        "script": [{ "do": "corrupt", "node": 0, "behaviour": "delay",
+            "kinds": ["pre-prepare"], "delay_ms": delay }]
+    }));
+    report["replicas"][1]["state"]["view"].clone()
+}
+
+/// The timers run from 21 to 31, and the request would execute at `delay` + 4 (section 4.4).
+#[test]
+fn a_proposal_that_is_not_executed_does_not_extend_the_view_timer() {
+    for clients in [1, 2, 3] {
+        assert_eq!(view_after_delay(clients, 26), 0, "{clients} clients");
+        for delay in [27, 28, 29, 30] {
+            assert_eq!(view_after_delay(clients, delay), 1, "{clients}, {delay} ms");
+        }
+    }
+}
+
+#[test]
+fn a_request_at_time_zero_goes_to_the_primary_alone() {
+    let sent = |at: u32| {
+        let document =
+            json!({ "workload": { "requests": 0 }, "script": [{ "at_ms": at, "do": "request" }] });
+        report_on(&document)["messages"].clone()
+    };
+    assert_eq!(sent(0), sent(1));
+}
+
+#[test]
+fn the_report_has_the_state_after_a_view_change() {
+    let report = report_on(&json!({
+        "workload": { "requests": 3 }, "script": [{ "do": "crash", "node": 0 }]
+    }));
+    let state = &report["replicas"][2]["state"];
+    for (field, value) in [
+        ("view", json!(1)),
+        ("primary", json!(1)),
+        ("changing_view", json!(false)),
+        ("last_executed", json!(3)),
+        ("low_watermark", json!(0)),
+        ("pending_requests", json!(0)),
+    ] {
+        assert_eq!(state[field], value, "{field}");
+    }
+    let digest = |replica: usize| &report["replicas"][replica]["state"]["state_digest"];
+    assert!(digest(1) == digest(2) && digest(0) != digest(2));
+    assert_eq!(
+        report["clients"][0]["state"],
+        json!({ "view": 1, "answered": 3 })
+    );
+}
+
+#[test]
+fn no_property_is_violated_that_theory_guarantees() {
+    // Messages are fast, so that progress has a time bound; `promises` has larger and slower runs.
+    let small = scenarios_of(pbft::SPEC).prop_filter("large", |drawn| drawn.servers() <= 5);
+    let fast = small.prop_map(|drawn| {
+        let mut document = drawn.to_value();
+        document["latency"] = json!({ "model": "constant", "ms": 10 });
+        read(&document)
+    });
+    hold_to_promises_in(pbft::SPEC, fast, 300, &[]);
+}

@@ -1,0 +1,117 @@
+//! The cards, labels and figures of `pbft` equal the state of its run.
+
+use quorumscope_engine::analysis::opening::Opening;
+use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_engine::model::stage::{Fill, Row};
+use quorumscope_engine::world::World;
+use quorumscope_testkit::replicas;
+use quorumscope_testkit::stage::{alert, at, slots, watch};
+
+/// The labels of all messages in flight.
+fn labels(world: &dyn World) -> Vec<String> {
+    let mut labels = Vec::new();
+    world.in_flight(&mut |flight| labels.push(world.visuals().label(&flight.transit).text.full));
+    labels
+}
+
+#[test]
+fn a_card_shows_the_votes_slots_and_view_of_the_portrait() {
+    let (mut counted, mut compared) = (0, 0);
+    for preset in [
+        "normal-case",
+        "crashed-primary",
+        "two-faced-held",
+        "empty-disk",
+    ] {
+        watch(preset, |world| {
+            for node in replicas(world) {
+                let (card, portrait) = (world.visuals().card(node), world.portrait(node));
+                let sketch = portrait.sketch;
+                assert!(card.tag.full.ends_with(&format!("view {}", sketch.round)));
+                let Row::Arc { held, of, .. } = card.rows[0] else {
+                    panic!("the arc comes first");
+                };
+                let counts = world.node_status(node).up && sketch.phase != "idle";
+                let votes = sketch.votes.filter(|_| counts);
+                assert_eq!(
+                    (held, of),
+                    votes.map_or((0, 0), |votes| (votes.held, votes.needed))
+                );
+                counted += u32::from(counts);
+                let cells = slots(&card);
+                for slot in portrait
+                    .log
+                    .iter()
+                    .filter(|slot| slot.slot.abs_diff(sketch.done) <= 3)
+                {
+                    let cell = cells
+                        .iter()
+                        .find(|cell| cell.key == Some(slot.slot))
+                        .unwrap();
+                    assert_eq!(cell.fill == Fill::Solid, slot.stage >= Some(2));
+                    if let Some(value) = &slot.value {
+                        assert_eq!(cell.text.full, value.replace("c4#", "m"));
+                        compared += 1;
+                    }
+                }
+            }
+            let executed = replicas(world).map(|node| world.sketch(node).done).max();
+            let figures = world.visuals().headline().figures;
+            assert_eq!(figures[1].value.full.parse().ok(), executed);
+            assert_eq!(figures[2].value.full, "3 of 4");
+        });
+    }
+    assert!(counted > 50 && compared > 1000);
+}
+
+#[test]
+fn equivocation_shows_as_different_requests_in_one_slot() {
+    let world = at("two-faced-held", 125);
+    let first = |node| slots(&world.visuals().card(NodeId(node))).remove(0);
+    let (one, two, three) = (first(1), first(2), first(3));
+    assert_eq!(
+        [&one.text.full, &two.text.full, &three.text.full],
+        ["m1", "m1", "null"]
+    );
+    assert!(one.hue == two.hue && one.hue != three.hue);
+    let mut seen = Vec::new();
+    watch("two-faced-held", |world| seen.extend(labels(world)));
+    for label in ["PREPARE m1", "PREPARE null"] {
+        assert!(seen.iter().any(|seen| seen == label), "{label}");
+    }
+}
+
+#[test]
+fn the_alert_names_the_cause_of_a_stall_and_no_healthy_run_has_one() {
+    let no_quorum = "Stalled: only 2 of 4 replicas connected, 3 needed";
+    assert_eq!(alert("too-many-crashes", 3000), no_quorum);
+    assert_eq!(
+        alert("crashed-primary", 1200),
+        "Stalled: primary R0 has crashed"
+    );
+    assert_eq!(alert("crashed-primary", 7000), "");
+    assert_eq!(alert("even-split", 3000), no_quorum);
+    // Cuts of single message types leave the replicas connected.
+    assert_eq!(alert("without-commit", 50), "");
+    let byzantine = "Stalled: primary R0 is Byzantine";
+    assert_eq!(alert("skipped-numbers", 1200), byzantine);
+    for preset in ["normal-case", "crashed-backup", "many-clients"] {
+        watch(preset, |world| {
+            assert_eq!(world.visuals().headline().alert, None);
+        });
+    }
+}
+
+#[test]
+fn the_opening_is_the_default_run_and_its_still_has_votes_in_flight() {
+    let opening = Opening::of("pbft");
+    assert_eq!(opening.preset, None);
+    let world = at("normal-case", opening.still_ms);
+    assert!(labels(world.as_ref()).contains(&"PREPARE m1".into()));
+    let world = at("normal-case", 300);
+    let client = world.visuals().card(NodeId(4)).spoken();
+    assert_eq!(
+        client,
+        "Client 4. 1 of 1 answered. request: request 1 of C4"
+    );
+}

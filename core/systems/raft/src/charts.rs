@@ -1,0 +1,15 @@
+//! Raft's charts: logs, terms, votes, cost and latency.
+
+mod logs;
+mod terms;
+mod votes;
+
+use quorumscope_engine::analysis::chart::{Chart, Key, Look};
+use quorumscope_engine::analysis::common_charts::{COST, LATENCIES};
+
+/// In the order of tabs.
+pub(super) const ALL: &[&Chart] = &[&logs::LOGS, &terms::TERMS, &votes::VOTES, &COST, &LATENCIES];
+
+const fn key(name: &'static str, look: Look) -> Key {
+    Key { name, look }
+}

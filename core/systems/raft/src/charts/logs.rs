@@ -1,0 +1,135 @@
+//! The logs of all servers side by side.
+
+use quorumscope_engine::analysis::chart::{Chart, Head, Log, Logs, Plot, Record, Shape, Source};
+use quorumscope_engine::analysis::operations::Operations;
+use quorumscope_engine::model::node_view::{Cell, NodeDetails};
+use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_engine::world::World;
+use quorumscope_engine::{t, text};
+
+pub(super) const LOGS: Chart = Chart {
+    name: "logs",
+    title: "Logs",
+    asks: "Which entries does each server store, and which are committed?",
+    plot: Source::Run(plot),
+};
+
+/// So many servers have a row, and so many indexes a column: the last ones.
+const ROWS: u16 = 15;
+const COLUMNS: u64 = 16;
+
+fn plot(world: &dyn World) -> Plot {
+    let cast = &world.scenario().cast;
+    let servers: Vec<(NodeId, NodeDetails)> = (0..cast.servers().min(ROWS))
+        .map(|server| (NodeId(server), world.portrait(NodeId(server))))
+        .collect();
+    let last =
+        |(_, portrait): &(NodeId, NodeDetails)| portrait.log.last().map_or(0, |cell| cell.slot);
+    let last = servers.iter().map(last).max().unwrap_or(0);
+    let first = (last + 1).saturating_sub(COLUMNS).max(1);
+    let count = (last + 1 - first).max(8) as usize;
+    // Of two that lead, the one of the later term is followed.
+    let leaders = servers.iter().filter(|(_, portrait)| portrait.sketch.leads);
+    let leader = leaders.max_by_key(|(_, portrait)| portrait.sketch.round);
+    let rows = servers.iter().map(|(server, portrait)| {
+        let known = leader.and_then(|(_, leader)| {
+            let mut knows = leader.knows.iter();
+            knows.find(|progress| progress.node == *server)
+        });
+        let head = Head {
+            name: cast.short(*server),
+            node: Some(*server),
+            note: note(world, *server, portrait),
+            ..Head::default()
+        };
+        let log = Log {
+            records: (first..)
+                .take(count)
+                .map(|index| record(&Operations::of(world), portrait, index))
+                .collect(),
+            known: known.map(|progress| (progress.has, progress.next)),
+        };
+        (head, log)
+    });
+    let rows: Vec<(Head, Log)> = rows.collect();
+    let firm = servers
+        .iter()
+        .map(|(_, portrait)| portrait.sketch.done)
+        .max();
+    Plot {
+        says: match (last, firm.unwrap_or(0)) {
+            (0, _) => t!("All logs are empty.").into(),
+            (last, 0) => t!("{last:# entry|# entries}, none committed.", last),
+            (last, firm) if last == firm => committed(last, &rows),
+            (last, firm) => t!("Committed up to index {firm} of {last}.", firm, last),
+        },
+        shape: Shape::Logs(Logs {
+            of: (text!("index"), text!("term")),
+            first,
+            count,
+            rows,
+        }),
+    }
+}
+
+/// The caption when every index is committed, although a server may store another entry there, or
+/// may not have learned of the commit.
+fn committed(last: u64, rows: &[(Head, Log)]) -> String {
+    let records = |log: &'_ Log| -> Vec<(usize, u32, bool)> {
+        let all = log.records.iter().enumerate();
+        all.filter_map(|(place, one)| one.as_ref().map(|one| (place, one.round, one.firm)))
+            .collect()
+    };
+    let logs: Vec<_> = rows.iter().map(|(_, log)| records(log)).collect();
+    let conflicts = |(place, term, firm): &(usize, u32, bool)| {
+        let mut all = logs.iter().flatten();
+        !firm && all.any(|other| other.0 == *place && other.1 != *term && other.2)
+    };
+    let conflicting = logs.iter().filter(|log| log.iter().any(conflicts)).count();
+    let unaware = logs
+        .iter()
+        .filter(|log| log.iter().any(|one| !one.2))
+        .count();
+    match (conflicting, unaware) {
+        (0, 0) => t!(
+            "{last:The only entry is|All # entries are} committed.",
+            last
+        ),
+        (0, count) => t!(
+            "Committed up to index {last}. {count:# server has|# servers have} not learned that yet.",
+            last,
+            count
+        ),
+        (count, _) => t!(
+            "Committed up to index {last}. {count:# server stores|# servers store} conflicting, uncommitted entries.",
+            last,
+            count
+        ),
+    }
+}
+
+fn note(world: &dyn World, server: NodeId, portrait: &NodeDetails) -> String {
+    let term = format!("T{}", portrait.sketch.round);
+    match world.node_status(server).up {
+        false => t!("down").into(),
+        true if portrait.sketch.leads => t!("leader, {term}", term),
+        true => term,
+    }
+}
+
+fn record(names: &Operations<'_>, portrait: &NodeDetails, index: u64) -> Option<Record> {
+    let place = portrait
+        .log
+        .binary_search_by_key(&index, |cell: &Cell| cell.slot);
+    let cell = &portrait.log[place.ok()?];
+    let name = cell.value.clone().unwrap_or_default();
+    Some(Record {
+        round: cell.round,
+        name: if name == "null" {
+            "–".into()
+        } else {
+            names.compact(&name)
+        },
+        firm: cell.stage == Some(super::super::server::APPLIED),
+    })
+}

@@ -1,0 +1,153 @@
+//! A timeline of terms, with each server's role in them.
+
+use super::key;
+use crate::server::{LEADS, STANDS};
+use quorumscope_engine::analysis::chart::{
+    Chart, Head, Key, Lanes, Look, Piece, Plot, Shape, Source,
+};
+use quorumscope_engine::base::time::Time;
+use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_engine::trace::annotation::Annotation;
+use quorumscope_engine::world::World;
+use quorumscope_engine::{t, text};
+
+pub(super) const TERMS: Chart = Chart {
+    name: "terms",
+    title: "Terms",
+    asks: "Who was leader in each term, and which terms had none?",
+    plot: Source::Run(plot),
+};
+
+const LEADER: u8 = 0;
+const CANDIDATE: u8 = 1;
+const NOBODY: u8 = 2;
+const DOWN: u8 = 3;
+const STATES: &[Key] = &[
+    key(text!("leader"), Look::Main),
+    key(text!("candidate"), Look::Warn),
+    key("term without a leader", Look::Faint),
+    key(text!("down"), Look::Bad),
+];
+
+/// So many servers have a lane.
+const MOST: u16 = 20;
+
+/// When a term began, and since when it has a leader.
+struct Term {
+    number: u32,
+    began: Time,
+    led: Option<Time>,
+}
+
+fn plot(world: &dyn World) -> Plot {
+    let terms = terms(world);
+    let cast = &world.scenario().cast;
+    let mut rows = vec![(
+        Head {
+            name: t!("terms").into(),
+            ..Head::default()
+        },
+        line(&terms, world.now()),
+    )];
+    for server in (0..cast.servers().min(MOST)).map(NodeId) {
+        let head = Head {
+            name: cast.short(server),
+            node: Some(server),
+            group: 1,
+            ..Head::default()
+        };
+        rows.push((head, lane(world, server)));
+    }
+    let led = terms.iter().filter(|term| term.led.is_some()).count();
+    Plot {
+        says: match (terms.len(), terms.len() - led) {
+            (0, _) => t!("No term has begun.").into(),
+            (all, 0) => t!(
+                "{all:# term so far, with a leader|# terms so far, each with a leader}.",
+                all
+            ),
+            (all, none) => t!(
+                "{all:# term|# terms} so far, {none} without a leader.",
+                all,
+                none
+            ),
+        },
+        shape: Shape::Lanes(Lanes {
+            until: world.now(),
+            states: STATES,
+            rows,
+        }),
+    }
+}
+
+/// All terms for which somebody stood, in their order.
+fn terms(world: &dyn World) -> Vec<Term> {
+    let mut terms: Vec<Term> = Vec::new();
+    for past in world.history() {
+        let Annotation::Began(task) = past.deed else {
+            continue;
+        };
+        let place = terms.partition_point(|term| term.number < task.job);
+        if terms.get(place).is_none_or(|term| term.number != task.job) {
+            terms.insert(
+                place,
+                Term {
+                    number: task.job,
+                    began: past.at,
+                    led: None,
+                },
+            );
+        }
+        if task.sort == LEADS {
+            let led = &mut terms[place].led;
+            *led = led.or(Some(past.at));
+        }
+    }
+    terms
+}
+
+/// A term lasts until the next one begins.
+fn line(terms: &[Term], now: Time) -> Vec<Piece> {
+    let piece = |(place, term): (usize, &Term)| Piece {
+        from: term.began,
+        to: terms
+            .get(place + 1)
+            .map_or(now, |next| next.began.max(term.began)),
+        state: if term.led.is_some() { LEADER } else { NOBODY },
+        name: term.number.to_string(),
+        ticks: Vec::new(),
+    };
+    terms.iter().enumerate().map(piece).collect()
+}
+
+/// What a server was, beside a follower.
+fn lane(world: &dyn World, server: NodeId) -> Vec<Piece> {
+    let mut pieces: Vec<Piece> = Vec::new();
+    let mut open: Option<Piece> = None;
+    for past in world.history().iter().filter(|past| past.node == server) {
+        let state = match past.deed {
+            Annotation::Began(task) if task.sort == LEADS => Some((LEADER, task.job)),
+            Annotation::Began(task) if task.sort == STANDS => Some((CANDIDATE, task.job)),
+            Annotation::Ended(task, _) if task.sort <= LEADS => None,
+            Annotation::Down => Some((DOWN, 0)),
+            Annotation::Up => None,
+            _ => continue,
+        };
+        if let Some(mut piece) = open.take() {
+            piece.to = past.at;
+            pieces.push(piece);
+        }
+        open = state.map(|(state, term)| Piece {
+            from: past.at,
+            to: world.now(),
+            state,
+            name: match state {
+                DOWN => t!("down").into(),
+                _ => t!("term {term}", term),
+            },
+            ticks: Vec::new(),
+        });
+    }
+    pieces.extend(open);
+    pieces
+}

@@ -1,0 +1,179 @@
+//! Raft consensus: leader election and log replication among servers that may crash and restart.
+//!
+//! No server is assumed to be Byzantine. `server` holds elections, replication, reads, snapshots
+//! and membership changes; `client` sends the commands.
+//!
+//! Bracketed numbers in comments refer to the rules in `docs/systems/raft.md`.
+//!
+//! This crate is internal: programs use it as `quorumscope_core::systems::raft`.
+
+#![allow(rustdoc::broken_intra_doc_links, reason = "`[12]` cites a rule")]
+
+mod charts;
+mod client;
+mod comparable;
+mod display;
+pub mod flaw;
+mod kinds;
+mod message;
+mod node_view;
+mod presets;
+mod reasons;
+mod removable;
+mod rules;
+mod server;
+mod spec;
+mod stage;
+
+use client::Client;
+pub use message::Msg;
+use quorumscope_engine::base::copy_on_write::own;
+use quorumscope_engine::model::knob::Args;
+use quorumscope_engine::model::membership::Membership;
+use quorumscope_engine::model::protocol::{
+    DiskState, Input, Label, Moment, NodeDetails, NodeId, NodeSummary, Op, Out, Protocol,
+};
+use quorumscope_engine::model::spec::Spec;
+use quorumscope_engine::model::stage::Staging;
+use quorumscope_engine::registry::{Extras, System};
+use quorumscope_engine::text;
+use server::Server;
+pub use spec::{SPEC, Settings};
+use std::rc::Rc;
+
+/// Raft and its prepared runs.
+pub const SYSTEM: System = System {
+    presets: presets::ALL,
+    reasons: reasons::REASONS,
+    lessons: spec::LESSONS,
+    metrics: spec::METRICS,
+    charts: charts::ALL,
+    ..System::bare(SPEC)
+};
+
+#[doc(hidden)]
+pub const EXTRAS: Extras = Extras {
+    display_names: &display::NAMES,
+    opening: stage::OPENING,
+    comparable: comparable::COMPARABLE,
+    ..Extras::NONE
+};
+
+/// A place in a cluster.
+type NodeContext = quorumscope_engine::model::protocol::NodeContext<Rc<Settings>>;
+
+/// A server or a client.
+#[derive(Clone, Debug)]
+pub enum Raft {
+    /// Keeps the log.
+    Server(Rc<Server>),
+    /// Asks for commands.
+    Client(Rc<Client>),
+}
+
+/// Timers.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Timer {
+    /// A server has heard no leader for too long [2].
+    Election,
+    /// The leader says that it is there, or says again what had no answer [10].
+    Heartbeat,
+    /// The leader looks whether a majority still hears it [36].
+    Majority,
+    /// A client has no answer [30].
+    Retry,
+}
+
+impl Protocol for Raft {
+    type Msg = Msg;
+    type Timer = Timer;
+    type Settings = Rc<Settings>;
+    const SPEC: &'static Spec = SPEC;
+    const STAGING: Staging<Self> = stage::STAGING;
+
+    fn settings(args: &Args, cast: &Membership) -> Rc<Settings> {
+        spec::settings(args, cast).into()
+    }
+
+    fn new(context: NodeContext) -> Self {
+        match context.serves() {
+            true => Self::Server(Rc::new(Server::new(context))),
+            false => Self::Client(Rc::new(Client::new(context))),
+        }
+    }
+
+    #[inline]
+    fn step(&mut self, input: Input<'_, Self>, moment: &Moment, out: &mut Out<Self>) {
+        match self {
+            Self::Server(server) => own(server).step(input, moment, out),
+            Self::Client(client) => own(client).step(input, out),
+        }
+    }
+
+    fn rebooted(&self, kept: DiskState) -> Self {
+        match self {
+            Self::Server(server) => Self::Server(Rc::new(server.rebooted(kept))),
+            Self::Client(client) => Self::Client(Rc::new(client.rebooted())),
+        }
+    }
+
+    fn sketch(&self) -> NodeSummary {
+        match self {
+            Self::Server(server) => server.sketch(),
+            Self::Client(client) => client.sketch(),
+        }
+    }
+
+    fn portrait(&self) -> NodeDetails {
+        match self {
+            Self::Server(server) => server.portrait(),
+            Self::Client(client) => client.portrait(),
+        }
+    }
+
+    fn timer_name(timer: Timer) -> &'static str {
+        match timer {
+            Timer::Election => text!("election"),
+            Timer::Heartbeat => text!("heartbeat"),
+            Timer::Majority => text!("majority"),
+            Timer::Retry => text!("retry"),
+        }
+    }
+
+    fn lie(&self, lie: &str, msg: &Msg, to: NodeId, bits: u64, _: &[&Self]) -> Vec<Msg> {
+        vec![server::lies::lie(lie, msg, to, bits).unwrap_or_else(|| msg.clone())]
+    }
+
+    fn alternative(&self, choice: &str, msg: &Msg, _: &[&Self]) -> Option<Msg> {
+        server::lies::lie(choice, msg, NodeId(1), 1)
+    }
+
+    fn provocation() -> Option<Timer> {
+        Some(Timer::Election)
+    }
+
+    fn configurations(nodes: &[Self]) -> Vec<(Rc<[NodeId]>, usize)> {
+        server::reconfiguration::configurations(nodes).unwrap_or_default()
+    }
+}
+
+/// What an operation is known by in traces.
+fn label(op: Op) -> Label {
+    Label {
+        view: 0,
+        sequence: op.number.into(),
+        digest: quorumscope_engine::check::consistency::name_of(op.client, op.number),
+    }
+}
+
+/// What a step is about that concerns a term and no entry.
+const fn of_term(term: u32) -> Label {
+    Label {
+        view: term,
+        sequence: 0,
+        digest: 0,
+    }
+}
+
+#[cfg(test)]
+quorumscope_testkit::register!(crate);

@@ -1,0 +1,212 @@
+//! Leader election [2-6] and PreVote [35].
+
+use super::{Role, STANDS, Server, VOTES, task};
+use crate::message::{Ask, Msg, Vote};
+use crate::{Raft, flaw, of_term, rules};
+use quorumscope_engine::model::protocol::{
+    AuthenticatedSender, Claim, Moment, NodeId, Out, Rule, Voters,
+};
+use quorumscope_engine::trace::annotation::{Annotation, Task};
+
+impl Server {
+    /// It has heard no leader for too long.
+    pub(crate) fn timed_out(&mut self, moment: &Moment, out: &mut Out<Raft>) {
+        match self.context.settings.pre_vote && !self.leads() {
+            true => self.ask_first(moment, out),
+            false => self.stand(false, moment, out),
+        }
+    }
+
+    /// Its own vote, to begin with.
+    fn own(&self) -> Voters {
+        let mut voters = Voters::default();
+        voters.insert(self.context.stamp());
+        voters
+    }
+
+    /// Asks for votes in a term.
+    fn ask(&self, term: u32, (pre, told): (bool, bool), out: &mut Out<Raft>) {
+        let ask = Ask {
+            term,
+            last: self.log.last(),
+            last_term: self.log.last_term(),
+            pre,
+            told,
+        };
+        out.send_to(self.others(), Msg::Ask(ask));
+    }
+
+    /// Asks whether it would get votes in the next term, and changes nothing [35].
+    fn ask_first(&mut self, moment: &Moment, out: &mut Out<Raft>) {
+        if !self.may_stand() {
+            return;
+        }
+        self.wait_for_leader(moment, out);
+        let own = self.own();
+        let alone = self.elects(&own);
+        self.role = Role::Asking(own);
+        out.because(rules::WOULD_VOTE, of_term(self.term.saturating_add(1)));
+        self.ask(self.term.saturating_add(1), (true, false), out);
+        if alone {
+            self.stand(false, moment, out);
+        }
+    }
+
+    /// Stands for election in the next term [2].
+    pub(crate) fn stand(&mut self, told: bool, moment: &Moment, out: &mut Out<Raft>) {
+        if self.leads() || !self.may_stand() {
+            return;
+        }
+        if matches!(self.role, Role::Candidate(_)) {
+            out.note(Annotation::Ended(task(self.term, STANDS), false));
+        }
+        self.term = self.term.saturating_add(1);
+        self.leader = None;
+        out.because(rules::STAND, of_term(self.term));
+        if !self.takes_part() {
+            out.because(rules::STILL_NEEDED, of_term(self.term));
+        }
+        out.claim(Claim::GaveUp {
+            round: self.term,
+            alone: !told,
+        });
+        out.note(Annotation::Began(task(self.term, STANDS)));
+        self.give_vote(self.context.id(), out);
+        self.wait_for_leader(moment, out);
+        let own = self.own();
+        let alone = self.elects(&own);
+        self.role = Role::Candidate(own);
+        self.ask(self.term, (false, told), out);
+        if alone {
+            self.lead(moment, out);
+        }
+    }
+
+    /// Whether these are a majority of those who take part.
+    fn elects(&self, voters: &Voters) -> bool {
+        self.members().agree(|node| voters.contains(node))
+    }
+
+    fn give_vote(&mut self, to: NodeId, out: &mut Out<Raft>) {
+        self.vote = Some(to);
+        out.claim(Claim::Voted {
+            round: self.term,
+            candidate: to,
+        });
+        self.note_vote(to, None, out);
+    }
+
+    /// Notes a vote, or why there is none, for pictures.
+    fn note_vote(&self, to: NodeId, refused: Option<&'static Rule>, out: &mut Out<Raft>) {
+        let why = refused.and_then(|rule| REFUSALS.iter().position(|other| *other == rule));
+        let task = Task {
+            job: self.term,
+            sort: VOTES,
+            number: to.0.into(),
+            attempt: why.map_or(0, |why| why as u16 + 1),
+        };
+        out.note(Annotation::Ended(task, refused.is_none()));
+    }
+
+    /// Another server asks for a vote [3].
+    pub(crate) fn asked(&mut self, from: NodeId, ask: &Ask, moment: &Moment, out: &mut Out<Raft>) {
+        let settings = &self.context.settings;
+        let now = moment.steady();
+        let recent = |at: i64| now < at.saturating_add_unsigned(settings.election.0.0);
+        let led = self.leads() || self.heard.is_some_and(recent);
+        if ask.pre {
+            let granted = ask.term > self.term && !led && self.is_as_good(ask);
+            // A refusal says in which term the voter is: else two might ask each other for ever.
+            let term = if granted { ask.term } else { self.term };
+            let vote = Vote {
+                term,
+                granted,
+                pre: true,
+            };
+            return out.send(from, Msg::Vote(vote));
+        }
+        if settings.check_quorum && led && !ask.told {
+            out.because(rules::LED, of_term(ask.term));
+            return self.note_vote(from, Some(rules::LED), out);
+        }
+        self.hear_of(ask.term, moment, out);
+        let refused = if ask.term < self.term {
+            Some(rules::OLD_TERM)
+        } else if self.vote.is_some_and(|vote| vote != from) {
+            Some(rules::VOTED)
+        } else if !self.is_as_good(ask) {
+            Some(rules::WORSE_LOG)
+        } else {
+            None
+        };
+        match refused {
+            Some(rule) => {
+                out.because(rule, of_term(self.term));
+                self.note_vote(from, refused, out);
+            }
+            None => {
+                out.because(rules::VOTE, of_term(self.term));
+                self.give_vote(from, out);
+                self.wait_for_leader(moment, out);
+            }
+        }
+        let vote = Vote {
+            term: self.term,
+            granted: refused.is_none(),
+            pre: false,
+        };
+        out.send(from, Msg::Vote(vote));
+    }
+
+    /// Whether the log of one that asks ends no earlier than its own [3].
+    fn is_as_good(&self, ask: &Ask) -> bool {
+        let (last, term) = (self.log.last(), self.log.last_term());
+        if self.context.flawed(flaw::LONGER_WINS) {
+            return ask.last >= last;
+        }
+        if self.context.flawed(flaw::LENGTH_TOO) {
+            return ask.last_term >= term && ask.last >= last;
+        }
+        (ask.last_term, ask.last) >= (term, last)
+    }
+
+    /// A vote comes, or what one would be.
+    pub(crate) fn voted(
+        &mut self,
+        from: AuthenticatedSender,
+        vote: &Vote,
+        moment: &Moment,
+        out: &mut Out<Raft>,
+    ) {
+        if vote.pre && vote.granted {
+            let next = self.term.saturating_add(1);
+            if let Role::Asking(voters) = &mut self.role
+                && vote.term == next
+            {
+                voters.insert(from);
+                let voters = voters.clone();
+                if self.elects(&voters) {
+                    self.stand(false, moment, out);
+                }
+            }
+            return;
+        }
+        self.hear_of(vote.term, moment, out);
+        let counts = vote.term == self.term || self.context.flawed(flaw::STALE_VOTES);
+        let Role::Candidate(voters) = &mut self.role else {
+            return;
+        };
+        if !counts || !vote.granted {
+            return;
+        }
+        let again = !voters.insert(from) && self.context.flawed(flaw::COUNTS_TWICE);
+        let voters = voters.clone();
+        if self.elects(&voters) || again {
+            self.lead(moment, out);
+        }
+    }
+}
+
+/// Why a vote is refused, in the order in which pictures number the reasons.
+pub(crate) const REFUSALS: &[&Rule] =
+    &[rules::OLD_TERM, rules::VOTED, rules::WORSE_LOG, rules::LED];

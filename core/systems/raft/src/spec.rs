@@ -1,0 +1,141 @@
+//! The specification of Raft: roles, message kinds, settings and properties.
+
+mod behaviours;
+mod lessons;
+mod metrics;
+mod properties;
+mod settings;
+
+use super::server::snapshot;
+use super::{Raft, kinds, rules};
+use quorumscope_engine::model::decision::Decision;
+use quorumscope_engine::model::membership::Role;
+use quorumscope_engine::model::spec::{Choice, Sentences, Spec, Stage, Uses, Words};
+use quorumscope_engine::model::workload;
+use quorumscope_engine::text;
+
+pub(super) use lessons::LADDER as LESSONS;
+pub(super) use metrics::ALL as METRICS;
+pub(super) use settings::Reads;
+pub use settings::Settings;
+pub(super) use settings::read as settings;
+
+/// Raft.
+pub const SPEC: &Spec = &Spec {
+    title: "Raft consensus",
+    says: "A consensus algorithm in which an elected leader replicates a log of commands, tolerating \
+        crashes but not Byzantine faults.",
+    asks: "How do leader election and log replication survive crashes?",
+    source: "Ongaro & Ousterhout, In search of an understandable consensus algorithm (extended version), 2014",
+    roles: ROLES,
+    kinds: kinds::KINDS,
+    path: kinds::PATH,
+    rules: rules::ALL,
+    alarms: &["election", "majority", "retry"],
+    stages: STAGES,
+    words: Words {
+        round: Some(text!("term")),
+        slot: Some(text!("index")),
+        leads: Some(text!("leader")),
+        follows: Some(text!("follower")),
+        done: "applied",
+    },
+    sentences: SENTENCES,
+    knobs: settings::KNOBS,
+    check: settings::check,
+    quorums: Some(settings::quorums),
+    behaviours: behaviours::ALL,
+    promises: properties::ALL,
+    workload: workload::KEYED,
+    uses: Uses {
+        commands: true,
+        ..Uses::MESSAGES
+    },
+    answers_within: settings::answers_within,
+    decision: Some(&DECISION),
+    choices: CHOICES,
+    disks: &[Choice {
+        name: snapshot::NO_VOTE,
+        title: "Everything except its vote",
+    }],
+    ..Spec::bare::<Raft>("raft")
+};
+
+const ROLES: &[Role] = &[
+    Role {
+        name: "server",
+        plural: "servers",
+        title: "Servers",
+        letter: 'S',
+        usual: 5,
+        ..Role::SERVES
+    },
+    Role::CLIENT,
+];
+
+/// One command of a leader that is there, from the client and back; it ends before the next heartbeat.
+const DECISION: Decision = Decision {
+    run: |nodes, decides| {
+        let ask = if decides {
+            r#",{"at_ms":30,"do":"request"}"#
+        } else {
+            ""
+        };
+        Some(format!(
+            r#"{{"protocol":"raft","nodes":{nodes},"until_ms":100,
+                "latency":{{"model":"constant","ms":10}},"workload":{{"requests":0}},
+                "settings":{{"no_op":false,"election_min_ms":1000,"election_max_ms":1000}},
+                "script":[{{"at_ms":1,"do":"time-out","node":0}}{ask}]}}"#
+        ))
+    },
+    messages: |nodes| 2.0 * f64::from(nodes),
+    formula: "2n",
+};
+
+const STAGES: &[Stage] = &[
+    Stage {
+        name: "written",
+        says: "{Who} {who:has|have} appended the entry at index {slot}.",
+        firm: false,
+    },
+    Stage {
+        name: "applied",
+        says: "{Who} {who:has|have} applied the entry at index {slot}.",
+        firm: true,
+    },
+];
+
+const SENTENCES: Sentences = Sentences {
+    asked: "{Who} submits {op}.",
+    applied: "{Who} {who:applies|apply} {value}, committed at index {slot}.",
+    took_over: "{Who} {who:installs|install} a snapshot up to index {slot}.",
+    rolled_back: "{Who} {who:has|have} restarted and will reapply {who:its log|their logs}[ after index {slot}].",
+    gave_up: "{Who} {who:times|time} out and {who:starts|start} an election for term {round}.",
+    joined: "{Who} {who:receives|receive} TimeoutNow and {who:starts|start} an election for term {round}.",
+    entered: "{Who} {who:is|are} now in term {round}[, with {leader} as leader].",
+    answered: "{Who} receives the reply to {op}.",
+    voted: "{Who} {who:votes|vote} for {node} in term {round}.",
+    erased: "{Who} {who:truncates its log|truncate their logs} from index {slot} on.",
+    request: "[{op}][request {number}]",
+    slot: "[{value} at ]index {slot} in term {round}",
+    state: "[up to index {slot}]",
+    round: "term {round}",
+    null: "a no-op entry",
+    ..Sentences::PLAIN
+};
+
+const CHOICES: &[Choice] = &[
+    choice("genuine", "the correct message"),
+    choice("withhold", text!("nothing")),
+    choice("usurp", "a false claim to be leader"),
+    choice("false-log", "a false last log index and term"),
+    choice("two-stories", "a conflicting entry"),
+    choice("beats-only", "no entries"),
+    choice("yes-to-all", "a positive reply"),
+    choice("huge-terms", "an inflated term"),
+    choice("false-answer", "a wrong result"),
+];
+
+const fn choice(name: &'static str, title: &'static str) -> Choice {
+    Choice { name, title }
+}

@@ -1,0 +1,109 @@
+//! Byzantine behaviours against Raft, which tolerates none.
+
+use quorumscope_engine::base::time::Span;
+use quorumscope_engine::fault::behaviours::{DELAY, PER_MILLE, PUPPET, SILENT, TO, WITHHOLD, rule};
+use quorumscope_engine::fault::{Behaviour, Scope};
+use quorumscope_engine::model::knob::{Knob, KnobType, NodeFilter};
+use quorumscope_engine::network::{ByzantineAct, ByzantinePlan};
+
+/// In the order of menus.
+pub(super) const ALL: &[&Behaviour] = &[
+    &USURP,
+    &FALSE_LOG,
+    &TWO_STORIES,
+    &VOTES,
+    &YES,
+    &TERMS,
+    &BEATS,
+    &ANSWERS,
+    &SILENT,
+    &WITHHOLD,
+    &DELAY,
+    &PUPPET,
+];
+
+const fn lies(
+    name: &'static str,
+    title: &'static str,
+    says: &'static str,
+    plan: fn(&Scope<'_>) -> ByzantinePlan,
+) -> Behaviour {
+    Behaviour {
+        name,
+        title,
+        says,
+        by: NodeFilter::Serving,
+        knobs: &[TO, PER_MILLE],
+        plan,
+    }
+}
+
+/// How often one stands for election that does not wait.
+const EVERY: Knob = Knob::optional(
+    "every_ms",
+    KnobType::Period,
+    "How often it starts a new term. Default: every 1000 ms.",
+);
+
+/// The same, by one that begins a new term again and again.
+fn restless(scope: &Scope<'_>, lie: &'static str) -> ByzantinePlan {
+    ByzantinePlan {
+        provoke: Some(scope.args.span("every_ms").unwrap_or(Span::from_ms(1000))),
+        ..rule(scope, ByzantineAct::Lie(lie))
+    }
+}
+
+const USURP: Behaviour = Behaviour {
+    knobs: &[EVERY, TO, PER_MILLE],
+    ..lies(
+        "usurp",
+        "Unelected leader",
+        "Claims to be leader without an election, and sends its own log.",
+        |scope| restless(scope, "usurp"),
+    )
+};
+const FALSE_LOG: Behaviour = Behaviour {
+    knobs: &[EVERY, TO, PER_MILLE],
+    ..lies(
+        "false-log",
+        "False log claim",
+        "Claims the most up-to-date log in RequestVote, to bypass the election restriction.",
+        |scope| restless(scope, "false-log"),
+    )
+};
+const TWO_STORIES: Behaviour = lies(
+    "two-stories",
+    "Equivocation",
+    "Equivocates as leader, sending every second server a conflicting entry marked as committed.",
+    |scope| rule(scope, ByzantineAct::Lie("two-stories")),
+);
+const VOTES: Behaviour = lies(
+    "votes-for-all",
+    "Double voting",
+    "Grants its vote to every candidate, even within one term.",
+    |scope| rule(scope, ByzantineAct::Lie("votes-for-all")),
+);
+const YES: Behaviour = lies(
+    "yes-to-all",
+    "False acknowledgements",
+    "Acknowledges every entry, stored or not, and votes for every candidate.",
+    |scope| rule(scope, ByzantineAct::Lie("yes-to-all")),
+);
+const TERMS: Behaviour = lies(
+    "huge-terms",
+    "Inflated terms",
+    "Replies with a term that is 1000 too high, which forces the leader to step down.",
+    |scope| rule(scope, ByzantineAct::Lie("huge-terms")),
+);
+const BEATS: Behaviour = lies(
+    "beats-only",
+    "Heartbeats only",
+    "Sends heartbeats as leader, but replicates no entries.",
+    |scope| rule(scope, ByzantineAct::Lie("beats-only")),
+);
+const ANSWERS: Behaviour = lies(
+    "false-answer",
+    "Wrong replies",
+    "Returns wrong results to clients when it is leader.",
+    |scope| rule(scope, ByzantineAct::Lie("false-answer")),
+);

@@ -1,0 +1,100 @@
+//! The lessons for Raft: guided experiments to try.
+
+use crate::server::LEADS;
+use quorumscope_engine::analysis::lesson::{Lesson, asked_and_answered, unbroken};
+use quorumscope_engine::base::time::Time;
+use quorumscope_engine::scenario::Scenario;
+use quorumscope_engine::t;
+use quorumscope_engine::trace::annotation::Annotation;
+use quorumscope_engine::world::World;
+use serde_json::{Value, json};
+
+/// When things go wrong in a lesson where they do, in milliseconds.
+const WRONG_MS: u64 = 2000;
+
+/// How many leaders there were after a time.
+fn leaders_since(world: &dyn World, ms: u64) -> usize {
+    let leads = |annotation: &Annotation| matches!(annotation, Annotation::Began(task) if task.sort == LEADS);
+    let all = world.history().iter();
+    all.filter(|past| leads(&past.deed) && past.at > Time(ms * 1000))
+        .count()
+}
+
+/// Crashes the first so many servers, one after another.
+fn crashes(count: u16) -> Vec<Value> {
+    let crash =
+        |node| json!({ "at_ms": WRONG_MS + 50 * u64::from(node), "do": "crash", "node": node });
+    (0..count).map(crash).collect()
+}
+
+/// So many may stop, and the rest is a majority.
+fn spare(bare: &Scenario) -> u16 {
+    let votes = bare.votes();
+    votes.n.saturating_sub(votes.quorum) as u16
+}
+
+/// The ladder.
+pub(crate) const LADDER: &[Lesson] = &[
+    Lesson {
+        asks: "",
+        button: "Start over",
+        script: |_| Vec::new(),
+        watch: |_| {
+            t!("All servers start as followers. Which one becomes a candidate, and who votes for it?").into()
+        },
+        shown: |world| asked_and_answered(world).1 > 0 && unbroken(world),
+        taught: |bare| {
+            let votes = bare.votes();
+            t!(
+                "Done: one server is leader, and a command is committed once {some} of {all} servers store it.",
+                some = votes.quorum,
+                all = votes.n
+            )
+        },
+    },
+    Lesson {
+        asks: "What if followers time out?",
+        button: "Time out two servers",
+        script: |_| {
+            vec![
+                json!({ "at_ms": WRONG_MS, "do": "time-out", "node": 0 }),
+                json!({ "at_ms": WRONG_MS, "do": "time-out", "node": 1 }),
+            ]
+        },
+        watch: |_| {
+            t!("Election timers expire although the leader is alive. Which server leads afterwards?").into()
+        },
+        shown: |world| leaders_since(world, WRONG_MS) > 0 && unbroken(world),
+        taught: |_| {
+            t!("Done: a leader that learns of a higher term steps down. No committed entry is lost.")
+                .into()
+        },
+    },
+    Lesson {
+        asks: "What if a minority crashes?",
+        button: "Crash a minority",
+        script: |bare| crashes(spare(bare)),
+        watch: |bare| {
+            t!(
+                "{some} of {all} servers {some:crashes|crash}. Do the others need a new leader?",
+                some = spare(bare),
+                all = bare.votes().n
+            )
+        },
+        shown: |world| world.now() > Time((WRONG_MS + 4000) * 1000) && unbroken(world),
+        taught: |_| {
+            t!("Done: the remaining servers are a majority, so they keep committing, with a new leader if necessary.").into()
+        },
+    },
+    Lesson {
+        asks: "What if one more crashes?",
+        button: "Crash one too many",
+        script: |bare| crashes(spare(bare) + 1),
+        watch: |_| t!("One more server crashes. Can any candidate still win a majority?").into(),
+        shown: |world| world.now() > Time((WRONG_MS + 4000) * 1000) && unbroken(world),
+        taught: |_| {
+            t!("Done: without a majority, no leader is elected and nothing commits. No committed entry is \
+                lost: restart a server, and the cluster resumes.").into()
+        },
+    },
+];

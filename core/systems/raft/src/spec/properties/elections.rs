@@ -1,0 +1,156 @@
+//! Election Safety, and what it rests on: one vote per term and monotonic terms.
+
+use super::{remembers, safe, settings};
+use litemap::LiteMap;
+use quorumscope_engine::base::persistent_map::PersistentMap;
+use quorumscope_engine::check::property::{CheckContext, Checker, ClaimFilter, Property, Witness};
+use quorumscope_engine::model::protocol::{Claim, NodeId};
+use quorumscope_engine::text;
+use quorumscope_engine::text::template::{Fields, say};
+
+pub(super) const ONE_LEADER: Property = Property {
+    name: text!("election-safety"),
+    says: "At most one leader is elected in a term.",
+    source: "Raft §5.2",
+    gravity: 7,
+    given: safe,
+    hears: &[ClaimFilter::Entered],
+    judge: |_| Box::new(OneLeader::default()),
+};
+
+/// The leader of each term.
+#[derive(Clone, Debug, Default)]
+struct OneLeader(LiteMap<u32, NodeId>);
+
+impl Checker for OneLeader {
+    fn boxed(&self) -> Box<dyn Checker> {
+        Box::new(self.clone())
+    }
+
+    fn claim(&mut self, claim: &Claim, context: &mut CheckContext<'_>) {
+        let node = context.node;
+        let Claim::Entered { round, leader } = claim else {
+            return;
+        };
+        if *leader != Some(node) {
+            return;
+        }
+        let Some(first) = self.0.get(round).copied() else {
+            self.0.insert(*round, node);
+            return;
+        };
+        if first != node {
+            let template = "{first} and {second} are both leader of term {round}";
+            breaks(template, (*round, first, node), context);
+        }
+    }
+}
+
+/// Says that two did what only one should do in a term.
+fn breaks(
+    template: &'static str,
+    (round, first, second): (u32, NodeId, NodeId),
+    context: &mut CheckContext<'_>,
+) {
+    let fields = Fields::new(&context.cast)
+        .node("who", context.node)
+        .node("first", first)
+        .node("second", second)
+        .number("round", round);
+    context.breaks.push(Witness {
+        at: context.now,
+        nodes: vec![first, second],
+        sequence: 0,
+        values: Vec::new(),
+        says: say(template, &fields).text,
+    });
+}
+
+pub(super) const ONE_VOTE: Property = Property {
+    name: text!("one-vote"),
+    says: "A correct server votes for at most one candidate per term.",
+    source: "Raft §5.2",
+    gravity: 6,
+    given: remembers,
+    hears: &[ClaimFilter::Voted],
+    judge: |scenario| {
+        let settings = settings::read(&scenario.settings, &scenario.cast);
+        let mut votes = PersistentMap::default();
+        for node in (0..scenario.servers()).map(NodeId) {
+            if let Some(vote) = settings.vote_of(node) {
+                votes.insert((settings.term_of(node), node.0), vote);
+            }
+        }
+        Box::new(OneVote(votes))
+    },
+};
+
+/// Every vote by term and voter: a server that loses its disk can return to any earlier term.
+#[derive(Clone, Debug)]
+struct OneVote(PersistentMap<(u32, u16), NodeId>);
+
+impl Checker for OneVote {
+    fn boxed(&self) -> Box<dyn Checker> {
+        Box::new(self.clone())
+    }
+
+    fn claim(&mut self, claim: &Claim, context: &mut CheckContext<'_>) {
+        let Claim::Voted { round, candidate } = claim else {
+            return;
+        };
+        let first = *self.0.get_or((*round, context.node.0), || *candidate);
+        if first != *candidate {
+            let template = "{who} votes for {first} and for {second} in term {round}";
+            breaks(template, (*round, first, *candidate), context);
+        }
+    }
+}
+
+pub(super) const FORWARD: Property = Property {
+    name: text!("terms-rise"),
+    says: "The current term of a correct server never decreases, as seen whenever it votes or \
+        recognizes a leader.",
+    source: "Raft §5.1",
+    gravity: 5,
+    given: remembers,
+    hears: &[
+        ClaimFilter::Voted,
+        ClaimFilter::Entered,
+        ClaimFilter::GaveUp,
+    ],
+    judge: |scenario| {
+        let settings = settings::read(&scenario.settings, &scenario.cast);
+        let terms = (0..scenario.servers()).map(|node| settings.term_of(NodeId(node)));
+        Box::new(Forward(terms.collect()))
+    },
+};
+
+/// The term of each server.
+#[derive(Clone, Debug)]
+struct Forward(Vec<u32>);
+
+impl Checker for Forward {
+    fn boxed(&self) -> Box<dyn Checker> {
+        Box::new(self.clone())
+    }
+
+    fn claim(&mut self, claim: &Claim, context: &mut CheckContext<'_>) {
+        let (Claim::Voted { round, .. }
+        | Claim::Entered { round, .. }
+        | Claim::GaveUp { round, .. }) = claim
+        else {
+            return;
+        };
+        let node = context.node;
+        let Some(term) = self.0.get_mut(node.index()) else {
+            return;
+        };
+        if std::mem::replace(term, *round) > *round {
+            breaks(
+                "{who} goes back to term {round}",
+                (*round, node, node),
+                context,
+            );
+        }
+    }
+}

@@ -1,0 +1,73 @@
+//! Log Matching: logs with an entry of the same index and term are identical up to that entry.
+
+use super::histories::Histories;
+use super::safe;
+use quorumscope_engine::check::property::{CheckContext, Checker, ClaimFilter, Property, Witness};
+use quorumscope_engine::model::protocol::{Claim, Label};
+use quorumscope_engine::text;
+use quorumscope_engine::text::template::{Fields, say};
+
+pub(super) const MATCHING: Property = Property {
+    name: text!("log-matching"),
+    says: "If two logs have an entry with the same index and term, they are identical up to that \
+        index. Terms never decrease within a log.",
+    source: "Raft §5.3",
+    gravity: 7,
+    given: safe,
+    hears: &[
+        ClaimFilter::Reached,
+        ClaimFilter::Erased,
+        ClaimFilter::TookOver,
+    ],
+    judge: |scenario| Box::new(Matching(Histories::new(scenario.servers()))),
+};
+
+#[derive(Clone, Debug)]
+struct Matching(Histories);
+
+impl Checker for Matching {
+    fn boxed(&self) -> Box<dyn Checker> {
+        Box::new(self.clone())
+    }
+
+    fn claim(&mut self, claim: &Claim, context: &mut CheckContext<'_>) {
+        match claim {
+            Claim::Reached { label, .. } => self.written(*label, context),
+            Claim::Erased { label } => self.0.erase(context.node, label.sequence),
+            Claim::TookOver { label } => self.0.take_over(context.node, *label),
+            _ => {}
+        }
+    }
+}
+
+impl Matching {
+    fn written(&mut self, label: Label, context: &mut CheckContext<'_>) {
+        let before = self.0.label(self.0.end(context.node));
+        let clash = self.0.write(context.node, label);
+        let falls = before.view > label.view;
+        if clash.is_none() && !falls {
+            return;
+        }
+        let fields = Fields::new(&context.cast)
+            .node("who", context.node)
+            .number("slot", label.sequence)
+            .number("round", label.view)
+            .number("before", before.view);
+        let template = match falls {
+            true => {
+                "{who} has an entry of term {round} at index {slot}, after one of term {before}"
+            }
+            false => {
+                "{who} has an entry of term {round} at index {slot}, but its log up to there differs from \
+                    another log with that index and term"
+            }
+        };
+        context.breaks.push(Witness {
+            at: context.now,
+            nodes: vec![context.node],
+            sequence: label.sequence,
+            values: Vec::new(),
+            says: say(template, &fields).text,
+        });
+    }
+}

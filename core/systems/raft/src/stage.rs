@@ -1,0 +1,56 @@
+//! Raft on the stage: a ring of servers with their logs, terms, votes and election timers.
+
+mod cards;
+mod headline;
+mod labels;
+mod state;
+
+use super::Raft;
+use super::server::Server;
+use quorumscope_engine::analysis::opening::{Opening, Panel};
+use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_engine::model::stage::{Observer, Staging};
+use quorumscope_engine::shared::stage::ring;
+
+pub(super) const STAGING: Staging<Raft> = Staging {
+    arrangement: |run| ring(run.cast(), 176, 112),
+    headline: headline::headline,
+    card: cards::card,
+    label: labels::label,
+    state: state::state,
+    ..Staging::DEFAULT
+};
+
+pub(crate) const OPENING: Opening = Opening {
+    preset: Some("raft-failover"),
+    speed: Some(70.0),
+    still_ms: 1160,
+    panel: Panel::Chart(0),
+    settings: &[
+        "servers",
+        "election_min_ms",
+        "election_max_ms",
+        "heartbeat_ms",
+        "latency",
+    ],
+};
+
+type Run<'a> = Observer<'a, Raft>;
+
+/// All servers, crashed ones included.
+fn servers<'a>(run: &Run<'a>) -> impl Iterator<Item = &'a Server> + use<'a> {
+    run.nodes.iter().map_while(|node| match node {
+        Raft::Server(server) => Some(&**server),
+        Raft::Client(_) => None,
+    })
+}
+
+fn is_up(run: &Run<'_>, node: NodeId) -> bool {
+    run.world.node_status(node).up
+}
+
+/// The running leader with the highest term.
+fn leader<'a>(run: &Run<'a>) -> Option<&'a Server> {
+    let leaders = servers(run).filter(|server| server.leads() && is_up(run, server.context.id()));
+    leaders.max_by_key(|server| server.term)
+}

@@ -1,0 +1,221 @@
+//! The cards of servers and clients.
+
+use super::labels::outcome;
+use super::{Run, is_up, leader};
+use crate::Raft;
+use crate::client::Client;
+use crate::server::leader::Lead;
+use crate::server::log::Entry;
+use crate::server::{Role, Server};
+use quorumscope_engine::analysis::operations::Operations;
+use quorumscope_engine::model::protocol::{NodeId, Voters};
+use quorumscope_engine::model::stage::{Card, Cell, Cells, Fill, Hue, Row, Text, Tone};
+use quorumscope_engine::t;
+
+/// A card holds this many entries of a log: the last ones.
+const SHOWN: u64 = 16;
+
+pub(super) fn card(run: &Run<'_>, node: NodeId) -> Card {
+    match run.node(node) {
+        Raft::Server(server) => server_card(run, node, server),
+        Raft::Client(client) => client_card(run, node, client),
+    }
+}
+
+fn server_card(run: &Run<'_>, node: NodeId, server: &Server) -> Card {
+    let up = is_up(run, node);
+    let activity = match &server.role {
+        _ if !up => Row::meter(t!("term {term}", term = server.term), None),
+        Role::Leader(lead) => replication(server, lead),
+        Role::Candidate(voters) | Role::Asking(voters) => election_timer(run, server, Some(voters)),
+        Role::Follower => election_timer(run, server, None),
+    };
+    let mut rows = vec![log(run, server), activity];
+    if changes_members(run) {
+        rows.push(configuration(server));
+    }
+    Card {
+        tag: role(server),
+        central: up && server.leads(),
+        rows,
+        ..run.card(node)
+    }
+}
+
+/// Whether servers join or leave in this run.
+fn changes_members(run: &Run<'_>) -> bool {
+    let mut script = run.world.scenario().script.iter();
+    script.any(|order| order.fault.name == "members")
+}
+
+fn role(server: &Server) -> Text {
+    let (role, tone) = match server.role {
+        Role::Leader(_) => (t!("leader"), Tone::Good),
+        Role::Candidate(_) => (t!("candidate"), Tone::Warn),
+        Role::Asking(_) => (t!("pre-candidate"), Tone::Warn),
+        Role::Follower if server.takes_part() => (t!("follower"), Tone::Plain),
+        Role::Follower => return Text::from(t!("not a member")).or("–"),
+    };
+    let term = server.term;
+    // A comma, because a clause after a dot would be dropped before the title is shortened.
+    let full = format!("{role}, {}", t!("term {term}", term));
+    Text::from(full).or(format!("{role} T{term}")).toned(tone)
+}
+
+/// The log: each entry shows its term, and is solid once it is committed.
+fn log(run: &Run<'_>, server: &Server) -> Row {
+    let (base, last) = (server.log.base(), server.log.last());
+    let hidden = last.saturating_sub(SHOWN).max(base);
+    let mut cells = Vec::new();
+    if base > 0 && hidden == base {
+        let description = t!("snapshot up to index {index}", index = base);
+        cells.push(Cell {
+            key: Some(0),
+            ..Cell::new(format!("≤{base}"), Hue::SLATE, Fill::Solid, description)
+        });
+    }
+    // A deposed leader that does not know it yet is no standard for a later term's log.
+    let standard = leader(run).filter(|leader| leader.term >= server.term);
+    for index in hidden + 1..=last {
+        let Some(entry) = server.log.get(index) else {
+            continue;
+        };
+        let theirs = standard.and_then(|leader| leader.log.get(index));
+        let conflicts = theirs.is_some_and(|theirs| theirs.digest != entry.digest);
+        cells.push(Cell {
+            flag: conflicts.then(|| t!("conflicts with the leader's log").into()),
+            ..entry_cell(run, index, entry, index <= server.commit)
+        });
+    }
+    Row::Cells(Cells {
+        label: t!("log").into(),
+        note: if last == 0 { t!("empty") } else { "" }.into(),
+        more: if hidden > base { hidden as usize } else { 0 },
+        cells,
+        keep_last: true,
+        ..Cells::default()
+    })
+}
+
+fn entry_cell(run: &Run<'_>, index: u64, entry: &Entry, committed: bool) -> Cell {
+    let term = entry.term;
+    let command = match entry.ops.first() {
+        Some(op) => Operations::of(run.world).name(*op),
+        None if entry.members.is_some() => t!("configuration").into(),
+        None => t!("no-op").into(),
+    };
+    let (fill, state) = match committed {
+        true => (Fill::Solid, t!("committed")),
+        false => (Fill::Tentative, t!("not committed")),
+    };
+    let what = t!("entry {index}, term {term}", index, term);
+    let description = format!("{what}, {command}, {state}");
+    Cell {
+        key: Some(index),
+        ..Cell::new(term.to_string(), Hue::nth(term.into()), fill, description)
+    }
+}
+
+/// What is left of the election timeout, beside the votes that a server holds or the one it gave.
+fn election_timer(run: &Run<'_>, server: &Server, voters: Option<&Voters>) -> Row {
+    /// Below this fraction an election is near.
+    const LOW: f32 = 0.35;
+    let note = match (voters, server.vote) {
+        (Some(voters), _) => {
+            let (held, needed) = tally(server, &|node| voters.contains(node));
+            let votes = Text::from(t!("{held} of {needed} votes", held, needed));
+            votes.or(format!("{held}/{needed}")).toned(Tone::Warn)
+        }
+        (None, Some(vote)) => {
+            let name = run.cast().short(vote);
+            Text::from(t!("voted {name}", name)).or(format!("→ {name}"))
+        }
+        (None, None) => Text::default(),
+    };
+    let level = run.timeout_left(server.context.id());
+    let low = level.is_some_and(|level| level < LOW);
+    Row::Meter {
+        label: level.map_or("", |_| t!("timeout")).into(),
+        level,
+        tone: if low { Tone::Warn } else { Tone::Plain },
+        note,
+    }
+}
+
+/// How many servers the leader knows to store its next entry to commit, of those it needs.
+fn replication(server: &Server, lead: &Lead) -> Row {
+    let last = server.log.last();
+    if last <= server.commit {
+        return Row::meter(if last == 0 { "" } else { t!("all committed") }, None);
+    }
+    // Only an entry of the leader's own term commits by counting replicas (Raft §5.4.2).
+    let own = server.log.last_term() == lead.term;
+    let index = match own {
+        true => server.log.first_of_term(last).max(server.commit + 1),
+        false => last,
+    };
+    let stores =
+        |node: NodeId| node == server.context.id() || lead.peers[node.index()].matched >= index;
+    let (held, needed) = tally(server, &stores);
+    let note = match own || held < needed {
+        true => {
+            Text::from(t!("{held} of {needed} copies", held, needed)).or(format!("{held}/{needed}"))
+        }
+        false => Text::from(t!("old term")).toned(Tone::Warn),
+    };
+    Row::Meter {
+        label: t!("entry {index}", index).into(),
+        level: Some((held as f32 / needed as f32).min(1.0)),
+        tone: Tone::Active,
+        note,
+    }
+}
+
+/// How many members count, and how many must. During joint consensus, this is said of the
+/// configuration that lacks more.
+fn tally(server: &Server, counts: &dyn Fn(NodeId) -> bool) -> (usize, usize) {
+    let members = server.members();
+    let tallies = members.groups().map(|group| {
+        let held = group.iter().filter(|node| counts(**node)).count();
+        (held, members.needed(group))
+    });
+    let furthest = tallies.max_by_key(|(held, needed)| needed.saturating_sub(*held));
+    furthest.unwrap_or_default()
+}
+
+/// The members as a server knows them; both configurations during joint consensus.
+fn configuration(server: &Server) -> Row {
+    let members = server.members();
+    let now = members.now.len();
+    Row::line(match &members.next {
+        Some(next) => {
+            let joint = t!("joint: {now} and {next} members", now, next = next.len());
+            let short = format!("{now} + {}", next.len());
+            Text::from(joint).or(short).toned(Tone::Active)
+        }
+        None => t!("{now:# member|# members}", now).into(),
+    })
+}
+
+/// The request that a client waits for and whom it asked, or the last response.
+fn client_card(run: &Run<'_>, node: NodeId, client: &Client) -> Card {
+    let mut card = run.world.default_card(node);
+    let sketch = client.sketch();
+    let asked = run.world.event_log().asked.get(node.index());
+    let last = asked.and_then(|asked| asked.get((sketch.done as usize).checked_sub(1)?));
+    let response = last.and_then(|last| Some(outcome(run, last.op, last.answered?.1)));
+    let value = match (client.current, response) {
+        (Some(op), _) => {
+            let server = sketch.leader.map(|node| run.cast().short(node));
+            card.tag = Text::from(format!("→ {}", server.unwrap_or_default())).toned(Tone::Active);
+            Operations::of(run.world).name(op).into()
+        }
+        (None, Some(response)) => {
+            card.tag = Text::from(t!("done")).toned(Tone::Good);
+            Text::from(response)
+        }
+        (None, None) => Text::default(),
+    };
+    card.rows.insert(0, Row::value(value));
+    card
+}

@@ -1,0 +1,89 @@
+//! The term, the commit index and the quorum, and why no entry can commit while none can.
+
+use super::{Run, is_up, leader, servers};
+use crate::server::Server;
+use crate::server::members::Members;
+use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_engine::model::stage::{Figure, Headline, Text};
+use quorumscope_engine::shared::stage::Connectivity;
+use quorumscope_engine::t;
+
+pub(super) fn headline(run: &Run<'_>) -> Headline {
+    let term = servers(run).map(|server| server.term).max().unwrap_or(0);
+    let commit = servers(run).map(|server| server.commit).max().unwrap_or(0);
+    let mut headline = Headline {
+        title: Text::from(t!("Raft consensus")).or("Raft"),
+        figures: vec![
+            Figure::new(t!("term"), term.to_string()),
+            Figure::new(t!("commit index"), commit.to_string()),
+        ],
+        alert: None,
+    };
+    let newest = || servers(run).max_by_key(|server| (server.log.last_term(), server.log.last()));
+    if let Some(members) = leader(run).or_else(newest).map(Server::members) {
+        headline.figures.push(quorum(members));
+        headline.alert = no_quorum(run, members).or_else(|| no_leader(run, members, term));
+    }
+    headline
+}
+
+/// The quorum; during joint consensus, that of each configuration.
+fn quorum(members: &Members) -> Figure {
+    let of = |group: &[NodeId]| {
+        let (needed, all) = (members.needed(group), group.len());
+        t!("{needed} of {all}", needed, all)
+    };
+    match &members.next {
+        Some(next) => Figure::new(
+            t!("joint quorum"),
+            format!("{} + {}", of(&members.now), of(next)),
+        ),
+        None => Figure::new(t!("quorum"), of(&members.now)),
+    }
+}
+
+fn no_quorum(run: &Run<'_>, members: &Members) -> Option<Text> {
+    members.groups().find_map(|group| {
+        let (all, needed) = (group.len(), members.needed(group));
+        let connected = Connectivity::of(run.world).short_of(needed, group)?;
+        let full = t!(
+            "Stalled: only {connected} of {all} servers connected, {needed} needed",
+            connected,
+            all,
+            needed
+        );
+        Some(Text::from(full).or(t!("Stalled: no quorum")))
+    })
+}
+
+/// Why no leader can commit although a quorum is connected. A first election is no stall.
+fn no_leader(run: &Run<'_>, members: &Members, term: u32) -> Option<Text> {
+    let name = |server: &Server| run.cast().short(server.context.id());
+    if let Some(leader) = leader(run) {
+        let network = Connectivity::of(run.world);
+        if members.agree(|node| network.joins(leader.context.id(), node)) {
+            return None;
+        }
+        let full = t!(
+            "Stalled: leader {name} cannot reach a quorum",
+            name = name(leader)
+        );
+        return Some(Text::from(full).or(t!("Leader cut off")));
+    }
+    // The term of the last leader that anybody's log tells of.
+    let led = servers(run).map(|server| server.log.last_term()).max()?;
+    let crashed = |server: &&Server| server.leads() && !is_up(run, server.context.id());
+    let full = match servers(run)
+        .filter(crashed)
+        .find(|server| server.term >= led)
+    {
+        Some(server) => t!("No leader: {name} has crashed", name = name(server)),
+        None => {
+            let initial =
+                servers(run).map(|server| server.context.settings.term_of(server.context.id()));
+            let undecided = term > led.max(initial.max()?).saturating_add(1);
+            undecided.then(|| t!("No leader elected in term {term}", term))?
+        }
+    };
+    Some(Text::from(full).or(t!("No leader")))
+}

@@ -1,0 +1,95 @@
+//! The labels of Raft's messages in flight.
+
+use super::Run;
+use crate::message::{Append, Msg, Vote};
+use quorumscope_engine::analysis::operations::{Operations, key_name};
+use quorumscope_engine::check::consistency::value_of;
+use quorumscope_engine::model::protocol::{NodeId, Op};
+use quorumscope_engine::model::stage::{Hue, MessageLabel, Text};
+use quorumscope_engine::t;
+use quorumscope_engine::trace::Transit;
+
+pub(super) fn label(run: &Run<'_>, _: &Transit, msg: &Msg) -> MessageLabel {
+    match msg {
+        Msg::Request(op) => MessageLabel::new(Operations::of(run.world).name(*op)),
+        Msg::Reply(op, result) if op.read => MessageLabel::new(outcome(run, *op, *result)),
+        Msg::Reply(..) => MessageLabel::new("OK"),
+        Msg::Elsewhere(_, Some(leader)) => {
+            let name = run.cast().short(*leader);
+            MessageLabel::new(Text::from(t!("leader is {name}", name)).or(format!("→ {name}")))
+        }
+        Msg::Elsewhere(_, None) => MessageLabel::new(t!("no leader")),
+        Msg::Ask(ask) => {
+            let name = if ask.pre { "PreVote" } else { "RequestVote" };
+            MessageLabel::new(Text::from(format!("{name} T{}", ask.term)).or(t!("vote?")))
+        }
+        Msg::Vote(vote) => vote_label(*vote),
+        Msg::Append(append) => append_label(append),
+        Msg::Appended(reply) => match reply.upto {
+            // A Byzantine follower acknowledges every index there could be.
+            Some(0 | u64::MAX) => MessageLabel::faint("ack"),
+            Some(index) => MessageLabel::faint(format!("ack {index}")),
+            None if reply.instead == (0, 0) => refusal(t!("stale term").into()),
+            None => refusal(t!("log mismatch").into()),
+        },
+        Msg::Install { snapshot, .. } => {
+            let full = Text::from(format!("InstallSnapshot ≤{}", snapshot.last));
+            MessageLabel::new(full.or(format!("≤{}", snapshot.last)))
+        }
+        Msg::Stand { .. } => MessageLabel::new("TimeoutNow"),
+    }
+}
+
+fn vote_label(vote: Vote) -> MessageLabel {
+    let granted = match (vote.granted, vote.pre) {
+        (true, false) => t!("vote granted"),
+        (true, true) => t!("would vote"),
+        (false, _) => return refusal(Text::from(t!("vote denied")).or(t!("no"))),
+    };
+    MessageLabel {
+        hue: Some(Hue::GREEN),
+        ..MessageLabel::new(Text::from(granted).or(t!("yes")))
+    }
+}
+
+fn append_label(append: &Append) -> MessageLabel {
+    let (first, last) = (append.before + 1, append.log.last());
+    let Some(entry) = append.log.get(last).filter(|_| last >= first) else {
+        return MessageLabel::faint(t!("heartbeat"));
+    };
+    let range = match first == last {
+        true => last.to_string(),
+        false => format!("{first}–{last}"),
+    };
+    let text = Text::from(format!("AppendEntries {range}")).or(format!("Append {range}"));
+    MessageLabel {
+        hue: Some(Hue::nth(entry.term.into())),
+        ..MessageLabel::new(text)
+    }
+}
+
+fn refusal(text: Text) -> MessageLabel {
+    MessageLabel {
+        hue: Some(Hue::RED),
+        ..MessageLabel::new(text)
+    }
+}
+
+/// An answered request: the write itself, or what a read returned. That is `x = –` for the initial
+/// value, and `x = ?` for a value that nobody wrote.
+pub(super) fn outcome(run: &Run<'_>, op: Op, result: u64) -> String {
+    let names = Operations::of(run.world);
+    if !op.read {
+        return names.name(op);
+    }
+    let write = value_of(result);
+    let (client, number) = (write >> 32, write as u32);
+    let exists = client < run.cast().total().into()
+        && number as usize <= run.world.asked(NodeId(client as u16));
+    let value = match number {
+        0 => "–".into(),
+        _ if exists => names.written(NodeId(client as u16), number).to_string(),
+        _ => "?".into(),
+    };
+    format!("{} = {value}", key_name(op.key))
+}

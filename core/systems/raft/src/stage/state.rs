@@ -1,0 +1,74 @@
+//! The state of servers and clients in reports.
+
+use super::Run;
+use crate::Raft;
+use crate::server::log::Entry;
+use crate::server::{Role, Server};
+use quorumscope_engine::analysis::operations::{Operations, key_name};
+use quorumscope_engine::model::protocol::NodeId;
+use serde_json::{Map, Value, json};
+
+/// A report lists this many entries of a log: the last ones.
+const LISTED: u64 = 1000;
+
+pub(super) fn state(run: &Run<'_>, node: NodeId) -> Value {
+    match run.node(node) {
+        Raft::Server(server) => server_state(run, server),
+        Raft::Client(client) => {
+            let sketch = client.sketch();
+            json!({ "leader": sketch.leader, "answered": sketch.done, "pending": sketch.waiting })
+        }
+    }
+}
+
+fn server_state(run: &Run<'_>, server: &Server) -> Value {
+    let (log, members) = (&server.log, server.members());
+    let first = log.last().saturating_sub(LISTED).max(log.base()) + 1;
+    let entries = (first..=log.last()).filter_map(|index| Some(entry(index, log.get(index)?)));
+    let operations = Operations::of(run.world);
+    let stored = |(key, write): (u32, u64)| {
+        let value = operations.written(NodeId((write >> 32) as u16), write as u32);
+        (key_name(key), Value::from(value))
+    };
+    json!({
+        "role": match server.role {
+            Role::Follower => "follower",
+            Role::Asking(_) => "pre-candidate",
+            Role::Candidate(_) => "candidate",
+            Role::Leader(_) => "leader",
+        },
+        "term": server.term,
+        "voted_for": server.vote,
+        "leader": server.leader,
+        "commit_index": server.commit,
+        "last_index": log.last(),
+        "snapshot_index": log.base(),
+        "log": entries.collect::<Vec<_>>(),
+        "members": *members.now,
+        "next_members": members.next.as_deref(),
+        "values": server.machine.values().map(stored).collect::<Map<_, _>>(),
+        "followers": followers(server),
+    })
+}
+
+fn entry(index: u64, entry: &Entry) -> Value {
+    let command = entry.ops.first().map(ToString::to_string);
+    let kind = match (&command, &entry.members) {
+        (Some(_), _) => "command",
+        (None, Some(_)) => "configuration",
+        (None, None) => "no-op",
+    };
+    json!({ "index": index, "term": entry.term, "kind": kind, "command": command })
+}
+
+/// What a leader knows of the other members; `null` for any other server.
+fn followers(server: &Server) -> Value {
+    let Role::Leader(lead) = &server.role else {
+        return Value::Null;
+    };
+    let follower = |node: &NodeId| {
+        let peer = &lead.peers[node.index()];
+        json!({ "node": node, "next_index": peer.next, "match_index": peer.matched })
+    };
+    lead.others.iter().map(follower).collect()
+}

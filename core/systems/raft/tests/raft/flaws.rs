@@ -1,0 +1,266 @@
+//! Raft with one mistake: each is caught by a promise, in a schedule made for it.
+
+use super::{scenario, with};
+use quorumscope_engine::registry::presets::find;
+use quorumscope_engine::scenario::Scenario;
+use quorumscope_raft::flaw;
+use quorumscope_raft::flaw::REMOVABLE;
+use quorumscope_testkit::judge::catch;
+use quorumscope_testkit::read;
+use serde_json::{Value, json};
+
+/// A cluster in which nobody loses patience but by order, and no term begins with an empty entry.
+fn still(fields: &Value) -> Scenario {
+    let usual = json!({ "workload": { "requests": 0 }, "until_ms": 3000, "settings": {
+        "election_min_ms": 100_000, "election_max_ms": 100_000, "no_op": false } });
+    scenario(&with(usual, fields))
+}
+
+fn stands(at: u64, node: u16) -> Value {
+    json!({ "at_ms": at, "do": "time-out", "node": node })
+}
+
+fn cut(at: u64, from: u16, to: u16) -> Value {
+    json!({ "at_ms": at, "do": "cut", "from": from, "to": to, "both": true })
+}
+
+fn slow(from: u16, to: u16, kind: &str, extra: u64) -> Value {
+    json!({ "do": "slow", "from": from, "to": to, "kinds": [kind], "extra_ms": extra })
+}
+
+fn loses(from: u16, to: u16, kind: &str) -> Value {
+    json!({ "do": "omit", "node": from, "peer": to, "kinds": [kind], "per_mille": 1000 })
+}
+
+fn preset(name: &str) -> Scenario {
+    find(name).expect("a preset").scenario()
+}
+
+/// The scenario in Raft's documentation that removes this rule, with the rule put back.
+fn documented(flaw: &str) -> Scenario {
+    let page = include_str!("../../../../../docs/systems/raft.md");
+    let blocks = page.split("```json").filter_map(|it| it.split_once("```"));
+    let mut documents = blocks.filter_map(|(text, _)| serde_json::from_str::<Value>(text).ok());
+    let found = documents.find(|it| it["settings"]["broken"] == flaw);
+    let correct = json!({ "settings": { "broken": "none" } });
+    read(&with(found.expect("a documented scenario"), &correct))
+}
+
+#[test]
+fn a_late_append_entries_deletes_nothing() {
+    let scenario = documented(flaw::BEAT_TRUNCATES);
+    catch(
+        REMOVABLE,
+        flaw::BEAT_TRUNCATES,
+        "state-machine-safety",
+        &scenario,
+    );
+}
+
+#[test]
+fn a_new_leader_commits_an_entry_before_it_changes_the_members() {
+    let scenario = documented(flaw::CHANGES_AT_ONCE);
+    catch(
+        REMOVABLE,
+        flaw::CHANGES_AT_ONCE,
+        "leader-completeness",
+        &scenario,
+    );
+}
+
+#[test]
+fn an_entry_of_an_earlier_term_is_not_committed_by_counting() {
+    catch(
+        REMOVABLE,
+        flaw::OLD_BY_COUNT,
+        "leader-completeness",
+        &preset("figure-8-overwritten"),
+    );
+}
+
+#[test]
+fn a_leader_looks_past_entries_of_earlier_terms() {
+    // Server 0 crashes after its followers have the entry, and before they hear that it is committed.
+    let fields = json!({ "nodes": 3, "until_ms": 60_000, "workload": { "requests": 0 }, "script": [
+        stands(1, 0), { "at_ms": 100, "do": "request" }, { "at_ms": 125, "do": "crash", "node": 0 }] });
+    catch(
+        REMOVABLE,
+        flaw::STOPS_AT_OLD,
+        "progress",
+        &scenario(&fields),
+    );
+}
+
+#[test]
+fn only_a_new_term_clears_a_vote() {
+    let fields = json!({ "nodes": 3, "script": [
+        stands(100, 0), stands(100, 1), slow(1, 2, "request-vote", 50)] });
+    catch(REMOVABLE, flaw::CLEARS_VOTE, "one-vote", &still(&fields));
+}
+
+#[test]
+fn a_vote_counts_in_its_own_term() {
+    let late = json!({ "do": "slow", "from": 2, "to": 0, "kinds": ["vote"], "extra_ms": 200, "until_ms": 150 });
+    let fields = json!({ "nodes": 3, "script": [
+        { "do": "cut", "from": 1, "to": 0 }, late, stands(100, 0), stands(195, 1), stands(200, 0)] });
+    catch(
+        REMOVABLE,
+        flaw::STALE_VOTES,
+        "election-safety",
+        &still(&fields),
+    );
+}
+
+#[test]
+fn a_vote_counts_once() {
+    let twice = json!({ "do": "duplicate", "from": 2, "kinds": ["vote"], "within_ms": 5 });
+    let fields = json!({ "script": [twice, stands(100, 0), stands(100, 1),
+        slow(1, 2, "request-vote", 5), slow(0, 3, "request-vote", 5), slow(0, 4, "request-vote", 5)] });
+    catch(
+        REMOVABLE,
+        flaw::COUNTS_TWICE,
+        "election-safety",
+        &still(&fields),
+    );
+}
+
+#[test]
+fn a_longer_log_is_not_a_better_one() {
+    let fields = json!({ "nodes": 3, "settings": { "logs": [111], "no_op": true }, "script": [
+        cut(0, 0, 1), { "do": "cut", "from": 0, "to": 2, "both": true, "until_ms": 300 },
+        stands(100, 1), stands(310, 0), stands(350, 0)] });
+    catch(
+        REMOVABLE,
+        flaw::LONGER_WINS,
+        "leader-completeness",
+        &still(&fields),
+    );
+}
+
+#[test]
+fn a_better_log_may_be_shorter() {
+    let fields = json!({ "nodes": 3, "until_ms": 100_000, "workload": { "requests": 1 },
+        "settings": { "logs": [1111, 2] }, "script": [{ "do": "crash", "node": 2 }] });
+    catch(REMOVABLE, flaw::LENGTH_TOO, "progress", &scenario(&fields));
+}
+
+#[test]
+fn half_of_all_is_no_majority() {
+    let fields = json!({ "nodes": 3, "script": [stands(100, 0), cut(150, 0, 1), cut(150, 0, 2),
+        { "at_ms": 200, "do": "request" }, stands(300, 1)] });
+    catch(
+        REMOVABLE,
+        flaw::HALF_IS_ENOUGH,
+        "leader-completeness",
+        &still(&fields),
+    );
+}
+
+#[test]
+fn a_heartbeat_deletes_nothing() {
+    let fields = json!({ "nodes": 3, "script": [stands(100, 0), slow(1, 0, "appended", 300),
+        { "at_ms": 500, "do": "request" }] });
+    catch(
+        REMOVABLE,
+        flaw::BEAT_TRUNCATES,
+        "committed-stays",
+        &still(&fields),
+    );
+}
+
+#[test]
+fn an_entry_that_is_replaced_takes_all_after_it_along() {
+    let fields = json!({ "nodes": 3, "settings": { "logs": [1, 111, 1], "no_op": true },
+        "script": [stands(100, 0)] });
+    catch(
+        REMOVABLE,
+        flaw::LEAVES_TAIL,
+        "log-matching",
+        &still(&fields),
+    );
+}
+
+#[test]
+fn a_follower_commits_what_it_was_sent() {
+    let fields = json!({ "nodes": 3, "settings": { "logs": [1, 11, 1], "no_op": true },
+        "script": [loses(0, 1, "append"), stands(100, 0)] });
+    catch(
+        REMOVABLE,
+        flaw::COMMITS_BEYOND,
+        "state-machine-safety",
+        &still(&fields),
+    );
+}
+
+#[test]
+fn a_follower_says_how_much_of_its_log_is_the_leaders() {
+    let fields = json!({ "nodes": 3, "settings": { "logs": [1, 111, 1] }, "script": [
+        loses(0, 1, "append"), stands(100, 0), cut(125, 0, 2),
+        { "at_ms": 200, "do": "request" }, stands(600, 1), stands(700, 1)] });
+    catch(
+        REMOVABLE,
+        flaw::REPORTS_LENGTH,
+        "leader-completeness",
+        &still(&fields),
+    );
+}
+
+#[test]
+fn a_leader_asks_whether_it_leads_before_it_answers_a_read() {
+    catch(
+        REMOVABLE,
+        flaw::READS_AT_ONCE,
+        "linearizable",
+        &preset("do-i-still-lead"),
+    );
+}
+
+#[test]
+fn a_snapshot_replaces_no_later_state() {
+    let fields = json!({ "nodes": 3, "until_ms": 8000, "workload": { "requests": 60, "gap_ms": 20 },
+        "settings": { "timeouts_ms": [400, 2000, 3000], "snapshot_every": 3 }, "script": [
+            { "do": "duplicate", "kinds": ["install-snapshot"], "within_ms": 900 },
+            { "at_ms": 900, "do": "crash", "node": 2 }, { "at_ms": 1800, "do": "restart", "node": 2 }] });
+    catch(
+        REMOVABLE,
+        flaw::OLD_SNAPSHOT,
+        "exactly-once",
+        &scenario(&fields),
+    );
+}
+
+#[test]
+fn one_change_of_members_is_committed_before_the_next_begins() {
+    // The two changes of which each alone would be fine (Ongaro, raft-dev, July 2015).
+    let members = |at: u64, node: u16, members: &[u16]| json!({ "at_ms": at, "do": "members", "node": node, "members": members });
+    let fields = json!({ "nodes": 5, "settings": { "voters": 4, "change": "single" }, "script": [
+        stands(100, 0), cut(190, 0, 1), cut(190, 0, 2),
+        { "at_ms": 190, "do": "cut", "from": 0, "to": 3, "both": true, "until_ms": 500 },
+        members(200, 0, &[0, 1, 2, 3, 4]),
+        stands(300, 1), { "at_ms": 390, "do": "cut", "from": 1, "to": 3, "both": true },
+        members(400, 1, &[1, 2, 3]),
+        stands(520, 0), stands(600, 0)] });
+    catch(
+        REMOVABLE,
+        flaw::CHANGES_EARLY,
+        "leader-completeness",
+        &still(&fields),
+    );
+}
+
+#[test]
+fn a_command_that_is_in_the_log_twice_is_run_once() {
+    let fields = json!({ "nodes": 3, "settings": { "client_timeout_ms": 65, "no_op": true }, "script": [
+        stands(1, 0), { "at_ms": 100, "do": "request" },
+        { "at_ms": 125, "do": "crash", "node": 0 }, stands(140, 1)] });
+    catch(REMOVABLE, flaw::RUNS_AGAIN, "exactly-once", &still(&fields));
+}
+
+#[test]
+fn every_mistake_is_tried_here() {
+    let text = include_str!("flaws.rs");
+    for name in flaw::ALL {
+        let constant = name.to_uppercase().replace('-', "_");
+        assert!(text.contains(&format!("flaw::{constant}")), "{name}");
+    }
+}

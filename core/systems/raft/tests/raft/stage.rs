@@ -1,0 +1,180 @@
+//! The cards, labels and figures of `raft` equal the state of its run.
+
+use quorumscope_engine::analysis::opening::Opening;
+use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_engine::model::stage::{Card, Fill, Hue, Row};
+use quorumscope_engine::world::World;
+use quorumscope_testkit::replicas;
+use quorumscope_testkit::stage::{alert, at, slots, watch};
+
+fn card(world: &dyn World, node: u16) -> Card {
+    world.visuals().card(NodeId(node))
+}
+
+#[test]
+fn a_card_shows_the_log_role_and_term_of_the_portrait() {
+    let mut compared = 0;
+    for preset in [
+        "the-leader-crashes",
+        "figure-7",
+        "too-late-for-the-log",
+        "three-become-five",
+    ] {
+        watch(preset, |world| {
+            for node in replicas(world) {
+                let (card, portrait) = (card(world, node.0), world.portrait(node));
+                let (cells, sketch) = (slots(&card), portrait.sketch);
+                assert_eq!(cells.len(), portrait.log.len().min(16));
+                for (cell, entry) in cells.iter().rev().zip(portrait.log.iter().rev()) {
+                    assert_eq!(cell.key, Some(entry.slot));
+                    assert_eq!(cell.text.full, entry.round.to_string());
+                    assert_eq!(cell.hue, Hue::nth(entry.round.into()));
+                    assert_eq!(cell.fill == Fill::Solid, entry.slot <= sketch.done);
+                    compared += 1;
+                }
+                let tag = card.tag.full;
+                assert_eq!(tag.starts_with("leader"), sketch.leads);
+                assert!(tag.ends_with(&format!("term {}", sketch.round)) || tag == "not a member");
+            }
+            let figures = world.visuals().headline().figures;
+            let term = replicas(world).map(|node| world.sketch(node).round).max();
+            let commit = replicas(world).map(|node| world.sketch(node).done).max();
+            assert_eq!(figures[0].value.full.parse().ok(), term);
+            assert_eq!(figures[1].value.full.parse().ok(), commit);
+        });
+    }
+    assert!(compared > 1000);
+}
+
+#[test]
+fn the_second_row_counts_votes_and_copies_and_stops_in_a_crash() {
+    let mut seen = [0; 4];
+    watch("three-of-five-are-down", |world| {
+        for node in replicas(world) {
+            let portrait = world.portrait(node);
+            let Row::Meter { level, note, .. } = &card(world, node.0).rows[1] else {
+                panic!("a meter");
+            };
+            let open = portrait.log.iter().find(|entry| {
+                entry.slot > portrait.sketch.done && entry.round == portrait.sketch.round
+            });
+            if !world.node_status(node).up {
+                assert_eq!(*level, None);
+                seen[0] += 1;
+            } else if let Some(votes) = portrait.sketch.votes {
+                assert_eq!(note.full, format!("{} of 3 votes", votes.held));
+                seen[1] += 1;
+            } else if let Some(entry) = open.filter(|_| portrait.sketch.leads) {
+                assert_eq!(note.full, format!("{} of 3 copies", entry.votes[0].1.len()));
+                seen[2] += 1;
+            } else if let Some(vote) = note.full.strip_prefix("voted ") {
+                assert_eq!(portrait.fact("voted for"), Some(vote));
+                seen[3] += 1;
+            }
+        }
+    });
+    assert!(!seen.contains(&0), "{seen:?}");
+}
+
+#[test]
+fn joint_consensus_needs_the_quorums_of_both_configurations() {
+    let world = at("three-become-five", 2530);
+    assert_eq!(
+        world.visuals().headline().figures[2].value.full,
+        "2 of 3 + 3 of 5"
+    );
+    let leader = card(world.as_ref(), 0).spoken();
+    assert!(
+        leader.ends_with("1 of 3 copies. joint: 3 and 5 members"),
+        "{leader}"
+    );
+}
+
+#[test]
+fn labels_name_the_entries_that_a_message_carries() {
+    let mut ranges = 0;
+    watch("the-leader-crashes", |world| {
+        world.in_flight(&mut |flight| {
+            let label = world.visuals().label(&flight.transit);
+            let contents = world.contents(flight.transit.message).unwrap();
+            let Some(entries) = contents["entries"].as_array() else {
+                return;
+            };
+            let expected = match entries.as_slice() {
+                [] => "heartbeat".into(),
+                [only] => format!("AppendEntries {}", only["index"]),
+                [first, .., last] => {
+                    ranges += 1;
+                    format!("AppendEntries {}–{}", first["index"], last["index"])
+                }
+            };
+            assert_eq!(
+                (label.text.full, label.faint),
+                (expected, entries.is_empty())
+            );
+        });
+    });
+    assert!(ranges > 0);
+}
+
+#[test]
+fn only_the_observer_sees_that_an_entry_conflicts_with_the_leader() {
+    let mut flagged = 0;
+    watch("figure-7", |world| {
+        let Some(leader) = replicas(world).find(|node| world.sketch(*node).leads) else {
+            return;
+        };
+        let standard = world.portrait(leader).log;
+        for node in replicas(world) {
+            let mut card = card(world, node.0);
+            for (cell, entry) in slots(&card)
+                .iter()
+                .rev()
+                .zip(world.portrait(node).log.iter().rev())
+            {
+                let theirs = standard.iter().find(|theirs| theirs.slot == entry.slot);
+                let conflicts = theirs.is_some_and(|theirs| theirs.round != entry.round);
+                assert_eq!(cell.flag.is_some(), conflicts);
+                flagged += u32::from(conflicts);
+            }
+            card.conceal();
+            assert!(!card.spoken().contains("conflicts"));
+        }
+    });
+    assert!(flagged > 0);
+}
+
+#[test]
+fn the_alert_names_the_cause_of_a_stall_and_no_healthy_run_has_one() {
+    assert_eq!(
+        alert("the-leader-crashes", 1600),
+        "No leader: S0 has crashed"
+    );
+    assert_eq!(alert("the-leader-crashes", 3000), "");
+    let no_quorum = "Stalled: only 2 of 5 servers connected, 3 needed";
+    assert_eq!(alert("three-of-five-are-down", 3000), no_quorum);
+    let split = "No leader elected in term 3";
+    assert_eq!(alert("all-lose-patience-at-once", 1800), split);
+    for preset in [
+        "one-leader-one-log",
+        "two-of-five-are-down",
+        "three-become-five",
+    ] {
+        watch(preset, |world| {
+            assert_eq!(world.visuals().headline().alert, None);
+        });
+    }
+}
+
+#[test]
+fn the_opening_elects_a_leader_and_commits_an_entry_within_ten_seconds() {
+    let opening = Opening::of("raft");
+    let world = at(
+        opening.preset.unwrap(),
+        (opening.speed.unwrap() * 10.0) as u64,
+    );
+    assert_eq!(card(world.as_ref(), 0).tag.full, "leader, term 1");
+    for node in replicas(world.as_ref()) {
+        assert_eq!(slots(&card(world.as_ref(), node.0))[0].fill, Fill::Solid);
+    }
+}

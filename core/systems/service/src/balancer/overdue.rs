@@ -1,0 +1,61 @@
+//! A job stops counting as outstanding when its attempt has timed out at the client [11, 13].
+//!
+//! Otherwise a lost dispatch or result would make its server look busy for ever. The job itself is
+//! kept, so a late result is still forwarded.
+
+use super::{Balancer, Job};
+use quorumscope_engine::base::time::Span;
+
+/// The deadline at which the central queue looks for overdue jobs; no job has this number.
+pub(super) const REVIEW: u32 = u32::MAX;
+
+impl Balancer {
+    /// How long a job still counts. A clock that was set back does not prolong this indefinitely.
+    fn time_left(&self, job: &Job, now: i64) -> Span {
+        let timeout = self.context.settings.timeout;
+        Span(timeout.0.saturating_sub(now.abs_diff(job.left)))
+    }
+
+    /// Stops counting the jobs that are overdue, oldest first.
+    pub(super) fn write_off(&mut self, now: i64) {
+        while self.counted_from < self.next_job {
+            if let Some(job) = self.jobs.get(self.counted_from) {
+                if self.time_left(job, now) > Span::ZERO {
+                    return;
+                }
+                self.pool.under_way[usize::from(job.server)] -= 1;
+            }
+            self.counted_from += 1;
+        }
+    }
+
+    /// Requests in the central queue must not depend on a further message to get a server.
+    pub(super) fn plan_review(&mut self, now: i64) {
+        if self.queue.is_empty() {
+            if let Some(due) = self.review.take() {
+                self.deadlines.drop(due, REVIEW);
+            }
+        } else if self.review.is_none()
+            && let Some(oldest) = self.jobs.get(self.counted_from)
+        {
+            let span = self.time_left(oldest, now);
+            self.review = Some(self.deadlines.set(now, span, REVIEW));
+        }
+    }
+
+    /// The planned review is due.
+    pub(super) fn review(&mut self, now: i64) {
+        self.review = None;
+        self.write_off(now);
+    }
+
+    /// How many jobs count as outstanding at each server, at this reading of the local clock.
+    pub(crate) fn outstanding(&self, now: i64) -> Vec<u32> {
+        let mut counts = vec![0; self.pool.under_way.len()];
+        for (number, job) in self.jobs.iter() {
+            let counted = number >= self.counted_from && self.time_left(job, now) > Span::ZERO;
+            counts[usize::from(job.server)] += u32::from(counted);
+        }
+        counts
+    }
+}

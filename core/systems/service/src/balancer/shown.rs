@@ -1,0 +1,53 @@
+//! What the stage reads of a load balancer.
+
+use super::Balancer;
+use quorumscope_engine::model::protocol::Op;
+
+/// What a load balancer knows of a server.
+#[derive(Clone, Copy, Debug)]
+pub(crate) enum Rotation {
+    In,
+    /// It fails its health checks.
+    Out,
+    /// Autoscaling has added it, and it is not ready yet.
+    Booting,
+    /// Autoscaling does not need it.
+    Off,
+}
+
+impl Balancer {
+    pub(crate) fn rotation(&self, place: u16) -> Rotation {
+        match (self.has_provisioned(place), self.scale.runs(place)) {
+            (false, _) => Rotation::Off,
+            _ if self.probes.out(place) => Rotation::Out,
+            (_, false) => Rotation::Booting,
+            (_, true) => Rotation::In,
+        }
+    }
+
+    pub(crate) const fn has_provisioned(&self, place: u16) -> bool {
+        place < self.scale.rented
+    }
+
+    pub(crate) const fn in_rotation(&self) -> usize {
+        self.pool.ready.len()
+    }
+
+    pub(crate) const fn hedges(&self) -> u64 {
+        self.books.hedges
+    }
+
+    /// The requests in the central queue, oldest first, each with its attempt.
+    pub(crate) fn queued(&self) -> impl Iterator<Item = (Op, u32)> {
+        let asks = self.queue.iter().filter_map(|(ask, _)| self.asks.get(*ask));
+        asks.map(|ask| (ask.op, ask.attempt))
+    }
+
+    /// The attempt that a dispatched job belongs to, and whether the job is a hedged request.
+    pub(crate) fn attempt_of(&self, job: u32) -> (u32, bool) {
+        self.jobs.get(job).map_or((1, false), |job| {
+            let attempt = self.asks.get(job.ask).map_or(1, |ask| ask.attempt);
+            (attempt, job.server != job.part)
+        })
+    }
+}

@@ -1,0 +1,227 @@
+//! The service's charts: queues, throughput, latency against queueing theory, and uptime.
+
+mod scaling;
+
+use super::balancer::Policy;
+use super::spec::settings;
+use super::{PROVIDERS, SERVERS};
+use quorumscope_engine::analysis::chart::{
+    Axis, Bars, Chart, Head, Key, Look, Plot, Shape, Source,
+};
+use quorumscope_engine::analysis::common_charts::{AVERAGED_RATES, UPTIME, latencies};
+use quorumscope_engine::analysis::metric::Unit;
+use quorumscope_engine::analysis::sweep::ClosedForm;
+use quorumscope_engine::model::knob::NodeFilter;
+use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_engine::model::workload::{Arrivals, Workload};
+use quorumscope_engine::network::latency::Latency;
+use quorumscope_engine::scenario::Scenario;
+use quorumscope_engine::world::World;
+use quorumscope_engine::{t, text};
+
+/// In the order of tabs.
+pub(super) const ALL: &[&Chart] = &[
+    &QUEUES,
+    &AVERAGED_RATES,
+    &LATENCIES,
+    &UPTIME,
+    &scaling::SCALING,
+];
+
+const QUEUES: Chart = Chart {
+    name: "queues",
+    title: "Queues",
+    asks: "Where do requests wait?",
+    plot: Source::Run(queues),
+};
+
+const KEYS: [Key; 2] = [
+    Key {
+        name: "in service",
+        look: Look::Main,
+    },
+    Key {
+        name: text!("waiting"),
+        look: Look::Warn,
+    },
+];
+
+fn queues(world: &dyn World) -> Plot {
+    let cast = &world.scenario().cast;
+    let row = |node: NodeId| {
+        let (condition, sketch) = (world.node_status(node), world.sketch(node));
+        let head = Head {
+            name: cast.short(node),
+            node: Some(node),
+            group: cast.role_index(node) as u32,
+            note: if condition.up { "" } else { t!("down") }.into(),
+        };
+        let (works, waits) = (f64::from(condition.load.0), f64::from(sketch.waiting));
+        match condition.up {
+            true => (head, vec![works, waits]),
+            false => (head, vec![0.0, 0.0]),
+        }
+    };
+    let rows: Vec<_> = (0..cast.servers()).map(NodeId).map(row).collect();
+    Plot {
+        says: says(&rows),
+        shape: Shape::Bars(Bars {
+            axis: Axis {
+                title: text!("requests"),
+                unit: Unit::Count,
+            },
+            keys: KEYS.into(),
+            stacked: true,
+            rows,
+        }),
+    }
+}
+
+fn says(rows: &[(Head, Vec<f64>)]) -> String {
+    let waiting: f64 = rows.iter().map(|(_, values)| values[1]).sum();
+    let longest = rows
+        .iter()
+        .max_by(|(_, one), (_, other)| one[1].total_cmp(&other[1]));
+    match longest {
+        Some((head, values)) if waiting > 0.0 => t!(
+            "{waiting:# request is|# requests are} queued; the longest queue, at {node}, holds {most}.",
+            waiting,
+            node = head.name,
+            most = values[1]
+        ),
+        _ => t!("All queues are empty.").into(),
+    }
+}
+
+const LATENCIES: Chart = Chart {
+    plot: Source::Run(|world| match Line::of(world.scenario()) {
+        Some(line) => latencies(world, Some((line.name, &|ms| line.longer(ms)))),
+        None => latencies(world, None),
+    }),
+    ..quorumscope_engine::analysis::common_charts::LATENCIES
+};
+
+/// The mean latency in the steady state: the way, the work, and the mean wait.
+pub(crate) const CLOSED_FORMS: &[ClosedForm] = &[ClosedForm::new("latency_mean_ms", |scenario| {
+    // A central queue leaves a core idle for a round trip after each request.
+    let is_central = settings(&scenario.settings, &scenario.cast).policy == Policy::Central;
+    let line = Line::of(scenario).filter(|it| !is_central || it.way * it.works <= 0.02)?;
+    Some(line.way + 1.0 / line.works + line.waits() / (line.cores * line.works - line.comes))
+})];
+
+/// A queue of which theory knows how long it keeps a request: Poisson arrivals, exponential work,
+/// one line for so many cores (Kendall's M/M/c).
+struct Line {
+    name: &'static str,
+    /// Of one core, and of arrivals, a millisecond.
+    works: f64,
+    comes: f64,
+    cores: f64,
+    /// The time on the way, in milliseconds.
+    way: f64,
+}
+
+impl Line {
+    /// The line that a set-up is, if it is one and nothing else happens in it.
+    fn of(scenario: &Scenario) -> Option<Self> {
+        let (cast, settings) = (&scenario.cast, settings(&scenario.settings, &scenario.cast));
+        let Latency::Constant(hop) = scenario.latency else {
+            return None;
+        };
+        let clients = cast.those(NodeFilter::Asking).count() as u32;
+        let Arrivals::Poisson(rate) = Workload::new(&scenario.workload, &[], clients, 0).arrivals
+        else {
+            return None;
+        };
+        let plain = scenario.script.is_empty()
+            && scenario.workload.name("work") == Some("exponential")
+            && cast.count(PROVIDERS) == 0
+            && settings.hedge.is_none()
+            && settings.queue.is_none()
+            && settings.drop_after.is_none()
+            && settings.scale_every.is_none()
+            && !settings.tells;
+        let servers = usize::from(cast.count(SERVERS));
+        let speed = settings.speed(0);
+        let alike = (1..servers).all(|place| settings.speed(place) == speed);
+        let (n, cores) = (servers as f64, f64::from(settings.cores));
+        // By name each server has clients of its own: as many as every other, or it is another line.
+        let even = !settings.by_name || clients.is_multiple_of(servers as u32);
+        let (name, lines, cores) = match settings.policy {
+            _ if settings.by_name => ("a queue for each server (M/M/c)", n, cores),
+            Policy::Random => ("a queue for each server (M/M/c)", n, cores),
+            Policy::Central => ("one queue for all servers (M/M/c)", 1.0, n * cores),
+            _ => return None,
+        };
+        let work = scenario.workload.span("work_ms")?.ms();
+        let line = Self {
+            name,
+            works: f64::from(speed) / 1000.0 / work,
+            comes: f64::from(rate) / 1000.0 / lines,
+            cores,
+            way: hop.ms() * if settings.by_name { 2.0 } else { 4.0 },
+        };
+        (plain && alike && even && line.comes < line.works * cores).then_some(line)
+    }
+
+    /// The probability that an arrival has to wait, by Erlang's formula C.
+    fn waits(&self) -> f64 {
+        let load = self.comes / self.works;
+        // Erlang's formula B, by its recursion: the share that would find all cores busy and leave.
+        let lost = (1..=self.cores as u32).fold(1.0, |lost, core| {
+            load * lost / (f64::from(core) + load * lost)
+        });
+        let used = load / self.cores;
+        lost / (1.0 - used * (1.0 - lost))
+    }
+
+    /// The share of requests that take longer than so many milliseconds: the wait of those that
+    /// wait is exponential, and so is the work of all.
+    fn longer(&self, ms: f64) -> f64 {
+        let (time, works) = ((ms - self.way).max(0.0), self.works);
+        let drains = self.cores * works - self.comes;
+        let decay = |rate: f64| libm::exp(-rate * time);
+        let apart = drains - works;
+        let both = match libm::fabs(apart) < 1e-9 * works {
+            true => decay(works) * (1.0 + works * time),
+            false => (drains * decay(works) - works * decay(drains)) / apart,
+        };
+        let waits = self.waits();
+        (1.0 - waits) * decay(works) + waits * both
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::Line;
+
+    /// The mean time in the system, by adding up how many are still there.
+    fn mean(line: &Line) -> f64 {
+        let steps = 0..4_000_000;
+        steps
+            .map(|step| line.longer(f64::from(step) * 0.001) * 0.001)
+            .sum()
+    }
+
+    fn line(cores: f64, works: f64, comes: f64) -> Line {
+        Line {
+            name: "",
+            works,
+            comes,
+            cores,
+            way: 0.0,
+        }
+    }
+
+    #[test]
+    fn the_means_are_those_of_the_textbook() {
+        // Work 10 ms, 80 % used, four servers: one fast one, one queue, and each for itself.
+        for (line, is) in [
+            (line(1.0, 0.4, 0.32), 12.5),
+            (line(4.0, 0.1, 0.32), 17.46),
+            (line(1.0, 0.1, 0.08), 50.0),
+        ] {
+            assert!((mean(&line) - is).abs() < 0.01, "{} for {is}", mean(&line));
+        }
+    }
+}

@@ -1,0 +1,72 @@
+//! What happened to a client's requests lately. The stage reads it; no step does.
+
+/// The length of one counting interval, in microseconds.
+const INTERVAL: i64 = 100_000;
+/// How many intervals make up the one-second window.
+const WINDOW: i64 = 10;
+/// The window and the interval that is still running.
+const KEPT: i64 = WINDOW + 1;
+/// How many completed requests are remembered.
+const COMPLETED: usize = 32;
+
+/// What is counted.
+#[derive(Clone, Copy, Debug)]
+pub(crate) enum Count {
+    First,
+    Retry,
+    Answered,
+    Failed,
+}
+
+/// Counts for the last second, and the requests that completed last.
+#[derive(Clone, Debug, Default)]
+pub(crate) struct Recent {
+    /// The newest interval that counted anything, by the client's own clock.
+    newest: i64,
+    counts: [[u32; 4]; KEPT as usize],
+    /// A ring of request numbers.
+    completed: [u32; COMPLETED],
+    written: usize,
+}
+
+const fn place(interval: i64) -> usize {
+    interval.rem_euclid(KEPT) as usize
+}
+
+impl Recent {
+    pub(super) fn count(&mut self, what: Count, now: i64) {
+        let interval = now.div_euclid(INTERVAL);
+        for passed in (self.newest + 1..=interval).take(KEPT as usize) {
+            self.counts[place(passed)] = [0; 4];
+        }
+        if interval < self.newest {
+            // The clock was set back.
+            self.counts = Default::default();
+        }
+        self.newest = interval;
+        self.counts[place(interval)][what as usize] += 1;
+    }
+
+    pub(super) const fn complete(&mut self, number: u32) {
+        self.completed[self.written % COMPLETED] = number;
+        self.written += 1;
+    }
+
+    /// The rate per second over the whole intervals of the last second.
+    pub(crate) fn rate(&self, what: Count, now: i64) -> f64 {
+        let running = now.div_euclid(INTERVAL);
+        let mut sum = 0;
+        for interval in running - WINDOW..running {
+            if (self.newest - WINDOW..=self.newest).contains(&interval) {
+                sum += self.counts[place(interval)][what as usize];
+            }
+        }
+        f64::from(sum) * WINDOW as f64 / running.clamp(1, WINDOW) as f64
+    }
+
+    /// The numbers of the requests that completed last, newest first.
+    pub(crate) fn completed(&self) -> impl Iterator<Item = u32> {
+        let kept = self.written.saturating_sub(COMPLETED)..self.written;
+        kept.rev().map(|turn| self.completed[turn % COMPLETED])
+    }
+}

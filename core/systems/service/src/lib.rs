@@ -1,0 +1,196 @@
+//! Load balancing and scaling: clients, load balancers, servers and external providers.
+//!
+//! Each role has a module: `client` [12, 13], `balancer` [11, 15, 16, 18], `server` [14, 17, 19,
+//! 20] and `provider` [19].
+//!
+//! Bracketed numbers in comments refer to the rules in `docs/systems/service.md`.
+//!
+//! This crate is internal: programs use it as `quorumscope_core::systems::service`.
+
+#![allow(rustdoc::broken_intra_doc_links, reason = "`[12]` cites a rule")]
+
+mod balancer;
+mod charts;
+mod client;
+mod display;
+pub mod flaw;
+mod kinds;
+mod message;
+mod presets;
+mod provider;
+mod reasons;
+mod removable;
+mod rules;
+mod server;
+mod spec;
+mod stage;
+mod workplace;
+
+use balancer::Balancer;
+use client::Client;
+pub use message::Msg;
+use provider::Provider;
+use quorumscope_engine::base::rng::mix;
+use quorumscope_engine::model::knob::Args;
+use quorumscope_engine::model::membership::Membership;
+use quorumscope_engine::model::protocol::{
+    DiskState, Input, Label, Moment, NodeDetails, NodeSummary, Op, Out, Protocol,
+};
+use quorumscope_engine::model::spec::Spec;
+use quorumscope_engine::model::stage::Staging;
+use quorumscope_engine::registry::{Extras, System};
+use quorumscope_engine::text;
+use server::Server;
+pub use spec::{SPEC, Settings};
+use std::rc::Rc;
+
+/// The service and its prepared runs.
+pub const SYSTEM: System = System {
+    presets: presets::ALL,
+    reasons: reasons::REASONS,
+    lessons: spec::LESSONS,
+    metrics: spec::METRICS,
+    charts: charts::ALL,
+    ..System::bare(SPEC)
+};
+
+#[doc(hidden)]
+pub const EXTRAS: Extras = Extras {
+    display_names: &display::NAMES,
+    opening: stage::OPENING,
+    closed_forms: charts::CLOSED_FORMS,
+    ..Extras::NONE
+};
+
+/// A place in a service.
+type NodeContext = quorumscope_engine::model::protocol::NodeContext<Rc<Settings>>;
+
+/// The roles by index, in the order of their numbers [6].
+const BALANCERS: usize = 0;
+const SERVERS: usize = 1;
+const PROVIDERS: usize = 2;
+
+/// A machine of the service, or a client.
+#[derive(Clone, Debug)]
+pub enum Service {
+    /// Passes requests on.
+    Balancer(Rc<Balancer>),
+    /// Works.
+    Server(Rc<Server>),
+    /// Answers servers.
+    Provider(Rc<Provider>),
+    /// Asks.
+    Client(Rc<Client>),
+}
+
+/// Timers, and pieces of work by their place at a machine.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Timer {
+    /// The next deadline of a node: one timer for all that it waits for [6].
+    Deadline,
+    /// Probes leave.
+    Probe,
+    /// The balancer thinks about how many servers it rents.
+    Scale,
+    /// A piece of work, by its place at the machine.
+    Piece(u16),
+}
+
+impl Protocol for Service {
+    type Msg = Msg;
+    type Timer = Timer;
+    type Settings = Rc<Settings>;
+    const SPEC: &'static Spec = SPEC;
+    const STAGING: Staging<Self> = stage::STAGING;
+
+    fn settings(args: &Args, cast: &Membership) -> Rc<Settings> {
+        spec::settings(args, cast).into()
+    }
+
+    fn new(context: NodeContext) -> Self {
+        match context.cast.role_index(context.id()) {
+            BALANCERS => Self::Balancer(Rc::new(Balancer::new(context))),
+            SERVERS => Self::Server(Rc::new(Server::new(context))),
+            PROVIDERS => Self::Provider(Rc::new(Provider::new(context))),
+            _ => Self::Client(Rc::new(Client::new(context))),
+        }
+    }
+
+    #[inline]
+    fn step(&mut self, input: Input<'_, Self>, moment: &Moment, out: &mut Out<Self>) {
+        match self {
+            Self::Balancer(balancer) => Rc::make_mut(balancer).step(input, moment, out),
+            Self::Server(server) => Rc::make_mut(server).step(input, moment, out),
+            Self::Provider(provider) => Rc::make_mut(provider).step(input, out),
+            Self::Client(client) => Rc::make_mut(client).step(input, moment, out),
+        }
+    }
+
+    /// No disk keeps what a machine was doing [1]; a client knows what it waits for.
+    fn rebooted(&self, _: DiskState) -> Self {
+        match self {
+            Self::Balancer(balancer) => Self::Balancer(Rc::new(balancer.rebooted())),
+            Self::Server(server) => Self::Server(Rc::new(server.rebooted())),
+            Self::Provider(provider) => Self::Provider(Rc::new(provider.rebooted())),
+            Self::Client(client) => Self::Client(Rc::new(client.rebooted())),
+        }
+    }
+
+    fn sketch(&self) -> NodeSummary {
+        match self {
+            Self::Balancer(balancer) => balancer.sketch(),
+            Self::Server(server) => server.sketch(),
+            Self::Provider(provider) => provider.sketch(),
+            Self::Client(client) => client.sketch(),
+        }
+    }
+
+    fn portrait(&self) -> NodeDetails {
+        match self {
+            Self::Balancer(balancer) => balancer.portrait(),
+            Self::Server(server) => server.portrait(),
+            Self::Provider(provider) => provider.portrait(),
+            Self::Client(client) => client.portrait(),
+        }
+    }
+
+    fn timer_name(timer: Timer) -> &'static str {
+        match timer {
+            Timer::Deadline => text!("deadline"),
+            Timer::Probe => text!("probe"),
+            Timer::Scale => text!("scale"),
+            Timer::Piece(_) => text!("work"),
+        }
+    }
+}
+
+/// What an operation is known by in traces.
+fn label(op: Op) -> Label {
+    Label {
+        view: 0,
+        sequence: op.number.into(),
+        digest: result_of(op),
+    }
+}
+
+/// A step that is about no operation.
+const NOTHING: Label = Label {
+    view: 0,
+    sequence: 0,
+    digest: 0,
+};
+
+/// What the work of an operation comes to.
+fn result_of(op: Op) -> u64 {
+    mix(u64::from(op.client.0) << 32 | u64::from(op.number))
+}
+
+/// The bits that come with an operation for one choice about it [2]: the ticket, mixed with what
+/// is chosen for.
+const fn bits(op: Op, (attempt, part): (u32, u16), which: u16) -> u64 {
+    let name = (attempt as u64) << 32 | (part as u64) << 16 | which as u64;
+    mix(op.ticket ^ mix(name.wrapping_add(1)))
+}
+
+#[cfg(test)]
+quorumscope_testkit::register!(crate);

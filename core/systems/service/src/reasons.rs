@@ -1,0 +1,28 @@
+//! Introductory explanations of why the load-balanced service sends each kind of message.
+
+use quorumscope_engine::analysis::lesson::Reason;
+use quorumscope_engine::t;
+
+/// In the order in which a request meets them.
+pub(super) const REASONS: &[Reason] = &[
+    Reason {
+        kind: "dispatch",
+        says: |_| {
+            t!(
+                "The client knows only the load balancer, which picks a server for each request. So servers \
+                    can be added, removed or crash without clients changing the address they use."
+            )
+            .into()
+        },
+    },
+    Reason {
+        kind: "answer",
+        says: |_| {
+            t!(
+                "Response time is network delay plus queueing delay plus service time. Watch the queueing \
+                    delay grow when the load exceeds the servers' capacity."
+            )
+            .into()
+        },
+    },
+];

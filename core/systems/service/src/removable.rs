@@ -1,0 +1,20 @@
+//! The rules that the setting `broken` can remove from the load-balanced service.
+
+use super::flaw;
+use quorumscope_engine::model::removable::RemovableRule;
+
+pub(super) const RULES: &[RemovableRule] = &[
+    RemovableRule::new(flaw::TAKES_COPIES, "done-once")
+        .title("Process duplicated requests")
+        .rule(
+            "A server recognizes a duplicated message by its sequence number, and processes it \
+            only once.",
+        )
+        .source("Birrell & Nelson, Implementing remote procedure calls, TOCS 1984")
+        .hint("Duplicate the messages from the load balancer to a server."),
+    RemovableRule::new(flaw::COUNTS_TWICE, "once")
+        .title("Accept every response to a request")
+        .rule("A client completes a request on its first response, and discards later ones.")
+        .source("Birrell & Nelson, Implementing remote procedure calls, TOCS 1984")
+        .hint("Duplicate the responses to a client."),
+];

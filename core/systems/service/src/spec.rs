@@ -1,0 +1,114 @@
+//! The specification of the load-balanced service: roles, message kinds, settings and properties.
+
+mod behaviours;
+mod lessons;
+mod load;
+mod metrics;
+mod properties;
+mod settings;
+
+use super::{SERVERS, Service, kinds, rules};
+use quorumscope_engine::model::membership::{Place, Role};
+use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_engine::model::spec::{Machine, Sentences, Spec, Uses, Words};
+use quorumscope_engine::model::workload;
+use quorumscope_engine::scenario::Scenario;
+
+pub(super) use lessons::LADDER as LESSONS;
+pub(super) use metrics::ALL as METRICS;
+pub use settings::Settings;
+pub(super) use settings::read as settings;
+
+/// A service that scales.
+pub const SPEC: &Spec = &Spec {
+    title: "Load balancing and scaling",
+    says: "A load balancer spreads client requests over servers; horizontal scaling adds servers, and \
+        vertical scaling makes them faster.",
+    asks: "What causes queues, retries and tail latency?",
+    source: "Beyer et al., Site Reliability Engineering, 2016; Dean & Barroso, The tail at scale, CACM 2013",
+    roles: ROLES,
+    kinds: kinds::KINDS,
+    path: kinds::PATH,
+    rules: rules::ALL,
+    words: Words {
+        done: "worked",
+        ..Words::NONE
+    },
+    sentences: SENTENCES,
+    knobs: settings::KNOBS,
+    check: settings::check,
+    behaviours: behaviours::ALL,
+    no_lies: "the nodes of this service trust every message, so nothing is guaranteed if one is falsified",
+    promises: properties::ALL,
+    workload: workload::WORKING,
+    uses: Uses {
+        work: true,
+        ..Uses::MESSAGES
+    },
+    machine,
+    ..Spec::bare::<Service>("service")
+};
+
+const ROLES: &[Role] = &[
+    Role {
+        name: "balancer",
+        plural: "balancers",
+        title: "Load balancers",
+        letter: 'B',
+        place: Place::Tier(1),
+        bounds: (0, 2),
+        usual: 1,
+        ..Role::SERVES
+    },
+    Role {
+        name: "server",
+        plural: "servers",
+        title: "Servers",
+        letter: 'S',
+        place: Place::Tier(2),
+        bounds: (1, 900),
+        usual: 4,
+        ..Role::SERVES
+    },
+    Role {
+        name: "provider",
+        plural: "providers",
+        title: "External providers",
+        letter: 'P',
+        place: Place::Tier(3),
+        bounds: (0, 2),
+        usual: 0,
+        ..Role::SERVES
+    },
+    Role {
+        place: Place::Tier(0),
+        usual: 4,
+        ..Role::CLIENT
+    },
+];
+
+const SENTENCES: Sentences = Sentences {
+    asked: "{Who} sends {op}.",
+    answered: "{Who} receives the response to {op}.",
+    failed: "{Who} gives up on {op}.",
+    degraded: "{Who} receives a fallback response to {op}.",
+    worked: "{Who} has processed {op}.",
+    suspects: "{Who} {who:takes|take} {node} out of rotation: it fails its health checks.",
+    trusts: "{Who} {who:puts|put} {node} back into rotation.",
+    round: "health check {round}",
+    ..Sentences::PLAIN
+};
+
+/// Servers have cores and speeds, and providers cores [1].
+fn machine(scenario: &Scenario, node: NodeId) -> Machine {
+    let settings = settings::read(&scenario.settings, &scenario.cast);
+    let servers = scenario.cast.nodes_of(SERVERS);
+    let place = node.0.wrapping_sub(servers.start);
+    Machine {
+        cores: settings.cores,
+        speed_per_mille: match servers.contains(&node.0) {
+            true => settings.speed(place.into()),
+            false => 1000,
+        },
+    }
+}

@@ -1,0 +1,7 @@
+//! The service's Byzantine behaviours: only those that falsify no message.
+
+use quorumscope_engine::fault::Behaviour;
+use quorumscope_engine::fault::behaviours::{DELAY, REPLAY, SILENT, WITHHOLD};
+
+/// In the order of menus.
+pub(super) const ALL: &[&Behaviour] = &[&SILENT, &WITHHOLD, &DELAY, &REPLAY];

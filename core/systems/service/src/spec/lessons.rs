@@ -1,0 +1,116 @@
+//! The lessons for the load-balanced service: guided experiments to try.
+
+use super::super::BALANCERS;
+use quorumscope_engine::analysis::lesson::{Lesson, asked_and_answered, unbroken};
+use quorumscope_engine::base::time::Time;
+use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_engine::scenario::Scenario;
+use quorumscope_engine::t;
+use quorumscope_engine::world::World;
+use serde_json::json;
+
+/// When things go wrong in a lesson where they do, and when they are over, in milliseconds.
+const WRONG_MS: u64 = 500;
+const OVER_MS: u64 = 2_500;
+
+/// The ladder.
+pub(crate) const LADDER: &[Lesson] = &[
+    Lesson {
+        asks: "",
+        button: "Start over",
+        script: |_| Vec::new(),
+        watch: |bare| match through_a_door(bare) {
+            true => t!("Watch one request: to the load balancer, to a server, and back.").into(),
+            false => t!("Watch one request: directly to the client's own server, and back.").into(),
+        },
+        shown: |world| asked_and_answered(world).1 > 0 && unbroken(world),
+        taught: |bare| match through_a_door(bare) {
+            true => {
+                t!("The client got its response without knowing which server did the work.").into()
+            }
+            false => {
+                t!("One request and one response: the client addressed its server by name.").into()
+            }
+        },
+    },
+    Lesson {
+        asks: "What if a server crashes?",
+        button: "Crash a server",
+        script: |bare| {
+            let server = bare.cast.nodes_of(super::SERVERS).start;
+            vec![json!({ "at_ms": WRONG_MS, "do": "crash", "node": server })]
+        },
+        watch: |_| t!("A server crashes. Which requests fail, and for how long?").into(),
+        shown: |world| world.now() > Time(OVER_MS * 1000) && answered_since(world, WRONG_MS),
+        taught: |bare| {
+            match super::settings(&bare.settings, &bare.cast).probe {
+            Some(_) => {
+                t!("Health checks detected the crash: the load balancer now uses only the other servers.").into()
+            }
+            None => t!(
+                "The other servers still respond. Without health checks, requests keep going to the crashed one."
+            )
+            .into(),
+        }
+        },
+    },
+    Lesson {
+        asks: "What if the load balancer crashes?",
+        button: "Crash the load balancer",
+        script: |_| vec![json!({ "at_ms": WRONG_MS, "do": "crash", "node": 0 })],
+        watch: |bare| match bare.cast.count(BALANCERS) {
+            2 => t!("One of two load balancers crashes. How do its clients fail over?").into(),
+            1 => t!(
+                "The load balancer crashes, but all servers are up. Does any client get a response?"
+            )
+            .into(),
+            _ => t!("There is no load balancer here: a server crashes instead.").into(),
+        },
+        shown: |world| {
+            let down = !world.node_status(NodeId(0)).up;
+            down && world.now() > Time(OVER_MS * 1000)
+        },
+        taught: |bare| {
+            match bare.cast.count(BALANCERS) {
+            1 => {
+                t!("All servers are up, yet no client gets a response: the load balancer is a single point of failure.").into()
+            }
+            2 => t!("After a timeout, clients fail over to the other load balancer: neither is a single point of failure.").into(),
+            _ => t!("Only the clients of that server got no response.").into(),
+        }
+        },
+    },
+    Lesson {
+        asks: "What if all servers slow down for a while?",
+        button: "Slow down all servers",
+        script: |bare| {
+            let servers = bare.cast.nodes_of(super::SERVERS);
+            servers
+                .map(|node| {
+                    json!({ "at_ms": WRONG_MS, "until_ms": OVER_MS, "do": "weaken",
+                        "node": node, "per_mille": 20 })
+                })
+                .collect()
+        },
+        watch: |_| {
+            t!("The servers slow down for a while, and their queues grow. How long does the service take to recover?").into()
+        },
+        shown: |world| {
+            world.now() > Time(OVER_MS * 1000) && unbroken(world) && answered_since(world, OVER_MS)
+        },
+        taught: |_| {
+            t!("The queues have drained, and responses arrive within the timeout again.").into()
+        },
+    },
+];
+
+fn through_a_door(bare: &Scenario) -> bool {
+    !super::settings(&bare.settings, &bare.cast).by_name
+}
+
+/// Whether a request that came after an instant was answered.
+fn answered_since(world: &dyn World, ms: u64) -> bool {
+    let mut all = quorumscope_engine::analysis::metric::asked(world)
+        .filter(|asked| asked.at > Time(ms * 1000));
+    all.any(|asked| asked.answered.is_some_and(|(at, _)| at <= world.now()))
+}

@@ -1,0 +1,259 @@
+//! Offered load against capacity: the conditions under which queueing theory gives guarantees.
+
+use super::super::balancer::Policy;
+use super::super::{BALANCERS, PROVIDERS, SERVERS};
+use super::settings::{self, Settings};
+use quorumscope_engine::base::time::Span;
+use quorumscope_engine::model::knob::{Args, NodeFilter};
+use quorumscope_engine::model::membership::Membership;
+use quorumscope_engine::model::workload::{Arrivals, ServiceTime, WORK, Workload};
+use quorumscope_engine::t;
+
+/// The demand on a service and its capacity.
+#[derive(Debug)]
+pub(super) struct Load {
+    pub(super) settings: Settings,
+    pub(super) cast: Membership,
+    /// Requests a second; none where each client waits for its answer.
+    rate: Option<f64>,
+    clients: f64,
+    /// The work of a request at all servers together, in seconds at the usual speed.
+    demand: f64,
+    /// The seconds of such work that the servers do in a second.
+    capacity: f64,
+    /// The mean service time, and the work that coordination adds to a request, in seconds.
+    work: f64,
+    coordination: f64,
+    /// Whether chance plays no part in arrivals, service times and the choice of a server.
+    regular: bool,
+}
+
+impl Load {
+    /// The load of a set-up.
+    pub(super) fn new(settings: &Args, workload: &Args, cast: &Membership) -> Self {
+        Self::with_servers(settings, workload, cast, cast.count(SERVERS))
+    }
+
+    /// The same with so many servers.
+    pub(super) fn with_servers(
+        args: &Args,
+        workload: &Args,
+        cast: &Membership,
+        servers: u16,
+    ) -> Self {
+        let settings = settings::read(args, cast);
+        let clients = cast.those(NodeFilter::Asking).count() as u32;
+        let arrivals = Workload::new(workload, &[], clients, 0).arrivals;
+        let rate = match arrivals {
+            Arrivals::Closed(_) => None,
+            Arrivals::Even(rate) | Arrivals::Poisson(rate) => Some(f64::from(rate)),
+        };
+        let work = ServiceTime::new(workload).mean() / 1e6;
+        let n = f64::from(servers.max(1));
+        let told = settings.share_work.0 as f64 / 1e6;
+        let demand = match settings.policy {
+            Policy::FanOut => n * work,
+            // A hedge may double what is done.
+            _ if settings.hedge.is_some() => 2.0 * work,
+            _ => work,
+        };
+        let coordination = match (settings.tells_all, settings.tells) {
+            (true, _) => n * (n - 1.0) * told,
+            (_, true) => (n - 1.0) * told,
+            _ => 0.0,
+        };
+        let random = matches!(settings.policy, Policy::Random | Policy::TwoChoices);
+        let regular = matches!(arrivals, Arrivals::Even(_))
+            && workload.name(WORK.name) == Some("constant")
+            && (servers == 1 || !random && !settings.by_name);
+        let speeds = (0..servers).map(|place| f64::from(settings.speed(place.into())) / 1000.0);
+        let slowest = speeds.clone().fold(f64::INFINITY, f64::min);
+        let cores = f64::from(settings.cores);
+        let speed = match settings.policy {
+            _ if settings.by_name => {
+                // The server that most clients know decides.
+                let share = clients.max(1).div_ceil(u32::from(servers.max(1)));
+                slowest * f64::from(clients.max(1)) / f64::from(share)
+            }
+            Policy::Central | Policy::LeastLoaded | Policy::Fastest => speeds.sum(),
+            _ => n * slowest,
+        };
+        Self {
+            settings,
+            cast: *cast,
+            rate,
+            clients: f64::from(clients),
+            demand: demand + coordination,
+            work,
+            coordination,
+            regular,
+            capacity: speed * cores,
+        }
+    }
+
+    /// The share of the capacity that is used if each request is sent so often.
+    fn used(&self, times: f64) -> f64 {
+        let mut used = match self.rate {
+            Some(rate) => rate * self.demand * times / self.capacity,
+            None => 0.0,
+        };
+        if self.cast.count(PROVIDERS) > 0 {
+            let call = self.settings.provider_work.0 as f64 / 1e6;
+            let calls = self.rate.unwrap_or(0.0) * times * call / f64::from(self.settings.cores);
+            used = used.max(calls);
+        }
+        used
+    }
+
+    /// Whether the rate of requests, each sent once, is well below the capacity.
+    pub(super) fn light(&self) -> bool {
+        self.used(1.0) <= 0.8
+    }
+
+    /// Whether that rate is below the capacity at all.
+    pub(super) fn stable(&self) -> bool {
+        self.used(1.0) < 1.0
+    }
+
+    /// Whether a backlog drains about as fast as the means say.
+    pub(super) fn predictable(&self) -> bool {
+        self.regular || self.light()
+    }
+
+    /// Whether load shedding keeps the wait in a queue below the timeout; a longer limit only
+    /// admits requests whose clients will have retried.
+    fn sheds(&self) -> bool {
+        let settings = &self.settings;
+        let each = self.work * 1e6 * self.slowest();
+        let queued = |places| f64::from(places) * each / f64::from(settings.cores);
+        let limits = [
+            settings.queue.map(queued),
+            settings.drop_after.map(|most| most.0 as f64),
+        ];
+        let mut waits = limits.into_iter().flatten();
+        waits.any(|wait| wait + each < settings.timeout.0 as f64)
+    }
+
+    /// How often a request is sent where all of its attempts come to nothing.
+    fn times(&self) -> f64 {
+        match self.settings.budget {
+            // What each request earns, and no more.
+            Some(budget) => 1.0 + f64::from(budget) / 1000.0,
+            None => f64::from(self.settings.attempts),
+        }
+    }
+
+    /// Why retries may keep a service busy with nothing but themselves, if they may [13].
+    pub(super) fn storm(&self) -> Option<String> {
+        if self.sheds() {
+            return None;
+        }
+        if self.rate.is_none() {
+            // Clients that wait fill queues with no more than all of their attempts.
+            let wait = self.clients * self.times() * self.demand / self.capacity;
+            return (wait > self.settings.timeout.0 as f64 / 2e6).then(|| {
+                t!("Together, the clients can queue more work than the servers can safely finish within the timeout.").into()
+            });
+        }
+        (self.used(self.times()) >= 1.0).then(|| {
+            t!(
+                "If every attempt times out, the retries alone can keep the servers overloaded, and no \
+                    load shedding keeps the queueing delay below the timeout."
+            )
+            .into()
+        })
+    }
+
+    /// The share of the capacity that is left to drain a backlog [13].
+    pub(super) fn spare(&self) -> f64 {
+        let times = if self.sheds() || self.storm().is_some() {
+            1.0
+        } else {
+            self.times()
+        };
+        (1.0 - self.used(times)).max(1e-6)
+    }
+
+    /// How long all servers together take for this much work, in microseconds.
+    pub(super) fn time_for(&self, work: Span) -> f64 {
+        work.0 as f64 / self.capacity
+    }
+
+    /// How long the server at a place takes for a request with this much work, in microseconds.
+    pub(super) fn time_at(&self, place: usize, work: Span) -> f64 {
+        let speed = f64::from(self.settings.speed(place)) / 1000.0;
+        (work.0 as f64 + self.coordination * 1e6) / speed / f64::from(self.settings.cores)
+    }
+
+    /// How long the provider call and the state updates of one request take, in microseconds.
+    pub(super) fn follow_up(&self) -> f64 {
+        let call = match self.cast.count(PROVIDERS) {
+            0 => 0.0,
+            _ => self.settings.provider_work.0 as f64 / f64::from(self.settings.cores),
+        };
+        call + self.coordination * 1e6 / self.capacity
+    }
+
+    /// How long health checks and circuit breakers take to notice that a fault is over.
+    pub(super) fn readmission(&self) -> Span {
+        let settings = &self.settings;
+        let every = settings.probe.unwrap_or_default();
+        let breaker = match self.cast.count(PROVIDERS) > 0 && settings.breaker > 0 {
+            true => settings.call_timeout + settings.open,
+            false => Span::ZERO,
+        };
+        every.times(u64::from(settings.rise) + 1) + breaker
+    }
+
+    /// Three standard deviations of a drain time with this mean, as in an M/M/1 queue.
+    pub(super) fn scatter(&self, drain: Span) -> Span {
+        match self.regular {
+            true => Span::ZERO,
+            false => {
+                let deviation = libm::sqrt(drain.0 as f64 * 2e6 * self.work) / self.spare();
+                Span((3.0 * deviation) as u64)
+            }
+        }
+    }
+
+    /// Whether an answer comes well within a client's time, and a probe's within its period, where
+    /// a message takes at most about so long.
+    pub(super) fn in_time(&self, hop: Span) -> bool {
+        let settings = &self.settings;
+        let hops = |count: u64| hop.0 as f64 * count as f64;
+        let stretch = match self.regular && self.stable() {
+            true => 3.0,
+            false => 3.0 / (1.0 - self.used(1.0)).max(0.01),
+        };
+        let call = match self.cast.count(PROVIDERS) {
+            0 => 0.0,
+            _ => hops(2) + settings.provider_work.0 as f64 * stretch,
+        };
+        let work = self.demand * 1e6 * stretch * self.slowness();
+        let fits = |needs: f64, has: Span| needs <= has.0 as f64;
+        fits(hops(4) + work + call, settings.timeout)
+            && settings.probe.is_none_or(|every| fits(hops(2), every))
+            && (call == 0.0 || fits(call, settings.call_timeout))
+    }
+
+    /// How much slower than usual the slowest server is.
+    fn slowest(&self) -> f64 {
+        let servers = usize::from(self.cast.count(SERVERS));
+        let slowest = (0..servers).map(|place| self.settings.speed(place)).min();
+        1000.0 / f64::from(slowest.unwrap_or(1000).max(1))
+    }
+
+    /// The same, at least 1, times the number of clients that it may have to serve at once.
+    fn slowness(&self) -> f64 {
+        let slow = self.slowest().max(1.0);
+        match self.rate {
+            Some(_) => slow,
+            None => slow * self.clients.max(1.0),
+        }
+    }
+
+    /// Whether clients go through a door.
+    pub(super) fn single_image(&self) -> bool {
+        !self.settings.by_name && self.cast.count(BALANCERS) > 0
+    }
+}

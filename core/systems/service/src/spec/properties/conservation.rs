@@ -1,0 +1,145 @@
+//! Conservation of requests and Little's law.
+//!
+//! Arrivals come from the workload, completions from the clients' claims, and pending requests from
+//! the clients' state: the three counts must agree. Time in the system is also counted twice: as
+//! the integral of the number of requests, and as the sum of their response times.
+
+use quorumscope_engine::base::time::Time;
+use quorumscope_engine::check::common_properties::always;
+use quorumscope_engine::check::property::{
+    CheckContext, Checker, ClaimFilter, Evaluation, EvaluationContext, Property, Witness,
+};
+use quorumscope_engine::model::protocol::{Claim, NodeId, Op};
+use quorumscope_engine::{t, text};
+
+pub(super) const CONSERVATION: Property = Property {
+    name: text!("conservation"),
+    says: "Every request has succeeded, received a fallback, failed or is outstanding. The mean number \
+        outstanding equals the arrival rate times the mean time in the system (L = λW).",
+    source: "Little, A proof for the queuing formula L = λW, Operations Research 1961",
+    gravity: 9,
+    given: always,
+    hears: &[
+        ClaimFilter::Asked,
+        ClaimFilter::Answered,
+        ClaimFilter::Failed,
+    ],
+    judge: |_| Box::new(Conservation::default()),
+};
+
+/// Counts of requests, and of microseconds.
+#[derive(Clone, Debug, Default)]
+struct Conservation {
+    asked: u64,
+    answered: u64,
+    degraded: u64,
+    failed: u64,
+    /// The number in the system over time, up to its last change.
+    area: u128,
+    changed: Time,
+    /// The stays of those that ended, and the instants when those came that did not.
+    stays: u128,
+    came: u128,
+}
+
+impl Conservation {
+    /// How many are in the system; none below nothing.
+    fn open(&self) -> u64 {
+        let ended = self.answered + self.degraded + self.failed;
+        self.asked.saturating_sub(ended)
+    }
+
+    fn goes_on(&mut self, now: Time) {
+        self.area = self.area_at(now);
+        self.changed = now;
+    }
+
+    fn area_at(&self, now: Time) -> u128 {
+        self.area + u128::from(self.open()) * u128::from(now.since(self.changed).0)
+    }
+
+    /// How long all have stayed so far.
+    fn stays_at(&self, now: Time) -> u128 {
+        let open = u128::from(self.open()) * u128::from(now.0);
+        self.stays + open.saturating_sub(self.came)
+    }
+
+    /// What does not add up, if those who asked say that so many are open.
+    fn wrong(&self, open: u64, now: Time) -> Option<String> {
+        let Self {
+            asked,
+            answered,
+            degraded,
+            failed,
+            ..
+        } = self;
+        if answered + degraded + failed + open != *asked {
+            return Some(t!(
+                "{asked} requests were sent, but {answered} succeeded, {degraded} received a fallback, \
+                    {failed} failed and {open} are outstanding",
+                asked,
+                answered,
+                degraded,
+                failed,
+                open
+            ));
+        }
+        (self.area_at(now) != self.stays_at(now))
+            .then(|| t!("the mean number of outstanding requests differs from the arrival rate times the mean time \
+                in the system").into())
+    }
+}
+
+impl Checker for Conservation {
+    fn boxed(&self) -> Box<dyn Checker> {
+        Box::new(self.clone())
+    }
+
+    fn asked(&mut self, _: Op, now: Time) {
+        self.goes_on(now);
+        self.asked += 1;
+        self.came += u128::from(now.0);
+    }
+
+    fn claim(&mut self, claim: &Claim, context: &mut CheckContext<'_>) {
+        self.goes_on(context.now);
+        let op = match claim {
+            Claim::Answered { op, .. } => {
+                self.answered += 1;
+                op
+            }
+            Claim::Failed { op, degraded: true } => {
+                self.degraded += 1;
+                op
+            }
+            Claim::Failed { op, .. } => {
+                self.failed += 1;
+                op
+            }
+            _ => return,
+        };
+        let all = &context.chronicle.asked[op.client.index()];
+        let asked = all.get((op.number as usize).wrapping_sub(1));
+        let at = asked.map_or(context.now, |asked| asked.at);
+        self.stays += u128::from(context.now.since(at).0);
+        self.came = self.came.saturating_sub(u128::from(at.0));
+    }
+
+    fn settle(&mut self, present: &EvaluationContext<'_>) -> Option<Evaluation> {
+        let nodes = (0..).map(NodeId).zip(present.waiting);
+        let clients = nodes.filter(|(node, _)| present.cast.is_client(*node));
+        let open = clients.map(|(_, waiting)| u64::from(*waiting)).sum();
+        let wrong = self.wrong(open, present.now);
+        let witness = wrong.map(|says| Witness {
+            at: present.now,
+            nodes: Vec::new(),
+            sequence: 0,
+            values: Vec::new(),
+            says,
+        });
+        Some(Evaluation {
+            judged: self.asked > 0,
+            breaks: witness.into_iter().collect(),
+        })
+    }
+}

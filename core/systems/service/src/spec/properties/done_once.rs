@@ -1,0 +1,112 @@
+//! No duplicate work: no request is processed twice.
+
+use super::super::super::SERVERS;
+use super::super::super::balancer::Policy;
+use super::super::settings;
+use litemap::LiteMap;
+use quorumscope_engine::check::assumptions::FaultAssumptions;
+use quorumscope_engine::check::property::{
+    CheckContext, Checker, ClaimFilter, Guarantee, Property, Witness,
+};
+use quorumscope_engine::model::protocol::{Claim, NodeId, Op};
+use quorumscope_engine::scenario::Scenario;
+use quorumscope_engine::shared::numbers::Numbers;
+use quorumscope_engine::text::template::{Fields, say};
+use quorumscope_engine::{t, text};
+
+pub(super) const DONE_ONCE: Property = Property {
+    name: text!("done-once"),
+    says: "No request is processed twice; with fan-out, no server processes it twice.",
+    source: "Birrell & Nelson, Implementing remote procedure calls, TOCS 1984",
+    gravity: 2,
+    given,
+    hears: &[ClaimFilter::Worked],
+    judge: |scenario| Box::new(DoneOnce::new(scenario)),
+};
+
+fn given(assumptions: &FaultAssumptions) -> Guarantee {
+    let settings = settings::read(&assumptions.settings, &assumptions.cast);
+    let retries = settings.attempts > 1 && settings.budget != Some(0);
+    let why = if retries {
+        "A client retries after a timeout, but its first attempt may still be processed."
+    } else if settings.hedge.is_some() {
+        "A hedged request goes to a second server, and both servers may process it."
+    } else {
+        return Guarantee::Promised;
+    };
+    Guarantee::Never(t(why).into())
+}
+
+/// What was worked on. Where all servers are asked, each does a part of its own.
+#[derive(Clone, Debug)]
+struct DoneOnce {
+    parts: u32,
+    /// By client, the requests of which all parts were done.
+    done: Vec<Numbers>,
+    /// The others of several parts, with the number that was done, and by which servers.
+    begun: LiteMap<(NodeId, u32), (u32, Numbers)>,
+}
+
+impl DoneOnce {
+    fn new(scenario: &Scenario) -> Self {
+        let settings = settings::read(&scenario.settings, &scenario.cast);
+        let all = settings.policy == Policy::FanOut && !settings.by_name;
+        Self {
+            parts: match all {
+                true => scenario.cast.count(SERVERS).into(),
+                false => 1,
+            },
+            done: vec![Numbers::default(); scenario.total_nodes().into()],
+            begun: LiteMap::new(),
+        }
+    }
+
+    /// Counts a part that was done: whether it is one too many.
+    fn again(&mut self, op: Op, server: NodeId) -> bool {
+        let done = &mut self.done[op.client.index()];
+        if done.contains(op.number) {
+            return true;
+        }
+        if self.parts == 1 {
+            return !done.insert(op.number);
+        }
+        let name = (op.client, op.number);
+        let (parts, mut servers) = self.begun.remove(&name).unwrap_or_default();
+        let new = servers.insert(server.0.into());
+        let parts = parts + u32::from(new);
+        if parts == self.parts {
+            done.insert(op.number);
+        } else {
+            self.begun.insert(name, (parts, servers));
+        }
+        !new
+    }
+}
+
+impl Checker for DoneOnce {
+    fn boxed(&self) -> Box<dyn Checker> {
+        Box::new(self.clone())
+    }
+
+    fn claim(&mut self, claim: &Claim, context: &mut CheckContext<'_>) {
+        let Claim::Worked { op } = claim else {
+            return;
+        };
+        if !self.again(*op, context.node) {
+            return;
+        }
+        let fields = Fields::new(&context.cast).node("who", context.node);
+        let fields = fields.text("op", op.to_string());
+        context.breaks.push(Witness {
+            at: context.now,
+            nodes: vec![context.node],
+            sequence: 0,
+            values: vec![op.to_string()],
+            says: say(
+                "{who} processed {op}, which had already been processed",
+                &fields,
+            )
+            .text,
+        });
+    }
+}

@@ -1,0 +1,201 @@
+//! No single point of failure: the service survives the loss of any one machine.
+
+use super::super::super::balancer::Policy;
+use super::super::super::{BALANCERS, PROVIDERS, SERVERS};
+use super::super::load::Load;
+use quorumscope_engine::base::time::{Span, Time};
+use quorumscope_engine::check::assumptions::FaultAssumptions;
+use quorumscope_engine::check::property::{
+    CheckContext, Checker, ClaimFilter, EnvironmentChange, Evaluation, EvaluationContext,
+    Guarantee, Property, Witness,
+};
+use quorumscope_engine::model::protocol::{Claim, NodeId};
+use quorumscope_engine::scenario::Scenario;
+use quorumscope_engine::text::template::{Fields, say};
+use quorumscope_engine::{t, text};
+
+pub(super) const NO_SINGLE_POINT: Property = Property {
+    name: text!("no-single-point"),
+    says: "No single crash keeps the requests of all clients failing for longer than it takes to \
+        detect the crash and finish retries.",
+    source: "Beyer et al., Site Reliability Engineering, 2016, chapter 20",
+    gravity: 6,
+    given,
+    hears: &[ClaimFilter::Answered, ClaimFilter::Failed],
+    judge: |scenario| Box::new(SinglePoint::new(scenario)),
+};
+
+const TOO_SLOW: &str =
+    "With one server fewer, requests may time out even if the crash is detected.";
+
+fn given(assumptions: &FaultAssumptions) -> Guarantee {
+    let (args, workload, cast) = (
+        &assumptions.settings,
+        &assumptions.workload,
+        &assumptions.cast,
+    );
+    let servers = cast.count(SERVERS);
+    let fewer = Load::with_servers(args, workload, cast, servers.saturating_sub(1));
+    let settings = &fewer.settings;
+    let never = |why: &str| Guarantee::Never(t(why).into());
+    if servers == 1 {
+        return never("There is only one server: it is a single point of failure.");
+    }
+    if fewer.single_image() && cast.count(BALANCERS) == 1 {
+        return never(
+            "All requests go through one load balancer: it is a single point of failure.",
+        );
+    }
+    if cast.count(PROVIDERS) == 1 && !settings.fallback {
+        return never("All servers depend on one provider and have no fallback.");
+    }
+    if !fewer.single_image() && cast.clients() < 2 {
+        return never("No two clients use different servers.");
+    }
+    if fewer.single_image() && settings.probe.is_none() {
+        return never("Without health checks, a crashed server keeps receiving requests.");
+    }
+    if settings.policy == Policy::FanOut && settings.wait_for == Some(servers) {
+        return never("Every server must reply, so each is a single point of failure.");
+    }
+    if settings.scale_every.is_some() {
+        return never("Autoscaling may leave only a single server running.");
+    }
+    let calls = settings.call_timeout.times(cast.count(PROVIDERS).into());
+    if cast.count(PROVIDERS) > 0 && settings.timeout <= calls + calls {
+        return never("The client timeout is too short compared with the provider timeout.");
+    }
+    if !fewer.light() {
+        return never("With one machine fewer, utilization would exceed 80 %.");
+    }
+    if !fewer.in_time(assumptions.slowest.unwrap_or_default()) {
+        return never(TOO_SLOW);
+    }
+    fewer.storm().map_or(Guarantee::Promised, Guarantee::Never)
+}
+
+#[derive(Clone, Debug)]
+struct SinglePoint {
+    /// The one machine that is down, and since when, while nothing else is wrong.
+    alone: Option<(NodeId, Time)>,
+    /// Whether a machine fewer can answer in time at all.
+    fits: bool,
+    /// How long it takes to notice a machine that is down.
+    notice: Span,
+    /// How long a client tries.
+    patience: Span,
+    /// By client, when it first gave up on a request that it made later than that.
+    gave_up: Vec<Option<Time>>,
+    /// By client, whether it then tried again and gave up again.
+    kept: Vec<bool>,
+    told: bool,
+    /// Whether a request that was sent during a single crash got a response during it.
+    survived: bool,
+}
+
+impl SinglePoint {
+    fn new(scenario: &Scenario) -> Self {
+        let (args, workload, cast) = (&scenario.settings, &scenario.workload, &scenario.cast);
+        let servers = cast.count(SERVERS).saturating_sub(1).max(1);
+        let load = Load::with_servers(args, workload, cast, servers);
+        let every = load.settings.probe.unwrap_or_default();
+        let clients = usize::from(scenario.cast.clients());
+        Self {
+            alone: None,
+            fits: load.in_time(scenario.latency.typical_most()),
+            notice: every.times(u64::from(load.settings.fall) + 2),
+            patience: load.settings.patience(),
+            gave_up: vec![None; clients],
+            kept: vec![false; clients],
+            told: false,
+            survived: false,
+        }
+    }
+
+    /// Somebody was answered, or other machines are down: it counts anew.
+    fn anew(&mut self) {
+        self.gave_up.fill(None);
+        self.kept.fill(false);
+    }
+}
+
+impl Checker for SinglePoint {
+    fn boxed(&self) -> Box<dyn Checker> {
+        Box::new(self.clone())
+    }
+
+    fn changed(&mut self, change: &EnvironmentChange<'_>) {
+        let alone = match change.down {
+            [one] if change.quiet && self.fits => Some(*one),
+            _ => None,
+        };
+        let known = self.alone.filter(|(node, _)| Some(*node) == alone);
+        self.alone = known.or(alone.map(|node| (node, change.now)));
+        if known.is_none() {
+            self.told = false;
+            self.anew();
+        }
+    }
+
+    fn settle(&mut self, _: &EvaluationContext<'_>) -> Option<Evaluation> {
+        Some(Evaluation {
+            judged: self.survived,
+            breaks: Vec::new(),
+        })
+    }
+
+    fn why_unchecked(&self) -> Option<String> {
+        let why = match self.fits {
+            true => {
+                "No crash was the only fault for long enough to show its effect on new requests."
+            }
+            false => TOO_SLOW,
+        };
+        Some(t(why).into())
+    }
+
+    fn claim(&mut self, claim: &Claim, context: &mut CheckContext<'_>) {
+        let Some((node, since)) = self.alone else {
+            return;
+        };
+        let (Claim::Answered { op, .. } | Claim::Failed { op, .. }) = claim else {
+            return;
+        };
+        let asked = &context.chronicle.asked[op.client.index()];
+        let asked = asked.get(op.number as usize - 1).map(|asked| asked.at);
+        if !matches!(
+            claim,
+            Claim::Failed {
+                degraded: false,
+                ..
+            }
+        ) {
+            self.survived |= asked.is_some_and(|at| at >= since);
+            return self.anew();
+        }
+        let place = usize::from(op.client.0 - context.cast.servers());
+        let noticed = since + self.notice + self.patience;
+        match (self.gave_up[place], asked) {
+            (None, Some(at)) if at > noticed => self.gave_up[place] = Some(context.now),
+            (Some(first), Some(at)) if at > first => self.kept[place] = true,
+            _ => {}
+        }
+        if self.told || !self.kept.iter().all(|kept| *kept) {
+            return;
+        }
+        self.told = true;
+        let fields = Fields::new(&context.cast).node("node", node);
+        let fields = fields.text("since", since.to_string());
+        context.breaks.push(Witness {
+            at: context.now,
+            nodes: vec![node],
+            sequence: 0,
+            values: vec![op.to_string()],
+            says: say(
+                "no client gets a response, and the only fault is that {node} crashed at {since}",
+                &fields,
+            )
+            .text,
+        });
+    }
+}

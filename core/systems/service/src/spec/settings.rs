@@ -1,0 +1,452 @@
+//! The settings of the load-balanced service: their definitions and their parsed values.
+
+use super::super::balancer::Policy;
+use super::super::{BALANCERS, PROVIDERS, SERVERS};
+use quorumscope_engine::base::time::Span;
+use quorumscope_engine::model::knob::{Args, DefaultValue, Knob, KnobType, ValidationError, Value};
+use quorumscope_engine::model::membership::Membership;
+use quorumscope_engine::{t, text};
+use std::rc::Rc;
+
+/// The settings of one run.
+#[derive(Clone, Debug)]
+pub struct Settings {
+    /// How a balancer chooses [11].
+    pub policy: Policy,
+    /// Whether clients know servers by name, for want of a balancer or by the policy [10].
+    pub by_name: bool,
+    /// How many servers must have answered, where all are asked; all of them, if nothing is said.
+    pub wait_for: Option<u16>,
+    /// The cores of each machine that works [1].
+    pub cores: u16,
+    /// The speeds of servers in turn, in thousandths [1].
+    speeds: Rc<[u32]>,
+    /// How long a client waits for an attempt [13].
+    pub timeout: Span,
+    /// How often a request is tried at most [13].
+    pub attempts: u32,
+    /// The pause before the second attempt; it doubles [13].
+    pub backoff: Span,
+    /// What a request earns of a retry, in thousandths, if retries are limited [13].
+    pub budget: Option<u32>,
+    /// How many requests may wait at a server, if not any number [14].
+    pub queue: Option<u32>,
+    /// What waited longer is thrown away [14].
+    pub drop_after: Option<Span>,
+    /// How often a balancer probes, if it does [15].
+    pub probe: Option<Span>,
+    /// So many misses in a row, and a server is out [15].
+    pub fall: u32,
+    /// So many answers in a row, and it is in again [15].
+    pub rise: u32,
+    /// After so long another server is asked, too, if ever [16].
+    pub hedge: Option<Span>,
+    /// Whether servers tell each other what they did [17].
+    pub tells: bool,
+    /// Whether those who are told tell all others [17].
+    pub tells_all: bool,
+    /// How long being told keeps a server busy [17].
+    pub share_work: Span,
+    /// How often a balancer thinks about how many servers it rents, if it does [18].
+    pub scale_every: Option<Span>,
+    /// How many requests a second one server is to get [18].
+    pub target: u32,
+    /// How long a server works until it is up [18].
+    pub boot: Span,
+    /// For how long the largest wish counts before servers go [18].
+    pub cool: Span,
+    /// How many servers are up at the start, where their number changes [18].
+    pub start_servers: u16,
+    /// How long a call keeps a provider busy [19].
+    pub provider_work: Span,
+    /// How long a server waits for its provider [19].
+    pub call_timeout: Span,
+    /// Whether a default takes the place of an answer [19].
+    pub fallback: bool,
+    /// The consecutive timeouts that open a circuit breaker; 0 for never [20].
+    pub breaker: u32,
+    /// How long a circuit breaker stays open [20].
+    pub open: Span,
+}
+
+impl Settings {
+    /// How long a client tries at most [13].
+    pub(crate) fn patience(&self) -> Span {
+        let pauses =
+            (1..self.attempts).map(|attempt| self.backoff.times(1 << (attempt - 1).min(31)));
+        let paused = pauses.fold(Span::ZERO, |sum, pause| sum + pause);
+        self.timeout.times(self.attempts.into()) + paused
+    }
+
+    /// Whether every server has the usual speed.
+    pub(crate) fn all_normal_speed(&self) -> bool {
+        self.speeds.iter().all(|speed| *speed == 1000)
+    }
+
+    /// The speed of the server at a place, in thousandths of the usual.
+    #[must_use]
+    pub fn speed(&self, place: usize) -> u32 {
+        self.speeds[place % self.speeds.len()]
+    }
+}
+
+const fn count(min: i64, max: i64) -> KnobType {
+    KnobType::Number { min, max }
+}
+
+/// What may be set, in the order of forms.
+pub(super) const KNOBS: &[Knob] = &[
+    Knob::setting(
+        "policy",
+        "Load balancing policy",
+        "Which server gets a request. Direct: each client addresses one server by name. Central \
+            queue: requests wait at the load balancer for an idle server. Fan-out: each request goes to \
+            all servers.",
+        KnobType::Choice(Policy::NAMES),
+        DefaultValue::Name("round-robin"),
+    ),
+    Knob::optional(
+        "wait_for",
+        count(1, 900),
+        "How many servers must reply to a fan-out request. Default: all of them.",
+    )
+    .titled("Replies needed"),
+    Knob::setting(
+        "cores",
+        "Cores",
+        "How many requests each server processes in parallel. Adding cores is vertical scaling.",
+        count(1, 64),
+        DefaultValue::Number(1),
+    ),
+    Knob::setting(
+        "speeds_per_mille",
+        "Server speeds",
+        "The speed of each server, in thousandths of normal speed; the list repeats. Raising it is \
+            vertical scaling.",
+        KnobType::Numbers {
+            min: 1,
+            max: 100_000,
+        },
+        DefaultValue::Of(|_| Value::Numbers(vec![1000])),
+    ),
+    Knob::setting(
+        "timeout_ms",
+        "Timeout",
+        "How long a client waits for the response to one attempt.",
+        KnobType::Period,
+        DefaultValue::Ms(1000),
+    ),
+    Knob::setting(
+        "attempts",
+        "Attempts",
+        "How many times a client sends a request before it gives up; 1 means no retries.",
+        count(1, 20),
+        DefaultValue::Number(1),
+    ),
+    Knob::setting(
+        "backoff_ms",
+        "Exponential backoff",
+        "The delay before the first retry; it doubles with each further retry. No jitter (random \
+            variation) is added.",
+        KnobType::Span,
+        DefaultValue::Ms(0),
+    ),
+    Knob::optional(
+        "budget_per_mille",
+        count(0, 1000),
+        "How many retries are allowed, as a share of requests. Default: no limit.",
+    )
+    .titled("Retry budget"),
+    Knob::optional(
+        "queue",
+        count(0, 100_000),
+        "How many requests may wait at a server or in the central queue; the rest are rejected (load \
+            shedding). Default: no limit.",
+    )
+    .titled("Queue capacity"),
+    Knob::optional(
+        "drop_after_ms",
+        KnobType::Span,
+        "A request that has waited longer is rejected when it reaches the head of the queue. \
+            Default: no limit.",
+    )
+    .titled("Queue timeout"),
+    Knob::setting(
+        "probe_ms",
+        "Health check interval",
+        "How often a load balancer checks that each server is alive; 0 turns health checks off.",
+        KnobType::Span,
+        DefaultValue::Ms(0),
+    ),
+    Knob::setting(
+        "fall",
+        "Fall threshold",
+        "A server is taken out of rotation after this many consecutive missed health checks.",
+        count(1, 100),
+        DefaultValue::Number(3),
+    ),
+    Knob::setting(
+        "rise",
+        "Rise threshold",
+        "A server returns to rotation after this many consecutive successful health checks.",
+        count(1, 100),
+        DefaultValue::Number(2),
+    ),
+    Knob::setting(
+        "hedge_ms",
+        "Hedging delay",
+        "After this long without a result, the load balancer sends a hedged request to another \
+            server; 0 turns hedging off.",
+        KnobType::Span,
+        DefaultValue::Ms(0),
+    ),
+    Knob::setting(
+        "share",
+        "Coordination",
+        "One-to-all: after each request, the server sends a state update to all others. All-to-all: \
+            each of them also relays it to all others.",
+        KnobType::Choice(&[text!("none"), text!("tell"), text!("tell-all")]),
+        DefaultValue::Name("none"),
+    ),
+    Knob::setting(
+        "share_ms",
+        "Coordination cost",
+        "How long a server takes to process one state update.",
+        KnobType::Span,
+        DefaultValue::Ms(1),
+    ),
+    Knob::setting(
+        "scale_every_ms",
+        "Autoscaling interval",
+        "How often the load balancer adjusts the number of servers to the request rate (horizontal \
+            scaling); 0 keeps all servers running.",
+        KnobType::Span,
+        DefaultValue::Ms(0),
+    ),
+    Knob::setting(
+        "target",
+        "Target rate per server",
+        "How many requests per second autoscaling aims to give each server.",
+        count(1, 100_000),
+        DefaultValue::Number(50),
+    ),
+    Knob::setting(
+        "boot_ms",
+        "Boot time",
+        "How long a newly added server takes to become ready.",
+        KnobType::Span,
+        DefaultValue::Ms(2000),
+    ),
+    Knob::setting(
+        "cool_ms",
+        "Scale-in cooldown",
+        "Autoscaling keeps the largest number of servers that it needed within this time.",
+        KnobType::Span,
+        DefaultValue::Ms(10_000),
+    ),
+    Knob::setting(
+        "start_servers",
+        "Initial servers",
+        "How many servers run when autoscaling starts.",
+        count(1, 900),
+        DefaultValue::Number(1),
+    ),
+    Knob::setting(
+        "provider_ms",
+        "Provider service time",
+        "How long an external provider takes to process one call.",
+        KnobType::Span,
+        DefaultValue::Ms(1),
+    ),
+    Knob::setting(
+        "call_timeout_ms",
+        "Provider timeout",
+        "How long a server waits for a provider.",
+        KnobType::Period,
+        DefaultValue::Ms(200),
+    ),
+    Knob::setting(
+        "fallback",
+        "Fallback",
+        "If no provider replies, clients get a fallback response instead of a rejection (graceful \
+            degradation).",
+        KnobType::Flag,
+        DefaultValue::Flag(false),
+    ),
+    Knob::setting(
+        "breaker",
+        "Circuit breaker threshold",
+        "After this many consecutive timeouts the circuit breaker opens, and the server stops \
+            calling that provider for a while; 0 turns it off.",
+        count(0, 1000),
+        DefaultValue::Number(5),
+    ),
+    Knob::setting(
+        "open_ms",
+        "Breaker open time",
+        "How long the circuit breaker stays open before it lets one trial call through.",
+        KnobType::Period,
+        DefaultValue::Ms(1000),
+    ),
+    super::super::flaw::SETTING,
+];
+
+/// The settings of a scenario, whose defaults are filled in.
+pub(crate) fn read(args: &Args, cast: &Membership) -> Settings {
+    let span = |name| args.span(name).unwrap_or_default();
+    let some = |name| Some(span(name)).filter(|span| span.0 > 0);
+    let count = |name| args.number(name).unwrap_or(0).unsigned_abs() as u32;
+    let limit = |name| args.number(name).map(|limit| limit.unsigned_abs() as u32);
+    let policy = Policy::named(args.name("policy").unwrap_or_default());
+    let share = args.name("share").unwrap_or_default();
+    let speeds = args.numbers("speeds_per_mille").iter();
+    let speeds: Rc<[u32]> = speeds.map(|speed| *speed as u32).collect();
+    Settings {
+        policy,
+        by_name: policy == Policy::ByName || cast.count(BALANCERS) == 0,
+        wait_for: limit("wait_for").map(|servers| servers as u16),
+        cores: count("cores").max(1) as u16,
+        speeds: match speeds.is_empty() {
+            true => Rc::new([1000]),
+            false => speeds,
+        },
+        timeout: span("timeout_ms"),
+        attempts: count("attempts").max(1),
+        backoff: span("backoff_ms"),
+        budget: limit("budget_per_mille"),
+        queue: limit("queue"),
+        drop_after: args.span("drop_after_ms"),
+        probe: some("probe_ms"),
+        fall: count("fall").max(1),
+        rise: count("rise").max(1),
+        hedge: some("hedge_ms"),
+        tells: share != "none",
+        tells_all: share == "tell-all",
+        share_work: span("share_ms"),
+        scale_every: some("scale_every_ms"),
+        target: count("target").max(1),
+        boot: span("boot_ms"),
+        cool: span("cool_ms"),
+        start_servers: count("start_servers").max(1) as u16,
+        provider_work: span("provider_ms"),
+        call_timeout: span("call_timeout_ms"),
+        fallback: args.flag("fallback"),
+        breaker: count("breaker"),
+        open: span("open_ms"),
+    }
+}
+
+/// Below this a period floods the network with nothing but itself.
+const SHORTEST: Span = Span::from_ms(1);
+
+/// What must be there for a knob to do anything.
+type Needs = (
+    &'static [&'static str],
+    fn(&Args, &Membership) -> Option<String>,
+);
+
+const NEEDS: &[Needs] = &[
+    (&["wait_for"], |args, _| match args.name("policy") {
+        Some("fan-out") => None,
+        _ => Some(t!("applies only to fan-out: set policy to \"fan-out\"").into()),
+    }),
+    (&["probe_ms", "hedge_ms", "scale_every_ms"], |args, cast| {
+        match read(args, cast).by_name {
+            true => Some(
+                t!(
+                    "needs a load balancer: set cast.balancers to 1 or 2, and policy to anything but \"by-name\""
+                )
+                .into(),
+            ),
+            false => None,
+        }
+    }),
+    (&["share_ms"], |args, _| match args.name("share") {
+        Some("none") => {
+            Some(t!("applies only to coordination: set share to \"tell\" or \"tell-all\"").into())
+        }
+        _ => None,
+    }),
+    (
+        &[
+            "fallback",
+            "breaker",
+            "open_ms",
+            "call_timeout_ms",
+            "provider_ms",
+        ],
+        |_, cast| match cast.count(PROVIDERS) {
+            0 => {
+                Some(t!("applies only to external providers: set cast.providers to 1 or 2").into())
+            }
+            _ => None,
+        },
+    ),
+    (
+        &["target", "boot_ms", "cool_ms", "start_servers"],
+        |args, _| match args.span("scale_every_ms") {
+            Some(Span(0)) => {
+                Some(t!("applies only to autoscaling: set scale_every_ms above 0").into())
+            }
+            _ => None,
+        },
+    ),
+    (&["fall", "rise"], |args, _| match args.span("probe_ms") {
+        Some(Span(0)) => Some(t!("applies only to health checks: set probe_ms above 0").into()),
+        _ => None,
+    }),
+];
+
+/// Refuses what cannot be, and what would have no effect beside the rest.
+pub(super) fn check(args: &Args, cast: &Membership) -> Result<(), ValidationError> {
+    let servers = i64::from(cast.count(SERVERS));
+    let policy = args.name("policy").unwrap_or_default();
+    if cast.count(BALANCERS) == 0 && !matches!(policy, "by-name" | "round-robin") {
+        return Err(ValidationError::new(
+            "cast.balancers",
+            t!(
+                "must be 1 or 2 for the policy {policy}, not 0",
+                policy = format!("{policy:?}")
+            ),
+        ));
+    }
+    for (names, needs) in NEEDS {
+        let idle = |knob: &&Knob| {
+            names.contains(&knob.name)
+                && args.0.get(knob.name).is_some()
+                && args.0.get(knob.name) != knob.default(args).as_ref()
+        };
+        if let Some(knob) = KNOBS.iter().find(idle)
+            && let Some(why) = needs(args, cast)
+        {
+            return Err(ValidationError::new(knob.name, why));
+        }
+    }
+    for name in ["wait_for", "start_servers"] {
+        let most = args.number(name).filter(|count| *count > servers);
+        if let Some(count) = most {
+            let message = t!(
+                "must be at most {servers}, the number of servers, not {count}",
+                servers,
+                count
+            );
+            return Err(ValidationError::new(name, message));
+        }
+    }
+    for name in ["probe_ms", "scale_every_ms"] {
+        let period = args.span(name).unwrap_or_default();
+        if period.0 > 0 && period < SHORTEST {
+            return Err(ValidationError::new(
+                name,
+                t!("must be 0, or at least 1 ms"),
+            ));
+        }
+    }
+    if args.span("scale_every_ms").is_some_and(|every| every.0 > 0) && cast.count(BALANCERS) > 1 {
+        return Err(ValidationError::new(
+            "scale_every_ms",
+            t!("needs exactly one load balancer: with two, neither sees the whole request rate"),
+        ));
+    }
+    Ok(())
+}

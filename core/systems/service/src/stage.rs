@@ -1,0 +1,208 @@
+//! How the service appears on the stage: tiers in the direction of a request, and what it carries.
+
+mod balancer;
+mod clients;
+mod headline;
+mod machines;
+mod state;
+
+use super::balancer::Policy;
+use super::{BALANCERS, Msg, PROVIDERS, SERVERS, Service, Settings};
+use quorumscope_engine::analysis::opening::{Opening, Panel};
+use quorumscope_engine::model::protocol::{NodeId, Op};
+use quorumscope_engine::model::stage::{
+    Arrangement, Card, Cell, Cells, Fill, Flow, Group, Hue, Link, MessageLabel, Observer, Slot,
+    Staging, Text, Tone,
+};
+use quorumscope_engine::trace::Transit;
+use quorumscope_engine::{t, text};
+
+type Run<'a> = Observer<'a, Service>;
+
+pub(super) const STAGING: Staging<Service> = Staging {
+    arrangement,
+    headline: headline::headline,
+    card,
+    shared_card: clients::card,
+    label,
+    state: state::state,
+};
+
+pub(crate) const OPENING: Opening = Opening {
+    preset: Some("one-slow-server"),
+    speed: Some(100.0),
+    still_ms: 1290,
+    panel: Panel::Chart(1),
+    settings: &[
+        "rate_per_s",
+        "servers",
+        "policy",
+        "attempts",
+        "timeout_ms",
+        "queue",
+    ],
+};
+
+const CLIENT_WIDTH: u16 = 150;
+const BALANCER_WIDTH: u16 = 130;
+const CENTRAL_QUEUE_WIDTH: u16 = 170;
+const SERVER_WIDTH: u16 = 200;
+const PROVIDER_WIDTH: u16 = 140;
+
+/// A request has one colour on its way and in a queue, and a retry another.
+const FIRST: Hue = Hue::SKY;
+const RETRY: Hue = Hue::RED;
+
+/// No card has room for more cells.
+const MOST_CELLS: usize = 40;
+
+/// The settings, which all nodes share; node 0 is a load balancer or a server.
+fn settings<'a>(run: &Run<'a>) -> &'a Settings {
+    match run.node(NodeId(0)) {
+        Service::Balancer(balancer) => &balancer.context.settings,
+        Service::Server(server) => &server.context.settings,
+        Service::Provider(provider) => &provider.context.settings,
+        Service::Client(client) => &client.context.settings,
+    }
+}
+
+fn arrangement(run: &Run<'_>) -> Arrangement {
+    let cast = run.cast();
+    let width = match settings(run).policy {
+        Policy::Central => CENTRAL_QUEUE_WIDTH,
+        _ => BALANCER_WIDTH,
+    };
+    let balancers = Group::each(cast.nodes_of(BALANCERS), width);
+    let servers = Group::each(cast.nodes_of(SERVERS), SERVER_WIDTH);
+    let providers = Group::each(cast.nodes_of(PROVIDERS), PROVIDER_WIDTH);
+    let clients = cast.servers()..cast.total();
+    if !settings(run).by_name {
+        let tiers = [
+            Group::shared(clients, CLIENT_WIDTH),
+            balancers,
+            servers,
+            providers,
+        ];
+        return Arrangement::new(Flow::Across, tiers.map(|tier| vec![tier]).into());
+    }
+    // The clients of one server share a card beside it.
+    let (mut own, mut links) = (Group::default(), Vec::new());
+    let mut link = |from, to| {
+        let (ends, label) = ((NodeId(from), NodeId(to)), String::new());
+        links.push(Link { ends, label });
+    };
+    for (place, server) in cast.nodes_of(SERVERS).enumerate() {
+        let its = clients.clone().skip(place).step_by(servers.slots.len());
+        let nodes: Vec<NodeId> = its.map(NodeId).collect();
+        for client in &nodes {
+            link(client.0, server);
+        }
+        for provider in cast.nodes_of(PROVIDERS) {
+            link(server, provider);
+        }
+        if !nodes.is_empty() {
+            let width = CLIENT_WIDTH;
+            own.slots.push(Slot { nodes, width });
+        }
+    }
+    let tiers = vec![vec![own, balancers], vec![servers], vec![providers]];
+    Arrangement {
+        links: Some(links),
+        ..Arrangement::new(Flow::Across, tiers)
+    }
+}
+
+fn card(run: &Run<'_>, node: NodeId) -> Card {
+    match run.node(node) {
+        Service::Balancer(state) => balancer::card(run, node, state),
+        Service::Server(state) => machines::server(run, node, state),
+        Service::Provider(state) => machines::provider(run, node, state),
+        Service::Client(_) => clients::card(run, &[node]),
+    }
+}
+
+/// A place in a queue.
+fn waiting(hue: Hue, description: &str) -> Cell {
+    Cell::new("", hue, Fill::Solid, description.into())
+}
+
+/// The place of a request in a queue, in the colour of its attempt. It is abandoned once its client
+/// has given up, or another attempt has succeeded.
+fn waiting_request(run: &Run<'_>, op: Op, attempt: u32) -> Cell {
+    let mut cell = match attempt {
+        ..2 => waiting(FIRST, t!("request")),
+        _ => waiting(RETRY, t(text!("card" | "retry"))),
+    };
+    if matches!(run.node(op.client), Service::Client(client) if !client.waits_for(op)) {
+        cell.flag = Some(t!("abandoned").into());
+    }
+    cell
+}
+
+/// A queue of this length that begins with these cells; a bounded one shows its free places.
+fn queue(mut cells: Vec<Cell>, length: usize, capacity: Option<u32>) -> Cells {
+    let more = length - cells.len();
+    let places = capacity.map_or(0, |places| places as usize);
+    if places <= MOST_CELLS {
+        let free = Cell::new("", Hue::SLATE, Fill::Empty, t!("free place").into());
+        cells.resize(places.max(cells.len()), free);
+    }
+    let note = match cells.is_empty() {
+        true => Text::from(t!("queue empty")).or(t(text!("card" | "empty"))),
+        false => Text::default(),
+    };
+    // The oldest requests are abandoned first, so the word stands next to them.
+    let mut label = Text::default();
+    if cells.iter().any(|cell| cell.flag.is_some()) {
+        let text = Text::from(t!("abandoned")).or(t(text!("card" | "wasted")));
+        label = text.toned(Tone::Bad).observed();
+    }
+    Cells {
+        label,
+        cells,
+        more,
+        note,
+        ..Cells::default()
+    }
+}
+
+/// A rate, as figures and cards show it.
+fn per_second(rate: f64) -> String {
+    format!("{} /s", (rate + 0.5) as u64)
+}
+
+/// The attempt that a dispatch belongs to, and whether it is a hedged request.
+fn dispatched(run: &Run<'_>, from: NodeId, job: u32) -> (u32, bool) {
+    match run.node(from) {
+        Service::Balancer(balancer) => balancer.attempt_of(job),
+        _ => (1, false),
+    }
+}
+
+fn label(run: &Run<'_>, transit: &Transit, msg: &Msg) -> MessageLabel {
+    let coloured = |text: &str, hue| MessageLabel {
+        hue: Some(hue),
+        ..MessageLabel::new(text)
+    };
+    let request = |attempt: u32| match attempt {
+        ..2 => coloured(t!("request"), FIRST),
+        _ => coloured(&t!("retry {count}", count = attempt - 1), RETRY),
+    };
+    let named = || run.world.default_label(transit);
+    match *msg {
+        Msg::Request { attempt, .. } => request(attempt),
+        Msg::Dispatch { job, .. } => match dispatched(run, transit.from, job) {
+            (_, true) => coloured(t!("hedge"), Hue::ORANGE),
+            (attempt, false) => request(attempt),
+        },
+        Msg::Result { degraded, .. } | Msg::Answer { degraded, .. } => match degraded {
+            true => coloured(t(text!("card" | "fallback")), Hue::YELLOW),
+            false => coloured(t!("response"), Hue::GREEN),
+        },
+        Msg::Probe { .. } => MessageLabel::faint(named().text),
+        Msg::Alive { .. } => MessageLabel::faint(t(text!("card" | "healthy"))),
+        Msg::Call { .. } => MessageLabel::new(named().text.or(t(text!("card" | "call")))),
+        Msg::Returned { .. } => MessageLabel::new(named().text.or(t!("reply"))),
+        Msg::Busy { .. } | Msg::Share { .. } | Msg::Start | Msg::Ready => named(),
+    }
+}

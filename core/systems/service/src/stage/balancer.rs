@@ -1,0 +1,97 @@
+//! The card of a load balancer: its policy, the servers in rotation, and its central queue.
+
+use super::super::balancer::{Balancer, Policy, Rotation};
+use super::super::{BALANCERS, SERVERS, SPEC};
+use super::machines::load;
+use super::{MOST_CELLS, Run, queue, settings, waiting_request};
+use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_engine::model::stage::{Card, Cell, Cells, Fill, Hue, Row, Text, Tone};
+use quorumscope_engine::{t, text};
+
+/// The cells of more servers than this have no room for names.
+const MOST_NAMED: u16 = 4;
+
+pub(super) fn card(run: &Run<'_>, node: NodeId, balancer: &Balancer) -> Card {
+    let (settings, mut card) = (settings(run), run.card(node));
+    if run.cast().count(BALANCERS) == 1 {
+        card.title.full = t!("Load balancer").into();
+    }
+    if settings.by_name {
+        card.rows = vec![Row::line(t!("bypassed"))];
+        return card;
+    }
+    card.central = true;
+    let up = run.world.node_status(node).up;
+    if settings.policy == Policy::Central {
+        let length = if up { balancer.queue.len() } else { 0 };
+        let cell = |(op, attempt)| waiting_request(run, op, attempt);
+        let cells = balancer.queued().take(length.min(MOST_CELLS)).map(cell);
+        let cells = queue(cells.collect(), length, settings.queue);
+        card.rows.push(Row::Cells(cells));
+        if length > 0 {
+            card.tag = load(length, 0, settings.queue);
+        }
+    }
+    card.rows.push(Row::line(policy(run)));
+    card.rows.push(Row::Cells(rotation(run, balancer)));
+    card.rows.push(Row::line(health(run, balancer)));
+    if settings.hedge.is_some() {
+        let count = balancer.hedges();
+        card.rows.push(Row::line(t!("{count} hedged", count)));
+    }
+    card
+}
+
+pub(super) fn policy(run: &Run<'_>) -> Text {
+    let name = run.world.scenario().settings.name("policy");
+    let text = Text::from(SPEC.choice_label("policy", name.unwrap_or_default()));
+    match settings(run).policy {
+        Policy::TwoChoices => text.or(t!("Two choices")),
+        Policy::Fastest => text.or(t!("By speed")),
+        _ => text,
+    }
+}
+
+fn rotation(run: &Run<'_>, balancer: &Balancer) -> Cells {
+    let servers = run.cast().nodes_of(SERVERS);
+    let named = servers.len() <= MOST_NAMED.into();
+    let mut cells = Vec::new();
+    for (place, server) in (0..).zip(servers.clone().take(MOST_CELLS)) {
+        let (hue, fill, state) = match balancer.rotation(place) {
+            Rotation::In => (Hue::GREEN, Fill::Solid, t!("in rotation")),
+            Rotation::Out => (Hue::RED, Fill::Tentative, t!("out of rotation")),
+            Rotation::Booting => (Hue::ORANGE, Fill::Tentative, t!("booting")),
+            Rotation::Off => (Hue::SLATE, Fill::Empty, t(text!("card" | "off"))),
+        };
+        let name = run.cast().short(NodeId(server));
+        let description = format!("{name} {state}");
+        cells.push(Cell {
+            key: Some(server.into()),
+            ..Cell::new(
+                if named { name.as_str() } else { "" },
+                hue,
+                fill,
+                description,
+            )
+        });
+    }
+    Cells {
+        more: servers.len() - cells.len(),
+        cells,
+        ..Cells::default()
+    }
+}
+
+fn health(run: &Run<'_>, balancer: &Balancer) -> Text {
+    let (settings, all) = (settings(run), run.cast().count(SERVERS));
+    let count = balancer.in_rotation();
+    let text = match (settings.scale_every, settings.probe) {
+        (Some(_), _) => Text::from(t!("{count} of {all} running", count, all)),
+        (_, Some(_)) if count < all.into() => {
+            Text::from(t!("{count} of {all} healthy", count, all)).toned(Tone::Bad)
+        }
+        (_, Some(_)) => Text::from(t!("{count} of {all} healthy", count, all)),
+        _ => return Text::from(t!("no health checks")).or(t!("no checks")),
+    };
+    text.or(format!("{count}/{all}"))
+}

@@ -1,0 +1,84 @@
+//! The card of one client or several: what they send, and what became of it.
+
+use super::super::Service;
+use super::super::client::{Books, Count};
+use super::{Run, per_second, settings};
+use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_engine::model::stage::{Card, Row, Text, Tone};
+use quorumscope_engine::{t, text};
+
+/// The sums over some clients.
+#[derive(Default)]
+pub(super) struct Traffic {
+    /// Per second, over the last second.
+    pub(super) first: f64,
+    pub(super) retries: f64,
+    pub(super) goodput: f64,
+    pub(super) failures: f64,
+    /// Requests that are outstanding.
+    pub(super) open: usize,
+    /// Since the start of the run.
+    pub(super) total: Books,
+}
+
+impl Traffic {
+    pub(super) fn of(run: &Run<'_>, nodes: &[NodeId]) -> Self {
+        let mut sum = Self::default();
+        for &node in nodes {
+            let Service::Client(client) = run.node(node) else {
+                continue;
+            };
+            let condition = run.world.node_status(node);
+            let now = run.now().0 as i64 + condition.ahead;
+            sum.first += client.recent.rate(Count::First, now);
+            sum.retries += client.recent.rate(Count::Retry, now);
+            sum.goodput += client.recent.rate(Count::Answered, now);
+            sum.failures += client.recent.rate(Count::Failed, now);
+            sum.open += if condition.up { client.open() } else { 0 };
+            sum.total.answered += client.books.answered;
+            sum.total.degraded += client.books.degraded;
+            sum.total.failed += client.books.failed;
+        }
+        sum
+    }
+}
+
+pub(super) fn card(run: &Run<'_>, nodes: &[NodeId]) -> Card {
+    let mut card = match nodes {
+        [node] => run.card(*node),
+        _ => run.world.shared_title(nodes),
+    };
+    let (settings, traffic) = (settings(run), Traffic::of(run, nodes));
+    if traffic.open > 0 {
+        let text = Text::from(t!("{count} waiting", count = traffic.open));
+        card.tag = text.or(traffic.open.to_string()).toned(Tone::Active);
+    }
+    if settings.attempts > 1 {
+        let all = (traffic.first + traffic.retries).max(1.0);
+        let share = |label: &str, rate: f64, tone| Row::Meter {
+            label: label.into(),
+            level: Some((rate / all) as f32),
+            tone,
+            note: per_second(rate).into(),
+        };
+        card.rows = vec![
+            share(t!("first tries"), traffic.first, Tone::Active),
+            share(t(text!("card" | "retries")), traffic.retries, Tone::Bad),
+        ];
+    }
+    let Books {
+        answered,
+        degraded,
+        failed,
+        ..
+    } = traffic.total;
+    let served = Text::from(t!("{answered} served", answered)).or(answered.to_string());
+    let lost = (failed > 0).then(|| Text::from(t!("{failed} failed", failed)).toned(Tone::Bad));
+    card.rows.push(Row::Line(served, lost.unwrap_or_default()));
+    if settings.fallback {
+        let text = Text::from(t!("{degraded:# fallback|# fallbacks}", degraded));
+        let tone = if degraded > 0 { Tone::Warn } else { text.tone };
+        card.rows.push(Row::line(text.toned(tone)));
+    }
+    card
+}

@@ -1,0 +1,194 @@
+//! The figures of a service, and why it is stalled when it is.
+
+use super::super::balancer::Policy;
+use super::super::{BALANCERS, PROVIDERS, SERVERS, Service};
+use super::balancer::policy;
+use super::clients::Traffic;
+use super::{Run, per_second, settings};
+use quorumscope_engine::analysis::metric::rank;
+use quorumscope_engine::base::sorted::few_ascending;
+use quorumscope_engine::base::time::Span;
+use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_engine::model::stage::{Figure, Headline, Text, Tone, duration};
+use quorumscope_engine::model::workload;
+use quorumscope_engine::shared::stage::Connectivity;
+use quorumscope_engine::t;
+
+/// The latency figure looks at about this many requests at most.
+const SAMPLE: usize = 512;
+/// Rates are counted in intervals, and the first of them ends after this long.
+const FIRST_RATE: Span = Span::from_ms(100);
+
+pub(super) fn headline(run: &Run<'_>) -> Headline {
+    let (cast, settings) = (run.cast(), settings(run));
+    let clients: Vec<NodeId> = (cast.servers()..cast.total()).map(NodeId).collect();
+    let traffic = Traffic::of(run, &clients);
+    let rate = |rate| match run.now().0 < FIRST_RATE.0 {
+        true => Text::from("–"),
+        false => per_second(rate).into(),
+    };
+    let p99 = p99(run, &clients);
+    let slow = p99.is_some_and(|p99| p99 > settings.timeout);
+    let p99 = Text::from(p99.map_or_else(|| "–".into(), duration));
+    let (failed, degraded) = (traffic.total.failed, traffic.total.degraded);
+    let lost = match settings.fallback && failed == 0 {
+        true => {
+            let tone = if degraded > 0 {
+                Tone::Warn
+            } else {
+                Tone::Plain
+            };
+            Figure::new(
+                t!("fallbacks"),
+                Text::from(degraded.to_string()).toned(tone),
+            )
+        }
+        false => Figure::new(
+            t!("failed"),
+            Text::from(failed.to_string()).bad_if(failed > 0),
+        ),
+    };
+    let goodput = rate(traffic.goodput).bad_if(traffic.failures > 0.0);
+    let title = match settings.by_name {
+        true => Text::from(t!("Service without load balancing")).or(t!("No load balancing")),
+        false => {
+            let title = t!("Load balancing: {policy}", policy = policy(run).full);
+            Text::from(title).or(t!("Load balancing"))
+        }
+    };
+    Headline {
+        title,
+        figures: vec![
+            Figure::new(t!("offered"), rate(traffic.first + traffic.retries)),
+            Figure::new(t!("goodput"), goodput),
+            Figure::new(t!("recent p99"), p99.bad_if(slow)),
+            lost,
+        ],
+        alert: alert(run, &clients, &traffic),
+    }
+}
+
+/// The 99th percentile of the responses among the requests that each client completed last.
+fn p99(run: &Run<'_>, clients: &[NodeId]) -> Option<Span> {
+    let mut spans = Vec::new();
+    for &node in clients {
+        let Service::Client(client) = run.node(node) else {
+            continue;
+        };
+        let asked = &run.world.event_log().asked[node.index()];
+        for number in client
+            .recent
+            .completed()
+            .take(SAMPLE.div_ceil(clients.len()))
+        {
+            let request = asked.get((number as usize).wrapping_sub(1));
+            spans.extend(request.and_then(|one| Some(one.answered?.0.since(one.at).0)));
+        }
+    }
+    let spans: Vec<Span> = few_ascending(spans.into_iter())
+        .into_iter()
+        .map(Span)
+        .collect();
+    rank(&spans, 99)
+}
+
+fn alert(run: &Run<'_>, clients: &[NodeId], traffic: &Traffic) -> Option<Text> {
+    let each = run
+        .world
+        .scenario()
+        .workload
+        .number(workload::REQUESTS.name);
+    let planned = each.unwrap_or(0).unsigned_abs() * clients.len() as u64;
+    let served = traffic.total.answered + traffic.total.degraded;
+    if served >= planned && traffic.open == 0 && traffic.total.failed == 0 {
+        return None;
+    }
+    let (full, short) = outage(run, clients).or_else(|| overload(run, traffic))?;
+    Some(Text::from(full).or(short).toned(Tone::Bad))
+}
+
+/// Why no request can get through: the cause, and its short form.
+fn outage(run: &Run<'_>, clients: &[NodeId]) -> Option<(String, &'static str)> {
+    let (cast, settings) = (run.cast(), settings(run));
+    let network = Connectivity::of(run.world);
+    let working = |role| {
+        let mut nodes: Vec<NodeId> = cast.nodes_of(role).map(NodeId).collect();
+        nodes.retain(|node| network.joins(*node, *node));
+        nodes
+    };
+    let (mut balancers, mut servers) = (working(BALANCERS), working(SERVERS));
+    let providers = working(PROVIDERS);
+    let needs_provider = cast.count(PROVIDERS) > 0 && !settings.fallback;
+    if !settings.by_name && balancers.is_empty() {
+        let full = t!("Stalled: no load balancer is responding");
+        return Some((full.into(), t!("Stalled: no load balancer")));
+    }
+    if servers.is_empty() {
+        let full = t!("Stalled: no server is responding");
+        return Some((full.into(), t!("Stalled: no server")));
+    }
+    if needs_provider && providers.is_empty() {
+        let full = t!("Stalled: no external provider is responding");
+        return Some((full.into(), t!("Stalled: no provider")));
+    }
+    let reaches = |node, others: &[NodeId]| others.iter().any(|other| network.joins(node, *other));
+    balancers.retain(|balancer| reaches(*balancer, clients));
+    servers.retain(|server| {
+        let asked = match settings.by_name {
+            true => {
+                let place = usize::from(server.0 - cast.nodes_of(SERVERS).start);
+                let mut own = clients
+                    .iter()
+                    .skip(place)
+                    .step_by(cast.count(SERVERS).into());
+                own.any(|client| reaches(*server, &[*client]))
+            }
+            false => reaches(*server, &balancers),
+        };
+        asked && (!needs_provider || reaches(*server, &providers))
+    });
+    let needed = match settings.policy {
+        Policy::FanOut if !settings.by_name => {
+            let all = settings.probe.is_none() && settings.scale_every.is_none();
+            let usual = if all { cast.count(SERVERS) } else { 1 };
+            usize::from(settings.wait_for.unwrap_or(usual))
+        }
+        _ => 1,
+    };
+    let full = match servers.len() {
+        0 => t!("Stalled: no request can get through to a server and back").into(),
+        count if count < needed && settings.hedge.is_none() => t!(
+            "Stalled: fan-out needs {needed} servers, but reaches only {count}",
+            needed,
+            count
+        ),
+        _ => return None,
+    };
+    Some((full, t!("Stalled: servers unreachable")))
+}
+
+/// For a whole second requests have failed and none was served, while work waits in queues.
+fn overload(run: &Run<'_>, traffic: &Traffic) -> Option<(String, &'static str)> {
+    let queues = |(node, state): (u16, &Service)| {
+        let waits = match state {
+            Service::Server(server) => !server.work.waiting.is_empty(),
+            Service::Balancer(balancer) => !balancer.queue.is_empty(),
+            _ => false,
+        };
+        waits && run.world.node_status(NodeId(node)).up
+    };
+    if traffic.goodput > 0.0 || traffic.failures == 0.0 || !(0..).zip(run.nodes).any(queues) {
+        return None;
+    }
+    let (full, short) = match traffic.retries > traffic.first {
+        true => (
+            t!("Stalled: a retry storm overloads the servers"),
+            t!("Stalled: retry storm"),
+        ),
+        false => (
+            t!("Stalled: the servers are overloaded"),
+            t!("Stalled: overload"),
+        ),
+    };
+    Some((full.into(), short))
+}

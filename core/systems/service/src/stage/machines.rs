@@ -1,0 +1,201 @@
+//! The cards of servers and external providers: queue, cores, speed and circuit breakers.
+
+use super::super::server::{Breaker, Server, Task};
+use super::super::{PROVIDERS, SERVERS, Service, provider::Provider};
+use super::{MOST_CELLS, Run, queue, settings, waiting, waiting_request};
+use quorumscope_engine::base::time::Span;
+use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_engine::model::stage::{Card, Cell, Cells, Hue, Row, Text, Tone};
+use quorumscope_engine::text::language::decimal;
+use quorumscope_engine::{t, text};
+
+/// A queue of this length is worth a warning.
+const LONG_QUEUE: usize = 5;
+
+pub(super) fn server(run: &Run<'_>, node: NodeId, server: &Server) -> Card {
+    let (settings, mut card) = (settings(run), run.card(node));
+    let place = node.0 - run.cast().nodes_of(SERVERS).start;
+    let own = u64::from(settings.speed(place.into()));
+    let mut note = slowed(run, node, own);
+    if note.is_empty() && !settings.all_normal_speed() {
+        note = factor(own).toned(if own < 1000 { Tone::Warn } else { Tone::Plain });
+    }
+    if own != 1000 {
+        // The smallest cards have only their title to show it in.
+        let factor = factor(own).short;
+        card.title.full = format!("{} {factor}", card.title.full);
+        card.title.short = format!("{} {factor}", card.title.short);
+    }
+    if !run.world.node_status(node).up {
+        card.rows = down(note);
+        return card;
+    }
+    let (length, busy) = (server.work.waiting.len(), server.work.busy());
+    let cells = server.work.waiting.iter().take(MOST_CELLS);
+    let updates = cells.clone().any(|task| matches!(task, Task::Hear { .. }));
+    let cells = cells.map(|task| queued(run, task)).collect();
+    let mut cells = queue(cells, length, settings.queue);
+    if updates {
+        cells.label = t(text!("card" | "updates")).into();
+    }
+    let (running, calls) = (server.work.running().next(), server.calls.open());
+    card.tag = match running {
+        Some(Task::Boot(_)) => Text::from(t!("booting")).toned(Tone::Warn),
+        None if !is_provisioned(run, place) => Text::from(t(text!("card" | "off"))).observed(),
+        None if calls > 0 => {
+            Text::from(t!("{calls:# call waits|# calls wait}", calls)).toned(Tone::Active)
+        }
+        Some(_) if length == 0 && settings.cores > 1 => cores(run, busy).toned(Tone::Active),
+        _ => load(length, busy, settings.queue),
+    };
+    if let Some(tripped) = tripped(run, server) {
+        card.tag = tripped;
+    } else if note.is_empty() && settings.breaker > 0 && !server.calls.breakers.is_empty() {
+        note = Text::from(t!("breaker closed")).or(t!("closed"));
+    }
+    let tone = match running {
+        Some(Task::Boot(_) | Task::Hear { .. }) => Tone::Warn,
+        _ => Tone::Active,
+    };
+    let work = running.map(|task| server.span(task));
+    card.rows = vec![Row::Cells(cells), cpu(run, node, (busy, work), tone, note)];
+    card
+}
+
+pub(super) fn provider(run: &Run<'_>, node: NodeId, provider: &Provider) -> Card {
+    let title = Text::from(t!("Provider {number}", number = node.0));
+    let mut card = Card::titled(title.or(run.cast().short(node)));
+    if !run.world.node_status(node).up {
+        card.rows = down(Text::default());
+        return card;
+    }
+    let (length, busy) = (provider.work.waiting.len(), provider.work.busy());
+    let cells = vec![waiting(Hue::YELLOW, t!("provider call")); length.min(MOST_CELLS)];
+    let work = (busy > 0).then(|| settings(run).provider_work);
+    card.tag = load(length, busy, None);
+    card.rows = vec![
+        Row::Cells(queue(cells, length, None)),
+        cpu(
+            run,
+            node,
+            (busy, work),
+            Tone::Active,
+            slowed(run, node, 1000),
+        ),
+    ];
+    card
+}
+
+/// The rows of a crashed node, which has lost its queue and its work.
+fn down(note: Text) -> Vec<Row> {
+    let meter = Row::Meter {
+        label: t!("CPU").into(),
+        level: None,
+        tone: Tone::Plain,
+        note,
+    };
+    vec![Row::Cells(Cells::default()), meter]
+}
+
+/// A server knows the attempt of a request only if the client sent it directly.
+fn queued(run: &Run<'_>, task: &Task) -> Cell {
+    match task {
+        Task::Serve(job) if run.cast().is_client(job.asker) => {
+            waiting_request(run, job.op, job.name)
+        }
+        Task::Serve(job) => waiting_request(run, job.op, 1),
+        Task::Hear { .. } => waiting(Hue::PURPLE, t!("state update")),
+        Task::Boot(_) => waiting(Hue::SLATE, t!("scale-out")),
+    }
+}
+
+/// The tag of a node with a queue.
+pub(super) fn load(length: usize, busy: usize, capacity: Option<u32>) -> Text {
+    match (length, busy) {
+        (0, 0) => t!("idle").into(),
+        (0, _) => Text::from(t(text!("card" | "busy"))).toned(Tone::Active),
+        _ if capacity.is_some_and(|places| length >= places as usize) => {
+            let full = Text::from(t!("queue full")).or(t(text!("card" | "full")));
+            full.toned(Tone::Bad)
+        }
+        _ => {
+            let long = length >= LONG_QUEUE;
+            let text = Text::from(t!("queue {length}", length)).or(length.to_string());
+            text.toned(Tone::Active).bad_if(long)
+        }
+    }
+}
+
+fn cores(run: &Run<'_>, busy: usize) -> Text {
+    let cores = settings(run).cores;
+    Text::from(t!("{busy}/{cores} cores", busy, cores)).or(format!("{busy}/{cores}"))
+}
+
+/// With one core, the progress of its work; with several, how many are busy.
+fn cpu(
+    run: &Run<'_>,
+    node: NodeId,
+    (busy, work): (usize, Option<Span>),
+    tone: Tone,
+    note: Text,
+) -> Row {
+    let all = settings(run).cores;
+    let (label, level) = match work {
+        _ if all > 1 => (cores(run, busy), Some(busy as f32 / f32::from(all))),
+        Some(work) => {
+            let left = run.world.work_left(node).0 as f32 / work.0.max(1) as f32;
+            (t!("CPU").into(), Some(1.0 - left.min(1.0)))
+        }
+        None => (t!("CPU").into(), None),
+    };
+    Row::Meter {
+        label,
+        level,
+        tone,
+        note,
+    }
+}
+
+/// The speed of a node while a fault slows its CPU.
+fn slowed(run: &Run<'_>, node: NodeId, own: u64) -> Text {
+    match run.world.cpu_per_mille(node) {
+        1000.. => Text::default(),
+        left => factor((own * left / 1000).max(1))
+            .toned(Tone::Bad)
+            .observed(),
+    }
+}
+
+fn factor(per_mille: u64) -> Text {
+    let rounds = [1000, 100, 10].into_iter();
+    let digits = rounds.take_while(|round| !per_mille.is_multiple_of(*round));
+    let factor = decimal(per_mille as f64 / 1000.0, digits.count());
+    Text::from(t!("speed ×{factor}", factor)).or(format!("×{factor}"))
+}
+
+/// The state of the first circuit breaker that is not closed.
+fn tripped(run: &Run<'_>, server: &Server) -> Option<Text> {
+    let providers = run.cast().nodes_of(PROVIDERS);
+    let several = providers.len() > 1;
+    for (provider, breaker) in providers.zip(&server.calls.breakers) {
+        let (full, short, tone) = match breaker {
+            Breaker::Closed(_) => continue,
+            Breaker::Open(_) => (t!("breaker open"), t!("open"), Tone::Bad),
+            Breaker::Trial(_) => (t!("breaker half open"), t!("half open"), Tone::Warn),
+        };
+        let full = match several {
+            true => format!("{} {full}", run.cast().short(NodeId(provider))),
+            false => full.into(),
+        };
+        return Some(Text::from(full).or(short).toned(tone));
+    }
+    None
+}
+
+/// Whether autoscaling, if there is any, has provisioned the server at this place.
+fn is_provisioned(run: &Run<'_>, place: u16) -> bool {
+    match run.node(NodeId(0)) {
+        Service::Balancer(balancer) => balancer.has_provisioned(place),
+        _ => true,
+    }
+}

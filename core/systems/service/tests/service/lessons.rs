@@ -1,0 +1,16 @@
+//! Each lesson shows what it is about: with the usual service, with two doors, and without one.
+
+use super::scenario;
+use quorumscope_testkit::judge::hold_to_lessons;
+use serde_json::json;
+
+#[test]
+fn every_lesson_shows_what_it_is_about() {
+    for fields in [
+        json!({}),
+        json!({ "cast": { "balancers": 2 }, "settings": { "probe_ms": 200, "attempts": 2 } }),
+        json!({ "cast": { "balancers": 0 } }),
+    ] {
+        hold_to_lessons(&scenario(&fields));
+    }
+}

@@ -1,0 +1,89 @@
+//! A service: its rules by hand-made numbers, its promises, its mistakes and its presets.
+
+mod cases;
+mod closed_forms;
+mod flaws;
+mod lessons;
+mod presets;
+mod properties;
+mod refusals;
+mod rules;
+mod stage;
+
+use quorumscope_engine::scenario::Scenario;
+use quorumscope_engine::trace::{Event, EventKind};
+use quorumscope_engine::world::{World, open};
+use quorumscope_testkit::{finish, read};
+use serde_json::{Value, json};
+
+quorumscope_testkit::register!(quorumscope_service);
+
+/// A scenario of a service whose messages take a millisecond, with some of its fields.
+fn scenario(fields: &Value) -> Scenario {
+    let mut document =
+        json!({ "protocol": "service", "latency": { "model": "constant", "ms": 1 } });
+    for (name, value) in fields.as_object().into_iter().flatten() {
+        document[name] = value.clone();
+    }
+    read(&document)
+}
+
+/// Its run, at the end, with all events.
+fn recorded(fields: &Value) -> Box<dyn World> {
+    let mut world = open(&scenario(fields));
+    world.record(true);
+    finish(world.as_mut());
+    world
+}
+
+/// What is measured of a run under this name.
+fn metric(world: &dyn World, name: &str) -> f64 {
+    let mut metrics = quorumscope_engine::registry::metrics_of(world.scenario().spec.name).iter();
+    let metric = metrics.find(|metric| metric.name == name);
+    let measure = metric.unwrap_or_else(|| panic!("no metric {name}")).measure;
+    measure(world).unwrap_or_else(|| panic!("nothing to measure {name} by"))
+}
+
+/// How many messages of a kind were sent.
+fn sent(world: &dyn World, kind: &str) -> u64 {
+    let place = world.kinds().iter().position(|known| known.name == kind);
+    world.stats().sent[place.unwrap_or_else(|| panic!("no kind {kind}"))]
+}
+
+/// When something happened, in milliseconds.
+fn when(world: &dyn World, is: impl Fn(&Event) -> bool) -> Vec<f64> {
+    let events = world.event_log().events.iter();
+    events
+        .filter(|event| is(event))
+        .map(|event| event.at.ms())
+        .collect()
+}
+
+/// When a rule of this name was followed, in milliseconds.
+fn followed(world: &dyn World, name: &str) -> Vec<f64> {
+    when(
+        world,
+        |event| matches!(event.what, EventKind::Because(rule, _) if rule.name == name),
+    )
+}
+
+/// When messages of this kind left, in milliseconds.
+fn left(world: &dyn World, kind: &str) -> Vec<f64> {
+    let kinds = world.kinds();
+    when(
+        world,
+        |event| matches!(event.what, EventKind::Sent { kind: index, .. } if kinds[usize::from(index)].name == kind),
+    )
+}
+
+/// How long each request took that was answered, in milliseconds, by client and number.
+fn latencies(world: &dyn World) -> Vec<f64> {
+    let asked = world.event_log().asked.iter().flatten();
+    let spans = asked.filter_map(|asked| Some(asked.answered?.0.since(asked.at).ms()));
+    spans.collect()
+}
+
+/// Whether two numbers differ by at most so much of the second.
+fn near(found: f64, right: f64, tolerance: f64) -> bool {
+    (found - right).abs() <= right * tolerance
+}

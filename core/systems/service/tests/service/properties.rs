@@ -1,0 +1,201 @@
+//! Promises hold where theory gives them, in any scenario, and break where a run is made to.
+
+use super::{recorded, scenario};
+use proptest::prelude::*;
+use proptest::sample::select;
+use quorumscope_engine::check::assumptions::FaultAssumptions;
+use quorumscope_engine::check::property::Guarantee;
+use quorumscope_engine::scenario::Scenario;
+use quorumscope_engine::world::World;
+use quorumscope_service as service;
+use quorumscope_testkit::arbitrary::scenarios_of;
+use quorumscope_testkit::judge::hold_to_promises_in;
+use quorumscope_testkit::{broken, run};
+use serde_json::{Value, json};
+
+const CASES: u32 = 400;
+
+fn given(world: &dyn World, name: &str) -> Guarantee {
+    let assumptions = FaultAssumptions::of(world);
+    let mut all = world.properties().iter();
+    let standing = all.find(|standing| standing.promise.name == name);
+    (standing.expect(name).promise.given)(&assumptions)
+}
+
+/// A redundant service under an open load, with one outage that ends.
+fn outages() -> impl Strategy<Value = Scenario> {
+    let policy = select(
+        &[
+            "round-robin",
+            "random",
+            "central",
+            "least-loaded",
+            "two-choices",
+        ][..],
+    );
+    let load = (select(&["even", "poisson"][..]), 20..190u32);
+    let outage = (0..4u8, 0..5u16, 1500..4000u32);
+    let parts = (0..1000u32, policy, load, 1..3u32, outage);
+    parts.prop_map(|(seed, policy, (arrivals, rate), attempts, (kind, node, end))| {
+        let script = match kind {
+            0 => json!([{ "at_ms": 500, "until_ms": end, "do": "cut", "from": node % 2, "hold": true, "to": 2 }]),
+            1 => json!([{ "at_ms": 500, "until_ms": end, "do": "slow", "extra_ms": end }]),
+            _ => json!([{ "at_ms": 500, "do": "crash", "node": node },
+                { "at_ms": end, "do": "restart", "node": node }]),
+        };
+        scenario(&json!({ "seed": seed, "cast": { "balancers": 2, "servers": 3 }, "until_ms": 12_000,
+            "workload": { "requests": 10_000, "arrivals": arrivals, "rate_per_s": rate },
+            "settings": { "policy": policy, "attempts": attempts, "probe_ms": 200, "timeout_ms": 300 },
+            "script": script }))
+    })
+}
+
+#[test]
+fn no_promise_breaks_that_theory_gives() {
+    let scenarios = prop_oneof![7 => scenarios_of(service::SPEC), 1 => outages()];
+    hold_to_promises_in(service::SPEC, scenarios, CASES, &[]);
+}
+
+/// Why theory does not give a promise in a set-up, if it does not.
+fn why(promise: &str, fields: &Value) -> Option<String> {
+    match given(&*run(&scenario(fields)), promise) {
+        Guarantee::Promised => None,
+        Guarantee::NotNow(why) | Guarantee::Never(why) => Some(why),
+    }
+}
+
+/// Holds theory to what it says of set-ups: nothing, or why a promise is not given.
+fn says(promise: &str, cases: &[(Value, Option<&str>)]) {
+    for (fields, says) in cases {
+        let why = why(promise, fields);
+        let right = match (&why, says) {
+            (None, None) => true,
+            (Some(why), Some(says)) => why.contains(says),
+            _ => false,
+        };
+        assert!(right, "{promise} with {fields}: {why:?}, not {says:?}");
+    }
+}
+
+fn settings(settings: &Value) -> Value {
+    json!({ "settings": settings })
+}
+
+#[test]
+fn theory_says_why_requests_may_be_done_twice() {
+    says("conservation", &[(json!({}), None)]);
+    says("once", &[(settings(&json!({ "attempts": 4 })), None)]);
+    says(
+        "done-once",
+        &[
+            (json!({}), None),
+            (
+                settings(&json!({ "attempts": 2 })),
+                Some("retries after a timeout"),
+            ),
+            (settings(&json!({ "hedge_ms": 50 })), Some("second server")),
+            (settings(&json!({ "policy": "fan-out" })), None),
+        ],
+    );
+}
+
+#[test]
+fn theory_says_why_answers_may_never_come_in_time_again() {
+    let open = |rate: u32, settings: Value| {
+        json!({ "settings": settings,
+            "workload": { "requests": 10, "arrivals": "even", "rate_per_s": rate } })
+    };
+    let cases = [
+        (open(100, json!({})), None),
+        (open(500, json!({})), Some("reach the capacity")),
+        (open(360, json!({})), None),
+        (
+            open(360, json!({ "policy": "random" })),
+            Some("80 % of capacity"),
+        ),
+        (open(200, json!({ "attempts": 4 })), Some("retries alone")),
+        (open(200, json!({ "attempts": 4, "queue": 8 })), None),
+        (
+            open(200, json!({ "attempts": 4, "budget_per_mille": 100 })),
+            None,
+        ),
+        (open(80, json!({ "attempts": 4 })), None),
+    ];
+    says("recovery", &cases);
+}
+
+#[test]
+fn theory_says_which_machine_is_the_one_that_all_depend_on() {
+    let probed = |cast: Value| json!({ "cast": cast, "settings": { "probe_ms": 200 } });
+    let doors = || json!({ "balancers": 2 });
+    let provider = || json!({ "balancers": 2, "providers": 1 });
+    let mut fallback = probed(provider());
+    fallback["settings"]["fallback"] = json!(true);
+    let mut crowded = probed(doors());
+    crowded["workload"] = json!({ "requests": 10, "arrivals": "even", "rate_per_s": 350 });
+    let cases = [
+        (probed(doors()), None),
+        (probed(json!({ "balancers": 1 })), Some("one load balancer")),
+        (
+            probed(json!({ "balancers": 2, "servers": 1 })),
+            Some("one server"),
+        ),
+        (probed(provider()), Some("one provider")),
+        (fallback, None),
+        (json!({ "cast": doors() }), Some("health checks")),
+        (crowded, Some("one machine fewer")),
+        (json!({ "cast": { "balancers": 0 } }), None),
+        (
+            json!({ "cast": { "balancers": 0, "clients": 1 } }),
+            Some("different servers"),
+        ),
+    ];
+    says("no-single-point", &cases);
+}
+
+#[test]
+fn one_machine_is_a_single_point_and_two_are_not() {
+    let requests = json!({ "requests": 100, "arrivals": "even", "rate_per_s": 20 });
+    let breaks = |cast: Value, settings: Value, node: u16| {
+        let world = recorded(
+            &json!({ "cast": cast, "workload": requests, "settings": settings,
+            "script": [{ "at_ms": 1000, "do": "crash", "node": node }] }),
+        );
+        let witness = world
+            .properties()
+            .iter()
+            .find(|one| one.promise.name == "no-single-point");
+        let witness = witness.and_then(|one| one.witnesses.first().map(|it| it.says.clone()));
+        (broken(&*world).contains(&"no-single-point"), witness)
+    };
+    let probed = || json!({ "probe_ms": 100, "attempts": 2, "timeout_ms": 300 });
+    let (broke, says) = breaks(json!({ "balancers": 1 }), probed(), 0);
+    assert!(broke);
+    assert!(says.is_some_and(|says| says.contains("load balancer 0 crashed at 1000")));
+    assert!(!breaks(json!({ "balancers": 2 }), probed(), 0).0);
+    assert!(!breaks(json!({ "balancers": 1 }), probed(), 2).0);
+    let one = json!({ "balancers": 2, "providers": 1 });
+    let mut settings = probed();
+    assert!(breaks(one.clone(), settings.clone(), 6).0);
+    settings["fallback"] = json!(true);
+    settings["call_timeout_ms"] = json!(100);
+    assert!(!breaks(one, settings.clone(), 6).0);
+    settings["fallback"] = json!(false);
+    assert!(!breaks(json!({ "balancers": 2, "providers": 2 }), settings, 6).0);
+}
+
+/// Nobody was answered before it stopped, either: messages take too long, or the work does.
+#[test]
+fn who_stops_is_not_to_blame_where_no_answer_comes_in_time() {
+    let slow_network = json!({ "cast": { "balancers": 0, "servers": 2 }, "clients": 2,
+        "latency": { "model": "uniform", "min_ms": 27, "max_ms": 76 },
+        "settings": { "timeout_ms": 88 }, "workload": { "requests": 20 },
+        "script": [{ "at_ms": 1000, "do": "crash", "node": 0 }] });
+    let long_work = json!({ "cast": { "balancers": 2, "servers": 2 }, "clients": 2,
+        "settings": { "probe_ms": 200 }, "workload": { "requests": 20, "work_ms": 1500 },
+        "script": [{ "at_ms": 1000, "do": "crash", "node": 1 }] });
+    for document in [slow_network, long_work] {
+        let world = recorded(&document);
+        assert!(!broken(&*world).contains(&"no-single-point"), "{document}");
+    }
+}

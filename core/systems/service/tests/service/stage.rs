@@ -1,0 +1,245 @@
+//! The cards, labels and figures of `service` equal the state of its run.
+
+use quorumscope_engine::analysis::chart::{Shape, Source};
+use quorumscope_engine::analysis::metric::asked;
+use quorumscope_engine::analysis::opening::{Opening, Panel};
+use quorumscope_engine::base::time::{Span, Time};
+use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_engine::model::stage::{Card, Cells, Fill, Hue, Row, duration};
+use quorumscope_engine::registry::presets::find;
+use quorumscope_engine::trace::event_log::Asked;
+use quorumscope_engine::world::{World, open};
+use quorumscope_service::SYSTEM;
+use quorumscope_testkit::judge::metric;
+use quorumscope_testkit::{finish, read};
+use serde_json::{Value, json};
+
+fn advance(world: &mut dyn World, ms: u64) {
+    world.run_until(Time(ms * 1000), u64::MAX);
+}
+
+fn at(preset: &str, ms: u64) -> Box<dyn World> {
+    changed(preset, &json!({}), ms)
+}
+
+/// A preset with some fields of its document replaced.
+fn changed(preset: &str, fields: &Value, ms: u64) -> Box<dyn World> {
+    let document = find(preset).expect("a preset").document;
+    let mut document: Value = serde_json::from_str(document).expect("JSON");
+    for (name, value) in fields.as_object().expect("fields") {
+        document[name] = value.clone();
+    }
+    let mut world = open(&read(&document));
+    advance(world.as_mut(), ms);
+    world
+}
+
+fn card(world: &dyn World, node: u16) -> Card {
+    world.visuals().card(NodeId(node))
+}
+
+fn cells(card: &Card) -> &Cells {
+    let found = card.rows.iter().find_map(|row| match row {
+        Row::Cells(cells) => Some(cells),
+        _ => None,
+    });
+    found.expect("a row of cells")
+}
+
+fn figure(world: &dyn World, label: &str) -> String {
+    let figures = world.visuals().headline().figures;
+    let found = figures.into_iter().find(|figure| figure.label == label);
+    found.expect("a figure").value.full
+}
+
+fn alert(world: &dyn World) -> String {
+    world.visuals().headline().alert.unwrap_or_default().full
+}
+
+fn labels(world: &dyn World) -> Vec<(String, Option<Hue>)> {
+    let mut all = Vec::new();
+    world.in_flight(&mut |flight| {
+        let label = world.visuals().label(&flight.transit);
+        all.push((label.text.full, label.hue));
+    });
+    all
+}
+
+#[test]
+fn queues_have_the_length_that_the_nodes_report() {
+    for (preset, nodes) in [
+        ("old-and-new", 1..5),
+        ("short-queue", 1..5),
+        ("four-machines-one-queue", 0..1),
+        ("four-are-best", 1..5),
+    ] {
+        let (mut world, mut longest) = (at(preset, 0), 0);
+        for ms in (250..5000).step_by(250) {
+            advance(world.as_mut(), ms);
+            for node in nodes.clone() {
+                let card = card(world.as_ref(), node);
+                let row = cells(&card);
+                let taken = row.cells.iter().filter(|cell| cell.fill == Fill::Solid);
+                let waiting = world.sketch(NodeId(node)).waiting as usize;
+                assert_eq!(taken.count() + row.more, waiting, "{preset} at {ms}");
+                longest = longest.max(waiting);
+            }
+        }
+        assert!(longest > 3, "{preset}");
+    }
+}
+
+#[test]
+fn a_request_is_abandoned_once_it_has_completed_and_only_the_observer_knows() {
+    let world = at("one-slow-server", 2410);
+    let over = |one: &&Asked| one.answered.is_some() || one.failed.is_some();
+    let over = asked(world.as_ref()).filter(over);
+    let over: Vec<String> = over.map(|one| one.op.to_string()).collect();
+    // The portrait lists the request in service first.
+    let queue = world.portrait(NodeId(3)).waiting.split_off(1);
+    let expected: Vec<bool> = queue.iter().map(|op| over.contains(op)).collect();
+    let mut card = card(world.as_ref(), 3);
+    let flags = cells(&card).cells.iter().map(|cell| cell.flag.is_some());
+    assert_eq!(flags.collect::<Vec<_>>(), expected);
+    let count = expected.iter().filter(|gone| **gone).count();
+    assert!(count > 5 && count < queue.len());
+    assert_eq!(cells(&card).label.full, "abandoned");
+    card.conceal();
+    assert!(!card.spoken().contains("abandoned"));
+    let row = &cells(&card).cells;
+    assert!(row.iter().all(|cell| *cell == row[0]));
+}
+
+#[test]
+fn rates_are_those_of_the_last_second() {
+    for (preset, ms) in [
+        ("one-slow-server", 3000),
+        ("retry-storm", 6000),
+        ("rush-hour", 12_000),
+        ("door-falls", 6000),
+    ] {
+        let mut world = at(preset, ms - 1000);
+        let totals = |world: &dyn World| {
+            let value = |name| metric(world, name);
+            [value("asked") + value("retries"), value("answered")]
+        };
+        let before = totals(world.as_ref());
+        advance(world.as_mut(), ms);
+        let after = totals(world.as_ref());
+        for (place, label) in ["offered", "goodput"].into_iter().enumerate() {
+            let shown = figure(world.as_ref(), label).replace(" /s", "");
+            let apart = shown.parse::<f64>().unwrap() - (after[place] - before[place]);
+            // An event at the very end of a second belongs to the next.
+            assert!(apart.abs() <= 1.0, "{preset}: {label} {shown}");
+        }
+        let failed = metric(world.as_ref(), "failed");
+        assert_eq!(figure(world.as_ref(), "failed"), failed.to_string());
+    }
+}
+
+#[test]
+fn the_latency_figure_includes_slow_responses_and_nothing_of_the_future() {
+    let mut world = at("one-door", 3000);
+    let p99 = Span((metric(world.as_ref(), "latency_p99_ms") * 1000.0).round() as u64);
+    assert_eq!(figure(world.as_ref(), "recent p99"), duration(p99));
+    let (kept, shown) = (world.save(), world.visuals().headline());
+    finish(world.as_mut());
+    world.load(&kept);
+    assert_eq!(world.visuals().headline(), shown);
+    let backlog = figure(at("old-and-new", 9000).as_ref(), "recent p99");
+    assert!(backlog.ends_with(" s"), "{backlog}");
+}
+
+#[test]
+fn cards_show_speeds_health_breakers_and_autoscaling() {
+    for (preset, ms, node, says) in [
+        ("old-and-new", 1000, 3, "speed ×0.5"),
+        ("retry-storm", 3000, 1, "speed ×0.02"),
+        ("one-door", 1000, 0, "4 of 4 healthy"),
+        ("one-door", 2500, 0, "S2 out of rotation"),
+        ("with-a-breaker", 1000, 1, "breaker closed"),
+        ("with-a-breaker", 3000, 1, "breaker open"),
+        ("rush-hour", 12_000, 4, "booting"),
+        ("rush-hour", 12_000, 10, "off"),
+        // A fifth of its first request, which arrived at 166.7 ms and takes 500 ms.
+        ("one-slow-server", 267, 3, "CPU: 20 %"),
+    ] {
+        let spoken = card(at(preset, ms).as_ref(), node).spoken();
+        assert!(spoken.contains(says), "{preset} at {ms}: {spoken}");
+    }
+    let mut slowed = card(at("retry-storm", 3000).as_ref(), 1);
+    slowed.conceal();
+    assert!(!slowed.spoken().contains("speed"));
+    let script = json!({ "script": [{ "at_ms": 2000, "do": "crash", "node": 3 }] });
+    let crashed = card(changed("one-slow-server", &script, 2100).as_ref(), 3);
+    assert!(cells(&crashed).cells.is_empty() && !crashed.spoken().contains('%'));
+}
+
+#[test]
+fn the_alert_names_the_cause_of_a_stall_and_no_other_preset_raises_it() {
+    for preset in SYSTEM.presets {
+        let cause = match preset.name {
+            "door-falls" => "no load balancer",
+            "not-my-machine" => "no external provider",
+            "retry-storm" | "short-queue" => "retry storm",
+            "one-attempt" | "retry-budget" => "overloaded",
+            "always-broken" | "often-and-short" | "seldom-and-long" | "exponential-backoff" => {
+                continue;
+            }
+            _ => "",
+        };
+        let mut world = at(preset.name, 1000);
+        assert_eq!(alert(world.as_ref()), "", "{}", preset.name);
+        advance(world.as_mut(), 3900);
+        let said = alert(world.as_ref());
+        let fits = said.contains(cause) && said.is_empty() == cause.is_empty();
+        assert!(fits, "{}: {said}", preset.name);
+    }
+    assert_eq!(alert(at("one-attempt", 9000).as_ref()), "");
+    let script = json!({ "script": [{ "do": "crash", "node": 7 }] });
+    let said = alert(changed("slowest-of-a-hundred", &script, 500).as_ref());
+    assert!(said.contains("needs 100 servers, but reaches only 99"));
+    let script =
+        json!({ "script": [{ "do": "partition", "groups": [[0, 4, 5, 6, 7], [1, 2, 3]] }] });
+    let said = alert(changed("one-slow-server", &script, 500).as_ref());
+    assert!(said.contains("no request can get through"), "{said}");
+}
+
+#[test]
+fn the_default_chart_shows_a_steady_load_and_responses_that_fall_short_of_it() {
+    let Panel::Chart(place) = Opening::of("service").panel else {
+        panic!("the opening has a chart");
+    };
+    let Source::Run(plot) = SYSTEM.charts[usize::from(place)].plot else {
+        panic!("it is a chart of the run");
+    };
+    let Shape::Curves(chart) = plot(at("one-slow-server", 4000).as_ref()).shape else {
+        panic!("it has curves");
+    };
+    let rates = |name| {
+        let curve = chart.curves.iter().find(|curve| curve.key.name == name);
+        let later = curve.unwrap().points.iter().filter(|(ms, _)| *ms > 1000.0);
+        later.map(|(_, rate)| *rate).collect::<Vec<_>>()
+    };
+    let (asked, answered) = (rates("asked"), rates("answered"));
+    assert!(asked.len() > 10 && asked.iter().all(|rate| (rate - 30.0).abs() < 1.5));
+    assert!(answered.iter().sum::<f64>() < 0.93 * asked.iter().sum::<f64>());
+}
+
+#[test]
+fn the_opening_shows_a_queue_retries_and_abandoned_requests_within_ten_seconds() {
+    let opening = Opening::of("service");
+    let (preset, ms) = (opening.preset.unwrap(), opening.speed.unwrap() as u64 * 10);
+    let world = at(preset, ms);
+    let slow = card(world.as_ref(), 3);
+    assert!(cells(&slow).cells.len() >= 5 && slow.spoken().contains("abandoned"));
+    let labels = labels(world.as_ref());
+    assert!(labels.contains(&("retry 1".into(), Some(Hue::RED))));
+    assert!(labels.contains(&("request".into(), Some(Hue::SKY))));
+    let surge = json!({ "script": [{ "do": "surge", "per_mille": 3000 }] });
+    let surged = changed(preset, &surge, 2000);
+    assert!(surged.sketch(NodeId(1)).waiting > 5, "a load spike shows");
+    let settings = json!({ "policy": "least-loaded", "speeds_per_mille": [1000, 1000, 100] });
+    let balanced = changed(preset, &json!({ "settings": settings }), 8000);
+    assert!(balanced.sketch(NodeId(3)).waiting < 5);
+}

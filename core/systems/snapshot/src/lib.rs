@@ -1,0 +1,39 @@
+//! Consistent snapshots: the Chandy-Lamport algorithm records a bank's money while transfers go on.
+//!
+//! Bracketed numbers in comments refer to the rules in `docs/systems/snapshot.md`.
+//!
+//! This crate is internal: programs use it as `quorumscope_core::systems::snapshot`.
+
+#![allow(rustdoc::broken_intra_doc_links, reason = "`[12]` cites a rule")]
+
+mod display;
+pub mod flaw;
+mod message;
+mod node;
+mod presets;
+mod removable;
+mod rules;
+mod settings;
+mod spec;
+mod stage;
+
+pub use message::Msg;
+pub use node::{Node, Timer};
+use quorumscope_engine::registry::{Extras, System};
+pub use settings::Settings;
+pub use spec::SPEC;
+
+/// Snapshots and their presets.
+pub const SYSTEM: System = System {
+    presets: presets::ALL,
+    reasons: rules::REASONS,
+    metrics: spec::metrics::ALL,
+    ..System::bare(SPEC)
+};
+
+#[doc(hidden)]
+pub const EXTRAS: Extras = Extras {
+    display_names: &display::NAMES,
+    opening: stage::OPENING,
+    ..Extras::NONE
+};

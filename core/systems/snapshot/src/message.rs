@@ -1,0 +1,88 @@
+//! The messages of the snapshot algorithms.
+
+use quorumscope_engine::base::json::object::object;
+use quorumscope_engine::model::protocol::About::{Number, View};
+use quorumscope_engine::model::protocol::{Kind, Label, Message};
+use quorumscope_engine::shared::kinds::kind;
+use quorumscope_engine::text;
+use serde_json::Value;
+
+/// A transfer, or a message of a snapshot algorithm.
+#[derive(Clone, Copy, Debug)]
+pub enum Msg {
+    /// Money.
+    Transfer {
+        /// How much.
+        amount: u64,
+        /// Its number among its sender's transfers, from 1; only observers use it.
+        serial: u64,
+    },
+    /// The sender has recorded its state for the snapshot of this number.
+    Marker(u32),
+    /// The naive algorithm's request to record for the snapshot of this number.
+    Record(u32),
+}
+
+/// The label of a snapshot, with an amount and a count of transfers.
+pub(super) const fn label(snapshot: u32, amount: u64, transfers: u64) -> Label {
+    Label {
+        view: snapshot,
+        sequence: transfers,
+        digest: amount,
+    }
+}
+
+impl Message for Msg {
+    fn kind(&self) -> usize {
+        match self {
+            Self::Transfer { .. } => 0,
+            Self::Marker(_) => 1,
+            Self::Record(_) => 2,
+        }
+    }
+
+    fn label(&self) -> Label {
+        match *self {
+            Self::Transfer { amount, serial } => label(0, amount, serial),
+            Self::Marker(id) | Self::Record(id) => label(id, 0, 0),
+        }
+    }
+
+    fn contents(&self) -> Value {
+        match self {
+            Self::Transfer { amount, .. } => object!({ "amount": amount }),
+            Self::Marker(id) | Self::Record(id) => object!({ "snapshot": id }),
+        }
+    }
+}
+
+/// In the order of [`Msg::kind`].
+pub(super) const KINDS: &[Kind] = &[
+    Kind {
+        news: "{Who} {who:sends|send} {value} to {to}.",
+        ..kind(
+            text!("transfer"),
+            'T',
+            Number,
+            "a transfer",
+            "moves money from the sender to the recipient",
+        )
+    },
+    Kind {
+        news: "{Who} {who:sends|send} a marker on every outgoing channel.",
+        ..kind(
+            text!("marker"),
+            'M',
+            View,
+            "a marker",
+            "separates the transfers that were sent before the sender recorded its state from later ones",
+        )
+    },
+    kind(
+        text!("record"),
+        'R',
+        View,
+        "a request to record",
+        "tells the recipient to record its balance now",
+    ),
+];

@@ -1,0 +1,300 @@
+//! The state machine of a node: it transfers money, and records its state and its channels.
+
+use super::message::label;
+use super::spec::{COMPLETE, EXTENSIONS, IN_CHANNEL, RECEIVED, RECORDED};
+use super::{Msg, SPEC, Settings, flaw, rules, settings, stage};
+use litemap::LiteMap;
+use quorumscope_engine::base::rng::below;
+use quorumscope_engine::base::time::Span;
+use quorumscope_engine::model::extensions::Extensions;
+use quorumscope_engine::model::knob::Args;
+use quorumscope_engine::model::membership::Membership;
+use quorumscope_engine::model::protocol::{
+    DiskState, Input, Moment, NodeContext, NodeDetails, NodeId, NodeSummary, Out, Protocol, counted,
+};
+use quorumscope_engine::model::spec::Spec;
+use quorumscope_engine::model::stage::Staging;
+use quorumscope_engine::shared::disk::Disk;
+use quorumscope_engine::shared::stages::reached;
+use quorumscope_engine::text;
+use std::rc::Rc;
+
+/// The delay of the bug [`flaw::LATE_MARKER`].
+const LATE: Span = Span::from_ms(20);
+/// The key of the balance on disk.
+const BALANCE: u32 = 0;
+
+/// What a node waits for.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Timer {
+    /// Its next automatic transfer.
+    Transfer,
+    /// The automatic snapshot.
+    Snapshot,
+    /// The late markers of the snapshot of this number.
+    Marker(u32),
+}
+
+/// What a node has recorded for one snapshot.
+#[derive(Clone, Debug)]
+pub(super) struct Recording {
+    pub(super) balance: u64,
+    /// The amounts on each incoming channel, by sender.
+    pub(super) channels: Vec<Vec<u64>>,
+    /// A bit for each sender whose marker has not arrived.
+    open: u32,
+}
+
+impl Recording {
+    pub(super) const fn is_open(&self, from: NodeId) -> bool {
+        self.open >> from.0 & 1 == 1
+    }
+
+    pub(super) const fn is_complete(&self) -> bool {
+        self.open == 0
+    }
+}
+
+/// A node with a bank account.
+#[derive(Clone, Debug)]
+pub struct Node {
+    pub(super) context: NodeContext<Rc<Settings>>,
+    disk: Disk<u64>,
+    /// By the number of the snapshot.
+    pub(super) recordings: LiteMap<u32, Rc<Recording>>,
+    /// The snapshots for which it still records a channel.
+    pub(super) incomplete: Vec<u32>,
+    /// How many transfers it has sent, and how many automatic ones are still to come.
+    sent: u64,
+    left: u32,
+}
+
+impl Protocol for Node {
+    type Msg = Msg;
+    type Timer = Timer;
+    type Settings = Rc<Settings>;
+    const SPEC: &'static Spec = SPEC;
+    const STAGING: Staging<Self> = stage::STAGING;
+    const EXTENSIONS: &'static Extensions = EXTENSIONS;
+
+    fn settings(args: &Args, cast: &Membership) -> Rc<Settings> {
+        settings::read(args, cast).into()
+    }
+
+    fn new(context: NodeContext<Rc<Settings>>) -> Self {
+        Self {
+            disk: Disk::new(),
+            recordings: LiteMap::new(),
+            incomplete: Vec::new(),
+            sent: 0,
+            left: context.settings.transfers,
+            context,
+        }
+    }
+
+    fn step(&mut self, input: Input<'_, Self>, moment: &Moment, out: &mut Out<Self>) {
+        match input {
+            Input::Start => self.start(moment, out),
+            Input::Timer(Timer::Transfer) => {
+                self.left -= 1;
+                self.transfer(
+                    self.any_neighbour(moment.bits(1)),
+                    1 + below(moment.bits(2), 10),
+                    out,
+                );
+                self.schedule(moment, out);
+            }
+            Input::Timer(Timer::Snapshot) => self.initiate(1, out),
+            Input::Timer(Timer::Marker(id)) => self.send_markers(id, out),
+            Input::Message { from, msg } => match *msg {
+                Msg::Transfer { amount, serial } => self.credit(from.sender(), amount, serial, out),
+                Msg::Marker(id) => self.receive_marker(from.sender(), id, out),
+                Msg::Record(id) if !self.recordings.contains_key(&id) => self.record(id, out),
+                Msg::Record(_) => {}
+            },
+            _ => {}
+        }
+    }
+
+    fn perform(&mut self, _: &str, args: &Args, _: &Moment, out: &mut Out<Self>) {
+        match args.node("to").zip(args.number("amount")) {
+            Some((to, amount)) => self.transfer(to, amount.unsigned_abs(), out),
+            None => self.initiate(args.number("id").unwrap_or(1) as u32, out),
+        }
+    }
+
+    /// A stale disk lacks the last changes of the balance; an empty one, the recordings too.
+    fn rebooted(&self, kept: DiskState) -> Self {
+        let mut node = self.clone();
+        node.disk = self.disk.rebooted(kept).0;
+        if kept == DiskState::Nothing {
+            (node.recordings, node.incomplete) = Default::default();
+        }
+        node
+    }
+
+    fn sketch(&self) -> NodeSummary {
+        NodeSummary {
+            phase: if self.incomplete.is_empty() {
+                text!("idle")
+            } else {
+                text!("recording")
+            },
+            done: (self.recordings.len() - self.incomplete.len()) as u64,
+            state: self.balance(),
+            ..NodeSummary::default()
+        }
+    }
+
+    fn portrait(&self) -> NodeDetails {
+        NodeDetails {
+            sketch: self.sketch(),
+            facts: vec![
+                counted(text!("balance"), self.balance()),
+                counted(text!("transfers sent"), self.sent),
+            ],
+            ..NodeDetails::default()
+        }
+    }
+
+    fn timer_name(timer: Timer) -> &'static str {
+        match timer {
+            Timer::Transfer => text!("next transfer"),
+            Timer::Snapshot => text!("snapshot"),
+            Timer::Marker(_) => text!("marker"),
+        }
+    }
+}
+
+impl Node {
+    pub(super) fn balance(&self) -> u64 {
+        let initial = || self.context.settings.balances[self.context.id().index()];
+        self.disk.get(BALANCE).unwrap_or_else(initial)
+    }
+
+    /// The senders of its incoming channels.
+    pub(super) fn senders(&self) -> impl Iterator<Item = NodeId> {
+        let nodes = (0..self.context.cast.total()).map(NodeId);
+        nodes.filter(|from| self.context.settings.has_channel(*from, self.context.id()))
+    }
+
+    fn start(&self, moment: &Moment, out: &mut Out<Self>) {
+        self.schedule(moment, out);
+        let due = self
+            .context
+            .settings
+            .snapshot_at
+            .filter(|_| self.context.id() == NodeId(0));
+        if let Some(wait) = due.and_then(|at| at.0.checked_sub(moment.steady().unsigned_abs())) {
+            out.set_timer(Timer::Snapshot, Span(wait));
+        }
+    }
+
+    fn schedule(&self, moment: &Moment, out: &mut Out<Self>) {
+        if self.left > 0 {
+            let longest = self.context.settings.gap.times(2);
+            out.set_timer(Timer::Transfer, moment.between(Span::ZERO, longest, 0));
+        }
+    }
+
+    fn any_neighbour(&self, bits: u64) -> NodeId {
+        let nodes = self.context.cast.total();
+        let outgoing = if self.context.settings.is_ring {
+            1
+        } else {
+            nodes - 1
+        };
+        NodeId((self.context.id().0 + 1 + below(bits, outgoing.into()) as u16) % nodes)
+    }
+
+    /// [1]
+    fn transfer(&mut self, to: NodeId, amount: u64, out: &mut Out<Self>) {
+        if !self.context.settings.has_channel(self.context.id(), to) {
+            return out.because(rules::NO_CHANNEL, label(0, amount, 0));
+        }
+        let Some(rest) = self.balance().checked_sub(amount) else {
+            return out.because(rules::OVERDRAWN, label(0, amount, 0));
+        };
+        self.disk.put(BALANCE, Some(rest));
+        self.sent += 1;
+        let serial = self.sent;
+        out.send(to, Msg::Transfer { amount, serial });
+    }
+
+    /// [1, 5]
+    fn credit(&mut self, from: NodeId, amount: u64, serial: u64, out: &mut Out<Self>) {
+        self.disk.put(BALANCE, Some(self.balance() + amount));
+        out.claim(reached(RECEIVED, label(from.0.into(), amount, serial)));
+        for id in &self.incomplete {
+            if let Some(recording) = self.recordings.get_mut(id)
+                && recording.is_open(from)
+                && !self.context.flawed(flaw::NO_CHANNEL_STATE)
+            {
+                Rc::make_mut(recording).channels[from.index()].push(amount);
+                out.claim(reached(IN_CHANNEL, label(*id, amount, serial)));
+            }
+        }
+    }
+
+    /// [2, 7]
+    fn initiate(&mut self, id: u32, out: &mut Out<Self>) {
+        if self.recordings.contains_key(&id) {
+            return;
+        }
+        out.because(rules::INITIATE, label(id, 0, 0));
+        self.record(id, out);
+        if self.context.settings.is_naive {
+            out.multicast(Msg::Record(id));
+        }
+    }
+
+    /// Records the balance, and sends the markers before any other message [3, 7].
+    fn record(&mut self, id: u32, out: &mut Out<Self>) {
+        let is_naive = self.context.settings.is_naive;
+        let senders = self.senders().filter(|_| !is_naive);
+        let recording = Recording {
+            balance: self.balance(),
+            channels: vec![Vec::new(); self.context.cast.total().into()],
+            open: senders.fold(0, |open, from| open | 1 << from.0),
+        };
+        out.claim(reached(RECORDED, label(id, recording.balance, self.sent)));
+        self.recordings.insert(id, Rc::new(recording));
+        if is_naive {
+            return out.claim(reached(COMPLETE, label(id, 0, 0)));
+        }
+        self.incomplete.push(id);
+        match self.context.flawed(flaw::LATE_MARKER) {
+            true => out.set_timer(Timer::Marker(id), LATE),
+            false => self.send_markers(id, out),
+        }
+    }
+
+    fn send_markers(&self, id: u32, out: &mut Out<Self>) {
+        let settings = &self.context.settings;
+        match settings.is_ring {
+            true => out.send(settings.successor(self.context.id()), Msg::Marker(id)),
+            false => out.multicast(Msg::Marker(id)),
+        }
+    }
+
+    /// [4, 5, 6]
+    fn receive_marker(&mut self, from: NodeId, id: u32, out: &mut Out<Self>) {
+        match self.recordings.get(&id) {
+            None => {
+                out.because(rules::FIRST_MARKER, label(id, 0, 0));
+                self.record(id, out);
+            }
+            Some(recording) if recording.is_open(from) => {
+                out.because(rules::LATER_MARKER, label(id, 0, 0));
+            }
+            Some(_) => return,
+        }
+        if let Some(recording) = self.recordings.get_mut(&id).map(Rc::make_mut) {
+            recording.open &= !(1 << from.0);
+            if recording.is_complete() {
+                self.incomplete.retain(|other| *other != id);
+                out.claim(reached(COMPLETE, label(id, 0, 0)));
+            }
+        }
+    }
+}

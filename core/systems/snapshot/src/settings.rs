@@ -1,0 +1,113 @@
+//! The settings of snapshots: their definitions and their parsed values.
+
+use super::flaw;
+use quorumscope_engine::base::time::Span;
+use quorumscope_engine::model::knob::{Args, DefaultValue, Knob, KnobType, ValidationError, Value};
+use quorumscope_engine::model::membership::Membership;
+use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_engine::t;
+
+pub(super) const MOST_MONEY: i64 = 1_000_000_000;
+
+/// The settings of one run.
+#[derive(Clone, Debug)]
+pub struct Settings {
+    pub(super) is_naive: bool,
+    pub(super) is_ring: bool,
+    /// The initial balance of each node.
+    pub(super) balances: Vec<u64>,
+    pub(super) transfers: u32,
+    pub(super) gap: Span,
+    /// When node 0 initiates snapshot 1, if it does.
+    pub(super) snapshot_at: Option<Span>,
+}
+
+impl Settings {
+    /// The next node on the ring.
+    pub(super) fn successor(&self, node: NodeId) -> NodeId {
+        NodeId((node.0 + 1) % self.balances.len() as u16)
+    }
+
+    pub(super) fn has_channel(&self, from: NodeId, to: NodeId) -> bool {
+        from != to && (!self.is_ring || to == self.successor(from))
+    }
+}
+
+pub(super) const KNOBS: &[Knob] = &[
+    Knob::setting(
+        "algorithm",
+        "Algorithm",
+        "Chandy-Lamport records nodes and channels with markers. The naive algorithm only asks every node for its balance.",
+        KnobType::Choice(&["chandy-lamport", "naive"]),
+        DefaultValue::Name("chandy-lamport"),
+    ),
+    Knob::setting(
+        "topology",
+        "Topology",
+        "Channels between all pairs of nodes, or only from each node to the next in a ring.",
+        KnobType::Choice(&["complete", "ring"]),
+        DefaultValue::Name("complete"),
+    ),
+    Knob::setting(
+        "balances",
+        "Initial balances",
+        "The money that each node starts with: one number for all, or one for each node.",
+        KnobType::Numbers {
+            min: 0,
+            max: MOST_MONEY,
+        },
+        DefaultValue::Of(|_| Value::Numbers(vec![100])),
+    ),
+    Knob::setting(
+        "transfers",
+        "Automatic transfers",
+        "How many transfers of 1 to 10 each node makes by itself, on random outgoing channels.",
+        KnobType::Number {
+            min: 0,
+            max: 10_000,
+        },
+        DefaultValue::Number(5),
+    ),
+    Knob::setting(
+        "gap_ms",
+        "Mean gap",
+        "Each automatic transfer follows a uniformly random wait of up to twice this time.",
+        KnobType::Span,
+        DefaultValue::Ms(40),
+    ),
+    Knob::setting(
+        "snapshot_ms",
+        "Automatic snapshot",
+        "When node 0 initiates snapshot 1 by itself; 0 means never.",
+        KnobType::Span,
+        DefaultValue::Ms(100),
+    ),
+    flaw::SETTING,
+];
+
+pub(super) fn read(args: &Args, cast: &Membership) -> Settings {
+    let balances = args
+        .numbers("balances")
+        .iter()
+        .cycle()
+        .map(|it| it.unsigned_abs());
+    Settings {
+        is_naive: args.name("algorithm") == Some("naive"),
+        is_ring: args.name("topology") == Some("ring"),
+        balances: balances.take(cast.total().into()).collect(),
+        transfers: args.number("transfers").unwrap_or(0) as u32,
+        gap: args.span("gap_ms").unwrap_or_default(),
+        snapshot_at: args.span("snapshot_ms").filter(|it| *it > Span::ZERO),
+    }
+}
+
+pub(super) fn check(args: &Args, cast: &Membership) -> Result<(), ValidationError> {
+    let count = usize::from(cast.total());
+    match [1, count].contains(&args.numbers("balances").len()) {
+        true => Ok(()),
+        false => Err(ValidationError::new(
+            "balances",
+            t!("must be one number, or one for each node: {count}", count),
+        )),
+    }
+}

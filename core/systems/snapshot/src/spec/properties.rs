@@ -1,0 +1,287 @@
+//! The properties of snapshots: a consistent cut, conservation of money, and termination.
+
+use crate::rules::PAPER;
+use crate::settings;
+use crate::spec::{COMPLETE, IN_CHANNEL, RECEIVED, RECORDED, money};
+use litemap::LiteMap;
+use quorumscope_engine::base::time::Time;
+use quorumscope_engine::check::assumptions::{FaultAssumptions, FaultEffect};
+use quorumscope_engine::check::property::{
+    CheckContext, Checker, ClaimFilter, Evaluation, EvaluationContext, Guarantee, Property,
+    RunStatus,
+};
+use quorumscope_engine::model::protocol::{Claim, NodeId, Voters};
+use quorumscope_engine::scenario::is_fifo;
+use quorumscope_engine::shared::stages::{claimed, witness};
+use quorumscope_engine::text::template::{Fields, say};
+use quorumscope_engine::{t, text};
+use std::any::Any;
+
+pub(crate) const ALL: &[&Property] = &[&CONSISTENT_CUT, &CONSERVATION, &TERMINATION];
+
+const CONSISTENT_CUT: Property = Property {
+    name: "consistent-cut",
+    says: "No transfer that is sent after its sender has recorded is received before its recipient records.",
+    source: PAPER,
+    gravity: 9,
+    given: consistent,
+    hears: &[ClaimFilter::Reached],
+    judge: |_| Box::new(ConsistentCut::default()),
+};
+
+const CONSERVATION: Property = Property {
+    name: text!("conservation"),
+    says: "In a complete snapshot, the balances and the channel states add up to the initial total.",
+    gravity: 8,
+    judge: |scenario| {
+        let balances = settings::read(&scenario.settings, &scenario.cast).balances;
+        Box::new(Conservation {
+            total: balances.iter().sum(),
+            ..Conservation::default()
+        })
+    },
+    ..CONSISTENT_CUT
+};
+
+const TERMINATION: Property = Property {
+    name: text!("termination"),
+    says: "At the end of the run, every snapshot that has begun is complete.",
+    gravity: 1,
+    given: reliable,
+    judge: |_| Box::new(Termination::default()),
+    ..CONSISTENT_CUT
+};
+
+fn reliable(faults: &FaultAssumptions) -> Guarantee {
+    if faults.may_have_crashed(|_| true) {
+        Guarantee::NotNow(t!("The algorithm assumes that no node crashes.").into())
+    } else if faults.may_have(FaultEffect::Loss) {
+        Guarantee::NotNow(
+            t!("The algorithm assumes reliable links: it never retransmits a lost message.").into(),
+        )
+    } else {
+        Guarantee::Promised
+    }
+}
+
+fn consistent(faults: &FaultAssumptions) -> Guarantee {
+    if faults.settings.name("algorithm") == Some("naive") {
+        Guarantee::Never(t!("The naive algorithm records no channel state, and does not coordinate the moments of recording.").into())
+    } else if !is_fifo(&faults.settings, true) {
+        Guarantee::Never(t!("The algorithm needs FIFO channels: otherwise a transfer and a marker may overtake each other.").into())
+    } else if faults.may_have(FaultEffect::Duplication) {
+        Guarantee::NotNow(
+            t!("The algorithm assumes that channels do not duplicate messages.").into(),
+        )
+    } else {
+        reliable(faults)
+    }
+}
+
+#[derive(Clone, Default)]
+struct ConsistentCut {
+    /// For each snapshot that some node has yet to record: how many transfers each had sent when it did.
+    open: LiteMap<u32, Vec<Option<u64>>>,
+    /// The other snapshots. A node that has lost its disk may record one of them again.
+    closed: LiteMap<u32, ()>,
+}
+
+impl Checker for ConsistentCut {
+    fn boxed(&self) -> Box<dyn Checker> {
+        Box::new(self.clone())
+    }
+
+    fn claim(&mut self, claim: &Claim, context: &mut CheckContext<'_>) {
+        let node = context.node;
+        match claimed(claim) {
+            Some((RECORDED, label)) if !self.closed.contains_key(&label.view) => {
+                let mut sent = (self.open.remove(&label.view))
+                    .unwrap_or_else(|| vec![None; context.cast.total().into()]);
+                sent[node.index()].get_or_insert(label.sequence);
+                match sent.contains(&None) {
+                    true => drop(self.open.insert(label.view, sent)),
+                    false => drop(self.closed.insert(label.view, ())),
+                }
+            }
+            Some((RECEIVED, label)) => {
+                let sender = NodeId(label.view as u16);
+                let is_from_future = |(_, sent): &(&u32, &Vec<Option<u64>>)| {
+                    sent[node.index()].is_none()
+                        && sent[sender.index()].is_some_and(|it| it < label.sequence)
+                };
+                if let Some((id, _)) = self.open.iter().find(is_from_future) {
+                    let nodes = [sender, node];
+                    let ([by, node], some) =
+                        (nodes.map(|it| context.cast.name(it)), money(label.digest));
+                    let says = t!(
+                        "{by} sent {some} after it had recorded snapshot {id}, and {node} received it before recording",
+                        by,
+                        some,
+                        id,
+                        node
+                    );
+                    context
+                        .breaks
+                        .push(witness(context.now, &nodes, &[&some], says));
+                }
+            }
+            _ => {}
+        }
+    }
+}
+
+/// One snapshot, as the observer assembles it [6].
+#[derive(Clone)]
+pub(crate) struct Assembled {
+    pub(crate) in_balances: u64,
+    pub(crate) in_channels: u64,
+    pub(crate) began: Time,
+    pub(crate) ended: Option<Time>,
+    recorded: Voters,
+    pub(crate) complete: Voters,
+}
+
+/// Assembles the snapshots, for conservation, the metrics and the stage.
+#[derive(Clone, Default)]
+pub(crate) struct Conservation {
+    /// The initial money.
+    pub(crate) total: u64,
+    pub(crate) snapshots: LiteMap<u32, Assembled>,
+    /// The snapshot that began last.
+    pub(crate) latest: Option<u32>,
+}
+
+impl Conservation {
+    /// The snapshots that are complete.
+    pub(crate) fn complete(&self) -> impl Iterator<Item = &Assembled> {
+        self.snapshots.values().filter(|it| it.ended.is_some())
+    }
+}
+
+impl Checker for Conservation {
+    fn boxed(&self) -> Box<dyn Checker> {
+        Box::new(self.clone())
+    }
+
+    fn as_any(&self) -> Option<&dyn Any> {
+        Some(self)
+    }
+
+    fn claim(&mut self, claim: &Claim, context: &mut CheckContext<'_>) {
+        let Some((stage @ (RECORDED | IN_CHANNEL | COMPLETE), label)) = claimed(claim) else {
+            return;
+        };
+        let id = label.view;
+        let snapshot = self.snapshots.entry(id).or_insert_with(|| {
+            self.latest = Some(id);
+            Assembled {
+                in_balances: 0,
+                in_channels: 0,
+                began: context.now,
+                ended: None,
+                recorded: Voters::default(),
+                complete: Voters::default(),
+            }
+        });
+        match stage {
+            _ if snapshot.complete.contains(context.node) => return,
+            RECORDED if snapshot.recorded.insert(context.stamp()) => {
+                snapshot.in_balances += label.digest;
+            }
+            IN_CHANNEL => snapshot.in_channels += label.digest,
+            COMPLETE => drop(snapshot.complete.insert(context.stamp())),
+            _ => {}
+        }
+        if snapshot.complete.count() < context.cast.total().into() {
+            return;
+        }
+        snapshot.ended = Some(context.now);
+        let recorded = snapshot.in_balances + snapshot.in_channels;
+        if recorded != self.total {
+            let (some, last) = (money(recorded), money(self.total));
+            let says = t!(
+                "snapshot {id} records {some}, but the nodes started with {last}",
+                id,
+                some,
+                last
+            );
+            context
+                .breaks
+                .push(witness(context.now, &[], &[&some, &last], says));
+        }
+    }
+
+    fn settle(&mut self, _: &EvaluationContext<'_>) -> Option<Evaluation> {
+        Some(Evaluation {
+            judged: self.complete().next().is_some(),
+            breaks: Vec::new(),
+        })
+    }
+
+    fn why_unchecked(&self) -> Option<String> {
+        Some(t!("No snapshot is complete.").into())
+    }
+}
+
+#[derive(Clone, Default)]
+struct Termination {
+    /// For each snapshot that has begun, the nodes that are complete.
+    complete: LiteMap<u32, Voters>,
+    status: RunStatus,
+}
+
+impl Checker for Termination {
+    fn boxed(&self) -> Box<dyn Checker> {
+        Box::new(self.clone())
+    }
+
+    fn claim(&mut self, claim: &Claim, context: &mut CheckContext<'_>) {
+        if let Some((stage @ (RECORDED | COMPLETE), label)) = claimed(claim) {
+            let complete = self.complete.entry(label.view).or_default();
+            if stage == COMPLETE {
+                complete.insert(context.stamp());
+            }
+        }
+    }
+
+    fn observe(&mut self, status: &RunStatus) {
+        self.status = *status;
+    }
+
+    fn settle(&mut self, present: &EvaluationContext<'_>) -> Option<Evaluation> {
+        let nodes = present.cast.total();
+        let open = self
+            .complete
+            .iter()
+            .find(|(_, it)| it.count() < nodes.into());
+        let violation = open
+            .filter(|_| self.status.is_quiescent())
+            .map(|(id, complete)| {
+                let waiting = (0..nodes)
+                    .map(NodeId)
+                    .filter(|node| !complete.contains(*node));
+                let waiting: Vec<NodeId> = waiting.collect();
+                let fields = Fields::new(&present.cast)
+                    .nodes("who", &waiting)
+                    .number("id", *id);
+                let says = say(
+                    "{who} never {who:finishes|finish} recording for snapshot {id}",
+                    &fields,
+                );
+                witness(present.now, &waiting, &[], says.text)
+            });
+        Some(Evaluation {
+            judged: violation.is_some() || open.is_none() && !self.complete.is_empty(),
+            breaks: Vec::from_iter(violation),
+        })
+    }
+
+    fn why_unchecked(&self) -> Option<String> {
+        Some(match self.complete.is_empty() {
+            true => t!("No snapshot has begun.").into(),
+            false => {
+                t!("It is checked at the end of the run, if no message is in flight then.").into()
+            }
+        })
+    }
+}

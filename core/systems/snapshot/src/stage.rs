@@ -1,0 +1,205 @@
+//! Snapshots on the stage: each node's balance, what it has recorded, and its incoming channels.
+
+use super::node::Recording;
+use super::spec::money;
+use super::spec::properties::Conservation;
+use super::{Msg, Node};
+use quorumscope_engine::analysis::opening::{Opening, Panel};
+use quorumscope_engine::base::json::object::object;
+use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_engine::model::stage::{
+    Arrangement, Card, Cell, Cells, Figure, Fill, Flow, Group, Headline, Hue, Link, MessageLabel,
+    Observer, Row, Staging, Text, Tone,
+};
+use quorumscope_engine::trace::Transit;
+use quorumscope_engine::{t, text};
+use serde_json::Value;
+use std::rc::Rc;
+
+type Run<'a> = Observer<'a, Node>;
+
+pub(super) const STAGING: Staging<Node> = Staging {
+    arrangement,
+    headline,
+    card,
+    label,
+    state,
+    ..Staging::DEFAULT
+};
+
+pub(crate) const OPENING: Opening = Opening {
+    preset: Some("snapshot-in-flight"),
+    speed: Some(4.0),
+    still_ms: 19,
+    panel: Panel::SpaceTime,
+    settings: &["algorithm", "nodes", "topology", "transfers"],
+};
+
+/// The cards show the amounts of a channel one by one up to this many, and else their sum.
+const MOST_AMOUNTS: usize = 3;
+
+fn state(run: &Run<'_>, node: NodeId) -> Value {
+    let recording = |(id, it): (&u32, &Rc<Recording>)| object!({ "id": id, "balance": it.balance, "channels": it.channels, "complete": it.is_complete() });
+    let node = run.node(node);
+    let snapshots: Vec<Value> = node.recordings.iter().map(recording).collect();
+    object!({ "balance": node.balance(), "snapshots": snapshots })
+}
+
+fn arrangement(run: &Run<'_>) -> Arrangement {
+    let (nodes, settings) = (0..run.cast().total(), &run.node(NodeId(0)).context.settings);
+    let mut all = Arrangement::new(Flow::Ring, vec![vec![Group::each(nodes.clone(), 200)]]);
+    let link = |from| Link {
+        ends: (from, settings.successor(from)),
+        label: String::new(),
+    };
+    all.links =
+        (settings.is_ring && nodes.len() > 3).then(|| nodes.map(NodeId).map(link).collect());
+    all
+}
+
+/// The snapshot that the stage shows: the one that began last.
+fn shown(run: &Run<'_>) -> Option<u32> {
+    run.world.checker::<Conservation>()?.latest
+}
+
+fn headline(run: &Run<'_>) -> Headline {
+    let title = match run.node(NodeId(0)).context.settings.is_naive {
+        true => t!("Naive snapshot"),
+        false => t!("Chandy-Lamport snapshot"),
+    };
+    let mut present: u64 = run.nodes.iter().map(Node::balance).sum();
+    run.world
+        .in_flight(&mut |it| present += it.transit.label.digest);
+    let observer = run.world.checker::<Conservation>();
+    let snapshot = observer.and_then(|it| Some((it.snapshots.get(&it.latest?)?, it.total)));
+    let [mut recorded, mut in_channels] = ["–", "–"].map(Text::from);
+    let (mut some, all) = (0, run.nodes.len());
+    if let Some((snapshot, total)) = snapshot {
+        let sum = snapshot.in_balances + snapshot.in_channels;
+        recorded = Text::from(money(sum)).toned(match snapshot.ended {
+            None => Tone::Active,
+            Some(_) if sum == total => Tone::Good,
+            Some(_) => Tone::Bad,
+        });
+        (in_channels, some) = (
+            money(snapshot.in_channels).into(),
+            snapshot.complete.count() as usize,
+        );
+    }
+    let is_stalled =
+        snapshot.is_some() && some < all && run.world.ended() && run.world.in_flight_count() == 0;
+    Headline {
+        title: Text::from(title).or(t!("Snapshot")),
+        figures: vec![
+            Figure::new(t!("recorded"), recorded),
+            Figure::new(t!("true total"), Text::from(money(present)).observed()),
+            Figure::new(t!("recorded in channels"), in_channels),
+            Figure::new(
+                t(text!("snapshot" | "complete")),
+                t!("{some} of {all}", some, all),
+            ),
+        ],
+        alert: is_stalled.then(|| {
+            Text::from(t!("Stalled: a message of the snapshot was lost")).or(t!("Stalled"))
+        }),
+    }
+}
+
+fn card(run: &Run<'_>, id: NodeId) -> Card {
+    let (node, mut card) = (run.node(id), run.card(id));
+    let recording = shown(run)
+        .and_then(|it| node.recordings.get(&it))
+        .map(Rc::as_ref);
+    card.tag = match recording.map(Recording::is_complete) {
+        None => Text::default(),
+        Some(false) => Text::from(t!("recording")).toned(Tone::Active),
+        Some(true) => Text::from(t(text!("snapshot" | "complete"))).toned(Tone::Good),
+    };
+    let recorded = recording.map_or(t!("not recorded").into(), |it| {
+        let some = money(it.balance);
+        Text::from(t!("recorded {some}", some))
+            .or(some)
+            .toned(Tone::Active)
+    });
+    card.rows = vec![Row::Value(money(node.balance()).into(), recorded)];
+    if !node.context.settings.is_naive {
+        card.rows.push(Row::Cells(Cells {
+            label: t!("channels").into(),
+            cells: node
+                .senders()
+                .map(|from| channel(run, recording, from))
+                .collect(),
+            headings: true,
+            ..Cells::default()
+        }));
+    }
+    card
+}
+
+/// An incoming channel: not recorded yet, being recorded, or closed by its marker.
+fn channel(run: &Run<'_>, recording: Option<&Recording>, from: NodeId) -> Cell {
+    let amounts = recording.map_or(&[][..], |it| &it.channels[from.index()]);
+    let sum = money(amounts.iter().sum());
+    let listed: Vec<String> = amounts
+        .iter()
+        .take(MOST_AMOUNTS)
+        .map(|it| money(*it))
+        .collect();
+    let some = if amounts.len() > MOST_AMOUNTS {
+        sum.clone()
+    } else {
+        listed.join(" ")
+    };
+    let (sender, content) = (run.cast().name(from), Text::from(some.as_str()).or(sum));
+    let (text, fill, description) = match (recording.map(|it| it.is_open(from)), amounts.is_empty())
+    {
+        (None, _) => (
+            " ".into(),
+            Fill::Empty,
+            t!("from {sender}: not recorded", sender),
+        ),
+        (Some(true), true) => (
+            Text::from(t!("open")).or("…"),
+            Fill::Tentative,
+            t!("from {sender}: recording", sender),
+        ),
+        (Some(true), false) => (
+            content,
+            Fill::Tentative,
+            t!("from {sender}: recording, {some} so far", sender, some),
+        ),
+        (Some(false), true) => (
+            Text::from(t!("empty")).or("∅"),
+            Fill::Solid,
+            t!("from {sender}: closed, empty", sender),
+        ),
+        (Some(false), false) => (
+            content,
+            Fill::Solid,
+            t!("from {sender}: closed, {some}", sender, some),
+        ),
+    };
+    let from_short = run.cast().short(from);
+    Cell {
+        key: Some(from.0.into()),
+        heading: Text::from(t!("from {from}", from = from_short)).or(from_short),
+        ..Cell::new(
+            text,
+            if amounts.is_empty() {
+                Hue::ORANGE
+            } else {
+                Hue::SKY
+            },
+            fill,
+            description,
+        )
+    }
+}
+
+fn label(run: &Run<'_>, transit: &Transit, msg: &Msg) -> MessageLabel {
+    let kind = run.world.default_label(transit).text.full;
+    MessageLabel::new(match msg {
+        Msg::Transfer { amount, .. } => money(*amount).into(),
+        Msg::Marker(id) | Msg::Record(id) => Text::from(format!("{kind} {id}")).or(kind),
+    })
+}

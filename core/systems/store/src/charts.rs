@@ -1,0 +1,202 @@
+//! The store's charts: replica staleness, the history of operations and its consistency.
+
+use super::spec::settings;
+use quorumscope_engine::analysis::chart::{
+    Axis, Bars, Chart, Head, Key, Look, Matrix, Plot, Shape, Source,
+};
+use quorumscope_engine::analysis::common_charts::{HISTORY, LATENCIES, RATES};
+use quorumscope_engine::analysis::metric::{Unit, asked};
+use quorumscope_engine::check::consistency::{has_siblings, of_run, stale};
+use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_engine::world::World;
+use quorumscope_engine::{t, text};
+
+/// In the order of tabs.
+pub(super) const ALL: &[&Chart] = &[&COPIES, &CONSISTENCY, &ANSWERS, &LATENCIES, &RATES];
+
+const CONSISTENCY: Chart = Chart {
+    plot: Source::Run(consistency),
+    ..HISTORY
+};
+
+/// The history, without verdicts on registers once a read has returned siblings.
+fn consistency(world: &dyn World) -> Plot {
+    let mut plot =
+        quorumscope_engine::analysis::common_charts::history::plot(world, converged(world));
+    let answers = asked(world).filter_map(|asked| asked.answered);
+    let several = answers.filter(|(at, result)| *at <= world.now() && has_siblings(*result));
+    if let count @ 1.. = several.count() {
+        plot.says = t!(
+            "Not linearizable: {count:# read|# reads} returned siblings. Such reads are not shown, because \
+                these models describe a register with one value.",
+            count
+        );
+    }
+    plot
+}
+
+/// Whether all home replicas that are up store the same versions.
+fn converged(world: &dyn World) -> bool {
+    let scenario = world.scenario();
+    let homes = settings(&scenario.settings, &scenario.cast).homes;
+    let up = (0..homes)
+        .map(NodeId)
+        .filter(|node| world.node_status(*node).up);
+    let mut states = up.map(|node| world.sketch(node).state);
+    let first = states.next();
+    states.all(|state| Some(state) == first)
+}
+
+const COPIES: Chart = Chart {
+    name: "copies",
+    title: "Replica contents",
+    asks: "Which replica stores which version?",
+    plot: Source::Run(copies),
+};
+
+const fn key(name: &'static str, look: Look) -> Key {
+    Key { name, look }
+}
+
+const NEWEST: u8 = 0;
+const BEHIND: u8 = 1;
+const OLD: u8 = 2;
+const AGES: &[Key] = &[
+    key("latest version", Look::Main),
+    key("one version behind", Look::Warn),
+    key(text!("older"), Look::Bad),
+];
+
+/// The versions that a replica keeps, by key.
+fn versions(world: &dyn World, node: NodeId) -> Vec<(u64, i32)> {
+    let log = world.portrait(node).log;
+    let version = |cell: &quorumscope_engine::model::node_view::Cell| {
+        Some((cell.slot, (cell.digest? as u32).cast_signed()))
+    };
+    log.iter().filter_map(version).collect()
+}
+
+fn copies(world: &dyn World) -> Plot {
+    let cast = &world.scenario().cast;
+    let replicas = (0..cast.servers()).map(NodeId);
+    let kept: Vec<_> = replicas.map(|node| (node, versions(world, node))).collect();
+    // All versions that are there, by key, newest first.
+    let mut all: Vec<(u64, i32)> = kept.iter().flat_map(|(_, kept)| kept).copied().collect();
+    all.sort_unstable_by_key(|(key, version)| (*key, std::cmp::Reverse(*version)));
+    all.dedup();
+    let mut keys: Vec<u64> = all.iter().map(|(key, _)| *key).collect();
+    keys.dedup();
+    let mut behind = 0;
+    let age = |entry: &(u64, i32)| {
+        let first = all.partition_point(|(key, _)| *key < entry.0);
+        let newer = all[first..].iter().take_while(|other| *other != entry);
+        match newer.count() {
+            0 => NEWEST,
+            1 => BEHIND,
+            _ => OLD,
+        }
+    };
+    let mut rows = Vec::with_capacity(kept.len());
+    for (node, kept) in kept {
+        let state = |key: &u64| kept.iter().find(|(known, _)| known == key).map(&age);
+        let states: Vec<Option<u8>> = keys.iter().map(state).collect();
+        behind += usize::from(states.iter().any(|state| *state != Some(NEWEST)));
+        let up = world.node_status(node).up;
+        let head = Head {
+            name: cast.short(node),
+            node: Some(node),
+            note: if up { "" } else { t!("down") }.into(),
+            ..Head::default()
+        };
+        rows.push((head, states));
+    }
+    let state = |node| world.sketch(NodeId(node)).state;
+    let differ = (1..cast.servers()).any(|node| state(node) != state(0));
+    let column = |key: &u64| Head {
+        name: (key - 1).to_string(),
+        ..Head::default()
+    };
+    Plot {
+        says: match (keys.len(), behind) {
+            (0, _) => t!("Nothing has been written yet.").into(),
+            (_, 0) if differ => {
+                t!("Replicas store different versions that have the same number.").into()
+            }
+            (_, 0) => t!("All replicas store the same versions.").into(),
+            (_, 1) => t!("One replica lacks the latest version of a key.").into(),
+            (_, some) => t!("{some} replicas lack the latest version of a key.", some),
+        },
+        shape: Shape::Matrix(Matrix {
+            of: (text!("replica"), text!("key")),
+            states: AGES,
+            rows,
+            columns: keys.iter().map(column).collect(),
+        }),
+    }
+}
+
+const ANSWERS: Chart = Chart {
+    name: "answers",
+    title: "Responses",
+    asks: "Up to date, stale or timed out?",
+    plot: Source::Run(answers),
+};
+
+const TOLD: [Key; 3] = [
+    key(text!("answered"), Look::Good),
+    key(text!("stale"), Look::Warn),
+    key("no answer", Look::Bad),
+];
+
+/// What clients got: each side of a cut answers, or does not.
+fn answers(world: &dyn World) -> Plot {
+    let cast = &world.scenario().cast;
+    let history = of_run(world);
+    let old: Vec<NodeId> = stale(&history)
+        .iter()
+        .map(|read| history[*read].client)
+        .collect();
+    let now = world.now();
+    let mut sums = [0.0; 3];
+    let clients = (cast.servers()..cast.total()).map(NodeId);
+    let rows: Vec<_> = clients
+        .map(|client| {
+            let own = || asked(world).filter(|asked| asked.op.client == client);
+            let answered = own().filter(|asked| asked.answered.is_some_and(|(at, _)| at <= now));
+            let failed = own().filter(|asked| asked.failed.is_some_and(|(at, _)| at <= now));
+            let stale = old.iter().filter(|reader| **reader == client).count();
+            let values =
+                [answered.count() - stale, stale, failed.count()].map(|count| count as f64);
+            for (sum, value) in sums.iter_mut().zip(values) {
+                *sum += value;
+            }
+            let head = Head {
+                name: cast.short(client),
+                node: Some(client),
+                ..Head::default()
+            };
+            (head, values.to_vec())
+        })
+        .collect();
+    let [fresh, stale, refused] = sums;
+    Plot {
+        says: match fresh + stale + refused {
+            0.0 => t!("No response yet.").into(),
+            _ => t!(
+                "Up to date: {fresh}. Stale reads: {stale}. Timed out: {refused}.",
+                fresh,
+                stale,
+                refused
+            ),
+        },
+        shape: Shape::Bars(Bars {
+            axis: Axis {
+                title: text!("operations"),
+                unit: Unit::Count,
+            },
+            keys: TOLD.into(),
+            stacked: true,
+            rows,
+        }),
+    }
+}

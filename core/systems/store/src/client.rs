@@ -1,0 +1,549 @@
+//! A client: reads from R replicas and writes to W [20], or sends to the primary [24].
+
+mod vector;
+
+use super::siblings::{Clock, Siblings};
+use super::spec::Versioning;
+use super::{Msg, NodeContext, Packet, Store, Stored, Timer, Version, flaw, label, rules};
+use litemap::LiteMap;
+use quorumscope_engine::base::rng::mix;
+use quorumscope_engine::base::sorted::by;
+use quorumscope_engine::check::consistency::{SIBLINGS, name_of};
+use quorumscope_engine::model::protocol::{
+    Claim, Input, Moment, NodeDetails, NodeId, NodeSummary, Op, Out, Votes, counted, op_names,
+};
+use quorumscope_engine::shared::deadlines::Deadlines;
+use quorumscope_engine::shared::deduplication::Lines;
+use quorumscope_engine::shared::table::Table;
+use quorumscope_engine::text;
+use std::rc::Rc;
+
+/// What a deadline is for: the operation, and whether it is to do without those that are silent.
+type Due = (u32, bool);
+
+/// A client.
+#[derive(Clone, Debug)]
+pub struct Client {
+    pub(super) context: NodeContext,
+    /// The highest count of a version that it has seen or used [21].
+    seen: u32,
+    /// By key, the vector clock of all versions that it has read or written [21].
+    pub(super) contexts: Rc<LiteMap<u32, Clock>>,
+    /// Whom it takes for the primary [24].
+    pub(super) primary: NodeId,
+    pub(super) open: Table<u32, Open>,
+    deadlines: Deadlines<Due>,
+    lines: Lines,
+    pub(super) books: Books,
+    /// The operation that ended last, for its card; no step reads it.
+    pub(super) last: Option<(Open, Outcome)>,
+}
+
+/// How an operation ended.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Outcome {
+    /// With the version that it read or wrote.
+    Done(Option<Stored>),
+    /// Without enough responses.
+    TimedOut,
+}
+
+/// What became of its operations.
+#[derive(Clone, Copy, Debug, Default)]
+pub(super) struct Books {
+    pub(super) answered: u64,
+    pub(super) failed: u64,
+    pub(super) repairs: u64,
+}
+
+/// An operation without an end.
+#[derive(Clone, Debug)]
+pub(super) struct Open {
+    pub(super) op: Op,
+    /// What is written, or handed on; none while it asks.
+    pub(super) stored: Option<Stored>,
+    /// Whom it asked.
+    pub(super) asked: Rc<[NodeId]>,
+    /// Who answered, and what they keep.
+    pub(super) heard: Vec<(NodeId, Option<Stored>)>,
+    /// With vector clocks: the clock of a write, and the versions in each reply to a read.
+    clock: Option<Clock>,
+    pub(super) replies: Vec<Siblings>,
+    /// The versions in those replies that no other supersedes.
+    pub(super) siblings: Siblings,
+    /// The deadlines: of the operation, and of those that are silent.
+    due: i64,
+    patient: Option<i64>,
+    /// How often it was sent to another replica as the primary.
+    sent_on: u16,
+}
+
+/// A write with the counter of its version.
+const fn stamped(op: Op, counter: u32) -> Stored {
+    let by = op.client;
+    Stored {
+        version: Version { counter, by },
+        write: (by, op.number),
+    }
+}
+
+/// The node's clock in whole milliseconds, as the counter of a version; it saturates at 24 days.
+fn timestamp(moment: &Moment) -> u32 {
+    let ms = moment.local().div_euclid(1000);
+    (ms.clamp(i32::MIN.into(), i32::MAX.into()) as i32).cast_unsigned()
+}
+
+impl Client {
+    pub(super) fn new(context: NodeContext) -> Self {
+        Self {
+            context,
+            seen: 0,
+            contexts: Rc::default(),
+            primary: NodeId(0),
+            open: Table::new(),
+            deadlines: Deadlines::new(),
+            lines: Lines::default(),
+            books: Books::default(),
+            last: None,
+        }
+    }
+
+    pub(super) fn rebooted(&self) -> Self {
+        Self {
+            seen: self.seen,
+            contexts: Rc::clone(&self.contexts),
+            primary: self.primary,
+            open: self.open.clone(),
+            lines: self.lines.rebooted(),
+            books: self.books,
+            ..Self::new(self.context.clone())
+        }
+    }
+
+    pub(super) fn step(&mut self, input: Input<'_, Store>, moment: &Moment, out: &mut Out<Store>) {
+        let now = moment.steady();
+        match input {
+            // It was down: what it waits for gets its time anew.
+            Input::Start => {
+                let span = self.context.settings.timeout;
+                for (number, open) in self.open.iter_mut() {
+                    open.due = self.deadlines.set(now, span, (number, false));
+                    open.patient = None;
+                }
+            }
+            Input::Request(op) => self.begin(op, moment, out),
+            Input::Timer(Timer::Deadline) => {
+                let now = self.deadlines.fired(now);
+                while let Some((number, patient)) = self.deadlines.due(now) {
+                    match patient {
+                        true => self.do_without(number, now, out),
+                        false => self.give_up(number, out),
+                    }
+                }
+            }
+            Input::Message { from, msg } => match msg.msg {
+                Msg::Value { op, .. } if self.context.settings.vectors() => {
+                    self.hear_versions(from.sender(), op, msg, out);
+                }
+                Msg::Value { op, stored } => self.hear(from.sender(), op, stored, now, out),
+                Msg::Ack { op, home } => self.kept(home, op, out),
+                Msg::Elsewhere { op, primary } => self.turn_to(primary, op, out),
+                _ => {}
+            },
+            _ => return,
+        }
+        self.deadlines.arm(now, Timer::Deadline, out);
+    }
+
+    /// An operation begins: it asks first, unless it writes and knows a version by itself [21].
+    fn begin(&mut self, op: Op, moment: &Moment, out: &mut Out<Store>) {
+        let now = moment.steady();
+        let settings = Rc::clone(&self.context.settings);
+        let due = self
+            .deadlines
+            .set(now, settings.timeout, (op.number, false));
+        // In a sloppy quorum, a write does not wait for ever for the version.
+        let patience = settings.hint.filter(|_| settings.read_first && !op.read);
+        let open = Open {
+            op,
+            stored: None,
+            asked: Rc::new([]),
+            heard: Vec::new(),
+            clock: None,
+            replies: Vec::new(),
+            siblings: Siblings::default(),
+            due,
+            patient: patience.map(|span| self.deadlines.set(now, span, (op.number, true))),
+            sent_on: 0,
+        };
+        self.open.insert(op.number, open);
+        if settings.primary {
+            self.ask_primary(op, out);
+        } else if op.read || settings.read_first {
+            self.ask(op, out);
+        } else {
+            let stored = match settings.versioning {
+                Versioning::Counter => self.next_version(op),
+                Versioning::Timestamp => stamped(op, timestamp(moment)),
+                Versioning::Vector => self.next_vector(op),
+            };
+            self.write(op, stored, now, out);
+        }
+    }
+
+    /// The next version by what it has seen, with which it writes [21].
+    fn next_version(&mut self, op: Op) -> Stored {
+        self.seen += 1;
+        stamped(op, self.seen)
+    }
+
+    /// The replicas that an operation turns to: all, or as many as must answer [20].
+    fn chosen(&self, op: Op, count: u16, part: u64) -> Rc<[NodeId]> {
+        let mut all: Vec<usize> = (0..self.context.settings.homes.into()).collect();
+        if self.context.settings.exact {
+            all = by(all, &|node| {
+                [mix(op.ticket ^ mix((part << 16) | (node as u64 + 1))), 0]
+            });
+            all.truncate(count.into());
+            all = by(all, &|node| [node as u64, 0]);
+        }
+        all.into_iter().map(|node| NodeId(node as u16)).collect()
+    }
+
+    fn ask(&mut self, op: Op, out: &mut Out<Store>) {
+        let asked = self.chosen(op, self.context.settings.r, 0);
+        out.because(rules::ASK, label(op));
+        for replica in asked.iter() {
+            out.send(*replica, Msg::Read { op }.into());
+        }
+        if let Some(open) = self.open.get_mut(op.number) {
+            open.asked = asked;
+        }
+    }
+
+    fn write(&mut self, op: Op, stored: Stored, now: i64, out: &mut Out<Store>) {
+        let asked = self.chosen(op, self.context.settings.w, 1);
+        if !op.read {
+            out.because(rules::WRITE, label(op));
+        }
+        let Some(open) = self.open.get_mut(op.number) else {
+            return;
+        };
+        for replica in asked.iter() {
+            let line = self.lines.next(*replica);
+            let msg = Msg::Write { op, stored, line };
+            out.send(
+                *replica,
+                Packet::of(msg, op.key, stored, open.clock.as_ref()),
+            );
+        }
+        if let Some(patient) = open.patient {
+            self.deadlines.drop(patient, (op.number, true));
+        }
+        let patient = self.context.settings.hint.map(|span| {
+            let key = (op.number, true);
+            self.deadlines.set(now, span, key)
+        });
+        open.asked = asked;
+        open.heard = Vec::new();
+        open.stored = Some(stored);
+        open.patient = patient;
+    }
+
+    /// A replica says what it keeps: of the first R answers the newest counts [20].
+    fn hear(
+        &mut self,
+        from: NodeId,
+        op: Op,
+        stored: Option<Stored>,
+        now: i64,
+        out: &mut Out<Store>,
+    ) {
+        let settings = Rc::clone(&self.context.settings);
+        let Some(open) = self
+            .open
+            .get_mut(op.number)
+            .filter(|open| open.stored.is_none())
+        else {
+            return;
+        };
+        if open.heard.iter().any(|(known, _)| *known == from) {
+            return;
+        }
+        open.heard.push((from, stored));
+        if settings.primary {
+            return self.end(op, stored, 1, out);
+        }
+        let enough = match self.context.flawed(flaw::ALL_OR_NOTHING) {
+            true => settings.homes,
+            false => settings.r,
+        };
+        if open.heard.len() < usize::from(enough) {
+            return;
+        }
+        let heard = std::mem::take(&mut open.heard);
+        out.because(rules::NEWEST, label(op));
+        let version =
+            |(_, stored): &&(NodeId, Option<Stored>)| stored.map(|one| settings.rank(one));
+        let newest = match self.context.flawed(flaw::FIRST_WINS) {
+            true => heard.first(),
+            false => heard.iter().max_by_key(version),
+        };
+        let newest = newest.and_then(|(_, stored)| *stored);
+        let counter = newest.map_or(0, |stored| stored.version.counter);
+        self.seen = match self.context.flawed(flaw::NUMBER_AGAIN) {
+            true => counter,
+            false => self.seen.max(counter),
+        };
+        if !op.read {
+            let stored = self.next_version(op);
+            return self.write(op, stored, now, out);
+        }
+        let Some(newest) = newest else {
+            return self.end_read(op, None, heard, out);
+        };
+        if settings.repair {
+            self.repair(op, newest, &heard, out);
+        }
+        if settings.write_back {
+            out.because(rules::HAND_ON, label(op));
+            return self.write(op, newest, now, out);
+        }
+        self.end_read(op, Some(newest), heard, out);
+    }
+
+    /// A read is done with these replies.
+    fn end_read(
+        &mut self,
+        op: Op,
+        newest: Option<Stored>,
+        heard: Vec<(NodeId, Option<Stored>)>,
+        out: &mut Out<Store>,
+    ) {
+        self.end(op, newest, heard.len() as u32, out);
+        if let Some((last, _)) = &mut self.last {
+            last.heard = heard;
+        }
+    }
+
+    /// Those of its R that were behind get the newest [22].
+    fn repair(
+        &mut self,
+        op: Op,
+        newest: Stored,
+        heard: &[(NodeId, Option<Stored>)],
+        out: &mut Out<Store>,
+    ) {
+        let behind = heard.iter().filter(|(_, stored)| *stored != Some(newest));
+        let behind: Vec<NodeId> = behind.map(|(node, _)| *node).collect();
+        if behind.is_empty() {
+            return;
+        }
+        out.because(rules::REPAIR, label(op));
+        self.books.repairs += behind.len() as u64;
+        for node in behind {
+            let news = Rc::new([(op.key, newest)]);
+            out.send(node, Msg::Repair { news }.into());
+        }
+    }
+
+    /// A replica keeps what was written, or a stand-in does for it.
+    fn kept(&mut self, home: NodeId, op: Op, out: &mut Out<Store>) {
+        let settings = &self.context.settings;
+        let enough = match settings.primary {
+            true => 1,
+            false => usize::from(settings.w),
+        };
+        let enough = match enough {
+            some if self.context.flawed(flaw::TOO_FEW) => (some - 1).max(1),
+            _ if self.context.flawed(flaw::ALL_OR_NOTHING) => settings.homes.into(),
+            some => some,
+        };
+        let Some(open) = self
+            .open
+            .get_mut(op.number)
+            .filter(|open| open.stored.is_some())
+        else {
+            return;
+        };
+        if !open.heard.iter().any(|(known, _)| *known == home) {
+            open.heard.push((home, None));
+        }
+        if open.heard.len() >= enough {
+            let (stored, by) = (open.stored, open.heard.len() as u32);
+            out.because(rules::ENOUGH, label(op));
+            self.end(op, stored, by, out);
+        }
+    }
+
+    /// For each replica that is silent a stand-in keeps the write; a write that still waits for
+    /// its version goes on with the replies that it has [23].
+    fn do_without(&mut self, number: u32, now: i64, out: &mut Out<Store>) {
+        let Some(open) = self.open.get_mut(number) else {
+            return;
+        };
+        open.patient = None;
+        let op = open.op;
+        let Some(stored) = open.stored else {
+            let replies = open.heard.iter().filter_map(|(_, stored)| *stored);
+            let counters = replies.map(|stored| stored.version.counter);
+            self.seen = counters.fold(self.seen, u32::max);
+            out.because(rules::NO_VERSION, label(op));
+            let stored = self.next_version(op);
+            return self.write(op, stored, now, out);
+        };
+        let settings = &self.context.settings;
+        let silent = |home: &&NodeId| !open.heard.iter().any(|(known, _)| known == *home);
+        let silent: Vec<NodeId> = open.asked.iter().filter(silent).copied().collect();
+        if silent.is_empty() {
+            return;
+        }
+        out.because(rules::STAND_IN, label(op));
+        for (place, home) in (0..).zip(silent) {
+            let stand_in = NodeId(settings.homes + place % settings.stand_ins.max(1));
+            let msg = Msg::Hint { op, stored, home };
+            out.send(
+                stand_in,
+                Packet::of(msg, op.key, stored, open.clock.as_ref()),
+            );
+        }
+    }
+
+    /// It waited long enough: what it wrote may be kept, or not.
+    fn give_up(&mut self, number: u32, out: &mut Out<Store>) {
+        let Some(open) = self.open.remove(number) else {
+            return;
+        };
+        if let Some(patient) = open.patient {
+            self.deadlines.drop(patient, (number, true));
+        }
+        if self.context.settings.primary {
+            // Perhaps it is the primary that is silent: the next time another one is asked [24].
+            self.primary = NodeId((self.primary.0 + 1) % self.context.settings.homes);
+        }
+        self.books.failed += 1;
+        out.because(rules::GIVE_UP, label(open.op));
+        out.claim(Claim::Failed {
+            op: open.op,
+            degraded: false,
+        });
+        self.last = Some((open, Outcome::TimedOut));
+    }
+
+    /// An operation is done: a read with what it saw.
+    fn end(&mut self, op: Op, stored: Option<Stored>, by: u32, out: &mut Out<Store>) {
+        let Some(open) = self.open.remove(op.number) else {
+            return;
+        };
+        self.deadlines.drop(open.due, (op.number, false));
+        if let Some(patient) = open.patient {
+            self.deadlines.drop(patient, (op.number, true));
+        }
+        self.books.answered += 1;
+        let several = if open.siblings.all().len() > 1 {
+            SIBLINGS
+        } else {
+            0
+        };
+        self.last = Some((open, Outcome::Done(stored)));
+        let result = match (op.read, stored) {
+            (false, _) => name_of(op.client, op.number),
+            (true, Some(stored)) => name_of(stored.write.0, stored.write.1) | several,
+            (true, None) => 0,
+        };
+        let early = false;
+        out.claim(Claim::Answered {
+            op,
+            result,
+            by,
+            early,
+        });
+    }
+
+    /// It asks whom it takes for the primary [24].
+    fn ask_primary(&mut self, op: Op, out: &mut Out<Store>) {
+        let to = self.primary;
+        let stored = Stored {
+            version: Version::default(),
+            write: (op.client, op.number),
+        };
+        match op.read {
+            true => {
+                out.because(rules::ASK, label(op));
+                out.send(to, Msg::Read { op }.into());
+            }
+            false => {
+                let line = self.lines.next(to);
+                out.because(rules::WRITE, label(op));
+                out.send(to, Msg::Write { op, stored, line }.into());
+            }
+        }
+        if let Some(open) = self.open.get_mut(op.number) {
+            open.asked = Rc::new([to]);
+            open.stored = Some(stored).filter(|_| !op.read);
+        }
+    }
+
+    /// It is told who the primary is.
+    fn turn_to(&mut self, primary: NodeId, op: Op, out: &mut Out<Store>) {
+        let most = self.context.settings.homes;
+        let open = self.open.get_mut(op.number);
+        // A referral that comes twice must not send the write twice.
+        let new = |open: &&mut Open| open.sent_on < most && *open.asked != [primary];
+        let Some(open) = open.filter(new) else {
+            return;
+        };
+        open.sent_on += 1;
+        self.primary = primary;
+        self.ask_primary(op, out);
+    }
+
+    /// The votes of the oldest operation that is under way.
+    fn votes(&self) -> Option<Votes> {
+        let settings = &self.context.settings;
+        let open = self.open.values().next()?;
+        let (kind, needed) = match open.stored {
+            _ if settings.primary => return None,
+            Some(_) => ("ack", settings.w),
+            None => ("value", settings.r),
+        };
+        Some(Votes {
+            kind,
+            held: open.heard.len() as u32,
+            needed: needed.into(),
+        })
+    }
+
+    pub(super) fn sketch(&self) -> NodeSummary {
+        let writes = self.open.values().any(|open| open.stored.is_some());
+        NodeSummary {
+            phase: match (self.open.is_empty(), writes) {
+                (true, _) => text!("idle"),
+                (false, true) => text!("writing"),
+                (false, false) => "reading data",
+            },
+            votes: self.votes(),
+            done: self.books.answered,
+            waiting: self.open.len() as u32,
+            ..NodeSummary::default()
+        }
+    }
+
+    pub(super) fn portrait(&self) -> NodeDetails {
+        let settings = &self.context.settings;
+        let mut facts = vec![
+            counted(text!("answered"), self.books.answered),
+            counted(text!("failed"), self.books.failed),
+            counted("replicas brought up to date", self.books.repairs),
+        ];
+        if settings.primary {
+            facts.push((text!("asks"), self.context.cast.name(self.primary)));
+        }
+        NodeDetails {
+            sketch: self.sketch(),
+            waiting: op_names(&mut self.open.values().map(|open| open.op)),
+            facts,
+            ..NodeDetails::default()
+        }
+    }
+}

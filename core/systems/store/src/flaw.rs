@@ -1,0 +1,40 @@
+//! Deliberate bugs of the key-value store, each of which is switched on alone.
+//!
+//! Tests inject any of them (feature `flaws`); the setting `broken` offers those in `removable.rs`.
+
+use quorumscope_engine::model::knob::Knob;
+use quorumscope_engine::model::removable::{self, RemovableRule};
+
+/// A write completes after W − 1 acks.
+pub const TOO_FEW: &str = "too-few";
+/// A read returns the first reply, not the highest version.
+pub const FIRST_WINS: &str = "first-wins";
+/// A replica stores whichever write arrives last.
+pub const LAST_WINS: &str = "last-wins";
+/// A client reuses the version number of a failed write.
+pub const NUMBER_AGAIN: &str = "number-again";
+/// A primary acknowledges a write before enough backups store it.
+pub const EARLY_ACK: &str = "early-ack";
+/// Anti-entropy compares entries, but stores none.
+pub const COMPARES_ONLY: &str = "compares-only";
+/// A client waits for all replicas instead of a quorum.
+pub const ALL_OR_NOTHING: &str = "all-or-nothing";
+
+/// The names of all these bugs.
+pub const ALL: &[&str] = &[
+    TOO_FEW,
+    FIRST_WINS,
+    LAST_WINS,
+    NUMBER_AGAIN,
+    EARLY_ACK,
+    COMPARES_ONLY,
+    ALL_OR_NOTHING,
+];
+
+/// The bugs that users can choose, with their descriptions.
+#[doc(hidden)]
+pub const REMOVABLE: &[RemovableRule] = super::removable::RULES;
+
+/// The setting `broken`.
+pub(super) const SETTING: Knob =
+    removable::knob(&removable::values::<{ REMOVABLE.len() + 1 }>(REMOVABLE));

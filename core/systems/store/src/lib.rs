@@ -1,0 +1,202 @@
+//! A replicated key-value store: quorums, primary-backup replication and their consistency.
+//!
+//! Clients write to W replicas and read from R [20-23], or a primary orders all writes and
+//! replicates them to its backups [24]. `client` and `replica` are the roles; `primary` is a
+//! replica's part in primary-backup mode.
+//!
+//! Bracketed numbers in comments refer to the rules in `docs/systems/store.md`.
+//!
+//! This crate is internal: programs use it as `quorumscope_core::systems::store`.
+
+#![allow(rustdoc::broken_intra_doc_links, reason = "`[12]` cites a rule")]
+
+mod charts;
+mod client;
+mod display;
+pub mod flaw;
+mod kinds;
+mod message;
+mod presets;
+mod primary;
+mod reasons;
+mod removable;
+mod replica;
+mod rules;
+mod siblings;
+mod spec;
+mod stage;
+
+use client::Client;
+use litemap::LiteMap;
+pub use message::{Msg, Packet};
+use quorumscope_engine::model::knob::Args;
+use quorumscope_engine::model::membership::Membership;
+use quorumscope_engine::model::protocol::{
+    DiskState, Input, Label, Moment, NodeDetails, NodeId, NodeSummary, Op, Out, Protocol,
+};
+use quorumscope_engine::model::spec::Spec;
+use quorumscope_engine::model::stage::Staging;
+use quorumscope_engine::registry::{Extras, System};
+use quorumscope_engine::text;
+use replica::Replica;
+pub use spec::{SPEC, Settings, Setup};
+use std::rc::Rc;
+
+/// The store and its prepared runs.
+pub const SYSTEM: System = System {
+    presets: presets::ALL,
+    reasons: reasons::REASONS,
+    lessons: spec::LESSONS,
+    metrics: spec::METRICS,
+    charts: charts::ALL,
+    ..System::bare(SPEC)
+};
+
+#[doc(hidden)]
+pub const EXTRAS: Extras = Extras {
+    display_names: &display::NAMES,
+    opening: stage::OPENING,
+    ..Extras::NONE
+};
+
+/// A place in a store.
+type NodeContext = quorumscope_engine::model::protocol::NodeContext<Rc<Setup>>;
+
+/// A replica or a client.
+#[derive(Clone, Debug)]
+pub enum Store {
+    /// Keeps a copy of each key.
+    Replica(Rc<Replica>),
+    /// Reads and writes.
+    Client(Rc<Client>),
+}
+
+/// Timers.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Timer {
+    /// The next deadline of a client: one timer for all that it waits for.
+    Deadline,
+    /// A replica compares what it keeps with the next one [22].
+    Compare,
+    /// A stand-in tries to hand over what it keeps for others [23].
+    HandOver,
+    /// The primary says that it is there [24].
+    Beat,
+    /// The primary ships what is new [24].
+    Ship,
+    /// A replica has not heard from the primary for too long [24].
+    Silence,
+}
+
+/// A version of a key: the higher one is newer [21].
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
+pub struct Version {
+    /// What its writer counted up. With timestamps, the writer's clock in milliseconds as an `i32`;
+    /// with vector clocks, the sum of the entries.
+    pub counter: u32,
+    /// Its writer, which decides between equal counts.
+    pub by: NodeId,
+}
+
+/// What a replica keeps of a key.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Stored {
+    /// Its version.
+    pub version: Version,
+    /// The client that wrote it, and the number of the write.
+    pub write: (NodeId, u32),
+}
+
+impl Stored {
+    /// The write that it is.
+    fn op(self, key: u32) -> Op {
+        let (client, number) = self.write;
+        Op {
+            key,
+            ..Op::plain(client, number, false)
+        }
+    }
+}
+
+/// All that a replica keeps, by key.
+type Table = Rc<LiteMap<u32, Stored>>;
+
+/// Entries for keys that are new to somebody.
+type News = Rc<[(u32, Stored)]>;
+
+impl Protocol for Store {
+    type Msg = Packet;
+    type Timer = Timer;
+    type Settings = Rc<Setup>;
+    const SPEC: &'static Spec = SPEC;
+    const STAGING: Staging<Self> = stage::STAGING;
+
+    fn settings(args: &Args, cast: &Membership) -> Rc<Setup> {
+        spec::settings(args, cast).into()
+    }
+
+    fn new(context: NodeContext) -> Self {
+        match context.serves() {
+            true => Self::Replica(Rc::new(Replica::new(context))),
+            false => Self::Client(Rc::new(Client::new(context))),
+        }
+    }
+
+    #[inline]
+    fn step(&mut self, input: Input<'_, Self>, moment: &Moment, out: &mut Out<Self>) {
+        match self {
+            Self::Replica(replica) => Rc::make_mut(replica).step(input, out),
+            Self::Client(client) => Rc::make_mut(client).step(input, moment, out),
+        }
+    }
+
+    fn rebooted(&self, kept: DiskState) -> Self {
+        match self {
+            Self::Replica(replica) => Self::Replica(Rc::new(replica.rebooted(kept))),
+            Self::Client(client) => Self::Client(Rc::new(client.rebooted())),
+        }
+    }
+
+    fn sketch(&self) -> NodeSummary {
+        match self {
+            Self::Replica(replica) => replica.sketch(),
+            Self::Client(client) => client.sketch(),
+        }
+    }
+
+    fn portrait(&self) -> NodeDetails {
+        match self {
+            Self::Replica(replica) => replica.portrait(),
+            Self::Client(client) => client.portrait(),
+        }
+    }
+
+    fn timer_name(timer: Timer) -> &'static str {
+        match timer {
+            Timer::Deadline => text!("deadline"),
+            Timer::Compare => text!("compare"),
+            Timer::HandOver => text!("hand-over"),
+            Timer::Beat => text!("beat"),
+            Timer::Ship => text!("ship"),
+            Timer::Silence => text!("silence"),
+        }
+    }
+}
+
+/// What an operation is known by in traces.
+fn label(op: Op) -> Label {
+    Label {
+        view: 0,
+        sequence: op.number.into(),
+        digest: quorumscope_engine::check::consistency::name_of(op.client, op.number),
+    }
+}
+
+/// What a step is about that concerns no operation, but the time of a primary.
+fn of_epoch(epoch: u32) -> Label {
+    Label {
+        view: epoch,
+        sequence: 0,
+        digest: 0,
+    }
+}

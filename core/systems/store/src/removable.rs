@@ -1,0 +1,51 @@
+//! The rules that the setting `broken` can remove from the key-value store.
+
+use super::flaw;
+use quorumscope_engine::model::removable::RemovableRule;
+
+pub(super) const RULES: &[RemovableRule] = &[
+    RemovableRule::new(flaw::TOO_FEW, "fresh")
+        .title("Complete a write after W − 1 acks")
+        .rule(
+            "A write completes only after W replicas have stored it, so that every read quorum \
+            includes one of them.",
+        )
+        .source("Gifford, Weighted voting for replicated data, SOSP 1979")
+        .hint("Let a write reach only one replica, and then read from the other two."),
+    RemovableRule::new(flaw::FIRST_WINS, "fresh")
+        .title("Return the first reply to a read")
+        .rule("A read returns the highest version among R replies.")
+        .source("Gifford, Weighted voting for replicated data, SOSP 1979")
+        .hint(
+            "Keep a write from one replica, and let that replica be the first to answer the \
+            next read.",
+        ),
+    RemovableRule::new(flaw::LAST_WINS, "fresh")
+        .title("Store whichever write arrives last")
+        .rule("A replica stores a write only if its version is higher than the stored one.")
+        .source("Johnson & Thomas, The maintenance of duplicate databases, RFC 677")
+        .hint(
+            "Duplicate a write so that its copies arrive after a newer write, and then read \
+            the key.",
+        ),
+    RemovableRule::new(flaw::ALL_OR_NOTHING, "available")
+        .title("Wait for all replicas")
+        .rule("An operation completes as soon as its quorum has replied.")
+        .source("Gifford, Weighted voting for replicated data, SOSP 1979")
+        .hint(
+            "Crash one replica at the very start, because timeouts soon after a later crash are \
+            not held against the protocol.",
+        ),
+    RemovableRule::new(flaw::EARLY_ACK, "kept")
+        .title("Acknowledge a write before it is replicated")
+        .rule(
+            "The primary acknowledges a write only after the required number of backups have \
+            stored it.",
+        )
+        .source(
+            "Alsberg & Day, A principle for resilient sharing of distributed resources, ICSE \
+            1976",
+        )
+        .hint("Cut the primary off from its backups, let it acknowledge a write, and crash it.")
+        .setup(r#"{ "settings": { "mode": "primary", "failover": "timeout" } }"#),
+];

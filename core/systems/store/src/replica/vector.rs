@@ -1,0 +1,92 @@
+//! A replica with vector clocks: it keeps every version that no other supersedes [21].
+
+use super::super::siblings::Sibling;
+use super::{Msg, Packet, Replica, Store, flaw, label, rules};
+use quorumscope_engine::model::protocol::{Claim, NodeId, Out};
+
+impl Replica {
+    /// Handles a message whose meaning depends on vector clocks; `false` for any other.
+    pub(super) fn receive_versions(
+        &mut self,
+        from: NodeId,
+        packet: &Packet,
+        out: &mut Out<Store>,
+    ) -> bool {
+        let versions = packet.versions();
+        match packet.msg {
+            Msg::Read { op } => {
+                let siblings = self.siblings.get(op.key).unwrap_or_default();
+                let stored = siblings.highest();
+                let reply = Msg::Value { op, stored };
+                out.send(from, Packet::with(reply, siblings.keyed(op.key)));
+            }
+            Msg::Write { op, .. } => {
+                for (key, version) in versions {
+                    self.keep_version(*key, version, out);
+                }
+                let home = self.context.id();
+                out.send(from, Msg::Ack { op, home }.into());
+            }
+            Msg::Repair { .. } => self.take_versions(versions, out),
+            Msg::Compare { .. } => {
+                self.take_versions(versions, out);
+                let missing = self.missing_from(versions);
+                if !missing.is_empty() {
+                    out.send(from, Packet::repair(missing));
+                }
+            }
+            _ => return false,
+        }
+        true
+    }
+
+    /// Its versions that are not in a list, which is in the order of keys and writes.
+    fn missing_from(&self, versions: &[(u32, Sibling)]) -> Vec<(u32, Sibling)> {
+        let name = |(key, version): &(u32, Sibling)| (*key, version.stored.write);
+        let own = self.siblings.table.iter();
+        let own = own.flat_map(|(key, siblings)| siblings.keyed(*key));
+        own.filter(|one| versions.binary_search_by_key(&name(one), name).is_err())
+            .collect()
+    }
+
+    /// Takes those of another replica's versions that are new to it [22].
+    fn take_versions(&mut self, versions: &[(u32, Sibling)], out: &mut Out<Store>) {
+        if self.context.flawed(flaw::COMPARES_ONLY) {
+            return;
+        }
+        for (key, version) in versions {
+            let own = self.siblings.get(*key);
+            if own.is_none_or(|own| !own.covers(version)) {
+                self.keep_version(*key, version, out);
+            }
+        }
+    }
+
+    /// Stores a version in place of its ancestors, unless it has a descendant of it.
+    fn keep_version(&mut self, key: u32, version: &Sibling, out: &mut Out<Store>) {
+        let mut siblings = self.siblings.get(key).unwrap_or_default();
+        let op = version.stored.op(key);
+        if siblings.covers(version) {
+            if !siblings.all().contains(version) {
+                out.because(rules::OLDER, label(op));
+            }
+            return;
+        }
+        let superseded = siblings.add(version);
+        let rule = match siblings.all().len() {
+            1 => rules::STORE,
+            _ => rules::SIBLING,
+        };
+        self.disk.put(key, siblings.highest());
+        self.siblings.put(key, Some(siblings));
+        out.because(rule, label(op));
+        out.claim(Claim::Worked { op });
+        // A client's write always replaces its own earlier one, so that needs no claim.
+        for old in superseded {
+            if old.stored.write.0 != op.client {
+                let label = label(old.stored.op(key));
+                out.claim(Claim::Erased { label });
+            }
+        }
+    }
+}

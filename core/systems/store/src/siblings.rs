@@ -1,0 +1,106 @@
+//! Vector clocks and siblings: concurrent versions of a key are kept side by side [21].
+//!
+//! A clock has an entry for each coordinator of a write. In Dynamo (DeCandia et al., SOSP 2007,
+//! §4.4) that is a replica; here clients coordinate their own writes. Clocks are never truncated.
+
+use super::Stored;
+use litemap::LiteMap;
+use quorumscope_engine::base::json::object::object;
+use quorumscope_engine::model::protocol::NodeId;
+use serde_json::Value;
+use std::rc::Rc;
+
+/// By client, how many of its writes to a key a version includes.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub(super) struct Clock(Rc<LiteMap<NodeId, u32>>);
+
+impl Clock {
+    pub(super) fn get(&self, client: NodeId) -> u32 {
+        self.0.get(&client).copied().unwrap_or(0)
+    }
+
+    pub(super) fn entries(&self) -> impl Iterator<Item = (NodeId, u32)> {
+        self.0.iter().map(|(client, count)| (*client, *count))
+    }
+
+    /// Counts one more write of a client.
+    pub(super) fn tick(&mut self, client: NodeId) {
+        let count = self.get(client) + 1;
+        Rc::make_mut(&mut self.0).insert(client, count);
+    }
+
+    /// Takes the entrywise maximum.
+    pub(super) fn join(&mut self, other: &Self) {
+        for (client, count) in other.entries() {
+            if count > self.get(client) {
+                Rc::make_mut(&mut self.0).insert(client, count);
+            }
+        }
+    }
+
+    /// An object with a counter for each client's node number.
+    pub(super) fn to_json(&self) -> Value {
+        let entry = |(client, count): (NodeId, u32)| (client.0.to_string(), count.into());
+        Value::Object(self.entries().map(entry).collect())
+    }
+}
+
+/// A version with its vector clock.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(super) struct Sibling {
+    pub(super) stored: Stored,
+    pub(super) clock: Clock,
+}
+
+impl Sibling {
+    /// Whether it is the other version or a descendant of it. A client's clocks of a key only grow,
+    /// so the entry of the other's writer decides.
+    fn covers(&self, other: &Self) -> bool {
+        let writer = other.stored.write.0;
+        self.clock.get(writer) >= other.clock.get(writer)
+    }
+
+    pub(super) fn to_json(&self, key: u32) -> Value {
+        let wrote = self.stored.op(key).to_string();
+        object!({ "key": key, "wrote": wrote, "clock": self.clock.to_json() })
+    }
+}
+
+/// The concurrent versions of a key, in the order of their writers: at most one of each client.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub(super) struct Siblings(Rc<Vec<Sibling>>);
+
+impl Siblings {
+    pub(super) fn all(&self) -> &[Sibling] {
+        &self.0
+    }
+
+    /// Whether one of them is this version or a descendant of it.
+    pub(super) fn covers(&self, version: &Sibling) -> bool {
+        self.0.iter().any(|own| own.covers(version))
+    }
+
+    /// Adds a version unless it is covered, and returns those that it supersedes.
+    pub(super) fn add(&mut self, version: &Sibling) -> Vec<Sibling> {
+        if self.covers(version) {
+            return Vec::new();
+        }
+        let all = self.0.iter().cloned();
+        let (dropped, mut kept): (Vec<_>, Vec<_>) = all.partition(|own| version.covers(own));
+        let place = kept.partition_point(|own| own.stored.write < version.stored.write);
+        kept.insert(place, version.clone());
+        self.0 = Rc::new(kept);
+        dropped
+    }
+
+    /// The one that stands for all where a single version is shown.
+    pub(super) fn highest(&self) -> Option<Stored> {
+        let all = self.0.iter().map(|sibling| sibling.stored);
+        all.max_by_key(|stored| stored.version)
+    }
+
+    /// Each with its key, as messages carry them.
+    pub(super) fn keyed(&self, key: u32) -> impl Iterator<Item = (u32, Sibling)> {
+        self.0.iter().map(move |sibling| (key, sibling.clone()))
+    }
+}

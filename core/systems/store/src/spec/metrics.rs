@@ -1,0 +1,21 @@
+//! The metrics that are measured in a run of the key-value store.
+
+use quorumscope_engine::analysis::metric::{
+    ANSWERED, ASKED, DROPPED, FAILED, LATENCY_MEAN, LATENCY_P50, LATENCY_P90, LATENCY_P99,
+    MESSAGES_PER_ANSWER, Metric, STALE, THROUGHPUT,
+};
+
+/// In the order of reports.
+pub(crate) const ALL: &[&Metric] = &[
+    &ASKED,
+    &ANSWERED,
+    &FAILED,
+    &STALE,
+    &THROUGHPUT,
+    &LATENCY_MEAN,
+    &LATENCY_P50,
+    &LATENCY_P90,
+    &LATENCY_P99,
+    &MESSAGES_PER_ANSWER,
+    &DROPPED,
+];

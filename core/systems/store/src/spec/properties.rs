@@ -1,0 +1,97 @@
+//! The properties of the key-value store, which are checked as a run proceeds.
+
+mod atomic;
+mod available;
+mod converges;
+mod fresh;
+mod holdings;
+mod kept;
+
+use super::settings::{self, Settings, Versioning};
+use quorumscope_engine::check::assumptions::FaultAssumptions;
+pub(super) use quorumscope_engine::check::common_properties::{Write, times, told};
+use quorumscope_engine::check::property::{Guarantee, Property};
+use quorumscope_engine::t;
+
+/// In the order of reports.
+pub(super) const ALL: &[&Property] = &[
+    &fresh::FRESH,
+    &atomic::ATOMIC,
+    &kept::KEPT,
+    &converges::CONVERGES,
+    &available::AVAILABLE,
+];
+
+/// Why it is not known what all replicas keep, if it is not.
+fn hidden(assumptions: &FaultAssumptions) -> Option<Guarantee> {
+    let why = "The contents of a Byzantine replica cannot be checked.";
+    (assumptions.traitors > 0).then(|| Guarantee::NotNow(t(why).into()))
+}
+
+/// Why a read may miss a write that was acknowledged, if it may.
+fn misses(assumptions: &FaultAssumptions) -> Option<Guarantee> {
+    let settings = settings::read(&assumptions.settings, &assumptions.cast);
+    let never = |why: String| Some(Guarantee::Never(why));
+    let Settings { homes, r, w, .. } = *settings;
+    if assumptions.liars > 0 {
+        return hidden(assumptions);
+    }
+    if assumptions.forgetful > 0 {
+        let why = "A replica has lost writes that it had acknowledged.";
+        return Some(Guarantee::NotNow(t(why).into()));
+    }
+    if settings.primary {
+        let why = "After a failover, a partitioned old primary may still serve reads.";
+        return settings.failover.and_then(|_| never(t(why).into()));
+    }
+    if r + w <= homes {
+        return never(t!(
+            "Read and write quorums need not overlap: R + W = {r} + {w} does not exceed N = {homes}.",
+            r,
+            w,
+            homes
+        ));
+    }
+    if settings.stand_ins > 0 {
+        return never(
+            t!(
+                "In a sloppy quorum, a fallback replica counts towards W, but reads never query it."
+            )
+            .into(),
+        );
+    }
+    misordered(assumptions)
+}
+
+/// Why a later write may get a lower version than an earlier one, if it may.
+fn misordered(assumptions: &FaultAssumptions) -> Option<Guarantee> {
+    let settings = settings::read(&assumptions.settings, &assumptions.cast);
+    let overlap = (settings.r + settings.w).saturating_sub(settings.homes);
+    let why = match settings.versioning {
+        Versioning::Timestamp => {
+            t!(
+                "Versions are timestamps, so a later write may get a lower one if clocks differ or are set back."
+            )
+        }
+        Versioning::Vector => return None,
+        Versioning::Counter if settings.primary || assumptions.cast.clients() <= 1 => return None,
+        Versioning::Counter if !settings.read_first => {
+            t!(
+                "Each client uses its own version counter, so a later write may get a lower version."
+            )
+        }
+        Versioning::Counter if overlap == 0 => {
+            t!(
+                "R + W does not exceed N, so a write may miss the latest version and get a lower one."
+            )
+        }
+        Versioning::Counter => {
+            let why = t!(
+                "Replicas have lost data, so a write may miss the latest version and get a lower one."
+            );
+            return (assumptions.forgetful >= overlap.into())
+                .then(|| Guarantee::NotNow(why.into()));
+        }
+    };
+    Some(Guarantee::Never(why.into()))
+}

@@ -1,0 +1,65 @@
+//! Linearizability: once a read has returned a new value, no later read returns an older one.
+
+use super::misses;
+use crate::spec::settings;
+use quorumscope_engine::check::assumptions::FaultAssumptions;
+use quorumscope_engine::check::common_properties;
+use quorumscope_engine::check::consistency::has_siblings;
+use quorumscope_engine::check::property::{CheckContext, Checker, Guarantee, Property, Witness};
+use quorumscope_engine::model::protocol::Claim;
+use quorumscope_engine::t;
+use quorumscope_engine::text::template::{Fields, say};
+
+pub(super) const ATOMIC: Property = Property {
+    given,
+    judge: |scenario| Box::new(OneValue((common_properties::ATOMIC.judge)(scenario))),
+    ..common_properties::ATOMIC
+};
+
+fn given(assumptions: &FaultAssumptions) -> Guarantee {
+    let settings = settings::read(&assumptions.settings, &assumptions.cast);
+    if settings.vectors() {
+        let why = "With vector clocks, a read may return several concurrent versions.";
+        return Guarantee::Never(t(why).into());
+    }
+    // Quorums that need not overlap are the more basic cause, which `misses` gives.
+    let overlap = settings.r + settings.w > settings.homes;
+    if !settings.primary && !settings.write_back && overlap {
+        let why = "Without write-back, one read may return a write in progress, and a later read the old value.";
+        return Guarantee::Never(t(why).into());
+    }
+    misses(assumptions).unwrap_or(Guarantee::Promised)
+}
+
+/// The judge of a register, to which a read of several values is a violation.
+#[derive(Clone, Debug)]
+struct OneValue(Box<dyn Checker>);
+
+impl Checker for OneValue {
+    fn boxed(&self) -> Box<dyn Checker> {
+        Box::new(self.clone())
+    }
+
+    fn claim(&mut self, claim: &Claim, context: &mut CheckContext<'_>) {
+        match claim {
+            Claim::Answered { op, result, .. } if has_siblings(*result) => {
+                let fields = Fields::new(&context.cast)
+                    .node("who", op.client)
+                    .text("op", op.to_string());
+                let says = "{who} read siblings with {op}, but a linearizable register has one value at a time";
+                context.breaks.push(Witness {
+                    at: context.now,
+                    nodes: vec![op.client],
+                    sequence: 0,
+                    values: Vec::new(),
+                    says: say(says, &fields).text,
+                });
+            }
+            _ => self.0.claim(claim, context),
+        }
+    }
+
+    fn why_unchecked(&self) -> Option<String> {
+        Some(t!("No operation has completed.").into())
+    }
+}

@@ -1,0 +1,228 @@
+//! Availability: an operation completes if its client can reach enough replicas.
+
+use super::settings::{self, Setup};
+use super::times;
+use crate::spec::Acks;
+use quorumscope_engine::base::time::{Span, Time};
+use quorumscope_engine::check::assumptions::FaultAssumptions;
+use quorumscope_engine::check::property::{
+    CheckContext, Checker, ClaimFilter, EnvironmentChange, Evaluation, EvaluationContext,
+    Guarantee, Property, Witness,
+};
+use quorumscope_engine::model::protocol::{Claim, Op};
+use quorumscope_engine::scenario::Scenario;
+use quorumscope_engine::text::template::{Fields, say};
+use quorumscope_engine::{t, text};
+use std::rc::Rc;
+
+pub(super) const AVAILABLE: Property = Property {
+    name: text!("available"),
+    says: "An operation succeeds if its quorums are reachable: R replicas for a read, W for a write, and both \
+        R and W if a write first reads the version or a read writes back. With a primary, only runs with all \
+        replicas up are covered.",
+    source: "Gilbert & Lynch, Brewer's conjecture and the feasibility of consistent, available, partition-tolerant web services, SIGACT News 2002 (there, any live node must respond)",
+    gravity: 3,
+    given,
+    hears: &[ClaimFilter::Answered, ClaimFilter::Failed],
+    judge: |scenario| Box::new(Available::new(scenario)),
+};
+
+fn given(assumptions: &FaultAssumptions) -> Guarantee {
+    let settings = settings::read(&assumptions.settings, &assumptions.cast);
+    if settings.exact {
+        let why =
+            "Requests go to exactly a quorum, so one unresponsive replica blocks the operation.";
+        return Guarantee::Never(t(why).into());
+    }
+    if settings.primary && settings.acks != Acks::One && settings.ship.times(2) >= settings.timeout
+    {
+        let why =
+            "The replication interval is at least half the client timeout, so writes may time out.";
+        return Guarantee::Never(t(why).into());
+    }
+    let round_trips = 2 + u64::from(settings.primary);
+    let slowest = assumptions.slowest.unwrap_or_default();
+    if slowest.times(2 * round_trips) >= settings.timeout {
+        let why = "The round trips of an operation may take longer than the client timeout.";
+        return Guarantee::Never(t(why).into());
+    }
+    let needed = match settings.primary {
+        true => u32::from(settings.homes),
+        false => settings.r.max(settings.w).into(),
+    };
+    let left = assumptions.together;
+    if left < needed {
+        let why = match settings.primary {
+            true => t!("Some replica is unreachable, and it may be the primary.").into(),
+            false => {
+                t!(
+                    "Too few replicas can reach each other: {left}, with R = {r} and W = {w}.",
+                    left,
+                    r = settings.r,
+                    w = settings.w
+                )
+            }
+        };
+        return Guarantee::NotNow(why);
+    }
+    if left < needed + u32::from(settings.stand_ins) {
+        let why = "The reachable replicas may be fallback replicas, which serve no reads.";
+        return Guarantee::NotNow(t(why).into());
+    }
+    Guarantee::Promised
+}
+
+/// Why a timeout does not show a violation.
+#[derive(Clone, Copy, Debug)]
+enum Excuse {
+    /// Messages alone may take that long.
+    Latency,
+    /// The operation overlapped a fault or the recovery from one.
+    Fault,
+    /// A replica of a primary-backup store was down.
+    Down,
+    /// Only so many replicas were up, and the operation needed more.
+    Quorum { up: u16, needed: u16 },
+    /// So many were up: enough for a write, but not for reading its version.
+    VersionRead { up: u16 },
+}
+
+#[derive(Clone, Debug)]
+struct Available {
+    settings: Rc<Setup>,
+    /// Since when nothing is wrong but that some replicas may be down.
+    calm: Option<Time>,
+    /// How many replicas that store keys are up.
+    up: u16,
+    /// Whether all fallback replicas are up.
+    fallbacks_up: bool,
+    /// How long the messages of an operation may take, which may ask, write, and be redirected.
+    messages: Span,
+    /// How long the effects of a fault may last.
+    after: Span,
+    /// Whether an operation has completed.
+    answered: bool,
+    /// The first timeout that could not be judged.
+    excused: Option<Excuse>,
+}
+
+impl Available {
+    fn new(scenario: &Scenario) -> Self {
+        let settings = settings::read(&scenario.settings, &scenario.cast);
+        let silence = settings.failover.unwrap_or_default();
+        let after = settings.timeout + silence.times(4 * u64::from(settings.homes));
+        let after = after + settings.beat.times(10) + settings.timeout.times(settings.homes.into());
+        Self {
+            calm: Some(Time::ZERO),
+            up: settings.homes,
+            fallbacks_up: true,
+            messages: scenario.latency.typical_most().times(10),
+            after,
+            answered: false,
+            excused: None,
+            settings: Rc::new(settings),
+        }
+    }
+
+    /// Why an operation that began at this instant need not have succeeded, if it need not.
+    fn excuse(&self, op: Op, began: Time) -> Option<Excuse> {
+        let (settings, up) = (&self.settings, self.up);
+        let (replies, acks) = settings.quorums(op.read);
+        // A write may wait once for its version, and once for acks.
+        let in_time = |hint: Span| hint.times(2) + self.messages < settings.timeout;
+        let hinted = self.fallbacks_up && settings.hint.is_some_and(in_time);
+        let acks = if hinted { 0 } else { acks };
+        let waits = settings.read_first && !settings.hint.is_some_and(in_time);
+        let replies = if waits { settings.r } else { replies };
+        let needed = replies.max(acks);
+        if settings.primary && up < settings.homes {
+            return Some(Excuse::Down);
+        }
+        if up < needed {
+            return Some(match !op.read && up >= acks {
+                true => Excuse::VersionRead { up },
+                false => Excuse::Quorum { up, needed },
+            });
+        }
+        if self.messages >= settings.timeout {
+            return Some(Excuse::Latency);
+        }
+        let recent = |calm: Time| calm > Time::ZERO && began <= calm + self.after;
+        self.calm.is_none_or(recent).then_some(Excuse::Fault)
+    }
+}
+
+impl Checker for Available {
+    fn boxed(&self) -> Box<dyn Checker> {
+        Box::new(self.clone())
+    }
+
+    fn changed(&mut self, change: &EnvironmentChange<'_>) {
+        let homes = self.settings.homes;
+        let down = change.down.iter().filter(|node| node.0 < homes).count();
+        self.calm = change.quiet.then_some(change.now);
+        self.up = homes - down as u16;
+        self.fallbacks_up = down == change.down.len();
+    }
+
+    fn claim(&mut self, claim: &Claim, context: &mut CheckContext<'_>) {
+        let Claim::Failed { op, .. } = claim else {
+            self.answered = true;
+            return;
+        };
+        let own = times(context.chronicle, (op.client, op.number), context.now);
+        let began = own.map_or(Time::ZERO, |(began, _)| began);
+        if let Some(excuse) = self.excuse(*op, began) {
+            self.excused.get_or_insert(excuse);
+            return;
+        }
+        let fields = Fields::new(&context.cast)
+            .node("who", op.client)
+            .text("op", op.to_string());
+        context.breaks.push(Witness {
+            at: context.now,
+            nodes: vec![op.client],
+            sequence: 0,
+            values: vec![op.to_string()],
+            says: say(
+                "{who} got no response to {op}, although enough replicas were reachable",
+                &fields,
+            )
+            .text,
+        });
+    }
+
+    fn settle(&mut self, _: &EvaluationContext<'_>) -> Option<Evaluation> {
+        Some(Evaluation {
+            judged: self.answered && self.excused.is_none(),
+            breaks: Vec::new(),
+        })
+    }
+
+    fn why_unchecked(&self) -> Option<String> {
+        Some(match self.excused {
+            None => t!("No operation has completed.").into(),
+            Some(Excuse::Latency) => {
+                t!("An operation timed out, but the timeout is too close to the message latency to tell why.").into()
+            }
+            Some(Excuse::Fault) => {
+                t!("An operation timed out during or soon after a fault, when its quorum may have been unreachable.").into()
+            }
+            Some(Excuse::Down) => {
+                t!("An operation timed out while a replica was down, which may have been the primary.").into()
+            }
+            Some(Excuse::Quorum { up, needed }) => t!(
+                "An operation timed out without its quorum: it needed {needed:# replica|# replicas}, with {up} up.",
+                needed,
+                up
+            ),
+            Some(Excuse::VersionRead { up }) => t!(
+                "A write timed out with {up:# replica|# replicas} up: it first reads the version from R = {r}. With \
+                    any other versioning (stamp), it needs only W = {w}.",
+                up,
+                r = self.settings.r,
+                w = self.settings.w
+            ),
+        })
+    }
+}

@@ -1,0 +1,68 @@
+//! No stale reads: if quorums overlap, no read returns an overwritten value.
+
+use super::misses;
+use crate::spec::settings;
+use quorumscope_engine::check::common_properties::{self, Fresh};
+use quorumscope_engine::check::consistency::has_siblings;
+use quorumscope_engine::check::property::{
+    CheckContext, Checker, Evaluation, EvaluationContext, Guarantee, Property,
+};
+use quorumscope_engine::model::protocol::Claim;
+use quorumscope_engine::t;
+
+pub(super) const FRESH: Property = Property {
+    given: |assumptions| misses(assumptions).unwrap_or(Guarantee::Promised),
+    judge: |scenario| {
+        let timeout = settings::read(&scenario.settings, &scenario.cast).timeout;
+        Box::new(SingleValues {
+            register: Fresh::judge(timeout),
+            read: false,
+            siblings: false,
+        })
+    },
+    ..common_properties::FRESH
+};
+
+/// Checks the reads that return one value.
+#[derive(Clone, Debug)]
+struct SingleValues {
+    register: Box<dyn Checker>,
+    /// Whether a read has completed.
+    read: bool,
+    /// Whether one has returned siblings.
+    siblings: bool,
+}
+
+impl Checker for SingleValues {
+    fn boxed(&self) -> Box<dyn Checker> {
+        Box::new(self.clone())
+    }
+
+    fn claim(&mut self, claim: &Claim, context: &mut CheckContext<'_>) {
+        let Claim::Answered { op, result, .. } = claim else {
+            return;
+        };
+        self.read |= op.read;
+        match has_siblings(*result) {
+            true => self.siblings = true,
+            false => self.register.claim(claim, context),
+        }
+    }
+
+    fn settle(&mut self, _: &EvaluationContext<'_>) -> Option<Evaluation> {
+        Some(Evaluation {
+            judged: self.read && !self.siblings,
+            breaks: Vec::new(),
+        })
+    }
+
+    fn why_unchecked(&self) -> Option<String> {
+        let why = match self.siblings {
+            true => t!(
+                "A read returned siblings, and only reads of a single value are checked. None of those was stale."
+            ),
+            false => t!("No read has completed."),
+        };
+        Some(why.into())
+    }
+}

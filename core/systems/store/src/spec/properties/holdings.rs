@@ -1,0 +1,67 @@
+//! Which writes each replica stores, as its claims say.
+
+use super::{Write, settings};
+use litemap::LiteMap;
+use quorumscope_engine::check::common_properties::write_of;
+use quorumscope_engine::check::property::CheckContext;
+use quorumscope_engine::model::protocol::{Claim, NodeId};
+use quorumscope_engine::scenario::Scenario;
+use std::rc::Rc;
+
+/// The writes that one replica stores, by key; siblings also by their writer.
+pub(super) type Held = Rc<LiteMap<(u32, Option<NodeId>), Write>>;
+
+#[derive(Clone, Debug)]
+pub(super) struct Holdings {
+    /// By replica.
+    pub(super) all: Vec<Held>,
+    /// Whether a key can have a version of each client.
+    siblings: bool,
+}
+
+impl Holdings {
+    pub(super) fn new(scenario: &Scenario) -> Self {
+        Self {
+            all: (0..scenario.servers()).map(|_| Rc::default()).collect(),
+            siblings: settings::read(&scenario.settings, &scenario.cast).vectors(),
+        }
+    }
+
+    /// The writes to a key that a replica stores.
+    pub(super) fn of(&self, replica: usize, key: u32) -> impl Iterator<Item = Write> {
+        let held = &self.all[replica];
+        let (Ok(first) | Err(first)) = held.find_index(&(key, None));
+        let from = (first..).map_while(|place| held.get_indexed(place));
+        from.map_while(move |((known, _), write)| (*known == key).then_some(*write))
+    }
+
+    pub(super) fn hear(&mut self, claim: &Claim, context: &CheckContext<'_>) {
+        let node = context.node.index();
+        let Some(held) = self.all.get_mut(node) else {
+            return;
+        };
+        match claim {
+            Claim::Worked { op } => {
+                let writer = self.siblings.then_some(op.client);
+                Rc::make_mut(held).insert((op.key, writer), (op.client, op.number));
+            }
+            Claim::Erased { label } => {
+                let issued = |(client, number): Write| {
+                    let asked = context.chronicle.asked.get(client.index())?;
+                    Some(asked.get((number as usize).checked_sub(1)?)?.op)
+                };
+                if let Some(op) = write_of(label.digest).and_then(issued) {
+                    Rc::make_mut(held).remove(&(op.key, Some(op.client)));
+                }
+            }
+            // The replica goes on to claim each version that it still has.
+            Claim::RolledBack { .. } => *held = Rc::default(),
+            // A backup that enters an epoch has what its primary has.
+            Claim::Entered {
+                leader: Some(leader),
+                ..
+            } => self.all[node] = Rc::clone(&self.all[leader.index()]),
+            _ => {}
+        }
+    }
+}

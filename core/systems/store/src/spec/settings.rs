@@ -1,0 +1,420 @@
+//! The settings of the key-value store: their definitions and their parsed values.
+
+use crate::{Stored, Version};
+use quorumscope_engine::base::time::Span;
+use quorumscope_engine::model::knob::{Args, DefaultValue, Knob, KnobType, ValidationError, Value};
+use quorumscope_engine::model::membership::Membership;
+use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_engine::model::workload;
+use quorumscope_engine::{t, text};
+use std::ops::Deref;
+
+/// When a primary acknowledges a write [24].
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Acks {
+    /// At once.
+    One,
+    /// When a majority of replicas keeps it.
+    Majority,
+    /// When all replicas keep it.
+    All,
+}
+
+/// The settings of one run.
+#[derive(Clone, Debug)]
+pub struct Settings {
+    /// How many replicas keep all keys; those after them stand in [23].
+    pub homes: u16,
+    /// How many stand in.
+    pub stand_ins: u16,
+    /// How many must answer a read [20].
+    pub r: u16,
+    /// How many must keep a write [20].
+    pub w: u16,
+    /// Whether no more are asked than must answer [20].
+    pub exact: bool,
+    /// How long an operation may take.
+    pub timeout: Span,
+    /// Whether a writer asks for the newest version first [21].
+    pub read_first: bool,
+    /// Whether a reader brings those up to date that were behind [22].
+    pub repair: bool,
+    /// Whether a reader hands on what it saw before it answers [22].
+    pub write_back: bool,
+    /// How often replicas compare what they keep, if they do [22].
+    pub compare: Option<Span>,
+    /// After how long a stand-in is asked, if there are any [23].
+    pub hint: Option<Span>,
+    /// Whether one replica orders all writes [24].
+    pub primary: bool,
+    /// When that one acknowledges them.
+    pub acks: Acks,
+    /// How often it ships what is new; 0 for at once.
+    pub ship: Span,
+    /// After how much silence the next one takes its place, if ever.
+    pub failover: Option<Span>,
+    /// How often it says that it is there.
+    pub beat: Span,
+}
+
+impl Settings {
+    /// How many replicas, the primary included, must store a write before the primary acknowledges it.
+    pub(crate) const fn copies_needed(&self) -> u16 {
+        match self.acks {
+            Acks::One => 1,
+            Acks::Majority => self.homes / 2 + 1,
+            Acks::All => self.homes,
+        }
+    }
+}
+
+/// Where the version of a write comes from [21].
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Versioning {
+    /// A counter: the client's own, that of a read quorum, or the primary's.
+    Counter,
+    /// The client's physical clock.
+    Timestamp,
+    /// A vector clock.
+    Vector,
+}
+
+/// The [`Settings`] of one run, and its kind of versions.
+#[derive(Clone, Debug)]
+pub struct Setup {
+    settings: Settings,
+    pub(crate) versioning: Versioning,
+}
+
+impl Deref for Setup {
+    type Target = Settings;
+
+    fn deref(&self) -> &Settings {
+        &self.settings
+    }
+}
+
+impl Setup {
+    /// Whether versions have vector clocks, so that a key can have siblings.
+    pub(crate) fn vectors(&self) -> bool {
+        self.versioning == Versioning::Vector
+    }
+
+    /// The order of versions. A client may use a timestamp twice: then its later write wins.
+    pub(crate) fn rank(&self, stored: Stored) -> (i32, NodeId, u32) {
+        let Version { counter, by } = stored.version;
+        let timed = self.versioning == Versioning::Timestamp;
+        let number = if timed { stored.write.1 } else { 0 };
+        (counter.cast_signed(), by, number)
+    }
+
+    /// How many replicas must reply and how many must ack, for a read or for a write.
+    pub(crate) fn quorums(&self, read: bool) -> (u16, u16) {
+        match read {
+            true => (self.r, if self.write_back { self.w } else { 0 }),
+            false if self.read_first && self.stand_ins == 0 => (self.r, self.w),
+            false => (0, self.w),
+        }
+    }
+}
+
+const fn count(min: i64, max: i64) -> KnobType {
+    KnobType::Number { min, max }
+}
+
+/// What is asked of a store: some reads, some writes, of few keys.
+pub(super) const WORKLOAD: &[Knob] = &[
+    workload::REQUESTS,
+    workload::GAP,
+    Knob {
+        usual: DefaultValue::Number(500),
+        ..workload::READS
+    },
+    workload::ARRIVALS,
+    workload::RATE,
+    Knob {
+        takes: count(1, 10_000),
+        ..workload::KEYS
+    },
+    workload::ZIPF,
+];
+
+/// What may be set, in the order of forms.
+pub(super) const KNOBS: &[Knob] = &[
+    Knob::setting(
+        "mode",
+        "Replication mode",
+        "Quorum: clients write to W replicas and read from R. Primary-backup: the primary orders all \
+            writes and replicates them to the backups.",
+        KnobType::Choice(&[text!("quorum"), text!("primary")]),
+        DefaultValue::Name("quorum"),
+    ),
+    Knob::optional(
+        "r",
+        count(1, 64),
+        "R: how many replicas must reply to a read. Default: a majority.",
+    )
+    .titled("Read quorum, R"),
+    Knob::optional(
+        "w",
+        count(1, 64),
+        "W: how many replicas must acknowledge a write. Default: a majority.",
+    )
+    .titled("Write quorum, W"),
+    Knob::setting(
+        "ask",
+        "Fan-out",
+        "All replicas: a request goes to all, and the first R or W replies count. Exact quorum: it \
+            goes to only R or W replicas, chosen at random.",
+        KnobType::Choice(&[text!("all"), text!("exact")]),
+        DefaultValue::Name("all"),
+    ),
+    Knob::setting(
+        "timeout_ms",
+        "Timeout",
+        "How long a client waits before an operation fails.",
+        KnobType::Period,
+        DefaultValue::Ms(1000),
+    ),
+    Knob::setting(
+        "stamp",
+        "Versioning",
+        "Read before write: the client gets the highest version from a read quorum and increments \
+            it, so a write needs R replicas too. Client counter: it increments the highest version it has \
+            seen itself. Timestamp: the client's clock in whole milliseconds; the last write wins. Vector \
+            clock: a write supersedes what its client has read or written, and concurrent versions stay as \
+            siblings.",
+        KnobType::Choice(&[
+            text!("read-first"),
+            text!("own"),
+            text!("clock"),
+            text!("vector"),
+        ]),
+        DefaultValue::Name("read-first"),
+    ),
+    Knob::setting(
+        "repair",
+        "Read repair",
+        "After a read, the client sends the latest version to the replicas that returned a stale one.",
+        KnobType::Flag,
+        DefaultValue::Flag(false),
+    ),
+    Knob::setting(
+        "write_back",
+        "Write-back (ABD)",
+        "Before a read returns, the client writes its value back to W replicas.",
+        KnobType::Flag,
+        DefaultValue::Flag(false),
+    ),
+    Knob::setting(
+        "anti_entropy_ms",
+        "Anti-entropy interval",
+        "How often each replica reconciles all its keys with another replica; 0 for never.",
+        KnobType::Span,
+        DefaultValue::Ms(0),
+    ),
+    Knob::setting(
+        "sloppy",
+        "Fallback replicas",
+        "Sloppy quorum: how many of the replicas store no keys of their own, but accept writes for \
+            unresponsive replicas.",
+        count(0, 63),
+        DefaultValue::Number(0),
+    ),
+    Knob::setting(
+        "hint_ms",
+        "Hint timeout",
+        "How long a client waits for a replica's ack before it writes to a fallback replica, and for a \
+            read quorum before it writes without one. Hinted handoff is retried at the same interval.",
+        KnobType::Period,
+        DefaultValue::Ms(200),
+    ),
+    Knob::setting(
+        "ack",
+        "Write acks",
+        "When the primary acknowledges a write: at once (asynchronous replication), or once a \
+            majority or all replicas store it (synchronous).",
+        KnobType::Choice(&[text!("one"), text!("majority"), text!("all")]),
+        DefaultValue::Name("majority"),
+    ),
+    Knob::setting(
+        "ship_ms",
+        "Replication interval",
+        "How often the primary sends new writes to the backups; 0 for at once.",
+        KnobType::Span,
+        DefaultValue::Ms(0),
+    ),
+    Knob::setting(
+        "failover",
+        "Failover",
+        "On timeout: when the primary's heartbeats stop, the next backup becomes the primary.",
+        KnobType::Choice(&[text!("none"), text!("timeout")]),
+        DefaultValue::Name("none"),
+    ),
+    Knob::setting(
+        "failover_ms",
+        "Failover timeout",
+        "How long the next backup waits without a heartbeat before it takes over.",
+        KnobType::Period,
+        DefaultValue::Ms(500),
+    ),
+    Knob::setting(
+        "beat_ms",
+        "Heartbeat interval",
+        "How often the primary sends a heartbeat.",
+        KnobType::Period,
+        DefaultValue::Ms(100),
+    ),
+    super::super::flaw::SETTING,
+];
+
+/// The settings of a scenario, whose defaults are filled in.
+pub(crate) fn read(args: &Args, cast: &Membership) -> Setup {
+    let span = |name| args.span(name).unwrap_or_default();
+    let some = |name| Some(span(name)).filter(|span| span.0 > 0);
+    let number = |name| args.number(name).map(|count| count.unsigned_abs() as u16);
+    let stand_ins = number("sloppy").unwrap_or(0);
+    let homes = cast.servers().saturating_sub(stand_ins).max(1);
+    let majority = homes / 2 + 1;
+    let is = |name, value| args.name(name) == Some(value);
+    let settings = Settings {
+        homes,
+        stand_ins,
+        r: number("r").unwrap_or(majority).clamp(1, homes),
+        w: number("w").unwrap_or(majority).clamp(1, homes),
+        exact: is("ask", "exact"),
+        timeout: span("timeout_ms"),
+        read_first: is("stamp", "read-first"),
+        repair: args.flag("repair"),
+        write_back: args.flag("write_back"),
+        compare: some("anti_entropy_ms"),
+        hint: Some(span("hint_ms")).filter(|_| stand_ins > 0),
+        primary: is("mode", "primary"),
+        acks: match args.name("ack") {
+            Some("one") => Acks::One,
+            Some("all") => Acks::All,
+            _ => Acks::Majority,
+        },
+        ship: span("ship_ms"),
+        failover: Some(span("failover_ms")).filter(|_| is("failover", "timeout")),
+        beat: span("beat_ms"),
+    };
+    let versioning = match args.name("stamp") {
+        Some("clock") => Versioning::Timestamp,
+        Some("vector") => Versioning::Vector,
+        _ => Versioning::Counter,
+    };
+    Setup {
+        settings,
+        versioning,
+    }
+}
+
+/// What R and W are where they are left out.
+pub(super) fn meant(name: &str, args: &Args, cast: &Membership) -> Option<Value> {
+    let settings = read(args, cast);
+    match name {
+        "r" => Some(Value::Number(settings.r.into())),
+        "w" => Some(Value::Number(settings.w.into())),
+        _ => None,
+    }
+}
+
+/// The knobs that mean nothing without a primary, and nothing with one.
+const OF_PRIMARY: &[&str] = &["ack", "ship_ms", "failover", "failover_ms", "beat_ms"];
+const OF_QUORUM: &[&str] = &[
+    "r",
+    "w",
+    "ask",
+    "stamp",
+    "repair",
+    "write_back",
+    "anti_entropy_ms",
+    "sloppy",
+    "hint_ms",
+];
+
+/// Below this a period floods the network with nothing but itself.
+const SHORTEST: Span = Span::from_ms(1);
+
+/// Refuses what cannot be, and what would have no effect beside the rest.
+pub(super) fn check(args: &Args, cast: &Membership) -> Result<(), ValidationError> {
+    let settings = read(args, cast);
+    let set = |name: &&&str| {
+        let knob = KNOBS.iter().find(|knob| knob.name == **name);
+        let usual = knob.and_then(|knob| knob.default(args));
+        args.0.get(**name).is_some() && args.0.get(**name) != usual.as_ref()
+    };
+    let (idle, mode) = match settings.primary {
+        true => (OF_QUORUM, "quorum"),
+        false => (OF_PRIMARY, "primary"),
+    };
+    if let Some(name) = idle.iter().find(set) {
+        let message = t!("applies only to mode {mode}", mode = format!("{mode:?}"));
+        return Err(ValidationError::new(name, message));
+    }
+    let (homes, nodes) = (i64::from(settings.homes), i64::from(cast.servers()));
+    let stand_ins = args.number("sloppy").unwrap_or(0);
+    if stand_ins >= nodes {
+        let message = t!(
+            "must be at most {most}, not {stand_ins}: one replica has to store the keys",
+            most = nodes - 1,
+            stand_ins
+        );
+        return Err(ValidationError::new("sloppy", message));
+    }
+    for name in ["r", "w"] {
+        if let Some(count) = args.number(name).filter(|count| *count > homes) {
+            let message = t!(
+                "must be at most {homes}, the number of replicas that store keys, not {count}",
+                homes,
+                count
+            );
+            return Err(ValidationError::new(name, message));
+        }
+    }
+    if stand_ins == 0 && set(&&"hint_ms") {
+        return Err(ValidationError::new(
+            "hint_ms",
+            t!("applies only to a sloppy quorum: set sloppy to 1 or more"),
+        ));
+    }
+    if settings.vectors() && settings.write_back {
+        let message =
+            t!("cannot be combined with stamp \"vector\": ABD needs totally ordered versions");
+        return Err(ValidationError::new("write_back", message));
+    }
+    if settings.failover.is_none() && set(&&"failover_ms") {
+        return Err(ValidationError::new(
+            "failover_ms",
+            t!("applies only to failover \"timeout\""),
+        ));
+    }
+    if settings
+        .failover
+        .is_some_and(|silence| settings.beat.times(2) > silence)
+    {
+        let message = "must be at most half of failover_ms, or a live primary will be suspected";
+        return Err(ValidationError::new("beat_ms", t(message)));
+    }
+    check_periods(args)
+}
+
+fn check_periods(args: &Args) -> Result<(), ValidationError> {
+    for name in [
+        "anti_entropy_ms",
+        "ship_ms",
+        "beat_ms",
+        "hint_ms",
+        "failover_ms",
+    ] {
+        let period = args.span(name).unwrap_or_default();
+        if period.0 > 0 && period < SHORTEST {
+            return Err(ValidationError::new(
+                name,
+                t!("must be 0, or at least 1 ms"),
+            ));
+        }
+    }
+    Ok(())
+}

@@ -1,0 +1,237 @@
+//! The store on the stage: the clients' operations on one side, the replicas' copies on the other.
+
+mod client;
+mod labels;
+mod recent;
+mod replica;
+mod siblings;
+mod stall;
+mod state;
+
+use super::replica::Replica;
+use super::spec::{Acks, Versioning};
+use super::{Setup, Store, Stored};
+use quorumscope_engine::analysis::opening::{Opening, Panel};
+use quorumscope_engine::analysis::operations::{Operations, key_name};
+use quorumscope_engine::model::key_value::WrittenValue;
+use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_engine::model::stage::{
+    Arrangement, Card, Figure, Flow, Group, Headline, Hue, Observer, Staging, Text, Tone,
+};
+use quorumscope_engine::network::latency::Latency;
+use quorumscope_engine::t;
+use quorumscope_engine::text::template::capital;
+use recent::Recent;
+
+type Run<'a> = Observer<'a, Store>;
+
+pub(super) const STAGING: Staging<Store> = Staging {
+    arrangement,
+    headline,
+    card: |run, node| match run.node(node) {
+        Store::Replica(replica) => replica::card(run, node, replica),
+        Store::Client(client) => client::card(run, node, client),
+    },
+    shared_card: client::shared_card,
+    label: labels::label,
+    state: state::state,
+};
+
+pub(crate) const OPENING: Opening = Opening {
+    preset: Some("majority-answers"),
+    speed: Some(50.0),
+    still_ms: 480,
+    panel: Panel::Chart(1),
+    settings: &["replicas", "r", "w", "mode", "ack"],
+};
+
+/// More clients than this share one card.
+const SEPARATE_CLIENTS: u16 = 4;
+
+fn arrangement(run: &Run<'_>) -> Arrangement {
+    let (cast, settings) = (run.cast(), settings(run));
+    let clients = cast.servers()..cast.total();
+    let clients = match cast.clients() {
+        ..SEPARATE_CLIENTS => Group::each(clients, 180),
+        SEPARATE_CLIENTS => Group::each(clients, 144),
+        _ => Group::shared(clients, 180),
+    };
+    let width = match keys(run) {
+        _ if settings.vectors() => 210,
+        2.. => 190,
+        _ if settings.versioning == Versioning::Timestamp => 160,
+        _ if settings.primary => 176,
+        _ if cast.servers() > 4 => 112,
+        _ => 140,
+    };
+    let homes = Group::each(0..settings.homes, width);
+    let fallbacks = Group::each(settings.homes..cast.servers(), width);
+    let replicas = vec![homes, fallbacks.framed(t!("Fallback replicas").into())];
+    Arrangement::new(Flow::Across, vec![vec![clients], replicas])
+}
+
+fn headline(run: &Run<'_>) -> Headline {
+    let (settings, recent) = (settings(run), Recent::of(run));
+    let count = |count: usize| Text::from(count.to_string()).bad_if(count > 0).observed();
+    let mut figures = Vec::new();
+    if settings.primary {
+        figures.push(Figure::new(t!("primary"), primaries(run).observed()));
+        let lost = latest_primary(run).map(|primary| recent.lost_writes(run, primary));
+        let label = lost_label(run, lost.unwrap_or(0), recent.complete);
+        figures.push(Figure::new(label, lost.map_or_else(|| "–".into(), count)));
+    } else {
+        let (n, r, w) = (settings.homes, settings.r, settings.w);
+        let tone = if r + w > n { Tone::Plain } else { Tone::Warn };
+        let sizes = Text::from(format!("{n}, {r}, {w}")).toned(tone);
+        figures.push(Figure::new("N, R, W", sizes));
+    }
+    let label = match recent.complete {
+        true => t!("stale reads"),
+        false => t!("recent stale reads"),
+    };
+    figures.push(Figure::new(label, count(recent.stale_reads().len())));
+    let failed = run.nodes.iter().map(|node| match node {
+        Store::Client(client) => client.books.failed as usize,
+        Store::Replica(_) => 0,
+    });
+    figures.push(Figure::new(t!("timeouts"), count(failed.sum())));
+    Headline {
+        title: title(settings),
+        figures,
+        alert: stall::alert(run),
+    }
+}
+
+/// What the acknowledged writes that the latest primary lacks are called. While an old primary
+/// still serves them, they are not lost yet.
+fn lost_label(run: &Run<'_>, count: usize, complete: bool) -> String {
+    let split = acting_primaries(run).count() > 1 && !run.world.ended();
+    match complete {
+        _ if split && count > 0 => t!("{count:write|writes} at risk", count),
+        true => t!("{count:lost write|lost writes}", count),
+        false => t!("{count:recent lost write|recent lost writes}", count),
+    }
+}
+
+fn title(settings: &Setup) -> Text {
+    if settings.primary {
+        let full = match settings.acks {
+            Acks::One => t!("Primary-backup: asynchronous"),
+            Acks::Majority | Acks::All => t!("Primary-backup: synchronous"),
+        };
+        return Text::from(full).or(t!("Primary-backup"));
+    }
+    let (full, short) = match settings.stand_ins {
+        0 => (t!("Quorum replication"), t!("Quorum")),
+        _ => (t!("Sloppy quorum"), t!("Sloppy quorum")),
+    };
+    let mut full = full.to_owned();
+    for (on, variant) in [
+        (settings.write_back, "ABD"),
+        (settings.repair, t!("read repair")),
+        (settings.compare.is_some(), t!("anti-entropy")),
+        (settings.vectors(), t!("vector clocks")),
+        (
+            settings.versioning == Versioning::Timestamp,
+            t!("last write wins"),
+        ),
+    ] {
+        if on {
+            full = format!("{full} · {variant}");
+        }
+    }
+    Text::from(full).or(short)
+}
+
+/// The replicas that are up and act as the primary.
+fn acting_primaries(run: &Run<'_>) -> impl Iterator<Item = NodeId> {
+    let acting = replicas(run).filter(|(node, replica)| replica.leads() && is_up(run, *node));
+    acting.map(|(node, _)| node)
+}
+
+fn primaries(run: &Run<'_>) -> Text {
+    let names: Vec<String> = acting_primaries(run)
+        .map(|node| run.cast().short(node))
+        .collect();
+    match names.len() {
+        0 => Text::from("–").toned(Tone::Bad),
+        count => Text::from(names.join(", ")).bad_if(count > 1),
+    }
+}
+
+/// The primary of the latest epoch, even if it is down.
+fn latest_primary<'a>(run: &Run<'a>) -> Option<&'a Replica> {
+    let all = replicas(run).map(|(_, replica)| replica);
+    all.filter(|replica| replica.leads())
+        .max_by_key(|replica| replica.order.epoch)
+}
+
+fn replicas<'a>(run: &Run<'a>) -> impl Iterator<Item = (NodeId, &'a Replica)> + use<'a> {
+    (0..).zip(run.nodes).map_while(|(node, state)| match state {
+        Store::Replica(replica) => Some((NodeId(node), &**replica)),
+        Store::Client(_) => None,
+    })
+}
+
+fn settings<'a>(run: &Run<'a>) -> &'a Setup {
+    match &run.nodes[0] {
+        Store::Replica(replica) => &replica.context.settings,
+        Store::Client(client) => &client.context.settings,
+    }
+}
+
+fn keys(run: &Run<'_>) -> u32 {
+    quorumscope_engine::shared::stage::key_count(run.world.scenario())
+}
+
+fn is_up(run: &Run<'_>, node: NodeId) -> bool {
+    run.world.node_status(node).up
+}
+
+/// A card with the name of a node, and its region where the network has regions.
+fn named_card(run: &Run<'_>, node: NodeId) -> Card {
+    let mut card = run.card(node);
+    if let Latency::Regions(regions) = &run.world.scenario().latency
+        && let Some(place) = regions.places.get(regions.place(node))
+    {
+        card.title.full = format!("{} · {}", card.title.short, capital(place));
+    }
+    card
+}
+
+/// The value of a key that was never written.
+const NULL: &str = "null";
+
+/// The value that a write stored.
+fn value(run: &Run<'_>, stored: Stored) -> WrittenValue {
+    let (client, number) = stored.write;
+    Operations::of(run.world).written(client, number)
+}
+
+/// A number that is unique to a write.
+fn write_number(run: &Run<'_>, stored: Stored) -> u64 {
+    let (client, number) = stored.write;
+    Operations::of(run.world).value(client, number)
+}
+
+/// `x = 7`.
+fn entry(run: &Run<'_>, key: u32, stored: Stored) -> String {
+    format!("{} = {}", key_name(key), value(run, stored))
+}
+
+/// `v2`, or the timestamp `t=300`.
+fn version(run: &Run<'_>, stored: Stored) -> String {
+    let counter = stored.version.counter;
+    match settings(run).versioning {
+        Versioning::Timestamp => format!("t={}", counter.cast_signed()),
+        Versioning::Counter | Versioning::Vector => format!("v{counter}"),
+    }
+}
+
+/// The colour of a version. Timestamps are often round numbers, so there it is that of the value.
+fn hue(run: &Run<'_>, stored: Stored) -> Hue {
+    match settings(run).versioning {
+        Versioning::Counter => Hue::nth(stored.version.counter.into()),
+        Versioning::Timestamp | Versioning::Vector => Hue::nth(write_number(run, stored)),
+    }
+}

@@ -1,0 +1,164 @@
+//! A client's card: its operation, and the replies or acks that it holds of those it needs.
+
+use super::super::client::{Client, Open, Outcome};
+use super::super::{Settings, Store};
+use super::recent::Recent;
+use super::{NULL, Run, entry, hue, is_up, named_card, settings, siblings, value, version};
+use quorumscope_engine::analysis::operations::{Operations, key_name};
+use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_engine::model::stage::{Card, Cell, Cells, Fill, Hue, Row, Text, Tone};
+use quorumscope_engine::t;
+
+/// Up to this many replies or acks are named in their cells.
+const NAMED: usize = 3;
+
+/// Its oldest operation in progress, or else the last one.
+pub(super) fn card(run: &Run<'_>, node: NodeId, client: &Client) -> Card {
+    let mut card = named_card(run, node);
+    let (open, outcome) = match (client.open.values().next(), &client.last) {
+        (Some(open), _) => (open, None),
+        (None, Some((open, outcome))) => (open, Some(*outcome)),
+        (None, None) => {
+            card.tag = t!("idle").into();
+            card.rows = vec![Row::value(""), Row::Cells(Cells::default())];
+            return card;
+        }
+    };
+    let op = open.op;
+    let (mut text, mut note) = (Operations::of(run.world).name(op), Text::default());
+    if let Some(Outcome::Done(result)) = outcome.filter(|_| op.read) {
+        let result = match open.siblings.all() {
+            [] => result.map_or(NULL.into(), |stored| value(run, stored).to_string()),
+            all => siblings::values(run, all.iter()),
+        };
+        text = format!("{text} → {result}");
+        if Recent::of(run).stale_reads().contains(&(node, op.number)) {
+            note = Text::from(t!("stale")).toned(Tone::Bad).observed();
+        }
+    }
+    if outcome == Some(Outcome::TimedOut) {
+        note = Text::from(t!("timeout")).toned(Tone::Bad);
+    }
+    if is_up(run, node) {
+        card.tag = status(open, outcome);
+    }
+    let short = text.replace(" = ", "=").replace(" → ", "→");
+    card.rows = vec![
+        Row::Value(Text::from(text).or(short), note),
+        quorum(run, open),
+    ];
+    card
+}
+
+fn status(open: &Open, outcome: Option<Outcome>) -> Text {
+    let (full, short, tone) = match (outcome, open.op.read, open.stored.is_some()) {
+        (Some(Outcome::TimedOut), ..) => (t!("failed"), "", Tone::Bad),
+        (Some(_), true, _) => (t!("read done"), t!("done"), Tone::Good),
+        (Some(_), false, _) => (t!("write done"), t!("done"), Tone::Good),
+        (None, true, false) => (
+            t(quorumscope_engine::text!("client" | "reading")),
+            "",
+            Tone::Active,
+        ),
+        (None, true, true) => (t!("writing back"), t!("writing"), Tone::Active),
+        (None, false, false) => (t!("getting version"), t!("writing"), Tone::Active),
+        (None, false, true) => (t!("writing"), "", Tone::Active),
+    };
+    Text::from(full).or(short).toned(tone)
+}
+
+/// How many responses the present phase of an operation needs, and the words that count them.
+fn needed(run: &Run<'_>, settings: &Settings, open: &Open) -> (usize, Text) {
+    let held = open.heard.len();
+    if settings.primary {
+        let primary = open.asked.first().map(|node| run.cast().short(*node));
+        let primary = primary.unwrap_or_default();
+        let text = match (held, open.op.read) {
+            (0, _) => t!("sent to {primary}", primary),
+            (_, true) => t!("reply from {primary}", primary),
+            (_, false) => t!("ack from {primary}", primary),
+        };
+        return (1, Text::from(text).or(primary));
+    }
+    let (r, w) = (settings.r, settings.w);
+    let (name, needed, text) = match open.stored {
+        Some(_) => ("W", w, t!("{held} of W = {w} acks", held, w)),
+        None => ("R", r, t!("{held} of R = {r} replies", held, r)),
+    };
+    let short = t!("{held} of {name} = {needed}", held, name, needed);
+    (needed.into(), Text::from(text).or(short))
+}
+
+/// A cell for each response that is needed: the version of a reply, the sender of an ack.
+fn quorum(run: &Run<'_>, open: &Open) -> Row {
+    let (needed, note) = needed(run, settings(run), open);
+    let mut cells = Vec::new();
+    for place in 0..needed {
+        let (text, hue, fill, description) = match open.heard.get(place) {
+            None => (
+                " ".into(),
+                Hue::SLATE,
+                Fill::Empty,
+                t!("no response yet").into(),
+            ),
+            Some(&(from, stored)) => {
+                let from = run.cast().short(from);
+                let (text, hue, says) = match stored {
+                    _ if open.stored.is_some() => (from.clone(), Hue::GREEN, t!("ack").into()),
+                    Some(stored) if place < open.replies.len() => {
+                        let values = siblings::values(run, open.replies[place].all().iter());
+                        let says = format!("{} = {values}", key_name(open.op.key));
+                        (values.replace(' ', ""), hue(run, stored), says)
+                    }
+                    Some(stored) => (
+                        version(run, stored),
+                        hue(run, stored),
+                        format!(
+                            "{}, {}",
+                            entry(run, open.op.key, stored),
+                            version(run, stored)
+                        ),
+                    ),
+                    None => (
+                        "–".into(),
+                        Hue::SLATE,
+                        t!("{key}: no value", key = key_name(open.op.key)),
+                    ),
+                };
+                (text, hue, Fill::Solid, format!("{from}: {says}"))
+            }
+        };
+        let text = if needed > NAMED { String::new() } else { text };
+        cells.push(Cell {
+            key: Some(place as u64),
+            ..Cell::new(text, hue, fill, description)
+        });
+    }
+    Row::Cells(Cells {
+        cells,
+        note,
+        ..Cells::default()
+    })
+}
+
+/// How many reads and writes are in progress, and how many operations have completed.
+pub(super) fn shared_card(run: &Run<'_>, nodes: &[NodeId]) -> Card {
+    let (mut reads, mut writes) = (0, 0);
+    for node in nodes {
+        if let Store::Client(client) = run.node(*node) {
+            let reading = client.open.values().filter(|open| open.op.read).count();
+            reads += reading;
+            writes += client.open.len() - reading;
+        }
+    }
+    let mut card = run.world.default_shared_card(nodes);
+    let text = t!(
+        "{reads:# read|# reads}, {writes:# write|# writes}",
+        reads,
+        writes
+    );
+    card.tag = Text::default();
+    card.rows
+        .push(Row::Line(text.into(), t!("in progress").into()));
+    card
+}

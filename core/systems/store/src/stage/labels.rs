@@ -1,0 +1,72 @@
+//! The labels of the store's messages in flight.
+
+use super::super::{Msg, News, Packet};
+use super::{Run, entry, siblings, version};
+use quorumscope_engine::analysis::operations::{Operations, key_name};
+use quorumscope_engine::model::stage::{MessageLabel, Text};
+use quorumscope_engine::t;
+use quorumscope_engine::trace::Transit;
+
+pub(super) fn label(run: &Run<'_>, transit: &Transit, packet: &Packet) -> MessageLabel {
+    let kind = run.world.default_label(transit).text.full;
+    let about = |text: String, short: String| MessageLabel::new(Text::from(text).or(short));
+    let versions = packet.versions();
+    match &packet.msg {
+        Msg::Read { op } if op.read => MessageLabel::new(Operations::of(run.world).name(*op)),
+        Msg::Read { op } => about(t!("version of {key}?", key = key_name(op.key)), "v?".into()),
+        Msg::Value { stored: None, .. } => about(t!("no value").into(), "–".into()),
+        Msg::Value { op, .. } if !versions.is_empty() => {
+            let values = siblings::values(run, versions.iter().map(|(_, one)| one));
+            about(format!("{} = {values}", key_name(op.key)), values)
+        }
+        Msg::Value {
+            op,
+            stored: Some(stored),
+        } => {
+            let version = version(run, *stored);
+            match op.read {
+                true => about(
+                    format!("{} ({version})", entry(run, op.key, *stored)),
+                    version,
+                ),
+                false => MessageLabel::new(version),
+            }
+        }
+        Msg::Write { op, stored, .. } => {
+            let entry = entry(run, op.key, *stored);
+            let text = match (run.cast().is_client(transit.from), op.read) {
+                (false, _) => t!("handoff {entry}", entry),
+                (true, true) => t!("write back {entry}", entry),
+                (true, false) => format!("put {entry}"),
+            };
+            about(text, entry)
+        }
+        Msg::Hint { op, stored, home } => {
+            let (entry, home) = (entry(run, op.key, *stored), run.cast().short(*home));
+            about(t!("{entry} for {home}", entry, home), entry)
+        }
+        Msg::Repair { news } | Msg::Append { news, .. } if !news.is_empty() => {
+            let news = summary(run, news);
+            about(format!("{kind} {news}"), news)
+        }
+        Msg::Elsewhere { primary, .. } => about(
+            t!("primary is {primary}", primary = run.cast().short(*primary)),
+            kind,
+        ),
+        Msg::TakeOver { epoch } => about(t!("{role} · epoch {epoch}", role = kind, epoch), kind),
+        Msg::Ack { .. } | Msg::Appended { .. } => MessageLabel::faint(t!("ack")),
+        Msg::Beat { .. } => MessageLabel::faint(kind),
+        _ => MessageLabel::new(kind),
+    }
+}
+
+/// The one entry that a message carries, or how many there are.
+fn summary(run: &Run<'_>, news: &News) -> String {
+    match **news {
+        [(key, stored)] => entry(run, key, stored),
+        _ => {
+            let keys = news.chunk_by(|one, next| one.0 == next.0);
+            t!("{count:# key|# keys}", count = keys.count())
+        }
+    }
+}

@@ -1,0 +1,76 @@
+//! The latest operations of all clients, in which stale reads and lost writes are counted.
+
+use super::super::replica::Replica;
+use super::Run;
+use quorumscope_engine::check::consistency::{Operation, has_siblings, stale};
+use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_engine::trace::event_log::Asked;
+
+/// About this many operations are examined, however long the run is.
+const WINDOW: usize = 400;
+
+/// The end of a run's history.
+pub(super) struct Recent {
+    history: Vec<Operation>,
+    /// Whether it is the whole history.
+    pub(super) complete: bool,
+}
+
+impl Recent {
+    /// The completed operations among the latest of each client, and the writes that they read.
+    pub(super) fn of(run: &Run<'_>) -> Self {
+        let cast = run.cast();
+        let share = (WINDOW / usize::from(cast.clients().max(1))).max(2);
+        let (mut history, mut complete) = (Vec::new(), true);
+        for client in (cast.servers()..cast.total()).map(NodeId) {
+            let asked = issued(run, client);
+            let first = asked.len().saturating_sub(share);
+            complete &= first == 0;
+            let single =
+                |asked: &&Asked| asked.answered.is_none_or(|(_, read)| !has_siblings(read));
+            let latest = asked[first..].iter().filter(single);
+            let latest = latest.map(|asked| Operation::of(asked, run.now()));
+            history.extend(latest.filter(|one| one.writes || one.returned.is_some()));
+        }
+        let mut earlier: Vec<Operation> = Vec::new();
+        for read in history.iter().filter(|one| !one.writes && !complete) {
+            let (client, number) = (NodeId((read.value >> 32) as u16), read.value as u32);
+            let inside = number as usize + share > issued(run, client).len();
+            if !inside && !earlier.iter().any(|write| write.value == read.value) {
+                earlier.extend(write(run, (client, number)));
+            }
+        }
+        history.append(&mut earlier);
+        Self { history, complete }
+    }
+
+    /// The reads that returned a value that was overwritten before they began, by client and number.
+    pub(super) fn stale_reads(&self) -> Vec<(NodeId, u32)> {
+        let name = |read: usize| (self.history[read].client, self.history[read].number);
+        stale(&self.history).into_iter().map(name).collect()
+    }
+
+    /// How many acknowledged writes a primary lacks, without having a later write of their key.
+    pub(super) fn lost_writes(&self, run: &Run<'_>, primary: &Replica) -> usize {
+        let lost = |one: &&Operation| {
+            let held = primary.of(one.key).and_then(|held| write(run, held.write));
+            held.is_none_or(|held| held.returned.is_some_and(|at| at < one.called))
+        };
+        let acknowledged = |one: &&Operation| one.writes && one.returned.is_some();
+        self.history
+            .iter()
+            .filter(acknowledged)
+            .filter(lost)
+            .count()
+    }
+}
+
+/// The operations that a client has issued so far.
+fn issued<'a>(run: &Run<'a>, client: NodeId) -> &'a [Asked] {
+    &run.world.event_log().asked[client.index()][..run.world.asked(client)]
+}
+
+fn write(run: &Run<'_>, (client, number): (NodeId, u32)) -> Option<Operation> {
+    let asked = issued(run, client).get((number as usize).checked_sub(1)?)?;
+    Some(Operation::of(asked, run.now()))
+}

@@ -1,0 +1,235 @@
+//! A replica's card: the value and version of each key, and whether its copies are stale.
+
+use super::super::Stored;
+use super::super::replica::Replica;
+use super::{
+    NULL, Run, entry, hue, is_up, keys, latest_primary, named_card, replicas, siblings, value,
+    version,
+};
+use quorumscope_engine::analysis::operations::key_name;
+use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_engine::model::stage::{Card, Cell, Cells, Fill, Hue, Row, Text, Tone, duration};
+use quorumscope_engine::t;
+
+/// Up to this many keys have a fixed cell each; of more, the latest writes are shown.
+const FIXED_KEYS: u32 = 3;
+/// That many latest writes, or hints.
+const LATEST: usize = 8;
+/// No more keys of another replica are compared to find out whether a replica is stale.
+const COMPARED: usize = 256;
+
+pub(super) fn card(run: &Run<'_>, node: NodeId, replica: &Replica) -> Card {
+    let mut card = named_card(run, node);
+    if !replica.is_home() {
+        card.rows = vec![hints(run, replica)];
+        return card;
+    }
+    card.rows = match keys(run) {
+        keys if replica.context.settings.vectors() => siblings::rows(run, replica, keys),
+        1 => one_key(run, replica),
+        keys @ ..=FIXED_KEYS => {
+            let cells = (0..keys).map(|key| key_cell(run, replica, key));
+            vec![with_headings(cells.collect(), 0, "")]
+        }
+        _ => many_keys(run, replica),
+    };
+    if replica.context.settings.primary {
+        let role = match replica.leads() {
+            true => t!("primary"),
+            false if replica.order.primary == node => t!("candidate"),
+            false => t!("backup"),
+        };
+        card.tag = match replica.order.epoch {
+            0 => role.into(),
+            epoch => t!("{role} · epoch {epoch}", role, epoch).into(),
+        };
+        card.central = replica.leads();
+        let text = is_up(run, node).then(|| replication(run, node, replica));
+        card.rows.push(Row::line(text.unwrap_or_default()));
+    }
+    card
+}
+
+/// The replicas whose copies count as current: the latest primary, or without one all replicas.
+fn references<'a>(run: &Run<'a>) -> Vec<&'a Replica> {
+    match latest_primary(run) {
+        Some(primary) => vec![primary],
+        None => replicas(run).map(|(_, replica)| replica).collect(),
+    }
+}
+
+/// What is wrong with a replica's copy of a key: a newer version exists, or the primary lacks it.
+fn flag(run: &Run<'_>, replica: &Replica, key: u32) -> Option<&'static str> {
+    let settings = &replica.context.settings;
+    let of = |replica: &Replica| replica.of(key).map(|stored| settings.rank(stored));
+    let current = references(run).into_iter().map(of).max().flatten();
+    match of(replica) {
+        own if own < current => Some(t!("stale")),
+        own if own > current => Some(t!("diverged")),
+        _ => None,
+    }
+}
+
+pub(super) fn warning(flag: Option<&str>) -> Text {
+    let text = flag.map(|flag| Text::from(flag).toned(Tone::Bad).observed());
+    text.unwrap_or_default()
+}
+
+/// A cell in the colour of its version, so that replicas which disagree look different.
+fn cell(run: &Run<'_>, replica: &Replica, key: u32, text: Text) -> Cell {
+    let cell = match replica.of(key) {
+        Some(stored) => {
+            let description = format!("{}, {}", entry(run, key, stored), version(run, stored));
+            let hue = hue(run, stored);
+            Cell::new(text, hue, Fill::Solid, description)
+        }
+        None => {
+            let description = t!("{key}: no value", key = key_name(key));
+            Cell::new(text, Hue::SLATE, Fill::Empty, description)
+        }
+    };
+    Cell {
+        key: Some(key.into()),
+        flag: flag(run, replica, key).map(String::from),
+        ..cell
+    }
+}
+
+/// The value in large type, and below it the version with its writer, who breaks ties.
+fn one_key(run: &Run<'_>, replica: &Replica) -> Vec<Row> {
+    let (text, name, note) = match replica.of(0) {
+        Some(stored) => {
+            let client = run.cast().short(stored.write.0);
+            let note = Text::from(t!("written by {client}", client)).or(t!("by {client}", client));
+            (entry(run, 0, stored), version(run, stored), note)
+        }
+        None => (
+            format!("{} = {NULL}", key_name(0)),
+            "–".into(),
+            t!("no value").into(),
+        ),
+    };
+    let cells = Cells {
+        cells: vec![cell(run, replica, 0, name.into())],
+        note,
+        ..Cells::default()
+    };
+    let short = text.replace(' ', "");
+    let value = Row::Value(Text::from(text).or(short), warning(flag(run, replica, 0)));
+    vec![value, Row::Cells(cells)]
+}
+
+/// `x = 7` below its version.
+fn key_cell(run: &Run<'_>, replica: &Replica, key: u32) -> Cell {
+    let (stored, name) = (replica.of(key), key_name(key));
+    let text = match stored {
+        Some(stored) => format!("{name}={}", value(run, stored)),
+        None => format!("{name}=–"),
+    };
+    Cell {
+        heading: stored
+            .map(|stored| version(run, stored))
+            .unwrap_or_default()
+            .into(),
+        ..cell(run, replica, key, text.into())
+    }
+}
+
+pub(super) fn with_headings(cells: Vec<Cell>, more: usize, if_empty: &str) -> Row {
+    Row::Cells(Cells {
+        note: if cells.is_empty() { if_empty } else { "" }.into(),
+        cells,
+        more,
+        headings: true,
+        keep_last: true,
+        ..Cells::default()
+    })
+}
+
+/// The keys with the highest versions, and how many keys there are.
+fn many_keys(run: &Run<'_>, replica: &Replica) -> Vec<Row> {
+    let table = &replica.disk.table;
+    let rank = |stored| replica.context.settings.rank(stored);
+    let mut latest: Vec<(u32, Stored)> = Vec::new();
+    for (key, stored) in table.iter() {
+        let place = latest.partition_point(|(_, other)| rank(*other) <= rank(*stored));
+        latest.insert(place, (*key, *stored));
+        if latest.len() > LATEST {
+            latest.remove(0);
+        }
+    }
+    let cells: Vec<Cell> = latest
+        .iter()
+        .map(|(key, _)| key_cell(run, replica, *key))
+        .collect();
+    let lacks = |other: &Replica| {
+        let mut entries = other.disk.table.iter().take(COMPARED);
+        entries.any(|(key, stored)| replica.of(*key).is_none_or(|own| rank(own) < rank(*stored)))
+    };
+    let stale = references(run).into_iter().any(lacks).then(|| t!("stale"));
+    let flag = stale.or_else(|| flag(run, replica, latest.last()?.0));
+    let count = table.len();
+    let summary = Row::Line(t!("{count:# key|# keys}", count).into(), warning(flag));
+    vec![
+        with_headings(cells, count - latest.len(), t!("no value")),
+        summary,
+    ]
+}
+
+/// The writes that a fallback replica holds, each below the replica that it is for.
+fn hints(run: &Run<'_>, replica: &Replica) -> Row {
+    let more = replica.held.len().saturating_sub(LATEST);
+    let cells = replica.held[more..].iter().map(|held| {
+        let (home, entry) = (
+            run.cast().short(held.home),
+            entry(run, held.op.key, held.stored),
+        );
+        let hue = hue(run, held.stored);
+        let description = t!("{entry} for {home}", entry, home);
+        Cell {
+            heading: t!("for {home}", home).into(),
+            key: Some(
+                u64::from(held.op.number) << 32
+                    | u64::from(held.op.client.0) << 16
+                    | u64::from(held.home.0),
+            ),
+            ..Cell::new(entry.replace(' ', ""), hue, Fill::Tentative, description)
+        }
+    });
+    with_headings(cells.collect(), more, t!("no hinted writes"))
+}
+
+/// What a primary waits for, or whom a backup follows and for how much longer.
+fn replication(run: &Run<'_>, node: NodeId, replica: &Replica) -> Text {
+    if !replica.leads() {
+        let primary = run.cast().short(replica.order.primary);
+        return match run.world.node_status(node).waits {
+            _ if replica.order.primary == node => {
+                Text::from(t!("collecting state")).toned(Tone::Active)
+            }
+            Some((_, due)) => {
+                let left = duration(due.since(run.now()));
+                t!("follows {primary} · {left} left", primary, left).into()
+            }
+            None => t!("follows {primary}", primary).into(),
+        };
+    }
+    if let Some((version, held)) = replica.unacknowledged() {
+        let needed = replica.context.settings.copies_needed();
+        let text = t!(
+            "v{version} on {held} of {needed} needed",
+            version,
+            held,
+            needed
+        );
+        return Text::from(text)
+            .or(format!("v{version}: {held}/{needed}"))
+            .toned(Tone::Active);
+    }
+    match replica.unreplicated() {
+        0 => Text::default(),
+        count => Text::from(t!("{count:# write|# writes} not replicated", count))
+            .or(t!("{count} unreplicated", count))
+            .toned(Tone::Warn),
+    }
+}

@@ -1,0 +1,105 @@
+//! Siblings on the stage: each concurrent version of a key, with its vector clock.
+
+use super::super::replica::Replica;
+use super::super::siblings::{Clock, Sibling};
+use super::replica::{warning, with_headings};
+use super::{NULL, Run, entry, hue, replicas, value};
+use quorumscope_engine::analysis::operations::key_name;
+use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_engine::model::stage::{Cell, Fill, Row, Text};
+use quorumscope_engine::t;
+
+/// No more versions have a cell.
+const SHOWN: usize = 8;
+/// No more keys of a replica are looked at.
+const EXAMINED: usize = 256;
+/// Up to this many values are listed in a line.
+const LISTED: usize = 3;
+/// Up to this many clients, a short vector clock has an entry for each.
+const DENSE: u16 = 4;
+
+/// `7`, or `{7, 8}` for siblings.
+pub(super) fn values<'a>(run: &Run<'_>, siblings: impl Iterator<Item = &'a Sibling>) -> String {
+    let all: Vec<String> = siblings
+        .map(|one| value(run, one.stored).to_string())
+        .collect();
+    match all.len() {
+        0 => NULL.into(),
+        1 => all.concat(),
+        2..=LISTED => format!("{{{}}}", all.join(", ")),
+        _ => format!("{{{}, …}}", all[..LISTED - 1].join(", ")),
+    }
+}
+
+/// `[C3:2 C4:1]`, or in short `[2,1,0]` with an entry for each client.
+pub(super) fn clock(run: &Run<'_>, clock: &Clock) -> Text {
+    let cast = run.cast();
+    let named = |(client, count)| format!("{}:{count}", cast.short(client));
+    let full: Vec<String> = clock.entries().map(named).collect();
+    let short = match cast.clients() {
+        ..=DENSE => {
+            let count = |client| clock.get(NodeId(client)).to_string();
+            let counts: Vec<String> = (cast.servers()..cast.total()).map(count).collect();
+            counts.join(",")
+        }
+        _ => "…".into(),
+    };
+    Text::from(format!("[{}]", full.join(" "))).or(format!("[{short}]"))
+}
+
+/// A summary, and below it a cell for each version; keys with siblings come last and stay in view.
+pub(super) fn rows(run: &Run<'_>, replica: &Replica, keys: u32) -> Vec<Row> {
+    let table = &replica.siblings.table;
+    let examined = || table.iter().take(EXAMINED);
+    let (several, single): (Vec<_>, Vec<_>) = examined().partition(|(_, all)| all.all().len() > 1);
+    let versions = single.iter().chain(&several);
+    let versions = versions.flat_map(|(key, all)| all.all().iter().map(move |one| (**key, one)));
+    let versions: Vec<(u32, &Sibling)> = versions.collect();
+    let more = versions.len().saturating_sub(SHOWN);
+    let cells = versions[more..]
+        .iter()
+        .map(|(key, one)| cell(run, *key, one));
+    let flag = warning(is_stale(run, replica).then(|| t!("stale")));
+    let summary = match keys {
+        1 => {
+            let values = values(run, versions.iter().map(|(_, one)| *one));
+            let text = format!("{} = {values}", key_name(0));
+            let short = text.replace(' ', "");
+            Row::Value(Text::from(text).or(short), flag)
+        }
+        _ => {
+            let (count, conflicts) = (table.len(), several.len());
+            let text = t!(
+                "{count:# key|# keys}, {conflicts} with siblings",
+                count,
+                conflicts
+            );
+            Row::Line(Text::from(text).or(t!("{count:# key|# keys}", count)), flag)
+        }
+    };
+    let cells = with_headings(cells.collect(), more, t!("no value"));
+    vec![summary, cells]
+}
+
+fn cell(run: &Run<'_>, key: u32, version: &Sibling) -> Cell {
+    let stored = version.stored;
+    let (entry, clock) = (entry(run, key, stored), clock(run, &version.clock));
+    let description = format!("{entry}, {}", clock.full);
+    let text = entry.replace(' ', "");
+    Cell {
+        heading: clock.short.into(),
+        key: Some(super::write_number(run, stored)),
+        ..Cell::new(text, hue(run, stored), Fill::Solid, description)
+    }
+}
+
+/// Whether another replica has a version that this one neither has nor has superseded.
+fn is_stale(run: &Run<'_>, replica: &Replica) -> bool {
+    replicas(run).any(|(_, other)| {
+        let mut keys = other.siblings.table.iter().take(EXAMINED);
+        keys.any(|(key, theirs)| {
+            let own = replica.siblings.get(*key).unwrap_or_default();
+            theirs.all().iter().any(|version| !own.covers(version))
+        })
+    })
+}

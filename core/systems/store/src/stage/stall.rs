@@ -1,0 +1,137 @@
+//! Why operations cannot complete, while they cannot.
+
+use super::super::Store;
+use super::super::client::Client;
+use super::{Run, is_up, replicas, settings};
+use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_engine::model::stage::Text;
+use quorumscope_engine::model::workload;
+use quorumscope_engine::t;
+
+/// No more clients than this are examined.
+const EXAMINED: usize = 16;
+
+/// The cause that holds up the first client whose operations cannot complete.
+pub(super) fn alert(run: &Run<'_>) -> Option<Text> {
+    let cast = run.cast();
+    let clients = (cast.servers()..cast.total()).map(NodeId);
+    let active = clients.filter_map(|node| match run.node(node) {
+        Store::Client(client) if is_up(run, node) => Some((node, demand(run, node, client)?)),
+        _ => None,
+    });
+    let (mut alert, mut all) = (None, true);
+    for (node, demand) in active.take(EXAMINED) {
+        let cause = match settings(run).primary {
+            true => without_primary(run, node, demand),
+            false => without_quorum(run, node, demand),
+        };
+        all &= cause.is_some();
+        alert = alert.or(cause.map(|cause| (node, cause)));
+    }
+    let (node, Cause { what, why, short }) = alert?;
+    let what = match all {
+        true => what.to_owned(),
+        false => t!("{what} for {client}", what, client = cast.short(node)),
+    };
+    Some(Text::from(format!("{what}: {why}")).or(format!("{what}: {short}")))
+}
+
+/// Which kinds of operation a client has in progress or still to issue.
+#[derive(Clone, Copy)]
+struct Demand {
+    reads: bool,
+    writes: bool,
+}
+
+/// What is stalled, and why.
+struct Cause {
+    what: &'static str,
+    why: String,
+    short: &'static str,
+}
+
+fn demand(run: &Run<'_>, node: NodeId, client: &Client) -> Option<Demand> {
+    let number = |name| run.world.scenario().workload.number(name).unwrap_or(0);
+    let more = (run.world.asked(node) as i64) < number(workload::REQUESTS.name);
+    let share = number(workload::READS.name);
+    let open = |read| {
+        client
+            .open
+            .values()
+            .take(EXAMINED)
+            .any(|open| open.op.read == read)
+    };
+    let reads = open(true) || (more && share > 0);
+    let writes = open(false) || (more && share < 1000);
+    (reads || writes).then_some(Demand { reads, writes })
+}
+
+/// Whether a request from one node gets a response from another.
+fn reaches(run: &Run<'_>, from: NodeId, to: NodeId) -> bool {
+    let (world, condition) = (run.world, run.world.node_status(to));
+    let cut = world.severed(from, to) || world.severed(to, from);
+    condition.up && (from == to || !(condition.silent || cut))
+}
+
+/// How many of the replicas that store keys a node reaches.
+fn reached(run: &Run<'_>, from: NodeId) -> u16 {
+    let homes = (0..settings(run).homes).map(NodeId);
+    homes.filter(|to| reaches(run, from, *to)).count() as u16
+}
+
+fn too_few(run: &Run<'_>, what: &'static str, count: u16, needed: u16) -> Cause {
+    let all = settings(run).homes;
+    Cause {
+        what,
+        why: t!(
+            "{count} of {all} replicas reachable, {needed} needed",
+            count,
+            all,
+            needed
+        ),
+        short: t!("no quorum"),
+    }
+}
+
+fn without_quorum(run: &Run<'_>, client: NodeId, demand: Demand) -> Option<Cause> {
+    let (settings, count) = (settings(run), reached(run, client));
+    let mut fallbacks = (settings.homes..run.cast().servers()).map(NodeId);
+    let to_store = match fallbacks.any(|node| reaches(run, client, node)) {
+        true => 0,
+        false => settings.w,
+    };
+    let to_read = settings
+        .r
+        .max(if settings.write_back { to_store } else { 0 });
+    let to_write = to_store.max(settings.quorums(false).0);
+    let (reads, writes) = (
+        demand.reads && count < to_read,
+        demand.writes && count < to_write,
+    );
+    let (what, needed) = match (reads, writes) {
+        (true, true) => (t!("Stalled"), to_read.min(to_write)),
+        (true, false) => (t!("Reads stalled"), to_read),
+        (false, true) => (t!("Writes stalled"), to_write),
+        (false, false) => return None,
+    };
+    Some(too_few(run, what, count, needed))
+}
+
+fn without_primary(run: &Run<'_>, client: NodeId, demand: Demand) -> Option<Cause> {
+    let primaries = || replicas(run).filter(|(_, replica)| replica.leads());
+    let reachable = primaries().filter(|(node, _)| reaches(run, client, *node));
+    let Some(count) = reachable.map(|(node, _)| reached(run, node)).max() else {
+        let why = match primaries().map(|(node, _)| is_up(run, node)).max() {
+            Some(true) => t!("the primary is unreachable"),
+            Some(false) => t!("the primary is down"),
+            None => t!("no primary"),
+        };
+        return Some(Cause {
+            what: t!("Stalled"),
+            why: why.into(),
+            short: t!("no primary"),
+        });
+    };
+    let needed = settings(run).copies_needed();
+    (demand.writes && count < needed).then(|| too_few(run, t!("Writes stalled"), count, needed))
+}

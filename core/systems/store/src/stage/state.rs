@@ -1,0 +1,106 @@
+//! The state of replicas and clients in reports.
+
+use super::super::client::{Client, Open, Outcome};
+use super::super::replica::{Held, Replica};
+use super::super::siblings::{Clock, Sibling};
+use super::super::spec::Versioning;
+use super::super::{Store, Stored};
+use super::{Run, settings, value};
+use quorumscope_engine::analysis::operations::key_name;
+use quorumscope_engine::base::json::object::object;
+use quorumscope_engine::model::protocol::NodeId;
+use serde_json::Value;
+
+pub(super) fn state(run: &Run<'_>, node: NodeId) -> Value {
+    match run.node(node) {
+        Store::Replica(replica) => of_replica(run, replica),
+        Store::Client(client) => of_client(run, client),
+    }
+}
+
+/// A value, its write, and its version in the form that the run uses.
+fn version(run: &Run<'_>, stored: Stored, clock: Option<&Clock>) -> Value {
+    let (writer, write) = (stored.write.0, stored.op(0).to_string());
+    let mut fields =
+        object!({ "value": Value::from(value(run, stored)), "write": write, "writer": writer });
+    let counter = stored.version.counter;
+    match (clock, settings(run).versioning) {
+        (Some(clock), _) => fields["clock"] = clock.to_json(),
+        (_, Versioning::Timestamp) => fields["timestamp_ms"] = counter.cast_signed().into(),
+        _ => fields["version"] = counter.into(),
+    }
+    fields
+}
+
+/// The siblings, or without vector clocks the single version.
+fn versions(run: &Run<'_>, siblings: &[Sibling], single: Option<Stored>) -> Vec<Value> {
+    let sibling = |one: &Sibling| version(run, one.stored, Some(&one.clock));
+    match siblings {
+        [] => single.iter().map(|one| version(run, *one, None)).collect(),
+        all => all.iter().map(sibling).collect(),
+    }
+}
+
+fn of_replica(run: &Run<'_>, replica: &Replica) -> Value {
+    let key = |(key, stored): (&u32, &Stored)| {
+        let siblings = replica.siblings.get(*key).unwrap_or_default();
+        let versions = versions(run, siblings.all(), Some(*stored));
+        object!({ "key": key, "name": key_name(*key), "siblings": versions.len() > 1, "versions": versions })
+    };
+    let hint = |held: &Held| {
+        let mut fields = version(run, held.stored, held.clock.as_ref());
+        fields["key"] = held.op.key.into();
+        fields["for"] = held.home.0.into();
+        fields
+    };
+    let keys: Vec<Value> = replica.disk.table.iter().map(key).collect();
+    let hints: Vec<Value> = replica.held.iter().map(hint).collect();
+    let (order, ordered) = (&replica.order, settings(run).primary);
+    let role = match ordered {
+        true if replica.leads() => "primary",
+        true if order.primary == replica.context.id() => "candidate",
+        true => "backup",
+        false if replica.is_home() => "replica",
+        false => "fallback",
+    };
+    let mut fields = object!({ "role": role, "keys": keys, "hints": hints });
+    if ordered {
+        fields["epoch"] = order.epoch.into();
+        fields["primary"] = order.primary.0.into();
+    }
+    fields
+}
+
+fn of_client(run: &Run<'_>, client: &Client) -> Value {
+    let last = |(open, outcome): &(Open, Outcome)| {
+        let values: Vec<Value> = match (outcome, open.siblings.all()) {
+            (Outcome::TimedOut, _) => Vec::new(),
+            (Outcome::Done(stored), []) => {
+                stored.iter().map(|one| value(run, *one).into()).collect()
+            }
+            (_, all) => all
+                .iter()
+                .map(|one| value(run, one.stored).into())
+                .collect(),
+        };
+        let (op, completed) = (open.op, *outcome != Outcome::TimedOut);
+        object!({ "op": op.to_string(), "read": op.read, "key": op.key, "completed": completed, "values": values })
+    };
+    let books = client.books;
+    let mut fields = object!({
+        "completed": books.answered,
+        "timed_out": books.failed,
+        "pending": client.open.len(),
+        "read_repairs": books.repairs,
+        "last": client.last.as_ref().map(last),
+    });
+    if settings(run).vectors() {
+        let context =
+            |(key, clock): (&u32, &Clock)| object!({ "key": key, "clock": clock.to_json() });
+        fields["contexts"] = client.contexts.iter().map(context).collect();
+    }
+    if settings(run).primary {
+        fields["primary"] = client.primary.0.into();
+    }
+    fields
+}

@@ -1,0 +1,107 @@
+//! Stores with one mistake: each is caught by a promise.
+
+use super::scenario;
+use quorumscope_store::flaw;
+use quorumscope_store::flaw::REMOVABLE;
+use quorumscope_testkit::judge::catch;
+use serde_json::{Value, json};
+
+fn breaks(flaw: &'static str, property: &str, fields: &Value) {
+    catch(REMOVABLE, flaw, property, &scenario(fields));
+}
+
+fn ask(at: u64, client: u16, read: bool) -> Value {
+    json!({ "at_ms": at, "do": "request", "client": client, "read": read })
+}
+
+fn slow(from: u16, to: u16, kind: &str, extra: u64) -> Value {
+    json!({ "do": "slow", "from": from, "to": to, "kinds": [kind], "extra_ms": extra })
+}
+
+#[test]
+fn one_replica_too_few_and_a_reader_misses_the_write() {
+    breaks(
+        flaw::TOO_FEW,
+        "fresh",
+        &json!({ "workload": { "requests": 0 }, "script": [
+            slow(3, 1, "write", 400), slow(3, 2, "write", 400), slow(0, 4, "value", 100),
+            ask(0, 3, false), ask(100, 4, true)] }),
+    );
+}
+
+#[test]
+fn the_first_answer_may_be_the_oldest() {
+    breaks(
+        flaw::FIRST_WINS,
+        "fresh",
+        &json!({ "workload": { "requests": 0 }, "script": [
+            slow(3, 2, "write", 800), slow(0, 4, "value", 50), slow(1, 4, "value", 50),
+            ask(0, 3, false), ask(100, 4, true)] }),
+    );
+}
+
+#[test]
+fn whatever_came_last_may_have_been_sent_first() {
+    breaks(
+        flaw::LAST_WINS,
+        "fresh",
+        &json!({ "workload": { "requests": 0 }, "settings": { "r": 1, "w": 3 }, "script": [
+            { "do": "duplicate", "kinds": ["write"], "within_ms": 2000, "until_ms": 100 },
+            ask(0, 3, false), ask(300, 3, false), ask(2500, 4, true)] }),
+    );
+}
+
+#[test]
+fn a_number_that_is_used_twice_names_two_writes() {
+    let cut = |from: u16, to: u16, at: u64, until: u64| json!({ "at_ms": at, "do": "cut", "from": from, "to": to, "until_ms": until });
+    breaks(
+        flaw::NUMBER_AGAIN,
+        "converges",
+        &json!({ "clients": 1, "workload": { "requests": 0 }, "until_ms": 60_000,
+            "settings": { "anti_entropy_ms": 3000, "timeout_ms": 500 },
+            "script": [cut(3, 1, 15, 550), cut(3, 2, 15, 550), cut(0, 3, 560, 1000),
+                ask(0, 3, false), ask(600, 3, false)] }),
+    );
+}
+
+#[test]
+fn a_primary_that_acknowledges_early_may_take_the_write_with_it() {
+    let cut = |to: u16| json!({ "at_ms": 100, "do": "cut", "from": 0, "to": to, "until_ms": 600 });
+    breaks(
+        flaw::EARLY_ACK,
+        "kept",
+        &json!({ "clients": 1, "workload": { "requests": 0 },
+            "settings": { "mode": "primary", "failover": "timeout" },
+            "script": [cut(1), cut(2), ask(150, 3, false),
+                { "at_ms": 300, "do": "crash", "node": 0 }] }),
+    );
+}
+
+#[test]
+fn to_compare_and_to_take_nothing_over_leaves_copies_as_they_are() {
+    breaks(
+        flaw::COMPARES_ONLY,
+        "converges",
+        &json!({ "clients": 1, "workload": { "requests": 0 }, "until_ms": 60_000,
+            "settings": { "anti_entropy_ms": 1000 },
+            "script": [{ "do": "cut", "from": 3, "to": 2, "until_ms": 500 }, ask(0, 3, false)] }),
+    );
+}
+
+#[test]
+fn who_waits_for_all_gets_nothing_when_one_is_down() {
+    breaks(
+        flaw::ALL_OR_NOTHING,
+        "available",
+        &json!({ "script": [{ "do": "crash", "node": 2 }] }),
+    );
+}
+
+#[test]
+fn every_mistake_is_tried_here() {
+    let text = include_str!("flaws.rs");
+    for name in flaw::ALL {
+        let constant = name.to_uppercase().replace('-', "_");
+        assert!(text.contains(&format!("flaw::{constant}")), "{name}");
+    }
+}

@@ -1,0 +1,17 @@
+//! Each lesson shows what it is about: with a majority, with one copy that is enough, with a primary.
+
+use super::scenario;
+use quorumscope_testkit::judge::hold_to_lessons;
+use serde_json::json;
+
+#[test]
+fn every_lesson_shows_what_it_is_about() {
+    for fields in [
+        json!({}),
+        json!({ "settings": { "r": 1, "w": 1 } }),
+        json!({ "settings": { "mode": "primary" } }),
+        json!({ "nodes": 1 }),
+    ] {
+        hold_to_lessons(&scenario(&fields));
+    }
+}

@@ -1,0 +1,33 @@
+//! A store with several copies: its rules by hand-made numbers, its promises, its mistakes and its presets.
+
+mod cases;
+mod closed_forms;
+mod flaws;
+mod lessons;
+mod presets;
+mod properties;
+mod refusals;
+mod stage;
+
+use quorumscope_engine::scenario::Scenario;
+use quorumscope_engine::world::{World, open};
+use quorumscope_testkit::{finish, read};
+use serde_json::{Value, json};
+
+quorumscope_testkit::register!(quorumscope_store);
+
+/// A scenario of a store whose messages take ten milliseconds, with some of its fields.
+fn scenario(fields: &Value) -> Scenario {
+    let mut document = json!({ "protocol": "store", "latency": { "model": "constant", "ms": 10 } });
+    for (name, value) in fields.as_object().into_iter().flatten() {
+        document[name] = value.clone();
+    }
+    read(&document)
+}
+
+/// Its run, at the end.
+fn run(fields: &Value) -> Box<dyn World> {
+    let mut world = open(&scenario(fields));
+    finish(world.as_mut());
+    world
+}

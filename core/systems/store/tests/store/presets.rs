@@ -1,0 +1,50 @@
+//! Each preset keeps its promise: what breaks, how far it gets, and what it is there to show, with
+//! its own seed and with twenty others.
+
+use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_engine::world::World;
+use quorumscope_store as store;
+use quorumscope_testkit::judge::{failed, hold_to_counterparts, hold_to_presets, metric, sent};
+
+/// Whether all replicas that keep keys keep the same.
+fn same(world: &dyn World, homes: u16) -> bool {
+    let state = |node| world.sketch(NodeId(node)).state;
+    (1..homes).all(|node| state(node) == state(0))
+}
+
+/// Whether a run shows what its preset is about.
+fn shows(name: &str, world: &dyn World) -> bool {
+    let value = |name| metric(world, name);
+    let siblings = || world.visuals().state(NodeId(0))["keys"][0]["siblings"].clone();
+    match name {
+        "majority-answers" | "written-back" => value("failed") + value("stale") == 0.0,
+        "one-copy-is-enough" => value("stale") > 0.0,
+        "every-copy-must-have-it" => value("failed") > 0.0,
+        "it-will-be-there-soon" => same(world, 3),
+        "back-from-the-past" | "buried-write" | "skewed-timestamps" => value("stale") > 0.0,
+        "siblings" => siblings() == true && same(world, 3),
+        "siblings-reconciled" => siblings() == false && same(world, 3),
+        "now-you-see-it" => value("stale") == 0.0,
+        "neither-written-nor-not" => value("failed") > 0.0,
+        "cut-three-of-five" => failed(world, 5) == 0 && failed(world, 6) > 0,
+        "cut-one-of-five" => value("failed") == 0.0 && value("stale") > 0.0,
+        "cut-three-of-four" => failed(world, 4) > 0 && failed(world, 5) > 0,
+        "stand-ins" => value("failed") == 0.0 && sent(world, "hint") > 0 && same(world, 3),
+        // To Virginia and back twice, at least.
+        "near-and-far" => value("latency_p50_ms") > 80.0,
+        "dies-with-the-primary" | "outlives-the-primary" | "two-primaries" => {
+            world.sketch(NodeId(1)).round > 0
+        }
+        other => panic!("nobody says what {other} shows"),
+    }
+}
+
+#[test]
+fn every_preset_keeps_its_promise_with_its_own_seed_and_twenty_others() {
+    hold_to_presets(store::SYSTEM.presets, shows);
+}
+
+#[test]
+fn presets_are_found_by_name_and_have_two_sides() {
+    hold_to_counterparts(store::SYSTEM.presets);
+}

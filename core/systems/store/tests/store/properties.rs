@@ -1,0 +1,76 @@
+//! Promises hold where theory gives them, in any scenario, and theory says why it does not.
+
+use super::run as run_of;
+use proptest::strategy::Strategy;
+use quorumscope_engine::check::property::Guarantee;
+use quorumscope_engine::scenario::Scenario;
+use quorumscope_store as store;
+use quorumscope_testkit::arbitrary::scenarios_of;
+use quorumscope_testkit::judge::{given, hold_to_promises, hold_to_promises_in};
+use quorumscope_testkit::read;
+use serde_json::{Value, json};
+
+#[test]
+fn no_promise_breaks_that_theory_gives() {
+    hold_to_promises(store::SPEC, 600);
+}
+
+#[test]
+fn none_breaks_with_vector_clocks() {
+    let with_vectors = |drawn: Scenario| {
+        let mut document = drawn.to_value();
+        document["settings"] = json!({ "stamp": "vector", "anti_entropy_ms": 400, "repair": true });
+        read(&document)
+    };
+    let scenarios = scenarios_of(store::SPEC).prop_map(with_vectors);
+    hold_to_promises_in(store::SPEC, scenarios, 150, &["atomic"]);
+}
+
+#[test]
+fn theory_says_why_it_promises_less() {
+    let cases: [(&str, Value, &str); 8] = [
+        (
+            "fresh",
+            json!({ "settings": { "r": 1 } }),
+            "need not overlap: R + W = 1 + 2",
+        ),
+        (
+            "fresh",
+            json!({ "nodes": 5, "settings": { "sloppy": 2 } }),
+            "fallback replica",
+        ),
+        (
+            "fresh",
+            json!({ "settings": { "stamp": "own" } }),
+            "its own version counter",
+        ),
+        (
+            "fresh",
+            json!({ "settings": { "mode": "primary", "failover": "timeout" } }),
+            "partitioned old primary",
+        ),
+        ("atomic", json!({}), "a later read the old value"),
+        (
+            "kept",
+            json!({ "settings": { "mode": "primary", "failover": "timeout", "ack": "one" } }),
+            "asynchronous replication",
+        ),
+        ("converges", json!({}), "Without anti-entropy"),
+        (
+            "available",
+            json!({ "settings": { "ask": "exact" } }),
+            "one unresponsive replica",
+        ),
+    ];
+    for (promise, fields, says) in cases {
+        match given(&*run_of(&fields), promise) {
+            Guarantee::Never(why) | Guarantee::NotNow(why) => {
+                assert!(why.contains(says), "{promise}: {why}");
+            }
+            Guarantee::Promised => panic!("{promise} is promised with {fields}"),
+        }
+    }
+    for promise in ["fresh", "kept", "available"] {
+        assert!(given(&*run_of(&json!({})), promise).promised(), "{promise}");
+    }
+}

@@ -1,0 +1,269 @@
+//! The cards, labels and figures of `store` equal the state of its run.
+
+use quorumscope_engine::analysis::opening::Opening;
+use quorumscope_engine::analysis::operations::Operations;
+use quorumscope_engine::base::time::Time;
+use quorumscope_engine::check::consistency::{of_run, stale};
+use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_engine::model::stage::{Cells, Fill, Row};
+use quorumscope_engine::registry::presets;
+use quorumscope_engine::world::{World, open};
+use quorumscope_testkit::judge::metric;
+use quorumscope_testkit::{read, run};
+use serde_json::json;
+
+fn at(preset: &str, ms: u64) -> Box<dyn World> {
+    let mut world = open(&presets::find(preset).expect("a preset").scenario());
+    world.run_until(Time(ms * 1000), u64::MAX);
+    world
+}
+
+/// Visits a preset every 15 ms of its first 3 s, while the chronicle holds the whole future.
+fn throughout(preset: &str, mut visit: impl FnMut(&dyn World)) {
+    let mut world = at(preset, 0);
+    let start = world.save();
+    quorumscope_testkit::finish(world.as_mut());
+    world.load(&start);
+    for ms in (0..3000).step_by(15) {
+        world.run_until(Time(ms * 1000), u64::MAX);
+        visit(world.as_ref());
+    }
+}
+
+fn cells(world: &dyn World, node: u16, row: usize) -> Cells {
+    match world.visuals().card(NodeId(node)).rows.swap_remove(row) {
+        Row::Cells(cells) => cells,
+        other => panic!("{other:?}"),
+    }
+}
+
+fn says(world: &dyn World, node: u16) -> String {
+    world.visuals().card(NodeId(node)).spoken()
+}
+
+fn figure(world: &dyn World, label: &str) -> String {
+    let mut figures = world.visuals().headline().figures.into_iter();
+    let found = figures.find(|figure| figure.label == label);
+    found.expect("a figure").value.full
+}
+
+fn alert(world: &dyn World) -> String {
+    world.visuals().headline().alert.unwrap_or_default().full
+}
+
+#[test]
+fn a_replica_shows_the_values_of_its_portrait_and_flags_those_behind() {
+    let mut flagged = 0;
+    for (preset, row) in [("majority-answers", 1), ("it-will-be-there-soon", 0)] {
+        throughout(preset, |world| {
+            let logs = [0, 1, 2].map(|node| world.portrait(NodeId(node)).log);
+            for (node, log) in (0..).zip(&logs) {
+                for (slot, cell) in (1..).zip(cells(world, node, row).cells) {
+                    let own = log.iter().find(|held| held.slot == slot);
+                    assert_eq!(cell.fill == Fill::Solid, own.is_some());
+                    if let Some(own) = own {
+                        let entry = Operations::of(world).compact(own.value.as_ref().unwrap());
+                        assert_eq!(
+                            cell.description,
+                            format!("{entry}, v{}", own.digest.unwrap())
+                        );
+                    }
+                    let copies = || logs.iter().flatten().filter(|held| held.slot == slot);
+                    let version = own.and_then(|own| own.digest);
+                    if copies().any(|other| other.digest > version) {
+                        assert_eq!(cell.flag.as_deref(), Some("stale"));
+                        flagged += 1;
+                    } else if copies().all(|other| Some(other) == own) {
+                        assert_eq!(cell.flag, None);
+                    }
+                }
+                let mut card = world.visuals().card(NodeId(node));
+                card.conceal();
+                assert!(!card.spoken().contains("stale"));
+            }
+        });
+    }
+    assert!(flagged > 0);
+}
+
+#[test]
+fn a_client_shows_its_operation_and_its_quorum() {
+    let mut results = 0;
+    for preset in [
+        "majority-answers",
+        "every-copy-must-have-it",
+        "written-back",
+    ] {
+        throughout(preset, |world| {
+            for node in (3..6).filter(|node| world.asked(NodeId(*node)) > 0) {
+                let asked =
+                    world.event_log().asked[usize::from(node)][world.asked(NodeId(node)) - 1];
+                let (names, says) = (Operations::of(world), says(world, node));
+                assert!(says.contains(&names.name(asked.op)), "{says}");
+                let cells = cells(world, node, 1).cells;
+                let held = cells.iter().filter(|cell| cell.fill == Fill::Solid).count();
+                let answered = asked.answered.filter(|(at, _)| *at <= world.now());
+                if let Some(votes) = world.sketch(NodeId(node)).votes {
+                    assert_eq!(
+                        (held, cells.len()),
+                        (votes.held as usize, votes.needed as usize)
+                    );
+                    assert_eq!(says.contains("of W ="), votes.kind == "ack");
+                } else if let Some((_, result)) = answered {
+                    assert_eq!(held, cells.len());
+                    let result = names.result(asked.op, result).unwrap_or_default();
+                    if let Some(value) = result.strip_prefix("x = ") {
+                        assert!(says.contains(&format!("get x → {value}.")), "{says}");
+                        results += 1;
+                    }
+                } else {
+                    assert!(held < cells.len() && says.contains("timeout"), "{says}");
+                }
+            }
+        });
+    }
+    assert!(results > 0);
+}
+
+#[test]
+fn the_figures_count_the_stale_reads_and_timeouts_so_far() {
+    for preset in [
+        "one-copy-is-enough",
+        "cut-three-of-five",
+        "back-from-the-past",
+    ] {
+        throughout(preset, |world| {
+            assert_eq!(
+                figure(world, "stale reads"),
+                stale(&of_run(world)).len().to_string()
+            );
+            assert_eq!(
+                figure(world, "timeouts"),
+                metric(world, "failed").to_string()
+            );
+        });
+    }
+    let buried = at("buried-write", 2000);
+    assert_eq!(figure(buried.as_ref(), "N, R, W"), "3, 2, 2");
+    assert!(says(buried.as_ref(), 5).contains("get x → 13, stale"));
+}
+
+#[test]
+fn a_long_run_counts_only_recent_stale_reads_and_says_so() {
+    let world = run(&read(&json!({ "protocol": "store", "clients": 8,
+        "settings": { "r": 1, "w": 1, "ask": "exact" },
+        "workload": { "requests": 120, "gap_ms": 1 } })));
+    let recent: usize = figure(world.as_ref(), "recent stale reads")
+        .parse()
+        .unwrap();
+    assert!((1..stale(&of_run(world.as_ref())).len()).contains(&recent));
+}
+
+#[test]
+fn primary_backup_shows_roles_lag_and_lost_writes() {
+    let before = at("dies-with-the-primary", 1140);
+    assert!(says(before.as_ref(), 0).contains("not replicated"));
+    let backup = says(before.as_ref(), 1);
+    assert!(
+        backup.contains("backup") && backup.contains("stale"),
+        "{backup}"
+    );
+    assert_eq!(figure(before.as_ref(), "lost writes"), "0");
+    let after = at("dies-with-the-primary", 20_000);
+    let mut promises = after.properties().iter();
+    assert!(
+        !promises
+            .find(|one| one.promise.name == "kept")
+            .unwrap()
+            .holds()
+    );
+    assert_ne!(figure(after.as_ref(), "lost writes"), "0");
+    assert_eq!(figure(after.as_ref(), "primary"), "R1");
+    throughout("outlives-the-primary", |world| {
+        assert_eq!(figure(world, "lost writes"), "0");
+    });
+    assert_eq!(
+        figure(at("two-primaries", 3000).as_ref(), "primary"),
+        "R0, R1"
+    );
+}
+
+#[test]
+fn a_fallback_replica_shows_its_hints() {
+    let mut most = 0;
+    throughout("stand-ins", |world| {
+        let hints = cells(world, 3, 0);
+        let count = hints.cells.len() + hints.more;
+        assert_eq!(count, world.sketch(NodeId(3)).waiting as usize);
+        most = most.max(count);
+    });
+    assert!(most > 1);
+}
+
+#[test]
+fn a_stall_names_its_cause_and_a_healthy_or_finished_run_has_none() {
+    let quorum = "2 of 5 replicas reachable, 3 needed";
+    for (preset, ms, cause) in [
+        (
+            "every-copy-must-have-it",
+            1500,
+            "Writes stalled: 2 of 3 replicas reachable, 3 needed",
+        ),
+        (
+            "cut-three-of-four",
+            1000,
+            "Stalled: 2 of 4 replicas reachable, 3 needed",
+        ),
+        (
+            "cut-three-of-five",
+            1000,
+            &format!("Stalled for C6: {quorum}"),
+        ),
+        ("outlives-the-primary", 1300, "Stalled: the primary is down"),
+        ("every-copy-must-have-it", 20_000, ""),
+    ] {
+        assert_eq!(alert(at(preset, ms).as_ref()), cause, "{preset}");
+    }
+    for preset in [
+        "majority-answers",
+        "cut-one-of-five",
+        "stand-ins",
+        "near-and-far",
+    ] {
+        throughout(preset, |world| assert_eq!(alert(world), "", "{preset}"));
+    }
+}
+
+#[test]
+fn labels_say_the_value_that_a_message_carries() {
+    let mut checked = 0;
+    throughout("majority-answers", |world| {
+        world.in_flight(&mut |flight| {
+            let label = world.visuals().label(&flight.transit);
+            let kind = world.kinds()[usize::from(flight.transit.kind)].name;
+            assert_eq!(label.faint, kind == "ack");
+            let value = &world.contents(flight.transit.message).unwrap()["value"];
+            match (kind, value["wrote"].as_str()) {
+                ("write", Some(op)) => {
+                    assert_eq!(label.text.full, Operations::of(world).resolve(op));
+                }
+                ("value", Some(_)) => {
+                    assert!(label.text.full.contains(&format!("v{}", value["version"])));
+                }
+                _ => return,
+            }
+            checked += 1;
+        });
+    });
+    assert!(checked > 0);
+}
+
+#[test]
+fn the_opening_completes_a_write_and_a_read_within_ten_seconds() {
+    let opening = Opening::of("store");
+    let world = at(opening.preset.unwrap(), opening.speed.unwrap() as u64 * 10);
+    let mut history = of_run(world.as_ref());
+    history.retain(|one| one.returned.is_some() && one.value != 0);
+    assert!(history.iter().any(|one| one.writes) && history.iter().any(|one| !one.writes));
+    assert!(at(opening.preset.unwrap(), opening.still_ms).in_flight_count() > 0);
+}

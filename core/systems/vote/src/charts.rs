@@ -1,0 +1,123 @@
+//! The vote's charts: each process's estimate by round, and bivalence.
+
+use quorumscope_engine::analysis::chart::{Chart, Head, Key, Look, Matrix, Plot, Shape, Source};
+use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_engine::world::World;
+use quorumscope_engine::{t, text};
+
+/// In the order of tabs.
+pub(super) const ALL: &[&Chart] = &[&ROUNDS];
+
+const ROUNDS: Chart = Chart {
+    name: "rounds",
+    title: "Bivalence",
+    asks: "Bivalence: which values can still be decided?",
+    plot: Source::Run(plot),
+};
+
+const fn key(name: &'static str, look: Look) -> Key {
+    Key { name, look }
+}
+
+const STATES: &[Key] = &[
+    key("0", Look::Main),
+    key("1", Look::Warn),
+    key(text!("bivalent"), Look::Faint),
+];
+/// The state of a round in which either value can still be decided.
+pub(super) const BOTH: u8 = 2;
+
+/// So many rounds have a column: the last.
+const MOST: usize = 40;
+
+/// A process's phase, once that is its decision.
+fn note(phase: &str) -> &str {
+    if phase.starts_with("decided") {
+        t(phase)
+    } else {
+        ""
+    }
+}
+
+fn plot(world: &dyn World) -> Plot {
+    let cast = &world.scenario().cast;
+    let nodes = (0..cast.total()).map(NodeId);
+    let votes: Vec<_> = nodes
+        .map(|node| {
+            let log = world.portrait(node).log;
+            (node, log.iter().map(|cell| cell.stage).collect::<Vec<_>>())
+        })
+        .collect();
+    let last = votes.iter().map(|(_, was)| was.len()).max().unwrap_or(0);
+    let first = last.saturating_sub(MOST);
+    let of = |was: &[Option<u8>], round: usize| was.get(round).copied().flatten();
+    let mut rows: Vec<(Head, Vec<Option<u8>>)> = votes
+        .iter()
+        .map(|(node, was)| {
+            let phase = world.sketch(*node).phase;
+            let head = Head {
+                name: cast.short(*node),
+                node: Some(*node),
+                note: note(phase).into(),
+                ..Head::default()
+            };
+            (head, (first..last).map(|round| of(was, round)).collect())
+        })
+        .collect();
+    let coin = world.scenario().settings.flag("coin");
+    let possible = |round: usize| {
+        let all = votes.iter().map(|(_, was)| of(was, round));
+        possible(&all.collect::<Option<Vec<u8>>>()?, coin)
+    };
+    let possible: Vec<Option<u8>> = (first..last).map(possible).collect();
+    let now = possible.iter().rev().flatten().next().copied();
+    let decided = votes
+        .iter()
+        .filter(|(node, _)| world.sketch(*node).done > 0);
+    let decided = decided.count();
+    rows.push((
+        Head {
+            name: t!("valence").into(),
+            group: 1,
+            ..Head::default()
+        },
+        possible,
+    ));
+    let column = |round: usize| Head {
+        name: (round + 1).to_string(),
+        ..Head::default()
+    };
+    Plot {
+        says: match (decided, now) {
+            (0, Some(BOTH)) => t!(
+                "In round {last} the configuration is still bivalent: either value can be decided.",
+                last
+            ),
+            (0, Some(value)) => t!(
+                "The configuration is univalent: only {value} can be decided, whatever the message order.",
+                value
+            ),
+            (0, None) => t!("The first round has begun.").into(),
+            (some, _) => t!("{some} of {all} have decided.", some, all = votes.len()),
+        },
+        shape: Shape::Matrix(Matrix {
+            of: (text!("process"), text!("round")),
+            states: STATES,
+            rows,
+            columns: (first..last).map(column).collect(),
+        }),
+    }
+}
+
+/// What can still win if voters are for these values as a round begins [19].
+pub(super) fn possible(votes: &[u8], coin: bool) -> Option<u8> {
+    let ones = votes.iter().filter(|vote| **vote == 1).count();
+    Some(match ones {
+        0 => 0,
+        ones if ones == votes.len() => 1,
+        _ if coin => BOTH,
+        // Nobody can see a majority for 1, and whoever sees none is for 0.
+        ones if 2 * ones <= votes.len() => 0,
+        _ => BOTH,
+    })
+}

@@ -1,0 +1,21 @@
+//! Introductory explanations of why the FLP vote sends each kind of message.
+
+use super::spec;
+use quorumscope_engine::analysis::lesson::Reason;
+use quorumscope_engine::t;
+
+/// In the order in which a vote meets them.
+pub(super) const REASONS: &[Reason] = &[Reason {
+    kind: "propose-1",
+    says: |scenario| {
+        let settings = spec::settings(&scenario.settings, &scenario.cast);
+        let n = u32::from(scenario.cast.total());
+        t!(
+            "Each process waits for only {some} of {all} reports, because the rest may have crashed. \
+                Processes can therefore see different reports, so a second phase asks whether any saw a \
+                majority.",
+            some = n - settings.f,
+            all = n
+        )
+    },
+}];

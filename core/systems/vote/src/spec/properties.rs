@@ -1,0 +1,197 @@
+//! The vote's properties: agreement, validity and termination.
+
+use super::settings;
+use quorumscope_engine::base::time::Time;
+use quorumscope_engine::check::assumptions::FaultAssumptions;
+use quorumscope_engine::check::property::CheckContext;
+use quorumscope_engine::check::property::{
+    Checker, ClaimFilter, EnvironmentChange, Evaluation, EvaluationContext, Guarantee, Property,
+};
+use quorumscope_engine::fault::Family;
+use quorumscope_engine::model::protocol::{Claim, NodeId};
+use quorumscope_engine::scenario::Scenario;
+use quorumscope_engine::shared::decisions::{OneValue, Unanimity, decided, no_decision};
+use quorumscope_engine::{t, text};
+
+const FLP: &str = "Fischer, Lynch & Paterson, Impossibility of distributed consensus with one faulty process, JACM 1985";
+const BEN_OR: &str = "Ben-Or, Another advantage of free choice, PODC 1983";
+const VALUES: &[&str] = &["0", "1"];
+
+/// In the order of reports.
+pub(super) const ALL: &[&Property] = &[&AGREEMENT, &VALIDITY, &TERMINATION];
+
+const AGREEMENT: Property = Property {
+    name: text!("agreement"),
+    says: "No two correct processes decide different values.",
+    source: FLP,
+    gravity: 9,
+    given: sober,
+    hears: &[ClaimFilter::Reached],
+    judge: |_| {
+        Box::new(OneValue::new(
+            VALUES,
+            "{first} decided {one}, but {second} decided {other}",
+        ))
+    },
+};
+
+const VALIDITY: Property = Property {
+    name: text!("validity"),
+    says: "If all processes start with the same value, no other value is decided.",
+    source: BEN_OR,
+    gravity: 8,
+    given: sober,
+    hears: &[ClaimFilter::Reached],
+    judge: |scenario| {
+        let says = "all started with {wanted}, but {who} decided {other}";
+        let settings = settings::read(&scenario.settings, &scenario.cast);
+        let all = (0..scenario.total_nodes()).map(NodeId);
+        let inputs: Vec<usize> = all.map(|node| settings.starts_with(node).into()).collect();
+        Box::new(Unanimity::new(VALUES, says, &inputs))
+    },
+};
+
+const TERMINATION: Property = Property {
+    name: text!("termination"),
+    says: "Every correct process that does not crash eventually decides.",
+    source: FLP,
+    gravity: 1,
+    given: |assumptions| {
+        let settings = settings::read(&assumptions.settings, &assumptions.cast);
+        Guarantee::Never(match settings.coin {
+            true => t!("With coin tosses the algorithm terminates with probability 1, but within no fixed time.").into(),
+            false => t!(
+                "FLP: in an asynchronous system, no deterministic algorithm that tolerates one crash can \
+                    guarantee termination."
+            )
+            .into(),
+        })
+    },
+    hears: &[ClaimFilter::Reached, ClaimFilter::Entered],
+    judge: |scenario| Box::new(Termination::new(scenario)),
+};
+
+/// Voters believe each other, and remember.
+fn sober(assumptions: &FaultAssumptions) -> Guarantee {
+    match (assumptions.liars, assumptions.forgetful) {
+        (0, 0) => Guarantee::Promised,
+        (_, 0) => {
+            Guarantee::NotNow(t!("The algorithm does not tolerate Byzantine processes.").into())
+        }
+        _ => Guarantee::NotNow(t!("A process has lost its state in a restart.").into()),
+    }
+}
+
+/// Who has decided. That somebody has not is no violation: it may still do so.
+#[derive(Clone, Debug)]
+struct Termination {
+    settings: settings::Settings,
+    decided: Vec<bool>,
+    down: Vec<NodeId>,
+    /// From when on each process is Byzantine, if ever.
+    byzantine: Vec<Option<Time>>,
+    /// The first fault that can lose a message between running processes.
+    lossy: Option<Time>,
+    /// The highest round that a correct process has begun.
+    round: u32,
+    now: Time,
+}
+
+impl Termination {
+    fn new(scenario: &Scenario) -> Self {
+        let all = (0..scenario.total_nodes()).map(NodeId);
+        let corrupted = |node| {
+            let orders = scenario.script.iter();
+            orders
+                .filter_map(|order| order.corrupts(node).map(|_| order.at))
+                .min()
+        };
+        let lossy = scenario.script.iter().filter(|order| {
+            !matches!(order.fault.family, Family::Timing | Family::Control)
+                && !matches!(order.fault.name, "crash" | "duplicate" | "reorder")
+                && order.args.name("behaviour") != Some("delay")
+        });
+        Self {
+            settings: settings::read(&scenario.settings, &scenario.cast),
+            decided: vec![false; scenario.total_nodes().into()],
+            down: Vec::new(),
+            byzantine: all.map(corrupted).collect(),
+            lossy: lossy.map(|order| order.at).min(),
+            round: 0,
+            now: Time::ZERO,
+        }
+    }
+
+    /// How many correct processes are up and have not decided.
+    fn waiting(&self) -> usize {
+        let all = (0..).map(NodeId).zip(&self.decided).zip(&self.byzantine);
+        all.filter(|((node, decided), since)| {
+            !**decided && !self.down.contains(node) && since.is_none_or(|since| since > self.now)
+        })
+        .count()
+    }
+}
+
+impl Checker for Termination {
+    fn boxed(&self) -> Box<dyn Checker> {
+        Box::new(self.clone())
+    }
+
+    fn claim(&mut self, claim: &Claim, context: &mut CheckContext<'_>) {
+        if let Claim::Entered { round, .. } = claim {
+            self.round = self.round.max(*round);
+        }
+        if decided(claim).is_some() {
+            self.decided[context.node.index()] = true;
+        }
+    }
+
+    fn changed(&mut self, change: &EnvironmentChange<'_>) {
+        self.down = change.down.to_vec();
+    }
+
+    fn settle(&mut self, present: &EvaluationContext<'_>) -> Option<Evaluation> {
+        self.now = present.now;
+        Some(Evaluation {
+            judged: self.decided.contains(&true) && self.waiting() == 0,
+            breaks: Vec::new(),
+        })
+    }
+
+    fn why_unchecked(&self) -> Option<String> {
+        let (waiting, round, all) = (self.waiting(), self.round, self.decided.len());
+        let (up, needed) = (all - self.down.len(), all - self.settings.f as usize);
+        if waiting == 0 || round == 0 {
+            return Some(no_decision());
+        }
+        let so_far = t!(
+            "By round {round}, {waiting:one process has|# processes have} not decided.",
+            round,
+            waiting
+        );
+        let why = if up < needed {
+            t!(
+                "Each phase needs {needed} of the {all} processes, but only {up:one is|# are} up: more \
+                    have crashed than the algorithm tolerates.",
+                needed,
+                all,
+                up
+            )
+        } else if self.lossy.is_some_and(|since| since <= self.now) {
+            t!(
+                "The algorithm assumes reliable links and never retransmits, so a message lost to a \
+                    fault of this run can block it forever."
+            )
+            .into()
+        } else if self.settings.coin {
+            t!("A finite run cannot refute termination: with coin tosses, a decision follows with probability 1.").into()
+        } else {
+            t!(
+                "A finite run cannot refute termination, but by FLP some schedule of message delays \
+                    prevents a decision forever."
+            )
+            .into()
+        };
+        Some(format!("{so_far} {why}"))
+    }
+}

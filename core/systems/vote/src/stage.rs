@@ -1,0 +1,230 @@
+//! The vote on the stage: each process's estimate, and the reports and proposals that it counts.
+
+mod state;
+
+use super::charts::{BOTH, possible};
+use super::{Heard, Msg, Voter};
+use quorumscope_engine::analysis::opening::{Opening, Panel};
+use quorumscope_engine::model::protocol::{Message, NodeId, Voters};
+use quorumscope_engine::model::stage::{
+    Arrangement, Card, Cell, Cells, Figure, Fill, Flow, Group, Headline, Hue, MessageLabel,
+    Observer, Row, Staging, Text, Tone,
+};
+use quorumscope_engine::t;
+use quorumscope_engine::trace::Transit;
+
+type Run<'a> = Observer<'a, Voter>;
+
+pub(super) const STAGING: Staging<Voter> = Staging {
+    arrangement,
+    headline,
+    card,
+    label,
+    state: state::state,
+    ..Staging::DEFAULT
+};
+
+pub(crate) const OPENING: Opening = Opening {
+    preset: Some("four-slow-links"),
+    speed: Some(8.0),
+    still_ms: 54,
+    panel: Panel::Chart(0),
+    settings: &["starts", "coin", "voters", "latency"],
+};
+
+impl Voter {
+    /// The last round that it began.
+    fn last_round(&self) -> u32 {
+        self.was.len() as u32
+    }
+
+    /// How many reports or proposals it waits for, its own included.
+    fn quorum(&self) -> u32 {
+        u32::from(self.context.cast.total()) - self.context.settings.f
+    }
+
+    /// The reports or the proposals of its last round; until there are any, of the round before.
+    fn tally(&self, proposals: bool) -> &Heard {
+        let half = (self.last_round(), proposals);
+        let mut open = self.heard.iter();
+        let open = open.find(|heard| (heard.round, heard.proposals) == half && heard.all() > 0);
+        open.unwrap_or(&self.counted[usize::from(proposals)])
+    }
+}
+
+fn arrangement(run: &Run<'_>) -> Arrangement {
+    let processes = Group::each(0..run.cast().total(), 180);
+    Arrangement::new(Flow::Ring, vec![vec![processes]])
+}
+
+fn headline(run: &Run<'_>) -> Headline {
+    let coin = run.node(NodeId(0)).context.settings.coin;
+    let title = match coin {
+        true => Text::from(t!("Randomized consensus (Ben-Or)")).or("Ben-Or"),
+        false => Text::from(t!("Asynchronous consensus (FLP)")).or("FLP"),
+    };
+    let round = run.nodes.iter().map(Voter::last_round).max().unwrap_or(0);
+    let values = match valence(run, round, coin) {
+        BOTH => Text::from(t!("0 or 1")).toned(Tone::Warn),
+        value => t!("only {value}", value).into(),
+    };
+    let decided = run.nodes.iter().filter(|voter| voter.decided.is_some());
+    let (some, all) = (decided.count(), run.nodes.len());
+    let tone = if some == all { Tone::Good } else { Tone::Plain };
+    let decided = Text::from(t!("{some} of {all}", some, all)).toned(tone);
+    Headline {
+        title,
+        figures: vec![
+            Figure::new(t!("round"), round.to_string()),
+            Figure::new(t!("still possible"), values.observed()),
+            Figure::new(t!("decided"), decided),
+        ],
+        alert: stall(run),
+    }
+}
+
+/// The value that can still be decided, or [`BOTH`], by the estimates with which the last two rounds
+/// began. A process that has not begun a round may begin it with either value.
+fn valence(run: &Run<'_>, round: u32, coin: bool) -> u8 {
+    if let Some(value) = run.nodes.iter().find_map(|voter| voter.decided) {
+        return value.into();
+    }
+    for round in round.saturating_sub(2)..round {
+        let [low, high] = [false, true].map(|unknown| {
+            let was = |voter: &Voter| *voter.was.get(round as usize).unwrap_or(&unknown);
+            let estimates: Vec<u8> = run.nodes.iter().map(|voter| was(voter).into()).collect();
+            possible(&estimates, coin)
+        });
+        if low == high && low != Some(BOTH) {
+            return low.unwrap_or(BOTH);
+        }
+    }
+    BOTH
+}
+
+/// Why undecided processes wait in vain: nothing is in flight, and nothing is ever sent again.
+fn stall(run: &Run<'_>) -> Option<Text> {
+    let (mut up, mut waiting) = (0, 0);
+    for (node, voter) in (0..).map(NodeId).zip(run.nodes) {
+        let lost_state = voter.round == u32::MAX && voter.decided.is_none();
+        if !run.world.node_status(node).up || lost_state {
+            continue;
+        }
+        // It is about to begin a round.
+        if voter.round == voter.counted[1].round {
+            return None;
+        }
+        up += 1;
+        waiting += u32::from(voter.decided.is_none());
+    }
+    if waiting == 0 || run.world.in_flight_count() > 0 {
+        return None;
+    }
+    let (all, needed) = (run.nodes.len(), run.node(NodeId(0)).quorum());
+    Some(match up < needed {
+        true => Text::from(t!(
+            "Stalled: only {up} of {all} processes can vote, {needed} needed",
+            up,
+            all,
+            needed
+        ))
+        .or(t!("Stalled: no quorum")),
+        false => Text::from(t!(
+            "Stalled: {waiting:one process waits|# processes wait} for lost messages",
+            waiting
+        ))
+        .or(t!("Stalled: messages lost")),
+    })
+}
+
+fn card(run: &Run<'_>, node: NodeId) -> Card {
+    let (voter, mut card) = (run.node(node), run.card(node));
+    let (round, estimate) = (voter.last_round(), u8::from(voter.x));
+    card.tag = match (round, voter.round) {
+        (0, 0) => Text::default(),
+        (0, _) => Text::from(t!("not participating")).or(t!("out")),
+        _ => t!("round {round}", round).into(),
+    };
+    let state = match voter.decided {
+        Some(value) => {
+            let decided = if value {
+                t!("decided 1")
+            } else {
+                t!("decided 0")
+            };
+            let decided = Text::from(decided).or(format!("✓ {}", u8::from(value)));
+            Row::value(decided.toned(Tone::Good))
+        }
+        None => Row::Value(
+            Text::from(t!("estimate {estimate}", estimate)).or(estimate.to_string()),
+            t!("undecided").into(),
+        ),
+    };
+    card.rows = vec![state, tally_row(voter, false), tally_row(voter, true)];
+    card
+}
+
+/// A cell for each report or proposal that a process needs, its own first.
+fn tally_row(voter: &Voter, proposes: bool) -> Row {
+    let (heard, needed, me) = (voter.tally(proposes), voter.quorum(), voter.context.id());
+    let (round, mut cells) = (heard.round, Vec::new());
+    let earlier = round < voter.last_round();
+    let fill = if earlier {
+        Fill::Tentative
+    } else {
+        Fill::Solid
+    };
+    let values = [(Some(false), "0"), (Some(true), "1"), (None, "?")];
+    for (senders, (value, text)) in heard.by.iter().zip(values) {
+        let msg = Msg {
+            round,
+            proposes,
+            value,
+        };
+        for sender in senders.iter() {
+            let what = t!(
+                "{text} from {sender}",
+                text,
+                sender = voter.context.cast.name(sender)
+            );
+            let cell = Cell {
+                key: Some(sender.0.into()),
+                ..Cell::new(text, Hue(msg.kind() as u8), fill, what)
+            };
+            cells.insert(if sender == me { 0 } else { cells.len() }, cell);
+        }
+    }
+    let (some, all) = (heard.all(), needed);
+    let missing = Cell::new(" ", Hue::SLATE, Fill::Empty, t!("nothing").into());
+    cells.resize(cells.len().max(needed as usize), missing);
+    let majority = |senders: &Voters| 2 * senders.count() > u32::from(voter.context.cast.total());
+    let note = match () {
+        () if round == 0 => String::new(),
+        () if earlier => t!("last round").into(),
+        () if some < all || proposes => t!("{some} of {all}", some, all),
+        () if heard.by.iter().any(majority) => t!("majority").into(),
+        () => t!("no majority").into(),
+    };
+    Row::Cells(Cells {
+        label: if proposes {
+            t!("proposals")
+        } else {
+            t!("reports")
+        }
+        .into(),
+        cells,
+        note: note.into(),
+        ..Cells::default()
+    })
+}
+
+/// A message is faint once its recipient has gone on without it.
+fn label(run: &Run<'_>, transit: &Transit, msg: &Msg) -> MessageLabel {
+    let recipient = run.node(transit.to);
+    let value = msg.value.map_or("?", |value| if value { "1" } else { "0" });
+    let kind = run.world.default_label(transit).text;
+    MessageLabel {
+        faint: (msg.round, msg.proposes) < (recipient.round, recipient.proposed),
+        ..MessageLabel::new(kind.or(value))
+    }
+}

@@ -1,0 +1,22 @@
+//! The state of a process in reports: its estimates and its decision.
+
+use super::Run;
+use quorumscope_engine::base::json::object::object;
+use quorumscope_engine::model::protocol::NodeId;
+use serde_json::Value;
+
+pub(super) fn state(run: &Run<'_>, node: NodeId) -> Value {
+    let voter = run.node(node);
+    let phase = match (voter.round, voter.proposed) {
+        (0 | u32::MAX, _) => None,
+        (_, false) => Some("report"),
+        (_, true) => Some("propose"),
+    };
+    object!({
+        "initial_value": u8::from(voter.context.settings.starts_with(node)),
+        "estimate": u8::from(voter.x),
+        "decision": voter.decided.map(u8::from),
+        "round": voter.last_round(),
+        "phase": phase,
+    })
+}

@@ -1,0 +1,55 @@
+//! Votes with one mistake: each is caught by a promise.
+
+use super::scenario;
+use quorumscope_engine::world::open;
+use quorumscope_testkit::broken;
+use quorumscope_testkit::finish;
+use quorumscope_testkit::judge::catch;
+use quorumscope_vote::flaw;
+use quorumscope_vote::flaw::REMOVABLE;
+use serde_json::json;
+
+/// Draws runs until one breaks the promise by this mistake.
+fn breaks(flaw: &'static str, property: &str, nodes: u16) {
+    let latency = json!({ "model": "uniform", "min_ms": 5, "max_ms": 100 });
+    let drawn = (0..3000).map(|seed| {
+        scenario(&json!({ "nodes": nodes, "seed": seed, "latency": latency, "until_ms": 5000, "settings": { "starts": [1, 2] } }))
+    });
+    let caught = drawn.into_iter().find(|drawn| {
+        let mut flawed = drawn.clone();
+        flawed.flaw = Some(flaw);
+        let mut world = open(&flawed);
+        finish(world.as_mut());
+        broken(&*world).contains(&property)
+    });
+    catch(
+        REMOVABLE,
+        flaw,
+        property,
+        &caught.unwrap_or_else(|| panic!("{flaw} breaks nothing")),
+    );
+}
+
+#[test]
+fn half_is_no_majority() {
+    breaks(flaw::HALF_IS_ENOUGH, "agreement", 5);
+}
+
+#[test]
+fn what_was_said_before_counts_no_more() {
+    breaks(flaw::COUNTS_LATE, "agreement", 3);
+}
+
+#[test]
+fn one_proposal_binds() {
+    breaks(flaw::ADOPTS_NOTHING, "agreement", 3);
+}
+
+#[test]
+fn every_mistake_is_tried_here() {
+    let text = include_str!("flaws.rs");
+    for name in flaw::ALL {
+        let constant = name.to_uppercase().replace('-', "_");
+        assert!(text.contains(&format!("flaw::{constant}")), "{name}");
+    }
+}

@@ -1,0 +1,23 @@
+//! Promises hold where theory gives them, in any scenario.
+
+use proptest::prelude::*;
+use quorumscope_engine::model::knob::Value;
+use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_testkit::arbitrary::scenarios_of;
+use quorumscope_testkit::judge::hold_to_promises_in;
+use quorumscope_vote as vote;
+
+#[test]
+fn no_promise_breaks_that_theory_gives() {
+    // Validity applies only to equal initial values.
+    let drawn = (scenarios_of(vote::SPEC), any::<bool>());
+    let scenarios = drawn.prop_map(|(mut scenario, unanimous)| {
+        if unanimous {
+            let all = (0..scenario.total_nodes()).map(NodeId).collect();
+            scenario.settings.0.insert("starts", Value::Nodes(all));
+        }
+        scenario
+    });
+    // By FLP, theory never guarantees termination.
+    hold_to_promises_in(vote::SPEC, scenarios, 100, &["termination"]);
+}

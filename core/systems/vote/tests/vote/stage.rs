@@ -1,0 +1,135 @@
+//! The cards of the vote show each process's estimate, and the messages that it counts.
+
+use quorumscope_engine::analysis::opening::Opening;
+use quorumscope_engine::base::time::Time;
+use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_engine::model::stage::{Fill, Row};
+use quorumscope_engine::registry::presets::find;
+use quorumscope_engine::scenario::Scenario;
+use quorumscope_engine::trace::EventKind;
+use quorumscope_engine::world::{World, open};
+use quorumscope_testkit::judge::metric;
+use quorumscope_testkit::{read, replicas, run};
+use quorumscope_vote as vote;
+use serde_json::{Value, json};
+
+fn at(preset: &str, ms: u64) -> Box<dyn World> {
+    let mut world = open(&find(preset).expect("a preset").scenario());
+    world.record(true);
+    world.run_until(Time(ms * 1000), u64::MAX);
+    world
+}
+
+fn figures(world: &dyn World) -> Vec<String> {
+    let figures = world.visuals().headline().figures.into_iter();
+    figures.map(|figure| figure.value.full).collect()
+}
+
+/// The kinds of the first two reports or proposals of a round that a process sent or received.
+fn first_two(world: &dyn World, node: NodeId, round: u32, proposals: bool) -> Vec<u8> {
+    let (mut own, mut other) = (None, None);
+    for event in world.event_log().events.iter().filter(|e| e.node == node) {
+        let (first, kind, label) = match &event.what {
+            EventKind::Sent { kind, label, .. } => (&mut own, *kind, *label),
+            EventKind::Delivered(transit) => (&mut other, transit.kind, transit.label),
+            _ => continue,
+        };
+        if label.view == round && (kind >= 2) == proposals {
+            first.get_or_insert(kind);
+        }
+    }
+    own.into_iter().chain(other).collect()
+}
+
+#[test]
+fn cards_and_figures_follow_the_events_of_every_preset() {
+    for preset in vote::SYSTEM.presets {
+        for ms in [0, 15, 25, 54, 75, 130, 555] {
+            let world = at(preset.name, ms);
+            for node in replicas(&*world) {
+                let (card, portrait) = (world.visuals().card(node), world.portrait(node));
+                let round = portrait.log.len() as u32;
+                assert_eq!(card.tag.full, format!("round {round}"));
+                let state = portrait.sketch.phase.replace("for", "estimate");
+                assert!(card.rows[0].spoken().starts_with(&state));
+                for (row, proposals) in card.rows[1..].iter().zip([false, true]) {
+                    let Row::Cells(row) = row else {
+                        panic!("no cells: {row:?}");
+                    };
+                    let solid = row.cells.iter().filter(|cell| cell.fill == Fill::Solid);
+                    let kinds: Vec<u8> = solid.map(|cell| cell.hue.0).collect();
+                    let counted = first_two(&*world, node, round, proposals);
+                    assert_eq!(kinds, counted, "{} at {ms} ms", preset.name);
+                    assert_eq!(row.cells.len(), 2);
+                }
+            }
+            let figures = figures(&*world);
+            assert_eq!(figures[0], metric(&*world, "rounds").to_string());
+            assert_eq!(figures[2], format!("{} of 3", metric(&*world, "decided")));
+        }
+    }
+}
+
+#[test]
+fn the_only_possible_value_is_the_one_that_is_decided_and_no_healthy_run_stalls() {
+    let mut early = 0;
+    for seed in 0..40 {
+        let (nodes, coin) = (3 + seed % 3, seed % 2 == 0);
+        let scenario = read(&json!({ "protocol": "vote", "nodes": nodes, "seed": seed,
+            "settings": { "coin": coin, "starts": [0, 1] } }));
+        let decided = run(&scenario).sketch(NodeId(0)).phase;
+        let mut world = open(&scenario);
+        loop {
+            let figures = figures(&*world);
+            if figures[1] != "0 or 1" {
+                assert_eq!(figures[1].replace("only", "decided"), decided);
+                early += u32::from(figures[2].starts_with("0 "));
+            }
+            assert_eq!(world.visuals().headline().alert, None);
+            if !world.step() {
+                break;
+            }
+        }
+    }
+    assert!(early > 0, "univalence shows before the first decision");
+}
+
+#[test]
+fn a_stall_names_its_cause() {
+    let alert = |script: Value| {
+        let scenario: Scenario = read(&json!({ "protocol": "vote", "script": script }));
+        let alert = run(&scenario).visuals().headline().alert;
+        alert.map(|alert| alert.full)
+    };
+    let fault = |what: &str, node: u16| json!({ "do": what, "node": node });
+    assert_eq!(alert(json!([fault("crash", 0)])), None);
+    assert_eq!(
+        alert(json!([fault("crash", 0), fault("crash", 1)])).unwrap(),
+        "Stalled: only 1 of 3 processes can vote, 2 needed"
+    );
+    assert_eq!(
+        alert(json!([fault("silence", 0), fault("silence", 1)])).unwrap(),
+        "Stalled: 3 processes wait for lost messages"
+    );
+}
+
+#[test]
+fn the_opening_stays_bivalent_round_after_round() {
+    let opening = Opening::of("vote");
+    let (preset, speed) = (opening.preset.unwrap(), opening.speed.unwrap() as u64);
+    assert_eq!(figures(&*at(preset, 10 * speed)), ["5", "0 or 1", "0 of 3"]);
+    let later = at(preset, 600 * speed);
+    assert!(!later.ended());
+    assert_eq!(figures(&*later), ["241", "0 or 1", "0 of 3"]);
+
+    let world = at(preset, opening.still_ms);
+    let mut late = 0;
+    world.in_flight(&mut |flight| {
+        let (transit, label) = (flight.transit, world.visuals().label(&flight.transit));
+        assert_eq!(label.text.full, world.kinds()[transit.kind as usize].title);
+        // The proposals of round 3 left at 50 ms.
+        assert_eq!(label.faint, transit.sent < Time(50_000));
+        late += u32::from(label.faint);
+    });
+    assert_eq!(late, 4);
+}

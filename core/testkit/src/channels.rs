@@ -1,0 +1,152 @@
+//! Helpers for the tests of FIFO channels and of the systems that use them.
+
+use crate::finish;
+use quorumscope_engine::base::time::Time;
+use quorumscope_engine::check::verdict::{Status, verdicts};
+use quorumscope_engine::registry::presets::find;
+use quorumscope_engine::scenario::Scenario;
+use quorumscope_engine::world::{World, open};
+use serde_json::{Value, json};
+
+/// The scenario of a preset.
+pub fn preset(name: &str) -> Scenario {
+    find(name).expect("a preset").scenario()
+}
+
+/// A run at its end, with every event recorded.
+pub fn recorded(scenario: &Scenario) -> Box<dyn World> {
+    let mut world = open(scenario);
+    world.record(true);
+    finish(world.as_mut());
+    world
+}
+
+/// The run of a preset until a time.
+pub fn at(name: &str, ms: u64) -> Box<dyn World> {
+    let mut world = open(&preset(name));
+    world.record(true);
+    world.run_until(Time(ms * 1000), u64::MAX);
+    world
+}
+
+/// An object with the fields of another one; nested objects are merged too.
+pub fn with(mut object: Value, more: &Value) -> Value {
+    for (name, value) in more.as_object().expect("an object") {
+        object[name] = match object[name].is_object() && name != "latency" {
+            true => with(object[name].take(), value),
+            false => value.clone(),
+        };
+    }
+    object
+}
+
+/// The field that the reader names when it refuses a document.
+pub fn refused(document: &Value) -> String {
+    let problem = Scenario::from_value(document).err();
+    let problem = problem.unwrap_or_else(|| panic!("accepted: {document}"));
+    problem.path.clone()
+}
+
+/// A letter for each property: `h` holds, `v` violated, `n` not checked; a capital if it is guaranteed.
+pub fn letters(world: &dyn World) -> String {
+    let letters = verdicts(world).into_iter().map(|verdict| {
+        let letter = match verdict.status {
+            Status::Holds => 'h',
+            Status::Violated => 'v',
+            Status::NotChecked(_) => 'n',
+        };
+        match verdict.given.promised() {
+            true => letter.to_ascii_uppercase(),
+            false => letter,
+        }
+    });
+    letters.collect()
+}
+
+/// The figures of the headline.
+pub fn figures(world: &dyn World) -> Vec<String> {
+    let figures = world.visuals().headline().figures.into_iter();
+    figures.map(|figure| figure.value.full).collect()
+}
+
+/// The distinct labels of the messages in flight, sorted.
+pub fn labels(world: &dyn World) -> Vec<String> {
+    let mut all = Vec::new();
+    world.in_flight(&mut |flight| all.push(world.visuals().label(&flight.transit).text.full));
+    all.sort();
+    all.dedup();
+    all
+}
+
+/// Reproducible random choices from a seed.
+pub struct Dice(pub u64);
+
+impl Dice {
+    /// A number below `bound`.
+    pub fn below(&mut self, bound: u64) -> u64 {
+        self.0 = (self.0 ^ self.0 >> 29).wrapping_add(0x9e37_79b9_7f4a_7c15);
+        self.0 = self.0.wrapping_mul(0xbf58_476d_1ce4_e5b9);
+        (self.0 >> 33) % bound
+    }
+
+    /// One of these.
+    pub fn pick<T: Copy>(&mut self, all: &[T]) -> T {
+        all[self.below(all.len() as u64) as usize]
+    }
+
+    /// Up to `most` faults that begin in the first 300 ms, of the first `sorts` sorts.
+    pub fn faults(&mut self, nodes: u64, kinds: &[&str], sorts: u64, most: u64) -> Vec<Value> {
+        let count = self.below(most + 1);
+        (0..count)
+            .map(|_| self.fault(nodes, kinds, sorts))
+            .collect()
+    }
+
+    fn fault(&mut self, nodes: u64, kinds: &[&str], sorts: u64) -> Value {
+        let (at, span, from) = (self.below(300), 1 + self.below(150), self.below(nodes));
+        let to = (from + 1 + self.below(nodes.max(2) - 1)) % nodes;
+        let (kind, until, message) = (
+            self.pick(kinds),
+            at + 1 + self.below(150),
+            1 + self.below(25),
+        );
+        let mut fault = match self.below(sorts) {
+            0 => json!({ "do": "slow", "from": from, "kinds": [kind], "extra_ms": span }),
+            1 => json!({ "do": "reorder", "from": from, "spread_ms": span }),
+            2 => json!({ "do": "cut", "from": from, "to": to, "hold": true }),
+            3 => json!({ "do": "cut", "from": from, "to": to, "hold": true, "kinds": [kind] }),
+            4 => json!({ "do": "isolate", "node": from, "hold": true }),
+            5 => json!({ "do": "cut", "from": from, "to": to }),
+            6 => json!({ "do": "omit", "node": from, "per_mille": 400 }),
+            7 => json!({ "do": "duplicate", "from": from, "per_mille": 600 }),
+            8 => {
+                json!({ "do": "tamper", "message": message, "to": to, "how": "delay", "extra_ms": span })
+            }
+            9 => {
+                json!({ "do": "tamper", "message": message, "to": to, "how": self.pick(&["drop", "duplicate"]) })
+            }
+            10 => json!({ "do": "crash", "node": from }),
+            11 => json!({ "do": "restart", "node": from }),
+            _ => {
+                json!({ "do": "restart", "node": from, "keeps": self.pick(&["stale", "nothing"]) })
+            }
+        };
+        fault["at_ms"] = at.into();
+        if !["tamper", "crash", "restart"]
+            .iter()
+            .any(|name| fault["do"] == *name)
+        {
+            fault["until_ms"] = until.into();
+        }
+        fault
+    }
+}
+
+/// The sorts of [`Dice::faults`] that only delay messages.
+pub const DELAYS: u64 = 5;
+/// Those, and the sorts that lose messages when they are sent.
+pub const LOSSES: u64 = 7;
+/// All sorts but the loss of a disk.
+pub const DISKS_INTACT: u64 = 12;
+/// All sorts.
+pub const ANY: u64 = 13;

@@ -1,0 +1,209 @@
+//! What every system is held to: its presets, its promises, its mistakes.
+
+use crate::{broken, read, run};
+use proptest::prelude::*;
+use proptest::test_runner::{Config, RngAlgorithm, TestRng, TestRunner};
+use quorumscope_engine::analysis::metric::ANSWERED;
+use quorumscope_engine::analysis::preset::Preset;
+use quorumscope_engine::base::time::{Span, Time};
+use quorumscope_engine::check::assumptions::FaultAssumptions;
+use quorumscope_engine::check::property::Guarantee;
+use quorumscope_engine::check::verdict::{Status, verdicts};
+use quorumscope_engine::model::removable::{self, RemovableRule};
+use quorumscope_engine::model::spec::Spec;
+use quorumscope_engine::registry::lessons_of;
+use quorumscope_engine::registry::presets::find;
+use quorumscope_engine::scenario::Scenario;
+use quorumscope_engine::trace::DropReason;
+use quorumscope_engine::world::{World, open};
+use std::cell::Cell;
+
+/// What is measured of a run under this name.
+///
+/// # Panics
+/// If there is no such metric, or nothing to measure it by.
+#[must_use]
+pub fn metric(world: &dyn World, name: &str) -> f64 {
+    let mut metrics = quorumscope_engine::registry::metrics_of(world.scenario().spec.name).iter();
+    let metric = metrics.find(|metric| metric.name == name);
+    let measure = metric.unwrap_or_else(|| panic!("no metric {name}")).measure;
+    measure(world).unwrap_or_else(|| panic!("nothing to measure {name} by"))
+}
+
+/// How many messages of a kind were sent.
+///
+/// # Panics
+/// If there is no such kind.
+#[must_use]
+pub fn sent(world: &dyn World, kind: &str) -> u64 {
+    let place = world.kinds().iter().position(|known| known.name == kind);
+    world.stats().sent[place.unwrap_or_else(|| panic!("no kind {kind}"))]
+}
+
+/// How many operations of a client failed.
+#[must_use]
+pub fn failed(world: &dyn World, client: u16) -> usize {
+    let asked = &world.event_log().asked[usize::from(client)];
+    asked.iter().filter(|asked| asked.failed.is_some()).count()
+}
+
+/// Whether theory gives a promise at the end of a run.
+///
+/// # Panics
+/// If the system does not make it.
+#[must_use]
+pub fn given(world: &dyn World, name: &str) -> Guarantee {
+    let assumptions = FaultAssumptions::of(world);
+    let mut all = world.properties().iter();
+    let standing = all.find(|standing| standing.promise.name == name);
+    assumptions.gives(standing.expect(name).promise)
+}
+
+/// Holds a system to its properties where theory guarantees them, in so many random scenarios.
+///
+/// # Panics
+/// With the scenario in which one is violated, or if one was guaranteed and checked too seldom.
+pub fn hold_to_promises(spec: &'static Spec, cases: u32) {
+    hold_to_promises_in(spec, crate::arbitrary::scenarios_of(spec), cases, &[]);
+}
+
+/// A property must be guaranteed and checked in so many cases, or its test says too little.
+const FEWEST_CASES: u32 = 5;
+
+/// The same in scenarios of one's own. `exempt` names properties that theory guarantees in none of
+/// them, or that another test counts.
+///
+/// # Panics
+/// As [`hold_to_promises`] does.
+pub fn hold_to_promises_in(
+    spec: &'static Spec,
+    scenarios: impl Strategy<Value = Scenario>,
+    cases: u32,
+    exempt: &[&str],
+) {
+    let config = Config {
+        cases,
+        failure_persistence: None,
+        ..Config::default()
+    };
+    let rng = TestRng::deterministic_rng(RngAlgorithm::ChaCha);
+    let applied = vec![Cell::new(0); spec.promises.len()];
+    let outcome = TestRunner::new_with_rng(config, rng).run(&scenarios, |drawn| {
+        let world = run(&drawn);
+        let all = spec.promises.iter().zip(verdicts(&*world)).zip(&applied);
+        for ((property, verdict), count) in all.filter(|((_, one), _)| one.given.promised()) {
+            let violated = verdict.status == Status::Violated;
+            prop_assert!(!violated, "{} broke: {}", property.name, drawn.canonical());
+            count.set(count.get() + u32::from(verdict.status == Status::Holds));
+        }
+        Ok(())
+    });
+    outcome.unwrap_or_else(|failure| panic!("{failure}"));
+    let counts = spec.promises.iter().zip(applied);
+    let rare: Vec<_> = counts
+        .map(|(property, count)| (property.name, count.get()))
+        .filter(|(name, count)| *count < FEWEST_CASES && !exempt.contains(name))
+        .collect();
+    assert!(
+        rare.is_empty(),
+        "guaranteed and checked in too few of {cases} cases: {rare:?}"
+    );
+}
+
+/// Checks that a planted bug violates a property in a run that violates none without it.
+///
+/// One of the system's `removable` rules is removed as users do it, by the setting `broken`, and the
+/// property that its catalogue entry names must be violated too.
+///
+/// # Panics
+/// If a property is violated without the bug, or one of these is not violated with it.
+pub fn catch(removable: &[RemovableRule], flaw: &'static str, property: &str, scenario: &Scenario) {
+    assert_eq!(broken(&*run(scenario)), [""; 0], "without {flaw}");
+    let rule = removable.iter().find(|rule| rule.name == flaw);
+    let mut flawed = scenario.clone();
+    if rule.is_some() {
+        let mut document = scenario.to_value();
+        document["settings"][removable::SETTING] = flaw.into();
+        flawed = read(&document);
+    } else {
+        flawed.flaw = Some(flaw);
+    }
+    let broken = broken(&*run(&flawed));
+    for expected in rule.map(|rule| rule.property).into_iter().chain([property]) {
+        assert!(broken.contains(&expected), "{flaw}: broke {broken:?}");
+    }
+}
+
+/// Holds presets to what they say, each with its own seed and twenty others: what breaks, how many
+/// answers there are, why messages are lost, and what `shows` says they are about.
+///
+/// # Panics
+/// With all that disappoints.
+pub fn hold_to_presets(presets: &[&Preset], shows: impl Fn(&str, &dyn World) -> bool) {
+    let mut disappointments = Vec::new();
+    for preset in presets {
+        for seed in [preset.scenario().seed].into_iter().chain(100..120) {
+            let why = disappoints(preset, seed, &shows);
+            disappointments.extend(why.map(|why| format!("{} with {seed}: {why}", preset.name)));
+        }
+    }
+    assert!(disappointments.is_empty(), "{disappointments:#?}");
+}
+
+fn disappoints(
+    preset: &Preset,
+    seed: u64,
+    shows: &impl Fn(&str, &dyn World) -> bool,
+) -> Option<String> {
+    let world = run(&Scenario {
+        seed,
+        ..preset.scenario()
+    });
+    let (world, expects) = (world.as_ref(), &preset.expects);
+    let answered = (ANSWERED.measure)(world).unwrap_or_default() as usize;
+    let breaks = broken(world);
+    let (least, most) = expects.answered;
+    let lost = |reason: &&DropReason| world.stats().dropped[**reason as usize] == 0;
+    if breaks != expects.breaks {
+        return Some(format!("breaks {breaks:?}"));
+    }
+    if !(least..=most).contains(&answered) {
+        return Some(format!("{answered} answers"));
+    }
+    if let Some(reason) = expects.drops.iter().find(lost) {
+        return Some(format!("loses nothing to {}", reason.name()));
+    }
+    (!shows(preset.name, world)).then(|| "does not show what it is about".into())
+}
+
+/// Each lesson of a scenario's system shows what it is about, and not before it has run.
+///
+/// # Panics
+/// With the lesson that does not.
+pub fn hold_to_lessons(bare: &Scenario) {
+    for lesson in lessons_of(bare.spec.name) {
+        let (mut document, name) = (bare.to_value(), lesson.button);
+        document["script"] = (lesson.script)(bare).into();
+        let mut world = open(&crate::read(&document));
+        assert!(!(lesson.shown)(world.as_ref()), "{name}: shown at once");
+        world.run_until(Time::ZERO + Span::from_ms(20_000), u64::MAX);
+        assert!((lesson.shown)(world.as_ref()), "{name}: {document}");
+        assert!(!(lesson.watch)(bare).is_empty() && !(lesson.taught)(bare).is_empty());
+    }
+}
+
+/// Presets are found by their names, and each that has a counterpart breaks other promises than that.
+///
+/// # Panics
+/// With the names of those that do not.
+pub fn hold_to_counterparts(presets: &[&Preset]) {
+    for preset in presets {
+        assert_eq!(find(preset.name).map(|found| found.name), Some(preset.name));
+        let Some(name) = preset.counterpart else {
+            continue;
+        };
+        let other = find(name).unwrap_or_else(|| panic!("no {name}"));
+        let breaks = |preset: &Preset| preset.expects.breaks.len();
+        assert_ne!(breaks(preset), breaks(other), "{} and {name}", preset.name);
+    }
+}

@@ -1,0 +1,66 @@
+//! Helpers for the tests of any system. It depends on no system, so editing one rebuilds only that.
+
+pub mod arbitrary;
+pub mod channels;
+pub mod judge;
+pub mod scripted_events;
+pub mod short_runs;
+pub mod stage;
+
+use quorumscope_engine::base::time::Time;
+use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_engine::report::report;
+use quorumscope_engine::scenario::Scenario;
+use quorumscope_engine::world::{World, open};
+use serde_json::Value;
+
+/// Defines the registry of a test program, with the system of this crate alone.
+#[macro_export]
+macro_rules! register {
+    ($system:ident) => {
+        quorumscope_engine::define_registry!(built_in: &[$system::SYSTEM], listed: [$system]);
+    };
+}
+
+/// The scenario that a document describes.
+///
+/// # Panics
+/// If the reader refuses it.
+#[must_use]
+pub fn read(document: &Value) -> Scenario {
+    Scenario::from_value(document).unwrap_or_else(|problem| panic!("{problem}: {document}"))
+}
+
+/// The run of a scenario, at its end.
+#[must_use]
+pub fn run(scenario: &Scenario) -> Box<dyn World> {
+    let mut world = open(scenario);
+    finish(world.as_mut());
+    world
+}
+
+/// Lets a run come to its end.
+pub fn finish(world: &mut dyn World) {
+    while !world.run_until(Time::NEVER, 1 << 20) {}
+}
+
+/// The report on the run of a document.
+#[must_use]
+pub fn report_on(document: &Value) -> Value {
+    report(run(&read(document)).as_ref())
+}
+
+/// The names of the promises that are broken.
+#[must_use]
+pub fn broken(world: &dyn World) -> Vec<&'static str> {
+    let broken = world
+        .properties()
+        .iter()
+        .filter(|property| !property.holds());
+    broken.map(|property| property.promise.name).collect()
+}
+
+/// The replicas of a run.
+pub fn replicas(world: &dyn World) -> impl Iterator<Item = NodeId> + use<> {
+    (0..world.scenario().servers()).map(NodeId)
+}

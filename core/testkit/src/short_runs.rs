@@ -1,0 +1,161 @@
+//! Helpers for protocols that end within a few message delays: atomic commit and Paxos.
+
+use crate::read;
+use proptest::prelude::*;
+use proptest::sample::{select, subsequence};
+use quorumscope_engine::base::time::Time;
+use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_engine::registry::presets::find;
+use quorumscope_engine::scenario::Scenario;
+use quorumscope_engine::world::{World, open};
+use serde_json::{Value, json};
+use std::collections::BTreeSet;
+
+/// A scenario of three seconds whose messages take 10 ms.
+pub fn document(protocol: &str, settings: Value, script: Value) -> Value {
+    let mut document = json!({ "protocol": protocol, "until_ms": 3000,
+        "latency": { "model": "constant", "ms": 10 } });
+    (document["settings"], document["script"]) = (settings, script);
+    document
+}
+
+/// The document of a preset.
+pub fn preset(name: &str) -> Value {
+    find(name).expect(name).scenario().to_value()
+}
+
+/// The document with one more field, such as `settings.acks`.
+pub fn with(mut document: Value, path: &str, value: impl Into<Value>) -> Value {
+    *path.split('.').fold(&mut document, |it, key| &mut it[key]) = value.into();
+    document
+}
+
+/// An action at one node.
+pub fn act(at_ms: u64, action: &str, node: u16) -> Value {
+    json!({ "at_ms": at_ms, "do": action, "node": node })
+}
+
+/// A restart that loses the last writes to the disk.
+pub fn stale(at_ms: u64, node: u16, lost_writes: u32) -> Value {
+    json!({ "at_ms": at_ms, "do": "restart", "node": node, "keeps": "stale",
+        "lost_writes": lost_writes })
+}
+
+/// A restart with an empty disk.
+pub fn wipe(at_ms: u64, node: u16) -> Value {
+    with(act(at_ms, "restart", node), "keeps", "nothing")
+}
+
+/// Drops the messages of a kind that are sent at one moment.
+pub fn drop_at(at_ms: u64, kind: &str) -> Value {
+    json!({ "at_ms": at_ms, "until_ms": at_ms + 1, "do": "cut", "kinds": [kind] })
+}
+
+/// One field of the `state` of each node of these roles in a report.
+pub fn states(report: &Value, roles: &[&str], field: &str) -> Value {
+    let nodes = roles.iter().filter_map(|role| report[role].as_array());
+    let field = |node: &Value| node["state"].get(field).expect(field).clone();
+    nodes.flatten().map(field).collect()
+}
+
+/// The values of some metrics in a report.
+pub fn metrics(report: &Value, names: &[&str]) -> Value {
+    let value = |name: &&str| report["metrics"].get(name).expect(name).clone();
+    names.iter().map(value).collect()
+}
+
+/// The status of a property in a report, and whether it is guaranteed.
+pub fn verdict<'a>(report: &'a Value, property: &str) -> (&'a str, bool) {
+    let mut all = report["properties"].as_array().into_iter().flatten();
+    let found = all.find(|it| it["name"] == property).expect(property);
+    let status = found["status"].as_str().expect("a status");
+    (status, found["guaranteed"] == true)
+}
+
+/// The field for which the reader refuses a document.
+pub fn refused_field(document: &Value) -> String {
+    let problem = Scenario::from_value(document).err();
+    problem.expect("a refusal").path.clone()
+}
+
+/// The run of a document at a time.
+pub fn at(document: &Value, ms: u64) -> Box<dyn World> {
+    let mut world = open(&read(document));
+    world.record(true);
+    world.run_until(Time(ms * 1000), u64::MAX);
+    world
+}
+
+/// Checks that a node's card shows all of these texts at a time.
+#[track_caller]
+pub fn assert_card(document: &Value, ms: u64, node: u16, texts: &[&str]) {
+    let card = at(document, ms).visuals().card(NodeId(node)).spoken();
+    for text in texts {
+        assert!(card.contains(text), "no {text:?} at {ms} ms in: {card}");
+    }
+}
+
+/// The figures of the headline at a time.
+pub fn figures(document: &Value, ms: u64) -> Vec<String> {
+    let figures = at(document, ms).visuals().headline().figures.into_iter();
+    figures.map(|figure| figure.value.full).collect()
+}
+
+/// The alert of the headline at a time.
+pub fn alert(document: &Value, ms: u64) -> Option<String> {
+    let alert = at(document, ms).visuals().headline().alert;
+    alert.map(|alert| alert.full)
+}
+
+/// The distinct labels of the messages in flight at a time, in alphabetical order.
+pub fn labels(document: &Value, ms: u64) -> Vec<String> {
+    let (world, mut labels) = (at(document, ms), BTreeSet::new());
+    world.in_flight(&mut |it| {
+        labels.insert(world.visuals().label(&it.transit).text.full);
+    });
+    Vec::from_iter(labels)
+}
+
+/// A time in the first 300 ms; half of them are in the first 60 ms.
+pub fn early() -> impl Strategy<Value = u64> {
+    prop_oneof![0..60u64, 0..300u64]
+}
+
+/// An early crash, or an early restart with an intact disk.
+pub fn early_crash(nodes: u16) -> impl Strategy<Value = Value> {
+    let parts = (early(), select(vec!["crash", "restart"]), 0..nodes);
+    parts.prop_map(|(at, action, node)| act(at, action, node))
+}
+
+/// An early fault that leaves disks intact. A network fault ends within 300 ms.
+pub fn early_fault(nodes: u16) -> impl Strategy<Value = Value> {
+    let side = subsequence(Vec::from_iter(0..nodes), 1..usize::from(nodes));
+    let halves = side.prop_map(move |side| {
+        let rest = Vec::from_iter((0..nodes).filter(|node| !side.contains(node)));
+        json!({ "do": "partition", "groups": [side, rest] })
+    });
+    let of_node = (0..nodes, 1..200u32).prop_flat_map(|(node, ms)| {
+        select(vec![
+            json!({ "do": "cut", "from": node }),
+            json!({ "do": "cut", "to": node }),
+            json!({ "do": "omit", "node": node, "per_mille": 500 }),
+            json!({ "do": "slow", "from": node, "extra_ms": ms }),
+            json!({ "do": "reorder", "spread_ms": ms }),
+            json!({ "do": "duplicate", "per_mille": 700 }),
+        ])
+    });
+    let network = (prop_oneof![1 => halves, 5 => of_node], early(), 1..300u64);
+    prop_oneof![
+        4 => network.prop_map(|(it, at, ms)| with(with(it, "at_ms", at), "until_ms", at + ms)),
+        3 => early_crash(nodes),
+        1 => (early(), 0..nodes).prop_map(|(at, node)| act(at, "time-out", node)),
+    ]
+}
+
+/// The scenario of a document with any seed, latencies up to 20 ms, and perhaps FIFO channels.
+pub fn jittered(documents: impl Strategy<Value = Value>) -> impl Strategy<Value = Scenario> {
+    (documents, any::<u32>(), any::<bool>()).prop_map(|(mut document, seed, fifo)| {
+        document["latency"] = json!({ "model": "uniform", "min_ms": 1, "max_ms": 20 });
+        read(&with(with(document, "seed", seed), "fifo", fifo))
+    })
+}

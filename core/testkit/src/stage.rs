@@ -1,0 +1,37 @@
+//! Helpers for tests of what the stage shows of a preset.
+
+use quorumscope_engine::base::time::Time;
+use quorumscope_engine::model::stage::{Card, Cell, Row};
+use quorumscope_engine::registry::presets;
+use quorumscope_engine::world::{World, open};
+
+/// The run of a preset at an instant.
+pub fn at(preset: &str, ms: u64) -> Box<dyn World> {
+    let mut world = open(&presets::find(preset).expect("a preset").scenario());
+    world.run_until(Time(ms * 1000), u64::MAX);
+    world
+}
+
+/// Looks at the run of a preset every 37 ms of its first eight seconds.
+pub fn watch(preset: &str, mut look: impl FnMut(&dyn World)) {
+    let mut world = at(preset, 0);
+    for ms in (0..8000).step_by(37) {
+        world.run_until(Time(ms * 1000), u64::MAX);
+        look(world.as_ref());
+    }
+}
+
+/// The cells of a card that stand for one slot each.
+pub fn slots(card: &Card) -> Vec<Cell> {
+    let cells = card.rows.iter().flat_map(|row| match row {
+        Row::Cells(row) => row.cells.clone(),
+        _ => Vec::new(),
+    });
+    cells.filter(|cell| cell.key != Some(0)).collect()
+}
+
+/// The alert at an instant of a preset; empty if there is none.
+pub fn alert(preset: &str, ms: u64) -> String {
+    let alert = at(preset, ms).visuals().headline().alert;
+    alert.unwrap_or_default().full
+}

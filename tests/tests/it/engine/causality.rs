@@ -1,0 +1,64 @@
+//! Tests of causal cones.
+
+use quorumscope_core::analysis::causality::*;
+use quorumscope_core::engine::base::time::Time;
+use quorumscope_core::engine::scenario::Scenario;
+use quorumscope_core::engine::trace::Event;
+use quorumscope_core::engine::trace::EventKind;
+use quorumscope_core::engine::world::open;
+
+/// Whether a node takes part in the event.
+fn at_node(what: &EventKind) -> bool {
+    use EventKind::{Broken, Dropped, Lifted, Ordered};
+    !matches!(what, Dropped(..) | Ordered(_) | Lifted(_) | Broken { .. })
+}
+
+/// The vector clock of each event: how many events of each node it knows of.
+fn vectors(events: &[Event], nodes: usize) -> Vec<Vec<usize>> {
+    let mut now = vec![vec![0; nodes]; nodes];
+    let mut all: Vec<Vec<usize>> = Vec::new();
+    for event in events {
+        let own = event.node.index();
+        if at_node(&event.what) {
+            if matches!(event.what, EventKind::Delivered(_)) {
+                let sent = &all[event.cause as usize];
+                let known = now[own].iter().zip(sent);
+                now[own] = known.map(|(one, other)| *one.max(other)).collect();
+            }
+            now[own][own] += 1;
+        }
+        all.push(now[own].clone());
+    }
+    all
+}
+
+#[test]
+fn before_and_after_are_what_vector_clocks_say() {
+    let mut world = open(&Scenario::default());
+    world.record(true);
+    world.run_until(Time(400_000), u64::MAX);
+    let events = &world.event_log().events;
+    let nodes = world.nodes();
+    let vectors = vectors(events, nodes);
+    let before = |one: usize, other: usize| {
+        let own = events[one].node.index();
+        vectors[one][own] <= vectors[other][own]
+    };
+    for (at, event) in events.iter().enumerate().step_by(7) {
+        let Some(cone) = cone(events, event.id, nodes) else {
+            assert!(!at_node(&event.what));
+            continue;
+        };
+        for (other, one) in events.iter().enumerate() {
+            if other == at || !at_node(&one.what) {
+                continue;
+            }
+            let side = match (before(other, at), before(at, other)) {
+                (true, _) => 1,
+                (_, true) => 2,
+                _ => 0,
+            };
+            assert_eq!(cone.side(one), side, "{one:?} beside {event:?}");
+        }
+    }
+}

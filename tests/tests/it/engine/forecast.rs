@@ -1,0 +1,63 @@
+//! Tests of forecasts.
+
+use quorumscope_core::analysis::forecast::*;
+use quorumscope_core::engine::scenario::Scenario;
+use quorumscope_core::engine::world::open;
+use serde_json::json;
+
+fn read(document: &serde_json::Value) -> Scenario {
+    Scenario::from_value(document).expect("a sound scenario")
+}
+
+/// The measured size of a run.
+fn size(scenario: &Scenario) -> Forecast {
+    let mut world = open(scenario);
+    let mut peak = 0;
+    while world.step() {
+        peak = peak.max(world.in_flight_count());
+    }
+    Forecast {
+        events: world.events(),
+        under_way: peak as u64,
+    }
+}
+
+/// Whether an estimate is within about 50 % of the real value.
+fn near(told: u64, real: u64) -> bool {
+    told * 2 >= real && told <= real * 3 / 2 + 100
+}
+
+#[test]
+fn runs_are_about_as_large_as_they_were_said_to_be() {
+    let documents = [
+        json!({}),
+        json!({ "nodes": 7, "clients": 3, "workload": { "requests": 40 } }),
+        json!({ "nodes": 64, "workload": { "requests": 12 } }),
+        json!({ "nodes": 100, "quorum": 90, "workload": { "requests": 3 } }),
+        json!({ "nodes": 150, "clients": 2, "workload": { "requests": 2, "gap_ms": 0 } }),
+        json!({ "workload": { "requests": 1_000_000, "gap_ms": 0 }, "until_ms": 60_000 }),
+        json!({ "workload": { "requests": 1000, "arrivals": "even", "rate_per_s": 2 }, "until_ms": 10_000 }),
+    ];
+    for document in documents {
+        let scenario = read(&document);
+        let (told, real) = (forecast(&scenario), size(&scenario));
+        assert!(
+            near(told.events, real.events),
+            "{document}: {told:?}, {real:?}"
+        );
+        assert!(
+            near(told.under_way, real.under_way),
+            "{document}: {told:?}, {real:?}"
+        );
+    }
+}
+
+#[test]
+fn a_run_in_which_nothing_is_answered_is_known_to_go_on_and_on() {
+    let timeouts = json!({ "view_timeout_ms": 0.001, "client_timeout_ms": 0.001 });
+    let endless =
+        |until: u32| read(&json!({ "clients": 3, "settings": timeouts, "until_ms": until }));
+    let (told, real) = (forecast(&endless(20)), size(&endless(20)));
+    assert!(told.events > real.events / 4, "{told:?}, {real:?}");
+    assert!(forecast(&endless(100_000)).events > 1000 * told.events);
+}

@@ -1,0 +1,61 @@
+//! Tests of logical timestamps.
+
+use quorumscope_core::analysis::causality::cone;
+use quorumscope_core::analysis::logical_time::*;
+use quorumscope_core::engine::base::time::Time;
+use quorumscope_core::engine::model::protocol::NodeId;
+use quorumscope_core::engine::scenario::Scenario;
+use quorumscope_core::engine::trace::EventKind;
+use quorumscope_core::engine::world::{World, open};
+use quorumscope_core::systems;
+use quorumscope_core::systems::presets::find;
+
+fn run(scenario: &Scenario) -> Box<dyn World> {
+    let mut world = open(scenario);
+    world.record(true);
+    world.run_until(Time::NEVER, u64::MAX);
+    world
+}
+
+#[test]
+fn numbers_are_those_that_nodes_would_give() {
+    systems::add(systems::logical::SYSTEM);
+    let world = run(&find("vector-tells").expect("a preset").scenario());
+    let events = &world.event_log().events;
+    let mut stamps = LogicalTime::default();
+    // Incrementally, as in a growing run.
+    stamps.look(&events[..20], world.nodes());
+    stamps.look(events, world.nodes());
+    for node in (0..world.nodes() as u16).map(NodeId) {
+        let own = world.portrait(node).log;
+        let found = stamps.within(node, Time::ZERO, Time::NEVER);
+        assert_eq!(own.len(), found.len());
+        for (cell, stamp) in own.iter().zip(found) {
+            assert_eq!(cell.round, stamp.number);
+            let cone = cone(events, stamp.event, world.nodes()).expect("a past");
+            let vector = written(&stamps.vector(&cone));
+            assert_eq!(cell.value.as_deref(), Some(vector.as_str()));
+            let kept = stamps.kept_vector(node, stamp.event).expect("three nodes");
+            let kept: Vec<usize> = kept.iter().map(|count| *count as usize).collect();
+            assert_eq!(written(&kept), vector);
+        }
+    }
+}
+
+#[test]
+fn what_is_received_has_a_higher_number_than_its_sending() {
+    let world = run(&Scenario::default());
+    let events = &world.event_log().events;
+    let mut stamps = LogicalTime::default();
+    stamps.look(events, world.nodes());
+    assert!(stamps.whole());
+    for event in events {
+        if let EventKind::Delivered(transit) = &event.what {
+            let sent = stamps.number(transit.from, event.cause);
+            assert!(sent < stamps.number(event.node, event.id));
+        }
+    }
+    let mut late = LogicalTime::default();
+    late.look(&events[5..], world.nodes());
+    assert!(!late.whole());
+}

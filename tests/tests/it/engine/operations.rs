@@ -1,0 +1,46 @@
+//! Tests of the descriptions of operations.
+
+use quorumscope_core::analysis::operations::*;
+use quorumscope_core::engine::scenario::Scenario;
+use quorumscope_core::engine::world::World;
+use std::collections::BTreeSet;
+
+fn run(document: &str) -> Box<dyn World> {
+    let scenario = Scenario::parse(document).expect("a scenario");
+    let mut world = quorumscope_core::engine::world::open(&scenario);
+    world.run_until(scenario.until, u64::MAX);
+    world
+}
+
+#[test]
+fn variants_and_batches_stay_distinguishable() {
+    let scenario = Scenario::default();
+    let names = Operations::new(&scenario, None);
+    assert_eq!(
+        names.resolve("C4#1 or c4#1b, then c4#2,c4#3; not abc4#1, c999#1 or #3"),
+        "Request 1 of C4 or request 1b of C4, then [C4 req. 2, C4 req. 3]; not abc4#1, c999#1 or #3"
+    );
+}
+
+#[test]
+fn verb_and_key_are_those_issued_and_each_write_has_its_own_value() {
+    let world = run(r#"{ "protocol": "store", "clients": 3,
+                 "workload": { "requests": 12, "keys": 5, "reads_per_mille": 500 } }"#);
+    let names = Operations::of(world.as_ref());
+    let (mut writes, mut values, mut results) = (BTreeSet::new(), BTreeSet::new(), Vec::new());
+    for asked in world.event_log().asked.iter().flatten() {
+        let (op, key) = (asked.op, key_name(asked.op.key));
+        let name = names.resolve(&op.to_string());
+        if op.read {
+            assert_eq!(name, format!("get {key}"));
+            results.extend(asked.answered.and_then(|(_, read)| names.result(op, read)));
+        } else {
+            let value = names.value(op.client, op.number);
+            assert_eq!(name, format!("put {key} = {value}"));
+            assert!(values.insert(value));
+            writes.insert(names.compact(&op.to_string()));
+        }
+    }
+    results.retain(|result| !result.starts_with("the initial"));
+    assert!(!results.is_empty() && results.iter().all(|read| writes.contains(read)));
+}

@@ -1,0 +1,27 @@
+//! Tests of the chart of request rates.
+
+use quorumscope_core::analysis::chart::{Shape, Source};
+use quorumscope_core::analysis::common_charts::RATES;
+use quorumscope_core::engine::base::time::Time;
+use quorumscope_core::engine::scenario::Scenario;
+use quorumscope_core::engine::world::open;
+
+#[test]
+fn few_requests_make_few_steps() {
+    let most = |requests: u32| {
+        let text = format!(r#"{{"workload":{{"requests":{requests},"gap_ms":0}}}}"#);
+        let mut world = open(&Scenario::parse(&text).expect("a valid scenario"));
+        world.run_until(Time::NEVER, u64::MAX);
+        let Source::Run(plot) = RATES.plot else {
+            panic!("rates are plotted from a run");
+        };
+        let Shape::Curves(curves) = plot(world.as_ref()).shape else {
+            panic!("rates are curves");
+        };
+        let lines = curves.curves.iter().map(|line| line.points.len());
+        lines.max().unwrap_or(0)
+    };
+    // The last bin contributes two points.
+    assert!((4..=11).contains(&most(20)), "{}", most(20));
+    assert!((20..=61).contains(&most(400)), "{}", most(400));
+}
