@@ -2,7 +2,6 @@
 
 use crate::draft;
 use anyhow::Result;
-use std::collections::BTreeSet;
 use std::path::Path;
 use xshell::cmd;
 use xtask::browser::{CHROMIUM, FIREFOX, node};
@@ -38,42 +37,14 @@ pub(crate) fn slow_tests() -> Result<()> {
     run(&names.filter(slow).collect::<Vec<_>>(), &project::dist())
 }
 
-/// Runs these files of `tests/browser/`. A few that fail run once more, and are reported as flaky if
-/// they pass then.
+/// Runs these files of `tests/browser/` on the page in the folder `page`.
 pub(crate) fn run(files: &[&str], page: &Path) -> Result<()> {
-    const FAILED: &str = "target/failed-browser-tests.txt";
-    const MOST_RETRIED: usize = 3;
-    let shell = project::shell()?;
     // Two files at a time: a browser mostly waits, and one alone would leave a core idle.
-    let test = |files: &[&str]| {
-        node(&shell)
-            .env("QUORUMSCOPE_PAGE", page)
-            .args(["--test", "--test-concurrency=2"])
-            .args(["--test-reporter=spec", "--test-reporter-destination=stdout"])
-            .arg("--test-reporter=./tests/browser/failed-files.mjs")
-            .arg(format!("--test-reporter-destination={FAILED}"))
-            .args(files.iter().map(|file| format!("tests/browser/{file}")))
-            .run()
-    };
-    shell.write_file(FAILED, "")?;
-    let Err(error) = test(files) else {
-        return Ok(());
-    };
-    let report = shell.read_file(FAILED)?;
-    let names = report
-        .lines()
-        .filter_map(|path| path.rsplit(['/', '\\']).next());
-    let failed = Vec::from_iter(BTreeSet::from_iter(names));
-    // A failure in a shared module names no test file to run again.
-    let is_known = failed.iter().all(|name| files.contains(name));
-    if !is_known || !(1..=MOST_RETRIED).contains(&failed.len()) {
-        return Err(error.into());
-    }
-    test(&failed)?;
-    println!(
-        "FLAKY, passed only on the second try: {}",
-        failed.join(", ")
-    );
+    node(&project::shell()?)
+        .env("QUORUMSCOPE_PAGE", page)
+        .args(["--test", "--test-concurrency=2", "--test-reporter=spec"])
+        .args(files.iter().map(|file| format!("tests/browser/{file}")))
+        .run()?;
     Ok(())
 }
 
