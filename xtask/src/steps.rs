@@ -190,9 +190,11 @@ fn rust() -> Result<()> {
 
 fn rust_slow() -> Result<()> {
     let shell = project::shell()?;
+    // The weekly workflow runs the two longest.
+    let weekly = "--skip=calm_runs_change_no_view";
     cmd!(
         shell,
-        "cargo test --tests --locked --no-fail-fast -- --ignored"
+        "cargo test --tests --locked --no-fail-fast -- --ignored {weekly}"
     )
     .run()?;
     cmd!(

@@ -37,6 +37,7 @@ fn options(step: &Step) -> &[Choice] {
 }
 
 #[test]
+#[ignore = "slow tier"]
 fn every_claim_figure_and_solution_holds_over_twenty_seeds() {
     let mut found = Vec::new();
     for chapter in chapters() {

@@ -27,6 +27,7 @@ fn flawless(plan: Plan, count: u64) {
 }
 
 #[test]
+#[ignore = "slow tier"]
 fn with_at_most_f_liars_and_forgetters_no_promise_breaks_whatever_else_goes_wrong() {
     flawless(Plan::Safety, 4_000);
 }
@@ -103,6 +104,7 @@ fn a_failing_scenario_is_cut_down_to_what_it_needs() {
 }
 
 #[test]
+#[ignore = "slow tier"]
 fn in_any_system_no_promise_breaks_that_theory_gives() {
     let all = quorumscope_tests::systems();
     let count = 600 * all.len() as u64;

@@ -14,6 +14,7 @@ fn best_term(query: &str) -> &'static Term {
 }
 
 #[test]
+#[ignore = "slow tier"]
 fn every_name_of_a_term_finds_that_term_first() {
     for term in terms() {
         for name in term.names() {

@@ -119,6 +119,7 @@ fn every_lesson_shows_what_it_is_about() {
 }
 
 #[test]
+#[ignore = "slow tier"]
 fn a_run_is_the_same_twice() {
     in_any_scenario(|scenario| {
         let (one, other) = (run(scenario), run(scenario));
@@ -129,6 +130,7 @@ fn a_run_is_the_same_twice() {
 }
 
 #[test]
+#[ignore = "slow tier"]
 fn a_run_is_the_same_from_a_snapshot_on_and_step_by_step() {
     in_any_scenario(|scenario| {
         let straight = run(scenario);
@@ -194,6 +196,7 @@ fn before(fault: &Fault) -> Value {
 }
 
 #[test]
+#[ignore = "slow tier"]
 fn every_fault_that_can_be_ordered_changes_some_run() {
     for spec in systems() {
         for fault in applicable(spec).filter(|fault| fault.name != "corrupt") {
@@ -224,6 +227,7 @@ fn every_behaviour_that_is_offered_changes_some_run() {
 }
 
 #[test]
+#[ignore = "slow tier"]
 fn every_kind_rule_and_claim_that_is_named_occurs() {
     for spec in systems() {
         let kinds = spec.kinds.iter().map(|kind| kind.name);

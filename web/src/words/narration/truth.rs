@@ -50,6 +50,7 @@ fn with_run(scenario: &Scenario, read: impl FnOnce(Narrator<'_>)) {
 }
 
 #[test]
+#[ignore = "slow tier"]
 fn lines_of_every_preset_tell_what_happened() {
     for preset in presets::known() {
         with_run(&preset.scenario(), |narrator| {
@@ -64,6 +65,7 @@ fn lines_of_every_preset_tell_what_happened() {
 }
 
 #[test]
+#[ignore = "slow tier"]
 fn every_line_of_every_story_names_those_who_did_it_and_no_event_is_told_twice() {
     for preset in presets::known() {
         with_run(&preset.scenario(), |narrator| {
@@ -83,6 +85,7 @@ fn every_line_of_every_story_names_those_who_did_it_and_no_event_is_told_twice()
 }
 
 #[test]
+#[ignore = "slow tier"]
 fn every_caption_tells_of_what_has_happened_by_then() {
     for preset in presets::known() {
         with_run(&preset.scenario(), |narrator| {
@@ -99,6 +102,7 @@ fn every_caption_tells_of_what_has_happened_by_then() {
 }
 
 #[test]
+#[ignore = "slow tier"]
 fn a_click_leads_to_the_time_that_is_shown_and_the_line_is_still_there() {
     for preset in presets::known() {
         with_run(&preset.scenario(), |narrator| {

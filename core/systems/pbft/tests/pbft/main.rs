@@ -74,6 +74,7 @@ fn the_report_has_the_state_after_a_view_change() {
 }
 
 #[test]
+#[ignore = "slow tier"]
 fn no_property_is_violated_that_theory_guarantees() {
     // Messages are fast, so that progress has a time bound; `promises` has larger and slower runs.
     let small = scenarios_of(pbft::SPEC).prop_filter("large", |drawn| drawn.servers() <= 5);

@@ -10,6 +10,7 @@ use quorumscope_testkit::read;
 use serde_json::json;
 
 #[test]
+#[ignore = "slow tier"]
 fn no_promise_breaks_that_theory_gives() {
     // Few of these have a time bound for progress: the next test counts it.
     hold_to_promises_in(raft::SPEC, scenarios_of(raft::SPEC), 600, &["progress"]);

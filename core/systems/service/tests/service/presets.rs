@@ -126,6 +126,7 @@ fn every_preset_keeps_its_promise() {
 }
 
 #[test]
+#[ignore = "slow tier"]
 fn what_a_preset_shows_is_no_accident_of_its_seed() {
     for preset in ALL {
         for seed in 100..120 {
