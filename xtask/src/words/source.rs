@@ -24,7 +24,7 @@ const FOLDERS: [&str; 6] = [
     "course",
 ];
 /// What only programs read, or what files are made of.
-const SILENT_FILES: [&str; 10] = [
+const SILENT_FILES: [&str; 11] = [
     "core/course/src/intake/headings.rs",
     "core/course/src/intake/html.rs",
     "core/course/src/intake/paths.rs",
@@ -32,6 +32,7 @@ const SILENT_FILES: [&str; 10] = [
     "core/course/src/chapters",
     "core/course/src/lesson/template.md",
     "core/engine/src/compat",
+    "core/engine/src/registry/linked.rs",
     "core/export/src/formats",
     "core/export/src/writing",
     "core/export/src/trace_json",
