@@ -52,6 +52,7 @@ pub const fn start<P: Protocol>() -> Start {
 }
 
 impl Start {
+    /// Opens a run of a scenario.
     #[doc(hidden)]
     pub fn run(self, scenario: &Scenario) -> Box<dyn World> {
         Box::new(Simulation::new(scenario, self.open))

@@ -12,6 +12,7 @@ mod course;
 mod decisions;
 mod determinism;
 mod docs;
+#[cfg(test)]
 mod engine;
 mod exports;
 mod fifo;

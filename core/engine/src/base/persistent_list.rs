@@ -37,6 +37,10 @@ impl<T: Clone> PersistentList<T> {
         self.paged + self.rest.len()
     }
 
+    pub fn is_empty(&self) -> bool {
+        self.len() == 0
+    }
+
     pub fn get(&self, place: usize) -> Option<&T> {
         if place >= self.paged {
             return self.rest.get(place - self.paged);

@@ -33,6 +33,10 @@ impl<K: Copy + Ord, T: Clone> PersistentMap<K, T> {
         self.len
     }
 
+    pub fn is_empty(&self) -> bool {
+        self.len() == 0
+    }
+
     /// The page that holds or would hold `key`, and the key's position in it.
     #[inline]
     fn find(&self, key: K) -> (usize, Result<usize, usize>) {

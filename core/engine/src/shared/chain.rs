@@ -41,6 +41,12 @@ impl<T> Drop for Link<T> {
     }
 }
 
+impl<T> Default for Chain<T> {
+    fn default() -> Self {
+        Self::new()
+    }
+}
+
 impl<T> Chain<T> {
     pub const fn new() -> Self {
         Self(None)
@@ -59,6 +65,10 @@ impl<T> Chain<T> {
     /// The last index; 0 if the chain is empty.
     pub fn len(&self) -> u64 {
         self.0.as_ref().map_or(0, |link| link.place)
+    }
+
+    pub fn is_empty(&self) -> bool {
+        self.len() == 0
     }
 
     pub fn last(&self) -> Option<&T> {

@@ -14,6 +14,12 @@ pub struct Deadlines<K> {
     armed: Option<i64>,
 }
 
+impl<K: Ord + Copy> Default for Deadlines<K> {
+    fn default() -> Self {
+        Self::new()
+    }
+}
+
 impl<K: Ord + Copy> Deadlines<K> {
     pub const fn new() -> Self {
         Self {

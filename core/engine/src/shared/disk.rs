@@ -18,6 +18,12 @@ pub struct Disk<T> {
     pub written: u64,
 }
 
+impl<T: Clone> Default for Disk<T> {
+    fn default() -> Self {
+        Self::new()
+    }
+}
+
 impl<T: Clone> Disk<T> {
     pub fn new() -> Self {
         Self {

@@ -23,6 +23,12 @@ impl<K: Clone, T: Clone> Clone for Table<K, T> {
     }
 }
 
+impl<K: Ord + Copy, T> Default for Table<K, T> {
+    fn default() -> Self {
+        Self::new()
+    }
+}
+
 impl<K: Ord + Copy, T> Table<K, T> {
     pub const fn new() -> Self {
         Self {

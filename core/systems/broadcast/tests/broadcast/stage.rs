@@ -1,4 +1,4 @@
-//! What the cards, the labels, the headline and the diagram of broadcast show.
+//! What the cards, the labels and the headline of broadcast show.
 
 use super::{order, scripted, slow};
 use quorumscope_engine::model::protocol::NodeId;

@@ -48,7 +48,7 @@ fn copies_that_count_for_a_time_answer_as_many_as_theory_says() {
         let (get, change) = (0.9 * rate as f64, 0.1 * rate as f64);
         let hit = get * 2.0 / (1.0 + get * 2.0);
         assert!((metric(&*world, "hit") - hit).abs() < 0.005, "{rate}");
-        let fresh = get * (1.0 - (-change * 2.0).exp()) / change;
+        let fresh = get * (1.0 - libm::exp(-change * 2.0)) / change;
         let stale = (get * 2.0 - fresh) / (1.0 + get * 2.0);
         assert!(
             (metric(&*world, "stale") - stale).abs() < 0.01,

@@ -174,7 +174,7 @@ fn retries_multiply_what_is_sent_and_what_is_answered() {
             json!([{ "do": "omit", "per_mille": 300, "kinds": ["request"] }]),
         ]);
         let asked = metric(&*world, "asked");
-        let lost = p.powi(attempts);
+        let lost = libm::pow(p, f64::from(attempts));
         let requests = sent(&*world, "request") as f64 / asked;
         let answered = metric(&*world, "answered") / asked;
         assert!(near(requests, (1.0 - lost) / (1.0 - p), 0.01), "{requests}");
@@ -241,7 +241,7 @@ fn all_of_n_are_up_as_often_as_one_is_to_the_power_of_n() {
             whole += u32::from(all);
         }
         let up = 1000.0 / f64::from(1000 + mttr);
-        let (found, right) = (f64::from(whole) / 4000.0, up.powi(n.into()));
+        let (found, right) = (f64::from(whole) / 4000.0, libm::pow(up, n.into()));
         assert!(near(found, right, 0.06), "{n}: {found}, not {right}");
     }
 }
