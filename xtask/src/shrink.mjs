@@ -17,6 +17,12 @@ for (const line of readFileSync(0, 'utf8').split('\n').filter(Boolean)) {
   const [from, to] = line.split('\t');
   const module = binaryen.readBinary(readFileSync(from));
   module.optimize();
+  // Rebuilding the control flow saves 0.7 %. Only the first download is worth the time that it takes.
+  if (to.endsWith('quorumscope-web_bg.wasm')) {
+    module.runPasses(['flatten', 'rereloop']);
+    module.optimize();
+    module.optimize();
+  }
   module.runPasses(['strip-debug', 'strip-producers', 'strip-target-features']);
   writeFileSync(to, module.emitBinary());
   module.dispose();

@@ -13,7 +13,7 @@ use crate::analysis::metric::{self, Metric};
 use crate::analysis::preset::Preset;
 use crate::base::problem::Absent;
 use crate::model::spec::Spec;
-use linked::{Entry, registry};
+use linked::registry;
 use std::sync::{PoisonError, RwLock};
 pub use system::{Extras, System};
 
@@ -50,7 +50,7 @@ pub fn known() -> Vec<&'static Spec> {
 /// The names of all loaded or listed systems, in menu order.
 #[must_use]
 pub fn names() -> Vec<&'static str> {
-    let mut names: Vec<_> = listed().iter().map(|entry| entry.name).collect();
+    let mut names: Vec<_> = listed().collect();
     each(|system| {
         if !names.contains(&system.spec.name) {
             names.push(system.spec.name);
@@ -62,18 +62,13 @@ pub fn names() -> Vec<&'static str> {
 /// What must be loaded to run a system, if it is listed but not loaded.
 #[must_use]
 pub fn absent(name: &str) -> Option<Absent> {
-    let entry = entry(name)?;
-    find(name).is_none().then_some(Absent::System(entry.name))
+    let listed = listed().find(|listed| *listed == name)?;
+    find(name).is_none().then_some(Absent::System(listed))
 }
 
-/// Every listed system, loaded or not, in menu order.
-pub(crate) fn listed() -> &'static [Entry] {
-    registry().listed
-}
-
-/// The listed system with this name, loaded or not.
-pub(crate) fn entry(name: &str) -> Option<&'static Entry> {
-    listed().iter().find(|entry| entry.name == name)
+/// The names of the listed systems, loaded or not, in menu order.
+fn listed() -> impl Iterator<Item = &'static str> {
+    registry().display_names.iter().map(|(name, _)| *name)
 }
 
 /// The latest registration of a system, which is the most complete one.

@@ -2,6 +2,7 @@
 
 mod archive;
 mod downloads;
+mod exports;
 mod page;
 mod previews;
 mod scorm;

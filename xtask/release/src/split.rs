@@ -1,6 +1,7 @@
 //! Splits the page's module: what the first picture needs, and further parts,
 //! which the browser loads while the run already plays, or when one is wanted.
 
+use crate::exports;
 use anyhow::{Context, Result, anyhow, ensure};
 use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
@@ -44,7 +45,7 @@ const held = (name, from, to) => (bundles[name] ??= fetch(new URL(`./${name}`, i
 /// Puts the scripts and all parts of a page that cargo built into `folder`;
 /// a part is called after its mark in the source: `split_NAME.wasm`.
 pub(crate) fn split(built: &Path, folder: &Path) -> Result<Needs> {
-    let whole = fs::read(built)?;
+    let whole = exports::without_registry(&fs::read(built)?)?;
     let scratch = project::target().join("split");
     let main = scratch.join("main.wasm");
     let (link, script) = (format!("./{LINK}"), format!("./{PAGE}.js"));

@@ -2,7 +2,7 @@
 //! another system does the same work.
 
 use crate::model::spec::Spec;
-use crate::registry;
+use crate::registry::linked::{lookup, registry};
 use crate::scenario::Scenario;
 use serde_json::Value;
 
@@ -77,7 +77,7 @@ impl Comparable {
     /// The comparison metadata of a system.
     #[must_use]
     pub fn of(spec: &Spec) -> Self {
-        registry::entry(spec.name).map_or(Self::NONE, |entry| entry.comparable)
+        lookup(registry().comparables, spec.name).unwrap_or(Self::NONE)
     }
 
     /// The classification of the behaviour with this name, if there is one.

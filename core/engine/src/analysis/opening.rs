@@ -1,5 +1,7 @@
 //! A system's initial view on the page: its preset, speed, panel and main settings.
 
+use crate::registry::linked::{lookup, registry};
+
 /// The initial view of a system. It does not affect the meaning of scenarios or links.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Opening {
@@ -41,6 +43,6 @@ impl Opening {
     /// The initial view of the system with this name, loaded or not.
     #[must_use]
     pub fn of(system: &str) -> Self {
-        crate::registry::entry(system).map_or(Self::DEFAULT, |entry| entry.opening)
+        lookup(registry().openings, system).unwrap_or(Self::DEFAULT)
     }
 }

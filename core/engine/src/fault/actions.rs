@@ -57,9 +57,8 @@ pub fn known() -> impl Iterator<Item = &'static Fault> {
 
 /// The names of [`ALL`], and of the own actions of the listed systems, loaded or not.
 pub fn names() -> impl Iterator<Item = &'static str> {
-    let own = registry::listed()
-        .iter()
-        .flat_map(|entry| entry.own_actions);
+    let systems = registry::linked::registry().own_actions.iter();
+    let own = systems.flat_map(|(_, names)| *names);
     ALL.iter().map(|fault| fault.name).chain(own.copied())
 }
 

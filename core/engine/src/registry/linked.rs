@@ -4,40 +4,30 @@
 //! signatures. So the engine declares a function, and exactly one crate of a program defines it with
 //! [`define_registry!`](crate::define_registry). With none, the program does not link.
 
-use super::{Extras, System};
+use super::System;
 use crate::analysis::comparable::Comparable;
 use crate::analysis::opening::Opening;
 use crate::model::spec::Spec;
 use crate::text::display_names::DisplayNames;
 
-/// The systems of a program. All that it refers to is in the page's first download.
+/// A value for each listed system, loaded or not, by its name and in menu order.
+type Table<T> = &'static [(&'static str, T)];
+
+/// The systems of a program. The tables are separate, so that each is linked only into the part of
+/// the page that reads it.
 pub struct Registry {
     /// The systems that are loaded from the start; the first is the default.
     pub built_in: &'static [System],
-    /// Every system, loaded or not, in menu order.
-    pub listed: &'static [Entry],
+    pub display_names: Table<&'static DisplayNames>,
+    pub openings: Table<Opening>,
+    pub comparables: Table<Comparable>,
+    pub own_actions: Table<&'static [&'static str]>,
 }
 
-/// What the engine knows of a system that need not be loaded.
-pub struct Entry {
-    pub(crate) name: &'static str,
-    pub(crate) display_names: &'static DisplayNames,
-    pub(crate) opening: Opening,
-    pub(crate) comparable: Comparable,
-    pub(crate) own_actions: &'static [&'static str],
-}
-
-impl Entry {
-    /// The entry of a system, with the result of [`action_names`].
-    pub const fn new(spec: &Spec, extras: &Extras, own_actions: &'static [&'static str]) -> Self {
-        Self {
-            name: spec.name,
-            display_names: extras.display_names,
-            opening: extras.opening,
-            comparable: extras.comparable,
-            own_actions,
-        }
-    }
+/// The value of the system with this name.
+pub(crate) fn lookup<T: Copy>(table: Table<T>, system: &str) -> Option<T> {
+    let row = table.iter().find(|(name, _)| *name == system);
+    row.map(|(_, value)| *value)
 }
 
 /// Only the names of a system's own script actions, so that listing them does not link their code.
@@ -58,7 +48,7 @@ pub const fn action_names<const COUNT: usize>(spec: &Spec) -> [&'static str; COU
 )]
 unsafe extern "Rust" {
     #[link_name = concat!("quorumscope_registry_", env!("CARGO_PKG_VERSION"))]
-    pub(super) safe fn registry() -> &'static Registry;
+    pub(crate) safe fn registry() -> &'static Registry;
 }
 
 /// Defines the program's registry, from its `built_in` systems and the crates of the `listed` ones.
@@ -72,9 +62,11 @@ macro_rules! define_registry {
             use $crate::registry::linked;
             const REGISTRY: &linked::Registry = &linked::Registry {
                 built_in: $built_in,
-                listed: &[$(linked::Entry::new(
-                    $system::SPEC,
-                    &$system::EXTRAS,
+                display_names: &[$(($system::SPEC.name, $system::EXTRAS.display_names)),*],
+                openings: &[$(($system::SPEC.name, $system::EXTRAS.opening)),*],
+                comparables: &[$(($system::SPEC.name, $system::EXTRAS.comparable)),*],
+                own_actions: &[$((
+                    $system::SPEC.name,
                     &linked::action_names::<{ $system::SPEC.extensions().actions.len() }>($system::SPEC),
                 )),*],
             };

@@ -6,7 +6,7 @@
 
 use crate::model::membership::Role;
 use crate::model::spec::Spec;
-use crate::registry;
+use crate::registry::linked::registry;
 use crate::text;
 use crate::text::language::t;
 use crate::text::template::capital;
@@ -100,14 +100,10 @@ pub fn add(system: &'static str, names: &'static DisplayNames) {
     added.push((system, names));
 }
 
-fn find<T>(mut look: impl FnMut(&Table) -> Option<T>) -> Option<T> {
+fn find<T>(look: impl FnMut(&Table) -> Option<T>) -> Option<T> {
     let added = ADDED.read().unwrap_or_else(PoisonError::into_inner);
-    let listed = registry::listed()
-        .iter()
-        .map(|entry| (entry.name, entry.display_names));
-    listed
-        .chain(added.iter().copied())
-        .find_map(|table| look(&table))
+    let mut all = registry().display_names.iter().chain(added.iter());
+    all.find_map(look)
 }
 
 impl Role {
