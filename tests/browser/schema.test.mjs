@@ -2,9 +2,11 @@
 
 import assert from 'node:assert/strict';
 import { readFile } from 'node:fs/promises';
+import { join } from 'node:path';
 import { test } from 'node:test';
 import Ajv from 'ajv';
 import { native } from './native.mjs';
+import { DIST } from './site.mjs';
 
 const quorumscope = native('--bin', 'quorumscope');
 const schemaCases = native('--example', 'schema_cases');
@@ -130,8 +132,7 @@ test('the schema of one system accepts only that system', () => {
 });
 
 test('the schema is published beside the page, and a first visit does not download it', async () => {
-  const dist = new URL('../../dist/', import.meta.url);
-  assert.equal(await readFile(new URL('scenario.schema.json', dist), 'utf8'), printed);
-  const [precached] = (await readFile(new URL('sw.js', dist), 'utf8')).match(/^const FILES = .*$/m);
+  assert.equal(await readFile(join(DIST, 'scenario.schema.json'), 'utf8'), printed);
+  const [precached] = (await readFile(join(DIST, 'sw.js'), 'utf8')).match(/^const FILES = .*$/m);
   assert.ok(precached.includes('index.html') && !precached.includes('scenario.schema.json'), precached);
 });

@@ -7,7 +7,7 @@ import { extname, join, normalize, resolve, sep } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { gzipSync } from 'node:zlib';
 
-const DIST = resolve(process.env.QUORUMSCOPE_PAGE ?? fileURLToPath(new URL('../../dist', import.meta.url)));
+export const DIST = resolve(process.env.QUORUMSCOPE_PAGE ?? fileURLToPath(new URL('../../dist', import.meta.url)));
 const BELOW = '/some/where/';
 
 const TYPES = {
