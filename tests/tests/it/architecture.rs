@@ -132,3 +132,17 @@ fn the_soak_stays_out_of_the_page() {
         assert!(!text.contains("proptest"), "{manifest}");
     }
 }
+
+/// A crate without unit tests turns their program off, which would silently skip its first one.
+#[test]
+fn a_crate_with_unit_tests_runs_them() {
+    for source in sources(&["core"]) {
+        if let Some((folder, _)) = source.path.split_once("/src/")
+            && source.text.contains("#[test]")
+        {
+            let manifest = format!("{folder}/Cargo.toml");
+            let skips = read(&manifest).lines().any(|line| line == "test = false");
+            assert!(!skips, "remove `test = false` from {manifest}");
+        }
+    }
+}
