@@ -76,7 +76,7 @@ impl<T> Chain<T> {
     }
 
     pub fn push(&mut self, thing: T) {
-        let before = std::mem::replace(self, Self::new());
+        let before = std::mem::take(self);
         let far = match &before.0 {
             Some(link) if link.place - link.far.len() == link.far.len() - link.far.farther() => {
                 link.far

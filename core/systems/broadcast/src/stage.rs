@@ -119,7 +119,7 @@ fn card(run: &Run<'_>, id: NodeId) -> Card {
         label: t!("delivered").into(),
         cells: delivered.collect(),
         more,
-        note: if node.delivered.len() == 0 {
+        note: if node.delivered.is_empty() {
             t!("nothing")
         } else {
             ""
