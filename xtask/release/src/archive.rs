@@ -53,12 +53,12 @@ mod tests {
         let packed = zip(&folder).unwrap();
         assert_eq!(packed, zip(&folder).unwrap());
         let mut archive = zip::ZipArchive::new(Cursor::new(packed)).unwrap();
-        let mut file = archive.by_name("src/release/archive.rs").unwrap();
+        let mut file = archive.by_name("release/src/archive.rs").unwrap();
         let mut text = String::new();
         std::io::Read::read_to_string(&mut file, &mut text).unwrap();
         assert_eq!(
             text,
-            fs::read_to_string(folder.join("src/release/archive.rs")).unwrap()
+            fs::read_to_string(folder.join("release/src/archive.rs")).unwrap()
         );
     }
 }
