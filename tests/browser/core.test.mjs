@@ -1,4 +1,4 @@
-// The quick tier's view of the shipped page: every system plays, and its wasm runs equal the native ones.
+// Every system plays in the page, and its wasm runs equal the native ones.
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';

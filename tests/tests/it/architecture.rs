@@ -146,3 +146,15 @@ fn a_crate_with_unit_tests_runs_them() {
         }
     }
 }
+
+#[test]
+fn no_system_depends_on_another() {
+    for system in quorumscope_core::systems::LISTED {
+        let manifest = read(&format!("core/systems/{}/Cargo.toml", system.name));
+        let keys = manifest
+            .lines()
+            .filter_map(|line| line.split(['.', ' ']).next());
+        let internal = Vec::from_iter(keys.filter_map(|key| key.strip_prefix("quorumscope-")));
+        assert_eq!(internal, ["engine", "testkit"], "{}", system.name);
+    }
+}
