@@ -113,6 +113,14 @@ impl Behaviour {
         }
     }
 
+    /// A behaviour that replaces the node's algorithm, through
+    /// [`Protocol::adopt_strategy`](crate::model::protocol::Protocol::adopt_strategy). Its messages
+    /// are sent unchanged.
+    #[must_use]
+    pub const fn strategy(name: &'static str) -> Self {
+        Self::new(name, |_| crate::network::ByzantinePlan::default())
+    }
+
     setters! {
         title => title: &'static str,
         description => says: &'static str,

@@ -503,6 +503,11 @@ pub trait Protocol: Clone + Debug + 'static {
     /// The display name of a timer or a piece of work.
     fn timer_name(timer: Self::Timer) -> &'static str;
 
+    /// Called when a `corrupt` action gives this node a behaviour, even while it is down. For a
+    /// [`Behaviour::strategy`](crate::fault::Behaviour::strategy), the node switches to the
+    /// attacker's algorithm, which [`Self::rebooted`] must keep. Its timers keep running.
+    fn adopt_strategy(&mut self, _behaviour: &str, _args: &Args) {}
+
     /// What a Byzantine node sends to `to` in place of `msg`; it cannot impersonate a correct node.
     ///
     /// An empty result withholds the message. `bits` are random, or a number configured for the

@@ -92,8 +92,9 @@ pub(super) trait Nodes: std::any::Any {
     /// Restarts a node and its twins from disk, with no timer running.
     fn reboot(&mut self, node: NodeId, kept: DiskState);
 
-    /// Replaces a node's twins so that it has `twins` identical copies, itself included.
-    fn set_twins(&mut self, node: NodeId, twins: u8);
+    /// Gives a node the behaviour in the arguments of a `corrupt` action, and replaces its twins so
+    /// that it has `twins` identical copies, itself included.
+    fn corrupt(&mut self, node: NodeId, args: &Args, twins: u8);
 
     /// The IDs of a node's running timers, ordered by name; of twin 0 if the node equivocates.
     fn running_timers(&self, node: NodeId) -> Vec<u32>;

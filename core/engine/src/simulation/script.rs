@@ -197,7 +197,7 @@ impl Run {
                 None
             }
             NodeAction::Corrupt(node, plan) => {
-                self.corrupt(nodes, node, plan);
+                self.corrupt(nodes, node, plan, args);
                 None
             }
             NodeAction::Request {
@@ -381,7 +381,13 @@ impl Run {
         }
     }
 
-    fn corrupt(&mut self, nodes: &mut dyn Nodes, node: NodeId, byzantine: ByzantinePlan) {
+    fn corrupt(
+        &mut self,
+        nodes: &mut dyn Nodes,
+        node: NodeId,
+        byzantine: ByzantinePlan,
+        args: &Args,
+    ) {
         self.state.live -= self.state.timers.stop_all(node, 1);
         let mut twins = 1;
         if let Some(wanted) = &byzantine.camps {
@@ -390,7 +396,7 @@ impl Run {
             twins = named.max().map_or(1, |last| last + 1);
             self.state.groups = Some(groups);
         }
-        nodes.set_twins(node, twins);
+        nodes.corrupt(node, args, twins);
         (1..twins).for_each(|twin| self.copy_timers(nodes, node, twin));
         if let Some(every) = byzantine.provoke {
             self.schedule(self.state.now + every, Item::FireEarly(node));

@@ -3,7 +3,7 @@
 use quorumscope_core::engine::base::time::Time;
 use quorumscope_core::engine::fault::{Behaviour, Scope};
 use quorumscope_core::engine::model::knob::Args;
-use quorumscope_core::engine::network::ByzantineAct;
+use quorumscope_core::engine::network::{ByzantineAct, ByzantinePlan};
 use quorumscope_core::engine::scenario::Scenario;
 use quorumscope_core::t;
 
@@ -23,6 +23,7 @@ pub fn behaviour_category(behaviour: &Behaviour, scenario: &Scenario) -> &'stati
         Some(ByzantineAct::Delay(_) | ByzantineAct::Replay(_)) => t!("Delays or replays"),
         Some(ByzantineAct::Await) => t!("You decide"),
         None if plan.ignores.is_some() => t!("Stays silent"),
+        None if plan == ByzantinePlan::default() => t!("Follows its own strategy"),
         _ => t!("Sends false messages"),
     }
 }

@@ -4,6 +4,7 @@ use super::effect_sink::Pending;
 use super::{Bodies, Body, Nodes, StepInput, TwinId};
 use crate::base::copy_on_write::make_mut;
 use crate::base::time::{Span, Time};
+use crate::model::knob::Args;
 use crate::model::omission::Probe;
 use crate::model::protocol::{
     AuthenticatedSender, DiskState, Effect, Facts, Input, Message, NodeContext, NodeDetails,
@@ -266,8 +267,9 @@ impl<P: Protocol> Nodes for TypedNodes<P> {
         }
     }
 
-    fn set_twins(&mut self, node: NodeId, twins: u8) {
-        let state = &self.states[node.index()];
+    fn corrupt(&mut self, node: NodeId, args: &Args, twins: u8) {
+        let state = &mut self.states[node.index()];
+        state.adopt_strategy(args.name("behaviour").unwrap_or_default(), args);
         self.twins.retain(|((of, _), _)| *of != node);
         for who in (1..twins).map(|twin| (node, twin)) {
             self.twins.insert(
