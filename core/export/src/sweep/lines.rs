@@ -29,6 +29,15 @@ const SERIES: [(Ink, &str); MAX_LINES] = [
 /// The style of a theoretical curve: wider than the measured line, so both show where they
 /// coincide.
 const DASHED: &str = r#"stroke-width="7" stroke-dasharray="4 3""#;
+/// The style of a second theoretical curve.
+const DOTTED: &str = r#"stroke-width="2" stroke-dasharray="2 3""#;
+/// A point's predicted value and its formula.
+type Prediction = fn(&Point) -> Option<(f64, &'static str)>;
+/// The theoretical curves, each with its colour and style.
+const CURVES: [(Prediction, Ink, &str); 2] = [
+    (|point| Some((point.theory?, point.formula)), EDGE, DASHED),
+    (|point| point.second_theory, MUTED, DOTTED),
+];
 const BAND_OPACITY: f64 = 0.18;
 
 /// The place of the plot, and its vertical scale.
@@ -81,7 +90,12 @@ pub(super) fn draw(figure: &Figure<'_>, canvas: &mut Canvas) -> Vec<(f64, f64)> 
         band(canvas, &frame, points, ink);
     }
     for points in &series {
-        closed_form(canvas, &frame, points);
+        for (predict, ink, style) in CURVES {
+            let path = curve(&frame, points, predict);
+            if !path.is_empty() {
+                canvas.stroke(&path, ink, style);
+            }
+        }
     }
     for (points, look) in series.iter().zip(SERIES) {
         line(canvas, &frame, points, look);
@@ -115,13 +129,18 @@ fn legend(figure: &Figure<'_>, canvas: &mut Canvas) {
         let (x, y) = canvas.key(t!("10th to 90th percentile"));
         canvas.fill(&format!("M{x} {y}m-9-5h18v10h-18z"), ACCENT, BAND_OPACITY);
     }
-    let predicted = figure.points.iter().filter(|it| it.theory.is_some());
-    for formula in predicted.map(|it| it.formula).collect::<BTreeSet<_>>() {
-        let (x, y) = match formula {
-            "" => canvas.key(t!("closed form")),
-            _ => canvas.key(&format!("{}: {formula}", t!("closed form"))),
-        };
-        canvas.stroke(&format!("M{} {y}h18", x - 9.0), EDGE, DASHED);
+    for (predict, ink, style) in CURVES {
+        let predicted = figure.points.iter().filter_map(predict);
+        for formula in predicted
+            .map(|(_, formula)| formula)
+            .collect::<BTreeSet<_>>()
+        {
+            let (x, y) = match formula {
+                "" => canvas.key(t!("closed form")),
+                _ => canvas.key(&format!("{}: {formula}", t!("closed form"))),
+            };
+            canvas.stroke(&format!("M{} {y}h18", x - 9.0), ink, style);
+        }
     }
     figure.mark_keys(canvas);
 }
@@ -129,7 +148,8 @@ fn legend(figure: &Figure<'_>, canvas: &mut Canvas) {
 fn axes(figure: &Figure<'_>, canvas: &mut Canvas) -> Frame {
     let values = figure.points.iter().flat_map(|point| {
         let band = point.band.into_iter().flatten();
-        band.chain(point.value).chain(point.theory)
+        let second = point.second_theory.map(|(value, _)| value);
+        band.chain(point.value).chain(point.theory).chain(second)
     });
     let (least, most) = values.fold((0.0, 0.0), |(a, b), it| (it.min(a), it.max(b)));
     let most = if most > 0.0 || least < 0.0 { most } else { 1.0 };
@@ -214,16 +234,15 @@ fn line(canvas: &mut Canvas, frame: &Frame, points: &[&Point], (ink, marker): (I
 }
 
 /// The predictions as a line, or as a dash where a point has no neighbour.
-fn closed_form(canvas: &mut Canvas, frame: &Frame, points: &[&Point]) {
-    let mut theory = frame.path(points.iter().map(|it| it.theory));
+fn curve(frame: &Frame, points: &[&Point], predict: Prediction) -> String {
+    let predicted = |point: &&Point| predict(point).map(|(value, _)| value);
+    let mut theory = frame.path(points.iter().map(predicted));
     for (index, (x, point)) in frame.xs.iter().zip(points).enumerate() {
         let near = &points[index.saturating_sub(1)..points.len().min(index + 2)];
-        let is_alone = near.iter().filter(|it| it.theory.is_some()).count() == 1;
-        if let Some(value) = point.theory.filter(|_| is_alone) {
+        let is_alone = near.iter().filter_map(predicted).count() == 1;
+        if let Some(value) = predicted(point).filter(|_| is_alone) {
             theory += &format!("M{:.1} {:.1}h23", x - 11.5, frame.y(value));
         }
     }
-    if !theory.is_empty() {
-        canvas.stroke(&theory, EDGE, DASHED);
-    }
+    theory
 }

@@ -37,6 +37,8 @@ pub struct Point {
     pub theory: Option<f64>,
     /// The formula of that prediction; may be empty.
     pub formula: &'static str,
+    /// The prediction and formula of a second closed form, such as an approximation.
+    pub second_theory: Option<(f64, &'static str)>,
     /// The run that stands for the cell: the median one, or a violating one for [`VIOLATIONS`].
     pub run: Option<u64>,
     /// The first run that violates a property.
@@ -121,11 +123,13 @@ impl Results {
         let cells = self.rows.chunks(self.sweep.seeds as usize).zip(&self.cells);
         let points = cells.map(|(rows, forecast)| match forecast {
             Ok(predictions) => {
-                let own = predictions.iter().find(|(name, ..)| *name == metric.name);
+                let mut matching = predictions.iter().filter(|(name, ..)| *name == metric.name);
+                let own = matching.next();
                 let rows: Vec<&Row> = rows.iter().flatten().collect();
                 Point {
                     theory: own.map(|(_, value, _)| *value),
                     formula: own.map_or("", |(.., formula)| formula),
+                    second_theory: matching.next().map(|&(_, value, formula)| (value, formula)),
                     ..self.point(&rows, metric)
                 }
             }

@@ -184,6 +184,9 @@ fn reading(shown: &Shown, cell: usize) -> String {
             .theory
             .map(|it| t!("Closed form: {value}.", value = text(it))),
     );
+    if let Some((value, formula)) = point.second_theory {
+        parts.push(format!("{formula}: {}.", text(value)));
+    }
     parts.extend(table::remarks(point));
     if point.runs > 0 {
         let (violating, runs) = (point.violating, point.runs);

@@ -48,13 +48,15 @@ pub(super) fn Table(props: &Props) -> Html {
 fn table(shown: &Shown) -> Html {
     let (sweep, metric) = (shown.sweep(), shown.plan.metric);
     let has_theory = shown.points.iter().any(|it| it.theory.is_some());
+    let second = shown.points.iter().find_map(|it| it.second_theory);
     let has_median = metric.name != VIOLATIONS.name;
     let medians = [t!("Median"), t!("10th percentile"), t!("90th percentile")];
     let fields = sweep.varied().iter().map(|it| it.field.label());
     let names = medians
         .into_iter()
         .filter(|_| has_median)
-        .chain(has_theory.then(|| t!("Closed form")));
+        .chain(has_theory.then(|| t!("Closed form")))
+        .chain(second.map(|(_, formula)| formula));
     let names = fields.chain(
         names
             .chain([t(VIOLATIONS.title), t!("Runs")])
@@ -73,7 +75,8 @@ fn table(shown: &Shown) -> Html {
         let numbers = numbers
             .into_iter()
             .filter(|_| has_median)
-            .chain(has_theory.then_some(point.theory));
+            .chain(has_theory.then_some(point.theory))
+            .chain(second.map(|_| point.second_theory.map(|(value, _)| value)));
         let numbers = numbers.map(|it| it.map(|it| with_unit(metric.unit, it)).unwrap_or_default());
         let violating = (point.runs > 0)
             .then(|| t!("{part} of {all}", part = point.violating, all = point.runs));
