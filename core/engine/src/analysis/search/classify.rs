@@ -17,7 +17,8 @@ pub(super) enum Basis {
     Guaranteed,
     /// The correct protocol guarantees the property with its default settings.
     ByDefault,
-    /// The user asked for this property, or for more faults than the system tolerates.
+    /// The user asked for this property, or for more faults than the system tolerates; or the
+    /// system guarantees no property at all.
     Requested,
 }
 
@@ -53,7 +54,7 @@ impl Claims {
 
     pub(super) fn all_hold(&self, faults: &FaultAssumptions) -> bool {
         let mut all = self.properties.iter();
-        all.all(|it| self.basis(it, faults).is_some())
+        !self.properties.is_empty() && all.all(|it| self.basis(it, faults).is_some())
     }
 
     pub(super) fn any_holds(&self, faults: &FaultAssumptions) -> bool {
@@ -102,7 +103,15 @@ pub(super) fn basis(search: &Search, world: &dyn World, property: &Property) -> 
     let basis = given.filter(|_| !voids_guarantees).or_else(|| {
         let is_claimed = claims.properties.iter().any(|it| it.name == property.name);
         let is_beyond = || !FaultModel::tolerated(scenario).admits(scenario);
-        (search.property.is_some() || is_claimed && is_beyond()).then_some(Basis::Requested)
+        let claims_nothing = || {
+            Claims::of(&Scenario::of(scenario.spec))
+                .properties
+                .is_empty()
+        };
+        (search.property.is_some()
+            || claims.properties.is_empty() && claims_nothing()
+            || is_claimed && is_beyond())
+        .then_some(Basis::Requested)
     })?;
     let counts = || !search.guaranteed_only && !fails_with_rule(search, scenario, property);
     (basis == Basis::Guaranteed || counts()).then_some(basis)

@@ -350,6 +350,15 @@ fn perform(placement: &mut Placement<'_>) -> Vec<Value> {
                 let count = placement.rng.choose([majority, majority, majority - 1]);
                 placement.rng.sample(peers.clone(), count.max(1)).into()
             }
+            ParameterType::Choice(names) if parameter.name == "op" => {
+                placement.rng.pick(names).into()
+            }
+            // Operations conflict only if they share few values.
+            ParameterType::Choice(names)
+                if parameter.name == "value" && !names.is_empty() && placement.rng.one_in(2) =>
+            {
+                placement.rng.pick(&names[..names.len().min(2)]).into()
+            }
             _ if !parameter.is_required() => continue,
             ParameterType::TEXT => json!(char::from(b'A' + placement.rng.index(26) as u8)),
             ParameterType::Choice(names) => placement.rng.pick(names).into(),
