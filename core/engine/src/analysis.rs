@@ -23,5 +23,6 @@ pub mod overview;
 pub mod preset;
 pub mod search;
 pub mod space_time;
+pub mod stays;
 pub mod sweep;
 pub mod task;

@@ -4,6 +4,12 @@
 //! of a turn, clockwise from the top. All texts are translated already. Whatever is marked as
 //! observed is hidden in exercises, and a single node's view shows no shapes or panels.
 
+mod plot;
+mod tree;
+
+pub use plot::Plot;
+pub use tree::{Branch, Tree, TreeBlock};
+
 use crate::base::setters::setters;
 use crate::model::protocol::NodeId;
 use crate::model::stage::{Hue, Text, Tone};
@@ -23,7 +29,7 @@ pub struct Illustration {
     pub discs: Vec<Disc>,
     /// The shapes, from back to front.
     pub shapes: Vec<Shape>,
-    /// A box or a table. Its variant must not change during a run.
+    /// A box, a table, a plot or a tree. Its variant must not change during a run.
     pub panel: Option<Panel>,
     /// What the picture shows, in sentences for screen readers.
     pub description: Vec<Text>,
@@ -60,6 +66,9 @@ pub enum Placement {
     CardRing(Vec<NodeId>),
     /// Cards in rows of this length; discs if cards do not fit.
     CardGrid(Vec<NodeId>, usize),
+    /// All nodes as a field of dots, for large populations. Messages are lines, bold unless their
+    /// label is faint.
+    Field,
 }
 
 /// A node drawn as a disc. The page adds faults and the selection.
@@ -74,6 +83,8 @@ pub struct Disc {
     pub caption: Text,
     /// Its tint; none for [`Tone::Plain`].
     pub shade: Tone,
+    /// The colour that fills it.
+    pub fill: Option<Hue>,
     /// Its crown: gold, or red for [`Tone::Bad`], which counts as observed.
     pub crown: Option<Tone>,
     /// Whether it is only an outline, as for a node that has not joined.
@@ -91,6 +102,7 @@ impl Disc {
             name: String::new(),
             caption: Text::default(),
             shade: Tone::Plain,
+            fill: None,
             crown: None,
             hollow: false,
             meter: None,
@@ -118,6 +130,12 @@ pub enum Shape {
     Tags(NodeId, Vec<Text>),
     /// Something that a node has discarded, struck out beside it, with its age from 0 to 1.
     Discarded(NodeId, String, f32),
+    /// The edges of a tree over the nodes, each from parent to child, the oldest first.
+    Edges(Vec<(NodeId, NodeId)>, Hue),
+    /// A labelled red line between two nodes that should agree. It counts as observed.
+    Conflict(NodeId, NodeId, Text),
+    /// What each [`Disc::fill`] means, in a line below a [`Placement::Field`].
+    Key(Vec<(Option<Hue>, Text)>),
 }
 
 /// An arrow between two nodes.
@@ -195,6 +213,10 @@ pub enum Panel {
         /// The index of the highlighted row.
         highlighted: Option<usize>,
     },
+    /// A plot beside the nodes.
+    Plot(Plot),
+    /// A tree of blocks, which gets more room than the nodes.
+    Tree(Tree),
 }
 
 /// Intervals that the diagram draws as bars on a node's line. A crash also ends one.

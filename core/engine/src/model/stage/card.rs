@@ -177,6 +177,19 @@ impl Cell {
             ..Self::default()
         }
     }
+
+    /// Strikes the cell out, as for a tombstone: it becomes empty, with a text in [`Tone::Bad`].
+    #[must_use]
+    pub fn struck_out(mut self) -> Self {
+        (self.fill, self.text.tone) = (Fill::Empty, Tone::Bad);
+        self
+    }
+
+    /// Whether the cell is struck out.
+    #[must_use]
+    pub fn is_struck_out(&self) -> bool {
+        self.fill == Fill::Empty && self.text.tone == Tone::Bad
+    }
 }
 
 /// Whether the content of a cell is final, tentative or empty.

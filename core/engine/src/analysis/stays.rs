@@ -1,0 +1,61 @@
+//! The stays that a system reports in a run, such as those in a critical section.
+
+use crate::analysis::space_time::Marker;
+use crate::base::time::Time;
+use crate::model::protocol::{Claim, NodeId};
+use crate::scenario::Scenario;
+use crate::trace::{Event, EventKind};
+
+/// The time from a node's entry to its exit, or to the present.
+#[derive(Debug)]
+#[non_exhaustive]
+pub struct Stay {
+    /// The node.
+    pub node: NodeId,
+    /// Its start and its end.
+    pub times: [Time; 2],
+    /// Whether another node was inside during it.
+    pub overlaps: bool,
+}
+
+/// The stays that begin in these events.
+#[must_use]
+pub fn find(events: &[Event], scenario: &Scenario, now: Time) -> Vec<Stay> {
+    let (mut ended, mut open) = (Vec::new(), Vec::<Stay>::new());
+    let Some(stages) = scenario.spec.extensions().stays else {
+        return ended;
+    };
+    let is_crash = |index: usize| {
+        scenario
+            .script
+            .get(index)
+            .is_some_and(|it| it.fault.name == "crash")
+    };
+    for event in events {
+        let leaving = match &event.what {
+            EventKind::Claimed(Claim::Reached { stage, .. }) if *stage == stages.enter => {
+                open.iter_mut().for_each(|stay| stay.overlaps = true);
+                open.push(Stay {
+                    node: event.node,
+                    times: [event.at, now],
+                    overlaps: !open.is_empty(),
+                });
+                None
+            }
+            EventKind::Claimed(Claim::Reached { stage, .. }) if *stage == stages.exit => {
+                Some(event.node)
+            }
+            EventKind::WornOut => Some(event.node),
+            EventKind::Ordered(index) if is_crash(*index as usize) => {
+                Marker::of(event, scenario).and_then(|it| it.node)
+            }
+            _ => None,
+        };
+        if let Some(index) = open.iter().position(|stay| Some(stay.node) == leaving) {
+            open[index].times[1] = event.at;
+            ended.push(open.remove(index));
+        }
+    }
+    ended.append(&mut open);
+    ended
+}

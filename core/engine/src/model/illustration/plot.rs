@@ -1,0 +1,23 @@
+//! A plot of measured values beside their prediction.
+
+use crate::model::stage::{Hue, Text};
+
+/// A measured curve over a predicted one. Both axes are linear, and y starts at 0.
+#[derive(Clone, Debug, Default, PartialEq)]
+#[non_exhaustive]
+pub struct Plot {
+    /// What the y axis counts: `Infected nodes`.
+    pub title: Text,
+    /// What the x axis counts: `round`.
+    pub x_label: String,
+    /// The x of the first value of each curve. Each further value is one step to the right.
+    pub first_x: u32,
+    /// The top of the y axis.
+    pub max_y: u32,
+    /// The values so far, at most a few hundred.
+    pub measured: Vec<f32>,
+    /// The predicted values; empty if no prediction applies.
+    pub predicted: Vec<f32>,
+    /// The colour of the measured curve.
+    pub hue: Hue,
+}
