@@ -1,0 +1,47 @@
+//! Gossip: anti-entropy and rumour mongering, which spread the state of a replicated data type.
+//!
+//! Bracketed numbers in comments refer to the rules in `docs/systems/gossip.md`.
+//!
+//! This crate is internal: programs use it as `quorumscope_core::systems::gossip`.
+
+#![allow(rustdoc::broken_intra_doc_links, reason = "`[12]` cites a rule")]
+
+mod comparable;
+mod display;
+pub mod flaw;
+mod message;
+mod node;
+mod overview;
+mod presets;
+mod removable;
+mod rules;
+mod settings;
+mod spec;
+mod stage;
+mod state;
+mod value;
+
+pub use node::Node;
+use quorumscope_engine::registry::{Extras, System};
+pub use spec::SPEC;
+
+/// Gossip and its presets.
+pub const SYSTEM: System = System {
+    presets: presets::ALL,
+    reasons: rules::REASONS,
+    metrics: spec::metrics::ALL,
+    ..System::bare(SPEC)
+};
+
+#[doc(hidden)]
+pub const EXTRAS: Extras = Extras {
+    display_names: &display::NAMES,
+    opening: overview::OPENING,
+    overview: overview::OVERVIEW,
+    experiments: overview::EXPERIMENTS,
+    closed_forms: spec::closed_forms::ALL,
+    comparable: comparable::COMPARABLE,
+    counterparts: comparable::COUNTERPARTS,
+    rule_terms: rules::TERMS,
+    ..Extras::NONE
+};

@@ -1,0 +1,101 @@
+//! The messages of anti-entropy and rumour mongering.
+
+use crate::state::State;
+use quorumscope_engine::model::protocol::About::Number;
+use quorumscope_engine::model::protocol::{Kind, Label, Message};
+use quorumscope_engine::shared::kinds::kind;
+use quorumscope_engine::text;
+use serde_json::{Map, Value};
+use std::rc::Rc;
+
+#[derive(Clone, Debug)]
+pub enum Msg {
+    Push(Rc<State>),
+    Pull,
+    PushPull(Rc<State>),
+    Reply(Rc<State>),
+    Rumour(Rc<State>),
+    Known,
+}
+
+/// The kinds that carry a state, as indices into [`KINDS`].
+pub(crate) const WITH_STATE: [usize; 4] = [0, 2, 3, 4];
+
+impl Msg {
+    pub(crate) const fn state(&self) -> Option<&Rc<State>> {
+        match self {
+            Self::Push(state)
+            | Self::PushPull(state)
+            | Self::Reply(state)
+            | Self::Rumour(state) => Some(state),
+            Self::Pull | Self::Known => None,
+        }
+    }
+}
+
+impl Message for Msg {
+    fn kind(&self) -> usize {
+        match self {
+            Self::Push(_) => 0,
+            Self::Pull => 1,
+            Self::PushPull(_) => 2,
+            Self::Reply(_) => 3,
+            Self::Rumour(_) => 4,
+            Self::Known => 5,
+        }
+    }
+
+    fn label(&self) -> Label {
+        self.state().map(|it| it.value.label()).unwrap_or_default()
+    }
+
+    fn contents(&self) -> Value {
+        self.state()
+            .map_or_else(|| Map::new().into(), |it| it.to_json())
+    }
+}
+
+pub(super) const KINDS: &[Kind] = &[
+    kind(
+        text!("push"),
+        'P',
+        Number,
+        "a push",
+        "carries the caller's whole state",
+    ),
+    kind(
+        text!("pull"),
+        'L',
+        Number,
+        "a pull",
+        "asks a peer for its state",
+    ),
+    kind(
+        text!("push-pull"),
+        'X',
+        Number,
+        "a push-pull message",
+        "carries the caller's whole state, and asks for the peer's",
+    ),
+    kind(
+        text!("reply"),
+        'R',
+        Number,
+        "a reply",
+        "returns the peer's whole state to the caller",
+    ),
+    kind(
+        text!("rumour"),
+        'M',
+        Number,
+        "a rumour",
+        "carries the state of a node that is still spreading an update",
+    ),
+    kind(
+        text!("known"),
+        'K',
+        Number,
+        "a known message",
+        "tells the caller that its rumour brought no news",
+    ),
+];

@@ -1,0 +1,297 @@
+//! The state machine of a node: rounds, calls, and the status of rumour mongering.
+
+use crate::message::Msg;
+use crate::settings::{Settings, Spread};
+use crate::spec::{EXTENSIONS, MERGED, RECOVERED, UPDATED};
+use crate::state::{Operation, State, UpdateId};
+use crate::{SPEC, rules, stage};
+use quorumscope_engine::base::rng::below;
+use quorumscope_engine::base::time::Span;
+use quorumscope_engine::model::extensions::Extensions;
+use quorumscope_engine::model::knob::Args;
+use quorumscope_engine::model::membership::Membership;
+use quorumscope_engine::model::protocol::{
+    DiskState, Input, Label, Moment, NodeContext, NodeDetails, NodeId, NodeSummary, Out, Protocol,
+};
+use quorumscope_engine::model::spec::Spec;
+use quorumscope_engine::model::stage::Staging;
+use quorumscope_engine::shared::stages::reached;
+use quorumscope_engine::text;
+use std::rc::Rc;
+
+pub(crate) type Context = NodeContext<Settings>;
+
+/// A node keeps as many earlier states as have about this many updates in total.
+const UNDO_BUDGET: usize = 1024;
+
+/// The timer for the start of the next round.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub struct NextRound;
+
+/// Only rumour mongering acts on the status [4].
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Status {
+    Susceptible,
+    Infective,
+    Removed,
+}
+
+impl Status {
+    pub(crate) const fn name(self) -> &'static str {
+        match self {
+            Self::Susceptible => text!("susceptible"),
+            Self::Infective => text!("infective"),
+            Self::Removed => text!("removed"),
+        }
+    }
+}
+
+/// Why a node has a new state.
+#[derive(Clone, Copy, Debug)]
+pub(crate) enum Cause {
+    Update(UpdateId, Operation),
+    Merge(NodeId),
+    Restart,
+}
+
+/// What the checkers learn of each new state, just before its `Claim`.
+pub(crate) struct Change {
+    pub(crate) state: Rc<State>,
+    pub(crate) cause: Cause,
+}
+
+/// A replica that gossips.
+#[derive(Clone, Debug)]
+pub struct Node {
+    pub(crate) context: Context,
+    pub(crate) state: Rc<State>,
+    pub(crate) status: Status,
+    /// What its latest writes to the disk replaced, oldest first.
+    undo_log: Vec<(Rc<State>, Status)>,
+    /// How many updates it has made. It survives the loss of the disk, in place of a random nonce.
+    serial: u32,
+    has_restarted: bool,
+}
+
+impl Protocol for Node {
+    type Msg = Msg;
+    type Timer = NextRound;
+    type Settings = Settings;
+    const SPEC: &'static Spec = SPEC;
+    const STAGING: Staging<Self> = stage::STAGING;
+    const EXTENSIONS: &'static Extensions = EXTENSIONS;
+
+    fn settings(args: &Args, membership: &Membership) -> Settings {
+        Settings::read(args, membership)
+    }
+
+    fn new(context: Context) -> Self {
+        Self {
+            state: State::initial(context.settings.data_type).into(),
+            status: Status::Susceptible,
+            undo_log: Vec::new(),
+            serial: 0,
+            has_restarted: false,
+            context,
+        }
+    }
+
+    fn step(&mut self, input: Input<'_, Self>, moment: &Moment, out: &mut Out<Self>) {
+        match input {
+            Input::Start => self.start(moment, out),
+            Input::Timer(NextRound) => self.begin_round(moment, out),
+            Input::Message { from, msg } => self.receive(from.sender(), msg, moment, out),
+            _ => {}
+        }
+    }
+
+    fn perform(&mut self, action: &str, args: &Args, moment: &Moment, out: &mut Out<Self>) {
+        self.make_initial_update(moment, out);
+        match (action, args.node("to")) {
+            ("update", _) => self.update(args, moment, out),
+            (_, Some(peer)) if self.makes_calls() => self.call(peer, out),
+            _ => {}
+        }
+    }
+
+    fn rebooted(&self, kept: DiskState) -> Self {
+        let mut node = match kept {
+            DiskState::Everything | DiskState::AllBut(_) => self.clone(),
+            DiskState::Image(_) | DiskState::Nothing => Self::new(self.context.clone()),
+        };
+        if let DiskState::AllBut(lost) = kept {
+            let first_lost = node.undo_log.len().saturating_sub(lost as usize);
+            if let Some(earlier) = node.undo_log.drain(first_lost..).next() {
+                (node.state, node.status) = earlier;
+            }
+        }
+        (node.serial, node.has_restarted) = (self.serial, true);
+        node
+    }
+
+    fn sketch(&self) -> NodeSummary {
+        NodeSummary {
+            phase: self.status.name(),
+            done: self.state.seen.len() as u64,
+            state: self.state.value.digest(),
+            ..NodeSummary::default()
+        }
+    }
+
+    fn portrait(&self) -> NodeDetails {
+        NodeDetails {
+            sketch: self.sketch(),
+            facts: vec![(text!("value"), self.state.value.to_string())],
+            ..NodeDetails::default()
+        }
+    }
+
+    fn bytes(&self) -> usize {
+        size_of::<Self>()
+            + (size_of::<State>() + 24 * self.state.seen.len()) * (1 + self.undo_log.len())
+    }
+
+    fn timer_name(_: NextRound) -> &'static str {
+        text!("round")
+    }
+}
+
+impl Node {
+    pub(crate) fn spreads_rumours(&self) -> bool {
+        self.context.settings.spread == Spread::Rumour
+    }
+
+    fn makes_calls(&self) -> bool {
+        !self.spreads_rumours() || self.status == Status::Infective
+    }
+
+    fn start(&mut self, moment: &Moment, out: &mut Out<Self>) {
+        if self.makes_calls() {
+            self.await_round(true, moment, out);
+        }
+        if self.has_restarted {
+            self.report(Cause::Restart, out);
+        }
+        self.make_initial_update(moment, out);
+    }
+
+    /// Runs in the node's first step, which may be that of a script action at 0 ms.
+    fn make_initial_update(&mut self, moment: &Moment, out: &mut Out<Self>) {
+        if self.serial == 0
+            && !self.has_restarted
+            && self.context.id().0 < self.context.settings.updates
+        {
+            self.update(&Args::default(), moment, out);
+        }
+    }
+
+    /// Waits for the next multiple of the period, which may be now only if `may_be_now` [1].
+    fn await_round(&self, may_be_now: bool, moment: &Moment, out: &mut Out<Self>) {
+        if let Some(period) = self.context.settings.period {
+            let now = moment.monotonic().unsigned_abs();
+            let earliest = if may_be_now { now.max(1) } else { now + 1 };
+            out.set_timer(NextRound, Span(earliest.next_multiple_of(period.0) - now));
+        }
+    }
+
+    /// Calls another node, chosen uniformly [1].
+    fn begin_round(&self, moment: &Moment, out: &mut Out<Self>) {
+        let Settings { nodes, period, .. } = self.context.settings;
+        let offset = 1 + below(moment.bits(0), u64::from(nodes - 1)) as u16;
+        out.because(rules::CALL, Label::default());
+        if let Some(period) = period {
+            out.set_timer(NextRound, period);
+        }
+        self.call(NodeId((self.context.id().0 + offset) % nodes), out);
+    }
+
+    fn call(&self, peer: NodeId, out: &mut Out<Self>) {
+        debug_assert!(self.makes_calls(), "only an infective node sends rumours");
+        let state = Rc::clone(&self.state);
+        let msg = match self.context.settings.spread {
+            Spread::Push => Msg::Push(state),
+            Spread::Pull => Msg::Pull,
+            Spread::PushPull => Msg::PushPull(state),
+            Spread::Rumour => Msg::Rumour(state),
+        };
+        out.send(peer, msg);
+    }
+
+    /// Merges the state that a message carries, and then replies if its kind requires it [2, 4].
+    fn receive(&mut self, from: NodeId, msg: &Msg, moment: &Moment, out: &mut Out<Self>) {
+        let seen_before = self.state.seen.len();
+        if let Some(merged) = msg
+            .state()
+            .and_then(|it| self.state.merged(it, &self.context))
+        {
+            self.adopt(merged, Cause::Merge(from), moment, out);
+        }
+        match msg {
+            Msg::Pull | Msg::PushPull(_) => out.send(from, Msg::Reply(Rc::clone(&self.state))),
+            Msg::Rumour(_) if self.state.seen.len() == seen_before => {
+                out.because(rules::FEEDBACK, Label::default());
+                out.send(from, Msg::Known);
+            }
+            Msg::Known
+                if self.status == Status::Infective
+                    && below(moment.bits(0), self.context.settings.k.into()) == 0 =>
+            {
+                out.because(rules::LOSE_INTEREST, Label::default());
+                out.cancel_timer(NextRound);
+                self.write(Rc::clone(&self.state), Status::Removed);
+            }
+            _ => {}
+        }
+    }
+
+    fn update(&mut self, args: &Args, moment: &Moment, out: &mut Out<Self>) {
+        self.serial += 1;
+        let id = UpdateId {
+            node: self.context.id(),
+            serial: self.serial,
+        };
+        let operation = self.context.settings.data_type.operation(args);
+        let state = self.state.updated(id, operation, &self.context);
+        self.adopt(state, Cause::Update(id, operation), moment, out);
+    }
+
+    /// Takes a new state. An unseen update in it makes the node infective [4].
+    fn adopt(&mut self, state: State, cause: Cause, moment: &Moment, out: &mut Out<Self>) {
+        debug_assert_eq!(
+            state.missing_from(&self.state),
+            None,
+            "no update is forgotten"
+        );
+        let has_news = state.seen.len() > self.state.seen.len();
+        if has_news && !self.makes_calls() {
+            // Within one instant, script actions precede the round's calls, and messages follow them.
+            self.await_round(matches!(cause, Cause::Update(..)), moment, out);
+        }
+        let status = if has_news {
+            Status::Infective
+        } else {
+            self.status
+        };
+        self.write(state.into(), status);
+        self.report(cause, out);
+    }
+
+    fn write(&mut self, state: Rc<State>, status: Status) {
+        let retained = UNDO_BUDGET / (state.seen.len() + 1);
+        self.undo_log
+            .drain(..self.undo_log.len().saturating_sub(retained));
+        self.undo_log.push((Rc::clone(&self.state), self.status));
+        (self.state, self.status) = (state, status);
+    }
+
+    fn report(&self, cause: Cause, out: &mut Out<Self>) {
+        let state = Rc::clone(&self.state);
+        out.inform(&Change { state, cause });
+        let stage = match cause {
+            Cause::Update(..) => UPDATED,
+            Cause::Merge(_) => MERGED,
+            Cause::Restart => RECOVERED,
+        };
+        out.claim(reached(stage, self.state.value.label()));
+    }
+}

@@ -1,0 +1,57 @@
+//! What the page's first screen shows of this system, and the experiments that it offers.
+
+use quorumscope_engine::analysis::experiment::Experiment;
+use quorumscope_engine::analysis::opening::{Opening, Panel};
+use quorumscope_engine::analysis::overview::{Overview, Topic};
+use quorumscope_engine::scenario::Scenario;
+use quorumscope_engine::text;
+use serde_json::{Value, json};
+
+pub(super) const OPENING: Opening = Opening {
+    preset: Some("gossip-push"),
+    speed: Some(200.0),
+    still_ms: 1230,
+    panel: Panel::SpaceTime,
+    settings: &["nodes", "spread", "data_type", "k", "period_ms"],
+};
+
+pub(super) const OVERVIEW: Overview = Overview {
+    violations: &[
+        ("strong-convergence", text!("Replicas diverged")),
+        ("right-count", text!("Wrong count")),
+        ("eventual-delivery", text!("Missed update")),
+    ],
+    ..Overview::of(Topic::PeerToPeer)
+};
+
+pub(super) const EXPERIMENTS: &[Experiment] = &[
+    Experiment::inject(text!("Make another update"), |scenario| {
+        Some(json!({ "do": "update", "node": scenario.servers() - 1 }))
+    }),
+    Experiment::rerun(text!("Partition the network"), |scenario| {
+        let (half, all) = (scenario.servers() / 2, scenario.servers());
+        let groups = [0..half, half..all].map(Value::from_iter);
+        (has_rounds(scenario) && scenario.script.is_empty())
+            .then(|| json!({ "script": [{ "do": "partition", "groups": groups }] }))
+    }),
+    Experiment::rerun(text!("Let nodes lose interest"), |scenario| {
+        has_rounds(scenario).then(|| json!({ "settings": { "spread": "rumour", "k": 1 } }))
+    }),
+    Experiment::rerun(text!("Use 1,000 nodes"), |scenario| {
+        (has_rounds(scenario) && scenario.script.is_empty()).then(|| json!({ "nodes": 1000 }))
+    }),
+    Experiment::inject(text!("Make another call"), |scenario| {
+        (!has_rounds(scenario))
+            .then(|| json!({ "do": "gossip", "node": scenario.servers() - 1, "to": 0 }))
+    }),
+    Experiment::rerun(text!("Gossip in rounds"), |scenario| {
+        (!has_rounds(scenario)).then(|| json!({ "settings": { "period_ms": 200 } }))
+    }),
+];
+
+fn has_rounds(scenario: &Scenario) -> bool {
+    scenario
+        .settings
+        .span("period_ms")
+        .is_some_and(|it| it.0 > 0)
+}

@@ -1,0 +1,161 @@
+//! The settings of gossip: their definitions and their parsed values.
+
+use crate::flaw;
+use crate::state::Operation;
+use crate::value::Letter;
+use quorumscope_engine::base::time::Span;
+use quorumscope_engine::model::knob::{
+    Args, DefaultValue, Parameter, ParameterType, ValidationError,
+};
+use quorumscope_engine::model::membership::Membership;
+use quorumscope_engine::t;
+
+pub(crate) const MAX_NODES: u16 = 1024;
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Spread {
+    Push,
+    Pull,
+    PushPull,
+    Rumour,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum DataType {
+    GCounter,
+    PnCounter,
+    LwwRegister,
+    OrSet,
+    NaiveSet,
+}
+
+impl DataType {
+    pub(crate) const fn is_counter(self) -> bool {
+        matches!(self, Self::GCounter | Self::PnCounter)
+    }
+
+    /// The names of its operations; the first is the default.
+    pub(crate) const fn operations(self) -> &'static [&'static str] {
+        match self {
+            Self::GCounter => &["increment"],
+            Self::PnCounter => &["increment", "decrement"],
+            Self::LwwRegister => &["assign"],
+            Self::OrSet | Self::NaiveSet => &["add", "remove"],
+        }
+    }
+
+    /// The operation that the arguments of an `update` action describe.
+    pub(crate) fn operation(self, args: &Args) -> Operation {
+        let amount = args.number("amount").unwrap_or(1) as u32;
+        let letter = args
+            .name("value")
+            .and_then(Letter::named)
+            .unwrap_or_default();
+        match args.name("op").unwrap_or(self.operations()[0]) {
+            "increment" => Operation::Increment(amount),
+            "decrement" => Operation::Decrement(amount),
+            "assign" => Operation::Assign(letter),
+            "add" => Operation::Add(letter),
+            _ => Operation::Remove(letter),
+        }
+    }
+}
+
+/// The settings of one run.
+#[derive(Clone, Copy, Debug)]
+pub struct Settings {
+    pub(crate) nodes: u16,
+    pub(crate) spread: Spread,
+    /// The length of a round; `None` if only the script makes calls.
+    pub(crate) period: Option<Span>,
+    pub(crate) k: u8,
+    pub(crate) data_type: DataType,
+    pub(crate) updates: u16,
+}
+
+pub(super) const PARAMETERS: &[Parameter] = &[
+    Parameter::setting(
+        "spread",
+        "Spreading",
+        "In anti-entropy, every node calls a random peer in every round, to push its state, pull the peer's, or both. In rumour mongering, only nodes with news call, until they lose interest.",
+        ParameterType::Choice(&["push", "pull", "push-pull", "rumour"]),
+        DefaultValue::Name("push-pull"),
+    ),
+    Parameter::setting(
+        "period_ms",
+        "Round length",
+        "The time between two calls of a node; 0 means that only the script makes calls.",
+        ParameterType::Span,
+        DefaultValue::Ms(200),
+    ),
+    Parameter::setting(
+        "k",
+        "Persistence k",
+        "In rumour mongering, a node whose call brought no news stops with probability 1/k.",
+        ParameterType::Number { min: 1, max: 20 },
+        DefaultValue::Number(2),
+    ),
+    Parameter::setting(
+        "data_type",
+        "Data type",
+        "The replicated object: a grow-only counter, a counter with decrements, a last-writer-wins register, an observed-remove set, or a plain set, which is not a CRDT.",
+        ParameterType::Choice(&[
+            "g-counter",
+            "pn-counter",
+            "lww-register",
+            "or-set",
+            "naive-set",
+        ]),
+        DefaultValue::Name("g-counter"),
+    ),
+    Parameter::setting(
+        "updates",
+        "Initial updates",
+        "How many nodes, from the first, make an update at 0 ms. A number above that of the nodes means all.",
+        ParameterType::Number {
+            min: 0,
+            max: MAX_NODES as i64,
+        },
+        DefaultValue::Number(1),
+    ),
+    flaw::SETTING,
+];
+
+impl Settings {
+    pub(crate) fn read(args: &Args, membership: &Membership) -> Self {
+        Self {
+            nodes: membership.total(),
+            spread: match args.name("spread") {
+                Some("push") => Spread::Push,
+                Some("pull") => Spread::Pull,
+                Some("rumour") => Spread::Rumour,
+                _ => Spread::PushPull,
+            },
+            period: args.span("period_ms").filter(|it| *it > Span::ZERO),
+            k: args.number("k").unwrap_or(1) as u8,
+            data_type: match args.name("data_type") {
+                Some("pn-counter") => DataType::PnCounter,
+                Some("lww-register") => DataType::LwwRegister,
+                Some("or-set") => DataType::OrSet,
+                Some("naive-set") => DataType::NaiveSet,
+                _ => DataType::GCounter,
+            },
+            updates: args.number("updates").unwrap_or(0) as u16,
+        }
+    }
+
+    /// The rounds that an update gets to reach all nodes: 20 + 4 log₂ n, rounded up.
+    pub(crate) const fn rounds_to_deliver(self) -> u64 {
+        20 + (self.nodes as u64).pow(4).next_power_of_two().ilog2() as u64
+    }
+}
+
+pub(super) fn check(args: &Args, membership: &Membership) -> Result<(), ValidationError> {
+    match Settings::read(args, membership).period {
+        Some(period) if period < Span::from_ms(1) => Err(ValidationError::new(
+            "period_ms",
+            t!("must be at least 1 ms"),
+        )),
+        _ => Ok(()),
+    }
+}

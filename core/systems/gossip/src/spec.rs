@@ -1,0 +1,83 @@
+//! The specification of gossip: its node role, reported steps and engine extensions.
+
+mod actions;
+pub(crate) mod closed_forms;
+pub(crate) mod convergence;
+pub(crate) mod delivery;
+pub(crate) mod metrics;
+mod properties;
+
+use crate::stage::illustration::illustrate;
+use crate::value::Value;
+use crate::{Node, message, rules, settings};
+use quorumscope_engine::model::extensions::Extensions;
+use quorumscope_engine::model::membership::Role;
+use quorumscope_engine::model::spec::{Sentences, Spec, Stage, Words};
+use quorumscope_engine::shared::stages::stage;
+use quorumscope_engine::text;
+
+/// Epidemic replication of a conflict-free replicated data type.
+pub const SPEC: &Spec = &Spec {
+    title: "Gossip and CRDTs",
+    says: "Every replica accepts updates at once, spreads them by calling random peers, and merges the states that it receives.",
+    asks: "How do replicas converge without coordination?",
+    source: "Demers et al., Epidemic Algorithms, PODC, 1987; Shapiro et al., Convergent and Commutative Replicated Data Types, 2011",
+    roles: &[Role {
+        bounds: (2, settings::MAX_NODES),
+        usual: 16,
+        ..Role::SERVES
+    }],
+    kinds: message::KINDS,
+    path: &["push-pull", "reply"],
+    rules: rules::ALL,
+    stages: STAGES,
+    words: Words {
+        done: "updates seen",
+        ..Words::NONE
+    },
+    sentences: Sentences {
+        slot: "[value {value}]",
+        ..Sentences::PLAIN
+    },
+    knobs: settings::PARAMETERS,
+    check: settings::check,
+    no_lies: "the algorithm assumes that every node follows it",
+    promises: properties::ALL,
+    workload: &[],
+    ..Spec::bare::<Node>("gossip")
+};
+
+pub(crate) const EXTENSIONS: &Extensions = &Extensions::NONE
+    .actions(&[&actions::UPDATE, &actions::GOSSIP])
+    .check_action_settings(actions::check)
+    .illustration(Some(illustrate))
+    .summary_rows(|card| card.rows.len())
+    .value_name(value_name)
+    .mark(|_, label| value_name(label.digest));
+
+fn value_name(digest: u64) -> Option<String> {
+    Some(Value::in_digest(digest)?.to_string())
+}
+
+/// The steps that nodes report, as indices into [`STAGES`]. The label holds the node's new value.
+pub(crate) const UPDATED: u8 = 0;
+pub(crate) const MERGED: u8 = 1;
+pub(crate) const RECOVERED: u8 = 2;
+
+const STAGES: &[Stage] = &[
+    stage(
+        text!("updated"),
+        "{Who} {who:applies|apply} an update locally, and now {who:has|have} the value {value}.",
+        true,
+    ),
+    stage(
+        text!("merged"),
+        "{Who} {who:merges|merge} a peer's state, and now {who:has|have} the value {value}.",
+        true,
+    ),
+    stage(
+        text!("recovered"),
+        "{Who} {who:recovers|recover} the value {value} from disk.",
+        false,
+    ),
+];

@@ -1,0 +1,105 @@
+//! What theory predicts for the spread of one update: for sweeps, and for the curve on the stage.
+
+use crate::settings::{Settings, Spread};
+use libm::{exp, log, log2};
+use quorumscope_engine::analysis::sweep::ClosedForm;
+use quorumscope_engine::scenario::Scenario;
+
+pub(crate) const ALL: &[ClosedForm] = &[
+    ClosedForm::new("rounds", rounds).written(|scenario| match scenario.settings.name("spread") {
+        Some("push") => "log₂ n + ln n + O(1)",
+        _ => "log₂ n + log₂ ln n + O(1)",
+    }),
+    ClosedForm::new("residue", residue).written(|_| "s = exp(−(k + 1)(1 − s))"),
+    ClosedForm::new("traffic", |scenario| Some(-log(residue(scenario)?))).written(|_| "−ln s"),
+];
+
+/// Solving the Markov chain takes cubic time, so larger populations are extrapolated.
+const MAX_EXACT: u16 = 256;
+
+/// The settings, if there is one update and no fault, and every call ends within its round.
+fn regular(scenario: &Scenario) -> Option<Settings> {
+    let settings = Settings::read(&scenario.settings, &scenario.cast);
+    let round_trip = scenario.latency.upper_bound()?.times(2);
+    (settings.updates == 1 && scenario.script.is_empty() && settings.period? > round_trip)
+        .then_some(settings)
+}
+
+/// The fraction of a large population that a rumour never reaches.
+fn residue(scenario: &Scenario) -> Option<f64> {
+    let settings = regular(scenario).filter(|it| it.spread == Spread::Rumour)?;
+    Some((0..50).fold(0.0, |s, _| exp(-f64::from(settings.k + 1) * (1.0 - s))))
+}
+
+fn rounds(scenario: &Scenario) -> Option<f64> {
+    let Settings { spread, nodes, .. } = regular(scenario)?;
+    let growth: fn(f64) -> f64 = match spread {
+        Spread::Push => |n| log2(n) + log(n),
+        Spread::Pull => |n| log2(n) + log2(log(n)),
+        Spread::PushPull | Spread::Rumour => return None,
+    };
+    let solved = nodes.min(MAX_EXACT);
+    Some(mean_rounds(spread, solved.into()) + growth(nodes.into()) - growth(solved.into()))
+}
+
+/// The mean time to absorption of the Markov chain on the number of infected nodes.
+fn mean_rounds(spread: Spread, nodes: usize) -> f64 {
+    let mut remaining = vec![0.0; nodes + 1];
+    for infected in (1..nodes).rev() {
+        let gains = new_infections(spread, infected, nodes - infected);
+        let after: f64 = gains
+            .iter()
+            .zip(&remaining[infected..])
+            .map(|(p, rounds)| p * rounds)
+            .sum();
+        remaining[infected] = (1.0 + after) / (1.0 - gains[0]);
+    }
+    remaining[1]
+}
+
+/// The distribution of the number of nodes that one round of push or pull infects.
+fn new_infections(spread: Spread, infected: usize, susceptible: usize) -> Vec<f64> {
+    let (is_push, peers) = (spread == Spread::Push, (infected + susceptible - 1) as f64);
+    let mut gains = vec![0.0; susceptible + 1];
+    gains[0] = 1.0;
+    for call in 1..=if is_push { infected } else { susceptible } {
+        for gain in (0..call.min(susceptible)).rev() {
+            let useful_peers = if is_push {
+                susceptible - gain
+            } else {
+                infected
+            };
+            let moved = gains[gain] * useful_peers as f64 / peers;
+            gains[gain] -= moved;
+            gains[gain + 1] += moved;
+        }
+    }
+    gains
+}
+
+/// The mean-field prediction of how many nodes have an update after each round, from round 0 until
+/// the number stops growing.
+pub(crate) fn predicted_curve(settings: Settings) -> Vec<f32> {
+    let n = f64::from(settings.nodes);
+    let (mut susceptible, mut infective, mut curve) = (n - 1.0, 1.0, vec![1.0]);
+    loop {
+        let calls = infective / (n - 1.0);
+        let not_pushed = libm::pow(1.0 - 1.0 / (n - 1.0), infective);
+        let not_pulled = (1.0 - calls).max(0.0);
+        let escapes = match settings.spread {
+            Spread::Push | Spread::Rumour => not_pushed,
+            Spread::Pull => not_pulled,
+            // A reply also passes on what was pushed to its sender earlier in the round.
+            Spread::PushPull => not_pushed * not_pulled * (1.0 - exp(-calls)) / calls,
+        };
+        let gain = susceptible * (1.0 - escapes);
+        if settings.spread == Spread::Rumour {
+            infective -= (infective - gain) / f64::from(settings.k);
+        }
+        (susceptible, infective) = (susceptible - gain, infective + gain);
+        curve.push((n - susceptible) as f32);
+        if gain < 0.2 {
+            return curve;
+        }
+    }
+}

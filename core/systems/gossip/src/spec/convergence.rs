@@ -1,0 +1,172 @@
+//! The checkers of `strong-convergence` and `right-count`.
+
+use crate::node::{Cause, Change};
+use crate::settings::Settings;
+use crate::state::{Operation, State, UpdateId};
+use crate::value::Value;
+use quorumscope_engine::base::persistent_map::PersistentMap;
+use quorumscope_engine::base::time::Time;
+use quorumscope_engine::check::property::{CheckContext, Checker, Evaluation, EvaluationContext};
+use quorumscope_engine::model::protocol::{Claim, NodeId};
+use quorumscope_engine::scenario::Scenario;
+use quorumscope_engine::shared::stages::witness;
+use quorumscope_engine::t;
+use std::any::Any;
+use std::collections::BTreeSet;
+use std::rc::Rc;
+
+#[derive(Clone)]
+pub(crate) struct Convergence {
+    states: Vec<Option<Rc<State>>>,
+    /// The nodes by the fingerprint of their updates, and then by their value.
+    index: BTreeSet<(u64, u64, NodeId)>,
+    /// Whether the property has been violated.
+    pub(crate) has_diverged: bool,
+}
+
+impl Convergence {
+    pub(super) fn new(scenario: &Scenario) -> Self {
+        Self {
+            states: vec![None; scenario.total_nodes().into()],
+            index: BTreeSet::new(),
+            has_diverged: false,
+        }
+    }
+
+    /// A node that has seen the same updates as `state`, with its different value.
+    pub(crate) fn diverged_from(&self, state: &State) -> Option<(NodeId, Value)> {
+        let key = |digest| (state.fingerprint, digest, NodeId(0));
+        let mut peers = self.index.range(key(0)..key(u64::MAX));
+        [peers.next(), peers.next_back()]
+            .into_iter()
+            .flatten()
+            .find_map(|&(.., node)| {
+                let other = self.states[node.index()].as_ref()?;
+                (other.value != state.value && other.seen == state.seen)
+                    .then_some((node, other.value))
+            })
+    }
+}
+
+impl Checker for Convergence {
+    fn boxed(&self) -> Box<dyn Checker> {
+        Box::new(self.clone())
+    }
+
+    fn as_any(&self) -> Option<&dyn Any> {
+        Some(self)
+    }
+
+    fn informed(&mut self, _: Time, node: NodeId, fact: &dyn Any) {
+        let Some(Change { state, .. }) = fact.downcast_ref() else {
+            return;
+        };
+        let key = |state: &State| (state.fingerprint, state.value.digest(), node);
+        if let Some(old) = self.states[node.index()].replace(Rc::clone(state)) {
+            self.index.remove(&key(&old));
+        }
+        self.index.insert(key(state));
+    }
+
+    fn claim(&mut self, _: &Claim, context: &mut CheckContext<'_>) {
+        if let Some(state) = &self.states[context.node.index()]
+            && let Some((other, value)) = self.diverged_from(state)
+        {
+            self.has_diverged = true;
+            let nodes = [other, context.node];
+            let [by, node] = nodes.map(|it| context.cast.name(it));
+            let [some, last] = [value, state.value].map(|it| it.to_string());
+            let says = t!(
+                "{by} and {node} have seen the same updates, but have the values {some} and {last}",
+                by,
+                node,
+                some = some.as_str(),
+                last = last.as_str()
+            );
+            context
+                .breaks
+                .push(witness(context.now, &nodes, &[&some, &last], says));
+        }
+    }
+
+    fn settle(&mut self, _: &EvaluationContext<'_>) -> Option<Evaluation> {
+        Some(Evaluation {
+            judged: true,
+            breaks: Vec::new(),
+        })
+    }
+}
+
+#[derive(Clone)]
+pub(crate) struct RightCount {
+    is_counter: bool,
+    amounts: PersistentMap<UpdateId, i64>,
+    /// By node, its value and the sum of its updates, if they differ.
+    pub(crate) errors: Vec<Option<[Value; 2]>>,
+}
+
+impl RightCount {
+    pub(super) fn new(scenario: &Scenario) -> Self {
+        let settings = Settings::read(&scenario.settings, &scenario.cast);
+        Self {
+            is_counter: settings.data_type.is_counter(),
+            amounts: PersistentMap::default(),
+            errors: vec![None; settings.nodes.into()],
+        }
+    }
+}
+
+impl Checker for RightCount {
+    fn boxed(&self) -> Box<dyn Checker> {
+        Box::new(self.clone())
+    }
+
+    fn as_any(&self) -> Option<&dyn Any> {
+        Some(self)
+    }
+
+    fn informed(&mut self, _: Time, node: NodeId, fact: &dyn Any) {
+        let Some(Change { state, cause }) = fact.downcast_ref().filter(|_| self.is_counter) else {
+            return;
+        };
+        match *cause {
+            Cause::Update(id, Operation::Increment(by)) => self.amounts.insert(id, by.into()),
+            Cause::Update(id, Operation::Decrement(by)) => self.amounts.insert(id, -i64::from(by)),
+            _ => {}
+        }
+        let sum = Value::Count(
+            state
+                .seen
+                .iter()
+                .filter_map(|id| self.amounts.get(*id))
+                .sum(),
+        );
+        self.errors[node.index()] = (sum != state.value).then_some([state.value, sum]);
+    }
+
+    fn claim(&mut self, _: &Claim, context: &mut CheckContext<'_>) {
+        if let Some(values) = self.errors[context.node.index()] {
+            let [value, sum] = values.map(|it| it.to_string());
+            let says = t!(
+                "{node} counts {value}, but the updates that it has seen add up to {sum}",
+                node = context.cast.name(context.node),
+                value = value.as_str(),
+                sum = sum.as_str()
+            );
+            context
+                .breaks
+                .push(witness(context.now, &[context.node], &[&value, &sum], says));
+        }
+    }
+
+    fn settle(&mut self, _: &EvaluationContext<'_>) -> Option<Evaluation> {
+        Some(Evaluation {
+            judged: self.is_counter,
+            breaks: Vec::new(),
+        })
+    }
+
+    fn why_unchecked(&self) -> Option<String> {
+        (!self.is_counter).then(|| t!("The data type is not a counter.").into())
+    }
+}

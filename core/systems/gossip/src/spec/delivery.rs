@@ -1,0 +1,181 @@
+//! The checker of `eventual-delivery`. Metrics and the stage read from it how updates have spread.
+
+use crate::node::{Cause, Change};
+use crate::settings::{Settings, Spread};
+use crate::state::{State, UpdateId};
+use quorumscope_engine::base::time::{Span, Time};
+use quorumscope_engine::check::property::{
+    Checker, EnvironmentChange, Evaluation, EvaluationContext, RunStatus, Witness,
+};
+use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_engine::scenario::Scenario;
+use quorumscope_engine::shared::liveness::Deadline;
+use quorumscope_engine::shared::stages::witness;
+use quorumscope_engine::t;
+use quorumscope_engine::text::template::{Fields, say};
+use std::any::Any;
+use std::rc::Rc;
+
+/// When a node got the newest update, and from whom; the origin got it from itself.
+#[derive(Clone, Copy)]
+pub(crate) struct Infection {
+    pub(crate) at: Time,
+    pub(crate) by: NodeId,
+}
+
+#[derive(Clone)]
+pub(crate) struct Delivery {
+    pub(crate) settings: Settings,
+    states: Vec<Rc<State>>,
+    /// How many updates have been made.
+    pub(crate) updates: usize,
+    pub(crate) newest: Option<(UpdateId, Time)>,
+    /// By node, for the newest update.
+    pub(crate) infections: Vec<Option<Infection>>,
+    /// When a node last saw an update that it lacked.
+    last_news: Time,
+    /// The time for delivery, extended if messages take longer than rounds.
+    deadline: Deadline,
+    has_active_fault: bool,
+    is_drained: bool,
+}
+
+impl Delivery {
+    pub(super) fn new(scenario: &Scenario) -> Self {
+        let settings = Settings::read(&scenario.settings, &scenario.cast);
+        let (period, rounds) = (
+            settings.period.unwrap_or(Span::ZERO),
+            settings.rounds_to_deliver(),
+        );
+        let is_slow = scenario
+            .latency
+            .upper_bound()
+            .is_none_or(|it| it.times(2) > period);
+        let initial = Rc::new(State::initial(settings.data_type));
+        Self {
+            settings,
+            states: vec![initial; settings.nodes.into()],
+            updates: 0,
+            newest: None,
+            infections: vec![None; settings.nodes.into()],
+            last_news: Time::ZERO,
+            deadline: Deadline::new(
+                scenario,
+                period.times(rounds),
+                if is_slow { 2 * rounds } else { 0 },
+            ),
+            has_active_fault: false,
+            is_drained: false,
+        }
+    }
+
+    /// The round in progress at a time, if there are rounds.
+    pub(crate) fn round_at(&self, time: Time) -> Option<u64> {
+        Some(time.0 / self.settings.period?.0)
+    }
+
+    /// How many nodes, live or not, lack an update.
+    pub(crate) fn lacking(&self) -> usize {
+        self.states
+            .iter()
+            .filter(|it| it.seen.len() < self.updates)
+            .count()
+    }
+
+    /// The round in which the last node came to have seen every update.
+    pub(crate) fn rounds(&self) -> Option<u64> {
+        self.round_at(self.last_news)
+            .filter(|_| self.updates > 0 && self.lacking() == 0)
+    }
+
+    /// An update that only some live nodes have seen.
+    fn undelivered(&self, context: &EvaluationContext<'_>) -> Option<Witness> {
+        let all = (0..self.settings.nodes).map(NodeId);
+        let live: Vec<NodeId> = all.filter(|it| !self.deadline.down.contains(it)).collect();
+        let state = |node: &NodeId| &*self.states[node.index()];
+        let fullest = live.iter().map(state).max_by_key(|it| it.seen.len())?;
+        let id = live.iter().find_map(|it| state(it).missing_from(fullest))?;
+        let lacking = live.iter().copied().filter(|it| !state(it).has_seen(id));
+        let named: Vec<NodeId> = lacking.clone().take(1).collect();
+        let fields = Fields::new(&context.cast)
+            .nodes("who", &named)
+            .text("id", id.to_string())
+            .number("count", (live.len() - lacking.count()) as u64)
+            .number("all", live.len() as u64);
+        let says = say(
+            "{who} never saw update {id}, which reached only {count} of {all} live nodes",
+            &fields,
+        );
+        Some(witness(context.now, &named, &[], says.text))
+    }
+}
+
+impl Checker for Delivery {
+    fn boxed(&self) -> Box<dyn Checker> {
+        Box::new(self.clone())
+    }
+
+    fn as_any(&self) -> Option<&dyn Any> {
+        Some(self)
+    }
+
+    fn informed(&mut self, now: Time, node: NodeId, fact: &dyn Any) {
+        let Some(Change { state, cause }) = fact.downcast_ref() else {
+            return;
+        };
+        let old = std::mem::replace(&mut self.states[node.index()], Rc::clone(state));
+        if state.seen.len() > old.seen.len() {
+            self.last_news = now;
+        }
+        if let Cause::Update(id, _) = *cause {
+            self.updates += 1;
+            self.newest = Some((id, now));
+            self.infections.fill(None);
+        }
+        let by = match *cause {
+            Cause::Merge(peer) => peer,
+            _ => node,
+        };
+        let has_newest = self.newest.is_some_and(|(id, _)| state.has_seen(id));
+        let infection = &mut self.infections[node.index()];
+        *infection = has_newest.then_some(infection.unwrap_or(Infection { at: now, by }));
+    }
+
+    fn changed(&mut self, change: &EnvironmentChange<'_>) {
+        self.deadline.changed(change);
+        self.has_active_fault = !change.quiet;
+    }
+
+    fn observe(&mut self, status: &RunStatus) {
+        self.deadline.observe(status);
+        self.is_drained = status.is_drained;
+    }
+
+    fn settle(&mut self, context: &EvaluationContext<'_>) -> Option<Evaluation> {
+        let Some(period) = self.settings.period.filter(|_| self.deadline.is_over) else {
+            return Some(Evaluation::default());
+        };
+        // Only infective nodes have a timer.
+        let has_died_out = self.settings.spread == Spread::Rumour && self.is_drained;
+        let is_due = context.now.since(context.last_change)
+            >= period.times(self.settings.rounds_to_deliver());
+        let undelivered = self.undelivered(context);
+        let is_conclusive =
+            undelivered.is_none() || self.has_active_fault || self.deadline.has_passed(context.now);
+        let judged = has_died_out || is_due && is_conclusive;
+        Some(Evaluation {
+            judged,
+            breaks: Vec::from_iter(undelivered.filter(|_| judged)),
+        })
+    }
+
+    fn why_unchecked(&self) -> Option<String> {
+        Some(match self.settings.period {
+            None => t!("Periodic gossip is off.").into(),
+            Some(_) => t!(
+                "It is checked at the end of the run. Gossip gets {count} rounds after the last update or fault, or more if messages are slow.",
+                count = self.settings.rounds_to_deliver()
+            ),
+        })
+    }
+}

@@ -1,0 +1,67 @@
+//! The properties of gossip, and the assumptions under which they are guaranteed.
+
+use super::convergence::{Convergence, RightCount};
+use super::delivery::Delivery;
+use crate::rules::{DEMERS, SHAPIRO};
+use crate::settings::{DataType, Settings, Spread};
+use quorumscope_engine::check::assumptions::{FaultAssumptions, FaultEffect};
+use quorumscope_engine::check::property::{ClaimFilter, Guarantee, Property};
+use quorumscope_engine::t;
+
+pub(super) const ALL: &[&Property] = &[&STRONG_CONVERGENCE, &RIGHT_COUNT, &EVENTUAL_DELIVERY];
+
+const STRONG_CONVERGENCE: Property = Property::builder("strong-convergence")
+    .description("Nodes that have seen the same updates have the same value.")
+    .source(SHAPIRO)
+    .severity(8)
+    .guarantee(
+        |faults| match Settings::read(&faults.settings, &faults.cast).data_type {
+            DataType::NaiveSet => Guarantee::Never(
+                t!("In a plain set, adding and removing an element do not commute.").into(),
+            ),
+            _ => with_intact_disks(faults),
+        },
+    )
+    .claims(&[ClaimFilter::Reached])
+    .checker(|scenario| Box::new(Convergence::new(scenario)));
+
+const RIGHT_COUNT: Property = Property::builder("right-count")
+    .description("A counter equals the sum of the updates that its node has seen.")
+    .source(SHAPIRO)
+    .severity(9)
+    .guarantee(with_intact_disks)
+    .claims(&[ClaimFilter::Reached])
+    .checker(|scenario| Box::new(RightCount::new(scenario)));
+
+const EVENTUAL_DELIVERY: Property = Property::builder("eventual-delivery")
+    .description("At the end of the run, all live nodes have seen the same updates.")
+    .source(DEMERS)
+    .severity(1)
+    .guarantee(delivery_guarantee)
+    .checker(|scenario| Box::new(Delivery::new(scenario)));
+
+fn with_intact_disks(faults: &FaultAssumptions) -> Guarantee {
+    match faults.lost {
+        true => Guarantee::NotNow(
+            t!("A node has lost state, so it may reuse a count or a timestamp.").into(),
+        ),
+        false => Guarantee::Promised,
+    }
+}
+
+fn delivery_guarantee(faults: &FaultAssumptions) -> Guarantee {
+    let settings = Settings::read(&faults.settings, &faults.cast);
+    if settings.spread == Spread::Rumour {
+        Guarantee::Never(t!("A rumour can die out before it has reached every node.").into())
+    } else if settings.period.is_none() {
+        Guarantee::Never(t!("Periodic gossip is off.").into())
+    } else if faults.may_have(FaultEffect::Ongoing) || faults.adrift > 0 {
+        Guarantee::NotNow(t!("A fault that has not ended may keep updates from some nodes.").into())
+    } else if 2 * faults.gone >= settings.nodes.into() {
+        Guarantee::NotNow(
+            t!("Most calls go to crashed nodes, so delivery may take longer than the run.").into(),
+        )
+    } else {
+        Guarantee::Promised
+    }
+}

@@ -1,0 +1,103 @@
+//! The visualization of gossip: the headline, each node's state, and message labels.
+
+mod cards;
+pub(crate) mod illustration;
+
+use crate::message::Msg;
+use crate::node::Node;
+use crate::settings::{DataType, Spread};
+use crate::spec::delivery::Delivery;
+use crate::spec::metrics::states_sent;
+use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_engine::model::stage::{
+    Arrangement, Figure, Flow, Group, Headline, MessageLabel, Observer, Staging, Text,
+};
+use quorumscope_engine::t;
+use quorumscope_engine::trace::Transit;
+use serde_json::Value;
+
+type Run<'a> = Observer<'a, Node>;
+
+pub(super) const STAGING: Staging<Node> = Staging {
+    arrangement,
+    headline,
+    card: cards::card,
+    label,
+    state,
+    ..Staging::DEFAULT
+};
+
+/// More nodes than this are drawn as dots.
+const MAX_CARDS: usize = 6;
+
+fn state(run: &Run<'_>, node: NodeId) -> Value {
+    let node = run.node(node);
+    let mut json = node.state.to_json();
+    if node.spreads_rumours() {
+        json["status"] = node.status.name().into();
+    }
+    json
+}
+
+fn arrangement(run: &Run<'_>) -> Arrangement {
+    let cards = Group::each(0..run.membership().total(), 190);
+    let mut arrangement = Arrangement::new(Flow::Ring, vec![vec![cards]]);
+    arrangement.links = Some(Vec::new());
+    arrangement
+}
+
+fn headline(run: &Run<'_>) -> Headline {
+    let Some(delivery) = run.world.checker::<Delivery>() else {
+        return Headline::default();
+    };
+    let (settings, all) = (delivery.settings, run.nodes.len());
+    let title = match all <= MAX_CARDS {
+        true => match settings.data_type {
+            DataType::GCounter => t!("Grow-only counter"),
+            DataType::PnCounter => t!("Counter with decrements"),
+            DataType::LwwRegister => t!("Last-writer-wins register"),
+            DataType::OrSet => t!("Observed-remove set"),
+            DataType::NaiveSet => t!("Naive set"),
+        },
+        false => match settings.spread {
+            Spread::Push => t!("Push gossip"),
+            Spread::Pull => t!("Pull gossip"),
+            Spread::PushPull => t!("Push-pull gossip"),
+            Spread::Rumour => t!("Rumour mongering"),
+        },
+    };
+    let some = all - delivery.lacking();
+    let progress = match (delivery.rounds(), delivery.round_at(run.now())) {
+        (Some(last), _) => Figure::new(t!("since round"), last.to_string()),
+        (_, Some(current)) => Figure::new(t!("round"), current.to_string()),
+        _ => Figure::new(t!("updates"), delivery.updates.to_string()),
+    };
+    Headline {
+        title: Text::from(title).or(t!("Gossip")),
+        figures: vec![
+            Figure::new(t!("up to date"), t!("{some} of {all}", some, all)),
+            progress,
+            Figure::new(t!("states sent"), states_sent(run.world).to_string()),
+        ],
+        alert: None,
+    }
+}
+
+/// A message is faint unless its call brings news to one of the two nodes.
+fn label(run: &Run<'_>, transit: &Transit, msg: &Msg) -> MessageLabel {
+    let [sender, recipient] = [transit.from, transit.to].map(|it| &run.node(it).state);
+    let brings_news = msg
+        .state()
+        .is_some_and(|it| recipient.missing_from(it).is_some());
+    let finds_news =
+        matches!(msg, Msg::Pull | Msg::PushPull(_)) && sender.missing_from(recipient).is_some();
+    let kind = t(run.world.kinds()[usize::from(transit.kind)].title);
+    let text = match msg.state().filter(|_| run.nodes.len() <= MAX_CARDS) {
+        Some(state) => Text::from(format!("{kind} {}", state.value)).or(state.value.to_string()),
+        None => kind.into(),
+    };
+    MessageLabel {
+        faint: !brings_news && !finds_news,
+        ..MessageLabel::new(text)
+    }
+}

@@ -1,0 +1,143 @@
+//! A replica's card: its value, and the cells of the state behind it.
+
+use super::{MAX_CARDS, Run};
+use crate::settings::DataType;
+use crate::spec::convergence::RightCount;
+use crate::state::{Assignment, Entries, Operation, Payload, Tagged, UpdateId};
+use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_engine::model::stage::{Card, Cell, Cells, Fill, Hue, Row, Text, Tone};
+use quorumscope_engine::t;
+
+const MAX_CELLS: usize = 12;
+
+pub(super) fn card(run: &Run<'_>, id: NodeId) -> Card {
+    let (node, mut card) = (run.node(id), run.card(id));
+    if node.spreads_rumours() {
+        card.tag = t(node.status.name()).into();
+    }
+    let count = node.state.seen.len();
+    let note = match run
+        .world
+        .checker::<RightCount>()
+        .and_then(|it| it.errors[id.index()])
+    {
+        Some([_, sum]) => Text::from(t!("should be {sum}", sum))
+            .or(format!("≠ {sum}"))
+            .toned(Tone::Bad)
+            .observed(),
+        None => {
+            Text::from(t!("{count:# update|# updates} seen", count)).or(t!("seen {count}", count))
+        }
+    };
+    card.rows = vec![Row::Value(node.state.value.to_string().into(), note)];
+    let rows = match &node.state.payload {
+        Payload::Counter(up, down) if node.context.settings.data_type == DataType::PnCounter => {
+            vec![vector(run, up, "+"), vector(run, down, "−")]
+        }
+        Payload::Counter(up, _) => vec![vector(run, up, "")],
+        Payload::Register(held) => vec![row(t!("timestamp"), held.as_slice(), timestamp)],
+        Payload::OrSet(tags) => vec![row(t!("tags"), tags, tag)],
+        Payload::NaiveSet(applied) => vec![row(t!("applied"), applied, operation)],
+    };
+    card.rows.extend(rows.into_iter().map(Row::Cells));
+    card
+}
+
+fn row<T: Copy>(label: &str, items: &[T], cell: impl Fn(T) -> Cell) -> Cells {
+    let more = items.len().saturating_sub(MAX_CELLS);
+    Cells {
+        label: label.into(),
+        cells: items[more..].iter().copied().map(cell).collect(),
+        more,
+        note: if items.is_empty() { "–" } else { "" }.into(),
+        keep_last: true,
+        ..Cells::default()
+    }
+}
+
+/// A cell in the colour of the node that wrote it. Its key makes it light up when it changes.
+fn cell(key: u64, writer: NodeId, text: String, description: String) -> Cell {
+    Cell {
+        key: Some(key),
+        ..Cell::new(
+            text,
+            Hue::nth(u64::from(writer.0) + 1),
+            Fill::Solid,
+            description,
+        )
+    }
+}
+
+/// The entries of a counter; with many nodes, only the positive ones.
+fn vector(run: &Run<'_>, entries: &Entries, sign: &str) -> Cells {
+    let entry = |(node, count): (NodeId, i64)| {
+        let value = if count == 0 {
+            "0".into()
+        } else {
+            format!("{sign}{count}")
+        };
+        let description = t!(
+            "entry of {node}: {value}",
+            node = run.membership().name(node),
+            value = value.as_str()
+        );
+        Cell {
+            heading: run.membership().short(node).into(),
+            fill: if count == 0 { Fill::Empty } else { Fill::Solid },
+            ..cell(node.0.into(), node, value, description)
+        }
+    };
+    let cells = if run.nodes.len() <= MAX_CARDS {
+        let mut all: Entries = (0..run.nodes.len() as u16)
+            .map(|it| (NodeId(it), 0))
+            .collect();
+        entries.iter().for_each(|it| all[it.0.index()] = *it);
+        row(sign, &all, entry)
+    } else {
+        row(sign, entries, entry)
+    };
+    Cells {
+        headings: true,
+        ..cells
+    }
+}
+
+fn timestamp(Assignment { counter, node, .. }: Assignment) -> Cell {
+    cell(
+        0,
+        node,
+        format!("[{counter}, {node}]"),
+        t!("counter {counter}, node {node}", counter, node),
+    )
+}
+
+fn tag((id, tagged): (UpdateId, Tagged)) -> Cell {
+    let value = tagged.letter.name();
+    let cell = |description| cell(id.key(), id.node, format!("{value} {id}"), description);
+    match tagged.has_tombstone {
+        true => cell(t!("tombstone of {value} with tag {id}", value, id)).struck_out(),
+        false => cell(t!("{value} with tag {id}", value, id)),
+    }
+}
+
+fn operation((id, operation): (UpdateId, Operation)) -> Cell {
+    let (sign, letter, description) = match operation {
+        Operation::Add(it) => (
+            '+',
+            it,
+            t!("update {id} adds {value}", id, value = it.name()),
+        ),
+        Operation::Remove(it) => (
+            '−',
+            it,
+            t!("update {id} removes {value}", id, value = it.name()),
+        ),
+        _ => return Cell::default(),
+    };
+    cell(
+        id.key(),
+        id.node,
+        format!("{sign}{}", letter.name()),
+        description,
+    )
+}

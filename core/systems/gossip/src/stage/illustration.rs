@@ -1,0 +1,169 @@
+//! The picture of an epidemic: who has the newest update, its infection tree, and its curve.
+
+use super::MAX_CARDS;
+use crate::node::{Node, Status};
+use crate::spec::closed_forms::predicted_curve;
+use crate::spec::convergence::Convergence;
+use crate::spec::delivery::Delivery;
+use quorumscope_engine::base::sorted;
+use quorumscope_engine::model::illustration::{Disc, Illustration, Panel, Placement, Plot, Shape};
+use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_engine::model::stage::{Hue, Text};
+use quorumscope_engine::t;
+use quorumscope_engine::world::World;
+
+const INFECTED: Hue = Hue::ORANGE;
+const REMOVED: Hue = Hue::SLATE;
+/// With more nodes than this, dots have no room for their values.
+const MAX_CAPTIONS: usize = 24;
+const MAX_CONFLICTS: usize = 3;
+/// A longer epidemic shows only its last rounds.
+const MAX_PLOTTED_ROUNDS: u64 = 200;
+
+pub(crate) fn illustrate(world: &dyn World, _selected: Option<NodeId>) -> Illustration {
+    let mut picture = Illustration::new(Placement::Field);
+    let (Some(nodes), Some(delivery)) = (world.node_states::<Node>(), world.checker::<Delivery>())
+    else {
+        return picture;
+    };
+    picture.discs = nodes.iter().map(|it| disc(it, delivery)).collect();
+    let (count, all) = (delivery.infections.iter().flatten().count(), nodes.len());
+    picture.description.push(match delivery.newest {
+        Some((id, _)) => t!(
+            "The newest update, {id}, has reached {count} of {all} nodes.",
+            id,
+            count,
+            all
+        )
+        .into(),
+        None => t!("No node has made an update yet.").into(),
+    });
+    if all <= MAX_CARDS {
+        picture.placement = Placement::CardRing(nodes.iter().map(|it| it.context.id()).collect());
+    } else {
+        picture.shapes = vec![
+            infection_tree(delivery),
+            key(&picture.discs, nodes[0].spreads_rumours()),
+        ];
+        let plot = plot(world, delivery);
+        picture
+            .description
+            .extend(plot.as_ref().and_then(describe_prediction));
+        picture.panel = plot.map(Panel::Plot);
+    }
+    draw_conflicts(world, nodes, &mut picture);
+    picture
+}
+
+fn disc(node: &Node, delivery: &Delivery) -> Disc {
+    let mut disc = Disc::new(node.context.id());
+    let hue = if node.status == Status::Removed {
+        REMOVED
+    } else {
+        INFECTED
+    };
+    disc.fill = delivery.infections[disc.node.index()].map(|_| hue);
+    if delivery.infections.len() <= MAX_CAPTIONS {
+        disc.caption = node.state.value.to_string().into();
+    }
+    disc
+}
+
+fn infection_tree(delivery: &Delivery) -> Shape {
+    let infections = &delivery.infections;
+    let time = |node: usize| [infections[node].map_or(0, |it| it.at.0), 0];
+    let oldest_first = sorted::by((0..infections.len()).collect(), &time).into_iter();
+    let edges = oldest_first.filter_map(|node| Some((infections[node]?.by, NodeId(node as u16))));
+    Shape::Edges(
+        edges.filter(|(parent, child)| parent != child).collect(),
+        INFECTED,
+    )
+}
+
+fn key(discs: &[Disc], has_rumours: bool) -> Shape {
+    let entry = |fill, name: &str| {
+        let count = discs.iter().filter(|it| it.fill == fill).count();
+        (fill, format!("{name} {count}").into())
+    };
+    let susceptible = entry(None, t!("susceptible"));
+    Shape::Key(match has_rumours {
+        true => vec![
+            susceptible,
+            entry(Some(INFECTED), t!("infective")),
+            entry(Some(REMOVED), t!("removed")),
+        ],
+        false => vec![susceptible, entry(Some(INFECTED), t!("infected"))],
+    })
+}
+
+/// The infected nodes by round, from the newest update until all have it. `None` without rounds.
+fn plot(world: &dyn World, delivery: &Delivery) -> Option<Plot> {
+    let (settings, current) = (delivery.settings, delivery.round_at(world.now())?);
+    let mut plot = Plot::default();
+    plot.title = Text::from(t!("Nodes with the update")).or(t!("Nodes"));
+    plot.x_label = t!("round").into();
+    (plot.max_y, plot.hue) = (settings.nodes.into(), INFECTED);
+    let rounds = delivery
+        .infections
+        .iter()
+        .flatten()
+        .filter_map(|it| delivery.round_at(it.at));
+    let origin = delivery
+        .newest
+        .map_or(Some(current), |it| delivery.round_at(it.1))?;
+    let last = match rounds.clone().count() == delivery.infections.len() {
+        true => rounds.clone().max()?,
+        false => current,
+    };
+    let first = origin.max(last.saturating_sub(MAX_PLOTTED_ROUNDS));
+    plot.first_x = first as u32;
+    plot.measured = vec![0.0; (last - first + 1) as usize];
+    rounds.for_each(|it| plot.measured[it.saturating_sub(first) as usize] += 1.0);
+    for index in 1..plot.measured.len() {
+        plot.measured[index] += plot.measured[index - 1];
+    }
+    if first == origin {
+        plot.predicted = predicted_curve(settings);
+    }
+    Some(plot)
+}
+
+fn describe_prediction(plot: &Plot) -> Option<Text> {
+    let elapsed = plot.measured.len() - 1;
+    let count = plot
+        .predicted
+        .get(elapsed)
+        .or(plot.predicted.last())?
+        .round() as u32;
+    let round = plot.first_x as usize + elapsed;
+    Some(
+        t!(
+            "Without faults, theory predicts {count} by the end of round {round}.",
+            count,
+            round
+        )
+        .into(),
+    )
+}
+
+/// Joins nodes that have seen the same updates, and have different values.
+fn draw_conflicts(world: &dyn World, nodes: &[Node], picture: &mut Illustration) {
+    let checker = world.checker::<Convergence>().filter(|it| it.has_diverged);
+    let pairs = nodes.iter().filter_map(|node| {
+        let (other, value) = checker?.diverged_from(&node.state)?;
+        (value.digest() < node.state.value.digest()).then_some([other, node.context.id()])
+    });
+    for pair in pairs.take(MAX_CONFLICTS) {
+        let label = Text::from(t!("same updates, different values")).or("≠");
+        picture
+            .shapes
+            .push(Shape::Conflict(pair[0], pair[1], label));
+        let [by, node] = pair.map(|it| world.scenario().cast.name(it));
+        let sentence = t!(
+            "The values of {by} and {node} differ, although they have seen the same updates.",
+            by,
+            node
+        );
+        picture.description.push(Text::from(sentence).observed());
+    }
+}

@@ -1,0 +1,316 @@
+//! The state of a replica: the five data types, with their updates and merges.
+
+use crate::flaw;
+use crate::node::Context;
+use crate::settings::DataType;
+use crate::value::{Letter, Value};
+use quorumscope_engine::base::json::object::object;
+use quorumscope_engine::base::rng::mix;
+use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_engine::skips;
+use serde_json::Value as Json;
+use std::fmt;
+
+/// Where entries saturate under `sum-merge`, so that their sum remains exact in JSON.
+const MAX_ENTRY: i64 = 999_999_999_999;
+
+/// Identifies an update: `i.j` is the j-th of node i.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) struct UpdateId {
+    pub(crate) node: NodeId,
+    pub(crate) serial: u32,
+}
+
+impl UpdateId {
+    /// A number that is distinct for each update.
+    pub(crate) fn key(self) -> u64 {
+        u64::from(self.node.0) << 32 | u64::from(self.serial)
+    }
+}
+
+impl fmt::Display for UpdateId {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(f, "{}.{}", self.node, self.serial)
+    }
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Operation {
+    Increment(u32),
+    Decrement(u32),
+    Assign(Letter),
+    Add(Letter),
+    Remove(Letter),
+}
+
+/// The positive entries of a counter, in the order of their nodes.
+pub(crate) type Entries = Vec<(NodeId, i64)>;
+
+/// The value of a register with its timestamp, `counter` and `node`.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) struct Assignment {
+    pub(crate) counter: u32,
+    pub(crate) node: NodeId,
+    letter: Letter,
+}
+
+/// What an observed-remove set stores for a tag.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) struct Tagged {
+    pub(crate) has_tombstone: bool,
+    pub(crate) letter: Letter,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) enum Payload {
+    /// Increments and decrements.
+    Counter(Entries, Entries),
+    Register(Option<Assignment>),
+    /// In the order of the tags.
+    OrSet(Vec<(UpdateId, Tagged)>),
+    /// In the order of application.
+    NaiveSet(Vec<(UpdateId, Operation)>),
+}
+
+/// All that a replica stores and sends. An update or a merge makes a new state.
+#[derive(Debug, PartialEq, Eq)]
+pub struct State {
+    /// A hash of `seen`.
+    pub(crate) fingerprint: u64,
+    pub(crate) value: Value,
+    /// The updates that it reflects, sorted [3].
+    pub(crate) seen: Vec<UpdateId>,
+    pub(crate) payload: Payload,
+}
+
+impl State {
+    pub(crate) fn initial(data_type: DataType) -> Self {
+        let payload = match data_type {
+            DataType::GCounter | DataType::PnCounter => Payload::Counter(Vec::new(), Vec::new()),
+            DataType::LwwRegister => Payload::Register(None),
+            DataType::OrSet => Payload::OrSet(Vec::new()),
+            DataType::NaiveSet => Payload::NaiveSet(Vec::new()),
+        };
+        Self::new(Vec::new(), payload)
+    }
+
+    fn new(seen: Vec<UpdateId>, payload: Payload) -> Self {
+        debug_assert!(seen.is_sorted_by(|a, b| a < b), "an update is seen once");
+        let hash = |id: &UpdateId| mix(id.key());
+        Self {
+            fingerprint: seen.iter().map(hash).fold(0, u64::wrapping_add),
+            value: payload.value(),
+            seen,
+            payload,
+        }
+    }
+
+    pub(crate) fn has_seen(&self, id: UpdateId) -> bool {
+        self.seen.binary_search(&id).is_ok()
+    }
+
+    /// An update that `other` has seen, and this state has not.
+    pub(crate) fn missing_from(&self, other: &Self) -> Option<UpdateId> {
+        if self.fingerprint == other.fingerprint {
+            return None;
+        }
+        other.seen.iter().copied().find(|id| !self.has_seen(*id))
+    }
+
+    /// The state after a local update [3].
+    pub(crate) fn updated(&self, id: UpdateId, operation: Operation, context: &Context) -> Self {
+        debug_assert!(!self.has_seen(id), "update identifiers are unique");
+        let mut payload = self.payload.clone();
+        match (&mut payload, operation) {
+            (Payload::Counter(entries, _), Operation::Increment(amount))
+            | (Payload::Counter(_, entries), Operation::Decrement(amount)) => {
+                let is_shared = skips!(context, flaw::ONE_ENTRY, id.node.0 > 0, [amount]);
+                let entry = if is_shared { NodeId(0) } else { id.node };
+                *entries = merge_maps(entries, &[(entry, amount.into())], add);
+            }
+            (Payload::Register(held), Operation::Assign(letter)) => {
+                *held = Some(Assignment {
+                    counter: 1 + held.map_or(0, |it| it.counter),
+                    node: id.node,
+                    letter,
+                });
+            }
+            (Payload::OrSet(tags), Operation::Add(letter)) => {
+                let has_tombstone = false;
+                *tags = merge_maps(
+                    tags,
+                    &[(
+                        id,
+                        Tagged {
+                            has_tombstone,
+                            letter,
+                        },
+                    )],
+                    Ord::max,
+                );
+            }
+            (Payload::OrSet(tags), Operation::Remove(letter)) => {
+                remove_observed(tags, letter, context)
+            }
+            (Payload::NaiveSet(applied), _) => applied.push((id, operation)),
+            _ => debug_assert!(false, "the parser accepts only the type's operations"),
+        }
+        Self::new(union(&self.seen, &[id]), payload)
+    }
+
+    /// The merge with a received state, unless that changes nothing [5 to 8].
+    pub(crate) fn merged(&self, other: &Self, context: &Context) -> Option<Self> {
+        if self == other && !context.flawed(flaw::SUM_MERGE) {
+            return None;
+        }
+        let payload = match (&self.payload, &other.payload) {
+            (Payload::Counter(up, down), Payload::Counter(other_up, other_down)) => {
+                let combine = |own: i64, received: i64| match skips!(
+                    context,
+                    flaw::SUM_MERGE,
+                    [own = own as u64, received = received as u64]
+                ) {
+                    true => add(own, received),
+                    false => own.max(received),
+                };
+                Payload::Counter(
+                    merge_maps(up, other_up, combine),
+                    merge_maps(down, other_down, combine),
+                )
+            }
+            (&Payload::Register(Some(own)), &Payload::Register(Some(received))) => {
+                Payload::Register(Some(later(own, received, context)))
+            }
+            (Payload::Register(own), Payload::Register(received)) => {
+                Payload::Register(own.or(*received))
+            }
+            (Payload::OrSet(own), Payload::OrSet(received)) => {
+                Payload::OrSet(merge_maps(own, received, Ord::max))
+            }
+            (Payload::NaiveSet(own), Payload::NaiveSet(received)) => {
+                let unseen = received.iter().filter(|(id, _)| !self.has_seen(*id));
+                Payload::NaiveSet(own.iter().chain(unseen).copied().collect())
+            }
+            _ => return None,
+        };
+        Some(Self::new(union(&self.seen, &other.seen), payload)).filter(|it| it != self)
+    }
+
+    /// The state as reports and the inspector show it.
+    pub(crate) fn to_json(&self) -> Json {
+        let mut json = object!({ "value": self.value.to_json(), "seen": self.seen.len() });
+        match &self.payload {
+            Payload::Counter(up, down) => {
+                for (name, entries) in [("increments", up), ("decrements", down)] {
+                    json[name] = entries
+                        .iter()
+                        .map(|(node, count)| (node.to_string(), *count))
+                        .collect();
+                }
+            }
+            Payload::Register(held) => {
+                json["timestamp"] = held.map(|it| vec![it.counter, it.node.0.into()]).into();
+            }
+            Payload::OrSet(tags) => {
+                for (name, has_tombstone) in [("tags", false), ("tombstones", true)] {
+                    let chosen = tags
+                        .iter()
+                        .filter(|(_, it)| it.has_tombstone == has_tombstone);
+                    json[name] = chosen.map(|(id, _)| id.to_string()).collect();
+                }
+            }
+            Payload::NaiveSet(_) => {}
+        }
+        json
+    }
+}
+
+impl Payload {
+    fn value(&self) -> Value {
+        let sum = |entries: &Entries| entries.iter().map(|it| it.1).sum::<i64>();
+        match self {
+            Self::Counter(up, down) => Value::Count(sum(up) - sum(down)),
+            Self::Register(held) => Value::Register(held.map(|it| it.letter)),
+            Self::OrSet(tags) => {
+                let present = tags.iter().filter(|(_, it)| !it.has_tombstone);
+                Value::Set(present.fold(0, |set, (_, it)| set | it.letter.bit()))
+            }
+            Self::NaiveSet(applied) => Value::Set(applied.iter().fold(0, |set, it| match it.1 {
+                Operation::Add(letter) => set | letter.bit(),
+                Operation::Remove(letter) => set & !letter.bit(),
+                _ => set,
+            })),
+        }
+    }
+}
+
+fn add(entry: i64, amount: i64) -> i64 {
+    (entry + amount).min(MAX_ENTRY)
+}
+
+/// The assignment with the higher timestamp [6].
+fn later(own: Assignment, received: Assignment, context: &Context) -> Assignment {
+    let wins_tie = received.counter == own.counter
+        && received.node > own.node
+        && !skips!(
+            context,
+            flaw::NO_TIE_BREAK,
+            [
+                own = own.letter.name(),
+                received = received.letter.name(),
+                counter = own.counter
+            ]
+        );
+    match received.counter > own.counter || wins_tie {
+        true => received,
+        false => own,
+    }
+}
+
+/// Gives a tombstone to each tag of an element that this replica has [7].
+fn remove_observed(tags: &mut Vec<(UpdateId, Tagged)>, letter: Letter, context: &Context) {
+    let is_present = tags.iter().any(|(_, it)| it.letter == letter);
+    if skips!(
+        context,
+        flaw::NO_TOMBSTONES,
+        is_present,
+        [element = letter.name()]
+    ) {
+        tags.retain(|(_, it)| it.letter != letter);
+    }
+    for (_, tagged) in tags {
+        tagged.has_tombstone |= tagged.letter == letter;
+    }
+}
+
+fn union(left: &[UpdateId], right: &[UpdateId]) -> Vec<UpdateId> {
+    merge_sorted(left, right, |id| id, |id, _| id)
+}
+
+fn merge_maps<K: Copy + Ord, V: Copy>(
+    left: &[(K, V)],
+    right: &[(K, V)],
+    combine: impl Fn(V, V) -> V,
+) -> Vec<(K, V)> {
+    merge_sorted(left, right, |it| it.0, |a, b| (a.0, combine(a.1, b.1)))
+}
+
+/// Merges two lists that are sorted by `key`, and combines items with equal keys.
+fn merge_sorted<T: Copy, K: Ord>(
+    left: &[T],
+    right: &[T],
+    key: impl Fn(T) -> K,
+    combine: impl Fn(T, T) -> T,
+) -> Vec<T> {
+    let mut merged = Vec::with_capacity(left.len().max(right.len()));
+    let mut right = right.iter().copied().peekable();
+    for &item in left {
+        while let Some(lower) = right.next_if(|it| key(*it) < key(item)) {
+            merged.push(lower);
+        }
+        let equal = right.next_if(|it| key(*it) == key(item));
+        merged.push(equal.map_or(item, |it| combine(item, it)));
+    }
+    merged.extend(right);
+    merged
+}

@@ -1,0 +1,88 @@
+//! Gossip: the presets, the rules, the closed forms and the properties of `docs/systems/gossip.md`.
+
+mod data_types;
+mod epidemics;
+mod random;
+mod stage;
+
+use quorumscope_engine::world::World;
+use quorumscope_gossip::SYSTEM;
+use quorumscope_testkit::assertions::assert_presets;
+use quorumscope_testkit::channels::{preset, rejected_field, verdict_letters, with};
+use quorumscope_testkit::{read, replicas, run};
+use serde_json::{Value, json};
+
+quorumscope_testkit::register!(quorumscope_gossip);
+
+/// The finished run of a preset, named without its prefix, with some fields replaced.
+fn varied(name: &str, fields: &Value) -> Box<dyn World> {
+    run(&read(&with(
+        preset(&format!("gossip-{name}")).to_value(),
+        fields,
+    )))
+}
+
+/// One field of the state of each node.
+fn states(world: &dyn World, field: &str) -> Value {
+    replicas(world)
+        .map(|node| world.visuals().state(node)[field].take())
+        .collect()
+}
+
+fn call(ms: u64, node: u64, to: u64) -> Value {
+    json!({ "at_ms": ms, "do": "gossip", "node": node, "to": to })
+}
+
+fn witness(world: &dyn World, property: usize) -> &str {
+    &world.properties()[property].witnesses[0].says
+}
+
+#[test]
+fn every_preset_has_its_verdicts() {
+    assert_presets(SYSTEM.presets, |name, world| {
+        verdict_letters(world).starts_with(match name {
+            "gossip-push" | "gossip-pull" => "HHH",
+            "gossip-rumour" | "gossip-residue" => "HHv",
+            "gossip-thousand" => "HHN",
+            "gossip-counter" | "gossip-overdraft" => "HHn",
+            "gossip-naive-set" => "vNn",
+            "gossip-beside-raft" => "H",
+            _ => "HNn",
+        })
+    });
+}
+
+#[test]
+fn bad_input_names_its_field() {
+    let rejected = |fields| rejected_field(&with(json!({ "protocol": "gossip" }), &fields));
+    for nodes in [1, 1025] {
+        assert_eq!(rejected(json!({ "nodes": nodes })), "nodes");
+    }
+    for (name, value) in [
+        ("k", json!(0)),
+        ("k", json!(21)),
+        ("period_ms", json!(0.5)),
+        ("spread", json!("flood")),
+    ] {
+        assert_eq!(
+            rejected(json!({ "settings": { name: value } })),
+            format!("settings.{name}")
+        );
+    }
+    for (data_type, name, value) in [
+        ("g-counter", "op", json!("decrement")),
+        ("g-counter", "amount", json!(0)),
+        ("pn-counter", "value", json!("A")),
+        ("lww-register", "op", json!("add")),
+        ("or-set", "amount", json!(2)),
+        ("or-set", "value", json!("AB")),
+    ] {
+        let script = json!([{ "do": "update", "node": 0, name: value }]);
+        let fields = json!({ "settings": { "data_type": data_type }, "script": script });
+        assert_eq!(rejected(fields), format!("script[0].{name}"));
+    }
+    assert_eq!(
+        rejected(json!({ "script": [call(0, 1, 1)] })),
+        "script[0].to"
+    );
+}
