@@ -7,6 +7,7 @@ pub(super) const ALL: &[&Preset] = &[
     &PUSH,
     &PULL,
     &THOUSAND,
+    &RESIDUE,
     &COUNTER,
     &REGISTER,
     &OR_SET,
@@ -14,7 +15,6 @@ pub(super) const ALL: &[&Preset] = &[
     &OVERDRAFT,
     &crate::comparable::BESIDE,
     &RUMOUR,
-    &RESIDUE,
     &NAIVE_SET,
 ];
 
@@ -247,17 +247,26 @@ const OVERDRAFT: Preset = Preset {
 
 const RESIDUE: Preset = Preset {
     name: "gossip-residue",
-    title: "A rumour among ten nodes",
-    story: "Rumour mongering, call by call: a node with the update is infective, until a peer \
-        replies that it knew the update already.",
-    watch: "The nodes that are still susceptible at the end are the residue.",
+    title: "A rumour, call by call",
+    chapter: Chapter::Normal,
+    story: "Rumour mongering with scripted calls: a node with the update is infective, until a \
+        peer replies that it knew the update already.",
+    watch: "Two nodes are still susceptible at the end: they are the residue.",
     document: r#"
 {
   "protocol": "gossip",
-  "seed": 4,
-  "nodes": 10,
-  "latency": {"model": "uniform", "min_ms": 60, "max_ms": 90},
-  "settings": {"spread": "rumour", "k": 1} }"#,
+  "nodes": 7,
+  "latency": {"model": "constant", "ms": 40},
+  "settings": {"spread": "rumour", "k": 1, "period_ms": 0},
+  "script": [
+    {"at_ms": 100, "do": "gossip", "node": 0, "to": 1},
+    {"at_ms": 200, "do": "gossip", "node": 0, "to": 2},
+    {"at_ms": 200, "do": "gossip", "node": 1, "to": 3},
+    {"at_ms": 300, "do": "gossip", "node": 0, "to": 1},
+    {"at_ms": 300, "do": "gossip", "node": 1, "to": 4},
+    {"at_ms": 300, "do": "gossip", "node": 2, "to": 3},
+    {"at_ms": 300, "do": "gossip", "node": 3, "to": 0},
+    {"at_ms": 400, "do": "gossip", "node": 4, "to": 2}] }"#,
     counterpart: None,
-    ..RUMOUR
+    expects: HOLDS,
 };

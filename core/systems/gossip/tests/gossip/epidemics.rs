@@ -175,4 +175,5 @@ fn the_presets_show_typical_runs() {
         [11.0, 9.0, 8.0]
     );
     assert!((0.18..0.23).contains(&measured("rumour", "residue")));
+    assert_eq!(measured("residue", "residue"), 2.0 / 7.0);
 }

@@ -42,9 +42,9 @@ fn every_preset_has_its_verdicts() {
     assert_presets(SYSTEM.presets, |name, world| {
         verdict_letters(world).starts_with(match name {
             "gossip-push" | "gossip-pull" => "HHH",
-            "gossip-rumour" | "gossip-residue" => "HHv",
+            "gossip-rumour" => "HHv",
             "gossip-thousand" => "HHN",
-            "gossip-counter" | "gossip-overdraft" => "HHn",
+            "gossip-counter" | "gossip-overdraft" | "gossip-residue" => "HHn",
             "gossip-naive-set" => "vNn",
             "gossip-beside-raft" => "H",
             _ => "HNn",
