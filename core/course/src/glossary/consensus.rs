@@ -496,7 +496,7 @@ pub(super) const TERMS: &[Term] = &[
                      easy to verify. In Bitcoin the chain with the most work counts, so agreement \
                      is only probabilistic.",
         source: "Nakamoto, Bitcoin, 2008",
-        preset: None,
-        chapter: None,
+        preset: Some("nakamoto-mining"),
+        chapter: Some("nakamoto"),
     },
 ];

@@ -1,0 +1,122 @@
+//! Blocks, and the chains that they end.
+
+use quorumscope_engine::model::protocol::{Label, NodeId};
+use std::fmt;
+use std::rc::Rc;
+
+/// Stands in for a block's hash. Identifiers sort by height; the default is the genesis block's.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
+pub struct BlockId {
+    pub(crate) height: u32,
+    pub(crate) miner: NodeId,
+    /// Its number among the blocks of its miner, from 1.
+    pub(crate) number: u32,
+}
+
+impl BlockId {
+    /// Packs the identifier for traces and checkers.
+    pub(crate) const fn label(self) -> Label {
+        Label {
+            view: 0,
+            sequence: self.height as u64,
+            digest: (self.number as u64) << 16 | self.miner.0 as u64,
+        }
+    }
+}
+
+/// The name `miner.number` in the digest of a [`BlockId::label`]; none for the genesis block.
+pub(crate) fn name_in(digest: u64) -> Option<String> {
+    (digest != 0).then(|| format!("{}.{}", digest as u16, digest >> 16))
+}
+
+impl fmt::Display for BlockId {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str(name_in(self.label().digest).as_deref().unwrap_or("G"))
+    }
+}
+
+/// An immutable block; the default is the genesis block.
+///
+/// All miners share its memory, but one follows its link only after receiving all its ancestors.
+#[derive(Clone, Default)]
+pub struct Block(Rc<Link>);
+
+#[derive(Default)]
+struct Link {
+    id: BlockId,
+    parent: Option<Block>,
+}
+
+impl Drop for Link {
+    /// Frees the ancestors in a loop, because recursion would overflow the stack on a long chain.
+    fn drop(&mut self) {
+        while let Some(mut parent) = self.parent.take().and_then(|it| Rc::into_inner(it.0)) {
+            self.parent = parent.parent.take();
+        }
+    }
+}
+
+impl fmt::Debug for Block {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(f, "{} on {}", self.id(), self.parent().id())
+    }
+}
+
+impl Block {
+    pub(crate) fn child(&self, miner: NodeId, number: u32) -> Self {
+        let id = BlockId {
+            height: self.height() + 1,
+            miner,
+            number,
+        };
+        Self(Rc::new(Link {
+            id,
+            parent: Some(self.clone()),
+        }))
+    }
+
+    pub(crate) fn id(&self) -> BlockId {
+        self.0.id
+    }
+
+    pub(crate) fn height(&self) -> u32 {
+        self.0.id.height
+    }
+
+    pub(crate) fn label(&self) -> Label {
+        self.0.id.label()
+    }
+
+    /// The genesis block is its own parent.
+    pub(crate) fn parent(&self) -> &Self {
+        self.0.parent.as_ref().unwrap_or(self)
+    }
+
+    /// This block and its ancestors, down to the genesis block.
+    pub(crate) fn chain(&self) -> impl Iterator<Item = &Self> {
+        std::iter::successors(Some(self), |it| it.0.parent.as_ref())
+    }
+
+    /// The highest block of its chain that is not above this height.
+    pub(crate) fn at(&self, height: u32) -> &Self {
+        self.chain()
+            .find(|it| it.height() <= height)
+            .unwrap_or(self)
+    }
+
+    /// The height of the last block that two chains share. Only the blocks above it are visited.
+    pub(crate) fn fork_height(&self, other: &Self) -> u32 {
+        let mut pairs = self
+            .at(other.height())
+            .chain()
+            .zip(other.at(self.height()).chain());
+        pairs
+            .find(|(a, b)| a.id() == b.id())
+            .map_or(0, |(it, _)| it.height())
+    }
+
+    /// The blocks of its chain above a height, the highest first.
+    pub(crate) fn above(&self, height: u32) -> impl Iterator<Item = &Self> {
+        self.chain().take_while(move |it| it.height() > height)
+    }
+}

@@ -1,0 +1,47 @@
+//! Nakamoto consensus: proof of work and the longest chain, with double spending and selfish mining.
+//!
+//! Bracketed numbers in comments refer to the rules in `docs/systems/nakamoto.md`.
+//!
+//! This crate is internal: programs use it as `quorumscope_core::systems::nakamoto`.
+
+#![allow(rustdoc::broken_intra_doc_links, reason = "`[12]` cites a rule")]
+
+mod attacker;
+mod block;
+mod comparable;
+pub mod flaw;
+mod message;
+mod miner;
+mod node;
+mod overview;
+mod presets;
+mod removable;
+mod rules;
+mod settings;
+mod spec;
+mod stage;
+mod store;
+
+pub use node::Node;
+use quorumscope_engine::registry::{Extras, System};
+pub use spec::SPEC;
+
+/// Nakamoto consensus and its presets.
+pub const SYSTEM: System = System {
+    presets: presets::ALL,
+    reasons: rules::REASONS,
+    metrics: spec::metrics::ALL,
+    ..System::bare(SPEC)
+};
+
+#[doc(hidden)]
+pub const EXTRAS: Extras = Extras {
+    opening: overview::OPENING,
+    overview: overview::OVERVIEW,
+    experiments: overview::EXPERIMENTS,
+    comparable: comparable::COMPARABLE,
+    counterparts: comparable::COUNTERPARTS,
+    closed_forms: spec::closed_forms::ALL,
+    rule_terms: rules::TERMS,
+    ..Extras::NONE
+};

@@ -1,0 +1,132 @@
+//! The correct protocol: finding, fetching and choosing blocks.
+
+use crate::block::Block;
+use crate::message::Msg;
+use crate::node::Node;
+use crate::settings::Settings;
+use crate::spec::{EXTENDED, FOUND, REORGANIZED};
+use crate::store::Store;
+use crate::{flaw, rules};
+use quorumscope_engine::base::rng::happens;
+use quorumscope_engine::model::protocol::{Claim, NodeContext, NodeId, Out};
+use quorumscope_engine::shared::stages::reached;
+use quorumscope_engine::skips;
+use std::cmp::Ordering;
+use std::rc::Rc;
+
+#[derive(Clone, Debug)]
+pub(crate) struct Miner {
+    pub(crate) context: NodeContext<Rc<Settings>>,
+    pub(crate) store: Store,
+    pub(crate) tip: Block,
+    /// How many blocks it has found. This survives the loss of its disk, so that names stay unique.
+    pub(crate) mined: u32,
+    /// For metrics: how many blocks of its chain each miner has found.
+    pub(crate) blocks_by: Vec<u32>,
+    /// For the stage: its tip before its last reorganization.
+    pub(crate) dropped_tip: Option<Block>,
+}
+
+impl Miner {
+    pub(crate) fn new(context: NodeContext<Rc<Settings>>) -> Self {
+        Self {
+            store: Store::default(),
+            tip: Block::default(),
+            mined: 0,
+            blocks_by: vec![0; context.cast.total().into()],
+            dropped_tip: None,
+            context,
+        }
+    }
+
+    /// Appends a new block to the tip [2].
+    pub(crate) fn find(&mut self, out: &mut Out<Node>) -> Block {
+        self.mined += 1;
+        let block = self.tip.child(self.context.id(), self.mined);
+        self.set_tip(&block);
+        out.inform(&block);
+        out.claim(reached(FOUND, block.label()));
+        block
+    }
+
+    /// Sends one of its own blocks to all other miners [2].
+    pub(crate) fn publish(&mut self, block: Block, out: &mut Out<Node>) {
+        self.store.connect(&block);
+        out.multicast(Msg::Block(block));
+    }
+
+    /// Stores a block, and returns the blocks that it connects, the lowest first [4].
+    pub(crate) fn receive(
+        &mut self,
+        from: NodeId,
+        block: &Block,
+        out: &mut Out<Node>,
+    ) -> Vec<Block> {
+        if self.store.get(block.id()).is_some() {
+            return Vec::new();
+        }
+        let Some(missing) = self.store.missing_ancestor(block) else {
+            return self.store.connect(block);
+        };
+        self.store.add_waiting(block, missing);
+        if !skips!(
+            self.context,
+            flaw::NO_FETCH,
+            [from, block = &*missing.to_string()]
+        ) {
+            out.because(rules::FETCH, missing.label());
+            out.send(from, Msg::GetBlock(missing));
+        }
+        Vec::new()
+    }
+
+    /// Applies the longest-chain rule to a newly connected block; `bits` break a tie [3].
+    pub(crate) fn choose(&mut self, block: &Block, bits: u64, out: &mut Out<Node>) {
+        let (height, own) = (block.height(), self.tip.height());
+        let is_preferred = match height.cmp(&own) {
+            Ordering::Greater => true,
+            Ordering::Equal => happens(bits, self.context.settings.switch_per_mille),
+            Ordering::Less => false,
+        };
+        if is_preferred {
+            let extends = block.parent().id() == self.tip.id();
+            if extends || !skips!(self.context, flaw::NEVER_SWITCH, [height, own]) {
+                self.adopt(block, out);
+            }
+        } else if skips!(self.context, flaw::NEWEST_WINS, [height, own]) {
+            self.adopt(block, out);
+        } else {
+            out.because(rules::KEEP, block.label());
+        }
+    }
+
+    /// Moves the tip, and reports any blocks that this drops [5].
+    pub(crate) fn adopt(&mut self, block: &Block, out: &mut Out<Node>) {
+        let old = self.tip.clone();
+        let depth = self.set_tip(block);
+        out.inform(block);
+        if depth == 0 {
+            return out.claim(reached(EXTENDED, block.label()));
+        }
+        out.claim(Claim::Reached {
+            stage: REORGANIZED,
+            label: old.at(old.height() - depth + 1).label(),
+            votes: depth,
+        });
+        self.dropped_tip = Some(old);
+    }
+
+    /// Moves the tip, and returns how many blocks this drops.
+    pub(crate) fn set_tip(&mut self, block: &Block) -> u32 {
+        let old = std::mem::replace(&mut self.tip, block.clone());
+        let fork = old.fork_height(block);
+        for dropped in old.above(fork) {
+            self.blocks_by[dropped.id().miner.index()] -= 1;
+        }
+        for added in block.above(fork) {
+            self.blocks_by[added.id().miner.index()] += 1;
+        }
+        debug_assert_eq!(self.blocks_by.iter().sum::<u32>(), block.height());
+        old.height() - fork
+    }
+}

@@ -1,0 +1,90 @@
+//! What the page's first screen shows of this system, and the experiments that it offers.
+
+use crate::settings::{Settings, attackers_miner, percent};
+use quorumscope_engine::analysis::experiment::Experiment;
+use quorumscope_engine::analysis::opening::{Opening, Panel};
+use quorumscope_engine::analysis::overview::{Bound, Overview, Topic};
+use quorumscope_engine::base::time::Span;
+use quorumscope_engine::scenario::Scenario;
+use quorumscope_engine::{t, text};
+use serde_json::{Value, json};
+
+pub(super) const OPENING: Opening = Opening {
+    preset: Some("nakamoto-attacker"),
+    speed: Some(800.0),
+    still_ms: 7000,
+    panel: Panel::SpaceTime,
+    settings: &[
+        "miners",
+        "attacker_percent",
+        "latency",
+        "confirmations",
+        "block_ms",
+    ],
+};
+
+pub(super) const OVERVIEW: Overview = Overview {
+    bound: |scenario| Some(honest_majority(scenario)),
+    violations: &[
+        ("finality", text!("Confirmed block dropped")),
+        ("agreement", text!("Conflicting confirmed blocks")),
+    ],
+    ..Overview::of(Topic::Consensus)
+};
+
+pub(super) const EXPERIMENTS: &[Experiment] = &[
+    Experiment::rerun(text!("Double-spend with 45 %"), |it| {
+        Some(attack(it, "double-spend", 45))
+    }),
+    Experiment::rerun(text!("Mine selfishly with 40 %"), |it| {
+        Some(attack(it, "selfish", 40))
+    }),
+    Experiment::inject(text!("Partition the network"), |scenario| {
+        let (half, all) = (scenario.servers().div_ceil(2), scenario.servers());
+        let groups = [0..half, half..all].map(Value::from_iter);
+        Some(json!({ "do": "partition", "groups": groups }))
+    }),
+    Experiment::rerun(text!("Mine five times as fast"), |scenario| {
+        Some(json!({ "settings": { "block_ms": scenario.settings.span("block_ms")?.ms() / 5.0 } }))
+    }),
+];
+
+/// The fields of a run with random mining, whose only fault is this attacker.
+fn attack(scenario: &Scenario, behaviour: &str, percent: u32) -> Value {
+    let node = attackers_miner(&scenario.settings, &scenario.cast).0;
+    let interval = scenario.settings.span("block_ms").filter(|it| it.0 > 0);
+    let block_ms = interval.unwrap_or(Span::from_ms(1000)).ms();
+    json!({ "settings": { "attacker_percent": percent, "block_ms": block_ms },
+        "script": [{ "do": "corrupt", "node": node, "behaviour": behaviour }] })
+}
+
+fn honest_majority(scenario: &Scenario) -> Bound {
+    let attackers = || scenario.byzantine_by(scenario.until);
+    let share = Settings::read(&scenario.settings, &scenario.cast).share(attackers());
+    let (holds, percent) = (share < 0.5, percent(share));
+    let description = if attackers().next().is_none() {
+        let node = scenario
+            .cast
+            .name(attackers_miner(&scenario.settings, &scenario.cast));
+        t!(
+            "This is the share of {node}, which is honest in this run.",
+            node
+        )
+    } else if holds {
+        t!(
+            "Against {percent} %, each confirmation lowers the risk.",
+            percent
+        )
+    } else {
+        t!(
+            "Against {percent} %, no number of confirmations is safe.",
+            percent
+        )
+    };
+    Bound {
+        setting: "attacker_percent",
+        threshold: Some(49),
+        holds,
+        description,
+    }
+}

@@ -1,0 +1,160 @@
+//! The settings of Nakamoto consensus: their definitions and their parsed values.
+
+use super::flaw;
+use quorumscope_engine::base::time::Span;
+use quorumscope_engine::model::knob::{
+    Args, DefaultValue, Parameter, ParameterType, ValidationError, Value,
+};
+use quorumscope_engine::model::membership::Membership;
+use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_engine::t;
+
+pub(crate) const MAX_MINERS: u16 = 64;
+
+/// The settings of one run.
+#[derive(Clone, Debug)]
+pub struct Settings {
+    /// The mining power of each miner, in any unit.
+    weights: Vec<u64>,
+    total_weight: u64,
+    /// T: the mean time between two blocks of the whole network; zero if only the script mines.
+    pub(crate) interval: Span,
+    /// z: how many confirmations make a block confirmed.
+    pub(crate) confirmations: u32,
+    pub(crate) switch_per_mille: u32,
+}
+
+pub(super) const PARAMETERS: &[Parameter] = &[
+    Parameter::setting(
+        "power",
+        "Mining power",
+        "One weight for all miners, or one for each. A miner finds blocks in proportion to its weight.",
+        ParameterType::Numbers {
+            min: 0,
+            max: 1_000_000,
+        },
+        DefaultValue::Of(|_| Value::Numbers(vec![1])),
+    ),
+    Parameter::setting(
+        "attacker_percent",
+        "Attacker's power (%)",
+        "The share of all power that the attacker's miner has; the others divide the rest by their weights. Default: what its weight gives it.",
+        ParameterType::Number { min: 0, max: 100 },
+        DefaultValue::Nothing,
+    ),
+    Parameter::setting(
+        "attacker",
+        "Attacker's miner",
+        "The miner that gets the attacker's power; the last one if there are fewer. It mines honestly until it is made Byzantine.",
+        ParameterType::Number {
+            min: 0,
+            max: MAX_MINERS as i64 - 1,
+        },
+        DefaultValue::Number(0),
+    ),
+    Parameter::setting(
+        "block_ms",
+        "Block interval",
+        "T: the mean time between two blocks of the whole network. With 0, miners find blocks only by script.",
+        ParameterType::Span,
+        DefaultValue::Ms(1000),
+    ),
+    Parameter::setting(
+        "confirmations",
+        "Confirmations",
+        "z: a block is confirmed once it and the blocks above it are this many.",
+        ParameterType::Number { min: 1, max: 50 },
+        DefaultValue::Number(3),
+    ),
+    Parameter::setting(
+        "switch_per_mille",
+        "Switching on a tie",
+        "γ: the probability that a miner switches to a new block that is only as high as its tip.",
+        ParameterType::Number { min: 0, max: 1000 },
+        DefaultValue::Number(0),
+    ),
+    flaw::SETTING,
+];
+
+impl Settings {
+    pub(crate) fn read(args: &Args, membership: &Membership) -> Self {
+        let power = args.numbers("power");
+        let weight = |node| {
+            power
+                .get(usize::from(node))
+                .or(power.first())
+                .map_or(1, |it| *it as u64)
+        };
+        let mut weights: Vec<u64> = (0..membership.total()).map(weight).collect();
+        if let Some(percent) = args.number("attacker_percent").map(i64::unsigned_abs) {
+            let attacker = attackers_miner(args, membership).index();
+            let others = weights.iter().sum::<u64>() - weights[attacker];
+            for weight in &mut weights {
+                *weight *= 100 - percent;
+            }
+            weights[attacker] = others * percent;
+        }
+        Self {
+            total_weight: weights.iter().sum(),
+            weights,
+            interval: args.span("block_ms").unwrap_or_default(),
+            confirmations: args.number("confirmations").unwrap_or(1) as u32,
+            switch_per_mille: args.number("switch_per_mille").unwrap_or(0) as u32,
+        }
+    }
+
+    /// The fraction of all power that these miners have together.
+    pub(crate) fn share(&self, miners: impl IntoIterator<Item = NodeId>) -> f64 {
+        let weight: u64 = miners.into_iter().map(|it| self.weights[it.index()]).sum();
+        weight as f64 / self.total_weight.max(1) as f64
+    }
+
+    /// The mean time between two blocks of one miner, unless it finds none by itself [1].
+    pub(crate) fn mean_interval(&self, miner: NodeId) -> Option<Span> {
+        let share = self.share([miner]);
+        (share > 0.0 && self.interval > Span::ZERO)
+            .then(|| Span((self.interval.0 as f64 / share) as u64))
+    }
+}
+
+/// A fraction in whole percent.
+pub(crate) fn percent(fraction: f64) -> u32 {
+    (fraction * 100.0 + 0.5) as u32
+}
+
+/// The miner whose power `attacker_percent` sets.
+pub(crate) fn attackers_miner(args: &Args, membership: &Membership) -> NodeId {
+    NodeId((args.number("attacker").unwrap_or(0) as u16).min(membership.total() - 1))
+}
+
+pub(super) fn derived_default(name: &str, args: &Args, membership: &Membership) -> Option<Value> {
+    (name == "attacker_percent").then(|| {
+        let share = Settings::read(args, membership).share([attackers_miner(args, membership)]);
+        Value::Number(percent(share).into())
+    })
+}
+
+pub(super) fn check(args: &Args, membership: &Membership) -> Result<(), ValidationError> {
+    let count = usize::from(membership.total());
+    if ![1, count].contains(&args.numbers("power").len()) {
+        let message = t!(
+            "must have one weight for all miners, or one for each: {count}",
+            count
+        );
+        return Err(ValidationError::new("power", message));
+    }
+    let settings = Settings::read(args, membership);
+    if settings.total_weight == 0 {
+        return Err(ValidationError::new(
+            "power",
+            t!("must give an honest miner a weight above 0"),
+        ));
+    }
+    if settings.interval > Span::ZERO && settings.interval < Span::from_ms(1) {
+        return Err(ValidationError::new(
+            "block_ms",
+            t!("must be at least 1 ms"),
+        ));
+    }
+    Ok(())
+}

@@ -1,0 +1,100 @@
+//! What theory predicts for stale blocks, double spends and selfish mining, for sweeps.
+
+use crate::settings::Settings;
+use quorumscope_engine::analysis::sweep::ClosedForm;
+use quorumscope_engine::base::time::{Span, Time};
+use quorumscope_engine::model::removable::removed;
+use quorumscope_engine::scenario::Scenario;
+use quorumscope_engine::t;
+
+pub(crate) const ALL: &[ClosedForm] = &[
+    ClosedForm::new("blocks", blocks).written(|_| "t/T"),
+    ClosedForm::new("stale_rate", stale_rate).written(|_| "d/(d + T), n → ∞"),
+    ClosedForm::new("attack_success", rosenfeld).written(|_| "Rosenfeld"),
+    ClosedForm::new("attack_success", nakamoto).written(|_| "Nakamoto"),
+    ClosedForm::new("attacker_share", eyal_sirer).written(|_| "Eyal & Sirer"),
+    ClosedForm::new("attacker_share", |it| Some(attack(it, "selfish")?.0))
+        .written(|_| t!("honest mining")),
+];
+
+/// The formulas for attacks ignore latency, so the block interval must be this many times as long.
+const MIN_LATENCIES_PER_BLOCK: u64 = 50;
+
+/// The settings, if miners find blocks at random and no rule is removed.
+fn random_mining(scenario: &Scenario) -> Option<Settings> {
+    let settings = Settings::read(&scenario.settings, &scenario.cast);
+    (settings.interval > Span::ZERO && removed(&scenario.settings).is_none()).then_some(settings)
+}
+
+fn blocks(scenario: &Scenario) -> Option<f64> {
+    let interval = random_mining(scenario)?.interval;
+    let keeps_rate = scenario.script.iter().all(|it| it.fault.name == "corrupt");
+    keeps_rate.then(|| scenario.until.ms() / interval.ms())
+}
+
+fn stale_rate(scenario: &Scenario) -> Option<f64> {
+    let (delay, interval) = (
+        scenario.latency.constant()?,
+        random_mining(scenario)?.interval,
+    );
+    scenario
+        .script
+        .is_empty()
+        .then(|| delay.ms() / (delay + interval).ms())
+}
+
+/// The attacker's share, if the only fault is one minority attacker with this behaviour.
+fn attack(scenario: &Scenario, behaviour: &str) -> Option<(f64, Settings)> {
+    let [action] = &scenario.script[..] else {
+        return None;
+    };
+    let (settings, node) = (random_mining(scenario)?, action.args.fixed_node("node")?);
+    let is_fast = scenario
+        .latency
+        .upper_bound()?
+        .times(MIN_LATENCIES_PER_BLOCK)
+        <= settings.interval;
+    let attacks = action.at == Time::ZERO && action.corrupts(node) == Some(behaviour);
+    let share = settings.share([node]);
+    (is_fast && attacks && share < 0.5).then_some((share, settings))
+}
+
+/// Rosenfeld's equation (1): the attacker's blocks during z honest ones are negative binomial.
+fn rosenfeld(scenario: &Scenario) -> Option<f64> {
+    let (q, settings) = attack(scenario, "double-spend")?;
+    let z = f64::from(settings.confirmations);
+    Some(catch_up(
+        q,
+        settings.confirmations,
+        libm::pow(1.0 - q, z),
+        |m| q * (m + z) / (m + 1.0),
+    ))
+}
+
+/// Nakamoto's section 11 approximates that number by a Poisson distribution.
+fn nakamoto(scenario: &Scenario) -> Option<f64> {
+    let (q, settings) = attack(scenario, "double-spend")?;
+    let mean = f64::from(settings.confirmations) * q / (1.0 - q);
+    Some(catch_up(q, settings.confirmations, libm::exp(-mean), |m| {
+        mean / (m + 1.0)
+    }))
+}
+
+/// The probability that an attacker with share `q` ever makes up for `z` honest blocks. It finds m
+/// blocks meanwhile with probability P(m), where P(0) = `none` and P(m + 1) = P(m) · `ratio(m)`.
+fn catch_up(q: f64, z: u32, none: f64, ratio: impl Fn(f64) -> f64) -> f64 {
+    let (mut success, mut probability) = (1.0, none);
+    for m in 0..z {
+        success -= probability * (1.0 - libm::pow(q / (1.0 - q), (z - m).into()));
+        probability *= ratio(m.into());
+    }
+    f64::max(success, 0.0)
+}
+
+/// Eyal and Sirer's equation (8).
+fn eyal_sirer(scenario: &Scenario) -> Option<f64> {
+    let (a, settings) = attack(scenario, "selfish")?;
+    let gamma = f64::from(settings.switch_per_mille) / 1000.0;
+    let revenue = a * (1.0 - a) * (1.0 - a) * (4.0 * a + gamma * (1.0 - 2.0 * a)) - a * a * a;
+    Some(revenue / (1.0 - a * (1.0 + (2.0 - a) * a)))
+}

@@ -1,0 +1,116 @@
+//! The metrics of Nakamoto consensus. None of them walks a chain.
+
+use super::properties::Finality;
+use crate::attacker::Attacker;
+use crate::miner::Miner;
+use crate::node::Node;
+use quorumscope_engine::analysis::metric::{Metric, Unit};
+use quorumscope_engine::world::World;
+
+pub(crate) const ALL: &[&Metric] = &[
+    &Metric {
+        name: "blocks",
+        title: "Blocks found",
+        says: "The blocks that all miners have found, including withheld ones.",
+        unit: Unit::Count,
+        measure: |world| Some(blocks(world).into()),
+    },
+    &Metric {
+        name: "height",
+        title: "Height",
+        says: "The length of the main chain, which is the longest chain of an honest miner.",
+        unit: Unit::Count,
+        measure: |world| Some(height(world).into()),
+    },
+    &Metric {
+        name: "stale_rate",
+        title: "Stale blocks",
+        says: "The fraction of all blocks that are not in the main chain.",
+        unit: Unit::Share,
+        measure: |world| ratio(blocks(world) - height(world), blocks(world)),
+    },
+    &Metric {
+        name: "deepest_reorg",
+        title: "Deepest reorganization",
+        says: "The most blocks that an honest miner has dropped at once.",
+        unit: Unit::Count,
+        measure: |world| Some(deepest_reorg(world).into()),
+    },
+    &Metric {
+        name: "attacks",
+        title: "Attacks",
+        says: "The attempts at a double spend that have ended.",
+        unit: Unit::Count,
+        measure: |world| Some(attacks(world).into()),
+    },
+    &Metric {
+        name: "double_spends",
+        title: "Double spends",
+        says: "The attacks in which a longer branch was published after the payment was confirmed.",
+        unit: Unit::Count,
+        measure: |world| Some(double_spends(world).into()),
+    },
+    &Metric {
+        name: "attack_success",
+        title: "Successful attacks",
+        says: "The fraction of ended attacks that were double spends.",
+        unit: Unit::Share,
+        measure: |world| ratio(double_spends(world), attacks(world)),
+    },
+    &Metric {
+        name: "attacker_share",
+        title: "Attacker's share of the chain",
+        says: "The fraction of the main chain's blocks that Byzantine miners have found.",
+        unit: Unit::Share,
+        measure: attacker_share,
+    },
+];
+
+fn ratio(part: u32, whole: u32) -> Option<f64> {
+    (whole > 0).then(|| f64::from(part) / f64::from(whole))
+}
+
+pub(crate) fn nodes(world: &dyn World) -> &[Node] {
+    world.node_states().unwrap_or_default()
+}
+
+pub(crate) fn attackers(world: &dyn World) -> impl Iterator<Item = (&Miner, &Attacker)> {
+    nodes(world)
+        .iter()
+        .filter_map(|it| Some((&it.miner, it.attacker.as_ref()?)))
+}
+
+/// The miner whose chain is the main chain: the first honest one with the greatest height.
+pub(crate) fn main_miner(world: &dyn World) -> Option<&Miner> {
+    let honest = nodes(world).iter().filter(|it| it.attacker.is_none());
+    honest
+        .map(|it| &it.miner)
+        .rev()
+        .max_by_key(|it| it.tip.height())
+}
+
+pub(crate) fn blocks(world: &dyn World) -> u32 {
+    nodes(world).iter().map(|it| it.miner.mined).sum()
+}
+
+pub(crate) fn height(world: &dyn World) -> u32 {
+    main_miner(world).map_or(0, |it| it.tip.height())
+}
+
+pub(crate) fn deepest_reorg(world: &dyn World) -> u32 {
+    world.checker::<Finality>().map_or(0, |it| it.deepest_reorg)
+}
+
+pub(crate) fn attacks(world: &dyn World) -> u32 {
+    attackers(world).map(|(_, it)| it.attacks).sum()
+}
+
+pub(crate) fn double_spends(world: &dyn World) -> u32 {
+    attackers(world).map(|(_, it)| it.double_spends).sum()
+}
+
+pub(crate) fn attacker_share(world: &dyn World) -> Option<f64> {
+    let main = main_miner(world)?;
+    let counts = attackers(world).map(|(it, _)| main.blocks_by[it.context.id().index()]);
+    ratio(counts.sum(), main.tip.height())
+}

@@ -1,0 +1,179 @@
+//! The properties of Nakamoto consensus: confirmed blocks stay, and miners agree on them.
+
+use super::REORGANIZED;
+use crate::block::{Block, name_in};
+use crate::rules::NAKAMOTO;
+use crate::settings::Settings;
+use quorumscope_engine::base::time::Time;
+use quorumscope_engine::check::assumptions::FaultAssumptions;
+use quorumscope_engine::check::property::{
+    CheckContext, Checker, ClaimFilter, EnvironmentChange, Evaluation, EvaluationContext,
+    Guarantee, Property, RunStatus, Witness,
+};
+use quorumscope_engine::model::protocol::{Claim, NodeId};
+use quorumscope_engine::scenario::Scenario;
+use quorumscope_engine::shared::stages::witness;
+use quorumscope_engine::t;
+use std::any::Any;
+
+pub(super) const ALL: &[&Property] = &[&FINALITY, &AGREEMENT];
+
+const FINALITY: Property = Property::builder("finality")
+    .description("No honest miner drops a confirmed block.")
+    .source(NAKAMOTO)
+    .severity(9)
+    .guarantee(only_likely)
+    .claims(&[ClaimFilter::Reached])
+    .checker(|scenario| {
+        Box::new(Finality {
+            confirmations: confirmations(scenario),
+            deepest_reorg: 0,
+        })
+    });
+
+const AGREEMENT: Property = Property::builder("agreement")
+    .description("At the end of the run, no two live honest miners have different confirmed blocks at one height.")
+    .source(NAKAMOTO)
+    .severity(8)
+    .guarantee(only_likely)
+    .checker(|scenario| {
+        Box::new(Agreement {
+            confirmations: confirmations(scenario),
+            tips: vec![None; scenario.total_nodes().into()],
+            status: RunStatus::default(),
+        })
+    });
+
+fn only_likely(_: &FaultAssumptions) -> Guarantee {
+    Guarantee::Never(
+        t!("It is at best likely: another branch can always become the longest.").into(),
+    )
+}
+
+fn confirmations(scenario: &Scenario) -> u32 {
+    Settings::read(&scenario.settings, &scenario.cast).confirmations
+}
+
+#[derive(Clone)]
+pub(super) struct Finality {
+    confirmations: u32,
+    pub(super) deepest_reorg: u32,
+}
+
+impl Checker for Finality {
+    fn boxed(&self) -> Box<dyn Checker> {
+        Box::new(self.clone())
+    }
+
+    fn as_any(&self) -> Option<&dyn Any> {
+        Some(self)
+    }
+
+    fn claim(&mut self, claim: &Claim, context: &mut CheckContext<'_>) {
+        let Claim::Reached {
+            stage: REORGANIZED,
+            label,
+            votes: depth,
+        } = *claim
+        else {
+            return;
+        };
+        self.deepest_reorg = self.deepest_reorg.max(depth);
+        if depth >= self.confirmations {
+            let block = name_in(label.digest).unwrap_or_default();
+            let description = t!(
+                "{node} dropped block {block}, which had {depth:# confirmation|# confirmations}",
+                node = context.cast.name(context.node),
+                block,
+                depth
+            );
+            context.breaks.push(Witness {
+                sequence: label.sequence,
+                ..witness(context.now, &[context.node], &[&block], description)
+            });
+        }
+    }
+
+    fn settle(&mut self, _: &EvaluationContext<'_>) -> Option<Evaluation> {
+        Some(Evaluation {
+            judged: true,
+            breaks: Vec::new(),
+        })
+    }
+}
+
+#[derive(Clone)]
+struct Agreement {
+    confirmations: u32,
+    /// The tip of each live honest miner.
+    tips: Vec<Option<Block>>,
+    status: RunStatus,
+}
+
+impl Agreement {
+    /// The miners agree if each one's confirmed blocks are a prefix of the longest such chain.
+    fn violation(&self, context: &EvaluationContext<'_>) -> Option<Witness> {
+        let mut confirmed = self.tips.iter().zip(0..).filter_map(|(tip, node)| {
+            let tip = tip.as_ref()?;
+            Some((
+                NodeId(node),
+                tip.at((tip.height() + 1).saturating_sub(self.confirmations)),
+            ))
+        });
+        let longest = confirmed.clone().max_by_key(|(_, it)| it.height())?;
+        let rival = confirmed.find(|(_, it)| longest.1.at(it.height()).id() != it.id())?;
+        let height = longest.1.fork_height(rival.1) + 1;
+        let nodes = [rival.0, longest.0];
+        let [node, other] = nodes.map(|it| context.cast.name(it));
+        let [first, second] = [rival.1, longest.1].map(|it| it.at(height).id().to_string());
+        let description = t!(
+            "at height {height}, {node} has confirmed block {first}, but {other} has confirmed {second}",
+            height,
+            node,
+            first,
+            other,
+            second
+        );
+        Some(Witness {
+            sequence: height.into(),
+            ..witness(context.now, &nodes, &[&first, &second], description)
+        })
+    }
+}
+
+impl Checker for Agreement {
+    fn boxed(&self) -> Box<dyn Checker> {
+        Box::new(self.clone())
+    }
+
+    fn informed(&mut self, _: Time, node: NodeId, tip: &dyn Any) {
+        self.tips[node.index()] = tip.downcast_ref().cloned();
+    }
+
+    fn corrupted(&mut self, node: NodeId) {
+        self.tips[node.index()] = None;
+    }
+
+    fn changed(&mut self, change: &EnvironmentChange<'_>) {
+        for node in change.down {
+            self.tips[node.index()] = None;
+        }
+    }
+
+    fn observe(&mut self, status: &RunStatus) {
+        self.status = *status;
+    }
+
+    fn settle(&mut self, context: &EvaluationContext<'_>) -> Option<Evaluation> {
+        let judged = self.status.is_over && !self.status.is_partitioned;
+        let breaks = Vec::from_iter(judged.then(|| self.violation(context)).flatten());
+        Some(Evaluation { judged, breaks })
+    }
+
+    fn why_unchecked(&self) -> Option<String> {
+        Some(
+            t!("It is checked at the end of the run, unless the network is partitioned then.")
+                .into(),
+        )
+    }
+}

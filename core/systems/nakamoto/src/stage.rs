@@ -1,0 +1,141 @@
+//! The visualization of miners: the headline, each miner's card and state, and message labels.
+
+pub(crate) mod illustration;
+
+use crate::attacker::Strategy;
+use crate::block::BlockId;
+use crate::message::Msg;
+use crate::node::Node;
+use crate::settings::percent;
+use crate::spec::metrics;
+use quorumscope_engine::base::json::object::object;
+use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_engine::model::stage::{
+    Arrangement, Card, Cell, Cells, Figure, Fill, Flow, Group, Headline, Hue, MessageLabel,
+    Observer, Row, Staging, Text,
+};
+use quorumscope_engine::t;
+use quorumscope_engine::trace::Transit;
+use serde_json::Value;
+
+type Run<'a> = Observer<'a, Node>;
+
+pub(super) const STAGING: Staging<Node> = Staging {
+    arrangement,
+    headline,
+    card,
+    label,
+    state,
+    ..Staging::DEFAULT
+};
+
+/// A report lists this many of a chain's last blocks.
+const REPORTED_BLOCKS: usize = 100;
+
+fn state(run: &Run<'_>, node: NodeId) -> Value {
+    let node = run.node(node);
+    let last = node.miner.tip.above(0).take(REPORTED_BLOCKS);
+    let mut chain: Vec<String> = last.map(|it| it.id().to_string()).collect();
+    chain.reverse();
+    object!({ "height": node.miner.tip.height(), "chain": chain, "mined": node.miner.mined, "withheld": node.withheld() })
+}
+
+fn arrangement(run: &Run<'_>) -> Arrangement {
+    let cards = Group::each(0..run.membership().total(), 140);
+    let mut arrangement = Arrangement::new(Flow::Ring, vec![vec![cards]]);
+    arrangement.links = Some(Vec::new());
+    arrangement
+}
+
+const fn miner_hue(miner: NodeId) -> Hue {
+    Hue::nth(miner.0 as u64 + 1)
+}
+
+const fn block_hue(id: BlockId) -> Hue {
+    match id.height {
+        0 => Hue::SLATE,
+        _ => miner_hue(id.miner),
+    }
+}
+
+fn percentage(fraction: f64) -> String {
+    format!("{} %", percent(fraction))
+}
+
+fn power(node: &Node) -> String {
+    percentage(node.miner.context.settings.share([node.id()]))
+}
+
+fn headline(run: &Run<'_>) -> Headline {
+    let world = run.world;
+    let fraction = |some: u32, all: u32| Text::from(t!("{some} of {all}", some, all));
+    let (height, depth) = (metrics::height(world), metrics::deepest_reorg(world));
+    let outcome = match metrics::attackers(world).next().map(|(_, it)| it.strategy) {
+        None => {
+            let blocks = metrics::blocks(world);
+            Figure::new(t!("stale blocks"), fraction(blocks - height, blocks))
+        }
+        Some(Strategy::Selfish) => {
+            let share = metrics::attacker_share(world).map_or_else(|| "–".into(), percentage);
+            Figure::new(t!("attacker's blocks"), share)
+        }
+        Some(Strategy::DoubleSpend { .. }) => {
+            let won = metrics::double_spends(world);
+            Figure::new(
+                t!("double spends"),
+                fraction(won, metrics::attacks(world)).bad_if(won > 0),
+            )
+        }
+    };
+    let was_confirmed = depth >= run.node(NodeId(0)).miner.context.settings.confirmations;
+    Headline {
+        title: Text::from(t!("Nakamoto consensus")).or("Nakamoto"),
+        figures: vec![
+            Figure::new(t!("height"), height.to_string()),
+            outcome,
+            Figure::new(
+                t!("deepest reorganization"),
+                Text::from(depth.to_string()).bad_if(was_confirmed),
+            ),
+        ],
+        alert: None,
+    }
+}
+
+fn card(run: &Run<'_>, id: NodeId) -> Card {
+    let (node, mut card) = (run.node(id), run.card(id));
+    let (tip, height) = (node.miner.tip.id(), node.miner.tip.height());
+    let own = node.miner.blocks_by[id.index()];
+    card.rows = vec![
+        Row::Cells(Cells {
+            label: t!("power").into(),
+            cells: vec![Cell::new(
+                power(node),
+                miner_hue(id),
+                Fill::Solid,
+                power(node),
+            )],
+            ..Cells::default()
+        }),
+        Row::Line(
+            Text::from(t!("tip {tip}", tip)).or(tip.to_string()),
+            Text::from(t!("height {height}", height)).or(format!("#{height}")),
+        ),
+        Row::line(
+            Text::from(t!("mined {own} of {height}", own, height)).or(format!("{own}/{height}")),
+        ),
+    ];
+    card
+}
+
+fn label(run: &Run<'_>, transit: &Transit, msg: &Msg) -> MessageLabel {
+    let (kind, id) = (run.world.default_label(transit).text.full, msg.id());
+    let text = Text::from(format!("{kind} {id}"));
+    match msg {
+        Msg::Block(_) => MessageLabel {
+            hue: Some(block_hue(id)),
+            ..MessageLabel::new(text.or(id.to_string()))
+        },
+        Msg::GetBlock(_) => MessageLabel::new(text.or(format!("{id}?"))),
+    }
+}

@@ -1,0 +1,238 @@
+//! The block tree: the main chain, forks, confirmations, tips and secret branches.
+
+use super::{block_hue, miner_hue, power};
+use crate::attacker::Attacker;
+use crate::block::{Block, BlockId};
+use crate::miner::Miner;
+use crate::node::Node;
+use crate::spec::metrics::{attackers, main_miner, nodes};
+use litemap::LiteMap;
+use quorumscope_engine::model::illustration::{
+    Branch, Disc, Illustration, Panel, Placement, Tree, TreeBlock,
+};
+use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_engine::model::stage::{Text, Tone};
+use quorumscope_engine::t;
+use quorumscope_engine::text::template::{Fields, list, say};
+use quorumscope_engine::world::World;
+use std::cmp::Ordering;
+
+pub(crate) fn illustrate(world: &dyn World, _: Option<NodeId>) -> Illustration {
+    let nodes = nodes(world);
+    let mut picture = Illustration::new(Placement::CardRing(nodes.iter().map(Node::id).collect()));
+    picture.discs = nodes.iter().map(disc).collect();
+    let mut tree = Tree::default();
+    if let Some(main) = main_miner(world).or(nodes.first().map(|it| &it.miner)) {
+        let mut window = Window::of(nodes, &main.tip);
+        attackers(world).for_each(|(_, it)| window.mark_attack(it));
+        tree.blocks = window.boxes(nodes, main.context.settings.confirmations);
+        picture.description = describe(world, main, &tree);
+    }
+    let leads: Vec<Text> = attackers(world).filter_map(lead).collect();
+    tree.note = leads.first().cloned().unwrap_or_default();
+    picture.description.extend(leads);
+    picture.panel = Some(Panel::Tree(tree));
+    picture
+}
+
+fn disc(node: &Node) -> Disc {
+    let mut disc = Disc::new(node.id());
+    (disc.fill, disc.caption) = (Some(miner_hue(node.id())), power(node).into());
+    disc
+}
+
+struct Entry {
+    parent: BlockId,
+    branch: Branch,
+    /// The most confirmations that it has at an honest miner, or had when it was dropped.
+    confirmations: u32,
+    note: Text,
+}
+
+/// The blocks near the main chain's tip, and all other tips.
+struct Window {
+    blocks: LiteMap<BlockId, Entry>,
+    lowest: u32,
+    highest: u32,
+}
+
+impl Window {
+    fn of(nodes: &[Node], main: &Block) -> Self {
+        let lowest = (main.height() + 1).saturating_sub(Tree::HEIGHTS);
+        let highest = main.height() + Tree::HEIGHTS;
+        let mut window = Self {
+            blocks: LiteMap::new(),
+            lowest,
+            highest,
+        };
+        for node in nodes {
+            for block in node
+                .miner
+                .store
+                .since(lowest)
+                .take_while(|it| it.height() <= highest)
+            {
+                window.entry(block);
+            }
+        }
+        // Each kind of branch overrides the ones before it.
+        let honest = nodes.iter().filter(|it| it.attacker.is_none());
+        for tip in honest.filter_map(|it| it.miner.dropped_tip.as_ref()) {
+            window.mark_chain(tip, Branch::Dropped, true);
+        }
+        for node in nodes {
+            let tip = &node.miner.tip;
+            let secret = node.attacker.as_ref().and_then(|it| it.withheld.front());
+            window.mark_chain(
+                secret.map_or(tip, Block::parent),
+                Branch::Fork,
+                node.attacker.is_none(),
+            );
+            window.entry(tip).branch = secret.map_or(Branch::Fork, |_| Branch::Hidden);
+        }
+        window.mark_chain(main, Branch::Main, true);
+        window
+    }
+
+    fn entry(&mut self, block: &Block) -> &mut Entry {
+        self.blocks.entry(block.id()).or_insert_with(|| Entry {
+            parent: block.parent().id(),
+            branch: Branch::Stale,
+            confirmations: 0,
+            note: Text::default(),
+        })
+    }
+
+    fn mark_chain(&mut self, tip: &Block, branch: Branch, confirms: bool) {
+        let count = (tip.height() + 1)
+            .saturating_sub(self.lowest)
+            .min(2 * Tree::HEIGHTS);
+        for (block, depth) in tip.chain().zip(1..=count) {
+            let entry = self.entry(block);
+            if entry.branch != branch {
+                (entry.branch, entry.confirmations) = (branch, 0);
+            }
+            if confirms {
+                entry.confirmations = entry.confirmations.max(depth);
+            }
+        }
+    }
+
+    fn mark_attack(&mut self, attacker: &Attacker) {
+        let below = |height| attacker.withheld.partition_point(|it| it.height() < height);
+        for block in attacker
+            .withheld
+            .range(below(self.lowest)..below(self.highest))
+        {
+            self.entry(block).branch = Branch::Hidden;
+        }
+        let Some(conflict) = attacker
+            .conflict
+            .as_ref()
+            .filter(|it| it.own.height >= self.lowest)
+        else {
+            return;
+        };
+        if let Some(own) = self.blocks.get_mut(&conflict.own) {
+            own.note = Text::from(t!("pays itself")).toned(Tone::Bad);
+            own.note.observed = own.branch == Branch::Hidden;
+        }
+        if conflict.rival.height() >= conflict.own.height {
+            self.entry(conflict.rival.at(conflict.own.height)).note = t!("pays merchant").into();
+        }
+    }
+
+    fn boxes(&self, nodes: &[Node], needed: u32) -> Vec<TreeBlock> {
+        let draw = |(id, entry): (&BlockId, &Entry)| {
+            let mut block = TreeBlock::default();
+            (block.name, block.height) = (id.to_string(), id.height);
+            (block.hue, block.branch) = (block_hue(*id), entry.branch);
+            block.parent = self
+                .blocks
+                .find_index(&entry.parent)
+                .ok()
+                .filter(|_| id.height > 0);
+            block.solid = id.height == 0 || entry.confirmations >= needed;
+            if !block.solid && entry.confirmations > 0 && entry.branch != Branch::Dropped {
+                block.count = format!("{}/{needed}", entry.confirmations);
+            }
+            block.note = entry.note.clone();
+            let here = nodes.iter().filter(|it| it.miner.tip.id() == *id);
+            block.markers = here.map(|it| (it.id(), miner_hue(it.id()))).collect();
+            block
+        };
+        self.blocks.iter().map(draw).collect()
+    }
+}
+
+/// How an attacker's secret branch compares with the public chain, if it has one.
+fn lead((miner, attacker): (&Miner, &Attacker)) -> Option<Text> {
+    let (own, public) = (attacker.withheld.back()?.height(), attacker.public.height());
+    let (node, count) = (
+        miner.context.cast.short(miner.context.id()),
+        own.abs_diff(public),
+    );
+    let text = match own.cmp(&public) {
+        Ordering::Greater => t!("The secret branch of {node} is {count} ahead.", node, count),
+        Ordering::Equal => t!("The secret branch of {node} is level.", node),
+        Ordering::Less => t!(
+            "The secret branch of {node} is {count} behind.",
+            node,
+            count
+        ),
+    };
+    Some(Text::from(text).observed())
+}
+
+fn describe(world: &dyn World, main: &Miner, tree: &Tree) -> Vec<Text> {
+    let height = main.tip.height();
+    let confirmed = (height + 1).saturating_sub(main.context.settings.confirmations);
+    let mut sentences = vec![Text::from(t!(
+        "The main chain has height {height}, with {confirmed:# confirmed block|# confirmed blocks}.",
+        height,
+        confirmed
+    ))];
+    for block in &tree.blocks {
+        let first = sentences.len();
+        if !block.markers.is_empty() {
+            let miners: Vec<NodeId> = block.markers.iter().map(|it| it.0).collect();
+            let fields = Fields::new(&world.scenario().cast).nodes("who", &miners);
+            let fields = fields
+                .text("block", &block.name)
+                .number("height", block.height);
+            sentences.push(
+                say(
+                    "The tip of {who} is block {block}, at height {height}.",
+                    &fields,
+                )
+                .text
+                .into(),
+            );
+        }
+        if !block.note.is_empty() {
+            sentences.push(
+                t!(
+                    "Block {block}: {note}.",
+                    block = block.name,
+                    note = block.note.full
+                )
+                .into(),
+            );
+        }
+        for sentence in &mut sentences[first..] {
+            sentence.observed = block.branch == Branch::Hidden;
+        }
+    }
+    let dropped = tree.blocks.iter().filter(|it| it.branch == Branch::Dropped);
+    let dropped: Vec<String> = dropped.map(|it| it.name.clone()).collect();
+    if !dropped.is_empty() {
+        sentences.push(
+            t!(
+                "Reorganizations have dropped {blocks}.",
+                blocks = list(&dropped)
+            )
+            .into(),
+        );
+    }
+    sentences
+}

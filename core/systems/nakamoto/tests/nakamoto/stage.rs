@@ -1,0 +1,98 @@
+//! What the block tree and the headline show.
+
+use super::{corrupt, play, preset_with};
+use quorumscope_engine::model::illustration::{Branch, Illustration, Panel, Tree, TreeBlock};
+use quorumscope_engine::world::World;
+use quorumscope_nakamoto::SPEC;
+use quorumscope_testkit::channels::{at, figures};
+use serde_json::json;
+
+fn picture(world: &dyn World) -> Illustration {
+    let illustrate = SPEC.extensions().illustration;
+    illustrate.unwrap_or_else(|| panic!("no illustration"))(world, None)
+}
+
+pub(super) fn tree(world: &dyn World) -> Tree {
+    match picture(world).panel {
+        Some(Panel::Tree(tree)) => tree,
+        other => panic!("{other:?}"),
+    }
+}
+
+/// The blocks of one kind, each with its confirmations (`*` if solid), its note and its markers.
+fn blocks(world: &dyn World, branch: Branch) -> String {
+    let written = |it: &TreeBlock| {
+        let count = if it.solid { "*" } else { &it.count };
+        let mut words = vec![it.name.clone(), count.into(), it.note.full.clone()];
+        words.extend(it.markers.iter().map(|(node, _)| format!("M{node}")));
+        words.retain(|it| !it.is_empty());
+        words.join(" ")
+    };
+    Vec::from_iter(
+        tree(world)
+            .blocks
+            .iter()
+            .filter(|it| it.branch == branch)
+            .map(written),
+    )
+    .join(", ")
+}
+
+#[test]
+fn a_secret_branch_replaces_the_payment() {
+    let world = &*at("nakamoto-double-spend", 550);
+    assert_eq!(
+        blocks(world, Branch::Main),
+        "G *, 0.1 * pays merchant, 1.1 2/3, 2.1 1/3 M0 M1 M2"
+    );
+    assert_eq!(blocks(world, Branch::Hidden), "3.1 pays itself, 3.2 M3");
+    assert_eq!(
+        tree(world).note.full,
+        "The secret branch of M3 is 1 behind."
+    );
+    for sentence in picture(world).description {
+        let is_secret = ["3.1", "3.2", "secret"]
+            .iter()
+            .any(|it| sentence.full.contains(it));
+        assert_eq!(sentence.observed, is_secret, "{sentence:?}");
+    }
+
+    let world = &*at("nakamoto-double-spend", 710);
+    assert_eq!(
+        blocks(world, Branch::Main),
+        "G *, 3.1 * pays itself, 3.2 *, 3.3 2/3, 3.4 1/3 M0 M1 M2 M3"
+    );
+    assert_eq!(
+        blocks(world, Branch::Dropped),
+        "0.1 * pays merchant, 1.1, 2.1"
+    );
+    assert_eq!(figures(world), ["4", "1 of 1", "3"]);
+}
+
+#[test]
+fn a_fork_has_its_own_confirmations_until_it_is_stale() {
+    assert_eq!(
+        blocks(&*at("nakamoto-partition", 740), Branch::Fork),
+        "0.1 *, 1.1 2/3, 0.2 1/3 M0 M1"
+    );
+    assert_eq!(
+        blocks(&*play("300", &[corrupt(3, "selfish")]), Branch::Stale),
+        "3.1"
+    );
+}
+
+#[test]
+fn the_tree_stays_small_when_an_attacker_is_far_ahead() {
+    let tree = tree(&*preset_with(
+        "selfish",
+        &json!({ "settings": { "attacker_percent": 80 } }),
+    ));
+    assert!((48..100).contains(&tree.blocks.len()));
+    for block in &tree.blocks {
+        assert!(
+            block
+                .parent
+                .is_none_or(|it| tree.blocks[it].height + 1 == block.height)
+        );
+    }
+}
