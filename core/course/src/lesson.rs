@@ -11,6 +11,7 @@ mod goal;
 mod keywords;
 pub(super) mod markdown;
 pub(super) mod parse;
+mod plot;
 mod prose;
 mod query;
 mod run;
@@ -20,6 +21,7 @@ pub(super) mod withholding;
 pub use evaluation::{Evaluation, MAX_EVENTS, Moment, Outcome, Verdict};
 pub use exhibit::Exhibit;
 pub use goal::{Goal, Score};
+pub use plot::Plot;
 pub use prose::{Figures, Node, Placeholder, Prose, Tag};
 pub use query::Query;
 pub use run::Run;
@@ -92,6 +94,8 @@ pub struct Step {
     pub start_view: Option<View>,
     /// The view that shows the answer.
     pub view: Option<View>,
+    /// The parameter sweep that is plotted with the answer.
+    pub plot: Option<Plot>,
     /// The node to whose local knowledge the display is restricted until the learner answers.
     pub through: Option<NodeId>,
     /// Whether the step is valid only with the author's seeds, so that learners get no personal

@@ -5,6 +5,7 @@ mod exhibits;
 mod goals;
 mod markdown;
 mod parsing;
+mod plots;
 mod queries;
 mod withholding;
 

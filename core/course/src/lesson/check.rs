@@ -263,6 +263,10 @@ impl<R: AsyncFnMut(&mut Evaluation)> Checker<'_, R> {
                 self.fail(view.at.refuse(unknown(text!("view"), &view.name, &known)));
             }
         }
+        let plot = step.plot.as_ref().filter(|_| self.seed.is_none());
+        if let Some(error) = plot.and_then(|it| it.sweep().err()) {
+            self.fail(error);
+        }
         if let Some(node) = step.through.filter(|node| node.0 >= scenario.total_nodes()) {
             self.fail(step.at.refuse(t!(
                 "\"through\" names node {node}, which the run does not have",

@@ -3,6 +3,7 @@
 mod chart;
 mod exports;
 mod form;
+mod inline;
 mod job;
 mod table;
 
@@ -20,8 +21,40 @@ use quorumscope_core::t;
 use std::rc::Rc;
 use yew::prelude::*;
 
+/// The entry points of the wasm chunk `sweep`.
+#[derive(Clone, Copy)]
+pub(crate) struct Views {
+    /// Renders the contents of the dialog.
+    pub(crate) dialog: fn(&PageContext) -> Html,
+    /// Renders a chart within other content.
+    pub(crate) inline: fn(Rc<SweepRequest>) -> Html,
+}
+
+/// Loads the wasm chunk `sweep`.
+#[cfg(feature = "split")]
+#[wasm_split_helpers::wasm_split(sweep, fallible)]
+fn views() -> Result<Views, wasm_split_helpers::SplitLoaderError> {
+    Ok(VIEWS)
+}
+
+/// Returns the views at once, in a build without code splitting.
+#[cfg(not(feature = "split"))]
+async fn views() -> Result<Views, ()> {
+    Ok(VIEWS)
+}
+
+const VIEWS: Views = Views {
+    dialog: contents,
+    inline: inline::view,
+};
+
+/// Loads the views of a sweep.
+pub(crate) async fn load() -> Result<Views, ()> {
+    views().await.map_err(drop)
+}
+
 /// The contents of the sweep's dialog.
-pub(crate) fn contents(context: &PageContext) -> Html {
+fn contents(context: &PageContext) -> Html {
     match context.view.ui.dialogs.sweep.clone() {
         Some(request) => html! { <SweepView context={context.clone()} {request} /> },
         None => Html::default(),

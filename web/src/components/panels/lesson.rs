@@ -10,6 +10,7 @@ mod heading;
 mod identity;
 mod map;
 mod pages;
+mod plot;
 mod poll;
 pub(crate) mod prose;
 mod question;

@@ -5,7 +5,7 @@ use crate::action::{Navigation, UiAction};
 use crate::address::{self, share::LinkOptions};
 use crate::browser::{parts, tasks, window};
 use crate::components::PageContext;
-use crate::components::dialogs::sweep::contents;
+use crate::components::dialogs::sweep::{Views, load};
 use crate::components::widgets::dialog::{dismissed, use_dialog};
 use crate::components::widgets::icon_button;
 use crate::ui::{Dialog, SweepRequest};
@@ -15,22 +15,6 @@ use quorumscope_core::{systems, t};
 use serde_json::{Value, json};
 use std::rc::Rc;
 use yew::prelude::*;
-
-/// The function that renders the dialog's contents.
-type Contents = fn(&PageContext) -> Html;
-
-/// Loads the wasm chunk `sweep`.
-#[cfg(feature = "split")]
-#[wasm_split_helpers::wasm_split(sweep, fallible)]
-fn load() -> Result<Contents, wasm_split_helpers::SplitLoaderError> {
-    Ok(contents)
-}
-
-/// Returns the dialog's render function at once, in a build without code splitting.
-#[cfg(not(feature = "split"))]
-async fn load() -> Result<Contents, ()> {
-    Ok(contents)
-}
 
 /// The sweep whose dialog is open.
 fn open_sweep(ui: &Ui) -> Option<&Rc<SweepRequest>> {
@@ -114,7 +98,7 @@ pub(super) fn SweepDialog(context: &PageContext) -> Html {
         .sweep
         .as_ref()
         .and_then(|it| systems::unseen(it.scenario.spec.name));
-    let (part, failed) = (use_state(|| None::<Contents>), use_state_eq(|| false));
+    let (part, failed) = (use_state(|| None::<Views>), use_state_eq(|| false));
     use_effect_with((open, missing), {
         let (part, failed) = (part.clone(), failed.clone());
         let (playing, pause) = (
@@ -130,7 +114,7 @@ pub(super) fn SweepDialog(context: &PageContext) -> Html {
                 tasks::spawn(async move {
                     let has_metrics = parts::fetch_all(missing.into_iter().collect()).await;
                     match load().await {
-                        Ok(contents) if has_metrics => part.set(Some(contents)),
+                        Ok(views) if has_metrics => part.set(Some(views)),
                         _ => failed.set(true),
                     }
                 });
@@ -138,7 +122,7 @@ pub(super) fn SweepDialog(context: &PageContext) -> Html {
         }
     });
     let contents = match *part {
-        Some(contents) if missing.is_none() => contents(context),
+        Some(views) if missing.is_none() => (views.dialog)(context),
         _ if !open => Html::default(),
         _ if *failed => {
             let text = window::with_cause(t!("The sweep could not be loaded."));

@@ -6,7 +6,7 @@ use crate::lesson::exhibit::ExhibitQuery;
 use crate::lesson::goal::{Allowed, Test};
 use crate::lesson::markdown::Heading;
 use crate::lesson::{
-    Choice, Goal, Number, Point, Prose, Query, Run, Score, Step, Task, Tolerance, View,
+    Choice, Goal, Number, Plot, Point, Prose, Query, Run, Score, Step, Task, Tolerance, View,
 };
 use quorumscope_engine::base::json::{clipped, quoted, unknown};
 use quorumscope_engine::fault::actions;
@@ -26,11 +26,12 @@ const SEARCH_RUNS: u32 = 64;
 const MAX_SEARCH_RUNS: u32 = 2000;
 
 /// The fields that every step may have, then those of a number, of a selection and of a goal.
-const FIELDS: [&str; 27] = [
+const FIELDS: [&str; 28] = [
     "start",
     "stop",
     "evidence",
     "show",
+    "plot",
     "terms",
     "start_view",
     "view",
@@ -92,6 +93,7 @@ pub(super) fn step(
             Some(kind) => task_without_key(kind, &mut fields, parts.options)?,
             None => task(&mut fields, parts.options, parts.runs.first())?,
         },
+        plot: plot(fields.take("plot"), parts.runs.first())?,
         runs: parts.runs,
         runs_from: parts.runs_from,
         start_view: view(fields.take("start_view"))?,
@@ -375,6 +377,10 @@ fn exhibits(field: Option<Fragment>) -> Result<Vec<ExhibitQuery>, SourceError> {
         ))),
         None => entries.into_iter().map(ExhibitQuery::parse).collect(),
     }
+}
+
+fn plot(field: Option<Fragment>, run: Option<&Run>) -> Result<Option<Plot>, SourceError> {
+    field.map(|it| Plot::parse(it, run)).transpose()
 }
 
 fn term(field: &Fragment) -> Result<&'static str, SourceError> {

@@ -2,7 +2,7 @@
 //! run.
 
 use super::{Shown, cell_name, table};
-use quorumscope_core::export::sweep::shown as with_unit;
+use quorumscope_core::export::sweep::{Drawing, Figure, shown as with_unit};
 use quorumscope_core::t;
 use std::rc::Rc;
 use wasm_bindgen::JsCast;
@@ -26,6 +26,9 @@ pub(super) struct Props {
     /// Whether results are still arriving. Screen readers then do not announce the selected point's
     /// value.
     pub(super) is_busy: bool,
+    /// Whether it stands outside the dialog.
+    #[prop_or_default]
+    pub(super) is_inline: bool,
 }
 
 /// The size of an element, as it changes.
@@ -62,7 +65,10 @@ pub(super) fn Chart(props: &Props) -> Html {
     let (shown, node) = (&props.shown, use_node_ref());
     let mut figure = shown.figure();
     (figure.size, figure.themed) = (use_size(node.clone()), true);
-    let drawing = figure.draw();
+    let (drawing, id) = match props.is_inline {
+        true => (draw_unmarked(figure), "plot-reading"),
+        false => (figure.draw(), "sweep-reading"),
+    };
     let selected = props.selected.filter(|cell| *cell < shown.points.len());
     let cursor = selected.and_then(|cell| drawing.places.get(cell));
     let ring = if figure.is_heat_map() {
@@ -107,13 +113,22 @@ pub(super) fn Chart(props: &Props) -> Html {
     html! {
         <>
             <div ref={node} class="sweep-chart" role="application" tabindex="0" aria-label={figure.title()}
-                aria-describedby="sweep-reading" {onpointermove} {onclick} onkeydown={keys(props)}>
+                aria-describedby={id} {onpointermove} {onclick} onkeydown={keys(props)}>
                 <div>{ Html::from_html_unchecked(drawing.svg.into()) }</div>
                 <svg class="sweep-cursor" aria-hidden="true"><path d={cursor} /></svg>
             </div>
-            <p id="sweep-reading" class="sweep-reading" aria-live={if props.is_busy { "off" } else { "polite" }}>{ reading }</p>
+            <p {id} class="sweep-reading" aria-live={if props.is_busy { "off" } else { "polite" }}>{ reading }</p>
         </>
     }
+}
+
+/// Draws no marks for violations, which would look like a series in a small chart.
+fn draw_unmarked(figure: Figure<'_>) -> Drawing {
+    let mut points = figure.points.to_vec();
+    points.iter_mut().for_each(|point| point.violating = 0);
+    let mut unmarked = figure;
+    unmarked.points = &points;
+    unmarked.draw()
 }
 
 fn hint(shown: &Shown) -> &'static str {

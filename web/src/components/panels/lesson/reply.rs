@@ -2,6 +2,7 @@
 
 use super::exhibits::exhibits;
 use super::heading::focus;
+use super::plot::StepPlot;
 use super::prose::prose;
 use super::{Page, learn};
 use crate::browser::icons::icon;
@@ -68,9 +69,11 @@ pub(super) fn Reply(context: &PageContext) -> Html {
         .map(|it| it.figures.clone())
         .unwrap_or_default();
     let evidence = evidence(&page, step).filter(|_| is_revealed);
+    let plotted = is_revealed && step.plot.is_some();
     let empty = text.is_empty()
         && detail.is_none()
         && !explained
+        && !plotted
         && evidence.is_none()
         && study.exhibits().is_empty();
     let class = good.map(|good| if good { "good" } else { "bad" });
@@ -83,6 +86,7 @@ pub(super) fn Reply(context: &PageContext) -> Html {
                         if !text.is_empty() { <p><b>{ sign }{ text }</b></p> }
                         { detail }
                         { exhibits(study) }
+                        if plotted { <StepPlot step={step.clone()} act={context.act.clone()} /> }
                         if explained { <div lang={page.lang()}>{ prose(&step.explanation, &figures, &page.images) }</div> }
                         { evidence }
                     </div>

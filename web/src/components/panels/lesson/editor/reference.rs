@@ -111,6 +111,10 @@ const GROUPS: [Group; 5] = [
                 ),
             ),
             (
+                "plot:\n  vary: { n: 3..9 }\n  metric: latency_mean_ms\n  seeds: 5",
+                text!("A parameter sweep of the first run, plotted with the answer."),
+            ),
+            (
                 "seeds: fixed",
                 text!("The step holds only for its own seed."),
             ),
