@@ -138,3 +138,20 @@ test('the header switches between Labs, Course and Explore', async () => {
     await becomes(() => page.locator('.modes [aria-current]').textContent(), mode);
   }
 });
+
+test('on a phone, the contents lead to a lab whose editor is on the first screen', async () => {
+  const page = await openPage({ calm: true, width: 390, height: 844, touch: true });
+  for (const mode of ['Course', 'Labs']) await button(page.locator('.modes'), mode).click();
+  await accessible(page);
+  await page.getByRole('button', { name: '1 · Echo' }).click();
+  const [task, code] = [await page.locator('#question').boundingBox(), await page.locator('.cm-line').last().boundingBox()];
+  assert.ok(task.y > 0 && task.y < code.y && code.y + code.height < 844, `task at ${task.y}, last line at ${code.y}`);
+  await fitsSideways(page);
+});
+
+test('a long verdict is shown in full beside the editor', async () => {
+  const page = await open('?chapter=lab-register&step=1');
+  await toEnd(page);
+  const verdict = page.locator('.phase-bar .violation span');
+  assert.equal(await verdict.evaluate((it) => it.scrollWidth - it.clientWidth), 0);
+});
