@@ -2,11 +2,10 @@
 //!
 //! Depends only on the core, so every module may use it.
 
-use quorumscope_core::analysis::opening::Opening;
 use quorumscope_core::engine::model::protocol::NodeId;
 use quorumscope_core::engine::scenario::Scenario;
 use quorumscope_core::engine::trace::{EventId, MessageId};
-use quorumscope_core::systems::charts_of;
+use quorumscope_core::systems::{charts_of, opening};
 use quorumscope_core::text;
 use std::rc::Rc;
 
@@ -109,10 +108,10 @@ pub enum BottomPanel {
 }
 
 impl BottomPanel {
-    /// The default panel of the named system.
+    /// The default panel of a scenario.
     #[must_use]
-    pub fn of(system: &str) -> Self {
-        match Opening::of(system).panel {
+    pub fn of(scenario: &Scenario) -> Self {
+        match opening(scenario).panel {
             quorumscope_core::analysis::opening::Panel::SpaceTime
             | quorumscope_core::analysis::opening::Panel::LargeSpaceTime => Self::SpaceTime,
             quorumscope_core::analysis::opening::Panel::Chart(index) => Self::Chart(index),
@@ -132,13 +131,13 @@ impl BottomPanel {
         }
     }
 
-    /// The system's default panel, or else the first that is not `hidden`. Exercises have no
+    /// The scenario's default panel, or else the first that is not `hidden`. Exercises have no
     /// charts.
     #[must_use]
-    pub fn default_visible(system: &str, hidden: &[&str], exercise: bool) -> Self {
+    pub fn default_visible(scenario: &Scenario, hidden: &[&str], exercise: bool) -> Self {
         let shown = |part| !hidden.contains(&part);
         let charts = shown("charts") && !exercise;
-        match Self::of(system) {
+        match Self::of(scenario) {
             chart @ Self::Chart(_) if charts => chart,
             _ if shown("spacetime") => Self::SpaceTime,
             _ if charts => Self::Chart(0),

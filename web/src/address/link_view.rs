@@ -6,6 +6,7 @@ use crate::ui::{BottomPanel, Level, Panel, Target};
 use crate::view::Ui;
 use quorumscope_core::engine::model::protocol::NodeId;
 use quorumscope_core::engine::trace::MessageId;
+use quorumscope_core::engine::scenario::Scenario;
 use serde_json::{Map, Value, json};
 
 const LEVELS: [(&str, Level); 3] = [
@@ -29,9 +30,9 @@ pub(crate) const BOTTOM_PANELS: [(&str, BottomPanel); 12] = [
     ("chart-8", BottomPanel::Chart(7)),
 ];
 
-/// Encodes the layout for a link; `None` if it is this system's default.
+/// Encodes the layout for a link; `None` if it is this scenario's default.
 #[must_use]
-pub fn encode_layout(ui: &Ui, system: &str) -> Option<Value> {
+pub fn encode_panels(ui: &Ui, scenario: &Scenario) -> Option<Value> {
     let mut view = Map::new();
     insert_name(
         &mut view,
@@ -49,7 +50,7 @@ pub fn encode_layout(ui: &Ui, system: &str) -> Option<Value> {
         &mut view,
         "deck",
         &BOTTOM_PANELS,
-        [ui.bottom.panel, BottomPanel::of(system)],
+        [ui.bottom.panel, BottomPanel::of(scenario)],
     );
     if let Some(node) = ui.selection.viewpoint {
         view.insert("through".into(), node.0.into());

@@ -120,7 +120,7 @@ mod tests {
             if let Some(bound) = (overview.bound)(&Scenario::of(spec)) {
                 assert!(
                     bound.holds
-                        && Field::primary(spec)
+                        && Field::primary(&Scenario::of(spec))
                             .iter()
                             .any(|it| it.name(spec) == bound.setting),
                     "{bound:?}"

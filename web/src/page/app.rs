@@ -294,9 +294,8 @@ impl App {
     /// Opens the system's default bottom panel, unless the panel is closed.
     fn show_default_bottom_panel(&mut self) {
         if self.ui.bottom.panel != BottomPanel::Hidden {
-            let system = self.track.scenario.spec.name;
             self.ui.bottom.panel = BottomPanel::default_visible(
-                system,
+                &self.track.scenario,
                 &self.ui.mode.hidden,
                 self.ui.mode.hides_faults,
             );

@@ -2,9 +2,11 @@
 
 use quorumscope_engine::analysis::comparable::{Comparable, Counterpart};
 use quorumscope_engine::analysis::experiment::Experiment;
+use quorumscope_engine::analysis::opening::Opening;
 use quorumscope_engine::analysis::overview::Overview;
 use quorumscope_engine::analysis::sweep::ClosedForm;
 use quorumscope_engine::registry::Extras;
+use quorumscope_engine::scenario::Scenario;
 
 macro_rules! tables {
     ($($system:ident,)*) => {
@@ -37,6 +39,12 @@ pub fn closed_forms(system: &str) -> &'static [ClosedForm] {
 pub fn overview(system: &str) -> Overview {
     let own = OVERVIEWS.iter().find(|(name, _)| *name == system);
     own.map_or(Extras::NONE.overview, |(_, overview)| *overview)
+}
+
+/// The initial view of a scenario: its system's, unless it shows another of that system's subjects.
+#[must_use]
+pub fn opening(scenario: &Scenario) -> Opening {
+    service::rpc_opening(scenario).unwrap_or_else(|| Opening::of(scenario.spec.name))
 }
 
 /// The one-click experiments of a system.

@@ -30,6 +30,8 @@ mod stage;
 use balancer::Balancer;
 use client::Client;
 pub use message::Msg;
+#[doc(hidden)]
+pub use overview::rpc_opening;
 use provider::Provider;
 use quorumscope_engine::base::rng::mix;
 use quorumscope_engine::model::extensions::Extensions;

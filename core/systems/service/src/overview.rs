@@ -2,9 +2,11 @@
 
 use crate::{BALANCERS, SERVERS};
 use quorumscope_engine::analysis::experiment::{Experiment, on_spare};
+use quorumscope_engine::analysis::opening::Opening;
 use quorumscope_engine::analysis::overview::{Overview, Topic};
+use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::text;
-use serde_json::json;
+use serde_json::{Value, json};
 
 pub(super) const OVERVIEW: Overview = Overview {
     violations: &[
@@ -15,7 +17,41 @@ pub(super) const OVERVIEW: Overview = Overview {
     ..Overview::of(Topic::Scaling)
 };
 
+fn is_rpc(scenario: &Scenario) -> bool {
+    matches!(scenario.settings.name("procedure"), Some("add" | "set"))
+}
+
+/// The initial view of a run with remote procedure calls, which is about call semantics, not load.
+#[must_use]
+pub fn rpc_opening(scenario: &Scenario) -> Option<Opening> {
+    is_rpc(scenario).then_some(Opening {
+        settings: &["attempts", "duplicate_table", "timeout_ms"],
+        ..Opening::DEFAULT
+    })
+}
+
+/// The fields of an experiment that retries remote procedure calls with these settings.
+fn retried(scenario: &Scenario, procedure: &str, table: &str) -> Option<Value> {
+    let attempts = scenario.settings.number("attempts").filter(|it| *it > 1);
+    is_rpc(scenario).then(|| {
+        json!({ "settings": { "attempts": attempts.unwrap_or(3), "procedure": procedure,
+            "duplicate_table": table } })
+    })
+}
+
 pub(super) const EXPERIMENTS: &[Experiment] = &[
+    Experiment::rerun(text!("Retry without a table"), |it| {
+        retried(it, "add", "none")
+    }),
+    Experiment::rerun(text!("Retry an idempotent call"), |it| {
+        retried(it, "set", "none")
+    }),
+    Experiment::rerun(text!("Keep a table in memory"), |it| {
+        retried(it, "add", "memory")
+    }),
+    Experiment::rerun(text!("Keep a table on disk"), |it| {
+        retried(it, "add", "disk")
+    }),
     Experiment::inject(text!("Crash a server"), |scenario| {
         on_spare(scenario, "crash", SERVERS)
     }),

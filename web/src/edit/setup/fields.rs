@@ -5,6 +5,7 @@ use quorumscope_core::analysis::opening::Opening;
 use quorumscope_core::engine::model::knob::{self, Parameter, ParameterType};
 use quorumscope_core::engine::model::spec::Spec;
 use quorumscope_core::engine::scenario::Scenario;
+use quorumscope_core::systems::opening;
 
 /// A field of the Settings tab, or several that belong together.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -58,7 +59,10 @@ impl Field {
     /// The fields listed first; the cluster sizes if the system specifies none.
     #[must_use]
     pub fn first(spec: &Spec) -> Vec<Self> {
-        let names = Opening::of(spec.name).settings;
+        Self::listed(spec, Opening::of(spec.name).settings)
+    }
+
+    fn listed(spec: &Spec, names: &[&str]) -> Vec<Self> {
         if names.is_empty() {
             let mut all = Self::all(spec);
             all.retain(|field| field.sizes_the_cluster(spec));
@@ -69,8 +73,8 @@ impl Field {
     }
 
     /// The three fields that are always in view.
-    pub(crate) fn primary(spec: &Spec) -> Vec<Self> {
-        let mut fields = Self::first(spec);
+    pub(crate) fn primary(scenario: &Scenario) -> Vec<Self> {
+        let mut fields = Self::listed(scenario.spec, opening(scenario).settings);
         for field in [Self::Latency, Self::Loss] {
             if !fields.contains(&field) {
                 fields.push(field);
@@ -101,9 +105,9 @@ impl Field {
     }
 }
 
-/// Lists of numbers, other than identifiers and keys, are set in scenario files only.
+/// Lists of numbers, other than identifiers, keys and mining power, are set in scenario files only.
 fn has_field(parameter: &Parameter) -> bool {
-    ["ids", "keys"].contains(&parameter.name)
+    ["ids", "keys", "power"].contains(&parameter.name)
         || matches!(
             parameter.takes,
             ParameterType::Votes

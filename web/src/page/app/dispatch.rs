@@ -239,10 +239,13 @@ impl App {
         let before = sampled_mean(&self.track.scenario.latency);
         let stop = deadline(LOOK_AHEAD_MS);
         let system = self.track.scenario.spec.name;
+        let panel = BottomPanel::of(&self.track.scenario);
         self.track.on_run_changed(&mut || !stop.passed());
         if self.track.scenario.spec.name != system {
             self.show_default_bottom_panel();
             self.on_system_changed();
+        } else if BottomPanel::of(&self.track.scenario) != panel {
+            self.show_default_bottom_panel();
         }
         let latency = sampled_mean(&self.track.scenario.latency);
         if latency != before {

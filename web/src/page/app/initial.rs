@@ -41,7 +41,7 @@ pub(super) fn ui(options: &Options, scenario: &Scenario, reduced_motion: bool) -
             scenario_chosen: false,
         },
         bottom: BottomState::new(
-            first_bottom_panel(options, scenario.spec.name),
+            first_bottom_panel(options, scenario),
             Window::initial(scenario, sampled_mean(&scenario.latency)),
         ),
         timeline: Timeline {
@@ -69,7 +69,7 @@ fn first_panel(options: &Options) -> Panel {
 }
 
 /// The bottom panel that the URL selects, or else the system's default.
-fn first_bottom_panel(options: &Options, system: &str) -> BottomPanel {
+fn first_bottom_panel(options: &Options, scenario: &Scenario) -> BottomPanel {
     let wants = |name| options.views.contains(&name);
     match (wants("spacetime"), wants("ledger")) {
         (true, _) => BottomPanel::SpaceTime,
@@ -77,6 +77,6 @@ fn first_bottom_panel(options: &Options, system: &str) -> BottomPanel {
         _ if !options.shows_bottom_panel() || wants("ring") && !wants("charts") => {
             BottomPanel::Hidden
         }
-        _ => BottomPanel::default_visible(system, &options.hidden, options.hides_faults),
+        _ => BottomPanel::default_visible(scenario, &options.hidden, options.hides_faults),
     }
 }

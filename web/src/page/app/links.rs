@@ -274,7 +274,7 @@ impl App {
     /// The view state that a link restores.
     fn link_options(&self) -> LinkOptions {
         let paused = self.player.paused_by_user && !self.playback.playing;
-        let shown = link_view::encode_layout(&self.ui, self.track.scenario.spec.name);
+        let shown = link_view::encode_panels(&self.ui, &self.track.scenario);
         LinkOptions {
             moment: paused.then(|| self.track.session.now()),
             view: link_view::merge(shown, link_view::encode_selection(&self.ui)),

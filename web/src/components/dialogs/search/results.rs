@@ -213,16 +213,13 @@ fn run(act: &Callback<Action>, name: &'static str, term: Option<&'static Term>) 
             return act.emit(UiAction::Notify(Some(notice)).into());
         };
         let scenario = Rc::new(preset.scenario());
-        let system = scenario.spec.name;
+        let (system, usual) = (scenario.spec.name, BottomPanel::of(&scenario));
         act.emit(Change::Watch(scenario).into());
         if let Some(term) = term {
             let panel = term
                 .view()
                 .and_then(|view| BottomPanel::named(view, system));
-            act.emit(
-                UiAction::SuggestBottomPanel(panel.unwrap_or_else(|| BottomPanel::of(system)))
-                    .into(),
-            );
+            act.emit(UiAction::SuggestBottomPanel(panel.unwrap_or(usual)).into());
         }
         act.emit(UiAction::ScrollTo(PageRegion::Stage).into());
     });

@@ -37,7 +37,7 @@ pub(crate) fn primary_settings(context: &PageContext, is_overview: bool) -> Html
     };
     html! {
         <section class={classes!("primary-settings", compact.then_some("compact"))} aria-label={t!("Main settings")}>
-            { for Field::primary(spec).into_iter().filter_map(row) }
+            { for Field::primary(scenario).into_iter().filter_map(row) }
         </section>
     }
 }

@@ -76,8 +76,7 @@ impl App {
             // A chart could give the answer away, and events are selected in the diagram.
             let no_chart =
                 predicts || self.ui.mode.hides_faults || matches!(step.task, Task::Point(_));
-            let fallback =
-                BottomPanel::default_visible(first.spec.name, &self.ui.mode.hidden, no_chart);
+            let fallback = BottomPanel::default_visible(first, &self.ui.mode.hidden, no_chart);
             self.show_bottom_panel(panel.unwrap_or(fallback));
         }
         self.lesson.evaluation = Some(Box::new(Evaluation::new(step, &scenarios)));
