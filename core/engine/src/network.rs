@@ -451,6 +451,11 @@ impl Network {
             || self.rules.iter().any(|rule| rule.severs(from, to))
     }
 
+    /// Whether there is a partition, or a link on which nothing passes.
+    pub(crate) fn is_partitioned(&self) -> bool {
+        !self.partitions.is_empty() || self.rules.iter().any(LinkRule::blocks_everything)
+    }
+
     /// The active link faults, oldest first; for partitions see [`Self::side`].
     #[must_use]
     pub fn impairments(&self) -> Vec<Impairment> {

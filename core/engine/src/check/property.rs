@@ -244,6 +244,8 @@ pub struct RunStatus {
     pub is_over: bool,
     /// Whether the run is over, and no message or timer is pending beyond the time limit either.
     pub is_drained: bool,
+    /// Whether the run is over, and ended during a partition or a link failure.
+    pub is_partitioned: bool,
     /// How many messages are in flight or held back.
     pub in_flight: usize,
     /// A bit for each kind of message in flight at the end; kinds from 63 on share the last.

@@ -148,12 +148,16 @@ impl LinkRule {
 
     /// Whether it fails this link, or drops everything on it.
     pub(super) fn severs(&self, from: NodeId, to: NodeId) -> bool {
-        let nothing_passes = match self.effect {
+        self.blocks_everything() && self.joins(from, to)
+    }
+
+    /// Whether no packet passes the links that it affects.
+    pub(super) const fn blocks_everything(&self) -> bool {
+        match self.effect {
             LinkEffect::Cut { .. } => true,
             LinkEffect::Lose(_) => self.per_mille >= 1000 && self.kinds == u64::MAX,
             _ => false,
-        };
-        nothing_passes && self.joins(from, to)
+        }
     }
 
     /// The minimum delay that it adds to a node's messages, if it covers all recipients.

@@ -371,9 +371,11 @@ impl Run {
             is_over: self.is_over(),
             in_flight: self.state.envelopes.copies(),
             is_drained: false,
+            is_partitioned: false,
             kinds_cut_off: 0,
         };
         if status.is_over {
+            status.is_partitioned = self.state.network.is_partitioned();
             status.is_drained = self.state.live == 0 && status.in_flight == 0;
             for envelope in self.state.envelopes.iter().filter(|it| it.copies > 0) {
                 status.kinds_cut_off |= 1 << envelope.kind.min(63);
