@@ -72,7 +72,7 @@ test('a dead NameNode is named as the reason of the stall', async () => {
 test('a run that ends in a stall says so, and an unchecked property says why', async () => {
   const page = await openPage({ path: '?f=2&behaviour=silent&autoplay=0' });
   await command(page, 'To the end', 'playback-options');
-  await page.locator('.caption').getByText(/^The run has stalled since/).waitFor();
+  await page.locator('.caption').getByText(/^The run has stalled:/).waitFor();
   await openPanel(page, 'Settings');
   await page.locator('.properties').getByText('not checked').last().click();
   await page.locator('.properties').getByText(/quorum/).filter({ visible: true }).first().waitFor();

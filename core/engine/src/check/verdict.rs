@@ -98,7 +98,7 @@ impl Stall {
     #[must_use]
     pub fn description(&self) -> String {
         t!(
-            "The run has stalled since {since}: {waiting:# operation has|# operations have} no response.",
+            "The run has stalled: {waiting:# operation has|# operations have} had no response since {since}.",
             since = self.since,
             waiting = self.waiting
         )

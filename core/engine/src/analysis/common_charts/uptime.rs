@@ -101,7 +101,7 @@ fn caption(world: &dyn World) -> String {
                 count = outages.count()
             )
         }
-        0 => t!("All machines are up.").into(),
+        0 => t!("All machines are up now.").into(),
         many if many > MAX_NAMED => t!("{many} machines are down.", many),
         many => {
             let names: Vec<String> = down.iter().map(|node| membership.name(*node)).collect();

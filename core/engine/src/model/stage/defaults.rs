@@ -90,7 +90,11 @@ impl dyn World {
         let counted = summary.votes.filter(|_| summary.phase != "idle");
         let counted = counted.and_then(|votes| {
             let kind = kinds.iter().position(|kind| kind.name == votes.kind)?;
-            let (title, held, needed) = (kinds[kind].title, votes.held, votes.needed);
+            let (title, held, needed) = (
+                kinds[kind].title,
+                votes.held.min(votes.needed),
+                votes.needed,
+            );
             let text = Text::from(t!("{title} {held} of {needed}", title, held, needed));
             Some((held, needed, kind, text.or(format!("{held}/{needed}"))))
         });
