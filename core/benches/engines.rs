@@ -11,8 +11,8 @@ use quorumscope_core::engine::scenario::Scenario;
 use quorumscope_core::engine::simulation::plain::Plain;
 use quorumscope_core::engine::world::open;
 use quorumscope_core::systems::{
-    broadcast, cache, chord, commit, election, generals, hadoop, mutex, paxos, pbft, raft, service,
-    snapshot, store,
+    broadcast, cache, chord, commit, election, generals, gossip, hadoop, mutex, nakamoto, paxos,
+    pbft, raft, service, snapshot, store,
 };
 
 fn compare_engines<P: Protocol>(c: &mut Criterion, name: &str, document: &str) {
@@ -106,6 +106,16 @@ fn algorithms(c: &mut Criterion) {
         c,
         "mutex",
         r#"{"protocol":"mutex","until_ms":2000000,"settings":{"entries":1000}}"#,
+    );
+    compare_engines::<gossip::Node>(
+        c,
+        "gossip",
+        r#"{"protocol":"gossip","nodes":256,"until_ms":20000}"#,
+    );
+    compare_engines::<nakamoto::Node>(
+        c,
+        "nakamoto",
+        r#"{"protocol":"nakamoto","until_ms":10000000}"#,
     );
     let propose = |at| format!(r#"{{"at_ms":{at},"do":"propose","node":5,"value":"B"}}"#);
     let script: Vec<String> = (1..=500).map(|turn| propose(turn * 300)).collect();

@@ -122,6 +122,14 @@ fn main() {
         script.retain(|it| it["do"] != "restart" || it["node"] != 3);
         document
     });
+    // 10,000 blocks against 100,000.
+    for behaviour in ["selfish", "double-spend"] {
+        row(&format!("nakamoto, {behaviour}"), |seconds| {
+            json!({ "protocol": "nakamoto", "until_ms": seconds * 100_000,
+                "settings": { "power": [3, 3, 3, 3, 8] },
+                "script": [{ "do": "corrupt", "node": 4, "behaviour": behaviour }] })
+        });
+    }
     let slow = json!({ "do": "slow", "extra_ms": 0.001 });
     let cut = json!({ "do": "cut", "from": 0, "to": 1 });
     let isolate = json!({ "do": "isolate", "node": 0 });

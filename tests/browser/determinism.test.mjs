@@ -61,6 +61,8 @@ const FAULTS = [
   [{ do: 'acquire', at_ms: 3, node: 1, hold_ms: 80, timestamp: 12 }],
   [{ do: 'elect', at_ms: 30, node: 2 }],
   [{ do: 'join', at_ms: 30, node: 5 }, { do: 'stabilize', at_ms: 600, node: 5 }, { do: 'lookup', at_ms: 700, node: 1, key: 54 }],
+  [{ do: 'update', at_ms: 30, node: 1, op: 'remove', value: 'A' }, { do: 'gossip', at_ms: 40, node: 1, to: 2 }],
+  [{ do: 'mine', at_ms: 30, node: 1 }],
   [{ do: 'call', at_ms: 30, node: 4, body: { type: 'echo', echo: 'a' } }],
 ];
 
@@ -106,6 +108,8 @@ const SETUPS = {
   mutex: { nodes: 6, settings: { algorithm: 'maekawa' } },
   election: { nodes: 6, settings: { ids: [17, 24, 1, 28, 15, 9] } },
   chord: { nodes: 6, settings: { outside: [5], keys: [10, 24, 30, 54] } },
+  gossip: { nodes: 6, settings: { data_type: 'or-set', updates: 3 } },
+  nakamoto: { nodes: 6, settings: { power: [4, 1, 2, 5, 1, 1], block_ms: 200, switch_per_mille: 500 } },
   own: { cast: { servers: 4, clients: 2 }, until_ms: 8000 },
   echo: { nodes: 4, clients: 2, settings: { timeout_ms: 120 } },
 };
@@ -174,7 +178,7 @@ for (const system of Object.keys(SETUPS)) {
     same(scenario(system, 4, { fifo: true, script }));
   });
 
-  if (['broadcast', 'snapshot', 'commit', 'paxos', 'mutex', 'election', 'chord', 'own'].includes(system)) continue;
+  if (['broadcast', 'snapshot', 'commit', 'paxos', 'mutex', 'election', 'chord', 'gossip', 'own'].includes(system)) continue;
 
   test(`${system}: every behaviour of a traitor`, () => {
     assert.notEqual(behaviours(system).length, 0);

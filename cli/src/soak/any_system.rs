@@ -180,6 +180,9 @@ pub(super) fn value(
         ParameterType::Numbers { .. } if ["ids", "keys"].contains(&parameter.name) => {
             some(rng, total, total.max(64)).into()
         }
+        ParameterType::Numbers { .. } if parameter.name == "power" => {
+            (0..total).map(|_| rng.random_range(1..=9)).collect()
+        }
         ParameterType::Paths => json!([random_subset(rng, total), random_subset(rng, total)]),
         ParameterType::Span | ParameterType::Period => rng.random_range(1..=2_000).into(),
         ParameterType::Number { min, max } => rng

@@ -13,15 +13,16 @@ pub use {
     quorumscope_broadcast as broadcast, quorumscope_cache as cache, quorumscope_chord as chord,
     quorumscope_clocks as clocks, quorumscope_commit as commit, quorumscope_detector as detector,
     quorumscope_election as election, quorumscope_generals as generals,
-    quorumscope_hadoop as hadoop, quorumscope_logical as logical, quorumscope_mutex as mutex,
-    quorumscope_own as own, quorumscope_paxos as paxos, quorumscope_pbft as pbft,
-    quorumscope_raft as raft, quorumscope_service as service, quorumscope_snapshot as snapshot,
-    quorumscope_store as store, quorumscope_vote as vote,
+    quorumscope_gossip as gossip, quorumscope_hadoop as hadoop, quorumscope_logical as logical,
+    quorumscope_mutex as mutex, quorumscope_nakamoto as nakamoto, quorumscope_own as own,
+    quorumscope_paxos as paxos, quorumscope_pbft as pbft, quorumscope_raft as raft,
+    quorumscope_service as service, quorumscope_snapshot as snapshot, quorumscope_store as store,
+    quorumscope_vote as vote,
 };
 
 pub use extras::closed_forms;
 #[doc(hidden)]
-pub use extras::{experiments, overview};
+pub use extras::{experiments, opening, overview};
 pub use list::{
     ALL, FIRST, LISTED, Listed, absent_deciders, first, removable_rules, titles, unseen,
 };
@@ -57,6 +58,8 @@ macro_rules! for_each_system {
             mutex,
             election,
             chord,
+            gossip,
+            nakamoto,
             own,
         }
     };
