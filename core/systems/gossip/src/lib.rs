@@ -28,7 +28,6 @@ pub use spec::SPEC;
 /// Gossip and its presets.
 pub const SYSTEM: System = System {
     presets: presets::ALL,
-    reasons: rules::REASONS,
     metrics: spec::metrics::ALL,
     ..System::bare(SPEC)
 };

@@ -1,9 +1,8 @@
 //! The named rules of gossip, as traces and narration cite them.
 
-use quorumscope_engine::analysis::lesson::Reason;
 use quorumscope_engine::model::protocol::About::Number;
 use quorumscope_engine::shared::rules::rules;
-use quorumscope_engine::{t, text};
+use quorumscope_engine::text;
 
 pub(super) const DEMERS: &str = "Demers et al., Epidemic Algorithms, PODC, 1987";
 pub(super) const SHAPIRO: &str =
@@ -14,22 +13,6 @@ rules! {
     FEEDBACK = text!("already-known"), "{Who} already {who:knows|know} the rumour.", DEMERS, Number;
     LOSE_INTEREST = text!("lose-interest"), "{Who} {who:stops|stop} spreading the rumour, after calling a peer that knew it.", DEMERS, Number, told;
 }
-
-pub(super) const REASONS: &[Reason] = &[
-    Reason {
-        kind: "push-pull",
-        says: |_| {
-            t!("No node knows who lacks an update, so each keeps calling random peers.").into()
-        },
-    },
-    Reason {
-        kind: "reply",
-        says: |_| {
-            t!("The peer may have updates that the caller lacks, so it returns its own state.")
-                .into()
-        },
-    },
-];
 
 /// The textbook term for each rule.
 pub(super) const TERMS: &[(&str, &str)] = &[

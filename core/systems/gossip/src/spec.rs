@@ -28,7 +28,6 @@ pub const SPEC: &Spec = &Spec {
         ..Role::SERVES
     }],
     kinds: message::KINDS,
-    path: &["push-pull", "reply"],
     rules: rules::ALL,
     stages: STAGES,
     words: Words {

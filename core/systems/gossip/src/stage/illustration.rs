@@ -5,7 +5,6 @@ use crate::node::{Node, Status};
 use crate::spec::closed_forms::predicted_curve;
 use crate::spec::convergence::Convergence;
 use crate::spec::delivery::Delivery;
-use quorumscope_engine::base::sorted;
 use quorumscope_engine::model::illustration::{Disc, Illustration, Panel, Placement, Plot, Shape};
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::model::stage::{Hue, Text};
@@ -64,16 +63,15 @@ fn disc(node: &Node, delivery: &Delivery) -> Disc {
     };
     disc.fill = delivery.infections[disc.node.index()].map(|_| hue);
     if delivery.infections.len() <= MAX_CAPTIONS {
-        disc.caption = node.state.value.to_string().into();
+        disc.caption = Text::from(t!("value {value}", value = node.state.value))
+            .or(node.state.value.to_string());
     }
     disc
 }
 
 fn infection_tree(delivery: &Delivery) -> Shape {
-    let infections = &delivery.infections;
-    let time = |node: usize| [infections[node].map_or(0, |it| it.at.0), 0];
-    let oldest_first = sorted::by((0..infections.len()).collect(), &time).into_iter();
-    let edges = oldest_first.filter_map(|node| Some((infections[node]?.by, NodeId(node as u16))));
+    let all = (0..).map(NodeId).zip(&delivery.infections);
+    let edges = all.filter_map(|(node, it)| Some((it.as_ref()?.by, node)));
     Shape::Edges(
         edges.filter(|(parent, child)| parent != child).collect(),
         INFECTED,
@@ -111,9 +109,11 @@ fn plot(world: &dyn World, delivery: &Delivery) -> Option<Plot> {
     let origin = delivery
         .newest
         .map_or(Some(current), |it| delivery.round_at(it.1))?;
+    let latest = rounds.clone().max().unwrap_or(origin);
     let last = match rounds.clone().count() == delivery.infections.len() {
-        true => rounds.clone().max()?,
-        false => current,
+        true => latest,
+        // A round whose calls are still in flight has no point yet.
+        false => latest.max(current.saturating_sub(1)),
     };
     let first = origin.max(last.saturating_sub(MAX_PLOTTED_ROUNDS));
     plot.first_x = first as u32;
@@ -122,7 +122,8 @@ fn plot(world: &dyn World, delivery: &Delivery) -> Option<Plot> {
     for index in 1..plot.measured.len() {
         plot.measured[index] += plot.measured[index - 1];
     }
-    if first == origin {
+    // Before the first round, the prediction would give away the answer to a lesson's question.
+    if first == origin && current > 0 {
         plot.predicted = predicted_curve(settings);
     }
     Some(plot)

@@ -35,9 +35,9 @@ fn the_dots_the_tree_and_the_curve_agree_with_the_residue() {
         panic!("no tree")
     };
     let mut infected = vec![NodeId(0)];
-    for (parent, child) in edges {
-        assert!(infected.contains(parent) && !infected.contains(child));
-        infected.push(*child);
+    for index in 0..reached {
+        let parent = infected[index];
+        infected.extend(edges.iter().filter(|it| it.0 == parent).map(|it| it.1));
     }
     assert_eq!(infected.len(), reached);
     assert_eq!(plot(world).measured.last(), Some(&(reached as f32)));
@@ -61,6 +61,12 @@ fn the_median_run_follows_the_predicted_curve() {
         let error = measured[10] - at_round(&plots[0].predicted);
         assert!(error.abs() < tolerance, "{spread}: {error}");
     }
+}
+
+#[test]
+fn the_curves_do_not_anticipate_the_run() {
+    assert!(plot(&*at("gossip-push", 199)).predicted.is_empty());
+    assert_eq!(plot(&*at("gossip-push", 410)).measured, [1.0, 2.0]);
 }
 
 #[test]
