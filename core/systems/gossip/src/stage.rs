@@ -66,7 +66,10 @@ fn headline(run: &Run<'_>) -> Headline {
             Spread::Rumour => t!("Rumour mongering"),
         },
     };
-    let some = all - delivery.lacking();
+    let informed = match delivery.updates {
+        0 => "–".into(),
+        _ => t!("{some} of {all}", some = all - delivery.lacking(), all),
+    };
     let progress = match (delivery.rounds(), delivery.round_at(run.now())) {
         (Some(last), _) => Figure::new(t!("since round"), last.to_string()),
         (_, Some(current)) => Figure::new(t!("round"), current.to_string()),
@@ -75,7 +78,7 @@ fn headline(run: &Run<'_>) -> Headline {
     Headline {
         title: Text::from(title).or(t!("Gossip")),
         figures: vec![
-            Figure::new(t!("up to date"), t!("{some} of {all}", some, all)),
+            Figure::new(t!("up to date"), informed),
             progress,
             Figure::new(t!("states sent"), states_sent(run.world).to_string()),
         ],

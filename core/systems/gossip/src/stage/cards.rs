@@ -35,7 +35,9 @@ pub(super) fn card(run: &Run<'_>, id: NodeId) -> Card {
             vec![vector(run, up, "+"), vector(run, down, "−")]
         }
         Payload::Counter(up, _) => vec![vector(run, up, "")],
-        Payload::Register(held) => vec![row(t!("timestamp"), held.as_slice(), timestamp)],
+        Payload::Register(held) => vec![row(t!("timestamp"), held.as_slice(), |it| {
+            timestamp(run, it)
+        })],
         Payload::OrSet(tags) => vec![row(t!("tags"), tags, tag)],
         Payload::NaiveSet(applied) => vec![row(t!("applied"), applied, operation)],
     };
@@ -102,12 +104,16 @@ fn vector(run: &Run<'_>, entries: &Entries, sign: &str) -> Cells {
     }
 }
 
-fn timestamp(Assignment { counter, node, .. }: Assignment) -> Cell {
+fn timestamp(run: &Run<'_>, Assignment { counter, node, .. }: Assignment) -> Cell {
     cell(
         0,
         node,
         format!("[{counter}, {node}]"),
-        t!("counter {counter}, node {node}", counter, node),
+        t!(
+            "counter {counter}, assigned by {node}",
+            counter,
+            node = run.membership().name(node)
+        ),
     )
 }
 
