@@ -9,9 +9,11 @@ mod election;
 mod experiments;
 mod failures;
 mod foundations;
+mod gossip;
 mod hadoop;
 mod mentions;
 mod mutex;
+mod nakamoto;
 mod replication;
 mod scaling;
 mod time;
@@ -65,7 +67,9 @@ pub const TOPICS: &[(&str, &[Term])] = &[
     ("Mutual exclusion", mutex::TERMS),
     ("Election algorithms", election::TERMS),
     ("Consensus", consensus::TERMS),
+    ("Nakamoto consensus", nakamoto::TERMS),
     ("Replication and consistency", replication::TERMS),
+    ("Gossip and CRDTs", gossip::TERMS),
     ("Scaling and availability", scaling::TERMS),
     ("Distributed hash tables", chord::TERMS),
     ("Caching", caching::TERMS),

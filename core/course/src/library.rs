@@ -44,6 +44,9 @@ const LATER: &[&str] = &[
     "mutex",
     "election",
     "chord",
+    "gossip",
+    "crdts",
+    "nakamoto",
 ];
 
 fn file(name: &str) -> Option<&'static str> {

@@ -1,6 +1,7 @@
 //! The built-in course's claims match its runs, and its chapters have the required structure.
 
 mod generate;
+mod plots;
 mod stored;
 mod tables;
 
@@ -71,6 +72,8 @@ fn chapters_are_read_by_topic_and_keep_their_numbers() {
         ("22", "paxos"),
         ("23", "rpc"),
         ("26", "chord"),
+        ("27", "gossip"),
+        ("29", "nakamoto"),
     ] {
         assert_eq!(course.find(number).map(id), Some(expected));
     }

@@ -353,8 +353,8 @@ pub(super) const TERMS: &[Term] = &[
         definition: "Each node repeatedly passes what it knows to a few random peers. News \
                      reaches all n nodes in about log n rounds, with high probability.",
         source: "Demers et al., Epidemic Algorithms, PODC, 1987",
-        preset: Some("no-second-opinion"),
-        chapter: None,
+        preset: Some("gossip-residue"),
+        chapter: Some("gossip"),
     },
     Term {
         id: "two-generals",

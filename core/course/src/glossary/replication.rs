@@ -329,8 +329,8 @@ pub(super) const TERMS: &[Term] = &[
         definition: "Once updates stop and messages get through, all replicas reach the same \
                      state, which reflects every acknowledged update.",
         source: "Shapiro et al., SSS, 2011",
-        preset: Some("own-anti-entropy"),
-        chapter: None,
+        preset: Some("gossip-counter"),
+        chapter: Some("crdts"),
     },
     Term {
         id: "crdt",

@@ -161,7 +161,6 @@ pub(super) const VIEWS: &[(&str, &[&str])] = &[
             "interactive-consistency",
         ],
     ),
-    ("whom", &["gossip"]),
     ("phi", &["phi-accrual"]),
     ("stamps", &["concurrent-events"]),
 ];

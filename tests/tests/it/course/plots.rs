@@ -1,0 +1,38 @@
+//! The plots of the chapters show what their closed forms predict.
+
+use super::steps;
+use quorumscope_core::analysis::metric::Unit;
+use quorumscope_core::analysis::sweep::Results;
+use quorumscope_core::systems::closed_forms;
+
+/// How far a median may be from its closed form: a share, and a whole number of rounds.
+const TOLERANCES: [f64; 2] = [0.03, 1.0];
+
+#[test]
+#[ignore = "slow tier"]
+fn every_plot_is_complete_and_follows_its_closed_form() {
+    let (mut predicted, mut far) = (Vec::new(), Vec::new());
+    for step in steps() {
+        let Some(sweep) = step.plot.as_ref().map(|it| it.sweep().unwrap()) else {
+            continue;
+        };
+        let mut results = Results::new(&sweep, closed_forms(sweep.scenario().spec.name)).unwrap();
+        (0..sweep.runs()).for_each(|run| results.add(sweep.run(run)));
+        let metric = sweep.metrics()[0];
+        let tolerance = TOLERANCES[usize::from(metric.unit != Unit::Share)];
+        for point in results.points(metric) {
+            let counts = (point.measured as u64, point.cut_short);
+            assert_eq!(counts, (sweep.seeds(), 0), "{}", step.name);
+            if let Some((value, theory)) = point.value.zip(point.theory) {
+                predicted.push(metric.name);
+                if (value - theory).abs() > tolerance {
+                    far.push((step.name.clone(), value, theory));
+                }
+            }
+        }
+    }
+    assert_eq!(far, []);
+    for metric in ["residue", "attack_success", "attacker_share"] {
+        assert!(predicted.contains(&metric), "{metric}");
+    }
+}
