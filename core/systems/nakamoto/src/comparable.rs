@@ -56,7 +56,8 @@ pub(super) const BESIDE: Preset = Preset {
     {"at_ms": 250, "do": "mine", "node": 3},
     {"at_ms": 300, "do": "mine", "node": 0},
     {"at_ms": 350, "do": "mine", "node": 2},
-    {"at_ms": 500, "do": "mine", "node": 3}] }"#,
+    {"at_ms": 500, "do": "mine", "node": 3},
+    {"at_ms": 1800, "do": "mine", "node": 1}] }"#,
     counterpart: None,
     expects: Expect {
         breaks: &["finality"],

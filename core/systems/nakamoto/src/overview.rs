@@ -1,6 +1,6 @@
 //! What the page's first screen shows of this system, and the experiments that it offers.
 
-use crate::settings::{Settings, attackers_miner, percent};
+use crate::settings::{Settings, attackers_miner};
 use quorumscope_engine::analysis::experiment::Experiment;
 use quorumscope_engine::analysis::opening::{Opening, Panel};
 use quorumscope_engine::analysis::overview::{Bound, Overview, Topic};
@@ -12,7 +12,7 @@ use serde_json::{Value, json};
 pub(super) const OPENING: Opening = Opening {
     preset: Some("nakamoto-attacker"),
     speed: Some(800.0),
-    still_ms: 7000,
+    still_ms: 6100,
     panel: Panel::SpaceTime,
     settings: &[
         "miners",
@@ -61,25 +61,18 @@ fn attack(scenario: &Scenario, behaviour: &str, percent: u32) -> Value {
 fn honest_majority(scenario: &Scenario) -> Bound {
     let attackers = || scenario.byzantine_by(scenario.until);
     let share = Settings::read(&scenario.settings, &scenario.cast).share(attackers());
-    let (holds, percent) = (share < 0.5, percent(share));
-    let description = if attackers().next().is_none() {
-        let node = scenario
-            .cast
-            .name(attackers_miner(&scenario.settings, &scenario.cast));
+    let holds = share < 0.5;
+    let node = attackers_miner(&scenario.settings, &scenario.cast);
+    let description = if holds && attackers().all(|it| it != node) {
+        let node = scenario.cast.name(node);
         t!(
             "This is the share of {node}, which is honest in this run.",
             node
         )
     } else if holds {
-        t!(
-            "Against {percent} %, each confirmation lowers the risk.",
-            percent
-        )
+        t!("Honest miners have the majority.").into()
     } else {
-        t!(
-            "Against {percent} %, no number of confirmations is safe.",
-            percent
-        )
+        t!("With half the power, no block is safe.").into()
     };
     Bound {
         setting: "attacker_percent",

@@ -83,6 +83,7 @@ const SLOW_NETWORK: Preset = Preset {
   "nodes": 5,
   "latency": {"model": "constant", "ms": 500},
   "settings": {"confirmations": 6},
+  "seed": 2,
   "until_ms": 100000
 }"#,
     counterpart: None,
@@ -158,7 +159,7 @@ const ATTACKER: Preset = Preset {
   "latency": {"model": "constant", "ms": 200},
   "settings": {"attacker_percent": 10, "confirmations": 4},
   "until_ms": 60000,
-  "seed": 1,
+  "seed": 171,
   "script": [
     {"do": "corrupt", "node": 0, "behaviour": "double-spend", "give_up": 5}
   ]
@@ -201,7 +202,7 @@ const SELFISH: Preset = Preset {
     chapter: Chapter::BeyondTheBound,
     story: "Miner 3 has 40 % of the power. It withholds its blocks, and publishes them just in \
         time to make honest blocks stale.",
-    watch: "In a long run, it gets about 48 % of the main chain.",
+    watch: "In a long run, miner 3 gets about 48 % of the main chain.",
     document: r#"
 {
   "protocol": "nakamoto",
@@ -209,6 +210,7 @@ const SELFISH: Preset = Preset {
   "latency": {"model": "constant", "ms": 10},
   "settings": {"power": [2, 2, 2, 4], "attacker": 3},
   "until_ms": 400000,
+  "seed": 27,
   "script": [
     {"do": "corrupt", "node": 3, "behaviour": "selfish"}
   ]

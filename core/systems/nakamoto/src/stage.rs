@@ -48,7 +48,14 @@ fn arrangement(run: &Run<'_>) -> Arrangement {
 }
 
 const fn miner_hue(miner: NodeId) -> Hue {
-    Hue::nth(miner.0 as u64 + 1)
+    [
+        Hue::SKY,
+        Hue::ORANGE,
+        Hue::GREEN,
+        Hue::PURPLE,
+        Hue::YELLOW,
+        Hue::BLUE,
+    ][miner.index() % 6]
 }
 
 const fn block_hue(id: BlockId) -> Hue {

@@ -8,8 +8,8 @@ use std::cmp::Reverse;
 enum Status {
     /// All its ancestors are stored; this many blocks were connected before it.
     Connected(u32),
-    /// This ancestor was missing when the block arrived.
-    Waiting(BlockId),
+    /// When the block arrived, this ancestor was missing, and this many blocks were stored.
+    Waiting(BlockId, usize),
 }
 
 /// The genesis block is implicit.
@@ -47,36 +47,51 @@ impl Store {
         loop {
             match self.blocks.get(id) {
                 Some((_, Status::Connected(_))) => return None,
-                Some((_, Status::Waiting(ancestor))) => id = *ancestor,
+                Some((_, Status::Waiting(ancestor, _))) => id = *ancestor,
                 None => return (id.height > 0).then_some(id),
             }
         }
     }
 
     pub(crate) fn add_waiting(&mut self, block: &Block, missing: BlockId) {
-        self.blocks
-            .insert(block.id(), (block.clone(), Status::Waiting(missing)));
+        self.blocks.insert(
+            block.id(),
+            (block.clone(), Status::Waiting(missing, self.len())),
+        );
     }
 
     /// Stores a block whose ancestors are all stored. Returns it and the descendants that waited
-    /// for it, the lowest first [4].
+    /// for it, by height and then by arrival [4].
     pub(crate) fn connect(&mut self, block: &Block) -> Vec<Block> {
-        let (mut blocks, mut next) = (vec![block.clone()], 0);
-        while let Some(block) = blocks.get(next).cloned() {
-            debug_assert_eq!(self.missing_ancestor(&block), None, "a chain has no gap");
-            let id = block.id();
-            self.blocks
-                .insert(id, (block, Status::Connected(self.connected)));
-            self.connected += 1;
-            if self.waiting() > 0 {
-                let above = self
-                    .since(id.height + 1)
-                    .take_while(|it| it.height() == id.height + 1);
-                blocks.extend(above.filter(|it| it.parent().id() == id).cloned());
+        let (mut blocks, mut done) = (vec![block.clone()], 0);
+        while done < blocks.len() {
+            for block in &blocks[done..] {
+                debug_assert_eq!(self.missing_ancestor(block), None, "a chain has no gap");
+                self.blocks.insert(
+                    block.id(),
+                    (block.clone(), Status::Connected(self.connected)),
+                );
+                self.connected += 1;
             }
-            next += 1;
+            let mut ready = Vec::from_iter(self.connectable(blocks[done].height() + 1));
+            ready.sort_unstable_by_key(|(arrival, _)| *arrival);
+            done = blocks.len();
+            blocks.extend(ready.into_iter().map(|(_, it)| it.clone()));
         }
         blocks
+    }
+
+    /// The waiting blocks of one height that lack no ancestor any more, each with its arrival number.
+    fn connectable(&self, height: u32) -> impl Iterator<Item = (usize, &Block)> {
+        let level = self
+            .since(height)
+            .take_while(move |it| it.height() == height);
+        level.filter_map(|block| match self.blocks.get(block.id())?.1 {
+            Status::Waiting(_, arrival) if self.missing_ancestor(block).is_none() => {
+                Some((arrival, block))
+            }
+            _ => None,
+        })
     }
 
     /// Loses the waiting blocks, and the last `count` that were connected.
@@ -94,7 +109,7 @@ impl Store {
             .iter()
             .filter_map(|(id, (block, status))| match status {
                 Status::Connected(order) => Some(((id.height, Reverse(order)), block)),
-                Status::Waiting(_) => None,
+                Status::Waiting(..) => None,
             });
         ranked
             .max_by_key(|it| it.0)

@@ -133,12 +133,15 @@ impl Window {
         else {
             return;
         };
+        let is_secret = !attacker.withheld.is_empty();
         if let Some(own) = self.blocks.get_mut(&conflict.own) {
             own.note = Text::from(t!("pays itself")).toned(Tone::Bad);
-            own.note.observed = own.branch == Branch::Hidden;
+            own.note.observed = is_secret;
         }
         if conflict.rival.height() >= conflict.own.height {
-            self.entry(conflict.rival.at(conflict.own.height)).note = t!("pays merchant").into();
+            let payment = self.entry(conflict.rival.at(conflict.own.height));
+            payment.note = t!("pays merchant").into();
+            payment.note.observed = is_secret;
         }
     }
 
@@ -193,34 +196,31 @@ fn describe(world: &dyn World, main: &Miner, tree: &Tree) -> Vec<Text> {
         confirmed
     ))];
     for block in &tree.blocks {
-        let first = sentences.len();
         if !block.markers.is_empty() {
             let miners: Vec<NodeId> = block.markers.iter().map(|it| it.0).collect();
-            let fields = Fields::new(&world.scenario().cast).nodes("who", &miners);
-            let fields = fields
+            let fields = Fields::new(&world.scenario().cast)
+                .nodes("who", &miners)
                 .text("block", &block.name)
                 .number("height", block.height);
-            sentences.push(
-                say(
-                    "The tip of {who} is block {block}, at height {height}.",
-                    &fields,
-                )
-                .text
-                .into(),
+            let tip = say(
+                "The tip of {who} is block {block}, at height {height}.",
+                &fields,
             );
+            sentences.push(Text {
+                observed: block.branch == Branch::Hidden,
+                ..tip.text.into()
+            });
         }
         if !block.note.is_empty() {
-            sentences.push(
-                t!(
-                    "Block {block}: {note}.",
-                    block = block.name,
-                    note = block.note.full
-                )
-                .into(),
+            let full = t!(
+                "Block {block}: {note}.",
+                block = block.name,
+                note = block.note.full
             );
-        }
-        for sentence in &mut sentences[first..] {
-            sentence.observed = block.branch == Branch::Hidden;
+            sentences.push(Text {
+                full,
+                ..block.note.clone()
+            });
         }
     }
     let dropped = tree.blocks.iter().filter(|it| it.branch == Branch::Dropped);

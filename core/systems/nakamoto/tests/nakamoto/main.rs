@@ -105,6 +105,15 @@ fn a_tie_keeps_the_first_block_unless_the_miner_switches() {
 }
 
 #[test]
+fn of_two_waiting_blocks_the_first_to_arrive_wins() {
+    let cut = json!({ "do": "cut", "to": 3, "until_ms": 150 });
+    assert_eq!(
+        chain(&*play("02", &[cut, act(205, "mine", 1)]), 3),
+        "0.1 2.1"
+    );
+}
+
+#[test]
 fn the_next_block_repeats_a_lost_request() {
     let faults = [drop_at(100, "block"), drop_at(210, "get-block")];
     assert_eq!(chain(&*play("00", &faults), 1), "");

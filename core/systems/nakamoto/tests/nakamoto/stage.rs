@@ -51,7 +51,7 @@ fn a_secret_branch_replaces_the_payment() {
         "The secret branch of M3 is 1 behind."
     );
     for sentence in picture(world).description {
-        let is_secret = ["3.1", "3.2", "secret"]
+        let is_secret = ["pays", "3.2", "secret"]
             .iter()
             .any(|it| sentence.full.contains(it));
         assert_eq!(sentence.observed, is_secret, "{sentence:?}");
