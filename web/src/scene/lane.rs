@@ -177,7 +177,8 @@ impl Lane {
 /// towards `target`.
 fn port(card: Rect, target: Point, vertical: bool, direction: f32) -> Point {
     let middle = card.center();
-    let lean = |to: f32, length: f32| (to * 0.14).clamp(-length * 0.36, length * 0.36);
+    // The panic message of `clamp` would add float formatting to the first download.
+    let lean = |to: f32, length: f32| (to * 0.14).max(-length * 0.36).min(length * 0.36);
     match vertical {
         true => at(
             middle.x + lean(target.x - middle.x, card.w),

@@ -3,7 +3,7 @@
 use super::{Card, Cell, Cells, Headline, Row, Text};
 use crate::base::time::Span;
 use crate::t;
-use crate::text::language::decimal;
+use crate::text::language::numeral;
 
 /// A duration with two or three significant digits: `0.4 ms`, `310 ms`, `1.9 s`, `12 min`.
 #[must_use]
@@ -15,8 +15,14 @@ pub fn duration(span: Span) -> String {
         ..7_200_000.0 => (ms / 6e4, "min"),
         _ => (ms / 3.6e6, "h"),
     };
-    let digits = usize::from(value < 9.95 && value.fract() != 0.0);
-    format!("{} {unit}", decimal(value, digits))
+    // Formatting a float would add several kilobytes to the page's first download.
+    let number = if value < 9.95 && value.fract() != 0.0 {
+        let tenths = (value * 10.0).round_ties_even() as u64;
+        format!("{}.{}", tenths / 10, tenths % 10)
+    } else {
+        (value.round_ties_even() as u64).to_string()
+    };
+    format!("{} {unit}", numeral(&number))
 }
 
 /// Joins the non-empty parts with a separator.
@@ -120,5 +126,19 @@ impl Headline {
         }
         let alert = self.alert.as_ref().map_or("", |alert| &alert.full);
         joined(&[&self.title.full, &figures, alert], ". ")
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn only_short_durations_have_a_decimal() {
+        let micros = [0, 420, 5_000, 9_960, 310_400, 1_870_000, 720_000_000];
+        assert_eq!(
+            micros.map(|micros| duration(Span(micros))).join(", "),
+            "0 ms, 0.4 ms, 5 ms, 10 ms, 310 ms, 1.9 s, 12 min"
+        );
     }
 }
