@@ -20,6 +20,7 @@ const CASES = [
   ['100 replicas, diagram', '?n=100&autoplay=1'],
   ['100 replicas, story and diagram', '?n=100&autoplay=1', 'Event log'],
   ['100 replicas, story and ledger', '?n=100&autoplay=1', 'Event log', 'Table of replica logs'],
+  ['gossip among 1,000 nodes', '?preset=gossip-thousand&t=1.2&autoplay=1'],
 ];
 
 try {

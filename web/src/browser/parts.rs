@@ -22,6 +22,12 @@ macro_rules! prepare {
     (chord) => {
         crate::scene::illustration::install()
     };
+    (gossip) => {
+        crate::scene::illustration::install()
+    };
+    (nakamoto) => {
+        crate::scene::illustration::install()
+    };
     ($other:ident) => {};
 }
 

@@ -3,7 +3,7 @@
 use crate::run::present::{Actor, Present};
 use crate::ui::Target;
 use quorumscope_core::engine::base::time::{Span, Time};
-use quorumscope_core::engine::model::illustration::Illustration;
+use quorumscope_core::engine::model::illustration::{Illustration, Placement};
 use quorumscope_core::engine::model::protocol::NodeId;
 use quorumscope_core::engine::model::stage::{
     Arrangement, Card, Cell, Headline, MessageLabel, Row, Text, Tone,
@@ -17,6 +17,8 @@ use std::rc::Rc;
 const MAX_CARDS: usize = 42;
 /// Above this number of messages in flight, labels are omitted.
 const MAX_LABELS: usize = 96;
+/// The same in a field of dots, where labels decide which messages are bold.
+const MAX_FIELD_LABELS: usize = 2_048;
 /// Advancing by more events than this counts as a seek, and highlights no changes.
 const MAX_EVENTS: u64 = 400;
 
@@ -126,13 +128,26 @@ impl Board {
                 .find(|slot| slot.nodes.contains(&node))?;
             Some((node, card(&[node]).1, slot.width))
         });
-        if present.flights.len() <= MAX_LABELS && (illustrate.is_some() || !board.cards.is_empty())
+        let max_labels = if board.is_field() {
+            MAX_FIELD_LABELS
+        } else {
+            MAX_LABELS
+        };
+        if present.flights.len() <= max_labels && (illustrate.is_some() || !board.cards.is_empty())
         {
             let flights = present.flights.iter();
             board.labels = flights.map(|one| visuals.label(&one.transit)).collect();
         }
         board.arrangement = arrangement;
         board
+    }
+
+    /// Whether the nodes are a field of dots.
+    #[must_use]
+    pub fn is_field(&self) -> bool {
+        self.illustration
+            .as_ref()
+            .is_some_and(|it| matches!(it.placement, Placement::Field))
     }
 
     /// Marks the title to show that a protocol rule was removed.
@@ -261,7 +276,10 @@ impl Present {
             notes.push(note.into());
         }
         notes.extend(self.furthest_behind());
-        match (self.is_dense(), self.sample_stride) {
+        match (
+            self.is_dense() && (!self.board.is_field() || self.board.labels.is_empty()),
+            self.sample_stride,
+        ) {
             (false, _) => {}
             (_, 1) => notes.push(t!("one dot per message").into()),
             (_, each) => notes.push(t!("one dot per {each} messages", each)),

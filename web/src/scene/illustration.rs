@@ -5,14 +5,19 @@
 
 mod arrows;
 mod discs;
+mod field;
+mod legend;
 mod orbit;
 mod panel;
 mod placement;
+mod plot;
 mod shapes;
 #[cfg(test)]
 mod tests;
+mod tree;
 
 use super::layout::{Layout, NodePlace};
+use super::legend::Entry;
 use super::shapes::on_circle;
 use super::stage_view::StageView;
 use super::token::is_free;
@@ -20,7 +25,7 @@ use super::{Scene, card};
 use crate::geometry::{Point, Rect};
 use crate::run::present::Present;
 use orbit::Orbit;
-use quorumscope_core::engine::model::illustration::{Illustration, Panel};
+use quorumscope_core::engine::model::illustration::{Illustration, Panel, Shape};
 use quorumscope_core::engine::model::protocol::NodeId;
 use quorumscope_core::engine::model::stage::Text;
 use std::cell::Cell;
@@ -29,15 +34,23 @@ use std::cell::Cell;
 pub(super) trait Painter {
     /// Positions the nodes in an empty layout.
     fn place(&self, present: &Present, layout: &mut Layout);
-    /// Draws the layers below and above the messages, and adds their texts to `taken`. Returns
-    /// whether an expanded card may cover them.
+    /// Draws the layers below and above the messages, and adds their texts to `taken`.
     fn draw(
         &self,
         layers: [&mut Scene; 2],
         present: &Present,
         stage: (&Layout, &StageView<'_>),
         taken: &mut Vec<Rect>,
-    ) -> bool;
+    ) -> Drawn;
+}
+
+/// What an illustration has drawn in place of the stage.
+#[derive(Clone, Copy, Default)]
+pub(super) struct Drawn {
+    /// The messages in flight.
+    pub(super) messages: bool,
+    /// The details of the selected node, which replace its expanded card.
+    pub(super) details: bool,
 }
 
 struct Illustrator;
@@ -59,6 +72,13 @@ pub(super) fn painter(present: &Present) -> Option<&'static dyn Painter> {
     present.board.illustration.as_ref().and(PAINTER.get())
 }
 
+/// The legend of the run's illustration; empty if it has none.
+#[must_use]
+pub fn legend_entries(present: &Present) -> Vec<Entry> {
+    let picture = present.board.illustration.as_ref();
+    picture.map_or_else(Vec::new, |it| legend::entries(it, present))
+}
+
 impl Painter for Illustrator {
     fn place(&self, present: &Present, layout: &mut Layout) {
         if let Some(picture) = &present.board.illustration {
@@ -72,9 +92,9 @@ impl Painter for Illustrator {
         present: &Present,
         (layout, view): (&Layout, &StageView<'_>),
         taken: &mut Vec<Rect>,
-    ) -> bool {
+    ) -> Drawn {
         let Some(picture) = present.board.illustration.as_deref() else {
-            return true;
+            return Drawn::default();
         };
         let mut drawing = Drawing {
             below,
@@ -86,10 +106,16 @@ impl Painter for Illustrator {
             orbit: Orbit::of(&picture.placement, layout),
         };
         drawing.draw(picture);
+        let is_crowded = layout.nodes.len() > field::MAX_RING || present.is_dense();
+        let messages = present.board.is_field() && is_crowded && !present.board.labels.is_empty();
+        if messages {
+            drawing.calls();
+        }
         // The table describes the selected node, whose card would hide its arrows.
         let expanded = present.board.expanded.as_ref().map(|it| it.0);
         let has_table = matches!(picture.panel, Some(Panel::Table { .. }));
-        !has_table || view.viewpoint.is_some() || expanded != view.focus.node
+        let details = has_table && view.viewpoint.is_none() && expanded == view.focus.node;
+        Drawn { messages, details }
     }
 }
 
@@ -111,7 +137,11 @@ impl Drawing<'_> {
     /// Draws in order of importance, because a text without room is left out.
     fn draw(&mut self, picture: &Illustration) {
         let has_discs = self.layout.cards.is_empty();
-        if has_discs {
+        let is_small = |it: &NodePlace| it.radius < discs::MIN_ANNOTATED_RADIUS;
+        let has_dots = self.present.board.is_field() && self.layout.nodes.iter().all(is_small);
+        if has_dots {
+            self.dots(&picture.discs);
+        } else if has_discs {
             self.discs(&picture.discs);
         } else {
             card::draw_all(self.above, self.present, self.layout, self.view);
@@ -121,7 +151,16 @@ impl Drawing<'_> {
         if let Some(panel) = picture.panel.as_ref().filter(|_| is_global) {
             self.panel(panel);
         }
-        if has_discs {
+        for shape in picture.shapes.iter().filter(|_| is_global) {
+            if let Shape::Key(entries) = shape {
+                self.key(entries);
+            }
+        }
+        // Only a ring has room for captions.
+        let has_tree = matches!(picture.panel, Some(Panel::Tree(_)));
+        let is_spiral = (has_tree || self.present.board.is_field())
+            && self.layout.nodes.len() > field::MAX_RING;
+        if has_discs && !has_dots && !is_spiral {
             self.captions(&picture.discs);
         }
         if is_global {

@@ -21,6 +21,7 @@ use quorumscope_core::engine::trace::{DropReason, MessageId, Transit};
 use quorumscope_core::engine::world::InFlight;
 use quorumscope_core::{t, text};
 
+pub use super::illustration::legend_entries as illustration;
 pub use cards::cards;
 
 /// The size of each picture.
@@ -37,7 +38,7 @@ pub struct Entry {
     pub description: String,
 }
 
-fn entry(picture: Scene, description: impl Into<String>) -> Entry {
+pub(super) fn entry(picture: Scene, description: impl Into<String>) -> Entry {
     let description = description.into();
     Entry {
         picture,
@@ -164,7 +165,7 @@ fn single_node() -> Layout {
     layout_of(&[(at(SIZE.0 / 2.0, SIZE.1 / 2.0 + 7.0), RADIUS)])
 }
 
-fn layout_of(places: &[(Point, f32)]) -> Layout {
+pub(super) fn layout_of(places: &[(Point, f32)]) -> Layout {
     let place = |&(at, radius): &(Point, f32)| NodePlace {
         at,
         radius,

@@ -26,9 +26,9 @@ pub fn draw_stage(present: &Present, layout: &Layout, view: &StageView<'_>) -> S
     card::draw_frames(&mut scene, layout);
     let texts = scene.marks.iter().chain(&top.marks);
     let mut taken: Vec<Rect> = texts.filter_map(Mark::text_bounds).collect();
-    let mut may_expand = true;
+    let mut drawn = illustration::Drawn::default();
     if let Some(painter) = layout.panel.and(illustration::painter(present)) {
-        may_expand = painter.draw([&mut scene, &mut top], present, (layout, view), &mut taken);
+        drawn = painter.draw([&mut scene, &mut top], present, (layout, view), &mut taken);
     } else if layout.cards.is_empty() {
         if view.viewpoint.is_none() {
             draw_partition(&mut scene, present, layout);
@@ -44,6 +44,7 @@ pub fn draw_stage(present: &Present, layout: &Layout, view: &StageView<'_>) -> S
     // Message labels have priority over link labels.
     let (mut trails, mut messages) = (Scene::default(), Scene::default());
     match present.is_dense() {
+        _ if drawn.messages => {}
         true => traffic::density(&mut trails, present, layout, view),
         false => messages = token::draw(&mut trails, present, (layout, view), &mut taken),
     }
@@ -59,7 +60,7 @@ pub fn draw_stage(present: &Present, layout: &Layout, view: &StageView<'_>) -> S
     }
     scene.append(&mut top);
     scene.append(&mut messages);
-    if may_expand {
+    if !drawn.details {
         card::draw_expanded(&mut scene, present, layout, view);
     }
     match view.stroke {

@@ -143,9 +143,9 @@ pub(super) fn flashes(scene: &mut Scene, present: &Present, layout: &Layout, vie
             }
             FlashKind::Violation(node) if observer => {
                 let place = layout.nodes[node.index()];
-                let corner = place.card.map_or(f32::MAX, |_| 12.0);
+                let corner = place.card.map_or(f32::MAX, |_| 9.0);
                 let outline = Some((Ink::Bad, 4.0));
-                (scene.rounded_rect(place.bounds().inflate(6.0), corner, None, outline))
+                (scene.rounded_rect(place.bounds().inflate(2.5), corner, None, outline))
                     .faded(fade);
             }
             _ => {}

@@ -45,7 +45,7 @@ pub(super) fn draw(
     let mut left = bounds.x;
     // The more cells there are, the less of the row the label may take.
     let share = match row.cells.len() {
-        0 | 1 => 0.5,
+        0 | 1 => 0.6,
         4.. if bounds.w < 120.0 => 0.0,
         _ => 0.36,
     };
@@ -120,7 +120,7 @@ fn draw_cell(scene: &mut Scene, cell: &Cell, bounds: Rect, changed: f32, style: 
     let down = style.status.down;
     let (hue, inner) = (colour(cell.hue.0), bounds.inflate(-0.75));
     if changed > 0.0 {
-        let ring = scene.rounded_rect(bounds.inflate(0.5), 4.5, None, Some((Ink::Ink, 1.5)));
+        let ring = scene.rounded_rect(bounds.inflate(0.25), 4.25, None, Some((Ink::Ink, 1.5)));
         ring.faded(changed);
     }
     let ink = match cell.fill {
@@ -150,6 +150,10 @@ fn draw_cell(scene: &mut Scene, cell: &Cell, bounds: Rect, changed: f32, style: 
     let plain = Text::from(cell.text.full.as_str()).or(&cell.text.short);
     if let Some(text) = style.fit(Pen::new(SMALL, true, ink), &plain, bounds.w - 5.0) {
         text.draw(scene, bounds.center().offset(0.0, 0.5), Align::Middle);
+    }
+    if cell.is_struck_out() {
+        let left = at(bounds.x, bounds.y + HEIGHT / 2.0);
+        scene.line(left, left.offset(bounds.w, 0.0), Ink::Bad, 1.0);
     }
 }
 

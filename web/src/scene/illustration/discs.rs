@@ -7,6 +7,7 @@ use crate::scene::label::last_received;
 use crate::scene::layout::NodePlace;
 use crate::scene::measure::{SMALL, abridged, width};
 use crate::scene::pen::{Pen, ink_of};
+use crate::scene::shapes::colour;
 use crate::scene::{Align, Ink, Mark, Seg, node, stage};
 use crate::ui::Target;
 use quorumscope_core::engine::model::illustration::Disc;
@@ -15,7 +16,7 @@ use quorumscope_core::engine::model::stage::{Text, Tone};
 use std::f32::consts::TAU;
 
 /// Smaller discs are too crowded for captions and tags, unless they are selected.
-const MIN_ANNOTATED_RADIUS: f32 = 8.0;
+pub(super) const MIN_ANNOTATED_RADIUS: f32 = 8.0;
 
 /// The text and font size of a name in a disc: `N28`, or else `28`.
 fn fit_name(name: &str, radius: f32) -> Option<(String, f32)> {
@@ -30,6 +31,15 @@ fn fit_name(name: &str, radius: f32) -> Option<(String, f32)> {
     found.filter(|_| radius >= MIN_ANNOTATED_RADIUS)
 }
 
+/// A node's disc, found in constant time if the discs are in the order of their nodes.
+pub(super) fn disc_of(discs: &[Disc], node: NodeId) -> Option<&Disc> {
+    discs
+        .get(node.index())
+        .into_iter()
+        .chain(discs)
+        .find(|it| it.node == node)
+}
+
 impl Drawing<'_> {
     pub(super) fn is_annotated(&self, node: NodeId) -> bool {
         let is_large = self
@@ -41,18 +51,19 @@ impl Drawing<'_> {
     pub(super) fn discs(&mut self, discs: &[Disc]) {
         for (actor, place) in self.present.actors.iter().zip(&self.layout.nodes) {
             let status = Status::of(self.present, &[actor.id], self.view);
-            let (own, plain) = (
-                discs.iter().find(|it| it.node == actor.id),
-                Disc::new(actor.id),
-            );
+            let (own, plain) = (disc_of(discs, actor.id), Disc::new(actor.id));
             let known = own.filter(|_| self.view.knows(actor.id) && !status.down);
             let disc = known.unwrap_or(&plain);
             self.outline(disc, *place, &status);
             let name = own.map(|it| it.name.clone()).filter(|it| !it.is_empty());
-            let name = name.unwrap_or_else(|| self.present.short(actor));
+            let name = name.unwrap_or_else(|| match self.present.membership.given_name(actor.id) {
+                None if self.present.board.is_field() => actor.id.to_string(),
+                _ => self.present.short(actor),
+            });
             if let Some((name, size)) = fit_name(&name, place.radius) {
                 let is_active = !status.down && !disc.hollow;
                 let ink = if is_active { Ink::Ink } else { Ink::Muted };
+                let ink = disc.fill.map_or(ink, |hue| Ink::OnKind(colour(hue.0)));
                 self.above
                     .plain_text(place.at, name, (size, is_active), ink);
             }
@@ -66,7 +77,7 @@ impl Drawing<'_> {
         }
     }
 
-    fn outline(&mut self, disc: &Disc, place: NodePlace, status: &Status) {
+    pub(super) fn outline(&mut self, disc: &Disc, place: NodePlace, status: &Status) {
         let (centre, radius) = (place.at, place.radius);
         if let Some(side) = status.side {
             stage::partition_disc(self.below, centre, radius * 1.35, side);
@@ -85,12 +96,13 @@ impl Drawing<'_> {
                 .dashed();
         }
         let (shade, line) = (ink_of(disc.shade), (radius / 7.0).clamp(0.75, 2.0));
+        let own = disc.fill.map(|hue| Ink::Kind(colour(hue.0)));
         let (fill, edge) = match () {
             () if status.down || disc.hollow => (Ink::Paper, (Ink::Edge, line * 0.6)),
             () if status.byzantine || status.violates => (Ink::Node, (Ink::Bad, line * 1.3)),
-            () => (Ink::Node, (shade.unwrap_or(Ink::Edge), line)),
+            () => (Ink::Node, (shade.or(own).unwrap_or(Ink::Edge), line)),
         };
-        let outline = scene.disc(centre, radius, Some(fill), Some(edge));
+        let outline = scene.disc(centre, radius, own.or(Some(fill)), Some(edge));
         if status.down || status.silent || disc.hollow {
             outline.dashed();
         }
@@ -115,7 +127,7 @@ impl Drawing<'_> {
         }
     }
 
-    fn crown(&mut self, place: NodePlace, is_wrong: bool) {
+    pub(super) fn crown(&mut self, place: NodePlace, is_wrong: bool) {
         let centre = place.at.offset(0.0, -place.radius - 7.0);
         node::crown(self.above, centre, 1.0);
         if let Some(Mark::Path { fill, .. }) = self.above.marks.last_mut().filter(|_| is_wrong) {
@@ -138,10 +150,7 @@ impl Drawing<'_> {
                         .map(Text::from)
                 }
                 _ if status.down => None,
-                _ => discs
-                    .iter()
-                    .find(|it| it.node == node)
-                    .map(|it| it.caption.clone()),
+                _ => disc_of(discs, node).map(|it| it.caption.clone()),
             };
             let texts = caption
                 .iter()

@@ -1,4 +1,4 @@
-//! Draws the box of a shared resource, or a table.
+//! Draws the panel: the box of a shared resource, a table, a plot or a tree.
 
 use super::Drawing;
 use super::shapes::{first_tags, tags_width};
@@ -48,18 +48,20 @@ impl Drawing<'_> {
             } if !rows.is_empty() && (!title.observed || self.observes()) => {
                 self.table(area, (title, headings), rows, *highlighted);
             }
+            Panel::Plot(plot) if self.shows(&plot.title) => self.plot(area, plot),
+            Panel::Tree(tree) => self.tree(area, tree),
             _ => {}
         }
     }
 
     /// Writes a centred text if it fits in `room` pixels.
-    fn write(&mut self, pen: Pen, text: &Text, centre: Point, room: f32) {
+    pub(super) fn write(&mut self, pen: Pen, text: &Text, centre: Point, room: f32) {
         if let Some(text) = pen.shrink(text, room).filter(|_| self.shows(text)) {
             text.draw(self.above, centre, Align::Middle);
         }
     }
 
-    fn resource(&mut self, frame: Rect, title: &Text, holders: &[String]) {
+    pub(super) fn resource(&mut self, frame: Rect, title: &Text, holders: &[String]) {
         let (fill, edge, ink) = match holders.len() {
             0 => (Ink::Paper, (Ink::Edge, 1.0), Ink::Muted),
             1 => (Ink::Node, (Ink::Good, 2.5), Ink::Good),

@@ -1,5 +1,6 @@
 //! Fits the nodes and the panel of an illustration to the stage.
 
+use super::field;
 use super::orbit::{Orbit, min_angle};
 use super::panel::{RESOURCE_SIZE, STRIP_HEIGHT};
 use crate::geometry::{Point, Rect, at, rect};
@@ -10,6 +11,7 @@ use crate::scene::layout::{CardPlace, Layout, NodePlace};
 use crate::scene::shapes::on_circle;
 use quorumscope_core::engine::model::illustration::{Illustration, Panel, Placement};
 use quorumscope_core::engine::model::protocol::NodeId;
+use quorumscope_core::engine::model::stage::Flow;
 use std::f32::consts::TAU;
 
 const MARGIN: f32 = 8.0;
@@ -24,9 +26,22 @@ const MIN_CARD_WIDTH: f32 = 92.0;
 pub(super) fn place(picture: &Illustration, board: &Board, layout: &mut Layout) {
     let top = f32::from(u8::from(layout.has_headline)) * headline::HEIGHT;
     let (w, h) = (layout.size.0.max(200.0), layout.size.1.max(140.0));
-    let area = rect(0.0, top, w, h - top).inflate(-MARGIN);
+    let key = if board.is_field() {
+        field::KEY_HEIGHT
+    } else {
+        0.0
+    };
+    let area = rect(0.0, top, w, h - top - key).inflate(-MARGIN);
     let (rest, aside) = split(area, picture.panel.as_ref());
     let placement = &picture.placement;
+    let has_tree = matches!(picture.panel, Some(Panel::Tree(_)));
+    if has_tree && card_sizes(board).any(|sizes| card_row(board, &sizes, area, layout)) {
+        return;
+    }
+    if has_tree || board.is_field() {
+        layout.panel = Some(aside);
+        return field::place(rest, layout);
+    }
     let is_ring = matches!(placement, Placement::CardRing(_));
     let has_resource = matches!(picture.panel, Some(Panel::Resource { .. }));
     if is_ring || matches!(placement, Placement::CardGrid(..)) {
@@ -60,6 +75,8 @@ fn split(area: Rect, panel: Option<&Panel>) -> (Rect, Rect) {
     let (width, max_aspect) = match panel {
         None => return (area, Rect::default()),
         Some(Panel::Table { .. }) => ((w * 0.24).clamp(88.0, 150.0), 1.6),
+        Some(Panel::Plot(_)) => ((w * 0.34).clamp(104.0, 300.0), 1.8),
+        Some(Panel::Tree(_)) => (w * 0.74, 2.0),
         Some(_) if w > 540.0 => (RESOURCE_SIZE.0, 2.4),
         Some(_) => {
             let strip = rect(x, area.bottom() - STRIP_HEIGHT, w, STRIP_HEIGHT);
@@ -148,6 +165,42 @@ fn cards(
         let mut earlier = layout.cards[..index].iter();
         card.clamp_to(area.inflate(1.0)) == *card && earlier.all(|it| it.gap(*card) >= gap)
     })
+}
+
+/// Places the cards in a row below the panel, which keeps most of the area. Returns whether they fit.
+fn card_row(board: &Board, sizes: &[(f32, f32)], area: Rect, layout: &mut Layout) -> bool {
+    /// The room for the messages, which arch above the cards.
+    const ARCS: f32 = 30.0;
+    const GAP: f32 = 5.0;
+    const MIN_WIDTH: f32 = 68.0;
+    let height = sizes.iter().map(|it| it.1).fold(0.0, f32::max);
+    let pitch = ((area.w + GAP) / sizes.len() as f32).min(200.0);
+    if pitch < MIN_WIDTH + GAP || height + ARCS > area.h * 0.42 {
+        return false;
+    }
+    for (slot, (members, size)) in board.arrangement.slots().zip(sizes).enumerate() {
+        let x = area.center().x + (slot as f32 + 0.5 - sizes.len() as f32 / 2.0) * pitch;
+        let width = size.0.min(pitch - GAP).floor();
+        let rect = rect(
+            (x - width / 2.0).round(),
+            (area.bottom() - height).round(),
+            width,
+            size.1,
+        );
+        for node in &members.nodes {
+            put(layout, *node, rect.center(), rect.h / 2.0, (0.0, -1.0));
+            layout.nodes[node.index()].card = Some(CardPlace {
+                rect,
+                slot,
+                tier: 0,
+                single_tier: true,
+            });
+        }
+        layout.cards.push(rect);
+    }
+    layout.flow = Flow::Down;
+    layout.panel = Some(rect(area.x, area.y, area.w, area.h - height - ARCS));
+    true
 }
 
 fn discs(placement: &Placement, area: Rect, layout: &mut Layout) {

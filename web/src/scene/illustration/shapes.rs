@@ -3,6 +3,7 @@
 use super::Drawing;
 use super::orbit::clockwise;
 use crate::geometry::{Point, Rect, at, rect};
+use crate::scene::lane::Lane;
 use crate::scene::measure::{SMALL, width};
 use crate::scene::pen::{Pen, ink_of};
 use crate::scene::shapes::{colour, on_circle};
@@ -39,6 +40,7 @@ impl Drawing<'_> {
             match shape {
                 Shape::Arrow(arrow) | Shape::LabelledArrow(arrow, _) => _ = self.arrow(arrow),
                 Shape::Band(nodes, hue) => self.band(nodes, *hue),
+                Shape::Edges(edges, hue) => self.edges(edges, *hue),
                 Shape::Scale(ticks) => self.scale(*ticks),
                 Shape::Sector(from, to) => self.sector(*from, *to),
                 Shape::Point(angle, text) if self.shows(text) => self.point(*angle, text),
@@ -50,9 +52,29 @@ impl Drawing<'_> {
                 Shape::LabelledArrow(arrow, label) => self.arrow_label(arrow, label),
                 Shape::Tags(node, tags) => self.node_tags(*node, tags),
                 Shape::Discarded(node, text, age) => self.discarded(*node, text, *age),
+                Shape::Conflict(a, b, text) if self.observes() => self.conflict(*a, *b, text),
                 _ => None,
             };
         }
+    }
+
+    fn conflict(&mut self, a: NodeId, b: NodeId, text: &Text) -> Option<()> {
+        let lane = Lane::between(self.layout, a, b)?;
+        self.below
+            .path(lane.up_to(1.0), None, Some((Ink::Bad, 3.0)));
+        let forms = [text.full.as_str(), &text.short, "≠"];
+        forms
+            .into_iter()
+            .filter(|it| !it.is_empty())
+            .find_map(|form| {
+                let label = Pen::new(SMALL, true, Ink::Bad).measure(text, form);
+                let area = Rect::from_center(lane.at(0.5), (label.width + 12.0, 18.0));
+                self.reserve(area).then(|| {
+                    self.above
+                        .rounded_rect(area, 9.0, Some(Ink::BadWash), Some((Ink::Bad, 1.5)));
+                    label.draw(self.above, area.center(), Align::Middle);
+                })
+            })
     }
 
     fn band(&mut self, nodes: &[NodeId], hue: Hue) {

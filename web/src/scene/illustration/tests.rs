@@ -1,13 +1,16 @@
 //! Illustrations are legible at every size, keep the order of angles, and hide what they must.
 
+mod field;
+mod tree;
+
 use super::*;
 use crate::run::board::ActiveNodes;
 use crate::run::session::Session;
-use crate::scene::spacetime::stays;
 use crate::scene::stage::draw_stage;
 use crate::scene::stage::legibility::{STAGES, problems, render, seek, texts};
 use crate::scene::{Ink, Mark};
 use crate::ui::Target;
+use quorumscope_core::analysis::stays;
 use quorumscope_core::engine::base::time::{Span, Time};
 use quorumscope_core::engine::model::illustration::{Arrow, Disc, Placement, Route};
 use quorumscope_core::engine::model::stage::Tone;
@@ -38,6 +41,8 @@ fn nodes_and_texts_stay_apart_at_every_size() {
     for system in [
         r#""election""#,
         r#""chord""#,
+        r#""gossip""#,
+        r#""nakamoto""#,
         r#""mutex""#,
         r#""mutex", "settings": { "algorithm": "maekawa" }"#,
     ] {
@@ -169,4 +174,32 @@ fn a_stay_ends_at_the_exit_or_at_a_crash() {
     let crash = exit.0 / 1_000 - 50;
     let action = format!(r#", {{ "at_ms": {crash}, "do": "crash", "node": 1 }}"#);
     assert_eq!(stay(&action), [entry, Time(crash * 1_000)]);
+}
+
+#[test]
+fn each_illustrated_system_has_a_legend_of_distinct_shapes() {
+    for (system, word) in [
+        ("mutex", "critical section"),
+        ("election", "leader"),
+        ("chord", "lookup"),
+        ("gossip", "infection tree"),
+        ("nakamoto", "withholds"),
+    ] {
+        let present = open(&format!(r#""protocol": "{system}""#)).present(Span::ZERO);
+        let entries = legend_entries(&present);
+        assert!(
+            entries.iter().any(|it| it.description.contains(word)),
+            "{system}"
+        );
+        for (index, entry) in entries.iter().enumerate() {
+            assert!(
+                entries[..index]
+                    .iter()
+                    .all(|it| it.picture != entry.picture),
+                "{}",
+                entry.description
+            );
+        }
+    }
+    assert!(legend_entries(&open("").present(Span::ZERO)).is_empty());
 }

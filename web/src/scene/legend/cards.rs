@@ -24,13 +24,20 @@ fn cells(fill: Fill, flag: Option<String>, key: Option<u64>) -> Row {
     })
 }
 
-const SAMPLES: [(&str, CardSetup); 9] = [
+const SAMPLES: [(&str, CardSetup); 10] = [
     (
         text!("solid cells are final: committed, stored or done; dashed ones are tentative"),
         |card, _| card.rows = vec![cells(Fill::Tentative, None, None)],
     ),
     (text!("a cell that has just changed"), |card, _| {
         card.rows = vec![cells(Fill::Solid, None, Some(2))];
+    }),
+    (text!("a deleted item, kept as a tombstone"), |card, _| {
+        let cell = Cell::new("A 0.1", Hue::SLATE, Fill::Empty, String::new());
+        card.rows = vec![Row::Cells(Cells {
+            cells: vec![cell.struck_out()],
+            ..Cells::default()
+        })];
     }),
     (
         text!("an eye marks what only the observer knows; no node can see it"),

@@ -168,7 +168,13 @@ impl<'a> Figure<'a> {
         let visible = &event_log.events[window];
         let first = visible.first().map_or(0, |event| event.id);
         let after = first + visible.len() as u64;
-        for id in self.sources.marks.within(first, after, MAX_MARKERS) {
+        // With several lanes to a pixel, more markers would only cover each other.
+        let max = if self.grid.lane_height() < 0.5 {
+            MAX_MARKERS / 3
+        } else {
+            MAX_MARKERS
+        };
+        for id in self.sources.marks.within(first, after, max) {
             let Some(event) = event_log.event(id) else {
                 continue;
             };

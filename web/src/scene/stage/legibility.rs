@@ -190,6 +190,14 @@ fn opening_runs_show_card_data_and_metrics() {
                     let is_named = texts.iter().any(|text| text.2.contains(place.at));
                     assert!(is_named, "{} on {size:?}: {place:?}", listed.name);
                 }
+            } else if board.is_field() {
+                for (node, place) in (0..).map(NodeId).zip(&layout.nodes) {
+                    assert!(
+                        scene.hits(place.at).contains(&Target::Node(node)),
+                        "{}",
+                        listed.name
+                    );
+                }
             } else {
                 let cards = layout.cards.iter().filter(|it| Some(**it) != layout.panel);
                 assert_eq!(cards.count(), board.cards.len(), "{}", listed.name);

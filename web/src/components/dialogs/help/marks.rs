@@ -22,8 +22,13 @@ const VOTES: [(&str, &str); 3] = [
 pub(super) fn marks(context: &PageContext) -> Html {
     let present = &context.view.present;
     let votes = present.spec.quorums.is_some();
+    let shapes = legend::illustration(present);
     html! {
         <>
+            <div hidden={shapes.is_empty()}>
+                <h3>{ t!("On the stage: this system's figure") }</h3>
+                { legend_list(&shapes) }
+            </div>
             <h3>{ t!("On the stage: cards") }</h3>
             { legend_list(&legend::cards()) }
             <h3>{ t!("On the stage: nodes as dots, where cards do not fit") }</h3>

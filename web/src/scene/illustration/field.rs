@@ -1,0 +1,225 @@
+//! Draws a large population and its messages, with one path for all lines of the same style.
+
+use super::Drawing;
+use super::discs::disc_of;
+use crate::geometry::{Point, Rect, at};
+use crate::scene::lane::Lane;
+use crate::scene::layout::{Layout, NodePlace};
+use crate::scene::pen::Pen;
+use crate::scene::shapes::{colour, on_circle};
+use crate::scene::traffic::{is_visible, progress};
+use crate::scene::{Align, Ink, Scene, Seg};
+use crate::ui::Target;
+use quorumscope_core::engine::model::illustration::Disc;
+use quorumscope_core::engine::model::protocol::NodeId;
+use quorumscope_core::engine::model::stage::{Hue, Text};
+use std::f32::consts::TAU;
+
+/// Up to this many nodes form a ring, and their messages are drawn as in other systems.
+pub(super) const MAX_RING: usize = 20;
+/// The height of the key at the bottom of the stage.
+pub(super) const KEY_HEIGHT: f32 = 18.0;
+/// More lines than this would hide the nodes, so they are thinner or shorter.
+const MAX_LINES: usize = 128;
+/// Up to a pixel ratio of 2, browsers paint lines of this width several times faster than wider ones.
+const HAIRLINE: f32 = 0.5;
+/// The golden angle, as a fraction of a turn.
+const GOLDEN_TURN: f32 = 0.381_966;
+
+/// Fills an area with all nodes: a ring of a few, or else a sunflower spiral around node 0. Unlike a
+/// grid, a spiral has no rows along which lines would coincide.
+pub(super) fn place(area: Rect, layout: &mut Layout) {
+    let (count, is_ring) = (layout.nodes.len() as f32, layout.nodes.len() <= MAX_RING);
+    let half = area.w.min(area.h) / 2.0;
+    let radius = match is_ring {
+        true => half * 2.4 / (count + 4.0),
+        false => half * 0.6 / (count.sqrt() + 0.6),
+    };
+    let radius = radius.min(16.0);
+    let reach = |length: f32| (length / 2.0).min(half * 1.6) - radius;
+    // A large ring leaves margins for captions.
+    let margin = if is_ring && half > 120.0 { 24.0 } else { 0.0 };
+    layout.middle = area.center();
+    layout.radii = (reach(area.w - 4.0 * margin), reach(area.h - margin));
+    let (sine, up) = on_circle(if is_ring { 1.0 / count } else { GOLDEN_TURN }, 1.0);
+    let (mut x, mut y) = (0.0, -1.0);
+    for (index, place) in layout.nodes.iter_mut().enumerate() {
+        let out = match is_ring {
+            true => 1.0,
+            false => ((index as f32 + 0.5) / count).sqrt(),
+        };
+        *place = NodePlace {
+            at: (layout.middle).offset(x * out * layout.radii.0, y * out * layout.radii.1),
+            radius,
+            outward: (x, y),
+            card: None,
+        };
+        (x, y) = (-x * up - y * sine, x * sine - y * up);
+    }
+}
+
+/// Path segments, grouped by their style.
+struct Batches<S>(Vec<(S, Vec<Seg>)>);
+
+impl<S: PartialEq> Batches<S> {
+    fn add(&mut self, style: S, segs: &[Seg]) {
+        match self.0.iter_mut().find(|it| it.0 == style) {
+            Some(batch) => batch.1.extend(segs),
+            None => self.0.push((style, segs.to_vec())),
+        }
+    }
+}
+
+fn circle(centre: Point, radius: f32) -> [Seg; 2] {
+    [
+        Seg::Move(centre.offset(radius, 0.0)),
+        Seg::Arc(centre, radius, 0.0, TAU),
+    ]
+}
+
+/// The fill and the outline of a dot.
+fn dot_style(hue: Option<Hue>) -> (Option<Ink>, Option<(Ink, f32)>) {
+    let fill = hue.map(|hue| Ink::Kind(colour(hue.0)));
+    (fill, fill.is_none().then_some((Ink::Ink, HAIRLINE)))
+}
+
+pub(super) fn dot(scene: &mut Scene, centre: Point, hue: Option<Hue>) {
+    let (fill, edge) = dot_style(hue);
+    scene.disc(centre, 4.5, fill, edge);
+}
+
+impl Drawing<'_> {
+    /// Draws the nodes as dots without names: a cross if crashed, ringed by a partition's colour.
+    pub(super) fn dots(&mut self, discs: &[Disc]) {
+        let (mut batches, is_global) = (Batches(Vec::new()), self.view.viewpoint.is_none());
+        for (actor, place) in self.present.actors.iter().zip(&self.layout.nodes) {
+            let (centre, radius, focus) = (place.at, place.radius, &self.view.focus);
+            if is_global && !actor.status.up {
+                for down in [radius, -radius] {
+                    let ends = [centre.offset(-radius, -down), centre.offset(radius, down)];
+                    batches.add(
+                        (None, Some((Ink::Bad, 1.0))),
+                        &[Seg::Move(ends[0]), Seg::Line(ends[1])],
+                    );
+                }
+            } else {
+                let disc = disc_of(discs, actor.id).filter(|_| self.view.knows(actor.id));
+                batches.add(
+                    dot_style(disc.and_then(|it| it.fill)),
+                    &circle(centre, radius),
+                );
+            }
+            let ring = match actor.status.side {
+                _ if !actor.status.honest => Some(Ink::Bad),
+                _ if actor.status.silent || actor.status.slow > 0 => Some(Ink::Warn),
+                side => side.map(Ink::Side),
+            };
+            if let Some(ink) = ring.filter(|_| is_global) {
+                batches.add((None, Some((ink, 1.0))), &circle(centre, radius * 1.35));
+            }
+            if focus.node == Some(actor.id) || focus.has_endpoint(actor.id) {
+                batches.add(
+                    (None, Some((Ink::Accent, 2.0))),
+                    &circle(centre, radius + 4.0),
+                );
+            }
+            self.above.hit_disc(centre, 12.0, Target::Node(actor.id));
+        }
+        for ((fill, edge), segs) in batches.0 {
+            // Separate circles are filled faster than one path of many.
+            for segs in segs.chunks(if fill.is_some() { 2 } else { segs.len() }) {
+                self.above.path(segs.to_vec(), fill, edge);
+            }
+        }
+    }
+
+    /// Draws the edges of a tree on the paths that their messages took, or straight if they are many.
+    pub(super) fn edges(&mut self, edges: &[(NodeId, NodeId)], hue: Hue) {
+        let (mut segs, are_few) = (Vec::new(), edges.len() <= MAX_LINES);
+        for lane in edges
+            .iter()
+            .filter_map(|it| Lane::between(self.layout, it.0, it.1))
+        {
+            match are_few {
+                true => segs.extend(lane.up_to(1.0)),
+                false => segs.extend([Seg::Move(lane.at(0.0)), Seg::Line(lane.at(1.0))]),
+            }
+            if self.layout.nodes.len() <= MAX_RING {
+                segs.extend(lane.head());
+            }
+        }
+        let (width, alpha) = if self.layout.nodes.len() <= MAX_RING {
+            (2.0, 0.9)
+        } else if are_few {
+            (1.0, 0.8)
+        } else {
+            (HAIRLINE, 0.22)
+        };
+        let stroke = Some((Ink::Kind(colour(hue.0)), width));
+        self.below.path(segs, None, stroke).faded(alpha);
+    }
+
+    /// Draws each message as a bold arrow, or as a short streak if its label is faint.
+    pub(super) fn calls(&mut self) {
+        let (labels, view) = (&self.present.board.labels, self.view);
+        let are_few = labels.iter().filter(|it| !it.faint).count() <= MAX_LINES / 3;
+        let (mut faint, mut bold) = (Batches(Vec::new()), Batches(Vec::new()));
+        for (flight, label) in self.present.flights.iter().zip(labels) {
+            let transit = &flight.transit;
+            let lane = Lane::between(self.layout, transit.from, transit.to);
+            let Some(lane) = lane.filter(|_| is_visible(flight, view)) else {
+                continue;
+            };
+            let ink = Ink::Kind(colour(label.hue.map_or(transit.kind, |hue| hue.0)));
+            let along = progress(flight, view);
+            let head = lane.at(along);
+            let streak = [Seg::Move(lane.at((along - 0.07).max(0.0))), Seg::Line(head)];
+            // A sender does not know whether its message is news.
+            if label.faint && view.viewpoint.is_none() {
+                faint.add(ink, &streak);
+            } else if are_few {
+                let along = if view.reduced_motion { 1.0 } else { along };
+                bold.add(ink, &lane.up_to(along));
+                bold.add(ink, &lane.head_at(along));
+            } else {
+                bold.add(ink, &streak);
+            }
+            if view.focus.is_copy(transit) {
+                self.above.disc(head, 7.0, None, Some((Ink::Accent, 3.0)));
+            }
+            self.below
+                .hit_disc(head, 6.0, Target::Message(transit.message, transit.to));
+        }
+        for (batches, width, alpha) in [(faint, HAIRLINE, 0.9), (bold, 2.5, 1.0)] {
+            for (ink, segs) in batches.0 {
+                self.below.path(segs, None, Some((ink, width))).faded(alpha);
+            }
+        }
+    }
+
+    /// Explains the fills in a line at the bottom of the stage.
+    pub(super) fn key(&mut self, entries: &[(Option<Hue>, Text)]) {
+        const SPACE: f32 = 22.0;
+        let (w, h) = self.layout.size;
+        let (mut fitted, mut total) = (Vec::new(), 0.0);
+        for (hue, text) in entries.iter().filter(|it| self.shows(&it.1)) {
+            if let Some(text) = Pen::NOTE.fit(text, w - total - SPACE - 8.0) {
+                total += text.width + SPACE;
+                fitted.push((*hue, text));
+            }
+        }
+        let left = (self.layout.middle.x - total / 2.0).min(w - total).max(6.0);
+        let mut next = at(left, h - KEY_HEIGHT / 2.0 - 2.0);
+        if self.reserve(Rect::from_center(
+            next.offset(total / 2.0, 0.0),
+            (total - 4.0, 12.0),
+        )) {
+            for (hue, text) in fitted {
+                dot(self.above, next.offset(7.0, 0.0), hue);
+                let anchor = next.offset(16.0, 0.0);
+                next.x += text.width + SPACE;
+                text.draw(self.above, anchor, Align::Start);
+            }
+        }
+    }
+}

@@ -1,0 +1,222 @@
+//! Legend entries for the shapes of illustrations.
+
+use super::orbit::Orbit;
+use super::{Drawing, field, plot, tree};
+use crate::geometry::{Point, Rect, at};
+use crate::run::present::Present;
+use crate::scene::Scene;
+use crate::scene::card::Status;
+use crate::scene::layout::{Layout, NodePlace};
+use crate::scene::legend::{Entry, SIZE, entry, layout_of};
+use crate::scene::stage_view::StageView;
+use quorumscope_core::engine::model::illustration::{
+    Arrow, Branch, Disc, Illustration, Panel, Placement, Route, Shape, TreeBlock,
+};
+use quorumscope_core::engine::model::protocol::NodeId;
+use quorumscope_core::engine::model::stage::{Hue, Tone};
+use quorumscope_core::{t, text};
+
+/// A description, and how to draw what it describes.
+type Sample = (&'static str, fn(&mut Drawing<'_>));
+
+const MIDDLE: Point = at(SIZE.0 / 2.0, SIZE.1 / 2.0);
+const LEFT: NodeId = NodeId(0);
+const RIGHT: NodeId = NodeId(1);
+const ARROW: Arrow = Arrow::new(LEFT, RIGHT, Route::Direct);
+
+const RING: &[Sample] = &[
+    (
+        text!("a tinted node is active; the arc is the time left until its timeout"),
+        |it| {
+            disc(it, |disc| {
+                (disc.shade, disc.meter) = (Tone::Active, Some(0.7))
+            });
+        },
+    ),
+    (
+        text!("considers itself leader; red if another node does too"),
+        |it| {
+            let place = disc(it, |_| {});
+            it.crown(place, false);
+        },
+    ),
+    (text!("struck out: what a node has discarded"), |it| {
+        between(it, Shape::Discarded(LEFT, "3".into(), 0.0));
+    }),
+];
+
+const POINTERS: &[Sample] = &[
+    (
+        text!("a pointer to another node, such as a successor or a vote"),
+        |it| between(it, Shape::Arrow(ARROW)),
+    ),
+    (text!("a key or a token that a node holds"), |it| {
+        between(it, Shape::Tags(LEFT, vec!["K7".into()]))
+    }),
+];
+
+const CIRCLE: &[Sample] = &[
+    (
+        text!("a pointer that only the observer knows to be wrong"),
+        |it| between(it, Shape::Arrow(ARROW.wrong(true))),
+    ),
+    (text!("a numbered hop of a lookup"), |it| {
+        between(
+            it,
+            Shape::LabelledArrow(ARROW.bold(true).hue(Some(Hue::SKY)), "1".into()),
+        );
+    }),
+    (text!("the identifiers that a node owns"), |it| {
+        it.shapes(&[Shape::Scale(8), Shape::Sector(0.1, 0.4)])
+    }),
+    (text!("a node that has not joined"), |it| {
+        _ = disc(it, |disc| disc.hollow = true)
+    }),
+];
+
+const GRID: &[Sample] = &[(text!("the row and the column of a voting set"), |it| {
+    between(it, Shape::Band(vec![LEFT, RIGHT], Hue::SKY));
+})];
+
+const RESOURCE: &[Sample] = &[(
+    text!("who is in the critical section; red if there are several"),
+    |it| {
+        it.resource(
+            Rect::from_center(MIDDLE, (64.0, 40.0)),
+            &"".into(),
+            &["N1".into()],
+        );
+    },
+)];
+
+const FIELD: &[Sample] = &[
+    (
+        text!("hollow: lacks the update; filled: has it; grey: has stopped spreading it"),
+        |it| {
+            for (x, hue) in [
+                (-18.0, None),
+                (0.0, Some(Hue::ORANGE)),
+                (18.0, Some(Hue::SLATE)),
+            ] {
+                field::dot(it.above, MIDDLE.offset(x, 0.0), hue);
+            }
+        },
+    ),
+    (
+        text!("a call that brought news; together, these form the infection tree"),
+        |it| {
+            between(it, Shape::Edges(vec![(LEFT, RIGHT)], Hue::ORANGE));
+        },
+    ),
+];
+
+const CONFLICT: &[Sample] = &[(text!("two nodes that should agree, but do not"), |it| {
+    between(it, Shape::Conflict(LEFT, RIGHT, "≠".into()));
+})];
+
+const PLOT: &[Sample] = &[(text!("solid: this run; dashed: the prediction"), |it| {
+    let points = [
+        at(8.0, 56.0),
+        at(30.0, 48.0),
+        at(52.0, 16.0),
+        at(76.0, 10.0),
+    ];
+    plot::curve(it.above, &points, None);
+    plot::curve(
+        it.above,
+        &[points[0], at(30.0, 52.0), at(50.0, 30.0)],
+        Some(Hue::ORANGE),
+    );
+})];
+
+const TREE: &[Sample] = &[
+    (text!("a confirmed block, in its miner's colour"), |it| {
+        block(it, Branch::Main, "")
+    }),
+    (
+        text!("a block with two of the three confirmations that it needs"),
+        |it| block(it, Branch::Main, "2/3"),
+    ),
+    (text!("a stale block, which no miner extends"), |it| {
+        block(it, Branch::Stale, "")
+    }),
+    (text!("a block that a reorganization dropped"), |it| {
+        block(it, Branch::Dropped, "")
+    }),
+    (text!("a block that an attacker withholds"), |it| {
+        block(it, Branch::Hidden, "")
+    }),
+    (text!("a miner, next to the block that it extends"), |it| {
+        tree::marker(
+            it.above,
+            Rect::from_center(MIDDLE, (26.0, 15.0)),
+            "M1",
+            Some(Hue::SKY),
+        );
+    }),
+];
+
+fn disc(drawing: &mut Drawing<'_>, setup: fn(&mut Disc)) -> NodePlace {
+    let place = NodePlace {
+        at: MIDDLE,
+        radius: 14.0,
+        ..NodePlace::default()
+    };
+    let mut disc = Disc::new(LEFT);
+    setup(&mut disc);
+    drawing.outline(&disc, place, &Status::default());
+    place
+}
+
+/// Draws a shape with both sample nodes.
+fn between(drawing: &mut Drawing<'_>, shape: Shape) {
+    for place in &drawing.layout.nodes {
+        drawing.outline(&Disc::new(LEFT), *place, &Status::default());
+    }
+    drawing.shapes(&[shape]);
+}
+
+fn block(drawing: &mut Drawing<'_>, branch: Branch, count: &str) {
+    let mut block = TreeBlock::default();
+    (block.name, block.count) = ("1.4".into(), count.into());
+    (block.branch, block.solid) = (branch, count.is_empty());
+    tree::block(
+        drawing.above,
+        Rect::from_center(MIDDLE, (44.0, tree::BLOCK_HEIGHT)),
+        &block,
+    );
+}
+
+/// The entries for the shapes that go with a picture's placement and panel.
+pub(super) fn entries(picture: &Illustration, present: &Present) -> Vec<Entry> {
+    let groups: &[&[Sample]] = match (&picture.placement, &picture.panel) {
+        (_, Some(Panel::Tree(_))) => &[TREE],
+        (Placement::CardGrid(..), _) => &[RESOURCE, POINTERS, GRID],
+        (_, Some(Panel::Resource { .. })) => &[RESOURCE, POINTERS],
+        (Placement::Angles(_), _) => &[POINTERS, CIRCLE],
+        (Placement::Ring(_), _) => &[RING, &POINTERS[..1]],
+        (Placement::Field, _) | (_, Some(Panel::Plot(_))) => &[FIELD, PLOT, CONFLICT],
+        _ => &[CONFLICT],
+    };
+    let layout = Layout {
+        radii: (24.0, 24.0),
+        ..layout_of(&[-27.0, 27.0].map(|x| (MIDDLE.offset(x, 0.0), 8.0)))
+    };
+    let mut present = present.clone();
+    present.board.is_concealed = false;
+    let sample = |(description, draw): &Sample| {
+        let (mut below, mut above) = (Scene::default(), Scene::default());
+        draw(&mut Drawing {
+            below: &mut below,
+            above: &mut above,
+            taken: &mut Vec::new(),
+            present: &present,
+            layout: &layout,
+            view: &StageView::still(present.now),
+            orbit: Orbit::of(&Placement::Field, &layout),
+        });
+        below.append(&mut above);
+        entry(below, t(description))
+    };
+    groups.iter().copied().flatten().map(sample).collect()
+}

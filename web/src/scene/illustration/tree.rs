@@ -1,0 +1,301 @@
+//! Draws a tree of blocks, with height from left to right.
+
+mod grid;
+
+use super::Drawing;
+use crate::geometry::{Point, Rect, at, rect};
+use crate::scene::measure::{SMALL, short_name, width};
+use crate::scene::pen::{Pen, observer_icon};
+use crate::scene::shapes::colour;
+use crate::scene::{Align, Ink, Scene, Seg};
+use crate::ui::Target;
+use quorumscope_core::engine::model::illustration::{Branch, Tree, TreeBlock};
+use quorumscope_core::engine::model::protocol::NodeId;
+use quorumscope_core::engine::model::stage::{Hue, Text};
+use quorumscope_core::t;
+
+pub(super) const BLOCK_HEIGHT: f32 = 30.0;
+/// The height of a marker, and of a line of text.
+const LINE: f32 = 16.0;
+/// The room for markers to the right of the last column.
+const MARKER_ROOM: f32 = 64.0;
+/// The sides of a block.
+const RIGHT: (f32, f32) = (1.0, 0.0);
+const ABOVE: (f32, f32) = (0.0, -1.0);
+const BELOW: (f32, f32) = (0.0, 1.0);
+
+/// Draws a block's box.
+pub(super) fn block(scene: &mut Scene, area: Rect, block: &TreeBlock) {
+    let hue = colour(block.hue.0);
+    let (fill, centre) = (Ink::Kind(hue), area.center());
+    let is_faded = matches!(block.branch, Branch::Stale | Branch::Dropped);
+    let is_solid = block.solid && !is_faded && block.branch != Branch::Hidden;
+    let (inside, ink) = match () {
+        () if is_faded => (Ink::Paper, Ink::Muted),
+        () if is_solid => (fill, Ink::OnKind(hue)),
+        () => (Ink::Node, Ink::Ink),
+    };
+    let line = if block.branch == Branch::Main {
+        2.5
+    } else {
+        1.75
+    };
+    let outline = scene.rounded_rect(area, 4.0, Some(inside), Some((fill, line)));
+    if is_faded {
+        outline.faded(0.5);
+    } else if block.branch == Branch::Hidden {
+        outline.dashed();
+        observer_icon(scene, at(area.right() - 3.0, area.y));
+    }
+    if block.branch == Branch::Dropped {
+        scene
+            .line(
+                at(area.x, area.bottom()),
+                at(area.right(), area.y),
+                Ink::Bad,
+                1.5,
+            )
+            .faded(0.8);
+    }
+    let up = if block.count.is_empty() { 0.5 } else { -6.0 };
+    scene.plain_text(centre.offset(0.0, up), &block.name, (12.0, !is_faded), ink);
+    if !block.count.is_empty() {
+        scene.plain_text(centre.offset(0.0, 7.0), &block.count, (SMALL, false), ink);
+    }
+}
+
+/// Draws a node's marker, or the count of further markers if it has no colour.
+pub(super) fn marker(scene: &mut Scene, area: Rect, name: &str, hue: Option<Hue>) {
+    let hue = hue.map(|it| colour(it.0));
+    scene.rounded_rect(area, LINE, Some(hue.map_or(Ink::Raised, Ink::Kind)), None);
+    scene.bold(
+        area.center().offset(0.0, 0.5),
+        name,
+        SMALL,
+        hue.map_or(Ink::Ink, Ink::OnKind),
+    );
+}
+
+/// Draws the arrow from a block to its parent. It changes rows in the gap next to the parent.
+fn parent_arrow(scene: &mut Scene, (tail, tip): (Point, Point), gap: f32, branch: Branch) {
+    let (ink, line) = match branch {
+        Branch::Main => (Ink::Ink, 2.5),
+        Branch::Fork => (Ink::Muted, 1.5),
+        Branch::Hidden => (Ink::Observer, 1.5),
+        _ => (Ink::Faint, 1.0),
+    };
+    let (base, turn) = (tip.offset(7.0, 0.0), tip.x + gap / 2.0 + 3.0);
+    let mut segs = vec![Seg::Move(tail)];
+    segs.extend([at(turn, tail.y), at(turn, tip.y), base].map(Seg::Line));
+    let shaft = scene.path(segs, None, Some((ink, line)));
+    if branch == Branch::Hidden {
+        shaft.dashed();
+    }
+    scene.polygon(
+        base,
+        1.0,
+        &[(0.0, -3.5), (-6.0, 0.0), (0.0, 3.5)],
+        Some(ink),
+        None,
+    );
+}
+
+impl Drawing<'_> {
+    pub(super) fn tree(&mut self, area: Rect, tree: &Tree) {
+        let blocks = self.known_blocks(tree);
+        let text_width =
+            |it: &TreeBlock| width(&it.name, 12.0, true).max(width(&it.count, SMALL, false));
+        let (least, gap) = if area.w > 540.0 {
+            (44.0, 26.0)
+        } else {
+            (26.0, 16.0)
+        };
+        let box_width = blocks.iter().map(text_width).fold(least, f32::max).ceil() + 8.0;
+        let columns = ((area.w - MARKER_ROOM) / (box_width + gap)) as usize;
+        let heights = grid::heights(&blocks, columns.clamp(1, Tree::HEIGHTS as usize));
+        let x = |column: usize| area.x + gap + box_width / 2.0 + column as f32 * (box_width + gap);
+        self.height_axis(&heights, &|column| at(x(column), area.y + 4.0));
+
+        let body = rect(area.x, area.y + 12.0, area.w, area.h - 12.0);
+        let rows = grid::rows(&blocks, &heights, (body.h / (BLOCK_HEIGHT + 4.0)) as i16);
+        // Where there is room, the main chain does not move for the first fork on either side.
+        let spare = i16::from(body.h >= 3.0 * (BLOCK_HEIGHT + LINE + 4.0));
+        let top = rows.iter().flatten().fold(-spare, |top, row| top.min(*row));
+        let bottom = rows
+            .iter()
+            .flatten()
+            .fold(spare, |bottom, row| bottom.max(*row));
+        let pitch = (body.h / f32::from(bottom - top + 1)).min(70.0);
+        let (mut boxes, mut omitted) = (Vec::new(), 0);
+        for (block, row) in blocks.iter().zip(rows) {
+            let column = heights.binary_search(&block.height).ok();
+            omitted += usize::from(column.is_some() && row.is_none());
+            boxes.push(column.zip(row).map(|(column, row)| {
+                let y = body.center().y + f32::from(2 * row - top - bottom) / 2.0 * pitch;
+                Rect::from_center(at(x(column), y.round()), (box_width, BLOCK_HEIGHT))
+            }));
+        }
+        self.blocks(&blocks, &boxes, gap);
+        self.corner_note(body, &tree.note);
+        if omitted > 0 {
+            self.corner_note(body, &t!("{more} more", more = omitted).into());
+        }
+    }
+
+    /// The blocks that may be shown. The markers of a hidden block move to its public ancestor.
+    fn known_blocks(&self, tree: &Tree) -> Vec<TreeBlock> {
+        let (mut known, mut indices) = (Vec::<TreeBlock>::new(), Vec::<Option<usize>>::new());
+        for block in &tree.blocks {
+            let parent = block.parent.and_then(|it| *indices.get(it)?);
+            if block.branch == Branch::Hidden && !self.observes() {
+                if let Some(parent) = parent {
+                    known[parent].markers.extend(&block.markers);
+                }
+                indices.push(parent);
+                continue;
+            }
+            let mut block = block.clone();
+            block.parent = parent;
+            if !self.shows(&block.note) {
+                block.note = Text::default();
+            }
+            indices.push(Some(known.len()));
+            known.push(block);
+        }
+        known
+    }
+
+    /// Numbers the columns, with an ellipsis where heights are left out.
+    fn height_axis(&mut self, heights: &[u32], anchor: &dyn Fn(usize) -> Point) {
+        for (column, height) in heights.iter().enumerate() {
+            if column == 0 {
+                self.axis_label(anchor(0), &t!("height {height}", height), Align::Middle);
+            } else if heights[column - 1] + 1 < *height {
+                self.axis_label(anchor(column), &format!("… {height}"), Align::Middle);
+            }
+            // The bare number appears only if its place is still free.
+            self.axis_label(anchor(column), &height.to_string(), Align::Middle);
+        }
+    }
+
+    fn blocks(&mut self, blocks: &[TreeBlock], boxes: &[Option<Rect>], gap: f32) {
+        let shown = || {
+            blocks
+                .iter()
+                .zip(boxes)
+                .filter_map(|(block, area)| Some((block, (*area)?)))
+        };
+        for (it, area) in shown() {
+            let tail = at(area.x, area.center().y);
+            match it.parent.and_then(|parent| boxes[parent]) {
+                Some(parent) => {
+                    let y = parent.center().y;
+                    let tip = at(parent.right(), y + (tail.y - y).clamp(-9.0, 9.0));
+                    parent_arrow(self.below, (tail, tip), gap, it.branch);
+                }
+                None if it.height == 0 => {}
+                None => {
+                    for step in [0.28, 0.5, 0.72] {
+                        self.below
+                            .disc(tail.offset(-gap * step, 0.0), 1.2, Some(Ink::Muted), None);
+                    }
+                }
+            }
+            block(self.above, area, it);
+            self.taken.push(area);
+        }
+        for (block, area) in shown().rev().filter(|it| !it.0.markers.is_empty()) {
+            self.markers(area, &block.markers);
+        }
+        for (block, area) in shown().rev() {
+            if let Some(note) = Pen::new(SMALL, true, Ink::Ink).fit(&block.note, 150.0)
+                && let Some(place) = self.adjacent(area, (note.width, 12.0), [BELOW, ABOVE, RIGHT])
+            {
+                self.above.rounded_rect(place, 3.0, Some(Ink::Paper), None);
+                note.draw(self.above, place.center(), Align::Middle);
+            }
+        }
+    }
+
+    /// Reserves an area that touches a block, on the first of these sides that is free.
+    fn adjacent(&mut self, block: Rect, size: (f32, f32), sides: [(f32, f32); 3]) -> Option<Rect> {
+        let stage = rect(2.0, -size.1, self.layout.size.0 - 4.0, f32::MAX);
+        let reach = (
+            block.w.midpoint(size.0) + 3.0,
+            block.h.midpoint(size.1) + 3.0,
+        );
+        // A wide area extends to the right, clear of the arrow to the parent.
+        let overhang = (size.0 - block.w).max(0.0) / 2.0;
+        let centres = sides.map(|(x, y)| {
+            block
+                .center()
+                .offset(overhang.max(x * reach.0), y * reach.1)
+        });
+        let areas = centres.map(|centre| Rect::from_center(centre, size).clamp_to(stage));
+        areas.into_iter().find(|area| self.reserve(*area))
+    }
+
+    /// Draws the markers next to their block. Those without room are counted.
+    fn markers(&mut self, block: Rect, markers: &[(NodeId, Hue)]) -> Option<()> {
+        let membership = self.present.membership;
+        let names = Vec::from_iter(
+            markers
+                .iter()
+                .take(6)
+                .map(|it| short_name(&membership.short(it.0))),
+        );
+        let least = if markers.len() > 9 { 23.0 } else { 16.0 };
+        let pitch = names
+            .iter()
+            .map(|it| width(it, SMALL, true))
+            .fold(least, f32::max)
+            + 8.0;
+        let mut grids = [(2, 3), (2, 2), (4, 1), (1, 2), (2, 1), (1, 1)].into_iter();
+        let (area, columns, count) = grids.find_map(|(columns, lines): (usize, usize)| {
+            let count = markers.len().min(columns * lines);
+            let size = (
+                pitch * count.min(columns) as f32,
+                LINE * count.div_ceil(columns) as f32,
+            );
+            Some((
+                self.adjacent(block, size, [RIGHT, ABOVE, BELOW])?,
+                columns,
+                count,
+            ))
+        })?;
+        for (index, ((node, hue), name)) in markers.iter().zip(&names).take(count).enumerate() {
+            let (column, line) = ((index % columns) as f32, (index / columns) as f32);
+            let place =
+                rect(area.x + column * pitch, area.y + line * LINE, pitch, LINE).inflate(-0.5);
+            if index + 1 == count && count < markers.len() {
+                marker(
+                    self.above,
+                    place,
+                    &format!("+{}", markers.len() - index),
+                    None,
+                );
+            } else {
+                marker(self.above, place, name, Some(*hue));
+                self.above.hit_rect(place, Target::Node(*node));
+            }
+        }
+        Some(())
+    }
+
+    /// Writes a note in a free corner of the tree.
+    fn corner_note(&mut self, area: Rect, note: &Text) -> Option<()> {
+        let note = Pen::LINE.fit(note, area.w).filter(|_| self.shows(note))?;
+        let (right, bottom) = (area.right() - note.width, area.bottom());
+        let corners = [
+            (right, area.y),
+            (area.x, area.y),
+            (right, bottom - 12.0),
+            (area.x, bottom - 12.0),
+            (right, bottom + 2.0),
+        ];
+        let places = corners.map(|(x, y)| rect(x, y, note.width, 12.0));
+        let place = places.into_iter().find(|it| self.reserve(*it))?;
+        note.draw(self.above, place.center(), Align::Middle);
+        Some(())
+    }
+}

@@ -1,0 +1,104 @@
+//! Assigns the blocks of a tree to columns and rows.
+
+use crate::run::sorting::insertion_sort_by_key;
+use quorumscope_core::engine::model::illustration::{Branch, TreeBlock};
+
+/// The heights to show, in ascending order: the highest, but with up to half of the columns for
+/// older blocks that have a marker or a note.
+pub(super) fn heights(blocks: &[TreeBlock], columns: usize) -> Vec<u32> {
+    let mut all: Vec<(u32, bool)> = Vec::new();
+    for block in blocks {
+        let is_pinned = !block.markers.is_empty() || !block.note.is_empty();
+        match all.binary_search_by_key(&block.height, |it| it.0) {
+            Ok(index) => all[index].1 |= is_pinned,
+            Err(index) => all.insert(index, (block.height, is_pinned)),
+        }
+    }
+    while all.len() > columns {
+        let older = &all[..all.len() - columns.div_ceil(2)];
+        all.remove(older.iter().position(|it| !it.1).unwrap_or(0));
+    }
+    all.iter().map(|it| it.0).collect()
+}
+
+/// Consecutive blocks beside the main chain, which share a row.
+struct Chain {
+    blocks: Vec<usize>,
+    /// The heights of its first block and of its last.
+    span: (u32, u32),
+    /// The kind of its last block.
+    branch: Branch,
+}
+
+fn chains(blocks: &[TreeBlock]) -> Vec<Chain> {
+    let mut chains: Vec<Chain> = Vec::new();
+    for (index, block) in blocks
+        .iter()
+        .enumerate()
+        .filter(|it| it.1.branch != Branch::Main)
+    {
+        match chains
+            .iter_mut()
+            .find(|it| it.blocks.last() == block.parent.as_ref())
+        {
+            Some(chain) => {
+                chain.blocks.push(index);
+                (chain.span.1, chain.branch) = (block.height, block.branch);
+            }
+            None => chains.push(Chain {
+                blocks: vec![index],
+                span: (block.height, block.height),
+                branch: block.branch,
+            }),
+        }
+    }
+    chains
+}
+
+/// The row of each block: 0 for the main chain, negative above it, and `None` without room.
+pub(super) fn rows(blocks: &[TreeBlock], heights: &[u32], max_rows: i16) -> Vec<Option<i16>> {
+    let mut chains = chains(blocks);
+    chains.retain(|it| {
+        heights
+            .iter()
+            .any(|height| (it.span.0..=it.span.1).contains(height))
+    });
+    // Older chains keep their rows, unless that leaves a chain out.
+    let mut found = pack(&chains, max_rows);
+    if found.contains(&None) {
+        insertion_sort_by_key(&mut chains, |it| match it.branch {
+            Branch::Hidden => 0,
+            Branch::Fork => 1,
+            _ => 2,
+        });
+        found = pack(&chains, max_rows);
+    }
+    let mut rows = Vec::from_iter(
+        blocks
+            .iter()
+            .map(|it| (it.branch == Branch::Main).then_some(0)),
+    );
+    for (chain, row) in chains.iter().zip(found) {
+        for block in &chain.blocks {
+            rows[*block] = row;
+        }
+    }
+    rows
+}
+
+/// Gives each chain the free row nearest to the main chain, trying the upper side first.
+fn pack(chains: &[Chain], max_rows: i16) -> Vec<Option<i16>> {
+    let (mut rows, mut top, mut bottom) = (Vec::new(), 0, 0);
+    for chain in chains {
+        // A free column keeps two chains in one row from looking like one.
+        let is_near = |it: &Chain| it.span.0 <= chain.span.1 + 1 && chain.span.0 <= it.span.1 + 1;
+        let row = (1..max_rows).flat_map(|it| [-it, it]).find(|&row| {
+            let mut placed = chains.iter().zip(&rows);
+            row.max(bottom) - row.min(top) < max_rows
+                && !placed.any(|(other, its)| *its == Some(row) && is_near(other))
+        });
+        (top, bottom) = (row.unwrap_or(0).min(top), row.unwrap_or(0).max(bottom));
+        rows.push(row);
+    }
+    rows
+}
