@@ -22,7 +22,7 @@ mod notes;
 
 mod markers;
 
-pub(super) mod stays;
+mod stays;
 
 mod timestamps;
 

@@ -9,6 +9,7 @@ use crate::{Format, Stretch, Way, at_most};
 use quorumscope_engine::analysis::cuts::Cuts;
 use quorumscope_engine::analysis::logical_time::timeline::Timeline;
 use quorumscope_engine::analysis::space_time::Kind;
+use quorumscope_engine::analysis::stays::find as find_stays;
 use quorumscope_engine::base::problem::Problem;
 use quorumscope_engine::base::time::Time;
 use quorumscope_engine::world::World;
@@ -23,6 +24,7 @@ mod marks;
 mod paper;
 mod phases;
 mod stamps;
+mod stays;
 
 use legend::Legend;
 use paper::Paper;
@@ -73,12 +75,17 @@ fn draw(
     at_most(MOST, "messages", &instants, stretch)?;
     let signs = signs::of(world, stretch);
     let paper = Paper::new(world, stretch, &arrows);
-    let cuts = Cuts::of(arrows::events(world, Stretch::ALL), world.scenario());
-    let legend = legend::legend(&paper, &arrows, &signs, cuts::keys(&cuts));
+    let events = arrows::events(world, Stretch::ALL);
+    let cuts = Cuts::of(events, world.scenario());
+    let mut stays = find_stays(events, world.scenario(), world.now());
+    stays.retain(|it| paper.x(it.times[1]) >= paper.grid.left && it.times[0] <= paper.grid.end());
+    let keys = [cuts::keys(&cuts), stays::keys(&stays)].concat();
+    let legend = legend::legend(&paper, &arrows, &signs, keys);
     let mut svg = begin(&paper, &legend, &arrows, &describe(&paper, &arrows, &signs));
     paper.axis(&mut svg);
     phases::draw(&mut svg, &paper);
     commentary::markers(&mut svg, &paper, &|at| paper.x(at));
+    stays::draw(&mut svg, &paper, &stays);
     cuts::draw(&mut svg, &paper, &cuts, &arrows);
     draw_arrows(&mut svg, &paper, &arrows);
     for sign in &signs {

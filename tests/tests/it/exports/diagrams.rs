@@ -60,3 +60,15 @@ fn the_diagram_marks_receipt_and_delivery_separately() {
     assert_eq!(svg.matches("<title>delivered: deliver 0.1<").count(), 3);
     assert_eq!(svg.matches("<title>delivered: deliver 0.2<").count(), 3);
 }
+
+#[test]
+fn the_diagram_has_a_bar_for_each_stay_in_the_critical_section() {
+    let scenario = preset("mutex-central");
+    let requests = scenario
+        .script
+        .iter()
+        .filter(|it| it.fault.name == "acquire");
+    let image = svg(&scenario);
+    assert_eq!(image.matches("class=\"stay\"").count(), requests.count());
+    assert!(image.contains(">in the critical section<") && !image.contains("with another node"));
+}

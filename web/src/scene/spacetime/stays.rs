@@ -3,65 +3,12 @@
 use super::figure::Figure;
 use crate::geometry::rect;
 use crate::scene::{Ink, Scene};
-use quorumscope_core::analysis::space_time::Marker;
-use quorumscope_core::engine::base::time::Time;
-use quorumscope_core::engine::model::protocol::{Claim, NodeId};
-use quorumscope_core::engine::scenario::Scenario;
-use quorumscope_core::engine::trace::{Event, EventKind, event_index};
+use quorumscope_core::analysis::stays::{Stay, find};
+use quorumscope_core::engine::trace::event_index;
 use quorumscope_core::t;
 
 /// The number of events searched before the window. Larger windows show no stays.
 const SEARCH_RANGE: usize = 20_000;
-
-/// The time from a node's entry to its exit, or to the present.
-#[derive(Debug)]
-pub(in crate::scene) struct Stay {
-    node: NodeId,
-    pub(in crate::scene) times: [Time; 2],
-    /// Whether another node was inside during it.
-    pub(in crate::scene) overlaps: bool,
-}
-
-/// The stays that begin in these events.
-pub(in crate::scene) fn find(events: &[Event], scenario: &Scenario, now: Time) -> Vec<Stay> {
-    let (mut ended, mut open) = (Vec::new(), Vec::<Stay>::new());
-    let Some(stages) = scenario.spec.extensions().stays else {
-        return ended;
-    };
-    let is_crash = |index: usize| {
-        scenario
-            .script
-            .get(index)
-            .is_some_and(|it| it.fault.name == "crash")
-    };
-    for event in events {
-        let leaving = match &event.what {
-            EventKind::Claimed(Claim::Reached { stage, .. }) if *stage == stages.enter => {
-                open.iter_mut().for_each(|stay| stay.overlaps = true);
-                open.push(Stay {
-                    node: event.node,
-                    times: [event.at, now],
-                    overlaps: !open.is_empty(),
-                });
-                None
-            }
-            EventKind::Claimed(Claim::Reached { stage, .. }) if *stage == stages.exit => {
-                Some(event.node)
-            }
-            EventKind::WornOut => Some(event.node),
-            EventKind::Ordered(index) if is_crash(*index as usize) => {
-                Marker::of(event, scenario).and_then(|it| it.node)
-            }
-            _ => None,
-        };
-        if let Some(index) = open.iter().position(|stay| Some(stay.node) == leaving) {
-            open[index].times[1] = event.at;
-            ended.push(open.remove(index));
-        }
-    }
-    ended.append(&mut open);
-    ended
-}
 
 /// The stays in the window, up to the current time. Exercises show none, because a bar's end would
 /// reveal a crash.
