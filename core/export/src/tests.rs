@@ -309,3 +309,9 @@ fn an_empty_run_can_be_written_too() {
         );
     }
 }
+
+#[test]
+fn mermaid_shows_the_value_of_a_message_without_a_sequence_number() {
+    let world = recorded(&presets::find("gossip-register").unwrap().scenario());
+    assert!(written("mermaid", world.as_ref()).contains("n1->>n0: reply B\n"));
+}

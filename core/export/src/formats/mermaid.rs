@@ -98,9 +98,13 @@ fn line(world: &dyn World, event: &Event) -> Option<String> {
         names::short(world, transit.to),
     );
     let kind = t(world.kinds()[usize::from(transit.kind)].title);
+    let label = transit.label;
+    let subject = (world.scenario().spec.extensions().value_name)(label.digest)
+        .filter(|_| label.sequence == 0 && label.digest != 0)
+        .map_or_else(|| label.sequence.to_string(), |it| escape_name(&it));
     Some(format!(
-        "{from}{arrow}{to}: {}",
-        escape(&format!("{kind} {}{why}", transit.label.sequence))
+        "{from}{arrow}{to}: {} {subject}{why}",
+        escape(kind)
     ))
 }
 
