@@ -6,7 +6,6 @@
 
 #![allow(rustdoc::broken_intra_doc_links, reason = "`[12]` cites a rule")]
 
-mod comparable;
 mod display;
 pub mod flaw;
 mod message;
@@ -39,8 +38,8 @@ pub const EXTRAS: Extras = Extras {
     overview: overview::OVERVIEW,
     experiments: overview::EXPERIMENTS,
     closed_forms: spec::closed_forms::ALL,
-    comparable: comparable::COMPARABLE,
-    counterparts: comparable::COUNTERPARTS,
+    comparable: spec::comparable::COMPARABLE,
+    counterparts: spec::comparable::COUNTERPARTS,
     rule_terms: rules::TERMS,
     ..Extras::NONE
 };

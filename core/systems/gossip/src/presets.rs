@@ -13,7 +13,7 @@ pub(super) const ALL: &[&Preset] = &[
     &OR_SET,
     &TOMBSTONES,
     &OVERDRAFT,
-    &crate::comparable::BESIDE,
+    &crate::spec::comparable::BESIDE,
     &RUMOUR,
     &NAIVE_SET,
 ];

@@ -2,6 +2,7 @@
 
 mod actions;
 pub(crate) mod closed_forms;
+pub(crate) mod comparable;
 pub(crate) mod convergence;
 pub(crate) mod delivery;
 pub(crate) mod metrics;

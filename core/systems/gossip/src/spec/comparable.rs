@@ -6,7 +6,7 @@ use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::text;
 use serde_json::{Value, json};
 
-pub(super) const COMPARABLE: Comparable = Comparable {
+pub(crate) const COMPARABLE: Comparable = Comparable {
     overhead: text!(
         "A replica applies an update at once, without a message, so it may lack the updates of others."
     ),
@@ -14,7 +14,7 @@ pub(super) const COMPARABLE: Comparable = Comparable {
     ..Comparable::NONE
 };
 
-pub(super) const COUNTERPARTS: &[Counterpart] =
+pub(crate) const COUNTERPARTS: &[Counterpart] =
     &[Counterpart::new("raft", raft, &[("update", "write")])];
 
 /// The equivalent Raft scenario: a server and a client for each node, a write for each update, and
@@ -33,7 +33,7 @@ fn raft(scenario: &Scenario) -> Value {
     document
 }
 
-pub(super) const BESIDE: Preset = Preset {
+pub(crate) const BESIDE: Preset = Preset {
     name: "gossip-beside-raft",
     title: "Side by side: a CRDT and Raft",
     chapter: Chapter::Partitions,
