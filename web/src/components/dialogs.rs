@@ -6,5 +6,4 @@ pub mod files;
 pub mod help;
 pub mod search;
 pub mod share;
-pub mod sweep;
 pub mod systems;

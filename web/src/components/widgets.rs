@@ -7,6 +7,7 @@ pub(crate) mod dropdown;
 pub(super) mod qr;
 pub(crate) mod rules;
 pub(crate) mod stepper;
+pub(crate) mod sweep;
 mod stops;
 pub mod tabs;
 pub(crate) mod verdict;

@@ -2,7 +2,7 @@
 
 use crate::action::{Action, UiAction};
 use crate::browser::{tasks, window};
-use crate::components::dialogs::sweep::{Views, load};
+use crate::components::widgets::sweep::{Views, load};
 use crate::ui::{Dialog, SweepRequest};
 use quorumscope_core::course::lesson::Step;
 use quorumscope_core::t;
