@@ -50,3 +50,12 @@ test('another system beside has a legend of its own, and the same system needs n
   await same.getByRole('region', { name: 'The second run' }).waitFor();
   assert.equal(await same.getByRole('region', { name: /Message types/ }).count(), 1);
 });
+
+for (const [preset, during, answered] of [['gossip-beside-raft', 0.79, [1, 2]], ['nakamoto-beside-pbft', 0.47, [1, 9]]]) {
+  test(`${preset} opens beside a system that waits for the partition to end`, async () => {
+    const page = await openPage({ path: `?preset=${preset}&autoplay=0&t=${during}` });
+    await other(page).getByText(new RegExp(`^${answered[0]} of [2-7] answered`)).waitFor();
+    await command(page, 'To the end', 'playback-options');
+    await other(page).getByText(`${answered[1]} of ${answered[1]} answered`).waitFor();
+  });
+}

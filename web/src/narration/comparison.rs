@@ -57,6 +57,18 @@ pub fn summarize(title: &str, runs: [ComparedRun<'_>; 2], until: Time) -> String
                 ),
             }
         }
+        _ if runs.iter().all(|it| it.scenario.clients() == 0) => t!(
+            "So far {title} has sent {theirs:one message|# messages}, and this run {ours}.",
+            title,
+            theirs = newer.messages,
+            ours = older.messages
+        ),
+        _ if runs[0].scenario.clients() == 0 => t!(
+            "So far {title} has answered {answered} of {asked}.",
+            title,
+            answered = newer.answered,
+            asked = newer.requests
+        ),
         _ => t!(
             "So far {title} has answered {answered} of {asked}, and this run {ours} of {all}.",
             title,
@@ -182,6 +194,9 @@ pub fn difference(older: ComparedRun<'_>, newer: ComparedRun<'_>, until: Time) -
     let outcomes = runs.map(|compared| outcome(compared.event_log, until));
     let both = |render: &dyn Fn(&Outcome) -> String| [render(&outcomes[0]), render(&outcomes[1])];
     let answered = |o: &Outcome| {
+        if o.requests == 0 {
+            return "—".into();
+        }
         t!(
             "{answered} of {asked}",
             answered = o.answered,

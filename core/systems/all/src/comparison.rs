@@ -107,7 +107,10 @@ impl ScriptMapper<'_> {
         let system = short_title(spec);
         let replaced = counterpart(self.first.spec, spec).map_or(&[][..], |it| it.actions);
         if let Some((_, theirs)) = replaced.iter().find(|(ours, _)| *ours == order.fault.name) {
-            let action = serde_json::json!({ "at_ms": order.at.ms(), "do": theirs });
+            let mut action = serde_json::json!({ "at_ms": order.at.ms(), "do": theirs });
+            if let Some(client) = order.args.node("node").and_then(|it| self.client_at(it)) {
+                action["client"] = client.0.into();
+            }
             return action_from_value(&action, self.other, "")
                 .map_err(|_| t!("{system} has no equivalent of it", system));
         }
@@ -135,8 +138,32 @@ impl ScriptMapper<'_> {
         }
         self.map_nodes(&mut order, needs_leader)?;
         self.map_byzantine_leader(&mut order, needs_leader);
+        self.add_clients_to_groups(&mut order);
         action_from_value(&action_to_value(&order), self.other, "")
             .map_err(|_| t!("{system} has no equivalent of it", system))
+    }
+
+    /// The client that stands for the user of a node. It exists if the first system has no clients,
+    /// and its counterpart has a server and a client for each of its nodes.
+    fn client_at(&self, node: NodeId) -> Option<NodeId> {
+        counterpart(self.first.spec, self.other.spec)?;
+        let count = self.first.servers();
+        let has_one_each =
+            self.first.clients() == 0 && [self.other.servers(), self.other.clients()] == [count; 2];
+        (has_one_each && node.0 < count).then(|| NodeId(count + node.0))
+    }
+
+    /// Puts each such client on its node's side of a partition.
+    fn add_clients_to_groups(&self, action: &mut FaultInjection) {
+        for (_, value) in action.args.0.iter_mut() {
+            let Value::Groups(groups) = value else {
+                continue;
+            };
+            for group in groups.iter_mut() {
+                let clients: Vec<_> = group.iter().filter_map(|it| self.client_at(*it)).collect();
+                group.extend(clients);
+            }
+        }
     }
 
     /// Substitutes the other system's equivalent Byzantine behaviour. Returns `true` if that needs

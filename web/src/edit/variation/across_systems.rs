@@ -6,6 +6,7 @@ use quorumscope_core::analysis::comparable::Comparable;
 use quorumscope_core::engine::base::time::Time;
 use quorumscope_core::engine::model::protocol::NodeId;
 use quorumscope_core::engine::scenario::Scenario;
+use quorumscope_core::export::report::report;
 use quorumscope_core::systems;
 use quorumscope_core::systems::comparison::paired_with;
 use quorumscope_core::systems::presets;
@@ -164,4 +165,39 @@ fn paxos_beside_two_phase_commit_loses_its_first_proposer() {
     let crash = paxos.script.iter().find(|it| it.fault.name == "crash");
     assert_eq!(crash.and_then(|it| it.args.node("node")), Some(NodeId(3)));
     assert_eq!(outcome_at(&paxos, paxos.until).0, [""; 0]);
+}
+
+/// The report of a run up to `ms`.
+fn report_at(scenario: &Scenario, ms: u64) -> Value {
+    let mut session = Session::open(scenario);
+    session.advance(Time(ms * 1000), &mut || true);
+    session.reader().with_world(report)
+}
+
+#[test]
+fn in_a_partition_a_crdt_stays_available_and_raft_stays_linearizable() {
+    let name = "gossip-beside-raft";
+    let (crdt, raft) = (presets::find(name).unwrap().scenario(), paired(name));
+    let values =
+        |ms| [0, 1, 2].map(|it| report_at(&crdt, ms)["nodes"][it]["state"]["value"].take());
+    assert_eq!(values(799), [1, 1, 2]);
+    assert_eq!(values(2400), [3, 3, 3]);
+    let script = &raft.canonical()["script"];
+    assert_eq!(script[0]["groups"], json!([[0, 1, 3, 4], [2, 5]]));
+    assert_eq!(outcome_at(&raft, Time(799_000)), (vec![], 1));
+    assert_eq!(outcome_at(&raft, raft.until), (vec![], 2));
+}
+
+#[test]
+fn in_a_partition_pbft_stops_and_the_miners_fork() {
+    let name = "nakamoto-beside-pbft";
+    let (miners, pbft) = (presets::find(name).unwrap().scenario(), paired(name));
+    let during = &report_at(&miners, 479)["metrics"];
+    assert_eq!([&during["blocks"], &during["height"]], [7, 4]);
+    assert_eq!(report_at(&miners, 600)["metrics"]["deepest_reorg"], 3);
+    assert_eq!(outcome_at(&miners, miners.until).0, ["finality"]);
+    for at in [79_000, 479_000] {
+        assert_eq!(outcome_at(&pbft, Time(at)), (vec![], 1));
+    }
+    assert_eq!(outcome_at(&pbft, pbft.until), (vec![], 9));
 }

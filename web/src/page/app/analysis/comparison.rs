@@ -285,10 +285,13 @@ impl App {
     }
 
     /// The time to advance the comparison run to: the main run's time or, once the main run has
-    /// ended, that of the comparison run's last response.
+    /// ended or only repeats itself, that of the comparison run's last response.
     fn target_time(&self, comparison: &Comparison) -> Time {
         let now = self.track.session.now();
-        match self.track.session.due().is_some() || self.ui.study.is_some() {
+        let is_steady = self.track.steady_since().is_some_and(|since| now >= since);
+        let is_over =
+            self.track.session.due().is_none() || is_steady && comparison.scenario.clients() > 0;
+        match !is_over || self.ui.study.is_some() {
             true => now,
             false => comparison
                 .last_response_time()
