@@ -8,7 +8,6 @@
 
 mod attacker;
 mod block;
-mod comparable;
 pub mod flaw;
 mod message;
 mod miner;
@@ -39,8 +38,8 @@ pub const EXTRAS: Extras = Extras {
     opening: overview::OPENING,
     overview: overview::OVERVIEW,
     experiments: overview::EXPERIMENTS,
-    comparable: comparable::COMPARABLE,
-    counterparts: comparable::COUNTERPARTS,
+    comparable: spec::comparable::COMPARABLE,
+    counterparts: spec::comparable::COUNTERPARTS,
     closed_forms: spec::closed_forms::ALL,
     rule_terms: rules::TERMS,
     ..Extras::NONE

@@ -65,10 +65,7 @@ fn honest_majority(scenario: &Scenario) -> Bound {
     let node = attackers_miner(&scenario.settings, &scenario.cast);
     let description = if holds && attackers().all(|it| it != node) {
         let node = scenario.cast.name(node);
-        t!(
-            "This is the share of {node}, which is honest in this run.",
-            node
-        )
+        t!("That power belongs to {node}, which is honest.", node)
     } else if holds {
         t!("Honest miners have the majority.").into()
     } else {

@@ -1,6 +1,6 @@
 //! The presets of Nakamoto consensus.
 
-use crate::comparable::BESIDE;
+use crate::spec::comparable::BESIDE;
 use quorumscope_engine::analysis::preset::{Chapter, Expect, Preset};
 
 /// All its presets, in the order in which the preset gallery lists them.

@@ -12,7 +12,7 @@ const EYAL_SIRER: &str = "Eyal & Sirer, Majority Is Not Enough, 2014";
 rules! {
     KEEP = text!("keep-tip"), "{Who} {who:stores|store} block {value}, which is no higher than {who:its|their} tip.", NAKAMOTO, Number, told;
     FETCH = text!("fetch-ancestor"), "{Who} {who:lacks|lack} block {value}, and {who:asks|ask} for it.", NAKAMOTO, Number, told;
-    BEGIN = text!("begin-attack"), "{Who} secretly {who:spends|spend} a coin in block {value}, and {who:pays|pay} a merchant with it too.", ROSENFELD, Number, told;
+    BEGIN = text!("begin-attack"), "{Who} {who:spends|spend} a coin in the secret block {value}, and {who:pays|pay} a merchant with it too.", ROSENFELD, Number, told;
     WITHHOLD = text!("withhold-block"), "{Who} {who:keeps|keep} block {value} secret.", EYAL_SIRER, Number, told;
     DOUBLE_SPEND = text!("double-spend"), "{Who} {who:publishes|publish} a longer branch without the confirmed payment.", ROSENFELD, Number, told;
     GIVE_UP = text!("abandon-branch"), "{Who} {who:is|are} too far behind, and {who:abandons|abandon} the secret branch.", ROSENFELD, Number, told;

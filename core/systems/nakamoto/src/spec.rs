@@ -1,6 +1,7 @@
 //! The specification of Nakamoto consensus: miners, the action `mine`, attacks and reported steps.
 
 pub(crate) mod closed_forms;
+pub(crate) mod comparable;
 pub(crate) mod metrics;
 mod properties;
 
@@ -118,7 +119,7 @@ const STAGES: &[Stage] = &[
     ),
     stage(
         text!("extended"),
-        "{Who} now {who:mines|mine} on block {value}.",
+        "{Who} {who:mines|mine} on top of block {value}.",
         false,
     ),
     stage(

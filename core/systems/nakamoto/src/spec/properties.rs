@@ -82,7 +82,8 @@ impl Checker for Finality {
         if depth >= self.confirmations {
             let block = name_in(label.digest).unwrap_or_default();
             let description = t!(
-                "{node} dropped block {block}, which had {depth:# confirmation|# confirmations}",
+                "{node} dropped block {block} at height {height}, which had {depth:# confirmation|# confirmations}",
+                height = label.sequence,
                 node = context.cast.name(context.node),
                 block,
                 depth

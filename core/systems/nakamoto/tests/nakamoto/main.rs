@@ -80,7 +80,7 @@ fn presets_keep_their_outcome_with_other_seeds() {
 #[test]
 fn each_removed_rule_violates_its_property_with_a_witness() {
     let split = "at height 1, miner 0 has confirmed block 0.1, but miner 3 has confirmed 2.1";
-    let dropped = "miner 0 dropped block 0.1, which had 4 confirmations";
+    let dropped = "miner 0 dropped block 0.1 at height 1, which had 4 confirmations";
     for (flaw, name, property, witness) in [
         ("never-switch", "partition", 1, split),
         ("no-fetch", "partition", 1, split),

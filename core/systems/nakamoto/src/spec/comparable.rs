@@ -6,7 +6,7 @@ use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::text;
 use serde_json::{Value, json};
 
-pub(super) const COMPARABLE: Comparable = Comparable {
+pub(crate) const COMPARABLE: Comparable = Comparable {
     overhead: text!(
         "A miner sends each block once and waits for no vote, so a block may be undone later."
     ),
@@ -14,7 +14,7 @@ pub(super) const COMPARABLE: Comparable = Comparable {
     ..Comparable::NONE
 };
 
-pub(super) const COUNTERPARTS: &[Counterpart] =
+pub(crate) const COUNTERPARTS: &[Counterpart] =
     &[Counterpart::new("pbft", pbft, &[("mine", "request")])];
 
 /// The equivalent pBFT scenario: a replica and a client for each miner, and a request for each
@@ -32,7 +32,7 @@ fn pbft(scenario: &Scenario) -> Value {
     document
 }
 
-pub(super) const BESIDE: Preset = Preset {
+pub(crate) const BESIDE: Preset = Preset {
     name: "nakamoto-beside-pbft",
     title: "Side by side: Nakamoto and pBFT",
     chapter: Chapter::Partitions,
