@@ -16,9 +16,13 @@ pub(crate) fn verdict(context: &PageContext, present: &Present) -> Html {
     let all = present.properties.iter().enumerate().rev();
     let violated = all.filter_map(|(index, it)| Some((index, it.promise, it.witnesses.first()?)));
     let Some((index, property, witness)) = violated.max_by_key(|(_, it, _)| it.gravity) else {
+        // Where agreement is checked only at the end, nodes may disagree until then.
+        let is_pending = (present.properties.iter())
+            .any(|it| it.promise.name == "agreement" && it.promise.is_state_based() && !it.judged);
         let (class, sign, text) = match (overview.topic, &present.board.headline.alert) {
             (Topic::Consensus, Some(_)) => ("stalled", "wait", t!("No progress")),
             (_, Some(_)) => ("stalled", "wait", t!("Disrupted")),
+            (_, None) if is_pending => ("good", "check", t!("No violation")),
             (Topic::Consensus, None) if present.properties.iter().any(|it| it.judged) => {
                 ("good", "check", t!("Agreement holds"))
             }

@@ -457,7 +457,7 @@ fn number_setting(
     let follows = (scenario.spec.meant)(name, of.args(scenario), &scenario.cast).is_some();
     let reach = match max {
         1001.. if !name.ends_with("per_mille") => 50.0,
-        max if follows => max.min(scenario.servers().into()) as f64,
+        max if follows && !name.ends_with("percent") => max.min(scenario.servers().into()) as f64,
         max => max as f64,
     };
     let bounds = [min as f64, max as f64, reach].map(|bound| bound / parts);
