@@ -163,7 +163,11 @@ fn count(context: &PageContext, index: usize) -> NumberProps {
     let id = if alone { "nodes" } else { role.plural };
     let value = f64::from(scenario.cast.count(index));
     let (min, max) = (f64::from(role.bounds.0), f64::from(role.bounds.1));
-    let reach = if role.serves {
+    // A role whose default is already large gets its whole range.
+    let logarithmic = f64::from(role.usual) > SLIDER_NODES / 2.0;
+    let reach = if logarithmic {
+        max
+    } else if role.serves {
         SLIDER_NODES
     } else {
         SLIDER_CLIENTS
@@ -186,6 +190,7 @@ fn count(context: &PageContext, index: usize) -> NumberProps {
         min,
         max,
         reach: reach.min(max).max(value),
+        logarithmic,
         change,
         leave: context.on(UiAction::LeaveField)
     })
