@@ -41,5 +41,4 @@ pub const EXTRAS: Extras = Extras {
     comparable: spec::comparable::COMPARABLE,
     counterparts: spec::comparable::COUNTERPARTS,
     rule_terms: rules::TERMS,
-    ..Extras::NONE
 };

@@ -150,7 +150,7 @@ impl State {
                 );
             }
             (Payload::OrSet(tags), Operation::Remove(letter)) => {
-                remove_observed(tags, letter, context)
+                remove_observed(tags, letter, context);
             }
             (Payload::NaiveSet(applied), _) => applied.push((id, operation)),
             _ => debug_assert!(false, "the parser accepts only the type's operations"),
