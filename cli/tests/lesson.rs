@@ -186,3 +186,31 @@ fn codes_are_marked_against_a_lesson_file_or_its_link() {
         "{printed}"
     );
 }
+
+#[test]
+fn links_are_made_from_an_address_as_copied_from_the_browser() {
+    let folder = folder("lesson-address");
+    fs::write(folder.join("a.md"), run(&folder, &["lesson", "new"]).1).unwrap();
+    let page = "https://quorumscope.example/?lang=de";
+    for (command, rest) in [
+        ("lesson link a.md --page", "#l=1."),
+        ("link --preset normal-case --site", "#s=1."),
+        (
+            "run --preset normal-case --summary --page",
+            "&preset=normal-case",
+        ),
+    ] {
+        let line = format!("{command} {page}#s=old");
+        let (_, printed) = run(&folder, &line.split(' ').collect::<Vec<_>>());
+        assert!(printed.contains(&format!("{page}{rest}")), "{printed}");
+    }
+}
+
+#[test]
+fn a_preset_given_as_a_file_gets_a_hint() {
+    let (status, printed) = run(&folder("preset-as-file"), &["link", "normal-case"]);
+    assert!(
+        status == 2 && printed.contains("write --preset normal-case"),
+        "{printed}"
+    );
+}

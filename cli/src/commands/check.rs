@@ -19,7 +19,7 @@ pub(crate) struct Args {
     #[arg(long, value_name = "FILE")]
     lesson: Vec<String>,
     /// Your course keyword: flag codes with another or none, and check all seeds against it
-    #[arg(long, value_name = "WORD")]
+    #[arg(long, alias = "keyword", value_name = "WORD")]
     word: Option<String>,
     /// Print CSV with one row for each student and step
     #[arg(long)]

@@ -87,7 +87,10 @@ fn scenario(input: &str) -> Result<Scenario, String> {
         "-" => ("<stdin>", text_of("standard input", io::stdin())?),
         link if is_link(link) && !Path::new(link).exists() => (link, link.to_owned()),
         file => {
-            let opened = File::open(file).map_err(|error| format!("{file}: {error}"))?;
+            let opened = File::open(file).map_err(|error| match presets::find(file) {
+                Some(_) => format!("{file}: {error}; for the preset, write --preset {file}"),
+                None => format!("{file}: {error}"),
+            })?;
             (file, text_of(file, opened)?)
         }
     };

@@ -5,6 +5,7 @@ use super::limits::Limits;
 use super::run::warnings;
 use super::runner::Runner;
 use super::{Outcome, print, style};
+use clap::builder::{StringValueParser, TypedValueParser};
 use quorumscope_core::engine::base::time::Time;
 use quorumscope_core::engine::scenario::Scenario;
 use quorumscope_core::engine::world::World;
@@ -27,6 +28,8 @@ pub(crate) struct Page {
     /// The URL of a Quorumscope page, used as the link's prefix
     #[arg(
         long = "page",
+        alias = "site",
+        value_parser = StringValueParser::new().map(without_fragment),
         value_name = "ADDRESS",
         default_value = "",
         hide_default_value = true
@@ -34,7 +37,19 @@ pub(crate) struct Page {
     pub(super) address: String,
 }
 
+/// An address copied from the browser ends with the run that was open there.
+fn without_fragment(mut address: String) -> String {
+    address.truncate(address.find('#').unwrap_or(address.len()));
+    address
+}
+
 impl Page {
+    /// The link to a preset.
+    pub(super) fn preset(&self, name: &str) -> String {
+        let joint = if self.address.contains('?') { '&' } else { '?' };
+        format!("{}{joint}preset={name}", self.address)
+    }
+
     /// The link to a scenario, with the first digits of the trace hash if its run is given.
     pub(super) fn link(
         &self,

@@ -25,7 +25,7 @@ pub(crate) struct Args {
     /// An export of your learning management system, a list of names or ids, or - for standard input
     class_list: String,
     /// Your course keyword; give `check` the same one
-    #[arg(long, value_name = "WORD")]
+    #[arg(long, alias = "keyword", value_name = "WORD")]
     word: String,
     /// The URL of a Quorumscope page, used as the links' prefix
     #[arg(long, alias = "page", value_name = "URL")]

@@ -49,7 +49,7 @@ pub(super) fn summary(
     sheet.blank();
     sheet.row((STRONG, "Metrics  "), (PLAIN, &metrics(world)), 8);
     let link = match preset {
-        Some(preset) => Ok(format!("{}?preset={}", page.address, preset.name)),
+        Some(preset) => Ok(page.preset(preset.name)),
         None => page.link(scenario, Some(world)),
     };
     add_link(&mut sheet, link, page);
