@@ -359,3 +359,15 @@ for (const [name, options] of Object.entries({
     await fitsSideways(page);
   });
 }
+
+test('an export keeps the focus, and Escape closes the dialog even after a cancelled one', async () => {
+  const page = await openPage(still);
+  const dialog = await files(page);
+  await saved(page, dialog, /^Mermaid/);
+  assert.match((await dialog.locator(':focus').allInnerTexts()).join(), /^Mermaid/);
+  await dialog.getByRole('button', { name: /^Video/ }).click();
+  await dialog.getByRole('button', { name: 'Cancel' }).click();
+  await becomes(() => dialog.locator(':focus').count(), 0);
+  await page.keyboard.press('Escape');
+  assert.equal(await dialog.count(), 0);
+});

@@ -87,9 +87,10 @@ pub fn Files(context: &PageContext) -> Html {
         let on_screen = format.is_on_screen();
         let of = if on_screen { context } else { saved };
         let make = start_export(of, format, (range, *compress), &job, &stop);
-        let onclick = if_valid(&dialog, refuse, make);
+        // A disabled button would lose the keyboard's focus.
+        let onclick = (!busy).then(|| if_valid(&dialog, refuse, make));
         html! {
-            <button key={format.name} type="button" class="card" disabled={busy} {onclick}><b>{ t(format.title) }</b><span>{ t(format.description) }</span></button>
+            <button key={format.name} type="button" class="card" aria-disabled={busy.to_string()} {onclick}><b>{ t(format.title) }</b><span>{ t(format.description) }</span></button>
         }
     };
     let group = |title: &'static str, formats: &'static [ExportFormat]| {

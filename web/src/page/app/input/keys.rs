@@ -90,9 +90,7 @@ fn action(event: &KeyboardEvent, letters: bool, clicked: bool) -> Option<Action>
         return None;
     }
     let key = event.key();
-    let focused = event
-        .target()
-        .and_then(|target| target.dyn_into::<Element>().ok());
+    let focused = recipient(event);
     if event.ctrl_key() || event.meta_key() {
         if key.eq_ignore_ascii_case("k") && !event.shift_key() && !event.alt_key() {
             return Some(Action::Ui(UiAction::ShowDialog(Some(Dialog::Search))));
@@ -130,6 +128,14 @@ fn action(event: &KeyboardEvent, letters: bool, clicked: bool) -> Option<Action>
         " " | "k" | "K" | "e" | "E" if event.repeat() => None,
         key => shortcut(key),
     }
+}
+
+/// The element that a key is meant for. An open dialog keeps the keys when its focused control
+/// disappears, although the browser then sends them to the body.
+fn recipient(event: &KeyboardEvent) -> Option<Element> {
+    let target = event.target()?.dyn_into::<Element>().ok()?;
+    let dialog = target.query_selector(":modal").ok().flatten();
+    dialog.or(Some(target))
 }
 
 /// The usual shortcuts for undo and redo.
