@@ -269,3 +269,12 @@ test('a run that is too long for a link is handed out as a file', async () => {
   await dialog.getByRole('button', { name: 'Save as a file…' }).click();
   await page.getByRole('dialog', { name: 'Files' }).waitFor();
 });
+
+test('a link to localhost has a warning, and its description counts only faults', async () => {
+  const dialog = await share(await openPage({ path: '?preset=chord-exam&autoplay=0' }));
+  assert.match(await dialog.innerText(), /works only on this computer/);
+  assert.equal(await dialog.getByLabel('Current selection').isChecked(), false);
+  assert.match(await handed(dialog, 'Description'), /9 nodes, seed 1/);
+  const crashed = await share(await openPage({ path: '?preset=crashed-primary&autoplay=0' }));
+  assert.match(await handed(crashed, 'Description'), /1 scripted fault,/);
+});

@@ -1,6 +1,7 @@
 //! The run's title, description and author's notes.
 
 use super::View;
+use quorumscope_core::engine::fault::Family;
 use quorumscope_core::engine::scenario::OwnedNote;
 use quorumscope_core::t;
 
@@ -75,7 +76,8 @@ impl View {
                 phrases.push(role.counted(nodes.len() as u16));
             }
         }
-        let faults = scenario.script.len();
+        let families = scenario.script.iter().map(|action| action.fault.family);
+        let faults = families.filter(|it| *it != Family::Control).count();
         if faults > 0 {
             phrases.push(t!("{faults:# scripted fault|# scripted faults}", faults));
         }

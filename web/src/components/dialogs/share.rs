@@ -10,7 +10,9 @@ use crate::address::share::{self, LinkOptions};
 use crate::browser::icons::icon;
 use crate::browser::window;
 use crate::components::PageContext;
-use crate::components::widgets::dialog::{copy_callback, dismissed, if_valid, use_dialog};
+use crate::components::widgets::dialog::{
+    copy_callback, dismissed, if_valid, localhost_warning, use_dialog,
+};
 use crate::components::widgets::qr::{self, QrState};
 use crate::ui::{Dialog, EditorStart};
 use crate::view::View;
@@ -55,7 +57,7 @@ type ViewSnapshot = (Time, Option<Value>, Option<Value>);
 #[hook]
 fn use_snapshot(view: &View, open: bool) -> Rc<ViewSnapshot> {
     use_memo(open, |_| {
-        let shown = link_view::encode_layout(&view.ui, view.scenario.spec.name);
+        let shown = link_view::encode_panels(&view.ui, &view.scenario);
         (
             view.present.now,
             shown,
@@ -160,6 +162,7 @@ pub fn Share(context: &PageContext) -> Html {
                 </div>
                 <p class="said" role="status">{ (**status).clone() }</p>
                 { code::qr(code, chosen) }
+                { open.then(localhost_warning).flatten() }
             </div>
             <p class="end">
                 <button type="button" class="button" hidden={!view.ui.may_open(editor)} onclick={context.on(UiAction::ShowDialog(Some(editor)))}>{ icon("edit") }{ t!("Add a title or notes") }</button>

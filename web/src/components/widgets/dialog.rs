@@ -103,6 +103,15 @@ fn offer_focus(id: &'static str, tries: u8) {
     Timeout::new(FOCUS_MS, attempt).forget();
 }
 
+/// A warning for links to a page that this computer serves to itself.
+pub(crate) fn localhost_warning() -> Option<Html> {
+    let home = window::home()?;
+    let host = home.split(['/', ':']).nth(3)?;
+    matches!(host, "localhost" | "127.0.0.1" | "0.0.0.0").then(|| html! {
+        <p class="warning">{ t!("This link works only on this computer. For others, make it on a hosted copy of the page.") }</p>
+    })
+}
+
 /// Calls `then`, unless the dialog has an invalid field, which is focused and reported instead.
 pub(crate) fn if_valid(
     dialog: &NodeRef,

@@ -88,7 +88,7 @@ pub(super) fn boxes(sharing: &ShareState, snapshot: &ViewSnapshot) -> Html {
         <>
             { checkbox(sharing, ("share-moment", at), (moment, false), |chosen, on| chosen.includes[0] = on) }
             { checkbox(sharing, ("share-view", t!("Open tabs").into()), (shown, false), |chosen, on| chosen.includes[1] = on) }
-            { checkbox(sharing, ("share-selected", t!("Current selection").into()), (selected, snapshot.2.is_none()), |chosen, on| chosen.includes[2] = on) }
+            { checkbox(sharing, ("share-selected", t!("Current selection").into()), (selected && snapshot.2.is_some(), snapshot.2.is_none()), |chosen, on| chosen.includes[2] = on) }
             { checkbox(sharing, ("share-embed", t!("Only the run, as when embedded").into()), (chosen.embed || framed, framed), |chosen, on| chosen.embed = on) }
         </>
     }

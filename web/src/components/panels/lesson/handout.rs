@@ -10,7 +10,7 @@ mod scorm;
 
 use crate::browser::{files, site, tasks, window};
 use crate::components::PageContext;
-use crate::components::widgets::dialog::copy_callback;
+use crate::components::widgets::dialog::{copy_callback, localhost_warning};
 use crate::components::widgets::qr::{self, QrState};
 use crate::study::OwnLessons;
 use quorumscope_core::course::curriculum::{Bundle, Curriculum};
@@ -97,13 +97,15 @@ pub(crate) fn HandOut(props: &HandOutProps) -> Html {
             <section>
                 <label class="withhold"><input type="checkbox" {checked} {onchange} />{ t!("Withhold answers and explanations") }</label>
                 <p class="hint" hidden={!checked}>{ t!("Everything below now holds a copy without the key. Keep your own file: you need it for marking.") }</p>
+                { assignment::keyword_field(&keyword) }
+                <p class="hint">{ t!("For marked work. With a keyword, the link, the address, the frame and the SCORM packages ask students for their name and ID.") }</p>
             </section>
             { ways }
         </div>
     }
 }
 
-fn ways(props: &HandOutProps, prepared: &Rc<Prepared>, keyword: &UseStateHandle<String>) -> Html {
+fn ways(props: &HandOutProps, prepared: &Rc<Prepared>, keyword: &str) -> Html {
     let parameter = assignment::parameter(keyword);
     let [first, further] = ["?", "&"].map(|sign| {
         parameter
@@ -130,8 +132,6 @@ fn ways(props: &HandOutProps, prepared: &Rc<Prepared>, keyword: &UseStateHandle<
             <section>
                 <h3>{ t!("As a link") }</h3>
                 { link(home.as_deref(), &first, prepared) }
-                { assignment::keyword_field(keyword) }
-                <p class="hint">{ t!("For marked work. With a keyword, the link, the address, the frame and the SCORM packages ask students for their name and ID.") }</p>
             </section>
             <section>
                 <h3>{ t!("As a file") }</h3>
@@ -225,6 +225,7 @@ fn Copyable(props: &CopyableProps) -> Html {
                 }
             </div>
             <p class="said" role="status">{ (*status).clone() }</p>
+            { props.is_main.then(localhost_warning).flatten() }
             if props.is_main && !fits {
                 <p class="hint">{ t!("It is too long for a QR code.") }</p>
             }
