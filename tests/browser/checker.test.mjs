@@ -146,6 +146,7 @@ test('the table sorts, and a student unfolds into steps with a link to the run',
   }
   await button(page, 'Student B').click();
   await page.getByRole('cell', { name: '<b>Student B</b>', exact: true }).waitFor();
+  await page.getByRole('cell', { name: '(4) All are answered', exact: true }).waitFor();
   await accessible(page);
   const url = await page.getByRole('link', { name: 'Open the run' }).getAttribute('href');
   assert.equal((await scenarioOf(await openPage({ url, calm: true }))).protocol, 'raft');

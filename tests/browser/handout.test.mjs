@@ -82,7 +82,7 @@ test('a link is answered in a fresh browser, and its code is marked in the page 
   await button(instructor, 'Student 1').click();
   await instructor.locator('.checker-steps').waitFor();
   assert.deepEqual(await instructor.locator('.checker-steps td:not(:nth-child(3))').allInnerTexts(), [
-    'Right answer', '', 'Wrong answer', '4', 'Goal reached in the replay ★★★', 'Open the run in a new tab', 'Not graded', '=Majorities intersect',
+    'Right answer', '(4) All are answered', 'Wrong answer', '4', 'Goal reached in the replay ★★★', 'Open the run in a new tab', 'Not graded', '=Majorities intersect',
   ]);
   await accessible(instructor);
   assert.match(String(await download(instructor, 'Download all steps')), /^Student 1,week3\.words,claimed,,,1,,,'=Majorities intersect,/m);

@@ -66,9 +66,14 @@ test('a personal link leads to a code that is marked right, and another id reope
   await press('Submit answer');
   await page.locator('.reply', { hasText: /Correct\./ }).waitFor();
   const code = await page.locator('.code textarea[readonly]').inputValue();
-  const marks = quorumscope(['check', '-', '--csv', '--word', 'ds27', '--lesson', 'cli/tests/variants.md'], code);
+  const marks = quorumscope(['check', '-', '--csv', '--keyword', 'ds27', '--lesson', 'cli/tests/variants.md'], code);
   assert.equal(marks.status, 0, marks.stdout);
   assert.match(marks.stdout, /week5\.when,reproduced,,yes,/);
+  const checker = await openPage({ path: `?checker${link.slice(link.indexOf('#'))}`, calm: true });
+  await checker.getByLabel('Or paste result codes').fill(code);
+  await checker.getByRole('button', { name: 'Check codes' }).click();
+  await checker.locator('.student').getByRole('button').click();
+  assert.equal(await checker.locator('.checker-steps .right').innerText(), 'Right answer');
   // The same lesson without the student's name in the link, and a corrected id.
   await page.goto(new URL(`?step=1&keyword=ds27${link.slice(link.indexOf('#'))}`, page.url()).href);
   await page.locator('.code > summary').click();

@@ -39,8 +39,8 @@ pub(super) fn results(checker: &Checker, link: &Scope<Checker>) -> Html {
                 if !report.book.students.is_empty() { <Table report={report.clone()} /> }
             }
             <p class="hint">
-                { t!("Every run that claims to reach a goal is replayed. Answers to questions cannot be verified, \
-                    and a code does not prove who made a run.") }
+                { t!("Every run that claims to reach a goal is replayed. Questions in your own lessons are graded by their key; \
+                    other answers are self-reported. A code does not prove who made a run.") }
                 { " " }{ t!("Nothing leaves this device, and nothing is kept when you close the tab.") }
             </p>
         </section>

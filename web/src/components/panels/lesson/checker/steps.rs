@@ -4,7 +4,7 @@ use super::report::Report;
 use crate::browser::window;
 use quorumscope_core::course::code::Finding;
 use quorumscope_core::course::gradebook::{Mark, Student, place};
-use quorumscope_core::course::lesson::Task;
+use quorumscope_core::course::lesson::{Figures, Task};
 use quorumscope_core::export::link;
 use quorumscope_core::t;
 use yew::prelude::*;
@@ -41,6 +41,7 @@ fn row(report: &Report, student: &Student, mark: &Mark) -> Html {
     let title = step.map_or(&mark.step, |step| &step.title);
     let class = mark.right.map(|it| if it { "right" } else { "missed" });
     let record = student.progress().and_then(|it| it.steps.get(&mark.step));
+    let chosen = step.and_then(|step| option_text(&step.task, record?.first?));
     let run = record.and_then(|record| record.run.as_ref());
     // Link only to a valid encoded scenario: arbitrary text in the fragment would let a student
     // choose what the link opens.
@@ -54,7 +55,7 @@ fn row(report: &Report, student: &Student, mark: &Mark) -> Html {
             <td class={classes!(class)}>{ result(mark, step.map(|step| &step.task)) }{ mark.stars().map(stars) }</td>
             <td>{ mark.tries }</td>
             <td class="typed">
-                { mark.typed.clone() }
+                { chosen.unwrap_or_else(|| mark.typed.clone()) }
                 if let Some(run) = run {
                     <a href={format!("{}#s={run}", window::base_url())} target="_blank" rel="noopener">{ t!("Open the run in a new tab") }</a>
                 }
@@ -63,10 +64,22 @@ fn row(report: &Report, student: &Student, mark: &Mark) -> Html {
     }
 }
 
+/// The number and text of an option, if the task is multiple choice.
+fn option_text(task: &Task, index: u8) -> Option<String> {
+    let (Task::Choice(options), index) = (task, usize::from(index)) else {
+        return None;
+    };
+    let text = options.get(index)?.text.plain(&Figures::default());
+    Some(format!("({}) {text}", index + 1))
+}
+
 /// A step's result in a few words.
 fn result(mark: &Mark, task: Option<&Task>) -> &'static str {
     let is_goal = matches!(task, Some(Task::Goal(_)));
+    let is_question = task.is_some() && !is_goal;
     match (mark.finding, mark.right) {
+        (Finding::Reproduced(_), _) if is_question => t!("Right answer"),
+        (Finding::NotReproduced, _) if is_question => t!("Wrong answer"),
         (Finding::Unknown, _) => t!("Unknown step"),
         (Finding::Reproduced(_), _) => t!("Goal reached in the replay"),
         (Finding::NotReproduced, _) => t!("The replay misses the goal"),
