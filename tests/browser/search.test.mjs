@@ -116,3 +116,12 @@ test('an example opens with the panel that shows its term', async () => {
     await becomes(() => page.locator('#bottom-panel').inputValue(), panel);
   }
 });
+
+test("an instructor's words find the commands for teaching", async () => {
+  const page = await openPage({ path: '?autoplay=0' });
+  await page.getByRole('button', { name: 'Search', exact: true }).click();
+  for (const [word, name] of [['quiz', 'Write a lesson'], ['present', 'Projector mode'], ['grading', 'Check result codes'], ['pdf', 'Files']]) {
+    await page.locator('dialog[open] input').fill(word);
+    await page.locator('.result').getByRole('button', { name }).waitFor();
+  }
+});

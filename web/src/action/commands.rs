@@ -127,7 +127,7 @@ pub(crate) fn tools(view: &View) -> Vec<Command> {
             Dialog::Editor(EditorStart::Resume),
         ),
         Command::dialog(view, text!("Files: save, open"), Dialog::Files).keywords(text!(
-            "export, import, download, image, video, print, offline"
+            "export, import, download, image, video, print, offline, PDF, PNG, SVG, GIF, CSV, LaTeX"
         )),
         Command::new(
             text!("Draw a partition"),
@@ -182,9 +182,13 @@ pub(crate) fn teaching(view: &View) -> Vec<Command> {
             text!("Write a lesson"),
             Change::Study(CourseAction::Edit(None)),
         )
+        .keywords(text!(
+            "instructor, teacher, assignment, homework, quiz, SCORM, Moodle"
+        ))
         .enabled(view.ui.may_open(Dialog::LessonEditor)),
-        Command::dialog(view, text!("Check result codes"), Dialog::Checker)
-            .keywords(text!("marking, grades")),
+        Command::dialog(view, text!("Check result codes"), Dialog::Checker).keywords(text!(
+            "instructor, teacher, assignment, marking, grades, grading"
+        )),
     ])
 }
 
@@ -196,7 +200,9 @@ pub(crate) fn page(view: &View) -> Vec<Command> {
             Theme::Light => Command::new(text!("Dark theme"), UiAction::SetTheme(Theme::Dark)),
             Theme::Dark => Command::new(text!("Light theme"), UiAction::SetTheme(Theme::Light)),
         },
-        Command::new(text!("Projector mode"), UiAction::Projector(!projector)).checked(projector),
+        Command::new(text!("Projector mode"), UiAction::Projector(!projector))
+            .keywords(text!("presentation, lecture, slides"))
+            .checked(projector),
         Command::dialog(view, text!("Help and keys"), Dialog::Help)
             .keywords(text!("keyboard, shortcuts, legend")),
     ]
