@@ -1,54 +1,132 @@
 //! Gantt charts; overlapping intervals are stacked.
 
-use super::{Frame, block, label_block, legend, row_labels, x_axis};
+use super::{Frame, block, fill_area, label_block, legend, rectangle, row_labels, x_axis};
 use crate::geometry::at;
 use crate::scene::measure::SMALL;
 use crate::scene::{Ink, Scene};
-use quorumscope_core::analysis::chart::{Lanes, Piece};
+use quorumscope_core::analysis::chart::{Lanes, Look, Piece};
 use quorumscope_core::analysis::metric::Unit;
 use quorumscope_core::engine::base::time::Time;
+use std::cmp::Reverse;
 
 /// Keeps short intervals visible.
 const MIN_BAR_WIDTH: f32 = 1.5;
 const MAX_BAR_HEIGHT: f32 = 26.0;
+/// The least height of a bar with a label.
+const LABELLED_HEIGHT: f32 = SMALL + 0.5;
+/// How much of a bar's height must show beside a bar that covers it.
+const MIN_OFFSET: f32 = 2.5;
+/// Lower rows than this have no gaps, which would make a moiré.
+const DENSE: f32 = 4.0;
+/// The least width and height of a failure in dense rows.
+const MIN_FAILURE_SIZE: f32 = 2.5;
 
 pub(super) fn draw(scene: &mut Scene, shape: &Lanes, frame: Frame) {
     legend(scene, shape.states, frame);
-    let max = frame.axes.x;
-    x_axis(scene, max, Unit::Ms, frame);
-    for (index, (_, intervals)) in shape.rows.iter().enumerate() {
-        let (top, row_height) = frame.row(index, shape.rows.len());
-        let (layers, count) = layers(intervals);
-        let height = ((row_height - 2.0).max(1.0) / count.max(1) as f32).min(MAX_BAR_HEIGHT);
-        let top = top + (row_height - height * count as f32) / 2.0;
-        for (interval, layer) in intervals.iter().zip(layers) {
-            let left = frame.x(interval.from.ms(), max);
-            let width = frame.x(interval.to.ms(), max) - left;
-            let top = top + height * layer as f32;
-            let look = shape.states[usize::from(interval.state)].look;
-            block(
-                scene,
-                (left, top),
-                ((width - 0.5).max(MIN_BAR_WIDTH), height - 0.5),
-                look,
-            );
-            let middle = at(left + width / 2.0, top + height / 2.0);
-            let named = label_block(scene, &interval.name, middle, (width, height - 0.5), look);
-            // Shorten ticks under a label, so that they do not cross the text.
-            let tick_top = if named { middle.y + SMALL / 2.0 } else { top };
-            let bottom = top + height - 0.5;
-            for tick in &interval.ticks {
-                let x = frame.x(tick.ms(), max);
-                scene.line(
-                    at(x, tick_top.min(bottom - 2.0)),
-                    at(x, bottom),
-                    Ink::Paper,
-                    1.5,
-                );
-            }
-        }
+    x_axis(scene, frame.axes.x, Unit::Ms, frame);
+    match frame.row(0, shape.rows.len()).1 < DENSE {
+        true => areas(scene, shape, frame),
+        false => (0..shape.rows.len()).for_each(|index| lane(scene, shape, index, frame)),
     }
     row_labels(scene, shape.rows.iter().map(|(head, _)| head), frame);
+}
+
+/// The x coordinates of an interval's ends.
+fn ends(interval: &Piece, frame: Frame) -> (f32, f32) {
+    let x = |time: Time| frame.x(time.ms(), frame.axes.x);
+    (x(interval.from), x(interval.to))
+}
+
+/// Draws dense rows as one path for each state, with failures on top of the others.
+fn areas(scene: &mut Scene, shape: &Lanes, frame: Frame) {
+    let mut outlines = vec![Vec::new(); shape.states.len()];
+    for (index, (_, intervals)) in shape.rows.iter().enumerate() {
+        let (top, height) = frame.row(index, shape.rows.len());
+        for interval in intervals {
+            let (state, (left, right)) = (usize::from(interval.state), ends(interval, frame));
+            let min = match shape.states[state].look {
+                Look::Bad => (MIN_FAILURE_SIZE, MIN_FAILURE_SIZE),
+                _ => (MIN_BAR_WIDTH, 0.0),
+            };
+            let size = ((right - left).max(min.0), height.max(min.1));
+            outlines[state].extend(rectangle((left, top), size));
+        }
+    }
+    let mut failures = Vec::new();
+    for (key, outline) in shape.states.iter().zip(outlines) {
+        match key.look {
+            Look::Bad => failures.extend(outline),
+            Look::Good => {
+                scene.path(outline, Some(Ink::Good), None).faded(0.3);
+            }
+            look => fill_area(scene, outline, look),
+        }
+    }
+    fill_area(scene, failures, Look::Bad);
+}
+
+/// The height of a bar and the offset between `count` layers. Layers overlap if that makes room for
+/// labels.
+fn stacking(room: f32, count: usize) -> (f32, f32) {
+    let even = (room / count.max(1) as f32).min(MAX_BAR_HEIGHT);
+    let offset = (room - LABELLED_HEIGHT) / (count.max(2) - 1) as f32;
+    match even < LABELLED_HEIGHT && offset >= MIN_OFFSET {
+        true => (LABELLED_HEIGHT, offset),
+        false => (even, even),
+    }
+}
+
+/// Draws the intervals of one row.
+fn lane(scene: &mut Scene, shape: &Lanes, row: usize, frame: Frame) {
+    let (top, row_height) = frame.row(row, shape.rows.len());
+    let intervals = &shape.rows[row].1;
+    let (layers, count) = layers(intervals);
+    let (height, offset) = stacking(row_height - 2.0, count);
+    let top = top + (row_height - height - offset * (count as f32 - 1.0)) / 2.0;
+    let mut bars: Vec<(usize, &Piece)> = layers.into_iter().zip(intervals).collect();
+    // Short bars come last, so that long ones do not cover them.
+    bars.sort_by_key(|(_, it)| Reverse(it.to.since(it.from)));
+    for (index, (layer, interval)) in bars.iter().enumerate() {
+        let (left, right) = ends(interval, frame);
+        let top = top + offset * *layer as f32;
+        let look = shape.states[usize::from(interval.state)].look;
+        let size = ((right - left - 0.5).max(MIN_BAR_WIDTH), height - 0.5);
+        let mut free = (left, right);
+        if offset < height {
+            let edge = Some((Ink::Paper, 1.0));
+            scene.path(rectangle((left, top), size), Some(Ink::Paper), edge);
+            if size.0 > SMALL {
+                let covers = bars[index + 1..].iter().map(|(_, it)| ends(it, frame));
+                free = covers.fold(free, uncovered);
+            }
+        }
+        block(scene, (left, top), size, look);
+        let middle = at(free.0.midpoint(free.1), top + height / 2.0);
+        // A name that does not fit loses what follows its comma.
+        let short = interval.name.split(',').next();
+        let mut label = |name| label_block(scene, name, middle, (free.1 - free.0, size.1), look);
+        let named = label(interval.name.as_str()) || short.is_some_and(label);
+        // Shorten ticks under a label, so that they do not cross the text.
+        let tick_top = if named { middle.y + SMALL / 2.0 } else { top };
+        let bottom = top + size.1;
+        for tick in &interval.ticks {
+            let x = frame.x(tick.ms(), frame.axes.x);
+            scene.line(
+                at(x, tick_top.min(bottom - 2.0)),
+                at(x, bottom),
+                Ink::Paper,
+                1.5,
+            );
+        }
+    }
+}
+
+/// The wider of the two parts of a span that lie beside `cover`.
+fn uncovered((left, right): (f32, f32), cover: (f32, f32)) -> (f32, f32) {
+    match cover.0 - left > right - cover.1 {
+        true => (left, right.min(cover.0)),
+        false => (left.max(cover.1), right),
+    }
 }
 
 /// Assigns overlapping intervals to different layers. Returns each one's layer, and the layer

@@ -27,9 +27,11 @@ pub(super) fn draw(scene: &mut Scene, shape: &Matrix, frame: Frame) {
         if pair[0].0.group != pair[1].0.group {
             let y = frame.row(index + 1, shape.rows.len()).0.round();
             let end = at(frame.right, y);
+            // Staggered labels leave no gap for the line.
+            let start = if frame.stagger > 0.0 { frame.left } else { 8.0 };
             match dense {
                 true => scene.line(at(frame.left, y), end, Ink::Paper, 2.0),
-                false => scene.line(at(8.0, y), end, Ink::Edge, 1.0).dashed(),
+                false => scene.line(at(start, y), end, Ink::Edge, 1.0).dashed(),
             };
         }
     }

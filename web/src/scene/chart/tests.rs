@@ -4,7 +4,7 @@ use super::*;
 use crate::geometry::Rect;
 use crate::scene::Mark;
 use quorumscope_core::analysis::chart::sweep::{Sweep, Sweeping};
-use quorumscope_core::analysis::chart::{Axis, Bars, Chart, Head, Pick, Source};
+use quorumscope_core::analysis::chart::{Axis, Bars, Chart, Head, Lanes, Pick, Piece, Source};
 use quorumscope_core::engine::base::time::Time;
 use quorumscope_core::engine::scenario::Scenario;
 use quorumscope_core::engine::world::{World, open};
@@ -211,5 +211,69 @@ fn cursor_rows_match_the_labels_of_sixteen_logs() {
             let (_, y) = frame.normalize(name.unwrap().offset(10.0, 0.0)).unwrap();
             assert_eq!((y * 16.0) as usize, row);
         }
+    }
+}
+
+/// A Gantt chart of 1000 ms with equal rows. An interval is a name, its ends, and whether it is a
+/// failure.
+fn gantt(rows: usize, intervals: &[(&str, u64, u64, bool)]) -> Scene {
+    const STATES: &[Key] = &[
+        Key {
+            name: "up",
+            look: Look::Good,
+        },
+        Key {
+            name: "down",
+            look: Look::Bad,
+        },
+    ];
+    let piece = |&(name, from, to, failed): &(&str, u64, u64, bool)| Piece {
+        from: Time(from * 1000),
+        to: Time(to * 1000),
+        state: failed.into(),
+        name: name.into(),
+        ticks: Vec::new(),
+    };
+    let shape = Shape::Lanes(Lanes {
+        until: Time(1_000_000),
+        states: STATES,
+        rows: vec![(Head::default(), intervals.iter().map(piece).collect()); rows],
+    });
+    let says = String::new();
+    chart(&Plot { says, shape }, SIZES[0], None)
+}
+
+#[test]
+fn concurrent_intervals_keep_their_labels_in_low_rows() {
+    let scene = gantt(
+        6,
+        &[
+            ("reduce", 0, 1000, false),
+            ("map, attempt 2", 450, 550, false),
+        ],
+    );
+    for name in ["reduce", "map"] {
+        let is_label = |mark: &&Mark| matches!(mark, Mark::Text { text, .. } if text == name);
+        assert_eq!(scene.marks.iter().filter(is_label).count(), 6, "{name}");
+    }
+    assert_eq!(illegible(&scene, SIZES[0]), [""; 0]);
+}
+
+#[test]
+fn a_short_outage_is_drawn_over_its_neighbours() {
+    for rows in [3, 100] {
+        let scene = gantt(
+            rows,
+            &[
+                ("", 0, 500, false),
+                ("", 500, 501, true),
+                ("", 501, 1000, false),
+            ],
+        );
+        let topmost = scene.marks.iter().rev().find_map(|mark| match mark {
+            Mark::Path { fill, .. } => *fill,
+            _ => None,
+        });
+        assert_eq!(topmost, Some(Ink::Bad), "{rows} rows");
     }
 }
