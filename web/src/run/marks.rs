@@ -26,7 +26,7 @@ pub const TICKS: [(&str, &str); 6] = [
     ),
     ("order", text!("a fault or other action began")),
     ("lifted", text!("a fault or other action ended")),
-    ("bad", text!("a property was violated")),
+    ("bad", text!("one of the first violations of a property")),
     ("note", text!("a note by the scenario's author")),
 ];
 

@@ -1,5 +1,6 @@
 //! The caption under the stage, and the hint of the active tool.
 
+use super::transport::instant;
 use crate::action::{History, UiAction};
 use crate::browser::icons::icon;
 use crate::components::PageContext;
@@ -15,7 +16,6 @@ use quorumscope_core::analysis::overview::Occurs;
 use quorumscope_core::engine::check::verdict::stall_so_far;
 use quorumscope_core::engine::model::protocol::NodeId;
 use quorumscope_core::engine::model::workload::REQUESTS;
-use quorumscope_core::engine::text::language::decimal;
 use quorumscope_core::systems::comparison::short_title;
 use quorumscope_core::t;
 use yew::prelude::*;
@@ -29,12 +29,13 @@ pub fn caption(context: &PageContext) -> Html {
         .as_deref()
         .filter(|_| current.is_none());
     let bad = line.is_some_and(|line| line.tone == Tone::Violation);
-    let when = line.map(|line| format!("{} ms", decimal(line.last.1.ms(), 1)));
+    let when = line.map(|line| instant(line.last.1));
     let text = match (line, current) {
         (Some(line), _) => line.text.clone(),
         (_, Some(current)) => current,
-        _ if context.view.present.events > 0 => t!("Messages are in flight.").into(),
-        _ => opening(&context.view),
+        _ if context.view.present.events == 0 => opening(&context.view),
+        _ if context.view.present.flights.is_empty() => t!("The nodes are waiting.").into(),
+        _ => t!("Messages are in flight.").into(),
     };
     let why = line.and_then(|line| line.why.clone()).unwrap_or_default();
     let mut phases = context.view.phases.iter();

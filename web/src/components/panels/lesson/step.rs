@@ -92,8 +92,8 @@ fn goal_task(page: &Page<'_>, goal: &Goal, fixed_runs: usize) -> Html {
             "Change parameters in \"Settings\" and inject faults in \"Faults\". Then play, or go to the end."
         ),
         (true, false) => t!(
-            "Right-click a node, link or message, or open \"Faults\". Undo removes a fault. Then play, \
-                or go to the end."
+            "Select a node, link or message and press \"Actions…\", or open \"Faults\". Undo removes a \
+                fault. Then play, or go to the end."
         ),
         (false, true) => t!("Change parameters in \"Settings\". Then play, or go to the end."),
         (false, false) => t!("Press play."),
