@@ -38,10 +38,14 @@ fn written(run: &Run<'_>, ballot: Ballot) -> Text {
     .or(ballot.name(run.membership()))
 }
 
+fn nothing() -> Text {
+    Text::from(t!("nothing")).or("–")
+}
+
 fn promised_row(run: &Run<'_>, acceptor: &Acceptor) -> Row {
-    let ballot = acceptor
-        .promised()
-        .map_or_else(|| t!("nothing").into(), |it| written(run, it));
+    let ballot = acceptor.promised().map_or_else(nothing, |it| {
+        Text::from(it.name(run.membership())).or(it.number.to_string())
+    });
     Row::Line(t!("promised").into(), ballot)
 }
 
@@ -71,7 +75,7 @@ fn accepted_row(run: &Run<'_>, acceptor: &Acceptor) -> Row {
         }
     };
     let note = match last.last() {
-        None => t!("nothing").into(),
+        None => nothing(),
         Some(it) if is_chosen(it) && !is_multi(run) => Text::from(t!("chosen")).observed(),
         Some(_) => Text::default(),
     };

@@ -25,7 +25,7 @@ fn cards_show_ballots_values_and_replies() {
         &adopt,
         115,
         2,
-        &["promised, ballot 2 of P4", "X for slot 1 in ballot 1"],
+        &["promised, (2, P4)", "X for slot 1 in ballot 1"],
     );
     assert_card(&adopt, 125, 4, &["proposes X", "not its own Y"]);
     let multi = preset("multi");
