@@ -6,7 +6,8 @@ use crate::miner::Miner;
 use crate::settings::Settings;
 use crate::spec::{EXTENSIONS, strategy};
 use crate::{SPEC, stage};
-use quorumscope_engine::base::rng::mix;
+use quorumscope_engine::base::rng::{mix, unit};
+use quorumscope_engine::base::time::Span;
 use quorumscope_engine::model::extensions::Extensions;
 use quorumscope_engine::model::knob::Args;
 use quorumscope_engine::model::membership::Membership;
@@ -15,7 +16,6 @@ use quorumscope_engine::model::protocol::{
 };
 use quorumscope_engine::model::spec::Spec;
 use quorumscope_engine::model::stage::Staging;
-use quorumscope_engine::network::latency::exponential;
 use quorumscope_engine::text;
 use std::rc::Rc;
 
@@ -144,7 +144,8 @@ impl Node {
     fn schedule_block(&mut self, out: &mut Out<Self>) {
         if let Some(mean) = self.miner.context.settings.mean_interval(self.id()) {
             self.random_state = mix(self.random_state.wrapping_add(1));
-            out.set_timer((), exponential(mean, self.random_state));
+            let micros = libm::round(mean.0 as f64 * -libm::log(unit(self.random_state)));
+            out.set_timer((), Span(micros as u64).min(Span::MAX));
         }
     }
 
