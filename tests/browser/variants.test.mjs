@@ -72,7 +72,6 @@ test('a personal link leads to a code that is marked right, and another id reope
   const checker = await openPage({ path: `?checker${link.slice(link.indexOf('#'))}`, calm: true });
   await checker.getByLabel('Or paste result codes').fill(code);
   await checker.getByRole('button', { name: 'Check codes' }).click();
-  await checker.locator('.student').getByRole('button').click();
   assert.equal(await checker.locator('.checker-steps .right').innerText(), 'Right answer');
   // The same lesson without the student's name in the link, and a corrected id.
   await page.goto(new URL(`?step=1&keyword=ds27${link.slice(link.indexOf('#'))}`, page.url()).href);
