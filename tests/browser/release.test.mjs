@@ -7,7 +7,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { after, before, test } from 'node:test';
 import { pathToFileURL } from 'node:url';
-import { command } from './controls.mjs';
+import { command, openPanel } from './controls.mjs';
 import { accessible, fitsSideways, hasStarted, openPage } from './harness.mjs';
 
 /** What `cargo xtask release` made, or a draft of it. */
@@ -86,6 +86,9 @@ test('the one file writes files, too', async () => {
 test('the one file speaks other languages, too', async () => {
   const page = await openPage({ url: `${pathToFileURL(file)}?lang=de` });
   await page.getByRole('button', { name: 'Teilen', exact: true }).waitFor();
+  const service = await openPage({ url: `${pathToFileURL(file)}?lang=de&protocol=service&autoplay=0` });
+  await openPanel(service, 'Szenarien');
+  await service.locator('.card.run', { hasText: 'Warteschlange' }).first().waitFor();
 });
 
 test('the one file waits for a click where its address says so', async () => {

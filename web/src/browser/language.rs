@@ -44,6 +44,15 @@ pub async fn load(part: &str) -> bool {
     catalogue.is_ok_and(|catalogue| load_catalogue(&code, Uint8Array::new(&catalogue).to_vec()))
 }
 
+/// Loads the catalogues of the systems that are compiled in, as no part will be fetched for them.
+#[cfg(not(feature = "split"))]
+pub(crate) async fn load_built_in_systems() {
+    // The default system's texts are in the main catalogue.
+    for system in &quorumscope_core::systems::LISTED[1..] {
+        load(&format!("-{}", system.name)).await;
+    }
+}
+
 /// Passes the translation catalogue to the `files` wasm module, once, so that its errors are
 /// translated.
 pub async fn share_with_files() {

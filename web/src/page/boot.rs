@@ -42,6 +42,8 @@ pub fn start() {
     quorumscope_core::systems::add(quorumscope_echo::SYSTEM);
     wasm_bindgen_futures::spawn_local(async {
         let translated = language::load("").await;
+        #[cfg(not(feature = "split"))]
+        language::load_built_in_systems().await;
         let startup = Startup::of_address().await;
         startup::apply_layout_classes(&startup.options);
         theme::set_projector_mode(startup.options.projector);
