@@ -137,8 +137,11 @@ impl Drawing<'_> {
     /// Draws in order of importance, because a text without room is left out.
     fn draw(&mut self, picture: &Illustration) {
         let has_discs = self.layout.cards.is_empty();
-        let is_small = |it: &NodePlace| it.radius < discs::MIN_ANNOTATED_RADIUS;
-        let has_dots = self.present.board.is_field() && self.layout.nodes.iter().all(is_small);
+        // A field numbers all of its nodes or none.
+        let highest = (self.layout.nodes.len() - 1).to_string();
+        let is_small = |it: &NodePlace| discs::fit_name(&highest, it.radius).is_none();
+        let has_dots =
+            self.present.board.is_field() && self.layout.nodes.first().is_some_and(is_small);
         if has_dots {
             self.dots(&picture.discs);
         } else if has_discs {

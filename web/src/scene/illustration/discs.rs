@@ -16,10 +16,10 @@ use quorumscope_core::engine::model::stage::{Text, Tone};
 use std::f32::consts::TAU;
 
 /// Smaller discs are too crowded for captions and tags, unless they are selected.
-pub(super) const MIN_ANNOTATED_RADIUS: f32 = 8.0;
+const MIN_ANNOTATED_RADIUS: f32 = 8.0;
 
 /// The text and font size of a name in a disc: `N28`, or else `28`.
-fn fit_name(name: &str, radius: f32) -> Option<(String, f32)> {
+pub(super) fn fit_name(name: &str, radius: f32) -> Option<(String, f32)> {
     let room = 2.0 * radius - 3.0;
     let fit = |name: &str| {
         let size = (room * 0.9 / width(name, 1.0, true)).min(radius * 0.8);

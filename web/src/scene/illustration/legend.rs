@@ -29,7 +29,7 @@ const RING: &[Sample] = &[
         text!("a tinted node is active; the arc is the time left until its timeout"),
         |it| {
             disc(it, |disc| {
-                (disc.shade, disc.meter) = (Tone::Active, Some(0.7))
+                (disc.shade, disc.meter) = (Tone::Active, Some(0.7));
             });
         },
     ),
@@ -51,7 +51,7 @@ const POINTERS: &[Sample] = &[
         |it| between(it, Shape::Arrow(ARROW)),
     ),
     (text!("a key or a token that a node holds"), |it| {
-        between(it, Shape::Tags(LEFT, vec!["K7".into()]))
+        between(it, Shape::Tags(LEFT, vec!["K7".into()]));
     }),
 ];
 
@@ -67,10 +67,10 @@ const CIRCLE: &[Sample] = &[
         );
     }),
     (text!("the identifiers that a node owns"), |it| {
-        it.shapes(&[Shape::Scale(8), Shape::Sector(0.1, 0.4)])
+        it.shapes(&[Shape::Scale(8), Shape::Sector(0.1, 0.4)]);
     }),
     (text!("a node that has not joined"), |it| {
-        _ = disc(it, |disc| disc.hollow = true)
+        _ = disc(it, |disc| disc.hollow = true);
     }),
 ];
 
@@ -131,20 +131,20 @@ const PLOT: &[Sample] = &[(text!("solid: this run; dashed: the prediction"), |it
 
 const TREE: &[Sample] = &[
     (text!("a confirmed block, in its miner's colour"), |it| {
-        block(it, Branch::Main, "")
+        block(it, Branch::Main, "");
     }),
     (
         text!("a block with two of the three confirmations that it needs"),
         |it| block(it, Branch::Main, "2/3"),
     ),
     (text!("a stale block, which no miner extends"), |it| {
-        block(it, Branch::Stale, "")
+        block(it, Branch::Stale, "");
     }),
     (text!("a block that a reorganization dropped"), |it| {
-        block(it, Branch::Dropped, "")
+        block(it, Branch::Dropped, "");
     }),
     (text!("a block that an attacker withholds"), |it| {
-        block(it, Branch::Hidden, "")
+        block(it, Branch::Hidden, "");
     }),
     (text!("a miner, next to the block that it extends"), |it| {
         tree::marker(
