@@ -112,3 +112,53 @@ test('a Chord ring takes identifiers, keys, a lookup and a join', async () => {
   const { settings, script: [lookup, join] } = await scenarioOf(page, (it) => it.script?.length === 2);
   assert.deepEqual([settings.keys, settings.outside, lookup.key, join.node, join.via], [[24, 30], [2], 54, 2, undefined]);
 });
+
+test('an update of a replicated set reaches only the peer that is called', async () => {
+  const page = await openPage({ path: '?protocol=gossip&nodes=3&data_type=or-set&period_ms=0&updates=0&autoplay=0' });
+  await choose(page, 0, 'More actions');
+  await page.getByRole('menuitem', { name: /^Update the replica…/ }).click();
+  await page.locator('#knob-op').selectOption('add');
+  await page.locator('#knob-value').selectOption('Q');
+  await accessible(page);
+  await apply(page);
+  await script(page, 1);
+  await choose(page, 0, /^Call a peer/);
+  await page.locator('#knob-to').selectOption('2');
+  await apply(page);
+  const [update, call] = await script(page, 2);
+  assert.deepEqual([update.op, update.value, call.do, call.to], ['add', 'Q', 'gossip', 2]);
+  await toTheEnd(page);
+  await becomes(() => says(page, 2, '{Q}'), true);
+  assert.equal(await says(page, 1, '{Q}'), false);
+});
+
+test('miners take their power, an attack and the blocks that they find', async () => {
+  const page = await openPage({ path: '?protocol=nakamoto&block_ms=0&autoplay=0' });
+  await enterList(page, 'power', '4, 3, 2, 1');
+  await scenarioOf(page, (it) => it.settings.power?.join() === '4,3,2,1');
+  await choose(page, 3, 'More actions');
+  await page.getByRole('menuitem', { name: /^Make Byzantine/ }).click();
+  await page.locator('#knob-behaviour').selectOption('double-spend');
+  await page.locator('#knob-give_up').fill('4');
+  await apply(page);
+  await script(page, 1);
+  await choose(page, 3, /^Find a block/);
+  await script(page, 2);
+  await choose(page, 1, /^Find a block/);
+  const [attack] = await script(page, 3);
+  assert.deepEqual([attack.node, attack.behaviour, attack.give_up], [3, 'double-spend', 4]);
+  await toTheEnd(page);
+  await becomes(() => says(page, 0, '1.1'), true);
+  assert.equal(await says(page, 0, '3.1'), false);
+});
+
+test("the first Byzantine miner is the one that has the attacker's power", async () => {
+  const page = await openPage({ path: '?protocol=nakamoto&attacker=2&autoplay=0' });
+  await openPanel(page, 'Settings');
+  const count = page.locator('#traitors');
+  if (!await count.isVisible()) await page.locator('summary', { hasText: 'Byzantine faults' }).click();
+  await count.fill('1');
+  await count.press('Enter');
+  const [{ node, behaviour }] = await script(page, 1);
+  assert.deepEqual([node, behaviour], [2, 'double-spend']);
+});

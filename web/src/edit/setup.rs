@@ -88,7 +88,8 @@ fn is_initial_corruption(action: &FaultInjection, membership: &Membership) -> bo
 
 /// The scenario with `count` Byzantine nodes of this behaviour.
 ///
-/// Existing ones are kept; new ones are chosen by descending id, so the initial leader comes last.
+/// Existing ones are kept. The node in the setting `attacker` is chosen next, then others by
+/// descending id, so the initial leader comes last.
 #[must_use]
 pub fn with_byzantine_count(scenario: &Scenario, count: usize, behaviour: &str) -> Scenario {
     let mut chosen: Vec<NodeId> = byzantine_nodes(scenario)
@@ -97,7 +98,9 @@ pub fn with_byzantine_count(scenario: &Scenario, count: usize, behaviour: &str) 
         .collect();
     chosen.truncate(count);
     let corruptible: Vec<NodeId> = scenario.cast.matching(NodeFilter::Serving).collect();
-    for node in corruptible.into_iter().rev() {
+    let attacker = scenario.settings.number("attacker");
+    let attacker = attacker.and_then(|index| corruptible.get(index as usize));
+    for &node in attacker.into_iter().chain(corruptible.iter().rev()) {
         if chosen.len() < count && !chosen.contains(&node) {
             chosen.push(node);
         }

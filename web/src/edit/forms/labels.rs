@@ -27,6 +27,7 @@ const FIELDS: &[&str] = &[
     text!("Extra delay"),
     text!("From"),
     text!("From round"),
+    text!("Give up when behind by"),
     text!("Groups"),
     text!("Hold"),
     text!("How"),

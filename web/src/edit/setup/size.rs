@@ -67,6 +67,11 @@ fn resized(scenario: &Scenario, membership: Membership) -> (Scenario, Vec<Script
                 .with(&scenario.settings, parameter.name, value);
         }
     }
+    if let Some(Value::Numbers(weights)) = changed.settings.0.get_mut("power")
+        && let [_, .., last] = weights[..]
+    {
+        weights.resize(membership.servers().into(), last);
+    }
     preserve_regions(&mut changed, scenario);
     (changed, lost)
 }
@@ -212,6 +217,17 @@ mod tests {
         let mut scenario = plain(nodes);
         scenario.script = parse_actions(entries, &scenario).expect("a sound script");
         scenario
+    }
+
+    #[test]
+    fn new_miners_get_the_power_of_the_last_one() {
+        let text = r#"{ "protocol": "nakamoto", "nodes": 3, "settings": { "power": [5, 3, 2] } }"#;
+        let scenario = Scenario::parse(text).unwrap();
+        assert_eq!(
+            with_nodes(&scenario, 4).settings.numbers("power"),
+            [5, 3, 2, 2]
+        );
+        assert_eq!(with_nodes(&scenario, 2).settings.numbers("power"), [5, 3]);
     }
 
     #[test]

@@ -36,13 +36,22 @@ pub(super) fn byzantine_fields(context: &PageContext) -> Html {
     }
 }
 
+/// The behaviour of the first Byzantine node, until the user chooses one.
+fn default_behaviour(scenario: &Scenario) -> &'static str {
+    let spec = scenario.spec;
+    let behaviour = spec
+        .behaviour("silent")
+        .or(spec.behaviours.first().copied());
+    behaviour.map_or("", |it| it.name)
+}
+
 /// The field for the number of Byzantine nodes.
 pub(super) fn count(context: &PageContext) -> NumberProps {
     let scenario = &context.view.scenario;
     let change = edit(context, "traitors", |scenario, count: &f64| {
         let behaviour = byzantine_nodes(scenario)
             .first()
-            .map_or("silent", |found| found.1);
+            .map_or(default_behaviour(scenario), |found| found.1);
         with_byzantine_count(scenario, *count as usize, behaviour)
     });
     let max = f64::from(scenario.servers());
@@ -65,7 +74,9 @@ pub(super) type ToggleNode = dyn Fn(&Scenario, NodeId) -> Scenario;
 fn node_toggles(context: &PageContext, all: &[NodeId], found: &[(NodeId, &'static str)]) -> Html {
     let toggle = Rc::new(|scenario: &Scenario, node: NodeId| {
         let now = byzantine_nodes(scenario);
-        let behaviour = now.first().map_or("silent", |found| found.1);
+        let behaviour = now
+            .first()
+            .map_or(default_behaviour(scenario), |found| found.1);
         let mut chosen: Vec<NodeId> = now.into_iter().map(|(node, _)| node).collect();
         match chosen.iter().position(|other| *other == node) {
             Some(index) => {

@@ -74,6 +74,7 @@ fn ListInput(props: &ListProps) -> Html {
 fn with_list(scenario: &Scenario, name: &'static str, value: Option<Value>) -> Scenario {
     let nodes = match &value {
         Some(Value::Numbers(ids)) if name == "ids" => ids.len(),
+        Some(Value::Numbers(weights)) if name == "power" && weights.len() > 1 => weights.len(),
         Some(Value::Groups(sets)) => sets.len(),
         _ => scenario.servers().into(),
     };
