@@ -237,6 +237,7 @@ const NOT_PROVIDED: &[(&str, &[&str])] = &[
     ("clocks", &["close"]),
     ("generals", &["unanimity"]),
     ("mutex", &["fenced-writes"]),
+    ("nakamoto", &["finality", "agreement"]),
     ("service", &["no-single-point"]),
     ("store", &["atomic", "converges"]),
     ("vote", &["termination"]),

@@ -313,6 +313,18 @@ fn the_closed_forms_agree_with_the_measurements() {
 }
 
 #[test]
+fn a_chart_draws_both_closed_forms_of_a_metric() {
+    let scenario = json!({ "protocol": "nakamoto", "latency": { "model": "constant", "ms": 1 },
+        "script": [{ "do": "corrupt", "node": 0, "behaviour": "double-spend", "give_up": 30 }] });
+    let flags = "--vary confirmations=1..3 --seeds 1 --metric attack_success --svg";
+    let svg = call("sweep", &scenario.to_string(), flags).out;
+    assert_eq!(svg.matches(">closed form: ").count(), 2, "{svg}");
+    // One dotted line is in the legend.
+    let dotted = r#"stroke-width="2" stroke-dasharray="2 3""#;
+    assert_eq!(svg.matches(dotted).count(), 2, "{svg}");
+}
+
+#[test]
 fn a_point_is_the_median_run_within_its_band() {
     let document = json!({ "scenario": {}, "seeds": 10, "metrics": ["latency_mean_ms"],
         "vary": [{ "field": "nodes", "values": "4" }] });

@@ -80,7 +80,9 @@ fn a_missing_response_is_waited_for_beyond_the_end_of_the_scenario() {
 #[test]
 fn no_correct_protocol_has_a_counterexample_within_its_fault_model() {
     for system in LISTED {
-        let search = search(&json!({ "scenario": { "protocol": system.name } }));
+        let mut search = search(&json!({ "scenario": { "protocol": system.name } }));
+        // Proof of work can undo a confirmed block without any fault.
+        search.guaranteed_only = system.name == "nakamoto";
         let mut coverage = Coverage::default();
         // Only later trials have clock faults and membership changes.
         for number in (0..6).chain((65..85).step_by(2)) {
@@ -186,6 +188,15 @@ fn a_removed_rule_adds_the_faults_that_it_guards_against() {
 }
 
 #[test]
+fn any_violation_counts_in_a_system_that_guarantees_nothing() {
+    let mut search = Search::new(&read(&json!({ "protocol": "nakamoto" })));
+    assert_eq!(search.faults, FaultModel::default());
+    search.faults.set(FaultClass::Partitions, 1);
+    let example = explore(&search, 64).unwrap();
+    assert!(violates(&example.scenario, &example));
+}
+
+#[test]
 fn a_stopped_clock_is_no_violation_of_liveness() {
     let slow = |at: u64| json!({ "at_ms": at, "do": "drift", "node": 3, "ppm": -500_000 });
     let script = json!([{ "do": "crash", "node": 0 },
@@ -206,6 +217,7 @@ fn every_rule_of_a_system_with_its_own_actions_has_a_counterexample() {
         "mutex",
         "election",
         "chord",
+        "gossip",
     ] {
         for rule in removable_rules(system) {
             let mut scenario = serde_json::from_str(rule.setup).unwrap_or_else(|_| json!({}));

@@ -33,6 +33,7 @@ mod scenarios;
 mod script;
 mod search;
 mod source;
+mod strategies;
 mod systems;
 mod terminology;
 mod verdicts;

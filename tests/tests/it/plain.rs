@@ -5,8 +5,8 @@ use quorumscope_core::engine::model::protocol::{NodeId, Protocol};
 use quorumscope_core::engine::scenario::Scenario;
 use quorumscope_core::engine::simulation::plain::Plain;
 use quorumscope_core::systems::{
-    broadcast, cache, chord, commit, election, generals, hadoop, mutex, paxos, pbft, raft, service,
-    snapshot, store,
+    broadcast, cache, chord, commit, election, generals, gossip, hadoop, mutex, nakamoto, paxos,
+    pbft, raft, service, snapshot, store,
 };
 use quorumscope_tests::run;
 
@@ -66,6 +66,10 @@ fn systems_without_clients_on_channels_with_and_without_fifo_order() {
         assert_agree::<chord::Node>(&document(r#""protocol":"chord""#));
         assert_agree::<election::Node>(&document(r#""protocol":"election""#));
         assert_agree::<mutex::Node>(&document(r#""protocol":"mutex","settings":{"entries":10}"#));
+        assert_agree::<gossip::Node>(&document(r#""protocol":"gossip""#));
+        assert_agree::<nakamoto::Node>(&document(
+            r#""protocol":"nakamoto","settings":{"block_ms":100}"#,
+        ));
         assert_agree::<commit::Node>(&document(
             r#""protocol":"commit","cast":{"participants":40}"#,
         ));

@@ -402,7 +402,15 @@ fn a_property_without_evidence_is_unchecked() {
                         true => is_healthy,
                         false => status.promise.hears.iter().any(claimed),
                     };
-                assert_eq!(status.judged, judged, "{:?}: {document}", status.promise);
+                // These also hold of the initial state.
+                let always = ["strong-convergence", "right-count", "finality"]
+                    .contains(&status.promise.name);
+                assert_eq!(
+                    status.judged,
+                    judged || always,
+                    "{:?}: {document}",
+                    status.promise
+                );
             }
         }
     }
@@ -458,8 +466,9 @@ fn spec_entries_have_unique_names_and_descriptions() {
 fn every_export_can_be_made_of_every_system() {
     for spec in systems() {
         // Some systems send messages forever, and some formats hold only a few hundred.
+        let seconds = if spec.name == "gossip" { 1 } else { 2 };
         let world = recorded(&Scenario {
-            until: Time(2_000_000),
+            until: Time(seconds * 1_000_000),
             ..Scenario::of(spec)
         });
         for format in export::ALL {

@@ -12,7 +12,7 @@ use serde_json::Value;
 use std::collections::BTreeSet;
 
 /// Objects whose keys are data, or are listed on another page.
-const OPAQUE: [&str; 10] = [
+const OPAQUE: [&str; 12] = [
     "shown",
     "disk",
     "request",
@@ -23,6 +23,8 @@ const OPAQUE: [&str; 10] = [
     "values",
     "word_counts",
     "clock",
+    "increments",
+    "decrements",
 ];
 
 /// Enough simulation steps for most presets to end; the rest are reported on as far as they got.

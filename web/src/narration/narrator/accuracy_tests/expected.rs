@@ -151,6 +151,9 @@ fn event_field(narrator: &Narrator<'_>, event: &Event, name: &str) -> Option<Arg
             text(&names.resolve(&value_name(ops)))
         }
         ("value", _) => text(&value(narrator, narrator.event_log?, labelled?.1.digest)?),
+        ("votes", _) if narrator.scenario.spec.name == "nakamoto" => {
+            number(count_dropped_blocks(narrator, event)?)
+        }
         ("votes", EventKind::Claimed(Claim::Reached { votes, .. })) => {
             // Early votes were buffered, and are counted one by one.
             let max = count_votes(narrator, event);
@@ -298,6 +301,27 @@ fn count_votes(narrator: &Narrator<'_>, event: &Event) -> u32 {
         about == label
     }));
     voters.len() as u32
+}
+
+/// The depth of a reorganization: from the miner's previous tip down to the lowest dropped block.
+fn count_dropped_blocks(narrator: &Narrator<'_>, event: &Event) -> Option<u64> {
+    let step = |other: &Event| match other.what {
+        EventKind::Claimed(Claim::Reached {
+            stage,
+            label,
+            votes,
+        }) if other.node == event.node => Some((stage, label.sequence, votes)),
+        _ => None,
+    };
+    let past = &narrator.events()[..event.id as usize];
+    let (stage, lowest, reported) = step(event)?;
+    let (previous, tip, _) = past.iter().rev().find_map(step)?;
+    // The trace does not name the tip directly after another reorganization.
+    Some(if previous == stage {
+        reported.into()
+    } else {
+        tip + 1 - lowest
+    })
 }
 
 /// The number of replicas whose delivered replies match the accepted result.
