@@ -403,8 +403,8 @@ fn a_property_without_evidence_is_unchecked() {
                         false => status.promise.hears.iter().any(claimed),
                     };
                 // These also hold of the initial state.
-                let always = ["strong-convergence", "right-count", "finality"]
-                    .contains(&status.promise.name);
+                let always = spec.name == "nakamoto"
+                    || ["strong-convergence", "right-count"].contains(&status.promise.name);
                 assert_eq!(
                     status.judged,
                     judged || always,

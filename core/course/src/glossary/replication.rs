@@ -340,8 +340,8 @@ pub(super) const TERMS: &[Term] = &[
                      that have received the same updates have the same state, in whatever order \
                      these arrived.",
         source: "Shapiro et al., SSS, 2011",
-        preset: Some("own-anti-entropy"),
-        chapter: None,
+        preset: Some("gossip-counter"),
+        chapter: Some("crdts"),
     },
     Term {
         id: "chain-replication",

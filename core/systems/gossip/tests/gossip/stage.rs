@@ -82,7 +82,7 @@ fn a_new_update_starts_a_new_curve() {
 fn only_a_call_with_news_is_bold() {
     let (world, mut bold) = (at("gossip-push", 210), Vec::new());
     world.in_flight(&mut |it| {
-        bold.extend((!world.visuals().label(&it.transit).faint).then_some(it.transit.from))
+        bold.extend((!world.visuals().label(&it.transit).faint).then_some(it.transit.from));
     });
     assert_eq!((bold, world.in_flight_count()), (vec![NodeId(0)], 64));
     assert_eq!(labels(&*at("gossip-overdraft", 350)), ["reply −6"]);

@@ -151,15 +151,8 @@ fn event_field(narrator: &Narrator<'_>, event: &Event, name: &str) -> Option<Arg
             text(&names.resolve(&value_name(ops)))
         }
         ("value", _) => text(&value(narrator, narrator.event_log?, labelled?.1.digest)?),
-        ("votes", _) if narrator.scenario.spec.name == "nakamoto" => {
-            number(count_dropped_blocks(narrator, event)?)
-        }
         ("votes", EventKind::Claimed(Claim::Reached { votes, .. })) => {
-            // Early votes were buffered, and are counted one by one.
-            let max = count_votes(narrator, event);
-            let enough = narrator.scenario.votes().quorum.min(max);
-            assert!((enough..=max).contains(votes), "{event:?}, of {max}");
-            number((*votes).into())
+            number(expected_votes(narrator, event, *votes)?)
         }
         ("by", EventKind::Claimed(Claim::Answered { by, .. })) => {
             assert_eq!(*by, count_matching_replies(narrator, event), "{event:?}");
@@ -301,6 +294,18 @@ fn count_votes(narrator: &Narrator<'_>, event: &Event) -> u32 {
         about == label
     }));
     voters.len() as u32
+}
+
+/// The number that a stage reports, checked against the trace.
+fn expected_votes(narrator: &Narrator<'_>, event: &Event, votes: u32) -> Option<u64> {
+    if narrator.scenario.spec.name == "nakamoto" {
+        return count_dropped_blocks(narrator, event);
+    }
+    // Early votes were buffered, and are counted one by one.
+    let max = count_votes(narrator, event);
+    let enough = narrator.scenario.votes().quorum.min(max);
+    assert!((enough..=max).contains(&votes), "{event:?}, of {max}");
+    Some(votes.into())
 }
 
 /// The depth of a reorganization: from the miner's previous tip down to the lowest dropped block.
