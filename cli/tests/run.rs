@@ -499,3 +499,21 @@ fn no_run_is_refused_that_would_stay_within_the_limit() {
         assert_eq!(estimate, None, "{document}: {events}");
     }
 }
+
+#[test]
+fn the_summary_has_the_merges_and_blocks_that_explain_a_violation() {
+    let of = |name| quorumscope(&["run", "--summary", "--preset", name], &Value::Null).out;
+    let text = of("gossip-naive-set");
+    assert!(
+        text.contains("Node 2 merges") && omitted(&text) == 0,
+        "{text}"
+    );
+    let text = of("nakamoto-double-spend");
+    for part in [
+        "Miner 0 finds block 0.1 at height 1.",
+        "Miner 3 publishes a longer branch",
+        "3 blocks, starting with 0.1.",
+    ] {
+        assert!(text.contains(part), "{text}");
+    }
+}

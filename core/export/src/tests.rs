@@ -315,3 +315,16 @@ fn mermaid_shows_the_value_of_a_message_without_a_sequence_number() {
     let world = recorded(&presets::find("gossip-register").unwrap().scenario());
     assert!(written("mermaid", world.as_ref()).contains("n1->>n0: reply B\n"));
 }
+
+#[test]
+fn mermaid_names_rival_blocks_and_merged_values() {
+    for (preset, line) in [
+        ("nakamoto-fork", "m0->>m2: block 0.1\n"),
+        ("nakamoto-fork", "m1->>m2: block 1.1\n"),
+        ("gossip-naive-set", "Note over n2: merged ({A})\n"),
+    ] {
+        let world = recorded(&presets::find(preset).unwrap().scenario());
+        let text = written("mermaid", world.as_ref());
+        assert!(text.contains(line), "{text}");
+    }
+}

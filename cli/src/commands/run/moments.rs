@@ -1,7 +1,7 @@
 //! Collects the notable events of a run as it goes, for the summary's timeline.
 
 use quorumscope_core::engine::base::time::Time;
-use quorumscope_core::engine::model::protocol::{Claim, NodeId};
+use quorumscope_core::engine::model::protocol::{Claim, Label, NodeId, Rule};
 use quorumscope_core::engine::trace::{Event, EventId, EventKind};
 use quorumscope_core::engine::world::World;
 use std::collections::BTreeSet;
@@ -9,6 +9,17 @@ use std::collections::BTreeSet;
 /// The maximum number of events stored per `Rank`; further ones are only counted. Script actions
 /// are always stored.
 const MAX_STORED: usize = 100;
+
+/// The rules that the timeline reports: the moves of an attacking miner.
+const REPORTED_RULES: [&str; 7] = [
+    "begin-attack",
+    "withhold-block",
+    "double-spend",
+    "abandon-branch",
+    "start-race",
+    "publish-branch",
+    "match-height",
+];
 
 /// The kinds of entry in a timeline, the most important first.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
@@ -45,6 +56,10 @@ pub(super) enum Moment {
     Leads(NodeId, Option<u32>),
     /// These nodes reported the same `Claim` in succession; the time is that of the last report.
     Claimed(Vec<NodeId>, Claim, Time),
+    /// A script action made a miner find the block that the `Claim` names.
+    Mined(NodeId, Claim),
+    /// A node applied one of the `REPORTED_RULES`.
+    Applied(NodeId, &'static Rule, Label),
     /// A machine crashed at random (`false`), or was repaired.
     Machine(NodeId, bool),
     /// The first response of the run (`true`), or the first after a change of leader.
@@ -54,8 +69,8 @@ pub(super) enum Moment {
 impl Moment {
     pub(super) const fn rank(&self) -> Rank {
         match self {
-            Self::Began(..) | Self::Ended(_) => Rank::Action,
-            Self::Leads(_, Some(_)) | Self::Claimed(..) => Rank::Reaction,
+            Self::Began(..) | Self::Ended(_) | Self::Mined(..) => Rank::Action,
+            Self::Leads(_, Some(_)) | Self::Claimed(..) | Self::Applied(..) => Rank::Reaction,
             Self::Leads(_, None) | Self::Machine(..) | Self::Response(..) => Rank::Detail,
         }
     }
@@ -137,6 +152,9 @@ impl Moments {
                 Some(Moment::Machine(event.node, false))
             }
             EventKind::Repaired => Some(Moment::Machine(event.node, true)),
+            EventKind::Because(rule, label) if REPORTED_RULES.contains(&rule.name) => {
+                Some(Moment::Applied(event.node, rule, *label))
+            }
             EventKind::Claimed(claim) => self.claimed(world, event, claim),
             _ => None,
         }
@@ -159,11 +177,16 @@ impl Moments {
             // Without clients, the nodes' decisions are the outcome of a run.
             Claim::Reached { stage, .. } => {
                 let spec = world.scenario().spec;
-                let firm = spec
-                    .stages
-                    .get(usize::from(stage))
-                    .is_some_and(|stage| stage.firm);
-                firm && !spec.roles.iter().any(|role| role.asks)
+                let stage = spec.stages.get(usize::from(stage))?;
+                match (spec.name, stage.name) {
+                    ("nakamoto", "found") => {
+                        let (_, place) = self.action.filter(|(id, _)| *id == event.cause)?;
+                        self.stored[place].1 = Moment::Mined(by, claim.clone());
+                        false
+                    }
+                    ("nakamoto", "reorganized") => true,
+                    _ => stage.firm && !spec.roles.iter().any(|role| role.asks),
+                }
             }
             _ => false,
         };

@@ -42,7 +42,7 @@ pub(super) fn summary(
     add_timeline(
         &mut sheet,
         entries(moments, world, &warnings::no_effect(world)),
-        preset.is_none(),
+        preset.is_none_or(|preset| is_worked_example(preset, scenario)),
     );
     sheet.blank();
     properties::add(&mut sheet, world);
@@ -54,6 +54,14 @@ pub(super) fn summary(
     };
     add_link(&mut sheet, link, page);
     sheet.into_text()
+}
+
+/// Whether a preset scripts each update or block on the way to a violation. Its timeline gets as
+/// much room as that of a user's script.
+fn is_worked_example(preset: &Preset, scenario: &Scenario) -> bool {
+    let mut actions = scenario.script.iter();
+    !preset.expects.breaks.is_empty()
+        && actions.any(|it| matches!(it.fault.name, "gossip" | "mine"))
 }
 
 fn add_head(sheet: &mut Sheet, world: &dyn World, preset: Option<&Preset>) {

@@ -8,8 +8,10 @@ use crate::writing::signs::{self, Sign};
 use crate::writing::{arrows, names, notes, text};
 use crate::{Format, Stretch, Way, at_most};
 use quorumscope_engine::analysis::logical_time::timeline::Timeline;
+use quorumscope_engine::analysis::space_time::stage_label;
 use quorumscope_engine::base::problem::Problem;
 use quorumscope_engine::base::time::Time;
+use quorumscope_engine::model::protocol::Claim;
 use quorumscope_engine::text::language::t;
 use quorumscope_engine::trace::{Event, EventKind, Transit};
 use quorumscope_engine::world::World;
@@ -87,10 +89,21 @@ fn caption(world: &dyn World, words: &str) -> String {
     format!("Note over {}: {}", everyone(world), lines.join("<br/>"))
 }
 
+/// Whether the system's messages and steps are told apart by a value, not by a sequence number.
+fn is_about_values(world: &dyn World) -> bool {
+    matches!(world.scenario().spec.name, "gossip" | "nakamoto")
+}
+
 fn line(world: &dyn World, event: &Event) -> Option<String> {
     let (transit, arrow, why) = match &event.what {
         EventKind::Delivered(transit) => (transit, "->>", String::new()),
         EventKind::Dropped(transit, reason) => (transit, "-x", format!(" ({})", reason.name())),
+        EventKind::Claimed(Claim::Reached { stage, .. }) if is_about_values(world) => {
+            let step = t(world.scenario().spec.stages.get(usize::from(*stage))?.name);
+            let value = escape(&stage_label(event, world.scenario())?);
+            let node = names::short(world, event.node);
+            return Some(format!("Note over {node}: {step} ({value})"));
+        }
         _ => return note(world, &signs::sign(world, event)?),
     };
     let (from, to) = (
@@ -99,13 +112,14 @@ fn line(world: &dyn World, event: &Event) -> Option<String> {
     );
     let kind = t(world.kinds()[usize::from(transit.kind)].title);
     let label = transit.label;
-    let subject = (world.scenario().spec.extensions().value_name)(label.digest)
-        .filter(|_| label.sequence == 0 && label.digest != 0)
-        .map_or_else(|| label.sequence.to_string(), |it| escape_name(&it));
-    Some(format!(
-        "{from}{arrow}{to}: {} {subject}{why}",
-        escape(kind)
-    ))
+    let value = (world.scenario().spec.extensions().value_name)(label.digest);
+    let subject = match (value.filter(|_| label.digest != 0), is_about_values(world)) {
+        (Some(value), true) => format!(" {}", escape(&value)),
+        (None, true) => String::new(),
+        (Some(value), false) if label.sequence == 0 => format!(" {}", escape_name(&value)),
+        _ => format!(" {}", label.sequence),
+    };
+    Some(format!("{from}{arrow}{to}: {}{subject}{why}", escape(kind)))
 }
 
 /// The Mermaid lines for one entry of a logical time diagram: its incoming arrow and its note.
