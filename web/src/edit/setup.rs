@@ -1,6 +1,7 @@
 //! Scenario edits made by the side panel.
 
 mod behaviour_category;
+mod data_type;
 mod fields;
 pub(crate) mod latency;
 mod loss;

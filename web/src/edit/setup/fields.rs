@@ -1,6 +1,6 @@
 //! The fields of the Settings tab, and which of them come first in a system.
 
-use super::check;
+use super::{check, data_type};
 use quorumscope_core::analysis::opening::Opening;
 use quorumscope_core::engine::model::knob::{self, Parameter, ParameterType};
 use quorumscope_core::engine::model::spec::Spec;
@@ -129,6 +129,7 @@ fn has_field(parameter: &Parameter) -> bool {
 pub fn reconciled(scenario: Scenario, edited: &str) -> Scenario {
     let spec = scenario.spec;
     let mut next = scenario.clone();
+    data_type::reconcile(&mut next, edited);
     for _ in 0..spec.knobs.len() + spec.workload.len() {
         let Err(problem) = check(&next) else {
             return next;
