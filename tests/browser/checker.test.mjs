@@ -225,3 +225,11 @@ test('the course leads to the checker, which is loaded only then and has its own
   await button(page, 'Close').click();
   await page.waitForURL(/\?course$/);
 });
+
+test('a chosen option has the figures that the student saw', async () => {
+  const page = await open();
+  const steps = { 'a-team.3': { first: 0, right: true, tries: 1 } };
+  await writeFile(join(folder, 'figures.txt'), `#r=${pack({ version: 1, engine: ENGINE, who: 'Student B', course: '', steps })}`);
+  await choose(page, ['figures.txt']);
+  await page.getByRole('cell', { name: /^\(1\) About \d+\.\d s: most/ }).waitFor();
+});

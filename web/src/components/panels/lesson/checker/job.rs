@@ -18,7 +18,7 @@ use std::collections::BTreeSet;
 use std::rc::Rc;
 
 /// The length of a slice, in milliseconds.
-const SLICE_MS: f64 = 40.0;
+pub(super) const SLICE_MS: f64 = 40.0;
 /// The slice length in a hidden tab, where browsers throttle each pause to a second.
 const HIDDEN_SLICE_MS: f64 = 2000.0;
 

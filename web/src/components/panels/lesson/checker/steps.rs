@@ -1,12 +1,16 @@
 //! One student's steps in the checker: each result, what was typed, and a link to each run.
 
+use super::job::SLICE_MS;
 use super::report::Report;
-use crate::browser::window;
+use crate::browser::{files, parts, window};
 use quorumscope_core::course::code::Finding;
 use quorumscope_core::course::gradebook::{Mark, Student, place};
-use quorumscope_core::course::lesson::{Figures, Task};
+use quorumscope_core::course::lesson::{Evaluation, Figures, Node, Prose, Step, Task};
 use quorumscope_core::export::link;
 use quorumscope_core::t;
+use std::cell::Cell;
+use std::rc::Rc;
+use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 
 pub(super) fn steps(report: &Report, student: &Student) -> Html {
@@ -41,7 +45,8 @@ fn row(report: &Report, student: &Student, mark: &Mark) -> Html {
     let title = step.map_or(&mark.step, |step| &step.title);
     let class = mark.right.map(|it| if it { "right" } else { "missed" });
     let record = student.progress().and_then(|it| it.steps.get(&mark.step));
-    let chosen = step.and_then(|step| option_text(&step.task, record?.first?));
+    let seed = student.progress().and_then(|it| it.seed(&mark.step));
+    let chosen = step.and_then(|step| chosen_option(step, record?.first?, seed));
     let run = record.and_then(|record| record.run.as_ref());
     // Link only to a valid encoded scenario: arbitrary text in the fragment would let a student
     // choose what the link opens.
@@ -55,7 +60,7 @@ fn row(report: &Report, student: &Student, mark: &Mark) -> Html {
             <td class={classes!(class)}>{ result(mark, step.map(|step| &step.task)) }{ mark.stars().map(stars) }</td>
             <td>{ mark.tries }</td>
             <td class="typed">
-                { chosen.unwrap_or_else(|| mark.typed.clone()) }
+                { chosen.unwrap_or_else(|| mark.typed.clone().into()) }
                 if let Some(run) = run {
                     <a href={format!("{}#s={run}", window::base_url())} target="_blank" rel="noopener">{ t!("Open the run in a new tab") }</a>
                 }
@@ -65,12 +70,63 @@ fn row(report: &Report, student: &Student, mark: &Mark) -> Html {
 }
 
 /// The number and text of an option, if the task is multiple choice.
-fn option_text(task: &Task, index: u8) -> Option<String> {
-    let (Task::Choice(options), index) = (task, usize::from(index)) else {
+fn chosen_option(step: &Rc<Step>, index: u8, seed: Option<u64>) -> Option<Html> {
+    let (Task::Choice(options), index) = (&step.task, usize::from(index)) else {
         return None;
     };
-    let text = options.get(index)?.text.plain(&Figures::default());
-    Some(format!("({}) {text}", index + 1))
+    let text = options.get(index)?.text.clone();
+    Some(
+        html! { <>{ format!("({}) ", index + 1) }<OptionText step={Rc::clone(step)} {index} {text} {seed} /></> },
+    )
+}
+
+#[derive(Clone, Properties)]
+struct OptionProps {
+    step: Rc<Step>,
+    index: usize,
+    text: Prose,
+    seed: Option<u64>,
+}
+
+impl PartialEq for OptionProps {
+    fn eq(&self, other: &Self) -> bool {
+        Rc::ptr_eq(&self.step, &other.step) && self.index == other.index && self.seed == other.seed
+    }
+}
+
+/// An option as the student saw it. If it has placeholders, the step is run to fill them in.
+#[component]
+fn OptionText(props: &OptionProps) -> Html {
+    let figures = use_state(Figures::default);
+    let setter = figures.setter();
+    use_effect_with(props.clone(), move |props| {
+        let cancelled = Rc::new(Cell::new(false));
+        let nodes = props.text.nodes();
+        if nodes.iter().any(|it| matches!(it, Node::Placeholder(_))) {
+            let (props, cancelled) = (props.clone(), Rc::clone(&cancelled));
+            spawn_local(async move {
+                if let Some(figures) = compute_figures(&props, &cancelled).await {
+                    setter.set(figures);
+                }
+            });
+        }
+        move || cancelled.set(true)
+    });
+    props.text.plain(&figures).into()
+}
+
+async fn compute_figures(props: &OptionProps, cancelled: &Cell<bool>) -> Option<Figures> {
+    parts::fetch_for(&props.step).await.then_some(())?;
+    let mut evaluation = Evaluation::of_learner(&props.step, props.seed).ok()?;
+    while !cancelled.get() {
+        let slice = window::deadline(SLICE_MS);
+        evaluation.go_on(&mut || !slice.passed());
+        if let Some(result) = evaluation.result() {
+            return Some(result.as_ref().ok()?.figures.clone());
+        }
+        files::pause().await;
+    }
+    None
 }
 
 /// A step's result in a few words.
