@@ -250,8 +250,14 @@ fn draw_name(
     }
     let text = short_name(&present.short(actor));
     let bounds = outside_ring(actor, layout, &text);
+    // In a grid, a name on the next node would seem to be that node's.
+    let own = layout.nodes[actor.id.index()];
+    let covers = |it: &NodePlace| {
+        it.at.y > own.at.y + 2.0 * own.radius && bounds.overlaps_disc(it.at, it.radius)
+    };
+    let is_free = !layout.nodes.iter().any(covers) && !taken.iter().any(|it| bounds.overlaps(*it));
     // Leaders and the selected node are always named.
-    if leads || selected || !taken.iter().any(|other| bounds.overlaps(*other)) {
+    if leads || selected || is_free {
         taken.push(bounds);
         scene.text(bounds.middle, text, SMALL, Ink::Ink, Align::Middle);
     }
@@ -399,7 +405,10 @@ mod tests {
                 let fits = |text: &String| find_position(text, &actor, *place, &layout, &taken);
                 let found = status_texts(&actor, None, None).iter().find_map(fits);
                 let bounds = found.unwrap_or_else(|| panic!("{size:?}: {place:?}"));
-                let covers = |place: &NodePlace| bounds.overlaps_disc(place.at, place.radius);
+                let own = layout.nodes[actor.id.index()];
+                let covers = |it: &NodePlace| {
+                    it.at.y > own.at.y + 2.0 * own.radius && bounds.overlaps_disc(it.at, it.radius)
+                };
                 assert!(!layout.nodes.iter().any(covers), "{size:?}: {bounds:?}");
                 taken.push(bounds);
             }

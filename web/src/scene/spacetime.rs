@@ -278,7 +278,7 @@ pub fn spacetime(sources: &Sources<'_>, window: Window, size: (f32, f32)) -> Sce
     cuts::draw(&mut scene, &figure, &cuts);
     exhibits::dim_others(&mut figure);
     figure.draw(&mut scene);
-    exhibits::draw(&mut scene, &figure);
+    exhibits::draw(&mut scene, &mut labels, &figure);
     draw_playhead(&mut scene, sources, &grid);
     let intervals = exhibits::intervals(&mut scene, &mut labels, sources.exhibits, &grid);
     if let Some(detail) = detail {

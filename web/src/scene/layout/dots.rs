@@ -13,6 +13,8 @@ const MAX_ASPECT: f32 = 1.6;
 /// How far above a node the tip of a crown is.
 const CROWN_HEIGHT: f32 = 24.0;
 const MAX_RADIUS: f32 = 27.0;
+/// The longest row that never wraps.
+const MAX_UNWRAPPED: usize = 24;
 /// Stages larger than this are zoomed.
 const BASE_SIZE: (f32, f32) = (900.0, 440.0);
 /// The base size for small clusters, which leave room for larger text.
@@ -160,7 +162,7 @@ impl Layout {
         }
     }
 
-    /// Places one row between two edges.
+    /// Places one row between two edges. A long row that has the stage to itself wraps into a grid.
     fn row(
         &mut self,
         membership: &Membership,
@@ -169,14 +171,23 @@ impl Layout {
         (y, pitch): (f32, f32),
     ) {
         let count: usize = at_place(membership, place).map(|nodes| nodes.len()).sum();
-        let room = (right - left) / count.max(1) as f32;
+        let lines = match count == self.nodes.len() && count > MAX_UNWRAPPED {
+            true => ((count as f32 * pitch / (right - left)).sqrt() as usize).max(1),
+            false => 1,
+        };
+        let columns = count.div_ceil(lines).max(1);
+        let (room, pitch) = ((right - left) / columns as f32, pitch / lines as f32);
+        let top = y - pitch * (lines - 1) as f32 / 2.0;
         // Leave room for a crown between rows, unless names would no longer fit.
         let crowned = ((pitch - CROWN_HEIGHT) / 2.0).max(NAME_RADIUS + 0.5);
         let radius = (room * 0.36).min(pitch * 0.33).min(crowned);
         let radius = radius.clamp(1.5, MAX_RADIUS);
         let radius = radius.min(self.radii.1 * 0.45);
         let places = (0..count).map(|index| NodePlace {
-            at: at(left + room * (index as f32 + 0.5), y),
+            at: at(
+                left + room * ((index % columns) as f32 + 0.5),
+                top + pitch * (index / columns) as f32,
+            ),
             radius,
             outward: (0.0, 1.0),
             card: None,
@@ -388,6 +399,16 @@ pub(in crate::scene) mod tests {
                     }
                 }
             }
+        }
+    }
+
+    #[test]
+    fn a_long_row_alone_on_the_stage_wraps() {
+        const ROW: &[Role] = &[role("servers", Place::Tier(0))];
+        for size in [(880.0, 420.0), (390.0, 380.0), (640.0, 250.0)] {
+            let grid = layout(size, &Membership::with_default_counts(ROW).with(0, 64));
+            assert_no_overlap(&grid);
+            assert!(grid.nodes[0].radius > 10.0, "{size:?}");
         }
     }
 }

@@ -79,7 +79,7 @@ pub(super) fn dim_others(figure: &mut Figure<'_>) {
     }
 }
 
-pub(super) fn draw(scene: &mut Scene, figure: &Figure<'_>) {
+pub(super) fn draw(scene: &mut Scene, labels: &mut Labels, figure: &Figure<'_>) {
     let grid = &figure.grid;
     for exhibit in figure.sources.exhibits {
         for message in messages(exhibit) {
@@ -98,12 +98,9 @@ pub(super) fn draw(scene: &mut Scene, figure: &Figure<'_>) {
             if is_point && event.node.0 < grid.lanes.cast.total() && grid.x(event.at) >= grid.left()
             {
                 let radius = (grid.lane_height() * 0.45).clamp(4.0, 9.0);
-                scene.disc(
-                    grid.point(event.at, event.node),
-                    radius,
-                    None,
-                    Some((Ink::Accent, 2.5)),
-                );
+                let middle = grid.point(event.at, event.node);
+                labels.reserve(Rect::from_center(middle, (2.0 * radius, 2.0 * radius)));
+                scene.disc(middle, radius, None, Some((Ink::Accent, 2.5)));
             }
         }
     }

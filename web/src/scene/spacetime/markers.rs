@@ -118,10 +118,25 @@ pub(super) fn label_stages(scene: &mut Scene, labels: &mut Labels, figure: &Figu
             (offset, 9.0),
             (-offset, -9.0),
             (-offset, 9.0),
+            // Clear of a ring around the marker.
+            (offset + 8.0, -9.0),
+            (offset + 8.0, 9.0),
+            (-offset - 8.0, -9.0),
+            (-offset - 8.0, 9.0),
         ];
         let candidates = candidates.map(|(dx, dy)| point.offset(dx, dy));
+        // Prefer a place that covers no other marker.
+        let is_clear = |it: &Point| {
+            let mut markers = figure
+                .markers
+                .iter()
+                .filter_map(|it| position(figure, &it.marker));
+            markers.all(|at| (at.x - it.x).abs() > offset - 1.0 || (at.y - it.y).abs() > 11.0)
+        };
         let mut visible = candidates
             .into_iter()
+            .filter(is_clear)
+            .chain(candidates)
             .filter(|it| point.x >= grid.left() && it.x - width / 2.0 >= grid.left());
         if let Some(middle) =
             visible.find(|it| labels.try_reserve(Rect::from_center(*it, (width + 2.0, 11.0))))
