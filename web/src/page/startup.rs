@@ -209,7 +209,10 @@ fn ignored_notice(errors: &[String], requested: &RequestedRun) -> Option<Notice>
         .notices
         .iter()
         .map(|problem| format!("{problem}."));
-    let all: Vec<String> = errors.iter().cloned().chain(notices).collect();
+    let mut all: Vec<String> = errors.iter().cloned().chain(notices).collect();
+    for question in all.iter_mut().filter(|it| it.ends_with("?.")) {
+        question.pop();
+    }
     (!all.is_empty()).then(|| Notice {
         is_error: false,
         text: t!(

@@ -6,6 +6,7 @@ use crate::browser::window;
 use crate::components::PageContext;
 use gloo_timers::callback::Timeout;
 use quorumscope_core::t;
+use std::net::IpAddr;
 use wasm_bindgen::JsCast;
 use wasm_bindgen_futures::JsFuture;
 use web_sys::{HtmlDialogElement, HtmlDocument, HtmlElement, HtmlTextAreaElement};
@@ -103,13 +104,31 @@ fn offer_focus(id: &'static str, tries: u8) {
     Timeout::new(FOCUS_MS, attempt).forget();
 }
 
-/// A warning for links to a page that this computer serves to itself.
+/// A warning for links to a page that only this computer or its network can reach.
 pub(crate) fn localhost_warning() -> Option<Html> {
-    let home = window::home()?;
-    let host = home.split(['/', ':']).nth(3)?;
-    matches!(host, "localhost" | "127.0.0.1" | "0.0.0.0").then(|| html! {
-        <p class="warning">{ t!("This link works only on this computer. For others, make it on a hosted copy of the page.") }</p>
-    })
+    let text = reach_warning(&window::home()?)?;
+    Some(html! { <p class="warning">{ text }</p> })
+}
+
+fn reach_warning(url: &str) -> Option<&'static str> {
+    let authority = url.split('/').nth(2)?;
+    let host = match authority.strip_prefix('[') {
+        Some(rest) => rest.split(']').next()?,
+        None => authority.split(':').next()?,
+    };
+    let domain = host.rsplit('.').next()?;
+    let (is_own, is_private) = match host.parse::<IpAddr>() {
+        Ok(ip) if ip.is_loopback() || ip.is_unspecified() => (true, false),
+        Ok(IpAddr::V4(ip)) => (false, ip.is_private() || ip.is_link_local()),
+        Ok(IpAddr::V6(ip)) => (false, ip.is_unique_local() || ip.is_unicast_link_local()),
+        Err(_) => (domain == "localhost", domain == "local"),
+    };
+    if is_own {
+        return Some(t!(
+            "This link works only on this computer. For others, make it on a hosted copy of the page."
+        ));
+    }
+    is_private.then(|| t!("This link works only on this network. For others, make it on a hosted copy of the page."))
 }
 
 /// Calls `then`, unless the dialog has an invalid field, which is focused and reported instead.
@@ -168,4 +187,21 @@ async fn copy(field: &NodeRef) -> bool {
     let document = window.document();
     let document = document.and_then(|document| document.dyn_into::<HtmlDocument>().ok());
     document.is_some_and(|document| document.exec_command("copy").unwrap_or(false))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn only_loopback_and_private_hosts_get_a_warning() {
+        let warning = |host| reach_warning(&format!("http://{host}/page/"));
+        for host in ["localhost:8080", "127.0.0.1", "[::1]:8080"] {
+            assert!(warning(host).unwrap().contains("this computer"), "{host}");
+        }
+        for host in ["192.168.1.5:8080", "[fd00::1]", "laptop.local"] {
+            assert!(warning(host).unwrap().contains("this network"), "{host}");
+        }
+        assert_eq!(warning("10.example.org").or(warning("192.0.2.1")), None);
+    }
 }

@@ -26,6 +26,7 @@ pub(crate) fn verdict(context: &PageContext, present: &Present) -> Html {
             (Topic::Consensus, None) if present.properties.iter().any(|it| it.judged) => {
                 ("good", "check", t!("Agreement holds"))
             }
+            (Topic::Consensus, None) if !present.ended => ("open", "wait", t!("No decision")),
             (Topic::Consensus, None) => ("stalled", "wait", t!("No decision")),
             (_, None) => ("good", "check", t!("No violation")),
         };

@@ -6,7 +6,7 @@ use crate::view::View;
 use quorumscope_core::t;
 use yew::prelude::*;
 
-/// Query words shorter than this are ignored.
+/// Query words shorter than this are ignored, unless they are an abbreviation such as "QR".
 const MIN_LETTERS: usize = 3;
 
 /// Whether each word of the query begins a word of the command, in English or the current language.
@@ -17,12 +17,19 @@ fn matches(command: &Command, query: &str) -> bool {
         t(command.title),
         t(command.keywords),
     ];
-    let (own, query) = (own.join(" ").to_lowercase(), query.to_lowercase());
+    let written = own.join(" ");
+    let (own, query) = (written.to_lowercase(), query.to_lowercase());
     let is_separator = |letter: char| !letter.is_alphanumeric();
     let known = |word: &str| own.split(is_separator).any(|own| own.starts_with(word));
+    let is_abbreviation = |word: &str| {
+        word.len() > 1
+            && written
+                .split(is_separator)
+                .any(|own| own == word.to_ascii_uppercase())
+    };
     let mut words = query
         .split(is_separator)
-        .filter(|word| word.len() >= MIN_LETTERS)
+        .filter(|word| word.len() >= MIN_LETTERS || is_abbreviation(word))
         .peekable();
     words.peek().is_some() && words.all(known)
 }

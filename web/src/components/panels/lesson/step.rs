@@ -7,7 +7,7 @@ use super::reply::Reply;
 use super::{Page, learn, open};
 use crate::action::Change;
 use crate::study::{CourseAction, CoursePage, Phase};
-use quorumscope_core::course::lesson::{Goal, Task};
+use quorumscope_core::course::lesson::{Goal, Node, Prose, Tag, Task};
 use quorumscope_core::export::link;
 use quorumscope_core::t;
 use yew::prelude::*;
@@ -44,13 +44,23 @@ pub(super) fn step(page: &Page<'_>, index: usize) -> Html {
                 </button>
             </p>
             if !step.terms.is_empty() {
-                <div class="new-terms" role="group" aria-label={t!("Definitions")}>{ page.text(&page.lesson.definitions(step)) }</div>
+                <div class="new-terms" role="group" aria-label={t!("Definitions")}>{ page.text(&Prose(without_pop_ups(page.lesson.definitions(step).0, &step.terms))) }</div>
             }
             if !introduction.is_empty() {
                 <details class="definitions"><summary>{ t!("Introduction and definitions") }</summary>{ page.text(introduction) }</details>
             }
         </>
     }
+}
+
+/// Turns the mentions of the terms that are `defined` right here into plain text.
+fn without_pop_ups(nodes: Vec<Node>, defined: &[&str]) -> Vec<Node> {
+    let plain = |node| match node {
+        Node::Element(Tag::Term(id), content) if defined.contains(&id) => content,
+        Node::Element(tag, content) => vec![Node::Element(tag, without_pop_ups(content, defined))],
+        other => vec![other],
+    };
+    nodes.into_iter().flat_map(plain).collect()
 }
 
 /// What is selected, and the button that submits it.
@@ -96,7 +106,8 @@ fn goal_task(page: &Page<'_>, goal: &Goal, fixed_runs: usize) -> Html {
                 fault. Then play, or go to the end."
         ),
         (false, true) => t!("Change parameters in \"Settings\". Then play, or go to the end."),
-        (false, false) => t!("Press play."),
+        // The caption under the stage already says to press play.
+        (false, false) => "",
     };
     let max = goal.max_faults;
     let max = max.map(|max| {
@@ -110,7 +121,7 @@ fn goal_task(page: &Page<'_>, goal: &Goal, fixed_runs: usize) -> Html {
     let reached = matches!(phase, Phase::Reached(_));
     html! {
         <>
-            <p class="hint" hidden={reached}>{ how }{ " " }{ max }</p>
+            <p class="hint" hidden={reached || how.is_empty()}>{ how }{ " " }{ max }</p>
             if let Some(score) = &goal.score {
                 <p class="hint">{ t!("Stars depend on the number of {some}: the fewer, the better.", some = score.counts) }</p>
             }
