@@ -233,3 +233,12 @@ test('a chosen option has the figures that the student saw', async () => {
   await choose(page, ['figures.txt']);
   await page.getByRole('cell', { name: /^\(1\) About \d+\.\d s: most/ }).waitFor();
 });
+
+test('a typed number is graded by the key, although no goal has loaded its system', async () => {
+  const page = await open();
+  const steps = { 'week3.count': { first: 0, right: true, tries: 1 } };
+  const result = { version: 1, engine: ENGINE, who: 'Student B', course: '', steps, words: { 'week3.count': '987' } };
+  await writeFile(join(folder, 'number.txt'), `#r=${pack(result)}`);
+  await choose(page, ['number.txt', 'week3.md']);
+  await page.getByText('claimed as right, but wrong by the key').first().waitFor();
+});

@@ -5,8 +5,8 @@
 use crate::ui::{BottomPanel, Level, Panel, Target};
 use crate::view::Ui;
 use quorumscope_core::engine::model::protocol::NodeId;
-use quorumscope_core::engine::trace::MessageId;
 use quorumscope_core::engine::scenario::Scenario;
+use quorumscope_core::engine::trace::MessageId;
 use serde_json::{Map, Value, json};
 
 const LEVELS: [(&str, Level); 3] = [

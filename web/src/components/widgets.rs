@@ -7,8 +7,8 @@ pub(crate) mod dropdown;
 pub(super) mod qr;
 pub(crate) mod rules;
 pub(crate) mod stepper;
-pub(crate) mod sweep;
 mod stops;
+pub(crate) mod sweep;
 pub mod tabs;
 pub(crate) mod verdict;
 

@@ -11,7 +11,7 @@ use quorumscope_core::course::code::Marker;
 use quorumscope_core::course::curriculum::Curriculum;
 use quorumscope_core::course::gradebook::{Gradebook, Marking};
 use quorumscope_core::course::intake::{Content, Submission};
-use quorumscope_core::course::lesson::Evaluation;
+use quorumscope_core::course::lesson::{Evaluation, Step, Task};
 use quorumscope_core::engine::text::language::Translator;
 use quorumscope_core::export::link::missing_systems;
 use std::collections::BTreeSet;
@@ -149,7 +149,13 @@ impl Systems {
         };
         for (name, record) in progress.steps.iter() {
             let step = self.steps.step(name);
-            let Some(step) = step.filter(|step| step.varies || record.run.is_some()) else {
+            // The key to a number or a selection comes from the step's run.
+            let needs_run = |step: &Rc<Step>| {
+                matches!(step.task, Task::Number(_) | Task::Point(_))
+                    || step.varies
+                    || record.run.is_some()
+            };
+            let Some(step) = step.filter(needs_run) else {
                 continue;
             };
             if self.ready.insert(name.clone()) && !parts::fetch_for(&step).await {
