@@ -84,10 +84,11 @@ fn argument(arg: &Arg) -> [String; 3] {
 
 fn possible_values(arg: &Arg) -> String {
     let mut values = arg.get_possible_values();
-    // Other tests register systems of their own in this process.
+    // Other tests register systems of their own in this process. A lab may have the same name.
+    let is_lab = arg.get_id() == "lab";
     values.retain(|value| {
         let name = value.get_name();
-        systems::find(name).is_none() || specs().any(|spec| spec.name == name)
+        is_lab || systems::find(name).is_none() || specs().any(|spec| spec.name == name)
     });
     if values.is_empty() || arg.is_hide_possible_values_set() {
         return String::new();
