@@ -63,6 +63,7 @@ const FAULTS = [
   [{ do: 'join', at_ms: 30, node: 5 }, { do: 'stabilize', at_ms: 600, node: 5 }, { do: 'lookup', at_ms: 700, node: 1, key: 54 }],
   [{ do: 'update', at_ms: 30, node: 1, op: 'remove', value: 'A' }, { do: 'gossip', at_ms: 40, node: 1, to: 2 }],
   [{ do: 'mine', at_ms: 30, node: 1 }],
+  [{ do: 'corrupt', node: 3, behaviour: 'double-spend', give_up: 2 }],
   [{ do: 'call', at_ms: 30, node: 4, body: { type: 'echo', echo: 'a' } }],
 ];
 
