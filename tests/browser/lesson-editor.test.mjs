@@ -224,7 +224,7 @@ test('the draft is tried at the step of the caret, edited again, and handed out'
   await button(page, 'Back to the editor').click();
   await holds(page, 'Watch closely.');
   await tab(page, 'Hand out');
-  const link = await dialogOf(page).getByRole('tabpanel').getByRole('textbox').first().inputValue();
+  const link = await dialogOf(page).getByRole('tabpanel').getByLabel('Link to the lesson').inputValue();
   const student = await openPage({ url: link, calm: true });
   await student.locator('.lesson').getByText('Is every request answered?').waitFor();
   await button(student, 'Key points').click();
