@@ -47,7 +47,7 @@ test('a download that the test holds back is reported, and does not block action
   const page = await openPage({ path: '?autoplay=0' });
   let release;
   const held = new Promise((resolve) => { release = resolve; });
-  await page.route('**/files_bg.wasm', (route) => held.then(() => route.continue()));
+  await page.route('**/worker_bg.wasm', (route) => held.then(() => route.continue()));
   await page.keyboard.press('d');
   await page.setInputFiles('#file-in', SCENARIO);
   assert.deepEqual([await activity(page), await replicas(page)], ['loading', 4]);

@@ -14,7 +14,7 @@ pub(crate) const NOTICE: &str = "This is a development build: it has every featu
 `cargo xtask serve --release` serves the optimized page, and `cargo xtask build` builds it for publishing.";
 
 /// The names of the page's module, and of the module for exports and imports.
-const MODULES: [&str; 2] = ["quorumscope-web", "files"];
+const MODULES: [&str; 2] = ["quorumscope-web", "worker"];
 
 /// Where `serve` and the tests keep this build, so that it never replaces the page in `dist/`.
 pub(crate) fn folder() -> PathBuf {
@@ -40,15 +40,15 @@ pub(crate) fn build_if_stale() -> Result<()> {
 pub(crate) fn build(output: &Path) -> Result<()> {
     let parts = parts();
     fs::create_dir_all(&parts)?;
-    let [page, files] = MODULES;
+    let [page, worker] = MODULES;
     let (bound, catalogues) = rayon::join(
         || {
             let built = module::page(Variant::Whole, Profile::Draft)?;
-            let (page, files) = rayon::join(
+            let (page, worker) = rayon::join(
                 || bind(&built.page, page, &parts),
-                || bind(&built.files, files, &parts),
+                || bind(&built.worker, worker, &parts),
             );
-            page.and(files)
+            page.and(worker)
         },
         || lab::build_if_possible(&parts).and_then(|()| words::catalogues()),
     );

@@ -8,7 +8,7 @@ use std::path::{Path, PathBuf};
 use wasm_bindgen_cli_support::Bindgen;
 use xshell::cmd;
 
-const PAGE_PACKAGES: &str = "-p quorumscope-web -p quorumscope-files";
+const PAGE_PACKAGES: &str = "-p quorumscope-web -p quorumscope-worker";
 
 /// The kind of JavaScript glue that wasm-bindgen generates.
 #[derive(Clone, Copy)]
@@ -62,8 +62,8 @@ pub enum Variant {
 pub struct Modules {
     /// The page itself.
     pub page: PathBuf,
-    /// The module that exports and imports files.
-    pub files: PathBuf,
+    /// The module with all systems: for Web Workers, and for exports and imports of whole runs.
+    pub worker: PathBuf,
 }
 
 /// Compiles both modules in one call, so that they share one build of the core.
@@ -76,7 +76,7 @@ pub fn page(variant: Variant, profile: Profile) -> Result<Modules> {
     cargo(&format!("{PAGE_PACKAGES} {features}"), profile)?;
     Ok(Modules {
         page: profile.output("quorumscope-web.wasm"),
-        files: profile.output("quorumscope_files.wasm"),
+        worker: profile.output("quorumscope_worker.wasm"),
     })
 }
 

@@ -7,7 +7,7 @@ use std::path::{Path, PathBuf};
 use std::time::SystemTime;
 
 /// The source files and folders of the page.
-const SOURCES: [&str; 11] = [
+const SOURCES: [&str; 10] = [
     "index.html",
     "languages",
     "Cargo.toml",
@@ -15,7 +15,6 @@ const SOURCES: [&str; 11] = [
     "core",
     "course",
     "web",
-    "files",
     "static",
     "xtask",
     "package-lock.json",

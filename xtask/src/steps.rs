@@ -181,7 +181,7 @@ fn js() -> Result<()> {
 fn clippy() -> Result<()> {
     tools::wasm_target()?;
     lint(["--workspace", "--all-targets"])?;
-    let packages = "-p quorumscope-web -p quorumscope-files -p quorumscope-in-wasm".split(' ');
+    let packages = "-p quorumscope-web -p quorumscope-worker -p quorumscope-in-wasm".split(' ');
     let split = "--features=quorumscope-web/split";
     lint(packages.chain(["--target", tools::WASM, split]))
 }

@@ -34,7 +34,7 @@ pub(crate) fn post_build() -> Result<()> {
         _ => Profile::Draft,
     };
     let (built, folder) = (module::page(Variant::Whole, profile)?, Path::new(&folder));
-    module::bind(&built.files, Glue::Module, "files", folder, profile)?;
+    module::bind(&built.worker, Glue::Module, "worker", folder, profile)?;
     lab::build_if_possible(folder)?;
     site::save(&words::catalogues()?, folder)
 }

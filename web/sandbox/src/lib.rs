@@ -1,6 +1,6 @@
 //! Runs the sandbox's JavaScript engine with the browser's WebAssembly.
 //!
-//! The compiled engine is the global `quorumscopeEngine`, so that the page and its `files` module
+//! The compiled engine is the global `quorumscopeEngine`, so that the page and its worker module
 //! share it. It must be set before a program runs. An instance has no imports, and therefore no way
 //! to reach the page.
 

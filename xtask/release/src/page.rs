@@ -22,9 +22,9 @@ pub(crate) fn build() -> Result<()> {
         || split::split(&built.page, &parts),
         || {
             module::bind(
-                &built.files,
+                &built.worker,
                 Glue::Module,
-                "files",
+                "worker",
                 &parts,
                 Profile::Release,
             )?;

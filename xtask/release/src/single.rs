@@ -21,7 +21,7 @@ const inflate = (name) => {
   return new Response(inflated).arrayBuffer();
 };
 globalThis.quorumscopeFiles = () =>
-  inflate("files-wasm").then((bytes) => files_module({ module_or_path: bytes })).then(() => files_module);
+  inflate("worker-wasm").then((bytes) => worker_module({ module_or_path: bytes })).then(() => worker_module);
 globalThis.quorumscopeWords = (name) => inflate(`${name}.words`);
 Promise.resolve(globalThis.quorumscopeAsked)
   .then(() => inflate("page-wasm"))
@@ -37,7 +37,7 @@ pub(crate) fn page(variant: Variant, home: Option<&str>, profile: Profile) -> Re
         home: home.map(str::to_owned),
         icon: read(&project::root().join("static/icon.svg"))?,
         page: Part::bind(&built.page, "page", profile)?,
-        files: Part::bind(&built.files, "files", profile)?,
+        worker: Part::bind(&built.worker, "worker", profile)?,
         words: words::catalogues()?,
     };
     policy::seal(&assemble(&site::source()?, &parts)?)
@@ -48,7 +48,7 @@ struct Parts {
     home: Option<String>,
     icon: String,
     page: Part,
-    files: Part,
+    worker: Part,
     /// The translation catalogues.
     words: Vec<site::File>,
 }
@@ -109,7 +109,7 @@ fn assemble(source: &str, parts: &Parts) -> Result<String> {
             .with_context(|| format!("index.html has no {script}"))?;
         cut(&mut html, start, "</script>")?;
     }
-    let scripts = [&parts.page.glue, &parts.files.glue];
+    let scripts = [&parts.page.glue, &parts.worker.glue];
     let closed = scripts.iter().any(|glue| glue.contains("</script"));
     ensure!(!closed, "a script would end where it should not");
     let end = html.rfind("</body>").context("the page has no end")?;
@@ -123,7 +123,7 @@ fn assemble(source: &str, parts: &Parts) -> Result<String> {
     let scripts = format!(
         "{words}{}{}<script>globalThis.quorumscopeHome = {home};{START}</script>\n",
         parts.page.scripts("page-wasm"),
-        parts.files.scripts("files-wasm")
+        parts.worker.scripts("worker-wasm")
     );
     html.insert_str(end, &scripts);
     Ok(html)
@@ -155,7 +155,7 @@ mod tests {
             home: Some("https://q.example/".into()),
             icon: "<svg/>".into(),
             page: part(),
-            files: part(),
+            worker: part(),
             words: vec![("de.words".into(), Vec::new())],
         };
         let page = assemble(&site::source().unwrap(), &parts).unwrap();
@@ -167,7 +167,7 @@ mod tests {
         assert!(page.contains("data-theme") || page.contains("dataset.theme"));
         assert!(page.contains("--kind-1:"), "the style is there");
         assert!(page.contains("quorumscopeHome = \"https://q.example/\""));
-        parts.files.glue = "</script>".into();
+        parts.worker.glue = "</script>".into();
         assert!(assemble(&site::source().unwrap(), &parts).is_err());
     }
 }

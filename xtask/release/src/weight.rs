@@ -54,13 +54,13 @@ const STAGES: [Stage; 7] = [
     },
     Stage {
         when: "exports and imports",
-        files: &["files_bg.wasm"],
+        files: &["worker_bg.wasm"],
         parts: &[],
         limit: None,
     },
     Stage {
         when: "HTML, CSS and scripts",
-        files: &[PAGE, "quorumscope-web.js", "parts.js", "files.js"],
+        files: &[PAGE, "quorumscope-web.js", "parts.js", "worker.js"],
         parts: &[],
         limit: None,
     },

@@ -6,7 +6,7 @@ use quorumscope_tidy::{Source, read, sources};
 use std::process::Command;
 
 fn everything() -> Vec<Source> {
-    let folders = ["core", "cli", "web", "files", "xtask", "tests"];
+    let folders = ["core", "cli", "web", "xtask", "tests"];
     let mut all = sources(&folders);
     all.retain(|source| !source.path.contains("/node_modules/") && !source.path.contains("/pkg/"));
     all

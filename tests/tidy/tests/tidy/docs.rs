@@ -3,7 +3,7 @@
 use quorumscope_tidy::guides::{DOCUMENTS, blocks, check, spans};
 use quorumscope_tidy::{files, has_name, read, root};
 
-const SOURCES: [&str; 6] = ["core", "cli", "web", "files", "tests", "xtask"];
+const SOURCES: [&str; 5] = ["core", "cli", "web", "tests", "xtask"];
 
 /// All source text, for looking up identifiers; hyphens become underscores, as in crate names.
 fn code() -> String {

@@ -90,7 +90,7 @@ fn nothing_generic_names_a_system() {
         "core/course/src",
         "cli/src",
         "web/src",
-        "files/src",
+        "web/worker",
     ]) {
         let code = code(&source);
         let mut imported = imports(&code, "systems");
@@ -117,7 +117,7 @@ fn nothing_uses_a_deprecated_path() {
         .filter_map(|line| line.strip_prefix("pub mod ")?.split([' ', ';']).next())
         .collect();
     assert!(old.contains(&"promise"), "{old:?}");
-    for source in sources(&["core", "cli", "web", "files", "tests"]) {
+    for source in sources(&["core", "cli", "web", "tests"]) {
         let root = match source.path.as_str() {
             path if path.starts_with("core/src/compat") => continue,
             path if path.starts_with("core/src/") => "crate",

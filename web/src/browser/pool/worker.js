@@ -16,9 +16,9 @@ addEventListener('message', async ({ data }) => {
     } else {
       const [script, module, kind, task, engine] = data;
       Object.assign(globalThis, { quorumscopeEngine: engine });
-      const files = await import(script);
-      await files.default({ module_or_path: module });
-      jobs = files.Jobs.read(kind, task);
+      const worker = await import(script);
+      await worker.default({ module_or_path: module });
+      jobs = worker.Jobs.read(kind, task);
       postMessage(true);
     }
   } catch {

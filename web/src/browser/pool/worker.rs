@@ -1,4 +1,4 @@
-//! One Web Worker of the pool: it runs the `files` module, which has every system.
+//! One Web Worker of the pool: it runs the worker module, which has every system.
 
 use crate::browser::files::method;
 use crate::browser::window::{self, Deadline};
@@ -41,7 +41,7 @@ impl Program {
         let global = js_sys::global();
         let folder = Reflect::get(&global, &"quorumscopeParts".into())?.as_string();
         let folder = Url::new_with_base(&folder.ok_or(JsValue::NULL)?, &window::base_url())?.href();
-        let request = method(&global, "fetch", &[format!("{folder}files_bg.wasm").into()])?;
+        let request = method(&global, "fetch", &[format!("{folder}worker_bg.wasm").into()])?;
         let response: Response = await_promise(&request).await?.dyn_into()?;
         let bytes = await_promise(&method(&response, "arrayBuffer", &[])?).await?;
         COMPILING.set(COMPILING.get() + 1);
@@ -52,7 +52,7 @@ impl Program {
         let options = JSON::parse(r#"{"type":"text/javascript"}"#)?;
         let source = Blob::new_with_str_sequence_and_options(&source, options.unchecked_ref())?;
         let script = Url::create_object_url_with_blob(&source)?;
-        let scripts = (script, format!("{folder}files.js"));
+        let scripts = (script, format!("{folder}worker.js"));
         let program = Self { scripts, module };
         PROGRAM.set(Some(program.clone()));
         Ok(program)

@@ -38,5 +38,5 @@ fn pack(files: &Array) -> ZipResult<Vec<u8>> {
 #[wasm_bindgen]
 #[must_use]
 pub fn lms_script() -> String {
-    include_str!("../../static/lms.js").into()
+    include_str!("../../../static/lms.js").into()
 }
