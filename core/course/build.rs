@@ -1,4 +1,5 @@
-//! Lists the Markdown files of the built-in course for `library`.
+//! Lists the Markdown files of the built-in course for `library`, in the order of their
+//! identifiers.
 
 #![expect(
     clippy::disallowed_methods,
@@ -19,18 +20,24 @@ fn main() -> Result<(), Box<dyn Error>> {
         .find(|it| package.join(it).is_dir());
     let folder = folder.ok_or("the folder course/ is missing")?;
     println!("cargo::rerun-if-changed={folder}");
-    let mut names = Vec::new();
+    let mut files = Vec::new();
     for entry in fs::read_dir(package.join(folder))? {
-        let file = entry?.file_name();
-        names.extend(file.to_string_lossy().strip_suffix(".md").map(String::from));
+        let entry = entry?;
+        let name = entry.file_name().to_string_lossy().into_owned();
+        if name.ends_with(".md") {
+            let text = fs::read_to_string(entry.path())?;
+            let id = text.lines().find_map(|line| line.strip_prefix("id: "));
+            let id = id.ok_or_else(|| format!("course/{name} has no line \"id: NAME\""))?;
+            files.push((id.trim().to_owned(), name));
+        }
     }
-    names.sort();
+    files.sort();
     let mut list = String::from("&[\n");
-    for name in names {
-        let path = format!("/{folder}/{name}.md");
+    for (id, name) in files {
+        let path = format!("/{folder}/{name}");
         writeln!(
             list,
-            "({name:?}, include_str!(concat!(env!(\"CARGO_MANIFEST_DIR\"), {path:?}))),"
+            "({id:?}, {name:?}, include_str!(concat!(env!(\"CARGO_MANIFEST_DIR\"), {path:?}))),"
         )?;
     }
     fs::write(

@@ -5,10 +5,10 @@ use super::lesson::{Lesson, Step, translated};
 use super::{chapters, labs};
 use std::rc::Rc;
 
-/// Each file's name without its extension, and its text.
-const FILES: &[(&str, &str)] = include!(concat!(env!("OUT_DIR"), "/course.rs"));
+/// Each file's identifier, name and text.
+const FILES: &[(&str, &str, &str)] = include!(concat!(env!("OUT_DIR"), "/course.rs"));
 /// The course file, and the lesson that keeps the goals of earlier versions.
-const INDEX: &str = "index";
+const INDEX: &str = "course";
 const RETIRED: &str = "retired";
 
 /// The chapters of version 0.3.0, with how many steps each had. Their result codes name the steps
@@ -49,14 +49,20 @@ const LATER: &[&str] = &[
     "nakamoto",
 ];
 
-fn file(name: &str) -> Option<&'static str> {
-    let file = FILES.iter().find(|(known, _)| *known == name);
-    file.map(|(_, text)| *text)
+fn file(id: &str) -> Option<&'static str> {
+    let file = FILES.iter().find(|(known, ..)| *known == id);
+    file.map(|(.., text)| *text)
+}
+
+/// The chapter in the file with this name.
+fn chapter_in(name: &str) -> Option<Lesson> {
+    let (id, ..) = FILES.iter().find(|(_, known, _)| *known == name)?;
+    chapter(id)
 }
 
 /// The identifiers of all chapters, in alphabetical order.
 pub fn identifiers() -> impl Iterator<Item = &'static str> {
-    let names = FILES.iter().map(|(name, _)| *name);
+    let names = FILES.iter().map(|(id, ..)| *id);
     names.filter(|name| ![INDEX, RETIRED].contains(name) && !labs::contains(name))
 }
 
@@ -108,11 +114,10 @@ pub fn lessons() -> impl Iterator<Item = Rc<Lesson>> {
     entries.map(|entry| entry.lesson)
 }
 
-/// The built-in course file with this name, and its lessons.
+/// The built-in course file with this identifier, and its lessons.
 pub(crate) fn curriculum(name: &str) -> Curriculum {
     let index = translated(file(name).unwrap_or_default());
-    let mut course =
-        Bundle::new("index.md", &index).open_with(&|path| chapter(path.strip_suffix(".md")?));
+    let mut course = Bundle::new("index.md", &index).open_with(&chapter_in);
     if let Ok(course) = &mut course {
         course.is_built_in = true;
         // Moving each chapter to the end in turn sorts them by number.

@@ -26,6 +26,16 @@ fn retired() -> Lesson {
     Lesson::parse(include_str!("../../../course/retired.md")).expect("it is a lesson")
 }
 
+/// The name of a chapter's file in `course/`.
+fn file_of(chapter: &Lesson) -> String {
+    let folder = std::fs::read_dir(concat!(env!("CARGO_MANIFEST_DIR"), "/../course"));
+    let file = folder.expect("the folder exists").flatten().find(|it| {
+        std::fs::read_to_string(it.path()).ok().as_deref() == library::source(&chapter.id)
+    });
+    let name = file.expect("the chapter has a file").file_name();
+    name.to_string_lossy().into()
+}
+
 fn words(text: &Prose) -> usize {
     text.plain(&Figures::default()).split_whitespace().count()
 }
@@ -45,8 +55,8 @@ fn every_claim_figure_and_solution_holds_over_twenty_seeds() {
         for diagnostic in check::lesson(&chapter, check::SEEDS) {
             let line = diagnostic.error.position.map_or(0, |at| at.line);
             found.push(format!(
-                "course/{}.md:{line}: {}",
-                chapter.id,
+                "course/{}:{line}: {}",
+                file_of(&chapter),
                 diagnostic.message()
             ));
         }
@@ -55,7 +65,7 @@ fn every_claim_figure_and_solution_holds_over_twenty_seeds() {
 }
 
 #[test]
-fn the_course_file_lists_every_chapter_under_its_file_name() {
+fn the_course_file_lists_every_chapter() {
     let mut listed: Vec<_> = chapters().iter().map(|it| it.id.clone()).collect();
     listed.sort();
     assert_eq!(listed, library::identifiers().collect::<Vec<_>>());
@@ -78,8 +88,9 @@ fn chapters_are_read_by_topic_and_keep_their_numbers() {
         assert_eq!(course.find(number).map(id), Some(expected));
     }
     let links = include_str!("../../../course/index.md").lines();
-    let listed = links.filter_map(|line| line.split_once("](")?.1.strip_suffix(".md)"));
-    assert!(course.reading_order().into_iter().map(id).eq(listed));
+    let listed = links.filter_map(|line| line.split_once("](")?.1.strip_suffix(')'));
+    let file = |index: usize| file_of(&course.lessons[index].lesson);
+    assert!(course.reading_order().into_iter().map(file).eq(listed));
     let after = |name| course.after(course.find(name).unwrap()).map(id);
     assert_eq!(
         [after("lost-late-cut"), after("challenges")],
@@ -192,7 +203,11 @@ fn a_step_fits_its_panel_and_each_topic_has_one_chapter() {
 fn the_syllabus_names_every_chapter_and_only_presets_that_exist() {
     let syllabus = include_str!("../../../docs/syllabus.md");
     for (number, chapter) in (1..).zip(chapters()) {
-        let link = format!("{number}. [{}](../course/{}.md)", chapter.title, chapter.id);
+        let link = format!(
+            "{number}. [{}](../course/{})",
+            chapter.title,
+            file_of(&chapter)
+        );
         assert!(syllabus.contains(&link), "{link}");
     }
     let rows = syllabus.lines().filter(|line| line.starts_with('|'));
