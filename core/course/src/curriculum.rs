@@ -10,6 +10,7 @@ use super::lesson::parse::front_matter::FrontMatter;
 use super::lesson::{Lesson, Node, Prose, Step, Tag};
 use quorumscope_engine::t;
 use quorumscope_export::source::{Position, SourceError};
+use serde::{Deserialize, Serialize};
 use std::rc::Rc;
 
 /// The most lessons of a course.
@@ -18,7 +19,7 @@ const MAX_LESSONS: usize = 100;
 const COURSE: &str = "course";
 
 /// Lessons in order.
-#[derive(Clone, Debug)]
+#[derive(Clone, Debug, Serialize, Deserialize)]
 #[non_exhaustive]
 pub struct Curriculum {
     /// Its identifier, under which progress is saved.
@@ -33,10 +34,13 @@ pub struct Curriculum {
     pub lessons: Vec<Entry>,
     /// Whether it is the built-in course or the built-in labs, which share their progress.
     pub is_built_in: bool,
+    /// In an outline, the steps outside its lessons that have personal seeds, by their names in
+    /// progress.
+    pub(crate) other_steps: Vec<(String, Rc<Step>)>,
 }
 
 /// A lesson of a curriculum.
-#[derive(Clone, Debug)]
+#[derive(Clone, Debug, Serialize, Deserialize)]
 #[non_exhaustive]
 pub struct Entry {
     /// The lesson.
@@ -47,6 +51,8 @@ pub struct Entry {
     pub file: Option<String>,
     /// Its index in the course file.
     position: usize,
+    /// Whether `lesson` is only an outline.
+    pub(crate) is_outline: bool,
 }
 
 impl Curriculum {
@@ -131,6 +137,7 @@ impl Outline {
                 instructor_notes: Prose::default(),
                 lessons: Vec::new(),
                 is_built_in: false,
+                other_steps: Vec::new(),
             },
             listed: Vec::new(),
         };

@@ -10,18 +10,22 @@ pub mod formula;
 mod goal;
 mod keywords;
 pub(super) mod markdown;
+mod outline;
 pub(super) mod parse;
 mod plot;
 mod prose;
 mod query;
 mod run;
 mod segments;
+mod stored;
 pub(super) mod withholding;
 
 pub use evaluation::{Evaluation, MAX_EVENTS, Moment, Outcome, Verdict};
 pub use exhibit::Exhibit;
 pub use goal::{Goal, Score};
 pub use plot::Plot;
+#[doc(hidden)]
+pub use prose::unbroken;
 pub use prose::{Figures, Node, Placeholder, Prose, Tag};
 pub use query::Query;
 pub use run::Run;
@@ -31,6 +35,7 @@ use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::text::language::t;
 use quorumscope_export::source::{Position, SourceError};
+use serde::{Deserialize, Serialize};
 use std::rc::Rc;
 
 /// The version of the lesson format that this engine reads and writes.
@@ -42,7 +47,7 @@ pub const MAX_BYTES: usize = 500_000;
 pub const TEMPLATE: &str = include_str!("lesson/template.md");
 
 /// A parsed lesson.
-#[derive(Clone, Debug)]
+#[derive(Clone, Debug, Serialize, Deserialize)]
 #[non_exhaustive]
 pub struct Lesson {
     /// Its identifier in result codes and links.
@@ -66,12 +71,13 @@ pub struct Lesson {
     /// Notes for instructors.
     pub instructor_notes: Prose,
     /// What was accepted but is probably not what the author meant.
+    #[serde(skip)]
     pub warnings: Vec<SourceError>,
     formulas: Vec<(Position, String)>,
 }
 
 /// One step of a lesson.
-#[derive(Clone, Debug)]
+#[derive(Clone, Debug, Serialize, Deserialize)]
 #[non_exhaustive]
 pub struct Step {
     /// Its name in progress and result codes: the lesson's identifier, a dot, and its own.
@@ -97,6 +103,7 @@ pub struct Step {
     /// The parameter sweep that is plotted with the answer.
     pub plot: Option<Plot>,
     /// The node to whose local knowledge the display is restricted until the learner answers.
+    #[serde(with = "stored::node")]
     pub through: Option<NodeId>,
     /// Whether the step is valid only with the author's seeds, so that learners get no personal
     /// seed.
@@ -106,6 +113,7 @@ pub struct Step {
     /// Whether the answer key was removed, so that answers are recorded but not graded.
     pub withheld: bool,
     /// The identifiers of the glossary terms that it introduces.
+    #[serde(deserialize_with = "stored::terms")]
     pub terms: Vec<&'static str>,
     /// The title of the earlier step whose runs it uses, if it has none of its own.
     runs_from: Option<String>,
@@ -120,7 +128,7 @@ pub struct Step {
 }
 
 /// The name of a view, and where the lesson gives it.
-#[derive(Clone, Debug)]
+#[derive(Clone, Debug, Serialize, Deserialize)]
 #[non_exhaustive]
 pub struct View {
     /// `stage`, `spacetime`, `ledger` or the name of a chart.
@@ -130,7 +138,7 @@ pub struct View {
 }
 
 /// The types of task.
-#[derive(Clone, Debug)]
+#[derive(Clone, Debug, Serialize, Deserialize)]
 #[non_exhaustive]
 pub enum Task {
     /// Read the text and watch the run.
@@ -148,7 +156,7 @@ pub enum Task {
 }
 
 /// An option of a multiple-choice question.
-#[derive(Clone, Debug)]
+#[derive(Clone, Debug, Serialize, Deserialize)]
 #[non_exhaustive]
 pub struct Choice {
     /// Its text.
@@ -162,7 +170,7 @@ pub struct Choice {
 }
 
 /// A question whose answer is a number, computed from the runs.
-#[derive(Clone, Debug)]
+#[derive(Clone, Debug, Serialize, Deserialize)]
 #[non_exhaustive]
 pub struct Number {
     /// The unit shown beside the field; may be empty.
@@ -173,7 +181,7 @@ pub struct Number {
 }
 
 /// How far a numeric answer may differ from the computed one.
-#[derive(Clone, Copy, Debug, PartialEq)]
+#[derive(Clone, Copy, Debug, PartialEq, Serialize, Deserialize)]
 #[non_exhaustive]
 pub enum Tolerance {
     /// By this much.
@@ -183,7 +191,7 @@ pub enum Tolerance {
 }
 
 /// A task in which the learner selects an event.
-#[derive(Clone, Debug)]
+#[derive(Clone, Debug, Serialize, Deserialize)]
 #[non_exhaustive]
 pub struct Point {
     /// Plain text shown after a wrong selection; may be empty.
@@ -252,6 +260,13 @@ impl Step {
     #[must_use]
     pub fn beside(&self) -> Option<usize> {
         (1..self.runs.len()).find(|index| !self.runs[*index].hidden)
+    }
+
+    /// The time at which its run opens, in milliseconds, if that is given as a number.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn literal_start_ms(&self) -> Option<u64> {
+        self.start.as_ref()?.text().parse().ok()
     }
 
     /// Its goal, if that is its task.

@@ -16,6 +16,8 @@ pub mod intake;
 pub mod labs;
 pub mod lesson;
 pub mod library;
+#[doc(hidden)]
+pub mod prebuilt;
 pub mod progress;
 pub mod search;
 pub mod trial;

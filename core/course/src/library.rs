@@ -3,12 +3,13 @@
 use super::curriculum::{Bundle, Curriculum};
 use super::lesson::{Lesson, Step, translated};
 use super::{chapters, labs};
+use std::collections::BTreeMap;
 use std::rc::Rc;
 
 /// Each file's identifier, name and text.
 const FILES: &[(&str, &str, &str)] = include!(concat!(env!("OUT_DIR"), "/course.rs"));
 /// The course file, and the lesson that keeps the goals of earlier versions.
-const INDEX: &str = "course";
+pub(crate) const INDEX: &str = "course";
 const RETIRED: &str = "retired";
 
 /// The chapters of version 0.3.0, with how many steps each had. Their result codes name the steps
@@ -48,6 +49,11 @@ const LATER: &[&str] = &[
     "crdts",
     "nakamoto",
 ];
+
+/// The identifiers of all chapters, by number. It links none of their text.
+pub(crate) fn by_number() -> impl Iterator<Item = &'static str> {
+    NUMBERED.iter().map(|(id, _)| id).chain(LATER).copied()
+}
 
 fn file(id: &str) -> Option<&'static str> {
     let file = FILES.iter().find(|(known, ..)| *known == id);
@@ -121,7 +127,7 @@ pub(crate) fn curriculum(name: &str) -> Curriculum {
     if let Ok(course) = &mut course {
         course.is_built_in = true;
         // Moving each chapter to the end in turn sorts them by number.
-        for id in NUMBERED.iter().map(|(id, _)| id).chain(LATER) {
+        for id in by_number() {
             if let Some(index) = course.find(id) {
                 let entry = course.lessons.remove(index);
                 course.lessons.push(entry);
@@ -141,6 +147,30 @@ pub fn step(name: &str) -> Option<Rc<Step>> {
     let retired = || find(RETIRED, &format!("{RETIRED}.{name}"));
     let by_place = || find(chapter, chapters::lesson_step(name)?);
     find(chapter, name).or_else(retired).or_else(by_place)
+}
+
+/// Every name that [`step`] knows, with its step; `lessons` are all chapters and labs.
+pub(crate) fn named_steps(lessons: &[Rc<Lesson>]) -> BTreeMap<String, Rc<Step>> {
+    let retired = file(RETIRED).and_then(|text| Lesson::parse(text).ok());
+    let prefix = format!("{RETIRED}.");
+    let all = retired.iter().chain(lessons.iter().map(Rc::as_ref));
+    let mut steps: BTreeMap<String, _> = all
+        .flat_map(|lesson| &lesson.steps)
+        .map(|step| {
+            (
+                step.name.trim_start_matches(&prefix).into(),
+                Rc::clone(step),
+            )
+        })
+        .collect();
+    for chapter in chapters::LISTED {
+        for name in (1..=chapter.steps).map(|number| format!("{}.{number}", chapter.name)) {
+            if let Some(step) = chapters::lesson_step(&name).and_then(|it| steps.get(it).cloned()) {
+                steps.entry(name).or_insert(step);
+            }
+        }
+    }
+    steps
 }
 
 /// Whether version 0.3.0 had a step of this name.

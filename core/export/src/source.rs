@@ -9,6 +9,7 @@ use quorumscope_engine::base::json::{self, MAX_TEXT};
 use quorumscope_engine::base::problem::Problem;
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::t;
+use serde::{Deserialize, Serialize};
 use serde_json::Value;
 use std::borrow::Cow;
 use std::fmt;
@@ -34,7 +35,7 @@ pub use fragment::Fragment;
 pub use warnings::warnings;
 
 /// A position in a text; both numbers start at 1, and columns count characters.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[non_exhaustive]
 pub struct Position {
     /// The line.

@@ -257,6 +257,7 @@ impl Bundle {
             part,
             file,
             position,
+            is_outline: false,
         })
     }
 
@@ -353,8 +354,10 @@ fn alone(lesson: Lesson, file: &str) -> Curriculum {
             part: None,
             file: Some(file.into()),
             position: 0,
+            is_outline: false,
         }],
         is_built_in: false,
+        other_steps: Vec::new(),
     }
 }
 

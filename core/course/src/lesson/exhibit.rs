@@ -9,6 +9,7 @@ use quorumscope_engine::text::language::decimal;
 use quorumscope_engine::trace::{Event, EventKind};
 use quorumscope_engine::world::World;
 use quorumscope_export::source::{Fragment, SourceError};
+use serde::{Deserialize, Serialize};
 use std::collections::BTreeSet;
 
 /// More events than this are counted, but not highlighted: they could not be told apart.
@@ -17,7 +18,7 @@ const MAX_HIGHLIGHTED: usize = 300;
 const MAX_NAMED: usize = 8;
 
 /// An entry of a step's `show` list.
-#[derive(Clone, Debug)]
+#[derive(Clone, Debug, Serialize, Deserialize)]
 pub(super) struct ExhibitQuery {
     label: String,
     unit: String,
@@ -27,7 +28,7 @@ pub(super) struct ExhibitQuery {
     kind: Kind,
 }
 
-#[derive(Clone, Debug)]
+#[derive(Clone, Debug, Serialize, Deserialize)]
 enum Kind {
     Figure,
     Count,

@@ -5,10 +5,11 @@ use super::run::Run;
 use quorumscope_engine::fault::FaultInjection;
 use quorumscope_engine::scenario::{Scenario, action_from_value};
 use quorumscope_engine::t;
+use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
 
 /// A task in which the learner changes the run until some conditions hold.
-#[derive(Clone, Debug)]
+#[derive(Clone, Debug, Serialize, Deserialize)]
 #[non_exhaustive]
 pub struct Goal {
     /// The most actions that the learner may add to the script.
@@ -28,7 +29,7 @@ pub struct Goal {
 }
 
 /// The scoring rule of a goal.
-#[derive(Clone, Debug)]
+#[derive(Clone, Debug, Serialize, Deserialize)]
 #[non_exhaustive]
 pub struct Score {
     /// What is counted, such as `crashes`: the fewer, the better.
@@ -39,12 +40,12 @@ pub struct Score {
 }
 
 /// Something that a learner may change.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub(super) enum Allowed {
     /// Adding any action.
     Faults,
     /// Adding this action.
-    Fault(&'static str),
+    Fault(String),
     /// Adding, changing and removing actions.
     Script,
     /// Every field of the scenario but its system and its script.
@@ -56,7 +57,7 @@ pub(super) enum Allowed {
 }
 
 /// A family of runs in which a set-up is tested; each replaces the script by its own faults.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub(super) enum Test {
     Crash,
     PairOfCrashes,
@@ -154,7 +155,7 @@ impl Goal {
             _ => true,
         });
         let allows = |name| {
-            [Allowed::Faults, Allowed::Fault(name)]
+            [Allowed::Faults, Allowed::Fault(String::from(name))]
                 .iter()
                 .any(|it| self.allowed.contains(it))
         };

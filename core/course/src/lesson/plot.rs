@@ -4,14 +4,16 @@ use super::Run;
 use quorumscope_engine::analysis::sweep::{MAX_SEEDS, Results, Sweep};
 use quorumscope_engine::t;
 use quorumscope_export::source::{Fragment, Position, SourceError};
+use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
 
 /// The `plot` of a step.
-#[derive(Clone, Debug)]
+#[derive(Clone, Debug, Serialize, Deserialize)]
 pub struct Plot {
     at: Position,
     /// The run that is varied.
     run: Run,
+    #[serde(with = "super::stored::json")]
     document: Value,
 }
 

@@ -1,18 +1,20 @@
 //! A lesson's text as a tree of known elements, which can hold neither markup nor script.
 
 use super::query::Query;
+use super::stored;
 use quorumscope_engine::text::language::decimal;
+use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
 
 /// What a placeholder shows while its value is unknown.
 const UNKNOWN: &str = "…";
 
 /// Formatted text.
-#[derive(Clone, Debug, Default)]
+#[derive(Clone, Debug, Default, Serialize, Deserialize)]
 pub struct Prose(pub Vec<Node>);
 
 /// A piece of formatted text.
-#[derive(Clone, Debug)]
+#[derive(Clone, Debug, Serialize, Deserialize)]
 pub enum Node {
     /// Plain text.
     Text(String),
@@ -23,7 +25,7 @@ pub enum Node {
 }
 
 /// The elements of formatted text.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[non_exhaustive]
 pub enum Tag {
     /// A paragraph.
@@ -61,7 +63,7 @@ pub enum Tag {
     /// A link to an `http`, `https`, `mailto` or relative address.
     Link(String),
     /// A mention of the glossary term with this identifier.
-    Term(&'static str),
+    Term(#[serde(deserialize_with = "stored::term")] stored::TermId),
     /// An image at a path relative to the lesson file or in a `data:` URL; its content is the
     /// alternative text.
     Image(String),
@@ -80,7 +82,7 @@ pub enum Tag {
 }
 
 /// A figure in a text: `{{ query }}`, or `{{ query : decimals }}`.
-#[derive(Clone, Debug)]
+#[derive(Clone, Debug, Serialize, Deserialize)]
 pub struct Placeholder {
     pub(super) query: Query,
     pub(super) decimals: Option<usize>,
@@ -219,5 +221,42 @@ fn write(nodes: &[Node], figures: &Figures, text: &mut String) {
                 text.push_str(gap);
             }
         }
+    }
+}
+
+/// A text with no-break spaces before units and within sums and products.
+#[must_use]
+pub fn unbroken(text: &str) -> String {
+    const UNITS: [&str; 7] = ["ms", "s", "min", "%", "ppm", "MiB", "GiB"];
+    const OPERATORS: [&str; 3] = ["+", "−", "×"];
+    const RELATIONS: [&str; 6] = ["=", "≈", "<", ">", "≤", "≥"];
+    let mut words = text.split(' ');
+    let mut before = words.next().unwrap_or_default();
+    let mut result = before.to_owned();
+    for word in words {
+        let unit = UNITS.contains(&word.trim_end_matches(['.', ',', ';', ':', '?', ')']));
+        let sign = OPERATORS.contains(&word) || RELATIONS.contains(&word);
+        result.push(if unit || sign || OPERATORS.contains(&before) {
+            '\u{a0}'
+        } else {
+            ' '
+        });
+        result.push_str(word);
+        before = word;
+    }
+    result
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_line_breaks_neither_before_a_unit_nor_within_a_sum() {
+        let text = unbroken("It takes 16 ms, so n ≥ 2f + 1 suffices.");
+        assert_eq!(
+            text.replace('\u{a0}', "~"),
+            "It takes 16~ms, so n~≥ 2f~+~1 suffices."
+        );
     }
 }

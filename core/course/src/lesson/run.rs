@@ -7,6 +7,7 @@ use quorumscope_engine::{t, text};
 use quorumscope_export::link;
 use quorumscope_export::source::{Fragment, Position, SourceError};
 use quorumscope_systems::{self as systems, Absent, LISTED, presets};
+use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
 use std::rc::Rc;
 
@@ -14,7 +15,7 @@ use std::rc::Rc;
 const MAX_OVERLAYS: usize = 20;
 
 /// A run of a step.
-#[derive(Clone, Debug)]
+#[derive(Clone, Debug, Serialize, Deserialize)]
 #[non_exhaustive]
 pub struct Run {
     /// Its name in queries; empty if it has none.
@@ -32,7 +33,7 @@ pub struct Run {
 }
 
 /// What a run starts from, and where the lesson says so.
-#[derive(Clone, Debug)]
+#[derive(Clone, Debug, Serialize, Deserialize)]
 enum Base {
     Defaults,
     Preset(Rc<str>, Position),

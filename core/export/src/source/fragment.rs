@@ -5,6 +5,7 @@ use super::{Position, SourceError, jsonc, spelling, validated, yaml};
 use quorumscope_engine::base::json::unknown;
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::{t, text};
+use serde::{Deserialize, Serialize};
 use serde_json::Value;
 use std::rc::Rc;
 
@@ -14,7 +15,7 @@ const MERGED: [&str; 3] = ["settings", "workload", "cast"];
 const APPENDED: &str = "faults";
 
 /// A value with its position. Keys match regardless of letter case and separators.
-#[derive(Clone, Debug)]
+#[derive(Clone, Debug, Serialize, Deserialize)]
 pub struct Fragment(Node);
 
 impl Fragment {

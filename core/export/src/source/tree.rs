@@ -3,6 +3,7 @@
 use super::{Position, SourceError, numbers};
 use quorumscope_engine::base::json::{clipped, quoted};
 use quorumscope_engine::t;
+use serde::{Deserialize, Serialize};
 use serde_json::Value;
 use std::collections::BTreeMap;
 use std::rc::Rc;
@@ -10,24 +11,25 @@ use std::rc::Rc;
 /// The maximum nesting of lists and objects.
 const MAX_DEPTH: usize = 64;
 
-#[derive(Clone, Debug)]
+#[derive(Clone, Debug, Serialize, Deserialize)]
 pub(super) struct Node {
     pub(super) at: Position,
     pub(super) content: Content,
 }
 
-#[derive(Clone, Debug)]
+#[derive(Clone, Debug, Serialize, Deserialize)]
 pub(super) enum Content {
     /// A scalar as it was written; its type depends on its field.
     Scalar(String, Style),
-    /// A scalar whose type is decided.
-    Typed(Value),
     List(Vec<Node>),
     Object(Vec<Entry>),
+    /// A scalar whose type is decided, which only validation makes. Serde needs it to be last.
+    #[serde(skip)]
+    Typed(Value),
 }
 
 /// How a scalar was written.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub(super) enum Style {
     /// A JSON number, boolean or `null`.
     Literal,
@@ -38,13 +40,14 @@ pub(super) enum Style {
 }
 
 /// A field of an object.
-#[derive(Clone, Debug)]
+#[derive(Clone, Debug, Serialize, Deserialize)]
 pub(super) struct Entry {
     pub(super) key: String,
     /// The position of the key.
     pub(super) at: Position,
     pub(super) value: Node,
     /// If the key is unknown: the keys that its object accepts.
+    #[serde(skip)]
     pub(super) expected: Option<Rc<[&'static str]>>,
 }
 

@@ -308,7 +308,7 @@ fn allowed(item: &Fragment) -> Result<Option<Allowed>, SourceError> {
             ("code", _) => Allowed::Code,
             ("script", _) => Allowed::Script,
             ("settings", _) => Allowed::Settings,
-            (_, Some(action)) => Allowed::Fault(action),
+            (_, Some(action)) => Allowed::Fault(action.into()),
             _ if SCENARIO_FIELDS.contains(&section) => Allowed::Field(name.into()),
             _ => {
                 let mut known = vec!["nothing", "faults", "script", "code"];

@@ -1,0 +1,59 @@
+//! A lesson without its text and runs: what lists, scores and the merging of progress read.
+
+use super::{Goal, Lesson, Prose, Step, Task};
+use std::rc::Rc;
+
+impl Lesson {
+    /// A copy with its front matter and the outlines of its steps.
+    pub(crate) fn outline(&self) -> Self {
+        Self {
+            topics: Vec::new(),
+            introduction: match self.opens_with_introduction() {
+                true => self.introduction.clone(),
+                false => Prose::default(),
+            },
+            steps: self.steps.iter().map(|step| step.outline()).collect(),
+            key_points: Prose::default(),
+            instructor_notes: Prose::default(),
+            ..self.clone()
+        }
+    }
+}
+
+impl Step {
+    /// A copy with its name, its title, its type of task and its rules for seeds.
+    pub(crate) fn outline(&self) -> Rc<Self> {
+        let task = match self.task.clone() {
+            Task::Choice(_) => Task::Choice(Vec::new()),
+            Task::Goal(goal) => Task::Goal(Box::new(Goal {
+                hint: String::new(),
+                conditions: Vec::new(),
+                solution: None,
+                ..*goal
+            })),
+            other => other,
+        };
+        Rc::new(Self {
+            name: self.name.clone(),
+            title: self.title.clone(),
+            task,
+            heading: Prose::default(),
+            question: Prose::default(),
+            explanation: Prose::default(),
+            runs: Vec::new(),
+            start_view: None,
+            view: None,
+            plot: None,
+            terms: Vec::new(),
+            runs_from: None,
+            start: None,
+            stop: None,
+            evidence: None,
+            exhibits: Vec::new(),
+            figures: Vec::new(),
+            claims: Vec::new(),
+            conditions: Vec::new(),
+            ..*self
+        })
+    }
+}

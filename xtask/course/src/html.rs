@@ -1,0 +1,111 @@
+//! A lesson's page as read-only HTML for the side panel.
+//!
+//! It has the elements and classes of the feature `lesson`, so that no text moves when the app
+//! takes over. Controls above the text are inert, and those below it are left out.
+
+use html_escape::encode_text;
+use quorumscope_core::course::lesson::{Choice, Figures, Lesson, Node, Prose, Tag, Task, unbroken};
+use quorumscope_core::engine::text::language::t;
+
+const TABS: [&str; 5] = ["Lesson", "Settings", "Faults", "Event log", "Inspect"];
+
+/// The introduction of the lesson with this number.
+pub(crate) fn introduction(lesson: &Lesson, number: usize) -> String {
+    let (summary, text) = (encode_text(&lesson.summary), prose(&lesson.introduction));
+    let head = head(lesson, number, 0);
+    panel(
+        &format!(r#"{head}<p class="story">{summary}</p>{text}"#),
+        false,
+    )
+}
+
+/// The question and the options of the step with this index.
+pub(crate) fn step(lesson: &Lesson, number: usize, index: usize) -> String {
+    let step = &lesson.steps[index];
+    let (title, question) = (encode_text(&step.title), prose(&step.question));
+    let mut page = head(lesson, number, index + 1);
+    page += &format!(r#"<h3 tabindex="-1">{title}</h3><div class="asks">{question}</div>"#);
+    if let Task::Choice(options) = &step.task {
+        let options: String = options.iter().map(option).collect();
+        page += &format!(r#"<div class="question"><fieldset>{options}</fieldset></div>"#);
+    }
+    panel(&page, !step.runs.is_empty())
+}
+
+fn option(option: &Choice) -> String {
+    let text = match option.text.0.as_slice() {
+        [Node::Element(Tag::Paragraph, content)] => nodes(content),
+        other => nodes(other),
+    };
+    format!(r#"<label class="answer"><input type="radio" disabled><span>{text}</span></label>"#)
+}
+
+fn panel(page: &str, has_run: bool) -> String {
+    let tab = |title| {
+        let (open, title) = (title == TABS[0], encode_text(t(title)));
+        format!(r#"<button role="tab" class="tab" aria-selected="{open}">{title}</button>"#)
+    };
+    let tabs = TABS.map(tab).concat();
+    let class = if has_run { "lesson" } else { "lesson reading" };
+    let bar = format!(
+        r#"<div class="panel-bar" inert aria-hidden="true"><div class="tabs">{tabs}</div></div>"#
+    );
+    format!(
+        r#"{bar}<div class="pane" tabindex="0"><section class="{class}"><div class="lesson-page">{page}</div></section></div>"#
+    )
+}
+
+/// The title, and a dot for each page; the introduction is page 0.
+fn head(lesson: &Lesson, number: usize, open: usize) -> String {
+    let steps = (1..=lesson.steps.len()).map(|step| step.to_string());
+    let signs = ["i".into()].into_iter().chain(steps).chain(["✓".into()]);
+    let dot = |(page, sign): (usize, String)| {
+        let current = if page == open {
+            r#" aria-current="step""#
+        } else {
+            ""
+        };
+        format!(r#"<li><button class="dot"{current}>{sign}</button></li>"#)
+    };
+    let (title, dots) = (
+        encode_text(&lesson.title),
+        signs.enumerate().map(dot).collect::<String>(),
+    );
+    let back = r#"<span class="button icon bare" inert></span>"#;
+    format!(
+        r#"<header class="chapter">{back}<h2 id="chapter">{number} · {title}</h2><ol class="dots" inert aria-hidden="true">{dots}</ol></header>"#
+    )
+}
+
+fn prose(text: &Prose) -> String {
+    format!(r#"<div><div class="prose">{}</div></div>"#, nodes(&text.0))
+}
+
+fn nodes(content: &[Node]) -> String {
+    let node = |node: &Node| match node {
+        Node::Text(text) => encode_text(&unbroken(text)).into(),
+        Node::Placeholder(figure) => Figures::default().text(figure),
+        Node::Element(tag, content) => element(tag, &nodes(content)),
+    };
+    content.iter().map(node).collect()
+}
+
+fn element(tag: &Tag, content: &str) -> String {
+    let name = match tag {
+        Tag::Paragraph => "p",
+        Tag::List(None) => "ul",
+        Tag::List(Some(_)) => "ol",
+        Tag::Item => "li",
+        Tag::Emphasis => "em",
+        Tag::Strong => "strong",
+        Tag::Code => "code",
+        Tag::CodeBlock => return format!(r#"<pre tabindex="0"><code>{content}</code></pre>"#),
+        Tag::Table => return format!(r#"<div class="table"><table>{content}</table></div>"#),
+        Tag::HeaderRow => return format!("<tr>{}</tr>", content.replace("td>", "th>")),
+        Tag::Row => "tr",
+        Tag::Cell => "td",
+        _ if tag.is_block() => "div",
+        _ => "span",
+    };
+    format!("<{name}>{content}</{name}>")
+}

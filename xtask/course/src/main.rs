@@ -1,0 +1,65 @@
+//! `xtask-course FOLDER` writes the chapter files into a folder: in English, and in each language
+//! whose catalogues are there. See `docs/loading.md`.
+
+mod html;
+mod preview;
+#[cfg(test)]
+mod tests;
+
+use anyhow::{Context, Result, ensure};
+use quorumscope_core::course::{library, prebuilt};
+use quorumscope_core::engine::text::language::{Translator, load_catalogue};
+use std::path::{Path, PathBuf};
+use std::{env, fs};
+
+/// The catalogues that hold texts of lessons, by the end of their names.
+const CATALOGUES: [&str; 3] = [CHAPTERS, "-glossary.words", ".words"];
+const CHAPTERS: &str = "-chapters.words";
+
+fn main() -> Result<()> {
+    let folder = PathBuf::from(env::args_os().nth(1).context("name a folder")?);
+    for entry in fs::read_dir(&folder)?.collect::<Vec<_>>() {
+        if let Some(language) = entry?.file_name().to_string_lossy().strip_suffix(CHAPTERS) {
+            let mut translator = Translator::ENGLISH;
+            translator.with(|| {
+                load_catalogues(&folder, language)?;
+                write(&folder, language)
+            })?;
+        }
+    }
+    write(&folder, "en")?;
+    Ok(fs::write(folder.join("chapters.json"), identifiers()?)?)
+}
+
+fn load_catalogues(folder: &Path, language: &str) -> Result<()> {
+    for name in CATALOGUES.map(|end| format!("{language}{end}")) {
+        let bytes = fs::read(folder.join(&name)).with_context(|| name.clone())?;
+        ensure!(load_catalogue(language, bytes), "{name} is no catalogue");
+    }
+    Ok(())
+}
+
+/// Writes the files of the current language.
+fn write(folder: &Path, language: &str) -> Result<()> {
+    let path = |id: &str, extension: &str| folder.join(format!("{language}-{id}.{extension}"));
+    let parsed = |id: &str| prebuilt::write(id).with_context(|| format!("{id} cannot be stored"));
+    for outline in prebuilt::OUTLINES {
+        fs::write(path(outline, "lesson"), parsed(outline)?)?;
+        for (number, entry) in (1..).zip(library::course_with(outline).lessons) {
+            let (id, pages) = (&entry.lesson.id, preview::pages(&entry.lesson, number)?);
+            fs::write(path(id, "lesson"), parsed(id)?)?;
+            fs::write(path(id, "steps.json"), pages.to_string())?;
+        }
+    }
+    Ok(())
+}
+
+/// The identifiers of the lessons of each outline, by number, as JSON.
+fn identifiers() -> Result<String> {
+    let listed = prebuilt::OUTLINES.map(|outline| {
+        let lessons = library::course_with(outline).lessons;
+        let ids = lessons.iter().map(|it| it.lesson.id.clone());
+        (outline.to_owned(), ids.collect())
+    });
+    Ok(serde_json::to_string(&serde_json::Map::from_iter(listed))?)
+}

@@ -1,0 +1,40 @@
+//! What `web/boot/chapter.js` shows of a lesson until the app has loaded: its text and its run.
+
+use crate::html;
+use anyhow::Result;
+use quorumscope_core::course::lesson::{Lesson, Step};
+use quorumscope_core::engine::base::time::Time;
+use quorumscope_core::export::link::{self, LinkExtras};
+use serde_json::{Value, json};
+
+/// The pages of the lesson with this number, by the parameter `step`. The first is its
+/// introduction, or `null` if it opens with a step.
+pub(crate) fn pages(lesson: &Lesson, number: usize) -> Result<Value> {
+    let introduction = || json!({ "html": html::introduction(lesson, number), "systems": [] });
+    let mut pages = vec![lesson.opens_with_introduction().then(introduction).into()];
+    for (index, step) in lesson.steps.iter().enumerate() {
+        let mut page = run(step)?;
+        if !step.varies {
+            page["html"] = html::step(lesson, number, index).into();
+        }
+        pages.push(page);
+    }
+    Ok(Value::Array(pages))
+}
+
+/// The systems of a step, and its first run as the fragment of a link.
+fn run(step: &Step) -> Result<Value> {
+    let scenarios = step.scenarios()?;
+    let mut systems: Vec<_> = scenarios.iter().map(|it| it.spec.name).collect();
+    systems.dedup();
+    let mut page = json!({ "systems": systems, "personal": step.has_personal_seed() });
+    // Only the app can restrict the stage to what one node knows.
+    if let Some(first) = scenarios.first().filter(|_| step.through.is_none()) {
+        let extras = LinkExtras {
+            moment: step.literal_start_ms().map(|ms| Time(ms * 1000)),
+            ..LinkExtras::default()
+        };
+        page["run"] = link::fragment(&first.unannotated(), &extras)?.into();
+    }
+    Ok(page)
+}

@@ -1,0 +1,131 @@
+//! The chapter files against the lessons that they are made of.
+
+use crate::preview;
+use quorumscope_core::course::curriculum::Curriculum;
+use quorumscope_core::course::lesson::{Lesson, Prose, Step, Task};
+use quorumscope_core::course::{library, prebuilt};
+use quorumscope_core::export::link;
+use std::rc::Rc;
+
+fn outline(id: &str) -> Curriculum {
+    prebuilt::read_outline(&prebuilt::write(id).unwrap()).unwrap()
+}
+
+#[test]
+fn every_prebuilt_lesson_equals_the_parsed_one() {
+    for id in prebuilt::OUTLINES {
+        let (outline, parsed) = (outline(id), library::course_with(id));
+        assert_eq!(outline.reading_order(), parsed.reading_order());
+        for (entry, parsed) in outline.lessons.iter().zip(&parsed.lessons) {
+            let id = &parsed.lesson.id;
+            assert!(
+                prebuilt::is_lesson(id) && prebuilt::is_outline(entry),
+                "{id}"
+            );
+            assert_eq!(listing(&entry.lesson), listing(&parsed.lesson));
+            let whole = prebuilt::complete(entry, &prebuilt::write(id).unwrap()).unwrap();
+            assert!(format!("{whole:?}") == format!("{parsed:?}"), "{id}");
+        }
+    }
+}
+
+/// What the page reads of a lesson that is not loaded.
+fn listing(lesson: &Lesson) -> String {
+    let steps: Vec<_> = (lesson.steps.iter())
+        .map(|it| {
+            (
+                &it.name,
+                &it.title,
+                it.task.name(),
+                it.varies,
+                it.has_personal_seed(),
+            )
+        })
+        .collect();
+    let front = (&lesson.title, &lesson.summary, lesson.minutes);
+    format!("{front:?} {} {steps:?}", lesson.opens_with_introduction())
+}
+
+#[test]
+fn each_outline_knows_all_goals_that_progress_can_name() {
+    let (outlines, mut retired) = (prebuilt::OUTLINES.map(outline), 0);
+    for lesson in library::lessons() {
+        let numbered = (1..=lesson.steps.len()).map(|it| format!("{}.{it}", lesson.id));
+        let goals = lesson.steps.iter().filter(|it| it.goal().is_some());
+        for name in numbered.chain(goals.map(|it| it.name.clone())) {
+            let expected = library::step(&name).filter(|it| it.has_personal_seed());
+            let expected = expected.as_ref().map(|it| &it.name);
+            retired += usize::from(expected.is_some_and(|it| it.starts_with("retired.")));
+            for outline in &outlines {
+                assert_eq!(
+                    prebuilt::personal_step(outline, &name).map(|it| &it.name),
+                    expected
+                );
+            }
+        }
+    }
+    assert!(retired > 0);
+}
+
+#[test]
+fn a_damaged_or_other_file_is_refused() {
+    let (course, file) = (outline("course"), prebuilt::write("raft").unwrap());
+    let raft = &course.lessons[course.find("raft").unwrap()];
+    let (page, other) = (
+        "<!doctype html>".repeat(999),
+        prebuilt::write("rpc").unwrap(),
+    );
+    for file in [&[], &file[..file.len() / 2], page.as_bytes(), &other] {
+        assert!(prebuilt::complete(raft, file).is_none());
+        assert!(prebuilt::read_outline(file).is_none());
+    }
+}
+
+fn remove_answer(step: &mut Step) {
+    (step.explanation, step.view, step.plot) = (Prose::default(), None, None);
+    match &mut step.task {
+        Task::Choice(options) => {
+            for option in options {
+                (option.correct, option.reply) = (false, Prose::default());
+            }
+        }
+        task => *task = Task::Read,
+    }
+}
+
+#[test]
+fn no_preview_depends_on_an_answer_or_shows_hidden_faults() {
+    for lesson in library::lessons() {
+        let mut keyless = Lesson::clone(&lesson);
+        (keyless.key_points, keyless.instructor_notes) = Default::default();
+        keyless
+            .steps
+            .iter_mut()
+            .map(Rc::make_mut)
+            .for_each(remove_answer);
+        let [pages, keyless] = [&*lesson, &keyless].map(|it| preview::pages(it, 1).unwrap());
+        assert_eq!(pages[0], keyless[0]);
+        for (number, step) in (1..).zip(&lesson.steps) {
+            let (page, name) = (&pages[number], &step.name);
+            assert!(page["html"].as_str().unwrap().contains("<p>"), "{name}");
+            assert_eq!(page["html"], keyless[number]["html"], "{name}");
+            let run = page["run"].as_str().map(|it| link::open(it).unwrap().0);
+            let shown = step.runs.first().filter(|_| step.through.is_none());
+            assert_eq!(
+                run,
+                shown.map(|it| it.scenario().unwrap().unannotated()),
+                "{name}"
+            );
+        }
+    }
+}
+
+#[test]
+fn figures_and_personal_variants_wait_for_the_engine() {
+    let text = "# A\n\n## B\n\nIs {{ 6 * 7 }} `<b>`?\n\n```run\nnodes: 4\n```\n";
+    let mut lesson = Lesson::parse(&format!("---\nlesson: 1\nid: a\n---\n{text}")).unwrap();
+    let html = |lesson: &Lesson| preview::pages(lesson, 1).unwrap()[1]["html"].to_string();
+    assert!(html(&lesson).contains("Is … <code>&lt;b&gt;</code>?"));
+    Rc::make_mut(&mut lesson.steps[0]).varies = true;
+    assert_eq!(html(&lesson), "null");
+}
