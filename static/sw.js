@@ -85,12 +85,12 @@ async function keepLesson(cache, { lesson, parts }) {
   await Promise.allSettled(files.map((url) => lessons.add(new Request(url, { cache: 'no-cache' }))));
 }
 
-/** An instructor may have edited the file, so its copy is used only when the network fails. */
+/** An instructor may have edited the file, so its copy is used only when the network fails or is slow. */
 async function lessonFile(request, place) {
   const copy = await caches.match(place, { cacheName: LESSONS });
   if (!copy) return fetch(request);
   try {
-    const response = await fetch(request, { cache: 'no-cache' });
+    const response = await inTime(fetch(request, { cache: 'no-cache' }));
     if (response.status === 404) await (await caches.open(LESSONS)).delete(place);
     return response.status >= 500 ? copy : response;
   } catch {
@@ -104,13 +104,22 @@ async function clear() {
 }
 
 async function page(request) {
-  const copy = () => caches.match(`${home}index.html`, { cacheName: CACHE });
+  const copy = await caches.match(`${home}index.html`, { cacheName: CACHE });
+  if (!copy) return fetch(request);
   try {
-    const response = await fetch(request, { signal: AbortSignal.timeout(PATIENCE) });
-    return response.ok || response.type === 'opaqueredirect' ? response : (await copy()) ?? response;
-  } catch (error) {
-    return (await copy()) ?? fetch(request);
+    const response = await inTime(fetch(request));
+    return response.ok || response.type === 'opaqueredirect' ? response : copy;
+  } catch {
+    return copy;
   }
+}
+
+/** Rejects unless the whole body arrives in time. A late download goes on, into the browser's cache. */
+function inTime(download) {
+  return new Promise((resolve, reject) => {
+    setTimeout(reject, PATIENCE);
+    download.then((response) => response.clone().arrayBuffer().then(() => resolve(response))).catch(reject);
+  });
 }
 
 async function file(event, place) {
@@ -119,7 +128,8 @@ async function file(event, place) {
   const copy = await cache.match(place);
   if (copy) return copy;
   const response = await fetch(event.request);
+  const isHomePage = /html/.test(response.headers.get('content-type'));
   // A system that was asked for once is there without a network from then on.
-  if (response.ok && !kept.has(place)) event.waitUntil(cache.put(place, response.clone()));
+  if (response.ok && !isHomePage && !kept.has(place)) event.waitUntil(cache.put(place, response.clone()));
   return response;
 }
