@@ -26,12 +26,25 @@
     return { query: text && `preset=${encodeURIComponent(text)}`, fragment: '' };
   }
 
+  /** The name from which a frame reads the title of a document that it has not been sent yet. */
+  function frameName(text) {
+    try {
+      const { protocol, title } = JSON.parse(text);
+      return `${CONTEXT}:${JSON.stringify({ protocol, title })}`;
+    } catch {
+      return '';
+    }
+  }
+
   class QuorumscopeRun extends HTMLElement {
     static observedAttributes = ['scenario', 'lesson'];
     #frame;
     #calls = new Map();
     #last = 0;
     #ready;
+    #firstCall;
+    // A frame of another origin cannot see that it nears the viewport, but it loads when it is called.
+    #nearness = new IntersectionObserver((entries) => entries.some((entry) => entry.isIntersecting) && this.#wake(), { rootMargin: '50%' });
     #onMessage = (event) => this.#hear(event);
 
     connectedCallback() {
@@ -41,6 +54,7 @@
 
     disconnectedCallback() {
       removeEventListener('message', this.#onMessage);
+      this.#nearness.disconnect();
       this.#forget('the element was removed from the page');
     }
 
@@ -50,6 +64,7 @@
 
     /** Calls a method of the run, such as `call('step', { unit: 'phase' })`; a promise of its result. */
     async call(method, params = {}) {
+      this.#wake();
       await this.#ready?.promise;
       const id = ++this.#last;
       const answer = new Promise((resolve, reject) => this.#calls.set(id, { resolve, reject }));
@@ -77,6 +92,7 @@
       const frame = document.createElement('iframe');
       frame.src = url.href;
       frame.title = this.getAttribute('title') ?? 'A run in Quorumscope';
+      if (scenario) frame.name = frameName(scenario);
       frame.allow = 'clipboard-write; fullscreen';
       // A page that is isolated takes only such frames from hosts that send no headers for it.
       frame.credentialless = globalThis.crossOriginIsolated === true;
@@ -84,7 +100,17 @@
       this.style.display ||= 'block';
       this.replaceChildren(frame);
       this.#frame = frame;
-      if (scenario) this.#load(scenario).catch((error) => this.#fail(error));
+      this.#firstCall = scenario
+        ? () => this.#load(scenario).catch((error) => frame.isConnected && this.#fail(error))
+        : () => this.call('getState').catch(() => {});
+      this.#nearness.observe(this);
+    }
+
+    #wake() {
+      const firstCall = this.#firstCall;
+      this.#firstCall = null;
+      this.#nearness.disconnect();
+      firstCall?.();
     }
 
     async #load(text) {

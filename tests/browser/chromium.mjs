@@ -92,7 +92,7 @@ export async function shot(page, name, file = new URL(`shots/${name}.png`, impor
 
 /** The first 30 s of a scenario document as a file, written in the page. */
 export const written = (page, document, format) => page.evaluate(async ([text, name]) => {
-  const writing = (await globalThis.quorumscopeFiles()).begin(text, name, 0, 30_000_000);
+  const writing = (await globalThis.quorumscope.loadWorker()).begin(text, name, 0, 30_000_000);
   while (!writing.go_on(1000));
   return writing.file().text();
 }, [document, format]);

@@ -59,11 +59,11 @@ test('a frame on another site plays that link too', async () => {
 
 test('the files module knows every system, and exports what the command line does', async () => {
   const page = await openPage({ path: '?autoplay=0' });
-  await page.evaluate(() => globalThis.quorumscopeLoadEngine());
+  await page.evaluate(() => globalThis.quorumscope.loadEngine());
   for (const protocol of systems) {
     const document = JSON.stringify({ protocol });
     const exported = await page.evaluate(async (text) => {
-      const writing = (await globalThis.quorumscopeFiles()).begin(text, 'events-csv', 0, 2_000_000);
+      const writing = (await globalThis.quorumscope.loadWorker()).begin(text, 'events-csv', 0, 2_000_000);
       while (!writing.go_on(1000));
       return writing.file().text();
     }, document);

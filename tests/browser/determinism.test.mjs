@@ -121,7 +121,7 @@ function scenario(system, seed, more) {
 
 before(async () => {
   const module = await readFile(new URL('../wasm/pkg/quorumscope_in_wasm_bg.wasm', import.meta.url));
-  globalThis.quorumscopeEngine = await WebAssembly.compile(await readFile(new URL('../wasm/pkg/quickjs.wasm', import.meta.url)));
+  globalThis.quorumscope = { engine: await WebAssembly.compile(await readFile(new URL('../wasm/pkg/quickjs.wasm', import.meta.url))) };
   initSync({ module });
 });
 

@@ -59,7 +59,7 @@ for (const [path, scenario] of Object.entries({
 
 shows('a run is written, and a file is opened', { path: '?autoplay=0' }, async (page) => {
   const write = async () => {
-    const writing = (await globalThis.quorumscopeFiles()).begin('{ "nodes": 4 }', 'svg', 0, 200_000);
+    const writing = (await globalThis.quorumscope.loadWorker()).begin('{ "nodes": 4 }', 'svg', 0, 200_000);
     while (!writing.go_on(50));
     return writing.file().text();
   };

@@ -59,14 +59,14 @@ test('a download that the test holds back is reported, and does not block action
 test('a page that never finishes loading fails the wait, with the reason', async () => {
   const page = await openPage({ path: '?autoplay=0' });
   await page.keyboard.press('d');
-  await page.evaluate(() => { globalThis.quorumscopeFiles = () => new Promise(() => {}); });
+  await page.evaluate(() => { globalThis.quorumscope.loadWorker = () => new Promise(() => {}); });
   await withoutWaiting(page, () => page.setInputFiles('#file-in', SCENARIO));
   await assert.rejects(idle(page, 3000), { message: 'the page did not become idle', cause: 'loading' });
 });
 
 test('a download that fails leaves the page idle', async () => {
   const page = await openPage({ path: '?autoplay=0' });
-  await page.evaluate(() => { globalThis.quorumscopeFiles = () => Promise.reject(new TypeError('no network')); });
+  await page.evaluate(() => { globalThis.quorumscope.loadWorker = () => Promise.reject(new TypeError('no network')); });
   await page.keyboard.press('d');
   await page.setInputFiles('#file-in', SCENARIO);
   assert.equal(await activity(page), 'idle');

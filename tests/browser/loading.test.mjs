@@ -4,7 +4,7 @@ import assert from 'node:assert/strict';
 import { readFile, readdir } from 'node:fs/promises';
 import { afterEach, test } from 'node:test';
 import { theSite } from './chromium.mjs';
-import { accessible, hasStarted, openPage, scenarioOf } from './harness.mjs';
+import { accessible, becomes, hasStarted, openPage, scenarioOf } from './harness.mjs';
 import { button, linkTo } from './scenarios.mjs';
 import { DIST } from './site.mjs';
 
@@ -37,16 +37,14 @@ async function deploy(missing = notFound) {
   }
   for (const name of ['', 'index.html', 'sw.js']) {
     const text = await readFile(`${DIST}/${name || 'index.html'}`, 'utf8');
-    // The content security policy has the hash of the script that names the folder.
-    const unsealed = text.replace(/<meta http-equiv[^>]*>/, '');
-    pages.set(below + name, unsealed.replaceAll(FOLDER, NEW_FOLDER).replace(/VERSION = '\w+'/, "VERSION = 'new'"));
+    pages.set(below + name, text.replaceAll(FOLDER, NEW_FOLDER).replace(/VERSION = '\w+'/, "VERSION = 'new'"));
   }
 }
 
 async function reload(page, label = 'Reload') {
   await Promise.all([page.waitForEvent('load'), button(offer(page), label).click()]);
   await hasStarted(page);
-  assert.equal(await page.evaluate(() => globalThis.quorumscopeParts), `./${NEW_FOLDER}/`);
+  assert.equal(await page.evaluate(() => globalThis.quorumscope.parts), `./${NEW_FOLDER}/`);
   assert.equal(await page.locator('dialog.fatal').count(), 0);
   page.problems.length = 0;
 }
@@ -76,7 +74,7 @@ for (const [what, name, query, options, controlled] of [
     let sent = 0;
     const send = async () => {
       response.write(bytes.subarray(sent, sent += 20_000));
-      await page.waitForFunction(() => globalThis.quorumscopeReceivedAt === Date.now());
+      await page.waitForFunction(() => globalThis.quorumscope.receivedAt() === Date.now());
     };
     const error = page.locator('dialog.fatal');
     for (let round = 0; round < 3; round += 1) {
@@ -94,6 +92,49 @@ for (const [what, name, query, options, controlled] of [
     await hasStarted(page);
   });
 }
+
+for (const [how, interrupt] of [['stalls', () => {}], ['breaks off', (response) => response.destroy()]]) {
+  /** Answers with the first half of a text. */
+  const halfOf = (text) => (response) => {
+    response.writeHead(200, { 'content-type': 'text/html' }).write(text.slice(0, text.length / 2), () => interrupt(response));
+  };
+
+  test(`a returning visitor gets the saved page when its download ${how}`, async () => {
+    const page = await openControlled('?autoplay=0&n=7');
+    pages.set(below, halfOf(await readFile(`${DIST}/index.html`, 'utf8')));
+    await page.reload();
+    await hasStarted(page);
+    assert.equal(await page.locator('.stage .actor').count(), 8);
+  });
+
+  test(`a returning visitor gets the saved lesson file when its download ${how}`, async () => {
+    const text = '# Week 3\n\nQuorums intersect.\n';
+    pages.set(`${below}week3.md`, text);
+    const page = await openControlled('?autoplay=0');
+    await page.evaluate(() => navigator.serviceWorker.controller.postMessage({ lesson: ['week3.md'], parts: [] }));
+    await becomes(() => page.evaluate(async () => Boolean(await caches.match('week3.md'))), true);
+    pages.set(`${below}week3.md`, halfOf(text));
+    const read = async () => (await fetch('week3.md', { signal: AbortSignal.timeout(30_000) })).text();
+    assert.equal(await page.evaluate(read), text);
+  });
+}
+
+test('a home page that came in place of a file is not saved', async () => {
+  const page = await openControlled('?autoplay=0');
+  const load = () => page.evaluate(() => globalThis.quorumscope.loadFile('es.words').then(() => 'loaded', () => 'failed'));
+  pages.set(`${below}${FOLDER}/es.words`, homePage);
+  assert.equal(await load(), 'failed');
+  pages.clear();
+  assert.equal(await load(), 'loaded');
+});
+
+test('a browser that cannot parse the loader is told so', async () => {
+  const html = await readFile(`${DIST}/index.html`, 'utf8');
+  pages.set(below, html.replace(/<meta http-equiv[^>]*>/, '').replace("'use strict';", 'newer syntax;'));
+  const page = await openPage({ started: false });
+  assert.match(await page.getByRole('alert').innerText(), /older than 2023/);
+  page.problems.length = 0;
+});
 
 test('a lesson preloads the course, its translations and its system, each once', SPLIT_ONLY, async () => {
   const page = await openPage({ path: '?chapter=raft&step=1&lang=de' });

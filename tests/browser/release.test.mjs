@@ -67,7 +67,7 @@ test('the one file writes files, too', async () => {
   const page = await openPage({ url: pathToFileURL(file).href });
   await page.getByRole('button', { name: 'Share', exact: true }).click();
   // A release that was built with --url hands out links to that site.
-  const home = await page.evaluate(() => globalThis.quorumscopeHome);
+  const home = await page.evaluate(() => globalThis.quorumscope.home);
   if (home) {
     assert.ok((await page.getByRole('dialog').getByRole('textbox').first().inputValue()).startsWith(home));
     await page.keyboard.press('Escape');

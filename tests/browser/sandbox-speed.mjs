@@ -12,8 +12,8 @@ if (node.id === "n0") pass(1);`;
 
 /** Runs in the page: the median milliseconds of seven runs, and the metrics of the last. */
 async function measure(scenario) {
-  await globalThis.quorumscopeLoadEngine();
-  const files = await globalThis.quorumscopeFiles();
+  await globalThis.quorumscope.loadEngine();
+  const files = await globalThis.quorumscope.loadWorker();
   let writing;
   const times = Array.from({ length: 7 }, (_, run) => {
     const start = performance.now();

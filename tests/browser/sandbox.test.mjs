@@ -151,7 +151,7 @@ test('the engine and the editor load only for own, even when its report is impor
   await page.locator(EDITOR).waitFor();
   assert.doesNotMatch(await page.getByText(/report\.json/).first().innerText(), /differs/);
   assert.equal(await labFiles(page), 'quickjs.wasm,editor.js');
-  assert.deepEqual(await page.evaluate(() => WebAssembly.Module.imports(globalThis.quorumscopeEngine)), []);
+  assert.deepEqual(await page.evaluate(() => WebAssembly.Module.imports(globalThis.quorumscope.engine)), []);
 });
 
 test('a build without the engine says what to install', async () => {

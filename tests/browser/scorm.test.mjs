@@ -149,7 +149,7 @@ for (const version of [OLD, NEW]) {
     assert.equal(await score(page, version), share(1));
     for (const language of ['de', 'en']) await loadsAgain(page, async (it) => (await openMenu(it)).locator('#language').selectOption(language));
     await frame.getByRole('button', { name: /^Step 2 of \d+, (done|answered)/ }).waitFor();
-    await page.frames()[1].evaluate(() => { globalThis.quorumscopeTell('A part is missing.'); });
+    await page.frames()[1].evaluate(() => { globalThis.quorumscope.showError('A part is missing.'); });
     await loadsAgain(page, (it) => button(it, 'Load it again').click());
     assert.equal(await score(page, version), share(1));
     await button(frame, 'Course').click();

@@ -9,7 +9,7 @@ import { openPage } from './harness.mjs';
 const fetched = (page) => page.evaluate(() => {
   const files = performance.getEntriesByType('resource').map(({ name }) => name.split('/').pop());
   const came = ([, needs]) => needs.every((file) => files.includes(file));
-  return Object.entries(globalThis.quorumscopeNeeds).filter(came).map(([part]) => part);
+  return Object.entries(globalThis.quorumscope.needs).filter(came).map(([part]) => part);
 });
 
 /** The prepared runs that the gallery offers, once there are any. */

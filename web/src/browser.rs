@@ -10,6 +10,7 @@ pub mod icons;
 pub mod image;
 pub mod language;
 pub(crate) mod lms;
+pub(crate) mod loader;
 pub mod offline;
 pub(crate) mod parts;
 pub mod pool;

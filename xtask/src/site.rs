@@ -5,6 +5,7 @@
 //! and never mixes two builds. They refer to each other by relative names, so none has to be
 //! rewritten.
 
+use crate::boot::{self, Source};
 use crate::{lab, policy, project};
 use anyhow::{Context, Result, ensure};
 use sha2::{Digest, Sha256};
@@ -14,10 +15,6 @@ use std::path::Path;
 
 /// The length of a content hash, in hexadecimal digits.
 const HASH_DIGITS: usize = 16;
-/// The placeholder in `index.html` for the folder of the wasm parts.
-const PARTS: &str = "quorumscopeParts = \"./\"";
-/// The placeholder in `index.html` for the files of each part.
-const NEEDS: &str = "quorumscopeNeeds = {}";
 /// The placeholders in the service worker for its version and its two file lists.
 const VERSION: &str = "const VERSION = 'none';";
 const FILES: &str = "const FILES = [];";
@@ -36,7 +33,7 @@ pub enum Asset<'a> {
     Style(&'a str),
     /// A file that is copied under its own name.
     Copied(&'a str),
-    /// The wasm program, which the page's own script starts.
+    /// The wasm program, which the loader starts.
     Program,
 }
 
@@ -78,6 +75,7 @@ pub fn write(
         let on_demand = [
             ".wasm",
             ".words",
+            ".titles.json",
             ".schema.json",
             lab::EDITOR,
             lab::LICENCES,
@@ -139,15 +137,9 @@ pub fn read(path: &Path) -> Result<File> {
 
 /// The final `index.html`, which loads its parts from `folder`.
 fn page(source: &str, folder: &str, needs: &Needs) -> Result<String> {
-    ensure!(
-        source.contains(PARTS) && source.contains(NEEDS),
-        "index.html does not say where its parts are"
-    );
     let mut html = String::new();
     for line in source.lines() {
         match asset(line) {
-            // Comments and indentation would only delay the first paint.
-            None if is_comment(line.trim()) => continue,
             None => html += line.trim_start(),
             // An external style sheet would delay the first paint by a round trip.
             Some(Asset::Style(path)) => html += &style(path)?,
@@ -155,16 +147,8 @@ fn page(source: &str, folder: &str, needs: &Needs) -> Result<String> {
         }
         html += "\n";
     }
-    let needs = NEEDS.replace("{}", &format!("{needs:?}"));
-    let html = html.replace(NEEDS, &needs);
-    Ok(html.replace(PARTS, &PARTS.replace("./", &format!("./{folder}/"))))
-}
-
-/// Whether a trimmed line is nothing but a JavaScript comment.
-fn is_comment(line: &str) -> bool {
-    let ends_line = |(_, rest): (&str, &str)| rest.is_empty();
-    line.starts_with("// ")
-        || line.starts_with("/*") && line.split_once("*/").is_some_and(ends_line)
+    let parts = &format!("./{folder}/");
+    boot::inline(&html, Source::Site { parts, needs })
 }
 
 /// The service worker that caches `files` at once, and `lazy` on first use or on request.
@@ -204,21 +188,13 @@ mod tests {
 
     #[test]
     fn the_page_refers_to_the_hashed_folder() {
-        let needs = Needs::from([("later".into(), vec!["a.wasm".into()])]);
+        let needs = Needs::from([("player".into(), vec!["a.wasm".into()])]);
         let html = page(&source().unwrap(), "0f", &needs).unwrap();
-        assert!(html.contains(r#"quorumscopeNeeds = {"later": ["a.wasm"]}"#));
-        assert!(html.contains("quorumscopeParts = \"./0f/\""));
+        assert!(html.contains(r#""needs":{"player":["a.wasm"]}"#));
+        assert!(html.contains(r#""parts":"./0f/""#));
         assert!(html.contains("<style>") && !html.contains("stylesheet"));
         assert!(!html.contains("data-trunk"));
         assert!(page("<head></head>", "0f", &needs).is_err());
-    }
-
-    #[test]
-    fn a_line_with_code_is_no_comment() {
-        assert!(is_comment("// a") && is_comment("/** a */"));
-        for line in ["a(); // b", "/* a */ b(); /* c */", "/** a"] {
-            assert!(!is_comment(line), "{line}");
-        }
     }
 
     #[test]

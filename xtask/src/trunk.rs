@@ -4,8 +4,10 @@ use crate::browser_tests;
 use anyhow::{Context, Result};
 use std::env;
 use std::ffi::OsString;
+use std::fs;
 use std::path::Path;
 use xshell::{Shell, cmd};
+use xtask::boot::{self, Source};
 use xtask::module::{self, Glue, Profile, Variant};
 use xtask::{lab, project, site, tools, words};
 
@@ -25,8 +27,8 @@ pub(crate) fn test() -> Result<()> {
     )
 }
 
-/// Trunk's `post_build` hook. Adds what Trunk does not build: the wasm module for file export and
-/// import, the engine and editor of the labs, and the translation catalogues.
+/// Trunk's `post_build` hook. Adds what Trunk does not build: the loader, the worker, the engine and
+/// editor of the labs, and the translation catalogues.
 pub(crate) fn post_build() -> Result<()> {
     let folder = env::var_os("TRUNK_STAGING_DIR").context("only Trunk runs this task")?;
     let profile = match env::var("TRUNK_PROFILE").as_deref() {
@@ -35,6 +37,12 @@ pub(crate) fn post_build() -> Result<()> {
     };
     let (built, folder) = (module::page(Variant::Whole, profile)?, Path::new(&folder));
     module::bind(&built.worker, Glue::Module, "worker", folder, profile)?;
+    let (page, needs) = (folder.join("index.html"), &site::Needs::new());
+    let html = fs::read_to_string(&page)?;
+    fs::write(
+        page,
+        boot::inline(&html, Source::Site { parts: "./", needs })?,
+    )?;
     lab::build_if_possible(folder)?;
     site::save(&words::catalogues()?, folder)
 }

@@ -12,7 +12,7 @@ mod encode;
 mod segments;
 mod source;
 
-use crate::project;
+use crate::{boot, project};
 use anyhow::{Context, Result, anyhow, ensure};
 use encode::catalogue;
 use polib::catalog::Catalog;
@@ -70,7 +70,7 @@ pub fn update() -> Result<()> {
 }
 
 /// The catalogues of all languages by file name: `CODE.words`, and `CODE-PART.words` for each system
-/// and the course.
+/// and the course. `CODE.titles.json` is the loader's, and exists for English too.
 pub fn catalogues() -> Result<Vec<(String, Vec<u8>)>> {
     let texts = source::texts()?;
     let pseudo = texts
@@ -82,8 +82,9 @@ pub fn catalogues() -> Result<Vec<(String, Vec<u8>)>> {
         languages.push((code, translated(&file)?));
     }
     let parts: BTreeSet<&str> = texts.iter().map(|text| text.part.as_str()).collect();
-    let mut all = Vec::new();
+    let mut all = vec![("en.titles.json".into(), boot::titles(&BTreeMap::new())?)];
     for (code, translations) in languages {
+        all.push((format!("{code}.titles.json"), boot::titles(&translations)?));
         for part in &parts {
             let in_part = texts.iter().filter(|text| text.part == *part);
             let in_part = in_part.map(|text| text.english.as_str());

@@ -1,6 +1,6 @@
 //! Runs the sandbox's JavaScript engine with the browser's WebAssembly.
 //!
-//! The compiled engine is the global `quorumscopeEngine`, so that the page and its worker module
+//! The compiled engine is `quorumscope.engine`, so that the page and its worker module
 //! share it. It must be set before a program runs. An instance has no imports, and therefore no way
 //! to reach the page.
 
@@ -36,7 +36,7 @@ pub fn install() {
 /// The compiled engine, or `undefined` before it has loaded.
 #[must_use]
 pub fn engine() -> JsValue {
-    property(&js_sys::global(), "quorumscopeEngine")
+    property(&property(&js_sys::global(), "quorumscope"), "engine")
 }
 
 fn property(object: &JsValue, name: &str) -> JsValue {

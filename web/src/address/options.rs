@@ -209,7 +209,7 @@ fn read(options: &mut Options, name: &str, value: &str) -> Result<(), String> {
         "autoresize" => options.autoresize = parse_bool(value)?,
         "origin" => options.origin = Some(origin(value)?),
         "instance" => options.instance = Some(value.chars().take(100).collect()),
-        // `index.html` applies these before the wasm module loads.
+        // The loader applies these before the wasm module loads.
         "theme" => drop(one_of(&["light", "dark", "auto"], value)?),
         "lang" => drop(one_of(
             &LANGUAGES.map(|(code, _)| code),

@@ -1,6 +1,6 @@
 //! Calls the lazily loaded `files` module, which exports and imports runs.
 
-use crate::browser::tasks;
+use crate::browser::{loader, tasks};
 use js_sys::{Array, Function, Promise, Reflect};
 use quorumscope_core::engine::scenario::Scenario;
 use quorumscope_core::export::Stretch;
@@ -8,10 +8,6 @@ use quorumscope_core::t;
 use wasm_bindgen::{JsCast, JsValue};
 use wasm_bindgen_futures::JsFuture;
 use web_sys::Blob;
-
-/// The global JavaScript function that loads the module. `index.html` and the single-file build
-/// each define it.
-const LOADER: &str = "quorumscopeFiles";
 
 /// The time budget of one export slice, in milliseconds.
 const SLICE_MS: f64 = 12.0;
@@ -117,9 +113,7 @@ pub fn to_strings(list: &JsValue) -> Vec<String> {
 }
 
 async fn try_call(name: &str, args: &[JsValue]) -> Result<JsValue, JsValue> {
-    let load: Function = Reflect::get(&js_sys::global(), &LOADER.into())?.dyn_into()?;
-    let loading: Promise = load.call0(&JsValue::NULL)?.dyn_into()?;
-    let module = tasks::tracked(JsFuture::from(loading)).await?;
+    let module = tasks::tracked(JsFuture::from(loader::load_worker())).await?;
     let result = method(&module, name, args)?;
     JsFuture::from(Promise::resolve(&result)).await
 }

@@ -1,15 +1,13 @@
-//! The page's language, which `index.html` chooses, and the loading of its catalogues.
+//! The page's language, which the loader chooses, and the loading of its catalogues.
 
-use js_sys::{Function, Promise, Reflect, Uint8Array};
+use js_sys::Uint8Array;
 use quorumscope_core::engine::text::language::load_catalogue;
 use std::cell::{Cell, RefCell};
-use wasm_bindgen::{JsCast, JsValue};
+use wasm_bindgen::JsValue;
 use wasm_bindgen_futures::JsFuture;
 use web_sys::Url;
 
-/// The global JavaScript function that fetches a translation catalogue by name.
-const LOADER: &str = "quorumscopeWords";
-/// The storage key of the chosen language; `index.html` reads it.
+/// The storage key of the chosen language; the loader reads it.
 const STORAGE_KEY: &str = "quorumscope-language";
 /// The source language.
 const ENGLISH: &str = "en";
@@ -67,9 +65,7 @@ pub async fn share_with_files() {
 }
 
 async fn fetch(name: &str) -> Result<JsValue, JsValue> {
-    let load: Function = Reflect::get(&js_sys::global(), &LOADER.into())?.dyn_into()?;
-    let loading: Promise = load.call1(&JsValue::NULL, &name.into())?.dyn_into()?;
-    JsFuture::from(loading).await
+    JsFuture::from(super::loader::load_file(&format!("{name}.words"))).await
 }
 
 /// Stores the choice of a language, and reloads the page.

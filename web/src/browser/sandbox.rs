@@ -1,8 +1,6 @@
 //! Loads what only the system `own` needs: the JavaScript engine and the code editor.
 
-use super::files::method;
-use super::{tasks, window};
-use js_sys::Promise;
+use super::{loader, tasks, window};
 use quorumscope_core::t;
 use std::cell::Cell;
 use wasm_bindgen::JsValue;
@@ -20,8 +18,8 @@ thread_local! {
 
 /// Downloads and compiles the engine, unless that is done; false if it does not load.
 pub(crate) async fn load() -> bool {
-    let result = match method(&js_sys::global(), "quorumscopeLoadEngine", &[]) {
-        Ok(pending) => JsFuture::from(Promise::from(pending)).await,
+    let result = match loader::load_engine() {
+        Ok(pending) => JsFuture::from(pending).await,
         Err(_) => {
             UNAVAILABLE.set(Some(t!(
                 "the single-file page cannot run your own code, so use the hosted page"
@@ -44,7 +42,7 @@ pub(crate) fn unavailable() -> Option<&'static str> {
 /// Loads the editor's module. The error is a message for the user.
 pub(crate) async fn editor() -> Result<JsValue, String> {
     let failed = |_| window::with_cause(t!("The editor could not be loaded."));
-    let pending = method(&js_sys::global(), "quorumscopeLoadEditor", &[]).map_err(failed)?;
-    let module = tasks::tracked(JsFuture::from(Promise::from(pending))).await;
+    let pending = loader::load_editor().map_err(failed)?;
+    let module = tasks::tracked(JsFuture::from(pending)).await;
     module.map_err(failed)
 }

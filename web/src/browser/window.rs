@@ -1,6 +1,7 @@
 //! The browser window: its address, storage, clock and error messages.
 
-use js_sys::{Array, Function, Reflect};
+use super::loader;
+use js_sys::{Function, Reflect};
 use quorumscope_core::t;
 use std::panic::PanicHookInfo;
 use wasm_bindgen::{JsCast, JsValue};
@@ -34,8 +35,7 @@ pub fn home() -> Option<String> {
     if base.starts_with("http") {
         return Some(base);
     }
-    let value = Reflect::get(&js_sys::global(), &"quorumscopeHome".into());
-    value.ok()?.as_string()
+    loader::home()
 }
 
 /// The device's memory in gigabytes, if the browser reports it.
@@ -121,7 +121,7 @@ pub fn report_panic(panic: &PanicHookInfo<'_>) {
     let details = panic.to_string();
     web_sys::console::error_1(&details.as_str().into());
     let message = t!("Quorumscope stopped because of an internal error. Please report this:");
-    show_error(&[message.into(), details.into(), true.into()]);
+    loader::show_fatal(message, &details);
 }
 
 /// Passes the learner's progress to `lms.js`, if it is loaded.
@@ -144,7 +144,7 @@ pub fn lms_progress() -> Option<String> {
 
 /// Reports that a lazily loaded part failed; the rest keeps working.
 pub fn report_load_failure(message: &str) {
-    show_error(&[with_offline_note(message).into()]);
+    loader::show_error(&with_offline_note(message));
 }
 
 /// Whether the browser knows that it has no network.
@@ -158,37 +158,25 @@ pub fn is_offline() -> bool {
 /// If the site has a new version, a request to reload replaces the message.
 #[must_use]
 pub fn with_cause(message: &str) -> String {
-    let outdated = Reflect::has(&js_sys::global(), &"quorumscopeOutdated".into());
-    match outdated.unwrap_or(false) && !is_offline() {
+    match loader::is_outdated() && !is_offline() {
         true => t!("Reload the page to use this in the new version.").into(),
         false => with_offline_note(message),
     }
 }
 
-/// Gives `index.html` the translated texts of its update prompt.
+/// Gives the loader the translated texts of its update prompt.
 pub(crate) fn translate_update_offer() {
-    let texts = [
+    loader::translate_offer(
         t!("A new version of Quorumscope is available."),
         t!("Reload"),
         t!("Close"),
-    ];
-    let texts: Array = texts.into_iter().map(JsValue::from).collect();
-    let name = "quorumscopeUpdateTexts".into();
-    drop(Reflect::set(&js_sys::global(), &name, &texts));
+    );
 }
 
 fn with_offline_note(message: &str) -> String {
     match is_offline() {
         true => format!("{} {message}", t!("You are offline.")),
         false => message.into(),
-    }
-}
-
-/// Calls the error display of `index.html`.
-fn show_error(args: &[JsValue]) {
-    let show = Reflect::get(&js_sys::global(), &"quorumscopeTell".into());
-    if let Some(show) = show.ok().and_then(|show| show.dyn_into::<Function>().ok()) {
-        let _: Result<JsValue, JsValue> = show.apply(&JsValue::NULL, &args.iter().collect());
     }
 }
 

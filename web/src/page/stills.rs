@@ -1,5 +1,5 @@
-//! Pre-rendered pictures: the placeholder for the first frame in `index.html`, and a thumbnail for
-//! each system in the system chooser.
+//! What stands in for a run that has not loaded: the loader's still picture and titles, and a
+//! thumbnail for each system in the system chooser.
 //!
 //! These tests draw them from real runs with the stage's own code. An outdated picture fails its
 //! test, or is rewritten if `UPDATE_GOLDENS` is set.
@@ -16,8 +16,8 @@ use quorumscope_core::engine::base::time::{Span, Time};
 use quorumscope_core::engine::scenario::Scenario;
 use quorumscope_core::systems::LISTED;
 use quorumscope_core::systems::presets;
+use serde_json::{Value, json};
 use std::fs;
-use std::ops::Range;
 use std::path::{Path, PathBuf};
 
 /// The stage sizes of a desktop (before zooming), an iframe and a phone. CSS picks the nearest and
@@ -79,29 +79,32 @@ fn replace_outdated(path: &std::path::Path, text: &str) {
     fs::write(path, text).unwrap();
 }
 
-/// The range between two markers.
-fn between(html: &str, from: &str, to: &str) -> Range<usize> {
-    let start = html.find(from).expect(from) + from.len();
-    start..start + html[start..].find(to).expect(to)
+/// Checks one of the loader's generated files.
+fn check_generated(name: &str, text: &str) {
+    let (path, text) = (file("boot/generated").join(name), format!("{text}\n"));
+    if fs::read_to_string(&path).ok().as_ref() != Some(&text) {
+        replace_outdated(&path, &text);
+    }
 }
 
 #[test]
 fn the_static_picture_matches_the_first_frame() {
-    let mut html = fs::read_to_string(file("../index.html")).unwrap();
     let picture = first_picture(&Scenario::default());
-    let names = between(&html, "var alike = ", ";");
-    let listed: Vec<&str> = serde_json::from_str(&html[names.clone()]).unwrap();
-    let mut known = presets::known();
-    known.retain(|preset| first_picture(&preset.scenario()) == picture);
-    let known: Vec<&str> = known.iter().map(|preset| preset.name).collect();
-    // An unlisted preset is harmless: it only loads without a placeholder picture.
-    if html.contains(&picture) && listed.iter().all(|name| known.contains(name)) {
-        return;
-    }
-    html.replace_range(names, &format!("{known:?}"));
-    let old = between(&html, "<!-- first picture -->\n", "\n<!-- end of it -->");
-    html.replace_range(old, &picture);
-    replace_outdated(&file("../index.html"), &html);
+    check_generated("still.html", &picture);
+    let mut alike = presets::known();
+    alike.retain(|preset| first_picture(&preset.scenario()) == picture);
+    let names: Value = alike.iter().map(|preset| preset.name).collect();
+    check_generated("still-presets.json", &format!("{names:#}"));
+}
+
+#[test]
+fn the_loader_has_the_title_of_every_system_and_preset() {
+    let systems = LISTED.iter().map(|listed| {
+        let titled = |&name: &&'static str| (name, presets::find(name).expect(name).title);
+        let presets: Value = listed.presets.iter().map(titled).collect();
+        json!({ "name": listed.name, "title": listed.title, "presets": presets })
+    });
+    check_generated("titles.json", &format!("{:#}", systems.collect::<Value>()));
 }
 
 /// A system's opening run, at the instant chosen for its thumbnail.

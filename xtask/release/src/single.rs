@@ -8,27 +8,10 @@ use base64::prelude::{BASE64_STANDARD, Engine};
 use miniz_oxide::deflate::compress_to_vec;
 use std::fs;
 use std::path::Path;
+use xtask::boot::{self, Source};
 use xtask::module::{self, Glue, Profile, Variant};
 use xtask::site::{self, Asset};
 use xtask::{policy, project, words};
-
-/// Inflates and starts the inlined modules, then fires `QuorumscopeStarted` as the hosted page
-/// does.
-const START: &str = r#"
-const inflate = (name) => {
-  const packed = Uint8Array.from(atob(document.getElementById(name).textContent), (c) => c.charCodeAt(0));
-  const inflated = new Blob([packed]).stream().pipeThrough(new DecompressionStream("deflate-raw"));
-  return new Response(inflated).arrayBuffer();
-};
-globalThis.quorumscopeFiles = () =>
-  inflate("worker-wasm").then((bytes) => worker_module({ module_or_path: bytes })).then(() => worker_module);
-globalThis.quorumscopeWords = (name) => inflate(`${name}.words`);
-Promise.resolve(globalThis.quorumscopeAsked)
-  .then(() => inflate("page-wasm"))
-  .then((bytes) => page_module({ module_or_path: bytes }))
-  .then((wasm) => dispatchEvent(new CustomEvent("QuorumscopeStarted", { detail: { wasm } })))
-  .catch(quorumscopeFailed);
-"#;
 
 /// Builds the file; `home` is the URL of the hosted page, which share links point to.
 pub(crate) fn page(variant: Variant, home: Option<&str>, profile: Profile) -> Result<String> {
@@ -102,38 +85,25 @@ fn assemble(source: &str, parts: &Parts) -> Result<String> {
         }
     }
     let icon = BASE64_STANDARD.encode(&parts.icon);
-    let mut html = html.replace("icon.svg", &format!("data:image/svg+xml;base64,{icon}"));
-    for script in ["<script data-parts>", "<script type=\"module\">"] {
-        let start = html
-            .find(script)
-            .with_context(|| format!("index.html has no {script}"))?;
-        cut(&mut html, start, "</script>")?;
-    }
+    let html = html.replace("icon.svg", &format!("data:image/svg+xml;base64,{icon}"));
+    let home = parts.home.as_deref();
+    let mut html = boot::inline(&html, Source::Single { home })?;
     let scripts = [&parts.page.glue, &parts.worker.glue];
     let closed = scripts.iter().any(|glue| glue.contains("</script"));
     ensure!(!closed, "a script would end where it should not");
     let end = html.rfind("</body>").context("the page has no end")?;
-    let home = serde_json::to_string(&parts.home)?;
-    ensure!(!home.contains('<'), "{home} is no address");
     let words = parts
         .words
         .iter()
         .map(|(name, bytes)| packed(name, bytes, 10));
     let words: String = words.collect();
     let scripts = format!(
-        "{words}{}{}<script>globalThis.quorumscopeHome = {home};{START}</script>\n",
+        "{words}{}{}",
         parts.page.scripts("page-wasm"),
         parts.worker.scripts("worker-wasm")
     );
     html.insert_str(end, &scripts);
     Ok(html)
-}
-
-/// Removes the text from offset `start` through the next occurrence of `end`.
-fn cut(html: &mut String, start: usize, end: &str) -> Result<()> {
-    let length = html[start..].find(end).context("a tag is left open")?;
-    html.replace_range(start..start + length + end.len(), "");
-    Ok(())
 }
 
 fn read(file: &Path) -> Result<String> {
@@ -163,10 +133,10 @@ mod tests {
             .match_indices("href=\"")
             .filter(|(at, _)| !page[at + 6..].starts_with("data:"));
         assert_eq!(others.count(), 0);
-        assert!(!page.contains("quorumscopeParts") && !page.contains("serviceWorker\"].js"));
+        assert!(!page.contains("preload") && !page.contains("serviceWorker"));
         assert!(page.contains("data-theme") || page.contains("dataset.theme"));
         assert!(page.contains("--kind-1:"), "the style is there");
-        assert!(page.contains("quorumscopeHome = \"https://q.example/\""));
+        assert!(page.contains(r#""home":"https://q.example/""#));
         parts.worker.glue = "</script>".into();
         assert!(assemble(&site::source().unwrap(), &parts).is_err());
     }

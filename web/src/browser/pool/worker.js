@@ -15,7 +15,7 @@ addEventListener('message', async ({ data }) => {
       while (result === undefined);
     } else {
       const [script, module, kind, task, engine] = data;
-      Object.assign(globalThis, { quorumscopeEngine: engine });
+      Object.assign(globalThis, { quorumscope: { engine } });
       const worker = await import(script);
       await worker.default({ module_or_path: module });
       jobs = worker.Jobs.read(kind, task);

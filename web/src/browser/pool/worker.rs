@@ -1,6 +1,7 @@
 //! One Web Worker of the pool: it runs the worker module, which has every system.
 
 use crate::browser::files::method;
+use crate::browser::loader;
 use crate::browser::window::{self, Deadline};
 use gloo_events::EventListener;
 use js_sys::{Array, Function, JSON, Promise, Reflect, WebAssembly};
@@ -39,9 +40,13 @@ impl Program {
             return Ok(program);
         }
         let global = js_sys::global();
-        let folder = Reflect::get(&global, &"quorumscopeParts".into())?.as_string();
+        let folder = loader::parts_folder();
         let folder = Url::new_with_base(&folder.ok_or(JsValue::NULL)?, &window::base_url())?.href();
-        let request = method(&global, "fetch", &[format!("{folder}worker_bg.wasm").into()])?;
+        let request = method(
+            &global,
+            "fetch",
+            &[format!("{folder}worker_bg.wasm").into()],
+        )?;
         let response: Response = await_promise(&request).await?.dyn_into()?;
         let bytes = await_promise(&method(&response, "arrayBuffer", &[])?).await?;
         COMPILING.set(COMPILING.get() + 1);

@@ -8,6 +8,7 @@ use super::keys;
 use crate::action::{Action, Change, External, Navigation};
 use crate::address::options::Options;
 use crate::browser::files;
+use crate::browser::loader;
 use crate::browser::parts;
 use crate::browser::tasks;
 use crate::browser::window;
@@ -95,11 +96,13 @@ impl HostPage {
     /// Posts `ready` and any error in the address, and starts reporting the page's height.
     pub(crate) fn announce_ready(&mut self, notice: Option<&Notice>) {
         let channel = &self.channel;
-        let ready = json!({ "engine": quorumscope_core::export::link::ENGINE });
-        channel.post(&calls::event("ready", &ready), &channel.origin);
-        let ready = player::ready(&window::address());
-        let ready = player::event_message("ready", ready, None).to_string();
-        channel.post(&ready.into(), &channel.origin);
+        if !loader::hand_over_host() {
+            let ready = json!({ "engine": quorumscope_core::export::link::ENGINE });
+            channel.post(&calls::event("ready", &ready), &channel.origin);
+            let ready = player::ready(&window::address());
+            let ready = player::event_message("ready", ready, None).to_string();
+            channel.post(&ready.into(), &channel.origin);
+        }
         if let Some(notice) = notice {
             let error = json!({ "code": "bad-address", "message": notice.text });
             channel.post(&calls::event("error", &error), &channel.origin);

@@ -67,8 +67,7 @@ const MAX_FILE_BYTES: usize = 100_000_000;
 
 /// Whether the page can download its own files: the single-file version has none.
 pub(super) fn is_possible() -> bool {
-    let has_parts = js_sys::Reflect::has(&js_sys::global(), &"quorumscopeParts".into());
-    site::is_served() && has_parts.unwrap_or(false)
+    site::is_served() && crate::browser::loader::parts_folder().is_some()
 }
 
 /// All files of the package.

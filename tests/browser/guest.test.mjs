@@ -1,0 +1,180 @@
+// A frame yields to the page around it: it loads when it is wanted, rests out of sight, and lets the page scroll.
+
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { theSite } from './chromium.mjs';
+import { accessible, becomes, hasStarted, openHost, openPage, painted } from './harness.mjs';
+import { linkTo } from './scenarios.mjs';
+
+const { origin, below, pages } = await theSite();
+
+const GAP = '<div style="height: 4000px"></div>';
+const ELEMENT = '<script src="{page}embed.js"></script>';
+/** Collects the frames' messages in `heard`; `call` posts to the first frame and resolves to its result. */
+const SCRIPT = `<script>
+  heard = [];
+  addEventListener('message', ({ data }) => heard.push(typeof data === 'string' ? JSON.parse(data) : data));
+  let last = 0;
+  call = (method, params) => new Promise((resolve) => {
+    const id = ++last;
+    addEventListener('message', ({ data }) => data.id === id && resolve(data.result));
+    frames[0].postMessage({ context: 'quorumscope', v: 1, id, method, params }, '*');
+  });
+</script>`;
+
+const iframe = (query, more = '') => `<iframe ${more} src="{page}?embed=1&${query}" title="A run" width="640" height="400"></iframe>`;
+const call = (host, ...args) => host.evaluate((all) => globalThis.call(...all), args);
+const hears = (host, name) => host.waitForFunction((wanted) => globalThis.heard.some(({ event }) => event === wanted), name);
+const readies = (host) => host.evaluate(() => globalThis.heard.filter(({ event }) => event === 'ready'));
+const scrollTo = (host, top) => host.evaluate((y) => globalThis.scrollTo(0, y), top);
+/** Whether a frame has begun to download the program. */
+const loads = (frame) => frame.evaluate(() => document.querySelector('link[href$=".wasm"]') !== null);
+
+const openForeign = (body, options) => openHost(SCRIPT + body, options);
+
+function openSameOrigin(body, options) {
+  pages.set('/course', `<!doctype html><link rel="icon" href="data:,">${SCRIPT}${body.replaceAll('{page}', origin + below)}`);
+  return openPage({ ...options, url: `${origin}/course`, started: false });
+}
+
+// The viewport is 800 px high, so the frame is still below it at 3,000 px.
+for (const [kind, open, body, top] of [
+  ['a frame of the same origin', openSameOrigin, iframe('n=7'), 3000],
+  ['a frame of another origin', openForeign, iframe('n=7'), 3300],
+  ['the element', openForeign, `${ELEMENT}<quorumscope-run scenario="n=7"></quorumscope-run>`, 3000],
+  ['the element with a document', openForeign, `${ELEMENT}<quorumscope-run scenario='{"nodes":7}'></quorumscope-run>`, 3000],
+]) {
+  test(`${kind} loads when it nears the viewport`, async () => {
+    const host = await open(GAP + body);
+    await hears(host, 'ready');
+    await painted(host, 10);
+    const frame = host.frames()[1];
+    assert.equal(await loads(frame), false);
+    await scrollTo(host, top);
+    await becomes(() => loads(frame), true);
+    await scrollTo(host, 4000);
+    await hasStarted(frame);
+    assert.equal(await frame.locator('.stage .actor').count(), 8);
+  });
+}
+
+for (const [kind, body] of [['off-screen', GAP + iframe('n=7')], ['hidden', iframe('n=7', 'hidden')]]) {
+  test(`a frame that is ${kind} is ready once, and answers each call in order`, async () => {
+    const host = await openForeign(body);
+    await hears(host, 'ready');
+    const answers = await host.evaluate(() => Promise.all([
+      globalThis.call('getState'),
+      globalThis.call('loadScenario', { scenario: { nodes: 10 } }),
+    ]));
+    answers.push(await call(host, 'getState'));
+    assert.deepEqual(answers.map(({ nodes }) => nodes.length), [8, 11, 11]);
+    assert.deepEqual(await host.evaluate(() => globalThis.heard.map(({ id, event }) => id ?? event)), ['ready', 'ready', 1, 2, 3]);
+  });
+}
+
+test('a hidden element has its document before the first call', async () => {
+  const host = await openForeign(`${ELEMENT}<div hidden><quorumscope-run scenario='{"nodes":7}'></quorumscope-run></div>`);
+  const state = await host.evaluate(() => document.querySelector('quorumscope-run').call('getState'));
+  assert.equal(state.nodes.length, 8);
+});
+
+test('a frame without a height loads, and asks for one', async () => {
+  const host = await openForeign(iframe('autoresize', 'style="height: 0; border: 0"'));
+  await becomes(() => loads(host.frames()[1]), true);
+});
+
+test('the loader announces what the program does', async () => {
+  const clicked = await openForeign(iframe('instance=left&runonclick'));
+  await clicked.frames()[1].locator('.poster').click();
+  const announced = [];
+  for (const host of [clicked, await openForeign(GAP + iframe('instance=left'))]) {
+    await becomes(async () => (await readies(host)).length, 2);
+    const [own, player] = await readies(host);
+    announced.push([own, { ...player, value: { ...player.value, src: player.value.src.split('&')[0] } }]);
+  }
+  assert.deepEqual(...announced);
+});
+
+test('other messages, and calls from an origin that is not allowed, load nothing', async () => {
+  const host = await openForeign(GAP + iframe('origin=https://course.example') + iframe('n=7'));
+  await host.evaluate(() => {
+    globalThis.call('getState');
+    for (const message of ['slide:start', null, { context: 'other' }]) frames[1].postMessage(message, '*');
+  });
+  await hears(host, 'ready');
+  assert.deepEqual(await Promise.all(host.frames().slice(1).map(loads)), [false, false]);
+});
+
+test('a frame shows its title until it runs', async () => {
+  const link = linkTo({ protocol: 'raft', title: 'Week <b>3</b>' });
+  const cases = [
+    [iframe('runonclick&preset=crashed-primary'), /^The primary crashes\n.*pBFT/],
+    [iframe('runonclick&preset=crashed-primary&lang=de'), /^Der Prim/],
+    [iframe('runonclick&preset=crashed-primary&reveal=0'), /^.*pBFT.*$/],
+    [iframe('runonclick&protocol=chord'), /Chord/],
+    [iframe(`runonclick${link}`), /^Week <b>3<\/b>\nRaft/],
+    [iframe('runonclick#s=1.damaged'), /^Quorumscope$/],
+    [`${ELEMENT}<quorumscope-run runonclick scenario='{"protocol":"raft","title":"Week 4"}'></quorumscope-run>`, /^Week 4\nRaft/],
+    [GAP + iframe('preset=election-bully'), /bully/i],
+  ];
+  const host = await openForeign(cases.map(([html]) => html).join(''));
+  for (const [index, [, title]] of cases.entries()) {
+    const shown = host.locator('iframe').nth(index).contentFrame().locator('.poster-title:visible');
+    assert.match(await shown.innerText(), title);
+  }
+  const frame = host.frames()[1];
+  await accessible(frame);
+  await frame.locator('.poster').click();
+  await hasStarted(frame);
+  assert.equal(await frame.locator('.poster-title').count(), 0);
+});
+
+test('the wheel scrolls the page, and zooms the diagram only with Ctrl or after a click', async () => {
+  const host = await openForeign(iframe('view=spacetime&t=0.3') + GAP);
+  await hasStarted(host.frames()[1]);
+  const range = () => host.frames()[1].locator('.spacetime canvas').getAttribute('aria-label');
+  let scrolled = 0;
+  const turn = async (zooms) => {
+    const before = await range();
+    await host.mouse.wheel(0, 20);
+    if (!zooms) scrolled += 20;
+    await becomes(() => host.evaluate(() => scrollY), scrolled);
+    await becomes(async () => await range() !== before, zooms);
+  };
+  await host.mouse.move(300, 200);
+  await turn(false);
+  await host.keyboard.down('Control');
+  await turn(true);
+  await host.keyboard.up('Control');
+  await host.mouse.click(330, 200);
+  await turn(true);
+  await host.mouse.move(900, 200);
+  await host.mouse.move(300, 200);
+  await turn(false);
+});
+
+test('a finger scrolls the page from every part of a frame', async () => {
+  const host = await openForeign(`<div style="height: 200px"></div>${iframe('preset=crashed-primary&view=ring,spacetime&t=0.3')}${GAP}`, { touch: true });
+  const frame = host.frames()[1];
+  await hasStarted(frame);
+  const session = await host.context().newCDPSession(host);
+  for (const part of ['.stage canvas', '.spacetime canvas', '.scrub', '.scrub .handle']) {
+    const before = await host.evaluate(() => scrollY);
+    const { x, y, width, height } = await frame.locator(part).first().boundingBox();
+    const touch = (type, up) => session.send('Input.dispatchTouchEvent', { type, touchPoints: [{ x: x + width / 2, y: y + height / 2 - up }] });
+    await touch('touchStart', 0);
+    for (const up of [20, 40, 60]) await touch('touchMove', up);
+    await becomes(() => host.evaluate((top) => scrollY > top, before), true, part);
+    await session.send('Input.dispatchTouchEvent', { type: 'touchCancel', touchPoints: [] });
+    await painted(host, 5);
+  }
+  assert.equal((await call(host, 'getState')).now_ms, 300);
+});
+
+test('in a narrow frame the verdict is whole, and the phases keep clear of the legend', async () => {
+  const page = await openPage({ path: '?embed=1&preset=crashed-primary&t=0.06', width: 339, height: 400 });
+  const cut = await page.locator('.phase-bar > .verdict span').evaluateAll((all) => all.map((it) => it.scrollWidth > it.clientWidth));
+  assert.deepEqual(cut, [false]);
+  const [last, legend] = await Promise.all(['.phase-bar ol li:visible', '.phase-bar .more'].map((part) => page.locator(part).last().boundingBox()));
+  assert.ok(last.x + last.width <= legend.x || last.y + last.height <= legend.y);
+});

@@ -1,0 +1,44 @@
+// What the loader needs to know of the address. The program reads it again, and reports its errors.
+
+const query = new Map([...new URLSearchParams(location.search)].map(([name, value]) => [name.toLowerCase(), value]));
+
+export const isFramed = parent !== self;
+
+/** Whether the address has no fragment, and no parameter other than the language. */
+export const isPlain = !location.hash && [...query.keys()].every((name) => name === 'lang');
+
+export const isLesson = query.has('chapter') || query.has('lesson') || flag('course') === true || /^#[lr]=/.test(location.hash);
+
+/** @param {string} name in lower case */
+export function parameter(name) {
+  return query.get(name);
+}
+
+/**
+ * A yes-or-no parameter; undefined if it is absent.
+ * @param {string} name
+ */
+export function flag(name) {
+  const value = parameter(name);
+  return value === undefined ? undefined : !/^(0|false|no|off)$/i.test(value);
+}
+
+/**
+ * The items of a comma-separated parameter.
+ * @param {string} name
+ */
+export function list(name) {
+  return (parameter(name) ?? '').toLowerCase().split(',').map((item) => item.trim()).filter(Boolean);
+}
+
+/**
+ * The current address with only some of its parameters.
+ * @param {(name: string) => boolean} keeps gets each name in lower case
+ */
+export function addressWith(keeps) {
+  const url = new URL(location.href);
+  for (const name of [...url.searchParams.keys()]) {
+    if (!keeps(name.toLowerCase())) url.searchParams.delete(name);
+  }
+  return url;
+}

@@ -1,0 +1,13 @@
+// What the build has written into the page; see `xtask/src/boot.rs`.
+
+/**
+ * @typedef {object} Build
+ * @property {string} version the engine's version
+ * @property {string[]} stillPresets the presets whose first frame is the still picture
+ * @property {Record<string, string[] | undefined>} needs the files of each split point
+ * @property {string} [parts] the folder of the program's files; the single file has none
+ * @property {string} [home] the hosted page to which the single file's links lead
+ */
+
+/** @type {Build} */
+export const build = JSON.parse(document.getElementById('build')?.textContent ?? '');

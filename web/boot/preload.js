@@ -1,0 +1,59 @@
+// Chooses the files to request before the program asks for them: first the run, then the player.
+
+import { flag, isFramed, isLesson, isPlain, list } from './address.js';
+import { build } from './build.js';
+import { root } from './dom.js';
+import { preloadFiles } from './downloads.js';
+import { DEFAULT_SYSTEM } from './run.js';
+
+export const PROGRAM = { script: 'quorumscope-web.js', wasm: 'quorumscope-web_bg.wasm' };
+
+/** The split point of each value of `view`, for the bottom panel and for the side panel. */
+const PANELS = [
+  new Map([['spacetime', 'diagram'], ['ledger', 'logs'], ['charts', 'charts']]),
+  new Map([['setup', 'settings'], ['break', 'faults'], ['story', 'events'], ['inspect', 'inspector'], ['gallery', 'gallery']]),
+];
+
+/** @param {Promise<string[]>} systemParts the split points of the run's systems */
+export async function preload(systemParts) {
+  const scripts = build.needs.reading ? [PROGRAM.script, 'parts.js'] : [PROGRAM.script];
+  await Promise.all([
+    preloadFiles([...scripts, PROGRAM.wasm, ...filesOf(isPlain ? [] : ['reading']), ...catalogues([''])], 'high'),
+    systemParts.then((parts) => preloadFiles(parts.flatMap(systemFiles), 'high')),
+  ]);
+  await preloadFiles([...filesOf(shownParts()), ...catalogues(isLesson ? ['-glossary', '-course'] : [])], 'low');
+}
+
+/**
+ * The default system's protocol and texts come with the program.
+ * @param {string} part
+ */
+function systemFiles(part) {
+  if (part === DEFAULT_SYSTEM || !Object.hasOwn(build.needs, part)) return [];
+  const system = part.replace('whole_', '');
+  return [...filesOf([part]), ...catalogues(system === DEFAULT_SYSTEM ? [] : [`-${system}`])];
+}
+
+function shownParts() {
+  const parts = ['player', 'links', 'captions'];
+  if (isFramed) parts.push('host');
+  if (isLesson) parts.push('lesson', 'diagram');
+  if (!flag('embed')) return parts;
+  const views = list('view').filter((view) => !list('hide').includes(view));
+  for (const panel of PANELS) {
+    const tabs = views.flatMap((view) => panel.get(view) ?? []);
+    // Among several tabs, the program chooses the one in front.
+    if (tabs.length === 1) parts.push(...tabs);
+  }
+  return parts;
+}
+
+/** @param {string[]} parts */
+function filesOf(parts) {
+  return parts.flatMap((part) => build.needs[part] ?? []);
+}
+
+/** @param {string[]} suffixes */
+function catalogues(suffixes) {
+  return root.lang === 'en' ? [] : suffixes.map((suffix) => `${root.lang}${suffix}.words`);
+}

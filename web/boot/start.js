@@ -1,0 +1,76 @@
+// The order of start-up, and the global `quorumscope`, which `web/src/browser/loader.rs` calls.
+
+import { flag, isFramed } from './address.js';
+import { applyAppearance } from './appearance.js';
+import { build } from './build.js';
+import { domReady } from './dom.js';
+import { reportFailedStart, watchForCrashes } from './failures.js';
+import { announceReady, handOverHost, holdCalls, isFollowed, watchCalls } from './host.js';
+import { isOutdated, showError, showFatal, translateOffer } from './notices.js';
+import { showTitles, waitForClick } from './poster.js';
+import { runTitles, systemParts } from './run.js';
+import { receivedAt, watchForStall } from './stall.js';
+import { isInSight, watchViewport, whenNear } from './viewport.js';
+import { yieldWheel } from './wheel.js';
+
+/** @typedef {(name: string) => Promise<ArrayBuffer>} LoadFile */
+
+/**
+ * Where the program and its files come from: a site, or the single file.
+ * @typedef {object} Source
+ * @property {(systemParts: Promise<string[]>) => Promise<unknown>} run starts the program, and gives its exports
+ * @property {LoadFile} loadFile reads one of the build's files
+ * @property {() => Promise<unknown>} loadWorker gives the module for jobs and exports, ready for calls
+ * @property {() => Promise<boolean>} [loadEngine] sets `quorumscope.engine`; false if the build has none
+ * @property {() => Promise<unknown>} [loadEditor] gives the code editor's module
+ */
+
+/** A frame that waits announces `ready` after about the time of a start, so that the host's scripts listen by then. */
+const READY_DELAY_MS = 1000;
+
+export const quorumscope = {
+  ...build,
+  /** @type {WebAssembly.Module | undefined} The JavaScript engine of the system `own`. */
+  engine: undefined,
+  handOverHost,
+  isOutdated,
+  isSuspended: () => !isInSight() && !isFollowed(),
+  receivedAt,
+  showError,
+  showFatal,
+  translateOffer,
+};
+
+/** @param {Source} source */
+export async function start({ run, ...files }) {
+  Object.assign(globalThis, { quorumscope: Object.assign(quorumscope, files) });
+  try {
+    watchForCrashes();
+    applyAppearance();
+    if (isFramed) {
+      watchViewport(() => dispatchEvent(new Event('QuorumscopeInSight')));
+      watchCalls();
+      yieldWheel();
+    }
+    if (isFramed || flag('runonclick')) runTitles(files.loadFile).then(showTitles);
+    await whenWanted();
+    watchForStall();
+    const wasm = await run(systemParts(files.loadFile));
+    dispatchEvent(new CustomEvent('QuorumscopeStarted', { detail: { wasm } }));
+  } catch (error) {
+    await domReady;
+    reportFailedStart(error);
+  }
+}
+
+/** Resolves when the program should load. A page may hold dozens of frames. */
+async function whenWanted() {
+  if (flag('runonclick')) {
+    await waitForClick();
+  } else if (isFramed) {
+    // A host page may wait for `ready` before it shows or calls the frame.
+    const timer = setTimeout(announceReady, READY_DELAY_MS);
+    await Promise.race([whenNear(), holdCalls()]);
+    clearTimeout(timer);
+  }
+}

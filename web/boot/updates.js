@@ -1,0 +1,32 @@
+// Installs the service worker, and notices when the site has another build than this page.
+
+import { isFramed } from './address.js';
+import { build } from './build.js';
+import { offerUpdate } from './notices.js';
+
+const PATIENCE_MS = 4000;
+
+/** Offers a reload if the site's service worker lists another build. Never rejects. */
+export async function checkVersion() {
+  if (!navigator.onLine || !build.parts) return;
+  try {
+    const response = await fetch('sw.js', { cache: 'no-cache', signal: AbortSignal.timeout(PATIENCE_MS) });
+    const worker = await response.text();
+    if (worker.includes('const FILES') && !worker.includes(build.parts.replace('./', ''))) offerUpdate();
+  } catch {
+    // The site is unreachable.
+  }
+}
+
+/** Keeps the page for times without a network. A frame leaves that to the page itself. */
+export async function installServiceWorker() {
+  if (isFramed) return;
+  try {
+    const registration = await navigator.serviceWorker.register('sw.js');
+    const onUpdate = () => registration.active && checkVersion();
+    registration.onupdatefound = onUpdate;
+    if (registration.installing || registration.waiting) onUpdate();
+  } catch {
+    // The browser allows none here.
+  }
+}

@@ -1,0 +1,58 @@
+//! The global `quorumscope`, which the loader defines in `web/boot/start.js`.
+
+use js_sys::{Promise, Reflect};
+use wasm_bindgen::prelude::{JsValue, wasm_bindgen};
+
+#[wasm_bindgen(js_namespace = quorumscope)]
+extern "C" {
+    /// Resolves to the `ArrayBuffer` of one of the build's files.
+    #[wasm_bindgen(js_name = loadFile)]
+    pub(crate) fn load_file(name: &str) -> Promise;
+
+    /// Resolves to the module for jobs and exports.
+    #[wasm_bindgen(js_name = loadWorker)]
+    pub(crate) fn load_worker() -> Promise;
+
+    /// Resolves to whether the build has the JavaScript engine. Fails in the single file.
+    #[wasm_bindgen(js_name = loadEngine, catch)]
+    pub(crate) fn load_engine() -> Result<Promise, JsValue>;
+
+    /// Resolves to the code editor's module. Fails in the single file.
+    #[wasm_bindgen(js_name = loadEditor, catch)]
+    pub(crate) fn load_editor() -> Result<Promise, JsValue>;
+
+    /// Reports an error after which the rest of the page keeps working.
+    #[wasm_bindgen(js_name = showError)]
+    pub(crate) fn show_error(message: &str);
+
+    /// Reports that the page cannot be used any more.
+    #[wasm_bindgen(js_name = showFatal)]
+    pub(crate) fn show_fatal(message: &str, details: &str);
+
+    /// Whether the site is known to have another version than this page.
+    #[wasm_bindgen(js_name = isOutdated)]
+    pub(crate) fn is_outdated() -> bool;
+
+    /// Sets the texts of the offer of a new version.
+    #[wasm_bindgen(js_name = translateOffer)]
+    pub(crate) fn translate_offer(message: &str, reload: &str, close: &str);
+
+    /// Has the host page's early calls repeated as events. True if the loader has posted `ready`.
+    #[wasm_bindgen(js_name = handOverHost)]
+    pub(crate) fn hand_over_host() -> bool;
+}
+
+/// The relative URL of the folder with the program's files; the single file has none.
+pub(crate) fn parts_folder() -> Option<String> {
+    text("parts")
+}
+
+/// The hosted page to which the single file's links lead.
+pub(crate) fn home() -> Option<String> {
+    text("home")
+}
+
+fn text(property: &str) -> Option<String> {
+    let loader = Reflect::get(&js_sys::global(), &"quorumscope".into()).ok()?;
+    Reflect::get(&loader, &property.into()).ok()?.as_string()
+}

@@ -1,0 +1,77 @@
+//! Inlines the loader (`web/boot/`) and the still picture into `index.html`.
+
+mod modules;
+
+use crate::project;
+use crate::site::Needs;
+use anyhow::{Context, Result, ensure};
+use serde_json::{Value, json};
+use std::collections::BTreeMap;
+use std::fs;
+
+/// The comments in `index.html` that the build replaces.
+const LOADER: &str = "<!-- The build inserts web/boot here. -->";
+const STILL: &str = "<!-- The build inserts the still picture here. -->";
+
+/// Where a page finds its program.
+#[derive(Clone, Copy)]
+pub enum Source<'a> {
+    /// In files on a site.
+    Site {
+        /// The relative URL of their folder, with a final slash.
+        parts: &'a str,
+        /// The files of each split point.
+        needs: &'a Needs,
+    },
+    /// In the page itself.
+    Single {
+        /// The URL of the hosted page, to which share links lead.
+        home: Option<&'a str>,
+    },
+}
+
+/// Completes the markup of `index.html`.
+pub fn inline(html: &str, source: Source<'_>) -> Result<String> {
+    for mark in [LOADER, STILL] {
+        ensure!(html.contains(mark), "index.html lacks {mark}");
+    }
+    // `web/boot/build.js` has the type of this object.
+    let (entry, mut build) = match source {
+        Source::Site { parts, needs } => ("site.js", json!({ "parts": parts, "needs": needs })),
+        Source::Single { home } => ("single.js", json!({ "home": home, "needs": {} })),
+    };
+    build["version"] = env!("CARGO_PKG_VERSION").into();
+    build["stillPresets"] = serde_json::from_str(&read("generated/still-presets.json")?)?;
+    let build = build.to_string().replace('<', "\\u003c");
+    let loader = modules::join(entry, &read)?;
+    ensure!(!loader.contains("</script"), "the loader ends its element");
+    let unsupported: String = modules::code_lines(&read("unsupported.js")?).collect();
+    let scripts = format!(
+        "<script id=\"build\" type=\"application/json\">{build}</script>\n\
+         <script>{loader}</script>\n<script>{unsupported}</script>"
+    );
+    let html = html.replace(STILL, &read("generated/still.html")?);
+    Ok(html.replace(LOADER, &scripts))
+}
+
+/// The titles of all systems and presets in one language, as `web/boot/run.js` reads them.
+pub(crate) fn titles(translations: &BTreeMap<String, String>) -> Result<Vec<u8>> {
+    let translate = |title: &mut Value| {
+        if let Some(translation) = title.as_str().and_then(|title| translations.get(title)) {
+            *title = translation.as_str().into();
+        }
+    };
+    let mut systems: Vec<Value> = serde_json::from_str(&read("generated/titles.json")?)?;
+    for system in &mut systems {
+        translate(&mut system["title"]);
+        if let Some(presets) = system["presets"].as_object_mut() {
+            presets.values_mut().for_each(translate);
+        }
+    }
+    Ok(serde_json::to_vec(&systems)?)
+}
+
+fn read(file: &str) -> Result<String> {
+    let path = project::root().join("web/boot").join(file);
+    fs::read_to_string(&path).with_context(|| path.display().to_string())
+}
