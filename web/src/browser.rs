@@ -2,10 +2,11 @@
 //!
 //! It may import `scene`, but no component.
 
+pub(crate) mod app;
 pub mod canvas;
+pub(crate) mod environment;
 pub mod files;
 pub(crate) mod folders;
-pub(crate) mod formulas;
 pub mod icons;
 pub mod image;
 pub mod language;
@@ -14,11 +15,14 @@ pub(crate) mod loader;
 pub mod offline;
 pub(crate) mod parts;
 pub mod pool;
+pub(crate) mod ring_painter;
 pub(crate) mod sandbox;
 pub(crate) mod saving;
 pub(crate) mod site;
 pub mod source;
+pub(crate) mod surface;
 pub(crate) mod tasks;
 pub mod theme;
+pub(crate) mod transfer;
 pub mod window;
 pub(crate) mod worksheet;

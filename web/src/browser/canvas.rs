@@ -1,9 +1,9 @@
 //! Paints scenes on a canvas: the only place that touches a drawing context.
 
 use crate::browser::theme::{Theme, rgb};
-use crate::geometry::{Point, sin_cos};
-use crate::scene::{Align, Ink, Mark, Scene, Seg, measure};
-use crate::text::hundredths;
+use quorumscope_model::geometry::{Point, sin_cos};
+use quorumscope_model::scene::{Align, Ink, Mark, Scene, Seg, measure};
+use quorumscope_model::text::hundredths;
 use std::cell::{Cell, RefCell};
 use wasm_bindgen::{Clamped, JsCast, JsValue};
 use web_sys::{CanvasRenderingContext2d, HtmlCanvasElement, ImageData};

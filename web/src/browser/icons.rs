@@ -1,6 +1,6 @@
 //! Inline SVG icons, so that no icon font is needed.
 
-use crate::scene::shapes::{colour, letter_offset, letter_size, shape, svg_points};
+use quorumscope_model::scene::shapes::{colour, letter_offset, letter_size, shape, svg_points};
 use yew::prelude::*;
 
 /// A decorative line icon, by name.

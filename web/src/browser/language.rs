@@ -1,10 +1,10 @@
 //! The page's language, which the loader chooses, and the loading of its catalogues.
 
-use js_sys::Uint8Array;
+use js_sys::{Promise, Uint8Array};
 use quorumscope_core::engine::text::language::load_catalogue;
 use std::cell::{Cell, RefCell};
 use wasm_bindgen::JsValue;
-use wasm_bindgen_futures::JsFuture;
+use wasm_bindgen_futures::{JsFuture, future_to_promise};
 use web_sys::Url;
 
 /// The storage key of the chosen language; the loader reads it.
@@ -13,8 +13,8 @@ const STORAGE_KEY: &str = "quorumscope-language";
 const ENGLISH: &str = "en";
 
 thread_local! {
-    /// The parts whose catalogues are loaded or loading.
-    static REQUESTED: RefCell<Vec<String>> = const { RefCell::new(Vec::new()) };
+    /// The parts whose catalogues are loaded or loading, each with its outcome.
+    static REQUESTED: RefCell<Vec<(String, Promise)>> = const { RefCell::new(Vec::new()) };
     /// Whether the file module has the catalogue.
     static SHARED: Cell<bool> = const { Cell::new(false) };
 }
@@ -34,12 +34,17 @@ pub async fn load(part: &str) -> bool {
     if code == ENGLISH {
         return true;
     }
-    if REQUESTED.with_borrow(|requested| requested.iter().any(|requested| requested == part)) {
-        return true;
-    }
-    REQUESTED.with_borrow_mut(|requested| requested.push(part.to_owned()));
-    let catalogue = fetch(&format!("{code}{part}")).await;
-    catalogue.is_ok_and(|catalogue| load_catalogue(&code, Uint8Array::new(&catalogue).to_vec()))
+    let known = REQUESTED.with_borrow(|all| Some(all.iter().find(|it| it.0 == part)?.1.clone()));
+    let loading = known.unwrap_or_else(|| {
+        let name = format!("{code}{part}");
+        let loading = future_to_promise(async move {
+            let catalogue = fetch(&name).await?;
+            Ok(load_catalogue(&code, Uint8Array::new(&catalogue).to_vec()).into())
+        });
+        REQUESTED.with_borrow_mut(|all| all.push((part.into(), loading.clone())));
+        loading
+    });
+    JsFuture::from(loading).await.is_ok_and(|it| it.is_truthy())
 }
 
 /// Loads the catalogues of the systems that are compiled in, as no part will be fetched for them.

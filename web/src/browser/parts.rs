@@ -14,19 +14,19 @@ macro_rules! prepare {
         quorumscope_browser_sandbox::install()
     };
     (mutex) => {
-        crate::scene::illustration::install()
+        quorumscope_model::scene::illustration::install()
     };
     (election) => {
-        crate::scene::illustration::install()
+        quorumscope_model::scene::illustration::install()
     };
     (chord) => {
-        crate::scene::illustration::install()
+        quorumscope_model::scene::illustration::install()
     };
     (gossip) => {
-        crate::scene::illustration::install()
+        quorumscope_model::scene::illustration::install()
     };
     (nakamoto) => {
-        crate::scene::illustration::install()
+        quorumscope_model::scene::illustration::install()
     };
     ($other:ident) => {};
 }

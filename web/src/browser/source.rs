@@ -1,12 +1,12 @@
 //! Reads and writes the source text of scenarios, through the lazily loaded file module.
 
 use crate::browser::{files, language, parts, sandbox};
-use crate::edit::draft::SourceProblem;
 use quorumscope_core::engine::base::json;
 use quorumscope_core::engine::base::problem::Problem;
 use quorumscope_core::engine::scenario::Scenario;
 use quorumscope_core::export::link;
 use quorumscope_core::t;
+use quorumscope_model::edit::draft::SourceProblem;
 
 /// Reads YAML or JSON, and loads the system that it names.
 ///

@@ -1,7 +1,7 @@
 //! Colours by name, read from the page's own style sheet.
 
-use crate::scene::Ink;
-use crate::scene::shapes::COLOURS;
+use quorumscope_model::scene::Ink;
+use quorumscope_model::scene::shapes::COLOURS;
 use wasm_bindgen::JsValue;
 
 /// How many sides of a partition have a colour of their own.
@@ -162,10 +162,10 @@ pub fn matches_media(query: &str) -> bool {
 }
 
 /// Switches to light or dark, and stores the choice if possible.
-pub fn apply(theme: crate::ui::Theme) {
+pub fn apply(theme: quorumscope_model::ui::Theme) {
     let name = match theme {
-        crate::ui::Theme::Light => "light",
-        crate::ui::Theme::Dark => "dark",
+        quorumscope_model::ui::Theme::Light => "light",
+        quorumscope_model::ui::Theme::Dark => "dark",
     };
     let Some(window) = web_sys::window() else {
         return;
@@ -209,14 +209,14 @@ pub fn set_projector_mode(on: bool) {
 
 /// The active theme.
 #[must_use]
-pub fn current() -> crate::ui::Theme {
+pub fn current() -> quorumscope_model::ui::Theme {
     let name = web_sys::window()
         .and_then(|window| window.document())
         .and_then(|document| document.document_element())
         .and_then(|root| root.get_attribute("data-theme"));
     match name.as_deref() {
-        Some("dark") => crate::ui::Theme::Dark,
-        _ => crate::ui::Theme::Light,
+        Some("dark") => quorumscope_model::ui::Theme::Dark,
+        _ => quorumscope_model::ui::Theme::Light,
     }
 }
 

@@ -3,9 +3,12 @@
 use super::loader;
 use js_sys::{Function, Reflect};
 use quorumscope_core::t;
+use quorumscope_model::ui::Picture;
+use std::cell::Cell;
 use std::panic::PanicHookInfo;
 use wasm_bindgen::{JsCast, JsValue};
 use web_sys::Document;
+use web_sys::HtmlCanvasElement;
 
 /// The DOM document.
 #[must_use]
@@ -56,22 +59,11 @@ pub fn reload() {
     }
 }
 
-/// Sets a flag in local storage, if that is available.
-pub fn set_flag(key: &str) {
-    store(key, "1");
-}
-
 /// Writes to local storage, if that is available.
 pub fn store(name: &str, text: &str) {
     if let Some(storage) = storage() {
         let _: Result<(), JsValue> = storage.set_item(name, text);
     }
-}
-
-/// Whether a flag is set.
-#[must_use]
-pub fn has_flag(key: &str) -> bool {
-    stored(key).is_some()
 }
 
 /// Reads from local storage.
@@ -110,7 +102,7 @@ impl Deadline {
     }
 }
 
-fn now_ms() -> f64 {
+pub(super) fn now_ms() -> f64 {
     web_sys::window()
         .and_then(|window| window.performance())
         .map_or(0.0, |performance| performance.now())
@@ -191,4 +183,33 @@ pub fn take_parameter(name: &str) -> Option<String> {
             history.replace_state_with_url(&JsValue::NULL, "", Some(&url.href()));
     }
     Some(value)
+}
+
+thread_local! {
+    /// The document's original title, saved while a scenario's title replaces it.
+    static PAGE_TITLE: Cell<Option<String>> = const { Cell::new(None) };
+}
+
+/// Names the browser's tab and bookmarks after a scenario's title, if it has one.
+pub(crate) fn set_title(title: &str) {
+    let Some(document) = document() else {
+        return;
+    };
+    let original = PAGE_TITLE.take();
+    if !title.is_empty() {
+        PAGE_TITLE.set(original.or_else(|| Some(document.title())));
+        document.set_title(&format!("{title} · Quorumscope"));
+    } else if let Some(original) = original {
+        document.set_title(&original);
+    }
+}
+
+/// The canvas of one of the main run's pictures.
+pub(crate) fn canvas(picture: Picture) -> Option<HtmlCanvasElement> {
+    let selector = match picture {
+        Picture::Ring => "[data-picture=ring]",
+        Picture::Diagram => "[data-picture=diagram]",
+        Picture::Chart => "[data-picture=chart]",
+    };
+    document()?.query_selector(selector).ok()??.dyn_into().ok()
 }

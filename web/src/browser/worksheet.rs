@@ -2,16 +2,16 @@
 
 use crate::browser::window::deadline;
 use crate::browser::{image, parts, theme};
-use crate::run::session::Session;
-use crate::scene::layout::Layout;
-use crate::scene::stage::draw_stage;
-use crate::scene::stage_view::StageView;
 use gloo_timers::callback::Timeout;
 use js_sys::Promise;
 use quorumscope_core::course::lesson::{Evaluation, Figures, Outcome, Step, Task};
 use quorumscope_core::engine::base::time::{Span, Time};
 use quorumscope_core::engine::scenario::Scenario;
 use quorumscope_core::export::source::SourceError;
+use quorumscope_model::run::session::Session;
+use quorumscope_model::scene::layout::Layout;
+use quorumscope_model::scene::stage::draw_stage;
+use quorumscope_model::scene::stage_view::StageView;
 use std::rc::Rc;
 use wasm_bindgen::JsValue;
 use wasm_bindgen_futures::JsFuture;

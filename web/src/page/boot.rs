@@ -1,33 +1,36 @@
-//! Start-up: the run plays on the static page until the app has loaded and takes over.
+//! Start-up: the run plays on the static page until the player has loaded and takes over.
 
-use super::app::{FLASH_MS, SLICE_MS, loading, mount as mount_app};
-use super::ring_painter::RingPainter;
-use super::startup::{self, Startup};
+use super::startup;
 use crate::browser::language;
+use crate::browser::ring_painter::RingPainter;
 use crate::browser::theme::{self, Theme};
 use crate::browser::window::{self, deadline};
-use crate::run::board::ActiveNodes;
-use crate::run::focus::Focus;
-use crate::run::frame_step::{Stop, advance_frame};
-use crate::run::present::Present;
-use crate::scene::stage_view::StageView;
+use crate::features::{Id, loader};
+use crate::player;
 use gloo_render::{AnimationFrame, request_animation_frame};
 use quorumscope_core::engine::base::time::Span;
 use quorumscope_core::{t, text};
+use quorumscope_model::run::board::ActiveNodes;
+use quorumscope_model::run::focus::Focus;
+use quorumscope_model::run::frame_step::{Stop, advance_frame};
+use quorumscope_model::run::present::Present;
+use quorumscope_model::scene::stage_view::StageView;
+use quorumscope_model::state::startup::Startup;
+use quorumscope_model::state::{FLASH_MS, SLICE_MS};
 use std::cell::Cell;
 use std::rc::Rc;
 use wasm_bindgen::JsCast;
 use web_sys::HtmlCanvasElement;
 
-/// Loads the wasm chunk with the page's controls, and replaces the static page with the app.
+/// Loads the wasm chunk with the player, and replaces the static page with the player.
 #[cfg(feature = "split")]
-#[wasm_split_helpers::wasm_split(controls, fallible)]
+#[wasm_split_helpers::wasm_split(player, fallible)]
 fn mount(prelude: Rc<EarlyPlayback>) -> Result<(), wasm_split_helpers::SplitLoaderError> {
     prelude.hand_over();
     Ok(())
 }
 
-/// Replaces the static page with the app at once, in a build without code splitting.
+/// Replaces the static page with the player at once, in a build without code splitting.
 #[cfg(not(feature = "split"))]
 async fn mount(playback: Rc<EarlyPlayback>) -> Result<(), ()> {
     playback.hand_over();
@@ -44,21 +47,17 @@ pub fn start() {
         let translated = language::load("").await;
         #[cfg(not(feature = "split"))]
         language::load_built_in_systems().await;
-        let startup = Startup::of_address().await;
+        let startup = startup::of_address().await;
         startup::apply_layout_classes(&startup.options);
         theme::set_projector_mode(startup.options.projector);
-        // If the initial run is about to be replaced, delay the controls so that the user cannot
-        // act on that run.
-        let replaced = startup.parser_failed || startup.options.lesson.is_some();
+
         let playback = Rc::new(EarlyPlayback::new(startup));
         show_status(t!("The run is playing; the controls are loading…"));
         playback.play();
         if !translated {
             window::report_load_failure(CATALOGUE_FAILED);
         }
-        if replaced {
-            loading::fetch_later().await;
-        }
+
         if mount(Rc::clone(&playback)).await.is_err() {
             show_status(t!("The run is playing."));
             window::report_load_failure(t(CONTROLS_FAILED));
@@ -66,15 +65,16 @@ pub fn start() {
     });
 }
 
-/// Shown if the app fails to load.
+/// Shown if the player fails to load.
 const CONTROLS_FAILED: &str = text!("The controls could not be loaded. The run keeps playing.");
 
 /// Shown if the translation catalogue fails to load.
 const CATALOGUE_FAILED: &str =
     "The texts in your language could not be loaded. The page is shown in English.";
 
-/// The frame loop that plays the run until the app has loaded.
+/// The frame loop that plays the run until the player has loaded.
 struct EarlyPlayback {
+    prerequisites: &'static [Id],
     run: Cell<Option<EarlyRun>>,
     next: Cell<Option<AnimationFrame>>,
 }
@@ -82,6 +82,7 @@ struct EarlyPlayback {
 impl EarlyPlayback {
     fn new(startup: Startup) -> Self {
         Self {
+            prerequisites: player::prerequisites(&startup),
             run: Cell::new(Some(EarlyRun::new(startup))),
             next: Cell::default(),
         }
@@ -99,13 +100,19 @@ impl EarlyPlayback {
         })));
     }
 
-    /// Stops the frame loop, and mounts the app with the run.
-    fn hand_over(&self) {
-        self.next.take();
-        window::translate_update_offer();
-        if let Some(run) = self.run.take() {
-            mount_app(run.startup);
-        }
+    /// Loads what the player's first screen needs, then stops the frame loop and mounts the player.
+    fn hand_over(self: Rc<Self>) {
+        wasm_bindgen_futures::spawn_local(async move {
+            // The player reports a feature that does not load.
+            for id in self.prerequisites {
+                loader::load(*id).await;
+            }
+            self.next.take();
+            window::translate_update_offer();
+            if let Some(run) = self.run.take() {
+                player::mount(run.startup);
+            }
+        });
     }
 }
 

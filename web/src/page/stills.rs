@@ -5,17 +5,17 @@
 //! test, or is rewritten if `UPDATE_GOLDENS` is set.
 
 use crate::browser::theme;
-use crate::run::present::Present;
-use crate::run::session::Session;
-use crate::scene::layout::Layout;
-use crate::scene::stage::draw_stage;
-use crate::scene::stage_view::StageView;
-use crate::scene::{Ink, Scene, svg};
 use quorumscope_core::analysis::opening::Opening;
 use quorumscope_core::engine::base::time::{Span, Time};
 use quorumscope_core::engine::scenario::Scenario;
 use quorumscope_core::systems::LISTED;
 use quorumscope_core::systems::presets;
+use quorumscope_model::run::present::Present;
+use quorumscope_model::run::session::Session;
+use quorumscope_model::scene::layout::Layout;
+use quorumscope_model::scene::stage::draw_stage;
+use quorumscope_model::scene::stage_view::StageView;
+use quorumscope_model::scene::{Ink, Scene, svg};
 use serde_json::{Value, json};
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -138,7 +138,7 @@ fn the_switcher_has_a_different_picture_of_each_systems_opening_run() {
     }
     let (all, path) = (
         pictures.join("\n\n") + "\n",
-        file("src/components/dialogs/systems/pictures.html"),
+        file("src/features/systems/pictures.html"),
     );
     if fs::read_to_string(&path).ok().as_ref() != Some(&all) {
         replace_outdated(&path, &all);

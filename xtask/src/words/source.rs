@@ -15,7 +15,8 @@ use std::path::Path;
 use syn::LitStr;
 
 /// The folders to scan, in output order.
-const FOLDERS: [&str; 6] = [
+const FOLDERS: [&str; 7] = [
+    "web/model/src",
     "web/src",
     "core/course/src",
     "core/engine",

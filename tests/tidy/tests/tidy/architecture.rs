@@ -3,6 +3,7 @@
 //! Each failure names the file and what is wrong with it.
 
 use quorumscope_tidy::{Source, read, sources};
+use std::path::Path;
 use std::process::Command;
 
 fn everything() -> Vec<Source> {
@@ -112,14 +113,19 @@ fn no_system_depends_on_randomness_a_browser_or_a_file_reader() {
 #[test]
 fn every_source_file_is_declared_as_a_module() {
     for source in sources(&["core", "web"]) {
-        let (folder, _) = source.path.rsplit_once('/').unwrap();
-        let parent = match source.name() {
+        let module = source.path.trim_end_matches(".rs").trim_end_matches("/mod");
+        let (folder, name) = module.rsplit_once('/').unwrap();
+        let parent = match name {
             "lib" | "main" => continue,
             _ if !source.path.contains("/src/") => continue,
             _ if folder.ends_with("/src") => format!("{folder}/lib.rs"),
+            // A feature is one folder, with its root inside.
+            _ if Path::new(folder).parent() == Some(Path::new("web/src/features")) => {
+                format!("{folder}/mod.rs")
+            }
             _ => format!("{folder}.rs"),
         };
-        let declaration = format!("mod {};", source.name());
+        let declaration = format!("mod {name};");
         assert!(read(&parent).contains(&declaration), "{}", source.path);
     }
 }

@@ -14,17 +14,23 @@ const CORE: [&str; 5] = [
     "core/course/src",
 ];
 
-/// The page's modules, lowest first. Those in one row do not import each other.
-const WEB: [&[&str]; 10] = [
-    &["geometry", "study", "text", "ui"],
+/// The model's modules, lowest first.
+const MODEL: &[&[&str]] = &[
+    &["geometry", "gesture", "study", "text", "ui"],
     &["run"],
     &["scene", "edit"],
     &["narration"],
     &["view"],
     &["address", "embed"],
     &["action"],
+    &["state"],
+];
+
+/// The same for the page. A widget can load a feature by the table, but features are private to it.
+const WEB: &[&[&str]] = &[
     &["browser"],
-    &["components"],
+    &["features", "widgets"],
+    &["player"],
     &["page"],
 ];
 
@@ -89,13 +95,14 @@ fn nothing_generic_names_a_system() {
         "core/export",
         "core/course/src",
         "cli/src",
+        "web/model",
         "web/src",
         "web/worker",
     ]) {
         let code = code(&source);
         let mut imported = imports(&code, "systems");
         // The lab and the console are not generic: they are the interface of one system.
-        if ["web/src/components/lab", "cli/src/commands/run/console"]
+        if ["web/src/features/lab", "cli/src/commands/run/console"]
             .iter()
             .any(|path| source.path.starts_with(path))
         {
@@ -131,33 +138,44 @@ fn nothing_uses_a_deprecated_path() {
 
 #[test]
 fn the_pages_modules_import_downwards() {
-    let level = |name: &str| WEB.iter().position(|row| row.contains(&name));
-    for source in sources(&["web/src"]) {
-        let own = module(&source, "web/src");
-        let Some(own_level) = level(own) else {
-            assert!(["lib", "main"].contains(&own), "{own} is in no layer");
-            continue;
-        };
-        for to in imports(&code(&source), "crate") {
-            let allowed = to == own || own_level == 0 && level(to) == Some(0);
-            let lower = level(to).is_none_or(|level| level < own_level);
-            assert!(allowed || lower, "{} imports {to}", source.path);
+    // Only in one row of each may modules import each other.
+    for (folder, rows, mutual) in [("web/model/src", MODEL, 0), ("web/src", WEB, 1)] {
+        let level = |name: &str| rows.iter().position(|row| row.contains(&name));
+        for source in sources(&[folder]) {
+            let own = module(&source, folder);
+            let Some(own_level) = level(own) else {
+                assert!(["lib", "main"].contains(&own), "{own} is in no layer");
+                continue;
+            };
+            for to in imports(&code(&source), "crate") {
+                let allowed = to == own || own_level == mutual && level(to) == Some(mutual);
+                let lower = level(to).is_none_or(|level| level < own_level);
+                assert!(allowed || lower, "{} imports {to}", source.path);
+            }
         }
     }
 }
 
 #[test]
-fn only_the_layout_imports_other_components() {
-    let groups = ["dialogs", "layout", "panels", "stage"];
-    for group in groups.into_iter().filter(|group| *group != "layout") {
-        for source in sources(&[&format!("web/src/components/{group}")]) {
-            let code = code(&source);
-            let imported = imports(&code, "components");
-            let other = groups
-                .iter()
-                .find(|to| **to != group && imported.contains(**to));
-            assert_eq!(other, None, "{}", source.path);
-        }
+fn no_feature_imports_another() {
+    let folder = "web/src/features";
+    let all = sources(&[folder]);
+    let roots = all.iter().filter(|it| it.name() == "mod");
+    let features = BTreeSet::from_iter(roots.map(|it| module(it, folder)));
+    assert!(features.contains("share"), "{features:?}");
+    for source in &all {
+        let code = code(source);
+        let depth =
+            source.path[folder.len()..].matches('/').count() - usize::from(source.name() == "mod");
+        let mut imported = imports(&code, "features");
+        imported.extend(imports(&code, &vec!["super"; depth].join("::")));
+        imported.remove(module(source, folder));
+        assert_eq!(
+            imported.intersection(&features).next(),
+            None,
+            "{}",
+            source.path
+        );
     }
 }
 
@@ -223,12 +241,12 @@ fn the_network_knows_nothing_of_the_run() {
 #[test]
 fn only_the_session_moves_a_world_and_components_see_neither() {
     forbid(
-        &["web/src"],
+        &["web/model", "web/src"],
         &["run/session"],
         &["borrow_mut", "world::open", "run_until"],
     );
     forbid(
-        &["web/src/components"],
+        &["web/src/features", "web/src/widgets", "web/src/player"],
         &[],
         &["World", "Session", "browser::canvas"],
     );
@@ -236,14 +254,11 @@ fn only_the_session_moves_a_world_and_components_see_neither() {
 
 #[test]
 fn what_needs_no_browser_uses_none() {
-    let in_browser = [
-        "src/page/",
-        "src/components",
-        "src/browser/",
-        "src/geometry.rs",
-    ];
-    let browser = ["web_sys", "js_sys", "yew", "gloo_events", "gloo_render"];
-    forbid(&["web/src"], &in_browser, &browser);
+    let manifest = read("web/model/Cargo.toml");
+    for name in ["yew", "web-sys", "gloo"] {
+        assert!(!manifest.contains(name), "{name}");
+    }
+    forbid(&["web/model"], &["src/geometry.rs"], &["js_sys"]);
     forbid(
         &["web/src"],
         &["browser/canvas.rs"],
@@ -253,7 +268,13 @@ fn what_needs_no_browser_uses_none() {
 
 #[test]
 fn placeholders_and_reserved_keys_have_one_module_each() {
-    let folders = ["core/engine", "core/systems", "core/export", "web/src"];
+    let folders = [
+        "core/engine",
+        "core/systems",
+        "core/export",
+        "web/model",
+        "web/src",
+    ];
     let placeholders = [
         "NodeReference::of",
         "NodeReference::placeholder",

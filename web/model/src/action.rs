@@ -1,0 +1,361 @@
+//! Every action that the user, the address or a host page can dispatch; only `state::update` applies them.
+
+pub mod commands;
+
+use crate::edit::forms::Draft;
+use crate::edit::variation::Variation;
+use crate::embed::HostMessage;
+use crate::run::playback::Pace;
+use crate::study::CourseAction;
+use crate::ui::{
+    BottomPanel, Dialog, Level, LoopMark, Notice, PageRegion, Panel, Picture, PointerPhase,
+    Rejected, StepDirection, StepUnit, Target, Theme,
+};
+use quorumscope_core::analysis::experiment::Experiment;
+use quorumscope_core::engine::base::time::Time;
+use quorumscope_core::engine::model::protocol::NodeId;
+use quorumscope_core::engine::scenario::Scenario;
+use quorumscope_core::engine::trace::EventId;
+use std::fmt;
+use std::rc::Rc;
+
+/// A change of the scenario that a form field makes.
+#[derive(Clone)]
+pub struct Edit {
+    /// The field's id. Consecutive edits of one field start from the same scenario, and are one undo step.
+    pub field: Option<Rc<str>>,
+    /// Computes the new scenario.
+    pub change: Rc<dyn Fn(&Scenario) -> Scenario>,
+}
+
+impl Edit {
+    /// An edit that is an undo step of its own.
+    #[must_use]
+    pub fn standalone(change: impl Fn(&Scenario) -> Scenario + 'static) -> Self {
+        Self {
+            field: None,
+            change: Rc::new(change),
+        }
+    }
+}
+
+impl fmt::Debug for Edit {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(f, "Edit({:?})", self.field)
+    }
+}
+
+/// An action that can be dispatched to the app.
+#[derive(Clone, Debug)]
+pub enum Action {
+    /// Moves through the run.
+    Navigation(Navigation),
+    /// Sets the playback speed.
+    Pacing(Pacing),
+    /// Edits the scenario. The playback position is kept unless the membership changes.
+    Edit(Edit),
+    /// Moves through the undo history.
+    History(History),
+    /// Changes the run in another way.
+    Change(Change),
+    /// Changes what is selected or shown.
+    Ui(UiAction),
+    /// Pointer input on a canvas.
+    Pointer(Pointer),
+    /// Input from the browser or the host page.
+    External(External),
+}
+
+/// A move through the run, which does not change it.
+#[derive(Clone, Debug)]
+pub enum Navigation {
+    /// Plays or pauses.
+    Toggle,
+    /// Takes a number of steps.
+    Step(StepUnit, StepDirection, u32),
+    /// Goes to an instant.
+    Seek(Time),
+    /// Goes to an instant, and pauses.
+    PauseAt(Time),
+    /// Goes to just after an event.
+    GoTo(EventId),
+    /// Seeks to this many tenths of the computed run.
+    Tenth(u32),
+    /// Goes to the end.
+    End,
+    /// Goes to the start.
+    Restart,
+    /// Frees the event log, so that a run that is out of memory can continue.
+    DropEventLog,
+}
+
+/// A change of the playback speed.
+#[derive(Clone, Debug)]
+pub enum Pacing {
+    /// Simulated milliseconds per second.
+    Speed(f64),
+    /// Events per second.
+    Rate(f64),
+    /// One step faster or slower.
+    StepSpeed(StepDirection),
+    /// Paces by time or by events.
+    SetPace(Pace),
+    /// Toggles between pacing by time and by events.
+    TogglePace,
+}
+
+/// A move through the undo history.
+#[derive(Clone, Copy, Debug)]
+pub enum History {
+    /// Reverts the last change.
+    Undo,
+    /// Reapplies the last undone change.
+    Redo,
+    /// Switches between the runs with and without the last change, at the same instant.
+    Flip,
+}
+
+/// A change of the run, which a controller applies.
+#[derive(Clone, Debug)]
+pub enum Change {
+    /// Opens a scenario at its start, or says why it is invalid.
+    Propose(Rc<Scenario>),
+    /// Opens a scenario and plays it.
+    Watch(Rc<Scenario>),
+    /// Opens a scenario outside the course, paused at an instant.
+    OpenAt(Rc<Scenario>, Time),
+    /// Applies the editor's scenario. It plays from its start, unless only its annotations differ.
+    Revise(Rc<Scenario>),
+    /// Switches to the system with this name, and plays its initial scenario.
+    System(Rc<str>),
+    /// Adds a script action at the current instant.
+    Inject(serde_json::Value),
+    /// Runs a one-click experiment.
+    Experiment(&'static Experiment),
+    /// Partitions the network into two groups.
+    Partition([Vec<u16>; 2]),
+    /// Sets what a Byzantine node sends, and resumes playback if it had paused for that.
+    Dictate(Vec<serde_json::Value>),
+    /// Drops a dragged fault at a point of the stage, or outside it.
+    DropFault(&'static str, Option<(f32, f32)>),
+    /// Applies the open fault form to the first of these targets that it fits.
+    ApplyFault(Vec<Target>),
+    /// An action in the course.
+    Study(CourseAction),
+}
+
+/// A change of what is selected or shown; the run stays the same.
+#[derive(Clone, Debug)]
+pub enum UiAction {
+    /// Selects something in all views, or clears the selection.
+    Select(Option<Target>),
+    /// Highlights what has the keyboard focus.
+    Hover(Option<Target>),
+    /// Returns to the previous selection.
+    Back,
+    /// Opens a side panel.
+    OpenPanel(Panel),
+    /// Opens or closes a fault's form.
+    ChooseFault(Option<&'static str>),
+    /// Opens a fault's form with these values.
+    FillFault(&'static str, Draft),
+    /// Replaces the values of the open form.
+    EditFault(Draft),
+    /// Ends the undo step of the field that loses the focus.
+    LeaveField,
+    /// Opens the context menu at a point of the stage, or closes it.
+    Menu(Option<(f32, f32)>),
+    /// Opens the context menu at this node, or else at the selection.
+    MenuHere(Option<NodeId>),
+    /// Drags a fault to a point of the page, or ends the drag.
+    DragFault(Option<(&'static str, f32, f32)>),
+    /// Sets the first visible row of the replica logs.
+    Row(usize),
+    /// Sorts the replica logs by lag or by node.
+    SortByLag(bool),
+    /// Sets the last slot that the replica logs show; `None` follows the newest.
+    Column(Option<u64>),
+    /// Sets the unit of the step buttons.
+    StepBy(StepUnit),
+    /// Chooses the panel below the stage.
+    ShowBottomPanel(BottomPanel),
+    /// Like `ShowBottomPanel`, unless the URL hides the panel; not saved as the user's choice.
+    SuggestBottomPanel(BottomPanel),
+    /// Expands or collapses the section with this name.
+    Expand(&'static str, bool),
+    /// Places the chart's cursor at these fractions of its width and height.
+    ChartCursor(Option<(f64, f64)>),
+    /// Shows in charts the ground truth that no node can observe.
+    Reveal(bool),
+    /// Shows logical timestamps in the diagram.
+    Timestamps(bool),
+    /// Scrolls to a part of the page.
+    ScrollTo(PageRegion),
+    /// Opens or closes a dialog.
+    ShowDialog(Option<Dialog>),
+    /// Opens the search at the glossary term with this identifier.
+    Define(String),
+    /// Sets or discards the parameter sweep.
+    Sweep(Option<Rc<crate::ui::SweepRequest>>),
+    /// Sets the narration's level of detail.
+    SetLevel(Level),
+    /// Sets the colour theme.
+    SetTheme(Theme),
+    /// Enables single-key shortcuts, which interfere with speech input.
+    Shortcuts(bool),
+    /// Shows or removes a comparison run.
+    Compare(Option<Variation>),
+    /// Shows only what a node knows.
+    Viewpoint(Option<NodeId>),
+    /// Makes the diagram's window follow the current instant.
+    Follow(bool),
+    /// Activates the tool that draws a partition.
+    PartitionTool(bool),
+    /// Sets an end of the playback loop.
+    Loop(LoopMark),
+    /// Sets projector mode.
+    Projector(bool),
+    /// Shows or dismisses a notice.
+    Notify(Option<Notice>),
+    /// Keeps a scenario file that has an error, for the editor.
+    Reject(Rc<Rejected>),
+    /// Overlays the run without the last change (the ghost run).
+    ShowGhost(bool),
+    /// Reloads the page in the language with this code.
+    SetLanguage(&'static str),
+    /// Chooses which node list of the fault form receives clicked nodes.
+    PickInto(&'static str),
+    /// Ends the tour.
+    EndTour,
+}
+
+/// Pointer input on a canvas, or its keyboard equivalent. Points are in CSS pixels.
+#[derive(Clone, Copy, Debug)]
+pub enum Pointer {
+    /// The pointer hovers over a point, or has left.
+    Over(Picture, Option<(f32, f32)>),
+    /// A pointer event, with the pointer's id and whether it is a finger.
+    Finger(Picture, PointerPhase, (i32, bool), f32, f32),
+    /// A node is activated by keyboard.
+    Press(NodeId),
+    /// A right click or a long press.
+    ContextMenu(Picture, f32, f32),
+    /// The pointer hovers over this fraction of the timeline.
+    Hover(Option<f64>),
+    /// Moves the diagram's window by a fraction of its width.
+    Pan(f64),
+    /// Zooms the diagram by a factor, around a horizontal position or the current instant.
+    Zoom(f64, Option<f32>),
+}
+
+/// Input from the browser or the host page.
+#[derive(Clone, Debug)]
+pub enum External {
+    /// An animation frame, at this wall time in milliseconds.
+    Frame(f64),
+    /// The stage has a new size.
+    Resized {
+        /// Its width and height, in CSS pixels.
+        size: (f32, f32),
+        /// The size of the page's text, relative to the default.
+        text_scale: f32,
+        /// Whether the page has one column.
+        narrow: bool,
+    },
+    /// A message from the host page, and its origin.
+    HostMessage(Rc<HostMessage>, Rc<str>),
+    /// The address has changed.
+    Address,
+    /// Files or a text were dropped or pasted on the page.
+    Transfer,
+    /// A system's presets, metrics and charts have arrived.
+    SystemLoaded,
+    /// A feature has loaded, or has failed to.
+    FeaturesChanged,
+}
+
+impl Action {
+    /// Whether it changes the run outside the course, by a user's or a host page's request.
+    #[must_use]
+    pub fn edits_run(&self) -> bool {
+        match self {
+            Self::Change(_) => !self.is_for_course(),
+            Self::External(External::HostMessage(message, _)) => message.edits_run(),
+            _ => false,
+        }
+    }
+
+    /// Whether it is an action in the course.
+    #[must_use]
+    pub const fn is_for_course(&self) -> bool {
+        matches!(self, Self::Change(Change::Study(_)))
+    }
+
+    /// Whether a page may do this: a read-only (`locked`) one changes no run.
+    #[must_use]
+    pub const fn is_allowed(&self, locked: bool) -> bool {
+        !(locked && matches!(self, Self::Edit(_) | Self::History(_) | Self::Change(_)))
+    }
+}
+
+macro_rules! into_action {
+    ($($kind:ident => $variant:ident),*) => {$(
+        impl From<$kind> for Action {
+            fn from(action: $kind) -> Self {
+                Self::$variant(action)
+            }
+        }
+    )*};
+}
+
+into_action! {
+    Navigation => Navigation, Pacing => Pacing, History => History, Change => Change,
+    UiAction => Ui, Pointer => Pointer, External => External
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use quorumscope_core::analysis::experiment::RECOVERIES;
+    use serde_json::Value;
+
+    /// One of each variant; the exhaustive match keeps the list complete.
+    fn each_change() -> Vec<Change> {
+        let mut all = vec![Change::Propose(Rc::new(Scenario::default()))];
+        while let Some(next) = match &all[all.len() - 1] {
+            Change::Propose(_) => Some(Change::Watch(Rc::new(Scenario::default()))),
+            Change::Watch(_) => Some(Change::OpenAt(Rc::default(), Time::ZERO)),
+            Change::OpenAt(..) => Some(Change::Revise(Rc::new(Scenario::default()))),
+            Change::Revise(_) => Some(Change::Experiment(&RECOVERIES[0])),
+            Change::Experiment(_) => Some(Change::System("pbft".into())),
+            Change::System(_) => Some(Change::Inject(Value::Null)),
+            Change::Inject(_) => Some(Change::Partition([vec![0], vec![1]])),
+            Change::Partition(_) => Some(Change::Dictate(Vec::new())),
+            Change::Dictate(_) => Some(Change::DropFault("crash", None)),
+            Change::DropFault(..) => Some(Change::ApplyFault(Vec::new())),
+            Change::ApplyFault(_) => Some(Change::Study(CourseAction::Leave)),
+            Change::Study(_) => None,
+        } {
+            all.push(next);
+        }
+        all
+    }
+
+    #[test]
+    fn read_only_page_rejects_run_changes() {
+        let history = [History::Undo, History::Redo, History::Flip].map(Action::from);
+        let changes = each_change().into_iter().map(Action::from).chain(history);
+        for action in changes.chain([Action::Edit(Edit::standalone(Clone::clone))]) {
+            assert!(action.is_allowed(false), "{action:?}");
+            assert!(!action.is_allowed(true), "{action:?}");
+        }
+        let read_only: [Action; 3] = [
+            Navigation::Toggle.into(),
+            Pacing::TogglePace.into(),
+            UiAction::Viewpoint(None).into(),
+        ];
+        for action in read_only {
+            assert!(action.is_allowed(true), "{action:?}");
+        }
+    }
+}

@@ -1,0 +1,349 @@
+//! The commands of the page, by menu. Search finds all of them.
+
+use super::{Action, Change, History, Navigation, Pacing, Pointer, UiAction};
+use crate::run::playback::Pace;
+use crate::study::{CourseAction, CoursePage};
+use crate::ui::{
+    BottomPanel, Dialog, EditorStart, LANGUAGES, LoopMark, PageRegion, Panel, StepDirection,
+    StepUnit, SweepRequest, Theme,
+};
+use crate::view::View;
+use quorumscope_core::text;
+use serde_json::json;
+use std::rc::Rc;
+
+/// A named command in a menu or in search.
+#[derive(Clone, Debug)]
+pub struct Command {
+    /// Its title, in English.
+    pub title: &'static str,
+    /// Extra search keywords, separated by commas.
+    pub keywords: &'static str,
+    /// The state, if the command is a toggle.
+    pub checked: Option<bool>,
+    /// Whether it can be used now.
+    pub enabled: bool,
+    /// What it dispatches, in order.
+    pub actions: Vec<Action>,
+}
+
+impl PartialEq for Command {
+    fn eq(&self, other: &Self) -> bool {
+        (self.title, self.checked) == (other.title, other.checked)
+    }
+}
+
+impl Command {
+    fn new(title: &'static str, action: impl Into<Action>) -> Self {
+        Self {
+            title,
+            keywords: "",
+            checked: None,
+            enabled: true,
+            actions: vec![action.into()],
+        }
+    }
+
+    fn keywords(self, keywords: &'static str) -> Self {
+        Self { keywords, ..self }
+    }
+
+    fn checked(self, checked: bool) -> Self {
+        Self {
+            checked: Some(checked),
+            ..self
+        }
+    }
+
+    fn enabled(self, enabled: bool) -> Self {
+        Self {
+            enabled: self.enabled && enabled,
+            ..self
+        }
+    }
+
+    fn then(mut self, action: impl Into<Action>) -> Self {
+        self.actions.push(action.into());
+        self
+    }
+
+    fn dialog(view: &View, title: &'static str, dialog: Dialog) -> Self {
+        Self::new(title, UiAction::ShowDialog(Some(dialog))).enabled(view.ui.may_open(dialog))
+    }
+
+    /// Opens a side panel, and moves the focus there.
+    pub fn panel(view: &View, panel: Panel) -> Self {
+        Self::new(panel.title(), UiAction::OpenPanel(panel))
+            .then(UiAction::ScrollTo(PageRegion::Panel))
+            .enabled(view.ui.offers(panel))
+    }
+}
+
+fn available(mut commands: Vec<Command>) -> Vec<Command> {
+    commands.retain(|command| command.enabled);
+    commands
+}
+
+/// Undo and redo, which stay listed while disabled.
+pub fn history(view: &View) -> Vec<Command> {
+    match view.ui.mode.locked {
+        true => Vec::new(),
+        false => vec![
+            Command::new(text!("Undo"), History::Undo).enabled(view.can_undo),
+            Command::new(text!("Redo"), History::Redo).enabled(view.can_redo),
+        ],
+    }
+}
+
+/// The links at the foot of the overview.
+pub fn panel_list(view: &View) -> Vec<Command> {
+    available(vec![
+        Command {
+            title: text!("All settings"),
+            ..Command::panel(view, Panel::Settings)
+        }
+        .keywords(text!("properties, metrics, seed")),
+        Command::panel(view, Panel::Faults).keywords(text!("inject, script")),
+        Command::panel(view, Panel::Log),
+        Command::panel(view, Panel::Presets).keywords(text!("examples, presets")),
+        counterexample(view),
+    ])
+}
+
+fn counterexample(view: &View) -> Command {
+    Command::dialog(
+        view,
+        text!("Break a rule"),
+        Dialog::Counterexample { searches: false },
+    )
+    .keywords(text!("counterexample, remove, challenge, game"))
+}
+
+/// Tools that work on the run.
+pub fn tools(view: &View) -> Vec<Command> {
+    let (ui, edits) = (&view.ui, !view.ui.mode.locked && !view.ui.mode.embed);
+    available(vec![
+        Command::dialog(
+            view,
+            text!("Edit scenario"),
+            Dialog::Editor(EditorStart::Resume),
+        ),
+        Command::dialog(view, text!("Files: save, open"), Dialog::Files).keywords(text!(
+            "export, import, download, image, video, print, offline, PDF, PNG, SVG, GIF, CSV, LaTeX"
+        )),
+        Command::new(
+            text!("Draw a partition"),
+            UiAction::PartitionTool(!ui.tools.partitioning),
+        )
+        .checked(ui.tools.partitioning)
+        .enabled(edits),
+        Command::panel(view, Panel::Comparison)
+            .keywords(text!("compare, comparison"))
+            .enabled(edits),
+        sweep(view),
+        counterexample(view),
+    ])
+}
+
+/// The command that reopens this scenario's last parameter sweep, or else sweeps over cluster size.
+fn sweep(view: &View) -> Command {
+    let last = view
+        .ui
+        .dialogs
+        .sweep
+        .clone()
+        .filter(|it| it.scenario == view.scenario);
+    let request = last.unwrap_or_else(|| {
+        let roles: Vec<_> = view
+            .scenario
+            .spec
+            .roles
+            .iter()
+            .filter(|it| it.serves)
+            .collect();
+        let largest = roles
+            .iter()
+            .max_by_key(|it| it.bounds.1)
+            .filter(|_| roles.len() > 1);
+        let field = largest.map_or("nodes".into(), |it| format!("cast.{}", it.plural));
+        SweepRequest::new(
+            Rc::clone(&view.scenario),
+            json!({ "vary": [{ "field": field }] }),
+        )
+    });
+    Command::new(text!("Parameter sweep"), UiAction::Sweep(Some(request)))
+        .then(UiAction::ShowDialog(Some(Dialog::Sweep)))
+        .keywords(text!("plot, vary"))
+        .enabled(view.ui.may_open(Dialog::Sweep) && !view.ui.hides_future())
+}
+
+/// Tools for instructors.
+pub fn teaching(view: &View) -> Vec<Command> {
+    available(vec![
+        Command::new(
+            text!("Write a lesson"),
+            Change::Study(CourseAction::Edit(None)),
+        )
+        .keywords(text!(
+            "instructor, teacher, assignment, homework, quiz, SCORM, Moodle"
+        ))
+        .enabled(view.ui.may_open(Dialog::LessonEditor)),
+        Command::dialog(view, text!("Check result codes"), Dialog::Checker).keywords(text!(
+            "instructor, teacher, assignment, marking, grades, grading"
+        )),
+    ])
+}
+
+/// Appearance and help commands.
+pub fn page(view: &View) -> Vec<Command> {
+    let projector = view.ui.preferences.projector;
+    vec![
+        match view.ui.preferences.theme {
+            Theme::Light => Command::new(text!("Dark theme"), UiAction::SetTheme(Theme::Dark)),
+            Theme::Dark => Command::new(text!("Light theme"), UiAction::SetTheme(Theme::Light)),
+        },
+        Command::new(text!("Projector mode"), UiAction::Projector(!projector))
+            .keywords(text!("presentation, lecture, slides"))
+            .checked(projector),
+        Command::dialog(view, text!("Help and keys"), Dialog::Help)
+            .keywords(text!("keyboard, shortcuts, legend")),
+    ]
+}
+
+/// The units of the step buttons: each with its name, and the titles of the two buttons.
+pub const STEP_UNITS: [(StepUnit, &str, [&str; 2]); 4] = [
+    (
+        StepUnit::Event,
+        text!("event"),
+        [text!("One event back"), text!("One event forward")],
+    ),
+    (
+        StepUnit::Phase,
+        text!("phase"),
+        [text!("One phase back"), text!("One phase forward")],
+    ),
+    (
+        StepUnit::Decision,
+        text!("decision"),
+        [text!("One decision back"), text!("One decision forward")],
+    ),
+    (
+        StepUnit::TurningPoint,
+        text!("turning point"),
+        [
+            text!("One turning point back"),
+            text!("One turning point forward"),
+        ],
+    ),
+];
+
+/// Playback commands other than play and step.
+pub fn playback(view: &View) -> Vec<Command> {
+    let (from, to) = view.ui.timeline.loop_range;
+    let mark = |title, is_set, mark| {
+        Command::new(
+            title,
+            UiAction::Loop(if is_set { LoopMark::Clear } else { mark }),
+        )
+        .checked(is_set)
+    };
+    available(vec![
+        Command::new(text!("Pace by events"), Pacing::TogglePace)
+            .checked(view.clock.pace == Pace::Events)
+            .enabled(!view.ui.mode.hidden.contains(&"speed")),
+        mark(text!("Loop from here"), from.is_some(), LoopMark::In),
+        mark(text!("Loop to here"), to.is_some(), LoopMark::Out),
+        Command::new(text!("Back to the start"), Navigation::Restart),
+        Command::new(text!("To the end"), Navigation::End),
+    ])
+}
+
+/// The options of the space-time diagram.
+pub fn diagram(view: &View) -> Vec<Command> {
+    let (follows, timestamps) = (view.ui.bottom.window.follow, view.shows_timestamps());
+    vec![
+        Command::new(text!("Zoom in"), Pointer::Zoom(0.5, None)),
+        Command::new(text!("Zoom out"), Pointer::Zoom(2.0, None)),
+        Command::new(text!("Earlier"), Pointer::Pan(-0.5)),
+        Command::new(text!("Later"), Pointer::Pan(0.5)),
+        Command::new(text!("Follow"), UiAction::Follow(!follows)).checked(follows),
+        Command::new(text!("Timestamps"), UiAction::Timestamps(!timestamps)).checked(timestamps),
+    ]
+}
+
+/// The commands that have a button or a key of their own, and are in no menu.
+fn unlisted(view: &View) -> Vec<Command> {
+    let editor = |title, start| Command::dialog(view, title, Dialog::Editor(start));
+    let mut all = vec![
+        editor(text!("Edit scenario"), EditorStart::Source)
+            .keywords(text!("editor, source, script, YAML, JSON")),
+        editor(text!("Add a title or notes"), EditorStart::Form)
+            .keywords(text!("description, captions, annotate, rename, node names")),
+        Command::dialog(view, text!("Share"), Dialog::Share)
+            .keywords(text!("link, embed, QR code")),
+        Command::dialog(view, text!("Choose a system"), Dialog::Systems)
+            .enabled(!view.ui.mode.locked),
+        Command::new(
+            text!("Labs"),
+            Change::Study(CourseAction::Find("labs".into(), 0)),
+        )
+        .enabled(!view.ui.mode.locked),
+        Command::new(
+            text!("Take the course"),
+            Change::Study(CourseAction::Open(CoursePage::Contents)),
+        )
+        .enabled(!view.ui.mode.locked),
+        Command::dialog(
+            view,
+            text!("Find a counterexample"),
+            Dialog::Counterexample { searches: true },
+        )
+        .keywords(text!("violate, violation, shrink")),
+        Command::panel(view, Panel::Inspect),
+        Command::panel(view, Panel::Overview),
+        Command::new(text!("Play, pause"), Navigation::Toggle),
+        Command::new(text!("Faster"), Pacing::StepSpeed(StepDirection::Forward))
+            .keywords(text!("Speed")),
+        Command::new(text!("Slower"), Pacing::StepSpeed(StepDirection::Back))
+            .keywords(text!("Speed")),
+    ];
+    for (unit, _, titles) in STEP_UNITS {
+        for (title, direction) in titles
+            .into_iter()
+            .zip([StepDirection::Back, StepDirection::Forward])
+        {
+            all.push(
+                Command::new(title, Navigation::Step(unit, direction, 1))
+                    .keywords(text!("Step by")),
+            );
+        }
+    }
+    for (code, name) in LANGUAGES {
+        all.push(Command::new(name, UiAction::SetLanguage(code)).keywords(text!("Language")));
+    }
+    all
+}
+
+/// Every available command, once.
+pub fn all(view: &View) -> Vec<Command> {
+    let groups = [
+        unlisted, panel_list, history, tools, teaching, page, playback,
+    ];
+    let mut all: Vec<Command> = Vec::new();
+    for command in groups.into_iter().flat_map(|group| group(view)) {
+        if command.enabled && !all.contains(&command) {
+            all.push(command);
+        }
+    }
+    for (panel, title) in view.bottom_panels() {
+        all.push(Command::new(title, UiAction::ShowBottomPanel(panel)));
+        if panel == BottomPanel::SpaceTime {
+            all.extend(
+                diagram(view)
+                    .into_iter()
+                    .map(|it| it.then(UiAction::ShowBottomPanel(panel))),
+            );
+        }
+    }
+    all
+}

@@ -1,0 +1,17 @@
+//! Scenario editing: forms generated from fault definitions, and the side panel's fields.
+//!
+//! These modules compute a new scenario or a script entry; the page applies it. They may depend
+//! only on the core, `ui`, `text` and `run`.
+
+pub mod annotations;
+pub mod applicable;
+pub mod draft;
+pub mod experiments;
+pub mod forms;
+pub mod lesson_draft;
+pub mod lesson_text;
+pub mod number;
+pub mod program_drafts;
+pub mod rules;
+pub mod setup;
+pub mod variation;

@@ -1,0 +1,482 @@
+//! Fault forms, generated from each fault's parameters and parsed into script entries.
+
+pub mod node_lists;
+mod validation;
+
+pub mod labels;
+
+use crate::edit::number::parse_lenient;
+use crate::ui::Target;
+use quorumscope_core::engine::base::time::{MAX_MS, Time};
+use quorumscope_core::engine::fault::Fault;
+use quorumscope_core::engine::model::knob::{Parameter, ParameterType};
+use quorumscope_core::engine::model::membership::Membership;
+use quorumscope_core::engine::model::protocol::NodeId;
+use quorumscope_core::engine::model::spec::Spec;
+use quorumscope_core::engine::scenario::Scenario;
+use quorumscope_core::t;
+use serde_json::{Map, Value};
+
+/// The name of a fault's duration field.
+pub const DURATION_FIELD: &str = "until_ms";
+
+/// The raw text of each form field, by parameter name.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Draft(Vec<(&'static str, String)>);
+
+impl Draft {
+    /// The text of a field; empty if unset.
+    #[must_use]
+    pub fn get(&self, name: &str) -> &str {
+        let found = self.0.iter().find(|(parameter, _)| *parameter == name);
+        found.map_or("", |(_, text)| text)
+    }
+
+    /// Sets the text of a field.
+    pub fn set(&mut self, name: &'static str, text: String) {
+        match self.0.iter_mut().find(|(parameter, _)| *parameter == name) {
+            Some((_, old)) => *old = text,
+            None => self.0.push((name, text)),
+        }
+    }
+}
+
+/// The currently applicable parameters of the fault and of its chosen Byzantine behaviour.
+#[must_use]
+pub fn parameters(fault: &'static Fault, draft: &Draft, spec: &Spec) -> Vec<&'static Parameter> {
+    let mut all: Vec<&'static Parameter> = fault.knobs.iter().collect();
+    let chosen = fault
+        .knobs
+        .iter()
+        .find(|parameter| parameter.takes == ParameterType::Behaviour);
+    if let Some(parameter) = chosen {
+        let found = spec.behaviour(draft.get(parameter.name));
+        all.extend(found.map_or(&[] as &[Parameter], |found| found.knobs));
+    }
+    all.retain(|parameter| {
+        fault.uses(parameter, spec) && validation::applies(fault, parameter, draft)
+    });
+    all
+}
+
+/// The initial form values, from defaults and the selection.
+///
+/// The node has no default, so that none is crashed by accident.
+#[must_use]
+pub fn initial_draft(
+    fault: &'static Fault,
+    selected: Option<Target>,
+    scenario: &Scenario,
+) -> Draft {
+    let mut draft = Draft::default();
+    let first = scenario.spec.behaviours.first();
+    for parameter in fault.knobs {
+        let text = match parameter.takes {
+            ParameterType::Groups if parameter.is_required() => halves(&scenario.cast),
+            ParameterType::Behaviour => first.map_or("", |behaviour| behaviour.name).into(),
+            ParameterType::TEXT if parameter.name == "body" => r#"{"type":"read"}"#.into(),
+            ParameterType::TEXT if parameter.is_required() => "A".into(),
+            ParameterType::Choice([name, ..]) if parameter.is_required() => (*name).into(),
+            ParameterType::Answer => scenario
+                .spec
+                .choices
+                .first()
+                .map_or("", |choice| choice.name)
+                .into(),
+            _ => continue,
+        };
+        draft.set(parameter.name, text);
+    }
+    if let Some(target) = selected {
+        apply_target(fault, &mut draft, target, &scenario.cast);
+    }
+    let is_allowed = |by| {
+        let node = draft.get("node").parse().map(NodeId);
+        node.is_ok_and(|node| scenario.cast.allows(node, by))
+    };
+    let first = scenario
+        .spec
+        .behaviours
+        .iter()
+        .find(|one| is_allowed(one.by));
+    if let (Some(first), false) = (first, draft.get("behaviour").is_empty()) {
+        draft.set("behaviour", first.name.into());
+    }
+    draft
+}
+
+/// Fills the fields that match the target and keeps the others.
+pub fn apply_target(
+    fault: &'static Fault,
+    draft: &mut Draft,
+    target: Target,
+    membership: &Membership,
+) {
+    let of_a_message = targets_message(fault);
+    // If an action has both a node and a recipient, the target fills the node.
+    let has_both = fault
+        .knobs
+        .iter()
+        .filter(|it| it.is_required() && ["node", "to"].contains(&it.name))
+        .count()
+        == 2;
+    for parameter in fault
+        .knobs
+        .iter()
+        .filter(|parameter| !has_both || parameter.name != "to")
+    {
+        if of_a_message != matches!(target, Target::Message(..)) {
+            continue;
+        }
+        if let Some(text) = target_value(parameter, target, membership) {
+            draft.set(parameter.name, text);
+        }
+    }
+}
+
+/// Whether a fault targets a single message.
+#[must_use]
+pub fn targets_message(fault: &Fault) -> bool {
+    fault
+        .knobs
+        .iter()
+        .any(|parameter| parameter.name == "message")
+}
+
+/// A parameter's value for the target, if it has one.
+fn target_value(parameter: &Parameter, target: Target, membership: &Membership) -> Option<String> {
+    let text = match (parameter.takes, parameter.name, target) {
+        // A node cannot join by way of itself.
+        (_, "via", _) => return None,
+        (_, "message", Target::Message(message, _)) => message.0.to_string(),
+        (ParameterType::Node(_), "to", Target::Message(_, to)) => to.to_string(),
+        (ParameterType::NodeOrAll, "from", Target::Link(from, _)) => from.to_string(),
+        (ParameterType::NodeOrAll, "to", Target::Link(_, to)) => to.to_string(),
+        (ParameterType::NodeOrAll, "from", Target::Node(node)) => node.to_string(),
+        (ParameterType::NodeOrAll, "node", Target::Node(node) | Target::Cell(node, _)) => {
+            node.to_string()
+        }
+        (ParameterType::Node(among), _, Target::Node(node) | Target::Cell(node, _))
+            if membership.allows(node, among) =>
+        {
+            node.to_string()
+        }
+        _ => return None,
+    };
+    Some(text)
+}
+
+/// The servers split into two groups, in the form's syntax.
+fn halves(membership: &Membership) -> String {
+    let list = |from: u16, to: u16| {
+        // A custom name may contain separator characters.
+        let name = |node| match membership.given_name(node) {
+            Some(name)
+                if !name
+                    .chars()
+                    .all(|it| it.is_alphabetic() || it.is_ascii_digit()) =>
+            {
+                node.to_string()
+            }
+            _ => membership.short(node),
+        };
+        let names: Vec<String> = (from..to).map(NodeId).map(name).collect();
+        names.join(", ")
+    };
+    let middle = membership.servers().div_ceil(2);
+    format!(
+        "{} | {}",
+        list(0, middle),
+        list(middle, membership.servers())
+    )
+}
+
+/// Converts a form into a script entry.
+///
+/// # Errors
+/// Returns the invalid parameter's name and an error message.
+pub fn entry(
+    fault: &'static Fault,
+    draft: &Draft,
+    spec: &Spec,
+    now: Time,
+) -> Result<Value, (&'static str, String)> {
+    let mut entry = Map::new();
+    entry.insert("do".into(), fault.name.into());
+    for parameter in validation::entry_parameters(fault, draft, spec) {
+        let text = draft.get(parameter.name).trim();
+        if text.is_empty() {
+            if parameter.is_required() && parameter.takes != ParameterType::NodeOrAll {
+                return Err((parameter.name, labels::required_message(parameter, spec)));
+            }
+            continue;
+        }
+        let value = parse_value(parameter, text).map_err(|message| (parameter.name, message))?;
+        entry.insert(parameter.name.into(), value);
+    }
+    validation::check(fault, &entry)?;
+    let duration = draft.get(DURATION_FIELD).trim();
+    if fault.lasts && !duration.is_empty() {
+        let until = end_time_ms(duration, now).map_err(|message| (DURATION_FIELD, message))?;
+        entry.insert(DURATION_FIELD.into(), until.into());
+    }
+    Ok(Value::Object(entry))
+}
+
+/// The end time in milliseconds of a fault that starts now and has this duration.
+fn end_time_ms(duration: &str, now: Time) -> Result<f64, String> {
+    let ms = parse_ms(duration)?;
+    if ms <= 0.0 {
+        return Err(
+            t!("Type more than 0 ms, or leave it empty to last until the end of the run.").into(),
+        );
+    }
+    // The session applies the action one microsecond after `now`.
+    let until = ((now.0 as f64 / 1000.0 + ms + 0.001) * 1000.0).round() / 1000.0;
+    if until > MAX_MS {
+        return Err(t!("A run lasts at most {most} ms.", most = MAX_MS));
+    }
+    Ok(until)
+}
+
+/// Parses a field's text according to the parameter's type.
+fn parse_value(parameter: &Parameter, text: &str) -> Result<Value, String> {
+    Ok(match parameter.takes {
+        ParameterType::Node(_) | ParameterType::NodeOrAll => parse_node(text),
+        ParameterType::Votes => parse_integer(text, 1, i64::from(u16::MAX))?,
+        ParameterType::Number { .. } if parameter.name == "key" && parse_lenient(text).is_err() => {
+            text.into()
+        }
+        ParameterType::Number { min, max } => match labels::units_per_percent(parameter) {
+            Some(parts) => parse_percent(text, (min, max), parts)?,
+            None => parse_integer(text, min, max)?,
+        },
+        ParameterType::Numbers { min, max } => text
+            .split(',')
+            .map(|part| parse_integer(part.trim(), min, max))
+            .collect::<Result<_, _>>()?,
+        ParameterType::Nodes | ParameterType::Members => parse_nodes(text),
+        ParameterType::Groups | ParameterType::Paths => text.split('|').map(parse_nodes).collect(),
+        ParameterType::Span => parse_ms(text)?.into(),
+        ParameterType::Period => match parse_ms(text)? {
+            0.0 => return Err(t!("Type more than 0 ms.").into()),
+            ms => ms.into(),
+        },
+        ParameterType::Choice(_)
+        | ParameterType::Answer
+        | ParameterType::Disk
+        | ParameterType::Behaviour => text.into(),
+        ParameterType::Kinds => {
+            Value::Array(text.split(',').map(|name| name.trim().into()).collect())
+        }
+        ParameterType::Flag => Value::Bool(text == "true"),
+    })
+}
+
+/// Parses a comma-separated node list. Spaces also separate, unless they are part of a name:
+/// `server 2`.
+fn parse_nodes(text: &str) -> Value {
+    let mut nodes = Vec::new();
+    for part in text.split([',', ';']) {
+        let numbered = |word: &str| word.ends_with(|character: char| character.is_ascii_digit());
+        match part.split_whitespace().all(numbered) {
+            true => nodes.extend(part.split_whitespace().map(parse_node)),
+            false => nodes.push(parse_node(part.trim())),
+        }
+    }
+    nodes.into()
+}
+
+/// A node's number, or a name for the scenario parser to resolve.
+fn parse_node(text: &str) -> Value {
+    text.parse::<u16>()
+        .map_or_else(|_| text.into(), Value::from)
+}
+
+fn parse_integer(text: &str, min: i64, max: i64) -> Result<Value, String> {
+    let number = parse_lenient(text)?;
+    if number.fract() == 0.0 && (min as f64..=max as f64).contains(&number) {
+        return Ok((number as i64).into());
+    }
+    Err(t!("Type a whole number from {min} to {max}.", min, max))
+}
+
+/// Parses a percentage into scenario units.
+fn parse_percent(
+    text: &str,
+    (min, max): (i64, i64),
+    units_per_percent: i64,
+) -> Result<Value, String> {
+    let text = text.trim_end_matches(['%', ' ']);
+    let exact = parse_lenient(text)? * units_per_percent as f64;
+    let integer = exact.round();
+    if (exact - integer).abs() < 1e-6 && (min as f64..=max as f64).contains(&integer) {
+        return Ok((integer as i64).into());
+    }
+    let (min, max) = (
+        min as f64 / units_per_percent as f64,
+        max as f64 / units_per_percent as f64,
+    );
+    Err(t!(
+        "Type a percentage from {min} to {max}, in steps of {step}.",
+        min,
+        max,
+        step = 1.0 / units_per_percent as f64
+    ))
+}
+
+fn parse_ms(text: &str) -> Result<f64, String> {
+    let ms = parse_lenient(text)?;
+    if !(0.0..=MAX_MS).contains(&ms) {
+        return Err(t!("Type milliseconds from 0 to {most}.", most = MAX_MS));
+    }
+    if (ms * 1000.0).round() / 1000.0 != ms {
+        return Err(t!("Type milliseconds with at most three decimals.").into());
+    }
+    Ok(ms)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use quorumscope_core::engine::fault::actions;
+    use quorumscope_core::engine::model::protocol::NodeId;
+    use quorumscope_core::engine::scenario::{Scenario, action_from_value};
+    use quorumscope_core::engine::trace::MessageId;
+
+    /// Fills in a fault's form and converts it into a script entry.
+    fn submit(
+        fault: &str,
+        typed: &[(&'static str, &str)],
+    ) -> Result<Value, (&'static str, String)> {
+        let fault = actions::find(fault).expect("a fault");
+        let mut draft = initial_draft(fault, None, &Scenario::default());
+        for (parameter, text) in typed {
+            draft.set(parameter, (*text).into());
+        }
+        entry(fault, &draft, quorumscope_core::systems::first(), Time(5))
+    }
+
+    fn rejection(fault: &str, typed: &[(&'static str, &str)]) -> (&'static str, String) {
+        submit(fault, typed).expect_err("it makes no sense")
+    }
+
+    #[test]
+    fn every_form_error_names_a_parameter() {
+        let scenario = Scenario::default();
+        for fault in actions::ALL {
+            let draft = initial_draft(fault, Some(Target::Node(NodeId(2))), &scenario);
+            match entry(fault, &draft, quorumscope_core::systems::first(), Time(5)) {
+                Ok(entry) => {
+                    if let Err(problem) = action_from_value(&entry, &scenario, "") {
+                        assert!(!problem.path.is_empty(), "{}: {problem}", fault.name);
+                    }
+                }
+                Err((parameter, _)) => assert!(fault.knobs.iter().any(|k| k.name == parameter)),
+            }
+        }
+    }
+
+    #[test]
+    fn groups_are_written_with_bars() {
+        let fault = actions::find("partition").unwrap();
+        let draft = initial_draft(
+            fault,
+            None,
+            &Scenario {
+                cast: Scenario::default().cast.with(0, 5),
+                ..Scenario::default()
+            },
+        );
+        assert_eq!(draft.get("groups"), "R0, R1, R2 | R3, R4");
+        let entry = entry(
+            fault,
+            &draft,
+            quorumscope_core::systems::first(),
+            Time::ZERO,
+        )
+        .unwrap();
+        let names = serde_json::json!([["R0", "R1", "R2"], ["R3", "R4"]]);
+        assert_eq!(entry["groups"], names);
+        let mixed = submit("partition", &[("groups", "0 r1 | replica 2;C4")]).unwrap();
+        let action = action_from_value(&mixed, &Scenario::default(), "").unwrap();
+        let groups = [[0, 1], [2, 4]].map(|group| group.map(NodeId));
+        assert_eq!(action.args.groups("groups"), groups);
+    }
+
+    #[test]
+    fn node_is_required() {
+        for fault in ["crash", "restart", "silence", "corrupt"] {
+            assert_eq!(rejection(fault, &[]).0, "node", "{fault}");
+        }
+        assert!(submit("crash", &[("node", "2")]).is_ok());
+    }
+
+    #[test]
+    fn target_fills_only_matching_fields() {
+        let fault = actions::find("slow").unwrap();
+        let mut draft = initial_draft(fault, None, &Scenario::default());
+        draft.set("extra_ms", "123".into());
+        apply_target(
+            fault,
+            &mut draft,
+            Target::Node(NodeId(2)),
+            &Scenario::default().cast,
+        );
+        assert_eq!((draft.get("from"), draft.get("extra_ms")), ("2", "123"));
+        apply_target(
+            fault,
+            &mut draft,
+            Target::Link(NodeId(1), NodeId(3)),
+            &Scenario::default().cast,
+        );
+        assert_eq!((draft.get("from"), draft.get("to")), ("1", "3"));
+        let fault = actions::find("tamper").unwrap();
+        let mut draft = initial_draft(fault, Some(Target::Node(NodeId(2))), &Scenario::default());
+        assert_eq!(draft.get("to"), "", "a node is no message");
+        apply_target(
+            fault,
+            &mut draft,
+            Target::Message(MessageId(9), NodeId(1)),
+            &Scenario::default().cast,
+        );
+        assert_eq!((draft.get("message"), draft.get("to")), ("9", "1"));
+    }
+
+    #[test]
+    fn rates_are_entered_in_percent() {
+        let omit = |share| submit("omit", &[("node", "1"), ("per_mille", share)]);
+        assert_eq!(omit("2.5").unwrap()["per_mille"], 25);
+        assert_eq!(omit("100 %").unwrap()["per_mille"], 1000);
+        let (parameter, expected) = rejection("omit", &[("node", "1"), ("per_mille", "0.25")]);
+        assert_eq!(parameter, "per_mille");
+        assert_eq!(
+            expected,
+            "Type a percentage from 0 to 100, in steps of 0.1."
+        );
+        let fast = submit("drift", &[("node", "1"), ("ppm", "100")]).unwrap();
+        assert_eq!(fast["ppm"], 1_000_000, "twice as fast");
+    }
+
+    #[test]
+    fn numbers_are_parsed_as_in_settings() {
+        let slow = submit("slow", &[("extra_ms", "1,5")]).unwrap();
+        assert_eq!(slow["extra_ms"], 1.5);
+        let duration = submit("slow", &[("extra_ms", "1 000"), (DURATION_FIELD, "2,5")]).unwrap();
+        assert_eq!(
+            (&duration["extra_ms"], &duration[DURATION_FIELD]),
+            (&1000.0.into(), &2.506.into())
+        );
+        for (text, expected) in [
+            ("-5", "from 0 to"),
+            ("0", "more than 0"),
+            ("100000000000", "from 0 to"),
+            ("soon", "is not a number"),
+        ] {
+            let (parameter, message) =
+                rejection("silence", &[("node", "1"), (DURATION_FIELD, text)]);
+            assert_eq!(parameter, DURATION_FIELD);
+            assert!(message.contains(expected), "{text}: {message}");
+        }
+    }
+}

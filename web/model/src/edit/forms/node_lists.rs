@@ -1,0 +1,60 @@
+//! The lists of nodes in a fault's form, which are filled by clicking nodes.
+
+use super::Draft;
+use quorumscope_core::engine::fault::Fault;
+use quorumscope_core::engine::model::knob::{Args, NodeFilter, Parameter, ParameterType, Value};
+use quorumscope_core::engine::model::protocol::NodeId;
+use quorumscope_core::engine::scenario::Scenario;
+
+/// With more candidate nodes than this, the user types the list instead of clicking nodes.
+const MAX_CANDIDATES: usize = 32;
+
+/// The nodes that can be clicked to fill a parameter; `None` if it is not a node list or has too
+/// many candidates.
+pub fn candidates(parameter: &Parameter, scenario: &Scenario) -> Option<Vec<NodeId>> {
+    let among = match parameter.takes {
+        ParameterType::Nodes => NodeFilter::Any,
+        ParameterType::Members => NodeFilter::Serving,
+        _ => return None,
+    };
+    let is_valid = |node: &NodeId| {
+        let mut args = Args::default();
+        args.0.insert(parameter.name, Value::Nodes(vec![*node]));
+        (scenario.spec.extensions().check_action)(&args, &scenario.cast).is_ok()
+    };
+    let nodes: Vec<NodeId> = scenario.cast.matching(among).filter(is_valid).collect();
+    (nodes.len() <= MAX_CANDIDATES).then_some(nodes)
+}
+
+/// The node-list parameter that clicking a node adds to: the one named `chosen`, or by default the
+/// fault's first.
+pub fn active(
+    fault: &Fault,
+    chosen: Option<&str>,
+    scenario: &Scenario,
+) -> Option<&'static Parameter> {
+    let mut lists = fault
+        .knobs
+        .iter()
+        .filter(|it| candidates(it, scenario).is_some());
+    lists.find(|it| chosen.is_none_or(|name| name == it.name))
+}
+
+/// The nodes in a list.
+pub fn listed(draft: &Draft, list: &str) -> Vec<NodeId> {
+    let numbers = draft.get(list).split(',');
+    numbers
+        .filter_map(|it| it.trim().parse().ok().map(NodeId))
+        .collect()
+}
+
+/// The text of a list with a node added or removed.
+pub fn toggled(draft: &Draft, list: &str, node: NodeId) -> String {
+    let mut nodes = listed(draft, list);
+    match nodes.binary_search(&node) {
+        Ok(index) => drop(nodes.remove(index)),
+        Err(index) => nodes.insert(index, node),
+    }
+    let numbers: Vec<String> = nodes.iter().map(ToString::to_string).collect();
+    numbers.join(", ")
+}

@@ -1,0 +1,97 @@
+//! Latency as one number: the mean of any model.
+
+use super::sampled_mean;
+use quorumscope_core::engine::base::time::Span;
+use quorumscope_core::engine::network::latency::Latency;
+use std::rc::Rc;
+
+/// The mean one-way delay; sampled, to a tenth of a millisecond, where the model does not state it.
+pub fn mean(latency: &Latency) -> Span {
+    match latency {
+        Latency::Constant(mean) | Latency::Normal { mean, .. } => *mean,
+        Latency::Uniform { min, max } => Span(min.0.midpoint(max.0)),
+        Latency::Exponential { min, mean } => Span(min.0 + mean.0),
+        sampled => Span((sampled_mean(sampled).0 + 50) / 100 * 100),
+    }
+}
+
+/// The same model, scaled to another mean.
+pub fn with_mean(latency: &Latency, target: Span) -> Latency {
+    let old = match latency {
+        Latency::Pareto { .. } | Latency::Regions(_) => sampled_mean(latency),
+        exact => mean(exact),
+    };
+    if old == Span::ZERO || target == Span::ZERO {
+        return Latency::Constant(target);
+    }
+    let scale =
+        |span: &mut Span| span.0 = (span.0 as f64 * target.0 as f64 / old.0 as f64).round() as u64;
+    let mut scaled = latency.clone();
+    match &mut scaled {
+        Latency::Constant(span) => scale(span),
+        Latency::Uniform {
+            min: one,
+            max: other,
+        }
+        | Latency::Normal {
+            mean: one,
+            sd: other,
+        }
+        | Latency::Exponential {
+            min: one,
+            mean: other,
+        }
+        | Latency::Pareto {
+            min: one,
+            max: other,
+            ..
+        } => {
+            scale(one);
+            scale(other);
+        }
+        Latency::Regions(regions) => {
+            let regions = Rc::make_mut(regions);
+            scale(&mut regions.jitter);
+            regions.round_trip.iter_mut().flatten().for_each(scale);
+        }
+    }
+    scaled
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use quorumscope_core::engine::network::latency::Regions;
+    use std::mem::discriminant;
+
+    #[test]
+    fn every_model_keeps_its_shape_and_gets_the_mean() {
+        let [min, max, target] = [20, 60, 90].map(Span::from_ms);
+        let uniform = Latency::Uniform { min, max };
+        assert_eq!(
+            with_mean(&uniform, target),
+            Latency::Uniform {
+                min: Span::from_ms(45),
+                max: Span::from_ms(135)
+            }
+        );
+        for model in [
+            uniform,
+            Latency::Constant(Span::ZERO),
+            Latency::Normal { mean: max, sd: min },
+            Latency::Exponential { min, mean: max },
+            Latency::Pareto {
+                min,
+                shape: 2000,
+                max,
+            },
+            Latency::Regions(Rc::new(Regions::known(4, min))),
+        ] {
+            let scaled = with_mean(&model, target);
+            assert_eq!(
+                (discriminant(&scaled), mean(&scaled)),
+                (discriminant(&model), target)
+            );
+        }
+    }
+}

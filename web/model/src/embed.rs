@@ -1,0 +1,64 @@
+//! The `postMessage` API between an embedded page and its host.
+//!
+//! Supports the native protocol (`docs/embedding.md`) and player.js. Malformed messages get at most
+//! an error; unrelated ones are ignored.
+
+pub mod calls;
+
+pub mod height;
+
+pub mod notifications;
+
+pub mod player;
+
+pub mod state;
+
+use quorumscope_core::engine::base::json;
+use quorumscope_core::systems::Absent;
+
+/// A message from the host page.
+#[derive(Clone, Debug, PartialEq)]
+pub enum HostMessage {
+    /// The native protocol.
+    Native(calls::HostMessage),
+    /// The player.js protocol.
+    Player(player::HostMessage),
+}
+
+impl HostMessage {
+    /// Whether it loads a scenario or injects a fault.
+    pub fn edits_run(&self) -> bool {
+        use calls::Call::{Inject, Load};
+        matches!(self, Self::Native(it) if matches!(it.call, Ok(Load(_) | Inject(_))))
+    }
+}
+
+/// The systems to load before [`read`] can parse a posted message.
+#[must_use]
+pub fn missing_systems(text: &str) -> Vec<Absent> {
+    if !text.contains(calls::LOAD) {
+        return Vec::new();
+    }
+    calls::missing_systems(&json::parse(text).unwrap_or_default())
+}
+
+/// Parses a posted JSON message; `None` if it belongs to neither protocol.
+#[must_use]
+pub fn read(text: &str) -> Option<HostMessage> {
+    // Other scripts post messages too; skip those that contain neither protocol's `context` value.
+    if !text.contains(calls::CONTEXT) && !text.contains(player::CONTEXT) {
+        return None;
+    }
+    let message = match json::parse(text) {
+        Ok(message) => message,
+        Err(problem) => return calls::reject_unparsed(text, problem).map(HostMessage::Native),
+    };
+    match message["context"].as_str()? {
+        calls::CONTEXT => Some(HostMessage::Native(calls::read(&message))),
+        player::CONTEXT => player::read(&message).map(HostMessage::Player),
+        _ => None,
+    }
+}
+
+#[cfg(test)]
+mod tests;

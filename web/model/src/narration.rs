@@ -1,0 +1,11 @@
+//! Text generated from a run: captions, narration and suggestions.
+//!
+//! This layer may depend on `run` and `edit`. It neither draws nor modifies a run.
+
+pub mod comparison;
+pub mod lessons;
+pub mod narrator;
+pub mod ongoing;
+pub mod puppet;
+pub mod stage;
+pub mod tolerance;

@@ -1,0 +1,74 @@
+//! Captions between narrated events: messages in flight, or pending timeouts.
+
+use crate::run::present::Present;
+use crate::text::ms;
+use quorumscope_core::analysis::overview::Occurs;
+use quorumscope_core::engine::model::spec::Spec;
+use quorumscope_core::engine::trace::event_log::EventLog;
+use quorumscope_core::engine::trace::{EventKind, event_index};
+use quorumscope_core::{systems, t};
+
+/// A caption about the normal-case message type that has the most messages in flight.
+pub fn in_flight(present: &Present) -> Option<String> {
+    let kinds = present.kinds.iter().zip(&present.in_flight_by_kind);
+    let normal_path =
+        kinds.filter(|(kind, count)| **count > 0 && present.spec.path.contains(&kind.name));
+    let (kind, _) = normal_path.max_by_key(|(_, count)| **count)?;
+    Some(t!(
+        "{One} is in flight: it {story}.",
+        one = kind.one,
+        story = kind.story
+    ))
+}
+
+/// The timeout that causes the next message, if one does.
+pub fn next_timeout(log: &EventLog, present: &Present) -> Option<String> {
+    const DEPTH: usize = 200;
+    let (spec, future) = (
+        present.spec,
+        &log.events[event_index(&log.events, present.events)..],
+    );
+    let (sent, kind) = future
+        .iter()
+        .take(DEPTH)
+        .find_map(|event| match event.what {
+            EventKind::Sent { kind, .. } => Some((event, present.kinds[usize::from(kind)].name)),
+            _ => None,
+        })?;
+    let causes = std::iter::successors(Some(sent), |event| log.event(event.cause));
+    let timer = causes
+        .take_while(|it| it.at == sent.at)
+        .find_map(|event| match event.what {
+            EventKind::TimerFired { timer } if spec.alarms.contains(&timer) => {
+                Some(spec.word(timer))
+            }
+            _ => None,
+        })?;
+    let mut phases = systems::overview(spec.name).phases.iter();
+    let changes_leader =
+        phases.any(|it| it.occurs == Occurs::LeaderChange && it.kinds.contains(&kind));
+    let (node, at) = (present.membership.name(sent.node), ms(sent.at));
+    Some(match leader_change(spec).filter(|_| changes_leader) {
+        Some(change) => t!(
+            "{Node} is waiting: at {at} it times out and starts {change}.",
+            node,
+            at,
+            change
+        ),
+        None => t!(
+            "{Node} is waiting: its {timer} timer expires at {at}.",
+            node,
+            timer,
+            at
+        ),
+    })
+}
+
+/// The mechanism by which a system replaces its leader.
+pub(crate) fn leader_change(spec: &Spec) -> Option<&'static str> {
+    match spec.words.round? {
+        "view" => Some(t!("a view change")),
+        "term" => Some(t!("an election")),
+        _ => None,
+    }
+}

@@ -1,0 +1,26 @@
+//! One run: its session, playback, snapshots, and indexes over its events.
+//!
+//! Only `Session` moves the run; the rest reads it. Nothing here draws, narrates or edits.
+
+pub mod board;
+
+pub mod challenge;
+pub mod exercise;
+pub mod focus;
+pub mod frame_step;
+pub mod intercepted;
+pub mod key_moment;
+pub mod knowledge;
+pub mod marks;
+pub mod memory;
+pub mod message_details;
+pub mod notes;
+pub mod phases;
+pub mod playback;
+pub mod present;
+pub mod repeats;
+pub mod request;
+pub mod session;
+pub mod snapshots;
+pub mod sorting;
+pub mod trail;

@@ -1,0 +1,158 @@
+//! Positions nodes on the stage: as cards if they fit, otherwise as dots.
+
+mod cards;
+pub(super) mod dots;
+mod ring;
+mod tiers;
+
+pub(super) use cards::GROWTH;
+pub use cards::SizeRequest;
+pub use dots::{shape, zoom};
+
+use super::{headline, illustration};
+use crate::geometry::{Point, Rect, at, rect};
+use crate::run::present::Present;
+use quorumscope_core::engine::model::membership::Membership;
+use quorumscope_core::engine::model::stage::Flow;
+
+/// Up to this radius there is no room for a name in a dot.
+pub const NAME_RADIUS: f32 = 12.5;
+/// From this many nodes on, a ring uses dots, because cards would block message paths.
+const COMPACT: usize = 8;
+/// The least distance of a card from the edge of the stage.
+const MARGIN: f32 = 8.0;
+
+/// The position and size of a node.
+#[derive(Clone, Copy, Debug, Default, PartialEq)]
+pub struct NodePlace {
+    /// Its centre.
+    pub at: Point,
+    /// Its radius, as a dot.
+    pub radius: f32,
+    /// The unit vector pointing out of the ring.
+    pub outward: (f32, f32),
+    /// Its card, if it is shown as one.
+    pub card: Option<CardPlace>,
+}
+
+/// The position of a card.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub struct CardPlace {
+    /// Its bounds.
+    pub rect: Rect,
+    /// Its index among the slots of the arrangement.
+    pub slot: usize,
+    /// The index of its tier.
+    pub tier: usize,
+    /// Whether the card's tier is the only tier of the layout.
+    pub single_tier: bool,
+}
+
+impl NodePlace {
+    /// The rectangle around the node.
+    #[must_use]
+    pub fn bounds(self) -> Rect {
+        let dot = Rect::from_center(self.at, (self.radius * 2.0, self.radius * 2.0));
+        self.card.map_or(dot, |card| card.rect)
+    }
+
+    /// The position of the letter that names the node's side of a partition. On a crowded ring, the
+    /// letter goes outside the ring.
+    pub(super) fn side_label_position(self, servers: usize, distance: f32) -> Point {
+        let out = if servers < 14 {
+            (-1.0, -0.8)
+        } else {
+            (self.outward.0 * 1.4, self.outward.1 * 1.4)
+        };
+        let distance = self.radius + distance;
+        self.at.offset(out.0 * distance, out.1 * distance)
+    }
+}
+
+/// The positions of all nodes.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Layout {
+    /// Indexed by node.
+    pub nodes: Vec<NodePlace>,
+    /// The middle of the ring.
+    pub middle: Point,
+    /// The horizontal and vertical radii of the ring.
+    pub radii: (f32, f32),
+    /// The size of the stage.
+    pub size: (f32, f32),
+    /// Whether the top of the stage is reserved for the headline.
+    pub has_headline: bool,
+    /// The cards, by slot; none where nodes are dots. A panel in their middle comes last.
+    pub cards: Vec<Rect>,
+    /// The frames around groups of cards, with their titles.
+    pub frames: Vec<(Rect, String)>,
+    /// The direction in which tiers are arranged.
+    pub flow: Flow,
+    /// The area of the illustration's panel, which may be empty; `None` without an illustration.
+    pub panel: Option<Rect>,
+}
+
+impl Layout {
+    /// Lays out a stage of this size, below its headline.
+    #[must_use]
+    pub fn of(size: (f32, f32), present: &Present) -> Self {
+        Self::below(headline::HEIGHT, size, present)
+    }
+
+    /// Lays out a stage without a headline.
+    #[must_use]
+    pub fn without_headline(size: (f32, f32), present: &Present) -> Self {
+        Self::below(0.0, size, present)
+    }
+
+    fn below(top: f32, size: (f32, f32), present: &Present) -> Self {
+        let area = rect(0.0, top, size.0, size.1 - top).inflate(-MARGIN);
+        let mut empty = Self::empty(size, &present.membership);
+        if let Some(painter) = illustration::painter(present) {
+            empty.has_headline = top > 0.0;
+            painter.place(present, &mut empty);
+            return empty;
+        }
+        let mut layout = cards::layout(&present.board, area, empty).unwrap_or_else(|| {
+            let mut dots = dots::layout((size.0, size.1 - top), &present.membership);
+            dots.nodes.iter_mut().for_each(|place| place.at.y += top);
+            dots.middle.y += top;
+            dots.size.1 += top;
+            dots
+        });
+        layout.has_headline = top > 0.0;
+        layout
+    }
+
+    /// A layout with all nodes at the origin.
+    pub fn empty(size: (f32, f32), membership: &Membership) -> Self {
+        Self {
+            nodes: vec![NodePlace::default(); membership.total().into()],
+            middle: at(size.0 / 2.0, size.1 / 2.0),
+            radii: (size.0 / 2.0, size.1 / 2.0),
+            size,
+            has_headline: false,
+            cards: Vec::new(),
+            frames: Vec::new(),
+            flow: Flow::Ring,
+            panel: None,
+        }
+    }
+
+    /// How far it is from a point to the nearest edge of the stage.
+    #[must_use]
+    pub fn edge_distance(&self, point: Point) -> f32 {
+        let (w, h) = self.size;
+        point.x.min(w - point.x).min(point.y).min(h - point.y)
+    }
+
+    /// The index and position of the node at a point.
+    #[must_use]
+    pub fn node_at(&self, point: Point) -> Option<(usize, NodePlace)> {
+        let mut places = self.nodes.iter().copied().enumerate();
+        places.find(|(_, place)| match place.card {
+            Some(card) => card.rect.contains(point),
+            None => place.at.distance(point) <= place.radius.max(12.0),
+        })
+    }
+}

@@ -1,0 +1,152 @@
+//! A lesson's evidence in the diagram: highlighted messages, circled events and measured intervals.
+
+use super::figure::{Arrow, Figure};
+use super::labels::Labels;
+use super::{FOOTER, Grid, HEADER, SPAN_LIMITS, Window, arrows};
+use crate::geometry::{Rect, at};
+use crate::scene::measure::width;
+use crate::scene::{Ink, Scene};
+use quorumscope_core::analysis::space_time;
+use quorumscope_core::course::lesson::Exhibit;
+use quorumscope_core::engine::base::time::Time;
+
+/// The opacity factor of messages that are not highlighted.
+const DIMMED: f32 = 0.22;
+/// The font size and row height of an interval's label.
+const SIZE: f32 = 13.0;
+const ROW: f32 = 19.0;
+
+/// The messages to highlight for an `Exhibit` (evidence for a lesson's answer); none if it measures
+/// a time interval.
+fn messages(exhibit: &Exhibit) -> impl Iterator<Item = space_time::Arrow> {
+    let counted = exhibit.events.iter().filter(|_| exhibit.interval.is_none());
+    counted.filter_map(space_time::Arrow::of)
+}
+
+impl Window {
+    /// The window that shows all of a lesson's `exhibits`. It applies only while `now` is between
+    /// the start of the exhibits and either their end or the lesson step's `stop` time.
+    #[must_use]
+    pub fn around(self, exhibits: &[&Exhibit], now: Time, stop: Time) -> Option<Self> {
+        let default_span = self.default_span.filter(|_| self.follow)?;
+        let times = || {
+            exhibits.iter().flat_map(|exhibit| {
+                let sent = messages(exhibit).map(|it| it.transit.sent);
+                exhibit
+                    .events
+                    .iter()
+                    .map(|it| it.at)
+                    .chain(sent)
+                    .chain(exhibit.interval.map(|it| it.1))
+            })
+        };
+        let (first, last) = (times().min()?, times().max()?);
+        if !(first..=last.max(stop)).contains(&now) {
+            return None;
+        }
+        let [first, last, stop] = [first, last, stop].map(|it| it.0 as f64);
+        // Widen short exhibits backwards for context. Include time 0 and `stop` if they are near.
+        let length = (last - first).max(default_span * 0.4).max(SPAN_LIMITS.0);
+        let start = if last < length * 1.5 {
+            0.0
+        } else {
+            last - length
+        };
+        let end = if stop - last < length {
+            last.max(stop)
+        } else {
+            last
+        };
+        let margin = (end - start) * 0.08;
+        let from = (start - margin).max(0.0);
+        Some(Self {
+            from,
+            span: (end + margin - from).max(SPAN_LIMITS.0),
+            ..self
+        })
+    }
+}
+
+/// Dims all messages if some are about to be highlighted.
+pub(super) fn dim_others(figure: &mut Figure<'_>) {
+    if figure
+        .sources
+        .exhibits
+        .iter()
+        .any(|it| messages(it).next().is_some())
+    {
+        figure.arrows.iter_mut().for_each(|it| it.alpha *= DIMMED);
+    }
+}
+
+pub(super) fn draw(scene: &mut Scene, labels: &mut Labels, figure: &Figure<'_>) {
+    let grid = &figure.grid;
+    for exhibit in figure.sources.exhibits {
+        for message in messages(exhibit) {
+            let arrow = Arrow {
+                transit: message.transit,
+                arrival: message.ended,
+                lost: message.lost,
+                ended: true,
+                is_ghost: false,
+                alpha: 1.0,
+            };
+            arrows::highlight(scene, figure, &arrow);
+        }
+        for event in &exhibit.events {
+            let is_point = exhibit.interval.is_some() || space_time::Arrow::of(event).is_none();
+            if is_point && event.node.0 < grid.lanes.cast.total() && grid.x(event.at) >= grid.left()
+            {
+                let radius = (grid.lane_height() * 0.45).clamp(4.0, 9.0);
+                let middle = grid.point(event.at, event.node);
+                labels.reserve(Rect::from_center(middle, (2.0 * radius, 2.0 * radius)));
+                scene.disc(middle, radius, None, Some((Ink::Accent, 2.5)));
+            }
+        }
+    }
+}
+
+/// Draws a dimension line for each interval, and returns the areas that they take.
+pub(super) fn intervals(
+    scene: &mut Scene,
+    labels: &mut Labels,
+    exhibits: &[&Exhibit],
+    grid: &Grid,
+) -> Vec<Rect> {
+    let mut taken: Vec<Rect> = Vec::new();
+    for (exhibit, (from, to)) in exhibits.iter().filter_map(|it| Some((it, it.interval?))) {
+        let (left, right) = (grid.x(from).max(grid.left()), grid.x(to).min(grid.size.0));
+        if left > right {
+            continue;
+        }
+        let text = exhibit.text();
+        let label_width = width(&text, SIZE, true) + 12.0;
+        let middle = left.midpoint(right).min(grid.size.0 - label_width / 2.0);
+        let mut row = Rect::from_center(
+            at(middle, HEADER / 2.0 - 2.0),
+            (label_width.max(right - left - 2.0), ROW - 1.0),
+        );
+        while taken.iter().any(|it| it.intersects(row)) {
+            row.y += ROW;
+        }
+        taken.push(row);
+        let y = row.center().y;
+        scene.line(at(left, y), at(right, y), Ink::Accent, 2.5);
+        for x in exhibit
+            .events
+            .iter()
+            .map(|it| grid.x(it.at))
+            .filter(|x| *x >= grid.left())
+        {
+            scene.line(at(x, y - 6.0), at(x, y + 6.0), Ink::Accent, 2.5);
+            scene
+                .line(at(x, y), at(x, grid.size.1 - FOOTER), Ink::Accent, 1.0)
+                .dashed();
+        }
+        let label = Rect::from_center(row.center(), (label_width, row.h));
+        scene.rounded_rect(label, ROW / 2.0, Some(Ink::Accent), None);
+        scene.bold(row.center(), text, SIZE, Ink::Paper);
+        labels.reserve(label);
+    }
+    taken
+}

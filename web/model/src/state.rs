@@ -1,0 +1,105 @@
+//! The state of the page, and [`update`], the one function that applies actions to it.
+//!
+//! Playback, the selection and the main settings are always handled. Every other concern has a
+//! [`Controller`], whose code is downloaded with its feature.
+
+pub mod adversary;
+pub mod charts;
+pub mod comparison;
+mod controller;
+pub mod diagram;
+mod dialog_links;
+mod dispatch;
+pub mod editing;
+mod effect;
+mod environment;
+mod fields;
+mod frame;
+mod initial;
+mod lesson;
+pub mod links;
+pub mod narration;
+mod navigation;
+mod need;
+mod panels;
+mod pictures;
+mod pointer;
+pub mod selection;
+pub mod startup;
+#[cfg(test)]
+mod tests;
+mod track;
+mod view_model;
+
+pub use controller::{Controller, Signal};
+pub use effect::Effect;
+pub use environment::Environment;
+pub use need::Need;
+
+use crate::action::Action;
+use crate::gesture::Pointers;
+use crate::run::playback::Playback;
+use crate::ui::Notice;
+use crate::view::{Ui, View};
+use comparison::Comparison;
+use fields::{
+    AddressState, Derived, EditState, LessonState, LoadState, NarrationState, PlayerState,
+};
+use pictures::Pictures;
+use std::rc::Rc;
+use track::Track;
+
+/// The DOM is updated at most this often, in milliseconds of wall time.
+const RENDER_INTERVAL_MS: f64 = 100.0;
+/// The milliseconds of a frame that simulation may take.
+pub const SLICE_MS: f64 = 8.0;
+/// The time budget for simulating ahead when a run is opened, in milliseconds.
+const LOOK_AHEAD_MS: f64 = 50.0;
+/// The duration of an event's flash on the stage, in milliseconds of wall time.
+pub const FLASH_MS: f64 = 700.0;
+
+/// The state of the page.
+pub struct State {
+    /// The main run.
+    pub track: Track,
+    /// The run beside it.
+    pub comparison: Option<Comparison>,
+    /// The clock of both runs.
+    pub playback: Playback,
+    /// The playback settings, and the reason for a pause.
+    pub player: PlayerState,
+    /// The last change of the run.
+    pub edits: EditState,
+    /// What is selected and shown.
+    pub ui: Ui,
+    /// The banner message.
+    pub notice: Option<Notice>,
+    /// What the components show.
+    pub view: Rc<View>,
+    /// What the canvases show.
+    pub pictures: Pictures,
+    /// The options in the address that the page was opened with.
+    pub options: crate::address::options::Options,
+    lesson: LessonState,
+    narration: NarrationState,
+    derived: Derived,
+    pointers: Pointers,
+    address: AddressState,
+    loading: LoadState,
+    /// The wall time of the last render during playback, in milliseconds.
+    rendered_at: f64,
+    environment: Rc<dyn Environment>,
+    /// The effects that [`update`] has yet to return.
+    effects: Vec<Effect>,
+}
+
+/// Applies an action, and returns what the browser must do, in order.
+#[must_use]
+pub fn update(state: &mut State, action: Action) -> Vec<Effect> {
+    if action.is_allowed(state.ui.mode.locked) && state.dispatch_in_order(action) {
+        state.refresh();
+        state.signal(Signal::ViewChanged);
+        state.emit(Effect::Render);
+    }
+    std::mem::take(&mut state.effects)
+}

@@ -1,0 +1,122 @@
+//! Controllers, and the queue of actions whose controller has not loaded yet.
+//!
+//! A controller's code stays in its feature's download only while `update` reaches it solely
+//! through this trait. A direct call moves the code into the player.
+
+use super::State;
+use crate::action::{Action, External};
+use quorumscope_core::course::progress::Progress;
+use quorumscope_core::engine::scenario::Scenario;
+
+/// The decisions of one feature.
+pub trait Controller: Sync {
+    /// Is called once, when the feature has loaded.
+    fn start(&self, _: &mut State) {}
+
+    /// Applies a change or an [`External`] input; false if it is not this controller's.
+    fn apply(&self, _: &mut State, _: &Action) -> bool {
+        false
+    }
+
+    /// Reacts to something that happened.
+    fn on(&self, _: &mut State, _: Signal<'_>) {}
+}
+
+/// What all controllers are told of.
+#[derive(Clone, Copy)]
+pub enum Signal<'a> {
+    /// The main run has a new scenario.
+    RunChanged,
+    /// A system's presets, metrics and charts have arrived.
+    SystemLoaded,
+    /// An undo (true) or a redo (false) has replaced this scenario.
+    HistoryMoved(&'a Scenario, bool),
+    /// An animation frame has advanced the main run.
+    Advanced,
+    /// The canvases are about to be painted.
+    Painting,
+    /// The view is about to be rebuilt.
+    Refreshing,
+    /// An action has ended with a new view.
+    ViewChanged,
+    /// The learner's progress is about to change.
+    Recording,
+    /// The learner's progress has changed from this.
+    Recorded(&'a Progress),
+    /// The learner has answered, as this xAPI statement says.
+    Answered(&'a serde_json::Value),
+}
+
+impl State {
+    /// Adds a controller. Controllers are called by ascending `rank`, in whichever order they load.
+    /// Queued actions reach it with the next [`External::FeaturesChanged`].
+    pub fn install(&mut self, rank: usize, controller: &'static dyn Controller) {
+        let all = &mut self.loading.controllers;
+        if let Err(index) = all.binary_search_by_key(&rank, |it| it.0) {
+            all.insert(index, (rank, controller));
+            controller.start(self);
+        }
+    }
+
+    /// Whether the controller of this rank is installed.
+    #[must_use]
+    pub fn has_controller(&self, rank: usize) -> bool {
+        self.loading.controllers.iter().any(|it| it.0 == rank)
+    }
+
+    /// Tells all controllers of something.
+    pub fn signal(&mut self, signal: Signal<'_>) {
+        for index in 0..self.loading.controllers.len() {
+            self.loading.controllers[index].1.on(self, signal);
+        }
+    }
+
+    /// Whether the view that the address describes has been restored. Until then no controller
+    /// gets an action, because that view belongs to the first run.
+    #[must_use]
+    pub const fn is_restored(&self) -> bool {
+        self.loading.opening.is_none()
+    }
+
+    /// Whether an action waits for its controller.
+    #[must_use]
+    pub const fn is_waiting(&self) -> bool {
+        !self.loading.queued.is_empty()
+    }
+
+    /// Applies an action, unless it must follow a queued change of the run: a seek or a selection
+    /// may refer to the run after that change. Returns whether the DOM needs an update.
+    pub(super) fn dispatch_in_order(&mut self, action: Action) -> bool {
+        let is_ordered = match &action {
+            Action::External(input) => matches!(input, External::HostMessage(..)),
+            Action::Pointer(_) => false,
+            _ => true,
+        };
+        if is_ordered && self.loading.queued.iter().any(Action::edits_run) {
+            self.loading.queued.push(action);
+            return false;
+        }
+        self.dispatch(action)
+    }
+
+    /// Passes an action to its controller, or queues it. Ends any drag and closes the menu.
+    pub(super) fn delegate(&mut self, action: Action) {
+        (self.ui.tools.dragged, self.edits.field) = (None, None);
+        if matches!(action, Action::Change(_)) {
+            self.end_tour();
+        }
+        let mut all = 0..self.loading.controllers.len();
+        let is_applied =
+            self.is_restored() && all.any(|it| self.loading.controllers[it].1.apply(self, &action));
+        if !is_applied {
+            self.loading.queued.push(action);
+        }
+        self.set_menu(None);
+    }
+
+    pub(super) fn retry_queued(&mut self) {
+        for action in std::mem::take(&mut self.loading.queued) {
+            self.dispatch_in_order(action);
+        }
+    }
+}

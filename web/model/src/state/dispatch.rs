@@ -1,0 +1,236 @@
+//! Dispatches each action to its handler.
+
+use super::{Effect, Signal, State};
+use super::{LOOK_AHEAD_MS, SLICE_MS};
+use crate::action::{Action, External, History, Navigation, Pointer, UiAction};
+use crate::edit::forms::Draft;
+use crate::edit::setup::sampled_mean;
+use crate::geometry::at;
+use crate::scene::spacetime::Window;
+use crate::study::Shared;
+use crate::ui::{BottomPanel, Dialog, Theme};
+use crate::ui::{Panel, Target};
+use std::rc::Rc;
+
+impl State {
+    /// Applies an action; true if the DOM needs an update.
+    pub fn dispatch(&mut self, action: Action) -> bool {
+        match action {
+            Action::Navigation(navigation) => self.navigate(&navigation),
+            Action::Pacing(pacing) => self.set_pacing(&pacing),
+            Action::Edit(edit) => {
+                if self.ui.tour.is_some_and(|tour| tour.stop.is_some()) {
+                    self.playback.set_playing(true);
+                }
+                self.end_tour();
+                self.edit(&edit);
+                self.set_menu(None);
+            }
+            Action::History(step) => self.move_in_history(step),
+            Action::Change(_) => self.delegate(action),
+            Action::Ui(action) => self.update_ui(action),
+            Action::Pointer(pointer) => return self.handle_pointer(pointer),
+            Action::External(input) => return self.handle_external(input),
+        }
+        true
+    }
+
+    fn handle_pointer(&mut self, pointer: Pointer) -> bool {
+        match pointer {
+            Pointer::Finger(picture, phase, id, x, y) => {
+                let scale = self.ui.viewport.scale_of(picture);
+                return self.on_pointer(picture, phase, id, (x / scale, y / scale));
+            }
+            Pointer::Pan(fraction) => {
+                self.pan(fraction);
+                return false;
+            }
+            Pointer::Zoom(factor, around) => {
+                self.zoom(factor, around);
+                return false;
+            }
+            Pointer::Over(picture, position) => return self.hover(picture, position),
+            Pointer::Press(node) => self.click(&[Target::Node(node)]),
+            Pointer::ContextMenu(picture, x, y) => self.open_context_menu(picture, x, y),
+            Pointer::Hover(hovered) => {
+                self.ui.timeline.hovered = hovered;
+                return !self.playback.playing;
+            }
+        }
+        true
+    }
+
+    fn handle_external(&mut self, input: External) -> bool {
+        match input {
+            External::Frame(wall) => return self.frame(wall),
+            External::Resized {
+                size,
+                text_scale,
+                narrow,
+            } => self.on_resize(size, text_scale, narrow),
+            External::HostMessage(..) | External::Address | External::Transfer => {
+                self.delegate(input.into())
+            }
+            External::SystemLoaded => self.signal(Signal::SystemLoaded),
+            External::FeaturesChanged => self.retry_queued(),
+        }
+        true
+    }
+
+    fn update_ui(&mut self, action: UiAction) {
+        match action {
+            UiAction::Select(target) => self.select(target),
+            UiAction::Hover(target) => {
+                self.ui.selection.hovered = target;
+                self.update_focus();
+            }
+            UiAction::Back => self.ui.selection.current = self.ui.selection.history.pop(),
+            UiAction::OpenPanel(panel) => self.open_panel(panel),
+            UiAction::ChooseFault(fault) => self.choose_fault(fault, None),
+            UiAction::FillFault(fault, draft) => {
+                self.set_menu(None);
+                self.ui.side.panel = Panel::Faults;
+                self.choose_fault(Some(fault), Some(draft));
+            }
+            UiAction::Row(row) => self.ui.bottom.first_row = row,
+            UiAction::SortByLag(on) => self.ui.bottom.sort_by_lag = on,
+            UiAction::EditFault(draft) => self.choose_fault(self.ui.tools.fault, Some(draft)),
+            UiAction::Column(last) => self.ui.bottom.last_column = last,
+            UiAction::StepBy(unit) => self.ui.timeline.step_unit = unit,
+            UiAction::DragFault(dragged) => {
+                self.ui.tools.dragged = dragged.map(|(fault, x, y)| (fault, at(x, y)));
+            }
+            UiAction::ShowBottomPanel(panel) => self.open_bottom_panel(panel),
+            UiAction::SuggestBottomPanel(panel) => self.show_bottom_panel(panel),
+            UiAction::Expand(name, open) => self.ui.expand(name, open),
+            UiAction::ChartCursor(position) => self.ui.bottom.cursor = position,
+            UiAction::Reveal(on) => self.ui.bottom.revealed = on,
+            UiAction::Timestamps(on) => self.ui.bottom.timestamps = Some(on),
+            UiAction::ScrollTo(position) => self.emit(Effect::ScrollTo(position)),
+            UiAction::ShowDialog(dialog) => self.show_dialog(dialog),
+            UiAction::Define(term) => self.define(term),
+            UiAction::Sweep(request) => self.ui.dialogs.sweep = request,
+            UiAction::SetLevel(level) => self.ui.preferences.level = level,
+            UiAction::SetTheme(chosen) => self.set_theme(chosen),
+            UiAction::Shortcuts(on) => {
+                self.ui.preferences.shortcuts = on;
+                self.emit(Effect::Shortcuts(on));
+            }
+            UiAction::Compare(variation) => self.ui.comparison = variation,
+            UiAction::Viewpoint(node) => self.ui.selection.viewpoint = node,
+            UiAction::Follow(follow) => {
+                let window = self.ui.bottom.window.at(self.track.session.now());
+                self.ui.bottom.window = Window { follow, ..window };
+            }
+            UiAction::PartitionTool(on) => self.set_partition_tool(on),
+            UiAction::Loop(mark) => self.ui.timeline.mark(mark, self.track.session.now()),
+            UiAction::Projector(on) => {
+                self.ui.preferences.projector = on;
+                self.emit(Effect::Projector(on));
+            }
+            UiAction::LeaveField => self.edits.field = None,
+            UiAction::Menu(position) => self.set_menu(position.map(|(x, y)| at(x, y))),
+            UiAction::MenuHere(node) => self.open_menu_at_node(node),
+            UiAction::Notify(notice) => self.notice = notice,
+            UiAction::Reject(file) => self.ui.dialogs.rejected = Some(file),
+            UiAction::ShowGhost(shown) => self.track.session.show_ghost(shown),
+            UiAction::SetLanguage(code) => self.emit(Effect::SwitchLanguage(code)),
+            UiAction::PickInto(list) => self.ui.tools.picking = Some(list),
+            UiAction::EndTour => self.end_tour(),
+        }
+    }
+
+    fn select(&mut self, target: Option<Target>) {
+        self.ui.tools.partitioning &= target.is_some();
+        self.ui.tools.stroke = None;
+        match target.is_none() && self.ui.tools.menu.is_some() {
+            true => self.set_menu(None),
+            false => self.ui.selection.select(target),
+        }
+    }
+
+    /// Opens a dialog if the page offers it, or closes the open one.
+    pub(super) fn show_dialog(&mut self, dialog: Option<Dialog>) {
+        let dialog = dialog.filter(|it| self.ui.may_open(*it));
+        (self.ui.dialogs.open, self.ui.dialogs.term) = (dialog, None);
+        // These dialogs execute runs of their own, which playback would slow down.
+        let computes = matches!(
+            dialog,
+            Some(Dialog::Sweep | Dialog::Checker | Dialog::Counterexample { .. })
+        );
+        if computes && self.playback.playing {
+            self.navigate(&Navigation::Toggle);
+        }
+    }
+
+    pub(super) fn define(&mut self, term: String) {
+        self.show_dialog(Some(Dialog::Search));
+        self.ui.dialogs.term = Some(Shared::new(term));
+    }
+
+    fn set_theme(&mut self, chosen: Theme) {
+        self.ui.preferences.theme = chosen;
+        self.emit(Effect::SetTheme(chosen));
+    }
+
+    /// Opens or closes a fault's form.
+    fn choose_fault(&mut self, fault: Option<&'static str>, draft: Option<Draft>) {
+        self.ui
+            .tools
+            .picking
+            .take_if(|_| self.ui.tools.fault != fault);
+        self.ui.tools.fault = fault;
+        self.ui.tools.draft = draft;
+        self.edits.action_error = None;
+    }
+
+    fn move_in_history(&mut self, step: History) {
+        self.player.stepped = false;
+        self.edits.field = None;
+        let previous = Rc::clone(&self.track.scenario);
+        match step {
+            History::Undo => self.track.session.undo(),
+            History::Redo => self.track.session.redo(),
+            History::Flip => self.track.session.flip(),
+        }
+        self.continue_seek();
+        self.on_run_changed();
+        self.signal(Signal::HistoryMoved(
+            &previous,
+            matches!(step, History::Undo),
+        ));
+    }
+
+    /// After a change of the run, simulates ahead and adopts the new scenario.
+    pub(crate) fn on_run_changed(&mut self) {
+        let before = sampled_mean(&self.track.scenario.latency);
+        let stop = self.deadline(LOOK_AHEAD_MS);
+        let system = self.track.scenario.spec.name;
+        let panel = BottomPanel::of(&self.track.scenario);
+        self.track.on_run_changed(&mut || !stop.passed());
+        if self.track.scenario.spec.name != system {
+            self.show_default_bottom_panel();
+            self.on_system_changed();
+        } else if BottomPanel::of(&self.track.scenario) != panel {
+            self.show_default_bottom_panel();
+        }
+        let latency = sampled_mean(&self.track.scenario.latency);
+        if latency != before {
+            self.fit_speed();
+        }
+        if latency != before || self.track.scenario.spec.name != system {
+            self.ui.bottom.window = Window::initial(&self.track.scenario, latency);
+        }
+        self.edits.injected_at = None;
+        self.player.pause_at = None;
+        self.load_notes();
+        self.playback.reset_progress();
+        self.ui.viewport.fit(&self.track.scenario.cast);
+        self.signal(Signal::RunChanged);
+    }
+
+    pub(crate) fn continue_seek(&mut self) {
+        let stop = self.deadline(SLICE_MS * 2.0);
+        self.track.session.continue_move(&mut || !stop.passed());
+    }
+}

@@ -1,0 +1,186 @@
+//! Applies changes to the run: a new scenario, script actions, and the choice of a system.
+
+mod experiments;
+pub(crate) mod fields;
+pub(crate) mod injection;
+pub(crate) mod no_effect;
+pub(crate) mod switch_system;
+
+use super::{Controller, Signal, State};
+use crate::action::{Action, Change, Navigation};
+use crate::edit::setup::{add_message_signature, check, parse_actions};
+use crate::scene::cut;
+use crate::ui::Notice;
+use quorumscope_core::engine::base::problem::Problem;
+use quorumscope_core::engine::base::time::{Span, Time};
+use quorumscope_core::engine::scenario::Scenario;
+use quorumscope_core::t;
+use serde_json::Value;
+use std::rc::Rc;
+
+/// Applies changes of the run, and announces undo and redo.
+pub struct Editing;
+
+impl Controller for Editing {
+    fn apply(&self, state: &mut State, action: &Action) -> bool {
+        matches!(action, Action::Change(change) if state.change(change.clone()))
+    }
+
+    fn on(&self, state: &mut State, signal: Signal<'_>) {
+        if let Signal::HistoryMoved(previous, is_undo) = signal {
+            state.announce_undo(previous, is_undo);
+        }
+    }
+}
+
+impl State {
+    /// Applies a change; false if it is the course's.
+    fn change(&mut self, change: Change) -> bool {
+        match change {
+            Change::Propose(scenario) => self.open_scenario(&scenario),
+            Change::Watch(scenario) => self.open_and_play(&scenario),
+            Change::OpenAt(scenario, moment) => self.open_at(&scenario, moment),
+            Change::Revise(scenario) => self.apply_revision(&scenario),
+            Change::System(name) => self.change_system(&name),
+            Change::Inject(entry) => {
+                self.ui.tools.partitioning = false;
+                self.inject(&[entry]);
+            }
+            Change::Experiment(experiment) => self.run_experiment(experiment),
+            Change::DropFault(fault, position) => self.drop_fault(fault, position),
+            Change::Partition(sides) => self.inject(&[cut::partition_action(&sides)]),
+            Change::Dictate(entries) => self.inject_byzantine_choice(&entries),
+            Change::ApplyFault(hits) => self.apply_fault(&hits),
+            Change::Study(_) => return false,
+        }
+        true
+    }
+
+    /// Opens another scenario and plays it.
+    fn open_and_play(&mut self, scenario: &Scenario) {
+        // A speed that was chosen for one system means nothing in another.
+        self.player.speed_chosen &= scenario.spec == self.track.scenario.spec;
+        self.ui.side.scenario_chosen = true;
+        self.open_scenario(scenario);
+        self.playback
+            .set_playing(!self.ui.preferences.reduced_motion);
+    }
+
+    /// Opens another scenario, paused at a moment.
+    fn open_at(&mut self, scenario: &Scenario, moment: Time) {
+        self.leave_course();
+        self.open_scenario(scenario);
+        self.playback.set_playing(false);
+        self.navigate(&Navigation::Seek(moment));
+    }
+
+    /// Applies the editor's scenario as one undo step. If only annotations changed, the playback
+    /// position is kept.
+    pub(super) fn apply_revision(&mut self, scenario: &Scenario) {
+        if *scenario == *self.track.scenario {
+            return;
+        }
+        if scenario.spec != self.track.scenario.spec {
+            self.leave_system();
+        }
+        if scenario.unannotated() != self.track.scenario.unannotated() {
+            return self.open_and_play(scenario);
+        }
+        let now = self.track.session.now();
+        self.track.session.replace(scenario);
+        self.track.session.seek(now);
+        self.notice = None;
+        self.continue_seek();
+        self.on_run_changed();
+    }
+
+    /// Leaves the course, if it is open.
+    pub fn leave_course(&mut self) {
+        if self.ui.study.take().is_some() {
+            self.lesson.evaluation = None;
+            self.track.has_goal = false;
+            self.load_notes();
+            self.reveal_faults();
+        }
+    }
+
+    /// Reveals the faults that an exercise had hidden.
+    pub(crate) fn reveal_faults(&mut self) {
+        if std::mem::take(&mut self.ui.mode.hides_faults) {
+            self.ui.selection.viewpoint = None;
+            self.track.session.reveal();
+            self.on_run_changed();
+        }
+    }
+
+    /// Opens another scenario at its start, if it is valid.
+    pub(crate) fn open_scenario(&mut self, scenario: &Scenario) {
+        if *scenario == *self.track.scenario {
+            return self.apply_preset_comparison();
+        }
+        if let Err(problem) = check(scenario) {
+            return self.show_problem(&problem);
+        }
+        self.track.session.replace(scenario);
+        self.notice = None;
+        self.ui.selection.current = None;
+        self.ui.selection.viewpoint = None;
+        self.ui.side.latencies.clear();
+        self.on_run_changed();
+        self.fit_speed();
+        self.apply_opening_speed();
+        self.apply_preset_comparison();
+        if self.track.preset.is_some() && !self.ui.preferences.reduced_motion {
+            self.playback.set_playing(true);
+        }
+    }
+
+    /// Sets what a Byzantine node sends, and resumes if the run had paused for that.
+    fn inject_byzantine_choice(&mut self, entries: &[Value]) {
+        self.inject(entries);
+        let answered = self.track.session.present(Span::ZERO).awaited.is_empty();
+        if answered && std::mem::take(&mut self.player.awaits_input) {
+            self.playback.set_playing(true);
+        }
+    }
+
+    /// Adds actions to the script at the current instant.
+    pub(crate) fn inject(&mut self, entries: &[Value]) {
+        let entries = self.with_message_signatures(entries);
+        match parse_actions(&entries, &self.track.scenario) {
+            Ok(actions) => {
+                let before = Rc::clone(&self.track.scenario);
+                self.track.session.inject(actions);
+                self.edits.action_error = None;
+                self.continue_seek();
+                self.on_run_changed();
+                self.confirm_injection(&before, &entries);
+            }
+            Err(problem) => self.edits.action_error = Some(problem),
+        }
+    }
+
+    /// Adds the sender, kind and label to each script entry that refers to a message by id.
+    fn with_message_signatures(&self, entries: &[Value]) -> Vec<Value> {
+        let present = self.track.session.present(Span::ZERO);
+        let mut entries = entries.to_vec();
+        for entry in &mut entries {
+            let flights = present.flights.iter().map(|flight| flight.transit);
+            let awaited = present.awaited.iter().map(|held| held.transit);
+            add_message_signature(entry, flights.chain(awaited), present.kinds);
+        }
+        entries
+    }
+
+    /// Shows why a scenario cannot be run.
+    pub(crate) fn show_problem(&mut self, problem: &Problem) {
+        self.notice = Some(Notice {
+            is_error: true,
+            text: t!(
+                "That cannot be run: {problem}. The run below is unchanged.",
+                problem
+            ),
+            offer_default: false,
+        });
+    }
+}

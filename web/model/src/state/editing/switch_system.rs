@@ -1,0 +1,93 @@
+//! Switching systems: the new one starts clean, with its own run, speed and chart.
+
+use crate::action::{Change, Navigation};
+use crate::state::State;
+
+use crate::run::playback::Pace;
+use crate::state::startup::default_speed;
+use crate::ui::Panel;
+use crate::view::state::{BottomState, Selection};
+use quorumscope_core::analysis::opening::Opening;
+use quorumscope_core::analysis::preset::Preset;
+use quorumscope_core::engine::scenario::Scenario;
+use quorumscope_core::systems;
+use quorumscope_core::systems::presets;
+use std::rc::Rc;
+
+impl State {
+    /// Plays the opening run of a system, once it is loaded. Undo brings the earlier run back.
+    pub(crate) fn change_system(&mut self, name: &Rc<str>) {
+        let preset = Opening::of(name).preset;
+        let absent = match preset {
+            Some(_) => systems::unseen(name),
+            None => systems::absent(name),
+        };
+        if let Some(absent) = absent {
+            return self.load_then(absent, Change::System(Rc::clone(name)).into());
+        }
+        let Some(spec) = systems::find(name) else {
+            return;
+        };
+        self.leave_system();
+        self.ui.side.scenario_chosen = false;
+        let preset = preset.and_then(presets::find);
+        self.open_scenario(&preset.map_or_else(|| Scenario::of(spec), Preset::scenario));
+        self.navigate(&Navigation::Restart);
+        self.playback
+            .set_playing(!self.ui.preferences.reduced_motion);
+        self.start_tour();
+        self.restore_bottom_panel();
+    }
+
+    /// Closes what belongs to the current system: the course, a comparison, a loop and the speed.
+    pub(crate) fn leave_system(&mut self) {
+        self.leave_course();
+        if matches!(
+            self.ui.side.panel,
+            Panel::Lesson | Panel::Comparison | Panel::Inspect
+        ) {
+            self.ui.side.panel = Panel::Overview;
+        }
+        (self.ui.comparison, self.comparison) = (None, None);
+        (self.ui.timeline.loop_range, self.ui.tools.partitioning) = ((None, None), false);
+        (self.player.speed_chosen, self.playback.pace) = (false, Pace::Steady);
+    }
+
+    /// Clears what referred to the nodes and charts of the previous system.
+    pub(crate) fn on_system_changed(&mut self) {
+        self.track.session.show_ghost(false);
+        let ui = &mut self.ui;
+        ui.selection = Selection::default();
+        ui.bottom = BottomState::new(ui.bottom.panel, ui.bottom.window);
+        (ui.tools.fault, ui.tools.draft, self.edits.action_error) = (None, None, None);
+        self.fit_speed();
+    }
+
+    /// Sets a playback speed that suits the run, unless the user or the URL has set one.
+    pub(crate) fn fit_speed(&mut self) {
+        self.track.opening_speed = None;
+        if !self.player.speed_chosen {
+            self.playback.set_speed(default_speed(&self.track.scenario));
+        }
+    }
+
+    /// Uses the predefined speed of the system's opening run, if that run is open and no speed was
+    /// chosen.
+    pub(crate) fn apply_opening_speed(&mut self) {
+        let scenario = &self.track.scenario;
+        let opening = Opening::of(scenario.spec.name);
+        let is_opening_run = match opening.preset {
+            Some(name) => self.track.preset.is_some_and(|preset| preset.name == name),
+            None => scenario.unannotated() == Scenario::of(scenario.spec),
+        };
+        if let Some(speed) = opening
+            .speed
+            .filter(|_| is_opening_run && self.ui.study.is_none())
+        {
+            self.track.opening_speed = Some(speed);
+            if !self.player.speed_chosen {
+                self.playback.set_speed(speed);
+            }
+        }
+    }
+}

@@ -1,0 +1,53 @@
+//! What the model reads from the browser. It writes only through effects.
+
+use super::{Effect, State};
+use std::rc::Rc;
+
+/// The browser, or a test's substitute.
+pub trait Environment {
+    /// The wall time, in milliseconds.
+    fn now_ms(&self) -> f64;
+    /// The page's full URL.
+    fn address(&self) -> String;
+    /// A value in local storage.
+    fn stored(&self, key: &str) -> Option<String>;
+    /// Whether the page is in a frame.
+    fn is_framed(&self) -> bool;
+    /// The device's memory in gigabytes, if it is known.
+    fn device_memory(&self) -> Option<f64>;
+    /// Whether the user's system asks for reduced motion.
+    fn prefers_reduced_motion(&self) -> bool;
+    /// The colour theme in use.
+    fn theme(&self) -> crate::ui::Theme;
+}
+
+/// The end of a time slice, in wall time.
+pub(super) struct Deadline(Rc<dyn Environment>, f64);
+
+impl Deadline {
+    pub(super) fn passed(&self) -> bool {
+        self.0.now_ms() >= self.1
+    }
+}
+
+impl State {
+    /// The moment `ms` milliseconds from now.
+    pub(super) fn deadline(&self, ms: f64) -> Deadline {
+        Deadline(Rc::clone(&self.environment), self.environment.now_ms() + ms)
+    }
+
+    /// A value in local storage, as it will be after the pending effects.
+    pub(super) fn stored(&self, key: &str) -> Option<String> {
+        let pending = self.effects.iter().rev().find_map(|effect| match effect {
+            Effect::Store(written, value) if written == key => Some((*value).into()),
+            _ => None,
+        });
+        pending.or_else(|| self.environment.stored(key))
+    }
+
+    /// Whether the page is in a frame.
+    #[must_use]
+    pub fn is_framed(&self) -> bool {
+        self.environment.is_framed()
+    }
+}

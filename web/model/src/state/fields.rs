@@ -1,0 +1,103 @@
+//! The state that components do not see, by concern.
+
+use super::Controller;
+use super::editing::no_effect::NoEffectReason;
+use super::narration::announcer::Announcer;
+use super::narration::notes::Notes;
+use crate::action::Action;
+use crate::address::RequestedRun;
+use crate::address::share::LinkOptions;
+use crate::narration::narrator::caption::Violation;
+use crate::view::{ComparisonRun, Harmless};
+use quorumscope_core::engine::base::problem::Problem;
+use quorumscope_core::engine::base::time::Time;
+use quorumscope_core::engine::scenario::Scenario;
+use std::any::Any;
+use std::rc::Rc;
+
+/// Playback state beyond the clock: its settings, and the reason for a pause.
+#[derive(Default)]
+pub struct PlayerState {
+    /// The user or the address has set the speed.
+    pub(crate) speed_chosen: bool,
+    /// The run restarts at its end.
+    pub looping: bool,
+    /// Paused until the user says what a Byzantine node sends.
+    pub(crate) awaits_input: bool,
+    /// Paused at an instant that the user chose, which is therefore written to the URL.
+    pub(crate) paused_by_user: bool,
+    /// Playback pauses once at this instant.
+    pub(crate) pause_at: Option<Time>,
+    /// Paused until the context menu closes.
+    pub(crate) paused_for_menu: bool,
+    /// The current instant was reached by a step, so the caption describes that step.
+    pub(crate) stepped: bool,
+}
+
+/// The last change of the run.
+#[derive(Default)]
+pub struct EditState {
+    /// The field that is being edited, and the instant at which that began.
+    pub(crate) field: Option<(Rc<str>, Time)>,
+    /// Why the last script action was refused.
+    pub action_error: Option<Problem>,
+    /// When the user injected a fault, if that was the last change.
+    pub(crate) injected_at: Option<Time>,
+    /// Why the last injected fault had no effect, if it had none.
+    pub(crate) no_effect: Option<NoEffectReason>,
+}
+
+/// The state of the browser's URL.
+#[derive(Default)]
+pub(crate) struct AddressState {
+    /// The link and the view that were written last.
+    pub(crate) written: Option<(Rc<str>, LinkOptions)>,
+    /// The scenario and course page that were open when a lesson URL was followed. The URL is kept
+    /// until either changes, so that a reload retries it.
+    pub(crate) held: Option<(Rc<Scenario>, Option<Rc<str>>)>,
+}
+
+/// The text that accompanies the run.
+#[derive(Default)]
+pub(crate) struct NarrationState {
+    /// Announcements for screen readers.
+    pub(crate) announcer: Announcer,
+    /// The author's notes.
+    pub(crate) notes: Notes,
+    /// The page was opened without URL parameters, so it offers the tour.
+    pub(crate) bare_address: bool,
+}
+
+/// The evaluation of a lesson's step.
+#[derive(Default)]
+pub(crate) struct LessonState {
+    /// The address names a lesson, which has neither opened nor failed to.
+    pub(crate) is_awaited: bool,
+    /// The running `Evaluation`. Its type is erased, so that its code loads only with the course.
+    pub(crate) evaluation: Option<Box<dyn Any>>,
+    /// The scenario that was last compared with the step's.
+    pub(crate) last_checked: Option<Rc<Scenario>>,
+}
+
+/// The controllers, and what waits for them.
+#[derive(Default)]
+pub(crate) struct LoadState {
+    /// The loaded controllers, by ascending rank.
+    pub(crate) controllers: Vec<(usize, &'static dyn Controller)>,
+    /// The parsed initial URL, kept until the view that it describes has been restored.
+    pub(crate) opening: Option<RequestedRun>,
+    /// The actions that wait for a controller, in order of arrival.
+    pub(crate) queued: Vec<Action>,
+    /// The URL parser failed to load.
+    pub(crate) parser_failed: bool,
+    /// The controller of the comparison run has loaded.
+    pub(crate) can_compare: bool,
+}
+
+/// What controllers contribute to the next view.
+#[derive(Default)]
+pub(crate) struct Derived {
+    pub(crate) violations: Rc<[Violation]>,
+    pub(crate) harmless: Option<Harmless>,
+    pub(crate) comparison: Option<ComparisonRun>,
+}

@@ -1,0 +1,138 @@
+//! One animation frame: advances the run, and decides whether to update the DOM.
+
+use super::{Effect, Signal, State};
+use super::{FLASH_MS, LOOK_AHEAD_MS, RENDER_INTERVAL_MS, SLICE_MS};
+use crate::run::frame_step::{PlaybackLimits, Stop, advance_frame};
+use crate::scene::stage_view::StageView;
+use crate::study::Study;
+use quorumscope_core::engine::base::time::Span;
+
+impl State {
+    /// Advances and paints the run; true if the DOM needs an update.
+    pub(crate) fn frame(&mut self, wall: f64) -> bool {
+        // Nothing is animated during a long seek, so it gets a longer slice.
+        let slice = match self.track.session.busy() {
+            true => LOOK_AHEAD_MS,
+            false => SLICE_MS,
+        };
+        let (elapsed, stop) = (self.playback.frame(wall), self.deadline(slice));
+        self.sync_notes();
+        self.narration.notes.cursor.read_for(elapsed);
+        self.player
+            .pause_at
+            .take_if(|at| *at <= self.track.session.now());
+        let limits = PlaybackLimits {
+            range: self.ui.timeline.loop_range,
+            looping: self.player.looping,
+            read_only: self.ui.mode.locked,
+            steady_from: self.track.steady_since(),
+            halt: self
+                .ui
+                .study
+                .as_ref()
+                .and_then(Study::stop_at)
+                .or(self.player.pause_at),
+            note: self.next_note(),
+            reading_ms: self.narration.notes.cursor.reading_ms(),
+        };
+        let (session, playback) = (&mut self.track.session, &mut self.playback);
+        let stopped = advance_frame(session, playback, &limits, elapsed, &mut || !stop.passed());
+        self.player.awaits_input |= stopped == Some(Stop::AwaitingChoice);
+        self.sync_notes();
+        if stopped.is_some() {
+            self.playback.set_playing(false);
+        }
+        self.signal(Signal::Advanced);
+        self.pictures.record_frame_time(elapsed);
+        self.sync_with_run();
+        self.signal(Signal::Painting);
+        self.emit(Effect::Paint);
+        self.announce(wall);
+        let due = wall - self.rendered_at >= RENDER_INTERVAL_MS || wall < self.rendered_at;
+        let render = due && self.is_stale();
+        if render {
+            self.rendered_at = wall;
+        }
+        render
+    }
+
+    /// How the stage shows the main run now.
+    #[must_use]
+    pub fn stage_view(&self) -> StageView<'_> {
+        let (track, ui) = (&self.track, &self.ui);
+        StageView {
+            now: track.session.now(),
+            reduced_motion: ui.preferences.reduced_motion,
+            flash_micros: FLASH_MS * self.playback.micros_per_ms(),
+            focus: track.focus.1,
+            stroke: ui.tools.stroke,
+            viewpoint: ui.selection.viewpoint.zip(track.last_received.as_deref()),
+        }
+    }
+
+    /// Whether a comparison run is shown or requested.
+    pub fn has_comparison(&self) -> bool {
+        self.ui.comparison.is_some() || self.comparison.is_some() || self.ui.second_run().is_some()
+    }
+
+    /// Whether the DOM is out of date.
+    pub(crate) fn is_stale(&self) -> bool {
+        self.track.is_stale()
+            || self.track.is_sweeping()
+            || self.track.is_searching()
+            || self.view.present.now != self.track.session.now()
+            || self.view.clock.playing != self.playback.playing
+            || self.view.clock.busy != self.track.session.busy()
+            || self.view.announcement != *self.narration.announcer.text()
+            || self.view.ui != self.ui
+            || self.is_comparison_stale()
+    }
+
+    /// Whether the DOM shows an earlier state of the comparison run.
+    fn is_comparison_stale(&self) -> bool {
+        let shown = self
+            .view
+            .comparison
+            .as_ref()
+            .map(|other| other.present.events);
+        shown != self.comparison.as_ref().map(|other| other.present.events)
+    }
+
+    /// Updates the derived state if the run has changed.
+    fn sync_with_run(&mut self) {
+        let changed = self.track.update_if_changed(self.flash_span());
+        let focus = self.track.focus.1;
+        // The selected message may have arrived; other selections can wait for the next render.
+        if changed && focus.transit.is_some() && focus.arrival.is_none() {
+            self.update_focus();
+        }
+    }
+
+    pub(crate) fn flash_span(&self) -> Span {
+        Span((FLASH_MS * self.playback.micros_per_ms()) as u64)
+    }
+
+    /// Whether the DOM lags behind the state, or a run is being computed.
+    pub fn is_updating(&self) -> bool {
+        // During playback, the time in the DOM always lags, and so does the fitted range of the diagram.
+        let lags = match self.playback.playing && self.view.clock.playing {
+            true => {
+                let mut shown = self.view.ui.clone();
+                let (window, now) = (&mut shown.bottom.window, self.ui.bottom.window);
+                if now.follow && now.default_span.is_some() {
+                    (window.from, window.span) = (now.from, now.span);
+                }
+                shown != self.ui
+            }
+            false => self.is_stale() || self.comparison_lags(),
+        };
+        lags || self.track.session.busy() || self.lesson.evaluation.is_some()
+    }
+
+    /// Whether to request another animation frame.
+    pub fn needs_frame(&self) -> bool {
+        let busy = self.playback.playing || self.track.session.busy();
+        let busy = busy || self.lesson.evaluation.is_some() || self.comparison_lags();
+        busy || self.narration.announcer.is_pending() || self.is_stale()
+    }
+}

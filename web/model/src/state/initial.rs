@@ -1,0 +1,163 @@
+//! The state when the page opens.
+
+use super::fields::{LoadState, PlayerState};
+use super::startup::Startup;
+use super::track::Track;
+use super::{Effect, State};
+use super::{Environment, view_model};
+use crate::action::Change;
+use crate::address;
+use crate::address::options::Options;
+use crate::edit::setup::sampled_mean;
+use crate::scene::spacetime::Window;
+use crate::state::startup::from_seconds;
+use crate::study::CourseAction;
+use crate::ui::{BottomPanel, Level, Panel, StepUnit, Theme};
+use crate::view::state::{
+    BottomState, Dialogs, FaultTools, Mode, Preferences, Selection, SideState, Timeline, Ui,
+    Viewport,
+};
+use quorumscope_core::engine::scenario::Scenario;
+use std::rc::Rc;
+
+impl State {
+    /// Continues the run that the page started with. The first update completes the view.
+    #[must_use]
+    pub fn new(startup: Startup, environment: Rc<dyn Environment>) -> Self {
+        let (track, playback, options) = (
+            Track::of(startup.session),
+            startup.playback,
+            startup.options,
+        );
+        let ui = ui(
+            &options,
+            &track.scenario,
+            startup.reduced_motion,
+            environment.theme(),
+        );
+        let mut state = Self {
+            view: Rc::new(view_model::initial(&track, &playback, &ui)),
+            player: PlayerState {
+                speed_chosen: options.speed.is_some(),
+                looping: startup.limits.looping,
+                awaits_input: startup.awaits_input,
+                paused_by_user: !playback.playing,
+                ..PlayerState::default()
+            },
+            loading: LoadState {
+                opening: Some(startup.requested),
+                parser_failed: startup.parser_failed,
+                ..LoadState::default()
+            },
+            effects: vec![Effect::Shortcuts(!options.no_shortcuts)],
+            notice: startup.notice,
+            comparison: None,
+            edits: Default::default(),
+            pictures: Default::default(),
+            lesson: Default::default(),
+            narration: Default::default(),
+            derived: Default::default(),
+            pointers: Default::default(),
+            address: Default::default(),
+            rendered_at: 0.0,
+            track,
+            playback,
+            ui,
+            options,
+            environment,
+        };
+        state.narration.bare_address =
+            !state.is_framed() && address::is_plain(&state.environment.address());
+        // A link describes its own view.
+        if state.narration.bare_address {
+            state.restore_side_panel();
+            state.restore_bottom_panel();
+        }
+        state.ui.side.panel = state.ui.shown_panel().unwrap_or(Panel::Overview);
+        state.on_run_changed();
+        state.request_lesson();
+        state
+    }
+
+    /// Opens the lesson that the address names, unless the page is read-only.
+    fn request_lesson(&mut self) {
+        let Some((chapter, step)) = self.options.lesson.clone().filter(|_| !self.options.locked)
+        else {
+            return;
+        };
+        self.lesson.is_awaited = true;
+        match self.options.custom_lesson {
+            true => self.follow_lesson_address(),
+            false => self.delegate(Change::Study(CourseAction::Find(chapter.into(), step)).into()),
+        }
+    }
+}
+
+/// The initial UI state for the URL's options.
+fn ui(options: &Options, scenario: &Scenario, reduced_motion: bool, theme: Theme) -> Ui {
+    let names_panel = Panel::ALL
+        .iter()
+        .any(|(name, _)| options.views.contains(name));
+    Ui {
+        mode: Mode {
+            embed: options.embed,
+            hides_side: options.is_bare_frame() && !names_panel,
+            hidden: options.hidden.as_slice().into(),
+            locked: options.locked,
+            hides_faults: options.hides_faults,
+        },
+        preferences: Preferences {
+            level: Level::Summary,
+            theme,
+            reduced_motion,
+            shortcuts: !options.no_shortcuts,
+            projector: options.projector,
+        },
+        viewport: Viewport::UNMEASURED,
+        selection: Selection::default(),
+        side: SideState {
+            panel: first_panel(options),
+            expanded: Vec::new(),
+            latencies: Vec::new(),
+            scenario_chosen: false,
+        },
+        bottom: BottomState::new(
+            first_bottom_panel(options, scenario),
+            Window::initial(scenario, sampled_mean(&scenario.latency)),
+        ),
+        timeline: Timeline {
+            hovered: None,
+            loop_range: options
+                .loop_range
+                .map(|(from, to)| (from_seconds(from), from_seconds(to)))
+                .unzip(),
+            step_unit: StepUnit::Event,
+        },
+        tools: FaultTools::default(),
+        dialogs: Dialogs::default(),
+        comparison: options.comparison.clone(),
+        tour: None,
+        study: None,
+    }
+}
+
+/// The panel that the address names, or else the overview.
+fn first_panel(options: &Options) -> Panel {
+    let named = Panel::ALL
+        .iter()
+        .find(|(name, _)| options.views.contains(name));
+    named.map_or(Panel::Overview, |(_, panel)| *panel)
+}
+
+/// The bottom panel that the URL selects, or else the system's default.
+fn first_bottom_panel(options: &Options, scenario: &Scenario) -> BottomPanel {
+    let wants = |name| options.views.contains(&name);
+    match (wants("spacetime"), wants("ledger")) {
+        (true, _) => BottomPanel::SpaceTime,
+        (_, true) => BottomPanel::Table,
+        _ if !options.shows_bottom_panel() || wants("ring") && !wants("charts") => {
+            BottomPanel::Hidden
+        }
+        _ => BottomPanel::default_visible(scenario, &options.hidden, options.hides_faults),
+    }
+}

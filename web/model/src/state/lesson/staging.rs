@@ -1,0 +1,200 @@
+//! Opens a step's runs and views, and plays to the instant that shows the answer.
+
+use crate::action::Navigation;
+use crate::edit::setup::sampled_mean;
+use crate::run::memory;
+use crate::run::session::Session;
+use crate::scene::spacetime::Window;
+use crate::state::startup::default_speed;
+use crate::state::track::Track;
+use crate::state::{Effect, State};
+use crate::study::{Phase, Shared, Study};
+use crate::ui::{BottomPanel, Level, PageRegion, Target};
+use quorumscope_core::course::lesson::{Evaluation, Moment, Outcome, Step, Task, View};
+use quorumscope_core::engine::base::time::Time;
+use quorumscope_core::engine::scenario::Scenario;
+use quorumscope_core::systems::comparison::short_title;
+use quorumscope_core::t;
+use std::rc::Rc;
+
+/// The milliseconds that a step's runs may take before it is first shown.
+const OPENING_MS: f64 = 60.0;
+/// The maximum playback time between an answer and its result, in seconds.
+const MAX_LEAD_IN_SECONDS: f64 = 6.0;
+
+/// The bottom panel for a lesson's view, if the scenario's system has it.
+fn bottom_panel_of(view: &View, scenario: &Scenario) -> Option<BottomPanel> {
+    BottomPanel::named(&view.name, scenario.spec.name)
+}
+
+/// The captions of the first run and of the run at `second`.
+fn labels(step: &Step, scenarios: &[Scenario], second: usize) -> [Rc<str>; 2] {
+    let same_system = scenarios[0].spec == scenarios[second].spec;
+    [(0, t!("First run")), (second, t!("Second run"))].map(|(index, unnamed)| {
+        match step.runs[index].label.as_str() {
+            "" if same_system => unnamed.into(),
+            "" => short_title(scenarios[index].spec).into(),
+            label => label.into(),
+        }
+    })
+}
+
+impl State {
+    /// Shows the runs of the step that was just opened, and starts to evaluate them.
+    pub fn stage_step(&mut self, step: &Rc<Step>, mut scenarios: Vec<Scenario>) {
+        let Some(study) = &mut self.ui.study else {
+            return;
+        };
+        let seed = study.progress.seed(&step.name);
+        if let Some(seed) = seed.filter(|_| step.has_personal_seed()) {
+            scenarios.iter_mut().for_each(|it| it.seed = seed);
+        }
+        if let Some(second) = step.beside() {
+            study.runs.second = Some(Shared::new(scenarios[second].clone()));
+            study.runs.labels = labels(step, &scenarios, second);
+        }
+        if let Some(first) = scenarios.first() {
+            let before = step.start_view.as_ref();
+            let view = match step.task {
+                Task::Choice(_) | Task::Number(_) => before,
+                Task::OwnWords => before.or(step.view.as_ref()),
+                _ => step.view.as_ref().or(before),
+            };
+            let (panel, predicts) = (
+                view.and_then(|view| bottom_panel_of(view, first)),
+                study.predicts,
+            );
+            study.runs.start_view = panel;
+            study.runs.given = Some(Shared::new(first.clone()));
+            self.open_run(step, first);
+            if matches!(step.task, Task::Point(_)) {
+                // The summary level merges events of several nodes, so a single one could not be
+                // selected.
+                self.ui.preferences.level = self.ui.preferences.level.max(Level::Steps);
+            }
+            // A chart could give the answer away, and events are selected in the diagram.
+            let no_chart =
+                predicts || self.ui.mode.hides_faults || matches!(step.task, Task::Point(_));
+            let fallback = BottomPanel::default_visible(first, &self.ui.mode.hidden, no_chart);
+            self.show_bottom_panel(panel.unwrap_or(fallback));
+        }
+        self.lesson.evaluation = Some(Box::new(Evaluation::new(step, &scenarios)));
+        let stop = self.deadline(OPENING_MS);
+        self.evaluate(step, &mut || !stop.passed());
+    }
+
+    /// Opens a run without an undo history.
+    pub fn open_run(&mut self, step: &Step, scenario: &Scenario) {
+        let budget = memory::budget().on_device(self.environment.device_memory());
+        let mut session = Session::with_budget(budget, scenario);
+        let viewpoint = step.through.filter(|node| node.0 < scenario.total_nodes());
+        if viewpoint.is_some() {
+            session.hide_faults();
+        }
+        self.track = Track::of(session);
+        self.on_system_changed();
+        (self.ui.mode.hides_faults, self.ui.selection.viewpoint) = (viewpoint.is_some(), viewpoint);
+        (self.ui.tools.menu, self.ui.timeline.loop_range) = (None, (None, None));
+        self.lesson.last_checked = None;
+        self.playback.set_playing(false);
+        self.ui.bottom.window = Window::initial(scenario, sampled_mean(&scenario.latency));
+        self.on_run_changed();
+        self.track.has_goal = step.goal().is_some();
+        self.playback.set_speed(default_speed(scenario));
+    }
+
+    /// Opens the view that shows the step's answer.
+    pub(crate) fn show_answer_view(&mut self, step: &Step) {
+        let view = step.view.as_ref();
+        if let Some(panel) = view.and_then(|view| bottom_panel_of(view, &self.track.scenario)) {
+            self.show_bottom_panel(panel);
+        }
+    }
+
+    /// Plays to the step's stop time. For a question, it speeds up or skips so as to arrive within
+    /// a few seconds.
+    pub(crate) fn play_to_stop(&mut self, step: &Step, outcome: &Outcome) {
+        let (stop, now) = (outcome.stop, self.track.session.now());
+        let mut from = if now < stop { now } else { outcome.start };
+        if !matches!(step.task, Task::Read) {
+            // The numbers in the explanation include the final steady state, so do not stop before
+            // it.
+            self.track.has_goal = true;
+            let mut speed = default_speed(&self.track.scenario);
+            if outcome.evidence.is_none() {
+                speed = speed.max(stop.since(from).ms() / MAX_LEAD_IN_SECONDS);
+            }
+            self.playback.set_speed(speed);
+            let lead = self.playback.speed() * 1000.0 * MAX_LEAD_IN_SECONDS;
+            from = from.max(Time(stop.0.saturating_sub(lead as u64)));
+        }
+        let at_once = self.ui.preferences.reduced_motion || matches!(step.task, Task::OwnWords);
+        self.navigate(&Navigation::Seek(if at_once { stop } else { from }));
+        self.playback.set_playing(!at_once);
+        self.update_study(|study| study.runs.stop_at = Some(stop));
+    }
+
+    /// Seeks to the instant that shows the answer.
+    pub fn skip_to_result(&mut self) {
+        if let Some(stop) = self.ui.study.as_ref().and_then(Study::stop_at) {
+            self.navigate(&Navigation::Seek(stop));
+        }
+    }
+
+    /// Whether playback has reached `at`, or cannot advance further.
+    pub(crate) fn has_reached(&self, at: Time) -> bool {
+        let session = &self.track.session;
+        let now = session.now();
+        let is_steady = self.track.steady_since().is_some_and(|since| now >= since);
+        let ended = session.due().is_none() && self.next_note().is_none();
+        !session.busy() && (now >= at || is_steady || ended || session.is_out_of_memory())
+    }
+
+    /// Stops, reveals what the step had hidden, and highlights the evidence.
+    pub(crate) fn show_result(&mut self, phase: Phase, evidence: Option<Moment>) {
+        self.update_study(|study| (study.phase, study.runs.stop_at) = (phase, None));
+        self.playback.set_playing(false);
+        self.reveal_faults();
+        self.fit_speed();
+        self.player.paused_by_user = true;
+        let step = self.ui.study.as_ref().and_then(Study::step);
+        let marks_events = self
+            .ui
+            .exhibits()
+            .concat()
+            .iter()
+            .any(|it| !it.events.is_empty());
+        if marks_events && step.is_some_and(|it| it.view.is_none()) {
+            self.show_bottom_panel(BottomPanel::SpaceTime);
+        }
+        let now = self.track.session.now();
+        if let Some(evidence) = evidence.filter(|evidence| evidence.at <= now) {
+            self.highlight(evidence);
+        }
+    }
+
+    /// Goes to the event that proves the answer, and highlights it.
+    pub fn go_to_evidence(&mut self) {
+        let study = self.ui.study.as_ref();
+        let Some(evidence) = study.and_then(|study| study.shown_outcome()?.evidence) else {
+            return;
+        };
+        self.playback.set_playing(false);
+        self.navigate(&match evidence.run {
+            0 => Navigation::GoTo(evidence.event),
+            _ => Navigation::Seek(evidence.at),
+        });
+        self.highlight(evidence);
+        self.emit(Effect::ScrollTo(PageRegion::Stage));
+    }
+
+    fn highlight(&mut self, evidence: Moment) {
+        match evidence.run {
+            0 => self.ui.selection.current = Some(Target::Event(evidence.event)),
+            run => self.update_study(|study| {
+                let is_shown = study.step().and_then(|step| step.beside()) == Some(run);
+                study.runs.highlighted = is_shown.then_some(evidence.event);
+            }),
+        }
+    }
+}

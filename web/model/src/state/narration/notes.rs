@@ -1,0 +1,63 @@
+//! Shows the author's notes as playback reaches them, and pauses where they ask for it.
+
+use crate::edit::setup::sampled_mean;
+use crate::narration::narrator::caption::stale_span;
+use crate::run::notes::{self, NoteCursor};
+use crate::state::State;
+use quorumscope_core::engine::base::time::{Span, Time};
+use quorumscope_core::engine::scenario::OwnedNote;
+use std::rc::Rc;
+
+/// The scenario author's timed notes for the main run.
+#[derive(Default)]
+pub(crate) struct Notes {
+    pub(crate) all: Rc<[OwnedNote]>,
+    pub(crate) cursor: NoteCursor,
+    /// The simulated time for which a note stays after its moment.
+    linger: Span,
+}
+
+impl State {
+    /// Loads the notes of a new or changed scenario; none if the caption is hidden.
+    pub(crate) fn load_notes(&mut self) {
+        let scenario = &self.track.visible_scenario;
+        let mut all = notes::of(scenario);
+        if self.ui.mode.hidden.contains(&"caption") {
+            all.clear();
+        }
+        let last = all.last().map_or(Time::ZERO, |note| note.at);
+        self.track
+            .session
+            .set_min_end(last.max(self.second_run_end()));
+        self.narration.notes = Notes {
+            all: all.into(),
+            cursor: NoteCursor::default(),
+            linger: stale_span(sampled_mean(&scenario.latency)),
+        };
+    }
+
+    /// Chooses the author's note to show at the current time, unless a seek is in progress.
+    pub(crate) fn sync_notes(&mut self) {
+        let (session, notes) = (&self.track.session, &mut self.narration.notes);
+        if session.busy() {
+            return;
+        }
+        let (now, playing) = (session.now(), self.playback.playing);
+        if notes.cursor.update(&notes.all, now, notes.linger, playing) {
+            self.playback.set_playing(false);
+        }
+    }
+
+    /// The time of the next note, or else the end of a lesson's second run. Playback continues
+    /// until then, even without events.
+    pub(crate) fn next_note(&self) -> Option<Time> {
+        let now = self.track.session.now();
+        let end = Some(self.second_run_end()).filter(|end| now < *end);
+        notes::next(&self.narration.notes.all, now).or(end)
+    }
+
+    fn second_run_end(&self) -> Time {
+        let study = self.ui.study.as_ref();
+        study.map_or(Time::ZERO, |study| study.runs.end)
+    }
+}

@@ -1,0 +1,75 @@
+//! The conditions under which the page needs a feature.
+
+use super::State;
+use crate::action::Action;
+use crate::ui::{Dialog, Panel};
+use std::mem::discriminant;
+
+/// A reason to load a feature.
+#[derive(Clone, Copy, Debug)]
+pub enum Need {
+    /// Every page needs it.
+    Always,
+    /// This side panel is shown.
+    Panel(Panel),
+    /// This dialog is open, with any arguments.
+    Dialog(Dialog),
+    /// Such an action waits for its controller.
+    Action(fn(&Action) -> bool),
+    /// Any other condition.
+    If(fn(&State) -> bool),
+}
+
+impl State {
+    /// Whether a condition holds.
+    #[must_use]
+    pub fn has_need(&self, need: Need) -> bool {
+        match need {
+            Need::Always => true,
+            Need::Panel(panel) => self.ui.shown_panel() == Some(panel) && !self.lesson.is_awaited,
+            Need::Dialog(dialog) => {
+                self.ui.dialogs.open.as_ref().map(discriminant) == Some(discriminant(&dialog))
+            }
+            Need::Action(is_own) => self.loading.queued.iter().any(is_own),
+            Need::If(holds) => holds(self),
+        }
+    }
+
+    /// Whether the side panel shows the main settings.
+    #[must_use]
+    pub fn shows_main_settings(&self) -> bool {
+        self.ui.offers(Panel::Overview) && !self.lesson.is_awaited
+    }
+
+    /// Whether the side panel may suggest a next step.
+    #[must_use]
+    pub fn shows_suggestion(&self) -> bool {
+        self.view.has_room_for_suggestion() && !self.lesson.is_awaited
+    }
+
+    /// Whether the page shows the context menu, handles of script actions, or the comparison with
+    /// the run before the last change.
+    #[must_use]
+    pub fn shows_editing_tools(&self) -> bool {
+        let (view, mode) = (&self.view, &self.ui.mode);
+        let has_handles = !view.scenario.script.is_empty() && !self.ui.hides_future()
+            || self.ui.side.panel == Panel::Faults;
+        !mode.embed
+            && !mode.locked
+            && (has_handles || view.can_undo || self.ui.tools.menu.is_some())
+    }
+
+    /// Withdraws the dialog and the actions that wait for a feature that failed to load, so that
+    /// they do not surprise the user when it arrives after all. Returns whether there were any.
+    pub fn withdraw(&mut self, needs: &[Need]) -> bool {
+        let before = (self.ui.dialogs.open, self.loading.queued.len());
+        for need in needs {
+            match need {
+                Need::Dialog(_) if self.has_need(*need) => self.ui.dialogs.open = None,
+                Need::Action(is_own) => self.loading.queued.retain(|it| !is_own(it)),
+                _ => {}
+            }
+        }
+        before != (self.ui.dialogs.open, self.loading.queued.len())
+    }
+}

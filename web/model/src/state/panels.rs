@@ -1,0 +1,84 @@
+//! Opens panels, and saves the user's choice for the next visit. An embedded page neither reads nor
+//! writes it.
+
+use super::{Effect, State};
+use crate::address::link_view::BOTTOM_PANELS;
+use crate::ui::{BottomPanel, Panel};
+
+const SIDE_KEY: &str = "quorumscope-panel";
+
+impl State {
+    fn bottom_key(&self) -> String {
+        format!("quorumscope-view-{}", self.track.scenario.spec.name)
+    }
+
+    /// Whether the layout is the user's own, and not that of a host page, a lesson or the address.
+    fn is_user_layout(&self) -> bool {
+        let ui = &self.ui;
+        !self.is_framed() && !ui.mode.embed && ui.mode.hidden.is_empty() && ui.study.is_none()
+    }
+
+    fn save_panel<T: Copy + PartialEq>(
+        &mut self,
+        key: String,
+        names: &[(&'static str, T)],
+        panel: T,
+    ) {
+        if self.is_user_layout() {
+            let found = names.iter().find(|(_, it)| *it == panel);
+            self.emit(Effect::Store(key, found.map_or("", |(name, _)| name)));
+        }
+    }
+
+    fn saved_panel<T: Copy>(&self, key: &str, names: &[(&str, T)]) -> Option<T> {
+        let saved = self.stored(key).filter(|_| self.is_user_layout())?;
+        Some(names.iter().find(|(name, _)| *name == saved)?.1)
+    }
+
+    pub(super) fn open_panel(&mut self, panel: Panel) {
+        self.ui.side.panel = panel;
+        self.save_panel(SIDE_KEY.into(), &Panel::ALL, panel);
+    }
+
+    pub(super) fn open_bottom_panel(&mut self, panel: BottomPanel) {
+        self.ui.bottom.show(panel);
+        self.save_panel(self.bottom_key(), &BOTTOM_PANELS, panel);
+    }
+
+    pub(super) fn restore_side_panel(&mut self) {
+        if let Some(panel) = self.saved_panel(SIDE_KEY, &Panel::ALL) {
+            self.ui.side.panel = panel;
+        }
+    }
+
+    pub(super) fn restore_bottom_panel(&mut self) {
+        if let Some(panel) = self.saved_panel(&self.bottom_key(), &BOTTOM_PANELS) {
+            self.ui.bottom.show(panel);
+        }
+    }
+
+    /// Opens the system's default bottom panel, unless the panel is closed.
+    pub(super) fn show_default_bottom_panel(&mut self) {
+        if self.ui.bottom.panel != BottomPanel::Hidden {
+            self.ui.bottom.panel = BottomPanel::default_visible(
+                &self.track.scenario,
+                &self.ui.mode.hidden,
+                self.ui.mode.hides_faults,
+            );
+            self.ui.bottom.cursor = None;
+        }
+    }
+
+    /// Opens a view below the stage, unless the address hides it.
+    pub(crate) fn show_bottom_panel(&mut self, panel: BottomPanel) {
+        let part = match panel {
+            BottomPanel::Chart(_) => "charts",
+            BottomPanel::Table => "ledger",
+            BottomPanel::SpaceTime | BottomPanel::Both => "spacetime",
+            BottomPanel::Hidden => "",
+        };
+        if !self.ui.mode.hidden.contains(&part) {
+            (self.ui.bottom.panel, self.ui.bottom.cursor) = (panel, None);
+        }
+    }
+}

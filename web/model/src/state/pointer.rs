@@ -1,0 +1,307 @@
+//! Pointer input on the canvases: hovering, panning, pinching, and drawing a partition.
+
+use super::pictures::next_target;
+use super::{Effect, State};
+use crate::action::{Action, Change, Navigation};
+use crate::geometry::Stroke;
+use crate::geometry::{Point, at};
+use crate::gesture::Gesture;
+use crate::scene::cut;
+use crate::scene::spacetime::Window;
+use crate::ui::{Panel, Picture, PointerPhase, Target};
+use quorumscope_core::engine::model::protocol::NodeId;
+
+/// The minimum width for two canvases side by side, in pixels at the default text size.
+const MIN_WIDE_WIDTH: f32 = 1_200.0;
+
+impl State {
+    /// Handles a pointer event on a picture; returns whether to render at once.
+    pub(crate) fn on_pointer(
+        &mut self,
+        picture: Picture,
+        phase: PointerPhase,
+        (id, is_touch): (i32, bool),
+        to: (f32, f32),
+    ) -> bool {
+        let (x, y) = to;
+        let gesture = match phase {
+            PointerPhase::Down => {
+                self.pointers.down(id, x, y);
+                self.begin_stroke(picture, is_touch, at(x, y));
+                return false;
+            }
+            PointerPhase::Move => self.pointers.moved(id, x, y),
+            PointerPhase::Up => self.pointers.up(id, x, y),
+            PointerPhase::Cancel => {
+                self.pointers.cancel(id);
+                self.ui.tools.stroke = None;
+                Gesture::None
+            }
+        };
+        match (picture, gesture) {
+            (Picture::Ring, Gesture::Tap(x, y)) => self.click(&self.pictures.hits(picture, x, y)),
+            (Picture::Diagram, Gesture::Tap(x, y)) => self.click_diagram(x, y),
+            (Picture::Chart, Gesture::Tap(x, y)) => self.click_chart(x, y),
+            (Picture::Chart, _) => return false,
+            (Picture::Ring, _) => return self.continue_stroke(phase, x, y),
+            (Picture::Diagram, gesture) => {
+                self.pan_or_zoom(gesture);
+                return false;
+            }
+        }
+        self.ui.tools.stroke = None;
+        true
+    }
+
+    /// Starts a drag: from a node it selects a link, and elsewhere it draws a partition.
+    fn begin_stroke(&mut self, picture: Picture, is_touch: bool, point: Point) {
+        // Touch scrolls the page unless the partition tool is on.
+        let allowed = !self.ui.mode.embed
+            && !self.ui.mode.locked
+            && (self.ui.tools.partitioning || !is_touch);
+        let draws = allowed && picture == Picture::Ring;
+        let layout = self.view.layout();
+        let grabbed = layout.node_at(point).map(|(_, position)| position.at);
+        self.ui.tools.stroke = draws.then_some(Stroke {
+            from: grabbed.unwrap_or(point),
+            to: point,
+            from_node: grabbed.is_some(),
+        });
+    }
+
+    /// Extends the drag, or applies it on release.
+    fn continue_stroke(&mut self, phase: PointerPhase, x: f32, y: f32) -> bool {
+        let Some(stroke) = &mut self.ui.tools.stroke else {
+            return false;
+        };
+        stroke.to = at(x, y);
+        if phase != PointerPhase::Up {
+            return false;
+        }
+        let stroke = *stroke;
+        self.ui.tools.stroke = None;
+        if stroke.from_node {
+            self.select_link(stroke);
+            return true;
+        }
+        let sides = cut::sides(stroke, &self.view.layout());
+        if let Some(sides) = sides {
+            self.ui.tools.partitioning = false;
+            self.dispatch(Action::Change(Change::Partition(sides)));
+        }
+        true
+    }
+
+    /// Selects the link between the ends of a drag, and opens its context menu.
+    fn select_link(&mut self, stroke: Stroke) {
+        let layout = self.view.layout();
+        let node = |point| layout.node_at(point).map(|(index, _)| NodeId(index as u16));
+        if let (Some(from), Some(to)) = (node(stroke.from), node(stroke.to))
+            && from != to
+        {
+            self.ui.tools.partitioning = false;
+            self.ui.selection.select(Some(Target::Link(from, to)));
+            self.set_menu(Some(stroke.to));
+        }
+    }
+
+    /// Opens or closes the context menu; playback pauses while it is open.
+    pub(crate) fn set_menu(&mut self, position: Option<Point>) {
+        if position.is_some() && (self.ui.mode.embed || self.ui.mode.locked) {
+            return;
+        }
+        self.ui.tools.menu = position;
+        match position {
+            Some(_) => {
+                self.player.paused_for_menu |= self.playback.playing;
+                self.playback.set_playing(false);
+            }
+            None if std::mem::take(&mut self.player.paused_for_menu) => {
+                self.playback.set_playing(true);
+            }
+            None => {}
+        }
+    }
+
+    /// Opens the context menu at `node`, or else at the selected node, or else in a corner of the
+    /// stage.
+    pub(crate) fn open_menu_at_node(&mut self, node: Option<NodeId>) {
+        if let Some(node) = node {
+            self.ui.selection.select(Some(Target::Node(node)));
+            self.update_focus();
+        }
+        let layout = self.view.layout();
+        let node = self
+            .track
+            .focus
+            .1
+            .node
+            .filter(|_| self.ui.selection.current.is_some());
+        let position = node.and_then(|node| layout.nodes.get(node.index()));
+        let corner = at(12.0, layout.size.1 - 48.0);
+        self.set_menu(Some(position.map_or(corner, |position| position.at)));
+    }
+
+    /// Opens the context menu for a point of a picture.
+    pub(crate) fn open_context_menu(&mut self, picture: Picture, x: f32, y: f32) {
+        let scale = self.ui.viewport.scale_of(picture);
+        let (x, y) = (x / scale, y / scale);
+        self.ui.tools.stroke = None;
+        self.pointers = Default::default();
+        let target = self.pictures.target_at(picture, x, y, None);
+        self.ui.selection.select(target);
+        let position = match picture {
+            Picture::Ring => at(x, y),
+            // The stage lies above the diagram.
+            Picture::Diagram | Picture::Chart => {
+                at(x * scale / self.ui.viewport.scale, self.ui.viewport.stage.1)
+            }
+        };
+        self.set_menu(Some(position));
+    }
+
+    /// Highlights the hovered element in all pictures.
+    pub(crate) fn hover(&mut self, picture: Picture, position: Option<(f32, f32)>) -> bool {
+        let scale = self.ui.viewport.scale_of(picture);
+        if picture == Picture::Chart {
+            let position = position.map(|(x, y)| (x / scale, y / scale));
+            self.ui.bottom.cursor = position.and_then(|(x, y)| self.pictures.chart_position(x, y));
+        }
+        let hovered = position
+            .and_then(|(x, y)| self.pictures.target_at(picture, x / scale, y / scale, None));
+        if hovered == self.ui.selection.hovered {
+            return false;
+        }
+        self.ui.selection.hovered = hovered;
+        self.emit(Effect::Cursor(picture, hovered.is_some()));
+        self.update_focus();
+        false
+    }
+
+    /// Applies a pan or pinch to the diagram.
+    fn pan_or_zoom(&mut self, gesture: Gesture) {
+        let width = self.pictures.diagram_width;
+        let membership = self.track.scenario.cast;
+        let fraction = |dx: f32| {
+            Window::fraction(0.0, width, &membership) - Window::fraction(dx, width, &membership)
+        };
+        match gesture {
+            Gesture::Pan(dx) if dx != 0.0 => self.pan(fraction(dx)),
+            Gesture::Pinch(factor, x, dx) => {
+                let around = Some(x * self.ui.viewport.text_scale);
+                self.zoom(1.0 / f64::from(factor), around);
+                self.pan(fraction(dx));
+            }
+            _ => {}
+        }
+    }
+
+    /// Moves the diagram's window by a fraction of its width.
+    pub(crate) fn pan(&mut self, fraction: f64) {
+        self.ui.bottom.window = self
+            .ui
+            .bottom
+            .window
+            .at(self.track.session.now())
+            .panned(fraction);
+    }
+
+    /// Scales the diagram's window, around a horizontal position or the current instant.
+    pub(crate) fn zoom(&mut self, factor: f64, around: Option<f32>) {
+        let current = self.ui.bottom.window.at(self.track.session.now());
+        let (width, membership) = (self.pictures.diagram_width, &self.track.scenario.cast);
+        let anchor =
+            around.map(|x| Window::fraction(x / self.ui.viewport.text_scale, width, membership));
+        self.ui.bottom.window = Window {
+            follow: current.follow && anchor.is_none(),
+            ..current.zoomed(factor, anchor.unwrap_or(Window::PLAYHEAD))
+        };
+    }
+
+    /// Turns the partition drawing tool on or off. Turning it on also opens the partition form, for
+    /// keyboard users.
+    pub(crate) fn set_partition_tool(&mut self, on: bool) {
+        self.ui.tools.partitioning = on;
+        self.ui.tools.stroke = None;
+        if on {
+            self.ui.side.panel = Panel::Faults;
+            self.ui.tools.fault = Some("partition");
+        }
+    }
+
+    pub(crate) fn on_resize(&mut self, (w, h): (f32, f32), text: f32, narrow: bool) {
+        self.ui.viewport.text_scale = text;
+        self.ui.viewport.wide = w / text >= MIN_WIDE_WIDTH;
+        self.ui.viewport.narrow = narrow;
+        self.ui.viewport.scale = text;
+        self.ui.viewport.stage = (w / text, h / text);
+        self.ui.viewport.fit(&self.track.scenario.cast);
+    }
+
+    /// Selects a clicked target or, if a fault's form is open, applies that fault to the target.
+    pub(crate) fn click(&mut self, hits: &[Target]) {
+        self.set_menu(None);
+        if self.try_apply_fault(hits) {
+            return;
+        }
+        self.ui
+            .selection
+            .select(next_target(hits, self.ui.selection.current));
+        self.inspect_selection();
+    }
+
+    /// Opens the inspector, unless it would replace a lesson, or the off-screen overview in the
+    /// narrow layout.
+    fn inspect_selection(&mut self) {
+        let panel = self.ui.side.panel;
+        let keep_panel =
+            panel == Panel::Lesson || panel == Panel::Overview && self.ui.viewport.narrow;
+        if self.ui.selection.current.is_some() && !keep_panel && self.ui.offers(Panel::Inspect) {
+            self.ui.side.panel = Panel::Inspect;
+        }
+    }
+
+    /// If a fault's form is open, applies that fault to the clicked target and returns true.
+    fn try_apply_fault(&mut self, hits: &[Target]) -> bool {
+        let armed = self.ui.side.panel == Panel::Faults
+            && self.ui.tools.fault.is_some()
+            && !self.ui.mode.locked;
+        if armed {
+            self.dispatch(Action::Change(Change::ApplyFault(hits.to_vec())));
+        }
+        armed
+    }
+
+    /// Selects the clicked element of a chart, or shows its values.
+    fn click_chart(&mut self, x: f32, y: f32) {
+        self.ui.bottom.cursor = self.pictures.chart_position(x, y);
+        let hits = self.pictures.hits(Picture::Chart, x, y);
+        if !hits.is_empty() {
+            self.click(&hits);
+        }
+    }
+
+    /// Selects the clicked element of the diagram, and seeks to its time.
+    fn click_diagram(&mut self, x: f32, y: f32) {
+        self.set_menu(None);
+        let last = self.ui.selection.current;
+        let Some(target) = self.pictures.target_at(Picture::Diagram, x, y, last) else {
+            let membership = self.track.scenario.cast;
+            if Window::fraction(x, self.pictures.diagram_width, &membership) < 0.0 {
+                return;
+            }
+            let window = self.ui.bottom.window.at(self.track.session.now());
+            let width = self.pictures.diagram_width;
+            return self.navigate(&Navigation::Seek(window.time_at(x, width, &membership)));
+        };
+        if self.try_apply_fault(&self.pictures.hits(Picture::Diagram, x, y)) {
+            return;
+        }
+        self.ui.selection.select(Some(target));
+        self.update_focus();
+        self.inspect_selection();
+        if let Some((event, _)) = self.track.focus.1.event {
+            self.navigate(&Navigation::GoTo(event));
+        }
+    }
+}

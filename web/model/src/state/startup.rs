@@ -1,0 +1,163 @@
+//! The run, playback and notice that the page starts with.
+
+use super::Environment;
+use crate::address::RequestedRun;
+use crate::address::options::Options;
+use crate::edit::setup::sampled_mean;
+use crate::run::frame_step::PlaybackLimits;
+use crate::run::memory;
+use crate::run::playback::{Pace, Playback};
+use crate::run::session::Session;
+use crate::ui::Notice;
+use quorumscope_core::engine::base::problem::Problem;
+use quorumscope_core::engine::base::time::Time;
+use quorumscope_core::engine::model::workload::REQUESTS;
+use quorumscope_core::engine::scenario::Scenario;
+use quorumscope_core::t;
+
+/// The run and options that the page starts with.
+pub struct Startup {
+    /// The run.
+    pub session: Session,
+    /// Its clock.
+    pub playback: Playback,
+    /// What the address says about the run.
+    pub requested: RequestedRun,
+    /// What it says about the page.
+    pub options: Options,
+    /// The looping state of playback.
+    pub limits: PlaybackLimits,
+    /// Playback is paused because a Byzantine node awaits the user's choice.
+    pub awaits_input: bool,
+    /// The address parser failed to load.
+    pub parser_failed: bool,
+    /// The notice about invalid parts of the address.
+    pub notice: Option<Notice>,
+    /// Whether the user prefers reduced motion.
+    pub reduced_motion: bool,
+}
+
+impl Startup {
+    /// Opens the run that was read from an address, or else the default run with the error.
+    #[must_use]
+    pub fn of(
+        options: Options,
+        read: Result<RequestedRun, Problem>,
+        environment: &dyn Environment,
+    ) -> Self {
+        let (requested, notice) = match read {
+            Ok(requested) => {
+                let notice = ignored_notice(&options.errors, &requested);
+                (requested, notice)
+            }
+            Err(problem) => (RequestedRun::default(), Some(cannot_open(&problem))),
+        };
+        let reduced_motion = options.reduced_motion || environment.prefers_reduced_motion();
+        let moment = requested.moment.or(options.t.map(from_seconds));
+        let waits = notice.is_some() || moment.is_some() || options.lesson.is_some();
+        let paused = options.embed || reduced_motion || waits;
+        let mut playback = Playback::default();
+        playback.set_speed(
+            options
+                .speed
+                .or(requested.speed)
+                .unwrap_or_else(|| default_speed(&requested.scenario)),
+        );
+        if options.events {
+            playback.pace = Pace::Events;
+        }
+        playback.set_playing(options.autoplay.unwrap_or(!paused));
+        // Only the player can show the author's notes, so playback waits at the first note until
+        // that has loaded.
+        let note = requested
+            .scenario
+            .note_times()
+            .find(|at| Some(*at) >= moment);
+        let limits = PlaybackLimits {
+            note,
+            range: (
+                options.loop_range.map(|range| from_seconds(range.0)),
+                options.loop_range.map(|range| from_seconds(range.1)),
+            ),
+            looping: options.looping,
+            read_only: options.locked,
+            ..PlaybackLimits::default()
+        };
+        let budget = memory::budget().on_device(environment.device_memory());
+        let mut session = Session::with_budget(budget, &requested.scenario);
+        if options.hides_faults {
+            session.hide_faults();
+        }
+        if let Some(moment) = moment {
+            session.seek(moment);
+        }
+        Self {
+            session,
+            playback,
+            requested,
+            options,
+            limits,
+            awaits_input: false,
+            parser_failed: false,
+            notice,
+            reduced_motion,
+        }
+    }
+}
+
+fn cannot_open(problem: &Problem) -> Notice {
+    Notice {
+        is_error: true,
+        text: t!(
+            "This link cannot be opened: {problem}. The default run is shown instead.",
+            problem
+        ),
+        offer_default: true,
+    }
+}
+
+fn ignored_notice(errors: &[String], requested: &RequestedRun) -> Option<Notice> {
+    let notices = requested
+        .notices
+        .iter()
+        .map(|problem| format!("{problem}."));
+    let mut all: Vec<String> = errors.iter().cloned().chain(notices).collect();
+    for question in all.iter_mut().filter(|it| it.ends_with("?.")) {
+        question.pop();
+    }
+    (!all.is_empty()).then(|| Notice {
+        is_error: false,
+        text: t!(
+            "In the URL, {problems} It was ignored.",
+            problems = all.join(" ")
+        ),
+        offer_default: false,
+    })
+}
+
+/// Converts seconds to simulated time.
+pub(crate) fn from_seconds(seconds: f64) -> Time {
+    Time((seconds * 1e6) as u64)
+}
+
+/// A playback speed at which a message takes just over a second. A run with too many operations to
+/// follow takes about 90 seconds at most.
+pub(crate) fn default_speed(scenario: &Scenario) -> f64 {
+    /// The wall time of a long run.
+    const TARGET_SECONDS: f64 = 90.0;
+    /// The most operations that a viewer can follow one by one.
+    const MAX_FOLLOWED: i64 = 250;
+    let mut ms = sampled_mean(&scenario.latency).ms() * 0.9;
+    let requests = scenario.workload.number(REQUESTS.name).unwrap_or(0);
+    let many = requests.saturating_mul(scenario.clients().into()) > MAX_FOLLOWED;
+    // A system without clients runs until its explicit end.
+    let endless = scenario.spec.workload.is_empty() && scenario.until != Scenario::default().until;
+    if scenario.spec.uses.work || many || endless {
+        ms = ms.max(scenario.until.ms() / TARGET_SECONDS);
+    }
+    let mut unit = 1e-3;
+    while unit * 10.0 <= ms {
+        unit *= 10.0;
+    }
+    (ms / unit).round() * unit
+}

@@ -1,0 +1,367 @@
+//! The main run, with the state that the page derives from it: link, highlights, chart and caption.
+//!
+//! Playback, the selection and the panels are elsewhere, because a comparison run shares them.
+
+use crate::address::RunFingerprint;
+use crate::narration::narrator::caption::{Captioner, Violation, fallback, violations};
+use crate::narration::narrator::story::Story;
+use crate::narration::narrator::{Line, Narrator, Tone};
+use crate::run::board::ActiveNodes;
+use crate::run::exercise::{reveals_fault, unscripted};
+use crate::run::focus::Focus;
+use crate::run::knowledge::{LastReceived, can_observe, last_received};
+use crate::run::marks::Marks;
+use crate::run::message_details::MessageDetails;
+use crate::run::present::Present;
+use crate::run::session::Session;
+use crate::state::startup::default_speed;
+use crate::ui::{Level, Target};
+use quorumscope_core::analysis::adversary::{AdversarySearch, SearchOutcome};
+use quorumscope_core::analysis::chart::sweep::Sweeping;
+use quorumscope_core::analysis::chart::{Pick, Plot};
+use quorumscope_core::analysis::forecast::Forecast;
+use quorumscope_core::analysis::preset::Preset;
+use quorumscope_core::engine::base::time::{Span, Time};
+use quorumscope_core::engine::model::protocol::NodeId;
+use quorumscope_core::engine::scenario::Scenario;
+use quorumscope_core::engine::trace::Event;
+use quorumscope_core::engine::trace::event_log::EventLog;
+use std::rc::Rc;
+
+/// How many of the latest narration lines are candidates for the caption.
+const RECENT_LINES: usize = 8;
+
+/// A run on the page.
+pub struct Track {
+    pub session: Session,
+    /// The scenario, with all injected actions.
+    pub scenario: Rc<Scenario>,
+    /// The scenario that is shown: in an exercise, without its script.
+    pub(crate) visible_scenario: Rc<Scenario>,
+    /// The preset that the scenario equals, if any.
+    pub(crate) preset: Option<&'static Preset>,
+    /// The playback speed of the system's introductory scenario, while that scenario or a variant
+    /// of it is shown.
+    pub(crate) opening_speed: Option<f64>,
+    /// The URL fragment of the run's share link.
+    pub link: Rc<str>,
+    /// Whether a lesson evaluates the run, in which case playback continues through the final
+    /// steady state.
+    pub(crate) has_goal: bool,
+    /// Whether the link includes the final trace hash.
+    pub(crate) link_has_hash: bool,
+    /// The trace hash in the opened share link, kept until it is compared with this run's hash.
+    pub(crate) expected: Option<RunFingerprint>,
+    /// Whether the final trace hash matched the one in the link.
+    pub(crate) matches_link: bool,
+    /// The snapshot of the run that is painted.
+    pub present: Rc<Present>,
+    /// The nodes whose cards are expanded.
+    attention: ActiveNodes,
+    present_version: (u64, u64),
+    /// The session version that the DOM shows.
+    rendered_version: (u64, u64),
+    pub(crate) marks: Marks,
+    /// How large the run is going to be, and whether there is memory for it.
+    pub(crate) forecast: Option<(Forecast, bool)>,
+    /// The selected or hovered target, and its highlights.
+    pub(crate) focus: (Option<Target>, Focus),
+    /// The details of the selected message.
+    pub(crate) details: Option<Rc<MessageDetails>>,
+    /// The last message from each node that the viewpoint node has received.
+    pub(crate) last_received: Option<Rc<[Option<LastReceived>]>>,
+    /// The open chart, and its cache key: name, event count and viewpoint.
+    pub plot: Option<Rc<Plot>>,
+    pub(crate) plot_key: Option<(&'static str, u64, Pick)>,
+    /// How many more updates a slow chart skips before it is recomputed.
+    pub(crate) plot_skips: u8,
+    /// The open chart's background runs, if it needs any.
+    pub(crate) sweep: Option<(&'static str, Sweeping)>,
+    /// The event at which a Byzantine node awaits the user, and the search over its choices.
+    pub(crate) search: Option<(u64, Option<AdversarySearch>)>,
+    pub(crate) captioner: Captioner,
+    /// How many violations were announced.
+    pub(crate) announced_violations: usize,
+}
+
+/// What the choice of a caption depends on.
+pub(crate) struct CaptionOptions {
+    /// The level of detail.
+    pub(crate) level: Level,
+    /// Restricts the narration to this node's local knowledge.
+    pub(crate) viewpoint: Option<NodeId>,
+    /// Whether playback is running.
+    pub(crate) playing: bool,
+    /// Whether the current instant was reached by stepping, so that the caption covers the whole
+    /// step.
+    pub(crate) stepped: bool,
+    /// The time of a user's injection, if paused there; it takes precedence in the caption.
+    pub(crate) injected_at: Option<Time>,
+    /// Wall time, in milliseconds.
+    pub(crate) wall: f64,
+}
+
+impl Track {
+    /// Wraps a session at its current time.
+    pub(crate) fn of(session: Session) -> Self {
+        let scenario = Rc::new(session.scenario());
+        Self {
+            visible_scenario: visible_scenario(&session, &scenario),
+            scenario,
+            preset: None,
+            opening_speed: None,
+            link: "".into(),
+            has_goal: false,
+            link_has_hash: false,
+            expected: None,
+            matches_link: false,
+            present: Rc::new(session.present(Span::ZERO)),
+            attention: ActiveNodes::default(),
+            present_version: session.version(),
+            rendered_version: session.version(),
+            session,
+            marks: Marks::default(),
+            forecast: None,
+            focus: Default::default(),
+            details: None,
+            last_received: None,
+            plot: None,
+            plot_key: None,
+            plot_skips: 0,
+            sweep: None,
+            search: None,
+            captioner: Captioner::default(),
+            announced_violations: 0,
+        }
+    }
+
+    /// After a change of the run, simulates ahead while `more` allows, and adopts the new scenario.
+    pub(crate) fn on_run_changed(&mut self, more: &mut dyn FnMut() -> bool) {
+        // The caption belonged to the previous run.
+        self.captioner = Captioner::default();
+        self.announced_violations = 0;
+        (self.expected, self.matches_link) = (None, false);
+        self.plot_key = None;
+        self.session.precompute(more);
+        self.scenario = Rc::new(self.session.scenario());
+        self.visible_scenario = visible_scenario(&self.session, &self.scenario);
+    }
+
+    /// The default playback speed for this run.
+    pub(crate) fn normal_speed(&self) -> f64 {
+        self.opening_speed
+            .unwrap_or_else(|| default_speed(&self.scenario))
+    }
+
+    /// Whether the open chart waits for its background runs.
+    pub(crate) fn is_sweeping(&self) -> bool {
+        self.sweep
+            .as_ref()
+            .is_some_and(|(_, runs)| !runs.is_shown())
+    }
+
+    /// The adversary search's outcome so far.
+    pub(crate) fn search_outcome(&self) -> Option<SearchOutcome> {
+        let (_, search) = self.search.as_ref()?;
+        search.as_ref().map(AdversarySearch::outcome)
+    }
+
+    /// Whether the adversary search is unfinished.
+    pub(crate) fn is_searching(&self) -> bool {
+        self.search_outcome()
+            .is_some_and(|search_outcome| !search_outcome.over)
+    }
+
+    /// Whether the DOM is outdated.
+    pub(crate) fn is_stale(&self) -> bool {
+        self.rendered_version != self.session.version()
+    }
+
+    /// Updates the snapshot for the next render. Events within the last `recent` are highlighted.
+    pub(crate) fn refresh(&mut self, recent: Span) {
+        self.rendered_version = self.session.version();
+        self.update_present(recent);
+    }
+
+    /// Updates the snapshot if the run has changed, and returns whether it has.
+    pub(crate) fn update_if_changed(&mut self, recent: Span) -> bool {
+        let changed = self.present_version != self.session.version();
+        if changed || self.present.is_outdated(self.session.now()) {
+            self.update_present(recent);
+        }
+        self.marks.update(&self.session.reader());
+        changed
+    }
+
+    /// Expands the cards of the selected and hovered nodes.
+    pub(crate) fn set_attention(&mut self, attention: ActiveNodes, recent: Span) {
+        if std::mem::replace(&mut self.attention, attention) != attention {
+            self.present = Rc::new(self.session.present_after(&self.present, recent, attention));
+        }
+    }
+
+    /// Refreshes the scenario once the run has resolved references such as `"leader"` to nodes,
+    /// or has met a new message kind.
+    fn sync_bindings(&mut self) {
+        let behind = self.session.reader().with_world(|world| {
+            let mut both = world.scenario().script.iter().zip(&self.scenario.script);
+            both.any(|(run, known)| run.is_bound() != known.is_bound())
+                || world.kinds().len() != self.scenario.spec.kinds.len()
+        });
+        if behind && self.session.scenario() == *self.scenario {
+            self.scenario = Rc::new(self.session.scenario());
+            self.visible_scenario = visible_scenario(&self.session, &self.scenario);
+        }
+    }
+
+    fn update_present(&mut self, recent: Span) {
+        self.sync_bindings();
+        self.present_version = self.session.version();
+        self.present = Rc::new((self.session).present_after(&self.present, recent, self.attention));
+        self.marks.update(&self.session.reader());
+    }
+
+    /// When the run's final steady state of repeated messages begins, once that is known.
+    pub(crate) fn steady_since(&self) -> Option<Time> {
+        let complete = self.session.horizon().1;
+        let steady_since = self
+            .marks
+            .repeats
+            .steady_from()
+            .filter(|_| complete && !self.has_goal);
+        steady_since.map(|steady_since| steady_since.max(self.session.min_end()))
+    }
+
+    /// Recomputes the highlights for a target.
+    pub(crate) fn update_focus(&mut self, target: Option<Target>) {
+        let flights = &self.present.flights;
+        let reader = self.session.reader();
+        let focus = reader.event_log(|event_log| Focus::of(target, event_log, flights));
+        self.focus = (target, focus);
+    }
+
+    /// The highlights of the selection, ignoring the hover.
+    pub(crate) fn selection(&self, selected: Option<Target>) -> Focus {
+        let flights = &self.present.flights;
+        let reader = self.session.reader();
+        reader.event_log(|event_log| Focus::of(selected, event_log, flights))
+    }
+
+    /// Updates the viewpoint node's local knowledge.
+    pub(crate) fn update_knowledge(&mut self, viewpoint: Option<NodeId>) {
+        let reader = self.session.reader();
+        self.last_received = viewpoint.map(|node| {
+            let present = &self.present;
+            reader
+                .event_log(|event_log| last_received(event_log, present, node))
+                .into()
+        });
+    }
+
+    /// Collects the selected message's details.
+    pub(crate) fn look_up_message(&mut self, selected: Option<Target>) {
+        self.details = selected.and_then(|selected| self.details(selected));
+    }
+
+    fn details(&mut self, selected: Target) -> Option<Rc<MessageDetails>> {
+        let focus = self.selection(Some(selected));
+        let reader = self.session.reader();
+        let events = self.present.events;
+        let fresh =
+            reader.event_log(|event_log| MessageDetails::open(&focus, event_log, events))?;
+        // The contents never change, and finding them may take a replay, so reuse them.
+        let cached = self.details.as_ref().filter(|cached| {
+            cached.transit == fresh.transit
+                && cached.contents.is_some()
+                && cached.sent == fresh.sent
+        });
+        match cached {
+            Some(cached) => Some(Rc::new(MessageDetails {
+                contents: cached.contents.clone(),
+                ..fresh
+            })),
+            None => self.session.details(&focus).map(Rc::new),
+        }
+    }
+
+    /// Chooses the caption, and returns the violations so far.
+    pub(crate) fn update_caption(&mut self, options: &CaptionOptions) -> Rc<[Violation]> {
+        let events = self.present.events as usize;
+        let &CaptionOptions {
+            level, viewpoint, ..
+        } = options;
+        let (recent, step, mut violated) = self.session.reader().event_log(|event_log| {
+            let narrator = self.narrator(event_log);
+            let secret = self.session.hides_faults();
+            let shown = |event: &Event| {
+                viewpoint.is_none_or(|node| can_observe(event, node))
+                    && !(secret && reveals_fault(event))
+            };
+            let stepped = options.stepped && !options.playing;
+            let step = stepped.then(|| {
+                let at = |level| Story::new(narrator, level, &shown).step(events);
+                most_important(at(level)).or_else(|| most_important(at(Level::Paper)))
+            });
+            let mut recent = Story::new(narrator, level, &shown).newest(events, RECENT_LINES);
+            // During playback, show a narration line of the chosen detail level before falling back
+            // to more detailed lines.
+            let is_unshown = |line: &Line| options.playing && !self.captioner.is_past(line);
+            if !recent.last().is_some_and(is_unshown) {
+                recent.extend(fallback(narrator, level, &shown, events, recent.last()));
+            }
+            (recent, step.flatten(), violations(&narrator))
+        });
+        if viewpoint.is_some() {
+            violated.clear();
+        }
+        match options.playing {
+            true => self.captioner.advance(options.wall, &recent, &violated),
+            false => {
+                let is_injected = |line: &&Line| {
+                    line.tone == Tone::Action && Some(line.at) == options.injected_at
+                };
+                let injected_at = recent.iter().rfind(is_injected).cloned();
+                let newest = injected_at.or(step).or(recent.into_iter().next_back());
+                self.captioner.jump(options.wall, newest, &violated);
+            }
+        }
+        violated.into()
+    }
+
+    fn narrator<'a>(&'a self, run: &'a EventLog) -> Narrator<'a> {
+        Narrator {
+            scenario: &self.visible_scenario,
+            properties: &self.present.properties,
+            event_log: Some(run),
+            no_effect_actions: &self.present.no_effect_actions,
+            repeats: self.marks.repeats.repeated(),
+        }
+    }
+}
+
+/// The scenario without its script if the faults are hidden.
+fn visible_scenario(session: &Session, scenario: &Rc<Scenario>) -> Rc<Scenario> {
+    match session.hides_faults() {
+        true => Rc::new(unscripted(scenario.as_ref().clone())),
+        false => Rc::clone(scenario),
+    }
+}
+
+/// Joins the narration lines that report violations into one line; if there are none, returns the
+/// last line.
+fn most_important(lines: Vec<Line>) -> Option<Line> {
+    let last = lines.last().cloned()?;
+    let mut violated = lines
+        .into_iter()
+        .filter(|line| line.tone == Tone::Violation);
+    let Some(mut first) = violated.next() else {
+        return Some(last);
+    };
+    for line in violated {
+        first.text.push(' ');
+        first.text.push_str(&line.text);
+        first.args.extend(line.args);
+        first.last = line.last;
+    }
+    Some(first)
+}

@@ -1,0 +1,177 @@
+//! Builds the `View` that components render.
+
+use super::track::Track;
+use super::{Signal, State};
+use crate::run::focus::Focus;
+use crate::run::marks::Tick;
+use crate::run::phases::{PhaseState, Progress, phases};
+use crate::run::playback::Playback;
+use crate::view::Ui;
+use crate::view::{Clock, View};
+use quorumscope_core::engine::base::time::Time;
+use std::rc::Rc;
+
+impl State {
+    /// Rebuilds the view.
+    pub fn refresh(&mut self) {
+        self.lesson.is_awaited &= self.ui.study.is_none() && self.notice.is_none();
+        self.sync_notes();
+        self.track.refresh(self.flash_span());
+        self.update_focus();
+        self.signal(Signal::Refreshing);
+        let derived = std::mem::take(&mut self.derived);
+        let track = &self.track;
+        let (can_undo, can_redo) = track.session.can_undo_redo();
+        let is_edit = self.edits.injected_at.is_some()
+            && self.edits.injected_at == track.captioner.action_time();
+        // The caption of a just-injected fault, with its undo button, takes precedence over a note.
+        let note = self.narration.notes.cursor.shown();
+        let note = note.filter(|at| !is_edit || self.edits.injected_at < Some(*at));
+        self.view = Rc::new(View {
+            version: self.view.version + 1,
+            present: Rc::clone(&track.present),
+            scenario: Rc::clone(&track.visible_scenario),
+            reader: track.session.reader(),
+            previous_run: track.session.ghost().filter(|_| !self.ui.hides_future()),
+            comparison: derived.comparison,
+            shows_previous_run: track.session.shown_ghost().is_some(),
+            phases: self.phases(),
+            common_horizon: track.session.common_horizon(),
+            forecast: track.forecast,
+            ticks: self.ticks(),
+            repeats: track.marks.repeats.repeated().into(),
+            can_undo,
+            can_redo,
+            preset: track.preset,
+            link: Rc::clone(&track.link),
+            final_hash: track.session.final_hash(),
+            matches_link: track.matches_link,
+            clock: self.clock(),
+            ui: self.ui.clone(),
+            notice: self.notice.clone(),
+            action_error: self.edits.action_error.clone(),
+            announcement: Rc::clone(self.narration.announcer.text()),
+            caption: track.captioner.line().cloned().map(Rc::new),
+            notes: Rc::clone(&self.narration.notes.all),
+            note,
+            caption_is_edit: is_edit,
+            harmless: derived.harmless,
+            violations: derived.violations,
+            focus: track.focus.1,
+            details: track.details.clone(),
+            last_received: track.last_received.clone(),
+            plot: track.plot.clone(),
+            choice_outcomes: track.search_outcome(),
+        });
+    }
+
+    /// The protocol phases. They are global knowledge, so a node's viewpoint and hidden-fault
+    /// exercises have none.
+    fn phases(&self) -> Rc<[PhaseState]> {
+        if self.ui.selection.viewpoint.is_some() || self.ui.mode.hides_faults {
+            return [].into();
+        }
+        let (track, focus) = (&self.track, self.track.selection(self.ui.selection.current));
+        let mut all = track
+            .session
+            .reader()
+            .event_log(|log| phases(log, &track.present, &focus));
+        for state in &mut all {
+            state
+                .start
+                .take_if(|_| self.ui.hides_future() && state.progress == Progress::Ahead);
+        }
+        all.into()
+    }
+
+    /// The timeline's markers: none while faults are hidden, and no future ones while a lesson asks
+    /// for a prediction.
+    fn ticks(&self) -> Rc<[Tick]> {
+        let notes = self
+            .narration
+            .notes
+            .all
+            .iter()
+            .map(|note| (note.at, "note"));
+        let ticks = self.track.marks.ticks().into_iter().chain(notes);
+        let now = self.track.session.now();
+        match (self.ui.mode.hides_faults, self.ui.hides_future()) {
+            (true, _) => [].into(),
+            (false, true) => ticks.filter(|(at, _)| *at <= now).collect(),
+            (false, false) => ticks.collect(),
+        }
+    }
+
+    /// The playback state, without the length of a run whose future is hidden.
+    fn clock(&self) -> Clock {
+        let clock = clock(&self.track, &self.playback);
+        match self.ui.hides_future() {
+            true => Clock {
+                horizon: self.track.session.now(),
+                complete: false,
+                repeats_from: None,
+                ..clock
+            },
+            false => clock,
+        }
+    }
+}
+
+fn clock(track: &Track, playback: &Playback) -> Clock {
+    let (session, steady) = (&track.session, track.steady_since());
+    let (horizon, complete) = session.horizon();
+    Clock {
+        playing: playback.playing,
+        pace: playback.pace,
+        speed: playback.speed(),
+        normal_speed: track.normal_speed(),
+        rate: playback.rate(),
+        horizon: steady.map_or(horizon, |steady| steady.max(session.now())),
+        complete,
+        repeats_from: steady,
+        busy: session.busy(),
+        fast_forwarding: playback.is_fast_forwarding(),
+        out_of_memory: session.is_out_of_memory(),
+        low_memory: session.is_low_memory(),
+    }
+}
+
+/// The view before the first refresh.
+pub(crate) fn initial(track: &Track, playback: &Playback, ui: &Ui) -> View {
+    View {
+        version: 0,
+        present: Rc::clone(&track.present),
+        scenario: Rc::clone(&track.visible_scenario),
+        reader: track.session.reader(),
+        previous_run: None,
+        shows_previous_run: false,
+        phases: [].into(),
+        comparison: None,
+        common_horizon: Time::ZERO,
+        forecast: None,
+        ticks: [].into(),
+        repeats: [].into(),
+        can_undo: false,
+        can_redo: false,
+        preset: None,
+        link: "".into(),
+        final_hash: None,
+        matches_link: false,
+        clock: clock(track, playback),
+        ui: ui.clone(),
+        notice: None,
+        action_error: None,
+        announcement: "".into(),
+        caption: None,
+        notes: [].into(),
+        note: None,
+        caption_is_edit: false,
+        harmless: None,
+        violations: [].into(),
+        focus: Focus::default(),
+        details: None,
+        last_received: None,
+        plot: None,
+        choice_outcomes: None,
+    }
+}

@@ -1,0 +1,359 @@
+//! The state of the open course, as plain values.
+
+pub mod tabs;
+pub mod work;
+
+use crate::ui::BottomPanel;
+use quorumscope_core::course::curriculum::{Bundle, Curriculum};
+use quorumscope_core::course::labs;
+use quorumscope_core::course::lesson::{Exhibit, Outcome, Step};
+use quorumscope_core::course::progress::Progress;
+use quorumscope_core::engine::base::time::Time;
+use quorumscope_core::engine::scenario::Scenario;
+use quorumscope_core::engine::trace::EventId;
+use std::borrow::Borrow;
+use std::fmt;
+use std::ops::Deref;
+use std::rc::Rc;
+use work::{Ownership, Work};
+
+/// The course, while it is open.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Study {
+    /// The open page.
+    pub page: CoursePage,
+    /// The learner's phase in the open step.
+    pub phase: Phase,
+    /// The title in the page's header.
+    pub title: Rc<str>,
+    /// The page's URL query: `chapter=one-service&step=2`.
+    pub address: Rc<str>,
+    /// Whether the step asks the learner to predict the run's outcome.
+    pub predicts: bool,
+    /// The lessons.
+    pub curriculum: Shared<Curriculum>,
+    /// The instructor's own lessons; `None` for the built-in course.
+    pub own: Option<Rc<OwnLessons>>,
+    /// The learner's progress in these lessons.
+    pub progress: Rc<Progress>,
+    /// The assignment and other metadata of the progress.
+    pub ownership: Shared<Ownership>,
+    /// Whether the form for the learner's name is shown instead of the page.
+    pub asks_name: bool,
+    /// The runs of the open step and their outcomes.
+    pub runs: StepRuns,
+}
+
+/// The runs of a step and their outcomes.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct StepRuns {
+    /// The main run's scenario as the step defines it; `None` if there is no run to show.
+    pub given: Option<Shared<Scenario>>,
+    /// Whether the current scenario differs from `given`.
+    pub changed: bool,
+    /// The comparison run's scenario.
+    pub second: Option<Shared<Scenario>>,
+    /// The captions of the two runs.
+    pub labels: [Rc<str>; 2],
+    /// When the second run ends: the clock runs until then, even if the first is over.
+    pub end: Time,
+    /// The event of the second run that is highlighted.
+    pub highlighted: Option<EventId>,
+    /// The bottom panel to show until the learner answers, if the lesson specifies one.
+    pub start_view: Option<BottomPanel>,
+    /// Where playback stops to show a result.
+    pub stop_at: Option<Time>,
+    /// The outcome of the step's own runs, once they have finished.
+    pub outcome: Option<Shared<Outcome>>,
+    /// The outcome of the learner's attempt at a goal, once it is evaluated.
+    pub attempt: Option<Shared<Outcome>>,
+    /// Why the learner's last input or attempt was rejected.
+    pub rejection: Option<Rc<str>>,
+    /// How many runs of a lab's tests have finished.
+    pub tested: usize,
+    /// The number that the learner has typed.
+    pub typed: Rc<str>,
+    /// An error in the step itself.
+    pub problem: Option<Rc<str>>,
+}
+
+/// A shared value that is compared by identity.
+///
+/// It is a trait object, so that the code that drops a lesson is loaded only with the course.
+pub struct Shared<T>(Rc<dyn Borrow<T>>);
+
+impl<T: 'static> Shared<T> {
+    /// Shares a value.
+    pub fn new(value: T) -> Self {
+        Self(Rc::new(value))
+    }
+}
+
+impl<T> Deref for Shared<T> {
+    type Target = T;
+
+    fn deref(&self) -> &T {
+        (*self.0).borrow()
+    }
+}
+
+impl<T> Clone for Shared<T> {
+    fn clone(&self) -> Self {
+        Self(Rc::clone(&self.0))
+    }
+}
+
+impl<T> PartialEq for Shared<T> {
+    fn eq(&self, other: &Self) -> bool {
+        Rc::ptr_eq(&self.0, &other.0)
+    }
+}
+
+impl<T> fmt::Debug for Shared<T> {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.debug_struct("Shared").finish_non_exhaustive()
+    }
+}
+
+/// An instructor's own lesson or course, and where it came from.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct OwnLessons {
+    /// Its files. An image that is not among them is fetched from beside `path`.
+    pub bundle: Bundle,
+    /// The path of its main file from the page, if it was opened with `?lesson=`.
+    pub path: Option<String>,
+}
+
+/// A file that was dropped on the page, or chosen in the file picker.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct DroppedFile {
+    /// Its name, without a folder.
+    pub name: String,
+    /// Its contents.
+    pub bytes: Vec<u8>,
+}
+
+/// A page of the course; lessons and steps are counted from 0.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum CoursePage {
+    /// The list of lessons.
+    Contents,
+    /// The introduction of a lesson.
+    Introduction(usize),
+    /// A step of a lesson.
+    Step(usize, usize),
+    /// The last page of a lesson, with its key points.
+    Recap(usize),
+}
+
+/// The learner's phase in a step.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Phase {
+    /// The step is not answered yet.
+    Open,
+    /// It is answered, and its runs have not finished in the background.
+    Evaluating(Answer),
+    /// It is answered, and the run plays to the moment that shows the answer.
+    Running(Answer),
+    /// The answer and its explanation are shown.
+    Explained(Answer),
+    /// The learner's scenario is being tested against the goal.
+    Testing,
+    /// The learner reached the goal or found the requested event. Holds the number of stars earned,
+    /// if the goal is scored.
+    Reached(Option<u8>),
+    /// The goal is missed, or the wrong event was selected.
+    Missed,
+}
+
+/// A learner's answer.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Answer {
+    /// The option with this index.
+    Option(usize),
+    /// The number in [`StepRuns::typed`].
+    Number,
+    /// An answer that is not graded.
+    Ungraded,
+}
+
+/// A user action in the course.
+#[derive(Clone, Debug, PartialEq)]
+pub enum CourseAction {
+    /// Opens a page of the open lessons, or else of the built-in course.
+    Open(CoursePage),
+    /// Opens a built-in chapter by name or number, and a step by its number (0 for the beginning).
+    Find(Rc<str>, usize),
+    /// Opens an instructor's own lessons: a lesson by identifier or number (empty for the list, or
+    /// for the only one), and a step by its number (0 for the beginning).
+    Load(Rc<OwnLessons>, Rc<str>, usize),
+    /// Opens the lesson editor: on these files, or else on the saved draft or the template.
+    Edit(Option<Rc<Bundle>>),
+    /// Opens the lessons that an address contains (`#l=`) or names (`?lesson=`).
+    OpenLink(Rc<str>),
+    /// Opens the lesson or course among these files.
+    OpenFiles(Rc<[DroppedFile]>),
+    /// Chooses an option.
+    Choose(usize),
+    /// Enters a number.
+    EnterNumber(Rc<str>),
+    /// Asks for the step's result without a graded answer.
+    Reveal,
+    /// Skips to the moment that shows the answer.
+    SkipToAnswer,
+    /// Goes to the event that proves the answer.
+    Evidence,
+    /// Submits the selected event.
+    SubmitEvent,
+    /// Tests the current scenario against the step's goal.
+    TestSetup,
+    /// Saves a free-text answer to the step with this index in the open lesson.
+    Write(usize, Rc<str>),
+    /// Sets the learner's name.
+    SetName(Rc<str>),
+    /// Sets the keyword with which the instructor identifies the assignment.
+    SetKeyword(Rc<str>),
+    /// Imports a result code (a learner's exported progress).
+    ImportCode(Rc<str>),
+    /// Restores the exported progress (result code) that a URL contains.
+    Restore(Rc<str>),
+    /// Stops viewing imported progress, and returns to the progress saved in this browser.
+    EndViewing,
+    /// Saves the imported progress that is being viewed: merged into the local progress if `true`,
+    /// otherwise replacing it.
+    KeepViewed(bool),
+    /// Opens the form for the learner's name in an assignment.
+    Identify,
+    /// Starts the assignment under this student name. The flag says whether the currently loaded
+    /// progress belongs to that student.
+    Start(Rc<str>, bool),
+    /// Switches to the saved progress with this index in [`Ownership::others`].
+    Resume(usize),
+    /// Merges the work that other tabs have saved.
+    SyncTabs,
+    /// Deletes all progress in the open lessons.
+    DeleteProgress,
+    /// Leaves the course.
+    Leave,
+}
+
+impl CoursePage {
+    /// The index of its lesson.
+    #[must_use]
+    pub const fn lesson(self) -> Option<usize> {
+        match self {
+            Self::Contents => None,
+            Self::Introduction(lesson) | Self::Step(lesson, _) | Self::Recap(lesson) => {
+                Some(lesson)
+            }
+        }
+    }
+
+    /// A lesson's step by its number; for 0, the page that the lesson opens with.
+    #[must_use]
+    pub fn numbered(curriculum: &Curriculum, lesson: usize, step: usize) -> Self {
+        let entry = curriculum.lessons.get(lesson);
+        match step == 0 && entry.is_some_and(|entry| entry.lesson.opens_with_introduction()) {
+            true => Self::Introduction(lesson),
+            false => Self::Step(lesson, step.saturating_sub(1)),
+        }
+    }
+}
+
+impl Study {
+    /// Where playback stops to show a result.
+    #[must_use]
+    pub const fn stop_at(&self) -> Option<Time> {
+        self.runs.stop_at
+    }
+
+    /// Whether the future is hidden, because it would answer the question.
+    #[must_use]
+    pub const fn hides_future(&self) -> bool {
+        self.predicts && !matches!(self.phase, Phase::Explained(_))
+    }
+
+    /// Whether a chart is hidden until the learner answers. Only the step's start view is exempt.
+    #[must_use]
+    pub fn hides_chart(&self, panel: BottomPanel) -> bool {
+        let unanswered = matches!(self.phase, Phase::Open | Phase::Evaluating(_));
+        self.predicts && unanswered && self.runs.start_view != Some(panel)
+    }
+
+    /// The open step.
+    #[must_use]
+    pub fn step(&self) -> Option<&Rc<Step>> {
+        let (CoursePage::Step(lesson, step), false) = (self.page, self.asks_name) else {
+            return None;
+        };
+        self.curriculum.lessons.get(lesson)?.lesson.steps.get(step)
+    }
+
+    /// Whether the built-in labs are open.
+    #[must_use]
+    pub fn is_labs(&self) -> bool {
+        self.own.is_none() && self.curriculum.id == labs::ID
+    }
+
+    /// Whether the learner works on an assignment.
+    #[must_use]
+    pub fn is_assigned(&self) -> bool {
+        self.ownership.assignment.is_some() && self.ownership.suspended.is_none()
+    }
+
+    /// Whether the URL sets an assignment, which hides the instructor's tools.
+    #[must_use]
+    pub fn has_keyword(&self) -> bool {
+        self.ownership.assignment.is_some()
+    }
+
+    /// A copy of the current learner's progress, with its timestamps.
+    #[must_use]
+    pub fn work(&self) -> Work {
+        Work {
+            progress: (*self.progress).clone(),
+            journal: self.ownership.journal.clone(),
+        }
+    }
+
+    /// Updates the progress metadata.
+    pub fn change_ownership(&mut self, change: impl FnOnce(&mut Ownership)) {
+        let mut ownership = (*self.ownership).clone();
+        change(&mut ownership);
+        self.ownership = Shared::new(ownership);
+    }
+
+    /// Whether it is one lesson without a course file, which has no list of lessons.
+    #[must_use]
+    pub fn is_single(&self) -> bool {
+        let first = self.curriculum.lessons.first();
+        let file = first.and_then(|entry| entry.file.as_ref());
+        let own = self.own.as_ref();
+        own.is_some_and(|own| file == Some(&own.bundle.main))
+    }
+
+    /// The events and intervals to highlight as evidence for the step's answer. Empty until the
+    /// answer is shown, or if the learner has changed the run and it has not been evaluated again.
+    #[must_use]
+    pub fn exhibits(&self) -> &[Exhibit] {
+        let is_explained = matches!(self.phase, Phase::Explained(_) | Phase::Reached(_));
+        let is_measured = !self.runs.changed || self.runs.attempt.is_some();
+        self.shown_outcome()
+            .filter(|_| is_explained && is_measured)
+            .map_or(&[], |it| &it.exhibits)
+    }
+
+    /// Whether the second run is the baseline before a change, and so is shown on the left.
+    #[must_use]
+    pub fn is_second_before(&self) -> bool {
+        self.step()
+            .is_some_and(|step| step.beside().is_some_and(|run| step.runs[run].before))
+    }
+
+    /// The outcome that the explanation is about: for a goal, that of the learner's run.
+    #[must_use]
+    pub fn shown_outcome(&self) -> Option<&Outcome> {
+        let runs = &self.runs;
+        runs.attempt.as_deref().or(runs.outcome.as_deref())
+    }
+}

@@ -1,0 +1,72 @@
+//! Three-way merge of the work done in two browser tabs.
+
+use super::work::{Work, may_merge};
+use quorumscope_core::course::progress::Progress;
+
+/// The maximum length of a free-text answer, in characters.
+pub const MAX_ANSWER_CHARS: usize = 4000;
+
+/// Two versions of an answer as one text that contains both.
+pub fn joined(first: &str, second: &str) -> String {
+    match (first.contains(second), second.contains(first)) {
+        (true, _) => first.into(),
+        (_, true) => second.into(),
+        _ => format!("{first}\n\n{second}"),
+    }
+}
+
+/// The learner's name and the assignment keyword, which together identify whose progress this is.
+pub fn owner(progress: &Progress) -> (&str, &str) {
+    (&progress.who, &progress.course)
+}
+
+/// Whether `later` derives from `base`: the same learner continued it, added a name to it, or reset
+/// it.
+fn continues(base: &Progress, later: &Progress) -> bool {
+    let has_all = (base.steps.iter()).all(|(name, _)| later.steps.contains_key(name));
+    owner(base) == owner(later)
+        || *later == Progress::default()
+        || may_merge(base, later) && has_all
+}
+
+/// Applies this tab's changes since `base` to the `stored` work. On a conflict the stored graded
+/// answer wins, and free-text answers are joined. `None` if the owners differ or a joined text is
+/// too long.
+pub fn merge(
+    base: &Progress,
+    own: &Work,
+    mut stored: Work,
+    is_text: impl Fn(&str) -> bool,
+) -> Option<Work> {
+    if owner(&own.progress) != owner(base) || !continues(base, &stored.progress) {
+        return None;
+    }
+    let merged = &mut stored.progress;
+    for (name, record) in &own.progress.steps {
+        let is_changed = |it: &Progress| {
+            (it.steps.get(name), it.typed(name)) != (base.steps.get(name), base.typed(name))
+        };
+        if !is_changed(&own.progress) {
+            continue;
+        }
+        let typed = own.progress.typed(name);
+        if !is_changed(merged) || !merged.is_done(name) {
+            merged.steps.insert(name.clone(), record.clone());
+            if let Some(typed) = typed {
+                merged.words.insert(name.clone(), typed.into());
+            }
+        } else if is_text(name) {
+            let both = joined(merged.typed(name).unwrap_or(""), typed.unwrap_or(""));
+            if both.chars().count() > MAX_ANSWER_CHARS {
+                return None;
+            }
+            merged.record_words(name, &both);
+        } else {
+            continue;
+        }
+        if let Some(time) = own.journal.times.get(name) {
+            stored.journal.times.insert(name.clone(), time.clone());
+        }
+    }
+    Some(stored)
+}

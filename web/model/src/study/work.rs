@@ -1,0 +1,273 @@
+//! Assignments set by links, and the rules for attributing and merging a learner's work.
+
+use quorumscope_core::course::assignment::{ID, KEYWORD, Learner, MAX_KEYWORD, NAME, lacks_seed};
+use quorumscope_core::course::curriculum::Curriculum;
+use quorumscope_core::course::lesson::{Lesson, Step};
+use quorumscope_core::course::library;
+use quorumscope_core::course::progress::Progress;
+use quorumscope_core::course::xapi::Reporter;
+use quorumscope_core::export::link::query_of;
+use quorumscope_core::t;
+use serde::{Deserialize, Serialize};
+use serde_json::Value;
+use std::collections::BTreeMap;
+use std::rc::Rc;
+
+/// Metadata of the current learner's progress, and the other progress records saved in this
+/// browser.
+#[derive(Clone, Debug, Default)]
+pub struct Ownership {
+    /// The assignment that the URL sets.
+    pub assignment: Option<Assignment>,
+    /// When each step of the current progress was answered.
+    pub journal: Journal,
+    /// This browser's own progress, set aside while imported progress (a result code) is being
+    /// viewed.
+    pub suspended: Option<Work>,
+    /// The other progress records saved in this browser, which can be resumed.
+    pub others: Vec<Work>,
+}
+
+/// The parameters of an assignment link.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Assignment {
+    /// The keyword with which the instructor identifies the assignment.
+    pub keyword: String,
+    /// The student whom a personal link is for.
+    pub student: Option<Learner>,
+}
+
+/// The data that xAPI statements need in addition to the progress.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Journal {
+    /// The account id used while the learner is anonymous.
+    pub account: String,
+    /// The time of each step's answer, in ISO 8601.
+    pub times: BTreeMap<String, String>,
+}
+
+/// One learner's answers and their timestamps, under one assignment keyword.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Work {
+    /// The answers.
+    pub progress: Progress,
+    /// When each answer was given.
+    pub journal: Journal,
+}
+
+impl Assignment {
+    /// The assignment that an address sets, if it has a keyword.
+    ///
+    /// # Errors
+    /// Refuses a keyword that does not fit into a result code.
+    pub fn of(address: &str) -> Result<Option<Self>, String> {
+        let query = query_of(address);
+        let value = |wanted: &str| {
+            let found = query.iter().find(|it| it.0.eq_ignore_ascii_case(wanted));
+            found.map_or("", |(_, value)| value.trim())
+        };
+        let keyword = value(KEYWORD);
+        if keyword.chars().count() > MAX_KEYWORD {
+            return Err(t!(
+                "The keyword in this link has more than {most} characters, so it was ignored. Ask your instructor for a new link.",
+                most = MAX_KEYWORD
+            ));
+        }
+        let student = Learner::new(value(NAME), value(ID));
+        Ok((!keyword.is_empty()).then(|| Self {
+            keyword: keyword.into(),
+            student: (student != Learner::default()).then_some(student),
+        }))
+    }
+
+    /// Its link parameters, without the empty ones.
+    #[must_use]
+    pub fn parameters(&self) -> Vec<(&'static str, &str)> {
+        let student = self.student.iter();
+        let personal = student.flat_map(|it| [(NAME, &*it.name), (ID, &*it.id)]);
+        let all = [(KEYWORD, &*self.keyword)].into_iter().chain(personal);
+        all.filter(|(_, value)| !value.is_empty()).collect()
+    }
+
+    /// Whether `progress` has this assignment's keyword and a learner's name. If the assignment
+    /// link is for one student, the name must be that student's.
+    #[must_use]
+    pub fn is_met_by(&self, progress: &Progress) -> bool {
+        let is_addressed = self.student.iter().all(|it| it.who() == progress.who);
+        let has_keyword =
+            !progress.course.is_empty() && keywords_agree(&progress.course, &self.keyword);
+        has_keyword && !progress.who.is_empty() && is_addressed
+    }
+}
+
+/// Whether two assignment keywords are compatible: equal ignoring case, or one of them empty.
+#[must_use]
+pub fn keywords_agree(one: &str, other: &str) -> bool {
+    let [one, other] = [one, other].map(|it| it.trim().to_lowercase());
+    one.is_empty() || other.is_empty() || one == other
+}
+
+/// Whether `progress` belongs to the student `who` (compared by student id if it has one, otherwise
+/// by name) and has a compatible assignment keyword.
+#[must_use]
+pub fn belongs_to(progress: &Progress, who: &str, keyword: &str) -> bool {
+    let (one, other) = (Learner::of(&progress.who), Learner::of(who));
+    let same = match one.id.is_empty() {
+        true => !who.is_empty() && progress.who == who,
+        false => one.id.eq_ignore_ascii_case(&other.id),
+    };
+    same && keywords_agree(&progress.course, keyword)
+}
+
+/// Whether two progress records conflict in neither learner nor keyword.
+#[must_use]
+pub fn may_merge(local: &Progress, imported: &Progress) -> bool {
+    let unnamed = local.who.is_empty() || imported.who.is_empty();
+    belongs_to(local, &imported.who, &imported.course)
+        || unnamed && keywords_agree(&local.course, &imported.course)
+}
+
+/// Whether a step's goal was reached without the learner's current personal seed, which depends on
+/// the name and assignment keyword. Such a solution earns no point.
+#[must_use]
+pub fn is_outdated(progress: &Progress, step: &Step) -> bool {
+    step.has_personal_seed() && lacks_seed(progress, &step.name)
+}
+
+/// The goals for which [`is_outdated`] holds, including those of an earlier version of the course.
+#[must_use]
+pub fn outdated_goals(progress: &Progress, curriculum: &Curriculum) -> Vec<Rc<Step>> {
+    let names = progress.steps.iter().map(|(name, _)| name);
+    names
+        .filter(|name| lacks_seed(progress, name))
+        .filter_map(|name| {
+            curriculum
+                .step(name)
+                .cloned()
+                .or_else(|| library::step(name))
+        })
+        .filter(|step| step.has_personal_seed())
+        .collect()
+}
+
+/// Changes the name and keyword. Removes answers to per-student questions whose seed changes, since
+/// they would be graded against another variant, and returns their number.
+pub fn rename(progress: &mut Progress, who: &str, keyword: &str, lessons: &Curriculum) -> usize {
+    let before = progress.clone();
+    (progress.who, progress.course) = (who.into(), keyword.into());
+    for (name, _) in &before.steps {
+        let varies = lessons.step(name).is_some_and(|step| step.varies);
+        if varies && before.seed(name) != progress.seed(name) {
+            progress.steps.remove(name);
+            progress.words.remove(name);
+        }
+    }
+    before.steps.len() - progress.steps.len()
+}
+
+/// The identifiers of the lessons that progress was made in, if none of them is in the curriculum.
+#[must_use]
+pub fn foreign_lessons(progress: &Progress, curriculum: &Curriculum) -> Option<String> {
+    let names = progress.steps.iter().map(|(name, _)| name);
+    let mut lessons: Vec<&str> = names.filter_map(|it| it.split('.').next()).collect();
+    lessons.dedup();
+    let mut known = curriculum.lessons.iter();
+    let is_known = known.any(|entry| lessons.contains(&&*entry.lesson.id))
+        || curriculum.is_built_in && lessons.iter().any(|id| library::source(id).is_some());
+    (!is_known && !lessons.is_empty()).then(|| lessons.join(", "))
+}
+
+/// Merges imported progress. Existing answers are kept, except that a solution that uses the
+/// learner's personal seed replaces one that does not.
+///
+/// Both records are first given the same learner name and assignment keyword. Returns the number of
+/// answers that [`rename`] removed.
+pub fn merge(progress: &mut Progress, mut imported: Progress, lessons: &Curriculum) -> usize {
+    let either = |own: &str, other: &str| if own.is_empty() { other } else { own }.to_owned();
+    let who = either(&progress.who, &imported.who);
+    let keyword = either(&progress.course, &imported.course);
+    let removed =
+        rename(progress, &who, &keyword, lessons) + rename(&mut imported, &who, &keyword, lessons);
+    for (name, words) in imported.words {
+        if !progress.is_done(&name) && !progress.words.contains_key(&name) {
+            progress.words.insert(name, words);
+        }
+    }
+    for (name, record) in imported.steps {
+        if !progress.is_done(&name) {
+            progress.steps.insert(name, record);
+        } else if record.run.is_some() && lacks_seed(progress, &name) {
+            let earlier = progress.steps.insert(name.clone(), record);
+            if let Some(earlier) = earlier.filter(|_| lacks_seed(progress, &name)) {
+                progress.steps.insert(name, earlier);
+            }
+        }
+    }
+    removed
+}
+
+impl Journal {
+    /// The xAPI statement about a step of a lesson; `home` is the page's address on the web.
+    #[must_use]
+    pub fn statement(
+        &self,
+        progress: &Progress,
+        lesson: &Lesson,
+        step: usize,
+        home: Option<&str>,
+    ) -> Option<Value> {
+        let time = self.times.get(&lesson.steps.get(step)?.name);
+        Reporter::new(home, &self.account).statement(
+            progress,
+            lesson,
+            step,
+            time.map(String::as_str),
+        )
+    }
+}
+
+impl Work {
+    /// Adds other work of the same person, as [`merge`] does.
+    pub fn absorb(&mut self, other: Self, lessons: &Curriculum) -> usize {
+        for (name, time) in other.journal.times {
+            if !self.progress.is_done(&name) {
+                self.journal.times.insert(name, time);
+            }
+        }
+        merge(&mut self.progress, other.progress, lessons)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use quorumscope_core::course::curriculum::Bundle;
+
+    #[test]
+    fn a_restored_code_adds_answers_and_replaces_none() {
+        let (mut local, mut imported) = (Progress::default(), Progress::default());
+        local.record_number("a.1", "3", true);
+        local.record_attempt("a.2", false, None);
+        imported.record_number("a.1", "4", false);
+        imported.record_attempt("a.2", true, None);
+        imported.record_words("a.3", "Quorums intersect.");
+        assert_eq!(merge(&mut local, imported, &library::course()), 0);
+        assert_eq!(local.typed("a.1"), Some("3"));
+        assert!(local.is_done("a.2"));
+        assert_eq!(local.typed("a.3"), Some("Quorums intersect."));
+    }
+
+    #[test]
+    fn an_answer_to_another_variant_is_not_merged() {
+        let text = include_str!("../../../../cli/tests/variants.md");
+        let lessons = Bundle::new("week5.md", text).open().unwrap();
+        for (who, removed) in [("student [S1]", 0), ("Student [s2]", 1)] {
+            let (mut local, mut imported) = (Progress::default(), Progress::default());
+            rename(&mut local, who, "ds27", &lessons);
+            rename(&mut imported, "Student [s1]", "ds27", &lessons);
+            imported.record_number("week5.when", "500", true);
+            assert_eq!(merge(&mut local, imported, &lessons), removed);
+            assert_eq!(local.is_done("week5.when"), removed == 0);
+        }
+    }
+}

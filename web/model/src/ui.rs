@@ -1,0 +1,319 @@
+//! UI types shared by the whole page.
+//!
+//! Depends only on the core, so every module may use it.
+
+use quorumscope_core::engine::model::protocol::NodeId;
+use quorumscope_core::engine::scenario::Scenario;
+use quorumscope_core::engine::trace::{EventId, MessageId};
+use quorumscope_core::systems::{charts_of, opening};
+use quorumscope_core::text;
+use std::rc::Rc;
+
+/// A selectable object, shared by all views.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Target {
+    /// A node.
+    Node(NodeId),
+    /// A message to one recipient.
+    Message(MessageId, NodeId),
+    /// A log slot (sequence number) at a node.
+    Cell(NodeId, u64),
+    /// An event of the run.
+    Event(EventId),
+    /// A directed link.
+    Link(NodeId, NodeId),
+}
+
+/// The unit of stepping through a run.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum StepUnit {
+    /// The next event of any kind.
+    Event,
+    /// The start of the next protocol phase.
+    Phase,
+    /// The next execution or accepted reply.
+    Decision,
+    /// The next fault, recovery, leader change or violation.
+    TurningPoint,
+}
+
+/// The direction of a step.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum StepDirection {
+    /// Forward in time.
+    Forward,
+    /// Backward in time.
+    Back,
+}
+
+/// The side panels.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Panel {
+    /// The main settings, the experiments and the list of the other panels.
+    Overview,
+    /// The scenario's settings.
+    Settings,
+    /// The event log.
+    Log,
+    /// The inspector of the selection.
+    Inspect,
+    /// Named scenarios.
+    Presets,
+    /// Fault injection.
+    Faults,
+    /// The course, while it is open.
+    Lesson,
+    /// The comparison with another run.
+    Comparison,
+}
+
+impl Panel {
+    /// The panels that are always available, with their names in URLs.
+    pub const ALL: [(&'static str, Self); 5] = [
+        ("setup", Self::Settings),
+        ("break", Self::Faults),
+        ("story", Self::Log),
+        ("inspect", Self::Inspect),
+        ("gallery", Self::Presets),
+    ];
+
+    /// Its title, in English.
+    pub const fn title(self) -> &'static str {
+        match self {
+            Self::Overview => text!("Overview"),
+            Self::Settings => text!("Settings"),
+            Self::Faults => text!("Faults"),
+            Self::Log => text!("Event log"),
+            Self::Inspect => text!("Inspect"),
+            Self::Presets => text!("Scenarios"),
+            Self::Lesson => text!("Lesson"),
+            Self::Comparison => text!("Side by side"),
+        }
+    }
+}
+
+/// The panel below the stage.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum BottomPanel {
+    /// The space-time diagram.
+    SpaceTime,
+    /// The table with a row per node and a column per log slot.
+    Table,
+    /// No panel.
+    Hidden,
+    /// The diagram and the table, side by side.
+    Both,
+    /// One of the system's charts, by index.
+    Chart(u8),
+}
+
+impl BottomPanel {
+    /// The default panel of a scenario.
+    #[must_use]
+    pub fn of(scenario: &Scenario) -> Self {
+        match opening(scenario).panel {
+            quorumscope_core::analysis::opening::Panel::SpaceTime
+            | quorumscope_core::analysis::opening::Panel::LargeSpaceTime => Self::SpaceTime,
+            quorumscope_core::analysis::opening::Panel::Chart(index) => Self::Chart(index),
+        }
+    }
+
+    /// The view with this name in a system, if it has one.
+    #[must_use]
+    pub fn named(name: &str, system: &str) -> Option<Self> {
+        match name {
+            "stage" => Some(Self::Hidden),
+            "spacetime" => Some(Self::SpaceTime),
+            "ledger" => Some(Self::Table),
+            _ => (0..)
+                .zip(charts_of(system))
+                .find_map(|(index, chart)| (chart.name == name).then_some(Self::Chart(index))),
+        }
+    }
+
+    /// The scenario's default panel, or else the first that is not `hidden`. Exercises have no
+    /// charts.
+    #[must_use]
+    pub fn default_visible(scenario: &Scenario, hidden: &[&str], exercise: bool) -> Self {
+        let shown = |part| !hidden.contains(&part);
+        let charts = shown("charts") && !exercise;
+        match Self::of(scenario) {
+            chart @ Self::Chart(_) if charts => chart,
+            _ if shown("spacetime") => Self::SpaceTime,
+            _ if charts => Self::Chart(0),
+            _ if shown("ledger") => Self::Table,
+            _ => Self::Hidden,
+        }
+    }
+
+    /// Whether `part` is shown, alone or in the split view.
+    #[must_use]
+    pub fn has(self, part: Self) -> bool {
+        let in_split_view = matches!(part, Self::SpaceTime | Self::Table);
+        self == part || self == Self::Both && in_split_view
+    }
+}
+
+/// A region of the page that may be scrolled out of view.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum PageRegion {
+    /// The stage.
+    Stage,
+    /// The side panel.
+    Panel,
+    /// The comparison of outcomes before and after the last edit.
+    OutcomeComparison,
+}
+
+/// The dialogs.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Dialog {
+    /// Share links and embed code.
+    Share,
+    /// File export and import.
+    Files,
+    /// Keyboard shortcuts and help on reading the page.
+    Help,
+    /// The system chooser.
+    Systems,
+    /// The search and the glossary.
+    Search,
+    /// The parameter sweep, which is loaded on demand.
+    Sweep,
+    /// The scenario editor.
+    Editor(EditorStart),
+    /// The lesson editor, which is loaded with the course.
+    LessonEditor,
+    /// The instructor's tool for checking students' exported progress (result codes). It is loaded
+    /// on demand.
+    Checker,
+    /// The "Break a rule" dialog, which shows counterexamples for a protocol with one rule
+    /// disabled. It is loaded on demand.
+    Counterexample {
+        /// Whether it opens on the search, and not on a stored counterexample.
+        searches: bool,
+    },
+}
+
+/// What the scenario editor shows when it opens.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum EditorStart {
+    /// The tab that was open last.
+    Resume,
+    /// The form for title, description, notes and names.
+    Form,
+    /// The source text.
+    Source,
+    /// The file that was [`Rejected`] last, at its error.
+    Rejected,
+}
+
+/// A scenario file that could not be opened, and can be corrected in the editor.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Rejected {
+    /// The text of the notice that reports the error; only that notice offers the editor.
+    pub notice: String,
+    /// The text of the file.
+    pub source: String,
+}
+
+/// A parameter sweep as the user or a link asked for it; it may be invalid.
+#[derive(Clone, Debug, PartialEq)]
+pub struct SweepRequest {
+    /// The scenario that is varied.
+    pub scenario: Rc<Scenario>,
+    /// Its `vary`, `seeds`, `metrics`, `heat_map` and `title`.
+    pub document: serde_json::Value,
+    /// The run that was last opened from it, and its caption.
+    pub opened: Option<(Rc<Scenario>, String)>,
+}
+
+impl SweepRequest {
+    /// A request from which no run has been opened.
+    #[must_use]
+    pub fn new(scenario: Rc<Scenario>, document: serde_json::Value) -> Rc<Self> {
+        Rc::new(Self {
+            scenario,
+            document,
+            opened: None,
+        })
+    }
+}
+
+/// The supported languages: code and native name.
+pub const LANGUAGES: [(&str, &str); 3] = [("en", "English"), ("de", "Deutsch"), ("es", "Español")];
+
+/// The narration's level of detail.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Level {
+    /// A summary.
+    Summary,
+    /// Also messages and protocol rules.
+    Steps,
+    /// Everything, with references to the paper's sections.
+    Paper,
+}
+
+/// Light or dark.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Theme {
+    /// The light theme.
+    Light,
+    /// The dark theme.
+    Dark,
+}
+
+/// The canvases that accept pointer gestures.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Picture {
+    /// The ring of nodes.
+    Ring,
+    /// The space-time diagram.
+    Diagram,
+    /// A chart of the system.
+    Chart,
+}
+
+/// The kind of a pointer event on a canvas.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum PointerPhase {
+    /// The pointer is pressed.
+    Down,
+    /// The pointer moves while pressed.
+    Move,
+    /// The pointer is released.
+    Up,
+    /// The browser cancelled the pointer.
+    Cancel,
+}
+
+/// A boundary of the playback loop.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum LoopMark {
+    /// The loop's start.
+    In,
+    /// The loop's end.
+    Out,
+    /// Removes the loop.
+    Clear,
+}
+
+/// The progress of the tour, which pauses once at each phase to explain it.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub struct Tour {
+    /// A bit for each explanation that has been shown.
+    pub explained: u32,
+    /// The index of the explanation for which playback is paused.
+    pub stop: Option<usize>,
+}
+
+/// A banner message.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Notice {
+    /// Whether something went wrong.
+    pub is_error: bool,
+    /// The message.
+    pub text: String,
+    /// Whether to offer a restart with the default scenario.
+    pub offer_default: bool,
+}

@@ -1,0 +1,406 @@
+//! The state of the page as plain values: all that components, links and host pages may read.
+
+mod about;
+mod bottom_panels;
+pub mod state;
+
+pub use state::Ui;
+
+use crate::narration::narrator::caption::Violation;
+use crate::narration::narrator::{Line, Narrator};
+use crate::run::exercise::reveals_fault;
+use crate::run::focus::Focus;
+use crate::run::knowledge::{LastReceived, can_observe};
+use crate::run::marks::Tick;
+use crate::run::message_details::MessageDetails;
+use crate::run::phases::PhaseState;
+use crate::run::playback::Pace;
+use crate::run::present::{Present, RunReader};
+use crate::scene::layout::Layout;
+use crate::text::capital;
+use crate::ui::{BottomPanel, Level, Notice, Panel, Target};
+use quorumscope_core::analysis::adversary::SearchOutcome;
+use quorumscope_core::analysis::chart::{Chart, Plot};
+use quorumscope_core::analysis::forecast::Forecast;
+use quorumscope_core::analysis::operations::Operations;
+use quorumscope_core::analysis::preset::Preset;
+use quorumscope_core::engine::base::problem::Problem;
+use quorumscope_core::engine::base::time::Time;
+use quorumscope_core::engine::fault::FaultInjection;
+use quorumscope_core::engine::model::protocol::NodeId;
+use quorumscope_core::engine::model::stage::Card;
+use quorumscope_core::engine::scenario::{OwnedNote, Scenario};
+use quorumscope_core::engine::text::language::decimal;
+use quorumscope_core::engine::trace::{Event, EventId, Transit};
+use quorumscope_core::engine::world::Awaited;
+use quorumscope_core::systems::charts_of;
+use quorumscope_core::{t, text};
+use std::rc::Rc;
+
+/// The playback state.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub struct Clock {
+    /// Whether playback is running.
+    pub playing: bool,
+    /// Whether playback is continuous or event by event.
+    pub pace: Pace,
+    /// Simulated milliseconds per real second.
+    pub speed: f64,
+    /// The speed that fits the run, which the page calls 1×.
+    pub normal_speed: f64,
+    /// Events per real second.
+    pub rate: f64,
+    /// The latest time simulated so far.
+    pub horizon: Time,
+    /// Whether the run has been simulated to its end.
+    pub complete: bool,
+    /// When the run becomes purely repetitive, if it does.
+    pub repeats_from: Option<Time>,
+    /// Whether a seek is in progress.
+    pub busy: bool,
+    /// Whether an idle interval is being fast-forwarded.
+    pub fast_forwarding: bool,
+    /// Whether the run stopped at the memory limit.
+    pub out_of_memory: bool,
+    /// Whether all optional data was discarded to save memory.
+    pub low_memory: bool,
+}
+
+/// Everything that components may show.
+#[derive(Clone, Debug)]
+pub struct View {
+    /// Changes whenever any other field does.
+    pub version: u64,
+    /// The run's state at the playback position.
+    pub present: Rc<Present>,
+    /// The scenario, with all injected actions.
+    pub scenario: Rc<Scenario>,
+    /// Read access to the run's events, including those simulated ahead.
+    pub reader: RunReader,
+    /// The run as it was before the last edit.
+    pub previous_run: Option<RunReader>,
+    /// Whether the previous run is drawn.
+    pub shows_previous_run: bool,
+    /// The phases of the request in focus.
+    pub phases: Rc<[PhaseState]>,
+    /// The comparison run.
+    pub comparison: Option<ComparisonRun>,
+    /// Until when both this run and the previous branch have been simulated.
+    pub common_horizon: Time,
+    /// For an unfinished run, its estimated size and whether that fits in memory.
+    pub forecast: Option<(Forecast, bool)>,
+    /// Marks on the scrubber.
+    pub ticks: Rc<[Tick]>,
+    /// The repeated events, each with its repetition count.
+    pub repeats: Rc<[(EventId, u32)]>,
+    /// Whether there is a change to undo.
+    pub can_undo: bool,
+    /// Whether there is a change to redo.
+    pub can_redo: bool,
+    /// The current preset, if it is unmodified.
+    pub preset: Option<&'static Preset>,
+    /// The link to this run, fragment only; empty if the run is too long for one.
+    pub link: Rc<str>,
+    /// The trace hash at the run's end, once known. It identifies the run.
+    pub final_hash: Option<u64>,
+    /// Whether the trace hash matches that in the link.
+    pub matches_link: bool,
+    /// The playback state.
+    pub clock: Clock,
+    /// The UI state.
+    pub ui: Ui,
+    /// The notice, if there is one.
+    pub notice: Option<Notice>,
+    /// The validation error of the last rejected action.
+    pub action_error: Option<Problem>,
+    /// The rate-limited announcement for screen readers.
+    pub announcement: Rc<str>,
+    /// The caption.
+    pub caption: Option<Rc<Line>>,
+    /// The author's notes, in order of time.
+    pub notes: Rc<[OwnedNote]>,
+    /// The moment of the note that is shown in place of the caption.
+    pub note: Option<Time>,
+    /// Whether the caption describes the user's last edit.
+    pub caption_is_edit: bool,
+    /// Why the last injected fault is harmless, if it is.
+    pub harmless: Option<Harmless>,
+    /// The first violation of each property; empty in a node's local view.
+    pub violations: Rc<[Violation]>,
+    /// The highlights of the selection.
+    pub focus: Focus,
+    /// Details of the selected message.
+    pub details: Option<Rc<MessageDetails>>,
+    /// What the viewpoint node last received from each peer.
+    pub last_received: Option<Rc<[Option<LastReceived>]>>,
+    /// The chart that is open below the stage, as the run is now.
+    pub plot: Option<Rc<Plot>>,
+    /// The results so far of searching the possible choices of a Byzantine node that awaits the
+    /// user's input.
+    pub choice_outcomes: Option<SearchOutcome>,
+}
+
+/// Why a fault does no harm.
+#[derive(Clone, Debug)]
+pub struct Harmless {
+    /// The explanation.
+    pub explanation: Rc<str>,
+    /// Whether the fault began just now, so that the caption shows it.
+    pub recent: bool,
+    /// Whether it is about the fault that was injected last, rather than any action of the script.
+    pub of_last_change: bool,
+}
+
+/// The comparison run, at the main run's time.
+#[derive(Clone, Debug)]
+pub struct ComparisonRun {
+    /// A short description of how it differs.
+    pub title: String,
+    /// Its state at the playback position.
+    pub present: Rc<Present>,
+    /// Its scenario.
+    pub scenario: Rc<Scenario>,
+    /// Indices of the main run's actions that were dropped or reduced, with reasons.
+    pub omitted: Rc<[(usize, String)]>,
+    /// Indices of the main run's actions that were adapted, with their replacements.
+    pub adapted: Rc<[(usize, FaultInjection)]>,
+    /// Read access to its events.
+    pub reader: RunReader,
+    /// The trace hash at its end, once that is known.
+    pub final_hash: Option<u64>,
+    /// The open chart for this run, if a lesson shows both.
+    pub plot: Option<Rc<Plot>>,
+}
+
+impl PartialEq for View {
+    fn eq(&self, other: &Self) -> bool {
+        self.version == other.version
+    }
+}
+
+impl View {
+    /// A view with the comparison run as the main one, for exports.
+    #[must_use]
+    pub fn comparison_view(&self) -> Option<Self> {
+        let mut view = self.clone();
+        let other = view.comparison.take()?;
+        (view.present, view.scenario) = (other.present, other.scenario);
+        (view.reader, view.final_hash, view.preset) = (other.reader, other.final_hash, None);
+        (view.ui.selection.current, view.ui.selection.viewpoint) = (None, None);
+        view.clock.complete = false;
+        Some(view)
+    }
+
+    /// The narrator for this run.
+    #[must_use]
+    pub fn narrator(&self) -> Narrator<'_> {
+        Narrator {
+            scenario: &self.scenario,
+            properties: &self.present.properties,
+            event_log: None,
+            no_effect_actions: &self.present.no_effect_actions,
+            repeats: &self.repeats,
+        }
+    }
+
+    /// Replaces operation ids in a text with descriptions: `put x = 7` for `c4#7`.
+    #[must_use]
+    pub fn with_operations(&self, text: &str) -> String {
+        self.operations(|names| names.resolve(text))
+    }
+
+    /// Gives access to the names of this run's operations.
+    pub fn operations<R>(&self, read: impl FnOnce(Operations<'_>) -> R) -> R {
+        self.reader
+            .event_log(|run| read(Operations::new(&self.scenario, Some(run))))
+    }
+
+    /// Whether the diagram shows logical timestamps.
+    #[must_use]
+    pub fn shows_timestamps(&self) -> bool {
+        self.ui.shows_timestamps(self.present.spec)
+    }
+
+    /// The system's charts; none in an exercise, where they would reveal the faults.
+    #[must_use]
+    pub fn charts(&self) -> &'static [&'static Chart] {
+        match self.ui.mode.hides_faults || self.ui.mode.hidden.contains(&"charts") {
+            true => &[],
+            false => charts_of(self.present.spec.name),
+        }
+    }
+
+    /// The chart that is open.
+    #[must_use]
+    pub fn chart(&self) -> Option<&'static Chart> {
+        let BottomPanel::Chart(index) = self.ui.bottom.panel else {
+            return None;
+        };
+        self.charts().get(usize::from(index)).copied()
+    }
+
+    /// Whether the run has ended or only repeats itself from now on.
+    #[must_use]
+    pub fn is_over(&self) -> bool {
+        let now = self.present.now;
+        self.present.ended || self.clock.repeats_from.is_some_and(|rest| now >= rest)
+    }
+
+    /// The messages of user-controlled Byzantine nodes that await the user's choice; empty if the
+    /// run is read-only or ended before the user chose.
+    #[must_use]
+    pub fn pending_choices(&self) -> &[Awaited] {
+        let present = &self.present;
+        // A message intercepted at the run's last event still awaits a choice.
+        let just_sent = |held: &Awaited| held.transit.sent == present.now;
+        let missed = present.ended && !present.awaited.iter().any(just_sent);
+        match self.ui.mode.locked || missed {
+            true => &[],
+            false => &present.awaited,
+        }
+    }
+
+    /// Whether a suggested next step belongs above the open side panel: above the presets, or above
+    /// any panel where there is no overview to hold the experiments.
+    #[must_use]
+    pub fn has_room_for_suggestion(&self) -> bool {
+        let ui = &self.ui;
+        ui.shown_panel()
+            .is_some_and(|it| it == Panel::Presets || !ui.offers(Panel::Overview))
+            && !ui.mode.embed
+            && ui.study.is_none()
+            && self.is_global_view()
+            && !self.has_commentary()
+    }
+
+    /// The positions of the nodes on the stage.
+    #[must_use]
+    pub fn layout(&self) -> Layout {
+        Layout::of(self.ui.viewport.stage, &self.present)
+    }
+
+    /// A node's card, if built, restricted to what the viewpoint node can see.
+    #[must_use]
+    pub fn card(&self, node: NodeId) -> Option<Card> {
+        let mut card = self.present.board.card(node)?.clone();
+        match self.ui.selection.viewpoint {
+            Some(viewpoint) if viewpoint != node => return None,
+            Some(_) => card.conceal(),
+            None => {}
+        }
+        Some(card)
+    }
+
+    /// Whether an event is visible: not concealed by an exercise or lesson, and known to the
+    /// viewpoint node.
+    #[must_use]
+    pub fn shows(&self, event: &Event) -> bool {
+        let happened = event.id < self.present.events;
+        let viewpoint = self.ui.selection.viewpoint;
+        let known = viewpoint.is_none_or(|node| happened && can_observe(event, node))
+            && (happened || !self.ui.hides_future());
+        known && !(self.ui.mode.hides_faults && reveals_fault(event))
+    }
+
+    /// Whether the global view is shown: it is not restricted to one node's knowledge, and faults
+    /// are not hidden.
+    #[must_use]
+    pub const fn is_global_view(&self) -> bool {
+        self.ui.selection.viewpoint.is_none() && !self.ui.mode.hides_faults
+    }
+
+    /// The selection as a fault target; an event resolves to its message or node.
+    #[must_use]
+    pub fn fault_target(&self) -> Option<Target> {
+        let target = self.ui.selection.current?;
+        let Target::Event(_) = target else {
+            return Some(target);
+        };
+        let focus = self.selection();
+        let message = focus.transit.map(|p| Target::Message(p.message, p.to));
+        message.or(focus.node.map(Target::Node))
+    }
+
+    /// The highlights of the selection, ignoring the hover.
+    #[must_use]
+    pub fn selection(&self) -> Focus {
+        let flights = &self.present.flights;
+        self.reader
+            .event_log(|event_log| Focus::of(self.ui.selection.current, event_log, flights))
+    }
+
+    /// A short label for a target.
+    #[must_use]
+    pub fn target_label(&self, target: Target) -> String {
+        match target {
+            Target::Node(node) => self.name(node),
+            Target::Link(from, to) => t!(
+                "Link {from} – {to}",
+                from = self.short_name(from),
+                to = self.short_name(to)
+            ),
+            Target::Cell(node, slot) => {
+                t!(
+                    "{Slot} at {node}",
+                    slot = self.slot(slot),
+                    node = self.short_name(node)
+                )
+            }
+            Target::Message(message, to) => {
+                let flights = &self.present.flights;
+                let focus = self
+                    .reader
+                    .event_log(|c| Focus::of(Some(Target::Message(message, to)), c, flights));
+                focus.transit.map_or_else(
+                    || t!("Message {number}", number = message.0),
+                    |transit| self.message_label(&transit),
+                )
+            }
+            Target::Event(event) => self
+                .reader
+                .event_log(|event_log| {
+                    let event = event_log.event(event)?;
+                    let line = self
+                        .narrator()
+                        .with_log(event_log)
+                        .narrate(event, Level::Paper)?;
+                    Some(format!("{} ms: {}", decimal(event.at.ms(), 1), line.text))
+                })
+                .unwrap_or_default(),
+        }
+    }
+
+    /// A message's kind, label, sender and recipient.
+    #[must_use]
+    pub fn message_label(&self, transit: &Transit) -> String {
+        let kind = self.present.kinds.get(usize::from(transit.kind));
+        let kind = kind.map_or(text!("message"), |kind| kind.title);
+        let number = match transit.label.sequence {
+            0 => String::new(),
+            sequence => format!(" {sequence}"),
+        };
+        let (from, to) = (self.short_name(transit.from), self.short_name(transit.to));
+        format!("{}{number}, {from} → {to}", capital(t(kind)))
+    }
+
+    /// A node's short name, as drawn on the canvases.
+    #[must_use]
+    pub fn short_name(&self, node: NodeId) -> String {
+        self.present.membership.short(node)
+    }
+
+    /// A node's display name.
+    #[must_use]
+    pub fn name(&self, node: NodeId) -> String {
+        let membership = &self.present.membership;
+        let given = membership.given_name(node);
+        given.map_or_else(|| capital(&membership.name(node)), String::from)
+    }
+
+    /// A slot's name in the system's terminology.
+    #[must_use]
+    pub fn slot(&self, slot: u64) -> String {
+        let name = self.present.spec.words.slot.unwrap_or(text!("slot"));
+        format!("{} {slot}", t(name))
+    }
+}

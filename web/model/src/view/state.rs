@@ -1,0 +1,372 @@
+//! The state of the user interface, by concern. None of it affects the run.
+
+use crate::edit::forms::Draft;
+use crate::edit::variation::Variation;
+use crate::geometry::{Point, Stroke};
+use crate::scene::layout::zoom;
+use crate::scene::spacetime::Window;
+use crate::study::{Shared, Study};
+use crate::ui::{
+    BottomPanel, Dialog, Level, LoopMark, Panel, Picture, Rejected, StepUnit, SweepRequest, Target,
+    Theme, Tour,
+};
+use quorumscope_core::analysis::chart::Pick;
+use quorumscope_core::course::curriculum::Bundle;
+use quorumscope_core::course::lesson::Exhibit;
+use quorumscope_core::engine::base::time::Time;
+use quorumscope_core::engine::model::membership::Membership;
+use quorumscope_core::engine::model::protocol::NodeId;
+use quorumscope_core::engine::model::spec::Spec;
+use quorumscope_core::engine::network::latency::Latency;
+use quorumscope_core::engine::scenario::Scenario;
+use std::rc::Rc;
+
+/// The state of the user interface; `address::link_view` says what of it a link restores.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Ui {
+    /// The restrictions that the URL sets.
+    pub mode: Mode,
+    /// The user's preferences.
+    pub preferences: Preferences,
+    /// The size of the stage and the layout.
+    pub viewport: Viewport,
+    /// What is selected.
+    pub selection: Selection,
+    /// The side panel.
+    pub side: SideState,
+    /// The panel below the stage.
+    pub bottom: BottomState,
+    /// The timeline and the step buttons.
+    pub timeline: Timeline,
+    /// The fault that is being entered.
+    pub tools: FaultTools,
+    /// The dialogs.
+    pub dialogs: Dialogs,
+    /// How the comparison run differs, if there is one.
+    pub comparison: Option<Variation>,
+    /// The tour, on a first visit.
+    pub tour: Option<Tour>,
+    /// The course, while it is open.
+    pub study: Option<Study>,
+}
+
+impl Ui {
+    /// Whether the page offers a side panel.
+    pub fn offers(&self, panel: Panel) -> bool {
+        let (mode, in_course) = (&self.mode, self.study.is_some());
+        let hides = |name| mode.hidden.contains(&name);
+        let is_hidden = Panel::ALL
+            .iter()
+            .any(|(name, it)| *it == panel && hides(name));
+        let fits = match panel {
+            Panel::Overview => !mode.embed && !hides("setup") && !in_course,
+            Panel::Lesson => in_course,
+            // Preset descriptions would reveal answers, and the course has its own runs.
+            Panel::Presets | Panel::Comparison => !in_course,
+            _ => true,
+        };
+        fits && !is_hidden && !mode.hides_side && !hides("side")
+    }
+
+    /// The side panel to show: the chosen one, or else the first that is offered.
+    pub fn shown_panel(&self) -> Option<Panel> {
+        let preferred = [self.side.panel, Panel::Lesson, Panel::Overview].into_iter();
+        let mut all = preferred.chain(Panel::ALL.map(|(_, panel)| panel));
+        all.find(|panel| self.offers(*panel))
+    }
+
+    /// Expands or collapses the section with this name.
+    pub fn expand(&mut self, name: &'static str, open: bool) {
+        self.side.expanded.retain(|other| *other != name);
+        self.side.expanded.extend(open.then_some(name));
+    }
+
+    /// Whether the future of the run is hidden, because it answers an open question.
+    #[must_use]
+    pub fn hides_future(&self) -> bool {
+        self.study.as_ref().is_some_and(Study::hides_future)
+    }
+
+    /// A lesson's comparison run, unless the main run's faults are hidden.
+    #[must_use]
+    pub fn second_run(&self) -> Option<&Shared<Scenario>> {
+        let study = self.study.as_ref().filter(|_| !self.mode.hides_faults)?;
+        study.runs.second.as_ref()
+    }
+
+    /// The evidence that a lesson shows in its first run, and in the run beside it.
+    #[must_use]
+    pub fn exhibits(&self) -> [Vec<&Exhibit>; 2] {
+        let study = self.study.as_ref();
+        let all = study.map_or(&[][..], Study::exhibits);
+        let beside = study.and_then(|it| it.step()?.beside());
+        [Some(0), beside].map(|run| {
+            all.iter()
+                .filter(|it| run.is_some() && it.run == run)
+                .collect()
+        })
+    }
+
+    /// Whether a lesson withholds the open chart until its question is answered.
+    #[must_use]
+    pub fn withholds_chart(&self) -> bool {
+        let study = self.study.as_ref();
+        study.is_some_and(|study| study.hides_chart(self.bottom.panel))
+    }
+
+    /// Whether the diagram has logical timestamps; by default, in systems with scripted events.
+    #[must_use]
+    pub fn shows_timestamps(&self, spec: &Spec) -> bool {
+        self.bottom.timestamps.unwrap_or(spec.uses.events)
+    }
+
+    /// The node that charts are about, and whether they reveal global state.
+    #[must_use]
+    pub const fn pick(&self) -> Pick {
+        let node = match self.selection.current {
+            Some(Target::Node(node) | Target::Cell(node, _)) => Some(node),
+            _ => None,
+        };
+        Pick {
+            node,
+            reveal: self.bottom.revealed,
+        }
+    }
+
+    /// Whether a dialog is available: links and files would reveal the script of an exercise.
+    #[must_use]
+    pub fn may_open(&self, dialog: Dialog) -> bool {
+        if matches!(dialog, Dialog::LessonEditor | Dialog::Checker) {
+            // An author must be able to return from a step that hides its faults.
+            return !self.mode.locked
+                && self
+                    .study
+                    .as_ref()
+                    .map_or(!self.mode.hides_faults, |it| !it.has_keyword());
+        }
+        if matches!(dialog, Dialog::Counterexample { .. }) {
+            // A counterexample could give away the answer to a lesson's question or an assignment.
+            let is_assessing = |study: &Study| study.hides_future() || study.is_assigned();
+            return !self.mode.locked
+                && !self.mode.hides_faults
+                && !self.study.as_ref().is_some_and(is_assessing);
+        }
+        let refused = self.mode.locked && matches!(dialog, Dialog::Editor(_));
+        !refused && (!self.mode.hides_faults || matches!(dialog, Dialog::Help | Dialog::Search))
+    }
+}
+
+/// The restrictions that the URL sets.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct Mode {
+    /// Whether the page is embedded in an iframe.
+    pub embed: bool,
+    /// Whether the page is embedded without a side panel.
+    pub hides_side: bool,
+    /// The hidden parts, by their names in the parameter `hide`.
+    pub hidden: Rc<[&'static str]>,
+    /// Whether the run is read-only.
+    pub locked: bool,
+    /// Whether the script is concealed, as in an exercise.
+    pub hides_faults: bool,
+}
+
+/// The user's preferences.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Preferences {
+    /// The narration's level of detail.
+    pub level: Level,
+    /// The colour theme.
+    pub theme: Theme,
+    /// Whether to avoid animation.
+    pub reduced_motion: bool,
+    /// Whether single-key shortcuts are enabled.
+    pub shortcuts: bool,
+    /// Whether projector mode is on.
+    pub projector: bool,
+}
+
+/// The size of the stage and the layout.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Viewport {
+    /// The size of the stage, in scene units.
+    pub stage: (f32, f32),
+    /// CSS pixels per scene unit on the stage.
+    pub scale: f32,
+    /// CSS pixels per scene unit in the diagram and the charts, which scale only with the page's
+    /// text.
+    pub text_scale: f32,
+    /// Whether the diagram and the replica logs fit side by side.
+    pub wide: bool,
+    /// Whether the page has one column.
+    pub narrow: bool,
+}
+
+impl Viewport {
+    /// The viewport before the stage is measured.
+    pub(crate) const UNMEASURED: Self = Self {
+        stage: (0.0, 0.0),
+        scale: 1.0,
+        text_scale: 1.0,
+        wide: false,
+        narrow: false,
+    };
+
+    /// Magnifies the scene if the stage is large for these nodes.
+    pub fn fit(&mut self, membership: &Membership) {
+        let grown = self.scale / self.text_scale;
+        let size = (self.stage.0 * grown, self.stage.1 * grown);
+        let zoom = zoom(size, membership);
+        self.scale = self.text_scale * zoom;
+        self.stage = (size.0 / zoom, size.1 / zoom);
+    }
+
+    /// CSS pixels per scene unit on a canvas.
+    pub const fn scale_of(&self, picture: Picture) -> f32 {
+        match picture {
+            Picture::Ring => self.scale,
+            Picture::Diagram | Picture::Chart => self.text_scale,
+        }
+    }
+}
+
+/// What is selected, in all views alike.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct Selection {
+    /// The selection.
+    pub current: Option<Target>,
+    /// Earlier selections, the latest last.
+    pub history: Vec<Target>,
+    /// What is under the pointer or has the keyboard focus.
+    pub hovered: Option<Target>,
+    /// The node whose local knowledge alone is shown.
+    pub viewpoint: Option<NodeId>,
+}
+
+impl Selection {
+    /// Selects something, and adds the previous selection to the history.
+    pub fn select(&mut self, target: Option<Target>) {
+        const MAX_HISTORY: usize = 50;
+        let previous = std::mem::replace(&mut self.current, target);
+        self.history.extend(previous.filter(|_| previous != target));
+        if self.history.len() > MAX_HISTORY {
+            self.history.remove(0);
+        }
+        self.hovered = None;
+    }
+}
+
+/// The side panel.
+#[derive(Clone, Debug, PartialEq)]
+pub struct SideState {
+    /// The open panel.
+    pub panel: Panel,
+    /// The names of the expanded sections.
+    pub expanded: Vec<&'static str>,
+    /// The last parameters of each latency model, restored when it is chosen again.
+    pub latencies: Vec<Latency>,
+    /// Whether the user has chosen a scenario, even the default one, since choosing the system.
+    pub scenario_chosen: bool,
+}
+
+/// The panel below the stage.
+#[derive(Clone, Debug, PartialEq)]
+pub struct BottomState {
+    /// The open panel.
+    pub panel: BottomPanel,
+    /// The diagram's time range.
+    pub window: Window,
+    /// Whether the diagram has logical timestamps; `None` for the system's default.
+    pub timestamps: Option<bool>,
+    /// The last slot in the replica logs; `None` for the newest.
+    pub last_column: Option<u64>,
+    /// The first visible row of the replica logs.
+    pub first_row: usize,
+    /// Whether the replica logs are sorted by lag.
+    pub sort_by_lag: bool,
+    /// Whether charts show the ground truth that no node can observe.
+    pub revealed: bool,
+    /// The chart's cursor, as fractions of its width and height.
+    pub cursor: Option<(f64, f64)>,
+}
+
+impl BottomState {
+    /// A panel with its default options.
+    pub const fn new(panel: BottomPanel, window: Window) -> Self {
+        Self {
+            panel,
+            window,
+            timestamps: None,
+            last_column: None,
+            first_row: 0,
+            sort_by_lag: false,
+            revealed: false,
+            cursor: None,
+        }
+    }
+
+    /// Opens a panel.
+    pub const fn show(&mut self, panel: BottomPanel) {
+        (self.panel, self.cursor) = (panel, None);
+    }
+}
+
+/// The timeline and the step buttons.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Timeline {
+    /// The fraction of the timeline under the pointer.
+    pub hovered: Option<f64>,
+    /// The start and the end of the playback loop.
+    pub loop_range: (Option<Time>, Option<Time>),
+    /// How far the step buttons move.
+    pub step_unit: StepUnit,
+}
+
+impl Timeline {
+    /// Sets an end of the loop, and keeps the two ends in order.
+    pub fn mark(&mut self, mark: LoopMark, now: Time) {
+        let range = &mut self.loop_range;
+        match mark {
+            LoopMark::In => range.0 = Some(now),
+            LoopMark::Out => range.1 = Some(now),
+            LoopMark::Clear => *range = (None, None),
+        }
+        if let (Some(from), Some(to)) = *range {
+            *range = (Some(from.min(to)), (from != to).then(|| from.max(to)));
+        }
+    }
+}
+
+/// The fault that is being entered, by form, menu or gesture.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct FaultTools {
+    /// The fault whose form is open.
+    pub fault: Option<&'static str>,
+    /// The form's values, once they are edited.
+    pub draft: Option<Draft>,
+    /// The form's node list that receives clicked nodes; by default, the first.
+    pub picking: Option<&'static str>,
+    /// The position of the open context menu.
+    pub menu: Option<Point>,
+    /// The fault that is being dragged, and its position.
+    pub dragged: Option<(&'static str, Point)>,
+    /// Whether the partition tool is active.
+    pub partitioning: bool,
+    /// The line that is being drawn on the stage.
+    pub stroke: Option<Stroke>,
+}
+
+/// The open dialog, and the inputs of dialogs.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct Dialogs {
+    /// The open dialog.
+    pub open: Option<Dialog>,
+    /// The parameter sweep that is open, or that a run was opened from.
+    pub sweep: Option<Rc<SweepRequest>>,
+    /// The glossary term that the search was opened at.
+    pub term: Option<Shared<String>>,
+    /// The last scenario file that had an error.
+    pub rejected: Option<Rc<Rejected>>,
+    /// The files that the lesson editor was last asked to open.
+    pub lesson_to_edit: Option<Rc<Bundle>>,
+}

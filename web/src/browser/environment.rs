@@ -1,0 +1,38 @@
+//! The browser as the model reads it.
+
+use super::{theme, window};
+use quorumscope_model::state::Environment;
+use quorumscope_model::ui::Theme;
+
+/// The page's window.
+pub(crate) struct Window;
+
+impl Environment for Window {
+    fn now_ms(&self) -> f64 {
+        window::now_ms()
+    }
+
+    fn address(&self) -> String {
+        window::address()
+    }
+
+    fn stored(&self, key: &str) -> Option<String> {
+        window::stored(key)
+    }
+
+    fn is_framed(&self) -> bool {
+        window::parent().is_some()
+    }
+
+    fn device_memory(&self) -> Option<f64> {
+        window::device_memory()
+    }
+
+    fn prefers_reduced_motion(&self) -> bool {
+        theme::matches_media("(prefers-reduced-motion: reduce)")
+    }
+
+    fn theme(&self) -> Theme {
+        theme::current()
+    }
+}

@@ -1,0 +1,96 @@
+//! The table of features. Each is one folder, whose `Entry` implements [`Feature`], and one part of
+//! the download. No feature imports another: what two of them share is in `widgets` or the model.
+
+mod interface;
+pub(crate) mod loader;
+
+mod authoring;
+mod broken_rule;
+mod captions;
+mod charts;
+mod compare;
+mod counterexample;
+mod diagram;
+mod editing;
+mod editor;
+mod events;
+mod export;
+mod faults;
+mod formulas;
+mod gallery;
+mod guide;
+mod help;
+mod host;
+mod inspector;
+mod lab;
+mod lesson;
+mod links;
+mod logs;
+mod marking;
+mod overview;
+mod search;
+mod settings;
+mod share;
+mod sweep;
+mod systems;
+mod traitor;
+
+pub(crate) use interface::{Feature, Inset, Slot};
+
+use crate::browser::sandbox;
+use loader::Fetch::{Ahead, OnDemand};
+use quorumscope_core::engine::model::removable::removed;
+use quorumscope_model::action::{Action, External};
+use quorumscope_model::state::State;
+use quorumscope_model::ui::{BottomPanel, Dialog, EditorStart, Panel};
+use quorumscope_model::view::View;
+
+// The translation catalogues that a feature needs besides the main one. A field's hint links to
+// the glossary.
+const MAIN: &[&str] = &[];
+const GLOSSARY: &[&str] = &["-glossary"];
+const COURSE: &[&str] = &["-glossary", "-course"];
+
+// A row says when a feature is fetched, its catalogues, and when the page needs it. Controllers,
+// style sheets and the contents of a slot follow the order of the rows.
+loader::table! {
+    links:          Ahead,    MAIN,     [Always, Action(Action::edits_run)];
+    lesson:         OnDemand, COURSE,   [Action(Action::is_for_course)];
+    diagram:        Ahead,    MAIN,     [If(|it| it.ui.bottom.panel.has(BottomPanel::SpaceTime))];
+    charts:         Ahead,    GLOSSARY, [If(|it| matches!(it.ui.bottom.panel, BottomPanel::Chart(_)))];
+    logs:           Ahead,    MAIN,     [If(|it| it.ui.bottom.panel.has(BottomPanel::Table))];
+    compare:        Ahead,    GLOSSARY, [Panel(Panel::Comparison), If(State::has_comparison)];
+    editing:        Ahead,    MAIN,     [Action(Action::edits_run), If(State::shows_editing_tools)];
+    captions:       Ahead,    MAIN,     [Always];
+    host:           OnDemand, MAIN,     [If(State::is_framed)];
+    sweep:          OnDemand, GLOSSARY, [Dialog(Dialog::Sweep)];
+    overview:       Ahead,    MAIN,     [If(State::shows_main_settings)];
+    guide:          Ahead,    GLOSSARY, [Panel(Panel::Overview), If(State::shows_suggestion)];
+    traitor:        Ahead,    MAIN,     [If(|it| !it.view.pending_choices().is_empty())];
+    broken_rule:    Ahead,    MAIN,     [If(|it| removed(&it.view.scenario.settings).is_some())];
+    settings:       Ahead,    GLOSSARY, [Panel(Panel::Settings)];
+    faults:         Ahead,    GLOSSARY, [Panel(Panel::Faults)];
+    events:         Ahead,    GLOSSARY, [Panel(Panel::Log)];
+    inspector:      Ahead,    GLOSSARY, [Panel(Panel::Inspect)];
+    gallery:        Ahead,    GLOSSARY, [Panel(Panel::Presets)];
+    help:           Ahead,    GLOSSARY, [Dialog(Dialog::Help)];
+    search:         Ahead,    GLOSSARY, [Dialog(Dialog::Search)];
+    share:          Ahead,    GLOSSARY, [Dialog(Dialog::Share)];
+    export:         Ahead,    GLOSSARY, [Dialog(Dialog::Files), Action(is_transfer)];
+    systems:        Ahead,    MAIN,     [Dialog(Dialog::Systems)];
+    editor:         Ahead,    GLOSSARY, [Dialog(Dialog::Editor(EditorStart::Resume))];
+    counterexample: OnDemand, GLOSSARY, [Dialog(Dialog::Counterexample { searches: false })];
+    authoring:      OnDemand, COURSE,   [Dialog(Dialog::LessonEditor)];
+    marking:        OnDemand, COURSE,   [Dialog(Dialog::Checker)];
+    lab:            OnDemand, GLOSSARY, [If(|it| has_lab(&it.view))];
+    formulas:       OnDemand, MAIN,     [];
+}
+
+fn is_transfer(action: &Action) -> bool {
+    matches!(action, Action::External(External::Transfer))
+}
+
+/// Whether the run has a program of the user's. A page without a side panel has no lab.
+fn has_lab(view: &View) -> bool {
+    view.scenario.spec.name == sandbox::SYSTEM && view.ui.shown_panel().is_some()
+}

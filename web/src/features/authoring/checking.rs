@@ -1,0 +1,221 @@
+//! Runs the draft's steps in the background: the one at the caret, or all of them over many seeds.
+
+use super::parsed::{Finding, Parsed};
+use super::source::findings;
+use super::{LessonEditor, Message};
+use crate::browser::icons::icon;
+use crate::browser::parts;
+use crate::browser::window::deadline;
+use quorumscope_core::course::lesson::check::{self, SEEDS};
+use quorumscope_core::course::lesson::formula;
+use quorumscope_core::course::lesson::{Evaluation, Outcome, Step};
+use quorumscope_core::t;
+use std::future::poll_fn;
+use std::pin::pin;
+use std::rc::Rc;
+use std::task::Poll;
+use std::time::Duration;
+use wasm_bindgen_futures::spawn_local;
+use yew::html::Scope;
+use yew::platform::time::sleep;
+use yew::prelude::*;
+
+/// The milliseconds of simulation between two pauses, in which the browser handles input.
+const SLICE_MS: f64 = 12.0;
+
+/// Background work, which is cancelled when this is dropped.
+pub(super) struct Job {
+    _alive: Rc<()>,
+}
+
+/// The results of a step's runs.
+#[derive(Clone, Default)]
+pub(super) struct StepResult {
+    /// The outcome of the step's unmodified scenarios.
+    pub(super) given: Option<Outcome>,
+    /// The outcome that the step's explanation quotes. For a goal step, it comes from the author's
+    /// solution.
+    pub(super) solved: Option<Outcome>,
+    pub(super) findings: Vec<Finding>,
+}
+
+/// A check of all steps.
+#[derive(Default)]
+pub(super) struct Check {
+    job: Option<Job>,
+    done: usize,
+    total: usize,
+    findings: Vec<Finding>,
+    /// Whether this check, running or complete, applies to the draft's current text.
+    pub(super) is_current: bool,
+}
+
+impl Job {
+    fn spawn(work: impl Future<Output = ()> + 'static) -> Self {
+        let alive = Rc::new(());
+        let owner = Rc::downgrade(&alive);
+        spawn_local(async move {
+            let mut work = pin!(work);
+            let poll = poll_fn(|context| match owner.strong_count() {
+                0 => Poll::Ready(()),
+                _ => work.as_mut().poll(context),
+            });
+            poll.await;
+        });
+        Self { _alive: alive }
+    }
+}
+
+/// Checks a step with one seed, in time slices. A system that fails to load is reported as a
+/// finding.
+async fn run(step: &Rc<Step>, file: &str, seed: Option<u64>) -> StepResult {
+    parts::fetch_for(step).await;
+    let mut outcomes = Vec::new();
+    let advance = async |evaluation: &mut Evaluation| {
+        while evaluation.result().is_none() {
+            sleep(Duration::ZERO).await;
+            let stop = deadline(SLICE_MS);
+            evaluation.go_on(&mut || !stop.passed());
+        }
+        outcomes.extend(evaluation.finish());
+    };
+    let found = check::in_background(step, seed, advance).await;
+    StepResult {
+        given: outcomes.first().cloned(),
+        solved: outcomes.pop(),
+        findings: found.iter().map(|it| Finding::of(file, it)).collect(),
+    }
+}
+
+/// Evaluates a step with its own seeds.
+pub(super) fn evaluate(step: &Rc<Step>, file: &str, link: &Scope<LessonEditor>) -> Job {
+    let (step, file, link) = (Rc::clone(step), file.to_owned(), link.clone());
+    Job::spawn(async move {
+        let result = run(&step, &file, None).await;
+        link.send_message(Message::Evaluated(Box::new(result)));
+    })
+}
+
+fn seeds(step: &Step) -> Vec<Option<u64>> {
+    let others = check::other_seeds(step, SEEDS).map(Some);
+    std::iter::once(None).chain(others).collect()
+}
+
+impl Check {
+    /// Starts to check the draft's own lessons. Each step is checked until a seed gives an error.
+    pub(super) fn start(parsed: &Parsed, link: &Scope<LessonEditor>) -> Self {
+        let (mut steps, mut lessons) = (Vec::new(), Vec::new());
+        for entry in parsed.course.iter().flat_map(|course| &course.lessons) {
+            lessons.extend(
+                entry
+                    .file
+                    .clone()
+                    .map(|file| (file, Rc::clone(&entry.lesson))),
+            );
+            let all = entry.lesson.steps.iter();
+            steps.extend(all.filter_map(|step| Some((entry.file.clone()?, Rc::clone(step)))));
+        }
+        let total = steps.iter().map(|(_, step)| seeds(step).len()).sum();
+        let link = link.clone();
+        let job = Job::spawn(async move {
+            for (file, lesson) in lessons {
+                if lesson.has_formulas() {
+                    let finding = |it| Finding::of(&file, &check::Diagnostic::warning(it));
+                    let found = formula::warnings(&lesson).into_iter().map(finding);
+                    link.send_message(Message::Checked(0, found.collect()));
+                }
+            }
+            for (file, step) in steps {
+                let mut seeds = seeds(&step).into_iter();
+                let mut outcomes = Vec::new();
+                while let Some(seed) = seeds.next() {
+                    let result = run(&step, &file, seed).await;
+                    let mut found = result.findings;
+                    outcomes.extend(result.given);
+                    if seeds.len() == 0 {
+                        let warning = check::variety(&step, &outcomes);
+                        found.extend(warning.map(|it| Finding::of(&file, &it)));
+                    }
+                    let failed = found.iter().any(|finding| finding.is_error);
+                    let skipped = if failed { seeds.by_ref().count() } else { 0 };
+                    link.send_message(Message::Checked(1 + skipped, found));
+                }
+            }
+        });
+        let invalid = parsed.course.as_ref().err().into_iter();
+        Self {
+            job: Some(job),
+            done: 0,
+            total,
+            findings: invalid.chain(&parsed.warnings).cloned().collect(),
+            is_current: true,
+        }
+    }
+
+    pub(super) fn advance(&mut self, runs: usize, findings: Vec<Finding>) {
+        self.done += runs;
+        self.findings.extend(findings);
+    }
+
+    pub(super) const fn is_running(&self) -> bool {
+        self.job.is_some() && self.done < self.total
+    }
+
+    /// Whether the present text was checked to the end, without an error.
+    pub(super) fn has_passed(&self) -> bool {
+        self.is_current && !self.is_running() && self.findings.iter().all(|it| !it.is_error)
+    }
+
+    pub(super) fn stop(&mut self) {
+        if self.is_running() {
+            self.outdate();
+        }
+    }
+
+    pub(super) fn outdate(&mut self) {
+        (self.job, self.is_current) = (None, false);
+    }
+
+    fn summary(&self) -> String {
+        let errors = self.findings.iter().filter(|it| it.is_error).count();
+        let warnings = self.findings.len() - errors;
+        if self.is_running() {
+            t!("Checking…").into()
+        } else if self.done < self.total {
+            t!("The check was stopped before its end.").into()
+        } else if !self.is_current {
+            t!("The draft has changed since this check.").into()
+        } else if self.findings.is_empty() {
+            t!("The check found no problems.").into()
+        } else {
+            t!(
+                "The check found {errors:# error|# errors} and {warnings:# warning|# warnings}.",
+                errors,
+                warnings
+            )
+        }
+    }
+}
+
+/// The tab with the check's progress and findings.
+pub(super) fn panel(editor: &LessonEditor, link: &Scope<LessonEditor>) -> Html {
+    let check = &editor.check;
+    let label = match check.is_running() {
+        true => t!("Cancel"),
+        false => t!("Check again"),
+    };
+    html! {
+        <div class="draft-check">
+            <p class="hint">{ t!("Each step runs with its own seed and {seeds} others, to confirm its claims, figures and solution.", seeds = SEEDS) }</p>
+            <div class="draft-row">
+                <p role="status" class={classes!(check.has_passed().then_some("valid"))}>
+                    if check.has_passed() { { icon("check") } }
+                    { check.summary() }
+                </p>
+                <button type="button" class="button" onclick={link.callback(|_| Message::ToggleCheck)}>{ label }</button>
+            </div>
+            <progress hidden={!check.is_running()} aria-label={t!("Progress of the check")} max={check.total.max(1).to_string()} value={check.done.to_string()} />
+            { findings(&check.findings, &editor.store.draft.file, link) }
+        </div>
+    }
+}

@@ -1,0 +1,184 @@
+//! The lesson editor's Files tab: buttons that start a new draft, the draft's files, and earlier
+//! drafts.
+
+use super::store::MAX_EARLIER;
+use super::{LessonEditor, Message};
+use crate::browser::site;
+use crate::browser::tasks;
+use crate::widgets::lesson::buttons::copy_of;
+use js_sys::Uint8Array;
+use quorumscope_core::course::curriculum::{Bundle, Entry};
+use quorumscope_core::course::lesson::MAX_BYTES;
+use quorumscope_core::course::library;
+use quorumscope_core::engine::base::json::clipped;
+use quorumscope_core::t;
+use quorumscope_model::edit::lesson_draft::{LessonDraft, MAX_IMAGE, is_image};
+use wasm_bindgen_futures::JsFuture;
+use web_sys::{File, FileList, HtmlInputElement, HtmlSelectElement};
+use yew::html::Scope;
+use yew::prelude::*;
+
+pub(super) const IMAGE_TYPES: &str = ".png,.jpg,.jpeg,.gif,.webp,.svg";
+const ALL_TYPES: &str = ".md,.markdown,.txt,.png,.jpg,.jpeg,.gif,.webp,.svg";
+/// The most files that are read at once.
+const MAX_FILES: u32 = 200;
+
+/// What the editor does with the files that the author chose.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum Intent {
+    /// Open the files as a new draft.
+    Open,
+    /// Add the files to the current draft. Lesson files can be added only if the draft is a course.
+    Add,
+}
+
+/// Reads files, and hands them to the editor if all are valid.
+pub(super) fn read(list: &FileList, intent: Intent, link: &Scope<LessonEditor>) {
+    if list.length() > MAX_FILES {
+        let refusal = t!("Choose at most {most} files.", most = MAX_FILES);
+        return link.send_message(Message::ShowError(refusal));
+    }
+    let files: Vec<File> = (0..list.length())
+        .filter_map(|index| list.get(index))
+        .collect();
+    link.send_future(tasks::tracked(async move {
+        let mut read = Vec::new();
+        for file in files {
+            match content(&file).await {
+                Ok(content) => read.push((file.name(), content)),
+                Err(why) => {
+                    let name = clipped(&file.name());
+                    return Message::ShowError(t!(
+                        "{name} cannot be opened: {why}. The draft is unchanged.",
+                        name,
+                        why
+                    ));
+                }
+            }
+        }
+        Message::Read(intent, read)
+    }));
+}
+
+/// A file's text, or an image's `data:` URL.
+async fn content(file: &File) -> Result<String, String> {
+    let image = Bundle::image_type(&file.name());
+    let limit = image.map_or(MAX_BYTES, |_| MAX_IMAGE);
+    if file.size() > limit as f64 {
+        return Err(site::too_large(limit));
+    }
+    let unreadable = || t!("the browser cannot read it").to_owned();
+    let buffer = JsFuture::from(file.array_buffer()).await;
+    let bytes = Uint8Array::new(&buffer.map_err(|_| unreadable())?).to_vec();
+    match image {
+        Some(media_type) => site::data_url(media_type, &bytes).ok_or_else(unreadable),
+        None => Bundle::decode_file(&bytes).map_err(|problem| problem.to_string()),
+    }
+}
+
+/// A button that lets the author choose files.
+pub(super) fn picker(
+    label: &'static str,
+    accept: &'static str,
+    intent: Intent,
+    link: &Scope<LessonEditor>,
+) -> Html {
+    let link = link.clone();
+    let onchange = Callback::from(move |event: Event| {
+        let input: HtmlInputElement = event.target_unchecked_into();
+        if let Some(files) = input.files().filter(|files| files.length() > 0) {
+            read(&files, intent, &link);
+        }
+        // The same file can be chosen again.
+        input.set_value("");
+    });
+    html! { <label class="button">{ label }<input class="visually-hidden" type="file" multiple=true {accept} {onchange} /></label> }
+}
+
+pub(super) fn panel(editor: &LessonEditor, link: &Scope<LessonEditor>) -> Html {
+    let (draft, earlier) = (&editor.store.draft, &editor.store.earlier);
+    let accept = if editor.parsed.is_course {
+        ALL_TYPES
+    } else {
+        IMAGE_TYPES
+    };
+    html! {
+        <div class="draft-files">
+            <h3>{ t!("Start a new draft") }</h3>
+            <div class="draft-tools">
+                <button type="button" class="button" onclick={link.callback(|_| Message::Start(LessonDraft::default()))}>{ t!("New lesson") }</button>
+                <button type="button" class="button" onclick={link.callback(|_| Message::Start(LessonDraft::course()))}>{ t!("New course") }</button>
+                { picker(t!("Open files…"), ALL_TYPES, Intent::Open, link) }
+            </div>
+            <Chapters start={link.callback(Message::Start)} />
+            <h3>{ t!("Files of this draft") }</h3>
+            <ul>{ for draft.bundle.files.keys().map(|path| file(draft, path, link)) }</ul>
+            <div class="draft-tools">{ picker(t!("Add files…"), accept, Intent::Add, link) }</div>
+            <p class="hint">{ t!("You can also drop files here. An image may have 1 MB, and all images 2 MB together.") }</p>
+            if !earlier.is_empty() {
+                <h3>{ t!("Earlier drafts") }</h3>
+                <ul>{ for earlier.iter().enumerate().map(|(index, draft)| earlier_draft(index, draft, link)) }</ul>
+                <p class="hint">{ t!("This browser keeps the last {most}.", most = MAX_EARLIER) }</p>
+            }
+        </div>
+    }
+}
+
+/// A button of a list item; its accessible name includes the item's.
+fn command(label: &'static str, item: &str, message: Message, link: &Scope<LessonEditor>) -> Html {
+    html! { <button type="button" class="button" aria-label={format!("{label}: {item}")} onclick={link.callback(move |_| message.clone())}>{ label }</button> }
+}
+
+fn file(draft: &LessonDraft, path: &str, link: &Scope<LessonEditor>) -> Html {
+    html! {
+        <li key={path} class="draft-row">
+            <p>{ path.to_owned() }</p>
+            if !is_image(path) {
+                if path != draft.file { { command(t!("Edit"), path, Message::GoTo(path.into(), None), link) } }
+                { command(t!("Download"), path, Message::Download(path.into()), link) }
+            }
+            if path != draft.bundle.main { { command(t!("Remove"), path, Message::Remove(path.into()), link) } }
+        </li>
+    }
+}
+
+fn earlier_draft(index: usize, draft: &LessonDraft, link: &Scope<LessonEditor>) -> Html {
+    let (name, mut lines) = (&draft.bundle.main, draft.bundle.text().lines());
+    let title = lines.find_map(|line| line.strip_prefix("title:").or(line.strip_prefix("# ")));
+    html! {
+        <li class="draft-row">
+            <p>{ name.clone() }<br /><span class="hint">{ title.map(clipped) }</span></p>
+            { command(t!("Restore"), name, Message::Restore(index), link) }
+            { command(t!("Delete"), name, Message::Delete(index), link) }
+        </li>
+    }
+}
+
+#[derive(PartialEq, Properties)]
+struct ChaptersProps {
+    start: Callback<LessonDraft>,
+}
+
+/// The choice of a built-in chapter to copy.
+#[component]
+fn Chapters(props: &ChaptersProps) -> Html {
+    let (course, select) = (use_memo((), |()| library::course()), use_node_ref());
+    let onclick = {
+        let (select, start) = (select.clone(), props.start.clone());
+        Callback::from(move |_| {
+            let chosen = select.cast::<HtmlSelectElement>();
+            if let Some(copy) = chosen.and_then(|chosen| copy_of(&chosen.value())) {
+                start.emit(LessonDraft::of(copy));
+            }
+        })
+    };
+    let option = |(index, Entry { lesson, .. }): (usize, &Entry)| {
+        html! { <option value={lesson.id.clone()} selected={index == 0}>{ format!("{} · {}", index + 1, lesson.title) }</option> }
+    };
+    html! {
+        <div class="draft-row">
+            <select ref={select} aria-label={t!("Chapter to copy")}>{ for course.lessons.iter().enumerate().map(option) }</select>
+            <button type="button" class="button" {onclick}>{ t!("Edit a copy") }</button>
+        </div>
+    }
+}

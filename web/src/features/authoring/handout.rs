@@ -1,0 +1,286 @@
+//! The ways to hand out an instructor's lesson: link, files, frame, paper and SCORM package.
+
+mod paper;
+
+mod scorm;
+
+use crate::browser::{files, site, tasks, window};
+use crate::widgets::PageContext;
+use crate::widgets::lesson::copyable::Copyable;
+use crate::widgets::lesson::{assignment, package};
+use quorumscope_core::course::curriculum::{Bundle, Curriculum};
+use quorumscope_core::export::escape;
+use quorumscope_core::{t, text};
+use quorumscope_model::study::OwnLessons;
+use std::cell::Cell;
+use std::rc::Rc;
+use yew::prelude::*;
+
+/// The lessons to hand out.
+#[derive(Clone, PartialEq, Properties)]
+pub(crate) struct HandOutProps {
+    /// The page.
+    pub(crate) context: PageContext,
+    /// The lesson or course.
+    pub(crate) own: Rc<OwnLessons>,
+}
+
+/// Lessons that are ready to be handed out.
+struct Prepared {
+    /// Their files, with every image that could be found.
+    bundle: Bundle,
+    course: Curriculum,
+    /// The images that could not be found.
+    missing: Vec<String>,
+    /// The URL fragment that encodes the lessons; `None` if they are too large for a link.
+    fragment: Option<String>,
+}
+
+impl PartialEq for Prepared {
+    fn eq(&self, other: &Self) -> bool {
+        std::ptr::eq(self, other)
+    }
+}
+
+impl Prepared {
+    async fn of(own: &OwnLessons, withhold: bool) -> Result<Self, String> {
+        let mut bundle = package::with_images(own).await;
+        if withhold {
+            bundle = bundle.without_key().map_err(|error| error.to_string())?;
+        }
+        let course = bundle.open().map_err(|error| error.to_string())?;
+        Ok(Self {
+            missing: bundle.missing_images(),
+            fragment: bundle.fragment().ok(),
+            bundle,
+            course,
+        })
+    }
+}
+
+/// All ways to hand out a lesson or course.
+#[component]
+pub(crate) fn HandOut(props: &HandOutProps) -> Html {
+    let prepared = use_state(|| None::<Result<Rc<Prepared>, String>>);
+    let keyword = use_state(String::new);
+    let setter = prepared.setter();
+    let withhold = use_state(|| false);
+    use_effect_with(
+        (Rc::clone(&props.own), *withhold),
+        move |&(ref own, withhold)| {
+            let (own, current) = (Rc::clone(own), Rc::new(Cell::new(true)));
+            let wanted = Rc::clone(&current);
+            tasks::spawn(async move {
+                let result = Prepared::of(&own, withhold).await;
+                if wanted.get() {
+                    setter.set(Some(result.map(Rc::new)));
+                }
+            });
+            move || current.set(false)
+        },
+    );
+    let ways = match &*prepared {
+        None => html! { <p role="status">{ t!("Preparing the lesson…") }</p> },
+        Some(Err(error)) => html! {
+            <p class="warning bad" role="alert">{ t!("Correct this error before you hand the lesson out: {error}.", error) }</p>
+        },
+        Some(Ok(prepared)) => ways(props, prepared, &keyword),
+    };
+    let checked = *withhold;
+    let onchange = Callback::from(move |_: Event| withhold.set(!checked));
+    html! {
+        <div class="handout">
+            <section>
+                <label class="withhold"><input type="checkbox" {checked} {onchange} />{ t!("Withhold answers and explanations") }</label>
+                <p class="hint" hidden={!checked}>{ t!("Everything below now holds a copy without the key. Keep your own file: you need it for marking.") }</p>
+                { assignment::keyword_field(&keyword) }
+                <p class="hint">{ t!("For marked work. With a keyword, the link, the address, the frame and the SCORM packages ask students for their name and ID.") }</p>
+            </section>
+            { ways }
+        </div>
+    }
+}
+
+fn ways(props: &HandOutProps, prepared: &Rc<Prepared>, keyword: &str) -> Html {
+    let parameter = assignment::parameter(keyword);
+    let [first, further] = ["?", "&"].map(|sign| {
+        parameter
+            .as_ref()
+            .map(|it| format!("{sign}{it}"))
+            .unwrap_or_default()
+    });
+    let home = window::home();
+    let main = package::main_name(&prepared.bundle);
+    let named = format!(
+        "lesson={}{further}",
+        site::url(props.own.path.as_deref().unwrap_or(main))
+    );
+    let beside = format!("{}?{named}", home.as_deref().unwrap_or_default());
+    let framed = match &prepared.fragment {
+        Some(fragment) => format!("?embed=1{further}{fragment}"),
+        None => format!("?embed=1&{named}"),
+    };
+    html! {
+        <>
+            if !prepared.missing.is_empty() {
+                <p class="warning">{ t!("These images are missing, so students will not see them: {names}.", names = prepared.missing.join(", ")) }</p>
+            }
+            <section>
+                <h3>{ t!("As a link") }</h3>
+                { link(home.as_deref(), &first, prepared) }
+            </section>
+            <section>
+                <h3>{ t!("As a file") }</h3>
+                <p class="hint">{ t!("Students drop it on the page. If you host the page, put the file beside it and give them \
+                    the address below, which stays the same when you edit the file.") }</p>
+                <Downloads prepared={Rc::clone(prepared)} kinds={&[Download::Files][..]} />
+                <Copyable label={t!("Address of the file beside the page")} text={beside} button={t!("Copy the address")} />
+            </section>
+            if let Some(home) = &home {
+                <section>
+                    <h3>{ t!("In your own web page") }</h3>
+                    <p class="hint">{ match prepared.fragment {
+                        Some(_) => t!("Paste this HTML into your course site. It contains the lesson."),
+                        None => t!("Put the files beside the page, then paste this HTML into your course site."),
+                    } }</p>
+                    <Copyable label={t!("HTML of the frame")} text={frame(&format!("{home}{framed}"), &prepared.course.title)} button={t!("Copy the HTML")} />
+                </section>
+            }
+            <section>
+                <h3>{ t!("On paper") }</h3>
+                <paper::Paper prepared={Rc::clone(prepared)} own={Rc::clone(&props.own)} />
+            </section>
+            <section>
+                <h3>{ t!("In a learning management system") }</h3>
+                if scorm::is_possible() {
+                    <p class="hint">{ t!("Upload a SCORM package to your system, such as Moodle. It contains the page and the lesson, \
+                        needs no other server, and reports each answer. Its score is the share of steps done.") }</p>
+                    <Downloads prepared={Rc::clone(prepared)} kinds={&[Download::Scorm(&scorm::V1_2), Download::Scorm(&scorm::V2004)][..]} query={further.clone()} />
+                } else {
+                    <p class="warning">{ t!("The single-file version of this page cannot make a SCORM package. Open the lesson on a Quorumscope website.") }</p>
+                }
+            </section>
+        </>
+    }
+}
+
+fn link(home: Option<&str>, query: &str, prepared: &Prepared) -> Html {
+    let refusal = match (home, &prepared.fragment) {
+        (Some(home), Some(fragment)) => {
+            let link = format!("{home}{query}{fragment}");
+            return html! {
+                <>
+                    <p class="hint">{ t!("The link contains the whole lesson, so nothing is uploaded. After an edit, hand out the new link.") }</p>
+                    <Copyable key={link.clone()} label={t!("Link to the lesson")} text={link.clone()} button={t!("Copy the link")} is_main=true />
+                </>
+            };
+        }
+        (None, _) => text!(
+            "This page is a local file, so a link would not work for others. Hand out the lesson as a file."
+        ),
+        (_, None) => text!(
+            "The lesson is too large for a link, which holds 64 kB after compression. Use smaller images, or hand it out as a file."
+        ),
+    };
+    html! { <p class="warning">{ t(refusal) }</p> }
+}
+
+fn frame(address: &str, title: &str) -> String {
+    format!(
+        "<iframe src=\"{}\" width=\"100%\" height=\"600\" title=\"{}\" style=\"border:0\" allow=\"clipboard-write; fullscreen\"></iframe>",
+        escape(address),
+        escape(title)
+    )
+}
+
+/// A file that can be made of the lessons.
+#[derive(Clone, Copy, PartialEq)]
+enum Download {
+    Files,
+    Scorm(&'static scorm::Version),
+}
+
+impl Download {
+    fn label(self, prepared: &Prepared) -> String {
+        match self {
+            Self::Files if prepared.bundle.files.len() == 1 => t!("Download the file").into(),
+            Self::Files => t!("Download the files as a zip").into(),
+            Self::Scorm(version) => t!("Download for SCORM {version}", version = version.name),
+        }
+    }
+
+    /// Makes the file and offers it; returns what to tell the user.
+    async fn offer(self, prepared: &Prepared, query: &str) -> Result<String, String> {
+        let Prepared { bundle, course, .. } = prepared;
+        let (name, blob) = match self {
+            Self::Files if bundle.files.len() == 1 => {
+                let given = [bundle.text().into(), "text/markdown".into()];
+                let name = package::main_name(bundle).to_owned();
+                (name, files::call("blob", &given).await?)
+            }
+            Self::Files => {
+                let zip = package::zip(&package::lesson_files(bundle)).await?;
+                (format!("{}.zip", course.id), zip)
+            }
+            Self::Scorm(version) => {
+                let zip =
+                    package::zip(&scorm::files(version, bundle, course, query).await?).await?;
+                (format!("{}-scorm-{}.zip", course.id, version.name), zip)
+            }
+        };
+        let sure = files::call("keep", &[name.as_str().into(), blob]).await?;
+        Ok(match sure.is_truthy() {
+            true => t!("{name} was downloaded.", name),
+            false => t!(
+                "If {name} was not downloaded, open this page in a tab of its own.",
+                name
+            ),
+        })
+    }
+}
+
+#[derive(Clone, PartialEq, Properties)]
+struct DownloadsProps {
+    prepared: Rc<Prepared>,
+    kinds: &'static [Download],
+    /// What a SCORM package adds to the query that opens it.
+    #[prop_or_default]
+    query: AttrValue,
+}
+
+/// Buttons that download a file, and the outcome.
+#[component]
+fn Downloads(props: &DownloadsProps) -> Html {
+    let busy = use_state(|| false);
+    let outcome = use_state(|| Ok::<String, String>(String::new()));
+    let button = |kind: &'static Download| {
+        let (prepared, working, outcome) =
+            (Rc::clone(&props.prepared), busy.clone(), outcome.clone());
+        let query = props.query.clone();
+        let onclick = Callback::from(move |_: MouseEvent| {
+            if *working {
+                return;
+            }
+            working.set(true);
+            outcome.set(Ok(t!("Packing the files…").into()));
+            let (prepared, working, outcome) =
+                (Rc::clone(&prepared), working.clone(), outcome.clone());
+            let query = query.clone();
+            tasks::spawn(async move {
+                outcome.set(kind.offer(&prepared, &query).await);
+                working.set(false);
+            });
+        });
+        // A disabled button would lose the keyboard's focus.
+        html! { <button type="button" class="button" aria-disabled={busy.to_string()} {onclick}>{ kind.label(&props.prepared) }</button> }
+    };
+    html! {
+        <>
+            <div class="menu">{ for props.kinds.iter().map(button) }</div>
+            <p class="said" role="status">{ outcome.as_deref().unwrap_or_default() }</p>
+            if let Err(why) = &*outcome {
+                <p class="warning bad" role="alert">{ t!("The file could not be made: {why}.", why) }</p>
+            }
+        </>
+    }
+}

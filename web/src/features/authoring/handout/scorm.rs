@@ -1,0 +1,219 @@
+//! The files of a SCORM package: a copy of this page, an instructor's lessons, and a manifest.
+
+use crate::browser::{files, sandbox, site};
+use crate::widgets::lesson::package::{self, File};
+use quorumscope_core::course::curriculum::{Bundle, Curriculum};
+use quorumscope_core::export::escape;
+use quorumscope_core::systems::Absent;
+use quorumscope_core::t;
+use std::fmt::Write;
+
+/// What differs between the versions of SCORM.
+#[derive(PartialEq, Eq)]
+pub(super) struct Version {
+    pub(super) name: &'static str,
+    schema: &'static str,
+    /// The default namespace, and that of ADL.
+    namespaces: [&'static str; 2],
+    /// The XML attribute that marks a resource as reporting to the learning management system.
+    attribute: &'static str,
+    /// The sequencing rules of the item, and of the organization.
+    sequencing: [&'static str; 2],
+}
+
+pub(super) const V1_2: Version = Version {
+    name: "1.2",
+    schema: "1.2",
+    namespaces: [
+        "http://www.imsproject.org/xsd/imscp_rootv1p1p2",
+        "http://www.adlnet.org/xsd/adlcp_rootv1p2",
+    ],
+    attribute: "adlcp:scormtype",
+    sequencing: ["", ""],
+};
+
+pub(super) const V2004: Version = Version {
+    name: "2004",
+    schema: "2004 4th Edition",
+    namespaces: [
+        "http://www.imsglobal.org/xsd/imscp_v1p1",
+        "http://www.adlnet.org/xsd/adlcp_v1p3",
+    ],
+    attribute: "adlcp:scormType",
+    sequencing: SEQUENCING,
+};
+
+/// SCORM 2004 sequencing rules for the manifest's `item` and `organization`. Without them a
+/// learning management system may not launch the item automatically, and may count it as passed
+/// when the learner leaves.
+const SEQUENCING: [&str; 2] = [
+    r#"
+        <imsss:sequencing xmlns:imsss="http://www.imsglobal.org/xsd/imsss">
+          <imsss:deliveryControls completionSetByContent="true" objectiveSetByContent="true"/>
+        </imsss:sequencing>"#,
+    r#"
+      <imsss:sequencing xmlns:imsss="http://www.imsglobal.org/xsd/imsss">
+        <imsss:controlMode choice="true" flow="true"/>
+      </imsss:sequencing>"#,
+];
+
+/// The most characters of a title that the schema of SCORM 1.2 allows.
+const MAX_TITLE: usize = 200;
+const PAGE: &str = "index.html";
+/// The package's folder for the lessons.
+const LESSONS: &str = "lessons";
+/// The download limit for one of the site's files.
+const MAX_FILE_BYTES: usize = 100_000_000;
+
+/// Whether the page can download its own files: the single-file version has none.
+pub(super) fn is_possible() -> bool {
+    site::is_served() && crate::browser::loader::parts_folder().is_some()
+}
+
+/// All files of the package.
+pub(super) async fn files(
+    version: &Version,
+    bundle: &Bundle,
+    course: &Curriculum,
+    query: &str,
+) -> Result<Vec<File>, String> {
+    let worker = download("sw.js").await?;
+    let names = site_files(&String::from_utf8_lossy(&worker));
+    let mut names = names.ok_or(t!("this copy of the page has no list of its files"))?;
+    if !runs_code(course) {
+        names.retain(|name| !sandbox::FILES.iter().any(|file| name.ends_with(file)));
+    }
+    let script = files::call("lms_script", &[]).await?;
+    let script = script.as_string().unwrap_or_default();
+    let main = site::url(&format!("{LESSONS}/{}", package::main_name(bundle)));
+    let start = escape(&format!("?lesson={main}{query}"));
+    let element = format!(
+        r#"<script src="lms.js" data-scorm="{}" data-course="{}" data-start="{start}"></script>"#,
+        version.name,
+        escape(&course.id)
+    );
+    let mut all: Vec<File> = vec![
+        (PAGE.into(), page(&names, &element).await?.into()),
+        ("lms.js".into(), script.into()),
+    ];
+    for name in names.into_iter().filter(|name| name != PAGE) {
+        let bytes = download(&name).await?;
+        all.push((name, bytes));
+    }
+    let lessons = package::lesson_files(bundle).into_iter();
+    all.extend(lessons.map(|(path, bytes)| (format!("{LESSONS}/{path}"), bytes)));
+    let urls: Vec<String> = all.iter().map(|(path, _)| site::url(path)).collect();
+    let manifest = manifest(version, course, &start, &urls);
+    all.insert(0, ("imsmanifest.xml".into(), manifest.into()));
+    Ok(all)
+}
+
+/// Whether a lesson runs the system `own`, loaded or not.
+fn runs_code(course: &Curriculum) -> bool {
+    let steps = course.lessons.iter().flat_map(|entry| &entry.lesson.steps);
+    steps
+        .flat_map(|step| &step.runs)
+        .any(|run| match run.scenario() {
+            Ok(scenario) => scenario.spec.name == sandbox::SYSTEM,
+            Err(error) => matches!(
+                error.problem.absent,
+                Some(Absent::System(sandbox::SYSTEM) | Absent::Whole(sandbox::SYSTEM))
+            ),
+        })
+}
+
+async fn download(name: &str) -> Result<Vec<u8>, String> {
+    let bytes = site::download(name, MAX_FILE_BYTES).await;
+    bytes.map_err(|why| format!("{name}: {why}"))
+}
+
+/// The paths of the site's files, from the two lists that the build writes into the service worker.
+fn site_files(worker: &str) -> Option<Vec<String>> {
+    let list = |start: &str| {
+        let line = worker.lines().find_map(|line| line.strip_prefix(start))?;
+        line.trim_end().strip_suffix(';')
+    };
+    let mut names: Vec<String> = serde_json::from_str(list("const FILES = ")?).ok()?;
+    let lazy: Vec<(String, u64)> = serde_json::from_str(list("const LAZY = ")?).ok()?;
+    names.extend(lazy.into_iter().map(|(name, _)| name));
+    (!names.is_empty()).then_some(names)
+}
+
+/// Downloads the `index.html` of the same release as the files in `names`, and inserts `element`
+/// before its first script.
+async fn page(names: &[String], element: &str) -> Result<String, String> {
+    let folder = names.iter().find_map(|name| name.split_once('/'));
+    let folder = folder.map_or("", |(folder, _)| folder);
+    // The service worker serves `index.html` from its cache, which may hold an earlier release.
+    for path in [PAGE, ""] {
+        let bytes = download(path).await?;
+        let page = String::from_utf8_lossy(&bytes);
+        if page.contains(folder) {
+            return Ok(page.replacen("<script", &format!("{element}<script"), 1));
+        }
+    }
+    Err(t!("the site has changed, so reload the page").into())
+}
+
+/// The SCORM manifest; `start` is the escaped query that opens the lessons. All lessons form one
+/// item, because a learning management system may take the best of several items as the grade.
+fn manifest(version: &Version, course: &Curriculum, start: &str, urls: &[String]) -> String {
+    let mut files = String::new();
+    for url in urls {
+        let _ = writeln!(files, r#"      <file href="{}"/>"#, escape(url));
+    }
+    let Version {
+        schema,
+        attribute,
+        namespaces: [default, adl],
+        sequencing: [delivery, flow],
+        ..
+    } = version;
+    let title = escape(&course.title.chars().take(MAX_TITLE).collect::<String>());
+    let id = course
+        .id
+        .replace(|sign: char| !sign.is_ascii_alphanumeric(), "-");
+    format!(
+        r#"<?xml version="1.0" encoding="UTF-8"?>
+<manifest identifier="quorumscope-{id}" version="1" xmlns="{default}" xmlns:adlcp="{adl}">
+  <metadata>
+    <schema>ADL SCORM</schema>
+    <schemaversion>{schema}</schemaversion>
+  </metadata>
+  <organizations default="course">
+    <organization identifier="course">
+      <title>{title}</title>
+      <item identifier="lessons" identifierref="page" parameters="{start}">
+        <title>{title}</title>{delivery}
+      </item>{flow}
+    </organization>
+  </organizations>
+  <resources>
+    <resource identifier="page" type="webcontent" {attribute}="sco" href="{PAGE}">
+{files}    </resource>
+  </resources>
+</manifest>
+"#
+    )
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_long_title_is_cut_before_it_is_escaped() {
+        let mut course = quorumscope_core::course::library::course();
+        course.title = "ä&".repeat(150);
+        let title = format!("<title>{}</title>", "ä&amp;".repeat(100));
+        assert_eq!(manifest(&V1_2, &course, "", &[]).matches(&title).count(), 2);
+    }
+
+    #[test]
+    fn the_files_come_from_both_lists_of_a_built_service_worker() {
+        let built = "const FILES = [\"a.js\"];\r\nconst LAZY = [[\"0f/b.wasm\",3]];\r\n";
+        assert_eq!(site_files(built).unwrap(), ["a.js", "0f/b.wasm"]);
+        assert_eq!(site_files("const FILES = [];\nconst LAZY = [];"), None);
+        assert_eq!(site_files("<!doctype html>"), None);
+    }
+}

@@ -1,0 +1,545 @@
+//! The lesson editor: a dialog with the Markdown source beside a live preview, a check and the files.
+//!
+//! The draft is saved on every change, so the dialog can be closed at any time to set up a run.
+
+mod checking;
+mod files;
+mod frame;
+mod handout;
+mod parsed;
+mod preview;
+mod reference;
+mod source;
+mod store;
+
+use crate::browser;
+use crate::browser::tasks;
+use crate::features::{Feature, Slot};
+use crate::widgets::PageContext;
+use crate::widgets::dialog::show;
+use checking::{Check, Job, StepResult};
+use files::Intent;
+use gloo_timers::callback::Timeout;
+use parsed::{Finding, Parsed};
+use quorumscope_core::course::curriculum::Bundle;
+use quorumscope_core::t;
+use quorumscope_model::action::{Change, Navigation, UiAction};
+use quorumscope_model::edit::lesson_draft::{Added, LessonDraft, is_image};
+use quorumscope_model::edit::lesson_text::{self, Capture, Outline, Section, StepKind, TextEdit};
+use quorumscope_model::study::CourseAction;
+use quorumscope_model::ui::{BottomPanel, Dialog};
+use quorumscope_model::view::View;
+use store::Store;
+use yew::html::Scope;
+use yew::prelude::*;
+
+pub(super) struct Entry;
+
+impl Feature for Entry {
+    fn view(&self, slot: Slot, context: &PageContext) -> Option<Html> {
+        (slot == Slot::Dialogs).then(|| html! { <OnDemand ..context.clone() /> })
+    }
+}
+
+/// The source is parsed after this many milliseconds without typing.
+const PARSE_AFTER: u32 = 250;
+
+/// The editor's tabs. A wide window always shows the source, and so has no `Source` tab.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Tab {
+    Source,
+    Preview,
+    Check,
+    Files,
+    Format,
+    HandOut,
+}
+
+/// The editor component's messages.
+#[derive(Clone)]
+enum Message {
+    Show(Tab),
+    Typed(String),
+    /// A command has changed the text.
+    Edited(String),
+    CaretMoved,
+    /// Typing has paused.
+    Idle,
+    /// Another tab has saved a draft.
+    Follow,
+    /// Opens a file of the draft, at a line and column.
+    GoTo(String, Option<(usize, usize)>),
+    /// Moves the caret to the next section, or to the previous one.
+    MoveSection(bool),
+    ToggleSteps,
+    AddStep(StepKind),
+    UseRun,
+    Evaluated(Box<StepResult>),
+    ToggleCheck,
+    /// The number of check runs just finished or skipped, and their findings.
+    Checked(usize, Vec<Finding>),
+    Start(LessonDraft),
+    Restore(usize),
+    Delete(usize),
+    Keep(LessonDraft),
+    Read(Intent, Vec<(String, String)>),
+    Remove(String),
+    Put(String, String),
+    Download(String),
+    ShowStatus(String),
+    ShowError(String),
+    Try,
+    Dismiss,
+}
+
+/// The result of the last command.
+#[derive(Default)]
+struct Report {
+    text: String,
+    is_error: bool,
+    undo: Option<Message>,
+}
+
+/// A text area operation deferred until after the next render, when it is visible and up to date.
+enum Pending {
+    Edit(TextEdit),
+    /// Moves the caret to this offset; the flag also focuses the text area.
+    Caret(usize, bool),
+    /// Scrolls to the caret.
+    Reveal,
+}
+
+/// The dialog's state.
+struct LessonEditor {
+    dialog: NodeRef,
+    area: NodeRef,
+    store: Store,
+    _other_tabs: Option<gloo_events::EventListener>,
+    parsed: Parsed,
+    /// The caret's byte offset, and its section.
+    caret: usize,
+    section: Section,
+    /// The result of that section's runs, and the job that computes it.
+    result: Option<StepResult>,
+    job: Option<Job>,
+    check: Check,
+    tab: Tab,
+    shows_steps: bool,
+    /// Set while the text is newer than `parsed`.
+    timer: Option<Timeout>,
+    pending: Option<Pending>,
+    report: Report,
+    /// The files last opened with "Try it as a student"; editing those reopens the draft.
+    tried: Option<Bundle>,
+    /// Whether the page shows a button to reopen the editor while it is closed.
+    offers_return: bool,
+}
+
+/// Creates the editor when it is first opened, and keeps it with its undo history from then on.
+#[component]
+fn OnDemand(context: &PageContext) -> Html {
+    let wanted = use_memo((), |()| std::cell::Cell::new(false));
+    wanted.set(wanted.get() || is_open(context));
+    html! { if wanted.get() { <LessonEditor ..context.clone() /> } }
+}
+
+fn is_open(context: &PageContext) -> bool {
+    context.view.ui.dialogs.open == Some(Dialog::LessonEditor)
+}
+
+impl Component for LessonEditor {
+    type Message = Message;
+    type Properties = PageContext;
+
+    fn create(ctx: &Context<Self>) -> Self {
+        let link = ctx.link().clone();
+        let store = Store::load();
+        let mut editor = Self {
+            _other_tabs: store::watch(move || link.send_message(Message::Follow)),
+            dialog: NodeRef::default(),
+            area: NodeRef::default(),
+            parsed: Parsed::of(&store.draft, None),
+            store,
+            caret: 0,
+            section: Section::Introduction,
+            result: None,
+            job: None,
+            check: Check::default(),
+            tab: Tab::Source,
+            shows_steps: false,
+            timer: None,
+            pending: None,
+            report: Report::default(),
+            tried: None,
+            offers_return: true,
+        };
+        editor.open(ctx);
+        editor
+    }
+
+    fn changed(&mut self, ctx: &Context<Self>, before: &PageContext) -> bool {
+        let (was, is) = (is_open(before), is_open(ctx.props()));
+        match (was, is) {
+            (false, true) => self.open(ctx),
+            (true, false) => {
+                self.job = None;
+                self.check.stop();
+            }
+            _ => {}
+        }
+        was || is || before.view.ui.mode.hides_faults != ctx.props().view.ui.mode.hides_faults
+    }
+
+    fn update(&mut self, ctx: &Context<Self>, message: Message) -> bool {
+        let link = ctx.link();
+        match message {
+            Message::Show(tab) => self.show(tab, link),
+            Message::Typed(text) => self.typed(text, link),
+            Message::Edited(text) => {
+                self.typed(text, link);
+                self.parse_if_pending(link);
+                self.pending = Some(Pending::Reveal);
+            }
+            Message::CaretMoved => return self.follow_caret(link),
+            Message::Idle => self.parse(link),
+            Message::GoTo(file, position) => self.go_to(file, position, link),
+            Message::MoveSection(forward) => self.move_section(forward, link),
+            Message::ToggleSteps => self.shows_steps ^= true,
+            Message::AddStep(kind) => {
+                self.shows_steps = false;
+                self.edit(lesson_text::add_step(self.text(), self.caret, kind));
+            }
+            Message::UseRun => {
+                let capture = capture(&ctx.props().view);
+                self.edit(lesson_text::use_capture(self.text(), self.caret, &capture));
+            }
+            Message::Evaluated(result) => self.result = Some(*result),
+            Message::ToggleCheck if self.check.is_running() => self.check.stop(),
+            Message::ToggleCheck => {
+                self.parse_if_pending(link);
+                self.check = Check::start(&self.parsed, link);
+            }
+            Message::Checked(runs, findings) => self.check.advance(runs, findings),
+            Message::Follow => self.follow_other_tab(link),
+            Message::Start(draft) => self.start(draft, link),
+            Message::Restore(index) => {
+                if let Some(draft) = self.store.take_earlier(index) {
+                    self.start(draft, link);
+                }
+            }
+            Message::Delete(index) => {
+                let undo = self.store.take_earlier(index).map(Message::Keep);
+                self.show_status(t!("The earlier draft is deleted."), undo);
+            }
+            Message::Keep(draft) => {
+                self.store.keep_earlier(draft);
+                self.report = Report::default();
+            }
+            Message::Read(intent, files) => self.receive(intent, files, link),
+            Message::Remove(name) => {
+                let content = self.change_files(|draft| draft.remove(&name), link);
+                let text = t!("{name} is removed.", name);
+                self.show_status(&text, content.map(|content| Message::Put(name, content)));
+            }
+            Message::Put(path, content) => self.change_files(|it| it.set(&path, content), link),
+            Message::Download(path) => self.download(&path, link),
+            Message::ShowStatus(text) => self.show_status(&text, None),
+            Message::ShowError(text) => self.show_error(&text),
+            Message::Try => self.try_out(ctx),
+            Message::Dismiss => self.offers_return = false,
+        }
+        true
+    }
+
+    fn view(&self, ctx: &Context<Self>) -> Html {
+        frame::frame(self, ctx)
+    }
+
+    fn rendered(&mut self, ctx: &Context<Self>, _: bool) {
+        show(&self.dialog, is_open(ctx.props()));
+        match (self.pending.take(), self.area.cast()) {
+            (Some(Pending::Edit(edit)), Some(area)) => {
+                source::apply(&area, self.text(), &edit);
+                ctx.link().send_message(Message::Edited(area.value()));
+            }
+            (Some(Pending::Caret(at, focus)), Some(area)) => {
+                source::place_caret(&area, self.text(), at, focus);
+            }
+            (Some(Pending::Reveal), Some(area)) => {
+                source::reveal(&area, self.text(), self.caret);
+            }
+            _ => {}
+        }
+        frame::keep_focus(&self.dialog);
+    }
+}
+
+/// Captures the current scenario, playback time and open view, for use in a lesson step.
+fn capture(view: &View) -> Capture {
+    let name = match view.ui.bottom.panel {
+        BottomPanel::SpaceTime | BottomPanel::Both => "spacetime",
+        BottomPanel::Table => "ledger",
+        BottomPanel::Chart(_) | BottomPanel::Hidden => {
+            view.chart().map_or("stage", |chart| chart.name)
+        }
+    };
+    let event = view.selection().event;
+    Capture::new(&view.scenario, view.preset, view.present.now, event, name)
+}
+
+impl LessonEditor {
+    fn text(&self) -> &str {
+        self.store.draft.text()
+    }
+
+    /// Loads the files to edit. Playback pauses, so that a captured time does not move.
+    fn open(&mut self, ctx: &Context<Self>) {
+        let (context, link) = (ctx.props(), ctx.link());
+        if context.view.clock.playing {
+            context.act.emit(Navigation::Toggle.into());
+        }
+        (self.report, self.offers_return) = (Report::default(), true);
+        if self.store.refresh() {
+            self.reset(link);
+        }
+        let files = context.view.ui.dialogs.lesson_to_edit.as_deref();
+        let files = files.filter(|files| self.tried.as_ref() != Some(files));
+        let draft = files.cloned().map(LessonDraft::of);
+        match draft.filter(|draft| draft.bundle != self.store.draft.bundle) {
+            Some(draft) => self.start(draft, link),
+            None => self.parse(link),
+        }
+        self.pending = Some(Pending::Caret(self.caret, false));
+    }
+
+    fn follow_other_tab(&mut self, link: &Scope<Self>) {
+        if self.store.follow() {
+            self.reset(link);
+        }
+    }
+
+    fn show(&mut self, tab: Tab, link: &Scope<Self>) {
+        self.tab = tab;
+        self.parse_if_pending(link);
+        match tab {
+            Tab::Source => self.pending = Some(Pending::Caret(self.caret, false)),
+            Tab::Check if !self.check.is_current => self.check = Check::start(&self.parsed, link),
+            _ => {}
+        }
+    }
+
+    fn show_status(&mut self, text: &str, undo: Option<Message>) {
+        self.report = Report {
+            text: text.into(),
+            is_error: false,
+            undo,
+        };
+    }
+
+    fn show_error(&mut self, text: &str) {
+        self.show_status(text, None);
+        self.report.is_error = true;
+    }
+
+    fn typed(&mut self, text: String, link: &Scope<Self>) {
+        if text != self.text() {
+            let file = self.store.draft.file.clone();
+            self.store.draft.set(&file, text);
+            self.store.save_texts();
+            self.report = Report::default();
+            self.check.outdate();
+            let link = link.clone();
+            let idle = move || link.send_message(Message::Idle);
+            self.timer = Some(Timeout::new(PARSE_AFTER, idle));
+        }
+        self.follow_caret(link);
+    }
+
+    /// Reads the caret from the text area; whether it entered another section.
+    fn follow_caret(&mut self, link: &Scope<Self>) -> bool {
+        let caret = self.area.cast().and_then(|area| source::caret(&area));
+        let caret = caret.filter(|_| self.pending.is_none());
+        caret.is_some_and(|units| {
+            self.move_caret(lesson_text::byte_offset(self.text(), units), link)
+        })
+    }
+
+    fn move_caret(&mut self, caret: usize, link: &Scope<Self>) -> bool {
+        self.caret = caret;
+        let section = Outline::of(self.text()).section_at(caret);
+        let entered = section != self.section;
+        if entered {
+            (self.section, self.result) = (section, None);
+            self.parse(link);
+        }
+        entered
+    }
+
+    /// Parses the draft, and evaluates the step at the caret in the background.
+    fn parse(&mut self, link: &Scope<Self>) {
+        self.timer = None;
+        self.parsed = Parsed::of(&self.store.draft, self.parsed.document.take());
+        let step = self.parsed.step(self.section);
+        self.job = step.map(|step| checking::evaluate(step, &self.store.draft.file, link));
+    }
+
+    fn parse_if_pending(&mut self, link: &Scope<Self>) {
+        if self.timer.is_some() {
+            self.parse(link);
+        }
+    }
+
+    /// Resets the caret and the parse results after another text was opened.
+    fn reset(&mut self, link: &Scope<Self>) {
+        (self.caret, self.section) = (0, Section::Introduction);
+        (self.parsed.document, self.result) = (None, None);
+        self.pending = Some(Pending::Caret(0, false));
+        self.parse(link);
+    }
+
+    fn go_to(&mut self, file: String, position: Option<(usize, usize)>, link: &Scope<Self>) {
+        if file != self.store.draft.file && self.store.draft.bundle.files.contains_key(&file) {
+            self.store.draft.file = file;
+            self.store.save_texts();
+            self.reset(link);
+        }
+        let units = quorumscope_model::edit::draft::caret(self.text(), position.unwrap_or((1, 1)));
+        self.move_caret(lesson_text::byte_offset(self.text(), units as u32), link);
+        self.pending = Some(Pending::Caret(self.caret, true));
+        if self.tab != Tab::Check || frame::is_narrow() {
+            self.tab = Tab::Source;
+        }
+    }
+
+    fn move_section(&mut self, forward: bool, link: &Scope<Self>) {
+        let starts: Vec<usize> = Outline::of(self.text()).starts().collect();
+        let next = starts.partition_point(|start| *start <= self.caret);
+        let index = if forward {
+            next
+        } else {
+            next.saturating_sub(2)
+        };
+        if let Some(start) = starts.get(index) {
+            self.move_caret(*start, link);
+            self.pending = Some(Pending::Caret(*start, false));
+        }
+    }
+
+    fn edit(&mut self, edit: TextEdit) {
+        (self.pending, self.tab) = (Some(Pending::Edit(edit)), Tab::Source);
+    }
+
+    /// Replaces the draft. If the old draft has changes, it is added to the list of earlier drafts.
+    fn start(&mut self, draft: LessonDraft, link: &Scope<Self>) {
+        let name = draft.bundle.main.clone();
+        match self.store.replace(draft) {
+            true => self.show_status(
+                &t!(
+                    "{name} is open. Your previous draft is kept under \"Files\".",
+                    name
+                ),
+                Some(Message::Restore(0)),
+            ),
+            false => self.show_status(&t!("{name} is open.", name), None),
+        }
+        (self.check, self.tab, self.tried) = (Check::default(), Tab::Source, None);
+        self.reset(link);
+    }
+
+    fn change_files<R>(
+        &mut self,
+        change: impl FnOnce(&mut LessonDraft) -> R,
+        link: &Scope<Self>,
+    ) -> R {
+        let file = self.store.draft.file.clone();
+        let result = change(&mut self.store.draft);
+        self.store.save();
+        self.report = Report::default();
+        self.check.outdate();
+        match file == self.store.draft.file {
+            true => self.parse(link),
+            false => self.reset(link),
+        }
+        result
+    }
+
+    /// Opens files as a new draft, or adds them to this one.
+    fn receive(&mut self, intent: Intent, files: Vec<(String, String)>, link: &Scope<Self>) {
+        let has_text = files.iter().any(|(name, _)| !is_image(name));
+        if intent == Intent::Open || has_text && !self.parsed.is_course {
+            return match LessonDraft::open(files) {
+                Ok(Some(draft)) => self.start(draft, link),
+                Ok(None) => {
+                    self.show_error(t!("Choose a Markdown file, with its images if it has any."));
+                }
+                Err(why) => self.show_error(&t!("The files cannot be opened: {why}.", why)),
+            };
+        }
+        let (mut draft, mut links) = (self.store.draft.clone(), Vec::new());
+        let description = t!("Describe the image");
+        let folder = Bundle::image_path(&draft.file, "").unwrap_or_default();
+        for (name, content) in &files {
+            match draft.add(name, content) {
+                Ok(Added::New(path)) if is_image(&path) => {
+                    let path = path.strip_prefix(&folder).unwrap_or(&path);
+                    links.push(format!("![{description}]({path})"));
+                }
+                Ok(Added::New(path)) if draft.file == draft.bundle.main => {
+                    links.push(format!("- [{path}]({path})"));
+                }
+                Ok(_) => {}
+                Err(why) => {
+                    return self.show_error(&t!("{name} cannot be added: {why}.", name, why));
+                }
+            }
+        }
+        self.change_files(|old| *old = draft, link);
+        if !links.is_empty() {
+            let caret = if has_text { usize::MAX } else { self.caret };
+            let (links, selected) = (links.join("\n\n"), if has_text { "" } else { description });
+            self.edit(lesson_text::add_paragraph(
+                self.text(),
+                caret,
+                &links,
+                selected,
+            ));
+        }
+    }
+
+    fn download(&self, path: &str, link: &Scope<Self>) {
+        let files = &self.store.draft.bundle.files;
+        let (text, is_all) = (files.get(path).cloned(), files.len() == 1);
+        let name = path.rsplit('/').next().unwrap_or(path).to_owned();
+        link.send_future(tasks::tracked(async move {
+            match browser::source::download(&name, &text.unwrap_or_default()).await {
+                Ok(true) if is_all => Message::ShowStatus(t!("Saved {name}.", name)),
+                Ok(true) => Message::ShowStatus(t!(
+                    "Saved {name}. Keep it in one folder with the draft's other files.",
+                    name
+                )),
+                Ok(false) => Message::ShowStatus(
+                    t!("If this frame blocked the download, copy the text.").into(),
+                ),
+                Err(why) => Message::ShowError(t!("{name} cannot be saved: {why}.", name, why)),
+            }
+        }));
+    }
+
+    /// Opens the draft in the player, at the step of the caret; or else shows its error.
+    fn try_out(&mut self, ctx: &Context<Self>) {
+        self.parse_if_pending(ctx.link());
+        if let Err(error) = self.parsed.course.clone() {
+            self.go_to(error.file, error.position, ctx.link());
+            return self.show_error(t!("Correct the error first."));
+        }
+        let lesson = self.parsed.lesson().map_or("", |lesson| &lesson.id);
+        let step = match self.section {
+            Section::Step(index) if !lesson.is_empty() => index + 1,
+            _ => 0,
+        };
+        self.tried = Some(self.parsed.own.bundle.clone());
+        let load = CourseAction::Load(self.parsed.own.clone(), lesson.into(), step);
+        ctx.props().act.emit(UiAction::ShowDialog(None).into());
+        ctx.props().act.emit(Change::Study(load).into());
+    }
+}

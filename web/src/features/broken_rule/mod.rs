@@ -1,0 +1,184 @@
+//! The banner shown when a protocol rule is removed, and the exercise (`Challenge`) in which the
+//! user injects faults to exploit that.
+
+use crate::browser::files::pause;
+use crate::browser::icons::icon;
+use crate::browser::window::deadline;
+use crate::features::{Feature, Slot};
+use crate::widgets::PageContext;
+use crate::widgets::rules::{CHALLENGE, challenge, offers_challenges};
+use quorumscope_core::engine::model::removable::{self, RemovableRule};
+use quorumscope_core::engine::scenario::Scenario;
+use quorumscope_core::t;
+use quorumscope_model::action::{Action, Edit, UiAction};
+use quorumscope_model::edit::rules;
+use quorumscope_model::run::challenge::{Evaluation, Verdict};
+use quorumscope_model::text::ms;
+use quorumscope_model::ui::Dialog;
+use quorumscope_model::view::View;
+use std::rc::Rc;
+use wasm_bindgen_futures::spawn_local;
+use yew::prelude::*;
+
+pub(super) struct Entry;
+
+impl Feature for Entry {
+    fn view(&self, slot: Slot, context: &PageContext) -> Option<Html> {
+        (slot == Slot::Banner).then(|| banner(context))
+    }
+}
+
+/// The time slice for checking an attempt, in milliseconds.
+const SLICE: f64 = 8.0;
+
+/// The banner, if a protocol rule is removed. It does not name the rule while faults are hidden.
+fn banner(context: &PageContext) -> Html {
+    let (ui, scenario) = (&context.view.ui, &context.view.scenario);
+    let Some(name) = removable::removed(&scenario.settings) else {
+        return Html::default();
+    };
+    let title = (!ui.mode.hides_faults).then(|| match rules::removed(scenario) {
+        Some(rule) => t!(
+            "{title} (removed: {rule})",
+            title = rule.title,
+            rule = rule.term
+        ),
+        None => name.into(),
+    });
+    let rule = rules::removed(scenario).filter(|_| offers_challenges(context));
+    let is_playing = ui.side.expanded.contains(&CHALLENGE);
+    let is_compared = ui.comparison == Some(rules::restored());
+    // A run with notes already shows its violation.
+    let offers_comparison = rule.is_some() && (is_compared || !context.view.notes.is_empty());
+    let compare = context.on(UiAction::Compare((!is_compared).then(rules::restored)));
+    let act = context.act.clone();
+    let restore = Callback::from(move |_: MouseEvent| {
+        act.emit(UiAction::Expand(CHALLENGE, false).into());
+        if is_compared {
+            act.emit(UiAction::Compare(None).into());
+        }
+        act.emit(Action::Edit(Edit::standalone(|it| {
+            rules::without(it, None)
+        })));
+    });
+    html! {
+        <section class="broken-protocol" aria-label={t!("Broken protocol")}>
+            <div class="broken-row">
+                <p role="status" title={title.clone()}><b>{ icon("broken") }{ t!("Broken protocol") }</b>{ " " }{ title }</p>
+                if offers_comparison {
+                    <button type="button" class="button" aria-pressed={is_compared.to_string()} onclick={compare}>{ t!("Compare with the rule") }</button>
+                } else if let Some(rule) = rule.filter(|_| !is_playing && !ui.mode.embed) {
+                    <button type="button" class="button" onclick={challenge(context, rule)}>{ t!("Try to break it") }</button>
+                }
+                if !ui.mode.locked && !ui.mode.hides_faults {
+                    <button type="button" class="button" onclick={restore}>{ t!("Restore the rule") }</button>
+                }
+            </div>
+            if let Some(rule) = rule.filter(|_| is_playing) {
+                <Challenge key={rule.name} context={context.clone()} {rule} />
+            }
+        </section>
+    }
+}
+
+#[derive(PartialEq, Properties)]
+struct Props {
+    context: PageContext,
+    rule: &'static RemovableRule,
+}
+
+/// The exercise of breaking the protocol without `rule`: its goal or verdict, and buttons for a
+/// hint and the solution.
+#[component]
+fn Challenge(Props { context, rule }: &Props) -> Html {
+    let (view, hinted) = (&context.view, use_state(|| false));
+    let verdict = use_verdict(&view.scenario, rule.property);
+    let (class, text) = challenge_status(view, rule, verdict);
+    let (is_hinted, hint) = (*hinted, Callback::from(move |_| hinted.set(!*hinted)));
+    let show = UiAction::ShowDialog(Some(Dialog::Counterexample { searches: false }));
+    html! {
+        <div class={classes!("challenge", class)}>
+            <div class="broken-row">
+                <p id={CHALLENGE} role="status" tabindex="-1">{ text }</p>
+                <button type="button" class="button" aria-expanded={is_hinted.to_string()} onclick={hint}>{ t!("Hint") }</button>
+                <button type="button" class="button" aria-haspopup="dialog" onclick={context.on(show)}>{ t!("Show me") }</button>
+                <button type="button" class="button" onclick={context.on(UiAction::Expand(CHALLENGE, false))}>{ t!("End the challenge") }</button>
+            </div>
+            <p class="clue" role="status">if is_hinted { { t(rule.hint) } }</p>
+        </div>
+    }
+}
+
+/// Checks the attempt in the background; `None` until that is done.
+#[hook]
+fn use_verdict(scenario: &Rc<Scenario>, property: &'static str) -> Option<Verdict> {
+    let checked = use_state(|| None::<(Rc<Scenario>, Verdict)>);
+    let set_verdict = checked.setter();
+    use_effect_with(Rc::clone(scenario), move |attempt| {
+        let (attempt, wanted) = (Rc::clone(attempt), Rc::new(()));
+        let alive = Rc::downgrade(&wanted);
+        spawn_local(async move {
+            let mut judging = Evaluation::new(&attempt, rules::without(&attempt, None), property);
+            while alive.strong_count() > 0 {
+                let stop = deadline(SLICE);
+                if let Some(verdict) = judging.advance(&mut || !stop.passed()) {
+                    return set_verdict.set(Some((attempt, verdict)));
+                }
+                pause().await;
+            }
+        });
+        move || drop(wanted)
+    });
+    let current = checked.as_ref().filter(|(attempt, _)| attempt == scenario);
+    current.map(|(_, verdict)| *verdict)
+}
+
+/// The CSS class and status text. The verdict appears once playback reaches it.
+fn challenge_status(
+    view: &View,
+    rule: &RemovableRule,
+    verdict: Option<Verdict>,
+) -> (&'static str, String) {
+    let some = view.scenario.spec.property_title(rule.property);
+    let reached = |at| view.present.now >= at || view.is_over();
+    match verdict {
+        Some(Verdict::Won(at)) if reached(at) && view.scenario.script.is_empty() => (
+            "won",
+            t!(
+                "No fault is needed: this run violates {some} at {at}. The correct protocol does not.",
+                some,
+                at = ms(at)
+            ),
+        ),
+        Some(Verdict::Won(at)) if reached(at) => (
+            "won",
+            t!(
+                "You broke it: this run violates {some} at {at}. The correct protocol survives the same script.",
+                some,
+                at = ms(at)
+            ),
+        ),
+        Some(Verdict::BothFail(at)) if reached(at) => (
+            "void",
+            t!(
+                "This does not count: the correct protocol also violates {some} under this script. Use fewer or milder faults.",
+                some
+            ),
+        ),
+        Some(Verdict::TooLarge) => ("void", t!("This run is too large to be judged.").into()),
+        Some(Verdict::Holds) if view.is_over() => (
+            "",
+            t!(
+                "This run did not violate {some}. Go back in time, and try other faults.",
+                some
+            ),
+        ),
+        _ => (
+            "",
+            t!(
+                "Challenge: violate {some}. Inject faults, and play the run.",
+                some
+            ),
+        ),
+    }
+}

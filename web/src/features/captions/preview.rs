@@ -1,0 +1,75 @@
+//! A preview of the instant under the pointer on the scrubber.
+
+use crate::widgets::PageContext;
+use crate::widgets::timeline::duration;
+use crate::widgets::timeline::instant;
+use quorumscope_core::engine::base::time::Time;
+use quorumscope_core::engine::trace::EventKind;
+use quorumscope_core::t;
+use quorumscope_model::view::View;
+use yew::prelude::*;
+
+/// How many events are scanned backwards for a narrated line or a message.
+const DEPTH: usize = 2_000;
+/// No preview is shown within this fraction of the timeline from the thumb.
+const NEAR: f64 = 0.02;
+
+/// The instant under the pointer: when it is, in which phase the run is there, what happens.
+pub(crate) fn preview(context: &PageContext) -> Html {
+    let view = &context.view;
+    let at = |part: f64| Time((part * duration(view)) as u64);
+    // An exercise does not reveal future events.
+    let under = view
+        .ui
+        .timeline
+        .hovered
+        .filter(|_| !view.ui.mode.hides_faults);
+    // Show no preview near the current time, which the caption already describes.
+    let now = view.present.now.0 as f64 / duration(view);
+    let under = under.filter(|part| (part - now).abs() > NEAR);
+    let fraction = under.unwrap_or_default();
+    let (phase, text) = under
+        .map(|fraction| around(view, at(fraction)))
+        .unwrap_or_default();
+    html! {
+        <p class="bubble" style={format!("--at:{:.1}%", fraction * 100.0)} aria-hidden="true" hidden={under.is_none()}>
+            <b>{ instant(at(fraction)) }</b>{ phase }<span>{ text }</span>
+        </p>
+    }
+}
+
+/// The last message and the last narrated line at or before `at`.
+fn around(view: &View, at: Time) -> (String, String) {
+    view.reader.event_log(|event_log| {
+        let events = &event_log.events;
+        let narrator = view.narrator().with_log(event_log);
+        let past = events[..events.partition_point(|event| event.at <= at)].iter();
+        let past = past.filter(|event| view.shows(event));
+        let transit = past
+            .clone()
+            .rev()
+            .take(DEPTH)
+            .find_map(|event| match event.what {
+                EventKind::Delivered(transit) | EventKind::Dropped(transit, _) => Some(transit),
+                _ => None,
+            });
+        let phase = transit.map(|transit| {
+            let kind = view
+                .present
+                .kinds
+                .get(usize::from(transit.kind))
+                .map_or("", |kind| t(kind.title));
+            let round = view.present.spec.words.round;
+            let round = round.map(|round| format!(" · {} {}", t(round), transit.label.view));
+            format!(" {kind}{}", round.unwrap_or_default())
+        });
+        let line = past
+            .rev()
+            .take(DEPTH)
+            .find_map(|event| narrator.narrate(event, view.ui.preferences.level));
+        (
+            phase.unwrap_or_default(),
+            line.map(|line| line.text).unwrap_or_default(),
+        )
+    })
+}

@@ -1,0 +1,94 @@
+//! The status line: the hint of the active tool, and the chip that names the selection.
+
+use crate::widgets::PageContext;
+use crate::widgets::icon_button;
+use crate::widgets::inspect;
+use quorumscope_core::engine::model::protocol::NodeId;
+use quorumscope_core::t;
+use quorumscope_model::action::UiAction;
+use quorumscope_model::geometry::Stroke;
+use quorumscope_model::scene::cut;
+use quorumscope_model::ui::{Panel, Target};
+use quorumscope_model::view::View;
+use yew::prelude::*;
+
+/// The hint for the partition tool, or for a drag from a node.
+pub(crate) fn hint(context: &PageContext) -> Html {
+    let text = stroke_hint(&context.view);
+    let cancel = context.view.ui.tools.partitioning.then(|| {
+        icon_button(
+            "cross",
+            t!("Cancel"),
+            false,
+            context.on(UiAction::PartitionTool(false)),
+        )
+    });
+    html! { <p class="hint" hidden={text.is_none()}>{ text.unwrap_or_default() }{ cancel }</p> }
+}
+
+/// Describes the effect of the stroke being drawn.
+fn stroke_hint(view: &View) -> Option<String> {
+    let stroke = view.ui.tools.stroke;
+    if !view.ui.tools.partitioning && stroke.is_none() {
+        return None;
+    }
+    if let Some(stroke) = stroke.filter(|stroke| stroke.from_node) {
+        return Some(link_drag_hint(view, stroke));
+    }
+    let sides = stroke.and_then(|stroke| cut::sides(stroke, &view.layout()));
+    let membership = &view.present.membership;
+    Some(sides.map_or_else(
+        || {
+            t!(
+                "Draw a line between the {nodes} to partition the network.",
+                nodes = membership.serving().1
+            )
+        },
+        |sides| {
+            t!(
+                "{sides}. Release to create the partition.",
+                sides = cut::describe(&sides, membership)
+            )
+        },
+    ))
+}
+
+/// Describes the link that a drag from a node would select.
+fn link_drag_hint(view: &View, stroke: Stroke) -> String {
+    let layout = view.layout();
+    let node = |point| layout.node_at(point).map(|(index, _)| NodeId(index as u16));
+    match (node(stroke.from), node(stroke.to)) {
+        (Some(from), Some(to)) if from != to => {
+            let (from, to) = (view.short_name(from), view.short_name(to));
+            t!("Link {from} – {to}: release to select it.", from, to)
+        }
+        _ => t!("Drag to another node to select the link between the two.").into(),
+    }
+}
+
+/// The name of the selected or hovered item, with buttons for its menu and to deselect it.
+pub(crate) fn chip(context: &PageContext) -> Html {
+    let view = &context.view;
+    let (hovered, chosen) = (view.ui.selection.hovered, view.ui.selection.current);
+    let shown = hovered.or(chosen);
+    let selected = chosen.is_some() && shown == chosen;
+    let read_only = view.ui.mode.embed || view.ui.mode.locked;
+    let busy = view.ui.tools.partitioning || view.ui.tools.stroke.is_some();
+    // An open inspector needs no button, unless a narrow layout puts it far below.
+    let is_visible = view.ui.side.panel == Panel::Inspect && !view.ui.viewport.narrow;
+    let can_inspect =
+        selected && !is_visible && !view.ui.mode.embed && !view.ui.mode.hidden.contains(&"inspect");
+    let label = match shown {
+        Some(Target::Event(_)) => t!("Why?"),
+        _ => t!("Inspect"),
+    };
+    html! {
+        <div class={classes!("chip", chosen.map(|_| "selected"))} hidden={shown.is_none() || busy}>
+            <span class="what">{ shown.map(|target| view.target_label(target)).unwrap_or_default() }</span>
+            <button type="button" class="button" hidden={!selected || read_only || view.fault_target().is_none()} aria-haspopup="menu"
+                aria-expanded={view.ui.tools.menu.is_some().to_string()} onclick={context.on(UiAction::MenuHere(None))}>{ t!("Actions…") }</button>
+            <button type="button" class="button" hidden={!can_inspect} onclick={inspect(context)}>{ label }</button>
+            <span hidden={!selected}>{ icon_button("cross", t!("Clear selection"), false, context.on(UiAction::Select(None))) }</span>
+        </div>
+    }
+}

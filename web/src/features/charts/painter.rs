@@ -1,0 +1,90 @@
+//! Paints the open chart of each run, when it has changed.
+
+use crate::browser::surface::Surface;
+use crate::browser::theme::Theme;
+use quorumscope_core::analysis::chart::Plot;
+use quorumscope_model::scene::{Scene, chart};
+use quorumscope_model::state::State;
+use std::cell::RefCell;
+use std::rc::Rc;
+use yew::NodeRef;
+
+thread_local! {
+    /// The chart of the main run, and that of a lesson's second run.
+    static CHARTS: RefCell<[ChartPainter; 2]> = RefCell::default();
+}
+
+#[derive(Default)]
+struct ChartPainter {
+    surface: Surface,
+    inputs: Option<ChartInputs>,
+}
+
+/// What a chart was last painted from; it is repainted when any of this changes.
+struct ChartInputs {
+    plot: Rc<Plot>,
+    /// The plot that it shares its axes with.
+    other: Option<Rc<Plot>>,
+    theme: Rc<Theme>,
+    size: (f32, f32),
+    cursor: Option<(f64, f64)>,
+}
+
+/// The `ref`s of the two canvases.
+pub(super) fn canvases() -> [NodeRef; 2] {
+    CHARTS.with_borrow(|all| all.each_ref().map(|it| it.surface.node.clone()))
+}
+
+pub(super) fn paint(state: &mut State, theme: &Rc<Theme>) {
+    let main = state.track.plot.as_ref();
+    let other = state
+        .comparison
+        .as_ref()
+        .and_then(|run| Some(&run.plot.as_ref()?.1));
+    CHARTS.with_borrow_mut(|[first, second]| {
+        if let Some(plot) = main
+            && let Some((scene, size)) = first.paint(plot, other, state.ui.bottom.cursor, theme)
+        {
+            let (plot, other) = (Rc::clone(plot), other.cloned());
+            state.pictures.chart = scene;
+            state.pictures.chart_axes = Box::new(move |point| {
+                chart::Frame::compared(&plot, other.as_deref(), size).normalize(point)
+            });
+        }
+        if let Some(plot) = other {
+            second.paint(plot, main, None, theme);
+        }
+    });
+}
+
+impl ChartPainter {
+    /// Returns the scene and its size, if it was painted anew.
+    fn paint(
+        &mut self,
+        plot: &Rc<Plot>,
+        other: Option<&Rc<Plot>>,
+        cursor: Option<(f64, f64)>,
+        theme: &Rc<Theme>,
+    ) -> Option<(Scene, (f32, f32))> {
+        let size = self.surface.measure(theme)?;
+        let is_same = self.inputs.as_ref().is_some_and(|last| {
+            Rc::ptr_eq(&last.plot, plot)
+                && Rc::ptr_eq(&last.theme, theme)
+                && last.other.as_ref().map(Rc::as_ptr) == other.map(Rc::as_ptr)
+                && (last.size, last.cursor) == (size, cursor)
+        });
+        if is_same && !self.surface.is_blank() {
+            return None;
+        }
+        let scene = chart::compared_chart(plot, other.map(Rc::as_ref), size, cursor);
+        self.surface.paint(&scene, theme);
+        self.inputs = Some(ChartInputs {
+            plot: Rc::clone(plot),
+            other: other.cloned(),
+            theme: Rc::clone(theme),
+            size,
+            cursor,
+        });
+        Some((scene, size))
+    }
+}

@@ -1,0 +1,142 @@
+//! The search: its form, what it has found, and its buttons.
+
+use super::report;
+use crate::widgets::PageContext;
+use crate::widgets::counterexample::form::{self, SearchForm};
+use crate::widgets::counterexample::searching::{Report, Searcher, Stage};
+use crate::widgets::counterexample::story::{self, Opening};
+use quorumscope_core::engine::model::removable::RemovableRule;
+use quorumscope_core::engine::scenario::Scenario;
+use quorumscope_core::t;
+use quorumscope_model::edit::rules;
+use web_sys::Element;
+use yew::prelude::*;
+
+#[derive(PartialEq, Properties)]
+pub(super) struct Props {
+    pub(super) context: PageContext,
+    pub(super) rule: Option<&'static RemovableRule>,
+    pub(super) is_shown: bool,
+}
+
+#[component]
+pub(super) fn Finder(
+    Props {
+        context,
+        rule,
+        is_shown,
+    }: &Props,
+) -> Html {
+    let scenario = &context.view.scenario;
+    let inputs = use_state(|| SearchForm::new(scenario));
+    let (report, pane) = (use_state(|| None::<Report>), use_node_ref());
+    let searcher = use_memo((), |()| Searcher::new(report.setter()));
+    use_effect_with(is_shown.then_some(*rule), {
+        let (inputs, searcher, scenario) = (inputs.clone(), searcher.clone(), scenario.clone());
+        let example = report.as_ref().and_then(Report::example).cloned();
+        move |shown| {
+            let Some(rule) = *shown else {
+                return searcher.stop();
+            };
+            let fresh = SearchForm::new(&search_scenario(&scenario, rule));
+            let is_on_stage = example.is_some_and(|it| it.scenario == *scenario);
+            let is_known = inputs.search.scenario == fresh.search.scenario
+                || is_on_stage && rule == rules::removed(&scenario);
+            if !is_known {
+                searcher.clear();
+                inputs.set(fresh);
+            }
+        }
+    });
+    // On a phone the report is below the form.
+    let stage = report.as_ref().map(|it| std::mem::discriminant(&it.stage));
+    use_effect_with(stage, {
+        let pane = pane.clone();
+        move |stage| {
+            if let Some(pane) = pane.cast::<Element>().filter(|_| stage.is_some()) {
+                pane.scroll_into_view();
+            }
+        }
+    });
+    if !is_shown {
+        return Html::default();
+    }
+    let change = {
+        let (inputs, searcher) = (inputs.setter(), searcher.clone());
+        Callback::from(move |changed: SearchForm| {
+            searcher.clear();
+            inputs.set(changed);
+        })
+    };
+    let is_busy = report.as_ref().is_some_and(Report::is_busy);
+    html! {
+        <>
+            <div class="finder-body">
+                { form::form(&inputs, is_busy, &change) }
+                <section ref={pane} class="finder-report" aria-label={t!("Result")} tabindex="0">
+                    <p class="finder-status" role="status">{ report.as_ref().map(report::status) }</p>
+                    if let Some(setup) = inputs.search.describe_setup() { <p class="setup">{ setup }</p> }
+                    { report.as_ref().map_or_else(introduction, |it| report::details(context, it)) }
+                </section>
+            </div>
+            { actions(context, &inputs, report.as_ref(), &searcher) }
+        </>
+    }
+}
+
+/// The scenario to search from: the current one, with `rule` removed. If the current one is a
+/// stored counterexample, which would fail at once, the system's default scenario is used instead.
+fn search_scenario(scenario: &Scenario, rule: Option<&RemovableRule>) -> Scenario {
+    let stored = rules::removed(scenario).and_then(|it| Scenario::parse(it.counterexample).ok());
+    let name = rule.map(|it| it.name);
+    match stored.is_some_and(|it| it.unannotated() == scenario.unannotated()) {
+        true => rules::without(&Scenario::of(scenario.spec), name),
+        false => rules::without(scenario, name),
+    }
+}
+
+/// The one button that starts, stops and continues the search, or opens what it found. It keeps
+/// the focus throughout.
+fn actions(
+    context: &PageContext,
+    inputs: &SearchForm,
+    report: Option<&Report>,
+    searcher: &Searcher,
+) -> Html {
+    let (searcher, inputs) = (searcher.clone(), inputs.clone());
+    let (label, onclick) = match report.map(|it| &it.stage) {
+        Some(Stage::Searching(_)) => (t!("Cancel"), Callback::from(move |_| searcher.stop())),
+        Some(Stage::Shrinking(_)) => (
+            t!("Stop shrinking"),
+            Callback::from(move |_| searcher.stop()),
+        ),
+        Some(Stage::Found(example)) => (
+            t!("Open this run"),
+            story::open(context, example, Opening::At(example.at)),
+        ),
+        stage => {
+            let label = match stage {
+                Some(Stage::NotFound { .. }) => t!("Keep searching"),
+                _ => t!("Start the search"),
+            };
+            let earlier = report.cloned();
+            (
+                label,
+                Callback::from(move |_| searcher.start(&inputs, earlier.clone())),
+            )
+        }
+    };
+    let strong = (!report.is_some_and(Report::is_busy)).then_some("strong");
+    html! {
+        <div class="finder-actions">
+            { report.and_then(Report::example).map(|it| story::compare_button(context, it)) }
+            <button type="button" class={classes!("button", strong)} {onclick}>{ label }</button>
+        </div>
+    }
+}
+
+fn introduction() -> Html {
+    html! {
+        <p>{ t!("The search keeps your system and settings, and varies the seed, the workload, message delays and faults. It shrinks the first run that violates a property to a few steps.") }</p>
+    }
+}

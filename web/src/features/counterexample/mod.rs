@@ -1,0 +1,165 @@
+//! The contents of the dialog "Break a rule": the choice of a rule, and three ways to see why it is
+//! needed.
+
+mod dialog;
+mod finder;
+mod report;
+
+use crate::features::{Feature, Slot};
+use crate::widgets::Choice;
+use crate::widgets::PageContext;
+use crate::widgets::counterexample::story;
+use crate::widgets::rules::{challenge, offers_challenges, sources};
+use crate::widgets::tabs::Tabs;
+use finder::Finder;
+use quorumscope_core::engine::model::removable::{NONE, RemovableRule};
+use quorumscope_core::engine::model::spec::Spec;
+use quorumscope_core::engine::scenario::Scenario;
+use quorumscope_core::systems::removable_rules;
+use quorumscope_core::{t, text};
+use quorumscope_model::edit::rules;
+use quorumscope_model::ui::Dialog;
+use std::rc::Rc;
+use story::Stored;
+use yew::prelude::*;
+
+pub(super) struct Entry;
+
+impl Feature for Entry {
+    fn view(&self, slot: Slot, context: &PageContext) -> Option<Html> {
+        (slot == Slot::Dialogs)
+            .then(|| html! { <dialog::CounterexampleDialog ..context.clone() /> })
+    }
+}
+
+/// The id of the tab panel.
+const PANEL: &str = "finder-panel";
+
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Tab {
+    Watch,
+    Search,
+    Try,
+}
+
+impl Tab {
+    const fn title(self) -> &'static str {
+        match self {
+            Self::Watch => text!("Watch it fail"),
+            Self::Search => text!("Search for a failure"),
+            Self::Try => text!("Try it yourself"),
+        }
+    }
+}
+
+/// The selected rule and tab.
+#[derive(Clone, Copy, PartialEq)]
+struct Chosen {
+    rule: Option<&'static RemovableRule>,
+    tab: Tab,
+}
+
+impl Chosen {
+    /// Selects the scenario's removed rule; otherwise the first rule, or none for a search.
+    fn initial(scenario: &Scenario, searches: bool) -> Self {
+        let first = removable_rules(scenario.spec.name).first();
+        Self {
+            rule: rules::removed(scenario).or(first.filter(|_| !searches)),
+            tab: if searches { Tab::Search } else { Tab::Watch },
+        }
+    }
+}
+
+/// The dialog's contents.
+fn counterexample(context: &PageContext) -> Html {
+    html! { <Contents ..context.clone() /> }
+}
+
+#[component]
+fn Contents(context: &PageContext) -> Html {
+    let (scenario, choice) = (&context.view.scenario, use_state_eq(|| None::<Chosen>));
+    let opened = match context.view.ui.dialogs.open {
+        Some(Dialog::Counterexample { searches }) => Some(searches),
+        _ => None,
+    };
+    let choose = choice.setter();
+    use_effect_with((opened, scenario.spec.name), {
+        let choose = choose.clone();
+        move |_| choose.set(None)
+    });
+    let first = |searches| Chosen::initial(scenario, searches || story::is_found(scenario));
+    let chosen = opened.map(|searches| choice.unwrap_or_else(|| first(searches)));
+    let rule = chosen.and_then(|it| it.rule);
+    let tab = chosen.map(|it| rule.map_or(Tab::Search, |_| it.tab));
+    // The search stays mounted while it is not shown, to keep its result.
+    html! {
+        <div class="finder-contents">
+            if let Some(chosen) = chosen {
+                { rule_field(scenario.spec, chosen, choose.clone()) }
+                if rule.is_some() { { tabs(context, chosen, choose) } }
+            }
+            <div id={PANEL} class="finder-panel" role={rule.map(|_| "tabpanel")} aria-label={rule.and(tab).map(|it| t(it.title()))}>
+                <Finder context={context.clone()} {rule} is_shown={tab == Some(Tab::Search)} />
+                { match rule.zip(tab) {
+                    Some((rule, Tab::Watch)) => html! { <Stored context={context.clone()} {rule} /> },
+                    Some((rule, Tab::Try)) => challenge_intro(context, rule),
+                    _ => Html::default(),
+                } }
+            </div>
+        </div>
+    }
+}
+
+fn rule_field(spec: &'static Spec, chosen: Chosen, choose: UseStateSetter<Option<Chosen>>) -> Html {
+    let each = removable_rules(spec.name).iter();
+    let each = each.map(|it| (it.name, t(it.term)));
+    let all = each.chain([(NONE, t!("None: search with all rules in place"))]);
+    let options: Rc<[(AttrValue, AttrValue)]> = all
+        .map(|(name, title)| (name.into(), title.into()))
+        .collect();
+    let change = Callback::from(move |name: String| {
+        let rule = rules::find(spec, &name);
+        choose.set(Some(Chosen { rule, ..chosen }));
+    });
+    html! {
+        <div class="finder-rule">
+            <Choice id="finder-rule" label={t!("Rule to remove")} {options} value={chosen.rule.map_or(NONE, |it| it.name)} {change} />
+            <div aria-live="polite">
+                if let Some(rule) = chosen.rule { <p>{ t(rule.rule) }</p> }
+            </div>
+        </div>
+    }
+}
+
+fn tabs(context: &PageContext, chosen: Chosen, choose: UseStateSetter<Option<Chosen>>) -> Html {
+    let mut all = vec![Tab::Watch, Tab::Search];
+    all.extend(offers_challenges(context).then_some(Tab::Try));
+    let tabs: Vec<_> = all
+        .iter()
+        .map(|it| (it.title(), *it == chosen.tab))
+        .collect();
+    let choose = Callback::from(move |index: usize| {
+        choose.set(all.get(index).map(|&tab| Chosen { tab, ..chosen }));
+    });
+    html! { <Tabs label={t!("Without this rule")} controls={PANEL} {tabs} {choose} /> }
+}
+
+/// Introduces the exercise in which the user injects faults to break the protocol without `rule`:
+/// shows the property to violate, and a start button.
+fn challenge_intro(context: &PageContext, rule: &'static RemovableRule) -> Html {
+    let spec = context.view.scenario.spec;
+    let property = spec.promises.iter().find(|it| it.name == rule.property);
+    html! {
+        <>
+            <div class="finder-report" tabindex="0">
+                <p class="finder-status">{ t!("Goal: violate {some}", some = spec.property_title(rule.property)) }</p>
+                <p>{ property.map(|it| t(it.says)) }</p>
+                <p>{ t!("Inject faults, and play the run. It counts only if the correct protocol survives the same faults.") }</p>
+                <div>{ sources(rule) }</div>
+            </div>
+            <div class="finder-actions">
+                <button type="button" class="button strong" onclick={challenge(context, rule)}>{ t!("Start the challenge") }</button>
+            </div>
+        </>
+    }
+}

@@ -1,0 +1,86 @@
+//! Shows a search's progress, its counterexample, or what its runs covered.
+
+use crate::widgets::PageContext;
+use crate::widgets::counterexample::searching::{Report, Stage};
+use crate::widgets::counterexample::story;
+use quorumscope_core::t;
+use quorumscope_model::edit::rules;
+
+use yew::prelude::*;
+
+/// The search's status line. It has no live counter, because screen readers announce each change.
+pub(super) fn status(report: &Report) -> String {
+    let runs = report.coverage.runs;
+    match &report.stage {
+        Stage::Searching(_) => t!("Searching…").into(),
+        Stage::Shrinking(_) => t!("Found a violation. Shrinking it…").into(),
+        Stage::Found(example) => {
+            let some = example.scenario.spec.property_title(example.property.name);
+            t!(
+                "Found a counterexample to {some} just now, in run {runs}.",
+                some,
+                runs
+            )
+        }
+        Stage::NotFound { is_cancelled: true } => {
+            t!(
+                "Cancelled. Counterexamples: none in {runs:# run|# runs}.",
+                runs
+            )
+        }
+        Stage::NotFound { .. } => t!("Counterexamples: none in {runs:# run|# runs}.", runs),
+        Stage::Failed(problem) => t!("The search failed: {problem}.", problem),
+    }
+}
+
+/// The details below the status line.
+pub(super) fn details(context: &PageContext, report: &Report) -> Html {
+    match &report.stage {
+        Stage::Searching(part) => html! {
+            <><progress value={part.to_string()} aria-label={t!("Time spent")} />{ rate(report) }</>
+        },
+        Stage::Shrinking(tries) => html! {
+            <div>
+                <progress aria-label={t!("Shrinking")} />
+                <p class="hint">{ t!("{tries:# simplification|# simplifications} tried", tries = *tries) }</p>
+            </div>
+        },
+        Stage::Found(example) => story::steps(context, example, report.allowance.as_deref()),
+        Stage::NotFound { .. } => not_found(report),
+        Stage::Failed(_) => Html::default(),
+    }
+}
+
+fn rate(report: &Report) -> Html {
+    let (runs, workers) = (report.coverage.runs, report.workers as u64);
+    let rate = (runs as f64 / report.seconds.max(0.001)).round() as u64;
+    let text = match workers {
+        0 => t!(
+            "{runs:# run|# runs}, {rate} per second, on the main thread",
+            runs,
+            rate
+        ),
+        _ => t!(
+            "{runs:# run|# runs}, {rate} per second, on {workers:# worker|# workers}",
+            runs,
+            rate,
+            workers
+        ),
+    };
+    html! { <p class="hint rate">{ text }</p> }
+}
+
+fn not_found(report: &Report) -> Html {
+    let lines = report.coverage.describe(&report.search);
+    html! {
+        <>
+            <p>{ t!("This is no proof: a run that was not tried may still violate a property.") }</p>
+            if rules::removed(&report.search.scenario).is_some() {
+                <p>{ t!("The rule is needed: its stored counterexample shows why.") }</p>
+            }
+            <h3>{ t!("What the runs covered") }</h3>
+            <ul class="covered">{ for lines.into_iter().map(|line| html! { <li>{ line }</li> }) }</ul>
+            { rate(report) }
+        </>
+    }
+}

@@ -1,0 +1,108 @@
+//! The space-time diagram.
+
+use crate::browser::surface::Surface;
+use crate::browser::theme::Theme;
+use crate::features::{Feature, Slot};
+use crate::widgets::PageContext;
+use crate::widgets::second_run;
+use quorumscope_core::engine::text::language::decimal;
+use quorumscope_core::t;
+use quorumscope_model::action::{Action, Pointer};
+use quorumscope_model::state::Controller;
+use quorumscope_model::state::State;
+use quorumscope_model::state::diagram::Diagram;
+use quorumscope_model::state::diagram::scene;
+use quorumscope_model::ui::BottomPanel;
+use std::cell::RefCell;
+use std::rc::Rc;
+use yew::prelude::*;
+
+pub(super) struct Entry;
+
+impl Feature for Entry {
+    fn controller(&self) -> Option<&'static dyn Controller> {
+        Some(&Diagram)
+    }
+
+    fn view(&self, slot: Slot, context: &PageContext) -> Option<Html> {
+        (slot == Slot::Bottom).then(|| diagrams(context))
+    }
+
+    fn paint(&self, state: &mut State, theme: &Rc<Theme>) {
+        let (panel, now) = (state.ui.bottom.panel, state.track.session.now());
+        if !panel.has(BottomPanel::SpaceTime)
+            || state.playback.playing && state.pictures.skips_diagram()
+        {
+            return;
+        }
+        CANVASES.with_borrow_mut(|[first, second]| {
+            if let Some(size) = first.measure(theme) {
+                (state.pictures.diagram, state.pictures.diagram_width) =
+                    (scene(state, size), size.0);
+                first.paint(&state.pictures.diagram, theme);
+            }
+            if let (Some(run), Some(size)) = (&mut state.comparison, second.measure(theme)) {
+                second.paint(&run.diagram(&state.ui, now, size), theme);
+            }
+        });
+    }
+}
+
+thread_local! {
+    /// The canvases of the main run and of a lesson's second run.
+    static CANVASES: RefCell<[Surface; 2]> = RefCell::default();
+}
+
+fn diagrams(context: &PageContext) -> Html {
+    let [first, second] = CANVASES.with_borrow(|all| all.each_ref().map(|it| it.node.clone()));
+    let other = first_label(context).and(context.view.comparison.as_ref());
+    let second = other.map(|run| second_run::picture(run, second, t!("Space-time diagram").into()));
+    html! { <>{ diagram(context, &first) }{ second }</> }
+}
+
+/// The caption of the first run, while the diagrams of a lesson's two runs are shown.
+fn first_label(context: &PageContext) -> Option<String> {
+    let ui = &context.view.ui;
+    let both = context.view.comparison.is_some() && ui.bottom.panel == BottomPanel::SpaceTime;
+    let study = ui.study.as_ref().filter(|_| both)?;
+    Some(study.runs.labels[0].to_string())
+}
+
+/// The space-time diagram.
+fn diagram(context: &PageContext, canvas: &NodeRef) -> Html {
+    let window = context.view.ui.bottom.window.at(context.view.present.now);
+    let act = context.act.clone();
+    let onwheel = Callback::from(move |event: WheelEvent| {
+        let width = event
+            .target_unchecked_into::<web_sys::HtmlCanvasElement>()
+            .client_width();
+        act.emit(wheel_action(&event, f64::from(width.max(1))));
+    });
+    let ms = |micros: f64| decimal(micros / 1000.0, 3);
+    let description = t!(
+        "Space-time diagram from {from} to {to} milliseconds: a line for each node, an arrow for \
+            each message. The event log gives the same events as text.",
+        from = ms(window.from),
+        to = ms(window.from + window.span)
+    );
+    html! {
+        <div class="spacetime" hidden={!context.view.ui.bottom.panel.has(BottomPanel::SpaceTime)}>
+            if let Some(label) = first_label(context) { <b>{ label }</b> }
+            <canvas ref={canvas.clone()} data-picture="diagram" {onwheel} role="img" aria-label={description}></canvas>
+        </div>
+    }
+}
+
+/// The vertical wheel zooms around the pointer; the horizontal wheel, or Shift, pans.
+fn wheel_action(event: &WheelEvent, width: f64) -> Action {
+    event.prevent_default();
+    let (across, down) = (event.delta_x(), event.delta_y());
+    if across.abs() > down.abs() {
+        return Action::Pointer(Pointer::Pan(across / width));
+    }
+    if event.shift_key() {
+        return Action::Pointer(Pointer::Pan(down / width));
+    }
+    let factor = if down > 0.0 { 1.2 } else { 1.0 / 1.2 };
+    Action::Pointer(Pointer::Zoom(factor, Some(event.offset_x() as f32)))
+}

@@ -1,0 +1,188 @@
+//! The context menu's pages: common faults, all other faults by family, and the variants of one
+//! fault.
+
+use crate::browser::icons::icon;
+use crate::widgets::PageContext;
+use crate::widgets::inspect;
+use quorumscope_core::engine::fault::{Family, Fault};
+use quorumscope_core::engine::model::knob::ParameterType;
+use quorumscope_core::t;
+use quorumscope_model::action::{Change, UiAction};
+use quorumscope_model::edit::applicable::{ApplicableFault, applicable, common};
+use quorumscope_model::edit::forms::{Draft, entry, labels};
+use quorumscope_model::edit::setup::Field;
+use quorumscope_model::text::capital;
+use quorumscope_model::ui::PageRegion;
+use yew::prelude::*;
+
+/// The page that the menu opens with.
+pub(super) const FIRST: &str = "";
+/// The page with all faults; any other page has the name of its fault.
+const MORE: &str = "more";
+
+/// Renders the menu's pages.
+pub(super) struct Pages<'a> {
+    pub(super) context: &'a PageContext,
+    /// Turns to a page.
+    pub(super) turn: Callback<&'static str>,
+}
+
+/// One menu item, with an optional second line that describes it.
+fn item(title: &str, description: &str, onclick: Callback<MouseEvent>) -> Html {
+    html! {
+        <button key={title.to_string()} type="button" role="menuitem" tabindex="-1" {onclick}>
+            <span>{ title }</span><small hidden={description.is_empty()}>{ description }</small>
+        </button>
+    }
+}
+
+/// Items under a heading, or under a line if there is none; nothing without items.
+fn group(heading: &str, description: &str, items: Vec<Html>) -> Html {
+    if items.is_empty() {
+        return Html::default();
+    }
+    let heading = AttrValue::from(heading.to_string());
+    html! {
+        <div role="group" aria-label={(!heading.is_empty()).then(|| heading.clone())}>
+            <p class="heading" aria-hidden="true" hidden={heading.is_empty()}>{ &heading }</p>
+            <p class="says" aria-hidden="true" hidden={description.is_empty()}>{ description }</p>
+            { Html::from_iter(items) }
+        </div>
+    }
+}
+
+impl Pages<'_> {
+    /// The items of a page.
+    pub(super) fn page(&self, page: &str) -> Html {
+        let view = &self.context.view;
+        let all = applicable(view.fault_target(), &view.scenario);
+        match all.iter().find(|offer| offer.fault.name == page) {
+            Some(offer) => self.variants(offer),
+            None if page == MORE => self.more(&all),
+            None => self.first(&all),
+        }
+    }
+
+    fn first(&self, all: &[ApplicableFault]) -> Html {
+        let view = &self.context.view;
+        // Node states are hidden outside the global view.
+        let actors = match view.is_global_view() {
+            true => view.present.actors.as_slice(),
+            false => &[],
+        };
+        let mut frequent = Vec::new();
+        for one in common(view.fault_target(), &view.scenario, actors) {
+            let onclick = self.apply(one.fault, &one.draft);
+            frequent.push(item(&one.title, &one.description, onclick));
+        }
+        let byzantine = Field::first(view.scenario.spec).contains(&Field::Byzantine);
+        let typical = |offer: &&ApplicableFault| match offer.fault.name {
+            "corrupt" => byzantine,
+            "request" | "event" | "surge" => true,
+            _ => view.scenario.spec.owns(offer.fault),
+        };
+        let mut others: Vec<Html> = all.iter().filter(typical).map(|it| self.line(it)).collect();
+        others.push(match all {
+            [only] => self.options(only),
+            _ => self.opens(MORE, t!("More actions")),
+        });
+        if view.fault_target().is_some() {
+            others.push(item(t!("Inspect"), "", inspect(self.context)));
+        }
+        html! { <>{ group(t!("Common faults"), "", frequent) }{ group("", "", others) }</> }
+    }
+
+    fn more(&self, all: &[ApplicableFault]) -> Html {
+        let headings = [t!("Node"), t!("Network"), t!("Timing"), t!("Operations")];
+        let mut groups = [const { Vec::new() }; 4];
+        for offer in all {
+            let index = match offer.fault.family {
+                Family::Node | Family::Byzantine => 0,
+                Family::Omission | Family::Partition => 1,
+                Family::Timing => 2,
+                Family::Control => 3,
+            };
+            // The first page applies a system's own action at once, so this one offers its options.
+            let (fault, spec) = (offer.fault, self.context.view.scenario.spec);
+            groups[index].push(match spec.owns(fault) && fault.knobs.len() > 1 {
+                true => item(&format!("{}…", t(fault.title)), "", self.form(offer)),
+                false => self.line(offer),
+            });
+        }
+        let groups = headings.into_iter().zip(groups);
+        html! { <>{ self.back(FIRST) }{ for groups.map(|(heading, items)| group(heading, "", items)) }</> }
+    }
+
+    fn variants(&self, offer: &ApplicableFault) -> Html {
+        let (fault, spec) = (offer.fault, self.context.view.scenario.spec);
+        // The variants of a restart differ in which disk state survives.
+        let disk = fault
+            .knobs
+            .iter()
+            .find(|parameter| parameter.takes == ParameterType::Disk);
+        let description = disk.map_or(fault.says, |parameter| parameter.says);
+        let mut items = Vec::new();
+        for (name, draft) in &offer.variants {
+            let title = capital(labels::title(name, spec));
+            items.push(item(&title, "", self.apply(fault, draft)));
+        }
+        html! {
+            <>
+                { self.back(MORE) }
+                { group(t(fault.title), t(description), items) }
+                { group("", "", vec![self.options(offer)]) }
+            </>
+        }
+    }
+
+    /// One fault: it is applied at once, or leads to its variants, or to its form.
+    fn line(&self, offer: &ApplicableFault) -> Html {
+        let (fault, title) = (offer.fault, t(offer.fault.title));
+        let plain = fault.knobs.len() < 2 || fault.family == Family::Control;
+        match offer.variants.as_slice() {
+            [_, _, ..] => self.opens(fault.name, title),
+            [(_, draft)] if plain => item(title, "", self.apply(fault, draft)),
+            _ => item(&format!("{title}…"), "", self.form(offer)),
+        }
+    }
+
+    fn options(&self, offer: &ApplicableFault) -> Html {
+        item(t!("With options…"), "", self.form(offer))
+    }
+
+    fn opens(&self, page: &'static str, title: &str) -> Html {
+        html! {
+            <button key={page} type="button" role="menuitem" tabindex="-1" aria-haspopup="menu" data-opens={page} onclick={self.turn.reform(move |_| page)}>
+                <span>{ title }</span>{ icon("right") }
+            </button>
+        }
+    }
+
+    fn back(&self, page: &'static str) -> Html {
+        html! {
+            <button type="button" role="menuitem" tabindex="-1" data-back="" onclick={self.turn.reform(move |_| page)}>
+                { icon("left") }<span>{ t!("Back") }</span>
+            </button>
+        }
+    }
+
+    fn form(&self, offer: &ApplicableFault) -> Callback<MouseEvent> {
+        let fill = UiAction::FillFault(offer.fault.name, offer.draft.clone());
+        let act = self.context.act.clone();
+        Callback::from(move |_| {
+            act.emit(fill.clone().into());
+            act.emit(UiAction::ScrollTo(PageRegion::Panel).into());
+        })
+    }
+
+    /// Applies a fault now.
+    fn apply(&self, fault: &'static Fault, draft: &Draft) -> Callback<MouseEvent> {
+        let view = &self.context.view;
+        match entry(fault, draft, view.scenario.spec, view.present.now) {
+            Ok(entry) => self.context.on(Change::Inject(entry)),
+            Err(_) => self
+                .context
+                .on(UiAction::FillFault(fault.name, draft.clone())),
+        }
+    }
+}

@@ -1,0 +1,28 @@
+//! Changes of the run, and the tools for them around the stage.
+
+mod last_change;
+mod menu;
+mod script_actions;
+
+use crate::features::{Feature, Slot};
+use crate::widgets::PageContext;
+use quorumscope_model::state::Controller;
+use quorumscope_model::state::editing::Editing;
+use yew::prelude::*;
+
+pub(super) struct Entry;
+
+impl Feature for Entry {
+    fn controller(&self) -> Option<&'static dyn Controller> {
+        Some(&Editing)
+    }
+
+    fn view(&self, slot: Slot, context: &PageContext) -> Option<Html> {
+        Some(match slot {
+            Slot::Overlay => html! { <menu::Menu ..context.clone() /> },
+            Slot::Timeline => html! { <script_actions::ScriptActions ..context.clone() /> },
+            Slot::Toolbar => last_change::comparison_toggle(context),
+            _ => return None,
+        })
+    }
+}

@@ -1,0 +1,136 @@
+//! The script's actions on the scrubber; each can be moved in time by dragging or with arrow keys.
+
+use crate::widgets::PageContext;
+use crate::widgets::timeline::instant;
+use crate::widgets::timeline::{THUMB, duration, x};
+use quorumscope_core::engine::base::time::{Span, Time};
+use quorumscope_core::t;
+use quorumscope_model::action::{Action, Edit, Navigation, Pointer, UiAction};
+use quorumscope_model::edit::setup::with_action_at;
+use quorumscope_model::ui::Panel;
+use std::rc::Rc;
+use web_sys::Element;
+use yew::prelude::*;
+
+/// A longer script gets no handles: they would be too dense to grab.
+const MAX_HANDLES: usize = 40;
+/// How far an arrow key and a page key move an action.
+const STEP: Span = Span::from_ms(10);
+const PAGE_STEP: Span = Span::from_ms(100);
+
+/// The index and current time of the action being dragged.
+type Dragged = (usize, Time);
+
+/// A drag handle for each script action.
+#[component]
+pub(crate) fn ScriptActions(context: &PageContext) -> Html {
+    let dragged = use_state(|| None::<Dragged>);
+    let (view, total) = (&context.view, duration(&context.view));
+    let read_only =
+        view.ui.mode.embed || view.ui.mode.locked || view.ui.selection.viewpoint.is_some();
+    let script = &view.scenario.script;
+    // A preset's own script can be moved while the Faults panel is open.
+    let is_given = view.preset.is_some() && view.ui.side.panel != Panel::Faults;
+    let shown = if read_only || is_given || script.len() > MAX_HANDLES {
+        &[][..]
+    } else {
+        script.as_slice()
+    };
+    let narrator = view.narrator();
+    let handle = |(index, action): (usize, &quorumscope_core::engine::fault::FaultInjection)| {
+        let moved = dragged.filter(|(which, _)| *which == index);
+        let at = moved.map_or(action.at, |(_, at)| at);
+        // A node reference such as `leader` is resolved only once the action has begun.
+        let label = match moved.is_some() || action.at > view.present.now {
+            true => narrator.describe_action(&action.unbound()),
+            false => narrator.describe_action(action),
+        };
+        let position = format!("left:{}", x((at.0 as f64 / total).min(1.0)));
+        html! {
+            <button key={index.to_string()} type="button" role="slider" class={classes!("handle", moved.map(|_| "pulled"))} style={position}
+                aria-label={label.clone()} title={format!("{label} {}", t!("Drag it to another time."))} aria-valuemin="0" aria-valuemax={format!("{:.0}", total / 1000.0)}
+                aria-valuenow={format!("{:.0}", at.ms())} aria-valuetext={instant(at)}
+                onpointerdown={capture_pointer()} onpointermove={on_drag(context, index, &dragged)} onpointerup={on_release(context, action.at, &dragged)}
+                onkeydown={on_key(context, index, action.at)} onblur={context.on::<FocusEvent>(UiAction::LeaveField)}></button>
+        }
+    };
+    html! { <div class="orders" hidden={shown.is_empty()}>{ for shown.iter().enumerate().map(handle) }</div> }
+}
+
+fn capture_pointer() -> Callback<PointerEvent> {
+    Callback::from(|event: PointerEvent| {
+        let handle = event.target_unchecked_into::<Element>();
+        let _ = handle.set_pointer_capture(event.pointer_id());
+    })
+}
+
+fn on_drag(
+    context: &PageContext,
+    index: usize,
+    dragged: &UseStateHandle<Option<Dragged>>,
+) -> Callback<PointerEvent> {
+    let (act, dragged, total) = (
+        context.act.clone(),
+        dragged.clone(),
+        duration(&context.view),
+    );
+    Callback::from(move |event: PointerEvent| {
+        let handle = event.target_unchecked_into::<Element>();
+        let Some(track) = handle.closest(".scrub").ok().flatten() else {
+            return;
+        };
+        if event.buttons() != 0 {
+            let track = track.get_bounding_client_rect();
+            let offset = f64::from(event.client_x()) - track.left() - THUMB;
+            let part = (offset / (track.width() - 2.0 * THUMB).max(1.0)).clamp(0.0, 1.0);
+            dragged.set(Some((
+                index,
+                Time((part * total / 1000.0).round() as u64 * 1000),
+            )));
+            act.emit(Action::Pointer(Pointer::Hover(Some(part))));
+        }
+    })
+}
+
+/// Moves the action to where it was dropped; a click without a drag seeks to it.
+fn on_release(
+    context: &PageContext,
+    at: Time,
+    dragged: &UseStateHandle<Option<Dragged>>,
+) -> Callback<PointerEvent> {
+    let (act, dragged) = (context.act.clone(), dragged.clone());
+    Callback::from(move |_| {
+        act.emit(match *dragged {
+            Some((index, to)) => move_action(index, to),
+            None => Action::Navigation(Navigation::Seek(at)),
+        });
+        act.emit(Action::Ui(UiAction::LeaveField));
+        act.emit(Action::Pointer(Pointer::Hover(None)));
+        dragged.set(None);
+    })
+}
+
+fn on_key(context: &PageContext, index: usize, at: Time) -> Callback<KeyboardEvent> {
+    let act = context.act.clone();
+    Callback::from(move |event: KeyboardEvent| {
+        let to = match event.key().as_str() {
+            "ArrowRight" | "ArrowUp" => at + STEP,
+            "ArrowLeft" | "ArrowDown" => Time(at.0.saturating_sub(STEP.0)),
+            "PageUp" => at + PAGE_STEP,
+            "PageDown" => Time(at.0.saturating_sub(PAGE_STEP.0)),
+            "Home" => Time::ZERO,
+            "Enter" | " " => return act.emit(Action::Navigation(Navigation::Seek(at))),
+            _ => return,
+        };
+        event.prevent_default();
+        act.emit(move_action(index, to));
+    })
+}
+
+/// Reschedules an action; consecutive moves are one undo step.
+fn move_action(index: usize, to: Time) -> Action {
+    Action::Edit(Edit {
+        field: Some(format!("order-{index}").into()),
+        change: Rc::new(move |scenario| with_action_at(scenario, index, to)),
+    })
+}

@@ -1,0 +1,166 @@
+//! The editor's first tab: fields for the title, description, notes and node names.
+
+use super::{EditorDialog, Message};
+use crate::browser::icons::icon;
+use crate::widgets::{Choice, icon_button};
+use quorumscope_core::engine::model::protocol::NodeId;
+use quorumscope_core::engine::scenario::Commentary;
+use quorumscope_core::t;
+use quorumscope_model::edit::annotations::{Field, NoteRow};
+use quorumscope_model::text::capital;
+use std::rc::Rc;
+use web_sys::{HtmlInputElement, HtmlTextAreaElement};
+use yew::html::Scope;
+use yew::prelude::*;
+
+/// A larger cluster's names are split into pages of this many.
+pub(super) const NAMES_PER_PAGE: usize = 12;
+
+/// The id of a field's element.
+pub(super) fn id(field: Field) -> String {
+    match field {
+        Field::Title => "editor-title".into(),
+        Field::Description => "editor-description".into(),
+        Field::Time(row) => format!("editor-time-{row}"),
+        Field::Text(row) => format!("editor-text-{row}"),
+        Field::Name(node) => format!("editor-name-{node}"),
+    }
+}
+
+/// Renders the fields of a draft.
+struct Fields<'a> {
+    editor: &'a EditorDialog,
+    link: &'a Scope<EditorDialog>,
+}
+
+/// The form; `now` is the time of a new note, in milliseconds.
+pub(super) fn form(editor: &EditorDialog, now: u64, link: &Scope<EditorDialog>) -> Html {
+    let (fields, form) = (Fields { editor, link }, &editor.draft.form);
+    let full = form.notes.len() >= Commentary::MAX_NOTES;
+    html! {
+        <div class="editor-form">
+            <p class="hint">{ t!("These texts are part of the link and of exports. They do not affect the run.") }</p>
+            { fields.error(None) }
+            <div>
+                <label for={id(Field::Title)}>{ t!("Title") }</label>
+                { fields.line(Field::Title, &form.title, None, None) }
+                { fields.error(Some(Field::Title)) }
+            </div>
+            <div>
+                <label for={id(Field::Description)}>{ t!("Description") }</label>
+                { fields.area(Field::Description, &form.description, None) }
+                { fields.error(Some(Field::Description)) }
+            </div>
+            <section aria-labelledby="editor-notes">
+                <h3 id="editor-notes">{ t!("Notes") }</h3>
+                <p class="hint">{ t!("A note is a caption that appears at a given time, and can pause playback there.") }</p>
+                <ol>{ for form.notes.iter().enumerate().map(|(row, note)| fields.note(row, note)) }</ol>
+                <button type="button" class="button" id="editor-add-note" disabled={full} onclick={link.callback(|_| Message::AddNote)}>
+                    { icon("plus") }{ t!("Add a note at {now} ms", now) }
+                </button>
+                <p class="hint" hidden={!full}>{ t!("A scenario has at most {most} notes.", most = Commentary::MAX_NOTES) }</p>
+            </section>
+            { fields.names() }
+        </div>
+    }
+}
+
+impl Fields<'_> {
+    fn message(&self, field: Option<Field>) -> Option<&str> {
+        let mut errors = self.editor.draft.errors().iter();
+        let found = errors.find(|error| error.field == field);
+        found.map(|error| error.message.as_str())
+    }
+
+    /// The error of a field, or of the whole form.
+    fn error(&self, field: Option<Field>) -> Html {
+        let id = field.map(|field| id(field) + "-error");
+        let message = self.message(field).map(capital);
+        html! { <p class="error" {id} aria-live="polite">{ message.unwrap_or_default() }</p> }
+    }
+
+    fn line(
+        &self,
+        field: Field,
+        value: &str,
+        label: Option<String>,
+        empty: Option<String>,
+    ) -> Html {
+        let oninput = self.link.callback(move |event: InputEvent| {
+            let input: HtmlInputElement = event.target_unchecked_into();
+            Message::Set(field, input.value())
+        });
+        let inputmode = matches!(field, Field::Time(_)).then_some("decimal");
+        html! {
+            <input type="text" id={id(field)} value={value.to_owned()} aria-label={label} placeholder={empty} {inputmode} autocomplete="off" dir="auto"
+                aria-invalid={self.message(Some(field)).is_some().to_string()} aria-describedby={id(field) + "-error"} {oninput} />
+        }
+    }
+
+    fn area(&self, field: Field, value: &str, label: Option<String>) -> Html {
+        let oninput = self.link.callback(move |event: InputEvent| {
+            let area: HtmlTextAreaElement = event.target_unchecked_into();
+            Message::Set(field, area.value())
+        });
+        html! {
+            <textarea id={id(field)} value={value.to_owned()} aria-label={label} rows="2" dir="auto"
+                aria-invalid={self.message(Some(field)).is_some().to_string()} aria-describedby={id(field) + "-error"} {oninput} />
+        }
+    }
+
+    fn note(&self, row: usize, note: &NoteRow) -> Html {
+        let number = row + 1;
+        let time = t!("Time of note {number}, in milliseconds", number);
+        let remove = self.link.callback(move |_| Message::RemoveNote(row));
+        let onchange = self.link.callback(move |_| Message::TogglePause(row));
+        html! {
+            <li>
+                <span class="number">{ self.line(Field::Time(row), &note.time, Some(time), None) }{ "ms" }</span>
+                { self.area(Field::Text(row), &note.text, Some(t!("Text of note {number}", number))) }
+                <label class="box">
+                    <input type="checkbox" checked={note.pause} aria-label={t!("Pause at note {number}", number)} {onchange} />{ t!("Pause") }
+                </label>
+                { icon_button("cross", &t!("Remove note {number}", number), false, remove) }
+                { self.error(Some(Field::Time(row))) }
+                { self.error(Some(Field::Text(row))) }
+            </li>
+        }
+    }
+
+    fn names(&self) -> Html {
+        let form = &self.editor.draft.form;
+        let (membership, total) = (&form.base.cast, form.names.len());
+        let pages = total.div_ceil(NAMES_PER_PAGE);
+        let page = self.editor.names_page.min(pages.saturating_sub(1));
+        let nodes = |page: usize| page * NAMES_PER_PAGE..total.min((page + 1) * NAMES_PER_PAGE);
+        let short = |node: usize| membership.short(NodeId(node as u16));
+        let option = |page: usize| {
+            let title = match (nodes(page).start, nodes(page).end - 1) {
+                (first, last) if first == last => short(first),
+                (first, last) => format!("{} – {}", short(first), short(last)),
+            };
+            (AttrValue::from(page.to_string()), AttrValue::from(title))
+        };
+        let options: Rc<[_]> = (0..pages).map(option).collect();
+        let change = |page: String| Message::NamesPage(page.parse().unwrap_or(0));
+        let name = |node: usize| {
+            let field = Field::Name(node);
+            html! {
+                <div>
+                    <label for={id(field)}>{ capital(&membership.name(NodeId(node as u16))) }</label>
+                    { self.line(field, &form.names[node], None, Some(short(node))) }
+                    { self.error(Some(field)) }
+                </div>
+            }
+        };
+        html! {
+            <section aria-labelledby="editor-names">
+                <h3 id="editor-names">{ t!("Node names") }</h3>
+                if pages > 1 {
+                    <Choice id="editor-names-page" label={t!("Nodes to name")} {options} value={page.to_string()} change={self.link.callback(change)} />
+                }
+                <div class="editor-names">{ for nodes(page).map(name) }</div>
+            </section>
+        }
+    }
+}

@@ -1,0 +1,111 @@
+//! The editor's dialog element: its heading, tabs and buttons, and where the focus goes.
+
+use super::{EditorDialog, Focus, Message, Tab, form, source_text, start};
+use crate::widgets::PageContext;
+use crate::widgets::dialog::dismissed;
+use crate::widgets::tabs::{Tabs, titles};
+use quorumscope_core::{t, text};
+use quorumscope_model::action::UiAction;
+use quorumscope_model::edit::draft::SourceState;
+use wasm_bindgen::JsCast;
+use web_sys::{Element, HtmlElement};
+use yew::html::Scope;
+use yew::prelude::*;
+
+const TABS: [&str; 2] = [text!("Title and notes"), text!("Source")];
+
+/// The current moment of the run, in whole milliseconds.
+pub(super) fn now(context: &PageContext) -> u64 {
+    context.view.present.now.0 / 1000
+}
+
+pub(super) fn frame(editor: &EditorDialog, ctx: &Context<EditorDialog>) -> Html {
+    let (context, link) = (ctx.props(), ctx.link());
+    let open = start(context).is_some();
+    let onkeydown = link.batch_callback(|event: KeyboardEvent| {
+        let applies = event.key() == "Enter" && (event.ctrl_key() || event.meta_key());
+        applies.then(|| {
+            event.prevent_default();
+            Message::Apply
+        })
+    });
+    html! {
+        <dialog ref={editor.dialog.clone()} class="editor" aria-labelledby="editor-heading" oncancel={dismissed(context)} onclose={dismissed(context)} {onkeydown}>
+            if open { { contents(editor, context, link) } }
+        </dialog>
+    }
+}
+
+fn contents(editor: &EditorDialog, context: &PageContext, link: &Scope<EditorDialog>) -> Html {
+    let index = usize::from(editor.tab == Tab::Source);
+    let choose = link.callback(|index: usize| Message::Show([Tab::Form, Tab::Source][index]));
+    let has_source = editor.tab == Tab::Source && editor.draft.state != SourceState::Outdated;
+    html! {
+        <>
+            <div class="editor-top">
+                <h2 id="editor-heading" tabindex="-1">{ t!("Edit scenario") }</h2>
+                <Tabs label={t!("Edit scenario")} controls="editor-panel" tabs={titles(&TABS, index)} {choose} />
+            </div>
+            <p class="editor-previous" hidden={editor.previous.is_none()}>
+                <span>{ t!("An earlier draft has changes that were not applied.") }</span>
+                <button type="button" class="button" onclick={link.callback(|_| Message::Restore)}>{ t!("Restore draft") }</button>
+            </p>
+            <div id="editor-panel" role="tabpanel" aria-labelledby={format!("editor-panel-tab-{index}")}>
+                { panel(editor, context, link) }
+            </div>
+            <p class="editor-report" role="status">{ editor.report.clone() }</p>
+            <div class="editor-buttons">
+                <button type="button" class="button" hidden={!has_source} onclick={link.callback(|_| Message::Download)}>{ t!("Download") }</button>
+                <button type="button" class="button" hidden={!editor.draft.modified} onclick={link.callback(|_| Message::Discard)}>{ t!("Discard") }</button>
+                <span class="spring"></span>
+                <button type="button" class="button" onclick={context.on(UiAction::ShowDialog(None))}>{ t!("Close") }</button>
+                <button type="button" class="button strong" aria-keyshortcuts="Control+Enter" title={t!("Apply (Ctrl+Enter)")}
+                    onclick={link.callback(|_| Message::Apply)}>{ t!("Apply") }</button>
+            </div>
+        </>
+    }
+}
+
+/// The open tab, or why it cannot be shown while the other has an error.
+fn panel(editor: &EditorDialog, context: &PageContext, link: &Scope<EditorDialog>) -> Html {
+    let blocked = |why: &str| {
+        html! {
+            <div class="editor-blocked">
+                <p>{ why.to_owned() }</p>
+                <button type="button" class="button" onclick={link.callback(|_| Message::ShowError)}>{ t!("Go to the error") }</button>
+            </div>
+        }
+    };
+    match (editor.tab, editor.draft.state) {
+        (Tab::Form, SourceState::Outdated | SourceState::Current) => {
+            form::form(editor, now(context), link)
+        }
+        (Tab::Form, SourceState::Invalid) => {
+            blocked(t!("The source has an error. Correct it to use this form."))
+        }
+        (Tab::Source, SourceState::Outdated) if !editor.draft.errors().is_empty() => {
+            blocked(t!("The form has an error. Correct it to see the source."))
+        }
+        (Tab::Form, SourceState::Unchecked) | (Tab::Source, SourceState::Outdated) => {
+            html! { <p class="editor-blocked" hidden={!editor.report.is_empty()}>{ t!("Loading…") }</p> }
+        }
+        (Tab::Source, _) => source_text::source_text(&editor.draft, link),
+    }
+}
+
+pub(super) fn focus(editor: &EditorDialog, focus: Focus) -> Option<()> {
+    let id = match focus {
+        Focus::Field(field) => form::id(field),
+        Focus::AddNote => "editor-add-note".into(),
+        Focus::Source => "editor-source".into(),
+        Focus::Heading => "editor-heading".into(),
+    };
+    let dialog = editor.dialog.cast::<Element>()?;
+    let element = dialog.query_selector(&format!("#{id}")).ok()??;
+    element.dyn_ref::<HtmlElement>()?.focus().ok()?;
+    if let Focus::Source = focus {
+        let position = editor.draft.problem.as_ref()?.position?;
+        source_text::go_to(element.dyn_ref()?, &editor.draft.source, position);
+    }
+    Some(())
+}

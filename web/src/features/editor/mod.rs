@@ -1,0 +1,353 @@
+//! The scenario editor: a form for title, description, notes and names, and the source as text.
+//!
+//! The draft outlives the dialog. It is replaced only when the run has been changed elsewhere, and
+//! can be restored then if it had changes that were not applied.
+
+mod form;
+mod frame;
+mod reference;
+mod source_text;
+
+use crate::browser::source;
+use crate::browser::tasks;
+use crate::features::{Feature, Slot};
+use crate::widgets::PageContext;
+use crate::widgets::dialog::show;
+use gloo_timers::callback::Timeout;
+use quorumscope_core::engine::scenario::Scenario;
+use quorumscope_core::t;
+use quorumscope_model::action::{Change, Navigation, UiAction};
+use quorumscope_model::edit::annotations::{Field, NoteRow};
+use quorumscope_model::edit::draft::{EditorDraft, SourceProblem, SourceState};
+use quorumscope_model::ui::{Dialog, EditorStart};
+use std::rc::Rc;
+use yew::html::Scope;
+use yew::prelude::*;
+
+pub(super) struct Entry;
+
+impl Feature for Entry {
+    fn view(&self, slot: Slot, context: &PageContext) -> Option<Html> {
+        (slot == Slot::Dialogs
+            && context
+                .view
+                .ui
+                .may_open(Dialog::Editor(EditorStart::Resume)))
+        .then(|| html! { <EditorDialog ..context.clone() /> })
+    }
+}
+
+/// The source is checked after this many milliseconds without typing.
+const CHECK_AFTER: u32 = 300;
+
+/// The editor's tabs.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Tab {
+    Form,
+    Source,
+}
+
+/// What gets the focus after the next render.
+#[derive(Clone, Copy)]
+enum Focus {
+    Field(Field),
+    AddNote,
+    /// The source text, with the caret at its error if it has one.
+    Source,
+    Heading,
+}
+
+/// An action deferred until the source is checked.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Pending {
+    Apply,
+    ShowError,
+}
+
+/// The editor component's messages.
+enum Message {
+    Show(Tab),
+    Set(Field, String),
+    AddNote,
+    RemoveNote(usize),
+    TogglePause(usize),
+    NamesPage(usize),
+    Typed(String),
+    /// Typing has paused.
+    Idle,
+    /// The source was written from the draft of this revision.
+    Written(u32, Result<String, String>),
+    /// The source of this revision was checked.
+    Checked(u32, Box<Result<Scenario, SourceProblem>>),
+    ShowError,
+    Apply,
+    Discard,
+    Restore,
+    Download,
+    Report(String),
+}
+
+/// The dialog's state.
+struct EditorDialog {
+    dialog: NodeRef,
+    /// The scenario that the draft was created from, or that applying the draft last produced.
+    run: Rc<Scenario>,
+    draft: EditorDraft,
+    /// A draft with unapplied changes that was discarded or replaced.
+    previous: Option<EditorDraft>,
+    /// Counts changes of the draft, so that results for an earlier one are ignored.
+    revision: u32,
+    tab: Tab,
+    names_page: usize,
+    timer: Option<Timeout>,
+    pending: Option<Pending>,
+    focus: Option<Focus>,
+    /// The result of a download, a warning about the source, or why the source is not available.
+    report: String,
+}
+
+/// How the editor was opened, if it is open.
+fn start(context: &PageContext) -> Option<EditorStart> {
+    match context.view.ui.dialogs.open {
+        Some(Dialog::Editor(start)) => Some(start),
+        _ => None,
+    }
+}
+
+impl Component for EditorDialog {
+    type Message = Message;
+    type Properties = PageContext;
+
+    fn create(ctx: &Context<Self>) -> Self {
+        let run = Rc::clone(&ctx.props().view.scenario);
+        let mut editor = Self {
+            dialog: NodeRef::default(),
+            draft: EditorDraft::of(&run),
+            run,
+            previous: None,
+            revision: 0,
+            tab: Tab::Form,
+            names_page: 0,
+            timer: None,
+            pending: None,
+            focus: None,
+            report: String::new(),
+        };
+        editor.open(ctx);
+        editor
+    }
+
+    fn changed(&mut self, ctx: &Context<Self>, before: &PageContext) -> bool {
+        let (was, is) = (start(before), start(ctx.props()));
+        if was != is {
+            self.pending = None;
+            self.open(ctx);
+        }
+        was.is_some() || is.is_some()
+    }
+
+    fn update(&mut self, ctx: &Context<Self>, message: Message) -> bool {
+        match message {
+            Message::Show(tab) => {
+                self.tab = tab;
+                self.synchronize(ctx.link());
+            }
+            Message::Set(field, text) => self.edit().edit_form(|form| form.set(field, text)),
+            Message::AddNote => self.add_note(ctx.props()),
+            Message::RemoveNote(row) => {
+                self.edit().edit_form(|form| drop(form.notes.remove(row)));
+                self.focus = Some(Focus::AddNote);
+            }
+            Message::TogglePause(row) => {
+                self.edit().edit_form(|form| form.notes[row].pause ^= true);
+            }
+            Message::NamesPage(page) => self.names_page = page,
+            Message::Typed(text) => {
+                self.edit().edit_source(&text);
+                let link = ctx.link().clone();
+                let idle = move || link.send_message(Message::Idle);
+                self.timer = Some(Timeout::new(CHECK_AFTER, idle));
+            }
+            Message::Idle => self.synchronize(ctx.link()),
+            Message::Written(revision, _) | Message::Checked(revision, _)
+                if revision != self.revision => {}
+            Message::Written(_, Ok(text)) => self.draft.written(text),
+            Message::Written(_, Err(why)) => {
+                self.report = t!("The source cannot be shown: {why}.", why);
+            }
+            Message::Checked(_, result) => {
+                self.draft.checked(*result);
+                match self.pending.take() {
+                    Some(Pending::Apply) if self.draft.problem.is_none() => self.apply(ctx),
+                    Some(_) => self.show_error(),
+                    None => {}
+                }
+            }
+            Message::ShowError => self.show_error(),
+            Message::Apply => self.apply(ctx),
+            Message::Discard => self.switch_to(EditorDraft::of(&self.run), ctx.link()),
+            Message::Restore => {
+                if let Some(previous) = self.previous.take() {
+                    self.switch_to(previous, ctx.link());
+                }
+            }
+            Message::Download => self.download(ctx.link()),
+            Message::Report(text) => self.report = text,
+        }
+        true
+    }
+
+    fn view(&self, ctx: &Context<Self>) -> Html {
+        frame::frame(self, ctx)
+    }
+
+    fn rendered(&mut self, ctx: &Context<Self>, _: bool) {
+        show(&self.dialog, start(ctx.props()).is_some());
+        if let Some(focus) = self.focus.take() {
+            frame::focus(self, focus);
+        }
+    }
+}
+
+impl EditorDialog {
+    /// Prepares the draft, if the dialog is open. Pauses playback, so that the time for new notes
+    /// is fixed.
+    fn open(&mut self, ctx: &Context<Self>) {
+        let context = ctx.props();
+        let Some(start) = start(context) else {
+            return;
+        };
+        let view = &context.view;
+        if view.clock.playing {
+            context.act.emit(Navigation::Toggle.into());
+        }
+        self.report.clear();
+        if view.scenario != self.run {
+            self.run = Rc::clone(&view.scenario);
+            self.replace(EditorDraft::of(&self.run));
+        }
+        match (start, &view.ui.dialogs.rejected) {
+            (EditorStart::Resume, _) => {}
+            (EditorStart::Form, _) => self.tab = Tab::Form,
+            (EditorStart::Rejected, Some(rejected)) => {
+                self.replace(EditorDraft::of(&self.run));
+                self.draft.edit_source(&rejected.source);
+                (self.tab, self.pending) = (Tab::Source, Some(Pending::ShowError));
+                context.act.emit(UiAction::Notify(None).into());
+            }
+            (EditorStart::Source | EditorStart::Rejected, _) => self.tab = Tab::Source,
+        }
+        self.synchronize(ctx.link());
+    }
+
+    /// Borrows the draft for editing, and invalidates any check in progress.
+    fn edit(&mut self) -> &mut EditorDraft {
+        self.revision += 1;
+        self.pending = None;
+        self.report.clear();
+        &mut self.draft
+    }
+
+    /// Replaces the draft, and keeps the old one if it has unapplied changes.
+    fn replace(&mut self, draft: EditorDraft) {
+        let old = std::mem::replace(self.edit(), draft);
+        if old.modified {
+            self.previous = Some(old);
+        }
+    }
+
+    /// Replaces the draft and focuses the heading, because the clicked button may disappear.
+    fn switch_to(&mut self, draft: EditorDraft, link: &Scope<Self>) {
+        self.replace(draft);
+        self.focus = Some(Focus::Heading);
+        self.synchronize(link);
+    }
+
+    /// Syncs the two tabs: parses the source text if it was edited, or regenerates it from the form
+    /// if it is outdated and its tab is open.
+    fn synchronize(&mut self, link: &Scope<Self>) {
+        self.timer = None;
+        self.revision += 1;
+        let (revision, text, link) = (self.revision, self.draft.source.clone(), link.clone());
+        match (self.draft.state, &self.draft.scenario) {
+            (SourceState::Unchecked, _) => tasks::spawn(async move {
+                let result = source::check(&text).await;
+                if let Some(warning) = source::warnings(&text).await {
+                    link.send_message(Message::Report(warning));
+                }
+                link.send_message(Message::Checked(revision, Box::new(result)));
+            }),
+            (SourceState::Outdated, Ok(scenario)) if self.tab == Tab::Source => {
+                let scenario = scenario.clone();
+                tasks::spawn(async move {
+                    let result = source::write(&scenario, &text).await;
+                    link.send_message(Message::Written(revision, result));
+                });
+            }
+            _ => {}
+        }
+    }
+
+    fn add_note(&mut self, context: &PageContext) {
+        let note = NoteRow {
+            time: frame::now(context).to_string(),
+            text: String::new(),
+            pause: false,
+        };
+        self.focus = Some(Focus::Field(Field::Text(self.draft.form.notes.len())));
+        self.edit().edit_form(|form| form.notes.push(note));
+    }
+
+    /// Runs the draft and closes the dialog, or else shows the first error.
+    fn apply(&mut self, ctx: &Context<Self>) {
+        match (self.draft.state, &self.draft.scenario) {
+            // Check an invalid source again, because the error may have been a failed module
+            // download.
+            (SourceState::Unchecked | SourceState::Invalid, _) => {
+                (self.draft.state, self.pending) = (SourceState::Unchecked, Some(Pending::Apply));
+                self.synchronize(ctx.link());
+            }
+            (_, Err(_)) => self.show_error(),
+            (_, Ok(scenario)) => {
+                self.run = Rc::new(scenario.clone());
+                (self.draft.modified, self.previous) = (false, None);
+                let act = &ctx.props().act;
+                act.emit(UiAction::ShowDialog(None).into());
+                act.emit(Change::Revise(Rc::clone(&self.run)).into());
+            }
+        }
+    }
+
+    /// Moves the focus to the first error, in whichever tab it is.
+    fn show_error(&mut self) {
+        if self.draft.errors().is_empty() {
+            (self.tab, self.focus) = (Tab::Source, Some(Focus::Source));
+            return;
+        }
+        let errors = self.draft.errors().iter();
+        let field = errors.filter_map(|error| error.field).min();
+        if let Some(Field::Name(node)) = field {
+            self.names_page = node / form::NAMES_PER_PAGE;
+        }
+        (self.tab, self.focus) = (Tab::Form, Some(field.map_or(Focus::Heading, Focus::Field)));
+    }
+
+    fn download(&self, link: &Scope<Self>) {
+        let (text, link) = (self.draft.source.clone(), link.clone());
+        let is_json = text.trim_start().starts_with(['{', '/']);
+        let name = format!(
+            "quorumscope-{}.{}",
+            self.draft.form.base.spec.name,
+            if is_json { "json" } else { "yaml" }
+        );
+        tasks::spawn(async move {
+            link.send_message(Message::Report(
+                match source::download(&name, &text).await {
+                    Ok(true) => t!("Saved {name}.", name),
+                    Ok(false) => t!("If this frame blocked the download, copy the text.").into(),
+                    Err(why) => t!("{name} cannot be saved: {why}.", name, why),
+                },
+            ));
+        });
+    }
+}

@@ -1,0 +1,64 @@
+//! Recognizes lessons among imported files and texts, and passes them on to the course.
+
+use crate::widgets::PageContext;
+use js_sys::Uint8Array;
+use quorumscope_core::course::curriculum::{Bundle, MARK, MAX_BUNDLE};
+use quorumscope_model::action::{Change, UiAction};
+use quorumscope_model::edit::lesson_draft::is_lesson;
+use quorumscope_model::study::{CourseAction, DroppedFile};
+use wasm_bindgen_futures::JsFuture;
+use web_sys::File;
+
+/// Opens a pasted lesson, or a link that contains one; false if the text is neither.
+pub(super) fn open_text(context: &PageContext, text: &str) -> bool {
+    let link = text.trim();
+    let action = if link.contains(MARK) && !link.contains(char::is_whitespace) {
+        CourseAction::OpenLink(link.into())
+    } else if is_lesson(text) {
+        let (name, bytes) = ("lesson.md".into(), text.into());
+        CourseAction::OpenFiles([DroppedFile { name, bytes }].into())
+    } else {
+        return false;
+    };
+    open(context, action);
+    true
+}
+
+/// Opens these files if one of them is a lesson or course; false if none is.
+pub(super) async fn open_files(context: &PageContext, files: &[File]) -> bool {
+    let (mut read, mut found) = (Vec::new(), false);
+    for file in files.iter().filter(|it| it.size() <= MAX_BUNDLE as f64) {
+        // A folder cannot be read.
+        let Ok(buffer) = JsFuture::from(file.array_buffer()).await else {
+            continue;
+        };
+        let (name, bytes) = (file.name(), Uint8Array::new(&buffer).to_vec());
+        let lesson = Bundle::decode_file(&bytes).is_ok_and(|text| is_lesson(&text));
+        found |= lesson;
+        if lesson || Bundle::image_type(&name).is_some() {
+            read.push(DroppedFile { name, bytes });
+        }
+    }
+    if found {
+        open(context, CourseAction::OpenFiles(read.into()));
+    }
+    found
+}
+
+fn open(context: &PageContext, action: CourseAction) {
+    context.act.emit(UiAction::ShowDialog(None).into());
+    context.act.emit(Change::Study(action).into());
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn distinguishes_lessons_from_documents_with_a_scenario() {
+        assert!(is_lesson("---\r\ncourse: 1\r\n---\r\n"));
+        assert!(is_lesson("# Quorums\n## One\n```run slow\nnodes: 5\n```"));
+        assert!(!is_lesson("# Notes\n```yaml\nnodes: 5\n```\nrun it"));
+        assert!(!is_lesson("---\ncourse: Networks\n---\nlesson: 1\n"));
+    }
+}

@@ -1,0 +1,360 @@
+//! The files dialog: export and import of runs.
+
+mod lesson_import;
+
+mod load;
+
+mod write_lesson;
+
+mod save;
+
+mod names;
+
+mod offline;
+
+use crate::browser::files;
+use crate::browser::transfer;
+use crate::features::{Feature, Slot};
+use crate::widgets::PageContext;
+use crate::widgets::dialog::{copy_callback, dismissed, if_valid, use_dialog};
+use crate::widgets::{Choice, NumberField};
+use load::Importer;
+use quorumscope_core::engine::base::time::{Span, Time};
+use quorumscope_core::export::{Stretch, supports};
+use quorumscope_core::{t, text};
+use quorumscope_model::action::UiAction;
+use quorumscope_model::run::request::focused_request;
+use quorumscope_model::state::Controller;
+use quorumscope_model::ui::Dialog;
+use save::{EXPORT_FORMATS, ExportFormat, ExportedFile};
+use std::cell::{Cell, RefCell};
+use std::rc::Rc;
+use wasm_bindgen_futures::spawn_local;
+use web_sys::{HtmlInputElement, HtmlTextAreaElement};
+use yew::prelude::*;
+
+pub(super) struct Entry;
+
+impl Feature for Entry {
+    fn controller(&self) -> Option<&'static dyn Controller> {
+        Some(&Importer)
+    }
+
+    fn view(&self, slot: Slot, context: &PageContext) -> Option<Html> {
+        (slot == Slot::Dialogs && context.view.ui.may_open(Dialog::Files))
+            .then(|| html! { <Files ..context.clone() /> })
+    }
+}
+
+/// The current export's cancellation flag. Each export has its own, so that the next cannot reset
+/// it.
+type CancelToken = Rc<RefCell<Rc<Cell<bool>>>>;
+
+/// The state of the export.
+#[derive(Clone, PartialEq)]
+enum Job {
+    Idle,
+    Running(&'static str, f64),
+    Done(Rc<ExportedFile>),
+    Failed(String),
+}
+
+/// The files dialog.
+#[component]
+fn Files(context: &PageContext) -> Html {
+    let job = use_state(|| Job::Idle);
+    let stop: CancelToken = use_mut_ref(Rc::default);
+    let chosen = use_state(|| None::<(f64, f64)>);
+    let open = context.view.ui.dialogs.open == Some(Dialog::Files);
+    let dialog = use_dialog(open);
+    {
+        let (job, stop) = (job.clone(), Rc::clone(&stop));
+        use_effect_with(open, move |open| {
+            if !open {
+                stop.borrow().set(true);
+                if let Job::Done(made) = &*job
+                    && made.printed
+                {
+                    spawn_local(async { drop(files::call("take_down", &[]).await) });
+                }
+                job.set(Job::Idle);
+            }
+        });
+    }
+
+    let compress = use_state(|| false);
+    let tick = {
+        let compress = compress.clone();
+        Callback::from(move |_: Event| compress.set(!*compress))
+    };
+    let other = use_state(|| false);
+    let saved = &saved(context, *other);
+    let whole = full_range(saved);
+    let (from, to) = chosen.unwrap_or(whole);
+    let range = Stretch {
+        from: instant(from),
+        to: instant(to),
+    };
+    let busy = matches!(*job, Job::Running(..));
+    let card = |format: &'static ExportFormat| {
+        let refused = job.clone();
+        let refuse = Callback::from(move |why| refused.set(Job::Failed(why)));
+        let on_screen = format.is_on_screen();
+        let of = if on_screen { context } else { saved };
+        let make = start_export(of, format, (range, *compress), &job, &stop);
+        // A disabled button would lose the keyboard's focus.
+        let onclick = (!busy).then(|| if_valid(&dialog, refuse, make));
+        html! {
+            <button key={format.name} type="button" class="card" aria-disabled={busy.to_string()} {onclick}><b>{ t(format.title) }</b><span>{ t(format.description) }</span></button>
+        }
+    };
+    let group = |title: &'static str, formats: &'static [ExportFormat]| {
+        let charts = !saved.view.charts().is_empty();
+        // The open chart belongs to the main run, so the comparison run cannot export it.
+        let open = Rc::ptr_eq(&saved.view, &context.view);
+        let fits = |format: &&ExportFormat| {
+            !format.name.starts_with("chart") || charts && (open || !format.is_on_screen())
+        };
+        html! { <section key={title}><h3>{ t(title) }</h3><div class="cards">{ for formats.iter().filter(fits).map(card) }</div></section> }
+    };
+    html! {
+        <dialog ref={dialog.clone()} class="files" aria-labelledby="files-title" oncancel={dismissed(context)} onclose={dismissed(context)}>
+            <h2 id="files-title" tabindex="-1">{ t!("Files") }</h2>
+            { import_section(context) }
+            <write_lesson::WriteLesson ..context.clone() />
+            if open { <offline::Offline /> }
+            <h3>{ t!("Time range to save") }</h3>
+            { run_selector(context, &other) }
+            { range_fields(saved, (from, to), whole, &chosen) }
+            <label class="box" hidden={!files::can_compress()}><input type="checkbox" checked={*compress} onchange={tick} />{ t!("Compress text files with gzip (this page can open them)") }</label>
+            <div class="offers">{ for EXPORT_FORMATS.iter().filter(|(_, formats)| open && supports(saved.view.scenario.spec, formats[0].name)).map(|(title, formats)| group(title, formats)) }</div>
+            { outcome(&job, &stop) }
+            <p class="end"><button type="button" class="button" onclick={context.on(UiAction::ShowDialog(None))}>{ t!("Close") }</button></p>
+        </dialog>
+    }
+}
+
+/// The context of the run to export: the main run or the comparison run.
+fn saved(context: &PageContext, other: bool) -> PageContext {
+    let other = other.then(|| context.view.comparison_view()).flatten();
+    PageContext {
+        view: other.map_or_else(|| Rc::clone(&context.view), Rc::new),
+        act: context.act.clone(),
+    }
+}
+
+/// Selects the run to export, if there is a comparison run.
+fn run_selector(context: &PageContext, other: &UseStateHandle<bool>) -> Option<Html> {
+    let title = context.view.comparison.as_ref()?.title.clone();
+    let options: [(AttrValue, AttrValue); 2] = [
+        ("this".into(), t!("This run").into()),
+        ("other".into(), title.into()),
+    ];
+    let value = options[usize::from(**other)].0.clone();
+    let other = other.clone();
+    let change = Callback::from(move |chosen: String| other.set(chosen == "other"));
+    let hint = t!("Images and animations of the stage show both runs.");
+    Some(
+        html! { <Choice id="saved-run" label={t!("Diagrams and data of")} options={Rc::from(options.as_slice())} {value} {hint} {change} /> },
+    )
+}
+
+/// The time range of the whole run, in milliseconds.
+fn full_range(context: &PageContext) -> (f64, f64) {
+    let clock = &context.view.clock;
+    let end = if clock.complete {
+        clock.horizon
+    } else {
+        context.view.scenario.until
+    };
+    (0.0, end.ms())
+}
+
+fn instant(ms: f64) -> Time {
+    Time::ZERO + Span::try_from_ms(ms).unwrap_or(Span::ZERO)
+}
+
+/// The name and time range of the selected request, or else of the latest.
+fn this_request(context: &PageContext, end: f64) -> Option<(String, (f64, f64))> {
+    let view = &context.view;
+    let (focus, now) = (view.selection(), view.present.now);
+    let request = view
+        .reader
+        .event_log(|run| focused_request(run, &focus, now))?;
+    let answered = request.answered.map(|(at, _)| at);
+    let done = answered.or(request.failed.map(|(at, _)| at));
+    let to = done.map_or(end, Time::ms);
+    Some((request.op.to_string(), (request.at.ms(), to)))
+}
+
+/// The time range fields and their three shortcut buttons.
+fn range_fields(
+    context: &PageContext,
+    (from, to): (f64, f64),
+    full_range: (f64, f64),
+    chosen: &UseStateHandle<Option<(f64, f64)>>,
+) -> Html {
+    let set = |value: Option<(f64, f64)>| {
+        let chosen = chosen.clone();
+        Callback::from(move |_: MouseEvent| chosen.set(value))
+    };
+    let window = context.view.ui.bottom.window.at(context.view.present.now);
+    let tenths = |micros: f64| (micros / 100.0).round() / 10.0;
+    let seen = (
+        tenths(window.from),
+        tenths(window.from + window.span).min(full_range.1),
+    );
+    let request = this_request(context, full_range.1);
+    let (name, served) = request.unzip();
+    let this = match name {
+        Some(name) => t!("This request: {name}", name),
+        None => t!("This request").into(),
+    };
+    let max = context.view.scenario.until.ms();
+    let change = |edit: fn((f64, f64), f64) -> (f64, f64)| {
+        let chosen = chosen.clone();
+        Callback::from(move |ms| chosen.set(Some(edit((from, to), ms))))
+    };
+    html! {
+        <div class="stretch">
+            <NumberField id="span-from" label={t!("From")} value={from} min={0.0} max={max} step={0.001} unit="ms" change={change(|(_, to), ms| (ms, to))} />
+            <NumberField id="span-to" label={t!("Until")} value={to} min={0.0} max={max} step={0.001} unit="ms" change={change(|(from, _), ms| (from, ms))} />
+            <button type="button" class="button" onclick={set(None)}>{ t!("Whole run") }</button>
+            <button type="button" class="button" disabled={served.is_none()} onclick={set(served)}>{ this }</button>
+            <button type="button" class="button" disabled={seen.0 >= seen.1} onclick={set(Some(seen))}>{ t!("Visible in the diagram") }</button>
+        </div>
+    }
+}
+
+/// A callback that exports a file, downloads it and reports the result.
+fn start_export(
+    context: &PageContext,
+    format: &'static ExportFormat,
+    (range, compress): (Stretch, bool),
+    job: &UseStateHandle<Job>,
+    stop: &CancelToken,
+) -> Callback<MouseEvent> {
+    let (context, job, stop) = (context.clone(), job.clone(), Rc::clone(stop));
+    Callback::from(move |_| {
+        let own = Rc::new(Cell::new(false));
+        stop.replace(Rc::clone(&own));
+        job.set(Job::Running(format.title, 0.0));
+        let (context, job) = (context.clone(), job.clone());
+        spawn_local(async move {
+            let (status, stopped) = (job.clone(), Rc::clone(&own));
+            let progress = Rc::new(move |part: f64| {
+                if !stopped.get() {
+                    status.set(Job::Running(format.title, part));
+                }
+                !stopped.get()
+            });
+            let made = save::export_file(&context, format, range, compress, progress).await;
+            if own.get() {
+                // Cancelled: `job` may already belong to a newer export.
+                return;
+            }
+            job.set(match made {
+                Ok(made) => Job::Done(Rc::new(made)),
+                Err(why) => Job::Failed(format!("{}: {why}", t(format.title))),
+            });
+        });
+    })
+}
+
+/// The export's status, and the file inline if the download may have been blocked.
+fn outcome(job: &UseStateHandle<Job>, stop: &CancelToken) -> Html {
+    let message = match &**job {
+        Job::Idle => String::new(),
+        Job::Running(title, part) if *part > 0.0 => format!("{}: {:.0} %", t(title), part * 100.0),
+        Job::Running(title, _) => t!("{title}: working…", title),
+        Job::Done(made) => made.description(),
+        Job::Failed(why) => why.clone(),
+    };
+    let making = matches!(**job, Job::Running(..));
+    let refused = matches!(**job, Job::Failed(_));
+    let cancel = {
+        let (job, stop) = (job.clone(), Rc::clone(stop));
+        Callback::from(move |_: MouseEvent| {
+            stop.borrow().set(true);
+            job.set(Job::Idle);
+        })
+    };
+    let here = match &**job {
+        Job::Done(made) if !made.downloaded => html! { <Inline {made} /> },
+        _ => html! { <div hidden=true></div> },
+    };
+    html! {
+        <div class={classes!("outcome", refused.then_some("bad"))} hidden={**job == Job::Idle}>
+            <p role="status">{ message }</p>
+            <button type="button" class="button" hidden={!making} onclick={cancel}>{ t!("Cancel") }</button>
+            { here }
+        </div>
+    }
+}
+
+#[derive(Clone, PartialEq, Properties)]
+struct InlineProps {
+    made: Rc<ExportedFile>,
+}
+
+/// A file shown in the page, to copy or to save by hand.
+#[component]
+fn Inline(props: &InlineProps) -> Html {
+    let (field, status) = (use_node_ref(), use_state(String::new));
+    let made = &props.made;
+    let onclick = copy_callback(text!("The file"), &field, &status);
+    let url = made.url.clone();
+    html! {
+        <div class="inline">
+            <textarea ref={field} readonly=true rows="6" aria-label={made.name.clone()} hidden={made.text.is_none()} value={made.text.clone().unwrap_or_default()} />
+            <img src={url.clone()} alt={made.name.clone()} hidden={!made.mime.starts_with("image/")} />
+            <div class="menu">
+                <button type="button" class="button" hidden={made.text.is_none()} {onclick}>{ t!("Copy") }</button>
+                <a class="button" href={url} target="_blank" rel="noopener">{ t!("Open in a new tab") }</a>
+            </div>
+            <p role="status">{ (*status).clone() }</p>
+        </div>
+    }
+}
+
+/// The import controls: a file picker and a paste field.
+fn import_section(context: &PageContext) -> Html {
+    let field = NodeRef::default();
+    let onchange = {
+        let context = context.clone();
+        Callback::from(move |event: Event| {
+            let input: HtmlInputElement = event.target_unchecked_into();
+            if let Some(files) = input.files() {
+                load::files(context.clone(), transfer::files(&files));
+            }
+            // Clear the input, so that choosing the same file again fires `change`.
+            input.set_value("");
+        })
+    };
+    let onclick = {
+        let (context, field) = (context.clone(), field.clone());
+        Callback::from(move |_: MouseEvent| {
+            if let Some(area) = field.cast::<HtmlTextAreaElement>() {
+                load::text(
+                    context.clone(),
+                    text!("The pasted text").into(),
+                    area.value(),
+                );
+            }
+        })
+    };
+    html! {
+        <section class="incoming" aria-label={t!("Open a run")} hidden={context.view.ui.mode.locked}>
+            <h3>{ t!("Open a scenario, a lesson, a recorded run or a link") }</h3>
+            <div class="menu">
+                <label class="button strong" for="file-in">{ t!("Choose a file…") }<input id="file-in" class="visually-hidden" type="file" multiple=true accept=".json,.jsonc,.json5,.yaml,.yml,.md,.markdown,.txt,.jsonl,.gz,.png,.jpg,.jpeg,.gif,.webp,.svg,application/json" {onchange} /></label>
+                <span class="hint">{ t!("or drop one anywhere on the page, or paste with Ctrl+V") }</span>
+            </div>
+            <details>
+                <summary>{ t!("Paste it here") }</summary>
+                <textarea ref={field} rows="3" aria-label={t!("A scenario as YAML or JSON, a recorded run or a link")} spellcheck="false" />
+                <button type="button" class="button" {onclick}>{ t!("Open") }</button>
+            </details>
+        </section>
+    }
+}

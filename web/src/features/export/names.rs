@@ -1,0 +1,100 @@
+//! Builds export file names from the run, the content and the time range.
+
+use quorumscope_core::engine::base::time::Time;
+use quorumscope_core::engine::scenario::Scenario;
+use quorumscope_core::export::Stretch;
+use quorumscope_model::edit::setup::byzantine_nodes;
+use quorumscope_model::view::View;
+
+/// The file name for this format and time range, without extension.
+pub(super) fn of(view: &View, kind: &str, range: Stretch) -> String {
+    let title = view
+        .given_title()
+        .map(|title| slug(&title))
+        .filter(|title| !title.is_empty());
+    let run = match (title, view.preset) {
+        (Some(title), _) => title,
+        (None, Some(preset)) => preset.name.to_owned(),
+        (None, None) => slug(&format!(
+            "{} {}",
+            view.scenario.spec.name,
+            membership(&view.scenario)
+        )),
+    };
+    let name = view.final_hash.map(|end| format!("-run-{:08x}", end >> 32));
+    let what = content_label(kind);
+    let when = when(view, what, range);
+    format!("quorumscope-{run}-{what}{when}{}", name.unwrap_or_default())
+}
+
+/// The node counts by role, always in English so that file names do not depend on the language.
+fn membership(scenario: &Scenario) -> String {
+    let serving = scenario.cast.role_ranges().filter(|(role, _)| role.serves);
+    let mut all: Vec<(usize, &str, &str)> = serving
+        .map(|(role, nodes)| (nodes.len(), role.name, role.plural))
+        .collect();
+    all.push((byzantine_nodes(scenario).len(), "traitor", "traitors"));
+    all.retain(|(count, ..)| *count > 0);
+    let counted = all.into_iter().map(|(count, one, many)| match count {
+        1 => format!("1 {one}"),
+        _ => format!("{count} {many}"),
+    });
+    counted.collect::<Vec<_>>().join(" ")
+}
+
+/// The word for a format in file names.
+fn content_label(kind: &str) -> &str {
+    match kind.split('-').next().unwrap_or_default() {
+        "diagram" | "svg" | "tikz" => "space-time",
+        "mermaid" => "sequence",
+        "gif" => "film",
+        other => other,
+    }
+}
+
+/// The suffix for the instant or time range; empty for a whole run.
+fn when(view: &View, what: &str, range: Stretch) -> String {
+    let end = match view.clock.complete {
+        true => view.clock.horizon,
+        false => view.scenario.until,
+    };
+    match what {
+        "scenario" => String::new(),
+        "stage" | "chart" => format!("-at-{}", ms(view.present.now)),
+        _ if range.from == Time::ZERO && range.to >= end => String::new(),
+        _ => format!("-{}-to-{}", ms(range.from), ms(range.to)),
+    }
+}
+
+/// Formats an instant for a file name.
+fn ms(at: Time) -> String {
+    format!("{:.0}ms", at.ms())
+}
+
+/// Reduces a text to lowercase alphanumeric words joined by hyphens.
+fn slug(text: &str) -> String {
+    /// File systems allow 255 bytes, and the other parts of the name need room too.
+    const MAX_BYTES: usize = 120;
+    let end = (0..=MAX_BYTES).rfind(|end| text.is_char_boundary(*end));
+    let text = &text[..end.unwrap_or_default()];
+    let words = text.split(|letter: char| !letter.is_alphanumeric());
+    let words: Vec<String> = words
+        .filter(|word| !word.is_empty())
+        .map(str::to_lowercase)
+        .collect();
+    words.join("-")
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn slugifies_text() {
+        assert_eq!(
+            slug("Run f42d · 4 replicas, 1 traitor"),
+            "run-f42d-4-replicas-1-traitor"
+        );
+        assert_eq!(ms(Time(12_300)), "12ms");
+    }
+}

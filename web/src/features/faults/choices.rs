@@ -1,0 +1,183 @@
+//! The options of a fault form's dropdowns: nodes, names and messages in flight.
+
+use quorumscope_core::engine::fault::{Family, Fault};
+use quorumscope_core::engine::model::knob::{NodeFilter, Parameter, ParameterType};
+use quorumscope_core::engine::model::protocol::NodeId;
+use quorumscope_core::engine::text::language::decimal;
+use quorumscope_core::engine::trace::Transit;
+use quorumscope_core::t;
+use quorumscope_model::edit::forms::{Draft, labels, targets_message};
+use quorumscope_model::run::intercepted::Awaited;
+use quorumscope_model::view::View;
+
+/// The maximum number of options in a dropdown.
+const MAX_OPTIONS: usize = 200;
+
+/// One option of a dropdown.
+pub(super) struct SelectOption {
+    pub(super) key: String,
+    pub(super) title: String,
+    /// The form values that selecting it sets.
+    pub(super) writes: Vec<(&'static str, String)>,
+}
+
+/// A dropdown's options and the selected index.
+pub(super) struct Options {
+    pub(super) all: Vec<SelectOption>,
+    pub(super) selected: usize,
+}
+
+/// The options for a parameter; `None` if it needs a text field.
+pub(super) fn options_for(
+    view: &View,
+    fault: &'static Fault,
+    parameter: &'static Parameter,
+    draft: &Draft,
+) -> Option<Options> {
+    let spec = view.scenario.spec;
+    let nothing = SelectOption {
+        key: String::new(),
+        title: labels::placeholder(parameter, spec),
+        writes: vec![(parameter.name, String::new())],
+    };
+    if parameter.name == "message" {
+        let mut all = vec![nothing];
+        all.extend(messages(view, fault));
+        let wanted = message_key(draft);
+        let selected = all.iter().position(|one| one.key == wanted).unwrap_or(0);
+        return Some(Options { all, selected });
+    }
+    let mut all: Vec<(String, String)> = Vec::new();
+    if parameter.takes != ParameterType::Flag {
+        all.push((String::new(), labels::placeholder(parameter, spec)));
+    }
+    all.extend(names(view, fault, parameter, draft)?);
+    let value = draft.get(parameter.name);
+    let selected = all.iter().position(|(key, _)| key == value).unwrap_or(0);
+    let one = |(key, title): (String, String)| SelectOption {
+        writes: vec![(parameter.name, key.clone())],
+        key,
+        title,
+    };
+    let all = all.into_iter().map(one).collect();
+    Some(Options { all, selected })
+}
+
+/// Values and titles, without the default option.
+fn names(
+    view: &View,
+    fault: &'static Fault,
+    parameter: &'static Parameter,
+    draft: &Draft,
+) -> Option<Vec<(String, String)>> {
+    let spec = view.scenario.spec;
+    let some = |among: NodeFilter| {
+        let membership = &view.scenario.cast;
+        let is_able =
+            |node: &_| parameter.name != "node" || view.scenario.lets_perform(fault, *node);
+        let nodes = membership.matching(among).filter(is_able).take(MAX_OPTIONS);
+        nodes
+            .map(|id| (id.to_string(), view.name(id)))
+            .collect::<Vec<_>>()
+    };
+    let own = |(key, title): (&str, &str)| (key.to_string(), title.to_string());
+    Some(match parameter.takes {
+        ParameterType::Node(among) => some(among),
+        ParameterType::NodeOrAll => some(NodeFilter::Any),
+        ParameterType::Choice([_, ..]) | ParameterType::Disk | ParameterType::Answer => {
+            match held(view, fault, draft) {
+                // A message that a Byzantine node holds back has its own list of possible contents.
+                Some(held) => {
+                    let title =
+                        |choice: &&str| ((*choice).into(), labels::title(choice, spec).into());
+                    held.choices.iter().map(title).collect()
+                }
+                None => labels::choices(parameter, spec),
+            }
+        }
+        ParameterType::Behaviour => {
+            let (membership, node) = (&view.scenario.cast, draft.get("node").parse().map(NodeId));
+            let able = |by: NodeFilter| {
+                node.as_ref().map_or(by != NodeFilter::Asking, |node| {
+                    membership.allows(*node, by)
+                })
+            };
+            let all = spec.behaviours.iter().filter(|known| able(known.by));
+            all.map(|known| own((known.name, t(known.title)))).collect()
+        }
+        ParameterType::Kinds => {
+            let all = view.present.kinds.iter();
+            all.map(|kind| own((kind.name, t(kind.title)))).collect()
+        }
+        ParameterType::Flag => labels::flag_options(parameter).map(own).into(),
+        _ => return None,
+    })
+}
+
+/// Whether a fault sets the contents of a message that a Byzantine node holds back.
+pub(super) fn dictates(fault: &Fault) -> bool {
+    targets_message(fault) && fault.family == Family::Byzantine
+}
+
+/// The messages that a fault can target: those in flight, or those that a Byzantine node holds
+/// back.
+fn messages(view: &View, fault: &Fault) -> Vec<SelectOption> {
+    let one = |transit: &Transit, title: String| SelectOption {
+        key: key(transit.message.0, transit.to.0),
+        title,
+        writes: vec![
+            ("message", transit.message.0.to_string()),
+            ("to", transit.to.to_string()),
+        ],
+    };
+    if dictates(fault) {
+        let held = view.present.awaited.iter().take(MAX_OPTIONS);
+        return held
+            .map(|held| {
+                let label = view.message_label(&held.transit);
+                one(&held.transit, t!("{letter}, held back", letter = label))
+            })
+            .collect();
+    }
+    let flights = view.present.flights.iter().take(MAX_OPTIONS);
+    flights
+        .map(|flight| {
+            let label = view.message_label(&flight.transit);
+            let at = decimal(flight.lands.ms(), 1);
+            let title = match flight.waits {
+                true => t!("{letter}, delivered {at} ms", letter = label, at),
+                false => t!("{letter}, arrives {at} ms", letter = label, at),
+            };
+            one(&flight.transit, title)
+        })
+        .collect()
+}
+
+fn key(message: u64, to: u16) -> String {
+    format!("{message} to {to}")
+}
+
+/// The key of the message selected in the form.
+fn message_key(draft: &Draft) -> String {
+    format!("{} to {}", draft.get("message"), draft.get("to"))
+}
+
+/// The selected message, if it is still in flight or held back.
+pub(super) fn selected_message(view: &View, fault: &Fault, draft: &Draft) -> Option<Transit> {
+    let wanted = message_key(draft);
+    let flights = view.present.flights.iter().map(|flight| flight.transit);
+    let held = view.present.awaited.iter().map(|held| held.transit);
+    let mut all: Box<dyn Iterator<Item = Transit>> = if dictates(fault) {
+        Box::new(held)
+    } else {
+        Box::new(flights)
+    };
+    all.find(|transit| key(transit.message.0, transit.to.0) == wanted)
+}
+
+/// The held message that the form targets, if any.
+fn held<'a>(view: &'a View, fault: &Fault, draft: &Draft) -> Option<&'a Awaited> {
+    let transit = selected_message(view, fault, draft).filter(|_| dictates(fault))?;
+    let mut held = view.present.awaited.iter();
+    held.find(|held| held.transit == transit)
+}

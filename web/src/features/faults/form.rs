@@ -1,0 +1,277 @@
+//! The form of one fault, made from the fault's own description.
+
+use super::choices::{Options, options_for, selected_message};
+use crate::widgets::wrapping;
+use quorumscope_core::engine::fault::Fault;
+use quorumscope_core::engine::fault::actions;
+use quorumscope_core::engine::model::knob::{Parameter, ParameterType};
+use quorumscope_core::engine::model::protocol::NodeId;
+use quorumscope_core::engine::model::spec::Spec;
+use quorumscope_core::engine::text::language::decimal;
+use quorumscope_core::{t, text};
+use quorumscope_model::action::{Action, Change, UiAction};
+use quorumscope_model::edit::forms::{
+    DURATION_FIELD, Draft, entry, initial_draft, labels, node_lists, parameters, targets_message,
+};
+use quorumscope_model::ui::Target;
+use quorumscope_model::view::View;
+use std::rc::Rc;
+use wasm_bindgen::JsCast;
+use web_sys::{HtmlElement, HtmlInputElement, HtmlSelectElement};
+use yew::prelude::*;
+
+#[derive(Clone, PartialEq, Properties)]
+pub(super) struct FormProps {
+    pub(super) view: Rc<View>,
+    pub(super) act: Callback<Action>,
+    /// The fault's name.
+    pub(super) fault: &'static str,
+}
+
+/// An invalid parameter's name and error message.
+type FieldError = (&'static str, String);
+
+/// The form of one fault. Its values live in the page state, so they survive switching panels.
+#[component]
+pub(super) fn FaultForm(props: &FormProps) -> Html {
+    let parse_error = use_state(|| None::<(Draft, FieldError)>);
+    use_effect_with(props.fault, |fault| {
+        let fault = *fault;
+        move || restore_focus(fault)
+    });
+    let Some(fault) = actions::find(props.fault) else {
+        return html! { <form hidden=true></form> };
+    };
+    let view = &props.view;
+    // A selected event is not a fault target.
+    let is_event = |target: &Target| matches!(target, Target::Event(_));
+    let selected = view.ui.selection.current.filter(|target| !is_event(target));
+    let draft = view.ui.tools.draft.clone();
+    let draft = draft.unwrap_or_else(|| initial_draft(fault, selected, &view.scenario));
+    let set = setter(&props.act, draft.clone());
+    let onsubmit = {
+        let (draft, parse_error, props) = (draft.clone(), parse_error.clone(), props.clone());
+        Callback::from(move |event: SubmitEvent| {
+            event.prevent_default();
+            match read(&props.view, fault, &draft) {
+                Ok(entry) => {
+                    parse_error.set(None);
+                    props.act.emit(Action::Change(Change::Inject(entry)));
+                }
+                Err(field_error) => parse_error.set(Some((draft.clone(), field_error))),
+            }
+        })
+    };
+    // An error applies only to the values that caused it.
+    let found = parse_error.as_ref().filter(|(about, _)| *about == draft);
+    let field_error = found
+        .map(|(_, field_error)| field_error.clone())
+        .or_else(|| {
+            let refused = view.action_error.as_ref()?;
+            let says = labels::error_message(&refused.message);
+            Some((
+                field_of_path(fault, &draft, view.scenario.spec, &refused.path),
+                says,
+            ))
+        });
+    let error = |name: &str| match &field_error {
+        Some((at, message)) if *at == name => message.clone(),
+        _ => String::new(),
+    };
+    let lasts: &'static [Parameter] = if fault.lasts { &DURATION } else { &[] };
+    let fields = parameters(fault, &draft, view.scenario.spec)
+        .into_iter()
+        .chain(lasts);
+    let picking = node_lists::active(fault, view.ui.tools.picking, &view.scenario);
+    let how = picking.map_or(
+        t!("Click a target to apply it now, with these values."),
+        |_| t!("Pick the nodes here or on the stage."),
+    );
+    let field = |parameter: &'static Parameter| {
+        let (error, is_active) = (
+            error(parameter.name),
+            picking.is_some_and(|it| it.name == parameter.name),
+        );
+        node_list(props, parameter, &draft, &error, is_active)
+            .unwrap_or_else(|| field(view, fault, parameter, &draft, &error, &set))
+    };
+    html! {
+        <form class="theory" {onsubmit}>
+            <h2>{ t(fault.title) }</h2>
+            <p class="lead">{ t(fault.says) }{ " " }{ how }</p>
+            { for fields.map(field) }
+            <p key="whole" class="error" role="alert" hidden={!field_error.as_ref().is_some_and(|(at, _)| at.is_empty())}>{ error("") }</p>
+            <button key="do" type="submit" class="button strong">{ t!("Apply now, at {at} ms", at = decimal(view.present.now.ms(), 1)) }</button>
+        </form>
+    }
+}
+
+/// Replaces values of the form.
+fn setter(act: &Callback<Action>, draft: Draft) -> Callback<Vec<(&'static str, String)>> {
+    act.reform(move |typed: Vec<(&'static str, String)>| {
+        let mut changed = draft.clone();
+        for (name, text) in typed {
+            changed.set(name, text);
+        }
+        UiAction::EditFault(changed).into()
+    })
+}
+
+/// A list of nodes as toggle buttons; clicks on the stage add to the active one.
+fn node_list(
+    props: &FormProps,
+    parameter: &'static Parameter,
+    draft: &Draft,
+    error: &str,
+    is_active: bool,
+) -> Option<Html> {
+    let candidates = node_lists::candidates(parameter, &props.view.scenario)?;
+    let (listed, set) = (
+        node_lists::listed(draft, parameter.name),
+        setter(&props.act, draft.clone()),
+    );
+    let button = |node: NodeId| {
+        let text = node_lists::toggled(draft, parameter.name, node);
+        let onclick = set.reform(move |_| vec![(parameter.name, text.clone())]);
+        html! { <button type="button" class="button" aria-pressed={listed.contains(&node).to_string()} {onclick}>{ props.view.short_name(node) }</button> }
+    };
+    let onclick = props
+        .act
+        .reform(|_| UiAction::PickInto(parameter.name).into());
+    Some(html! {
+        <div key={parameter.name} id={format!("knob-{}", parameter.name)} class={classes!("field", "node-list", is_active.then_some("active"))} role="group" aria-label={labels::label(parameter)} {onclick}>
+            <span class="label">{ labels::label(parameter) }</span>
+            <div class="who">{ for candidates.into_iter().map(button) }</div>
+            <span class="error" role="alert" hidden={error.is_empty()}>{ error.to_string() }</span>
+            <span class="hint">{ t(parameter.says) }</span>
+        </div>
+    })
+}
+
+/// Returns the focus from a closing form to the button that opened it.
+fn restore_focus(fault: &str) {
+    let document = web_sys::window().and_then(|window| window.document());
+    let inside = |document: &web_sys::Document| {
+        let focused = document.active_element();
+        focused.is_some_and(|focused| {
+            focused
+                .closest("form.theory")
+                .is_ok_and(|form| form.is_some())
+        })
+    };
+    let button = document.filter(inside).and_then(|document| {
+        let button = document.query_selector(&format!("[data-fault={fault}]"));
+        button.ok()?
+    });
+    if let Some(button) = button.and_then(|button| button.dyn_into::<HtmlElement>().ok()) {
+        let _ = button.focus();
+    }
+}
+
+/// Converts the form to a script action at the current time.
+fn read(
+    view: &View,
+    fault: &'static Fault,
+    draft: &Draft,
+) -> Result<serde_json::Value, FieldError> {
+    let entry = entry(fault, draft, view.scenario.spec, view.present.now)?;
+    if targets_message(fault) && selected_message(view, fault, draft).is_none() {
+        let message = t!("That message is no longer in flight: choose another.");
+        return Err(("message", message.into()));
+    }
+    Ok(entry)
+}
+
+/// The duration parameter of a lasting fault.
+static DURATION: [Parameter; 1] = [Parameter::optional(
+    DURATION_FIELD,
+    ParameterType::Period,
+    text!("How long it lasts from now. Default: to the end of the run."),
+)];
+
+/// The field that an error path refers to; empty for the whole form.
+fn field_of_path(fault: &'static Fault, draft: &Draft, spec: &Spec, path: &str) -> &'static str {
+    let names = parameters(fault, draft, spec)
+        .into_iter()
+        .map(|parameter| parameter.name);
+    let mut names = names.chain(std::iter::once(DURATION_FIELD));
+    names.find(|name| path.starts_with(name)).unwrap_or("")
+}
+
+fn field(
+    view: &View,
+    fault: &'static Fault,
+    parameter: &'static Parameter,
+    draft: &Draft,
+    error: &str,
+    set: &Callback<Vec<(&'static str, String)>>,
+) -> Html {
+    let id = format!("knob-{}", parameter.name);
+    let (hint_id, error_id) = (format!("{id}-hint"), format!("{id}-error"));
+    let describes = if error.is_empty() {
+        hint_id.clone()
+    } else {
+        format!("{error_id} {hint_id}")
+    };
+    let (name, invalid) = (parameter.name, (!error.is_empty()).to_string());
+    let typed = set.reform(move |event: InputEvent| {
+        let input = event.target_unchecked_into::<HtmlInputElement>();
+        vec![(name, input.value())]
+    });
+    let input = match options_for(view, fault, parameter, draft) {
+        Some(options) => list(&id, &options, (describes, invalid), set),
+        None => html! {
+            <input id={id.clone()} type="text" autocomplete="off" value={draft.get(name).to_string()} placeholder={example(parameter, view.scenario.spec)}
+                aria-describedby={describes} aria-invalid={invalid} oninput={typed} />
+        },
+    };
+    html! {
+        <div key={parameter.name} class="field stack">
+            <label for={id}>{ labels::label(parameter) }</label>
+            { input }
+            <span class="error" id={error_id} role="alert" hidden={error.is_empty()}>{ error.to_string() }</span>
+            <span class="hint" id={hint_id}>{ t(parameter.says) }</span>
+        </div>
+    }
+}
+
+/// A dropdown.
+fn list(
+    id: &str,
+    options: &Options,
+    (describes, invalid): (String, String),
+    set: &Callback<Vec<(&'static str, String)>>,
+) -> Html {
+    let writes: Vec<_> = options.all.iter().map(|one| one.writes.clone()).collect();
+    let onchange = set.reform(move |event: Event| {
+        let list = event.target_unchecked_into::<HtmlSelectElement>();
+        let at = list.selected_index().max(0) as usize;
+        writes.get(at).cloned().unwrap_or_default()
+    });
+    let option = |(at, one): (usize, &super::choices::SelectOption)| {
+        html! { <option key={one.key.clone()} value={one.key.clone()} selected={at == options.selected}>{ &one.title }</option> }
+    };
+    let select = html! {
+        <select id={id.to_string()} aria-describedby={describes} aria-invalid={invalid} {onchange}>
+            { for options.all.iter().enumerate().map(option) }
+        </select>
+    };
+    let chosen = options.all.get(options.selected);
+    wrapping(chosen.map_or("", |one| &one.title), select)
+}
+
+/// The placeholder of a text field.
+fn example(parameter: &Parameter, spec: &Spec) -> String {
+    let letter = labels::prefix(spec);
+    let nodes = match parameter.takes {
+        ParameterType::Groups if !parameter.is_required() => {
+            format!("{letter}0, {letter}1 | {letter}2")
+        }
+        ParameterType::Paths => {
+            format!("{letter}0, {letter}3, {letter}1 | {letter}0, {letter}3, {letter}2")
+        }
+        ParameterType::Nodes | ParameterType::Members => format!("{letter}0, {letter}1"),
+        _ => return String::new(),
+    };
+    t!("such as {nodes}", nodes)
+}

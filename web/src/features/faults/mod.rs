@@ -1,0 +1,84 @@
+//! The faults panel: injects any fault, with a form generated from its parameters.
+
+mod choices;
+mod what_if;
+
+mod failures;
+
+mod form;
+
+mod script;
+
+use crate::features::{Feature, Slot};
+use crate::widgets::PageContext;
+use quorumscope_core::engine::fault::Fault;
+use quorumscope_core::engine::fault::actions;
+use quorumscope_core::t;
+use quorumscope_model::action::{Action, UiAction};
+use quorumscope_model::ui::Panel;
+use yew::prelude::*;
+
+pub(super) struct Entry;
+
+impl Feature for Entry {
+    fn view(&self, slot: Slot, context: &PageContext) -> Option<Html> {
+        (slot == Slot::Panel(Panel::Faults)).then(|| html! { <>{ faults(context) }{ what_if::what_if(context) }{ failures::failures(context) }</> })
+    }
+}
+
+/// The panel: the fault buttons, the selected fault's form, and the script.
+fn faults(context: &PageContext) -> Html {
+    let view = &context.view;
+    let selected = view.ui.tools.fault.and_then(actions::find);
+    // The action that sets a Byzantine node's message is offered only while such a message awaits
+    // the user's choice.
+    let awaiting = !view.present.awaited.is_empty();
+    let fitting = actions::of(view.scenario.spec);
+    let offered = fitting.filter(|fault| {
+        awaiting || !choices::dictates(fault) || view.ui.tools.fault == Some(fault.name)
+    });
+    // In a lesson or on a phone, the other buttons are hidden to save space.
+    let alone = selected.filter(|_| view.ui.study.is_some() || view.ui.viewport.narrow);
+    let offered = offered.filter(|fault| alone.is_none_or(|it| it.name == fault.name));
+    let button = |fault: &'static Fault| {
+        let open = view.ui.tools.fault == Some(fault.name);
+        let action = Action::Ui(UiAction::ChooseFault((!open).then_some(fault.name)));
+        html! {
+            <button key={fault.name} type="button" class="button" data-fault={fault.name} aria-pressed={open.to_string()} title={t(fault.says)} onclick={context.on(action)}>{ t(fault.title) }</button>
+        }
+    };
+    let dragged = view
+        .ui
+        .tools
+        .dragged
+        .and_then(|(name, at)| Some((actions::find(name)?, at)));
+    let form = selected.map_or_else(
+        || html! { <p class="lead">{ t!("Pick a fault, then click a node, link or message, or drag the fault onto it. It is injected \
+            at the current time, and the rest of the run is recomputed. Undo removes it.") }</p> },
+        |fault| html! { <form::FaultForm key={fault.name} view={view.clone()} act={context.act.clone()} fault={fault.name} /> },
+    );
+    html! {
+        <>
+            <div key="menu" class="menu" role="group" aria-label={t!("Faults and actions")}>{ for offered.map(button) }
+                if alone.is_some() { <button type="button" class="button bare" onclick={context.on(UiAction::ChooseFault(None))}>{ t!("Other actions") }</button> }
+            </div>
+            <div key="form">{ form }</div>
+            { drag_preview(dragged) }
+            <h2 key="title">{ t!("Faults in this run") }</h2>
+            <div key="script"><script::Script ..context.clone() /></div>
+            <p key="hidden" class="lead" hidden={view.ui.selection.viewpoint.is_none()}>{ t!("Hidden until you press Reveal: no node has this information.") }</p>
+            <p key="none" class="lead" hidden={!view.scenario.script.is_empty() || view.ui.selection.viewpoint.is_some()}>{ t!("None yet.") }</p>
+        </>
+    }
+}
+
+/// The label that follows the pointer while a fault is dragged.
+fn drag_preview(dragged: Option<(&'static Fault, quorumscope_model::geometry::Point)>) -> Html {
+    let (title, style) = dragged.map_or_else(Default::default, |(fault, at)| {
+        (
+            t(fault.title),
+            format!("left:{:.0}px;top:{:.0}px", at.x, at.y),
+        )
+    });
+    html! { <p key="hand" class="carried" hidden={dragged.is_none()} {style}>{ title }</p> }
+}

@@ -1,0 +1,195 @@
+//! The searchable gallery of presets, each with what it shows.
+
+mod picture;
+
+use crate::browser::parts;
+use crate::browser::sandbox;
+use crate::browser::tasks;
+use crate::features::{Feature, Slot};
+use crate::widgets::PageContext;
+use picture::Picture;
+use quorumscope_core::analysis::preset::Preset;
+use quorumscope_core::course::search::{self, Entry as Found};
+use quorumscope_core::systems::presets;
+use quorumscope_core::systems::{self, Absent};
+use quorumscope_core::t;
+use quorumscope_model::action::{Action, Change};
+use quorumscope_model::ui::Panel;
+use std::rc::Rc;
+use web_sys::HtmlInputElement;
+use yew::prelude::*;
+
+pub(super) struct Entry;
+
+impl Feature for Entry {
+    fn view(&self, slot: Slot, context: &PageContext) -> Option<Html> {
+        (slot == Slot::Panel(Panel::Presets)).then(|| html! { <Gallery ..context.clone() /> })
+    }
+}
+
+/// The gallery's search text and system filter.
+#[derive(Clone, Default, PartialEq)]
+struct PresetFilter {
+    query: String,
+    /// The system to list; `None` for the current one.
+    system: Option<&'static str>,
+}
+
+/// The gallery: one system's presets, or the search results from all systems.
+#[component]
+fn Gallery(context: &PageContext) -> Html {
+    let (filter, rerender) = (use_state(PresetFilter::default), use_force_update());
+    use_effect_with(
+        (filter.query.trim().is_empty(), filter.system),
+        move |(idle, system)| fetch(if *idle { *system } else { None }, !idle, rerender),
+    );
+    let now = context.view.scenario.spec.name;
+    let system = filter.system.unwrap_or(now);
+    // Playback rerenders the panel, so the search is memoized.
+    let inputs = (filter.query.clone(), system, presets::known().len());
+    let runs = use_memo(inputs, |(query, system, _)| matching_presets(query, system));
+    let oninput = {
+        let filter = filter.clone();
+        Callback::from(move |event: InputEvent| {
+            let query = event.target_unchecked_into::<HtmlInputElement>().value();
+            let system = filter.system;
+            filter.set(PresetFilter { query, system });
+        })
+    };
+    let chapters = runs.chunk_by(|one, next| (one.0, one.1.chapter) == (next.0, next.1.chapter));
+    let mut position = 0;
+    let chapters = chapters.enumerate().map(|(index, cards)| {
+        position += cards.len();
+        chapter(context, index, cards, position - cards.len())
+    });
+    html! {
+        <>
+            <div class="tools"><input type="search" aria-label={t!("Search scenarios")} placeholder={t!("Search: quorum, crash, 2f+1")} value={filter.query.clone()} {oninput} /></div>
+            { system_buttons(&filter, system) }
+            <p class="lead" role="status" hidden={!runs.is_empty()}>{ empty_message(&filter, system) }</p>
+            { for chapters }
+        </>
+    }
+}
+
+/// Why nothing is shown.
+fn empty_message(filter: &PresetFilter, system: &str) -> String {
+    let unavailable = sandbox::unavailable().filter(|_| system == sandbox::SYSTEM);
+    if let ("", Some(reason)) = (filter.query.trim(), unavailable) {
+        return t!("Labs are not available: {reason}.", reason);
+    }
+    match filter.query.trim() {
+        "" if systems::unseen(system).is_some() => t!("Loading…").into(),
+        "" => t!("This system has no scenarios yet.").into(),
+        query => t!("No scenario matches “{words}”.", words = query),
+    }
+}
+
+/// One system's presets, or those of all systems that match `query`, each with its system's title.
+fn matching_presets(query: &str, system: &str) -> Vec<(&'static str, &'static Preset)> {
+    let (query, hits) = (query.trim(), search::find(query));
+    let fits = |preset: &Preset| {
+        let is =
+            |hit: &(Found, _)| matches!(hit.0, Found::Preset(_, one) if one.name == preset.name);
+        query.is_empty() || hits.iter().any(is)
+    };
+    let titles = systems::titles().into_iter();
+    let shown = titles.filter(|(name, _)| !query.is_empty() || *name == system);
+    let runs = shown.flat_map(|(name, title)| {
+        let runs = systems::presets_of(name).iter().copied();
+        runs.map(move |preset| (title, preset))
+    });
+    runs.filter(|(_, preset)| fits(preset)).collect()
+}
+
+/// Loads the chosen system, or for a search all that need no JavaScript engine, then rerenders.
+fn fetch(chosen: Option<&'static str>, all: bool, rerender: UseForceUpdateHandle) {
+    let wanted = |name: &&'static str| (all && *name != sandbox::SYSTEM) || chosen == Some(*name);
+    let names = systems::names().into_iter().filter(wanted);
+    let absent: Vec<Absent> = names.filter_map(systems::unseen).collect();
+    if absent.is_empty() {
+        return;
+    }
+    tasks::spawn(async move {
+        for one in absent {
+            parts::fetch(one).await;
+        }
+        rerender.force_update();
+    });
+}
+
+/// The buttons that filter by system; hidden during a search.
+fn system_buttons(filter: &UseStateHandle<PresetFilter>, system: &str) -> Html {
+    let titles = systems::titles();
+    let one = |(name, title): &(&'static str, &'static str)| {
+        let (name, state) = (*name, filter.clone());
+        let onclick = Callback::from(move |_: MouseEvent| {
+            state.set(PresetFilter {
+                system: Some(name),
+                ..(*state).clone()
+            });
+        });
+        html! { <button key={name} type="button" class="button" aria-pressed={(name == system).to_string()} {onclick}>{ t(title) }</button> }
+    };
+    let hidden = titles.len() < 2 || !filter.query.trim().is_empty();
+    html! { <div class="menu" role="group" aria-label={t!("Filter by system")} {hidden}>{ for titles.iter().map(one) }</div> }
+}
+
+fn chapter(
+    context: &PageContext,
+    index: usize,
+    runs: &[(&'static str, &'static Preset)],
+    position: usize,
+) -> Html {
+    let (system, first) = runs[0];
+    let own = context.view.scenario.spec.title == system;
+    let chapter = t(first.chapter.title());
+    let title = match own {
+        true => chapter.to_owned(),
+        false => format!("{}: {chapter}", t(system)),
+    };
+    let cards = runs.iter().enumerate();
+    html! {
+        <section key={format!("{system} {index}")}>
+            <h2>{ title }</h2>
+            <div class="cards">{ for cards.map(|(index, (_, preset))| card(context, preset, position + index)) }</div>
+        </section>
+    }
+}
+
+fn card(context: &PageContext, preset: &'static Preset, position: usize) -> Html {
+    let current = context
+        .view
+        .preset
+        .is_some_and(|now| now.name == preset.name);
+    let act = context.act.clone();
+    let onclick = Callback::from(move |_: MouseEvent| {
+        act.emit(Action::Change(Change::Watch(Rc::new(preset.scenario()))));
+    });
+    html! {
+        <button key={preset.name} type="button" class={classes!("card", "run", current.then_some("current"))} aria-pressed={current.to_string()} {onclick}>
+            <Picture {preset} theme={context.view.ui.preferences.theme} {position} />
+            <b>{ t(preset.title) }</b>
+            <span>{ t(preset.story) }</span>
+        </button>
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn names(query: &str) -> Vec<&'static str> {
+        let runs = matching_presets(query, "pbft");
+        runs.into_iter().map(|(_, preset)| preset.name).collect()
+    }
+
+    #[test]
+    fn search_covers_descriptions_of_all_systems() {
+        let all = systems::presets_of("pbft").len();
+        assert_eq!(names("").len(), all);
+        assert!(names("2f+1").contains(&"five-wrong"));
+        assert!(names("RETRY storm").contains(&"retry-storm"));
+        assert!(names("xyzzy").is_empty());
+    }
+}

@@ -1,0 +1,80 @@
+//! A preset's thumbnail, rendered lazily from its run.
+
+use crate::browser::image;
+use gloo_timers::callback::Timeout;
+use quorumscope_core::analysis::preset::Preset;
+use quorumscope_model::run::key_moment;
+use quorumscope_model::scene::layout::Layout;
+use quorumscope_model::scene::stage::draw_stage;
+use quorumscope_model::scene::stage_view::StageView;
+use quorumscope_model::ui;
+use std::cell::RefCell;
+use std::rc::Rc;
+use yew::prelude::*;
+
+/// The size of the stage that is drawn.
+const SIZE: (f32, f32) = (464.0, 336.0);
+/// The delay between thumbnails, so that rendering them does not stall playback.
+const STAGGER_MS: u32 = 40;
+
+/// The preset's name, and whether the theme is dark.
+type Key = (&'static str, bool);
+
+thread_local! {
+    /// The rendered thumbnails.
+    static CACHE: RefCell<Vec<(Key, Rc<str>)>> = const { RefCell::new(Vec::new()) };
+}
+
+#[derive(Clone, Copy, Properties)]
+pub(super) struct PictureProps {
+    pub(super) preset: &'static Preset,
+    pub(super) theme: ui::Theme,
+    /// Its position in the rendering queue.
+    pub(super) position: usize,
+}
+
+impl PartialEq for PictureProps {
+    fn eq(&self, other: &Self) -> bool {
+        (self.preset.name, self.theme) == (other.preset.name, other.theme)
+    }
+}
+
+/// The thumbnail; blank until it is rendered.
+#[component]
+pub(super) fn Picture(props: &PictureProps) -> Html {
+    let PictureProps {
+        preset, position, ..
+    } = *props;
+    let key = (preset.name, props.theme == ui::Theme::Dark);
+    let drawn = use_state(|| cached(key));
+    {
+        let drawn = drawn.clone();
+        use_effect_with(key, move |key| {
+            let key = *key;
+            drawn.set(cached(key));
+            let draw = move || drawn.set(Some(cached(key).unwrap_or_else(|| draw(preset, key))));
+            let wait = Timeout::new(STAGGER_MS * (position as u32 + 1), draw);
+            move || drop(wait)
+        });
+    }
+    let src = drawn.as_deref().map(str::to_owned);
+    html! { <img class="small" {src} alt="" width="116" height="84" /> }
+}
+
+fn cached(key: Key) -> Option<Rc<str>> {
+    CACHE.with_borrow(|all| {
+        let found = all.iter().find(|(cached, _)| *cached == key);
+        found.map(|(_, picture)| Rc::clone(picture))
+    })
+}
+
+/// Renders a preset to an image URL and caches it.
+fn draw(preset: &Preset, key: Key) -> Rc<str> {
+    let present = key_moment::present(&preset.scenario());
+    let view = StageView::still(present.now);
+    let scene =
+        draw_stage(&present, &Layout::without_headline(SIZE, &present), &view).without_text();
+    let address: Rc<str> = image::data_url(&scene, SIZE).unwrap_or_default().into();
+    CACHE.with_borrow_mut(|all| all.push((key, Rc::clone(&address))));
+    address
+}

@@ -1,0 +1,33 @@
+//! The one-click experiments below the main settings.
+
+use crate::browser::icons::icon;
+use crate::widgets::PageContext;
+use quorumscope_core::analysis::experiment::Experiment;
+use quorumscope_core::t;
+use quorumscope_model::action::{Change, History};
+use quorumscope_model::edit::experiments::fitting;
+use std::rc::Rc;
+use yew::prelude::*;
+
+#[component]
+pub(crate) fn Experiments(context: &PageContext) -> Html {
+    let view = &context.view;
+    let offered = use_memo(Rc::clone(&view.scenario), |scenario| fitting(scenario));
+    let button = |experiment: &'static Experiment| {
+        let act = context.act.clone();
+        // A double click runs it once.
+        let onclick = move |event: MouseEvent| {
+            if event.detail() <= 1 {
+                act.emit(Change::Experiment(experiment).into());
+            }
+        };
+        html! { <button type="button" class="button" {onclick}>{ t(experiment.title) }</button> }
+    };
+    html! {
+        <section class="experiments" aria-labelledby="experiments" hidden={offered.is_empty()}>
+            <h2 id="experiments">{ t!("Try this") }</h2>
+            <button type="button" class="button bare" hidden={!view.can_undo || view.preset.is_some()} onclick={context.on(History::Undo)}>{ icon("undo") }{ t!("Undo") }</button>
+            <div>{ for offered.iter().copied().map(button) }</div>
+        </section>
+    }
+}

@@ -1,0 +1,126 @@
+//! The suggested next step: what to watch for in this run, and what to try after it.
+
+use crate::widgets::PageContext;
+use crate::widgets::{collapsible, glossed};
+use quorumscope_core::analysis::opening::Opening;
+use quorumscope_core::engine::fault::behaviours::PUPPET;
+use quorumscope_core::systems;
+use quorumscope_core::systems::presets;
+use quorumscope_core::t;
+use quorumscope_model::action::{Action, Change, UiAction};
+use quorumscope_model::edit::setup::with_byzantine_count;
+use quorumscope_model::narration::lessons;
+use quorumscope_model::ui::{PageRegion, Panel};
+use std::rc::Rc;
+use wasm_bindgen::JsCast;
+use web_sys::{Element, HtmlElement};
+use yew::prelude::*;
+
+/// Whether the run cannot be changed, so that no next run is suggested.
+fn is_read_only(context: &PageContext) -> bool {
+    let ui = &context.view.ui;
+    ui.mode.locked || ui.mode.hidden.contains(&"setup")
+}
+
+/// Whether there is a suggestion to show; a read-only page has one only for a preset.
+#[must_use]
+pub(crate) fn has_suggestion(context: &PageContext) -> bool {
+    context.view.has_room_for_suggestion()
+        && (!is_read_only(context) || context.view.preset.is_some())
+}
+
+/// The suggestion: what to watch for in this run or what it demonstrated, and a button for what to
+/// try next.
+pub(crate) fn next(context: &PageContext) -> Html {
+    let view = &context.view;
+    if let Some(preset) = view.preset.filter(|_| is_read_only(context)) {
+        return html! { <p><b>{ t!("Watch for:") }{ " " }</b>{ glossed(t(preset.watch)) }</p> };
+    }
+    let lesson = view.reader.with_world(lessons::next);
+    let other = view.preset.and_then(|preset| preset.counterpart);
+    let now = lesson.action.filter(|_| view.preset.is_none());
+    let (button, then) = match other.and_then(presets::find) {
+        Some(other) => (
+            t!("Compare: {run}", run = t(other.title)),
+            Some(other.scenario()),
+        ),
+        None => (lesson.button, lesson.scenario),
+    };
+    // The run's outcome and the next question follow the "Watch for" text.
+    let text = match view.preset {
+        Some(preset) if lesson.demonstrated && other.is_none() => {
+            format!("{} {}", t(preset.watch), lesson.text)
+        }
+        Some(preset) => t(preset.watch).into(),
+        None => lesson.text,
+    };
+    // The outcome replaces the preset's description.
+    let story = view
+        .preset
+        .filter(|_| !lesson.demonstrated || other.is_some());
+    let story =
+        story.map(|preset| html! { <span class="story">{ glossed(t(preset.story)) }</span> });
+    // Collapse the opening preset's description, so that the settings come first.
+    let opening = Opening::of(view.scenario.spec.name).preset;
+    let (story, about) = match view.preset.map(|preset| preset.name) == opening {
+        true => (None, story),
+        false => (story, None),
+    };
+    let about = about.map(|story| collapsible(context, "about", t!("About this scenario"), story));
+    let leads_nowhere = then.is_none() && systems::presets_of(view.scenario.spec.name).is_empty();
+    let onclick = match (now, then) {
+        (Some(entry), _) => change(context, Change::Inject(entry)),
+        (None, Some(scenario)) => change(context, Change::Watch(Rc::new(scenario))),
+        (None, None) => gallery(context),
+    };
+    html! {
+        <>
+            <p key="says" tabindex="-1">{ story }<b hidden={view.preset.is_none()}>{ t!("Watch for:") }{ " " }</b>{ glossed(text) }</p>
+            <button key="next" type="button" class="button strong" hidden={leads_nowhere} {onclick}>{ button }</button>
+            { play_byzantine_button(context) }
+            { about }
+        </>
+    }
+}
+
+/// A button that adds a user-controlled Byzantine node, if the script is empty.
+fn play_byzantine_button(context: &PageContext) -> Html {
+    let scenario = &context.view.scenario;
+    let offered = scenario.script.is_empty() && scenario.spec.behaviour(PUPPET.name).is_some();
+    if !offered {
+        return Html::default();
+    }
+    let run = Rc::new(with_byzantine_count(scenario, 1, PUPPET.name));
+    html! { <button key="yours" type="button" class="button" onclick={change(context, Change::Watch(run))}>{ t!("Play a Byzantine node") }</button> }
+}
+
+/// Changes the run, and shows the stage on which it plays.
+///
+/// The button's meaning changes, so the focus moves to the text before it.
+fn change(context: &PageContext, change: Change) -> Callback<MouseEvent> {
+    let act = context.act.clone();
+    Callback::from(move |event: MouseEvent| {
+        // Ignore the second click of a double click.
+        if event.detail() > 1 {
+            return;
+        }
+        let button = event.target_unchecked_into::<Element>();
+        let text = button
+            .parent_element()
+            .and_then(|card| card.query_selector("p").ok()?);
+        if let Some(text) = text.and_then(|text| text.dyn_into::<HtmlElement>().ok()) {
+            let _ = text.focus();
+        }
+        act.emit(Action::Change(change.clone()));
+        act.emit(Action::Ui(UiAction::ScrollTo(PageRegion::Stage)));
+    })
+}
+
+/// Opens the gallery, and shows it.
+fn gallery(context: &PageContext) -> Callback<MouseEvent> {
+    let act = context.act.clone();
+    Callback::from(move |_| {
+        act.emit(Action::Ui(UiAction::OpenPanel(Panel::Presets)));
+        act.emit(Action::Ui(UiAction::ScrollTo(PageRegion::Panel)));
+    })
+}

@@ -1,0 +1,79 @@
+//! The legend of all symbols on the page.
+
+use crate::browser::icons::tick_shape;
+use crate::browser::image;
+use crate::widgets::PageContext;
+use quorumscope_core::{t, text};
+use quorumscope_model::run::marks::TICKS;
+use quorumscope_model::scene::legend::{self, Entry, SIZE};
+use yew::prelude::*;
+
+/// The legend of the vote marks in the replica logs, by CSS class.
+const VOTES: [(&str, &str); 3] = [
+    (
+        "first",
+        text!("node 2 voted for or acknowledged the first value in this column"),
+    ),
+    ("second", text!("the same, for a second value")),
+    ("other", text!("the same, for any further value")),
+];
+
+/// The legend, grouped by view.
+pub(super) fn marks(context: &PageContext) -> Html {
+    let present = &context.view.present;
+    let votes = present.spec.quorums.is_some();
+    let shapes = legend::illustration(present);
+    html! {
+        <>
+            <div hidden={shapes.is_empty()}>
+                <h3>{ t!("On the stage: this system's figure") }</h3>
+                { legend_list(&shapes) }
+            </div>
+            <h3>{ t!("On the stage: cards") }</h3>
+            { legend_list(&legend::cards()) }
+            <h3>{ t!("On the stage: nodes as dots, where cards do not fit") }</h3>
+            { legend_list(&legend::nodes(present)) }
+            <h3>{ t!("On the stage: messages and links") }</h3>
+            { legend_list(&legend::links_and_messages(present)) }
+            <h3>{ t!("In the space-time diagram") }</h3>
+            <p>{ t!("Each node has a line, and time runs to the right. A message is an arrow from its sender's \
+                line to its recipient's; a cross marks where it was lost. The vertical line is the current \
+                time.") }</p>
+            { legend_list(&legend::markers(present.spec)) }
+            <h3>{ t!("On the timeline") }</h3>
+            <dl class="marks">{ for TICKS.iter().map(|(class, text)| html! { <div><dt>{ tick(class) }</dt><dd>{ t(text) }</dd></div> }) }</dl>
+            <div hidden={!votes}>
+                <h3>{ t!("In the replica logs") }</h3>
+                <dl class="marks">{ for VOTES.iter().map(|(class, text)| html! { <div><dt><i class={classes!("mark", *class)}>{ "2" }</i></dt><dd>{ t(text) }</dd></div> }) }</dl>
+            </div>
+        </>
+    }
+}
+
+fn legend_list(entries: &[Entry]) -> Html {
+    let (width, height) = (SIZE.0.to_string(), SIZE.1.to_string());
+    let one = |entry: &Entry| {
+        let src = image::data_url(&entry.picture, SIZE);
+        html! { <div><dt><img {src} alt="" width={width.clone()} height={height.clone()} /></dt><dd>{ &entry.description }</dd></div> }
+    };
+    html! { <dl class="marks">{ for entries.iter().map(one) }</dl> }
+}
+
+fn tick(class: &'static str) -> Html {
+    html! {
+        <svg class="scrub" viewBox="-10 0 20 34" width="20" height="34" aria-hidden="true"><path class={classes!("tick", class)} d={tick_shape(class)} /></svg>
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn each_tick_has_a_shape_of_its_own() {
+        let mut shapes = TICKS.map(|(class, _)| tick_shape(class)).to_vec();
+        shapes.sort_unstable();
+        shapes.dedup();
+        assert_eq!(shapes.len(), TICKS.len());
+    }
+}

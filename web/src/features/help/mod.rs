@@ -1,0 +1,114 @@
+//! The help dialog: a description of the current system, the legend and the keyboard shortcuts.
+
+mod marks;
+
+use crate::browser::icons::message_icon;
+use crate::features::{Feature, Slot};
+use crate::widgets::PageContext;
+use crate::widgets::dialog::{dismissed, use_dialog};
+use crate::widgets::glossed;
+use quorumscope_core::engine::model::protocol::Kind;
+use quorumscope_core::{t, text};
+use quorumscope_model::action::UiAction;
+use quorumscope_model::ui::Dialog;
+use yew::prelude::*;
+
+pub(super) struct Entry;
+
+impl Feature for Entry {
+    fn view(&self, slot: Slot, context: &PageContext) -> Option<Html> {
+        (slot == Slot::Dialogs).then(|| html! { <Help ..context.clone() /> })
+    }
+}
+
+const KEYS: [(&str, &str); 19] = [
+    (text!("Space or K"), text!("Play, pause")),
+    ("→ ←", text!("Next, previous event")),
+    (". ,", text!("Next, previous phase")),
+    ("] [", text!("Next, previous decision")),
+    (
+        "n N",
+        text!("Next, previous turning point, such as the start or end of a fault"),
+    ),
+    ("L J", text!("Ten events forward, back")),
+    ("> <", text!("Faster, slower")),
+    ("E", text!("Pace playback by events or by time")),
+    ("0 … 9", text!("Jump to 0 % … 90 % of the run")),
+    ("Home End", text!("Start, end")),
+    ("R", text!("Restart")),
+    ("I O X", text!("Loop from here, to here; stop looping")),
+    (
+        "Shift → ←, + −",
+        text!("Diagram: later, earlier; zoom in, out"),
+    ),
+    ("Z Y", text!("Undo, redo")),
+    ("M", text!("Actions for the selection")),
+    (text!("/ or Ctrl+K"), text!("Search and glossary")),
+    ("S", text!("Share")),
+    ("D", text!("Files: save, open")),
+    (
+        "Esc",
+        text!("Clear the selection, stop drawing a partition"),
+    ),
+];
+
+/// The help dialog.
+#[component]
+fn Help(context: &PageContext) -> Html {
+    let open = context.view.ui.dialogs.open == Some(Dialog::Help);
+    let dialog = use_dialog(open);
+    // Memoized, and rendered only while open, because playback rerenders the dialog.
+    let pages = use_memo(
+        (
+            open,
+            context.view.ui.preferences.theme,
+            context.view.scenario.spec.name,
+        ),
+        |(open, ..)| open.then(|| pages(context)),
+    );
+    let shortcuts = context.view.ui.preferences.shortcuts;
+    html! {
+        <dialog ref={dialog} class="help" aria-labelledby="help-title" oncancel={dismissed(context)} onclose={dismissed(context)}>
+            <h2 id="help-title" tabindex="-1">{ t!("Help") }</h2>
+            { (*pages).clone() }
+            <h3>{ t!("Keyboard") }</h3>
+            <dl class="keys">{ for KEYS.iter().filter(|_| open).map(|(key, text)| html! { <><dt><kbd>{ t(key) }</kbd></dt><dd>{ t(text) }</dd></> }) }</dl>
+            <div class="field check" style="margin-top: var(--s3)">
+                <input id="letters" type="checkbox" checked={shortcuts} onchange={context.on::<Event>(UiAction::Shortcuts(!shortcuts))} />
+                <label for="letters">{ t!("Use single-key shortcuts") }</label>
+            </div>
+            <p class="end"><button type="button" class="button strong" onclick={context.on(UiAction::ShowDialog(None))}>{ t!("Close") }</button></p>
+        </dialog>
+    }
+}
+
+/// The system's description and the legend.
+fn pages(context: &PageContext) -> Html {
+    html! { <>{ about(context) }{ marks::marks(context) }</> }
+}
+
+/// Describes the current system and its message kinds, those on the request path first.
+fn about(context: &PageContext) -> Html {
+    let spec = context.view.scenario.spec;
+    let (path, others): (Vec<_>, Vec<_>) = (0u8..)
+        .zip(spec.kinds)
+        .partition(|(_, kind)| spec.path.contains(&kind.name));
+    html! {
+        <>
+            <p class="lead">{ t!("This is a deterministic simulation: everything you see is computed from the scenario in the \
+                URL. Pause, step back or change anything, and the rest of the run is recomputed.") }</p>
+            <h3>{ t(spec.title) }</h3>
+            <p>{ glossed(t(spec.says)) }{ " " }<cite>{ t(spec.source) }</cite></p>
+            <p>{ t!("The main message types:") }</p>
+            { kinds(&path) }
+            <details hidden={others.is_empty()}><summary>{ t!("Other messages") }</summary>{ kinds(&others) }</details>
+        </>
+    }
+}
+
+fn kinds(kinds: &[(u8, &Kind)]) -> Html {
+    let one = |(index, kind): &(u8, &Kind)| {
+        html! { <><dt>{ message_icon(*index, kind.letter) }{ t(kind.title) }</dt><dd>{ t(kind.story) }</dd></> }
+    };
+    html! { <dl class="kinds">{ for kinds.iter().map(one) }</dl> }
+}

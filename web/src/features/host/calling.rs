@@ -1,0 +1,211 @@
+//! Executes the host page's calls, and replies.
+
+use super::HostPage;
+use super::channel::to_js;
+use crate::browser::files;
+use crate::browser::tasks;
+use crate::browser::window;
+use js_sys::Reflect;
+use quorumscope_core::engine::base::json;
+use quorumscope_core::engine::base::problem::Problem;
+use quorumscope_core::engine::base::time::Time;
+use quorumscope_core::engine::scenario::Scenario;
+use quorumscope_core::export::Stretch;
+use quorumscope_core::t;
+use quorumscope_model::action::{Action, Change, Navigation};
+use quorumscope_model::embed::calls::{self, Call, CallError};
+use quorumscope_model::embed::{HostMessage, player, state};
+use quorumscope_model::state::State;
+use quorumscope_model::ui::Picture;
+use serde_json::{Value, json};
+use std::rc::Rc;
+use wasm_bindgen::JsValue;
+
+/// A call in progress.
+pub(super) struct Calling<'a> {
+    pub(super) page: &'a mut State,
+    pub(super) host: &'a mut HostPage,
+}
+
+impl Calling<'_> {
+    /// Executes a call from the host page, and replies.
+    pub(crate) fn handle_host_message(&mut self, host_message: &HostMessage, origin: &str) {
+        match host_message {
+            HostMessage::Native(calls::HostMessage {
+                id,
+                call: Ok(Call::GetMetrics(range)),
+            }) => {
+                self.export(id, origin, "metrics-json", *range);
+            }
+            HostMessage::Native(calls::HostMessage {
+                id,
+                call: Ok(Call::Export(format, range)),
+            }) => {
+                self.export(id, origin, format, *range);
+            }
+            HostMessage::Native(host_message) => {
+                let result = host_message
+                    .call
+                    .clone()
+                    .and_then(|call| self.handle_call(call));
+                self.reply(&calls::response(&host_message.id, result), origin);
+            }
+            HostMessage::Player(host_message) => {
+                let listener = host_message.listener.as_deref();
+                if let Some((event, value)) = self.handle_player_call(host_message) {
+                    let reply = player::event_message(event, value, listener).to_string();
+                    self.reply(&reply.into(), origin);
+                }
+            }
+        }
+    }
+
+    fn reply(&self, message: &Value, origin: &str) {
+        self.host.channel.post(message, origin);
+    }
+
+    fn handle_call(&mut self, call: Call) -> Result<Value, CallError> {
+        let action = match call {
+            Call::Load(scenario) => {
+                quorumscope_model::edit::setup::check(&scenario).map_err(refused)?;
+                Action::Change(Change::Propose(Rc::new(*scenario)))
+            }
+            Call::Inject(_) if self.page.ui.mode.locked => {
+                let message = t!("is refused: this run is read-only");
+                return Err(refused(Problem::new("order", message)));
+            }
+            Call::Inject(entry) => Action::Change(Change::Inject(entry)),
+            Call::Step(unit, direction, count) => {
+                Action::Navigation(Navigation::Step(unit, direction, count))
+            }
+            Call::Reset => Action::Navigation(Navigation::Restart),
+            Call::Play(on) if on == self.page.playback.playing => return Ok(self.state()),
+            Call::Play(_) => Action::Navigation(Navigation::Toggle),
+            Call::Seek(at) => Action::Navigation(Navigation::Seek(at)),
+            Call::GetState => return Ok(self.state()),
+            Call::GetScenario => {
+                let link = Some(&*self.page.track.link).filter(|link| !link.is_empty());
+                return Ok(
+                    json!({ "scenario": self.page.track.scenario.to_value(), "link": link }),
+                );
+            }
+            Call::GetMetrics(_) | Call::Export(..) => return Ok(Value::Null),
+            Call::Screenshot => return Self::screenshot().map_err(refused),
+            Call::Subscribe(topics) => {
+                self.host.notifier.subscribe(&topics);
+                return Ok(self.state());
+            }
+        };
+        self.page.edits.action_error = None;
+        self.page.dispatch(action);
+        match self.page.edits.action_error.take() {
+            Some(problem) => Err(refused(problem)),
+            None => Ok(self.state()),
+        }
+    }
+
+    fn state(&mut self) -> Value {
+        self.page.refresh();
+        state::state(&self.page.view)
+    }
+
+    /// Exports in time slices, and replies with the file.
+    fn export(&self, id: &Value, origin: &str, format: &'static str, range: Stretch) {
+        let channel = self.host.channel.clone();
+        let scenario = Rc::clone(&self.page.track.scenario);
+        let (id, origin) = (id.clone(), origin.to_owned());
+        tasks::spawn(async move {
+            let (result, text) = match export_reply(&scenario, format, range).await {
+                Ok((result, text)) => (Ok(result), text),
+                Err(problem) => (Err(refused(problem)), None),
+            };
+            let Some(response) = to_js(&calls::response(&id, result)) else {
+                return;
+            };
+            if let (Some(text), Ok(result)) = (text, Reflect::get(&response, &"result".into())) {
+                let _: Result<bool, JsValue> = Reflect::set(&result, &"text".into(), &text);
+            }
+            channel.send(&response, &origin);
+        });
+    }
+
+    fn screenshot() -> Result<Value, Problem> {
+        let canvas = window::canvas(Picture::Ring);
+        let url = canvas.and_then(|canvas| canvas.to_data_url().ok());
+        let url = url.ok_or_else(|| Problem::new("", t!("there is no picture yet")))?;
+        Ok(json!({ "mime": "image/png", "url": url }))
+    }
+
+    /// Executes a player.js call, and returns its reply, if any.
+    fn handle_player_call(
+        &mut self,
+        host_message: &player::HostMessage,
+    ) -> Option<(&'static str, Value)> {
+        let seconds = |at: Time| Value::from(state::seconds(at));
+        match host_message.call {
+            player::Call::Play(on) => {
+                if on != self.page.playback.playing {
+                    self.page.dispatch(Action::Navigation(Navigation::Toggle));
+                }
+            }
+            player::Call::SetCurrentTime(at) => {
+                self.page.dispatch(Action::Navigation(Navigation::Seek(at)));
+            }
+            player::Call::SetLoop(on) => self.page.player.looping = on,
+            player::Call::Listen(event) => {
+                self.host
+                    .notifier
+                    .listen(event, host_message.listener.clone());
+                // `ready` was posted before the host could subscribe, so repeat it.
+                let ready = || player::ready(&window::address());
+                return (event == "ready").then(|| ("ready", ready()));
+            }
+            player::Call::Unlisten(event) => {
+                self.host
+                    .notifier
+                    .unlisten(event, host_message.listener.as_deref());
+            }
+            player::Call::GetPaused => {
+                return Some(("getPaused", (!self.page.playback.playing).into()));
+            }
+            player::Call::GetLoop => return Some(("getLoop", self.page.player.looping.into())),
+            player::Call::GetDuration => {
+                return Some(("getDuration", seconds(state::duration(&self.page.view))));
+            }
+            player::Call::GetCurrentTime => {
+                return Some(("getCurrentTime", seconds(self.page.track.session.now())));
+            }
+            player::Call::Unknown => return Some(("error", player::unsupported_method_error())),
+        }
+        None
+    }
+}
+
+fn refused(problem: Problem) -> CallError {
+    CallError {
+        code: "refused",
+        problem,
+    }
+}
+
+/// The reply to an export: the metrics, or a file's name and type, with its possibly long text
+/// separate.
+async fn export_reply(
+    scenario: &Scenario,
+    format: &'static str,
+    range: Stretch,
+) -> Result<(Value, Option<JsValue>), Problem> {
+    let to_problem = |message| Problem::new("", message);
+    let file = files::write(scenario, format, range, &|_| true).await;
+    let file = file.map_err(to_problem)?;
+    let text = file.text().await.map_err(to_problem)?;
+    if format == "metrics-json" {
+        let metrics = json::parse(&text.as_string().unwrap_or_default())?;
+        return Ok((metrics, None));
+    }
+    let name = format!("run.{}", file.extension);
+    Ok((
+        json!({ "name": name, "mime": file.blob.type_() }),
+        Some(text),
+    ))
+}

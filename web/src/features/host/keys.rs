@@ -1,0 +1,66 @@
+//! When embedded in a slide presentation, forwards Page Up and Page Down to it, and gives it the
+//! keyboard focus on Escape.
+//!
+//! Key events do not leave an iframe. So the frame forwards the key that it received, and returns
+//! the focus so that the host page gets all later keys.
+
+use super::channel::Channel;
+use gloo_events::{EventListener, EventListenerOptions, EventListenerPhase};
+use quorumscope_model::embed::calls;
+use serde_json::json;
+use wasm_bindgen::JsCast;
+use web_sys::{Element, KeyboardEvent};
+
+/// The selector of elements that handle these keys themselves: dialogs, menus, open lists and text
+/// areas.
+const KEY_CONSUMERS: &str = "dialog, [role=dialog], [role=menu], .phases:has(.all), textarea";
+
+/// Installs a capturing key listener on the window, which lasts until it is dropped.
+pub(crate) fn listen(channel: Channel) -> Option<EventListener> {
+    let window = web_sys::window()?;
+    let options = EventListenerOptions {
+        phase: EventListenerPhase::Capture,
+        passive: false,
+    };
+    let on_key = move |event: &web_sys::Event| {
+        if let Some(event) = event.dyn_ref::<KeyboardEvent>() {
+            forward_key(&channel, event);
+        }
+    };
+    Some(EventListener::new_with_options(
+        &window, "keydown", options, on_key,
+    ))
+}
+
+fn forward_key(channel: &Channel, event: &KeyboardEvent) {
+    let key = event.key();
+    let code = match &*key {
+        "PageUp" => Some(33),
+        "PageDown" => Some(34),
+        "Escape" => None,
+        _ => return,
+    };
+    let focused = event.target().and_then(|target| target.dyn_into().ok());
+    let within = |selector| {
+        let closest = |focused: &Element| focused.closest(selector).ok().flatten();
+        focused.as_ref().and_then(closest).is_some()
+    };
+    if within(KEY_CONSUMERS) || event.ctrl_key() || event.meta_key() || event.alt_key() {
+        return;
+    }
+    if let Some(code) = code {
+        event.stop_propagation();
+        // Keep a slider or select from changing; elsewhere the browser may scroll the host page.
+        if within("input, select") {
+            event.prevent_default();
+        }
+        // reveal.js handles this message natively.
+        let reveal = json!({ "method": "triggerKey", "args": [code] });
+        channel.post(&reveal.to_string().into(), &channel.origin);
+    }
+    channel.post(
+        &calls::event("key", &json!({ "key": key })),
+        &channel.origin,
+    );
+    channel.focus_parent();
+}

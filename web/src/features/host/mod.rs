@@ -1,0 +1,224 @@
+//! Receives the host page's calls, and sends it events and the frame's height.
+//!
+//! Only the parent window is listened to, and only from the origin that the
+//! address names, if it names one.
+
+mod calling;
+mod channel;
+mod keys;
+
+use crate::browser::app;
+use crate::browser::loader;
+use crate::browser::parts;
+use crate::browser::tasks;
+use crate::browser::window;
+use crate::features::Feature;
+use crate::features::Id;
+use channel::{Channel, Posted};
+use gloo_events::EventListener;
+use quorumscope_model::action::{Action, External};
+use quorumscope_model::address::options::Options;
+use quorumscope_model::embed::calls::{self};
+use quorumscope_model::embed::notifications::Notifier;
+use quorumscope_model::embed::{self, height, player};
+use quorumscope_model::state::Controller;
+use quorumscope_model::state::{Signal, State};
+use quorumscope_model::ui::Notice;
+use quorumscope_model::view::View;
+use serde_json::{Value, json};
+use std::cell::Cell;
+use wasm_bindgen::closure::Closure;
+use wasm_bindgen::{JsCast, JsValue};
+use web_sys::{Element, MessageEvent, ResizeObserver};
+
+pub(super) struct Entry;
+
+impl Feature for Entry {
+    fn controller(&self) -> Option<&'static dyn Controller> {
+        Some(&Connection)
+    }
+}
+
+thread_local! {
+    /// The connection. It is taken out while it executes a call, which may raise signals.
+    static HOST: Cell<Option<HostPage>> = const { Cell::new(None) };
+}
+
+struct Connection;
+
+impl Controller for Connection {
+    fn apply(&self, page: &mut State, action: &Action) -> bool {
+        let Action::External(External::HostMessage(message, origin)) = action else {
+            return false;
+        };
+        // The reply says whether the change was accepted.
+        if action.edits_run() && !page.has_controller(Id::Editing as usize) {
+            return false;
+        }
+        if let Some(mut host) = HOST.take() {
+            calling::Calling {
+                page,
+                host: &mut host,
+            }
+            .handle_host_message(message, origin);
+            HOST.set(Some(host));
+        }
+        true
+    }
+
+    fn on(&self, page: &mut State, signal: Signal<'_>) {
+        let mut host = HOST.take();
+        match (signal, &mut host) {
+            (Signal::ViewChanged, Some(host)) => host.post_changes(&page.view),
+            (Signal::ViewChanged, None) => host = connect(page),
+            (Signal::Answered(statement), Some(host)) => host.post_event("xapi", statement),
+            _ => {}
+        }
+        HOST.set(host);
+    }
+}
+
+/// Greets the host page, once the state that it can ask for is complete.
+fn connect(page: &State) -> Option<HostPage> {
+    if !page.is_restored() || !page.has_controller(Id::Captions as usize) {
+        return None;
+    }
+    let mut host = HostPage::new(&page.options)?;
+    host.announce_ready(page.notice.as_ref());
+    host.post_changes(&page.view);
+    Some(host)
+}
+
+/// The connection to the embedding page.
+pub(crate) struct HostPage {
+    channel: Channel,
+    notifier: Notifier,
+    reports_height: bool,
+    height: Option<(ResizeObserver, Closure<dyn FnMut()>)>,
+    _messages: EventListener,
+    _keys: Option<EventListener>,
+}
+
+/// Loads the systems that a message names, then parses it and passes it to the app.
+fn receive(text: String, origin: String) {
+    let missing = embed::missing_systems(&text);
+
+    let deliver = move || {
+        if let Some(host_message) = embed::read(&text) {
+            app::send(Action::from(External::HostMessage(
+                host_message.into(),
+                origin.into(),
+            )));
+        }
+    };
+    if missing.is_empty() {
+        return deliver();
+    }
+    tasks::spawn(async move {
+        // The host page gets the parser's error for a system that did not load.
+        parts::fetch_all(missing).await;
+        deliver();
+    });
+}
+
+impl HostPage {
+    /// Connects to the embedding page, if there is one.
+    pub(crate) fn new(options: &Options) -> Option<Self> {
+        let channel = Channel::open(options)?;
+        let messages = {
+            let (channel, window) = (channel.clone(), web_sys::window()?);
+            EventListener::new(&window, "message", move |event| {
+                let event = event.dyn_ref::<MessageEvent>();
+                match event.and_then(|event| channel.receive(event)) {
+                    Some((Posted::Text(text), origin)) => receive(text, origin),
+                    Some((Posted::Refused(response), origin)) => channel.post(&response, &origin),
+                    None => {}
+                }
+            })
+        };
+        // A lesson handles the keys of a presenter's remote itself.
+        let in_slides = options.embed && options.lesson.is_none();
+        let keys = in_slides.then(|| keys::listen(channel.clone())).flatten();
+        Some(Self {
+            channel,
+            notifier: Notifier::default(),
+            reports_height: options.autoresize,
+            height: None,
+            _messages: messages,
+            _keys: keys,
+        })
+    }
+
+    /// Posts `ready` and any error in the address, and starts reporting the page's height.
+    pub(crate) fn announce_ready(&mut self, notice: Option<&Notice>) {
+        let channel = &self.channel;
+        if !loader::hand_over_host() {
+            let ready = json!({ "engine": quorumscope_core::export::link::ENGINE });
+            channel.post(&calls::event("ready", &ready), &channel.origin);
+            let ready = player::ready(&window::address());
+            let ready = player::event_message("ready", ready, None).to_string();
+            channel.post(&ready.into(), &channel.origin);
+        }
+        if let Some(notice) = notice {
+            let error = json!({ "code": "bad-address", "message": notice.text });
+            channel.post(&calls::event("error", &error), &channel.origin);
+        }
+        if self.reports_height {
+            self.height = watch_height(channel.clone());
+        }
+    }
+
+    /// Posts a course event to the host page.
+    pub(crate) fn post_event(&self, event: &str, data: &Value) {
+        self.channel
+            .post(&calls::event(event, data), &self.channel.origin);
+    }
+
+    /// Posts the changes since the last call.
+    pub(crate) fn post_changes(&mut self, view: &View) {
+        let channel = &self.channel;
+        let (native, player_js) = self.notifier.poll(view);
+        for message in native {
+            channel.post(&message, &channel.origin);
+        }
+        for message in player_js {
+            channel.post(&message.to_string().into(), &channel.origin);
+        }
+    }
+}
+
+/// Posts the size of the page's content, not of the window, whenever it changes.
+fn watch_height(channel: Channel) -> Option<(ResizeObserver, Closure<dyn FnMut()>)> {
+    let document = web_sys::window()?.document()?;
+    let _: Result<(), JsValue> = document
+        .document_element()?
+        .class_list()
+        .add_1("autoheight");
+    let page = document.get_element_by_id("page")?;
+    let (measured, mut last_size) = (page.clone(), (0, 0));
+    let on_resize = Closure::<dyn FnMut()>::new(move || {
+        let size = size(&measured);
+        if size != last_size {
+            last_size = size;
+            for message in height::messages(&window::address(), size.0, size.1) {
+                channel.post(&message, &channel.origin);
+            }
+        }
+    });
+    let observer = ResizeObserver::new(on_resize.as_ref().unchecked_ref()).ok()?;
+    observer.observe(&page);
+    Some((observer, on_resize))
+}
+
+fn size(element: &Element) -> (u32, u32) {
+    let rect = element.get_bounding_client_rect();
+    (rect.width().ceil() as u32, rect.height().ceil() as u32)
+}
+
+impl Drop for HostPage {
+    fn drop(&mut self) {
+        if let Some((observer, _)) = &self.height {
+            observer.disconnect();
+        }
+    }
+}

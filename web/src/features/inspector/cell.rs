@@ -1,0 +1,82 @@
+//! Inspects one log slot of one node: its stage, value and votes.
+
+use super::target_button;
+use crate::widgets::PageContext;
+use quorumscope_core::engine::model::protocol::{Cell, NodeId};
+use quorumscope_core::t;
+use quorumscope_model::narration::narrator::cells::{self, Terms};
+use quorumscope_model::text::digest;
+use quorumscope_model::ui::Target;
+use yew::prelude::*;
+
+pub(super) fn cell(context: &PageContext, node: NodeId, slot: u64) -> Html {
+    let view = &context.view;
+    let details = view.reader.node_details(node);
+    let found = details.log.iter().find(|cell| cell.slot == slot);
+    let log = Terms::of(view.present.spec).has_log();
+    let gone = t!("This node does not hold this entry at the current time.");
+    let gone = if log {
+        gone
+    } else {
+        t!("The node holds nothing here at present.")
+    };
+    let name = found.and_then(|cell| cells::name(view.present.spec, cell));
+    let rows = found.map_or_else(
+        || html! { <p class="lead">{ gone }</p> },
+        |cell| rows(context, cell),
+    );
+    let title = t!(
+        "{Slot} at {node}",
+        slot = name.unwrap_or_else(|| view.slot(slot)),
+        node = view.present.membership.name(node)
+    );
+    html! {
+        <>
+            <h2 key="title">{ title }</h2>
+            <div key="menu" class="menu">{ target_button(context, Target::Node(node)) }</div>
+            <div key="rows">{ rows }</div>
+        </>
+    }
+}
+
+fn rows(context: &PageContext, cell: &Cell) -> Html {
+    let terms = Terms::of(context.view.present.spec);
+    let row = |(name, votes): &(&'static str, Vec<(NodeId, u64)>)| {
+        let each = votes.iter().map(|(voter, voted)| {
+            let against = cell.digest.is_some_and(|accepted| accepted != *voted);
+            let class = classes!("vote", against.then_some("against"));
+            let label = t!(
+                "{node} for {value}",
+                node = context.view.short_name(*voter),
+                value = digest(*voted)
+            );
+            html! { <li key={format!("{voter} {voted}")} {class}>{ label }</li> }
+        });
+        html! { <><dt>{ format!("{}, {}", t(terms.kind(name)), votes.len()) }</dt><dd><ul class="votes">{ for each }</ul></dd></> }
+    };
+    let spec = context.view.present.spec;
+    let stage = terms.stage(spec.stage(cell), "");
+    let stage = stage.map(|stage| html! { <><dt>{ t!("stage") }</dt><dd>{ stage }</dd></> });
+    let value = cell.value.as_deref();
+    let none = match terms.has_votes() {
+        true => t!("nothing accepted yet"),
+        false => t!("nothing"),
+    };
+    let value = context.view.with_operations(value.map_or(none, t));
+    let hash = cell.digest.map_or_else(|| t!("nothing").into(), digest);
+    let hash = terms
+        .has_log()
+        .then(|| html! { <><dt>{ t!("digest") }</dt><dd>{ hash }</dd></> });
+    let round = terms
+        .round()
+        .map(|round| html! { <><dt>{ t(round) }</dt><dd>{ cell.round }</dd></> });
+    html! {
+        <dl class="facts">
+            { for stage }
+            <dt>{ t!("value") }</dt><dd>{ value }</dd>
+            { for hash }
+            { for round }
+            { for cell.votes.iter().map(row) }
+        </dl>
+    }
+}

@@ -1,0 +1,66 @@
+//! The causal chain of an event, as clickable steps.
+
+use crate::widgets::PageContext;
+use quorumscope_core::engine::text::language::decimal;
+use quorumscope_core::engine::trace::EventId;
+use quorumscope_core::t;
+use quorumscope_model::action::{Action, Navigation, UiAction};
+use quorumscope_model::narration::narrator::Line;
+use quorumscope_model::run::exercise::reveals_fault;
+use quorumscope_model::run::message_details::votes;
+use quorumscope_model::ui::{Level, Target};
+use yew::prelude::*;
+
+/// The maximum length of a displayed causal chain.
+const MAX_CAUSES: usize = 40;
+
+/// The chain of causes of an event, itself first, back to where it began.
+pub(super) fn chain(context: &PageContext, event: EventId) -> Html {
+    let causes = context.view.reader.event_log(|event_log| {
+        let ancestors = event_log.causal_chain(event).take(MAX_CAUSES);
+        ancestors.map(|event| event.id).collect::<Vec<_>>()
+    });
+    let votes = context
+        .view
+        .reader
+        .event_log(|event_log| votes(event_log, event));
+    html! {
+        <>
+            <h3 key="why">{ t!("Causal chain: why this happened") }</h3>
+            <div key="causes">{ events(context, &causes) }</div>
+            <h3 key="together" hidden={votes.len() < 2}>{ t!("It required {count} messages of the same type", count = votes.len()) }</h3>
+            <div key="votes" hidden={votes.len() < 2}>{ events(context, &votes) }</div>
+        </>
+    }
+}
+
+/// Events as a list of steps.
+pub(super) fn events(context: &PageContext, ids: &[EventId]) -> Html {
+    let view = &context.view;
+    let lines = view.reader.event_log(|event_log| {
+        let found = ids.iter().filter_map(|id| event_log.event(*id));
+        let found = found.filter(|event| !(view.ui.mode.hides_faults && reveals_fault(event)));
+        let narrated = found.filter_map(|event| {
+            let narrator = view.narrator().with_log(event_log);
+            narrator.narrate(event, Level::Paper)
+        });
+        narrated.collect::<Vec<_>>()
+    });
+    html! { <ol class="chain">{ for lines.iter().map(|line| step(context, line)) }</ol> }
+}
+
+fn step(context: &PageContext, line: &Line) -> Html {
+    let (act, id) = (context.act.clone(), line.id);
+    let onclick = Callback::from(move |_: MouseEvent| {
+        act.emit(Action::Navigation(Navigation::GoTo(id)));
+        act.emit(Action::Ui(UiAction::Select(Some(Target::Event(id)))));
+    });
+    let when = format!("{} ms", decimal(line.at.ms(), 1));
+    html! {
+        <li key={line.id.to_string()} class="log">
+            <button type="button" class="entry cause" {onclick}>
+                <span>{ &line.text }<span class="why">{ when }{ line.why.as_ref().map(|why| format!(" · {why}")) }</span></span>
+            </button>
+        </li>
+    }
+}

@@ -1,0 +1,97 @@
+//! Inspects a link: its faults in each direction and its latest messages.
+
+use super::target_button;
+use crate::widgets::PageContext;
+use quorumscope_core::engine::model::protocol::NodeId;
+use quorumscope_core::engine::network::LinkFaultKind;
+use quorumscope_core::engine::trace::{EventKind, Transit, event_index};
+use quorumscope_core::t;
+use quorumscope_model::action::UiAction;
+use quorumscope_model::ui::Target;
+use yew::prelude::*;
+
+/// The maximum number of recent messages listed.
+const MAX_MESSAGES: usize = 12;
+/// The maximum number of past events scanned for messages.
+const MAX_SCANNED_EVENTS: usize = 40_000;
+
+pub(super) fn link(context: &PageContext, from: NodeId, to: NodeId) -> Html {
+    let view = &context.view;
+    let read_only = view.ui.mode.embed || view.ui.mode.locked;
+    let last = last(context, from, to);
+    html! {
+        <>
+            <h2 key="title">{ view.target_label(Target::Link(from, to)) }</h2>
+            <div key="menu" class="menu">
+                <button type="button" class="button strong" hidden={read_only} onclick={context.on(UiAction::MenuHere(None))}>{ t!("Actions") }</button>
+                { target_button(context, Target::Node(from)) }
+                { target_button(context, Target::Node(to)) }
+            </div>
+            <dl key="facts" class="facts">{ direction(context, from, to) }{ direction(context, to, from) }</dl>
+            <h3 key="last">{ t!("Latest messages on this link") }</h3>
+            <div key="messages" class="menu">{ for last.iter().map(|transit| target_button(context, Target::Message(transit.message, transit.to))) }</div>
+            <p key="none" class="lead" hidden={!last.is_empty()}>{ t!("Nothing yet.") }</p>
+        </>
+    }
+}
+
+/// The faults and the in-flight count of one direction of the link.
+fn direction(context: &PageContext, from: NodeId, to: NodeId) -> Html {
+    let view = &context.view;
+    let present = &view.present;
+    let mut faults: Vec<&str> = Vec::new();
+    let hidden = !view.is_global_view();
+    if !hidden && view.reader.severed(from, to) {
+        faults.push(t!("link down"));
+    }
+    for rule in present.impairments.iter().filter(|_| !hidden) {
+        if rule.joins(from, to) {
+            faults.push(match rule.ill {
+                LinkFaultKind::Cut => continue,
+                LinkFaultKind::Lossy => t!("loses messages"),
+                LinkFaultKind::Garbled => t!("corrupts messages"),
+                LinkFaultKind::Slow => t!("slow"),
+                LinkFaultKind::Doubled => t!("duplicates messages"),
+            });
+        }
+    }
+    let ends = (from, to);
+    let mut count = 0;
+    view.reader.with_world(|world| {
+        world.in_flight(&mut |f| {
+            count += usize::from((f.transit.from, f.transit.to) == ends);
+        });
+    });
+    let state = match faults.as_slice() {
+        _ if hidden => t!("not known").into(),
+        [] => t!("healthy; {count} in flight", count),
+        faults => t!(
+            "{state}; {count} in flight",
+            state = faults.join(", "),
+            count
+        ),
+    };
+    html! {
+        <><dt>{ format!("{} → {}", view.short_name(from), view.short_name(to)) }</dt><dd>{ state }</dd></>
+    }
+}
+
+/// The latest messages delivered or dropped on the link.
+fn last(context: &PageContext, a: NodeId, b: NodeId) -> Vec<Transit> {
+    let view = &context.view;
+    view.reader.event_log(|event_log| {
+        let so_far = event_index(&event_log.events, view.present.events);
+        let past = event_log.events[..so_far]
+            .iter()
+            .rev()
+            .take(MAX_SCANNED_EVENTS);
+        past.filter(|event| view.shows(event))
+            .filter_map(|event| match event.what {
+                EventKind::Delivered(transit) | EventKind::Dropped(transit, _) => Some(transit),
+                _ => None,
+            })
+            .filter(|p| (p.from, p.to) == (a, b) || (p.from, p.to) == (b, a))
+            .take(MAX_MESSAGES)
+            .collect()
+    })
+}

@@ -1,0 +1,181 @@
+//! Inspects a message: its contents, causes and effects.
+
+use super::{chain, json, target_button};
+use crate::widgets::PageContext;
+use quorumscope_core::engine::base::time::Time;
+use quorumscope_core::engine::model::protocol::{Label, NodeId};
+use quorumscope_core::engine::text::language::decimal;
+use quorumscope_core::engine::text::template::{Fields, say};
+use quorumscope_core::engine::trace::{DropReason, EventId};
+use quorumscope_core::{t, text};
+use quorumscope_model::action::{Action, Navigation, UiAction};
+use quorumscope_model::narration::narrator::cells::Terms;
+use quorumscope_model::narration::narrator::drop_reason;
+use quorumscope_model::run::message_details::MessageDetails;
+use quorumscope_model::text::ms;
+use quorumscope_model::ui::Target;
+use yew::prelude::*;
+
+/// The selected message, unless the viewpoint node has not seen it.
+pub(super) fn message(context: &PageContext, details: &MessageDetails) -> Html {
+    let view = &context.view;
+    let transit = details.transit;
+    if let Some(node) = view
+        .ui
+        .selection
+        .viewpoint
+        .filter(|node| !is_known_to(details, *node))
+    {
+        let fields = Fields::new(&view.present.membership).node("node", node);
+        let fields = fields.text("message", view.message_label(&transit));
+        let body = say(
+            text!("{Node} has not received the message {message}."),
+            &fields,
+        )
+        .text;
+        return html! { <p class="lead">{ body }</p> };
+    }
+    let contents = details.contents.as_ref();
+    let body = match (contents, details.lost) {
+        (Some(contents), _) => json::readable(view, contents),
+        (None, Some(DropReason::Silent | DropReason::Withheld)) => unsent(context, transit.label),
+        (None, _) => {
+            html! { <p class="lead">{ t!("It was sent too long ago: its contents are no longer stored.") }</p> }
+        }
+    };
+    let raw = contents.and_then(|contents| serde_json::to_string_pretty(contents).ok());
+    let read_only = view.ui.mode.embed || view.ui.mode.locked;
+    let in_flight = details.arrival.is_none() && transit.sent <= view.present.now;
+    html! {
+        <>
+            <h2 key="title">{ view.message_label(&transit) }</h2>
+            <p key="when" class="lead">{ delivery_status(context, details) }</p>
+            <div key="menu" class="menu">
+                <button type="button" class="button strong" hidden={read_only} disabled={!in_flight} onclick={context.on(UiAction::MenuHere(None))}>{ t!("Drop, delay or duplicate it") }</button>
+                { target_button(context, Target::Node(transit.from)) }
+                { target_button(context, Target::Node(transit.to)) }
+                { target_button(context, Target::Link(transit.from, transit.to)) }
+                { event_button(context, text!("Go to when it was sent"), details.sent) }
+                { event_button(context, text!("Go to when it was delivered"), details.arrival) }
+            </div>
+            <h3 key="contents">{ t!("Contents") }</h3>
+            <div key="says">{ body }</div>
+            <div key="raw">{ raw.map(json::raw).unwrap_or_default() }</div>
+            <h3 key="fed" hidden={details.arrival.is_none() || details.lost.is_some()}>{ t!("Effects") }</h3>
+            <div key="led">{ effects(context, details) }</div>
+            <div key="why">{ details.sent.map_or_else(|| html! {}, |event| chain::chain(context, event)) }</div>
+        </>
+    }
+}
+
+/// The header of a message that never left its sender.
+fn unsent(context: &PageContext, label: Label) -> Html {
+    let words = context.view.present.spec.words;
+    let log = Terms::of(context.view.present.spec).has_log();
+    let about = [
+        (
+            words.slot.filter(|_| label.sequence > 0),
+            label.sequence.to_string(),
+        ),
+        (words.round, label.view.to_string()),
+        (
+            log.then_some(text!("digest")),
+            format!("{:016x}", label.digest),
+        ),
+    ];
+    let facts = about
+        .into_iter()
+        .filter_map(|(name, value)| Some((name?, value)));
+    html! {
+        <>
+            <p class="lead">{ t!("It never left its sender. Its header:") }</p>
+            <dl class="facts">{ for facts.map(|(name, value)| html! { <><dt>{ t(name) }</dt><dd>{ value }</dd></> }) }</dl>
+        </>
+    }
+}
+
+/// Whether a node sent or received this message.
+fn is_known_to(details: &MessageDetails, node: NodeId) -> bool {
+    let transit = details.transit;
+    transit.from == node
+        || transit.to == node && details.arrival.is_some() && details.lost.is_none()
+}
+
+/// Describes whether and when the message was delivered.
+fn delivery_status(context: &PageContext, details: &MessageDetails) -> String {
+    let view = &context.view;
+    let transit = details.transit;
+    let (sent, to) = (ms(transit.sent), view.present.membership.name(transit.to));
+    // The sender does not know whether its message was delivered.
+    let hidden = view.ui.mode.hides_faults && details.lost.is_some();
+    if hidden
+        || view
+            .ui
+            .selection
+            .viewpoint
+            .is_some_and(|node| node == transit.from)
+    {
+        return t!("Sent at {sent} to {to}.", sent, to);
+    }
+    if let Some(reason) = details.lost {
+        return t!(
+            "Sent at {sent} to {to}, and lost. {reason}",
+            sent,
+            to,
+            reason = drop_reason(reason)
+        );
+    }
+    let delivered_at = details.arrival.and_then(|id| {
+        let at = |event: &quorumscope_core::engine::trace::Event| event.at;
+        view.reader
+            .event_log(|event_log| event_log.event(id).map(at))
+    });
+    if let Some(at) = delivered_at {
+        return t!(
+            "Sent at {sent}, delivered to {to} at {taken}, {later} later.",
+            sent,
+            to,
+            taken = ms(at),
+            later = ms(Time(at.since(transit.sent).0))
+        );
+    }
+    let mut flights = view.present.flights.iter();
+    let flight = flights.find(|flight| {
+        (flight.transit.message, flight.transit.to) == (transit.message, transit.to)
+    });
+    match flight.map(|flight| (flight.lands, flight.waits)) {
+        Some((Time::NEVER, _)) => t!("Sent at {sent}; it is being held back.", sent),
+        Some((taken, true)) => t!(
+            "Sent at {sent}; it has arrived, and waits in the receive buffer of {to} until {taken} ms.",
+            sent,
+            to,
+            taken = decimal(taken.ms(), 1)
+        ),
+        Some((lands, false)) => t!(
+            "Sent at {sent}; it will reach {to} at {lands} ms.",
+            sent,
+            to,
+            lands = decimal(lands.ms(), 1)
+        ),
+        None => t!("Sent at {sent}.", sent),
+    }
+}
+
+/// A button that goes to the send or delivery event.
+fn event_button(context: &PageContext, title: &'static str, event: Option<EventId>) -> Html {
+    let action = Action::Navigation(Navigation::GoTo(event.unwrap_or_default()));
+    html! { <button key={title} type="button" class="button" hidden={event.is_none()} onclick={context.on(action)}>{ t(title) }</button> }
+}
+
+/// The events that its delivery caused.
+fn effects(context: &PageContext, details: &MessageDetails) -> Html {
+    match details.arrival {
+        Some(_) if details.lost.is_some() => html! {},
+
+        Some(_) if details.effects.is_empty() => html! {
+            <p class="lead">{ t!("It had no immediate visible effect.") }</p>
+        },
+        Some(_) => chain::events(context, &details.effects),
+        None => html! {},
+    }
+}

@@ -1,0 +1,103 @@
+//! The inspector: details of the selected node, message, log cell, link or event.
+
+mod cell;
+
+mod chain;
+
+mod json;
+
+mod link;
+
+mod message;
+
+mod moment;
+
+mod node;
+
+use crate::browser::icons::icon;
+use crate::features::{Feature, Slot};
+use crate::widgets::PageContext;
+use quorumscope_core::engine::model::protocol::NodeId;
+use quorumscope_core::t;
+use quorumscope_model::action::UiAction;
+use quorumscope_model::state::Controller;
+use quorumscope_model::state::selection::Inspector;
+use quorumscope_model::ui::Panel;
+use quorumscope_model::ui::Target;
+use yew::prelude::*;
+
+pub(super) struct Entry;
+
+impl Feature for Entry {
+    fn controller(&self) -> Option<&'static dyn Controller> {
+        Some(&Inspector)
+    }
+
+    fn view(&self, slot: Slot, context: &PageContext) -> Option<Html> {
+        (slot == Slot::Panel(Panel::Inspect)).then(|| inspector(context))
+    }
+}
+
+/// The inspector.
+fn inspector(context: &PageContext) -> Html {
+    let back = context.view.ui.selection.history.last();
+    let title = back.map(|target| {
+        t!(
+            "Back to {target}",
+            target = context.view.target_label(*target)
+        )
+    });
+    html! {
+        <>
+            <button key="back" type="button" class="button bare back" hidden={back.is_none()} onclick={context.on(UiAction::Back)}>{ icon("left") }{ title.unwrap_or_default() }</button>
+            <div key="selected">{ selected(context) }</div>
+        </>
+    }
+}
+
+fn selected(context: &PageContext) -> Html {
+    let view = &context.view;
+    let exists = |node: NodeId| node.index() < view.present.actors.len();
+    match view.ui.selection.current {
+        Some(Target::Node(which)) if exists(which) => node::node(context, which),
+        Some(Target::Cell(which, sequence)) if exists(which) => match view.ui.selection.viewpoint {
+            Some(viewpoint) if viewpoint != which => node::node(context, which),
+            _ => cell::cell(context, which, sequence),
+        },
+        Some(Target::Link(from, to)) if exists(from) && exists(to) => link::link(context, from, to),
+        Some(Target::Message(..)) => match &view.details {
+            Some(details) => message::message(context, details),
+            None => {
+                html! { <p class="lead">{ t!("No such message has been sent in this run yet.") }</p> }
+            }
+        },
+        Some(Target::Event(event)) => html! {
+            <>
+                <div key="moment">{ moment::moment(context, event) }</div>
+                <div key="message">{ message_link(context) }</div>
+            </>
+        },
+        _ => node::target_list(context),
+    }
+}
+
+/// A link to the selected event's message.
+fn message_link(context: &PageContext) -> Html {
+    let Some(details) = &context.view.details else {
+        return html! {};
+    };
+    let transit = details.transit;
+    html! {
+        <>
+            <h3 key="title">{ t!("The message") }</h3>
+            <div key="menu" class="menu">{ target_button(context, Target::Message(transit.message, transit.to)) }</div>
+        </>
+    }
+}
+
+/// A button that selects something else.
+fn target_button(context: &PageContext, target: Target) -> Html {
+    html! {
+        <button key={format!("{target:?}")} type="button" class="button" onclick={context.on(UiAction::Select(Some(target)))}>{ context.view.target_label(target) }</button>
+    }
+}

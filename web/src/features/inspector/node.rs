@@ -1,0 +1,294 @@
+//! Inspects a node: its full state, or what the viewpoint node knows of it.
+
+use super::{json, target_button};
+use crate::widgets::PageContext;
+use quorumscope_core::engine::model::protocol::{Cell, NodeDetails, NodeId};
+use quorumscope_core::engine::model::spec::Words;
+use quorumscope_core::engine::model::stage::Row;
+use quorumscope_core::engine::text::language::numeral;
+use quorumscope_core::engine::text::template::{Fields, say};
+use quorumscope_core::{t, text};
+use quorumscope_model::action::{Action, UiAction};
+use quorumscope_model::narration::narrator::cells::{self, Terms};
+use quorumscope_model::text::ms;
+use quorumscope_model::ui::Target;
+use yew::prelude::*;
+
+/// The template for the last message that the viewpoint node received from another.
+const LAST_RECEIVED: &str = text!(
+    "{One} last heard from {other} at {at}: {message}[ about {slot}][ in {round} {number}]. \
+        {One} cannot know whether that node is now correct, slow or faulty."
+);
+
+/// A node's state, or only its last message if another node is the viewpoint.
+pub(super) fn node(context: &PageContext, node: NodeId) -> Html {
+    match context.view.ui.selection.viewpoint {
+        Some(viewpoint) if viewpoint != node => from_viewpoint(context, node, viewpoint),
+        _ => full_state(context, node),
+    }
+}
+
+/// A node's display name. A custom name is followed by the numbered default name, which votes and
+/// exports use.
+fn full_name(context: &PageContext, node: NodeId) -> String {
+    let membership = context.view.present.membership;
+    match membership.explicit_name(node) {
+        Some(name) => format!("{name} ({})", membership.named(&[]).name(node)),
+        None => context.view.name(node),
+    }
+}
+
+fn from_viewpoint(context: &PageContext, node: NodeId, viewpoint: NodeId) -> Html {
+    let view = &context.view;
+    let received = view.last_received.as_ref();
+    let received = received.and_then(|received| received.get(node.index()).copied().flatten());
+    let membership = &view.present.membership;
+    let text = received.map_or_else(
+        || {
+            let fields = Fields::new(membership)
+                .node("one", viewpoint)
+                .node("other", node);
+            say(text!("{One} has received nothing from {other}."), &fields).text
+        },
+        |received| {
+            let kind = view.present.kinds.get(usize::from(received.kind));
+            let words = view.present.spec.words;
+            let slot = words.slot.map(|_| view.slot(received.label.sequence));
+            let fields = Fields::new(membership)
+                .node("one", viewpoint)
+                .node("other", node)
+                .text("at", ms(received.at))
+                .text("message", kind.map_or(text!("a message"), |kind| kind.one))
+                .maybe("slot", slot)
+                .maybe("round", words.round)
+                .number("number", received.label.view);
+            say(LAST_RECEIVED, &fields).text
+        },
+    );
+    html! {
+        <>
+            <h2 key="title">{ full_name(context, node) }</h2>
+            <p key="says" class="lead">{ text }</p>
+            <div key="menu" class="menu"><button type="button" class="button strong" onclick={context.on(UiAction::Viewpoint(None))}>{ t!("Reveal") }</button></div>
+        </>
+    }
+}
+
+fn full_state(context: &PageContext, node: NodeId) -> Html {
+    let view = &context.view;
+    let details = view.reader.node_details(node);
+    let raw = serde_json::to_string_pretty(&details).unwrap_or_default();
+    let viewpoint = view.ui.selection.viewpoint == Some(node);
+    let seen = Action::Ui(UiAction::Viewpoint((!viewpoint).then_some(node)));
+    let read_only = view.ui.mode.embed || view.ui.mode.locked;
+    let slots = view.present.spec.words.slot.is_some();
+    let heading = match Terms::of(view.present.spec).has_log() {
+        true => t!("Its entries"),
+        false => t!("What it stores"),
+    };
+    html! {
+        <>
+            <h2 key="title">{ full_name(context, node) }</h2>
+            <div key="menu" class="menu">
+                <button type="button" class="button strong" hidden={read_only} onclick={context.on(UiAction::MenuHere(None))}>{ t!("Actions") }</button>
+                <button type="button" class="button" aria-pressed={viewpoint.to_string()} onclick={context.on(seen)}>{ t!("Show only what it knows") }</button>
+            </div>
+            <ul key="card" class="card-rows">{ for card_rows(context, node).into_iter().map(|row| html! { <li>{ row }</li> }) }</ul>
+            <dl key="facts" class="facts">{ for facts(context, node, &details).into_iter().map(|(name, value)| html! { <><dt>{ t(name) }</dt><dd>{ value }</dd></> }) }</dl>
+            <p key="means" class="hint">{ vote_hint(context, &details) }</p>
+            <h2 key="log" hidden={!slots}>{ heading }</h2>
+            <div key="cells">{ for details.log.iter().rev().map(|cell| cell_line(context, node, cell)) }</div>
+            <p key="none" class="lead" hidden={!slots || !details.log.is_empty()}>{ t!("Empty.") }</p>
+            <div key="raw">{ json::raw(raw) }</div>
+        </>
+    }
+}
+
+/// What the node's card shows, row by row.
+fn card_rows(context: &PageContext, node: NodeId) -> Vec<String> {
+    let Some(card) = context.view.card(node) else {
+        return Vec::new();
+    };
+    let rows = card.rows.iter().map(Row::spoken);
+    let all = [card.tag.full.clone()].into_iter().chain(rows);
+    all.filter(|row| !row.is_empty()).collect()
+}
+
+fn facts(
+    context: &PageContext,
+    node: NodeId,
+    details: &NodeDetails,
+) -> Vec<(&'static str, String)> {
+    let view = &context.view;
+    let summary = details.sketch;
+    let words = view.present.spec.words;
+    let log = Terms::of(view.present.spec).has_log();
+    let votes =
+        view.present
+            .votes_text(&summary)
+            .map(|text| match voters(context, details).as_str() {
+                "" => text,
+                voters => t!("{votes}, from {voters}", votes = text, voters),
+            });
+    let all = [
+        (text!("role"), Some(role_name(context, node, summary.leads))),
+        (
+            text!("state"),
+            (!view.ui.mode.hides_faults).then(|| node_status(context, node)),
+        ),
+        (
+            words.round.unwrap_or_default(),
+            words.round.map(|_| summary.round.to_string()),
+        ),
+        (text!("phase"), Some(t(summary.phase).into())),
+        (
+            if log {
+                text!("votes")
+            } else {
+                text!("collected")
+            },
+            votes,
+        ),
+        (
+            progress_label(context, node, words),
+            Some(summary.done.to_string()),
+        ),
+    ];
+    let rows = all
+        .into_iter()
+        .filter_map(|(name, value)| Some((name, value?)));
+    let mut facts: Vec<(&str, String)> = rows.collect();
+    if let Some(suspect) = summary.suspects {
+        facts.push((text!("suspects"), view.name(suspect)));
+    }
+    let own = details.facts.iter();
+    let fresh: Vec<_> = own
+        .filter(|(name, _)| !facts.iter().any(|(known, _)| known == name))
+        .map(|(name, value)| (view.present.spec.word(name), view.with_operations(t(value))))
+        .collect();
+    facts.extend(fresh);
+    let waiting = match view.present.membership.role(node).serves && log {
+        true => text!("waiting to execute"),
+        false => text!("waiting for"),
+    };
+    let waits = match details.waiting.as_slice() {
+        [] => t!("nothing").into(),
+        waiting => view.with_operations(&waiting.join(", ")),
+    };
+    facts.push((waiting, waits));
+    facts
+}
+
+/// Explains the kind of vote that the node is collecting.
+fn vote_hint(context: &PageContext, details: &NodeDetails) -> Option<String> {
+    let votes = details.sketch.votes?;
+    let mut kinds = context.view.present.kinds.iter();
+    let kind = kinds.find(|kind| kind.name == votes.kind)?;
+    Some(t!("{One} {story}.", one = kind.one, story = kind.story))
+}
+
+/// The senders of the node's matching votes, according to its log.
+fn voters(context: &PageContext, details: &NodeDetails) -> String {
+    let summary = details.sketch;
+    let cell = details.log.iter().find(|cell| cell.slot == summary.slot);
+    let Some((cell, counted)) = cell.zip(summary.votes) else {
+        return String::new();
+    };
+    let mut rows = cell.votes.iter();
+    let row = rows.find(|(kind, _)| *kind == counted.kind);
+    let votes = row.map_or(&[][..], |(_, votes)| votes);
+    let same = votes
+        .iter()
+        .filter(|(_, digest)| Some(*digest) == cell.digest);
+    let names: Vec<String> = same
+        .map(|(node, _)| context.view.short_name(*node))
+        .collect();
+    names.join(", ")
+}
+
+/// The node's current role.
+fn role_name(context: &PageContext, node: NodeId, leads: bool) -> String {
+    let (present, role) = (
+        &context.view.present,
+        context.view.present.membership.role(node),
+    );
+    let words = present.spec.words;
+    let word = match leads {
+        _ if !role.serves => None,
+        true => words.leads,
+        false => words.follows,
+    };
+    t(word.unwrap_or_else(|| role.noun())).into()
+}
+
+/// The label of a node's progress counter; a client counts responses.
+fn progress_label(context: &PageContext, node: NodeId, words: Words) -> &'static str {
+    match context.view.present.membership.role(node).serves {
+        true => words.done,
+        false => text!("answered"),
+    }
+}
+
+/// Describes the node's faults; just "up" when only local knowledge is shown.
+fn node_status(context: &PageContext, node: NodeId) -> String {
+    let actor = context.view.present.actors.get(node.index());
+    let Some(actor) = actor.filter(|_| context.view.ui.selection.viewpoint.is_none()) else {
+        return t!("up").into();
+    };
+    let condition = actor.status;
+    let slow = t!(
+        "slowed by {time} ms",
+        time = numeral(&(condition.slow as f64 / 1000.0).to_string())
+    );
+    let all = [
+        (!condition.up, t!("crashed")),
+        (condition.up, t!("up")),
+        (!condition.honest, t!("Byzantine")),
+        (condition.faces > 1, t!("equivocating")),
+        (condition.silent, t!("silenced: cannot send")),
+        (condition.stale, t!("restarted with stale state")),
+        (actor.summary.behind, t!("lagging behind")),
+        (condition.slow > 0, slow.as_str()),
+    ];
+    let labels = all.iter().filter(|(on, _)| *on).map(|(_, text)| *text);
+    labels.collect::<Vec<_>>().join(", ")
+}
+
+fn cell_line(context: &PageContext, node: NodeId, cell: &Cell) -> Html {
+    let action = Action::Ui(UiAction::Select(Some(Target::Cell(node, cell.slot))));
+    let value = cell.value.as_deref().map_or("—", t);
+    let (spec, value) = (
+        context.view.present.spec,
+        context.view.with_operations(value),
+    );
+    let stage = Terms::of(spec).stage(spec.stage(cell), &value);
+    let stage = stage.map(|stage| format!(", {stage}")).unwrap_or_default();
+    let name = cells::name(spec, cell).unwrap_or_else(|| cell.slot.to_string());
+    html! {
+        <button key={cell.slot.to_string()} type="button" class="button bare" onclick={context.on(action)}>{ format!("{name}: {value}{stage}") }</button>
+    }
+}
+
+/// The maximum number of in-flight messages listed.
+const MAX_LISTED: usize = 60;
+
+/// Buttons for nodes and messages in flight, as an alternative to clicking the stage.
+pub(super) fn target_list(context: &PageContext) -> Html {
+    let view = &context.view;
+    let actors = view.present.actors.iter();
+    let seen = |from: NodeId| view.ui.selection.viewpoint.is_none_or(|node| node == from);
+    let flights = view.present.flights.iter();
+    let listed: Vec<Target> = flights
+        .filter(|flight| seen(flight.transit.from))
+        .take(MAX_LISTED)
+        .map(|flight| Target::Message(flight.transit.message, flight.transit.to))
+        .collect();
+    html! {
+        <>
+            <p key="lead" class="lead">{ t!("Click anything on the stage, below it or in the event log, or choose a node:") }</p>
+            <div key="menu" class="menu">{ for actors.map(|actor| target_button(context, Target::Node(actor.id))) }</div>
+            <p key="flights" class="lead" hidden={listed.is_empty()}>{ t!("Or a message in flight:") }</p>
+            <div key="messages" class="menu">{ for listed.iter().map(|target| target_button(context, *target)) }</div>
+        </>
+    }
+}

@@ -1,0 +1,80 @@
+//! What a feature offers, and the places in the page that it can fill.
+
+use crate::browser::theme::Theme;
+use crate::widgets::PageContext;
+use quorumscope_model::state::{Controller, State};
+use quorumscope_model::ui::{Panel, SweepRequest};
+use std::rc::Rc;
+use yew::Html;
+
+/// A part of the page that loads when it is first shown, and then stays.
+pub(crate) trait Feature: Sync {
+    /// Its decisions, if it has any beyond those of its components.
+    fn controller(&self) -> Option<&'static dyn Controller> {
+        None
+    }
+
+    /// Its style sheet.
+    fn style(&self) -> &'static str {
+        ""
+    }
+
+    /// What it shows in a slot.
+    fn view(&self, _: Slot, _: &PageContext) -> Option<Html> {
+        None
+    }
+
+    /// What it shows within another feature's component.
+    fn inset(&self, _: Inset<'_>) -> Option<Html> {
+        None
+    }
+
+    /// Paints its canvases. The theme is a new `Rc` whenever the colours may have changed.
+    fn paint(&self, _: &mut State, _: &Rc<Theme>) {}
+}
+
+/// A place in the player's layout.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Slot {
+    /// Above the phase bar.
+    Banner,
+    /// Over the stage.
+    Overlay,
+    /// Beside the stage.
+    SecondStage,
+    /// Above the caption.
+    Notes,
+    /// Above the playback controls.
+    Prompt,
+    /// On the scrubber.
+    Timeline,
+    /// The status line.
+    Status,
+    /// Beside the status line.
+    Toolbar,
+    /// The bar of the bottom panel.
+    BottomBar,
+    /// The bottom panel.
+    Bottom,
+    /// A column between the stage and the side panel.
+    Column,
+    /// The top of the side panel.
+    MainSettings,
+    /// Between the side panel's tabs and the open panel.
+    AbovePanel,
+    /// The open side panel.
+    Panel(Panel),
+    /// The dialogs. One stays mounted while it is closed, and so keeps its input.
+    Dialogs,
+}
+
+/// Content that one feature renders for others.
+#[derive(Clone, Copy)]
+pub(crate) enum Inset<'a> {
+    /// A text with links to its glossary terms.
+    Glossed(&'static str),
+    /// A formula in LaTeX, and whether it stands on a line of its own.
+    Formula(&'a str, bool),
+    /// The chart of a parameter sweep.
+    Plot(&'a Rc<SweepRequest>),
+}

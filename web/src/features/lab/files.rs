@@ -1,0 +1,92 @@
+//! The list of the program's files and of the other drafts.
+
+use super::{Lab, Message, input};
+use crate::browser::{language, source, tasks};
+use quorumscope_core::t;
+use quorumscope_model::edit::program_drafts::{Draft, Drafts};
+use wasm_bindgen::JsValue;
+use web_sys::HtmlInputElement;
+use yew::html::Scope;
+use yew::prelude::*;
+
+pub(super) fn list(lab: &Lab, drafts: &Drafts, link: &Scope<Lab>) -> Html {
+    let files = lab.draft.files.iter().enumerate();
+    let others = drafts.0.iter().filter(|it| it.files != lab.draft.files);
+    let others: Vec<Html> = others.map(|it| draft(it, link)).collect();
+    let scope = link.clone();
+    let onchange = Callback::from(move |event: Event| {
+        let field = event.target_unchecked_into::<HtmlInputElement>();
+        if let Some(files) = field.files() {
+            input::read(input::list(&files), scope.clone());
+        }
+        field.set_value("");
+    });
+    let name = lab.new_name.clone();
+    let onsubmit = link.batch_callback(move |event: SubmitEvent| {
+        event.prevent_default();
+        Some(Message::Create(name.cast::<HtmlInputElement>()?.value()))
+    });
+    html! {
+        <div class="lab-files">
+            <ul>{ for files.map(|(index, it)| file(index, it, link)) }</ul>
+            <form {onsubmit}>
+                <input ref={&lab.new_name} type="text" required=true pattern={r"[\w\-][\w.\-]*\.js"} maxlength="60" placeholder="name.js" title="name.js" aria-label={t!("Name of a new file")} />
+                <button type="submit" class="button">{ t!("New file") }</button>
+                <label class="button">{ t!("Add files") }<input class="visually-hidden" type="file" accept=".js,.cjs" multiple=true {onchange} /></label>
+            </form>
+            if !others.is_empty() {
+                <h2>{ t!("Other drafts in this browser") }</h2>
+                <ul class="lab-drafts">{ for others.into_iter() }</ul>
+            }
+        </div>
+    }
+}
+
+fn button(title: &str, of: &str, onclick: Callback<MouseEvent>) -> Html {
+    html! { <button type="button" class="button bare" aria-label={format!("{title}: {of}")} {onclick}>{ title }</button> }
+}
+
+fn file(index: usize, file: &(String, String), link: &Scope<Lab>) -> Html {
+    let (name, saved, scope) = (&file.0, file.clone(), link.clone());
+    let download = Callback::from(move |_| {
+        let ((name, text), link) = (saved.clone(), scope.clone());
+        tasks::spawn(async move {
+            if let Err(problem) = source::download(&name, &text).await {
+                link.send_message(Message::Refuse(problem));
+            }
+        });
+    });
+    html! {
+        <li key={name.as_str()}>
+            <span class="mono">{ name }</span>
+            if index > 0 {
+                { button(t!("Make it the main file"), name, link.callback(move |_| Message::MakeMain(index))) }
+                { button(t!("Remove"), name, link.callback(move |_| Message::Remove(index))) }
+            }
+            { button(t!("Download"), name, download) }
+        </li>
+    }
+}
+
+fn draft(draft: &Draft, link: &Scope<Lab>) -> Html {
+    let date = js_sys::Date::new(&(draft.edited_ms as f64).into());
+    let date = String::from(date.to_locale_string(&language::current(), &JsValue::UNDEFINED));
+    let name = draft
+        .lesson
+        .as_ref()
+        .or(draft.files.first().map(|it| &it.0));
+    let title = format!("{}, {date}", name.map_or("", String::as_str));
+    let (opened, deleted) = (draft.clone(), draft.clone());
+    let delete = link.batch_callback(move |_| {
+        let question = t!("Delete this draft? This cannot be undone.");
+        let is_sure = web_sys::window()?.confirm_with_message(question).ok()?;
+        is_sure.then(|| Message::Delete(deleted.clone()))
+    });
+    html! {
+        <li>
+            <span>{ &title }</span>
+            { button(t!("Open"), &title, link.callback(move |_| Message::Resume(opened.clone()))) }
+            { button(t!("Delete"), &title, delete) }
+        </li>
+    }
+}

@@ -1,0 +1,401 @@
+//! The lab: the editor of the program that the servers run, with its errors and its console.
+
+mod console;
+mod editor;
+mod files;
+mod findings;
+mod input;
+mod search;
+mod store;
+
+use crate::browser::icons::icon;
+use crate::browser::{sandbox, tasks};
+use crate::features::{Feature, Slot};
+use crate::widgets::PageContext;
+use crate::widgets::counterexample::story::is_found;
+use editor::Editor;
+use gloo_events::EventListener;
+use quorumscope_core::engine::base::time::Time;
+use quorumscope_core::engine::scenario::Scenario;
+use quorumscope_core::engine::scenario::code::Code;
+use quorumscope_core::systems::own::{self, ProgramError};
+use quorumscope_core::{t, text};
+use quorumscope_model::action::{Change, Navigation};
+use quorumscope_model::edit::program_drafts::{Draft, Drafts, Files, fingerprint};
+use std::rc::Rc;
+use wasm_bindgen::JsValue;
+use yew::html::Scope;
+use yew::prelude::*;
+
+pub(super) struct Entry;
+
+impl Feature for Entry {
+    fn view(&self, slot: Slot, context: &PageContext) -> Option<Html> {
+        (slot == Slot::Column && super::has_lab(&context.view)).then(
+            || html! { <section class="lab" aria-label={t!("Lab")}>{ lab(context) }</section> },
+        )
+    }
+}
+
+/// A text from the program is cut after this many characters.
+const MAX_CHARACTERS: usize = 1000;
+
+/// The contents of the lab.
+fn lab(context: &PageContext) -> Html {
+    html! { <Lab ..context.clone() /> }
+}
+
+fn clipped(text: &str) -> String {
+    match text.char_indices().nth(MAX_CHARACTERS) {
+        Some((end, _)) => format!("{}…", &text[..end]),
+        None => text.into(),
+    }
+}
+
+fn pause_at<E: 'static>(context: &PageContext, at: Time) -> Callback<E> {
+    context.on(Navigation::PauseAt(at))
+}
+
+enum Message {
+    Loaded(Result<JsValue, String>),
+    /// The open file has this text now.
+    Edit(String),
+    Run,
+    /// Shows why the last action failed.
+    Refuse(String),
+    GoToError,
+    ToggleFiles,
+    OpenFile(usize),
+    Create(String),
+    /// Adds files, in place of those with the same names.
+    Add(Files),
+    Remove(usize),
+    MakeMain(usize),
+    /// Returns to the program on stage; the draft stays in the list.
+    Revert,
+    Resume(Draft),
+    Delete(Draft),
+}
+
+struct Lab {
+    context: PageContext,
+    /// The program on stage.
+    running: Files,
+    /// The program in the editor.
+    draft: Draft,
+    /// The index of the open file.
+    open: usize,
+    /// Counts the changes of the draft.
+    revision: u32,
+    /// The run's first error. It stays when the user goes back in time.
+    error: Option<ProgramError>,
+    refusal: Option<String>,
+    /// The stored drafts, while the list of files is open.
+    listed: Option<Drafts>,
+    editor: Option<Result<Editor, String>>,
+    editor_parent: NodeRef,
+    new_name: NodeRef,
+    _listeners: Option<[EventListener; 4]>,
+}
+
+impl Component for Lab {
+    type Message = Message;
+    type Properties = PageContext;
+
+    fn create(ctx: &Context<Self>) -> Self {
+        let is_editable = !ctx.props().view.ui.mode.locked;
+        let mut lab = Self {
+            context: ctx.props().clone(),
+            running: Files::new(),
+            draft: Draft::default(),
+            open: 0,
+            revision: 0,
+            error: None,
+            refusal: None,
+            listed: None,
+            editor: None,
+            editor_parent: NodeRef::default(),
+            new_name: NodeRef::default(),
+            _listeners: input::listen(ctx.link()).filter(|_| is_editable),
+        };
+        lab.follow_program();
+        lab.follow_error();
+        lab
+    }
+
+    fn changed(&mut self, ctx: &Context<Self>, old: &PageContext) -> bool {
+        self.context = ctx.props().clone();
+        if !self.context.view.reader.ptr_eq(&old.view.reader) {
+            self.error = None;
+            self.follow_program();
+            self.show_file();
+        }
+        self.follow_error();
+        true
+    }
+
+    fn rendered(&mut self, ctx: &Context<Self>, is_first: bool) {
+        if is_first {
+            let loaded = ctx.link().callback(Message::Loaded);
+            tasks::spawn(async move { loaded.emit(sandbox::editor().await) });
+        }
+    }
+
+    fn update(&mut self, ctx: &Context<Self>, message: Message) -> bool {
+        self.refusal = None;
+        match message {
+            Message::Loaded(module) => self.mount(module, ctx.link()),
+            Message::Edit(text) => {
+                let before = self.draft.clone();
+                if let Some(file) = self.draft.files.get_mut(self.open) {
+                    file.1 = text;
+                }
+                self.save(Some(&before));
+            }
+            Message::Run if self.is_edited() => drop(self.prepare(ctx.link())),
+            Message::Run => self.replay(),
+            Message::Refuse(reason) => self.refusal = Some(reason),
+            Message::GoToError => self.go_to_error(),
+            Message::ToggleFiles => self.listed = self.listed.is_none().then(store::read),
+            Message::OpenFile(index) => self.open_file(index),
+            Message::Create(name) => match self.position(&name) {
+                Some(index) => self.open_file(index),
+                None => self.add(vec![(name, String::new())]),
+            },
+            Message::Add(files) => self.add(files),
+            Message::Remove(index) if index < self.draft.files.len() => {
+                self.draft.files.remove(index);
+                self.save(None);
+                self.open_file(0);
+            }
+            Message::MakeMain(index) if index < self.draft.files.len() => {
+                let before = self.draft.clone();
+                self.draft.files.swap(0, index);
+                self.save(Some(&before));
+                self.open_file(0);
+            }
+            Message::Remove(_) | Message::MakeMain(_) => {}
+            Message::Revert => {
+                self.draft.files.clone_from(&self.running);
+                self.save(None);
+                self.open_file(0);
+            }
+            Message::Resume(draft) => {
+                (self.draft.files, self.listed) = (draft.files, None);
+                self.save(None);
+                self.open_file(0);
+            }
+            Message::Delete(draft) => {
+                store::update(|drafts| drafts.remove(&draft));
+                self.listed = Some(store::read());
+            }
+        }
+        true
+    }
+
+    fn view(&self, ctx: &Context<Self>) -> Html {
+        let (context, link) = (ctx.props(), ctx.link());
+        let (is_editable, scope) = (!context.view.ui.mode.locked, link.clone());
+        let prepare = Callback::from(move |()| scope.get_component()?.prepare(&scope));
+        let tab = |(index, (name, _)): (usize, &(String, String))| {
+            if self.draft.files.len() == 1 {
+                return html! { <span class="tab">{ name }</span> };
+            }
+            html! { <button type="button" class="tab" aria-current={(index == self.open).then_some("true")} onclick={link.callback(move |_| Message::OpenFile(index))}>{ name }</button> }
+        };
+        let unsaved = store::has_unsaved()
+            .then(|| t!("This browser cannot save your draft. Download it under Files."));
+        html! {
+            <>
+                <div class="lab-bar">
+                    <div class="tabs">{ for self.draft.files.iter().enumerate().map(tab) }</div>
+                    if self.is_edited() {
+                        <small class="lab-edited">{ t!("Not run yet") }</small>
+                        <button type="button" class="button bare" title={t!("Return to the program that is running. Your draft stays under Files.")} onclick={link.callback(|_| Message::Revert)}>{ t!("Revert") }</button>
+                    }
+                    <button type="button" class="button bare" hidden={!is_editable} aria-expanded={self.listed.is_some().to_string()} onclick={link.callback(|_| Message::ToggleFiles)}>{ t!("Files") }</button>
+                </div>
+                if let Some(drafts) = &self.listed { { files::list(self, drafts, link) } }
+                <div class="lab-editor"><div ref={&self.editor_parent}></div>{ self.placeholder(link) }</div>
+                <p id="lab-keys">{ t!("Ctrl+Enter runs. Esc, then Tab, leaves the editor.") }</p>
+                if is_editable {
+                    <div class="lab-actions">
+                        <button type="button" class={classes!("button", context.view.ui.study.is_none().then_some("strong"))} aria-keyshortcuts="Control+Enter" title={t!("Run this program with the same seed and faults (Ctrl+Enter)")} onclick={link.callback(|_| Message::Run)}>{ icon("play") }{ t(text!("verb" | "Run")) }</button>
+                        <search::SearchButton context={context.clone()} revision={self.revision} {prepare} />
+                    </div>
+                }
+                <div class="lab-findings" aria-live="polite">
+                    { for self.refusal.as_deref().into_iter().chain(unsaved).map(|text| html! { <p role="alert">{ text }</p> }) }
+                    if context.view.is_global_view() {
+                        if let Some(error) = &self.error { { findings::error(context, error, link.callback(|_| Message::GoToError)) } }
+                        { findings::violations(context) }
+                    }
+                </div>
+                <console::Console ..context.clone() />
+            </>
+        }
+    }
+}
+
+impl Lab {
+    /// Whether the draft differs from the program on stage, whose other files have no order.
+    fn is_edited(&self) -> bool {
+        let (draft, running) = (&self.draft.files, &self.running);
+        draft.len() != running.len()
+            || draft.first() != running.first()
+            || draft.iter().any(|file| !running.contains(file))
+    }
+
+    fn position(&self, name: &str) -> Option<usize> {
+        self.draft.files.iter().position(|it| it.0 == name)
+    }
+
+    /// Opens the program on stage, or its draft, if another program has come on stage.
+    fn follow_program(&mut self) {
+        let view = &self.context.view;
+        let Some(code) = view.scenario.code().filter(|it| it.files() != self.running) else {
+            return;
+        };
+        self.running = code.files().to_vec();
+        if self.is_edited() {
+            self.draft = match view.ui.mode.locked {
+                true => Draft::of(&self.running),
+                false => store::read().resume(&self.running),
+            };
+            (self.open, self.revision, self.listed) = (0, self.revision + 1, None);
+        }
+    }
+
+    fn follow_error(&mut self) {
+        if self.error.is_none() {
+            let errors = self.context.view.reader.with_world(own::errors);
+            self.error = errors.into_iter().min_by_key(|it| it.at);
+            if self.error.is_some() {
+                self.mark_error();
+            }
+        }
+    }
+
+    /// Stores the draft. The version before it stays too, unless this one `continues` it.
+    fn save(&mut self, continues: Option<&Draft>) {
+        let study = self.context.view.ui.study.as_ref();
+        self.draft.lesson = study.map(|it| it.title.to_string());
+        self.draft.running = fingerprint(&self.running);
+        self.draft.edited_ms = js_sys::Date::now() as u64;
+        self.revision += 1;
+        store::update(|drafts| drafts.save(&self.draft, continues));
+        self.listed = self.listed.is_some().then(store::read);
+    }
+
+    fn add(&mut self, files: Files) {
+        let replaces = files.iter().any(|it| self.position(&it.0).is_some());
+        let continues = (!replaces).then(|| self.draft.clone());
+        for file in files {
+            self.open = self.position(&file.0).unwrap_or(self.draft.files.len());
+            match self.draft.files.get_mut(self.open) {
+                Some(old) => *old = file,
+                None => self.draft.files.push(file),
+            }
+        }
+        self.save(continues.as_ref());
+        // The list offers to make a new file the main one.
+        self.listed = (self.open > 0).then(store::read);
+        self.show_file();
+    }
+
+    /// Puts the edited program on stage, and returns its scenario; says why if it is invalid.
+    fn prepare(&self, link: &Scope<Self>) -> Option<Scenario> {
+        let current = &*self.context.view.scenario;
+        if !self.is_edited() {
+            return Some(current.clone());
+        }
+        let code = Code::new(&self.draft.files.first()?.0, self.draft.files.clone());
+        // The notes of a counterexample describe the earlier program.
+        let revised = match is_found(current) {
+            true => current.unannotated().with_code(&code),
+            false => current.with_code(&code),
+        };
+        match &revised {
+            Ok(scenario) => self
+                .context
+                .act
+                .emit(Change::Revise(Rc::new(scenario.clone())).into()),
+            Err(problem) => link.send_message(Message::Refuse(t!(
+                "The program cannot be run: {problem}.",
+                problem
+            ))),
+        }
+        revised.ok()
+    }
+
+    fn replay(&self) {
+        pause_at(&self.context, Time::ZERO).emit(());
+        self.context.act.emit(Navigation::Toggle.into());
+    }
+
+    fn mount(&mut self, module: Result<JsValue, String>, link: &Scope<Self>) {
+        let is_locked = self.context.view.ui.mode.locked;
+        self.editor = Some(module.and_then(|module| {
+            Editor::mount(&module, &self.editor_parent, is_locked, link)
+                .ok_or_else(|| t!("The editor could not be loaded.").into())
+        }));
+        self.show_file();
+    }
+
+    /// What stands in for the editor: a plain text area if it failed to load.
+    fn placeholder(&self, link: &Scope<Self>) -> Html {
+        let reason = match &self.editor {
+            None => return html! { <p class="placeholder">{ t!("Loading…") }</p> },
+            Some(Ok(_)) => return Html::default(),
+            Some(Err(reason)) => reason,
+        };
+        let value = self.draft.files.get(self.open).map(|it| it.1.clone());
+        let oninput = link.callback(|event: InputEvent| {
+            Message::Edit(
+                event
+                    .target_unchecked_into::<web_sys::HtmlTextAreaElement>()
+                    .value(),
+            )
+        });
+        html! {
+            <>
+                <p role="alert">{ reason }</p>
+                <textarea class="mono" aria-label={t!("Program")} spellcheck="false" readonly={self.context.view.ui.mode.locked} {value} {oninput} />
+            </>
+        }
+    }
+
+    fn open_file(&mut self, index: usize) {
+        self.open = index;
+        self.show_file();
+    }
+
+    fn show_file(&self) {
+        if let (Some(Ok(editor)), Some(file)) = (&self.editor, self.draft.files.get(self.open)) {
+            editor.show(file);
+            self.mark_error();
+        }
+    }
+
+    /// Marks the error's line, if the open file is the one that ran.
+    fn mark_error(&self) {
+        if let (Some(Ok(editor)), Some(file)) = (&self.editor, self.draft.files.get(self.open)) {
+            let error = self.error.as_ref();
+            let error =
+                error.filter(|it| it.file.as_ref() == Some(&file.0) && self.running.contains(file));
+            editor.mark(error.and_then(|it| Some((it.line?, &*it.message))));
+        }
+    }
+
+    fn go_to_error(&mut self) {
+        let Some(error) = &self.error else { return };
+        pause_at(&self.context, error.at).emit(());
+        let file = error.file.as_ref().and_then(|it| self.position(it));
+        if let Some(index) = file.filter(|it| *it != self.open) {
+            self.open_file(index);
+        }
+        if let Some(Ok(editor)) = &self.editor {
+            editor.reveal();
+        }
+    }
+}

@@ -1,0 +1,90 @@
+//! The button that searches for a counterexample to the edited program, and opens it.
+
+use crate::widgets::PageContext;
+use crate::widgets::counterexample::form::SearchForm;
+use crate::widgets::counterexample::searching::{Report, Searcher, Stage};
+use quorumscope_core::engine::scenario::Scenario;
+use quorumscope_core::t;
+use quorumscope_model::action::Change;
+use std::rc::Rc;
+use yew::prelude::*;
+
+#[derive(PartialEq, Properties)]
+pub(super) struct Props {
+    pub(super) context: PageContext,
+    /// Counts the changes of the edited program; each one ends the search.
+    pub(super) revision: u32,
+    /// Puts the edited program on stage, and returns its scenario if it is valid.
+    pub(super) prepare: Callback<(), Option<Scenario>>,
+}
+
+/// The last counterexample, and the scenario in which it was found.
+type Found = Option<(Scenario, Scenario)>;
+
+/// The scenario to search. Shrinking removes nodes and requests, so a search that starts from a
+/// counterexample returns to the scenario in which that was found.
+fn unshrunk(scenario: &Scenario, found: &Found) -> Option<Scenario> {
+    let ((example, original), code) = (found.as_ref()?, scenario.code()?);
+    let is_example = example.with_code(&code).ok()?.unannotated() == scenario.unannotated();
+    original.with_code(&code).ok().filter(|_| is_example)
+}
+
+#[component]
+pub(super) fn SearchButton(props: &Props) -> Html {
+    let (report, found) = (use_state(|| None::<Report>), use_mut_ref(|| None));
+    let searcher = use_memo((), |()| Searcher::new(report.setter()));
+    use_effect_with(props.revision, {
+        let searcher = Rc::clone(&searcher);
+        |_| move || searcher.clear()
+    });
+    let result = report
+        .as_ref()
+        .and_then(|it| Some((Rc::clone(it.example()?), Rc::clone(&it.search))));
+    use_effect_with(result.as_ref().map(|it| Rc::as_ptr(&it.0)), {
+        let (context, found) = (props.context.clone(), Rc::clone(&found));
+        move |_| {
+            if let Some((example, search)) = result {
+                found.replace(Some((example.scenario.clone(), search.scenario.clone())));
+                context
+                    .act
+                    .emit(Change::Revise(Rc::new(example.scenario.clone())).into());
+                super::pause_at(&context, example.at).emit(());
+            }
+        }
+    });
+    let (is_busy, prepare) = (
+        report.as_ref().is_some_and(Report::is_busy),
+        props.prepare.clone(),
+    );
+    let onclick = Callback::from(move |_| {
+        if is_busy {
+            searcher.stop();
+        } else if let Some(scenario) = prepare.emit(()) {
+            let scenario = unshrunk(&scenario, &found.borrow()).unwrap_or(scenario);
+            searcher.start(&SearchForm::new(&scenario), None);
+        }
+    });
+    html! {
+        <>
+            <button type="button" class="button" {onclick}>{ if is_busy { t!("Stop the search") } else { t!("Find a counterexample") } }</button>
+            <p class="lab-status" role="status" aria-busy={is_busy.to_string()}>{ report.as_ref().map(status) }</p>
+        </>
+    }
+}
+
+fn status(report: &Report) -> String {
+    let runs = report.coverage.runs;
+    match &report.stage {
+        Stage::Searching(_) => t!("Searching. Runs so far: {runs}.", runs),
+        Stage::Shrinking(_) => t!("Found a violation. Shrinking the run…").into(),
+        Stage::Found(_) => t!(
+            "Found a counterexample in run {runs}. Run repeats its faults.",
+            runs
+        ),
+        Stage::NotFound { .. } => t!(
+            "No counterexample was found, which is not a proof. Runs: {runs}.",
+            runs
+        ),
+        Stage::Failed(problem) => problem.to_string(),
+    }
+}

@@ -1,0 +1,229 @@
+//! The result code, with which a learner hands in their progress or takes it to another device.
+
+use super::{learn, open};
+use crate::browser::lms::Package;
+use crate::browser::window;
+use crate::widgets::PageContext;
+use crate::widgets::dialog::copy_callback;
+use quorumscope_core::course::assignment::Learner;
+use quorumscope_core::course::code::{TEXT_MARK, encode_with_answers};
+use quorumscope_core::course::lesson::Step;
+use quorumscope_core::course::progress::Progress;
+use quorumscope_core::t;
+use quorumscope_model::action::Change;
+use quorumscope_model::study::{CourseAction, CoursePage, Study, work};
+use serde_json::Value;
+use std::rc::Rc;
+use web_sys::{HtmlInputElement, HtmlTextAreaElement};
+use yew::prelude::*;
+
+#[derive(Clone, PartialEq, Properties)]
+pub(super) struct CodeProps {
+    pub(super) context: PageContext,
+    /// Whether it is expanded at first.
+    #[prop_or_default]
+    pub(super) open: bool,
+}
+
+/// The result code and its downloads.
+struct ResultExport {
+    code: String,
+    /// The code and the xAPI statements as `data:` URLs.
+    files: [String; 2],
+    /// The goal steps omitted from the code, because their saved solutions are outdated.
+    outdated: Vec<Rc<Step>>,
+}
+
+impl ResultExport {
+    fn of(study: &Study) -> Self {
+        let outdated = work::outdated_goals(&study.progress, &study.curriculum);
+        let mut counted = (*study.progress).clone();
+        for step in &outdated {
+            counted.steps.remove(&step.name);
+        }
+        let code = format!("{TEXT_MARK}{}", encode_with_answers(&counted));
+        let (home, lessons) = (window::home(), study.curriculum.lessons.iter());
+        let steps = lessons.flat_map(|it| (0..it.lesson.steps.len()).map(move |step| (it, step)));
+        let journal = &study.ownership.journal;
+        let statements: Value = steps
+            .filter_map(|(it, step)| journal.statement(&counted, &it.lesson, step, home.as_deref()))
+            .collect();
+        let url = |kind, text: &str| format!("data:{kind},{}", js_sys::encode_uri_component(text));
+        let files = [
+            url("text/plain", &format!("{code}\n")),
+            url("application/json", &statements.to_string()),
+        ];
+        Self {
+            code,
+            files,
+            outdated,
+        }
+    }
+}
+
+/// Describes a progress record: the learner, the step count and the keyword.
+pub(super) fn summary(progress: &Progress) -> String {
+    let (by, steps) = (&progress.who, progress.steps.len());
+    let whose = match by.is_empty() {
+        true => t!("Work without a name: {steps:one step|# steps}.", steps),
+        false => t!("Work of {by}: {steps:one step|# steps}.", by, steps),
+    };
+    match progress.course.as_str() {
+        "" => whose,
+        some => format!("{whose} {}", t!("Keyword: {some}.", some)),
+    }
+}
+
+/// The name of the code's file; marking reads a student's identifier from it.
+fn file_name(progress: &Progress) -> String {
+    let id = Learner::of(&progress.who).id;
+    let is_plain = |sign: char| sign.is_ascii_alphanumeric() || "@._-".contains(sign);
+    match !id.is_empty() && id.chars().all(is_plain) {
+        true => format!("{id}.txt"),
+        false => "result-code.txt".into(),
+    }
+}
+
+/// The learner's name and code, and a field for a code from another device.
+#[component]
+pub(super) fn Code(props: &CodeProps) -> Html {
+    let (field, status) = (use_node_ref(), use_state(String::new));
+    let context = &props.context;
+    let study = context.view.ui.study.as_ref();
+    let saved = study.map(|it| {
+        (
+            Rc::clone(&it.progress),
+            it.curriculum.clone(),
+            it.ownership.clone(),
+        )
+    });
+    let export = use_memo(saved, |_| study.map(ResultExport::of));
+    let (Some(study), Some(export)) = (study, &*export) else {
+        return Html::default();
+    };
+    let (nothing, again) = (study.progress.steps.is_empty(), export.outdated.len());
+    let [code_file, statements] = export.files.clone();
+    html! {
+        <details class="code" open={props.open}>
+            <summary>
+                if study.is_assigned() {
+                    { t!("Hand in") }{ " " }<span class="learner">{ study.progress.who.clone() }</span>
+                } else {
+                    { t!("Hand in, or continue on another device") }
+                }
+                if again > 0 { { " " }<span class="again">{ t!("{again:One goal|# goals} to reach again", again) }</span> }
+            </summary>
+            if !study.is_assigned() && study.ownership.suspended.is_none() { { name_fields(context, &study.progress) } }
+            { outdated(context, study, &export.outdated) }
+            <p class="hint" hidden={!nothing}>{ t!("Your result code appears here after your first answer.") }</p>
+            <div hidden={nothing}>
+                if study.is_assigned() && Package::launched().is_none() {
+                    <p>{ t!("Nothing is sent from here: submit the code or its file where your instructor collects work.") }</p>
+                }
+                <label>{ t!("Your result code") }<textarea ref={field.clone()} readonly=true rows="3" value={export.code.clone()} /></label>
+                <button type="button" class="button" onclick={copy_callback(t!("Result code"), &field, &status)}>{ t!("Copy it") }</button>
+                <a class="button" download={file_name(&study.progress)} href={code_file}>{ t!("Save it as a file") }</a>
+                <a class="button" download="xapi.json" href={statements}>{ t!("Save as xAPI statements") }</a>
+                <p role="status">{ (*status).clone() }</p>
+                <p class="hint">{ t!("It contains your answers, also those in your own words, and the runs that reached their goals, so a teacher can replay \
+                    them. It proves that these runs reach the goals, but not who made them.") }</p>
+            </div>
+            if study.is_assigned() {
+                <button type="button" class="button" onclick={learn(context, CourseAction::Identify)}>{ t!("Change name or student") }</button>
+                <details><summary>{ t!("Work from another device") }</summary><Transfer ..context.clone() /></details>
+            } else if study.ownership.suspended.is_none() {
+                <Transfer ..context.clone() />
+            }
+            { set_aside(context, study) }
+        </details>
+    }
+}
+
+fn name_fields(context: &PageContext, progress: &Progress) -> Html {
+    let changed = |learn: fn(Rc<str>) -> CourseAction| {
+        context.act.reform(move |event: Event| {
+            let field = event.target_unchecked_into::<HtmlInputElement>();
+            Change::Study(learn(field.value().into())).into()
+        })
+    };
+    html! {
+        <>
+            <label>{ t!("Your name") }<input type="text" maxlength="80" autocomplete="name" value={progress.who.clone()} onchange={changed(CourseAction::SetName)} /></label>
+            <label>{ t!("Course keyword, if your teacher gave you one") }<input type="text" maxlength="80" autocomplete="off" value={progress.course.clone()} onchange={changed(CourseAction::SetKeyword)} /></label>
+        </>
+    }
+}
+
+/// The goals that must be reached again, each with a link.
+fn outdated(context: &PageContext, study: &Study, goals: &[Rc<Step>]) -> Option<Html> {
+    let item = |goal: &Rc<Step>| {
+        let mut lessons = study.curriculum.lessons.iter().enumerate();
+        let page = lessons.find_map(|(index, entry)| {
+            let step = entry
+                .lesson
+                .steps
+                .iter()
+                .position(|it| it.name == goal.name);
+            Some(CoursePage::Step(index, step?))
+        });
+        html! {
+            <li>
+                if let Some(page) = page {
+                    <button type="button" class="decided" onclick={open(context, page)}>{ goal.title.clone() }</button>
+                } else {
+                    { t!("{some} (no longer in the course)", some = goal.title) }
+                }
+            </li>
+        }
+    };
+    (!goals.is_empty()).then(|| html! {
+        <div class="warning outdated">
+            <p>{ t!("These goals were reached under another name or keyword, or under none. They are left out of your result code until you reach them again:") }</p>
+            <ul>{ for goals.iter().map(item) }</ul>
+        </div>
+    })
+}
+
+/// Lists the progress saved in this browser for other students or assignments, with buttons to
+/// resume it.
+fn set_aside(context: &PageContext, study: &Study) -> Option<Html> {
+    let others = &study.ownership.others;
+    let item = |(index, other): (usize, &work::Work)| {
+        html! { <li><button type="button" class="decided" onclick={learn(context, CourseAction::Resume(index))}>{ summary(&other.progress) }</button></li> }
+    };
+    (!others.is_empty() && study.ownership.suspended.is_none()).then(|| html! {
+        <details>
+            <summary>{ t!("Work set aside in this browser") }</summary>
+            <p class="hint">{ t!("Choose one to continue it. The open work is then set aside.") }</p>
+            <ul>{ for others.iter().enumerate().map(item) }</ul>
+        </details>
+    })
+}
+
+/// Restores progress from a code, or deletes it.
+#[component]
+fn Transfer(context: &PageContext) -> Html {
+    let (field, confirming) = (use_node_ref(), use_state(|| false));
+    let restore = {
+        let (act, field) = (context.act.clone(), field.clone());
+        Callback::from(move |_: MouseEvent| {
+            if let Some(field) = field.cast::<HtmlTextAreaElement>() {
+                act.emit(Change::Study(CourseAction::ImportCode(field.value().into())).into());
+            }
+        })
+    };
+    let ask = {
+        let confirming = confirming.clone();
+        Callback::from(move |_: MouseEvent| confirming.set(true))
+    };
+    let study = context.view.ui.study.as_ref();
+    let nothing = study.is_none_or(|it| it.progress.steps.is_empty());
+    html! {
+        <>
+            <label>{ t!("Your result code from another device") }<textarea ref={field} rows="2" /></label>
+            <button type="button" class="button" onclick={restore}>{ t!("Restore progress") }</button>
+            <button type="button" class="button" hidden={nothing || *confirming} onclick={ask}>{ t!("Delete my progress…") }</button>
+            <button type="button" class="button" hidden={nothing || !*confirming} onclick={learn(context, CourseAction::DeleteProgress)}>{ t!("Yes, delete it permanently") }</button>
+        </>
+    }
+}

@@ -1,0 +1,313 @@
+//! The course controller: applies the learner's actions and opens curriculum pages.
+
+use super::{ownership, records, storage};
+use crate::browser::lms::Package;
+use crate::browser::{language, window};
+use quorumscope_model::action::{Action, Change, UiAction};
+use quorumscope_model::state::{Controller, Signal, State};
+use std::ops::{Deref, DerefMut};
+
+use quorumscope_core::course::curriculum::Curriculum;
+use quorumscope_core::course::lesson::Task;
+use quorumscope_core::course::{labs, library};
+use quorumscope_core::t;
+use quorumscope_model::study::work::Assignment;
+use quorumscope_model::study::{
+    Answer, CourseAction, CoursePage, OwnLessons, Phase, Shared, StepRuns, Study,
+};
+use quorumscope_model::ui::{Dialog, Notice, Panel};
+use std::cell::RefCell;
+use std::rc::Rc;
+
+thread_local! {
+    /// The built-in course, and the language that it was parsed in.
+    static BUILT_IN: RefCell<Option<(String, Shared<Curriculum>)>> = const { RefCell::new(None) };
+    /// The URL of the lessons that are about to open. If it was pasted, it differs from the
+    /// window's.
+    pub(super) static FOLLOWED_URL: RefCell<Option<Rc<str>>> = const { RefCell::new(None) };
+}
+
+pub(super) struct Lessons;
+
+impl Controller for Lessons {
+    fn apply(&self, state: &mut State, action: &Action) -> bool {
+        let Action::Change(Change::Study(action)) = action else {
+            return false;
+        };
+        Course(state).apply(action);
+        true
+    }
+
+    fn on(&self, state: &mut State, signal: Signal<'_>) {
+        match signal {
+            Signal::Advanced => state.advance_step(),
+            Signal::Recording => _ = Course(state).merge_other_tabs(),
+            Signal::Recorded(before) => Course(state).save_change(before),
+            _ => {}
+        }
+    }
+}
+
+/// The page's state, with the operations of the course that need a browser.
+pub(super) struct Course<'a>(&'a mut State);
+
+impl Deref for Course<'_> {
+    type Target = State;
+
+    fn deref(&self) -> &State {
+        self.0
+    }
+}
+
+impl DerefMut for Course<'_> {
+    fn deref_mut(&mut self) -> &mut State {
+        self.0
+    }
+}
+
+fn built_in() -> Shared<Curriculum> {
+    let language = language::current();
+    BUILT_IN.with_borrow_mut(|cached| {
+        cached.take_if(|(parsed_in, _)| *parsed_in != language);
+        let parse = || (language, Shared::new(library::course()));
+        cached.get_or_insert_with(parse).1.clone()
+    })
+}
+
+/// The page that an address names.
+fn find_page(study: &Study, lesson: &str, step: usize) -> CoursePage {
+    let only = study.is_single().then_some(0);
+    let lesson = study.curriculum.find(lesson).or(only);
+    lesson.map_or(CoursePage::Contents, |lesson| {
+        let resumed = resume_page(study, lesson).filter(|_| step == 0);
+        resumed.unwrap_or_else(|| CoursePage::numbered(&study.curriculum, lesson, step))
+    })
+}
+
+/// The first unfinished step of a lesson that was begun in a learning management system.
+fn resume_page(study: &Study, index: usize) -> Option<CoursePage> {
+    let (lesson, progress) = (
+        &study.curriculum.lessons.get(index)?.lesson,
+        &study.progress,
+    );
+    let open = lesson
+        .steps
+        .iter()
+        .position(|it| !progress.is_done(&it.name))?;
+    (Package::launched().is_some() && progress.done_in(lesson) > 0)
+        .then_some(CoursePage::Step(index, open))
+}
+
+/// The nearest page that exists.
+fn nearest_page(study: &Study, page: CoursePage) -> CoursePage {
+    let lessons = &study.curriculum.lessons;
+    match (page, page.lesson().and_then(|index| lessons.get(index))) {
+        (_, None) if study.is_single() => CoursePage::Introduction(0),
+        (_, None) => CoursePage::Contents,
+        (CoursePage::Step(lesson, step), Some(entry)) if step >= entry.lesson.steps.len() => {
+            CoursePage::Recap(lesson)
+        }
+        _ => page,
+    }
+}
+
+/// The URL query of the current page, including its assignment.
+fn address(study: &Study) -> String {
+    let assignment = study.ownership.assignment.iter();
+    let assigned = assignment.flat_map(Assignment::parameters);
+    let pair = |(name, value)| format!("{name}={}", js_sys::encode_uri_component(value));
+    let mut pairs = page_parameters(study);
+    pairs.extend(assigned.map(pair));
+    pairs.join("&")
+}
+
+/// The parameters that name the open page.
+fn page_parameters(study: &Study) -> Vec<String> {
+    let mut pairs = Vec::new();
+    if let Some(path) = study.own.as_ref().and_then(|custom| custom.path.as_ref()) {
+        let encoded = String::from(js_sys::encode_uri_component(path));
+        pairs.push(format!("lesson={}", encoded.replace("%2F", "/")));
+    }
+    let Some(index) = study.page.lesson() else {
+        let list = if study.is_labs() {
+            "chapter=labs"
+        } else {
+            "course"
+        };
+        pairs.extend(study.own.is_none().then(|| list.into()));
+        return pairs;
+    };
+    let lesson = &study.curriculum.lessons[index].lesson;
+    if !study.is_single() {
+        pairs.push(format!("chapter={}", lesson.id));
+    }
+    match study.page {
+        CoursePage::Step(_, step) => pairs.push(format!("step={}", step + 1)),
+        CoursePage::Recap(_) => pairs.push(format!("step={}", lesson.steps.len() + 1)),
+        CoursePage::Contents | CoursePage::Introduction(_) => {}
+    }
+    pairs
+}
+
+impl Course<'_> {
+    fn apply(&mut self, action: &CourseAction) {
+        self.watch_other_tabs();
+        if self.merge_other_tabs() {
+            self.ask_name_if_needed();
+        }
+        match action {
+            CourseAction::Open(page) => {
+                let study = self.ui.study.clone();
+                let study = study.unwrap_or_else(|| self.study_of(built_in(), None));
+                self.open_page(study, *page, action);
+            }
+            CourseAction::Find(lesson, step) => {
+                let lessons = match labs::contains(lesson) {
+                    true => Shared::new(labs::course()),
+                    false => built_in(),
+                };
+                let study = self.study_of(lessons, None);
+                let page = find_page(&study, lesson, *step);
+                self.open_page(study, page, action);
+            }
+            CourseAction::Load(custom, lesson, step) => {
+                self.load_lessons(custom, lesson, *step, action);
+            }
+            CourseAction::OpenLink(address) => self.open_lesson_url(address),
+            CourseAction::OpenFiles(files) => self.open_lesson_files(files),
+            CourseAction::Edit(files) => {
+                self.ui.dialogs.lesson_to_edit.clone_from(files);
+                self.dispatch(UiAction::ShowDialog(Some(Dialog::LessonEditor)).into());
+            }
+            CourseAction::Choose(option) => self.answer(Answer::Option(*option)),
+            CourseAction::EnterNumber(typed) => self.enter_number(typed),
+            CourseAction::Reveal => self.answer(Answer::Ungraded),
+            CourseAction::SkipToAnswer => self.skip_to_result(),
+            CourseAction::Evidence => self.go_to_evidence(),
+            CourseAction::SubmitEvent => self.submit_event(),
+            CourseAction::TestSetup => self.test_setup(),
+            CourseAction::Write(step, words) => self.save_free_text(*step, words),
+            CourseAction::SetName(name) => self.rename_work(Some(name), None),
+            CourseAction::SetKeyword(keyword) => self.rename_work(None, Some(keyword)),
+            CourseAction::ImportCode(text) => self.restore_progress(text, false),
+            CourseAction::Restore(address) => self.restore_progress(address, true),
+            CourseAction::EndViewing => {
+                self.end_viewing();
+                self.ask_name_if_needed();
+            }
+            CourseAction::KeepViewed(merge) => self.keep_viewed_work(*merge),
+            CourseAction::Identify => {
+                self.update_study(|study| study.asks_name = study.is_assigned());
+                self.reopen_page();
+            }
+            CourseAction::Start(name, is_theirs) => self.start_assignment(name, *is_theirs),
+            CourseAction::Resume(index) => self.resume_work(*index),
+            // Already done above, as for every action.
+            CourseAction::SyncTabs => {}
+            CourseAction::DeleteProgress => self.delete_work(),
+            CourseAction::Leave => {
+                self.leave_course();
+                self.ui.side.panel = Panel::Overview;
+            }
+        }
+    }
+
+    /// Creates the `Study` state for a curriculum, with the learner's progress. The caller then
+    /// opens a page.
+    fn study_of(
+        &mut self,
+        curriculum: Shared<Curriculum>,
+        custom: Option<Rc<OwnLessons>>,
+    ) -> Study {
+        let key = storage::key(&curriculum);
+        let open = self.ui.study.as_ref();
+        // If storage is unavailable, the open course holds the only copy of the progress.
+        let (progress, mut ownership) = match open.filter(|it| storage::key(&it.curriculum) == key)
+        {
+            Some(open) => ((*open.progress).clone(), (*open.ownership).clone()),
+            None => records::load_saved(&curriculum),
+        };
+        let address = FOLLOWED_URL.with_borrow(Clone::clone);
+        let address = address.unwrap_or_else(|| window::address().into());
+        ownership.assignment = Assignment::of(&address).unwrap_or_else(|error| {
+            self.show_error(error);
+            None
+        });
+        let study = Study {
+            page: CoursePage::Contents,
+            phase: Phase::Open,
+            title: "".into(),
+            address: "".into(),
+            predicts: false,
+            curriculum,
+            own: custom,
+            asks_name: ownership.suspended.is_none()
+                && ownership::needs_name(&progress, &ownership),
+            progress: Rc::new(progress),
+            ownership: Shared::new(ownership),
+            runs: StepRuns::default(),
+        };
+        records::report_opening(&study);
+        study
+    }
+
+    fn load_lessons(
+        &mut self,
+        custom: &Rc<OwnLessons>,
+        lesson: &str,
+        step: usize,
+        retry: &CourseAction,
+    ) {
+        match custom.bundle.open() {
+            Ok(curriculum) => {
+                self.notice = None;
+                let study = self.study_of(Shared::new(curriculum), Some(Rc::clone(custom)));
+                let page = find_page(&study, lesson, step);
+                self.open_page(study, page, retry);
+            }
+            Err(error) => self.show_error(t!("This lesson cannot be opened: {error}.", error)),
+        }
+    }
+
+    /// Opens a page. If a system must be loaded first, `retry` is carried out after that.
+    pub(super) fn open_page(&mut self, mut study: Study, page: CoursePage, retry: &CourseAction) {
+        study.page = nearest_page(&study, page);
+        // Load the step's system before showing the name form, so that the step then starts at
+        // once.
+        let asks_name = std::mem::take(&mut study.asks_name);
+        let step = study.step().cloned();
+        let scenarios = step.as_ref().map_or(Ok(Vec::new()), |it| it.scenarios());
+        if let Some(absent) = scenarios.as_ref().err().and_then(|it| it.problem.absent) {
+            return self.load_then(absent, Change::Study(retry.clone()).into());
+        }
+        FOLLOWED_URL.set(None);
+        study.asks_name = asks_name;
+        let step = step.filter(|_| !asks_name);
+        let lesson = study.page.lesson();
+        let entry = lesson.map(|index| &study.curriculum.lessons[index]);
+        let title = entry.map_or(&study.curriculum.title, |entry| &entry.lesson.title);
+        study.title = title.as_str().into();
+        study.address = address(&study).into();
+        let task = step.as_ref().map(|step| &step.task);
+        study.predicts = matches!(task, Some(Task::Choice(_) | Task::Number(_)));
+        (study.phase, study.runs) = (Phase::Open, StepRuns::default());
+        study.runs.problem = scenarios.as_ref().err().map(|it| it.to_string().into());
+        if study.page != CoursePage::Contents || study.asks_name {
+            self.playback.set_playing(false);
+        }
+        self.leave_course();
+        self.ui.study = Some(study);
+        self.ui.side.panel = Panel::Lesson;
+        if let (Some(step), Ok(scenarios)) = (step, scenarios) {
+            self.stage_step(&step, scenarios);
+        }
+    }
+
+    pub(super) fn show_error(&mut self, text: String) {
+        self.notice = Some(Notice {
+            is_error: true,
+            text,
+            offer_default: false,
+        });
+    }
+}

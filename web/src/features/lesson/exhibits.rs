@@ -1,0 +1,68 @@
+//! Exhibits: measured values that support a lesson step's answer, shown in large type below the
+//! runs.
+
+use quorumscope_core::course::lesson::Exhibit;
+use quorumscope_core::t;
+use quorumscope_model::study::Study;
+use yew::prelude::*;
+
+/// Renders the exhibits. Two compared runs get a column each, followed by the exhibits of neither
+/// run.
+pub(crate) fn exhibits(study: &Study) -> Html {
+    let all = study.exhibits();
+    let Some(step) = study.step().filter(|_| !all.is_empty()) else {
+        return Html::default();
+    };
+    let mut columns = match step.beside() {
+        Some(second) => [0, second].into_iter().zip(&study.runs.labels).collect(),
+        None => Vec::new(),
+    };
+    if study.is_second_before() {
+        columns.reverse();
+    }
+    let column_of = |exhibit: &Exhibit| {
+        columns
+            .iter()
+            .position(|(run, _)| exhibit.run == Some(*run))
+    };
+    let list = |column| {
+        let own = all.iter().filter(|it| column_of(it) == column);
+        html! { <dl>{ for own.map(|it| tile(it, all)) }</dl> }
+    };
+    let run = |index: usize| html! { <div class="of-run"><p>{ columns[index].1.to_string() }</p>{ list(Some(index)) }</div> };
+    html! {
+        <div class="exhibits" role="group" aria-label={t!("Evidence from the run")}>
+            if all.iter().any(|it| column_of(it).is_some()) { { for (0..columns.len()).map(run) } }
+            { list(None) }
+        </div>
+    }
+}
+
+fn tile(exhibit: &Exhibit, all: &[Exhibit]) -> Html {
+    let value = exhibit.value.clone().unwrap_or_else(|| exhibit.text());
+    let has_unit = exhibit.value.is_some() && !exhibit.unit.is_empty();
+    let bar = share(exhibit, all)
+        .map(|it| html! { <i style={format!("--share:{:.0}%", it * 100.0)}></i> });
+    html! {
+        <div>
+            <dt>{ exhibit.label.clone() }</dt>
+            <dd><b>{ value }</b>if has_unit { { " " }{ exhibit.unit.clone() } }{ bar }</dd>
+        </div>
+    }
+}
+
+/// The exhibit's value as a fraction of the largest value in the same unit; `None` unless another
+/// exhibit has the same label.
+fn share(exhibit: &Exhibit, all: &[Exhibit]) -> Option<f64> {
+    let is_compared = all.iter().filter(|it| it.label == exhibit.label).count() > 1;
+    let alike = all
+        .iter()
+        .filter(|it| it.unit == exhibit.unit && (it.label == exhibit.label || !it.unit.is_empty()));
+    let largest = alike
+        .filter_map(|it| it.number)
+        .fold(f64::MIN_POSITIVE, f64::max);
+    exhibit
+        .number
+        .filter(|it| is_compared && *it >= 0.0)
+        .map(|it| it / largest)
+}

@@ -1,0 +1,202 @@
+//! The form that asks for a student's name and identifier before an assignment.
+
+use super::heading::Heading;
+use super::{code, learn};
+use crate::browser::lms::Package;
+use crate::widgets::PageContext;
+use quorumscope_core::course::assignment::{Learner, MAX_ID};
+use quorumscope_core::course::progress::Progress;
+use quorumscope_core::t;
+use quorumscope_model::action::Change;
+use quorumscope_model::study::work::{self, Assignment};
+use quorumscope_model::study::{CourseAction, Study};
+use web_sys::HtmlInputElement;
+use yew::prelude::*;
+
+/// The form's state.
+#[derive(Clone, PartialEq)]
+struct Entry {
+    name: String,
+    id: String,
+    stage: Stage,
+}
+
+#[derive(Clone, Copy, PartialEq)]
+enum Stage {
+    /// The link names the student, who only confirms.
+    Addressed,
+    Typing,
+    /// The form was submitted with an empty field.
+    Incomplete,
+    /// The browser has progress saved under another name; the form asks whether it is this
+    /// student's.
+    Claiming,
+}
+
+impl Entry {
+    fn first(study: &Study) -> Self {
+        let assignment = study.ownership.assignment.as_ref();
+        let addressed = assignment.and_then(|it| it.student.clone());
+        let stage = match addressed {
+            Some(_) => Stage::Addressed,
+            None => Stage::Typing,
+        };
+        let hosted = Package::launched().filter(|_| study.progress.who.is_empty());
+        let known = hosted.map(|it| it.learner);
+        let Learner { name, id, .. } = addressed
+            .or(known)
+            .unwrap_or_else(|| Learner::of(&study.progress.who));
+        Self { name, id, stage }
+    }
+
+    fn who(&self) -> String {
+        Learner::new(&self.name, &self.id).who()
+    }
+
+    fn at(&self, stage: Stage) -> Self {
+        Self {
+            stage,
+            ..self.clone()
+        }
+    }
+}
+
+/// Whether the student must say if the work in this browser is theirs.
+fn needs_claim(study: &Study, keyword: &str, who: &str) -> bool {
+    let here = &study.progress;
+    let mut others = study.ownership.others.iter();
+    let is_back = others.any(|it| work::belongs_to(&it.progress, who, keyword));
+    let could_be_theirs = work::keywords_agree(&here.course, keyword) && !is_back;
+    !here.steps.is_empty() && here.who != who && could_be_theirs
+}
+
+/// The form.
+#[component]
+pub(super) fn Identity(context: &PageContext) -> Html {
+    let study = context.view.ui.study.as_ref();
+    let entry = use_state(|| study.map(Entry::first));
+    let assignment = study.and_then(|it| it.ownership.assignment.as_ref());
+    let (Some(study), Some(assignment), Some(now)) = (study, assignment, &*entry) else {
+        return Html::default();
+    };
+    let set = Callback::from({
+        let entry = entry.setter();
+        move |next| entry.set(Some(next))
+    });
+    let body = match now.stage {
+        Stage::Claiming => claim(context, study, assignment, now, &set),
+        _ => fields(
+            context,
+            needs_claim(study, &assignment.keyword, &now.who()),
+            now,
+            &set,
+        ),
+    };
+    html! {
+        <div class="identity">
+            <p class="story">{ t!("Assignment with the keyword {some}", some = assignment.keyword) }</p>
+            <Heading level="h2" text={study.title.to_string()} takes_focus={now.stage != Stage::Claiming} />
+            { body }
+        </div>
+    }
+}
+
+fn fields(context: &PageContext, needs_claim: bool, now: &Entry, set: &Callback<Entry>) -> Html {
+    let addressed = now.stage == Stage::Addressed;
+    let missing = [&now.name, &now.id].map(|it| !addressed && it.trim().is_empty());
+    let submit = match (missing.contains(&true), needs_claim) {
+        (true, _) => go(set, now.at(Stage::Incomplete)),
+        (false, true) => go(set, now.at(Stage::Claiming)),
+        (false, false) => learn(context, CourseAction::Start(now.who().into(), false)),
+    };
+    // A sandboxed frame may not submit forms.
+    let enter = submit.clone();
+    let onkeydown = Callback::from(move |event: KeyboardEvent| {
+        if event.key() == "Enter" && !event.is_composing() {
+            enter.emit(());
+        }
+    });
+    let typed = |field: fn(&mut Entry) -> &mut String| {
+        let now = now.clone();
+        set.reform(move |event: InputEvent| {
+            let mut next = now.clone();
+            *field(&mut next) = event.target_unchecked_into::<HtmlInputElement>().value();
+            next
+        })
+    };
+    let invalid = missing.map(|it| it && now.stage == Stage::Incomplete);
+    let blank = Entry {
+        name: String::new(),
+        id: String::new(),
+        stage: Stage::Typing,
+    };
+    html! {
+        <>
+            <p>{ match addressed {
+                true => t!("This is a personal link. Confirm that it is yours."),
+                false => t!("Enter your name and student ID before you start. The runs in your goals are made for them."),
+            } }</p>
+            <label hidden={addressed && now.name.is_empty()}>{ t!("Your name") }
+                <input type="text" maxlength="80" autocomplete="name" readonly={addressed} aria-required="true" aria-invalid={invalid[0].to_string()}
+                    value={now.name.clone()} oninput={typed(|it| &mut it.name)} onkeydown={onkeydown.clone()} />
+            </label>
+            <label hidden={addressed && now.id.is_empty()}>{ t!("Your student ID") }
+                <input type="text" maxlength={MAX_ID.to_string()} autocomplete="off" autocapitalize="none" spellcheck="false" readonly={addressed}
+                    aria-required="true" aria-invalid={invalid[1].to_string()} value={now.id.clone()} oninput={typed(|it| &mut it.id)} {onkeydown} />
+            </label>
+            if invalid.contains(&true) {
+                <p class="warning bad" role="alert">{ t!("Enter both your name and your student ID. If you have no ID, use your mail address.") }</p>
+            }
+            <p class="onward">
+                <button type="button" class="button strong" onclick={submit.reform(drop)}>{ t!("Start the assignment") }</button>
+                if addressed { <button type="button" class="button" onclick={go(set, blank)}>{ t!("Use another name") }</button> }
+            </p>
+            <p class="hint">{ t!("Your name and ID become part of the result code that you hand in.") }</p>
+        </>
+    }
+}
+
+fn go<E: 'static>(set: &Callback<Entry>, next: Entry) -> Callback<E> {
+    set.reform(move |_| next.clone())
+}
+
+/// Asks whether the stored work is this student's, and lists the goals that a new name invalidates.
+fn claim(
+    context: &PageContext,
+    study: &Study,
+    assignment: &Assignment,
+    now: &Entry,
+    set: &Callback<Entry>,
+) -> Html {
+    let renamed = Progress {
+        who: now.who(),
+        course: assignment.keyword.clone(),
+        ..(*study.progress).clone()
+    };
+    let goals = work::outdated_goals(&renamed, &study.curriculum);
+    let may_be_other = Package::launched().is_none()
+        && !work::belongs_to(&study.progress, &renamed.who, &renamed.course);
+    let start = |is_theirs| {
+        let start = CourseAction::Start(renamed.who.as_str().into(), is_theirs);
+        context.on(Change::Study(start))
+    };
+    html! {
+        <>
+            <Heading level="h3" text={t!("Is this your work?")} takes_focus=true />
+            <p class="whose">{ code::summary(&study.progress) }</p>
+            <p>{ t!("If it is, its answers are kept under the name {by}.", by = renamed.who) }</p>
+            if !goals.is_empty() {
+                <div class="warning">
+                    <p>{ t!("You must then reach these goals again, because their runs depend on the name and keyword:") }</p>
+                    <ul>{ for goals.iter().map(|step| html! { <li>{ step.title.clone() }</li> }) }</ul>
+                </div>
+            }
+            if may_be_other { <p>{ t!("If it is not, it is set aside in this browser, and you start afresh.") }</p> }
+            <p class="onward">
+                <button type="button" class="button" onclick={start(true)}>{ t!("Yes, it is mine") }</button>
+                if may_be_other { <button type="button" class="button" onclick={start(false)}>{ t!("No, start afresh") }</button> }
+                <button type="button" class="button bare" onclick={go(set, Entry::first(study))}>{ t!("Back") }</button>
+            </p>
+        </>
+    }
+}

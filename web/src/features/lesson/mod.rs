@@ -1,0 +1,250 @@
+//! The course panel: the list of lessons, or one page of a lesson.
+
+mod code;
+mod controller;
+mod exhibits;
+mod heading;
+mod identity;
+mod map;
+mod opening;
+mod ownership;
+mod pages;
+mod plot;
+mod poll;
+mod question;
+mod records;
+mod reply;
+mod step;
+mod storage;
+mod unsaved;
+mod viewing;
+
+use crate::features::{Feature, Slot};
+use crate::widgets::PageContext;
+use crate::widgets::icon_button;
+use crate::widgets::lesson::prose::{self, Images};
+use controller::Lessons;
+use heading::Heading;
+use quorumscope_core::course::lesson::{Figures, Lesson, Prose, Task};
+use quorumscope_core::t;
+use quorumscope_model::action::{Change, UiAction};
+use quorumscope_model::state::Controller;
+use quorumscope_model::study::{CourseAction, CoursePage, Phase, Study, work};
+use quorumscope_model::ui::Panel;
+use std::rc::Rc;
+use web_sys::Element;
+use yew::prelude::*;
+
+pub(super) struct Entry;
+
+impl Feature for Entry {
+    fn controller(&self) -> Option<&'static dyn Controller> {
+        Some(&Lessons)
+    }
+
+    fn view(&self, slot: Slot, context: &PageContext) -> Option<Html> {
+        Some(match slot {
+            Slot::Panel(Panel::Lesson) => lesson(context),
+            Slot::AbovePanel if context.view.ui.shown_panel() != Some(Panel::Lesson) => {
+                lesson(context)
+            }
+            Slot::Notes => exhibits::exhibits(context.view.ui.study.as_ref()?),
+            _ => return None,
+        })
+    }
+}
+
+/// The open page of the course, or only its task while another panel is open.
+fn lesson(context: &PageContext) -> Html {
+    let Some(study) = &context.view.ui.study else {
+        return Html::default();
+    };
+    if context.view.ui.shown_panel() != Some(Panel::Lesson) {
+        return task(context, study);
+    }
+    let page = match (study.page, Page::of(context)) {
+        _ if study.asks_name => html! { <identity::Identity ..context.clone() /> },
+        (CoursePage::Introduction(_), Some(page)) => pages::introduction(&page),
+        (CoursePage::Step(_, step), Some(page)) => step::step(&page, step),
+        (CoursePage::Recap(_), Some(page)) => pages::recap(&page),
+        _ => map::map(context, study),
+    };
+    // A page without a run also fills the stage's area.
+    let reading =
+        study.asks_name || study.page != CoursePage::Contents && study.runs.given.is_none();
+    let label = match study.is_single() {
+        true => t!("Lesson"),
+        false => t!("The course"),
+    };
+    html! {
+        <section class={classes!("lesson", reading.then_some("reading"))} aria-label={label} onclick={follow_link(context)}>
+            { unsaved::warning(study) }
+            { unsaved::storage_warning(context, study) }
+            { viewing::banner(context, study) }
+            <div key={format!("{:?}{}", study.page, study.address)} class="lesson-page">{ page }</div>
+        </section>
+    }
+}
+
+/// The open step's question, and the way back to it.
+fn task(context: &PageContext, study: &Study) -> Html {
+    let question = Page::of(context)
+        .zip(study.step())
+        .map(|(page, step)| page.text(&step.question));
+    let rejection = study.runs.rejection.as_deref().map(str::to_owned);
+    html! {
+        <section class="next task" aria-label={t!("Lesson")}>
+            if let Some(question) = question { <div class="goal" tabindex="0">{ question }</div> }
+            <p role="status" hidden={rejection.is_none()}>{ rejection }</p>
+            <button type="button" class="button" onclick={context.on(UiAction::OpenPanel(Panel::Lesson))}>{ t!("Back to the lesson") }</button>
+        </section>
+    }
+}
+
+/// The data needed to render a page of a lesson.
+struct Page<'a> {
+    context: &'a PageContext,
+    study: &'a Study,
+    /// The lesson's index in the curriculum.
+    index: usize,
+    lesson: &'a Rc<Lesson>,
+    images: Images,
+}
+
+impl<'a> Page<'a> {
+    fn of(context: &'a PageContext) -> Option<Self> {
+        let study = context.view.ui.study.as_ref()?;
+        let index = study.page.lesson()?;
+        let entry = study.curriculum.lessons.get(index)?;
+        Some(Self {
+            context,
+            study,
+            index,
+            lesson: &entry.lesson,
+            images: Images::of(study.own.as_ref(), entry.file.as_deref()),
+        })
+    }
+
+    /// The label of a button that leads to the list of lessons.
+    fn list_label(&self) -> &'static str {
+        if self.study.is_labs() {
+            t!("All labs")
+        } else {
+            t!("All chapters")
+        }
+    }
+
+    /// The language of the lesson's text, if its author gives one.
+    fn lang(&self) -> Option<String> {
+        self.lesson.language.clone()
+    }
+
+    /// Renders lesson text, with placeholders filled in from the step's runs.
+    fn text(&self, text: &Prose) -> Html {
+        self.with_figures(|figures| {
+            html! { <div lang={self.lang()}>{ prose::prose(text, figures, &self.images) }</div> }
+        })
+    }
+
+    fn with_figures<R>(&self, read: impl FnOnce(&Figures) -> R) -> R {
+        match &self.study.runs.outcome {
+            Some(outcome) => read(&outcome.figures),
+            None => read(&Figures::default()),
+        }
+    }
+
+    /// The lesson's header: its title, a button for each page and, in an assignment, the hand-in
+    /// button.
+    fn head(&self) -> Html {
+        let (page, single) = (self.study.page, self.study.is_single());
+        let title = match single {
+            true => self.lesson.title.clone(),
+            false => format!("{} · {}", self.index + 1, self.lesson.title),
+        };
+        let steps = (0..self.lesson.steps.len()).map(|step| self.step_button(step));
+        html! {
+            <>
+            <header class="chapter">
+                if !single { { icon_button("left", self.list_label(), false, open(self.context, CoursePage::Contents)) } }
+                <Heading level="h2" text={title} lang={self.lang()} takes_focus={!matches!(page, CoursePage::Step(..))} />
+                <ol class="dots" aria-label={t!("Steps")}>
+                    { self.button(CoursePage::Introduction(self.index), "i".into(), t!("Introduction").into(), "") }
+                    { for steps }
+                    { self.button(CoursePage::Recap(self.index), "✓".into(), t!("Key points").into(), "") }
+                </ol>
+            </header>
+            if self.study.is_assigned() { <code::Code context={self.context.clone()} open={matches!(page, CoursePage::Recap(_))} /> }
+            </>
+        }
+    }
+
+    fn step_button(&self, index: usize) -> Html {
+        let (step, page) = (
+            &self.lesson.steps[index],
+            CoursePage::Step(self.index, index),
+        );
+        // Do not reveal whether the answer is correct before the run does.
+        let pending = matches!(self.study.phase, Phase::Evaluating(_) | Phase::Running(_));
+        let progress = &self.study.progress;
+        let done = progress.is_done(&step.name) && !(pending && page == self.study.page);
+        let right = progress.steps.get(&step.name).is_some_and(|it| it.right);
+        let (number, all) = (index + 1, self.lesson.steps.len());
+        let (class, label) = match (done, right || matches!(step.task, Task::OwnWords)) {
+            _ if work::is_outdated(progress, step) => (
+                "",
+                t!("Step {number} of {all}, to be reached again", number, all),
+            ),
+            (true, true) => ("done", t!("Step {number} of {all}, done", number, all)),
+            (true, false) => ("seen", t!("Step {number} of {all}, answered", number, all)),
+            (false, _) => ("", t!("Step {number} of {all}, open", number, all)),
+        };
+        self.button(page, number.to_string(), label, class)
+    }
+
+    fn button(&self, page: CoursePage, sign: String, label: String, class: &'static str) -> Html {
+        let title = match page {
+            CoursePage::Step(_, step) => self.lesson.steps[step].title.clone(),
+            _ => label.clone(),
+        };
+        let current = (page == self.study.page).then_some("step");
+        html! {
+            <li>
+                <button type="button" class={classes!("dot", class)} aria-current={current} aria-label={label} {title}
+                    onclick={open(self.context, page)}>{ sign }</button>
+            </li>
+        }
+    }
+}
+
+/// A callback that dispatches a course action.
+fn learn<E: 'static>(context: &PageContext, learn: CourseAction) -> Callback<E> {
+    context.on(Change::Study(learn))
+}
+
+/// A callback that opens a page of the course.
+fn open<E: 'static>(context: &PageContext, page: CoursePage) -> Callback<E> {
+    learn(context, CourseAction::Open(page))
+}
+
+/// Opens a clicked link to a lesson of the open curriculum in place.
+fn follow_link(context: &PageContext) -> Callback<MouseEvent> {
+    let view = Rc::clone(&context.view);
+    let target = move |event: &MouseEvent| {
+        let link = event
+            .target_dyn_into::<Element>()?
+            .closest("[data-chapter]");
+        let address = link.ok()??.get_attribute("data-chapter")?;
+        let (name, step) = address.split_once("&step=").unwrap_or((&address, "0"));
+        let curriculum = &view.ui.study.as_ref()?.curriculum;
+        let lesson = curriculum.find(name)?;
+        Some(CoursePage::numbered(curriculum, lesson, step.parse().ok()?))
+    };
+    let act = context.act.clone();
+    Callback::from(move |event: MouseEvent| {
+        let new_tab = event.ctrl_key() || event.meta_key() || event.shift_key();
+        if let Some(page) = target(&event).filter(|_| !new_tab) {
+            event.prevent_default();
+            act.emit(Change::Study(CourseAction::Open(page)).into());
+        }
+    })
+}

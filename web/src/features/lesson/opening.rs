@@ -1,0 +1,215 @@
+//! Opens an instructor's own lessons: from a link, from files beside the page, or from dropped files.
+
+use super::controller::Course;
+use super::controller::FOLLOWED_URL;
+use crate::browser::app;
+use crate::browser::{offline, parts, site, tasks};
+use crate::widgets::lesson::formula;
+use quorumscope_core::course::code;
+use quorumscope_core::course::curriculum::{Bundle, Curriculum, MARK, MAX_BUNDLE};
+use quorumscope_core::course::lesson::MAX_BYTES;
+use quorumscope_core::engine::base::json::clipped;
+use quorumscope_core::export::link::query_of;
+use quorumscope_core::t;
+use quorumscope_model::action::{Action, Change, UiAction};
+use quorumscope_model::address::{self, options::options};
+use quorumscope_model::study::{CourseAction, DroppedFile, OwnLessons};
+use quorumscope_model::ui::Notice;
+use std::rc::Rc;
+use wasm_bindgen_futures::spawn_local;
+
+impl Course<'_> {
+    /// Opens the lessons that a URL embeds or names, at the step that it names, and imports any
+    /// result code (exported progress) in it. A URL with only a result code opens the built-in
+    /// course.
+    pub(super) fn open_lesson_url(&self, address: &Rc<str>) {
+        let address = Rc::clone(address);
+        tasks::spawn(async move {
+            let send = |action| app::send(Change::Study(action));
+            let has_code = address.contains(code::MARK);
+            // The list of lessons and a lesson's last page open without waiting for a system.
+            let (lesson, step) = match has_code {
+                true => (String::new(), usize::MAX),
+                false => options(&query_of(&address)).lesson.unwrap_or_default(),
+            };
+            if has_code && address::lesson_path(&address).is_none() {
+                send(CourseAction::Find(lesson.into(), step));
+                return send(CourseAction::Restore(address));
+            }
+            let (own, course) = match load_from_url(&address).await {
+                Ok(found) => found,
+                Err(text) => return app::send(notice(true, text)),
+            };
+            FOLLOWED_URL.set(Some(Rc::clone(&address)));
+            send(CourseAction::Load(Rc::clone(&own), lesson.into(), step));
+            if has_code {
+                send(CourseAction::Restore(address));
+            }
+            spawn_local(save_for_offline(own, course));
+        });
+    }
+
+    /// Opens the lesson or course among these files, with the lessons and images that it refers to.
+    pub(super) fn open_lesson_files(&self, files: &[DroppedFile]) {
+        let (bundle, course) = match assemble(files) {
+            Ok(found) => found,
+            Err(text) => return app::send(notice(true, text)),
+        };
+        tasks::spawn(async move {
+            // Load the system first: a deferred open would clear the notice below.
+            if let Some(step) = course
+                .lessons
+                .first()
+                .and_then(|it| it.lesson.steps.first())
+            {
+                parts::fetch_for(step).await;
+            }
+            let missing = bundle.missing_images();
+            let own = Rc::new(OwnLessons { bundle, path: None });
+            let load = CourseAction::Load(Rc::clone(&own), "".into(), 0);
+            app::send(Change::Study(load));
+            if !missing.is_empty() {
+                let text = t!(
+                    "These images are missing: {names}. Select them together with the lesson.",
+                    names = clipped(&missing.join(", "))
+                );
+                app::send(notice(false, text));
+            }
+            spawn_local(save_for_offline(own, course));
+        });
+    }
+}
+
+fn notice(is_error: bool, text: String) -> Action {
+    let notice = Notice {
+        is_error,
+        text,
+        offer_default: false,
+    };
+    UiAction::Notify(Some(notice)).into()
+}
+
+fn open_error(file: &str, why: &impl ToString) -> String {
+    let (file, why) = (clipped(file), why.to_string());
+    t!("The lesson {file} cannot be opened: {why}.", file, why)
+}
+
+fn parse(bundle: &Bundle) -> Result<Curriculum, String> {
+    let course = bundle.open();
+    course.map_err(|error| open_error(&error.file, &error.error))
+}
+
+/// Loads the lessons embedded in a URL, or else downloads the file that it names.
+async fn load_from_url(address: &str) -> Result<(Rc<OwnLessons>, Curriculum), String> {
+    let path = address::lesson_path(address).filter(|_| !address.contains(MARK));
+    let bundle = match &path {
+        Some(path) => download(path).await?,
+        None => Bundle::decode(address).map_err(|problem| {
+            t!(
+                "The lesson in this link cannot be opened: {problem}. Check that the whole link was copied.",
+                problem
+            )
+        })?,
+    };
+    let course = parse(&bundle)?;
+    Ok((Rc::new(OwnLessons { bundle, path }), course))
+}
+
+/// Downloads a lesson, or a course file with its lessons.
+async fn download(path: &str) -> Result<Bundle, String> {
+    if !site::is_lesson_name(path) {
+        let why = t!("give the path of a .md file, as in ?lesson=week3.md");
+        return Err(open_error(&format!("\"{path}\""), &why));
+    }
+    let mut bundle = Bundle::new(base_name(path), &download_text(path).await?);
+    for file in bundle.missing_lessons() {
+        let text = download_text(&site::sibling_path(path, &file)).await?;
+        bundle.files.insert(file, text);
+        // The parser reports that the bundle is too large.
+        if bundle.files.values().map(String::len).sum::<usize>() > MAX_BUNDLE {
+            break;
+        }
+    }
+    Ok(bundle)
+}
+
+async fn download_text(path: &str) -> Result<String, String> {
+    // The parser's limit is on UTF-8, and UTF-16 may take twice as many bytes.
+    let bytes = site::download(path, 2 * MAX_BYTES).await;
+    let bytes = bytes.map_err(|why| open_error(path, &why))?;
+    let text = Bundle::decode_file(&bytes).map_err(|problem| open_error(path, &problem))?;
+    let start = text.trim_start_matches('\u{feff}').trim_start().chars();
+    let start = start.take(14).collect::<String>().to_ascii_lowercase();
+    if start.starts_with("<!doctype html") || start.starts_with("<html") {
+        let why = t!("the site sent a web page instead, so the file is missing or needs a login");
+        return Err(open_error(path, &why));
+    }
+    Ok(text)
+}
+
+/// Has the service worker cache these lessons' files and the systems that they use.
+///
+/// This future never resolves if service workers are blocked, so it must not count as a pending
+/// task.
+async fn save_for_offline(own: Rc<OwnLessons>, course: Curriculum) {
+    if !offline::is_available().await {
+        return;
+    }
+    for step in course.lessons.iter().flat_map(|entry| &entry.lesson.steps) {
+        parts::fetch_for(step).await;
+    }
+    for entry in &course.lessons {
+        formula::load_for(&entry.lesson).await;
+    }
+    let mut urls = Vec::new();
+    if let Some(path) = &own.path {
+        let files = own.bundle.files.keys().cloned();
+        let files = files.chain(own.bundle.missing_images());
+        urls.extend(files.map(|file| site::url(&site::sibling_path(path, &file))));
+    }
+    offline::save_lesson(&urls);
+}
+
+fn base_name(path: &str) -> &str {
+    path.rsplit('/').next().unwrap_or(path)
+}
+
+/// The bundle of dropped files. They come without their folders, so they are found by name.
+fn assemble(files: &[DroppedFile]) -> Result<(Bundle, Curriculum), String> {
+    let mut texts = Vec::new();
+    for file in files {
+        if Bundle::image_type(&file.name).is_none() {
+            let text = Bundle::decode_file(&file.bytes);
+            let text = text.map_err(|problem| open_error(&file.name, &problem))?;
+            texts.push(Bundle::new(&file.name, &text));
+        }
+    }
+    let courses: Vec<&Bundle> = texts.iter().filter(|it| it.is_course()).collect();
+    let mut bundle = match (courses.as_slice(), texts.as_slice()) {
+        (&[main], _) | ([], [main]) => main.clone(),
+        _ => {
+            // A course file with an error is not recognized as one.
+            let lessons = texts.iter().filter(|it| !it.is_course());
+            lessons.map(parse).try_for_each(|parsed| parsed.map(drop))?;
+            return Err(t!(
+                "These files cannot be opened together. Choose one lesson, or one course file with its lessons."
+            )
+            .into());
+        }
+    };
+    for path in bundle.missing_lessons() {
+        if let Some(found) = texts.iter().find(|it| it.main == base_name(&path)) {
+            bundle.files.insert(path, found.text().into());
+        }
+    }
+    for path in bundle.missing_images() {
+        let found = files.iter().find(|it| it.name == base_name(&path));
+        if let Some((found, media_type)) = found.zip(Bundle::image_type(&path))
+            && let Some(url) = site::data_url(media_type, &found.bytes)
+        {
+            bundle.files.insert(path, url);
+        }
+    }
+    let course = parse(&bundle)?;
+    Ok((bundle, course))
+}

@@ -1,0 +1,282 @@
+//! Tracks which student's progress is active: starts assignments, imports exported progress, and
+//! archives other students' progress.
+
+use super::controller::Course;
+use super::{records, storage};
+use crate::browser::lms::Package;
+use quorumscope_core::course::code;
+use quorumscope_core::course::progress::Progress;
+use quorumscope_core::engine::base::json::clipped;
+use quorumscope_core::t;
+use quorumscope_model::study::work::{self, Journal, Ownership, Work};
+use quorumscope_model::study::{CourseAction, Study};
+use quorumscope_model::ui::Notice;
+use std::rc::Rc;
+
+/// Whether the learner must give or confirm their name before they go on.
+pub(super) fn needs_name(progress: &Progress, ownership: &Ownership) -> bool {
+    let is_known = || Package::launched().is_some() || storage::is_confirmed(progress);
+    let assignment = ownership.assignment.as_ref();
+    assignment.is_some_and(|it| !(it.is_met_by(progress) && is_known()))
+}
+
+/// The archived work in this browser; under a learning management system there is none.
+fn others(study: &Study) -> Vec<Work> {
+    match Package::launched() {
+        Some(_) => Vec::new(),
+        None => storage::archived(&storage::key(&study.curriculum)),
+    }
+}
+
+/// Removes the work of this student from a list, and returns it.
+fn take_work_of(others: &mut Vec<Work>, who: &str, keyword: &str) -> Option<Work> {
+    let is_own = |it: &Work| work::belongs_to(&it.progress, who, keyword);
+    Some(others.remove(others.iter().rposition(is_own)?))
+}
+
+impl Course<'_> {
+    /// Starts the assignment as `who`. If `is_theirs`, the current progress is kept under that
+    /// name.
+    pub(super) fn start_assignment(&mut self, who: &str, is_theirs: bool) {
+        let Some(study) = self.ui.study.clone() else {
+            return;
+        };
+        let Some(mut assignment) = study.ownership.assignment.clone() else {
+            return;
+        };
+        let (current, mut others) = (study.work(), others(&study));
+        let keyword = &assignment.keyword;
+        let keep = Package::launched().is_some()
+            || work::belongs_to(&current.progress, who, keyword)
+            || is_theirs && work::keywords_agree(&current.progress.course, keyword);
+        let earlier = take_work_of(&mut others, who, keyword);
+        let (mut next, previous) = match keep {
+            true => (current, None),
+            false => (Work::default(), Some(current)),
+        };
+        let earlier = earlier.unwrap_or_default();
+        // Seeds depend on the keyword's letter case but grading does not, so existing work keeps
+        // its spelling.
+        let own = [&next.progress.course, &earlier.progress.course]
+            .into_iter()
+            .find(|it| !it.is_empty() && work::keywords_agree(it, keyword));
+        let (keyword, lessons) = (own.unwrap_or(keyword).clone(), &study.curriculum);
+        let withdrawn = work::rename(&mut next.progress, who, &keyword, lessons)
+            + next.absorb(earlier, lessons);
+        storage::confirm(&next.progress);
+        if self.replace_work(next, previous, others) {
+            assignment.student.take_if(|it| it.who() != who);
+            self.update_study(|study| {
+                study.change_ownership(|it| it.assignment = Some(assignment));
+                study.asks_name = false;
+            });
+            self.report_withdrawn(withdrawn);
+            self.reopen_page();
+        }
+    }
+
+    /// Changes the student name or assignment keyword of the current progress.
+    pub(super) fn rename_work(&mut self, who: Option<&str>, keyword: Option<&str>) {
+        let Some(study) = self.ui.study.clone() else {
+            return;
+        };
+        let who = who.unwrap_or(&study.progress.who);
+        let keyword = keyword.unwrap_or(&study.progress.course);
+        let mut withdrawn = 0;
+        self.record(|it| withdrawn = work::rename(it, who, keyword, &study.curriculum));
+        self.report_withdrawn(withdrawn);
+    }
+
+    fn report_withdrawn(&mut self, count: usize) {
+        if count > 0 {
+            self.show_info(t!(
+                "Your variant depends on who you are and on the keyword, so {count:one question is|# questions are} open again.",
+                count
+            ));
+        }
+    }
+
+    /// Opens the archived work at this index.
+    pub(super) fn resume_work(&mut self, index: usize) {
+        let Some(study) = self.ui.study.clone() else {
+            return;
+        };
+        let mut others = others(&study);
+        let chosen = study.ownership.others.get(index);
+        if let Some(index) = others.iter().position(|it| Some(it) == chosen) {
+            let next = others.remove(index);
+            self.switch_to_work(next, study.work(), others);
+        }
+    }
+
+    /// Switches to `next`, and leaves the assignment unless `next` belongs to it.
+    fn switch_to_work(&mut self, next: Work, previous: Work, others: Vec<Work>) {
+        if self.replace_work(next, Some(previous), others) {
+            self.update_study(|study| {
+                let progress = Rc::clone(&study.progress);
+                study.change_ownership(|it| {
+                    it.assignment.take_if(|it| !it.is_met_by(&progress));
+                });
+                study.asks_name = false;
+            });
+            self.reopen_page();
+        }
+    }
+
+    /// Opens `next` and archives `previous`. Returns false, changing nothing, if archiving fails.
+    fn replace_work(&mut self, next: Work, previous: Option<Work>, mut others: Vec<Work>) -> bool {
+        let Some(study) = &self.ui.study else {
+            return false;
+        };
+        let previous = previous.filter(|it| !it.progress.steps.is_empty());
+        others.extend(previous.clone());
+        let is_saved = Package::launched().is_none()
+            && storage::save_archived(&storage::key(&study.curriculum), &others);
+        if previous.is_some() && !is_saved {
+            self.show_error(t!("The earlier work cannot be set aside, because this browser's storage is full or blocked. Nothing was changed.").into());
+            return false;
+        }
+        if previous.is_some() {
+            self.show_info(
+                t!(
+                    "The earlier work is set aside in this browser. It is listed under \"Hand in\"."
+                )
+                .into(),
+            );
+        }
+        self.end_viewing();
+        self.update_study(|study| {
+            study.change_ownership(|it| (it.journal, it.others) = (next.journal, others));
+        });
+        self.replace_progress(next.progress);
+        true
+    }
+
+    /// Deletes the current student's progress and journal.
+    pub(super) fn delete_work(&mut self) {
+        self.update_study(|study| study.change_ownership(|it| it.journal = Journal::default()));
+        self.replace_progress(Progress::default());
+        self.ask_name_if_needed();
+    }
+
+    /// Imports a result code (a student's exported progress). If it may belong to another student,
+    /// only displays it, without saving.
+    ///
+    /// A link is easily opened by accident, so its code is imported only if the local progress is
+    /// blank or has the same student name.
+    pub(super) fn restore_progress(&mut self, text: &str, is_link: bool) {
+        let imported = match code::decode(text.trim()) {
+            Ok((imported, _)) => imported,
+            Err(problem) => {
+                return self.show_error(t!("This code cannot be read: {problem}.", problem));
+            }
+        };
+        self.end_viewing();
+        let Some(study) = &self.ui.study else {
+            return;
+        };
+        if let Some(lessons) = work::foreign_lessons(&imported, &study.curriculum) {
+            return self.show_error(t!(
+                "This code is from other lessons: {some}. Open them with your instructor's link or file, and paste the code under \"Hand in\".",
+                some = clipped(&lessons)
+            ));
+        }
+        let current = &*study.progress;
+        let is_same =
+            work::belongs_to(current, &imported.who, &imported.course) || *current == imported;
+        let is_blank = current.steps.is_empty() && current.who.is_empty();
+        if !work::may_merge(current, &imported) || is_link && !is_same && !is_blank {
+            return self.view_work(imported);
+        }
+        let (by, steps) = (imported.who.clone(), imported.steps.len());
+        self.show_info(match by.is_empty() {
+            true => t!(
+                "The work in this code was restored: {steps:one step|# steps}.",
+                steps
+            ),
+            false => t!(
+                "The work of {by} was restored: {steps:one step|# steps}.",
+                by,
+                steps
+            ),
+        });
+        self.add_progress(imported);
+    }
+
+    fn add_progress(&mut self, imported: Progress) {
+        if let Some(study) = &self.ui.study {
+            let mut progress = (*study.progress).clone();
+            let withdrawn = work::merge(&mut progress, imported, &study.curriculum);
+            self.replace_progress(progress);
+            self.report_withdrawn(withdrawn);
+            self.ask_name_if_needed();
+        }
+    }
+
+    fn view_work(&mut self, imported: Progress) {
+        let mut journal = Journal::default();
+        records::ensure_account(&mut journal);
+        self.update_study(|study| {
+            let own = study.work();
+            study.change_ownership(|it| (it.suspended, it.journal) = (Some(own), journal));
+            (study.progress, study.asks_name) = (Rc::new(imported), false);
+        });
+        self.notice = None;
+        self.reopen_page();
+    }
+
+    /// Stops viewing a student's exported progress, if any, and returns to the locally saved
+    /// progress.
+    pub(super) fn end_viewing(&mut self) {
+        self.update_study(|study| {
+            if let Some(own) = study.ownership.suspended.clone() {
+                study.change_ownership(|it| (it.suspended, it.journal) = (None, own.journal));
+                study.progress = Rc::new(own.progress);
+            }
+        });
+        self.merge_other_tabs();
+    }
+
+    /// Saves the imported progress that is being viewed: merges it into the local progress if
+    /// `merge`, otherwise switches to it.
+    pub(super) fn keep_viewed_work(&mut self, merge: bool) {
+        let Some(study) = self.ui.study.clone() else {
+            return;
+        };
+        let Some(own) = study.ownership.suspended.clone() else {
+            return;
+        };
+        let (mut next, mut others) = (study.work(), others(&study));
+        if merge {
+            self.end_viewing();
+            return self.add_progress(next.progress);
+        }
+        let earlier = take_work_of(&mut others, &next.progress.who, &next.progress.course);
+        let withdrawn = next.absorb(earlier.unwrap_or_default(), &study.curriculum);
+        self.switch_to_work(next, own, others);
+        self.report_withdrawn(withdrawn);
+    }
+
+    /// Opens the page again, with the form for the name if the assignment needs one.
+    pub(super) fn ask_name_if_needed(&mut self) {
+        self.update_study(|it| it.asks_name = needs_name(&it.progress, &it.ownership));
+        self.reopen_page();
+    }
+
+    /// Reopens the current page, so that its runs get the learner's seeds.
+    pub(super) fn reopen_page(&mut self) {
+        if let Some(study) = self.ui.study.clone() {
+            let (spot, notice) = (study.page, self.notice.take());
+            self.open_page(study, spot, &CourseAction::Open(spot));
+            self.notice = self.notice.take().or(notice);
+        }
+    }
+
+    fn show_info(&mut self, text: String) {
+        self.notice = Some(Notice {
+            is_error: false,
+            text,
+            offer_default: false,
+        });
+    }
+}

@@ -1,0 +1,95 @@
+//! The first and last pages of a lesson: its introduction, and its key points with the hand-in.
+
+use super::code::Code;
+use super::{Page, learn, map, open};
+use crate::widgets::lesson::assignment::AssignmentLink;
+use crate::widgets::lesson::buttons;
+use crate::widgets::lesson::prose::step_title;
+use crate::widgets::lesson::sheet::Sheet;
+use quorumscope_core::course::lesson::Task;
+use quorumscope_core::t;
+use quorumscope_model::study::{CourseAction, CoursePage};
+use std::rc::Rc;
+use yew::prelude::*;
+
+/// The text before the first step.
+pub(super) fn introduction(page: &Page<'_>) -> Html {
+    let (context, lesson) = (page.context, page.lesson);
+    html! {
+        <>
+            { page.head() }
+            <p class="story" lang={page.lang()} hidden={lesson.summary.is_empty()}>{ lesson.summary.clone() }</p>
+            { page.text(&lesson.introduction) }
+            if page.study.is_single() && !page.study.is_assigned() { <Code context={context.clone()} /> }
+            <p class="onward">
+                <button type="button" class="button strong" onclick={open(context, CoursePage::Step(page.index, 0))}>{ t!("Start the lesson") }</button>
+            </p>
+        </>
+    }
+}
+
+/// The questions to review, the key points, and the notes for instructors.
+pub(super) fn recap(page: &Page<'_>) -> Html {
+    let (context, study, lesson) = (page.context, page.study, page.lesson);
+    let (done, all) = (study.progress.done_in(lesson), lesson.steps.len());
+    let next = study.curriculum.after(page.index);
+    let topics = lesson.topics.join("; ");
+    let edit = match (&study.own, &study.curriculum.lessons[page.index].file) {
+        (Some(own), Some(_)) => buttons::edit(context, own),
+        _ => buttons::edit_copy(context, &lesson.id),
+    };
+    html! {
+        <>
+            { page.head() }
+            <p class="story">{ t!("Steps done: {done}/{all}", done, all) }</p>
+            if !lesson.key_points.is_empty() {
+                <h3>{ t!("Key points") }</h3>
+                { page.text(&lesson.key_points) }
+            }
+            { review(page) }
+            if !study.is_assigned() { <Code context={context.clone()} open=true /> }
+            if !study.has_keyword() {
+                <details class="teacher">
+                    <summary>{ t!("For instructors") }</summary>
+                    { page.text(&lesson.instructor_notes) }
+                    <p class="hint" hidden={topics.is_empty()}>{ t!("Topics:") }{ " " }{ topics.clone() }</p>
+                    <Sheet lesson={Rc::clone(lesson)} images={page.images.clone()} />
+                    <p>{ edit }</p>
+                    <p class="hint">{ t!("In projector mode, each question takes a show of hands before and after discussion.") }</p>
+                    <AssignmentLink own={study.own.clone()} chapter={(!study.is_single()).then(|| lesson.id.clone())} />
+                </details>
+            }
+            if study.is_single() { { map::tools(context) } }
+            <p class="onward">
+                if study.is_single() {
+                    <button type="button" class="button" hidden={context.view.ui.mode.embed} onclick={learn(context, CourseAction::Leave)}>{ t!("Leave the lesson") }</button>
+                } else {
+                    <button type="button" class="button" onclick={open(context, CoursePage::Contents)}>{ page.list_label() }</button>
+                }
+                if let Some(next) = next {
+                    <button type="button" class="button strong" onclick={open(context, CoursePage::numbered(&study.curriculum, next, 0))}>
+                        { t!("Next:") }{ " " }{ study.curriculum.lessons[next].lesson.title.clone() }
+                    </button>
+                }
+            </p>
+        </>
+    }
+}
+
+/// The questions whose first answer was wrong.
+fn review(page: &Page<'_>) -> Option<Html> {
+    let progress = &page.study.progress;
+    let wrong = page.lesson.steps.iter().enumerate().filter(|(_, step)| {
+        let graded = matches!(step.task, Task::Choice(_) | Task::Number(_));
+        graded && !step.withheld && progress.steps.get(&step.name).is_some_and(|it| !it.right)
+    });
+    let items: Vec<Html> = wrong
+        .map(|(index, step)| {
+            let onclick = open(page.context, CoursePage::Step(page.index, index));
+            html! { <li><button type="button" class="decided" lang={page.lang()} {onclick}>{ step_title(step) }</button></li> }
+        })
+        .collect();
+    (!items.is_empty()).then(|| {
+        html! { <><h3>{ t!("Questions to review") }</h3><ul class="wrong">{ items }</ul></> }
+    })
+}

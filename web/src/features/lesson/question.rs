@@ -1,0 +1,198 @@
+//! The forms in which a learner answers: multiple choice, a number, or their own words.
+
+use super::Page;
+use super::poll::{counts, winner};
+use crate::browser::icons::icon;
+use crate::widgets::PageContext;
+use crate::widgets::lesson::prose::phrase;
+use quorumscope_core::course::lesson::{Choice, Task};
+use quorumscope_core::t;
+use quorumscope_model::action::Change;
+use quorumscope_model::study::{Answer, CourseAction, CoursePage, Phase, tabs};
+use web_sys::{HtmlInputElement, HtmlTextAreaElement};
+use yew::prelude::*;
+
+/// The most options of a question.
+const MAX_OPTIONS: usize = 10;
+
+/// A submit handler that dispatches the action that `answer` returns.
+fn submit(
+    context: &PageContext,
+    answer: impl Fn() -> CourseAction + 'static,
+) -> Callback<SubmitEvent> {
+    context.act.reform(move |event: SubmitEvent| {
+        event.prevent_default();
+        Change::Study(answer()).into()
+    })
+}
+
+/// The submit button. In projector mode, a question may be run without an answer.
+fn submit_button(page: &Page<'_>, has_answer: bool) -> Html {
+    let projector = page.context.view.ui.preferences.projector;
+    html! {
+        <button type="submit" class="button strong" hidden={page.study.phase != Phase::Open} disabled={!has_answer && !projector}>
+            { if projector { t!("Run it") } else { t!("Submit answer") } }
+        </button>
+    }
+}
+
+/// Reminds a returning learner of the answer that counts.
+fn first_answer(page: &Page<'_>, answer: Option<Html>) -> Option<Html> {
+    let answer = answer.filter(|_| page.study.phase == Phase::Open)?;
+    Some(html! { <div class="hint">{ t!("Your first answer:") }{ " " }{ answer }</div> })
+}
+
+/// A multiple-choice question.
+#[component]
+pub(super) fn Choices(context: &PageContext) -> Html {
+    let chosen = use_state(|| None::<usize>);
+    let votes = use_state(|| vec![[0; 2]; MAX_OPTIONS]);
+    let Some(page) = Page::of(context) else {
+        return Html::default();
+    };
+    let study = page.study;
+    let Some((step, Task::Choice(options))) = study.step().map(|step| (step, &step.task)) else {
+        return Html::default();
+    };
+    // In projector mode, the option with the most votes is the answer.
+    let projector = context.view.ui.preferences.projector;
+    let checked = match study.phase {
+        Phase::Open => winner(&votes).filter(|_| projector).or(*chosen),
+        Phase::Evaluating(Answer::Option(index))
+        | Phase::Running(Answer::Option(index))
+        | Phase::Explained(Answer::Option(index)) => Some(index),
+        _ => None,
+    };
+    let text = |option: &Choice| page.with_figures(|it| phrase(&option.text, it, &page.images));
+    let revealed = matches!(study.phase, Phase::Explained(_)) && !step.withheld;
+    let correct = step.correct_option(study.runs.outcome.as_deref());
+    let option = |(index, option): (usize, &Choice)| {
+        let chosen = chosen.setter();
+        let onchange = Callback::from(move |_: Event| chosen.set(Some(index)));
+        let (checked, right) = (checked == Some(index), revealed && correct == Some(index));
+        html! {
+            <>
+                <label class={classes!("answer", checked.then_some("chosen"), right.then_some("right"))}>
+                    <input type="radio" name="answer" {checked} disabled={study.phase != Phase::Open} {onchange} />
+                    <span lang={page.lang()}>{ text(option) }</span>
+                    if right {
+                        { icon("check") }<i class="visually-hidden">{ t!("This is the correct answer.") }</i>
+                    } else if revealed && checked {
+                        { icon("cross") }
+                    }
+                </label>
+                if projector { { counts(&votes, index) } }
+            </>
+        }
+    };
+    let first = study.progress.steps.get(&step.name).and_then(|it| it.first);
+    let first = first.and_then(|first| options.get(usize::from(first)));
+    html! {
+        <form class="question" onsubmit={submit(context, move || checked.map_or(CourseAction::Reveal, CourseAction::Choose))}>
+            <fieldset aria-labelledby="question">{ for options.iter().enumerate().map(option) }</fieldset>
+            { first_answer(&page, first.map(text)) }
+            { submit_button(&page, checked.is_some()) }
+        </form>
+    }
+}
+
+/// A question whose answer is a number.
+#[component]
+pub(super) fn NumberEntry(context: &PageContext) -> Html {
+    let typed = use_state(String::new);
+    let Some(page) = Page::of(context) else {
+        return Html::default();
+    };
+    let study = page.study;
+    let Some((step, Task::Number(number))) = study.step().map(|step| (step, &step.task)) else {
+        return Html::default();
+    };
+    let oninput = {
+        let typed = typed.setter();
+        Callback::from(move |event: InputEvent| {
+            typed.set(event.target_unchecked_into::<HtmlInputElement>().value());
+        })
+    };
+    let value = match study.phase {
+        Phase::Open => (*typed).clone(),
+        _ => study.runs.typed.to_string(),
+    };
+    let entry = match value.trim() {
+        "" => CourseAction::Reveal,
+        typed => CourseAction::EnterNumber(typed.into()),
+    };
+    let first = study.progress.typed(&step.name).map(str::to_owned);
+    html! {
+        <form class="question" onsubmit={submit(context, move || entry.clone())}>
+            <label for="number-answer">{ t!("Your answer") }</label>
+            <p class="number-entry">
+                <input id="number-answer" type="text" autocomplete="off" maxlength="40" value={value.clone()} {oninput}
+                    readonly={study.phase != Phase::Open} aria-describedby="number-unit" aria-invalid={study.runs.rejection.is_some().to_string()} />
+                <span id="number-unit" lang={page.lang()}>{ number.unit.clone() }</span>
+            </p>
+            { first_answer(&page, first.map(Html::from)) }
+            { submit_button(&page, !value.trim().is_empty()) }
+        </form>
+    }
+}
+
+/// The text that is typed but not yet saved. An answer from another tab is joined with it.
+#[hook]
+fn use_unsaved_text(context: &PageContext) -> UseStateHandle<Option<String>> {
+    let draft = use_state(|| None::<String>);
+    let saved = context.view.ui.study.as_ref().and_then(|study| {
+        Some((
+            study.page,
+            study.progress.typed(&study.step()?.name)?.to_owned(),
+        ))
+    });
+    let (typed, act) = (draft.clone(), context.act.clone());
+    use_effect_with(saved, move |saved| {
+        if let (Some((CoursePage::Step(_, index), saved)), Some(text)) = (saved, &*typed) {
+            let both = Some(tabs::joined(saved, text)).filter(|both| both != saved);
+            typed.set(both.clone());
+            if let Some(both) = both.filter(|it| it.chars().count() <= tabs::MAX_ANSWER_CHARS) {
+                act.emit(Change::Study(CourseAction::Write(*index, both.into())).into());
+            }
+        }
+    });
+    draft
+}
+
+/// A question that is answered in the learner's own words.
+#[component]
+pub(super) fn OwnWords(context: &PageContext) -> Html {
+    let draft = use_unsaved_text(context);
+    let Some(study) = &context.view.ui.study else {
+        return Html::default();
+    };
+    let (Some(step), CoursePage::Step(_, index)) = (study.step(), study.page) else {
+        return Html::default();
+    };
+    let saved = || study.progress.typed(&step.name).unwrap_or_default().into();
+    let value: String = (*draft).clone().unwrap_or_else(saved);
+    let text_of = |event: &Event| event.target_unchecked_into::<HtmlTextAreaElement>().value();
+    let oninput = Callback::from(move |event: InputEvent| draft.set(Some(text_of(&event))));
+    let onchange = context.act.reform(move |event: Event| {
+        Change::Study(CourseAction::Write(index, text_of(&event).into())).into()
+    });
+    let onsubmit = {
+        let (act, value) = (context.act.clone(), value.clone());
+        submit(context, move || {
+            act.emit(Change::Study(CourseAction::Write(index, value.as_str().into())).into());
+            CourseAction::Reveal
+        })
+    };
+    let may_submit = !value.trim().is_empty() || context.view.ui.preferences.projector;
+    let label = match step.explanation.is_empty() {
+        true => t!("Save my answer"),
+        false => t!("Save and show the model answer"),
+    };
+    html! {
+        <form class="question" {onsubmit}>
+            <label>{ t!("Your answer") }<textarea rows="5" maxlength="4000" {value} {oninput} {onchange} /></label>
+            <p class="hint">{ t!("It is part of your progress and your result code, and is not graded automatically.") }</p>
+            <button type="submit" class="button strong" hidden={study.phase != Phase::Open} disabled={!may_submit}>{ label }</button>
+        </form>
+    }
+}

@@ -1,0 +1,191 @@
+//! Saves a learner's progress, and reports it to a host page or a learning management system.
+
+use super::controller::Course;
+use super::storage;
+use crate::browser::app;
+use crate::browser::lms::Package;
+use crate::browser::{saving, window};
+use gloo_events::EventListener;
+use quorumscope_core::course::code;
+use quorumscope_core::course::curriculum::Curriculum;
+use quorumscope_core::course::lesson::{Step, Task};
+use quorumscope_core::course::progress::{Progress, Record};
+use quorumscope_model::action::Change;
+use quorumscope_model::state::Signal;
+use quorumscope_model::study::work::{Journal, Ownership, Work};
+use quorumscope_model::study::{CourseAction, CoursePage, Study, tabs};
+use serde_json::{Value, json};
+use std::cell::OnceCell;
+use std::rc::Rc;
+
+thread_local! {
+    static OTHER_TABS: OnceCell<Option<EventListener>> = const { OnceCell::new() };
+}
+
+/// Loads the saved progress in a curriculum. Under a learning management system, local storage is
+/// ignored, because it may hold another learner's progress.
+pub(super) fn load_saved(curriculum: &Curriculum) -> (Progress, Ownership) {
+    let mut ownership = Ownership::default();
+    let Some(package) = Package::launched() else {
+        let key = storage::key(curriculum);
+        let Work { progress, journal } = storage::load(&key);
+        (ownership.journal, ownership.others) = (journal, storage::archived(&key));
+        // Progress saved by an earlier version has no xAPI account yet.
+        if ensure_account(&mut ownership.journal) && !progress.steps.is_empty() {
+            storage::save(&key, &progress, &progress, &ownership.journal);
+        }
+        return (progress, ownership);
+    };
+    ensure_account(&mut ownership.journal);
+    let from_lms = window::lms_progress().filter(|_| package.contains(curriculum));
+    let from_lms = from_lms.and_then(|text| code::decode(&text).ok());
+    (from_lms.unwrap_or_default().0, ownership)
+}
+
+/// Gives a journal an xAPI account if it has none: the LMS's learner ID, or a random one. Returns
+/// whether it is new.
+pub(super) fn ensure_account(journal: &mut Journal) -> bool {
+    let is_new = journal.account.is_empty();
+    if is_new {
+        let from_lms = Package::launched().map(|it| it.learner.id);
+        let random = || format!("anonymous-{:016x}", getrandom::u64().unwrap_or_default());
+        journal.account = from_lms.filter(|id| !id.is_empty()).unwrap_or_else(random);
+    }
+    is_new
+}
+
+/// Saves progress where that is allowed, unless it is only being viewed.
+fn save(study: &mut Study, before: &Progress, answered: Option<&Step>) {
+    if study.ownership.suspended.is_some() {
+        return;
+    }
+    if study.ownership.journal.account.is_empty() {
+        study.change_ownership(|it| _ = ensure_account(&mut it.journal));
+    }
+    let (curriculum, journal) = (&study.curriculum, &study.ownership.journal);
+    match Package::launched() {
+        None => storage::save(&storage::key(curriculum), before, &study.progress, journal),
+        Some(package) if package.contains(curriculum) => {
+            window::report_progress(&lms_message(study, answered).to_string());
+        }
+        Some(_) => {}
+    }
+}
+
+/// Reports the score of lessons that were just opened, if a learning management system keeps it.
+pub(super) fn report_opening(study: &Study) {
+    let is_tracked = Package::launched().is_some_and(|package| package.contains(&study.curriculum));
+    if is_tracked && study.ownership.suspended.is_none() {
+        let mut message = lms_message(study, None);
+        let unreadable = window::lms_progress().is_some_and(|text| code::decode(&text).is_err());
+        message["unreadable"] = unreadable.into();
+        window::report_progress(&message.to_string());
+    }
+}
+
+/// The message for `lms.js`: the result code, two shorter fallbacks (without runs, and also without
+/// typed answers), each lesson's completed and total steps, and the last answer.
+fn lms_message(study: &Study, last: Option<&Step>) -> Value {
+    let progress = &*study.progress;
+    let mut short = progress.clone();
+    for (name, record) in &progress.steps {
+        let (run, record) = (None, record.clone());
+        short.steps.insert(name.clone(), Record { run, ..record });
+    }
+    let lessons = study.curriculum.lessons.iter();
+    let chapters: Vec<_> = lessons
+        .map(|entry| [progress.done_in(&entry.lesson), entry.lesson.steps.len()])
+        .collect();
+    let last = last.and_then(|step| {
+        let record = progress.steps.get(&step.name)?;
+        let answer = record
+            .first
+            .filter(|_| matches!(step.task, Task::Choice(_)));
+        Some(
+            json!({ "id": step.name, "task": step.task.name(), "answer": answer,
+            "typed": progress.typed(&step.name), "right": (!step.withheld).then_some(record.right) }),
+        )
+    });
+    let shorter = [code::encode_with_answers(&short), code::encode(&short)];
+    json!({ "code": code::encode_with_answers(progress), "shorter": shorter,
+        "chapters": chapters, "last": last })
+}
+
+impl Course<'_> {
+    /// Starts listening for progress that other tabs save.
+    pub(super) fn watch_other_tabs(&self) {
+        let sync = move || app::send(Change::Study(CourseAction::SyncTabs));
+        OTHER_TABS.with(|it| _ = it.get_or_init(|| saving::watch(storage::PREFIXES, sync)));
+    }
+
+    /// Merges progress saved by other tabs into this tab's. Returns whether the student name or
+    /// assignment keyword changed.
+    pub(super) fn merge_other_tabs(&mut self) -> bool {
+        let is_stored =
+            |it: &&mut Study| it.ownership.suspended.is_none() && Package::launched().is_none();
+        let Some(study) = self.ui.study.as_mut().filter(is_stored) else {
+            return false;
+        };
+        let Some(Work { progress, journal }) = storage::merged(&study.curriculum, &study.work())
+        else {
+            return false;
+        };
+        let is_renamed = tabs::owner(&progress) != tabs::owner(&study.progress);
+        study.progress = Rc::new(progress);
+        study.change_ownership(|it| it.journal = journal);
+        is_renamed
+    }
+
+    /// Saves the changed progress where that is allowed, and reports it.
+    pub(super) fn save_change(&mut self, before: &Progress) {
+        let Some(study) = &mut self.ui.study else {
+            return;
+        };
+        let progress = &*study.progress;
+        let changed = study.step().cloned().filter(|step| {
+            let name = &step.name;
+            progress.steps.get(name) != before.steps.get(name)
+                || progress.typed(name) != before.typed(name)
+        });
+        // A question's xAPI statement records only the first answer.
+        let is_repeated = |step: &Step| {
+            matches!(step.task, Task::Choice(_) | Task::Number(_)) && before.is_done(&step.name)
+        };
+        if let Some(step) = changed.as_deref().filter(|step| !is_repeated(step)) {
+            let now = js_sys::Date::new_0().to_iso_string().into();
+            study.change_ownership(|it| drop(it.journal.times.insert(step.name.clone(), now)));
+        }
+        // A step that is only read counts as done, but is no answer.
+        let answered = changed.filter(|step| !matches!(step.task, Task::Read));
+        save(study, before, answered.as_deref());
+        let should_post = answered.is_some() && study.ownership.suspended.is_none();
+        if let (true, CoursePage::Step(lesson, step)) = (should_post, study.page) {
+            let (lesson, home) = (&study.curriculum.lessons[lesson].lesson, window::home());
+            let journal = &study.ownership.journal;
+            if let Some(statement) =
+                journal.statement(&study.progress, lesson, step, home.as_deref())
+            {
+                self.signal(Signal::Answered(&statement));
+            }
+        }
+    }
+
+    /// Replaces and saves the progress, without reporting an answer.
+    pub(super) fn replace_progress(&mut self, progress: Progress) {
+        self.update_study(|study| {
+            let before = std::mem::replace(&mut study.progress, Rc::new(progress));
+            save(study, &before, None);
+        });
+    }
+
+    /// Saves a free-text answer to a step of the open lesson.
+    pub(super) fn save_free_text(&mut self, step: usize, text: &str) {
+        let name = self.ui.study.as_ref().and_then(|study| {
+            let entry = study.curriculum.lessons.get(study.page.lesson()?)?;
+            Some(entry.lesson.steps.get(step)?.name.clone())
+        });
+        if let Some(name) = name {
+            self.record(|progress| progress.record_words(&name, text));
+        }
+    }
+}

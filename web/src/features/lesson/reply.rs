@@ -1,0 +1,303 @@
+//! A step's reply: the verdict, the explanation, the link to the evidence, and errors in the step.
+
+use super::exhibits::exhibits;
+use super::heading::focus;
+use super::plot::StepPlot;
+use super::{Page, learn};
+use crate::browser::icons::icon;
+use crate::browser::window;
+use crate::widgets::PageContext;
+use crate::widgets::lesson::prose::prose;
+use quorumscope_core::course::lesson::{Figures, Number, Step, Task};
+use quorumscope_core::engine::text::language::decimal;
+use quorumscope_core::t;
+use quorumscope_model::study::{Answer, CourseAction, Phase};
+use quorumscope_model::ui::Target;
+use web_sys::HtmlElement;
+use yew::prelude::*;
+
+/// The first lines of a reply.
+#[derive(Default)]
+struct Verdict {
+    /// Whether the learner is right, if that is judged.
+    good: Option<bool>,
+    text: String,
+    detail: Option<Html>,
+}
+
+impl Verdict {
+    fn new(good: Option<bool>, text: &str) -> Self {
+        Self {
+            good,
+            text: text.into(),
+            detail: None,
+        }
+    }
+
+    fn graded(right: bool, detail: Html) -> Self {
+        let text = if right {
+            t!("Correct.")
+        } else {
+            t!("Incorrect.")
+        };
+        Self {
+            detail: Some(detail),
+            ..Self::new(Some(right), text)
+        }
+    }
+}
+
+/// The reply to what the learner has done in the open step.
+#[component]
+pub(super) fn Reply(context: &PageContext) -> Html {
+    let element = use_node_ref();
+    let step = context.view.ui.study.as_ref().and_then(|it| it.step());
+    use_scroll_and_focus(
+        &element,
+        context.view.ui.study.as_ref().map(|it| it.phase),
+        step.is_some_and(|it| it.is_lab()),
+    );
+    let (Some(page), Some(step)) = (Page::of(context), step) else {
+        return Html::default();
+    };
+    let study = page.study;
+    let Verdict { good, text, detail } = verdict(&page, step);
+    let is_revealed = matches!(study.phase, Phase::Explained(_) | Phase::Reached(_));
+    let explained = is_revealed && !step.explanation.is_empty();
+    let figures = study
+        .shown_outcome()
+        .map(|it| it.figures.clone())
+        .unwrap_or_default();
+    let evidence = evidence(&page, step).filter(|_| is_revealed);
+    let plotted = is_revealed && step.plot.is_some();
+    let empty = text.is_empty()
+        && detail.is_none()
+        && !explained
+        && !plotted
+        && evidence.is_none()
+        && study.exhibits().is_empty();
+    let class = good.map(|good| if good { "good" } else { "bad" });
+    let sign = good.map(|good| icon(if good { "check" } else { "cross" }));
+    html! {
+        <>
+            <div ref={element} class="replies" role="status" tabindex="-1">
+                if !empty {
+                    <div class={classes!("reply", class)}>
+                        if !text.is_empty() { <p><b>{ sign }{ text }</b></p> }
+                        { detail }
+                        { exhibits(study) }
+                        if plotted { <StepPlot step={step.clone()} act={context.act.clone()} /> }
+                        if explained { <div lang={page.lang()}>{ prose(&step.explanation, &figures, &page.images) }</div> }
+                        { evidence }
+                    </div>
+                }
+                { errors(&page, step, is_revealed) }
+            </div>
+            if matches!(study.phase, Phase::Running(_)) {
+                <button type="button" class="button strong" onclick={learn(context, CourseAction::SkipToAnswer)}>{ t!("Skip to the result") }</button>
+            }
+        </>
+    }
+}
+
+fn verdict(page: &Page<'_>, step: &Step) -> Verdict {
+    let phase = page.study.phase;
+    if let Some(failure) = page
+        .study
+        .runs
+        .attempt
+        .as_ref()
+        .and_then(|it| it.failure.clone())
+    {
+        return Verdict {
+            detail: Some(html! { <p>{ failure }</p> }),
+            ..Verdict::new(Some(false), t!("Not passed yet."))
+        };
+    }
+    if let Some(rejection) = &page.study.runs.rejection {
+        return Verdict::new((phase == Phase::Missed).then_some(false), rejection);
+    }
+    match (phase, &step.task) {
+        (Phase::Explained(_), _) if step.withheld => Verdict::new(
+            None,
+            t!("Your first answer is saved. It is graded after you hand it in."),
+        ),
+        (Phase::Evaluating(_), _) => Verdict::new(None, t!("Simulating…")),
+        (Phase::Running(_), Task::Choice(_) | Task::Number(_)) => {
+            Verdict::new(None, t!("Watch the run for the answer."))
+        }
+        (Phase::Explained(Answer::Option(index)), Task::Choice(options)) => {
+            let correct = step.correct_option(page.study.runs.outcome.as_deref());
+            let (Some(option), Some(correct)) = (options.get(index), correct) else {
+                return unanswerable();
+            };
+            // Show the option's reply only if the run agrees with how the author marked that
+            // option.
+            let fits = option.correct == (index == correct);
+            Verdict::graded(
+                index == correct,
+                html! { if fits { { page.text(&option.reply) } } },
+            )
+        }
+        (Phase::Explained(answer), Task::Number(number)) => number_verdict(page, number, answer),
+        (Phase::Explained(_), Task::OwnWords) if step.explanation.is_empty() => {
+            Verdict::new(None, t!("Your answer is saved."))
+        }
+        (Phase::Explained(_), Task::OwnWords) => Verdict::new(None, t!("Model answer")),
+        (Phase::Reached(None), _) if step.is_lab() => Verdict::new(
+            Some(true),
+            t!("All tests pass. Your result code now holds this program."),
+        ),
+        (Phase::Reached(stars), _) => Verdict::new(Some(true), reached(stars)),
+        (Phase::Missed, Task::Point(point)) => Verdict {
+            detail: Some(html! { <p lang={page.lang()}>{ point.hint.clone() }</p> }),
+            ..Verdict::new(Some(false), t!("This is not the event."))
+        },
+        (Phase::Missed, _) => Verdict::new(
+            None,
+            t!("This run does not reach the goal. Change it, undo, or restart the step."),
+        ),
+        _ => Verdict::default(),
+    }
+}
+
+fn unanswerable() -> Verdict {
+    Verdict::new(
+        None,
+        t!("This question has no answer, so yours was not counted."),
+    )
+}
+
+fn number_verdict(page: &Page<'_>, number: &Number, answer: Answer) -> Verdict {
+    let runs = &page.study.runs;
+    let Some(value) = runs.outcome.as_ref().and_then(|outcome| outcome.number) else {
+        return unanswerable();
+    };
+    let value_text = format!("{} {}", Figures::number(value), number.unit);
+    let detail = html! { <p>{ t!("Answer:") }{ " " }<b>{ value_text }</b></p> };
+    match answer {
+        Answer::Number => Verdict::graded(number.accepts(&runs.typed, value), detail),
+        _ => Verdict {
+            detail: Some(detail),
+            ..Verdict::default()
+        },
+    }
+}
+
+fn reached(stars: Option<u8>) -> &'static str {
+    match stars {
+        Some(3) => t!("Done, with three stars out of three."),
+        Some(2) => t!("Done, with two stars out of three."),
+        Some(_) => t!("Done, with one star out of three."),
+        None => t!("Done."),
+    }
+}
+
+/// The link to the event that proves the answer, if the run on stage is the one that has it.
+fn evidence(page: &Page<'_>, step: &Step) -> Option<Html> {
+    let (view, runs) = (&page.context.view, &page.study.runs);
+    let is_same = !runs.changed || runs.attempt.is_some() && !step.is_lab();
+    let evidence = page.study.shown_outcome()?.evidence.filter(|_| is_same)?;
+    let event = Target::Event(evidence.event);
+    let (mut text, label) = match evidence.run {
+        0 => (view.target_label(event), &runs.labels[0]),
+        run if Some(run) == step.beside() => {
+            (view.comparison_view()?.target_label(event), &runs.labels[1])
+        }
+        _ => return None,
+    };
+    if text.is_empty() {
+        text = t!(
+            "The deciding event, at {time} ms",
+            time = decimal(evidence.at.ms(), 1)
+        );
+    }
+    Some(html! {
+        <button type="button" class="decided" title={t!("Go there")} onclick={learn(page.context, CourseAction::Evidence)}>
+            if !label.is_empty() { { format!("{label} · ") } }{ text }
+        </button>
+    })
+}
+
+/// Authoring errors in the step. The author's failed assertions about the run could reveal the
+/// answer, so they appear only once `is_revealed`.
+fn errors(page: &Page<'_>, step: &Step, is_revealed: bool) -> Option<Html> {
+    let runs = &page.study.runs;
+    let mut all: Vec<String> = runs.problem.iter().map(ToString::to_string).collect();
+    if let Some(outcome) = runs.outcome.as_ref().filter(|_| is_revealed) {
+        // The events that a goal refers to need not exist before the learner has changed the run.
+        let missing = outcome.missing.iter().filter(|_| step.goal().is_none());
+        all.extend(
+            outcome
+                .refuted
+                .iter()
+                .chain(missing)
+                .map(ToString::to_string),
+        );
+    }
+    (!all.is_empty()).then(|| {
+        html! {
+            <div class="step-error">
+                <p><b>{ t!("This step has an error. Please tell its author.") }</b></p>
+                { for all.into_iter().map(|error| html! { <p>{ error }</p> }) }
+            </div>
+        }
+    })
+}
+
+/// Scrolls a new verdict into view, and focuses it if the focused control was hidden or disabled.
+#[hook]
+fn use_scroll_and_focus(element: &NodeRef, phase: Option<Phase>, is_lab: bool) {
+    let (element, first) = (element.clone(), use_mut_ref(|| true));
+    use_effect_with(phase, move |phase| {
+        let is_new = !first.replace(false);
+        let Some(element) = element.cast::<HtmlElement>().filter(|_| is_new) else {
+            return;
+        };
+        let is_reading = element.closest(".reading").ok().flatten().is_some();
+        let focused = window::document().and_then(|document| document.active_element());
+        let gone = "body, .lesson :is([hidden], :disabled, [readonly])";
+        if *phase != Some(Phase::Open) && focused.is_none_or(|it| it.matches(gone) == Ok(true)) {
+            focus(&element);
+        }
+        let has_failed = *phase == Some(Phase::Missed) && is_lab;
+        if (has_failed || matches!(phase, Some(Phase::Explained(_) | Phase::Reached(_))))
+            && !is_reading
+        {
+            bring_into_view(&element);
+        }
+    });
+}
+
+/// Scrolls the side panel or the page as little as possible, and never a host page.
+fn bring_into_view(element: &HtmlElement) -> Option<()> {
+    /// The room for the buttons below the reply, in pixels.
+    const BELOW: f64 = 64.0;
+    let root = window::document()?.document_element()?;
+    let pane = element
+        .closest(".pane")
+        .ok()?
+        .filter(|it| it.scroll_height() > it.client_height());
+    let (scrolled, top, bottom) = if let Some(pane) = pane {
+        let rect = pane.get_bounding_client_rect();
+        (pane, rect.top(), rect.bottom())
+    } else {
+        // In one column, the stage and the playback controls stay at the top.
+        let height = |selector| Some(root.query_selector(selector).ok()??.client_height());
+        let (covered, viewport) = (
+            height(".stages")? + height(".controls")?,
+            root.client_height(),
+        );
+        (
+            root,
+            f64::from(covered.min(viewport / 2)),
+            f64::from(viewport),
+        )
+    };
+    let rect = element.get_bounding_client_rect();
+    let by = (rect.bottom() + BELOW - bottom)
+        .min(rect.top() - top)
+        .max(0.0);
+    scrolled.set_scroll_top(scrolled.scroll_top() + by as i32);
+    Some(())
+}

@@ -1,0 +1,165 @@
+//! A step of a lesson: its question, the controls of its task, and the navigation buttons.
+
+use super::heading::Heading;
+use super::question::{Choices, NumberEntry, OwnWords};
+use super::reply::Reply;
+use super::{Page, learn, open};
+use crate::widgets::lesson::prose::step_title;
+use quorumscope_core::course::lesson::{Goal, Node, Prose, Tag, Task};
+use quorumscope_core::export::link;
+use quorumscope_core::t;
+use quorumscope_model::action::Change;
+use quorumscope_model::study::{CourseAction, CoursePage, Phase};
+use yew::prelude::*;
+
+/// The step with this index.
+pub(super) fn step(page: &Page<'_>, index: usize) -> Html {
+    let (context, study) = (page.context, page.study);
+    let step = &page.lesson.steps[index];
+    let task = match &step.task {
+        Task::Choice(_) => html! { <Choices ..context.clone() /> },
+        Task::Number(_) => html! { <NumberEntry ..context.clone() /> },
+        Task::OwnWords => html! { <OwnWords ..context.clone() /> },
+        // Without its run, a step has nothing to watch, select or change.
+        _ if study.runs.given.is_none() => Html::default(),
+        Task::Point(_) => point_task(page),
+        Task::Goal(goal) => goal_task(page, goal, step.runs.len()),
+        _ => html! {
+            <button type="button" class="button strong" hidden={study.phase != Phase::Open} onclick={learn(context, CourseAction::Reveal)}>{ t!("Watch the run") }</button>
+        },
+    };
+    let done = matches!(study.phase, Phase::Explained(_) | Phase::Reached(_));
+    let introduction = &page.lesson.introduction;
+    html! {
+        <>
+            { page.head() }
+            <Heading level="h3" text={step_title(step)} lang={page.lang()} takes_focus=true />
+            <div class="asks" id="question">{ page.text(&step.question) }</div>
+            { task }
+            <Reply ..context.clone() />
+            <p class="onward">
+                <button type="button" class="button" onclick={open(context, study.page)}>{ t!("Restart step") }</button>
+                <button type="button" class={classes!("button", done.then_some("strong"))} onclick={open(context, CoursePage::Step(page.index, index + 1))}>
+                    { if done { t!("Continue") } else { t!("Skip") } }
+                </button>
+            </p>
+            if !step.terms.is_empty() {
+                <div class="new-terms" role="group" aria-label={t!("Definitions")}>{ page.text(&Prose(without_pop_ups(page.lesson.definitions(step).0, &step.terms))) }</div>
+            }
+            if !introduction.is_empty() {
+                <details class="definitions"><summary>{ t!("Introduction and definitions") }</summary>{ page.text(introduction) }</details>
+            }
+        </>
+    }
+}
+
+/// Turns the mentions of the terms that are `defined` right here into plain text.
+fn without_pop_ups(nodes: Vec<Node>, defined: &[&str]) -> Vec<Node> {
+    let plain = |node| match node {
+        Node::Element(Tag::Term(id), content) if defined.contains(&id) => content,
+        Node::Element(tag, content) => vec![Node::Element(tag, without_pop_ups(content, defined))],
+        other => vec![other],
+    };
+    nodes.into_iter().flat_map(plain).collect()
+}
+
+/// What is selected, and the button that submits it.
+fn point_task(page: &Page<'_>) -> Html {
+    let (view, runs) = (&page.context.view, &page.study.runs);
+    let is_event = view.selection().event.is_some();
+    let chosen = view
+        .ui
+        .selection
+        .current
+        .filter(|_| is_event && !runs.changed);
+    let text = match chosen {
+        Some(target) => view.target_label(target),
+        None if runs.changed => {
+            t!("You have changed the run. Undo that, or restart the step.").into()
+        }
+        None => {
+            t!("Play the run, then select the event in the diagram or in \"Event log\".").into()
+        }
+    };
+    let found = matches!(page.study.phase, Phase::Reached(_) | Phase::Explained(_));
+    html! {
+        <>
+            <p class="hint" hidden={found}>{ text }</p>
+            <button type="button" class="button strong" hidden={found} disabled={chosen.is_none() || runs.outcome.is_none()}
+                onclick={learn(page.context, CourseAction::SubmitEvent)}>{ t!("Check selection") }</button>
+        </>
+    }
+}
+
+/// How a goal is reached, its rules and its hint.
+fn goal_task(page: &Page<'_>, goal: &Goal, fixed_runs: usize) -> Html {
+    let how = match (goal.allows_faults(), goal.allows_settings()) {
+        _ if goal.is_lab() => {
+            t!("Edit the program, then test it. A run that fails opens on the stage.")
+        }
+        _ if goal.is_tested() => t!("Change the parameters in \"Settings\"."),
+        (true, true) => t!(
+            "Change parameters in \"Settings\" and inject faults in \"Faults\". Then play, or go to the end."
+        ),
+        (true, false) => t!(
+            "Select a node, link or message and press \"Actions…\", or open \"Faults\". Undo removes a \
+                fault. Then play, or go to the end."
+        ),
+        (false, true) => t!("Change parameters in \"Settings\". Then play, or go to the end."),
+        // The caption under the stage already says to press play.
+        (false, false) => "",
+    };
+    let max = goal.max_faults;
+    let max = max.map(|max| {
+        t!(
+            "This goal allows at most {most:one fault|# faults}.",
+            most = max
+        )
+    });
+    let (phase, runs) = (page.study.phase, &page.study.runs);
+    let waits = phase == Phase::Testing || runs.outcome.is_none() && runs.problem.is_none();
+    let reached = matches!(phase, Phase::Reached(_));
+    html! {
+        <>
+            <p class="hint" hidden={reached || how.is_empty()}>{ how }{ " " }{ max }</p>
+            if let Some(score) = &goal.score {
+                <p class="hint">{ t!("Stars depend on the number of {some}: the fewer, the better.", some = score.counts) }</p>
+            }
+            if !goal.hint.is_empty() {
+                <details class="goal-hint"><summary>{ t!("Show a hint") }</summary><p lang={page.lang()}>{ goal.hint.clone() }</p></details>
+            }
+            if goal.is_tested() {
+                <button type="button" class="button strong" hidden={reached} disabled={waits}
+                    data-needs-program={goal.is_lab().then_some("true")} onclick={learn(page.context, CourseAction::TestSetup)}>
+                    { if phase == Phase::Testing { t!("Testing…") } else { t!("Test it") } }
+                </button>
+            }
+            if goal.is_lab() && phase == Phase::Testing {
+                <p class="overall">
+                    <progress value={runs.tested.to_string()} max={(fixed_runs + goal.search_runs() as usize).to_string()} aria-label={t!("Progress")}></progress>
+                </p>
+            }
+            if goal.is_lab() && !reached { { saved_program(page) } }
+        </>
+    }
+}
+
+/// The button that opens the program in the result code, which may come from another device.
+fn saved_program(page: &Page<'_>) -> Option<Html> {
+    let run = page
+        .study
+        .progress
+        .steps
+        .get(&page.study.step()?.name)?
+        .run
+        .clone()?;
+    let act = page.context.act.clone();
+    let onclick = Callback::from(move |_| {
+        if let Ok((scenario, _)) = link::decode(&run) {
+            act.emit(Change::Revise(scenario.into()).into());
+        }
+    });
+    Some(html! {
+        <p><button type="button" class="button" {onclick}>{ t!("Open the submitted program") }</button></p>
+    })
+}

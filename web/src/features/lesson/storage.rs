@@ -1,0 +1,176 @@
+//! Stores learners' work in local storage: the current and the archived work of each curriculum.
+
+use crate::browser::{saving, window};
+use quorumscope_core::course::curriculum::Curriculum;
+use quorumscope_core::course::lesson::Task;
+use quorumscope_core::course::progress::Progress;
+use quorumscope_core::engine::base::json::parse;
+use quorumscope_model::study::tabs;
+use quorumscope_model::study::work::{Journal, Work};
+use serde_json::{Value, json};
+use std::cell::RefCell;
+use std::collections::BTreeMap;
+use web_sys::Storage;
+
+/// The storage key of the progress in the built-in course.
+const KEY: &str = "quorumscope.progress.v1";
+/// The key in session storage of the keyword and name that were confirmed in this tab.
+const CONFIRMED_KEY: &str = "quorumscope.assignment.v1";
+
+/// The storage key prefixes of current progress and journals.
+pub(super) const PREFIXES: &[&str] = &[KEY, "quorumscope.journal.v1"];
+
+thread_local! {
+    /// The stored work as this tab last read or wrote it, by key.
+    static LAST_SYNCED: RefCell<BTreeMap<String, Work>> = const { RefCell::new(BTreeMap::new()) };
+    /// The work that the browser refused to store, by key.
+    static UNSAVED: RefCell<BTreeMap<String, Work>> = const { RefCell::new(BTreeMap::new()) };
+}
+
+fn last_synced(key: &str) -> Work {
+    LAST_SYNCED
+        .with_borrow(|all| all.get(key).cloned())
+        .unwrap_or_default()
+}
+
+fn set_last_synced(key: &str, work: Work) {
+    LAST_SYNCED.with_borrow_mut(|all| all.insert(key.into(), work));
+}
+
+/// The storage key of the progress in a curriculum.
+pub(super) fn key(curriculum: &Curriculum) -> String {
+    match curriculum.is_built_in {
+        true => KEY.into(),
+        false => format!("{KEY}:{}", curriculum.id),
+    }
+}
+
+fn journal_key(key: &str) -> String {
+    key.replacen("progress", "journal", 1)
+}
+
+fn archive_key(key: &str) -> String {
+    key.replacen("progress", "set-aside", 1)
+}
+
+fn document(key: &str) -> Value {
+    let parsed = window::stored(key).and_then(|text| parse(&text).ok());
+    parsed.unwrap_or_default()
+}
+
+fn work(progress: &Value, journal: Value) -> Option<Work> {
+    Some(Work {
+        progress: Progress::from_value(progress).ok()?,
+        journal: serde_json::from_value(journal).unwrap_or_default(),
+    })
+}
+
+fn stored(key: &str) -> Option<Work> {
+    work(&document(key), document(&journal_key(key)))
+}
+
+/// Loads the saved progress. If there is none, starts afresh with the learner's name and assignment
+/// keyword from the built-in course.
+pub(super) fn load(key: &str) -> Work {
+    let unsaved = UNSAVED.with_borrow(|all| all.get(key).cloned());
+    saving::PROGRESS_IS_UNSAVED.set(unsaved.is_some());
+    if let Some(work) = unsaved {
+        return work;
+    }
+    let work = stored(key).unwrap_or_else(|| {
+        let Progress { who, course, .. } = stored(KEY).unwrap_or_default().progress;
+        let progress = Progress {
+            who,
+            course,
+            ..Progress::default()
+        };
+        let journal = Journal::default();
+        Work { progress, journal }
+    });
+    set_last_synced(key, work.clone());
+    work
+}
+
+/// Merges this tab's progress, `own`, with another tab's saved changes; `None` if there are none or
+/// they cannot be merged.
+pub(super) fn merged(curriculum: &Curriculum, own: &Work) -> Option<Work> {
+    let key = key(curriculum);
+    let base = last_synced(&key);
+    let stored = stored(&key).filter(|it| *it != base)?;
+    let is_text = |name: &str| {
+        let step = curriculum.step(name);
+        step.is_some_and(|it| matches!(it.task, Task::OwnWords))
+    };
+    let merged = tabs::merge(&base.progress, own, stored.clone(), is_text)?;
+    set_last_synced(&key, stored);
+    if saving::PROGRESS_IS_UNSAVED.get() {
+        save(&key, &own.progress, &merged.progress, &merged.journal);
+    }
+    Some(merged)
+}
+
+/// Saves the current work; `before` is the progress that it replaces.
+pub(super) fn save(key: &str, before: &Progress, progress: &Progress, journal: &Journal) {
+    let work = Work {
+        progress: progress.clone(),
+        journal: journal.clone(),
+    };
+    let is_saved =
+        archive_unmerged(key, before) && saving::write(key, &progress.to_value().to_string());
+    saving::PROGRESS_IS_UNSAVED.set(!is_saved);
+    if is_saved {
+        window::store(&journal_key(key), &json!(journal).to_string());
+        set_last_synced(key, stored(key).unwrap_or(work));
+        UNSAVED.with_borrow_mut(|all| all.remove(key));
+    } else {
+        UNSAVED.with_borrow_mut(|all| all.insert(key.into(), work));
+    }
+}
+
+/// Archives another tab's unmerged work, such as another student's; false if that fails.
+fn archive_unmerged(key: &str, before: &Progress) -> bool {
+    let is_other =
+        |it: &Work| !it.progress.steps.is_empty() && it.progress != last_synced(key).progress;
+    stored(key).filter(is_other).is_none_or(|other| {
+        let mut all = archived(key);
+        all.retain(|it| it.progress != *before && *it != other);
+        all.push(other);
+        save_archived(key, &all)
+    })
+}
+
+/// Loads the archived work.
+pub(super) fn archived(key: &str) -> Vec<Work> {
+    let all = document(&archive_key(key));
+    let all = all.as_array().into_iter().flatten();
+    all.filter_map(|it| work(&it["progress"], it["journal"].clone()))
+        .collect()
+}
+
+/// Saves the archived work; false if the storage is full or blocked.
+pub(super) fn save_archived(key: &str, all: &[Work]) -> bool {
+    let entry = |it: &Work| json!({ "progress": it.progress.to_value(), "journal": it.journal });
+    let text = all.iter().map(entry).collect::<Value>().to_string();
+    saving::write(&archive_key(key), &text)
+}
+
+fn session() -> Option<Storage> {
+    web_sys::window()?.session_storage().ok()?
+}
+
+fn identity(progress: &Progress) -> String {
+    format!("{}\n{}", progress.course, progress.who)
+}
+
+/// Remembers, until the tab is closed, that the learner has confirmed their name.
+pub(super) fn confirm(progress: &Progress) {
+    if let Some(session) = session() {
+        drop(session.set_item(CONFIRMED_KEY, &identity(progress)));
+    }
+}
+
+/// Whether the learner has confirmed their name. A new tab asks again, because another student may
+/// be at the computer.
+pub(super) fn is_confirmed(progress: &Progress) -> bool {
+    session().and_then(|it| it.get_item(CONFIRMED_KEY).ok()?) == Some(identity(progress))
+}

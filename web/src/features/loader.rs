@@ -1,0 +1,148 @@
+//! Loads the features of the table, and asks the loaded ones for their content.
+
+use super::{Feature, Id, Inset, Slot, TABLE};
+use crate::browser::{app, language, tasks, window};
+use crate::widgets::PageContext;
+use quorumscope_model::action::External;
+use quorumscope_model::state::Need;
+use std::cell::Cell;
+use std::pin::Pin;
+use yew::prelude::*;
+
+/// Declares [`Id`] and [`TABLE`], and makes each feature's `Entry` a split point of the wasm.
+macro_rules! table {
+    ($($name:ident: $fetch:expr, $catalogues:expr, [$($need:ident $(($argument:expr))?),*];)*) => {
+        pastey::paste! {
+            /// A feature's name.
+            #[derive(Clone, Copy, Debug, PartialEq, Eq)]
+            pub(crate) enum Id { $([<$name:camel>],)* }
+
+            /// The features, in the order of [`Id`].
+            pub(crate) static TABLE: &[loader::Row] = &[$(loader::Row {
+                id: Id::[<$name:camel>],
+                fetch: $fetch,
+                needs: &[$(quorumscope_model::state::Need::$need $(($argument))?),*],
+                catalogues: $catalogues,
+                download: || Box::pin(async { [<load_ $name>]().await.ok() }),
+            },)*];
+
+            $(
+                #[cfg(feature = "split")]
+                #[wasm_split_helpers::wasm_split($name, fallible)]
+                fn [<load_ $name>]() -> Result<&'static dyn Feature, wasm_split_helpers::SplitLoaderError> {
+                    Ok(&$name::Entry)
+                }
+                #[cfg(not(feature = "split"))]
+                async fn [<load_ $name>]() -> Result<&'static dyn Feature, ()> {
+                    Ok(&$name::Entry)
+                }
+            )*
+        }
+    };
+}
+pub(super) use table;
+
+/// A row of the table.
+pub(crate) struct Row {
+    pub(crate) id: Id,
+    pub(crate) fetch: Fetch,
+    /// The page needs the feature while one of these holds.
+    pub(crate) needs: &'static [Need],
+    pub(super) catalogues: &'static [&'static str],
+    pub(super) download: fn() -> Download,
+}
+
+type Download = Pin<Box<dyn Future<Output = Option<&'static dyn Feature>>>>;
+
+/// When a feature is fetched.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Fetch {
+    /// When it is needed, or earlier while a page that is not a frame is idle.
+    Ahead,
+    /// Only when it is needed.
+    OnDemand,
+}
+
+thread_local! {
+    static LOADED: Vec<Cell<Option<&'static dyn Feature>>> = vec![Cell::new(None); TABLE.len()];
+}
+
+/// A feature, if it has loaded.
+pub(crate) fn get(id: Id) -> Option<&'static dyn Feature> {
+    LOADED.with(|all| all[id as usize].get())
+}
+
+/// The features that have loaded, in the table's order.
+pub(crate) fn loaded() -> impl Iterator<Item = (Id, &'static dyn Feature)> {
+    TABLE.iter().filter_map(|row| Some((row.id, get(row.id)?)))
+}
+
+/// Loads a feature with its texts and its style, unless it has loaded; false if that fails.
+pub(crate) async fn load(id: Id) -> bool {
+    let row = &TABLE[id as usize];
+    // Texts whose translation does not load are shown in English.
+    for catalogue in row.catalogues {
+        language::load(catalogue).await;
+    }
+    let Some(feature) = (row.download)().await else {
+        return false;
+    };
+    if get(id).is_none() {
+        add_style(id, feature.style());
+        LOADED.with(|all| all[id as usize].set(Some(feature)));
+    }
+    true
+}
+
+/// Adds a style sheet at its place in the table, so that the cascade does not depend on the order
+/// of loading.
+fn add_style(id: Id, css: &str) -> Option<()> {
+    let document = window::document().filter(|_| !css.is_empty())?;
+    let name = |id: Id| format!("style-{}", id as usize);
+    let style = document.create_element("style").ok()?;
+    style.set_id(&name(id));
+    style.set_text_content(Some(css));
+    let next = TABLE[id as usize..]
+        .iter()
+        .find_map(|row| document.get_element_by_id(&name(row.id)));
+    let head = document.query_selector("head").ok()??;
+    head.insert_before(&style, next.as_deref()).ok().map(drop)
+}
+
+/// What the loaded features show in a slot.
+pub(crate) fn fill(slot: Slot, context: &PageContext) -> Html {
+    try_fill(slot, context).unwrap_or_default()
+}
+
+/// As [`fill`], but `None` if no feature fills the slot.
+pub(crate) fn try_fill(slot: Slot, context: &PageContext) -> Option<Html> {
+    // With keys, a feature that arrives does not remount the components of others.
+    let contents = loaded().filter_map(|(id, feature)| {
+        let content = feature.view(slot, context)?;
+        Some(html! { <key={id as usize}>{ content }</> })
+    });
+    let mut contents = contents.peekable();
+    contents.peek().is_some().then(|| contents.collect())
+}
+
+/// Renders an inset, if its feature has loaded.
+pub(crate) fn inset(inset: Inset<'_>) -> Option<Html> {
+    loaded().find_map(|(_, feature)| feature.inset(inset))
+}
+
+/// Loads the feature of a component's inset, and then renders the component again. Returns whether
+/// loading has failed.
+#[hook]
+pub(crate) fn use_feature(id: Id) -> bool {
+    let has_failed = use_state(|| false);
+    let setter = has_failed.setter();
+    use_effect_with(get(id).is_none(), move |is_missing| {
+        if *is_missing {
+            tasks::spawn(async move {
+                setter.set(!load(id).await);
+                app::send(External::FeaturesChanged);
+            });
+        }
+    });
+    *has_failed
+}

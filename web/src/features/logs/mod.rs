@@ -1,0 +1,240 @@
+//! The replica logs: a table of nodes by slots, with votes and conflicts.
+
+mod page;
+
+mod votes;
+
+use crate::features::{Feature, Slot};
+use crate::widgets::PageContext;
+use crate::widgets::{ROW_REM, icon_button};
+use page::{COLUMNS, Column, Disagreement, Page, TableCell, last_column, newest};
+use quorumscope_core::engine::model::protocol::NodeId;
+use quorumscope_core::engine::model::spec::Stage;
+use quorumscope_core::{t, text};
+use quorumscope_model::action::{Action, UiAction};
+use quorumscope_model::narration::narrator::cells::Terms;
+use quorumscope_model::run::present::Actor;
+use quorumscope_model::text::capital;
+use quorumscope_model::ui::BottomPanel;
+use quorumscope_model::ui::{Panel, Target};
+use yew::prelude::*;
+
+pub(super) struct Entry;
+
+impl Feature for Entry {
+    fn view(&self, slot: Slot, context: &PageContext) -> Option<Html> {
+        Some(match slot {
+            Slot::BottomBar if context.view.ui.bottom.panel.has(BottomPanel::Table) => {
+                pager(context)
+            }
+            Slot::Bottom => scroller(context),
+            _ => return None,
+        })
+    }
+}
+
+/// The table of replica logs.
+fn replica_logs(context: &PageContext) -> Html {
+    let page = Page::of(&context.view);
+    let space = |rows: usize| format!("height:{}rem", rows as f32 * ROW_REM);
+    let (before, after) = page.omitted_rows;
+    let many = before + after > 0;
+    html! {
+        <>
+            { violation_banner(&page) }
+            <table class={classes!("ledger", many.then_some("many"))}>
+                <thead><tr>
+                    <th scope="col"><span class="visually-hidden">{ capital(t(context.view.present.membership.serving().0)) }</span></th>
+                    { for page.columns.iter().map(|column| column_header(context, column)) }
+                </tr></thead>
+                <tbody>
+                    <tr key="before" aria-hidden="true" hidden={before == 0} style={space(before)}><td></td></tr>
+                    { for page.rows.iter().map(|row| table_row(context, &page, row)) }
+                    <tr key="after" aria-hidden="true" hidden={after == 0} style={space(after)}><td></td></tr>
+                </tbody>
+            </table>
+        </>
+    }
+}
+
+/// The first violation in the visible slots, above the table.
+fn violation_banner(page: &Page<'_>) -> Html {
+    let text = match page.violations.as_slice() {
+        [] => String::new(),
+        [first] => t!("{First}.", first),
+        [first, more @ ..] => t!(
+            "{First}, and {more} more like it.",
+            first,
+            more = more.len()
+        ),
+    };
+    html! { <p class="shout" hidden={text.is_empty()}>{ text }</p> }
+}
+
+/// The buttons that page through slots and sort the rows.
+fn pager(context: &PageContext) -> Html {
+    let view = &context.view;
+    let slot = view.present.spec.words.slot.unwrap_or(text!("slot"));
+    let (last, newest) = (last_column(view), newest(view));
+    let to = |last: u64| Action::Ui(UiAction::Column(Some(last)));
+    let earlier = to(last.saturating_sub(COLUMNS / 2));
+    let later = match last + COLUMNS / 2 {
+        later if later >= newest => Action::Ui(UiAction::Column(None)),
+        later => to(later),
+    };
+    let follows = view.ui.bottom.last_column.is_none() && last == newest;
+    html! {
+        <div class="zoom" role="group" aria-label={t!("Table columns, by {slot}", slot)}>
+            { icon_button("left", &t!("Earlier columns ({slot})", slot), last <= COLUMNS, context.on(earlier)) }
+            { icon_button("right", &t!("Later columns ({slot})", slot), last >= newest, context.on(later)) }
+            <button type="button" class="button bare" aria-pressed={follows.to_string()} onclick={context.on(UiAction::Column(None))}>{ t!("Newest") }</button>
+            <button type="button" class="button bare" aria-pressed={view.ui.bottom.sort_by_lag.to_string()} title={t!("Sort by lag, largest first")}
+                onclick={context.on(UiAction::SortByLag(!view.ui.bottom.sort_by_lag))}>{ t!("Slowest first") }</button>
+        </div>
+    }
+}
+
+fn column_header(context: &PageContext, column: &Column) -> Html {
+    let highlighted = context.view.focus.sequence == Some(column.slot);
+    let (class, text) = match column.disagreement {
+        Disagreement::None => ("", ""),
+        Disagreement::Proposals => ("differs", Terms::of(context.view.present.spec).difference()),
+        Disagreement::Conflict => ("clash", t!("CONFLICT")),
+    };
+    let name = column.name.as_deref();
+    let name = name.map_or_else(|| format!("#{}", column.slot), |name| t(name).into());
+    html! {
+        <th key={column.slot.to_string()} scope="col" class={classes!(class, highlighted.then_some("lit"))}>
+            { name }<b hidden={text.is_empty()}>{ format!(" {text}") }</b>
+        </th>
+    }
+}
+
+fn table_row(context: &PageContext, page: &Page, row: &page::Row<'_>) -> Html {
+    let focus = context.view.focus;
+    let id = row.actor.id;
+    let highlighted = focus.node == Some(id);
+    let cells = page.columns.iter().map(|column| {
+        let cell = row.get(column.slot);
+        html! { <td key={column.slot.to_string()} class={(focus.sequence == Some(column.slot)).then_some("lit")}>{ cell.map(|place| cell_button(context, row.actor, column, place)).unwrap_or_else(empty_cell) }</td> }
+    });
+    let select = Action::Ui(UiAction::Select(Some(Target::Node(id))));
+    html! {
+        <tr key={id.0.to_string()} class={highlighted.then_some("lit")}>
+            <th scope="row">
+                <button type="button" class="cell" data-node={id.to_string()} onclick={context.on(select)}>{ context.view.short_name(id) }<small>{ &row.state }</small></button>
+            </th>
+            { for cells }
+        </tr>
+    }
+}
+
+fn empty_cell() -> Html {
+    html! { <span class="visually-hidden">{ t!("nothing") }</span> }
+}
+
+/// The cell of one node and slot.
+fn cell_button(context: &PageContext, actor: &Actor, column: &Column, cell: &TableCell) -> Html {
+    let view = &context.view;
+    let target = Target::Cell(actor.id, column.slot);
+    let act = context.act.clone();
+    let onclick = Callback::from(move |_: MouseEvent| {
+        act.emit(Action::Ui(UiAction::Select(Some(target))));
+        act.emit(Action::Ui(UiAction::OpenPanel(Panel::Inspect)));
+    });
+    let honest = actor.status.honest || view.ui.selection.viewpoint.is_some();
+    let honest = honest && !view.ui.mode.hides_faults;
+    let conflict_class = match column.disagreement {
+        Disagreement::Conflict if honest && cell.is_decided() => Some("clash"),
+        Disagreement::Proposals if honest => Some("differs"),
+        _ => None,
+    };
+    let terms = Terms::of(view.present.spec);
+    let stage = terms.stage(cell.stage, &cell.value).unwrap_or_default();
+    let kind = stage_class(cell, view.present.spec.stages);
+    let chosen = view.ui.selection.current == Some(target);
+    let highlighted = is_focused(context, actor.id, column.slot).then_some("lit");
+    html! {
+        <button type="button" class={classes!("cell", kind, conflict_class, highlighted)} aria-pressed={chosen.to_string()} title={describe_votes(cell, terms)} {onclick}>
+            <span class="value">{ votes::digest_mark(column, cell.digest) }{ &cell.value }<small>{ stage }</small></span>
+            { for cell.votes.iter().map(|(name, votes)| votes::row(terms, name, votes, column)) }
+            <span class="visually-hidden">{ format!(" {}", describe_votes(cell, terms)) }</span>
+        </button>
+    }
+}
+
+/// The CSS class for how far a cell's log entry has progressed (its `Stage`, such as prepared or
+/// committed).
+fn stage_class(cell: &TableCell, stages: &[Stage]) -> &'static str {
+    let Some(stage) = cell.stage else {
+        return "";
+    };
+    match stages.iter().position(|known| known == stage) {
+        Some(at) if at + 1 == stages.len() => "finished",
+        _ if stage.firm => "firm",
+        Some(0) => "",
+        _ => "open",
+    }
+}
+
+/// Whether the focus is on this node and slot.
+fn is_focused(context: &PageContext, node: NodeId, slot: u64) -> bool {
+    let focus = context.view.focus;
+    focus.node == Some(node) && focus.sequence == Some(slot)
+}
+
+/// Describes a cell's votes: the count of each kind, and how many are for another value.
+fn describe_votes(cell: &TableCell, terms: Terms) -> String {
+    let row = |(name, votes): &(&'static str, page::Votes)| {
+        let against = votes
+            .iter()
+            .filter(|(_, digest)| Some(*digest) != cell.digest);
+        let (count, name) = (votes.len(), terms.kind(name));
+        match against.count() {
+            _ if !terms.has_votes() => format!("{}: {count}", t(name)),
+            against if against == 0 || cell.digest.is_none() => {
+                t!("{count} {kind} {count:vote|votes}", count, kind = name)
+            }
+            against if against == count => t!(
+                "{count} {kind} {count:vote|votes} for a different value",
+                count,
+                kind = name
+            ),
+            against => t!(
+                "{count} {kind} {count:vote|votes}, {against} of them for a different value",
+                count,
+                kind = name,
+                against
+            ),
+        }
+    };
+    let rows: Vec<String> = cell.votes.iter().map(row).collect();
+    rows.join("; ")
+}
+
+/// The region in which the table scrolls.
+fn scroller(context: &PageContext) -> Html {
+    let is_open = context.view.ui.bottom.panel.has(BottomPanel::Table);
+    let mut panels = context.view.bottom_panels().into_iter();
+    let title = panels.find_map(|(panel, title)| (panel == BottomPanel::Table).then(|| t(title)));
+    html! {
+        <div class="scroll" tabindex="0" role="region" aria-label={title} onscroll={on_logs_scroll(context)} hidden={!is_open}>
+            if is_open { { replica_logs(context) } }
+        </div>
+    }
+}
+
+/// Updates the first visible row when the replica logs scroll.
+fn on_logs_scroll(context: &PageContext) -> Callback<Event> {
+    let (act, shown) = (context.act.clone(), context.view.ui.bottom.first_row);
+    let row_height = ROW_REM * 16.0 * context.view.ui.viewport.text_scale;
+    Callback::from(move |event: Event| {
+        let top = event
+            .target_unchecked_into::<web_sys::Element>()
+            .scroll_top();
+        let row = (top as f32 / row_height) as usize;
+        if row != shown {
+            act.emit(UiAction::Row(row).into());
+        }
+    })
+}

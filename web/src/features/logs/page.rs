@@ -1,0 +1,303 @@
+//! The data of the replica log table: visible nodes, slots and cells.
+
+use quorumscope_core::engine::model::protocol::{Cell, NodeId, value_name};
+use quorumscope_core::engine::model::spec::Stage;
+use quorumscope_core::t;
+use quorumscope_model::narration::narrator::cells::{self, Terms};
+use quorumscope_model::run::present::Actor;
+use quorumscope_model::view::View;
+
+/// How many slots are shown at once.
+pub(super) const COLUMNS: u64 = 12;
+/// Up to this many nodes, every row is rendered.
+const MAX_UNWINDOWED_ROWS: usize = 16;
+/// The number of rows rendered around the viewport in a larger cluster.
+const WINDOW_ROWS: usize = 18;
+
+/// Who voted, and for which digest.
+pub(super) type Votes = Vec<(NodeId, u64)>;
+
+/// The visible part of the table.
+pub(super) struct Page<'a> {
+    pub(super) columns: Vec<Column>,
+    pub(super) rows: Vec<Row<'a>>,
+    /// The number of rows omitted above and below the rendered ones.
+    pub(super) omitted_rows: (usize, usize),
+    /// Descriptions of the violations in visible slots.
+    pub(super) violations: Vec<String>,
+}
+
+/// One slot.
+pub(super) struct Column {
+    pub(super) slot: u64,
+    /// The slot's name, if it has one.
+    pub(super) name: Option<String>,
+    /// All digests that anybody accepted or voted for there, in the order of nodes.
+    pub(super) digests: Vec<u64>,
+    pub(super) disagreement: Disagreement,
+}
+
+/// Whether honest nodes differ about a slot.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum Disagreement {
+    /// They agree.
+    None,
+    /// They accepted different proposals; nothing is decided by that.
+    Proposals,
+    /// They have decided different values.
+    Conflict,
+}
+
+/// One node, and what it has at each slot.
+pub(super) struct Row<'a> {
+    pub(super) actor: &'a Actor,
+    /// The node's status label; may be empty.
+    pub(super) state: String,
+    cells: Vec<(u64, TableCell)>,
+}
+
+/// One cell of the table.
+pub(super) struct TableCell {
+    /// How far the slot has progressed at this node, such as prepared or committed; `None` until
+    /// the node accepts a value.
+    pub(super) stage: Option<&'static Stage>,
+    pub(super) name: Option<String>,
+    pub(super) value: String,
+    pub(super) digest: Option<u64>,
+    pub(super) votes: Vec<(&'static str, Votes)>,
+}
+
+impl TableCell {
+    /// Whether the node has decided the value.
+    pub(super) fn is_decided(&self) -> bool {
+        self.stage.is_some_and(|stage| stage.firm)
+    }
+}
+
+impl Row<'_> {
+    pub(super) fn get(&self, slot: u64) -> Option<&TableCell> {
+        let found = self.cells.iter().find(|(at, _)| *at == slot);
+        found.map(|(_, cell)| cell)
+    }
+
+    fn set(&mut self, slot: u64, cell: TableCell) {
+        self.cells.retain(|(at, _)| *at != slot);
+        self.cells.push((slot, cell));
+    }
+}
+
+impl<'a> Page<'a> {
+    pub(super) fn of(view: &'a View) -> Self {
+        let servers = &sorted_servers(view);
+        let last = last_column(view);
+        let first = last.saturating_sub(COLUMNS - 1).max(1);
+        let (top, shown) = visible_rows(servers, view.ui.bottom.first_row);
+        let rows = shown
+            .iter()
+            .map(|&(lag, actor)| row(view, actor, lag, (first, last)));
+        let rows: Vec<Row<'a>> = rows.collect();
+        let broken = violations(view, first, last);
+        let conflict = |slot| broken.iter().any(|(at, _)| *at == slot);
+        let columns = (first..=last).map(|slot| {
+            let mut column = column(&rows, slot, Terms::of(view.present.spec));
+            if conflict(slot) {
+                column.disagreement = Disagreement::Conflict;
+            }
+            column
+        });
+        Self {
+            columns: columns.collect(),
+            omitted_rows: (top, servers.len() - top - rows.len()),
+            violations: broken.into_iter().map(|(_, text)| text).collect(),
+            rows,
+        }
+    }
+}
+
+/// The servers with their lag, in row order.
+fn sorted_servers(view: &View) -> Vec<(u64, &Actor)> {
+    let servers = &view.present.actors[..view.present.servers()];
+    let mut lags = view.present.lags();
+    lags.resize(servers.len(), 0);
+    let mut all: Vec<(u64, &Actor)> = lags.into_iter().zip(servers).collect();
+    if view.ui.bottom.sort_by_lag && view.ui.selection.viewpoint.is_none() {
+        all.sort_by_key(|(lag, _)| std::cmp::Reverse(*lag));
+    }
+    all
+}
+
+/// The index of the first rendered row, and the rendered rows.
+fn visible_rows<T>(servers: &[T], row: usize) -> (usize, &[T]) {
+    if servers.len() <= MAX_UNWINDOWED_ROWS {
+        return (0, servers);
+    }
+    let top = row
+        .saturating_sub(2)
+        .min(servers.len().saturating_sub(WINDOW_ROWS));
+    let end = (top + WINDOW_ROWS).min(servers.len());
+    (top, &servers[top..end])
+}
+
+/// The violations between nodes in these slots, including nodes whose rows are not rendered.
+fn violations(view: &View, first: u64, last: u64) -> Vec<(u64, String)> {
+    if view.ui.selection.viewpoint.is_some() {
+        return Vec::new();
+    }
+    let properties = view.present.properties.iter();
+    let witnesses = properties.flat_map(|property| &property.witnesses);
+    let between = witnesses.filter(|witness| witness.nodes.len() > 1);
+    let mut found: Vec<(u64, String)> = between
+        .filter(|witness| (first..=last).contains(&witness.sequence))
+        .map(|witness| {
+            (
+                witness.sequence,
+                view.operations(|names| names.witness(witness)),
+            )
+        })
+        .collect();
+    found.sort();
+    found
+}
+
+/// The highest slot that any server has reached, and at least 4.
+pub(super) fn newest(view: &View) -> u64 {
+    let servers = view.present.actors.iter().filter(|actor| !actor.client);
+    let summaries = servers.map(|actor| actor.summary);
+    let newest = summaries
+        .map(|summary| summary.slot.max(summary.done + 1))
+        .max();
+    newest.unwrap_or(1).max(4)
+}
+
+/// The last visible slot: the one paged to, one that keeps the selection visible, or the newest.
+pub(super) fn last_column(view: &View) -> u64 {
+    let newest = newest(view);
+    let first = newest.saturating_sub(COLUMNS - 1);
+    let selected = view.focus.sequence.filter(|slot| *slot < first);
+    let wanted = view
+        .ui
+        .bottom
+        .last_column
+        .or(selected.map(|slot| slot + COLUMNS / 2));
+    wanted.unwrap_or(newest).clamp(COLUMNS.min(newest), newest)
+}
+
+fn row<'a>(view: &View, actor: &'a Actor, lag: u64, (first, last): (u64, u64)) -> Row<'a> {
+    let mut row = Row {
+        actor,
+        state: String::new(),
+        cells: Vec::new(),
+    };
+    if view
+        .ui
+        .selection
+        .viewpoint
+        .is_some_and(|node| node != actor.id)
+    {
+        row.state = t!("not seen").into();
+        return row;
+    }
+    row.state = state(view, actor, lag);
+    let spec = view.present.spec;
+    view.reader.event_log(|event_log| {
+        let executed = event_log.executed.get(actor.id.index());
+        let executed = executed.map_or(&[] as &[_], Vec::as_slice);
+        let so_far = executed.partition_point(|entry| entry.at <= view.present.now);
+        let shown = executed[..so_far].iter().rev();
+        for entry in shown.take_while(|entry| entry.sequence >= first) {
+            // A slot re-executed after state loss appears twice; the newest entry wins.
+            if entry.sequence <= last && row.get(entry.sequence).is_none() {
+                let place = TableCell {
+                    stage: spec.stages.last(),
+                    name: None,
+                    value: view.operations(|names| cells::value(names, &value_name(&entry.ops))),
+                    digest: Some(entry.digest),
+                    votes: Vec::new(),
+                };
+                row.set(entry.sequence, place);
+            }
+        }
+    });
+    for cell in view.reader.node_details(actor.id).log {
+        if (first..=last).contains(&cell.slot) {
+            row.set(cell.slot, table_cell(view, cell));
+        }
+    }
+    row
+}
+
+/// A node's status label: its round, fault and lag.
+fn state(view: &View, actor: &Actor, lag: u64) -> String {
+    let condition = actor.status;
+    let byzantine = !condition.honest && view.ui.selection.viewpoint.is_none();
+    let fault = match () {
+        () if !condition.up => t!("crashed"),
+        () if byzantine => t!("Byzantine"),
+        () if condition.stale => t!("stale"),
+        () if actor.summary.behind && lag == 0 => t!("behind"),
+        () => "",
+    };
+    let round = Terms::of(view.present.spec).round();
+    let at = round.map(|round| format!("{} {}", t(round), actor.summary.round));
+    let at = at.unwrap_or_default();
+    let lag = match lag {
+        0 => String::new(),
+        lag => t!("{lag} behind", lag),
+    };
+    let parts = [at.as_str(), fault, lag.as_str()];
+    let parts: Vec<&str> = parts.into_iter().filter(|word| !word.is_empty()).collect();
+    parts.join(" · ")
+}
+
+fn table_cell(view: &View, cell: Cell) -> TableCell {
+    let spec = view.present.spec;
+    let (stage, name) = (spec.stage(&cell), cells::name(spec, &cell));
+    let digest = Terms::of(spec).identity(&cell);
+    let value = cell.value.as_deref();
+    let value = value.map(|value| view.operations(|names| cells::value(names, value)));
+    let votes = cell.votes.into_iter();
+    TableCell {
+        stage,
+        name,
+        value: value.unwrap_or_else(|| "…".into()),
+        digest,
+        votes: votes.filter(|(_, votes)| !votes.is_empty()).collect(),
+    }
+}
+
+fn column(rows: &[Row<'_>], slot: u64, terms: Terms) -> Column {
+    let mut digests: Vec<u64> = Vec::new();
+    let mut note = |digest: u64| {
+        if !digests.contains(&digest) {
+            digests.push(digest);
+        }
+    };
+    let (mut decided, mut accepted) = (Vec::new(), Vec::new());
+    for (row, cell) in rows.iter().filter_map(|row| Some((row, row.get(slot)?))) {
+        let Some(digest) = cell.digest else { continue };
+        note(digest);
+        if row.actor.status.honest {
+            accepted.push(digest);
+            if cell.is_decided() {
+                decided.push(digest);
+            }
+        }
+    }
+    for cell in rows.iter().filter_map(|row| row.get(slot)) {
+        let votes = cell.votes.iter().flat_map(|(_, votes)| votes);
+        votes.for_each(|(_, digest)| note(*digest));
+    }
+    let differ = |digests: &[u64]| digests.iter().any(|digest| *digest != digests[0]);
+    let disagreement = match () {
+        () if terms.has_log() && differ(&decided) => Disagreement::Conflict,
+        () if differ(&accepted) => Disagreement::Proposals,
+        () => Disagreement::None,
+    };
+    let mut cells = rows.iter().filter_map(|row| row.get(slot));
+    Column {
+        slot,
+        name: cells.find_map(|cell| cell.name.clone()),
+        digests,
+        disagreement,
+    }
+}

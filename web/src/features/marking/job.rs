@@ -1,0 +1,172 @@
+//! Reads and marks submissions in time slices, to keep the page responsive.
+
+use super::ids::Ids;
+use super::lessons;
+use super::report::Report;
+use super::sources::{Source, SourceContents};
+use crate::browser::window::{Deadline, deadline, document};
+use crate::browser::{files, parts};
+use quorumscope_core::course::code::Marker;
+use quorumscope_core::course::curriculum::Curriculum;
+use quorumscope_core::course::gradebook::{Gradebook, Marking};
+use quorumscope_core::course::intake::{Content, Submission};
+use quorumscope_core::course::lesson::{Evaluation, Step, Task};
+use quorumscope_core::engine::text::language::Translator;
+use quorumscope_core::export::link::missing_systems;
+use quorumscope_model::study::OwnLessons;
+use std::collections::BTreeSet;
+use std::rc::Rc;
+
+/// The length of a slice, in milliseconds.
+pub(super) const SLICE_MS: f64 = 40.0;
+/// The slice length in a hidden tab, where browsers throttle each pause to a second.
+const HIDDEN_SLICE_MS: f64 = 2000.0;
+
+/// The inputs of a marking job.
+pub(super) struct Job {
+    pub(super) sources: Vec<Rc<Source>>,
+    pub(super) pasted: String,
+    pub(super) id_column: Option<String>,
+    pub(super) keyword: Option<String>,
+    pub(super) own: Option<Rc<OwnLessons>>,
+}
+
+/// A job's progress, as (done, total).
+#[derive(Clone, Copy)]
+pub(super) enum Stage {
+    Reading(usize, usize),
+    Marking(usize, usize),
+}
+
+/// Divides a job into slices.
+pub(super) struct TimeSlicer<'a> {
+    slice: Deadline,
+    on_progress: &'a dyn Fn(Stage) -> bool,
+}
+
+impl TimeSlicer<'_> {
+    /// Reports the stage and pauses if the slice is over; `None` if the job was cancelled.
+    pub(super) async fn maybe_yield(&mut self, stage: Stage) -> Option<()> {
+        if self.slice.passed() {
+            (self.on_progress)(stage).then_some(())?;
+            files::pause().await;
+            self.slice = deadline(match document().is_some_and(|it| it.hidden()) {
+                true => HIDDEN_SLICE_MS,
+                false => SLICE_MS,
+            });
+        }
+        Some(())
+    }
+}
+
+/// Runs `work` in English, because downloads must not depend on the page's language.
+pub(super) fn in_english<T>(work: impl FnOnce() -> T) -> T {
+    let mut english = Translator::ENGLISH;
+    english.with(work)
+}
+
+impl Job {
+    /// Grades all submissions. Returns `None` if `on_progress` cancels by returning false, or a
+    /// system fails to load.
+    pub(super) async fn run(self, on_progress: &dyn Fn(Stage) -> bool) -> Option<Report> {
+        let slice = deadline(0.0);
+        let mut slicer = TimeSlicer { slice, on_progress };
+        let mut all = Vec::new();
+        for (index, source) in self.sources.iter().enumerate() {
+            all.push(
+                source
+                    .read(&mut slicer, (index, self.sources.len()))
+                    .await?,
+            );
+        }
+        let pasted = SourceContents::pasted(&self.pasted);
+        all.push(&pasted);
+
+        let files: Vec<_> = all.iter().filter_map(|it| it.lesson.as_ref()).collect();
+        let mut bundles = Vec::from_iter(self.own.as_ref().map(|own| own.bundle.clone()));
+        bundles.extend(lessons::assemble(&files));
+        let (courses, _) = in_english(|| lessons::open(&bundles));
+        let mut submissions: Vec<_> = all.iter().flat_map(|it| it.submissions.clone()).collect();
+        let ids = Ids::apply(&mut submissions, self.id_column.as_deref());
+        let book = self.mark(&courses, submissions, &mut slicer).await?;
+
+        let (courses, mut problems) = lessons::open(&bundles);
+        problems.extend(all.iter().flat_map(|it| &it.problems).cloned());
+        Some(Report::new(book, &courses, problems, ids))
+    }
+
+    async fn mark(
+        &self,
+        courses: &[Curriculum],
+        submissions: Vec<Submission>,
+        slicer: &mut TimeSlicer<'_>,
+    ) -> Option<Gradebook> {
+        let mut marking = Marking::new(courses, self.keyword.as_deref());
+        let mut systems = Systems::default();
+        for course in courses {
+            systems.steps.add(course);
+        }
+        let all = submissions.len();
+        // Report the new stage at once: the first submission may wait for a download.
+        slicer.slice = deadline(0.0);
+        for (done, submission) in submissions.into_iter().enumerate() {
+            slicer.maybe_yield(Stage::Marking(done, all)).await?;
+            systems.load(&submission).await.then_some(())?;
+            let mut goes_on = true;
+            let drive = async |evaluation: &mut Evaluation| {
+                while goes_on && evaluation.result().is_none() {
+                    evaluation.go_on(&mut || !slicer.slice.passed());
+                    goes_on = slicer
+                        .maybe_yield(Stage::Marking(done, all))
+                        .await
+                        .is_some();
+                }
+            };
+            marking.test_programs(&submission, drive).await;
+            goes_on.then_some(())?;
+            in_english(|| marking.add(submission));
+        }
+        slicer.slice = deadline(0.0);
+        slicer.maybe_yield(Stage::Marking(all, all)).await?;
+        Some(in_english(|| marking.finish()))
+    }
+}
+
+/// Loads the systems that submitted runs need. A replay without its system would be graded as
+/// failed.
+#[derive(Default)]
+struct Systems {
+    steps: Marker,
+    /// The steps whose own systems are loaded.
+    ready: BTreeSet<String>,
+}
+
+impl Systems {
+    /// Loads all that a submission needs; false if something does not load.
+    async fn load(&mut self, submission: &Submission) -> bool {
+        let Content::Code(progress, _) = &submission.content else {
+            return true;
+        };
+        for (name, record) in progress.steps.iter() {
+            let step = self.steps.step(name);
+            // The key to a number or a selection comes from the step's run.
+            let needs_run = |step: &Rc<Step>| {
+                matches!(step.task, Task::Number(_) | Task::Point(_))
+                    || step.varies
+                    || record.run.is_some()
+            };
+            let Some(step) = step.filter(needs_run) else {
+                continue;
+            };
+            if self.ready.insert(name.clone()) && !parts::fetch_for(&step).await {
+                return false;
+            }
+            if let Some(run) = &record.run
+                && !parts::fetch_all(missing_systems(&format!("#s={run}"))).await
+            {
+                return false;
+            }
+        }
+        true
+    }
+}

@@ -1,0 +1,286 @@
+//! The grading dialog: reads students' submissions, and shows their marks to the instructor.
+
+mod dialog;
+mod form;
+mod ids;
+mod job;
+mod lessons;
+mod report;
+mod results;
+mod sources;
+mod steps;
+mod table;
+
+use crate::browser::folders::FileSource;
+use crate::browser::window::document;
+use crate::features::{Feature, Slot};
+use crate::widgets::PageContext;
+use job::{Job, Stage};
+use quorumscope_core::course::gradebook::Lms;
+use quorumscope_core::course::intake::Column;
+use quorumscope_model::study::{OwnLessons, Shared};
+use quorumscope_model::ui::Dialog;
+use report::Report;
+use sources::Source;
+use std::cell::Cell;
+use std::rc::Rc;
+use wasm_bindgen::JsCast;
+use web_sys::{
+    ClipboardEvent, DataTransfer, Element, HtmlElement, HtmlInputElement, HtmlTextAreaElement,
+};
+use yew::prelude::*;
+
+pub(super) struct Entry;
+
+impl Feature for Entry {
+    fn view(&self, slot: Slot, context: &PageContext) -> Option<Html> {
+        (slot == Slot::Dialogs).then(|| html! { <dialog::CheckerDialog ..context.clone() /> })
+    }
+}
+
+/// The contents of the checker's dialog. Reference it only from its wasm split point, so that it
+/// stays lazily loaded.
+fn checker(context: &PageContext) -> Html {
+    let ui = &context.view.ui;
+    let own = ui.study.as_ref().and_then(|study| study.own.clone());
+    html! { <Checker {own} open={ui.dialogs.open == Some(Dialog::Checker)} /> }
+}
+
+#[derive(PartialEq, Properties)]
+struct Props {
+    /// The instructor's lessons that are open in the page.
+    own: Option<Rc<OwnLessons>>,
+    open: bool,
+}
+
+#[derive(Default)]
+struct Checker {
+    sources: Vec<Rc<Source>>,
+    /// The instructor's lessons that `state` was computed with, and their title.
+    own: Option<(Rc<OwnLessons>, String)>,
+    state: State,
+    /// The gradebook's export format, if the instructor has chosen one.
+    lms: Option<Lms>,
+    /// The column that identifies the students, if the instructor has chosen one.
+    id_column: Option<String>,
+    /// The candidate student ID columns; kept visible while the next grading job runs.
+    id_columns: Vec<Column>,
+    /// The current job's number; incrementing it cancels the running job.
+    generation: Rc<Cell<u32>>,
+    is_drop_target: bool,
+    /// Whether the marks are to be scrolled to when they are ready.
+    scroll_pending: bool,
+    pasted: NodeRef,
+    keyword: NodeRef,
+}
+
+#[derive(Default)]
+enum State {
+    #[default]
+    Empty,
+    Working(Stage),
+    Cancelled,
+    /// A system that a run needs could not be loaded.
+    Failed,
+    Done(Shared<Report>),
+}
+
+enum Message {
+    Add(Vec<FileSource>),
+    /// Adds text to the field for pasted codes.
+    Paste(String),
+    Remove(usize),
+    RemoveAll,
+    Check,
+    Cancel,
+    /// The state that the job with this number has reached.
+    Reached(u32, State),
+    Choose(Lms),
+    IdentifyBy(String),
+    Drag(bool),
+}
+
+impl Component for Checker {
+    type Message = Message;
+    type Properties = Props;
+
+    fn create(ctx: &Context<Self>) -> Self {
+        Self {
+            own: ctx.props().own.clone().map(lessons::titled),
+            ..Self::default()
+        }
+    }
+
+    fn changed(&mut self, ctx: &Context<Self>, _: &Props) -> bool {
+        let Props { own, open } = ctx.props();
+        if *open && own.as_ref() != self.own.as_ref().map(|(own, _)| own) {
+            self.own = own.clone().map(lessons::titled);
+            self.start(ctx);
+        }
+        true
+    }
+
+    fn update(&mut self, ctx: &Context<Self>, message: Message) -> bool {
+        self.scroll_pending |= matches!(
+            message,
+            Message::Add(_) | Message::Paste(_) | Message::Check
+        );
+        match message {
+            Message::Add(chosen) => {
+                self.sources.extend(chosen.into_iter().map(Source::new));
+                self.start(ctx);
+            }
+            Message::Paste(text) => {
+                if let Some(area) = self.pasted.cast::<HtmlTextAreaElement>() {
+                    area.set_value(format!("{}\n{text}", area.value()).trim_start());
+                }
+                self.start(ctx);
+            }
+            Message::Remove(index) => {
+                if index < self.sources.len() {
+                    self.sources.remove(index);
+                }
+                self.start(ctx);
+            }
+            Message::RemoveAll => {
+                self.sources.clear();
+                self.start(ctx);
+            }
+            Message::Check => self.start(ctx),
+            Message::Cancel => {
+                self.generation.set(self.generation.get() + 1);
+                self.state = State::Cancelled;
+            }
+            Message::Reached(generation, _) if generation != self.generation.get() => return false,
+            Message::Reached(_, state) => {
+                if let State::Done(report) = &state {
+                    self.id_columns.clone_from(&report.ids.columns);
+                    self.id_column.clone_from(&report.ids.chosen);
+                }
+                self.state = state;
+            }
+            Message::IdentifyBy(column) => {
+                self.id_column = Some(column);
+                self.start(ctx);
+            }
+            Message::Choose(lms) => self.lms = Some(lms),
+            Message::Drag(over) => {
+                return std::mem::replace(&mut self.is_drop_target, over) != over;
+            }
+        }
+        true
+    }
+
+    fn view(&self, ctx: &Context<Self>) -> Html {
+        let link = ctx.link();
+        let ondragover = link.callback(|_| Message::Drag(true));
+        let ondragleave = link.callback(|_| Message::Drag(false));
+        let ondrop = link.batch_callback(|event: DragEvent| {
+            let mut messages = vec![Message::Drag(false)];
+            messages.extend(receive(&event, event.data_transfer()));
+            messages
+        });
+        let onpaste = link.batch_callback(|event: Event| {
+            let data = event.dyn_ref().and_then(ClipboardEvent::clipboard_data);
+            receive(&event, data)
+        });
+        html! {
+            <div class={classes!("checker-body", self.is_drop_target.then_some("target"))} tabindex="-1" {ondragover} {ondragleave} {ondrop} {onpaste}>
+                { form::form(self, link) }
+                { results::results(self, link) }
+            </div>
+        }
+    }
+
+    fn rendered(&mut self, ctx: &Context<Self>, _: bool) {
+        if ctx.props().open {
+            keep_focus();
+        }
+        if !matches!(self.state, State::Working(_)) && std::mem::take(&mut self.scroll_pending) {
+            scroll_to_marks();
+        }
+    }
+
+    fn destroy(&mut self, _: &Context<Self>) {
+        self.generation.set(self.generation.get() + 1);
+    }
+}
+
+impl Checker {
+    /// Cancels any running job, and starts grading with the form's current inputs.
+    fn start(&mut self, ctx: &Context<Self>) {
+        self.generation.set(self.generation.get() + 1);
+        let pasted = self.pasted.cast::<HtmlTextAreaElement>();
+        let pasted = pasted.map(|area| area.value()).unwrap_or_default();
+        if self.sources.is_empty() && pasted.trim().is_empty() {
+            self.state = State::Empty;
+            (self.id_column, self.id_columns) = (None, Vec::new());
+            return;
+        }
+        self.state = State::Working(Stage::Reading(0, 1));
+        let keyword = self.keyword.cast::<HtmlInputElement>().map(|it| it.value());
+        let job = Job {
+            sources: self.sources.clone(),
+            pasted,
+            id_column: self.id_column.clone(),
+            keyword: keyword.filter(|keyword| !keyword.trim().is_empty()),
+            own: self.own.as_ref().map(|(own, _)| Rc::clone(own)),
+        };
+        let (generation, this, link) = (
+            Rc::clone(&self.generation),
+            self.generation.get(),
+            ctx.link().clone(),
+        );
+        ctx.link().send_future(async move {
+            let on_progress = |stage| {
+                link.send_message(Message::Reached(this, State::Working(stage)));
+                generation.get() == this
+            };
+            let report = job.run(&on_progress).await.map(Shared::new);
+            Message::Reached(this, report.map_or(State::Failed, State::Done))
+        });
+    }
+}
+
+/// Takes the files or text of a drop or paste, and stops the page-wide handler from importing them
+/// as a run.
+fn receive(event: &Event, data: Option<DataTransfer>) -> Option<Message> {
+    event.stop_propagation();
+    let data = data?;
+    let (chosen, text) = (
+        FileSource::from_transfer(&data),
+        data.get_data("text").ok()?,
+    );
+    let has = |kind: &str| data.types().includes(&kind.into(), 0);
+    // A spreadsheet copies a picture of its cells along with their text.
+    if !chosen.is_empty() && (text.is_empty() || !has("text/html")) {
+        event.prevent_default();
+        return Some(Message::Add(chosen));
+    }
+    let target = event.target_dyn_into::<Element>()?;
+    if target.matches("textarea, input[type=text], input[type=search]") == Ok(true) {
+        return None;
+    }
+    event.prevent_default();
+    Some(Message::Paste(text))
+}
+
+/// Focuses the dialog's body, which handles pastes, if the focus is on the heading or was lost with
+/// a removed button.
+fn keep_focus() -> Option<()> {
+    let document = document()?;
+    let active = document.active_element()?;
+    if active.matches("body, #checker-heading").ok()? {
+        let body = document.query_selector(".checker-body").ok()??;
+        body.dyn_ref::<HtmlElement>()?.focus().ok()?;
+    }
+    Some(())
+}
+
+/// Scrolls to the marks, which a narrow window shows below the form.
+fn scroll_to_marks() -> Option<()> {
+    let form = document()?.query_selector(".checker-form").ok()??;
+    let body = document()?.query_selector(".checker-body").ok()??;
+    body.set_scroll_top(form.client_height());
+    Some(())
+}

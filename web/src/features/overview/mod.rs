@@ -1,0 +1,103 @@
+//! A system's three main settings, with the condition that its algorithm requires of them, such as
+//! n ≥ 3f + 1.
+
+use crate::browser::icons::icon;
+use crate::features::{Feature, Slot};
+use crate::widgets::NumberProps;
+use crate::widgets::PageContext;
+use crate::widgets::fields::parameters::{Control, ParameterGroup, control};
+use crate::widgets::fields::{byzantine, count, edit, loss_field, ms};
+use crate::widgets::stepper::{Stepper, list};
+use quorumscope_core::analysis::overview::Bound;
+use quorumscope_core::engine::scenario::Scenario;
+use quorumscope_core::{systems, t};
+use quorumscope_model::action::UiAction;
+use quorumscope_model::edit::setup::{Field, byzantine_nodes, latency};
+use quorumscope_model::ui::Panel;
+use yew::prelude::*;
+
+pub(super) struct Entry;
+
+impl Feature for Entry {
+    fn view(&self, slot: Slot, context: &PageContext) -> Option<Html> {
+        (slot == Slot::MainSettings).then(|| primary_settings(context))
+    }
+}
+
+/// The main settings. They are compacted into one row on a narrow screen or above an open panel.
+fn primary_settings(context: &PageContext) -> Html {
+    let is_overview = context.view.ui.shown_panel() == Some(Panel::Overview);
+    let compact = !is_overview || context.view.ui.viewport.narrow;
+    let (scenario, spec) = (&context.view.scenario, context.view.scenario.spec);
+    let bound = (systems::overview(spec.name).bound)(scenario);
+    let row = |field: Field| {
+        let bound = bound.as_ref().filter(|it| it.setting == field.name(spec));
+        let input = match control_of(context, field)? {
+            Control::Number(props) => {
+                html! { <Stepper threshold={bound.and_then(|it| it.threshold)} ..props /> }
+            }
+            Control::Choice(props) => list(&props),
+        };
+        let found = (field == Field::Byzantine && is_overview).then(|| byzantine_nodes(scenario));
+        let behaviour = found
+            .filter(|it| !it.is_empty())
+            .map(|it| list(&byzantine::behaviour(context, &it)));
+        Some(
+            html! { <div key={format!("{} {}", spec.name, field.name(spec))}>{ input }{ bound.map(bound_line) }{ behaviour }</div> },
+        )
+    };
+    html! {
+        <section class={classes!("primary-settings", compact.then_some("compact"))} aria-label={t!("Main settings")}>
+            { for Field::primary(scenario).into_iter().filter_map(row) }
+        </section>
+    }
+}
+
+fn control_of(context: &PageContext, field: Field) -> Option<Control> {
+    let spec = context.view.scenario.spec;
+    Some(Control::Number(match field {
+        Field::Count(index) => count(context, index),
+        Field::Byzantine => byzantine::count(context),
+        Field::Latency => mean_latency(context),
+        Field::Loss => loss_field(context),
+        Field::Workload(index) => {
+            return control(
+                context,
+                ParameterGroup::Workload,
+                &spec.workload[index],
+                true,
+            );
+        }
+        Field::System(index) => {
+            return control(context, ParameterGroup::System, &spec.knobs[index], true);
+        }
+        Field::Fifo => return None,
+    }))
+}
+
+fn mean_latency(context: &PageContext) -> NumberProps {
+    let id = "mean-latency";
+    let change = edit(context, id, |scenario, mean: &f64| Scenario {
+        latency: latency::with_mean(&scenario.latency, ms(*mean)),
+        ..scenario.clone()
+    });
+    yew::props!(NumberProps {
+        id,
+        label: t!("Latency"),
+        unit: "ms",
+        hint: t!("The mean one-way delay of a message."),
+        value: latency::mean(&context.view.scenario.latency).ms(),
+        min: 0.001,
+        max: 1e5,
+        reach: 2000.0,
+        step: 0.001,
+        logarithmic: true,
+        change,
+        leave: context.on(UiAction::LeaveField)
+    })
+}
+
+fn bound_line(bound: &Bound) -> Html {
+    let sign = icon(if bound.holds { "check" } else { "broken" });
+    html! { <p class={classes!("bound", (!bound.holds).then_some("bad"))} role="status">{ sign }{ &bound.description }</p> }
+}

@@ -1,0 +1,59 @@
+//! Search results that are commands of the page.
+
+use quorumscope_core::t;
+use quorumscope_model::action::commands::{self, Command};
+use quorumscope_model::action::{Action, UiAction};
+use quorumscope_model::view::View;
+use yew::prelude::*;
+
+/// Query words shorter than this are ignored, unless they are an abbreviation such as "QR".
+const MIN_LETTERS: usize = 3;
+
+/// Whether each word of the query begins a word of the command, in English or the current language.
+fn matches(command: &Command, query: &str) -> bool {
+    let own = [
+        command.title,
+        command.keywords,
+        t(command.title),
+        t(command.keywords),
+    ];
+    let written = own.join(" ");
+    let (own, query) = (written.to_lowercase(), query.to_lowercase());
+    let is_separator = |letter: char| !letter.is_alphanumeric();
+    let known = |word: &str| own.split(is_separator).any(|own| own.starts_with(word));
+    let is_abbreviation = |word: &str| {
+        word.len() > 1
+            && written
+                .split(is_separator)
+                .any(|own| own == word.to_ascii_uppercase())
+    };
+    let mut words = query
+        .split(is_separator)
+        .filter(|word| word.len() >= MIN_LETTERS || is_abbreviation(word))
+        .peekable();
+    words.peek().is_some() && words.all(known)
+}
+
+/// The available commands that a query finds.
+pub(super) fn find(view: &View, query: &str) -> Vec<Command> {
+    let mut found = commands::all(view);
+    found.retain(|command| matches(command, query));
+    found
+}
+
+/// A command as a result.
+pub(super) fn result(command: &Command, act: &Callback<Action>) -> Html {
+    let (act, actions) = (act.clone(), command.actions.clone());
+    let onclick = move |_| {
+        act.emit(UiAction::ShowDialog(None).into());
+        for action in &actions {
+            act.emit(action.clone());
+        }
+    };
+    html! {
+        <li class="result">
+            <h2><button type="button" class="button open" aria-pressed={command.checked.map(|it| it.to_string())} {onclick}>{ t(command.title) }</button></h2>
+            <span class="kind">{ t!("Command") }</span>
+        </li>
+    }
+}

@@ -1,0 +1,147 @@
+//! The search dialog: terms, systems, presets, chapters, settings and commands. Without a query it lists the
+//! glossary. It also opens for `?term=` in the address, and for a click on a term in a text.
+
+mod commands;
+mod results;
+
+use crate::browser::parts;
+use crate::browser::sandbox;
+use crate::browser::tasks;
+use crate::features::{Feature, Slot};
+use crate::widgets::PageContext;
+use crate::widgets::dialog::{dismissed, show};
+use quorumscope_core::course::glossary;
+use quorumscope_core::course::search::MAX_QUERY;
+use quorumscope_core::{systems, t};
+use quorumscope_model::action::UiAction;
+use quorumscope_model::ui::Dialog;
+use wasm_bindgen::JsCast;
+use web_sys::{Element, HtmlElement, HtmlInputElement};
+use yew::prelude::*;
+
+pub(super) struct Entry;
+
+impl Feature for Entry {
+    fn view(&self, slot: Slot, context: &PageContext) -> Option<Html> {
+        (slot == Slot::Dialogs).then(|| html! { <Search ..context.clone() /> })
+    }
+}
+
+/// The search dialog.
+#[component]
+fn Search(context: &PageContext) -> Html {
+    let (dialog, field) = (use_node_ref(), use_node_ref());
+    let (query, rerender) = (use_state(String::new), use_force_update());
+    let open = context.view.ui.dialogs.open == Some(Dialog::Search);
+    use_effect_with(context.view.ui.dialogs.term.clone(), {
+        let query = query.setter();
+        let field = field.clone();
+        move |id| {
+            if let Some(id) = id.as_deref() {
+                let name = glossary::find(id).map_or(id.as_str(), |term| t(term.name));
+                let name: String = name.chars().take(MAX_QUERY).collect();
+                // The next effect selects the field's text, before the new query is rendered.
+                if let Some(field) = field.cast::<HtmlInputElement>() {
+                    field.set_value(&name);
+                }
+                query.set(name);
+            }
+        }
+    });
+    use_effect({
+        let (dialog, field) = (dialog.clone(), field.clone());
+        move || {
+            let opened = show(&dialog, open);
+            if let Some(field) = field.cast::<HtmlInputElement>().filter(|_| opened) {
+                let _ = field.focus();
+                field.select();
+            }
+        }
+    });
+    let set_query = {
+        let query = query.setter();
+        Callback::from(move |text: String| query.set(text))
+    };
+
+    let typed = use_state_eq(|| false);
+    use_effect_with(*typed, move |typed| fetch_systems(*typed, &rerender));
+    let oninput = set_query.reform(move |event: InputEvent| {
+        typed.set(true);
+        event.target_unchecked_into::<HtmlInputElement>().value()
+    });
+    let close = context.on::<()>(UiAction::ShowDialog(None));
+    let systems = systems::LISTED.iter();
+    let loaded = systems
+        .filter(|one| systems::unseen(one.name).is_none())
+        .count();
+    html! {
+        <dialog ref={dialog} class="search" aria-label={t!("Search")} oncancel={dismissed(context)} onclose={dismissed(context)} onkeydown={navigate}>
+            <div class="query">
+                <input ref={field} type="search" aria-label={t!("Search terms, systems, scenarios, chapters and settings")} maxlength={MAX_QUERY.to_string()}
+                    placeholder={t!("Search: split brain, CAP, vector clock")} autocomplete="off" value={(*query).clone()} {oninput} />
+                <button type="button" class="button" onclick={close.reform(drop)}>{ t!("Close") }</button>
+            </div>
+            if open {
+                <results::Results query={(*query).clone()} {loaded} locked={context.view.ui.mode.locked} ask={set_query} act={context.act.clone()}
+                    system={context.view.scenario.spec.name} in_course={context.view.ui.study.is_some()}
+                    commands={commands::find(&context.view, &query)} />
+            }
+        </dialog>
+    }
+}
+
+/// Once somebody types, loads the presets and settings of every system that needs no JavaScript
+/// engine.
+fn fetch_systems(typed: bool, rerender: &UseForceUpdateHandle) {
+    let names = systems::names()
+        .into_iter()
+        .filter(|name| typed && *name != sandbox::SYSTEM);
+    for absent in names.filter_map(systems::unseen) {
+        let rerender = rerender.clone();
+        tasks::spawn(async move {
+            parts::fetch(absent).await;
+            rerender.force_update();
+        });
+    }
+}
+
+/// Enter in the field opens the best result; the arrow keys move between the field and the results.
+#[expect(clippy::needless_pass_by_value, reason = "a listener owns its event")]
+fn navigate(event: KeyboardEvent) {
+    let target = event.target_unchecked_into::<Element>();
+    let Ok(Some(dialog)) = target.closest("dialog") else {
+        return;
+    };
+    let find = |selector: &str| {
+        dialog
+            .query_selector(selector)
+            .ok()??
+            .dyn_into::<HtmlElement>()
+            .ok()
+    };
+    let in_field = target.tag_name() == "INPUT";
+    let next = match (&*event.key(), in_field) {
+        ("Enter", true) => {
+            event.prevent_default();
+            return find(".result:first-child .open")
+                .iter()
+                .for_each(HtmlElement::click);
+        }
+        // By default, Escape would only clear a search field and not close the dialog.
+        ("Escape", true) => return find(".query .button").iter().for_each(HtmlElement::click),
+        ("ArrowDown", true) => find(".result .open"),
+        ("ArrowDown", false) => find(".result:focus-within ~ .result .open"),
+        ("ArrowUp", false) => {
+            let row = target.closest(".result").ok().flatten();
+            let before = std::iter::successors(row, Element::previous_element_sibling).skip(1);
+            let mut buttons =
+                before.filter_map(|row| row.query_selector(".open").ok()??.dyn_into().ok());
+            buttons.next().or_else(|| find("input"))
+        }
+        _ => None,
+    };
+    if let Some(next) = next {
+        event.prevent_default();
+        let _ = next.focus();
+    }
+}

@@ -1,0 +1,226 @@
+//! The results of a search, and what opening each of them does.
+
+use super::commands;
+use crate::browser::parts;
+use crate::browser::tasks;
+use crate::browser::window;
+use crate::widgets::dialog::focus_when_ready;
+use quorumscope_core::course::chapters;
+use quorumscope_core::course::glossary::{TOPICS, Term};
+use quorumscope_core::course::search::{self, Entry, Match};
+use quorumscope_core::systems::presets;
+use quorumscope_core::{systems, t};
+use quorumscope_model::action::commands::Command;
+use quorumscope_model::action::{Action, Change, UiAction};
+use quorumscope_model::study::CourseAction;
+use quorumscope_model::ui::{BottomPanel, Notice, PageRegion, Panel};
+use std::rc::Rc;
+use yew::prelude::*;
+
+/// The maximum number of results listed.
+const MAX_RESULTS: usize = 30;
+
+/// The inputs of the results. The `View` is left out, because it changes during playback.
+#[derive(Clone, PartialEq, Properties)]
+pub(super) struct Props {
+    pub(super) query: String,
+    /// How many systems are loaded: each adds presets and settings.
+    pub(super) loaded: usize,
+    /// The system on the stage.
+    pub(super) system: &'static str,
+    pub(super) in_course: bool,
+    /// Whether the run may not be changed; only definitions are listed then.
+    pub(super) locked: bool,
+    /// The commands that the query finds.
+    pub(super) commands: Vec<Command>,
+    pub(super) ask: Callback<String>,
+    pub(super) act: Callback<Action>,
+}
+
+#[component]
+pub(super) fn Results(props: &Props) -> Html {
+    let query = props.query.trim();
+    if query.is_empty() {
+        return glossary(props);
+    }
+    let mut found = search::find(query);
+    found.retain(|(entry, _)| !props.locked || matches!(entry, Entry::Term(_)));
+    let commands: Vec<Html> = props
+        .commands
+        .iter()
+        .map(|it| commands::result(it, &props.act))
+        .collect();
+    let count = found.len() + commands.len();
+    let (status, quiet) = match found.first() {
+        _ if !commands.is_empty() => (t!("{count:One result|# results}", count), true),
+        None => (
+            t!(
+                "No match for “{query}”. Quorumscope does not cover it under that name.",
+                query
+            ),
+            false,
+        ),
+        Some((_, Match::Mention)) => (
+            t!(
+                "“{query}” is not in the glossary. These results only mention it.",
+                query
+            ),
+            false,
+        ),
+        Some((_, Match::Typo | Match::Similar)) => (
+            t!(
+                "No exact match for “{query}”. These names are similar.",
+                query
+            ),
+            false,
+        ),
+        Some(_) => (t!("{count:One result|# results}", count), true),
+    };
+    // Enter opens the first row, so the best definition precedes the commands that share its word.
+    let leading = found
+        .iter()
+        .enumerate()
+        .take_while(|(index, (entry, how))| {
+            *how == Match::Exact
+                || matches!((index, entry, how), (0, Entry::Term(_), Match::Partial))
+        });
+    let mut results = found
+        .iter()
+        .take(MAX_RESULTS)
+        .map(|(entry, _)| result(props, *entry));
+    let mut rows: Vec<Html> = results.by_ref().take(leading.count()).collect();
+    rows.extend(commands.into_iter().chain(results));
+    html! {
+        <div class="found" tabindex="-1">
+            <p role="status" class={if quiet { "visually-hidden" } else { "lead" }}>{ status }</p>
+            <ul>{ for rows }</ul>
+        </div>
+    }
+}
+
+/// All terms by topic.
+fn glossary(props: &Props) -> Html {
+    let term = |term: &'static Term| {
+        html! { <li><button type="button" class="button" onclick={props.ask.reform(|_| t(term.name).into())}>{ t(term.name) }</button></li> }
+    };
+    let topic = |(title, terms): &(&'static str, &'static [Term])| {
+        html! { <><h3>{ t(title) }</h3><ul class="index">{ for terms.iter().map(term) }</ul></> }
+    };
+    html! { <div class="found"><h2>{ t!("Glossary") }</h2>{ for TOPICS.iter().map(topic) }</div> }
+}
+
+fn result(props: &Props, entry: Entry) -> Html {
+    let (title, text) = entry.texts();
+    let (kind, label) = match entry {
+        Entry::Term(term) => return definition(props, term),
+        Entry::System(_) => (t!("System").into(), t!("Run the system")),
+        Entry::Chapter(index) => (
+            t!("Chapter {number}", number = index + 1),
+            t!("Open the chapter"),
+        ),
+        Entry::Preset(system, _) => (
+            t!("Scenario: {system}", system = system.title),
+            t!("Run the scenario"),
+        ),
+        Entry::Setting(system, _) => (
+            t!("Setting: {system}", system = system.title),
+            t!("Go to the setting"),
+        ),
+    };
+    html! {
+        <li class="result">
+            <h2>{ t(title) }</h2><span class="kind">{ kind }</span>
+            <p>{ t(text) }</p>
+            <p class="does"><button type="button" class="button open" onclick={open_callback(props, entry)}>{ label }</button></p>
+        </li>
+    }
+}
+
+fn definition(props: &Props, term: &'static Term) -> Html {
+    let chapter = term.chapter.and_then(chapters::find);
+    html! {
+        <li class="result">
+            <h2>{ t(term.name) }</h2><span class="kind">{ t!("Glossary") }</span>
+            <p>{ t(term.definition) }</p>
+            if !term.synonyms.is_empty() { <p class="note">{ t!("Also called: {names}", names = term.synonyms) }</p> }
+            <p class="note"><cite>{ t!("Source: {source}", source = term.source) }</cite></p>
+            <p class="does">
+                if term.preset.is_none() {
+                    <b class="uncovered">{ t!("Quorumscope does not simulate this.") }</b>
+                } else if !props.locked {
+                    <button type="button" class="button open" onclick={open_callback(props, Entry::Term(term))}>{ t!("Run the example") }</button>
+                }
+                if let Some(index) = chapter.filter(|_| !props.locked) {
+                    <button type="button" class="button" onclick={open_callback(props, Entry::Chapter(index))}>
+                        { t!("Chapter {number}: {title}", number = index + 1, title = chapters::LISTED[index].title) }
+                    </button>
+                }
+            </p>
+        </li>
+    }
+}
+
+/// Closes the dialog and opens an entry; anything but a chapter leaves the course.
+fn open_callback(props: &Props, entry: Entry) -> Callback<MouseEvent> {
+    let (act, in_course, now) = (props.act.clone(), props.in_course, props.system);
+    Callback::from(move |_| {
+        act.emit(UiAction::ShowDialog(None).into());
+        if in_course && !matches!(entry, Entry::Chapter(_)) {
+            act.emit(Change::Study(CourseAction::Leave).into());
+        }
+        match entry {
+            Entry::Term(term) => term
+                .preset
+                .into_iter()
+                .for_each(|name| run(&act, name, Some(term))),
+            Entry::Preset(_, preset) => run(&act, preset.name, None),
+            Entry::System(system) => act.emit(Change::System(system.name.into()).into()),
+            Entry::Chapter(index) => {
+                let name = chapters::LISTED[index].name;
+                act.emit(Change::Study(CourseAction::Find(name.into(), 0)).into());
+            }
+            Entry::Setting(system, parameter) => {
+                if system.name != now {
+                    act.emit(Change::System(system.name.into()).into());
+                }
+                act.emit(UiAction::EndTour.into());
+                act.emit(UiAction::OpenPanel(Panel::Settings).into());
+                act.emit(UiAction::Expand("more", true).into());
+                focus_when_ready(parameter.name);
+            }
+        }
+    })
+}
+
+/// Plays a preset, once its system is loaded, with the panel that shows `term`.
+fn run(act: &Callback<Action>, name: &'static str, term: Option<&'static Term>) {
+    let act = act.clone();
+    tasks::spawn(async move {
+        let system = systems::LISTED
+            .iter()
+            .find(|one| one.presets.contains(&name));
+        if let Some(absent) = system.and_then(|system| systems::unseen(system.name)) {
+            parts::fetch(absent).await;
+        }
+        let Some(preset) = presets::find(name) else {
+            let notice = Notice {
+                is_error: true,
+                text: window::with_cause(t!(
+                    "The example could not be loaded. The run below is unchanged."
+                )),
+                offer_default: false,
+            };
+            return act.emit(UiAction::Notify(Some(notice)).into());
+        };
+        let scenario = Rc::new(preset.scenario());
+        let (system, usual) = (scenario.spec.name, BottomPanel::of(&scenario));
+        act.emit(Change::Watch(scenario).into());
+        if let Some(term) = term {
+            let panel = term
+                .view()
+                .and_then(|view| BottomPanel::named(view, system));
+            act.emit(UiAction::SuggestBottomPanel(panel.unwrap_or(usual)).into());
+        }
+        act.emit(UiAction::ScrollTo(PageRegion::Stage).into());
+    });
+}

@@ -1,0 +1,44 @@
+//! The current values of the system's metrics.
+
+use crate::widgets::PageContext;
+use quorumscope_core::analysis::metric::Metric;
+use quorumscope_core::engine::text::language::numeral;
+use quorumscope_core::systems;
+use quorumscope_core::t;
+use yew::prelude::*;
+
+/// A row for each metric: its name, what it means, its value at this instant.
+pub(super) fn metrics(context: &PageContext) -> Html {
+    let metrics = systems::metrics_of(context.view.scenario.spec.name);
+    html! {
+        <section class="theory" aria-label={t!("Metrics of this run")} hidden={metrics.is_empty()}>
+            <table class="verdicts measures">
+                <thead><tr><th scope="col">{ t!("Metrics") }</th><th scope="col">{ t!("So far") }</th></tr></thead>
+                <tbody>{ for metrics.iter().map(|metric| row(context, metric)) }</tbody>
+            </table>
+        </section>
+    }
+}
+
+fn row(context: &PageContext, metric: &'static Metric) -> Html {
+    html! {
+        <tr key={metric.name}>
+            <th scope="row">{ t(metric.title) }<span class="means">{ t(metric.says) }</span></th>
+            <td>{ value(context, metric) }</td>
+        </tr>
+    }
+}
+
+/// The value with its unit, or why there is none. Hidden in a node's local view.
+fn value(context: &PageContext, metric: &Metric) -> Html {
+    let view = &context.view;
+    if view.ui.selection.viewpoint.is_some() {
+        return html! { <span class="none">{ t!("not known") }</span> };
+    }
+    match view.reader.with_world(metric.measure) {
+        Some(value) => {
+            html! { <><b>{ numeral(&metric.unit.shown(value)) }</b><span class="unit">{ metric.unit.sign() }</span></> }
+        }
+        None => html! { <span class="none">{ t!("nothing yet") }</span> },
+    }
+}

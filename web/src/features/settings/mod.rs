@@ -1,0 +1,142 @@
+//! The settings panel: the scenario's parameters, and its properties in theory and in this run.
+
+mod latency;
+
+mod metrics;
+
+mod overlap;
+
+mod regions;
+
+mod removed_rule;
+
+mod theory;
+
+use crate::features::{Feature, Slot};
+use crate::widgets::PageContext;
+use crate::widgets::fields::parameters::{self, ParameterGroup};
+use crate::widgets::fields::{byzantine, count, edit, forecast, loss_field};
+use crate::widgets::{Choice, NumberField, collapsible};
+use quorumscope_core::engine::model::removable;
+use quorumscope_core::systems;
+use quorumscope_core::t;
+use quorumscope_model::action::{Action, Change, UiAction};
+use quorumscope_model::edit::setup::Field;
+use quorumscope_model::ui::Panel;
+use std::rc::Rc;
+use yew::prelude::*;
+
+pub(super) struct Entry;
+
+impl Feature for Entry {
+    fn view(&self, slot: Slot, context: &PageContext) -> Option<Html> {
+        (slot == Slot::Panel(Panel::Settings)).then(|| settings(context))
+    }
+}
+
+/// The Settings tab: the system's main settings first, then all others by section.
+fn settings(context: &PageContext) -> Html {
+    let spec = context.view.scenario.spec;
+    let first = Field::first(spec);
+    let [mut rule, mut cluster, mut network, mut byzantine, mut more] = [const { Vec::new() }; 5];
+    for one in Field::all(spec) {
+        let section = match one {
+            _ if first.contains(&one) => continue,
+            _ if one.sizes_the_cluster(spec) => &mut cluster,
+            _ if one.name(spec) == removable::SETTING => &mut rule,
+            Field::Latency | Field::Loss | Field::Fifo => &mut network,
+            Field::Byzantine => &mut byzantine,
+            _ => &mut more,
+        };
+        section.push(one);
+    }
+    let fields = |these: &[Field], leading| {
+        let each = these.iter().map(|one| {
+            html! { <div key={format!("{} {}", spec.name, one.name(spec))}>{ field(context, *one, leading) }</div> }
+        });
+        html! { <div class="fields">{ for each }</div> }
+    };
+    let rest = html! { <>{ fields(&more, false) }{ parameters::seed_and_end(context) }</> };
+    html! {
+        <>
+            <section key="first" class="first" aria-label={t!("Main settings")}>{ fields(&first, true) }</section>
+            <div key="extent">{ forecast::size_warning(context) }</div>
+            <div key="theory">{ theory::theory(context) }</div>
+            <div key="rule">{ fields(&rule, false) }</div>
+            <h2 key="cluster">{ t!("Cluster") }</h2>
+            <div key="system">{ system(context) }</div>
+            <div key="counts">{ fields(&cluster, false) }</div>
+            <h2 key="network" hidden={network.is_empty()}>{ t!("Network") }</h2>
+            <div key="links">{ fields(&network, false) }</div>
+            <div key="byzantine" hidden={byzantine.is_empty()}>{ collapsible(context, "byzantine", t!("Byzantine faults"), fields(&byzantine, false)) }</div>
+            <div key="more">{ collapsible(context, "more", parameters::names(spec, &more), rest) }</div>
+            <div key="metrics">{ metrics::metrics(context) }</div>
+        </>
+    }
+}
+
+/// One field; `leading` marks a main setting.
+fn field(context: &PageContext, field: Field, leading: bool) -> Html {
+    let spec = context.view.scenario.spec;
+    match field {
+        Field::Count(index) => html! { <NumberField ..count(context, index) /> },
+        Field::Workload(index) => parameters::field(
+            context,
+            ParameterGroup::Workload,
+            &spec.workload[index],
+            leading,
+        ),
+        Field::System(index) if field.name(spec) == removable::SETTING => {
+            removed_rule::field(context, &spec.knobs[index])
+        }
+        Field::System(index) => {
+            parameters::field(context, ParameterGroup::System, &spec.knobs[index], leading)
+        }
+        Field::Latency => latency::latency_fields(context),
+        Field::Loss => html! { <NumberField ..loss_field(context) /> },
+        Field::Fifo => fifo_field(context),
+        Field::Byzantine => byzantine::byzantine_fields(context),
+    }
+}
+
+/// The system selector, if there are several systems.
+fn system(context: &PageContext) -> Html {
+    let listed = systems::titles();
+    if listed.len() < 2 {
+        return Html::default();
+    }
+    let titles = listed
+        .into_iter()
+        .map(|(name, title)| (name.into(), t(title).into()));
+    let options: Rc<[(AttrValue, AttrValue)]> = titles.collect();
+    let spec = context.view.scenario.spec;
+    let act = context.act.clone();
+    let change = Callback::from(move |name: String| {
+        act.emit(Action::Change(Change::System(name.into())));
+    });
+    html! {
+        <Choice id="system" stack=true wraps=true label={t!("System")} {options} value={spec.name} hint={t(spec.says)} {change} leave={context.on(UiAction::LeaveField)} />
+    }
+}
+
+/// The field for FIFO channels.
+fn fifo_field(context: &PageContext) -> Html {
+    let change = edit(context, "fifo", |scenario, on: &String| {
+        let mut changed = scenario.clone();
+        changed.set_fifo(on == "true");
+        changed
+    });
+    let options = [("false", t!("No")), ("true", t!("Yes"))];
+    let options: Rc<[_]> = options
+        .map(|(value, title)| (value.into(), title.into()))
+        .into();
+    let value = if context.view.scenario.is_fifo() {
+        "true"
+    } else {
+        "false"
+    };
+    html! {
+        <Choice id="fifo" label={t!("FIFO channels")} {options} {value} {change} leave={context.on(UiAction::LeaveField)}
+            hint={t!("Messages from one node to another arrive in the order of sending.")} />
+    }
+}

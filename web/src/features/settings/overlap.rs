@@ -1,0 +1,311 @@
+//! The quorum intersection figure, which explains the quorum size.
+
+use crate::widgets::PageContext;
+use crate::widgets::collapsible;
+use quorumscope_core::analysis::preset::Preset;
+use quorumscope_core::engine::base::quorum::Quorums;
+use quorumscope_core::engine::scenario::Scenario;
+use quorumscope_core::systems;
+use quorumscope_core::t;
+use quorumscope_model::action::{Action, Change, UiAction};
+use quorumscope_model::narration::tolerance::is_byzantine_tolerant;
+use quorumscope_model::scene::shapes::{star, svg_points};
+use quorumscope_model::ui::PageRegion;
+use std::rc::Rc;
+use yew::prelude::*;
+
+/// The width of the picture, in its own units.
+const WIDTH: f32 = 320.0;
+const MAX_RADIUS: f32 = 9.0;
+
+/// Two quorums with the smallest possible intersection.
+#[derive(Clone, Copy, Debug, PartialEq)]
+struct QuorumPair {
+    votes: Quorums,
+    /// The maximum number of Byzantine nodes.
+    byzantine: u32,
+}
+
+impl QuorumPair {
+    /// Assumes f Byzantine nodes if the scenario's protocol tolerates Byzantine faults, and
+    /// otherwise none.
+    fn of(votes: Quorums, scenario: &Scenario) -> Self {
+        let byzantine = if is_byzantine_tolerant(scenario) {
+            votes.f
+        } else {
+            0
+        };
+        Self { votes, byzantine }
+    }
+
+    /// The size of the intersection.
+    fn shared(self) -> u32 {
+        u32::try_from(self.votes.overlap()).unwrap_or(0)
+    }
+
+    /// Whether the intersection always contains a correct node.
+    fn holds(self) -> bool {
+        self.votes.safe_with(self.byzantine)
+    }
+
+    /// A contrasting case: the safe quorum if this one is unsafe, or else a quorum of 2f + 1 (with
+    /// one more node if that is already the quorum).
+    fn other(self) -> Self {
+        if !self.holds() {
+            let votes = Quorums::byzantine(self.votes.n);
+            return Self { votes, ..self };
+        }
+        let plain = 2 * self.votes.f + 1;
+        let more = u32::from(self.votes.quorum == plain);
+        let votes = Quorums {
+            n: self.votes.n + more,
+            quorum: plain,
+            ..self.votes
+        };
+        Self { votes, ..self }
+    }
+
+    /// What the picture shows, in words.
+    fn description(self, (one, many): (&str, &str)) -> String {
+        let (Quorums { n, quorum, .. }, byzantine) = (self.votes, self.byzantine);
+        let shared = self.shared();
+        if shared == 0 {
+            return t!(
+                "Two quorums of {quorum} out of {n} need not intersect: each can decide on its own (split brain).",
+                quorum,
+                n
+            );
+        }
+        let some = format!("{shared} {}", t(if shared == 1 { one } else { many }));
+        match (self.holds(), byzantine) {
+            (true, 0) => t!(
+                "Any two quorums of {quorum} out of {n} intersect in at least {some}, so every quorum has a \
+                    member that knows of an earlier decision.",
+                quorum,
+                n,
+                some
+            ),
+            (true, _) => t!(
+                "Any two quorums of {quorum} out of {n} intersect in at least {some}. At most {liars} may be \
+                    Byzantine, so the intersection has a correct node, which never votes for two conflicting \
+                    values.",
+                quorum,
+                n,
+                some,
+                liars = byzantine
+            ),
+            (false, _) => t!(
+                "Two quorums of {quorum} out of {n} may intersect in only {some}. If the whole intersection \
+                    is Byzantine, it can vote in both, and two conflicting values are decided.",
+                quorum,
+                n,
+                some
+            ),
+        }
+    }
+}
+
+#[derive(Clone, PartialEq, Properties)]
+pub(super) struct OverlapProps {
+    context: PageContext,
+    votes: Quorums,
+}
+
+/// The figure, if the system uses quorums.
+pub(super) fn overlap(context: &PageContext) -> Html {
+    let votes = context.view.scenario.quorums();
+    let one = |votes| html! { <Overlap context={context.clone()} {votes} /> };
+    votes.map(one).unwrap_or_default()
+}
+
+/// Shows the intersection for this quorum size or a contrasting one.
+#[component]
+fn Overlap(props: &OverlapProps) -> Html {
+    let other = use_state(|| false);
+    let names = props.context.view.scenario.cast.serving();
+    let run = QuorumPair::of(props.votes, &props.context.view.scenario);
+    use_effect_with(props.votes, {
+        let other = other.clone();
+        move |_| other.set(false)
+    });
+    let another = run.other();
+    let shown = if *other { another } else { run };
+    let choose = |to: bool| {
+        let other = other.clone();
+        Callback::from(move |_: MouseEvent| other.set(to))
+    };
+    let option = |pair: QuorumPair, which: bool| {
+        let Quorums { n, quorum, .. } = pair.votes;
+        html! { <button type="button" class="button" aria-pressed={(*other == which).to_string()} onclick={choose(which)}>{ t!("{some} of {all}", some = quorum, all = n) }</button> }
+    };
+    let answer = html! {
+        <>
+            <div class="menu" role="group" aria-label={t!("Quorum size")} hidden={run.byzantine == 0}>{ option(run, false) }{ option(another, true) }</div>
+            <figure>
+                { picture(shown) }
+                <figcaption role="status">{ shown.description(names) }</figcaption>
+            </figure>
+            { failing_run_button(&props.context, shown) }
+        </>
+    };
+    collapsible(&props.context, "overlap", question(run), answer)
+}
+
+/// The question that the figure answers.
+fn question(run: QuorumPair) -> String {
+    let (quorum, plain) = (run.votes.quorum, 2 * run.votes.f + 1);
+    match run.byzantine > 0 && quorum != plain {
+        _ if !run.holds() => t!("Why is a quorum of {quorum} too small?", quorum),
+        true => t!(
+            "Why a quorum of {quorum}, and not 2f + 1 = {plain}?",
+            quorum,
+            plain
+        ),
+        false => t!("Why a quorum of {quorum}?", quorum),
+    }
+}
+
+/// A button that opens a prepared run in which such a quorum fails.
+fn failing_run_button(context: &PageContext, shown: QuorumPair) -> Html {
+    let fails = |preset: &&'static Preset| {
+        let votes = preset.scenario().quorums();
+        !preset.expects.breaks.is_empty()
+            && votes
+                .is_some_and(|votes| (votes.n, votes.quorum) == (shown.votes.n, shown.votes.quorum))
+    };
+    let watched = |preset: &Preset| {
+        context
+            .view
+            .preset
+            .is_some_and(|now| now.name == preset.name)
+    };
+    let spec = context.view.scenario.spec;
+    let all = if shown.holds() {
+        &[]
+    } else {
+        systems::presets_of(spec.name)
+    };
+    let Some(preset) = all
+        .iter()
+        .copied()
+        .find(fails)
+        .filter(|preset| !context.view.ui.mode.locked && !watched(preset))
+    else {
+        return html! { <div hidden=true></div> };
+    };
+    let act = context.act.clone();
+    let onclick = Callback::from(move |_: MouseEvent| {
+        act.emit(Action::Change(Change::Watch(Rc::new(preset.scenario()))));
+        act.emit(Action::Ui(UiAction::ScrollTo(PageRegion::Stage)));
+    });
+    html! { <button type="button" class="button strong" {onclick}>{ t!("Watch it go wrong") }</button> }
+}
+
+/// Draws the nodes in a row, one quorum above and one below, and marks the intersection.
+fn picture(pair: QuorumPair) -> Html {
+    let Quorums { n, quorum, .. } = pair.votes;
+    let step = WIDTH / n.max(1) as f32;
+    let edges = |from: u32, to: u32| (from as f32 * step + 2.0, (to - from) as f32 * step - 4.0);
+    let (above, below) = (edges(0, quorum.min(n)), edges(n - quorum.min(n), n));
+    let group = |y: f32, (x, width): (f32, f32), name: String, label: f32| {
+        html! {
+            <>
+                <rect class="group" x={x.to_string()} y={y.to_string()} width={width.max(2.0).to_string()} height="4" rx="2" />
+                <text x={(x + width / 2.0).to_string()} y={label.to_string()} text-anchor="middle">{ name }</text>
+            </>
+        }
+    };
+    html! {
+        <svg viewBox={format!("0 0 {WIDTH} 78")} width="100%" aria-hidden="true">
+            { group(18.0, above, t!("One quorum of {quorum}", quorum), 12.0) }
+            { for (0..n).map(|index| voter(pair, index, step)) }
+            { group(58.0, below, t!("Another quorum of {quorum}", quorum), 74.0) }
+        </svg>
+    }
+}
+
+/// One node: outside the intersection, correct within it, or Byzantine within it.
+fn voter(pair: QuorumPair, index: u32, step: f32) -> Html {
+    let radius = (step * 0.4).min(MAX_RADIUS);
+    let translate = format!("translate({:.2} 40)", (index as f32 + 0.5) * step);
+    let first = pair.votes.n - pair.votes.quorum.min(pair.votes.n);
+    let in_both = (first..pair.votes.quorum).contains(&index);
+    if in_both && index < first + pair.byzantine {
+        let points = svg_points(&star(9, 1.25, 0.85), 0.0, radius);
+        return html! { <polygon class="liar" points={points} transform={translate} /> };
+    }
+    let class = if in_both { "witness" } else { "voter" };
+    html! { <circle {class} r={radius.to_string()} transform={translate} /> }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn no_system_calls_its_own_default_quorum_too_small() {
+        let scenarios = systems::known().into_iter().map(Scenario::of);
+        let pairs = scenarios.filter_map(|one| Some(QuorumPair::of(one.quorums()?, &one)));
+        let pairs: Vec<QuorumPair> = pairs.collect();
+        assert!(
+            pairs.len() >= 2 && pairs.iter().all(|pair| pair.holds()),
+            "{pairs:?}"
+        );
+    }
+
+    fn pair(n: u32) -> QuorumPair {
+        let votes = Quorums::byzantine(n);
+        QuorumPair {
+            votes,
+            byzantine: votes.f,
+        }
+    }
+
+    #[test]
+    fn intersection_has_correct_node_unless_quorum_is_too_small() {
+        for n in 4..100 {
+            assert!(pair(n).holds(), "n = {n}");
+        }
+        let (four, five) = (pair(4), pair(5));
+        assert_eq!(question(four), "Why a quorum of 3?");
+        assert_eq!(question(five), "Why a quorum of 4, and not 2f + 1 = 3?");
+        for plain in [four.other(), five.other()] {
+            assert_eq!((plain.votes.n, plain.votes.quorum), (5, 3));
+            assert!(!plain.holds());
+            assert_eq!(question(plain), "Why is a quorum of 3 too small?");
+            assert_eq!(plain.other(), five, "what would hold");
+            let description = plain.description(("replica", "replicas"));
+            assert!(
+                description.contains("intersect in only 1 replica"),
+                "{description}"
+            );
+        }
+        let description = five.description(("replica", "replicas"));
+        assert!(
+            description
+                .starts_with("Any two quorums of 4 out of 5 intersect in at least 3 replicas."),
+            "{description}"
+        );
+    }
+
+    #[test]
+    fn majorities_intersect() {
+        let votes = Quorums::majority(5);
+        let pair = QuorumPair {
+            votes,
+            byzantine: 0,
+        };
+        assert!(
+            pair.description(("server", "servers"))
+                .contains("intersect in at least 1 server")
+        );
+        let two = QuorumPair {
+            votes: votes.overridden(Some(2)),
+            byzantine: 0,
+        };
+        assert!(
+            two.description(("server", "servers"))
+                .contains("need not intersect")
+        );
+    }
+}

@@ -1,0 +1,74 @@
+//! The region of each node, for the latency model by region.
+
+use crate::widgets::PageContext;
+use crate::widgets::fields::edit;
+use crate::widgets::{Choice, collapsible};
+use quorumscope_core::engine::model::protocol::NodeId;
+use quorumscope_core::engine::network::latency::{Latency, Regions};
+use quorumscope_core::engine::text::language::numeral;
+use quorumscope_core::t;
+use quorumscope_model::action::UiAction;
+use std::rc::Rc;
+use yew::prelude::*;
+
+/// The maximum number of servers listed.
+const MAX_ROWS: u16 = 16;
+
+/// A row for each node: its region and its latency from node 0.
+pub(super) fn region_fields(context: &PageContext, latency: &Latency) -> Html {
+    let Latency::Regions(regions) = latency else {
+        return Html::default();
+    };
+    let scenario = &context.view.scenario;
+    let options: Rc<[(AttrValue, AttrValue)]> = regions
+        .places
+        .iter()
+        .enumerate()
+        .map(|(at, name)| (at.to_string().into(), t(name).to_string().into()))
+        .collect();
+    let last = scenario.servers() + scenario.clients();
+    let rows = (0..scenario.servers().min(MAX_ROWS))
+        .chain(scenario.servers()..last.min(scenario.servers() + 4));
+    let more = (scenario.servers() > MAX_ROWS)
+        .then(|| t!("{Nodes} from {first} on are placed as the scenario file says, or else round robin across \
+            these regions.", nodes = scenario.cast.serving().1, first = MAX_ROWS));
+    let each = html! {
+        <>
+            { for rows.map(|node| row(context, regions, NodeId(node), &options)) }
+            { for more.map(|text| html! { <p class="hint">{ text }</p> }) }
+        </>
+    };
+    collapsible(context, "places", t!("Region of each node"), each)
+}
+
+fn row(
+    context: &PageContext,
+    regions: &Regions,
+    node: NodeId,
+    options: &Rc<[(AttrValue, AttrValue)]>,
+) -> Html {
+    let id = format!("place-{}", node.0);
+    let change = edit(context, &id, move |scenario, region: &String| {
+        let mut changed = scenario.clone();
+        if let (Latency::Regions(regions), Ok(region)) = (&mut changed.latency, region.parse()) {
+            Rc::make_mut(regions).assign(node, region);
+        }
+        changed
+    });
+    let membership = &context.view.scenario.cast;
+    let delay = numeral(&regions.one_way_latency(NodeId(0), node).ms().to_string());
+    let hint = if node.0 == 0 {
+        AttrValue::from(t!("latencies are measured from here"))
+    } else {
+        t!(
+            "{way} ms from {node}",
+            way = delay,
+            node = membership.name(NodeId(0))
+        )
+        .into()
+    };
+    html! {
+        <Choice key={node.0} {id} label={context.view.name(node)} options={Rc::clone(options)}
+            value={regions.region_of(node).to_string()} {hint} {change} leave={context.on(UiAction::LeaveField)} />
+    }
+}

@@ -1,0 +1,55 @@
+//! The field that removes a rule from the protocol, with that rule's description.
+
+use crate::widgets::PageContext;
+use crate::widgets::fields::edit;
+use crate::widgets::rules::{challenge, description, offers_challenges};
+use crate::widgets::wrapping;
+use quorumscope_core::engine::model::knob::Parameter;
+use quorumscope_core::engine::model::removable::{self, NONE, SETTING};
+use quorumscope_core::systems::removable_rules;
+use quorumscope_core::t;
+use quorumscope_model::action::UiAction;
+use quorumscope_model::edit::rules;
+use web_sys::HtmlSelectElement;
+use yew::prelude::*;
+
+/// The dropdown of removable rules. Hidden if the system has none, or in an exercise that conceals
+/// the faults.
+pub(super) fn field(context: &PageContext, parameter: &'static Parameter) -> Html {
+    let scenario = &context.view.scenario;
+    let (spec, all) = (scenario.spec, removable_rules(scenario.spec.name));
+    if all.is_empty() || context.view.ui.mode.hides_faults {
+        return Html::default();
+    }
+    let names = std::iter::once(NONE).chain(all.iter().map(|rule| rule.name));
+    let chosen = removable::removed(&scenario.settings).unwrap_or(NONE);
+    let option = |name: &'static str| {
+        html! { <option key={name} value={name} selected={name == chosen}>{ rules::title(spec, name) }</option> }
+    };
+    let change = edit(context, SETTING, |scenario, name: &String| {
+        rules::without(scenario, rules::find(scenario.spec, name).map(|it| it.name))
+    });
+    let rule = rules::removed(scenario);
+    let onchange =
+        change.reform(|event: Event| event.target_unchecked_into::<HtmlSelectElement>().value());
+    let select = html! {
+        <select id={SETTING} aria-describedby="broken-hint" {onchange} onblur={context.on(UiAction::LeaveField)}>{ for names.map(option) }</select>
+    };
+    html! {
+        <div class="removed-rule">
+            <div class="field stack">
+                <label for={SETTING}>{ t(parameter.title) }</label>
+                { wrapping(&rules::title(spec, chosen), select) }
+                <span class="hint" id="broken-hint" hidden={rule.is_some()}>{ t(parameter.says) }</span>
+            </div>
+            if let Some(rule) = rule {
+                <div class="warning bad">
+                    { description(rule) }
+                    if offers_challenges(context) {
+                        <button type="button" class="button" onclick={challenge(context, rule)}>{ t!("Start the challenge") }</button>
+                    }
+                </div>
+            }
+        </div>
+    }
+}

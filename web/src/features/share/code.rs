@@ -1,0 +1,40 @@
+//! The QR code of a link or, if the link is too long, an error and a button to shorten it.
+
+use super::ShareOptions;
+use crate::widgets::qr::{QrState, square};
+use quorumscope_core::{t, text};
+use yew::prelude::*;
+
+/// The QR code, or its error.
+pub(super) fn qr(code: &QrState, chosen: &UseStateHandle<ShareOptions>) -> Html {
+    match &**code {
+        None => html! { <div hidden=true></div> },
+        Some(Ok(drawn)) => square(drawn),
+        Some(Err(why)) => too_long(why, code, chosen),
+    }
+}
+
+fn too_long(why: &str, code: &QrState, chosen: &UseStateHandle<ShareOptions>) -> Html {
+    let more = chosen.includes.contains(&true);
+    let (chosen, code) = (chosen.clone(), code.clone());
+    let leave = Callback::from(move |_: MouseEvent| {
+        let bare = ShareOptions {
+            includes: [false; 3],
+            ..(*chosen).clone()
+        };
+        chosen.set(bare);
+        code.set(None);
+    });
+    let way_out = match more {
+        true => text!("The link is shorter without the current time and layout."),
+        false => text!(
+            "The link cannot be shortened further: share it directly, or share the run as a file."
+        ),
+    };
+    html! {
+        <div class="warning" role="alert">
+            <p>{ t!("No QR code: {why}. {way_out}", why, way_out) }</p>
+            <button type="button" class="button" hidden={!more} onclick={leave}>{ t!("Leave out time and layout") }</button>
+        </div>
+    }
+}

@@ -1,0 +1,223 @@
+//! The share dialog: the run's link in several forms, with a choice of what it restores.
+
+mod options;
+
+mod code;
+
+use crate::browser::icons::icon;
+use crate::browser::window;
+use crate::features::{Feature, Slot};
+use crate::widgets::PageContext;
+use crate::widgets::dialog::{copy_callback, dismissed, if_valid, localhost_warning, use_dialog};
+use crate::widgets::qr::{self, QrState};
+use js_sys::{Function, Object, Reflect};
+use options::ShareOptions;
+use quorumscope_core::engine::base::time::Time;
+use quorumscope_core::{t, text};
+use quorumscope_model::action::UiAction;
+use quorumscope_model::address::link_view;
+use quorumscope_model::address::share::{self, LinkOptions};
+use quorumscope_model::ui::{Dialog, EditorStart};
+use quorumscope_model::view::View;
+use serde_json::Value;
+use std::rc::Rc;
+use wasm_bindgen::{JsCast, JsValue};
+use wasm_bindgen_futures::{JsFuture, spawn_local};
+use yew::prelude::*;
+
+pub(super) struct Entry;
+
+impl Feature for Entry {
+    fn view(&self, slot: Slot, context: &PageContext) -> Option<Html> {
+        (slot == Slot::Dialogs && context.view.ui.may_open(Dialog::Share))
+            .then(|| html! { <Share ..context.clone() /> })
+    }
+}
+
+/// The dialog's state.
+struct ShareState {
+    chosen: UseStateHandle<ShareOptions>,
+    /// The QR code.
+    code: QrState,
+    /// The result of copying or sharing.
+    status: UseStateHandle<String>,
+}
+
+/// The dialog's state; opening it clears the QR code and the status.
+#[hook]
+fn use_sharing(open: bool) -> ShareState {
+    let sharing = ShareState {
+        chosen: use_state(ShareOptions::default),
+        code: use_state(|| None),
+        status: use_state(String::new),
+    };
+    let (status, code) = (sharing.status.clone(), sharing.code.clone());
+    use_effect_with(open, move |_| {
+        status.set(String::new());
+        code.set(None);
+    });
+    sharing
+}
+
+/// The time, layout and selection at the moment the dialog opened.
+type ViewSnapshot = (Time, Option<Value>, Option<Value>);
+
+#[hook]
+fn use_snapshot(view: &View, open: bool) -> Rc<ViewSnapshot> {
+    use_memo(open, |_| {
+        let shown = link_view::encode_panels(&view.ui, &view.scenario);
+        (
+            view.present.now,
+            shown,
+            link_view::encode_selection(&view.ui),
+        )
+    })
+}
+
+/// The link with the selected options, or why there is none; empty while the dialog is closed.
+#[hook]
+fn use_link(
+    view: &View,
+    open: bool,
+    snapshot: &ViewSnapshot,
+    sharing: &ShareState,
+) -> Rc<Result<String, &'static str>> {
+    let chosen = (*sharing.chosen).clone();
+    use_memo((open, view.link.clone(), chosen), |(open, run, chosen)| {
+        let [moment, shown, selected] = chosen.includes;
+        let choice = LinkOptions {
+            moment: moment.then_some(snapshot.0),
+            view: link_view::merge(
+                snapshot.1.clone().filter(|_| shown),
+                snapshot.2.clone().filter(|_| selected),
+            ),
+            frame: chosen.frame().cloned(),
+        };
+        match window::home().filter(|_| *open) {
+            Some(home) => share::link(&home, run, &choice).map_err(|_| TOO_LONG),
+            None if *open => Err(LOCAL_FILE),
+            None => Ok(String::new()),
+        }
+    })
+}
+
+/// The link's title and description; those of an exercise do not reveal the faults.
+fn title_and_description(view: &View, chosen: &ShareOptions) -> (String, String) {
+    match chosen.frame().is_some_and(|frame| frame.exercise) {
+        true => {
+            let title = t!(
+                "What happens here? {system}",
+                system = view.scenario.spec.title
+            );
+            (title.clone(), format!("{title}."))
+        }
+        false => (view.title(), view.description()),
+    }
+}
+
+const TOO_LONG: &str = text!(
+    "With all its actions, this run is too long for a link. Share it as a file: whoever opens it \
+        sees the same run, event for event."
+);
+const LOCAL_FILE: &str = text!(
+    "This page is a local file, so a link would not work for others. Share the run as a file: \
+        any Quorumscope page opens it."
+);
+
+/// The share dialog.
+#[component]
+fn Share(context: &PageContext) -> Html {
+    let field = use_node_ref();
+    let view = &context.view;
+    let open = view.ui.dialogs.open == Some(Dialog::Share);
+    let (dialog, sharing) = (use_dialog(open), use_sharing(open));
+    let snapshot = use_snapshot(view, open);
+    let link = use_link(view, open, &snapshot, &sharing);
+    let (link, refused) = match &*link {
+        Ok(link) => (link.as_str(), None),
+        Err(why) => ("", Some(*why)),
+    };
+    let none = refused.is_some();
+    let ShareState {
+        chosen,
+        code,
+        status,
+    } = &sharing;
+    let (title, description) = title_and_description(view, chosen);
+    let form = chosen.form;
+    let text = share::format_link(form, link, (&title, &description), chosen.frame.size);
+    let setter = status.clone();
+    let on_error = Callback::from(move |text| setter.set(text));
+    let onclick = if_valid(&dialog, on_error, copy_callback(form, &field, status));
+    let on_share = web_share(title, description, link.to_owned(), status.clone());
+    let editor = Dialog::Editor(EditorStart::Form);
+    let name = view.run_id().filter(|_| !none);
+    html! {
+        <dialog ref={dialog} class="share" aria-labelledby="share-title" oncancel={dismissed(context)} onclose={dismissed(context)}>
+            <h2 id="share-title" tabindex="-1">{ t!("Share this run") }</h2>
+            <p class="lead">{ refused.map_or(t!("The link contains the whole run: whoever opens it sees the same, event for event."), t) }
+                <span hidden={name.is_none()}>{ " " }{ t!("It is {name}.", name = name.unwrap_or_default()) }</span></p>
+            <button type="button" class="button strong" hidden={!none} onclick={context.on(UiAction::ShowDialog(Some(Dialog::Files)))}>{ t!("Save as a file…") }</button>
+            <div hidden={none}>
+                <div class="menu" role="group" aria-label={t!("Format")}>{ options::forms(&sharing) }</div>
+                <div class="boxes" role="group" aria-label={t!("Also include in the link")}>{ options::boxes(&sharing, &snapshot) }</div>
+                { options::frame(&sharing) }
+                <textarea ref={field} id="share-text" readonly=true rows="4" aria-label={t(form)} value={text} />
+                <div class="menu">
+                    <button type="button" class="button strong" {onclick}>{ t!("Copy") }</button>
+                    <button type="button" class="button" hidden={!has_web_share()} onclick={on_share}>{ t!("Send with…") }</button>
+                    <button type="button" class="button" aria-expanded={code.is_some().to_string()} onclick={qr::draw(link, code)}>{ t!("QR code") }</button>
+                </div>
+                <p class="said" role="status">{ (**status).clone() }</p>
+                { code::qr(code, chosen) }
+                { open.then(localhost_warning).flatten() }
+            </div>
+            <p class="end">
+                <button type="button" class="button" hidden={!view.ui.may_open(editor)} onclick={context.on(UiAction::ShowDialog(Some(editor)))}>{ icon("edit") }{ t!("Add a title or notes") }</button>
+                <button type="button" class="button" onclick={context.on(UiAction::ShowDialog(None))}>{ t!("Close") }</button>
+            </p>
+        </dialog>
+    }
+}
+
+/// `navigator` and its `share` function, if the browser has one.
+fn web_share_api() -> Option<(JsValue, Function)> {
+    let navigator: JsValue = web_sys::window()?.navigator().into();
+    let share = Reflect::get(&navigator, &"share".into()).ok()?;
+    Some((navigator, share.dyn_into().ok()?))
+}
+
+fn has_web_share() -> bool {
+    web_share_api().is_some()
+}
+
+fn web_share(
+    title: String,
+    text: String,
+    link: String,
+    status: UseStateHandle<String>,
+) -> Callback<MouseEvent> {
+    Callback::from(move |_| {
+        let given = Object::new();
+        for (name, value) in [("title", &title), ("text", &text), ("url", &link)] {
+            let _: Result<bool, JsValue> = Reflect::set(&given, &name.into(), &value.into());
+        }
+        let promise =
+            web_share_api().and_then(|(navigator, share)| share.call1(&navigator, &given).ok());
+        let status = status.clone();
+        spawn_local(async move {
+            let sent = match promise {
+                Some(js_promise) => JsFuture::from(js_sys::Promise::resolve(&js_promise))
+                    .await
+                    .is_ok(),
+                None => false,
+            };
+            let says = if sent {
+                t!("Shared.")
+            } else {
+                t!("Not shared.")
+            };
+            status.set(says.into());
+        });
+    })
+}

@@ -1,0 +1,132 @@
+//! The share dialog's options for the link and the embedded frame.
+
+use super::{ShareState, ViewSnapshot};
+use crate::widgets::NumberField;
+use crate::widgets::qr::QrState;
+use quorumscope_core::t;
+use quorumscope_model::address::share::{FORMATS, Frame};
+use quorumscope_model::text::ms;
+use web_sys::HtmlInputElement;
+use yew::prelude::*;
+
+/// The options selected in the dialog.
+#[derive(Clone, Debug, PartialEq)]
+pub(super) struct ShareOptions {
+    /// Whether the link restores the time, the layout and the selection.
+    pub(super) includes: [bool; 3],
+    /// Whether the link opens in embed mode, which shows only the run.
+    pub(super) embed: bool,
+    /// The name of the share format.
+    pub(super) form: &'static str,
+    /// The embedding options.
+    pub(super) frame: Frame,
+}
+
+impl Default for ShareOptions {
+    fn default() -> Self {
+        Self {
+            includes: [true; 3],
+            embed: false,
+            form: FORMATS[0],
+            frame: Frame::default(),
+        }
+    }
+}
+
+impl ShareOptions {
+    /// The embedding options, if the link is for a frame.
+    pub(super) fn frame(&self) -> Option<&Frame> {
+        let framed = self.embed || self.is_markup();
+        framed.then_some(&self.frame)
+    }
+
+    /// Whether the format produces an iframe.
+    pub(super) fn is_markup(&self) -> bool {
+        matches!(self.form, "Web page" | "Jupyter")
+    }
+}
+
+/// A callback that edits the options and clears the outdated QR code.
+fn change<E: 'static>(
+    sharing: &ShareState,
+    how: impl Fn(&mut ShareOptions, E) + 'static,
+) -> Callback<E> {
+    let (chosen, code): (_, QrState) = (sharing.chosen.clone(), sharing.code.clone());
+    Callback::from(move |event| {
+        let mut now = (*chosen).clone();
+        how(&mut now, event);
+        chosen.set(now);
+        code.set(None);
+    })
+}
+
+fn checkbox(
+    sharing: &ShareState,
+    (id, label): (&'static str, String),
+    (on, disabled): (bool, bool),
+    set: fn(&mut ShareOptions, bool),
+) -> Html {
+    let onchange = change(sharing, move |chosen, event: Event| {
+        let input: HtmlInputElement = event.target_unchecked_into();
+        set(chosen, input.checked());
+    });
+    html! {
+        <label key={id} class="box"><input {id} type="checkbox" checked={on} disabled={disabled} {onchange} />{ label }</label>
+    }
+}
+
+/// The checkboxes for the state that the link restores.
+pub(super) fn boxes(sharing: &ShareState, snapshot: &ViewSnapshot) -> Html {
+    let chosen = &sharing.chosen;
+    let ([moment, shown, selected], framed) = (chosen.includes, chosen.is_markup());
+    let plays = chosen.frame().is_some_and(|frame| frame.autoplay);
+    let at = match plays {
+        true => t!("This moment: {at}", at = ms(snapshot.0)),
+        false => t!("This moment: {at}, paused", at = ms(snapshot.0)),
+    };
+    html! {
+        <>
+            { checkbox(sharing, ("share-moment", at), (moment, false), |chosen, on| chosen.includes[0] = on) }
+            { checkbox(sharing, ("share-view", t!("Open tabs").into()), (shown, false), |chosen, on| chosen.includes[1] = on) }
+            { checkbox(sharing, ("share-selected", t!("Current selection").into()), (selected && snapshot.2.is_some(), snapshot.2.is_none()), |chosen, on| chosen.includes[2] = on) }
+            { checkbox(sharing, ("share-embed", t!("Only the run, as when embedded").into()), (chosen.embed || framed, framed), |chosen, on| chosen.embed = on) }
+        </>
+    }
+}
+
+/// The format buttons.
+pub(super) fn forms(sharing: &ShareState) -> Html {
+    let one = |name: &&'static str| {
+        let (name, pressed) = (*name, sharing.chosen.form == *name);
+        let onclick = change(sharing, move |chosen, _: MouseEvent| chosen.form = name);
+        html! { <button key={name} type="button" class="button" aria-pressed={pressed.to_string()} {onclick}>{ t(name) }</button> }
+    };
+    FORMATS.iter().map(one).collect()
+}
+
+/// The fields of the embedding options.
+pub(super) fn frame(sharing: &ShareState) -> Html {
+    let Frame {
+        size: (width, height),
+        autoplay: plays,
+        controls,
+        exercise,
+    } = sharing.chosen.frame;
+    let sized = sharing.chosen.is_markup();
+    let wide = change(sharing, |chosen, px: f64| chosen.frame.size.0 = px as u16);
+    let high = change(sharing, |chosen, px: f64| chosen.frame.size.1 = px as u16);
+    html! {
+        <fieldset hidden={sharing.chosen.frame().is_none()}>
+            <legend>{ t!("Embedded frame") }</legend>
+            <div class="boxes">
+                { checkbox(sharing, ("frame-plays", t!("Autoplay").into()), (plays, false), |chosen, on| chosen.frame.autoplay = on) }
+                { checkbox(sharing, ("frame-controls", t!("Without controls").into()), (!controls, false), |chosen, on| chosen.frame.controls = !on) }
+                { checkbox(sharing, ("frame-exercise", t!("As an exercise: hide faults and Byzantine nodes").into()), (exercise, false), |chosen, on| chosen.frame.exercise = on) }
+            </div>
+            <div class="stretch" hidden={!sized}>
+                <NumberField id="frame-width" label={t!("Width")} value={f64::from(width)} min={200.0} max={4000.0} unit="px" change={wide} />
+                <NumberField id="frame-height" label={t!("Height")} value={f64::from(height)} min={200.0} max={4000.0} unit="px" change={high} />
+            </div>
+        </fieldset>
+    }
+}

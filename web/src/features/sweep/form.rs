@@ -1,0 +1,209 @@
+//! The form of a sweep: the metric, one or two fields with their values, the seeds and the title.
+
+use super::{Plan, Props};
+use crate::widgets::Choice;
+use quorumscope_core::analysis::sweep::{DEFAULT_SEEDS, SweepField, VIOLATIONS, fields, written};
+use quorumscope_core::engine::base::problem::Problem;
+use quorumscope_core::engine::model::workload;
+use quorumscope_core::export::sweep::MAX_LINES;
+use quorumscope_core::{systems, t};
+use quorumscope_model::action::UiAction;
+use quorumscope_model::ui::SweepRequest;
+use serde_json::{Value, json};
+use std::rc::Rc;
+use web_sys::HtmlInputElement;
+use yew::prelude::*;
+
+/// A callback that changes the sweep's document. An invalid one is kept, and its error is shown.
+fn edit<T: 'static>(props: &Props, change: impl Fn(&mut Value, T) + 'static) -> Callback<T> {
+    let request = Rc::clone(&props.request);
+    props.context.act.reform(move |value| {
+        // Drops the fields of a linked document that the form cannot show.
+        let mut document = json!({ "vary": entries(&request) });
+        for name in ["seeds", "metrics", "heat_map", "title"] {
+            if let Some(kept) = request.document.get(name) {
+                document[name] = kept.clone();
+            }
+        }
+        change(&mut document, value);
+        UiAction::Sweep(Some(Rc::new(SweepRequest {
+            document,
+            ..(*request).clone()
+        })))
+        .into()
+    })
+}
+
+/// The first two entries of `vary`.
+fn entries(request: &SweepRequest) -> Vec<Value> {
+    let all = request.document["vary"].as_array().into_iter().flatten();
+    all.filter(|it| it.is_object()).take(2).cloned().collect()
+}
+
+pub(super) fn form(props: &Props, plan: &Result<Rc<Plan>, Problem>) -> Html {
+    let request = &props.request;
+    let metrics = systems::metrics_of(request.scenario.spec.name)
+        .iter()
+        .copied();
+    let metrics = metrics
+        .chain([&VIOLATIONS])
+        .map(|it| (it.name.into(), t(it.title).into()));
+    let options: Rc<[(AttrValue, AttrValue)]> = metrics.collect();
+    let (value, hint) = match plan {
+        Ok(plan) => (plan.metric.name.to_owned(), t(plan.metric.says)),
+        Err(_) => (written(&request.document["metrics"][0]), ""),
+    };
+    let metric = edit(props, |it, name: String| it["metrics"] = json!([name]));
+    let seeds = request
+        .document
+        .get("seeds")
+        .map_or(DEFAULT_SEEDS.to_string(), written);
+    let set_seeds = edit(props, |it, text: String| {
+        it["seeds"] = text.trim().parse::<u64>().map_or(text.into(), Value::from);
+    });
+    let second = plan
+        .as_ref()
+        .ok()
+        .and_then(|it| it.empty.sweep().varied().get(1));
+    let has_choice = second.is_some_and(|it| it.values.len() <= MAX_LINES);
+    let onchange = edit(props, |it, event: Event| {
+        it["heat_map"] = event
+            .target_unchecked_into::<HtmlInputElement>()
+            .checked()
+            .into();
+    });
+    let title = request
+        .document
+        .get("title")
+        .map(written)
+        .unwrap_or_default();
+    let set_title = edit(props, |it, text: String| it["title"] = text.into());
+    let problem = plan.as_ref().err();
+    html! {
+        <div class="sweep-form" role="group" aria-label={t!("What to plot")}>
+            <Choice id="sweep-metric" label={t!("Metric")} {options} {value} {hint} stack=true change={metric} />
+            { varied(props, 0, problem) }
+            { varied(props, 1, problem) }
+            if has_choice {
+                <label class="box"><input type="checkbox" checked={request.document["heat_map"] == true} {onchange} />{ t!("Heat map") }</label>
+            }
+            <TextField id="sweep-seeds" label={t!("Seeds")} value={seeds} change={set_seeds} hint={t!("Runs for each point.")}
+                is_invalid={problem.is_some_and(|it| it.path == "seeds")} />
+            <TextField id="sweep-title" label={t!("Title")} value={title} change={set_title} hint=""
+                is_invalid={problem.is_some_and(|it| it.path == "title")} />
+        </div>
+    }
+}
+
+/// The first or the second varied field, and its values.
+fn varied(props: &Props, index: usize, problem: Option<&Problem>) -> Html {
+    let (scenario, entries) = (&props.request.scenario, entries(&props.request));
+    let path_at = |index: usize| entries.get(index).and_then(|it| it["field"].as_str());
+    let path = path_at(index).unwrap_or_default().to_owned();
+    let applies = |field: &SweepField| {
+        let parameter = field.path.strip_prefix("workload.");
+        parameter.is_none_or(|name| workload::applies(&scenario.workload, name))
+    };
+    let mut all = fields(scenario);
+    // If the request names a field by an alias, list the field under that alias.
+    for given in (0..2).filter_map(|index| SweepField::find(scenario, path_at(index)?).ok()) {
+        if let Some(listed) = all
+            .iter_mut()
+            .find(|it| it.standard_path() == given.standard_path())
+        {
+            *listed = given;
+        }
+    }
+    all.retain(|it| it.path == path || applies(it) && path_at(1 - index) != Some(it.path.as_str()));
+    let own = all.iter().find(|it| it.path == path);
+    let none = (index == 1).then(|| (String::new(), t!("None").into()));
+    let other = (own.is_none() && !path.is_empty()).then(|| (path.clone(), path.clone()));
+    let options = none
+        .into_iter()
+        .chain(other)
+        .chain(all.iter().map(|it| (it.path.clone(), it.label())));
+    let options: Rc<[(AttrValue, AttrValue)]> = options
+        .map(|(path, title)| (path.into(), title.into()))
+        .collect();
+    let choose = edit(props, move |it, path: String| {
+        if let Some(vary) = it["vary"].as_array_mut() {
+            let replaced = index.min(vary.len())..(index + 1).min(vary.len());
+            vary.splice(
+                replaced,
+                (!path.is_empty()).then(|| json!({ "field": path })),
+            );
+        }
+    });
+    let given = entries
+        .get(index)
+        .and_then(|it| it.get("values"))
+        .map(written);
+    let values = given
+        .or(own.map(|it| it.suggested.clone()))
+        .unwrap_or_default();
+    let change = edit(props, move |it, text: String| {
+        if let Some(entry) = it["vary"].get_mut(index) {
+            entry["values"] = text.into();
+        }
+    });
+    let (label, values_label, hint) = match index {
+        0 => (
+            t!("Setting"),
+            t!("Values"),
+            t!("A range with its step, 60..400:20, or a list, 3,5,7."),
+        ),
+        _ => (t!("Second setting"), t!("Values of the second setting"), ""),
+    };
+    let is_invalid = problem.is_some_and(|it| it.message.starts_with(&format!("{path}:")));
+    html! {
+        <>
+            <Choice id={format!("sweep-field-{index}")} {label} {options} value={path.clone()} stack=true change={choose} />
+            if !path.is_empty() {
+                <TextField id={format!("sweep-values-{index}")} label={values_label} value={values} {hint} {is_invalid} {change} />
+            }
+        </>
+    }
+}
+
+#[derive(PartialEq, Properties)]
+struct TextProps {
+    id: AttrValue,
+    label: AttrValue,
+    value: AttrValue,
+    hint: AttrValue,
+    is_invalid: bool,
+    change: Callback<String>,
+}
+
+/// A text field that commits its value on Enter or when it loses the focus.
+#[component]
+fn TextField(props: &TextProps) -> Html {
+    let draft = use_state(|| None::<String>);
+    let text = |event: &Event| event.target_unchecked_into::<HtmlInputElement>().value();
+    let oninput = Callback::from({
+        let draft = draft.clone();
+        move |event: InputEvent| draft.set(Some(text(&event)))
+    });
+    let onchange = Callback::from({
+        let (draft, change) = (draft.clone(), props.change.clone());
+        move |event: Event| {
+            change.emit(text(&event));
+            draft.set(None);
+        }
+    });
+    let hint = format!("{}-hint", props.id);
+    let describes = if props.is_invalid {
+        "sweep-problem".into()
+    } else {
+        hint.clone()
+    };
+    let value = (*draft).clone().unwrap_or_else(|| props.value.to_string());
+    html! {
+        <div class="field stack">
+            <label for={props.id.clone()}>{ &props.label }</label>
+            <input id={props.id.clone()} type="text" autocomplete="off" autocapitalize="off" spellcheck="false" maxlength="2000" {value}
+                aria-invalid={props.is_invalid.to_string()} aria-describedby={describes} {oninput} {onchange} />
+            <span class="hint" id={hint}>{ &props.hint }</span>
+        </div>
+    }
+}

@@ -1,0 +1,193 @@
+//! The view of a parameter sweep: its form, its chart as the runs arrive, its table and its exports.
+
+mod chart;
+mod dialog;
+mod exports;
+mod form;
+mod inline;
+mod job;
+mod table;
+
+use crate::features::{Feature, Inset, Slot};
+use crate::widgets::PageContext;
+use job::{Job, use_job};
+use quorumscope_core::analysis::metric::Metric;
+use quorumscope_core::analysis::sweep::{Point, Results, Sweep, written};
+use quorumscope_core::engine::base::problem::Problem;
+use quorumscope_core::engine::text::language::numeral;
+use quorumscope_core::export::sweep::{Figure, usual_metric};
+use quorumscope_core::systems::closed_forms;
+use quorumscope_core::t;
+use quorumscope_model::action::{Change, UiAction};
+use quorumscope_model::ui::{Dialog, PageRegion, SweepRequest};
+use std::rc::Rc;
+use yew::prelude::*;
+
+pub(super) struct Entry;
+
+impl Feature for Entry {
+    fn view(&self, slot: Slot, context: &PageContext) -> Option<Html> {
+        Some(match slot {
+            Slot::Dialogs => html! { <dialog::SweepDialog ..context.clone() /> },
+            Slot::Prompt => dialog::return_banner(context),
+            _ => return None,
+        })
+    }
+
+    fn inset(&self, inset: Inset<'_>) -> Option<Html> {
+        let Inset::Plot(request) = inset else {
+            return None;
+        };
+        Some(inline::view(Rc::clone(request)))
+    }
+}
+
+/// The contents of the sweep's dialog.
+fn contents(context: &PageContext) -> Html {
+    match context.view.ui.dialogs.sweep.clone() {
+        Some(request) => html! { <SweepView context={context.clone()} {request} /> },
+        None => Html::default(),
+    }
+}
+
+/// A valid request: the sweep, which measures every metric, and the metric to show.
+struct Plan {
+    empty: Results,
+    metric: &'static Metric,
+    heat_map: bool,
+}
+
+fn plan(request: &SweepRequest) -> Result<Plan, Problem> {
+    let (scenario, mut document) = (&request.scenario, request.document.clone());
+    let chosen = Sweep::new(scenario, &document)?.metrics().first().copied();
+    let named = document.as_object_mut().and_then(|it| it.remove("metrics"));
+    let sweep = Sweep::new(scenario, &document)?;
+    Ok(Plan {
+        metric: named.and(chosen).unwrap_or_else(|| usual_metric(&sweep)),
+        empty: Results::new(&sweep, closed_forms(scenario.spec.name))?,
+        heat_map: document["heat_map"] == true,
+    })
+}
+
+/// What the chart, the table and the exports show.
+struct Shown {
+    plan: Rc<Plan>,
+    points: Vec<Point>,
+    /// Opens a run on the stage; `None` if the page may not change its run.
+    open: Option<Callback<u64>>,
+}
+
+impl PartialEq for Shown {
+    fn eq(&self, other: &Self) -> bool {
+        std::ptr::eq(self, other)
+    }
+}
+
+impl Shown {
+    fn sweep(&self) -> &Sweep {
+        self.plan.empty.sweep()
+    }
+
+    fn figure(&self) -> Figure<'_> {
+        let mut figure = Figure::new(self.sweep(), self.plan.metric, &self.points);
+        figure.heat_map = self.plan.heat_map;
+        figure
+    }
+
+    /// A button that opens a run, if there is one and that is allowed.
+    fn opener(&self, run: Option<u64>, label: &str) -> Html {
+        let Some((run, open)) = run.zip(self.open.as_ref()) else {
+            return Html::default();
+        };
+        html! { <button type="button" class="button" onclick={open.reform(move |_| run)}>{ label.to_owned() }</button> }
+    }
+}
+
+/// Labels a cell of the sweep's parameter grid, as `field = value` for each varied field.
+fn cell_name(sweep: &Sweep, cell: u64) -> String {
+    let pairs = sweep.varied().iter().zip(sweep.values(cell));
+    let pairs = pairs.map(|(varied, value)| {
+        let (field, value) = (&varied.field, numeral(&written(value)));
+        format!("{} = {value} {}", field.title, field.unit())
+            .trim_end()
+            .to_owned()
+    });
+    pairs.collect::<Vec<_>>().join(", ")
+}
+
+/// Closes the dialog and plays a run, as one change that can be undone.
+fn open_run(props: &Props, plan: &Rc<Plan>) -> Callback<u64> {
+    let (act, request, plan) = (
+        props.context.act.clone(),
+        props.request.clone(),
+        plan.clone(),
+    );
+    Callback::from(move |run| {
+        let sweep = plan.empty.sweep();
+        let Ok(scenario) = sweep.scenario_of(run).map(Rc::new) else {
+            return;
+        };
+        let (some, seed) = (cell_name(sweep, run / sweep.seeds()), scenario.seed);
+        let opened = Some((Rc::clone(&scenario), t!("{some}, seed {seed}", some, seed)));
+        act.emit(
+            UiAction::Sweep(Some(Rc::new(SweepRequest {
+                opened,
+                ..(*request).clone()
+            })))
+            .into(),
+        );
+        act.emit(UiAction::ShowDialog(None).into());
+        act.emit(Change::Watch(scenario).into());
+        act.emit(UiAction::ScrollTo(PageRegion::Stage).into());
+    })
+}
+
+#[derive(PartialEq, Properties)]
+struct Props {
+    context: PageContext,
+    request: Rc<SweepRequest>,
+}
+
+/// The sweep view. It stays mounted while the dialog is closed, to keep its results and selected
+/// point.
+#[component]
+fn SweepView(props: &Props) -> Html {
+    let Props { context, request } = props;
+    let is_open = context.view.ui.dialogs.open == Some(Dialog::Sweep);
+    let plan = use_memo(request.clone(), |it| plan(it).map(Rc::new));
+    let valid = plan.as_ref().as_ref().ok();
+    let job = use_job(valid.map(|it| &it.empty), is_open);
+    let selected = use_state_eq(|| None::<usize>);
+    use_effect_with(job.key(), {
+        let selected = selected.clone();
+        move |_| selected.set(None)
+    });
+    if !is_open {
+        return Html::default();
+    }
+    let is_locked = context.view.ui.mode.locked;
+    let shown = valid.map(|plan| {
+        Rc::new(Shown {
+            points: job
+                .read(|results| results.points(plan.metric))
+                .unwrap_or_default(),
+            open: (!is_locked).then(|| open_run(props, plan)),
+            plan: Rc::clone(plan),
+        })
+    });
+    html! {
+        <div class="sweep-body">
+            <div class="sweep-results">
+                if let Some(shown) = &shown {
+                    <chart::Chart shown={shown.clone()} {selected} is_busy={job.is_running()} />
+                    <div class="sweep-bar">{ job.progress() }{ exports::downloads(shown, &job) }</div>
+                    <table::Table shown={shown.clone()} />
+                    <exports::Links shown={shown.clone()} />
+                } else if let Err(problem) = &*plan {
+                    <p id="sweep-problem" class="sweep-problem" role="alert">{ t!("This sweep cannot run: {problem}", problem) }</p>
+                }
+            </div>
+            if !is_locked { { form::form(props, &plan) } }
+        </div>
+    }
+}

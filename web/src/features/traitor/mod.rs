@@ -1,0 +1,160 @@
+//! The prompt in which the user chooses what a Byzantine node sends to each recipient.
+
+use crate::features::{Feature, Slot};
+use crate::widgets::PageContext;
+use crate::widgets::wrapping;
+use quorumscope_core::engine::trace::MessageId;
+use quorumscope_core::{t, text};
+use quorumscope_model::action::{Action, Change};
+use quorumscope_model::narration::puppet::{describe_search, question};
+use quorumscope_model::run::intercepted::{Awaited, actions, first};
+use quorumscope_model::state::Controller;
+use quorumscope_model::state::adversary::Adversary;
+use std::rc::Rc;
+use web_sys::{HtmlElement, HtmlSelectElement};
+use yew::prelude::*;
+
+pub(super) struct Entry;
+
+impl Feature for Entry {
+    fn controller(&self) -> Option<&'static dyn Controller> {
+        Some(&Adversary)
+    }
+
+    fn view(&self, slot: Slot, context: &PageContext) -> Option<Html> {
+        (slot == Slot::Prompt).then(|| html! { <ByzantinePrompt ..context.clone() /> })
+    }
+}
+
+/// The hint that the choice can be postponed.
+const MAY_WAIT: &str = text!("Or press play: until you decide, it sends nothing.");
+
+/// The question, a choice for each recipient, and one button to send.
+#[component]
+fn ByzantinePrompt(props: &PageContext) -> Html {
+    let awaited = props.view.pending_choices();
+    let pending = first(awaited);
+    let chosen = use_state(|| None::<(MessageId, Vec<&'static str>)>);
+    let element = use_node_ref();
+    let id = pending.first().map(|held| held.transit.message);
+    use_effect_with(id.is_some(), {
+        let element = element.clone();
+        move |shown| {
+            if let Some(element) = element.cast::<HtmlElement>().filter(|_| *shown) {
+                scroll_and_focus(&element);
+            }
+        }
+    });
+    let choices = match &*chosen {
+        Some((about, choices)) if Some(*about) == id => choices.clone(),
+        _ => vec!["genuine"; pending.len()],
+    };
+    let onsubmit = {
+        let send = send(props, choices.clone());
+        Callback::from(move |event: SubmitEvent| {
+            event.prevent_default();
+            send.emit(());
+        })
+    };
+    let genuine = send(props, vec!["genuine"; pending.len()]).reform(|_: MouseEvent| ());
+    let spec = props.view.scenario.spec;
+    let field = |(index, held): (usize, &Awaited)| {
+        let (chosen, choices, offered) = (chosen.clone(), choices.clone(), held.choices.clone());
+        let now = choices.get(index).copied().unwrap_or("genuine");
+        let onchange = Callback::from(move |event: Event| {
+            let element = event.target_unchecked_into::<HtmlSelectElement>();
+            let taken = offered.get(element.selected_index().max(0) as usize);
+            let (mut choices, id) = (choices.clone(), id);
+            if let (Some(id), Some(taken), Some(slot)) = (id, taken, choices.get_mut(index)) {
+                *slot = taken;
+                chosen.set(Some((id, choices)));
+            }
+        });
+        let option = |choice: &&'static str| {
+            html! { <option key={*choice} value={*choice} selected={*choice == now}>{ t(spec.title_of(choice).unwrap_or(choice)) }</option> }
+        };
+        let select = html! { <select {onchange}>{ for held.choices.iter().map(option) }</select> };
+        html! {
+            <label key={held.transit.message.0.to_string()}>
+                { props.view.name(held.transit.to) }
+                { wrapping(t(spec.title_of(now).unwrap_or(now)), select) }
+            </label>
+        }
+    };
+    let more = awaited.len() - pending.len();
+    html! {
+        <section ref={element} class="puppet" tabindex="-1" aria-labelledby="puppet-asks" hidden={pending.is_empty()}>
+            <h2 id="puppet-asks">{ question(awaited, &props.view.scenario).unwrap_or_default() }</h2>
+            { win_status(props) }
+            <p class="hint">{ " " }{ t(MAY_WAIT) }</p>
+            <form {onsubmit}>
+                { for pending.iter().enumerate().map(field) }
+                <span key="send" class="send">
+                    <button type="submit" class="button strong">{ t!("Send") }</button>
+                    <button type="button" class="button" onclick={genuine}>{ t!("Send all unchanged") }</button>
+                </span>
+                <span key="more" class="hint" hidden={more == 0}>{ t!("{more} more waiting", more) }</span>
+            </form>
+        </section>
+    }
+}
+
+/// Whether the Byzantine node can still violate a property. Hidden before its first move and in a
+/// lesson, where it would give the answer away.
+fn win_status(context: &PageContext) -> Html {
+    // Also hidden once the user has won.
+    let present = &context.view.present;
+    let won = present
+        .properties
+        .iter()
+        .any(|one| !one.holds() && !one.promise.is_state_based());
+    let mut script = context.view.scenario.script.iter();
+    let moved = script.any(|action| action.fault.name == "dictate");
+    let in_lesson = context.view.ui.study.is_some();
+    let known = context.view.choice_outcomes.filter(|_| !won && !in_lesson);
+    let live = if known.is_some_and(|known| known.over) {
+        "polite"
+    } else {
+        "off"
+    };
+    let text = known.map(|known| match moved {
+        true => describe_search(known),
+        false => t!("You win if a property is violated.").into(),
+    });
+    html! { <p class="odds" aria-live={live} hidden={text.is_none()}>{ text }</p> }
+}
+
+/// Answers the question with these choices.
+fn send(props: &PageContext, choices: Vec<&'static str>) -> Callback<()> {
+    let (view, act) = (Rc::clone(&props.view), props.act.clone());
+    Callback::from(move |()| {
+        let pending = first(view.pending_choices());
+        act.emit(Action::Change(Change::Dictate(actions(pending, &choices))));
+    })
+}
+
+/// Scrolls the prompt into view, and focuses it if no other element has the focus.
+fn scroll_and_focus(element: &HtmlElement) {
+    if is_off_screen(element) {
+        element.scroll_into_view_with_bool(false);
+    }
+    if nothing_has_the_focus() {
+        let _ = element.focus();
+    }
+}
+
+/// Whether the element is partly outside the viewport.
+fn is_off_screen(element: &HtmlElement) -> bool {
+    let root = web_sys::window()
+        .and_then(|window| window.document())
+        .and_then(|document| document.document_element());
+    let height = root.map_or(0, |root| root.client_height());
+    let edges = element.get_bounding_client_rect();
+    edges.top() < 0.0 || edges.bottom() > f64::from(height)
+}
+
+fn nothing_has_the_focus() -> bool {
+    let document = web_sys::window().and_then(|window| window.document());
+    let focused = document.and_then(|document| document.active_element());
+    focused.is_none_or(|focused| focused.tag_name() == "BODY")
+}

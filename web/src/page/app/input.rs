@@ -1,7 +1,0 @@
-//! Turns browser input into actions: keyboard, pointer and window events.
-
-pub(super) mod click_guard;
-pub(super) mod keys;
-pub(super) mod number_fields;
-pub(super) mod pointer;
-pub(super) mod window;

@@ -1,0 +1,185 @@
+//! The player: the stage, the caption and the playback controls, in a layout whose slots the
+//! features fill. It passes every action to the model, and performs the effects.
+
+mod activity;
+mod effects;
+mod input;
+mod layout;
+mod loading;
+mod stage;
+
+use crate::browser::environment::Window;
+use crate::browser::ring_painter::RingPainter;
+use crate::browser::theme::Theme;
+use crate::browser::{app, window};
+use crate::features::{Id, loader};
+use input::window::Browser;
+use loading::Loading;
+use quorumscope_model::action::{Action, External};
+use quorumscope_model::state::startup::Startup;
+use quorumscope_model::state::{State, update};
+use quorumscope_model::ui::PageRegion;
+use std::cell::RefCell;
+use std::rc::Rc;
+use yew::prelude::*;
+
+/// The root component, which owns the state of the page.
+struct App {
+    state: State,
+    browser: Browser,
+    loading: Loading,
+    canvas: NodeRef,
+    stage: RingPainter,
+    /// The colours and the text size, until they change.
+    theme: Option<Rc<Theme>>,
+    /// A render has been requested, and its effects have not run yet.
+    is_rendering: bool,
+    /// The region to scroll to after the next render.
+    scroll_to: Option<PageRegion>,
+}
+
+enum Message {
+    Action(Action),
+    /// A feature's download has succeeded or failed.
+    Settled(Id),
+    /// Repeats the downloads that have failed.
+    Retry,
+    /// Fetches features ahead, if the page is idle.
+    FetchAhead,
+}
+
+/// The start-up state, which the app takes once.
+#[derive(Clone, Properties)]
+struct AppProps {
+    startup: Rc<RefCell<Option<Startup>>>,
+}
+
+impl PartialEq for AppProps {
+    fn eq(&self, other: &Self) -> bool {
+        Rc::ptr_eq(&self.startup, &other.startup)
+    }
+}
+
+/// The features to load before the player replaces the static page.
+pub(crate) fn prerequisites(startup: &Startup) -> &'static [Id] {
+    let options = &startup.options;
+    // If the initial run is about to be replaced, the user must not act on it.
+    if startup.parser_failed {
+        &[Id::Links]
+    } else if options.lesson.is_some() && !options.locked {
+        &[Id::Links, Id::Lesson]
+    } else if options.embed || options.locked {
+        &[]
+    } else {
+        // The main settings would push the side panel's other contents down.
+        &[Id::Overview]
+    }
+}
+
+/// Replaces the static HTML with the player, which continues the running playback.
+pub(crate) fn mount(startup: Startup) {
+    // Yew would install its own panic hook, which shows nothing in the page.
+    yew::set_custom_panic_hook(Box::new(window::report_panic));
+    let props = AppProps {
+        startup: Rc::new(RefCell::new(Some(startup))),
+    };
+    match window::document().and_then(|document| document.get_element_by_id("page")) {
+        Some(root) => yew::Renderer::<App>::with_root_and_props(root, props).render(),
+        None => yew::Renderer::<App>::with_props(props).render(),
+    };
+}
+
+impl App {
+    fn apply(&mut self, ctx: &Context<Self>, action: Action) {
+        match action {
+            Action::External(External::Frame(wall)) => self.browser.on_frame(wall),
+            // The text size may have changed too.
+            Action::External(External::Resized { .. }) => self.theme = None,
+            _ => {}
+        }
+        for (id, feature) in loader::loaded() {
+            if let Some(controller) = feature.controller() {
+                self.state.install(id as usize, controller);
+            }
+        }
+        for effect in update(&mut self.state, action) {
+            self.perform(effect);
+        }
+        self.loading.request_needed(&self.state, ctx.link());
+    }
+}
+
+impl Component for App {
+    type Message = Message;
+    type Properties = AppProps;
+
+    fn create(ctx: &Context<Self>) -> Self {
+        app::connect(ctx.link().callback(Message::Action));
+        let startup = ctx
+            .props()
+            .startup
+            .take()
+            .expect("the root is created once");
+        let mut app = Self {
+            state: State::new(startup, Rc::new(Window)),
+            browser: Browser::new(),
+            loading: Loading::default(),
+            canvas: NodeRef::default(),
+            stage: RingPainter::default(),
+            theme: None,
+            is_rendering: false,
+            scroll_to: None,
+        };
+        app.apply(ctx, External::FeaturesChanged.into());
+        if !app.state.is_framed() && !app.state.ui.mode.embed {
+            app.loading.request_ahead(ctx.link());
+        }
+        app
+    }
+
+    fn update(&mut self, ctx: &Context<Self>, message: Message) -> bool {
+        let shown = self.state.view.version;
+        match message {
+            Message::Action(action) => self.apply(ctx, action),
+            Message::Settled(id) => {
+                if self.loading.settle(id, &mut self.state) {
+                    self.apply(ctx, External::FeaturesChanged.into());
+                }
+            }
+            Message::Retry => {
+                self.loading.forget_failures();
+                self.apply(ctx, External::FeaturesChanged.into());
+            }
+            Message::FetchAhead => self.loading.request_ahead(ctx.link()),
+        }
+        // Yew runs effects only when no message is queued, and yields to the browser after 16 ms.
+        // On a slow device, a frame in every such pause would starve the effects, so `rendered`
+        // requests the next frame instead.
+        if !self.is_rendering && (self.state.needs_frame() || self.browser.is_address_pending()) {
+            self.browser.request_frame();
+        }
+        self.state.view.version != shown
+    }
+
+    fn rendered(&mut self, _: &Context<Self>, first: bool) {
+        self.is_rendering = false;
+        self.stage.attach_canvas(self.canvas.cast());
+        if first {
+            self.browser.observe_resize(&self.canvas);
+            // The static picture was just replaced, so paint before the next frame.
+            self.paint();
+        }
+        // The region may belong to a feature that is still loading.
+        if let Some(region) = self
+            .scroll_to
+            .take_if(|_| self.loading.awaited().next().is_none())
+        {
+            input::window::scroll_to(region);
+        }
+        self.browser.request_frame();
+    }
+
+    fn view(&self, ctx: &Context<Self>) -> Html {
+        layout::page(self, ctx.link().callback(|_| Message::Retry))
+    }
+}

@@ -1,0 +1,82 @@
+//! Performs the model's effects.
+
+use super::App;
+use super::loading::load_error;
+use crate::browser::theme::{self, Theme};
+use crate::browser::{app, language, parts, sandbox, tasks, window};
+use crate::features::loader;
+use quorumscope_core::systems::Absent;
+use quorumscope_core::t;
+use quorumscope_model::action::{External, UiAction};
+use quorumscope_model::state::Effect;
+use quorumscope_model::ui::Notice;
+use std::rc::Rc;
+
+impl App {
+    pub(super) fn perform(&mut self, effect: Effect) {
+        match effect {
+            Effect::Render => self.is_rendering = true,
+            Effect::Paint => self.paint(),
+            Effect::ScrollTo(region) => self.scroll_to = Some(region),
+            Effect::Cursor(picture, is_over) => {
+                if let Some(canvas) = window::canvas(picture) {
+                    canvas.set_class_name(if is_over { "over" } else { "" });
+                }
+            }
+            Effect::Store(key, value) => window::store(&key, value),
+            Effect::WriteAddress(address) => self.browser.schedule_address(&address),
+            Effect::RemoveParameter(name) => drop(window::take_parameter(&name)),
+            Effect::SetTitle(title) => window::set_title(&title),
+            Effect::SetTheme(chosen) => {
+                theme::apply(chosen);
+                self.theme = None;
+            }
+            Effect::Projector(on) => {
+                theme::set_projector_mode(on);
+                self.theme = None;
+            }
+            Effect::Shortcuts(on) => self.browser.enable_shortcuts(on),
+            Effect::SwitchLanguage(code) => language::switch_to(code),
+            Effect::Reload => window::reload(),
+            Effect::LoadSystem(absent, then) => tasks::spawn(async move {
+                match parts::fetch(absent).await {
+                    true => app::send(then),
+                    false => app::send(UiAction::Notify(Some(system_load_error(absent)))),
+                }
+            }),
+            Effect::PrefetchSystems(missing) => tasks::spawn(async move {
+                if parts::fetch_all(missing).await {
+                    app::send(External::SystemLoaded);
+                }
+            }),
+        }
+    }
+
+    /// Paints the stage, and the canvases of the features.
+    pub(super) fn paint(&mut self) {
+        if self.theme.is_none() {
+            self.theme = Theme::read().map(Rc::new);
+        }
+        let (Some(theme), state) = (&self.theme, &mut self.state) else {
+            return;
+        };
+        let scene = self
+            .stage
+            .paint(&state.track.present, &state.stage_view(), theme);
+        state.pictures.stage = scene.unwrap_or_default();
+        for (_, feature) in loader::loaded() {
+            feature.paint(state, theme);
+        }
+    }
+}
+
+fn system_load_error(absent: Absent) -> Notice {
+    let (Absent::System(system) | Absent::Whole(system)) = absent;
+    if let Some(reason) = sandbox::unavailable().filter(|_| system == sandbox::SYSTEM) {
+        return load_error(&t!("Labs are not available: {reason}.", reason));
+    }
+    load_error(&t!(
+        "The system {system} could not be loaded. The run below is unchanged.",
+        system
+    ))
+}

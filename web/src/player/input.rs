@@ -1,0 +1,7 @@
+//! Turns browser input into actions: keyboard, pointer and window events.
+
+pub(super) mod click_guard;
+pub(super) mod keys;
+pub(super) mod number_fields;
+mod terms;
+pub(super) mod window;

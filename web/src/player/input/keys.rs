@@ -1,0 +1,265 @@
+//! Keyboard shortcuts, modelled on those of media players.
+
+use crate::browser::app;
+use gloo_events::{EventListener, EventListenerOptions};
+use quorumscope_core::engine::model::protocol::NodeId;
+use quorumscope_model::action::{Action, History, Navigation, Pacing, Pointer, UiAction};
+use quorumscope_model::ui::{Dialog, LoopMark, StepDirection, StepUnit};
+use std::cell::Cell;
+use std::rc::Rc;
+use wasm_bindgen::JsCast;
+use web_sys::{Document, Element, HtmlElement, KeyboardEvent};
+
+/// Installs the key listeners. `letters` enables single-letter shortcuts; `clicked` is whether the
+/// focus came from a click.
+pub(crate) fn listen(
+    document: &Document,
+
+    [letters, clicked]: [&Rc<Cell<bool>>; 2],
+) -> [EventListener; 2] {
+    let (letters, clicked) = (Rc::clone(letters), Rc::clone(clicked));
+    let toggled = Rc::new(Cell::new(false));
+    let toggles = Rc::clone(&toggled);
+    let options = EventListenerOptions::enable_prevent_default;
+    [
+        EventListener::new_with_options(document, "keydown", options(), move |event| {
+            let Some(event) = event.dyn_ref::<KeyboardEvent>() else {
+                return;
+            };
+            if is_in_editor(event) {
+                return toggles.set(false);
+            }
+            if handle_presenter_key(event) {
+                return event.prevent_default();
+            }
+            clicked.set(clicked.get() && event.key() != "Tab");
+            let action = action(event, letters.get(), clicked.get());
+            toggles.set(action.is_some() && event.key() == " ");
+            if let Some(action) = action {
+                event.prevent_default();
+                app::send(action);
+            }
+        }),
+        // Some browsers activate a button on Space's keyup even if its keydown was prevented.
+        EventListener::new_with_options(document, "keyup", options(), move |event| {
+            let space = event.dyn_ref::<KeyboardEvent>().map(KeyboardEvent::key);
+            if toggled.get() && space.as_deref() == Some(" ") {
+                event.prevent_default();
+            }
+        }),
+    ]
+}
+
+/// Whether a key was pressed in an editor, where the page has no shortcuts.
+fn is_in_editor(event: &KeyboardEvent) -> bool {
+    let target = event.target().and_then(|to| to.dyn_into::<Element>().ok());
+    target.is_some_and(|target| {
+        target.matches(".editor[open], .editor[open] *, .cm-content") == Ok(true)
+    })
+}
+
+/// In projector mode, a presenter's remote presses the lesson's main button or goes back a step.
+/// Returns whether the key was handled.
+fn handle_presenter_key(event: &KeyboardEvent) -> bool {
+    const NEXT: [&str; 2] = [
+        ".projector .lesson .strong:enabled:not([hidden])",
+        ".projector .lesson .onward > :last-child",
+    ];
+    const BACK: &str = ".projector .lesson .dots li:has(+ li > [aria-current]) > button";
+    let selectors: &[&str] = match &*event.key() {
+        "PageDown" => &NEXT,
+        "PageUp" => &[BACK],
+        _ => return false,
+    };
+    let document = crate::browser::window::document();
+    let found = selectors.iter().find_map(|selector| {
+        let found = document.as_ref()?.query_selector(selector).ok()??;
+        found.dyn_into::<HtmlElement>().ok()
+    });
+    found.is_some_and(|button| {
+        button.click();
+        true
+    })
+}
+
+/// The action for a key, unless the focused element needs it. `clicked` says that the focus came
+/// from a click.
+fn action(event: &KeyboardEvent, letters: bool, clicked: bool) -> Option<Action> {
+    if event.default_prevented() {
+        return None;
+    }
+    let key = event.key();
+    let focused = recipient(event);
+    if event.ctrl_key() || event.meta_key() {
+        if key.eq_ignore_ascii_case("k") && !event.shift_key() && !event.alt_key() {
+            return Some(Action::Ui(UiAction::ShowDialog(Some(Dialog::Search))));
+        }
+        // Fields have an undo of their own.
+        let in_field = focused.is_some_and(|focused| consumes_key(&focused, "z"));
+        return undo_or_redo(&key, event.shift_key()).filter(|_| !in_field);
+    }
+    if event.alt_key() {
+        return match key.to_ascii_lowercase().as_str() {
+            "k" => Some(Action::Navigation(Navigation::Toggle)),
+            "r" => Some(Action::Navigation(Navigation::Restart)),
+            _ => None,
+        };
+    }
+    // Single-character shortcuts can be turned off, because speech input triggers them.
+    if !letters && key.chars().count() == 1 && key != " " {
+        return None;
+    }
+    let toggled = key == " " && clicked && focused.as_ref().is_some_and(space_toggles_playback);
+    if !toggled
+        && focused
+            .as_ref()
+            .is_some_and(|focused| consumes_key(focused, &key))
+    {
+        return None;
+    }
+    match &*key {
+        "m" | "M" => Some(Action::Ui(UiAction::MenuHere(
+            focused.as_ref().and_then(node_of),
+        ))),
+        "ArrowLeft" if event.shift_key() => Some(Action::Pointer(Pointer::Pan(-0.1))),
+        "ArrowRight" if event.shift_key() => Some(Action::Pointer(Pointer::Pan(0.1))),
+        // Ignore key repeat for toggles.
+        " " | "k" | "K" | "e" | "E" if event.repeat() => None,
+        key => shortcut(key),
+    }
+}
+
+/// The element that a key is meant for. An open dialog keeps the keys when its focused control
+/// disappears, although the browser then sends them to the body.
+fn recipient(event: &KeyboardEvent) -> Option<Element> {
+    let target = event.target()?.dyn_into::<Element>().ok()?;
+    let dialog = target.query_selector(":modal").ok().flatten();
+    dialog.or(Some(target))
+}
+
+/// The usual shortcuts for undo and redo.
+fn undo_or_redo(key: &str, shift: bool) -> Option<Action> {
+    match (key.to_ascii_lowercase().as_str(), shift) {
+        ("z", false) => Some(Action::History(History::Undo)),
+        ("z", true) | ("y", false) => Some(Action::History(History::Redo)),
+        _ => None,
+    }
+}
+
+/// The node in the `data-node` attribute of an element or its nearest ancestor.
+pub(crate) fn node_of(focused: &Element) -> Option<NodeId> {
+    let named = focused.closest("[data-node]").ok()??;
+    let id = named.get_attribute("data-node")?;
+    id.parse().ok().map(NodeId)
+}
+
+/// Whether Space toggles playback after this element was clicked: not in text fields, open lists or
+/// dialogs.
+fn space_toggles_playback(focused: &Element) -> bool {
+    const SPACE_CONSUMERS: &str = "textarea, [role=dialog] *, dialog *, \
+        input:not([type=range], [type=checkbox], [type=radio], [type=button])";
+    let open = focused.tag_name() == "SELECT" && focused.matches(":open").unwrap_or(true);
+    !open
+        && focused
+            .matches(SPACE_CONSUMERS)
+            .is_ok_and(|consumes| !consumes)
+}
+
+/// Whether the element with the focus needs this key itself.
+fn consumes_key(focused: &Element, key: &str) -> bool {
+    let consumes = match focused.tag_name().as_str() {
+        "INPUT" if focused.get_attribute("type").as_deref() == Some("range") => {
+            key.starts_with("Arrow") || key.starts_with("Page") || key == "Home" || key == "End"
+        }
+        "INPUT" | "TEXTAREA" | "SELECT" => true,
+        "BUTTON" | "A" | "SUMMARY" => key == " " || key == "Enter",
+        _ => false,
+    };
+    consumes || focused.closest("dialog[open]").ok().flatten().is_some()
+}
+
+/// The action bound to a key.
+#[must_use]
+pub(crate) fn shortcut(key: &str) -> Option<Action> {
+    let step = |unit, direction| Some(Action::Navigation(Navigation::Step(unit, direction, 1)));
+    match key {
+        " " | "k" | "K" => Some(Action::Navigation(Navigation::Toggle)),
+        "ArrowRight" => step(StepUnit::Event, StepDirection::Forward),
+        "ArrowLeft" => step(StepUnit::Event, StepDirection::Back),
+        "." | "PageDown" => step(StepUnit::Phase, StepDirection::Forward),
+        "," | "PageUp" => step(StepUnit::Phase, StepDirection::Back),
+        "]" => step(StepUnit::Decision, StepDirection::Forward),
+        "[" => step(StepUnit::Decision, StepDirection::Back),
+        "n" => step(StepUnit::TurningPoint, StepDirection::Forward),
+        "N" => step(StepUnit::TurningPoint, StepDirection::Back),
+        "l" | "L" => Some(Action::Navigation(Navigation::Step(
+            StepUnit::Event,
+            StepDirection::Forward,
+            10,
+        ))),
+        "j" | "J" => Some(Action::Navigation(Navigation::Step(
+            StepUnit::Event,
+            StepDirection::Back,
+            10,
+        ))),
+        ">" => Some(Action::Pacing(Pacing::StepSpeed(StepDirection::Forward))),
+        "<" => Some(Action::Pacing(Pacing::StepSpeed(StepDirection::Back))),
+        "e" | "E" => Some(Action::Pacing(Pacing::TogglePace)),
+        "Home" => Some(Action::Navigation(Navigation::Seek(
+            quorumscope_core::engine::base::time::Time::ZERO,
+        ))),
+        "End" => Some(Action::Navigation(Navigation::End)),
+        "r" | "R" => Some(Action::Navigation(Navigation::Restart)),
+        "s" | "S" => Some(Action::Ui(UiAction::ShowDialog(Some(Dialog::Share)))),
+        "d" | "D" => Some(Action::Ui(UiAction::ShowDialog(Some(Dialog::Files)))),
+        "z" | "Z" => Some(Action::History(History::Undo)),
+        "y" | "Y" => Some(Action::History(History::Redo)),
+        "/" => Some(Action::Ui(UiAction::ShowDialog(Some(Dialog::Search)))),
+        "?" => Some(Action::Ui(UiAction::ShowDialog(Some(Dialog::Help)))),
+        "i" | "I" => Some(Action::Ui(UiAction::Loop(LoopMark::In))),
+        "o" | "O" => Some(Action::Ui(UiAction::Loop(LoopMark::Out))),
+        "x" | "X" => Some(Action::Ui(UiAction::Loop(LoopMark::Clear))),
+        "+" | "=" => Some(Action::Pointer(Pointer::Zoom(0.8, None))),
+        "-" => Some(Action::Pointer(Pointer::Zoom(1.25, None))),
+        "Escape" => Some(Action::Ui(UiAction::Select(None))),
+        digit => {
+            let digit = digit.parse::<u32>().ok().filter(|digit| *digit < 10)?;
+            Some(Action::Navigation(Navigation::Tenth(digit)))
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn media_player_shortcuts_work() {
+        assert!(matches!(
+            shortcut(" "),
+            Some(Action::Navigation(Navigation::Toggle))
+        ));
+        assert!(matches!(
+            shortcut("ArrowLeft"),
+            Some(Action::Navigation(Navigation::Step(
+                StepUnit::Event,
+                StepDirection::Back,
+                1
+            )))
+        ));
+        assert!(matches!(
+            shortcut("7"),
+            Some(Action::Navigation(Navigation::Tenth(7)))
+        ));
+        assert!(shortcut("q").is_none());
+        assert!(matches!(
+            undo_or_redo("Z", true),
+            Some(Action::History(History::Redo))
+        ));
+        assert!(matches!(
+            undo_or_redo("z", false),
+            Some(Action::History(History::Undo))
+        ));
+        assert!(undo_or_redo("k", false).is_none());
+    }
+}

@@ -1,0 +1,24 @@
+//! Opens the glossary at a term that is clicked in any text.
+
+use crate::browser::app;
+use gloo_events::{EventListener, EventListenerOptions};
+use quorumscope_model::action::UiAction;
+use wasm_bindgen::JsCast;
+use web_sys::{Document, Element, MouseEvent};
+
+/// Installs the listener, which lasts until it is dropped.
+pub(crate) fn listen(document: &Document) -> EventListener {
+    let options = EventListenerOptions::enable_prevent_default();
+    EventListener::new_with_options(document, "click", options, |event| {
+        let target = event.target().and_then(|it| it.dyn_into::<Element>().ok());
+        let new_tab = event
+            .dyn_ref::<MouseEvent>()
+            .is_some_and(|it| it.ctrl_key() || it.meta_key());
+        if let Some(id) = target.and_then(|it| it.get_attribute("data-term"))
+            && !new_tab
+        {
+            event.prevent_default();
+            app::send(UiAction::Define(id));
+        }
+    })
+}

@@ -1,0 +1,333 @@
+//! Browser event listeners: animation frames, keys, resizing and address changes.
+
+use super::{click_guard, keys, number_fields, terms};
+use crate::browser::app;
+use crate::browser::theme::{self, Theme};
+use crate::browser::transfer;
+use gloo_events::{EventListener, EventListenerOptions};
+use gloo_render::{AnimationFrame, request_animation_frame};
+use quorumscope_model::action::{Action, Change, External, Pointer, UiAction};
+use quorumscope_model::ui::{PageRegion, Picture, PointerPhase};
+use std::cell::Cell;
+use std::rc::Rc;
+use wasm_bindgen::closure::Closure;
+use wasm_bindgen::{JsCast, JsValue};
+use web_sys::{
+    Element, Event, HtmlCanvasElement, HtmlElement, MouseEvent, PointerEvent, ResizeObserver,
+};
+use yew::NodeRef;
+
+/// The style sheet's media query for the one-column layout.
+const NARROW: &str = "(max-width: 36rem), (max-width: 60rem) and (orientation: portrait)";
+
+/// The minimum interval between updates of the browser's URL, in milliseconds.
+const WRITE_INTERVAL_MS: f64 = 300.0;
+
+/// A shorter movement, in CSS pixels, is a click and not a drag.
+const DRAG_THRESHOLD: i32 = 8;
+
+/// The pointer events that the page handles.
+const POINTER_EVENTS: [(&str, PointerPhase); 4] = [
+    ("pointerdown", PointerPhase::Down),
+    ("pointermove", PointerPhase::Move),
+    ("pointerup", PointerPhase::Up),
+    ("pointercancel", PointerPhase::Cancel),
+];
+
+/// The target of an event, with its canvas and picture. A node's button counts as the stage below
+/// it.
+fn picture_of(event: &Event) -> Option<(Element, HtmlCanvasElement, Picture)> {
+    let target: Element = event.target()?.dyn_into().ok()?;
+    let canvas: HtmlCanvasElement = match target.clone().dyn_into() {
+        Ok(canvas) => canvas,
+        Err(other) => {
+            let main = other.closest(".actor").ok()??.closest(".main").ok()??;
+            main.query_selector(".stage canvas")
+                .ok()??
+                .dyn_into()
+                .ok()?
+        }
+    };
+    let picture = match &*canvas.get_attribute("data-picture")? {
+        "ring" => Picture::Ring,
+        "chart" => Picture::Chart,
+        // The comparison run is read-only.
+        "beside" => return None,
+        _ => Picture::Diagram,
+    };
+    Some((target, canvas, picture))
+}
+
+/// Where a pointer is on a picture, in CSS pixels.
+fn position_on(canvas: &Element, event: &MouseEvent) -> (f32, f32) {
+    let rect = canvas.get_bounding_client_rect();
+    (
+        (f64::from(event.client_x()) - rect.left()) as f32,
+        (f64::from(event.client_y()) - rect.top()) as f32,
+    )
+}
+
+/// The action for a pointer event on a picture.
+fn pointer_action(event: &Event, phase: PointerPhase) -> Option<Action> {
+    let (target, canvas, picture) = picture_of(event)?;
+    let event = event.dyn_ref::<PointerEvent>()?;
+    let id = event.pointer_id();
+    let (x, y) = position_on(&canvas, event);
+    match phase {
+        PointerPhase::Move if event.buttons() == 0 => {
+            let hovers = event.pointer_type() != "touch";
+            return hovers.then_some(Action::Pointer(Pointer::Over(picture, Some((x, y)))));
+        }
+        PointerPhase::Down if event.button() != 0 => return None,
+        PointerPhase::Down => {
+            let _: Result<(), JsValue> = target.set_pointer_capture(id);
+        }
+        _ => {}
+    }
+    let pointer = (id, event.pointer_type() == "touch");
+    Some(Action::Pointer(Pointer::Finger(
+        picture, phase, pointer, x, y,
+    )))
+}
+
+/// The action for a right click, a long press or the menu key on a picture.
+fn context_menu_action(event: &Event) -> Option<Action> {
+    let (target, canvas, picture) = picture_of(event)?;
+    let by_key = |event: &PointerEvent| event.pointer_type().is_empty();
+    if event.dyn_ref().is_some_and(by_key)
+        && let Some(node) = keys::node_of(&target)
+    {
+        return Some(Action::Ui(UiAction::MenuHere(Some(node))));
+    }
+    let (x, y) = position_on(&canvas, event.dyn_ref::<MouseEvent>()?);
+    Some(Action::Pointer(Pointer::ContextMenu(picture, x, y)))
+}
+
+/// A fault being dragged: its name, the start position, and whether it has passed the drag
+/// threshold.
+type Dragged = (&'static str, (i32, i32), bool);
+
+/// Handles dragging a fault from its list with a mouse or pen.
+fn drag_fault(
+    dragged: &Cell<Option<Dragged>>,
+    event: &Event,
+    phase: PointerPhase,
+) -> Option<Action> {
+    let pointer = event.dyn_ref::<PointerEvent>()?;
+    let (x, y) = (pointer.client_x(), pointer.client_y());
+    if phase == PointerPhase::Down {
+        let grabbed = fault_under(event).filter(|_| pointer.pointer_type() != "touch");
+        dragged.set(grabbed.map(|fault| (fault, (x, y), false)));
+        return None;
+    }
+    let (fault, from, moved) = dragged.get()?;
+    let moved = moved || (x - from.0).abs() + (y - from.1).abs() > DRAG_THRESHOLD;
+    if phase == PointerPhase::Move && pointer.buttons() != 0 {
+        dragged.set(Some((fault, from, moved)));
+        return moved.then_some(Action::Ui(UiAction::DragFault(Some((
+            fault, x as f32, y as f32,
+        )))));
+    }
+    dragged.set(None);
+    if !moved {
+        return None;
+    }
+    let stage = web_sys::window()?
+        .document()?
+        .query_selector(".stage canvas")
+        .ok()??;
+    let ((px, py), size) = (
+        position_on(&stage, pointer),
+        stage.get_bounding_client_rect(),
+    );
+    let inside =
+        (0.0..size.width()).contains(&px.into()) && (0.0..size.height()).contains(&py.into());
+    let position = (inside && phase == PointerPhase::Up).then_some((px, py));
+    Some(Action::Change(Change::DropFault(fault, position)))
+}
+
+fn fault_under(event: &Event) -> Option<&'static str> {
+    let target: Element = event.target()?.dyn_into().ok()?;
+    let name = target
+        .closest("[data-fault]")
+        .ok()??
+        .get_attribute("data-fault")?;
+    quorumscope_core::engine::fault::actions::find(&name).map(|fault| fault.name)
+}
+
+/// The app's event listeners, frame request and pending address.
+pub(crate) struct Browser {
+    frame: Option<AnimationFrame>,
+    _keys: Option<[EventListener; 2]>,
+    _pointers: Option<[EventListener; 4]>,
+    _context_menu: Option<EventListener>,
+    _address: Option<EventListener>,
+    _click_guard: Option<[EventListener; 2]>,
+    _numbers: Option<[EventListener; 2]>,
+    _terms: Option<EventListener>,
+    _transfers: Option<[EventListener; 6]>,
+    observer: Option<(ResizeObserver, Closure<dyn FnMut()>)>,
+    letters: Rc<Cell<bool>>,
+    pending_url: Option<String>,
+    written_at: f64,
+}
+
+impl Browser {
+    pub(crate) fn new() -> Self {
+        let window = web_sys::window();
+        let letters = Rc::new(Cell::new(true));
+        let clicked = Rc::new(Cell::new(false));
+        let document = window.as_ref().and_then(web_sys::Window::document);
+        let keys = document
+            .as_ref()
+            .map(|document| keys::listen(document, [&letters, &clicked]));
+        let menu = document.as_ref().map(|document| {
+            let options = EventListenerOptions::enable_prevent_default();
+            EventListener::new_with_options(document, "contextmenu", options, move |event| {
+                if let Some(action) = context_menu_action(event) {
+                    event.prevent_default();
+                    app::send(action);
+                }
+            })
+        });
+        let dragged = Rc::new(Cell::new(None));
+        let over = Rc::new(Cell::new(false));
+        let pointers = document.as_ref().map(|document| {
+            POINTER_EVENTS.map(|(name, phase)| {
+                let (dragged, over) = (Rc::clone(&dragged), Rc::clone(&over));
+                let clicked = Rc::clone(&clicked);
+                EventListener::new(document, name, move |event| {
+                    clicked.set(clicked.get() || phase == PointerPhase::Down);
+                    let action =
+                        drag_fault(&dragged, event, phase).or_else(|| pointer_action(event, phase));
+                    let left =
+                        action.is_none() && phase == PointerPhase::Move && over.replace(false);
+                    if left {
+                        app::send(Action::Pointer(Pointer::Over(Picture::Ring, None)));
+                    }
+                    if let Some(action) = action {
+                        over.set(
+                            over.get() || matches!(action, Action::Pointer(Pointer::Over(..))),
+                        );
+                        app::send(action);
+                    }
+                })
+            })
+        });
+        let guard = document.as_ref().map(click_guard::listen);
+        let numbers = document.as_ref().map(number_fields::listen);
+        let address = window.map(|window| {
+            EventListener::new(&window, "hashchange", move |_| {
+                app::send(Action::External(External::Address));
+            })
+        });
+        Self {
+            frame: None,
+            _keys: keys,
+            _pointers: pointers,
+            _context_menu: menu,
+            _address: address,
+            _click_guard: guard,
+            _numbers: numbers,
+            _terms: document.as_ref().map(terms::listen),
+            _transfers: document.as_ref().map(transfer::listen),
+            observer: None,
+            letters,
+            pending_url: None,
+            written_at: f64::NEG_INFINITY,
+        }
+    }
+
+    /// Turns single-letter shortcuts on or off.
+    pub(crate) fn enable_shortcuts(&self, on: bool) {
+        self.letters.set(on);
+    }
+
+    /// Requests an animation frame, unless one is pending.
+    pub(crate) fn request_frame(&mut self) {
+        if self.frame.is_none() {
+            let send = move |wall| app::send(Action::External(External::Frame(wall)));
+            self.frame = Some(request_animation_frame(send));
+        }
+    }
+
+    pub(crate) fn on_frame(&mut self, wall: f64) {
+        self.frame = None;
+        if wall - self.written_at >= WRITE_INTERVAL_MS
+            && let Some(link) = self.pending_url.take()
+        {
+            self.written_at = wall;
+            replace_url(&link);
+        }
+    }
+
+    /// Whether an address update is pending.
+    pub(crate) fn is_address_pending(&self) -> bool {
+        self.pending_url.is_some()
+    }
+
+    pub(crate) fn schedule_address(&mut self, link: &str) {
+        self.pending_url = Some(link.to_string());
+    }
+
+    /// Notifies the app whenever the stage is resized.
+    pub(crate) fn observe_resize(&mut self, canvas: &NodeRef) {
+        let Some(canvas) = canvas.cast::<HtmlCanvasElement>() else {
+            return;
+        };
+        let watched = canvas.clone();
+        let on_resize = Closure::<dyn FnMut()>::new(move || {
+            let size = (
+                watched.client_width() as f32,
+                watched.client_height() as f32,
+            );
+            app::send(External::Resized {
+                size,
+                text_scale: Theme::read().map_or(1.0, |theme| theme.scale),
+                narrow: theme::matches_media(NARROW),
+            });
+        });
+        if let Ok(observer) = ResizeObserver::new(on_resize.as_ref().unchecked_ref()) {
+            observer.observe(&canvas);
+            self.observer = Some((observer, on_resize));
+        }
+    }
+}
+
+impl Drop for Browser {
+    fn drop(&mut self) {
+        if let Some((observer, _)) = &self.observer {
+            observer.disconnect();
+        }
+    }
+}
+
+/// Scrolls to a part of the page, and focuses it unless it is the stage.
+pub(crate) fn scroll_to(region: PageRegion) {
+    let selector = match region {
+        PageRegion::Stage => ".page",
+        PageRegion::Panel => ".side [aria-selected=true], .panel-list button",
+        PageRegion::OutcomeComparison => ".futures",
+    };
+    let found = web_sys::window()
+        .and_then(|window| window.document())
+        .and_then(|document| document.query_selector(selector).ok().flatten());
+    let Some(found) = found.and_then(|found| found.dyn_into::<HtmlElement>().ok()) else {
+        return;
+    };
+    if region != PageRegion::Stage {
+        let _: Result<(), JsValue> = found.focus();
+    }
+    found.scroll_into_view_with_bool(found.matches(".panel-list *") == Ok(false));
+}
+
+/// Replaces the browser's URL with `link`, without adding a history entry.
+fn replace_url(link: &str) {
+    // With an empty URL, `replaceState` would keep the previous run's fragment.
+    let address = crate::browser::window::address();
+    let plain = address.split('#').next().unwrap_or_default();
+    let link = if link.is_empty() { plain } else { link };
+    if let Some(history) = web_sys::window().and_then(|window| window.history().ok()) {
+        let _: Result<(), JsValue> = history.replace_state_with_url(&JsValue::NULL, "", Some(link));
+    }
+}

@@ -1,0 +1,61 @@
+//! The frame of the page: header, notices, toolbar, and the containers of the side and bottom panels.
+
+pub(crate) mod bottom_panel;
+pub(crate) mod commentary;
+pub(crate) mod header;
+pub(crate) mod headline;
+pub(crate) mod memory_limit;
+pub(crate) mod notice;
+pub(crate) mod open_panel;
+pub(crate) mod side_panel;
+pub(crate) mod toolbar;
+
+use super::App;
+use super::activity::ActivityProbe;
+use super::stage::{caption, legend, note, phase_bar, ring, transport};
+use crate::features::{Id, Slot, loader};
+use crate::widgets::PageContext;
+use quorumscope_core::t;
+use yew::prelude::*;
+
+/// The whole page. `retry` repeats the downloads that have failed.
+pub(super) fn page(
+    App {
+        state,
+        loading,
+        canvas,
+        ..
+    }: &App,
+    retry: Callback<MouseEvent>,
+) -> Html {
+    let (view, context) = (&state.view, &PageContext::of(state));
+    let fill = |slot| loader::fill(slot, context);
+    let is_loading = loading.awaited().next().is_some();
+    let is_waiting = is_loading && (view.ui.dialogs.open.is_some() || state.is_waiting());
+    let is_bottom_loading = loading
+        .awaited()
+        .any(|id| matches!(id, Id::Diagram | Id::Charts | Id::Logs));
+    let hash = format!("{:016x}", view.present.hash);
+    let end = view.final_hash.map(|end| format!("{end:016x}"));
+    html! {
+        <div class="page">
+            { header::header(context) }
+            { notice::notices(context, loading.has_failed().then_some(retry)) }
+            { memory_limit::memory_limit(context) }
+            <main class="main" data-trace-hash={hash} data-events={view.present.events.to_string()} data-ended={view.present.ended.to_string()} data-end-hash={end}>
+                <div class="top">{ fill(Slot::Banner) }{ commentary::banner(context) }{ headline::headline(context) }{ phase_bar::phase_bar(context) }{ legend::beside(context) }</div>
+                <div class="stages">{ ring::ring(context, canvas, fill(Slot::Overlay)) }{ fill(Slot::SecondStage) }</div>
+                <div class="notes">{ fill(Slot::Notes) }{ note::or_caption(context, caption::caption(context)) }</div>
+                <div class="controls">{ fill(Slot::Prompt) }{ transport::transport(context, fill(Slot::Timeline)) }</div>
+                { toolbar::toolbar(context) }
+                { bottom_panel::bottom_panel(context, is_bottom_loading) }
+            </main>
+            { fill(Slot::Column) }
+            { side_panel::side_panel(context, is_loading) }
+            if is_waiting { <p class="placeholder floating" role="status">{ t!("Loading…") }</p> }
+            { fill(Slot::Dialogs) }
+            <ActivityProbe />
+            <p class="visually-hidden" role="status" aria-live="polite">{ view.announcement.to_string() }</p>
+        </div>
+    }
+}

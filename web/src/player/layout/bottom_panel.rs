@@ -1,0 +1,81 @@
+//! The panel below the stage: the space-time diagram, the replica logs or a chart.
+
+use crate::features::{Slot, loader::fill};
+use crate::widgets::PageContext;
+use crate::widgets::dropdown::{self, Dropdown};
+use crate::widgets::wrapping;
+use quorumscope_core::analysis::opening::{Opening, Panel};
+use quorumscope_core::t;
+use quorumscope_model::action::UiAction;
+use quorumscope_model::action::commands;
+use quorumscope_model::ui::BottomPanel;
+use web_sys::HtmlSelectElement;
+use yew::prelude::*;
+
+/// The bottom panel.
+pub(crate) fn bottom_panel(context: &PageContext, is_loading: bool) -> Html {
+    let chosen = context.view.ui.bottom.panel;
+    let panels = context.view.bottom_panels();
+
+    let class = match chosen {
+        BottomPanel::Hidden => Some("shut"),
+        BottomPanel::Both => Some("both"),
+        BottomPanel::SpaceTime if is_main_picture(context) => Some("large"),
+        _ => None,
+    };
+    html! {
+        <section class={classes!("deck", class)} aria-label={t!("Below the stage")}>
+            <div class="bar">
+                { chooser(context, panels) }
+                { tools(context) }
+                { fill(Slot::BottomBar, context) }
+            </div>
+            <div class="body" id="deck">
+                { fill(Slot::Bottom, context) }
+                if is_loading { <p class="placeholder inset" role="status">{ t!("Loading…") }</p> }
+            </div>
+        </section>
+    }
+}
+
+/// Whether this system gives the space-time diagram more room than the stage; never during a
+/// comparison.
+fn is_main_picture(context: &PageContext) -> bool {
+    let panel = Opening::of(context.view.scenario.spec.name).panel;
+    panel == Panel::LargeSpaceTime && context.view.comparison.is_none()
+}
+
+/// The list of panels; only a title where there is no choice.
+fn chooser(context: &PageContext, panels: Vec<(BottomPanel, &'static str)>) -> Html {
+    let chosen = context.view.ui.bottom.panel;
+    let title = panels
+        .iter()
+        .find(|it| it.0 == chosen)
+        .map_or("", |it| t(it.1));
+    if panels.len() < 2 {
+        return html! { <h2>{ title }</h2> };
+    }
+    let options: Html = panels.iter().map(|(panel, title)| {
+        html! { <option key={format!("{title}{}", *panel == chosen)} selected={*panel == chosen}>{ t(title) }</option> }
+    }).collect();
+    let onchange = context.act.reform(move |event: Event| {
+        let index = event
+            .target_unchecked_into::<HtmlSelectElement>()
+            .selected_index();
+        UiAction::ShowBottomPanel(panels.get(index as usize).map_or(chosen, |it| it.0)).into()
+    });
+    wrapping(
+        title,
+        html! { <select id="bottom-panel" aria-label={t!("Diagram or chart")} {onchange}>{ options }</select> },
+    )
+}
+
+/// The menu of the space-time diagram.
+fn tools(context: &PageContext) -> Option<Html> {
+    let contents = dropdown::contents(context, |context| {
+        dropdown::items(context, commands::diagram(&context.view))
+    });
+    context.view.ui.bottom.panel.has(BottomPanel::SpaceTime).then(|| {
+        html! { <Dropdown class="zoom" label={t!("Diagram options")} face={html! { t!("Options") }} stays_open=true {contents} /> }
+    })
+}

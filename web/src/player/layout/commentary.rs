@@ -1,0 +1,102 @@
+//! The author's title, description and list of notes: in the side panel, or else above the stage.
+
+use crate::browser::icons::icon;
+use crate::widgets::PageContext;
+use crate::widgets::timeline::instant;
+use quorumscope_core::engine::scenario::OwnedNote;
+use quorumscope_core::t;
+use quorumscope_model::action::{Action, Navigation, UiAction};
+use quorumscope_model::ui::Panel;
+use quorumscope_model::view::View;
+use yew::prelude::*;
+
+/// The key in `ui.side.expanded` that marks the banner as expanded.
+const UNFOLDED: &str = "commentary";
+/// The key in `ui.side.expanded` that marks the card as collapsed.
+const FOLDED: &str = "commentary-folded";
+/// The banner shows a title and a description of up to this many characters in full.
+const SHORT_TITLE: usize = 60;
+const SHORT_DESCRIPTION: usize = 180;
+
+/// Whether the side panel stands beside the stage.
+fn has_side(view: &View) -> bool {
+    let ui = &view.ui;
+    let shown = |name: &str| !ui.mode.hidden.contains(&name);
+    !ui.mode.embed
+        && !ui.viewport.narrow
+        && shown("side")
+        && Panel::ALL.iter().any(|(name, _)| shown(name))
+}
+
+/// The card at the top of the side panel; it folds to its title, to make room for the panel.
+pub(crate) fn card(context: &PageContext) -> Html {
+    let view = &context.view;
+    if !view.has_commentary() || !has_side(view) {
+        return html! { <div hidden=true></div> };
+    }
+    let description = view.scenario.description();
+    let folded = view.ui.side.expanded.contains(&FOLDED);
+    html! {
+        <section class="commentary" aria-label={t!("About this scenario")} tabindex="0">
+            <h2 dir="auto">{ view.title() }</h2>
+            <button type="button" class="button bare" hidden={description.is_empty() && view.notes.is_empty()} aria-label={t!("Description and notes")}
+                aria-expanded={(!folded).to_string()} onclick={context.on(UiAction::Expand(FOLDED, !folded))}></button>
+            <p dir="auto" hidden={folded || description.is_empty()}>{ description.as_str() }</p>
+            if !folded { { list(context) } }
+        </section>
+    }
+}
+
+/// The banner above the stage; the notes and the rest of a long description unfold.
+pub(crate) fn banner(context: &PageContext) -> Html {
+    let view = &context.view;
+    if !view.has_commentary() || has_side(view) {
+        return html! { <div hidden=true></div> };
+    }
+    let description = view.scenario.description();
+    let title = view.title();
+    let long = title.chars().count() > SHORT_TITLE
+        || description.chars().count() > SHORT_DESCRIPTION
+        || description.lines().count() > 2;
+    let (open, count) = (view.ui.side.expanded.contains(&UNFOLDED), view.notes.len());
+    let label = match (long, open) {
+        (true, true) => t!("Show less").into(),
+        (true, false) => t!("Show more").into(),
+        (false, _) => t!("{count:# note|# notes}", count),
+    };
+    let clamped = (long && !open).then_some("clamped");
+    html! {
+        <section class={classes!("commentary", "banner", clamped)} aria-label={t!("About this scenario")}>
+            <h2 dir="auto">{ title }</h2>
+            <button type="button" class="button bare" hidden={!long && count == 0} aria-expanded={open.to_string()}
+                onclick={context.on(UiAction::Expand(UNFOLDED, !open))}>{ label }</button>
+            <p dir="auto" hidden={description.is_empty()}>{ description.as_str() }</p>
+            if open { { list(context) } }
+        </section>
+    }
+}
+
+/// The scenario's notes, as buttons that seek to each note's time.
+fn list(context: &PageContext) -> Html {
+    let view = &context.view;
+    let entry = |note: &OwnedNote| {
+        let (act, at, playing) = (context.act.clone(), note.at, view.clock.playing);
+        let onclick = Callback::from(move |_: MouseEvent| {
+            if playing {
+                act.emit(Action::Navigation(Navigation::Toggle));
+            }
+            act.emit(Action::Navigation(Navigation::Seek(at)));
+            act.emit(Action::Ui(UiAction::Expand(UNFOLDED, false)));
+        });
+        html! {
+            <li>
+                <button type="button" aria-current={(view.note == Some(at)).then_some("true")} {onclick}>
+                    <span class="when">{ instant(at) }</span>
+                    <span class="says" dir="auto">{ note.text.as_str() }</span>
+                    if note.pause { <span role="img" aria-label={t!("Playback pauses here")} title={t!("Playback pauses here")}>{ icon("pause") }</span> }
+                </button>
+            </li>
+        }
+    };
+    html! { <ol aria-label={t!("Author's notes")} hidden={view.notes.is_empty()}>{ for view.notes.iter().map(entry) }</ol> }
+}

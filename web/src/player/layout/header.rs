@@ -1,0 +1,128 @@
+//! The header: the current system, Explore, Course and Labs, Search, Share and the menu.
+
+use crate::browser::icons::icon;
+use crate::browser::language::{current, switch_to};
+use crate::widgets::PageContext;
+use crate::widgets::dropdown::{self, Dropdown};
+use quorumscope_core::t;
+use quorumscope_model::action::commands;
+use quorumscope_model::action::{Change, UiAction};
+use quorumscope_model::study::{CourseAction, CoursePage, Study};
+use quorumscope_model::ui::{Dialog, LANGUAGES};
+use quorumscope_model::view::View;
+use web_sys::HtmlSelectElement;
+use yew::prelude::*;
+
+/// The run's fingerprint, and whether it matches the one in the opened link.
+fn name(context: &PageContext) -> Html {
+    let name = context.view.run_id();
+    html! {
+        <p class="run" hidden={name.is_none()} title={t!("The run's fingerprint: the same name means the same run, event for event")}>
+            { name.unwrap_or_default() }
+            <span hidden={!context.view.matches_link}>{ icon("good") }{ t!("the same run as in the link") }</span>
+        </p>
+    }
+}
+
+/// A system's title as short as the header needs it: its abbreviation, or its part before a colon.
+fn short(title: &str) -> &str {
+    let title = t(title);
+    match title.split_once('(') {
+        Some((_, abbreviation)) => abbreviation.trim_end_matches(')'),
+        None => title.split(':').next().unwrap_or(title),
+    }
+}
+
+/// The title of the chapter or scenario, or else the node counts.
+fn title(view: &View) -> String {
+    match (&view.ui.study, view.preset) {
+        (Some(study), _) => study.title.to_string(),
+        (None, None) if view.given_title().is_none() => view.membership_summary(),
+        (None, _) => view.title(),
+    }
+}
+
+/// The choice of language; each is listed by its own name.
+fn languages() -> Html {
+    let now = current();
+    let onchange = Callback::from(|event: Event| {
+        switch_to(&event.target_unchecked_into::<HtmlSelectElement>().value());
+    });
+
+    let option = |(code, name): &(&'static str, &'static str)| {
+        html! { <option key={*code} value={*code} lang={*code} selected={now == *code}>{ *name }</option> }
+    };
+    html! {
+        <p class="option">
+            <label for="language">{ t!("Language") }</label>
+            <select id="language" {onchange}>{ for LANGUAGES.iter().map(option) }</select>
+        </p>
+    }
+}
+
+/// The menu's contents.
+fn menu(context: &PageContext) -> Html {
+    let groups = [
+        commands::history,
+        commands::tools,
+        commands::teaching,
+        commands::page,
+    ];
+    let groups = groups
+        .into_iter()
+        .map(|group| group(&context.view))
+        .filter(|it| !it.is_empty());
+    html! {
+        <>
+            { for groups.map(|group| html! { <>{ dropdown::items(context, group) }<hr /></> }) }
+            { languages() }
+            { name(context) }
+        </>
+    }
+}
+
+/// The switch between free exploration, the course and the labs.
+fn modes(context: &PageContext) -> Html {
+    let in_course = context.view.ui.study.is_some();
+    let leave = in_course.then(|| context.on(Change::Study(CourseAction::Leave)));
+    let in_labs = context.view.ui.study.as_ref().is_some_and(Study::is_labs);
+    let course = match in_labs {
+        true => CourseAction::Find("".into(), 0),
+        false => CourseAction::Open(CoursePage::Contents),
+    };
+    html! {
+        <nav class="modes" aria-label={t!("Mode")} hidden={context.view.ui.mode.locked}>
+            <button type="button" aria-current={(!in_course).then_some("page")} onclick={leave}>{ t!("Explore") }</button>
+            <button type="button" aria-current={(in_course && !in_labs).then_some("page")} onclick={context.on(Change::Study(course))}>{ t!("Course") }</button>
+            <button type="button" aria-current={in_labs.then_some("page")} onclick={context.on(Change::Study(CourseAction::Find("labs".into(), 0)))}>{ t!("Labs") }</button>
+        </nav>
+    }
+}
+
+/// The header.
+pub(crate) fn header(context: &PageContext) -> Html {
+    let view = &context.view;
+    html! {
+        <header class="head">
+            <h1 class="brand">
+                <svg viewBox="0 0 32 32" aria-hidden="true">
+                    <circle cx="16" cy="16" r="11" fill="none" stroke="var(--kind-2)" stroke-width="3.5" stroke-dasharray="52 17.1" transform="rotate(-90 16 16)" />
+                    <circle cx="16" cy="16" r="4" fill="var(--kind-1)" />
+                </svg>
+                <span>{ "Quorumscope" }</span>
+            </h1>
+            <button type="button" class="button system" aria-haspopup="dialog" title={t!("Choose another system")} onclick={context.on(UiAction::ShowDialog(Some(Dialog::Systems)))}>
+                { short(view.scenario.spec.title) }
+            </button>
+            <p class="title">{ title(view) }</p>
+            { modes(context) }
+            <button type="button" class="button" data-does="search" aria-label={t!("Search")} aria-haspopup="dialog" aria-keyshortcuts="/ Control+K" onclick={context.on(UiAction::ShowDialog(Some(Dialog::Search)))}>
+                { icon("search") }<span class="wide">{ t!("Search") }</span>
+            </button>
+            <button type="button" class="button" data-does="share" aria-label={t!("Share")} onclick={context.on(UiAction::ShowDialog(Some(Dialog::Share)))}>
+                { icon("share") }<span class="wide">{ t!("Share") }</span>
+            </button>
+            <Dropdown class="main-menu" label={t!("Menu")} face={html! { <>{ icon("menu") }<span class="wide">{ t!("Menu") }</span></> }} contents={dropdown::contents(context, menu)} />
+        </header>
+    }
+}

@@ -1,0 +1,27 @@
+//! Shows the run's title and key numbers as HTML when the stage, which normally draws them, is
+//! hidden.
+
+use crate::widgets::PageContext;
+use quorumscope_core::engine::model::stage::{Figure, Tone};
+use yew::prelude::*;
+
+/// One line above whatever is shown instead of the stage.
+pub(crate) fn headline(context: &PageContext) -> Html {
+    let view = &context.view;
+    if !view.ui.mode.hidden.contains(&"ring") {
+        return html! { <div hidden=true></div> };
+    }
+    let headline = view.reader.with_world(|world| world.visuals().headline());
+    // Figures are global state: no node knows them, and they would give an exercise away.
+    let figures = headline.figures.iter().filter(|_| view.is_global_view());
+    let figure = |Figure { label, value }: &Figure| {
+        let bad = (value.tone == Tone::Bad).then_some("bad");
+        html! { <div class={classes!(bad)}><dt>{ label }</dt><dd>{ &value.full }</dd></div> }
+    };
+    html! {
+        <div class="headline">
+            <h2>{ &headline.title.full }</h2>
+            <dl>{ for figures.map(figure) }</dl>
+        </div>
+    }
+}

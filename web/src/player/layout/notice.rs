@@ -1,0 +1,41 @@
+//! The notice banner: an error or a warning, with a way to recover.
+
+use crate::player::loading::load_failure;
+use crate::widgets::PageContext;
+use quorumscope_core::engine::scenario::Scenario;
+use quorumscope_core::t;
+use quorumscope_model::action::{Change, UiAction};
+use quorumscope_model::ui::{Dialog, EditorStart};
+use std::rc::Rc;
+use yew::prelude::*;
+
+/// The notice, if there is one. `retry` is given while a feature that the page needs has failed to load.
+pub(crate) fn notices(context: &PageContext, retry: Option<Callback<MouseEvent>>) -> Html {
+    let notice = context
+        .view
+        .notice
+        .clone()
+        .or_else(|| retry.is_some().then(load_failure));
+    let bad = notice.as_ref().is_some_and(|notice| notice.is_error);
+    let offer = notice.as_ref().is_some_and(|notice| notice.offer_default);
+    let offer = offer && !context.view.ui.mode.locked;
+    let fresh = Change::Propose(Rc::new(Scenario::default()));
+    let rejected = context
+        .view
+        .ui
+        .dialogs
+        .rejected
+        .as_ref()
+        .zip(notice.as_ref());
+    let editable = rejected.is_some_and(|(file, notice)| file.notice == notice.text);
+    let edit = UiAction::ShowDialog(Some(Dialog::Editor(EditorStart::Rejected)));
+    html! {
+        <div class={classes!("notices", "notice", bad.then_some("bad"))} role={if bad { "alert" } else { "status" }} hidden={notice.is_none()}>
+            <p>{ notice.map(|notice| notice.text).unwrap_or_default() }</p>
+            <button type="button" class="button" hidden={!offer} onclick={context.on(fresh)}>{ t!("Start with the default run") }</button>
+            <button type="button" class="button" hidden={!editable} onclick={context.on(edit)}>{ t!("Correct it in the editor") }</button>
+            if let Some(onclick) = retry { <button type="button" class="button" {onclick}>{ t!("Try again") }</button> }
+            <button type="button" class="button" hidden={context.view.notice.is_none()} onclick={context.on(UiAction::Notify(None))}>{ t!("Close") }</button>
+        </div>
+    }
+}

@@ -1,0 +1,49 @@
+//! The open side panel, with its tabs.
+
+use crate::features::{
+    Slot,
+    loader::{fill, try_fill},
+};
+use crate::widgets::PageContext;
+use crate::widgets::{icon_button, tabs};
+use quorumscope_core::t;
+use quorumscope_model::action::UiAction;
+use quorumscope_model::action::commands::Command;
+use quorumscope_model::ui::Panel;
+use yew::prelude::*;
+
+/// Renders the open side panel.
+pub(crate) fn open_panel(context: &PageContext, is_loading: bool) -> Html {
+    let (view, ui) = (&context.view, &context.view.ui);
+    let Some(panel) = ui.shown_panel() else {
+        return Html::default();
+    };
+    let placeholder = || html! { if is_loading { <p class="placeholder">{ t!("Loading…") }</p> } };
+    let pane = try_fill(Slot::Panel(panel), context).unwrap_or_else(placeholder);
+    if panel == Panel::Overview {
+        return pane;
+    }
+    let compares = view.comparison.is_some() || panel == Panel::Comparison;
+    let all = [Panel::Lesson]
+        .into_iter()
+        .chain(Panel::ALL.map(|(_, it)| it))
+        .chain(compares.then_some(Panel::Comparison));
+    let panels: Vec<Panel> = all.filter(|it| ui.offers(*it)).collect();
+    let tabs: Vec<_> = panels.iter().map(|it| (it.title(), *it == panel)).collect();
+    let open = panels.iter().position(|it| *it == panel).unwrap_or(0);
+    let choose = context
+        .act
+        .reform(move |index: usize| UiAction::OpenPanel(panels[index]).into());
+    let close = Command::panel(view, Panel::Overview);
+
+    html! {
+        <>
+            <div class="panel-bar">
+                <tabs::Tabs label={t!("Side panel")} controls="pane" {tabs} {choose} />
+                if close.enabled { { icon_button("cross", t!("Close the panel"), false, context.on_all(close.actions)) } }
+            </div>
+            { fill(Slot::AbovePanel, context) }
+            <div class="pane" id="pane" role="tabpanel" aria-labelledby={format!("pane-tab-{open}")} key={panel.title()}>{ pane }</div>
+        </>
+    }
+}

@@ -1,0 +1,61 @@
+//! The side panel: the main settings, and below them the overview or one open panel.
+
+use super::commentary;
+use super::open_panel::open_panel;
+use crate::browser::icons::icon;
+use crate::features::{Inset, Slot, loader};
+use crate::widgets::PageContext;
+use quorumscope_core::analysis::opening::Opening;
+use quorumscope_core::t;
+use quorumscope_model::action::commands::{self, Command};
+use quorumscope_model::ui::Panel;
+use quorumscope_model::view::View;
+use yew::prelude::*;
+
+/// The side panel. It is marked as busy while any feature that the page needs `is_loading`.
+pub(crate) fn side_panel(context: &PageContext, is_loading: bool) -> Html {
+    let busy = is_loading.then_some("true");
+    let ui = &context.view.ui;
+    let Some(panel) = ui.shown_panel() else {
+        return html! { <aside class="side" aria-busy={busy} hidden=true></aside> };
+    };
+    let is_overview = panel == Panel::Overview;
+    // The Settings panel begins with the same fields.
+    let has_settings = ui.offers(Panel::Overview) && panel != Panel::Settings;
+    html! {
+        <aside class={classes!("side", is_overview.then_some("overview"))} aria-label={t!("Side panel")} aria-busy={busy}>
+            { commentary::card(context) }
+            if is_overview && !context.view.has_commentary() { { introduction(&context.view) } }
+            if has_settings { { loader::fill(Slot::MainSettings, context) } }
+            { open_panel(context, is_loading) }
+            if is_overview { { panel_list(context) } }
+        </aside>
+    }
+}
+
+/// The overview's introduction: the chosen preset's title and viewing hint, or else the system's
+/// title and guiding question.
+fn introduction(view: &View) -> Html {
+    let gloss = |text| loader::inset(Inset::Glossed(text)).unwrap_or_else(|| text.into());
+    let spec = view.scenario.spec;
+    let is_chosen = |name| {
+        view.ui.side.scenario_chosen
+            || Opening::of(spec.name)
+                .preset
+                .map_or(!view.scenario.script.is_empty(), |it| it != name)
+    };
+    let preset = view
+        .preset
+        .filter(|it| view.is_global_view() && is_chosen(it.name));
+    let (title, text) = preset.map_or((spec.title, t(spec.asks).into()), |it| {
+        (it.title, gloss(t(it.watch)))
+    });
+    html! { <div class="introduction"><h2>{ t(title) }</h2><p>{ text }</p></div> }
+}
+
+fn panel_list(context: &PageContext) -> Html {
+    let link = |command: Command| {
+        html! { <button type="button" onclick={context.on_all(command.actions)}>{ t(command.title) }{ icon("right") }</button> }
+    };
+    html! { <nav class="panel-list" aria-label={t!("Panels")}>{ for commands::panel_list(&context.view).into_iter().map(link) }</nav> }
+}

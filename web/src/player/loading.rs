@@ -1,0 +1,133 @@
+//! Loads the features that the state needs, and fetches others ahead while the page is idle.
+
+use super::{App, Message};
+use crate::browser::{tasks, window};
+use crate::features::loader::{self, Fetch};
+use crate::features::{Id, TABLE};
+use gloo_timers::callback::Timeout;
+use quorumscope_core::t;
+use quorumscope_model::state::{Need, State};
+use quorumscope_model::ui::Notice;
+use yew::html::Scope;
+
+/// How often the page checks whether it has become idle, in milliseconds.
+const IDLE_CHECK_MS: u32 = 50;
+
+/// The downloads of features.
+#[derive(Default)]
+pub(super) struct Loading {
+    /// The features that the page needs and lacks.
+    missing: Vec<Id>,
+    requested: Vec<Id>,
+    /// The missing features whose download has failed.
+    failed: Vec<Id>,
+    /// The timer that starts fetching ahead.
+    idle_check: Option<Timeout>,
+}
+
+impl Loading {
+    /// Requests the features that the state needs.
+    pub(super) fn request_needed(&mut self, state: &State, link: &Scope<App>) {
+        let absent = TABLE.iter().filter(|row| loader::get(row.id).is_none());
+        let needed = absent.filter(|row| row.needs.iter().any(|it| state.has_need(*it)));
+        self.missing = needed.map(|row| row.id).collect();
+        // Showing a feature anew tries its download again, and so does an action that waits for it.
+        let is_asked_for =
+            |it: &Need| matches!(it, Need::Action(_) | Need::Dialog(_)) && state.has_need(*it);
+        self.failed.retain(|id| {
+            self.missing.contains(id) && !TABLE[*id as usize].needs.iter().any(is_asked_for)
+        });
+        for id in self.missing.clone() {
+            self.request(id, link);
+        }
+    }
+
+    /// Requests the features that are fetched ahead, as soon as nothing else is loading.
+    pub(super) fn request_ahead(&mut self, link: &Scope<App>) {
+        self.idle_check = None;
+        if tasks::any_pending() {
+            let link = link.clone();
+            self.idle_check = Some(Timeout::new(IDLE_CHECK_MS, move || {
+                link.send_message(Message::FetchAhead)
+            }));
+        } else {
+            for row in TABLE.iter().filter(|row| row.fetch == Fetch::Ahead) {
+                self.request(row.id, link);
+            }
+        }
+    }
+
+    fn request(&mut self, id: Id, link: &Scope<App>) {
+        if loader::get(id).is_none() && !self.requested.contains(&id) && !self.failed.contains(&id)
+        {
+            self.requested.push(id);
+            let link = link.clone();
+            tasks::spawn(async move {
+                loader::load(id).await;
+                link.send_message(Message::Settled(id));
+            });
+        }
+    }
+
+    /// Takes note that a download has ended. Returns whether to update the page: features that
+    /// nothing waits for are rendered together, after the last.
+    pub(super) fn settle(&mut self, id: Id, state: &mut State) -> bool {
+        self.requested.retain(|it| *it != id);
+        let needs = TABLE[id as usize].needs;
+        let is_needed = needs.iter().any(|it| state.has_need(*it));
+        if is_needed && loader::get(id).is_none() {
+            self.failed.push(id);
+            if state.withdraw(needs) {
+                state.notice = Some(match id {
+                    Id::Lesson => load_error(t!(
+                        "The course could not be loaded. The run below is unchanged."
+                    )),
+                    _ => load_failure(),
+                });
+            }
+            // Only this report reaches the host page.
+            if state.is_framed() {
+                window::report_load_failure(t(FAILED));
+            }
+        }
+        is_needed || self.requested.is_empty()
+    }
+
+    /// Allows the failed downloads to be requested again.
+    pub(super) fn forget_failures(&mut self) {
+        self.failed.clear();
+    }
+
+    pub(super) const fn has_failed(&self) -> bool {
+        !self.failed.is_empty()
+    }
+
+    /// The features that the page waits for.
+    pub(super) fn awaited(&self) -> impl Iterator<Item = Id> {
+        self.missing
+            .iter()
+            .copied()
+            .filter(|id| !self.failed.contains(id))
+    }
+
+    /// Whether a download is under way or planned.
+    pub(super) const fn is_unfinished(&self) -> bool {
+        !self.requested.is_empty() || self.idle_check.is_some()
+    }
+}
+
+const FAILED: &str =
+    quorumscope_core::text!("Part of the page could not be loaded. You can still play the run.");
+
+/// The notice that a feature did not load.
+pub(super) fn load_failure() -> Notice {
+    load_error(t(FAILED))
+}
+
+pub(super) fn load_error(text: &str) -> Notice {
+    Notice {
+        is_error: true,
+        text: window::with_cause(text),
+        offer_default: false,
+    }
+}

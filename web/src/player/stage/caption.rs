@@ -1,0 +1,120 @@
+//! The caption under the stage.
+
+use crate::browser::icons::icon;
+use crate::widgets::PageContext;
+use crate::widgets::timeline::instant;
+use quorumscope_core::analysis::overview::Occurs;
+use quorumscope_core::engine::check::verdict::stall_so_far;
+use quorumscope_core::engine::model::workload::REQUESTS;
+use quorumscope_core::systems::comparison::short_title;
+use quorumscope_core::t;
+use quorumscope_model::action::History;
+use quorumscope_model::edit::setup::sampled_mean;
+use quorumscope_model::narration::narrator::Tone;
+use quorumscope_model::narration::ongoing;
+use quorumscope_model::run::phases::Progress;
+use quorumscope_model::view::View;
+use yew::prelude::*;
+
+/// The caption.
+pub(crate) fn caption(context: &PageContext) -> Html {
+    let current = current(&context.view);
+    let line = context
+        .view
+        .caption
+        .as_deref()
+        .filter(|_| current.is_none());
+    let bad = line.is_some_and(|line| line.tone == Tone::Violation);
+    let when = line.map(|line| instant(line.last.1));
+    let text = match (line, current) {
+        (Some(line), _) => line.text.clone(),
+        (_, Some(current)) => current,
+        _ if context.view.present.events == 0 => opening(&context.view),
+        _ if context.view.present.flights.is_empty() => t!("The nodes are waiting.").into(),
+        _ => t!("Messages are in flight.").into(),
+    };
+    let why = line.and_then(|line| line.why.clone()).unwrap_or_default();
+    let mut phases = context.view.phases.iter();
+    let mechanism = phases
+        .find(|it| it.progress == Progress::Current && it.phase.occurs != Occurs::Always && !bad);
+    let harmless = context
+        .view
+        .harmless
+        .as_ref()
+        .filter(|one| one.recent && !bad);
+    let effect = stalled(&context.view).or_else(|| harmless.map(|one| one.explanation.to_string()));
+    let why = if effect.is_some() { String::new() } else { why };
+    // When two systems or a lesson's two runs are compared, name the one that the caption
+    // describes.
+    let spec = context.view.present.spec;
+    let two = (context.view.comparison.as_ref()).is_some_and(|other| other.present.spec != spec);
+    let study = context
+        .view
+        .ui
+        .study
+        .as_ref()
+        .filter(|_| context.view.comparison.is_some());
+    let subject = study
+        .map(|it| &*it.runs.labels[0])
+        .or(two.then(|| short_title(spec)));
+    let mechanism = mechanism.filter(|_| subject.is_none());
+    let text = match subject.filter(|_| context.view.caption.is_some()) {
+        Some(subject) => format!("{subject}: {text}"),
+        None => text,
+    };
+    html! {
+        <p class={classes!("caption", bad.then_some("bad"))}>
+            <span class="when">{ when.unwrap_or_default() }</span>
+            <span class="lines">
+                <span class="says">{ mechanism.map(|it| html! { <b>{ t(it.phase.title) }{ ": " }</b> }) }{ text }<span class="why" hidden={why.is_empty()}>{ format!(" {why}") }</span></span>
+                <span class="effect" hidden={effect.is_none()}>{ effect }</span>
+            </span>
+            <button type="button" class="button" hidden={!context.view.caption_is_edit} onclick={context.on(History::Undo)}>{ icon("undo") }{ t!("Undo") }</button>
+        </p>
+    }
+}
+
+/// Describes the current activity, if the last narrated line is out of date.
+fn current(view: &View) -> Option<String> {
+    /// A line is out of date after this many message delays.
+    const DELAYS: u64 = 4;
+    let (line, present) = (view.caption.as_deref()?, &view.present);
+    let is_held = view.clock.playing && matches!(line.tone, Tone::Violation | Tone::Action);
+    let is_old = present.now.since(line.last.1).0 > DELAYS * sampled_mean(&view.scenario.latency).0;
+    if !is_old || is_held || !view.is_global_view() {
+        return None;
+    }
+    let timeout = || {
+        view.reader
+            .event_log(|log| ongoing::next_timeout(log, present))
+    };
+    ongoing::in_flight(present).or_else(|| timeout().filter(|_| !view.ui.hides_future()))
+}
+
+/// Describes the stall that ended the run, if any; only in the global view.
+fn stalled(view: &View) -> Option<String> {
+    let open = view.is_over() && !view.ui.hides_future() && view.ui.selection.viewpoint.is_none();
+    Some(
+        open.then(|| view.reader.with_world(stall_so_far))??
+            .description(),
+    )
+}
+
+/// The caption before the first event.
+fn opening(view: &View) -> String {
+    let scenario = &view.scenario;
+    let mut actions = scenario.script.iter().map(|action| action.fault.name);
+    let requests = scenario.workload.number(REQUESTS.name).unwrap_or(0) > 0
+        || actions.any(|name| matches!(name, "request" | "read" | "write"));
+    let mut roles = view.present.membership.role_ranges();
+    let client = roles.find(|(role, nodes)| requests && role.asks && !nodes.is_empty());
+    client.map_or_else(
+        || t!("Press play.").into(),
+        |(role, _)| {
+            t!(
+                "Press play: a {role} is about to send a request.",
+                role = role.noun()
+            )
+        },
+    )
+}

@@ -1,0 +1,191 @@
+//! The legend of message types: as many as fit one row, each with its name, and all on demand.
+
+use crate::browser::icons::message_icon;
+use crate::widgets::PageContext;
+use quorumscope_core::engine::model::protocol::Kind;
+use quorumscope_core::{systems, t};
+use quorumscope_model::run::knowledge::kinds_seen;
+use quorumscope_model::run::present::Present;
+use web_sys::Element;
+use yew::prelude::*;
+
+/// The width of the button that lists all types, in pixels at the default text size.
+const MORE_WIDTH: f32 = 44.0;
+
+/// The legend of the run on stage.
+pub(crate) fn legend(context: &PageContext) -> Html {
+    html! { <Legend context={context.clone()} second=false /> }
+}
+
+/// The legend of the comparison run, if it simulates a different system.
+pub(crate) fn beside(context: &PageContext) -> Option<Html> {
+    let other = context.view.comparison.as_ref()?;
+    (other.present.spec != context.view.present.spec)
+        .then(|| html! { <Legend context={context.clone()} second=true /> })
+}
+
+/// A message type that has been sent or is on the normal path.
+struct Entry {
+    index: usize,
+    kind: &'static Kind,
+    in_flight: usize,
+    on_normal_path: bool,
+    description: String,
+}
+
+impl Entry {
+    /// An upper bound on its width with icon, name and count, in pixels at the default text size.
+    fn width(&self) -> f32 {
+        let letter = |letter: char| if letter.is_uppercase() { 8.2 } else { 6.6 };
+        48.0 + t(self.kind.title).chars().map(letter).sum::<f32>()
+    }
+
+    /// Types in flight get room first, then those of the normal path.
+    fn rank(&self) -> u8 {
+        u8::from(self.in_flight == 0) * 2 + u8::from(!self.on_normal_path)
+    }
+
+    fn sign(&self) -> Html {
+        message_icon(self.index as u8, self.kind.letter)
+    }
+}
+
+/// The message types to list, in protocol order. Counts are hidden in a node's local view.
+fn entries(context: &PageContext, present: &Present, second: bool) -> Vec<Entry> {
+    let viewpoint = context.view.ui.selection.viewpoint.filter(|_| !second);
+    let reader = &context.view.reader;
+    let seen = viewpoint.map(|node| reader.event_log(|run| kinds_seen(run, present, node)));
+    let mut all = Vec::new();
+    for (index, kind) in present.kinds.iter().enumerate() {
+        let sent = present.stats.sent.get(index).copied().unwrap_or(0);
+        let on_normal_path = present.spec.path.contains(&kind.name);
+        if !seen.map_or(sent > 0 || on_normal_path, |seen| (seen >> index) & 1 == 1) {
+            continue;
+        }
+        let (name, story, count) = (kind.title, kind.story, present.in_flight_by_kind[index]);
+        let description = match seen {
+            None => t!(
+                "{name}: {story}. In flight: {count}; sent so far: {sent}.",
+                name,
+                story,
+                count,
+                sent
+            ),
+            Some(_) => t!("{name}: {story}.", name, story),
+        };
+        all.push(Entry {
+            index,
+            kind,
+            in_flight: if seen.is_none() { count } else { 0 },
+            on_normal_path,
+            description,
+        });
+    }
+    all
+}
+
+/// For each (rank, width) entry, whether it fits in a row of `width`. Lower ranks get space first.
+fn fitting(entries: &[(u8, f32)], width: f32) -> Vec<bool> {
+    let mut left = width - MORE_WIDTH;
+    let mut shown = vec![false; entries.len()];
+    for rank in 0..4 {
+        for (index, (_, width)) in entries.iter().enumerate().filter(|(_, one)| one.0 == rank) {
+            shown[index] = *width <= left;
+            left -= if shown[index] { *width } else { 0.0 };
+        }
+    }
+    shown
+}
+
+#[derive(PartialEq, Properties)]
+struct LegendProps {
+    context: PageContext,
+    second: bool,
+}
+
+/// The width of an element after the last render in which it was displayed.
+#[hook]
+fn use_width(element: &NodeRef) -> Option<i32> {
+    let width = use_state_eq(|| None);
+    let (element, measured) = (element.clone(), width.clone());
+    use_effect(move || {
+        let now = element.cast::<Element>().map(|row| row.client_width());
+        if now > Some(0) {
+            measured.set(now);
+        }
+    });
+    *width
+}
+
+#[component]
+fn Legend(LegendProps { context, second }: &LegendProps) -> Html {
+    let row = use_node_ref();
+    let width = use_width(&row).map_or(f32::MAX, |width| {
+        width as f32 / context.view.ui.viewport.text_scale
+    });
+    let open = use_state(|| false);
+    let other = context.view.comparison.as_ref().filter(|_| *second);
+    let present = other.map_or(&context.view.present, |other| &other.present);
+    let entries = entries(context, present, *second);
+    let has_phases = !second && !context.view.phases.is_empty();
+    let phases = systems::overview(present.spec.name).phases;
+    let in_phase =
+        |entry: &Entry| has_phases && phases.iter().any(|it| it.kinds.contains(&entry.kind.name));
+    let others: Vec<&Entry> = entries.iter().filter(|it| !in_phase(it)).collect();
+    let sizes: Vec<_> = others.iter().map(|one| (one.rank(), one.width())).collect();
+    let shown = fitting(&sizes, width);
+    let more = shown.iter().filter(|shown| !**shown).count();
+    let items = others.iter().zip(shown).filter(|(_, shown)| *shown);
+    let label = t!("Message types, in protocol order");
+    let label = other.map_or(label.into(), |other| format!("{}: {label}", other.title));
+    let (is_open, set) = (*open, Callback::from(move |on| open.set(on)));
+    let close = set.clone();
+    let onkeydown = Callback::from(move |event: KeyboardEvent| {
+        if is_open && event.key() == "Escape" {
+            event.prevent_default();
+            close.emit(false);
+        }
+    });
+    html! {
+        <div class={classes!("phases", second.then_some("other"))} role="region" aria-label={label} {onkeydown}>
+            { other.map(|other| html! { <b>{ &other.title }</b> }) }
+            <div class="row" ref={row}>
+                <ul>{ for items.map(|(entry, _)| item(entry)) }</ul>
+                <button type="button" class="button bare more"  aria-expanded={is_open.to_string()}
+                    aria-label={if more > 0 { t!("+{more}: all message types", more) } else { t!("All message types").into() }} title={t!("All message types")} onclick={set.reform(move |_| !is_open)}>{ if more > 0 { format!("+{more}") } else { "?".into() } }</button>
+            </div>
+            if is_open {
+                <ul class="all" tabindex="0" aria-label={t!("All message types")}>
+                    { for entries.iter().map(|entry| html! { <li key={entry.kind.name}>{ entry.sign() }<span>{ &entry.description }</span></li> }) }
+                </ul>
+            }
+        </div>
+    }
+}
+
+fn item(entry: &Entry) -> Html {
+    let lit = entry.in_flight > 0;
+    html! {
+        <li key={entry.kind.name} class={classes!("phase", lit.then_some("lit"))} title={entry.description.clone()}>
+            { entry.sign() }
+            <span class="name">{ t(entry.kind.title) }</span>
+            <span class="count">{ lit.then(|| entry.in_flight.to_string()) }</span>
+        </li>
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn types_in_flight_get_room_before_the_normal_path() {
+        let entries = [(2, 100.0), (2, 100.0), (3, 100.0), (1, 100.0)];
+        assert_eq!(fitting(&entries, 400.0 + MORE_WIDTH), [true; 4]);
+        assert_eq!(
+            fitting(&entries, 399.0 + MORE_WIDTH),
+            [true, true, false, true]
+        );
+        assert_eq!(fitting(&entries, 150.0), [false, false, false, true]);
+    }
+}

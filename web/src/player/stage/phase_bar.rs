@@ -1,0 +1,70 @@
+//! The bar above the stage: the protocol's phases, the legend of other messages, and the verdict.
+
+use super::legend;
+use crate::browser::icons::message_icon;
+use crate::widgets::PageContext;
+use crate::widgets::verdict::verdict;
+use quorumscope_core::analysis::overview::Occurs;
+use quorumscope_core::engine::base::time::{Span, Time};
+use quorumscope_core::t;
+use quorumscope_model::action::Navigation;
+use quorumscope_model::edit::setup::sampled_mean;
+use quorumscope_model::run::phases::{PhaseState, Progress};
+use yew::prelude::*;
+
+/// The bar. Side by side, each run has its verdict under its own stage.
+pub(crate) fn phase_bar(context: &PageContext) -> Html {
+    let view = &context.view;
+    html! {
+        <div class="phase-bar">
+            if !view.phases.is_empty() {
+                <ol aria-label={t!("Phases")}>{ for view.phases.iter().map(|state| phase(context, state)) }</ol>
+            }
+            { legend::legend(context) }
+            if view.comparison.is_none() && view.ui.selection.viewpoint.is_none() { { verdict(context, &view.present) } }
+        </div>
+    }
+}
+
+fn phase(context: &PageContext, state: &PhaseState) -> Html {
+    let (view, phase) = (&context.view, state.phase);
+    let kinds = (0u8..)
+        .zip(view.present.kinds)
+        .filter(|(_, kind)| phase.kinds.contains(&kind.name));
+    let stories: Vec<String> = kinds
+        .clone()
+        .map(|(_, it)| t!("{name}: {story}.", name = it.title, story = it.story))
+        .collect();
+    let onclick = state.start.map(|start| {
+        // Seek a little past the phase's start, so that its messages are visibly in flight.
+        let later = view
+            .phases
+            .iter()
+            .filter_map(|it| it.start)
+            .filter(|it| *it > start);
+        let length = later
+            .min()
+            .unwrap_or(Time::NEVER)
+            .since(start)
+            .min(sampled_mean(&view.scenario.latency));
+        let pause = view.clock.playing.then_some(Navigation::Toggle);
+        context.on_all(
+            pause
+                .into_iter()
+                .chain([Navigation::Seek(start + Span(length.0 / 2))])
+                .map(Into::into)
+                .collect(),
+        )
+    });
+    let class = classes!(
+        (state.progress == Progress::Done).then_some("done"),
+        (phase.occurs == Occurs::LeaderChange).then_some("leader-change")
+    );
+    html! {
+        <li key={phase.title} {class}>
+            <button type="button" title={stories.join("\n")} aria-current={(state.progress == Progress::Current).then_some("step")} aria-disabled={onclick.is_none().then_some("true")} {onclick}>
+                <i>{ for kinds.map(|(index, kind)| message_icon(index, kind.letter)) }</i><span>{ t(phase.title) }</span>
+            </button>
+        </li>
+    }
+}

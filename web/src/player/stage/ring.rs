@@ -1,0 +1,152 @@
+//! The stage: the canvas, and a button over each node.
+
+use crate::widgets::PageContext;
+use quorumscope_core::engine::model::protocol::NodeId;
+use quorumscope_core::engine::model::stage::Card;
+use quorumscope_core::t;
+use quorumscope_model::action::{Action, Pointer, UiAction};
+use quorumscope_model::narration::stage::{describe, headline};
+use quorumscope_model::run::present::Actor;
+use quorumscope_model::text::hundredths;
+use quorumscope_model::ui::Target;
+use quorumscope_model::view::View;
+use yew::prelude::*;
+
+/// The maximum number of node buttons; larger clusters use the inspector's list.
+const MAX_BUTTONS: usize = 128;
+
+/// The stage.
+pub(crate) fn ring(context: &PageContext, canvas: &NodeRef, menu: Html) -> Html {
+    let view = &context.view;
+    let cutting = view.ui.tools.partitioning;
+    html! {
+        <section class={classes!("stage", cutting.then_some("cutting"), view.ui.tools.menu.map(|_| "asks"))} aria-label={t!("Stage")}>
+            <canvas ref={canvas.clone()} data-picture="ring" role="img" aria-label={describe(&view.present, view.ui.selection.viewpoint)}></canvas>
+            { buttons(context) }
+            <p class="visually-hidden figures">{ headline(&view.present, view.ui.selection.viewpoint) }</p>
+            { menu }
+        </section>
+    }
+}
+
+fn buttons(context: &PageContext) -> Html {
+    let view = &context.view;
+    let present = &view.present;
+    if present.actors.len() > MAX_BUTTONS {
+        return html! { <div hidden=true></div> };
+    }
+    let (layout, scale, lags) = (view.layout(), view.ui.viewport.scale, present.lags());
+    let button = |actor: &Actor| {
+        let shape = layout.nodes[actor.id.index()];
+        let (bounds, margin) = (shape.bounds(), if shape.card.is_some() { 0.0 } else { 4.0 });
+        let side = |length: f32| ((length + margin) * scale).max(24.0);
+        let (middle, size) = (shape.at, (side(bounds.w), side(bounds.h)));
+        let [left, top, width, height] =
+            [middle.x * scale, middle.y * scale, size.0, size.1].map(hundredths);
+        let style = format!("left:{left}px;top:{top}px;width:{width}px;height:{height}px");
+        let shared = shared(view, actor.id).filter(|_| shape.card.is_some());
+        if shared.is_some_and(|(first, _)| first != actor.id) {
+            return None;
+        }
+        let lag = lags.get(actor.id.index()).copied().unwrap_or(0);
+        let target = Target::Node(actor.id);
+        let act = context.act.clone();
+        let node = actor.id;
+        // Only keyboard clicks: the stage handles pointers, to tell a tap from a drag.
+        let onclick = Callback::from(move |event: MouseEvent| {
+            if event.detail() == 0 {
+                act.emit(Action::Pointer(Pointer::Press(node)));
+            }
+        });
+        let point = |at| context.on::<FocusEvent>(UiAction::Hover(at));
+        let label = shared.map_or_else(|| node_label(view, actor, lag), |(_, card)| card.spoken());
+        Some(html! {
+            <button key={actor.id.0.to_string()} type="button" class={classes!("actor", actor.client.then_some("client"), shape.card.map(|_| "boxed"))} {style}
+                data-node={node.to_string()} aria-label={label} aria-expanded={shared.map(|_| "false")} aria-pressed={(view.ui.selection.current == Some(target)).to_string()}
+                {onclick} onfocus={point(Some(target))} onblur={point(None)}></button>
+        })
+    };
+    html! { <div class="actors" role="group" aria-label={t!("Nodes")}>{ for present.actors.iter().filter_map(button) }</div> }
+}
+
+/// If `node` is drawn on a `Card` shared by several nodes: the first of those nodes, whose button
+/// expands the card, and the card.
+fn shared(view: &View, node: NodeId) -> Option<(NodeId, &Card)> {
+    let board = &view.present.board;
+    let mut cards = board.arrangement.slots().zip(&board.cards);
+    let found = cards.find(|(slot, _)| slot.nodes.len() > 1 && slot.nodes.contains(&node));
+    found.map(|(slot, card)| (slot.nodes[0], card))
+}
+
+/// A node's accessible name: its card and its faults.
+fn node_label(view: &View, actor: &Actor, lag: u64) -> String {
+    let Some(mut card) = view.card(actor.id) else {
+        return summary_label(view, actor, lag);
+    };
+    let mut tags = states(view, actor, lag);
+    tags.extend((actor.status.up && !card.tag.is_empty()).then_some(card.tag.full));
+    card.tag = tags.join(", ").into();
+    card.spoken()
+}
+
+/// The accessible name of a node that has no `Card`.
+fn summary_label(view: &View, actor: &Actor, lag: u64) -> String {
+    let (summary, node) = (actor.summary, view.name(actor.id));
+    if actor.client {
+        return t!(
+            "{node}: {done} of {asked} requests answered",
+            node,
+            done = summary.done,
+            asked = actor.requests
+        );
+    }
+    if view
+        .ui
+        .selection
+        .viewpoint
+        .is_some_and(|viewpoint| viewpoint != actor.id)
+    {
+        return t!("{node}, as far as the others know", node);
+    }
+    let words = view.present.spec.words;
+    let mut parts = vec![node];
+    let leader = words.leads.filter(|_| summary.leads);
+    parts.extend(leader.map(|leader| t(leader).to_owned()));
+    parts.extend(states(view, actor, lag));
+    let round = words.round.map(t);
+    parts.extend(round.map(|round| format!("{round} {}", summary.round)));
+    parts.push(t(summary.phase).into());
+    parts.push(format!("{} {}", summary.done, t(words.done)));
+    parts.extend(view.present.votes_text(&summary));
+    parts.join(", ")
+}
+
+/// Short labels for a node's faults and lag.
+fn states(view: &View, actor: &Actor, lag: u64) -> Vec<String> {
+    let (condition, all_seen) = (actor.status, view.ui.selection.viewpoint.is_none());
+    let suspicions = suspicion_count(view, actor);
+    let lag = if all_seen { lag } else { 0 };
+    let by = (lag > 0).then(|| t!("{lag} behind", lag));
+    let suspected = (suspicions > 0).then(|| t!("suspected by {doubts}", doubts = suspicions));
+    let all = [
+        (!condition.up, t!("crashed")),
+        (!condition.honest && all_seen, t!("Byzantine")),
+        (condition.faces > 1 && all_seen, t!("equivocating")),
+        (condition.slow > 0, t!("slowed")),
+        (suspicions > 0, suspected.as_deref().unwrap_or_default()),
+        (condition.silent, t!("silent")),
+        (condition.stale, t!("restarted with stale state")),
+        (actor.summary.behind && lag == 0, t!("behind")),
+        (lag > 0, by.as_deref().unwrap_or_default()),
+    ];
+    let active = all.iter().filter(|(on, _)| *on);
+    active.map(|(_, label)| (*label).to_owned()).collect()
+}
+
+/// The number of live nodes that suspect this one.
+fn suspicion_count(view: &View, actor: &Actor) -> usize {
+    let others = view.present.actors.iter().filter(|other| other.status.up);
+    others
+        .filter(|other| other.summary.suspects == Some(actor.id))
+        .count()
+}

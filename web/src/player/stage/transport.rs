@@ -1,0 +1,87 @@
+//! The playback controls: play, step, scrubber and speed.
+
+mod options;
+mod scrubber;
+
+use crate::browser::icons::icon;
+use crate::browser::window;
+use crate::widgets::PageContext;
+use crate::widgets::icon_button;
+use crate::widgets::timeline::instant;
+use quorumscope_core::course::curriculum;
+use quorumscope_core::t;
+use quorumscope_model::action::Navigation;
+use quorumscope_model::action::commands::STEP_UNITS;
+use quorumscope_model::ui::StepDirection;
+use quorumscope_model::view::View;
+use scrubber::scrubber;
+use yew::prelude::*;
+
+/// The playback controls, with the script's action handles on the scrubber.
+pub(crate) fn transport(context: &PageContext, action_handles: Html) -> Html {
+    let view = &context.view;
+    let clock = view.clock;
+    let (label, title) = match clock.playing {
+        true => (t!("Pause"), t!("Pause (space)")),
+        false => (t!("Play"), t!("Play (space)")),
+    };
+    let unit = view.ui.timeline.step_unit;
+    let [back, on] = STEP_UNITS
+        .iter()
+        .find(|(which, ..)| *which == unit)
+        .map_or([""; 2], |(.., steps)| steps.map(t));
+    let step = |way| context.on(Navigation::Step(unit, way, 1));
+    html! {
+        <section class="transport" aria-label={t!("Time")}>
+            <div class="buttons">
+                { icon_button("back", back, view.present.events == 0, step(StepDirection::Back)) }
+                <button type="button" class="button strong icon play" data-steady="play" aria-label={label} {title} onclick={context.on(Navigation::Toggle)}>
+                    { icon(if clock.playing { "pause" } else { "play" }) }
+                </button>
+                { icon_button("on", on, view.present.ended, step(StepDirection::Forward)) }
+            </div>
+            { scrubber(context, action_handles) }
+            <p class="clock">
+                <b>{ instant(view.present.now) }</b>
+                { clock_note(&context.view) }
+            </p>
+            { options::options(context) }
+            <a class="home" href={home(view)} target="_blank" rel="noopener" aria-label="Quorumscope ↗"><span>{ "Quorumscope\u{a0}" }</span>{ "↗" }</a>
+        </section>
+    }
+}
+
+/// The URL that opens an embedded lesson or run as a full page.
+fn home(view: &View) -> String {
+    let base = window::base_url();
+    match &view.ui.study {
+        Some(study) => {
+            let here = window::address();
+            let lessons = here.find(curriculum::MARK).map_or("", |at| &here[at..]);
+            format!("{base}?{}{lessons}", study.address)
+        }
+        None if view.ui.mode.hides_faults => base,
+        None => base + &view.link,
+    }
+}
+
+/// The note beside the clock: the run's length, or the playback status.
+fn clock_note(view: &View) -> Html {
+    let clock = view.clock;
+    let (text, why) = if clock.busy {
+        (t!("computing…").into(), None)
+    } else if clock
+        .repeats_from
+        .is_some_and(|rest| view.present.now >= rest)
+    {
+        let why = t!("For the rest of the run, nodes only repeat earlier messages");
+        (t!("repeating").into(), Some(why))
+    } else if clock.fast_forwarding {
+        let why = t!("No message is in flight, so time passes quickly");
+        (t!("skipping ahead").into(), Some(why))
+    } else {
+        let unknown = if clock.complete { "" } else { "…" };
+        (t!("of {end}", end = instant(clock.horizon)) + unknown, None)
+    };
+    html! { <span title={why}>{ " " }{ text }</span> }
+}

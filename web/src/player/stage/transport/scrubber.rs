@@ -1,0 +1,118 @@
+//! The scrubber: a timeline of the run computed so far, with ticks for notable events.
+
+use crate::browser::icons::tick_shape;
+use crate::widgets::PageContext;
+use crate::widgets::timeline::{THUMB, duration, x};
+use quorumscope_core::engine::base::time::Time;
+use quorumscope_core::t;
+use quorumscope_model::action::{Action, Navigation, Pointer};
+use quorumscope_model::run::marks::Tick;
+use std::rc::Rc;
+use web_sys::{HtmlInputElement, PointerEvent};
+use yew::prelude::*;
+
+/// The number of slider positions.
+const RESOLUTION: f64 = 10_000.0;
+/// With more view-change markers than this, some are omitted so that they do not merge into a bar.
+const MAX_FLAGS: usize = 16;
+/// Flags or crosses within this fraction of the timeline would overlap.
+const MIN_GAP: f64 = 0.025;
+/// With more ticks than this, response ticks move below the track so as not to hide it.
+const DENSE_TICKS: usize = 80;
+
+/// The scrubber, with the script's action handles.
+pub(super) fn scrubber(context: &PageContext, action_handles: Html) -> Html {
+    let view = &context.view;
+    let whole = duration(view);
+    let part = |at: Time| (at.0 as f64 / whole).min(1.0);
+    let at = move |part: f64| Time((part * whole) as u64);
+    let act = context.act.clone();
+    let oninput = Callback::from(move |event: InputEvent| {
+        let input = event.target_unchecked_into::<HtmlInputElement>();
+        act.emit(Action::Navigation(Navigation::Seek(at(input
+            .value_as_number()
+            / RESOLUTION))));
+    });
+    let onpointermove = {
+        let act = context.act.clone();
+        Callback::from(move |event: PointerEvent| {
+            let input = event.target_unchecked_into::<HtmlInputElement>();
+            let width = f64::from(input.client_width()) - 2.0 * THUMB;
+            let fraction = (f64::from(event.offset_x()) - THUMB) / width.max(1.0);
+            act.emit(Action::Pointer(Pointer::Hover(Some(
+                fraction.clamp(0.0, 1.0),
+            ))));
+        })
+    };
+    let leave = context.on::<PointerEvent>(Pointer::Hover(None));
+    let now = part(view.present.now);
+    let span = |class: &'static str, from: f64, to: f64| {
+        let style = format!("x:{};width:calc({:.5} * (100% - 16px))", x(from), to - from);
+        html! { <rect {class} {style} y="16" height="4" rx="2" /> }
+    };
+    let (from, to) = view.ui.timeline.loop_range;
+    let (from, to, off) = (
+        from.map_or(0.0, part),
+        to.map_or(1.0, part),
+        (from, to) == (None, None),
+    );
+    html! {
+        <div class="scrub">
+            <svg aria-hidden="true">
+                { span("track", 0.0, 1.0) }
+                { span("gone", 0.0, now) }
+                <rect class="round" hidden={off} style={format!("x:{};width:calc({:.5} * (100% - 16px))", x(from), to - from)} y="5" height="26" rx="3" />
+            </svg>
+            if view.ui.selection.viewpoint.is_none() { <Ticks ticks={view.ticks.clone()} duration={whole} /> }
+            <input type="range" min="0" max={RESOLUTION.to_string()} step="1" aria-label={t!("Instant")} aria-valuetext={view.present.now.to_string()}
+                value={(now * RESOLUTION).round().to_string()} {oninput} {onpointermove} onpointerleave={leave} />
+            { action_handles }
+        </div>
+    }
+}
+
+#[derive(Properties, PartialEq)]
+struct TicksProps {
+    ticks: Rc<[Tick]>,
+    duration: f64,
+}
+
+/// The ticks, which playback does not rerender. The many response ticks share one SVG path.
+#[component]
+fn Ticks(TicksProps { ticks, duration }: &TicksProps) -> Html {
+    let (mut responses, mut others) = (String::new(), Vec::new());
+    let stroke = if ticks.len() > DENSE_TICKS {
+        "24v3"
+    } else {
+        "10v16"
+    };
+    let flags = ticks.iter().filter(|(_, class)| *class == "view").count();
+    let (mut next_flag, mut next_cross) = (0.0, 0.0);
+    for &(at, class) in ticks.iter() {
+        let part = (at.0 as f64 / duration).min(1.0);
+        if class == "answer" {
+            responses += &format!("M{} {stroke}", (part * RESOLUTION).round() as u32);
+        } else {
+            match class {
+                "view" if part < next_flag => continue,
+                "view" if flags > MAX_FLAGS => next_flag = part + 1.0 / MAX_FLAGS as f64,
+                "view" => next_flag = part + MIN_GAP,
+                "bad" if part < next_cross => continue,
+                "bad" => next_cross = part + MIN_GAP,
+                _ => {}
+            }
+            let style = format!("transform:translateX({})", x(part));
+            others.push(
+                html! { <path class={classes!("tick", class)} {style} d={tick_shape(class)} /> },
+            );
+        }
+    }
+    html! {
+        <>
+            <svg class="stretched" aria-hidden="true" viewBox={format!("0 0 {RESOLUTION} 36")} preserveAspectRatio="none">
+                if !responses.is_empty() { <path class="tick answer" d={responses} /> }
+            </svg>
+            <svg aria-hidden="true">{ for others }</svg>
+        </>
+    }
+}

@@ -1,0 +1,424 @@
+//! Shared widgets: validated fields, icon buttons, collapsible sections, tabs and dialog helpers.
+
+mod context;
+pub(crate) mod counterexample;
+pub(crate) mod fields;
+mod glossed;
+pub(crate) mod lesson;
+pub(crate) mod timeline;
+
+pub(crate) mod dialog;
+pub(crate) mod dropdown;
+pub(crate) mod qr;
+pub(crate) mod rules;
+pub(crate) mod second_run;
+pub(crate) mod stepper;
+mod stops;
+pub(crate) mod tabs;
+pub(crate) mod verdict;
+
+pub(crate) use context::PageContext;
+pub(crate) use glossed::{glossed, mention};
+
+use crate::browser::icons::icon;
+use quorumscope_model::action::{Action, UiAction};
+use quorumscope_model::ui::{PageRegion, Panel};
+
+use gloo_timers::callback::Timeout;
+use quorumscope_core::t;
+use quorumscope_model::edit::number::parse_lenient;
+use std::cell::{Cell, RefCell};
+use std::rc::Rc;
+use web_sys::HtmlInputElement;
+use yew::prelude::*;
+
+/// The height of a replica log row, in rem.
+pub(crate) const ROW_REM: f32 = 2.75;
+
+/// The properties of a number field.
+#[derive(Clone, PartialEq, Properties)]
+pub(crate) struct NumberProps {
+    /// Its id in the page.
+    pub(crate) id: AttrValue,
+    /// Its name.
+    pub(crate) label: AttrValue,
+    /// The current value. The field is empty if it is not finite; NaN stands for no limit.
+    pub(crate) value: f64,
+    /// The minimum.
+    pub(crate) min: f64,
+    /// The maximum.
+    pub(crate) max: f64,
+    /// The slider's maximum; no slider at 0.
+    #[prop_or_default]
+    pub(crate) reach: f64,
+    /// Whether the slider moves through round numbers on a logarithmic scale.
+    #[prop_or_default]
+    pub(crate) logarithmic: bool,
+    /// The smallest increment.
+    #[prop_or(1.0)]
+    pub(crate) step: f64,
+    /// Its unit.
+    #[prop_or_default]
+    pub(crate) unit: AttrValue,
+    /// A line of help.
+    #[prop_or_default]
+    pub(crate) hint: AttrValue,
+    /// The value beyond which the algorithm's requirement, such as n ≥ 3f + 1, starts or stops
+    /// holding; a [`stepper::Stepper`] marks it.
+    #[prop_or_default]
+    pub(crate) threshold: Option<u32>,
+    /// Opens a sweep of this value, if it can have one.
+    #[prop_or_default]
+    pub(crate) plot: Option<Callback<MouseEvent>>,
+    /// Called with a value that is in range.
+    pub(crate) change: Callback<f64>,
+    /// Called on blur, to end the undo step.
+    #[prop_or_default]
+    pub(crate) leave: Callback<()>,
+}
+
+/// Parses and validates the field's text.
+fn read(text: &str, props: &NumberProps) -> Result<f64, String> {
+    let (min, max) = (props.min, props.max);
+    let prompt = || t!("Type a number from {min} to {max}.", min, max);
+    if text.trim().is_empty() {
+        return Err(prompt());
+    }
+    let number = parse_lenient(text).map_err(|error| format!("{error} {}", prompt()))?;
+    if !(min..=max).contains(&number) {
+        return Err(t!(
+            "{number} is out of range: {min} to {max}.",
+            number,
+            min,
+            max
+        ));
+    }
+    let places = (1.0 / props.step).max(1.0).round();
+    if ((number * places).round() - number * places).abs() > 1e-6 {
+        let message = match places as u32 {
+            1 => t!("Type a whole number."),
+            10 => t!("Type a number with at most one decimal."),
+            _ => t!("Type a number with at most three decimals."),
+        };
+        return Err(message.into());
+    }
+    Ok(number)
+}
+
+/// The idle time after which typed text takes effect.
+const DEBOUNCE_MS: u32 = 700;
+
+/// The debounce timer, and whether it is still pending.
+type Debounce = (Timeout, Rc<Cell<bool>>);
+
+/// A field's uncommitted text and its debounce timer.
+#[derive(Clone)]
+struct Typing {
+    draft: UseStateHandle<Option<String>>,
+    pause: Rc<RefCell<Option<Debounce>>>,
+}
+
+impl Typing {
+    /// Stores typed text and restarts the timer.
+    fn typed(&self, text: String, props: &NumberProps) {
+        let pause = read(&text, props).ok().map(|number| {
+            let (change, waits) = (props.change.clone(), Rc::new(Cell::new(true)));
+            let over = Rc::clone(&waits);
+            let pause = Timeout::new(DEBOUNCE_MS, move || {
+                over.set(false);
+                change.emit(number);
+            });
+            (pause, waits)
+        });
+        self.pause.replace(pause);
+        self.draft.set(Some(text));
+    }
+
+    /// Applies a valid number now; invalid text stays, with its error.
+    fn commit(&self, props: &NumberProps) {
+        let waited = self.pause.take().is_some_and(|(_, waits)| waits.get());
+        if let Some(Ok(number)) = self.draft.as_ref().map(|text| read(text, props)) {
+            if waited {
+                props.change.emit(number);
+            }
+            self.draft.set(None);
+        }
+    }
+
+    /// Discards the uncommitted text.
+    fn discard(&self) {
+        self.pause.take();
+        self.draft.set(None);
+    }
+
+    /// The validation error of the uncommitted text.
+    fn error(&self, props: &NumberProps) -> Option<String> {
+        read(self.draft.as_ref()?, props).err()
+    }
+
+    /// An event handler that calls `then` with the typing state, the field's properties and the
+    /// event.
+    fn on<E: 'static>(
+        &self,
+        props: &NumberProps,
+        then: impl Fn(&Self, &NumberProps, E) + 'static,
+    ) -> Callback<E> {
+        let (typing, props) = (self.clone(), props.clone());
+        Callback::from(move |event| then(&typing, &props, event))
+    }
+}
+
+/// The typing state. Invalid text is discarded when the value changes by other means.
+#[hook]
+fn use_typing(props: &NumberProps) -> Typing {
+    let typing = Typing {
+        draft: use_state(|| None),
+        pause: use_mut_ref(|| None),
+    };
+    use_effect_with(props.value.to_bits(), {
+        let (typing, props) = (typing.clone(), props.clone());
+        move |_| {
+            if typing.error(&props).is_some() {
+                typing.discard();
+            }
+        }
+    });
+    typing
+}
+
+/// The event's input element.
+fn input(event: &InputEvent) -> HtmlInputElement {
+    event.target_unchecked_into()
+}
+
+/// A slider and a number field for one value.
+#[component]
+pub(crate) fn NumberField(props: &NumberProps) -> Html {
+    let typing = use_typing(props);
+    html! {
+        <div class="field">
+            <label id={format!("{}-label", props.id)} for={props.id.clone()}>{ &props.label }</label>
+            <span class="number">{ plot_button(props) }{ text_input(props, &typing) }{ &props.unit }</span>
+            { slider(props, &typing) }
+            { error_line(props, &typing) }
+            <span class="hint" id={format!("{}-hint", props.id)} hidden={props.hint.is_empty()}>{ glossed(props.hint.clone()) }</span>
+        </div>
+    }
+}
+
+/// The text field. A valid number takes effect on Enter, when the field is left, or after a pause.
+fn text_input(props: &NumberProps, typing: &Typing) -> Html {
+    let error = typing.error(props);
+    let oninput = typing.on(props, |typing, props, event| {
+        typing.typed(input(&event).value(), props);
+    });
+    let onkeydown = typing.on(props, |typing, props, event: KeyboardEvent| {
+        if event.key() == "Enter" {
+            typing.commit(props);
+        }
+    });
+    let onblur = typing.on(props, |typing, props, _: FocusEvent| {
+        typing.commit(props);
+        props.leave.emit(());
+    });
+    let shown = typing.draft.as_ref().cloned();
+    let shown = shown.unwrap_or_else(|| match props.value.is_finite() {
+        true => props.value.to_string(),
+        false => String::new(),
+    });
+    let describes = format!(
+        "{}-{}",
+        props.id,
+        if error.is_some() { "error" } else { "hint" }
+    );
+    html! {
+        <input id={props.id.clone()} type="text" inputmode="decimal" autocomplete="off" value={shown}
+            aria-invalid={error.is_some().to_string()} aria-describedby={describes} {oninput} {onkeydown} {onblur} />
+    }
+}
+
+fn error_line(props: &NumberProps, typing: &Typing) -> Html {
+    let error = typing.error(props);
+    html! { <span class="error" id={format!("{}-error", props.id)} role="alert" hidden={error.is_none()}>{ error.unwrap_or_default() }</span> }
+}
+
+/// The button that opens a sweep; the field's label describes it.
+fn plot_button(props: &NumberProps) -> Html {
+    let Some(onclick) = props.plot.clone() else {
+        return Html::default();
+    };
+    let name = t!("Plot against this");
+    html! {
+        <button type="button" class="button icon bare sweep-plot" aria-label={name} title={name}
+            aria-describedby={format!("{}-label", props.id)} {onclick}>{ icon("plot") }</button>
+    }
+}
+
+/// The slider of a number field.
+fn slider(props: &NumberProps, typing: &Typing) -> Html {
+    let stops = match props.logarithmic {
+        true => stops::stops(props.min, props.reach),
+        false => Vec::new(),
+    };
+    let (min, max, step, value) = match stops.len().checked_sub(1) {
+        Some(last) => {
+            let position = stops::position(&stops, props.value);
+            (0.0, last as f64, 1.0, position as f64)
+        }
+        None => {
+            let value = props.value.min(props.reach.max(props.min));
+            (props.min, props.reach, props.step, value)
+        }
+    };
+    let spoken = props.logarithmic && props.value.is_finite();
+    let spoken = spoken.then(|| format!("{} {}", props.value, props.unit));
+    let oninput = typing.on(props, move |typing, props, event| {
+        typing.discard();
+        let value = input(&event).value_as_number();
+        let stop = stops.get(value as usize).copied();
+        props.change.emit(stop.unwrap_or(value));
+    });
+    html! {
+        <input type="range" hidden={props.reach <= 0.0} aria-label={t!("{label}, slider", label = props.label)} aria-valuetext={spoken}
+            min={min.to_string()} max={max.to_string()} step={step.to_string()} value={value.to_string()}
+            {oninput} onblur={props.leave.reform(|_: FocusEvent| ())} />
+    }
+}
+
+/// The properties of a dropdown field.
+#[derive(Clone, PartialEq, Properties)]
+pub(crate) struct ChoiceProps {
+    /// Its id in the page.
+    pub(crate) id: AttrValue,
+    /// Its name.
+    pub(crate) label: AttrValue,
+    /// Values and titles.
+    pub(crate) options: Rc<[(AttrValue, AttrValue)]>,
+    /// The group of each option, if grouped; a group's options must be adjacent.
+    #[prop_or_default]
+    pub(crate) groups: Rc<[AttrValue]>,
+    /// The current value.
+    pub(crate) value: AttrValue,
+    /// A line of help.
+    #[prop_or_default]
+    pub(crate) hint: AttrValue,
+    /// Whether the dropdown is below its label.
+    #[prop_or_default]
+    pub(crate) stack: bool,
+    /// Whether the chosen title may take several lines.
+    #[prop_or_default]
+    pub(crate) wraps: bool,
+    /// Called with the chosen value.
+    pub(crate) change: Callback<String>,
+    /// Called on blur.
+    #[prop_or_default]
+    pub(crate) leave: Callback<()>,
+}
+
+/// A labelled dropdown.
+#[component]
+pub(crate) fn Choice(props: &ChoiceProps) -> Html {
+    let change = props.change.clone();
+    let onchange = Callback::from(move |event: Event| {
+        change.emit(
+            event
+                .target_unchecked_into::<web_sys::HtmlSelectElement>()
+                .value(),
+        );
+    });
+    let onblur = props.leave.reform(|_: FocusEvent| ());
+    let hint_id = format!("{}-hint", props.id);
+    let select = html! { <select id={props.id.clone()} aria-describedby={hint_id.clone()} {onchange} {onblur}>{ options(props) }</select> };
+    let chosen = props
+        .options
+        .iter()
+        .find(|(value, _)| *value == props.value);
+    html! {
+        <div class={classes!("field", props.stack.then_some("stack"))}>
+            <label for={props.id.clone()}>{ &props.label }</label>
+            if props.wraps { { wrapping(chosen.map_or("", |(_, title)| title), select) } } else { { select } }
+            <span class="hint" id={hint_id} hidden={props.hint.is_empty()}>{ glossed(props.hint.clone()) }</span>
+        </div>
+    }
+}
+
+/// The options, each group of them under its name.
+fn options(props: &ChoiceProps) -> Html {
+    let option = |(value, title): &(AttrValue, AttrValue)| {
+        html! { <option key={value.to_string()} value={value.clone()} selected={*value == props.value}>{ title }</option> }
+    };
+    let nameless = AttrValue::default();
+    let group = |index: usize| props.groups.get(index).unwrap_or(&nameless);
+    let mut all: Vec<Html> = Vec::new();
+    let mut from = 0;
+    while from < props.options.len() {
+        let name = group(from);
+        let end = (from..props.options.len()).find(|index| group(*index) != name);
+        let end = end.unwrap_or(props.options.len());
+        let alike = props.options[from..end].iter().map(option);
+        all.push(match name.is_empty() {
+            true => html! { <>{ for alike }</> },
+            false => html! { <optgroup key={name.to_string()} label={name.clone()}>{ for alike }</optgroup> },
+        });
+        from = end;
+    }
+    html! { <>{ for all }</> }
+}
+
+/// A list whose options may be longer than a line: it shows the chosen one wrapped, which a bare
+/// `<select>` cannot.
+pub(crate) fn wrapping(chosen: &str, select: Html) -> Html {
+    html! { <span class="wrapping" data-chosen={chosen.to_string()}>{ select }</span> }
+}
+
+/// Content with a tooltip shown on tap, focus or hover; `name` must be unique in the page.
+pub(crate) fn with_tooltip(name: &str, what: Html, tooltip: String) -> Html {
+    let id = format!("means-{}", name.replace(' ', "-"));
+    html! {
+        <>
+            <button type="button" class="defined" aria-describedby={id.clone()}>{ what }</button>
+            <span class="definition" role="tooltip" {id}>{ tooltip }</span>
+        </>
+    }
+}
+
+/// An icon button with an accessible name.
+///
+/// Uses `aria-disabled`, because a `disabled` button would lose the keyboard focus.
+pub(crate) fn icon_button(
+    name: &str,
+    label: &str,
+    disabled: bool,
+    onclick: Callback<MouseEvent>,
+) -> Html {
+    let onclick = if disabled { Callback::noop() } else { onclick };
+    html! {
+        <button type="button" class="button icon bare" data-does={name.to_string()} aria-label={label.to_string()} title={label.to_string()} aria-disabled={disabled.to_string()} {onclick}>
+            { icon(name) }
+        </button>
+    }
+}
+
+/// A section that starts collapsed and remembers its state under `name`.
+pub(crate) fn collapsible(
+    context: &PageContext,
+    name: &'static str,
+    summary: impl Into<AttrValue>,
+    content: Html,
+) -> Html {
+    let open = context.view.ui.side.expanded.contains(&name);
+    let toggle = context.act.reform(move |event: MouseEvent| {
+        event.prevent_default();
+        Action::Ui(UiAction::Expand(name, !open))
+    });
+    html! { <details class={name} {open}><summary onclick={toggle}>{ summary.into() }</summary>{ content }</details> }
+}
+
+/// A callback that opens the inspector, and scrolls it into view.
+pub(crate) fn inspect(context: &PageContext) -> Callback<MouseEvent> {
+    context.on_all(vec![
+        UiAction::Menu(None).into(),
+        UiAction::OpenPanel(Panel::Inspect).into(),
+        UiAction::ScrollTo(PageRegion::Panel).into(),
+    ])
+}

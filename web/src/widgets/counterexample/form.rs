@@ -1,0 +1,148 @@
+//! The form of a search: the property, the fault model and the time limit.
+
+use crate::widgets::Choice;
+use quorumscope_core::analysis::search::{FaultClass, FaultModel, Search};
+use quorumscope_core::engine::scenario::Scenario;
+use quorumscope_core::engine::text::template::list;
+use quorumscope_core::systems::removable_rules;
+use quorumscope_core::t;
+use std::rc::Rc;
+use web_sys::HtmlInputElement;
+use yew::prelude::*;
+
+/// The time limits on offer.
+const SECONDS: [u32; 6] = [2, 10, 30, 120, 600, 3600];
+const DEFAULT_SECONDS: u32 = 10;
+
+/// The form's values.
+#[derive(Clone)]
+pub(crate) struct SearchForm {
+    pub(crate) search: Search,
+    pub(crate) seconds: u32,
+    tolerated: FaultModel,
+}
+
+impl SearchForm {
+    /// The default form: search for a violation of any property, using only faults that the system
+    /// tolerates.
+    pub(crate) fn new(scenario: &Scenario) -> Self {
+        let search = Search::new(scenario).against(removable_rules(scenario.spec.name));
+        Self {
+            tolerated: FaultModel::tolerated(&search.scenario),
+            search,
+            seconds: DEFAULT_SECONDS,
+        }
+    }
+
+    /// A callback that edits the form's values.
+    fn on<E: 'static>(
+        &self,
+        change: &Callback<Self>,
+        edit: impl Fn(&mut Self, E) + 'static,
+    ) -> Callback<E> {
+        let inputs = self.clone();
+        change.reform(move |event| {
+            let mut changed = inputs.clone();
+            edit(&mut changed, event);
+            changed
+        })
+    }
+}
+
+type Options = Rc<[(AttrValue, AttrValue)]>;
+
+/// The form; it cannot be changed while a search runs.
+pub(crate) fn form(inputs: &SearchForm, is_busy: bool, change: &Callback<SearchForm>) -> Html {
+    let scenario = &inputs.search.scenario;
+    let classes = FaultClass::ALL
+        .iter()
+        .filter(|it| it.max_limit(scenario) > 0);
+    html! {
+        <fieldset class="finder-form" disabled={is_busy} aria-label={t!("What to search for")}>
+            { property(inputs, change) }
+            { time_limit(inputs, change) }
+            <fieldset>
+                <legend>{ t!("Fault model") }</legend>
+                { for classes.map(|class| limit(inputs, *class, change)) }
+            </fieldset>
+            <div role="status">{ remarks(inputs) }</div>
+        </fieldset>
+    }
+}
+
+fn property(inputs: &SearchForm, change: &Callback<SearchForm>) -> Html {
+    let (spec, chosen) = (inputs.search.scenario.spec, inputs.search.property);
+    let any = (
+        AttrValue::default(),
+        t!("Any that the system claims").into(),
+    );
+    let each = spec.promises.iter();
+    let each = each.map(|it| (it.name.into(), spec.property_title(it.name).into()));
+    let options: Options = std::iter::once(any).chain(each).collect();
+    let change = inputs.on(change, move |inputs, name: String| {
+        inputs.search.property = spec.promises.iter().copied().find(|it| it.name == name);
+    });
+    html! {
+        <Choice id="finder-property" label={t!("Property to violate")} {options} value={chosen.map_or("", |it| it.name)}
+            hint={chosen.map_or("", |it| t(it.says))} stack=true {change} />
+    }
+}
+
+fn time_limit(inputs: &SearchForm, change: &Callback<SearchForm>) -> Html {
+    let option = |seconds: u32| {
+        let title = match seconds / 60 {
+            0 => t!("{seconds} s", seconds),
+            minutes => t!("{minutes} min", minutes),
+        };
+        (seconds.to_string().into(), title.into())
+    };
+    let options: Options = SECONDS.into_iter().map(option).collect();
+    let change = inputs.on(change, |inputs, seconds: String| {
+        inputs.seconds = seconds.parse().unwrap_or(DEFAULT_SECONDS);
+    });
+    html! { <Choice id="finder-seconds" label={t!("Time limit")} {options} value={inputs.seconds.to_string()} {change} /> }
+}
+
+/// The field of a class of faults: a number of nodes, or a check box.
+fn limit(inputs: &SearchForm, class: FaultClass, change: &Callback<SearchForm>) -> Html {
+    let (id, limit) = (
+        format!("finder-{}", class.name()),
+        inputs.search.faults.limit(class),
+    );
+    if class.is_counted() {
+        let counts = (0..=class.max_limit(&inputs.search.scenario))
+            .map(|it| AttrValue::from(it.to_string()));
+        let options: Options = counts.map(|it| (it.clone(), it)).collect();
+        let change = inputs.on(change, move |inputs, count: String| {
+            inputs.search.faults.set(class, count.parse().unwrap_or(0));
+        });
+        return html! { <Choice {id} label={class.title()} {options} value={limit.to_string()} {change} /> };
+    }
+    let onchange = inputs.on(change, move |inputs, event: Event| {
+        let is_allowed = event.target_unchecked_into::<HtmlInputElement>().checked();
+        inputs.search.faults.set(class, is_allowed.into());
+    });
+    html! { <label class="box"><input {id} type="checkbox" checked={limit > 0} {onchange} />{ class.title() }</label> }
+}
+
+/// How the fault model relates to what the system tolerates, and to the scenario's own faults.
+fn remarks(inputs: &SearchForm) -> Html {
+    let SearchForm {
+        search, tolerated, ..
+    } = inputs;
+    let beyond = FaultClass::ALL.iter();
+    let beyond = beyond.filter(|it| search.faults.limit(**it) > tolerated.limit(**it));
+    let beyond: Vec<String> = beyond.map(|it| it.title().into()).collect();
+    html! {
+        <>
+            if beyond.is_empty() {
+                <p class="hint">{ t!("These faults are within what the system claims to tolerate.") }</p>
+            } else {
+                <p class="warning">{ t!("Beyond what the system claims to tolerate: {some}. A violation may be expected.", some = list(&beyond)) }</p>
+            }
+            if !search.keeps_script() {
+                <p class="warning">{ t!("The scenario's own faults exceed this fault model, and are left out.") }</p>
+            }
+        </>
+    }
+}

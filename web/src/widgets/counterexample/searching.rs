@@ -1,0 +1,212 @@
+//! Searches for a counterexample on the worker pool, shrinks it in time slices, and reports
+//! progress.
+
+use super::form::SearchForm;
+use super::story::{FOUND, described};
+use crate::browser::files::pause;
+use crate::browser::pool::Pool;
+use crate::browser::window::deadline;
+use js_sys::Date;
+use quorumscope_core::analysis::search::{Counterexample, Coverage, Finding, Search, Shrinking};
+use quorumscope_core::engine::base::problem::Problem;
+use quorumscope_core::systems::removable_rules;
+use std::cell::Cell;
+use std::rc::Rc;
+use wasm_bindgen_futures::spawn_local;
+use yew::UseStateSetter;
+
+/// More trials than any search makes.
+const MAX_TRIALS: u64 = 1 << 40;
+/// How many milliseconds pass between two reports, and how many are spent on shrinking at a time.
+const REPORT_EVERY: f64 = 100.0;
+const SLICE: f64 = 16.0;
+
+/// The phase of a search.
+#[derive(Clone)]
+pub(crate) enum Stage {
+    /// Searching, with the elapsed fraction of the time limit.
+    Searching(f64),
+    /// This many simplifications have been tried.
+    Shrinking(u64),
+    Found(Rc<Counterexample>),
+    NotFound {
+        is_cancelled: bool,
+    },
+    Failed(Problem),
+}
+
+/// A search with its progress or result.
+#[derive(Clone)]
+pub(crate) struct Report {
+    pub(crate) search: Rc<Search>,
+    pub(crate) stage: Stage,
+    pub(crate) coverage: Coverage,
+    /// A note shown if the violation is expected, because theory does not guarantee the property in
+    /// this run.
+    pub(crate) allowance: Option<String>,
+    /// The time spent on searching, without that on shrinking.
+    pub(crate) seconds: f64,
+    /// The number of Web Workers; 0 if the main thread does the runs.
+    pub(crate) workers: usize,
+    /// The number of finished trials, which is where the search continues.
+    trials: u64,
+}
+
+impl Report {
+    pub(crate) const fn is_busy(&self) -> bool {
+        matches!(self.stage, Stage::Searching(_) | Stage::Shrinking(_))
+    }
+
+    pub(crate) const fn example(&self) -> Option<&Rc<Counterexample>> {
+        match &self.stage {
+            Stage::Found(example) => Some(example),
+            _ => None,
+        }
+    }
+}
+
+/// The cancellation signal of a running search.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Control {
+    Continue,
+    /// End, and report what is known.
+    Stop,
+    /// End without a report.
+    Discard,
+}
+
+/// Runs one search at a time.
+#[derive(Clone)]
+pub(crate) struct Searcher {
+    set_report: UseStateSetter<Option<Report>>,
+    current: Rc<Cell<Option<Rc<Cell<Control>>>>>,
+}
+
+impl Searcher {
+    pub(crate) fn new(set_report: UseStateSetter<Option<Report>>) -> Self {
+        let current = Rc::default();
+        Self {
+            set_report,
+            current,
+        }
+    }
+
+    /// Starts a search, or continues an earlier one, for the form's time limit.
+    pub(crate) fn start(&self, form: &SearchForm, earlier: Option<Report>) {
+        self.control(Control::Discard);
+        let report = earlier.unwrap_or_else(|| Report {
+            search: Rc::new(form.search.clone()),
+            stage: Stage::Searching(0.0),
+            coverage: Coverage::default(),
+            allowance: None,
+            seconds: 0.0,
+            workers: 0,
+            trials: 0,
+        });
+        let (control, set_report) = (
+            Rc::new(Cell::new(Control::Continue)),
+            self.set_report.clone(),
+        );
+        self.current.set(Some(control.clone()));
+        let mut run = Run {
+            report,
+            control,
+            set_report,
+            last_report: 0.0,
+        };
+        let limit = f64::from(form.seconds);
+        spawn_local(async move {
+            run.report.stage = run.finish(limit).await.unwrap_or_else(Stage::Failed);
+            run.publish();
+        });
+    }
+
+    /// Cancels the search, or ends the shrinking with the smallest run so far.
+    pub(crate) fn stop(&self) {
+        self.control(Control::Stop);
+    }
+
+    /// Ends the search, and removes its report.
+    pub(crate) fn clear(&self) {
+        self.control(Control::Discard);
+        self.set_report.set(None);
+    }
+
+    fn control(&self, control: Control) {
+        let current = self.current.take();
+        self.current.set(
+            current
+                .inspect(|it| it.set(control))
+                .filter(|_| control == Control::Stop),
+        );
+    }
+}
+
+/// A search in progress.
+struct Run {
+    report: Report,
+    control: Rc<Cell<Control>>,
+    set_report: UseStateSetter<Option<Report>>,
+    /// When it last reported.
+    last_report: f64,
+}
+
+impl Run {
+    async fn finish(&mut self, limit: f64) -> Result<Stage, Problem> {
+        let Some(finding) = self.search(limit).await? else {
+            let is_cancelled = self.control.get() != Control::Continue;
+            return Ok(Stage::NotFound { is_cancelled });
+        };
+        let (mut shrinking, mut tries) = (Shrinking::new(&self.report.search, &finding), 0);
+        let mut has_more = true;
+        self.last_report = 0.0;
+        while has_more && self.report_progress(Stage::Shrinking(tries)) {
+            pause().await;
+            let stop = deadline(SLICE);
+            while has_more && !stop.passed() {
+                (has_more, tries) = (shrinking.step(), tries + 1);
+            }
+        }
+        self.report.allowance = shrinking.allowance();
+        let rules = removable_rules(finding.scenario.spec.name);
+        let example = shrinking.counterexample().explained(rules);
+        Ok(Stage::Found(described(example, FOUND)))
+    }
+
+    /// The finding with the lowest run number, if there is one within `limit` seconds.
+    async fn search(&mut self, limit: f64) -> Result<Option<Finding>, Problem> {
+        let trials = self.report.trials..MAX_TRIALS;
+        let mut pool = Pool::start("search", &self.report.search.to_value(), trials)?;
+        let (began, before, mut spent) = (Date::now(), self.report.seconds, 0.0);
+        while spent < limit && self.report_progress(Stage::Searching(spent / limit)) {
+            let results = pool.results().await.unwrap_or_default();
+            spent = (Date::now() - began) / 1000.0;
+            (self.report.seconds, self.report.workers) = (before + spent, pool.workers());
+            for mut result in results {
+                let coverage = serde_json::from_value(result["coverage"].take());
+                self.report.coverage.add(&coverage.unwrap_or_default());
+                self.report.trials += 1;
+                if !result["finding"].is_null() {
+                    return Finding::from_value(&result["finding"]).map(Some);
+                }
+            }
+        }
+        Ok(None)
+    }
+
+    /// Reports the stage from time to time; false if the user has ended the search.
+    fn report_progress(&mut self, stage: Stage) -> bool {
+        self.report.stage = stage;
+        if (Date::now() - self.last_report).abs() >= REPORT_EVERY {
+            self.last_report = Date::now();
+            self.publish();
+        }
+        self.control.get() == Control::Continue
+    }
+
+    fn publish(&self) {
+        if self.control.get() != Control::Discard {
+            self.set_report.set(Some(self.report.clone()));
+        }
+    }
+}

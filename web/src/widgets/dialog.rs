@@ -1,0 +1,207 @@
+//! Opens and closes the page's dialogs, and copies their fields to the clipboard.
+
+use crate::browser::tasks;
+use crate::browser::window;
+use crate::widgets::PageContext;
+use gloo_timers::callback::Timeout;
+use quorumscope_core::t;
+use quorumscope_model::action::UiAction;
+use std::net::IpAddr;
+use wasm_bindgen::JsCast;
+use wasm_bindgen_futures::JsFuture;
+use web_sys::{HtmlDialogElement, HtmlDocument, HtmlElement, HtmlTextAreaElement};
+use yew::prelude::*;
+
+/// The number of attempts to focus an element, and their interval.
+const FOCUS_TRIES: u8 = 40;
+const FOCUS_MS: u32 = 50;
+
+/// An attribute set on a dialog from when the app opens it until the app has handled its closing.
+const SHOWN: &str = "data-shown";
+
+/// The reference for a dialog element that is open whenever `open` is true.
+#[hook]
+pub(crate) fn use_dialog(open: bool) -> NodeRef {
+    let dialog = use_node_ref();
+    let element = dialog.clone();
+    use_effect(move || {
+        show(&element, open);
+    });
+    dialog
+}
+
+/// Opens a dialog and focuses its heading, or closes it. Returns true if this call opened it.
+///
+/// Call it after every render: if a dialog is dismissed and requested again between two renders,
+/// `open` does not change.
+pub(crate) fn show(dialog: &NodeRef, open: bool) -> bool {
+    let dialog = dialog.cast::<HtmlDialogElement>();
+    let Some(dialog) = dialog.filter(|dialog| dialog.has_attribute(SHOWN) != open) else {
+        return false;
+    };
+    if open {
+        let _ = dialog.set_attribute(SHOWN, "");
+        let _ = dialog.show_modal();
+        focus(&dialog, "h2");
+        dialog.set_scroll_top(0);
+    } else {
+        close(&dialog);
+    }
+    open
+}
+
+fn close(dialog: &HtmlDialogElement) {
+    let _ = dialog.remove_attribute(SHOWN);
+    dialog.close();
+    // A hidden field would keep the focus, and swallow shortcuts, until the next frame.
+    if let Ok(Some(field)) = dialog.query_selector(":focus") {
+        let _ = field.unchecked_into::<HtmlElement>().blur();
+    }
+}
+
+/// Handles the events `cancel` and `close`, with which the browser dismisses a dialog.
+///
+/// `cancel` comes at once, but not always. `close` comes a frame late, when the user may have
+/// requested a dialog again, so it counts only if the page does not know of the closing yet.
+pub(crate) fn dismissed(context: &PageContext) -> Callback<Event> {
+    let report = context.on::<()>(UiAction::ShowDialog(None));
+    Callback::from(move |event: Event| {
+        // A file input in the dialog also fires `cancel`.
+        if let Some(dialog) = event.target_dyn_into::<HtmlDialogElement>()
+            && dialog.has_attribute(SHOWN)
+            && (event.type_() == "cancel" || !dialog.open())
+        {
+            close(&dialog);
+            report.emit(());
+        }
+    })
+}
+
+/// Gives the first element of this kind in a dialog the focus; false if there is none.
+fn focus(dialog: &HtmlDialogElement, selector: &str) -> bool {
+    let found = dialog.query_selector(selector).ok().flatten();
+    let found = found.and_then(|found| found.dyn_into::<HtmlElement>().ok());
+    found.is_some_and(|found| found.focus().is_ok())
+}
+
+/// Focuses an element once it can take the focus: it is rendered and the dialog is closed.
+pub(crate) fn focus_when_ready(id: &'static str) {
+    offer_focus(id, FOCUS_TRIES);
+}
+
+fn offer_focus(id: &'static str, tries: u8) {
+    let guard = tasks::TaskGuard::new();
+    let attempt = move || {
+        let _guard = guard;
+        let field = window::document().and_then(|document| document.get_element_by_id(id));
+        let field = field.and_then(|field| field.dyn_into::<HtmlElement>().ok());
+        let focused =
+            field.is_some_and(|it| it.focus().is_ok() && it.matches(":focus") == Ok(true));
+        if !focused && tries > 0 {
+            offer_focus(id, tries - 1);
+        }
+    };
+    Timeout::new(FOCUS_MS, attempt).forget();
+}
+
+/// A warning for links to a page that only this computer or its network can reach.
+pub(crate) fn localhost_warning() -> Option<Html> {
+    let text = reach_warning(&window::home()?)?;
+    Some(html! { <p class="warning">{ text }</p> })
+}
+
+fn reach_warning(url: &str) -> Option<&'static str> {
+    let authority = url.split('/').nth(2)?;
+    let host = match authority.strip_prefix('[') {
+        Some(rest) => rest.split(']').next()?,
+        None => authority.split(':').next()?,
+    };
+    let domain = host.rsplit('.').next()?;
+    let (is_own, is_private) = match host.parse::<IpAddr>() {
+        Ok(ip) if ip.is_loopback() || ip.is_unspecified() => (true, false),
+        Ok(IpAddr::V4(ip)) => (false, ip.is_private() || ip.is_link_local()),
+        Ok(IpAddr::V6(ip)) => (false, ip.is_unique_local() || ip.is_unicast_link_local()),
+        Err(_) => (domain == "localhost", domain == "local"),
+    };
+    if is_own {
+        return Some(t!(
+            "This link works only on this computer. For others, make it on a hosted copy of the page."
+        ));
+    }
+    is_private.then(|| t!("This link works only on this network. For others, make it on a hosted copy of the page."))
+}
+
+/// Calls `then`, unless the dialog has an invalid field, which is focused and reported instead.
+pub(crate) fn if_valid(
+    dialog: &NodeRef,
+    report_error: Callback<String>,
+    then: Callback<MouseEvent>,
+) -> Callback<MouseEvent> {
+    let dialog = dialog.clone();
+    Callback::from(move |event| {
+        let open = dialog.cast::<HtmlDialogElement>();
+        if open.is_some_and(|dialog| focus(&dialog, "[aria-invalid=true]:not([hidden] *)")) {
+            return report_error.emit(t!("Correct the red field first.").into());
+        }
+        then.emit(event);
+    })
+}
+
+/// A callback that copies a field's text and reports the result under `name`.
+pub(crate) fn copy_callback(
+    name: &'static str,
+    field: &NodeRef,
+    status: &UseStateHandle<String>,
+) -> Callback<MouseEvent> {
+    let (field, status) = (field.clone(), status.clone());
+    Callback::from(move |_| {
+        let (field, status) = (field.clone(), status.clone());
+        tasks::spawn(async move {
+            let done = copy(&field).await;
+            status.set(match done {
+                true => t!("{name}: copied.", name),
+                false => t!("{name}: selected; press Ctrl+C or ⌘C.", name),
+            });
+        });
+    })
+}
+
+/// Copies a field's text with the Clipboard API or, where that is blocked as in many frames, with
+/// `execCommand`. False if both fail; the text stays selected.
+async fn copy(field: &NodeRef) -> bool {
+    let (Some(area), Some(window)) = (field.cast::<HtmlTextAreaElement>(), web_sys::window())
+    else {
+        return false;
+    };
+    let _ = area.focus();
+    area.select();
+    // Without a secure context there is no clipboard, whatever the types say.
+    let clipboard = window.navigator().clipboard();
+    if clipboard.is_object()
+        && JsFuture::from(clipboard.write_text(&area.value()))
+            .await
+            .is_ok()
+    {
+        return true;
+    }
+    let document = window.document();
+    let document = document.and_then(|document| document.dyn_into::<HtmlDocument>().ok());
+    document.is_some_and(|document| document.exec_command("copy").unwrap_or(false))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn only_loopback_and_private_hosts_get_a_warning() {
+        let warning = |host| reach_warning(&format!("http://{host}/page/"));
+        for host in ["localhost:8080", "127.0.0.1", "[::1]:8080"] {
+            assert!(warning(host).unwrap().contains("this computer"), "{host}");
+        }
+        for host in ["192.168.1.5:8080", "[fd00::1]", "laptop.local"] {
+            assert!(warning(host).unwrap().contains("this network"), "{host}");
+        }
+        assert_eq!(warning("10.example.org").or(warning("192.0.2.1")), None);
+    }
+}

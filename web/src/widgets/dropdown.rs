@@ -1,0 +1,153 @@
+//! A button that opens a list of commands or options.
+
+use crate::browser::icons::icon;
+use crate::browser::window::document;
+use crate::widgets::PageContext;
+use gloo_events::EventListener;
+use quorumscope_core::t;
+use quorumscope_model::action::commands::Command;
+use wasm_bindgen::JsCast;
+use web_sys::{Element, HtmlElement, Node};
+use yew::prelude::*;
+
+#[derive(PartialEq, Properties)]
+pub(crate) struct Props {
+    pub(crate) class: &'static str,
+    /// The accessible name of the button.
+    pub(crate) label: AttrValue,
+    /// What the button shows.
+    pub(crate) face: Html,
+    /// Renders the list; it is called only while that is open.
+    pub(crate) contents: Callback<(), Html>,
+    /// Whether the list stays open after a command.
+    #[prop_or_default]
+    pub(crate) stays_open: bool,
+}
+
+/// Wraps a render function as the callback for `Props::contents`.
+pub(crate) fn contents(
+    context: &PageContext,
+    render: fn(&PageContext) -> Html,
+) -> Callback<(), Html> {
+    let context = context.clone();
+    Callback::from(move |()| render(&context))
+}
+
+/// A button for each command.
+pub(crate) fn items(context: &PageContext, commands: Vec<Command>) -> Html {
+    let item = |command: Command| {
+        let onclick = command.enabled.then(|| context.on_all(command.actions));
+        html! {
+            <button type="button" class="item" aria-pressed={command.checked.map(|it| it.to_string())} aria-disabled={(!command.enabled).then_some("true")} {onclick}>
+                { t(command.title) }{ (command.checked == Some(true)).then(|| icon("check")) }
+            </button>
+        }
+    };
+    commands.into_iter().map(item).collect()
+}
+
+#[component]
+pub(crate) fn Dropdown(props: &Props) -> Html {
+    let (root, button) = (use_node_ref(), use_node_ref());
+    // The list's style, while it is open.
+    let style = use_state_eq(|| None::<String>);
+    let is_open = style.is_some();
+    use_effect_with(is_open, {
+        let (root, style) = (root.clone(), style.setter());
+        move |is_open| {
+            let listeners = is_open.then(|| {
+                ["pointerdown", "focusin"]
+                    .map(|name| close_outside(name, root.clone(), style.clone()))
+            });
+            move || drop(listeners)
+        }
+    });
+    // The focus returns to the button first, so that a dialog restores it there.
+    let toggle = {
+        let (button, style) = (button.clone(), style.setter());
+        Callback::from(move |()| {
+            let Some(button) = button.cast::<HtmlElement>() else {
+                return;
+            };
+            let _ = button.focus();
+            style.set(placement(&button).filter(|_| !is_open));
+        })
+    };
+    let onkeydown = toggle.filter_reform(move |event: KeyboardEvent| {
+        move_focus(&event);
+        (is_open && event.key() == "Escape").then(|| event.prevent_default())
+    });
+    let closes = !props.stays_open;
+    let onclick = toggle.filter_reform(move |event: MouseEvent| {
+        let item = event
+            .target_unchecked_into::<Element>()
+            .closest(".item:not([aria-disabled])");
+        item.ok()?.filter(|_| closes).map(drop)
+    });
+    html! {
+        <div class={classes!("dropdown", props.class)} ref={root} onkeydown={move |event| { onkeydown.emit(event); }}>
+            <button type="button" class="button" ref={button} aria-label={&props.label} title={&props.label} aria-expanded={is_open.to_string()} onclick={toggle.reform(drop)}>{ props.face.clone() }</button>
+            if let Some(style) = (*style).clone() {
+                <div class="popup" role="group" aria-label={&props.label} {style} onclick={move |event| { onclick.emit(event); }}>{ props.contents.emit(()) }</div>
+            }
+        </div>
+    }
+}
+
+/// Places the list on the side of the button that has more room.
+fn placement(button: &Element) -> Option<String> {
+    let (rect, page) = (
+        button.get_bounding_client_rect(),
+        document()?.document_element()?,
+    );
+    let (above, below) = (
+        rect.top() as i32,
+        page.client_height() - rect.bottom() as i32,
+    );
+    let vertical = if above > below { "bottom" } else { "top" };
+    let horizontal = if 2 * rect.right() as i32 > page.client_width() {
+        "right"
+    } else {
+        "left"
+    };
+    Some(format!(
+        "{vertical}:100%;{horizontal}:0;max-height:{}px",
+        above.max(below) - 12
+    ))
+}
+
+fn close_outside(
+    event: &'static str,
+    root: NodeRef,
+    style: UseStateSetter<Option<String>>,
+) -> Option<EventListener> {
+    let document = document()?;
+    Some(EventListener::new(&document, event, move |event| {
+        let target = event.target_dyn_into::<Node>();
+        if root
+            .get()
+            .is_some_and(|root| !root.contains(target.as_ref()))
+        {
+            style.set(None);
+        }
+    }))
+}
+
+/// The up and down arrows move among the commands.
+fn move_focus(event: &KeyboardEvent) -> Option<()> {
+    let from = event
+        .target_dyn_into::<Element>()
+        .filter(|it| it.tag_name() == "BUTTON")?;
+    let step = match event.key().as_str() {
+        "ArrowDown" => Element::next_element_sibling,
+        "ArrowUp" => Element::previous_element_sibling,
+        _ => return None,
+    };
+    let next =
+        std::iter::successors(step(&from), step).find_map(|it| match it.matches(".item") {
+            Ok(true) => Some(it),
+            _ => it.query_selector(".item").ok()?,
+        })?;
+    event.prevent_default();
+    next.unchecked_into::<HtmlElement>().focus().ok()
+}

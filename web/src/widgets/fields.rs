@@ -1,0 +1,120 @@
+//! The fields that edit a scenario, in the main settings and in the Settings panel.
+
+pub(crate) mod byzantine;
+pub(crate) mod forecast;
+pub(crate) mod lists;
+pub(crate) mod parameters;
+pub(crate) mod plot;
+
+use crate::widgets::NumberProps;
+use crate::widgets::PageContext;
+use quorumscope_core::engine::base::time::Span;
+use quorumscope_core::engine::scenario::Scenario;
+use quorumscope_core::t;
+use quorumscope_model::action::{Action, Edit, UiAction};
+use quorumscope_model::edit::setup::{Field, is_loss, loss, reconciled, with_count, with_loss};
+use std::rc::Rc;
+use yew::prelude::*;
+
+/// The maximum of the slider for servers; the text field accepts more.
+const SLIDER_NODES: f64 = 31.0;
+
+/// The maximum of the slider for clients.
+const SLIDER_CLIENTS: f64 = 8.0;
+
+/// A callback that edits the scenario from the field with this id.
+pub(crate) fn edit<T: 'static>(
+    context: &PageContext,
+    id: &str,
+    change: impl Fn(&Scenario, &T) -> Scenario + 'static,
+) -> Callback<T> {
+    let (field, change): (Rc<str>, _) = (id.into(), Rc::new(change));
+    context.act.reform(move |value: T| {
+        let (change, edited) = (Rc::clone(&change), Rc::clone(&field));
+        Action::Edit(Edit {
+            field: Some(Rc::clone(&field)),
+            change: Rc::new(move |scenario| reconciled(change(scenario, &value), &edited)),
+        })
+    })
+}
+
+/// The field for a role's node count.
+pub(crate) fn count(context: &PageContext, index: usize) -> NumberProps {
+    let scenario = &context.view.scenario;
+    let role = &scenario.spec.roles[index];
+    let alone = role.serves && scenario.cast.serving().0 == role.noun();
+    // The role that forms quorums is labelled n, as in the formulas.
+    let voters = alone
+        && (scenario.spec.quorums.is_some()
+            || Field::first(scenario.spec).contains(&Field::Byzantine));
+    let label = if voters {
+        format!("{}, n", t(role.title))
+    } else {
+        t(role.title).into()
+    };
+    let id = if alone { "nodes" } else { role.plural };
+    let value = f64::from(scenario.cast.count(index));
+    let (min, max) = (f64::from(role.bounds.0), f64::from(role.bounds.1));
+    // A role whose default is already large gets its whole range.
+    let logarithmic = f64::from(role.usual) > SLIDER_NODES / 2.0;
+    let reach = if logarithmic {
+        max
+    } else if role.serves {
+        SLIDER_NODES
+    } else {
+        SLIDER_CLIENTS
+    };
+    let change = edit(context, id, move |s, n: &f64| {
+        with_count(s, index, *n as u16)
+    });
+    let alone_serves = scenario.spec.roles.iter().filter(|it| it.serves).count() == 1;
+    let path = match role.serves {
+        true if alone_serves => "nodes".into(),
+        false if role.plural == "clients" => "clients".into(),
+        _ => format!("cast.{}", role.plural),
+    };
+    let plot = plot::against(context, path).filter(|_| min < max);
+    yew::props!(NumberProps {
+        id,
+        plot,
+        label,
+        value,
+        min,
+        max,
+        reach: reach.min(max).max(value),
+        logarithmic,
+        change,
+        leave: context.on(UiAction::LeaveField)
+    })
+}
+
+/// The field for the message loss rate of all links.
+pub(crate) fn loss_field(context: &PageContext) -> NumberProps {
+    let change = edit(context, "loss", |s, per_cent: &f64| {
+        with_loss(s, (per_cent * 10.0).round() as u16)
+    });
+    let plot = plot::prepared(context, |scenario| {
+        let lossy = with_loss(scenario, loss(scenario).max(1));
+        let index = lossy.script.iter().position(is_loss).unwrap_or_default();
+        (lossy, format!("script[{index}].per_mille"))
+    });
+    yew::props!(NumberProps {
+        id: "loss",
+        plot,
+        label: t!("Message loss"),
+        unit: "%",
+        value: f64::from(loss(&context.view.scenario)) / 10.0,
+        min: 0.0,
+        max: 100.0,
+        reach: 30.0,
+        step: 0.1,
+        hint: t!("Probability that a message is lost, on every link."),
+        change,
+        leave: context.on(UiAction::LeaveField)
+    })
+}
+
+/// Converts a field's milliseconds to a `Span`.
+pub(crate) fn ms(value: f64) -> Span {
+    Span((value * 1000.0).round() as u64)
+}

@@ -1,0 +1,162 @@
+//! The fields for nodes that are Byzantine from the start: their number and behaviour.
+
+use super::edit;
+use crate::widgets::PageContext;
+use crate::widgets::{Choice, ChoiceProps, NumberField, NumberProps};
+use quorumscope_core::engine::model::knob::NodeFilter;
+use quorumscope_core::engine::model::protocol::NodeId;
+use quorumscope_core::engine::scenario::Scenario;
+use quorumscope_core::t;
+use quorumscope_model::action::{Action, Edit, UiAction};
+use quorumscope_model::edit::setup::{
+    behaviour_category, byzantine_nodes, with_byzantine_count, with_byzantine_nodes,
+};
+use std::rc::Rc;
+use yew::prelude::*;
+
+/// Larger clusters get only a count field, without a toggle per node.
+const MAX_NAMED: usize = 128;
+
+/// The Byzantine fields, if the system has such behaviours.
+pub(crate) fn byzantine_fields(context: &PageContext) -> Html {
+    let scenario = &context.view.scenario;
+    let corruptible: Vec<NodeId> = scenario.cast.matching(NodeFilter::Serving).collect();
+    if scenario.spec.behaviours.is_empty() || corruptible.is_empty() {
+        return Html::default();
+    }
+
+    let found = byzantine_nodes(scenario);
+
+    html! {
+        <>
+            <NumberField ..count(context) />
+            { node_toggles(context, &corruptible, &found) }
+            <Choice ..behaviour(context, &found) />
+        </>
+    }
+}
+
+/// The behaviour of the first Byzantine node, until the user chooses one.
+fn default_behaviour(scenario: &Scenario) -> &'static str {
+    let spec = scenario.spec;
+    let behaviour = spec
+        .behaviour("silent")
+        .or(spec.behaviours.first().copied());
+    behaviour.map_or("", |it| it.name)
+}
+
+/// The field for the number of Byzantine nodes.
+pub(crate) fn count(context: &PageContext) -> NumberProps {
+    let scenario = &context.view.scenario;
+    let change = edit(context, "traitors", |scenario, count: &f64| {
+        let behaviour = byzantine_nodes(scenario)
+            .first()
+            .map_or(default_behaviour(scenario), |found| found.1);
+        with_byzantine_count(scenario, *count as usize, behaviour)
+    });
+    let max = f64::from(scenario.servers());
+    yew::props!(NumberProps {
+        id: "traitors",
+        label: t!("Traitors, f"),
+        value: byzantine_nodes(scenario).len() as f64,
+        min: 0.0,
+        max,
+        reach: max,
+        change,
+        leave: context.on(UiAction::LeaveField)
+    })
+}
+
+/// Returns the scenario with one node toggled.
+pub(crate) type ToggleNode = dyn Fn(&Scenario, NodeId) -> Scenario;
+
+/// A switch for each node: whether it is Byzantine.
+fn node_toggles(context: &PageContext, all: &[NodeId], found: &[(NodeId, &'static str)]) -> Html {
+    let toggle = Rc::new(|scenario: &Scenario, node: NodeId| {
+        let now = byzantine_nodes(scenario);
+        let behaviour = now
+            .first()
+            .map_or(default_behaviour(scenario), |found| found.1);
+        let mut chosen: Vec<NodeId> = now.into_iter().map(|(node, _)| node).collect();
+        match chosen.iter().position(|other| *other == node) {
+            Some(index) => {
+                chosen.remove(index);
+            }
+            None => chosen.push(node),
+        }
+        with_byzantine_nodes(scenario, &chosen, behaviour)
+    });
+    let chosen: Vec<NodeId> = found.iter().map(|(node, _)| *node).collect();
+    switches(
+        context,
+        t!("Which nodes are Byzantine"),
+        all,
+        &chosen,
+        toggle,
+    )
+}
+
+/// A group with a switch for each of `all` nodes; those of `chosen` are on.
+pub(crate) fn switches(
+    context: &PageContext,
+    label: &'static str,
+    all: &[NodeId],
+    chosen: &[NodeId],
+    toggle: Rc<ToggleNode>,
+) -> Html {
+    let switch = move |node: &NodeId| {
+        let (node, name, toggle) = (*node, context.view.short_name(*node), Rc::clone(&toggle));
+        let edit = Action::Edit(Edit::standalone(move |scenario| toggle(scenario, node)));
+        html! { <button key={name.clone()} type="button" class="button" aria-pressed={chosen.contains(&node).to_string()} onclick={context.on(edit)}>{ name }</button> }
+    };
+    html! {
+        <div class="who" role="group" aria-label={label} hidden={all.len() > MAX_NAMED}>
+            { for all.iter().take(MAX_NAMED).map(switch) }
+        </div>
+    }
+}
+
+/// The grouped dropdown of Byzantine behaviours.
+pub(crate) fn behaviour(context: &PageContext, found: &[(NodeId, &'static str)]) -> ChoiceProps {
+    let scenario = &context.view.scenario;
+    let behaviour = found.first().map(|(_, behaviour)| *behaviour);
+    let all = scenario.spec.behaviours.iter();
+    let mut all: Vec<(&str, AttrValue, AttrValue)> = all
+        .filter(|behaviour| behaviour.by != NodeFilter::Asking)
+        .map(|behaviour| {
+            let group = behaviour_category(behaviour, scenario);
+            (group, behaviour.name.into(), t(behaviour.title).into())
+        })
+        .collect();
+    all.sort_by_key(|(group, ..)| *group);
+    if behaviour.is_none() {
+        all.insert(0, ("", "".into(), t!("No Byzantine nodes").into()));
+    }
+    let groups: Rc<[AttrValue]> = all.iter().map(|(group, ..)| t(group).into()).collect();
+    let options: Rc<[(AttrValue, AttrValue)]> = all
+        .into_iter()
+        .map(|(_, name, title)| (name, title))
+        .collect();
+    let hint = behaviour
+        .and_then(|name| scenario.spec.behaviour(name))
+        .map_or_else(
+            || {
+                let one = scenario.cast.serving().0;
+                t!("Choose a behaviour to make one {one} Byzantine.", one)
+            },
+            |behaviour| t(behaviour.says).into(),
+        );
+    let choose = edit(context, "behaviour", |scenario, name: &String| {
+        with_byzantine_count(scenario, byzantine_nodes(scenario).len().max(1), name)
+    });
+    yew::props!(ChoiceProps {
+        id: "behaviour",
+        label: t!("Behaviour"),
+        options,
+        groups,
+        value: behaviour.unwrap_or_default(),
+        hint: hint,
+        change: choose,
+        leave: context.on(UiAction::LeaveField)
+    })
+}

@@ -1,0 +1,138 @@
+//! The field for a setting that is a list of numbers, `1, 8, 14`, or of node sets, `0, 1 | 1, 2`.
+
+use super::edit;
+use crate::widgets::PageContext;
+use quorumscope_core::engine::model::knob::{Parameter, ParameterType, Value};
+use quorumscope_core::engine::model::protocol::NodeId;
+use quorumscope_core::engine::scenario::Scenario;
+use quorumscope_core::t;
+use quorumscope_model::action::UiAction;
+use quorumscope_model::edit::setup::with_nodes;
+use web_sys::HtmlInputElement;
+use yew::prelude::*;
+
+/// The field takes effect when it is left; a blank one restores the default.
+pub(crate) fn field(context: &PageContext, parameter: &'static Parameter) -> Html {
+    let name = parameter.name;
+    let value = context.view.scenario.settings.0.get(name).map(written);
+    let example = match parameter.takes {
+        ParameterType::Paths => "0, 1 | 1, 2 | 2, 0",
+        _ => "1, 8, 14",
+    };
+    let change = edit(context, name, move |scenario, value: &Option<Value>| {
+        with_list(scenario, name, value.clone())
+    });
+    let onchange = Callback::from(move |event: Event| {
+        let input: HtmlInputElement = event.target_unchecked_into();
+        let text = input.value();
+        let value = parse(parameter.takes, &text);
+        if value.is_some() || text.trim().is_empty() {
+            input.set_custom_validity("");
+            change.emit(value);
+        } else {
+            input.set_custom_validity(&t!("Type whole numbers, such as {example}.", example));
+            input.report_validity();
+        }
+    });
+    let hint = format!("{name}-hint");
+    html! {
+        <div key={name} class="field stack">
+            <label for={name}>{ t(parameter.title) }</label>
+            <ListInput id={name} value={value.unwrap_or_default()} {example} {onchange} onblur={context.on(UiAction::LeaveField)} />
+            <span class="hint" id={hint}>{ t(parameter.says) }</span>
+        </div>
+    }
+}
+
+#[derive(PartialEq, Properties)]
+struct ListProps {
+    id: &'static str,
+    value: AttrValue,
+    example: &'static str,
+    onchange: Callback<Event>,
+    onblur: Callback<FocusEvent>,
+}
+
+/// The text is set only when the setting changes, so that a frame does not undo typing.
+#[component]
+fn ListInput(props: &ListProps) -> Html {
+    let node = use_node_ref();
+    use_effect_with((node.clone(), props.value.clone()), |(node, value)| {
+        if let Some(input) = node.cast::<HtmlInputElement>() {
+            input.set_value(value);
+            input.set_custom_validity("");
+        }
+    });
+    html! {
+        <input ref={node} id={props.id} type="text" spellcheck="false" autocomplete="off"
+            placeholder={t!("such as {nodes}", nodes = props.example)} aria-describedby={format!("{}-hint", props.id)}
+            onchange={&props.onchange} onblur={&props.onblur} />
+    }
+}
+
+/// Sets a list. One that has an entry for each node also sets the number of nodes.
+fn with_list(scenario: &Scenario, name: &'static str, value: Option<Value>) -> Scenario {
+    let nodes = match &value {
+        Some(Value::Numbers(ids)) if name == "ids" => ids.len(),
+        Some(Value::Numbers(weights)) if name == "power" && weights.len() > 1 => weights.len(),
+        Some(Value::Groups(sets)) => sets.len(),
+        _ => scenario.servers().into(),
+    };
+    let mut changed = with_nodes(scenario, nodes.try_into().unwrap_or(u16::MAX));
+    changed.settings = scenario.spec.with(&changed.settings, name, value);
+    changed
+}
+
+fn written(value: &Value) -> String {
+    fn list<T: ToString>(items: &[T]) -> String {
+        let items: Vec<_> = items.iter().map(T::to_string).collect();
+        items.join(", ")
+    }
+    match value {
+        Value::Numbers(numbers) => list(numbers),
+        Value::Groups(sets) => {
+            let sets: Vec<_> = sets.iter().map(|set| list(set)).collect();
+            sets.join(" | ")
+        }
+        _ => String::new(),
+    }
+}
+
+fn parse(value_type: ParameterType, text: &str) -> Option<Value> {
+    if value_type != ParameterType::Paths {
+        return numbers(text).map(Value::Numbers);
+    }
+    let node = |number: i64| number.try_into().ok().map(NodeId);
+    let set = |text| numbers(text)?.into_iter().map(node).collect();
+    let sets: Option<_> = text.split('|').map(set).collect();
+    sets.map(Value::Groups)
+}
+
+/// One or more numbers, which may be written as on the stage: `N8`, `K54`.
+fn numbers(text: &str) -> Option<Vec<i64>> {
+    let words = text.split([',', ';', ' ']).filter(|word| !word.is_empty());
+    let number = |word: &str| word.trim_start_matches(['N', 'K']).parse().ok();
+    let numbers: Option<Vec<_>> = words.map(number).collect();
+    numbers.filter(|it| !it.is_empty())
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn lists_are_normalized_or_rejected() {
+        let numbers = ParameterType::Numbers { min: 0, max: 63 };
+        for (value_type, typed, expected) in [
+            (numbers, "N1 8;14, ", Some("1, 8, 14")),
+            (numbers, "1, x", None),
+            (numbers, "1 | 2", None),
+            (ParameterType::Paths, "0 1|1,2", Some("0, 1 | 1, 2")),
+            (ParameterType::Paths, "0, 1 |", None),
+            (ParameterType::Paths, "65536", None),
+        ] {
+            let value = parse(value_type, typed);
+            assert_eq!(value.as_ref().map(written).as_deref(), expected, "{typed}");
+        }
+    }
+}

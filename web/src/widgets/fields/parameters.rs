@@ -1,0 +1,541 @@
+//! The fields for the parameters of the workload and the system, the seed, and the end of the run.
+
+use super::byzantine::switches;
+use super::{edit, lists, ms, plot};
+use crate::widgets::PageContext;
+use crate::widgets::{Choice, ChoiceProps, NumberField, NumberProps};
+use quorumscope_core::engine::base::time::Time;
+use quorumscope_core::engine::model::knob::{
+    self, Args, NodeFilter, Parameter, ParameterType, Value,
+};
+use quorumscope_core::engine::model::protocol::NodeId;
+use quorumscope_core::engine::model::spec::Spec;
+use quorumscope_core::engine::model::workload::{self, ARRIVALS, RATE};
+use quorumscope_core::engine::scenario::Scenario;
+use quorumscope_core::t;
+use quorumscope_model::action::UiAction;
+use quorumscope_model::edit::setup::Field;
+use quorumscope_model::text::capital;
+use std::rc::Rc;
+use web_sys::HtmlTextAreaElement;
+use yew::prelude::*;
+
+/// The maxima of logarithmic sliders, for counts or rates and for milliseconds. Text fields accept
+/// more.
+const SLIDER_COUNT: f64 = 10_000.0;
+const SLIDER_MS: f64 = 60_000.0;
+
+/// Writes a field's value to the scenario.
+type Setter = dyn Fn(&mut Scenario, f64);
+
+/// One number of the scenario: its field, and what it sets.
+struct Setting {
+    id: &'static str,
+    label: &'static str,
+    unit: &'static str,
+    hint: String,
+    value: f64,
+    /// Minimum, maximum, slider maximum and step.
+    bounds: (f64, f64, f64, f64),
+    logarithmic: bool,
+    set: Rc<Setter>,
+    /// Its path in the scenario, if a sweep can vary it.
+    path: Option<String>,
+}
+
+impl Setting {
+    fn integer(
+        id: &'static str,
+        label: &'static str,
+        value: f64,
+        (min, max, reach): (f64, f64, f64),
+        set: impl Fn(&mut Scenario, f64) + 'static,
+    ) -> Self {
+        Self {
+            id,
+            label,
+            unit: "",
+            hint: String::new(),
+            value,
+            bounds: (min, max, reach, 1.0),
+            logarithmic: false,
+            set: Rc::new(set),
+            path: None,
+        }
+    }
+
+    fn span(
+        id: &'static str,
+        label: &'static str,
+        value: f64,
+        (min, max, reach): (f64, f64, f64),
+        set: impl Fn(&mut Scenario, f64) + 'static,
+    ) -> Self {
+        Self {
+            unit: "ms",
+            bounds: (min, max, reach, 0.001),
+            ..Self::integer(id, label, value, (min, max, reach), set)
+        }
+    }
+
+    fn hint(self, hint: impl Into<String>) -> Self {
+        Self {
+            hint: hint.into(),
+            ..self
+        }
+    }
+
+    fn at(self, path: String) -> Self {
+        Self {
+            path: Some(path),
+            ..self
+        }
+    }
+
+    /// Gives the field a logarithmic slider whose maximum is `reach`.
+    fn log_scale(mut self, reach: f64) -> Self {
+        self.bounds.2 = reach.min(self.bounds.1);
+        self.logarithmic = true;
+        self
+    }
+
+    fn props(self, context: &PageContext) -> NumberProps {
+        let (set, (min, max, reach, step)) = (self.set, self.bounds);
+        let change = edit(context, self.id, move |scenario, value: &f64| {
+            let mut changed = scenario.clone();
+            set(&mut changed, *value);
+            changed
+        });
+        yew::props!(NumberProps {
+            id: self.id,
+            plot: self.path.and_then(|path| sweep(context, path)),
+            label: self.label,
+            unit: self.unit,
+            hint: self.hint,
+            value: self.value,
+            min,
+            max,
+            reach,
+            step,
+            logarithmic: self.logarithmic,
+            change,
+            leave: context.on(UiAction::LeaveField)
+        })
+    }
+}
+
+/// Opens a sweep of a field. Sweeping the arrival rate makes the workload open-loop, as setting it
+/// does.
+fn sweep(context: &PageContext, path: String) -> Option<Callback<MouseEvent>> {
+    plot::prepared(context, move |scenario| {
+        let mut scenario = scenario.clone();
+        if path == ParameterGroup::Workload.path(RATE.name)
+            && !workload::applies(&scenario.workload, RATE.name)
+        {
+            ParameterGroup::Workload.set(
+                &mut scenario,
+                ARRIVALS.name,
+                Some(Value::Name("poisson")),
+            );
+        }
+        (scenario, path.clone())
+    })
+}
+
+/// The title of the collapsed section, listing the kinds of fields in it.
+pub(crate) fn names(spec: &Spec, fields: &[Field]) -> String {
+    let takes = |these: fn(ParameterType) -> bool| {
+        let fits = |field| matches!(field, Field::System(index) if these(spec.knobs[index].takes));
+        fields.iter().copied().any(fits)
+    };
+    let names = [
+        (t!("workload"), !spec.workload.is_empty()),
+        (
+            t!("timeouts"),
+            takes(|takes| matches!(takes, ParameterType::Period | ParameterType::Span)),
+        ),
+        (t!("seed"), true),
+        (t!("quorum"), takes(|takes| takes == ParameterType::Votes)),
+    ];
+    let there = names.iter().filter(|(_, there)| *there);
+    capital(&there.map(|(name, _)| *name).collect::<Vec<_>>().join(", "))
+}
+
+/// The arrival rate field. A closed-loop workload has no rate, so setting one switches to Poisson
+/// arrivals.
+fn rate(mut setting: Setting, open: bool) -> Setting {
+    let set = Rc::clone(&setting.set);
+    setting.unit = "/s";
+    setting.set = Rc::new(move |scenario, rate| {
+        if !workload::applies(&scenario.workload, RATE.name) {
+            ParameterGroup::Workload.set(scenario, ARRIVALS.name, Some(Value::Name("poisson")));
+        }
+        set(scenario, rate);
+    });
+    if !open {
+        setting.value = f64::NEG_INFINITY;
+        setting.hint =
+            t!("Each client now waits for a response. Set a rate for Poisson arrivals instead.")
+                .into();
+    }
+    setting.log_scale(SLIDER_COUNT)
+}
+
+/// The fields of the random seed and of the end of the run.
+pub(crate) fn seed_and_end(context: &PageContext) -> Html {
+    html! {
+        <>
+            { for seed_and_end_settings(&context.view.scenario).into_iter().map(|setting| html! { <NumberField ..setting.props(context) /> }) }
+            <button key="draw" type="button" class="button" onclick={random_seed(context)}>{ t!("New random seed") }</button>
+        </>
+    }
+}
+
+/// The largest integer that JavaScript represents safely.
+const MAX_SEED: u64 = (1 << 53) - 1;
+
+/// Picks a random seed; keeps the current one if the browser has no random source.
+fn random_seed(context: &PageContext) -> Callback<MouseEvent> {
+    edit(context, "seed", |scenario, _: &MouseEvent| {
+        let random_seed = getrandom::u64().map(|random_seed| random_seed & MAX_SEED);
+        Scenario {
+            seed: random_seed.unwrap_or(scenario.seed),
+            ..scenario.clone()
+        }
+    })
+}
+
+fn seed_and_end_settings(s: &Scenario) -> [Setting; 2] {
+    [
+        Setting::integer(
+            "seed",
+            t!("Random seed"),
+            s.seed as f64,
+            (0.0, MAX_SEED as f64, 0.0),
+            |s, v| s.seed = v as u64,
+        )
+        .hint(t!("Same seed, same run.")),
+        Setting::span(
+            "until",
+            t!("The run ends at"),
+            s.until.ms(),
+            (1.0, 1e9, 0.0),
+            |s, v| s.until = Time::ZERO + ms(v),
+        )
+        .at("until_ms".into()),
+    ]
+}
+
+/// Whether a parameter belongs to the workload or the system.
+#[derive(Clone, Copy)]
+pub(crate) enum ParameterGroup {
+    Workload,
+    System,
+}
+
+impl ParameterGroup {
+    /// The path of a parameter in the scenario.
+    fn path(self, name: &str) -> String {
+        match self {
+            Self::Workload => format!("workload.{name}"),
+            Self::System => format!("settings.{name}"),
+        }
+    }
+
+    /// The values that are set.
+    fn args(self, scenario: &Scenario) -> &Args {
+        match self {
+            Self::Workload => &scenario.workload,
+            Self::System => &scenario.settings,
+        }
+    }
+
+    /// Sets a parameter, or resets it to its default for `None`.
+    fn set(self, scenario: &mut Scenario, name: &'static str, value: Option<Value>) {
+        let spec = scenario.spec;
+        match self {
+            Self::Workload => {
+                scenario.workload = knob::with(spec.workload, &scenario.workload, name, value);
+            }
+            Self::System => {
+                let value = value.or_else(|| scenario.default_timeout(name));
+                scenario.settings = spec.with(&scenario.settings, name, value);
+            }
+        }
+    }
+
+    /// A callback that sets the parameter `name` from its field's input, converted by `value`.
+    fn edit<T: 'static>(
+        self,
+        context: &PageContext,
+        name: &'static str,
+        value: impl Fn(&T) -> Option<Value> + 'static,
+    ) -> Callback<T> {
+        edit(context, name, move |scenario, typed: &T| {
+            let mut changed = scenario.clone();
+            self.set(&mut changed, name, value(typed));
+            changed
+        })
+    }
+}
+
+/// The scale from displayed to stored values, and the displayed unit.
+fn scale(name: &str) -> (f64, &'static str) {
+    match name {
+        "zipf_per_mille" => (1000.0, ""),
+        name if name.ends_with("per_mille") => (10.0, "%"),
+        _ => (1.0, ""),
+    }
+}
+
+/// The field of a parameter; `leading` marks a main setting.
+pub(crate) fn field(
+    context: &PageContext,
+    of: ParameterGroup,
+    parameter: &'static Parameter,
+    leading: bool,
+) -> Html {
+    match (control(context, of, parameter, leading), parameter.takes) {
+        (Some(Control::Number(props)), _) => html! { <NumberField ..props /> },
+        (Some(Control::Choice(props)), _) => html! { <Choice ..props /> },
+        (None, ParameterType::Nodes) => nodes(context, of, parameter),
+        (None, ParameterType::TEXT) => free_text(context, of, parameter),
+        (None, ParameterType::Numbers { .. } | ParameterType::Paths) => {
+            lists::field(context, parameter)
+        }
+        (None, _) => Html::default(),
+    }
+}
+
+/// A field's properties, independent of the widget that renders them.
+pub(crate) enum Control {
+    Number(NumberProps),
+    Choice(ChoiceProps),
+}
+
+/// The control for a numeric or choice parameter, if the parameter applies. `leading` marks a main
+/// setting: its slider covers even a wide range, and an arrival rate is then shown even for a
+/// closed-loop workload.
+pub(crate) fn control(
+    context: &PageContext,
+    of: ParameterGroup,
+    parameter: &'static Parameter,
+    leading: bool,
+) -> Option<Control> {
+    let (scenario, name) = (&context.view.scenario, parameter.name);
+    let args = of.args(scenario);
+    let applies = matches!(of, ParameterGroup::System) || workload::applies(args, name);
+    let number = |setting: Setting| Control::Number(setting.props(context));
+    Some(match parameter.takes {
+        ParameterType::Number { min, max } if name == RATE.name && (applies || leading) => number(
+            rate(number_setting(scenario, of, parameter, (min, max)), applies),
+        ),
+        _ if !applies => return None,
+        ParameterType::Votes => number(quorum_setting(scenario, parameter)?),
+        ParameterType::Number { min, max } => {
+            let setting = number_setting(scenario, of, parameter, (min, max));
+            match leading && max >= 1000 && !name.ends_with("per_mille") {
+                true => number(setting.log_scale(SLIDER_COUNT)),
+                false => number(setting),
+            }
+        }
+        ParameterType::Span | ParameterType::Period => match leading {
+            true => number(duration_setting(scenario, of, parameter).log_scale(SLIDER_MS)),
+            false => number(duration_setting(scenario, of, parameter)),
+        },
+        ParameterType::Flag => {
+            let options = [("false", t!("No")), ("true", t!("Yes"))];
+            let options = options.map(|(value, title)| (value.into(), title.into()));
+            let value = if args.flag(name) { "true" } else { "false" };
+            let change = of.edit(context, name, |on: &String| Some(Value::Flag(on == "true")));
+            choice(context, parameter, options.into(), value, change)
+        }
+
+        ParameterType::Choice(names) => {
+            let label = |value| scenario.spec.choice_label(name, value);
+            let title = |value: &&'static str| ((*value).into(), label(value).into());
+            let options = names.iter().map(title).collect();
+            let chosen = |text: &String| names.iter().find(|known| *known == text).copied();
+            let change = of.edit(context, name, move |text: &String| {
+                chosen(text).map(Value::Name)
+            });
+            choice(
+                context,
+                parameter,
+                options,
+                args.name(name).unwrap_or_default(),
+                change,
+            )
+        }
+        _ => return None,
+    })
+}
+
+/// A setting that is a text. It takes effect when the field is left; a blank one is left out.
+fn free_text(context: &PageContext, of: ParameterGroup, parameter: &'static Parameter) -> Html {
+    let name = parameter.name;
+    let value = of
+        .args(&context.view.scenario)
+        .name(name)
+        .unwrap_or_default();
+    let change = of.edit(context, name, |text: &String| {
+        (!text.trim().is_empty()).then(|| Value::text(text))
+    });
+    let onchange =
+        change.reform(|event: Event| event.target_unchecked_into::<HtmlTextAreaElement>().value());
+    let hint = format!("{name}-hint");
+    html! {
+        <div key={name} class="field stack">
+            <label for={name}>{ t(parameter.title) }</label>
+            <textarea id={name} rows="3" spellcheck="false" maxlength={knob::MAX_CHARACTERS.to_string()}
+                aria-describedby={hint.clone()} {value} {onchange} onblur={context.on(UiAction::LeaveField)} />
+            <span class="hint" id={hint}>{ t(parameter.says) }</span>
+        </div>
+    }
+}
+
+/// A setting that is a set of nodes: a switch for each.
+fn nodes(context: &PageContext, of: ParameterGroup, parameter: &'static Parameter) -> Html {
+    let (scenario, name) = (&context.view.scenario, parameter.name);
+    let chosen = move |scenario: &Scenario| match effective_value(scenario, of, name) {
+        Some(Value::Nodes(nodes)) => nodes,
+        _ => Vec::new(),
+    };
+    let is_valid = |node: &NodeId| {
+        let mut alone = Scenario::clone(scenario);
+        of.set(&mut alone, name, Some(Value::Nodes(vec![*node])));
+        (alone.spec.check)(&alone.settings, &alone.cast).is_ok()
+    };
+    let all = scenario.cast.matching(NodeFilter::Any).filter(is_valid);
+    let all: Vec<NodeId> = all.collect();
+    let toggle = Rc::new(move |scenario: &Scenario, node: NodeId| {
+        let (now, mut changed) = (chosen(scenario), scenario.clone());
+        let others = scenario.cast.matching(NodeFilter::Any);
+        let next: Vec<NodeId> = others
+            .filter(|it| now.contains(it) != (*it == node))
+            .collect();
+        // An empty set means the default, so the last node cannot be deselected unless the default
+        // is empty.
+        of.set(&mut changed, name, None);
+        if !next.is_empty() {
+            of.set(&mut changed, name, Some(Value::Nodes(next)));
+        } else if !chosen(&changed).is_empty() {
+            return scenario.clone();
+        }
+        changed
+    });
+    html! {
+        <div class="field" id={name} tabindex="-1">
+            <span class="label">{ t(parameter.title) }</span>
+            { switches(context, t(parameter.title), &all, &chosen(scenario), toggle) }
+            <span class="hint">{ t(parameter.says) }</span>
+        </div>
+    }
+}
+
+/// The value of a setting, or its default if unset.
+fn effective_value(scenario: &Scenario, of: ParameterGroup, name: &str) -> Option<Value> {
+    let args = of.args(scenario);
+    let set = args.0.get(name).cloned();
+    set.or_else(|| (scenario.spec.meant)(name, args, &scenario.cast))
+}
+
+/// A setting that is a number.
+fn number_setting(
+    scenario: &Scenario,
+    of: ParameterGroup,
+    parameter: &'static Parameter,
+    (min, max): (i64, i64),
+) -> Setting {
+    let name = parameter.name;
+    let (parts, unit) = scale(name);
+    // An unset value without a numeric default, such as no limit, leaves the field empty.
+    let value = match effective_value(scenario, of, name) {
+        Some(Value::Number(number)) => number as f64 / parts,
+        _ => f64::NAN,
+    };
+    let follows = (scenario.spec.meant)(name, of.args(scenario), &scenario.cast).is_some();
+    let reach = match max {
+        1001.. if !name.ends_with("per_mille") => 50.0,
+        max if follows && !name.ends_with("percent") => max.min(scenario.servers().into()) as f64,
+        max => max as f64,
+    };
+    let bounds = [min as f64, max as f64, reach].map(|bound| bound / parts);
+    let change = move |s: &mut Scenario, v: f64| {
+        of.set(s, name, Some(Value::Number((v * parts).round() as i64)));
+    };
+    let setting = Setting::integer(name, t(parameter.title), value, bounds.into(), change);
+    let (min, max, reach, _) = setting.bounds;
+    let setting = Setting {
+        unit,
+        bounds: (min, max, reach, 1.0 / parts),
+        ..setting
+    };
+    setting.at(of.path(name)).hint(t(parameter.says))
+}
+
+/// A setting that is a length of time.
+fn duration_setting(
+    scenario: &Scenario,
+    of: ParameterGroup,
+    parameter: &'static Parameter,
+) -> Setting {
+    let name = parameter.name;
+    let min = if parameter.takes == ParameterType::Period {
+        0.001
+    } else {
+        0.0
+    };
+    let value = match effective_value(scenario, of, name) {
+        Some(Value::Span(span)) => span.ms(),
+        _ => f64::NAN,
+    };
+    let bounds = (min, 1e6, 0.0);
+    let setting = Setting::span(name, t(parameter.title), value, bounds, move |s, v| {
+        of.set(s, name, Some(Value::Span(ms(v))));
+    });
+    setting.at(of.path(name)).hint(t(parameter.says))
+}
+
+fn choice(
+    context: &PageContext,
+    parameter: &'static Parameter,
+    options: Rc<[(AttrValue, AttrValue)]>,
+    value: &'static str,
+    change: Callback<String>,
+) -> Control {
+    Control::Choice(yew::props!(ChoiceProps {
+        id: parameter.name,
+        label: t(parameter.title),
+        options,
+        value,
+        hint: t(parameter.says),
+        change,
+        leave: context.on(UiAction::LeaveField)
+    }))
+}
+
+/// The quorum size; the default size is omitted from the scenario.
+fn quorum_setting(scenario: &Scenario, parameter: &'static Parameter) -> Option<Setting> {
+    let spec = scenario.spec;
+    let count = spec.quorums?;
+    let defaults = spec.with(&scenario.settings, parameter.name, None);
+    let theory = count(&defaults, &scenario.cast).quorum;
+    let all = f64::from(scenario.servers());
+    let value = f64::from(count(&scenario.settings, &scenario.cast).quorum);
+    let change = move |s: &mut Scenario, v: f64| {
+        let other = v as u32 != theory;
+        ParameterGroup::System.set(s, parameter.name, other.then_some(Value::Number(v as i64)));
+    };
+    let setting = Setting::integer(
+        parameter.name,
+        t(parameter.title),
+        value,
+        (1.0, all, all.min(64.0)),
+        change,
+    );
+    Some(setting.at(parameter.name.into()).hint(t!(
+        "Safe with {theory} or more. Try fewer and see which property is violated.",
+        theory
+    )))
+}

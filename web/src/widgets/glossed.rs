@@ -1,0 +1,115 @@
+//! Text whose glossary terms show their definitions: on hover and focus as a tooltip, and on a click
+//! or tap in the search dialog. The player listens for `data-term`.
+
+use gloo_events::EventListener;
+use quorumscope_core::course::glossary::{Mentions, Term};
+use quorumscope_core::t;
+use wasm_bindgen::JsCast;
+use web_sys::{Element, HtmlElement};
+use yew::prelude::*;
+
+/// The tooltip's width, and the space that it keeps from the window's edges, in pixels.
+const WIDTH: f64 = 300.0;
+const MARGIN: f64 = 8.0;
+
+thread_local! {
+    static MENTIONS: Mentions = Mentions::default();
+}
+
+/// A translated text, with its terms linked.
+pub(crate) fn glossed(text: impl Into<AttrValue>) -> Html {
+    html! { <Glossed text={text.into()} /> }
+}
+
+/// Renders `text` as a link to the glossary entry `term`.
+pub(crate) fn mention(term: &'static Term, text: String) -> Html {
+    html! { <Mention {term} {text} /> }
+}
+
+#[derive(PartialEq, Properties)]
+struct GlossedProps {
+    text: AttrValue,
+}
+
+/// A component, so that a text is searched only when it changes.
+#[component]
+fn Glossed(GlossedProps { text }: &GlossedProps) -> Html {
+    let (mut parts, mut from) = (Vec::new(), 0);
+    for (range, term) in MENTIONS.with(|index| index.find(text)) {
+        parts.push(text[from..range.start].into());
+        parts.push(html! { <Mention {term} text={text[range.clone()].to_owned()} /> });
+        from = range.end;
+    }
+    parts.push(text[from..].into());
+    parts.into_iter().collect()
+}
+
+#[derive(PartialEq, Properties)]
+struct MentionProps {
+    term: &'static Term,
+    text: AttrValue,
+}
+
+#[component]
+fn Mention(MentionProps { term, text }: &MentionProps) -> Html {
+    let (link, tip) = (use_node_ref(), use_node_ref());
+    // The tooltip's style while it is shown.
+    let shown = use_state_eq(|| None::<String>);
+    use_effect_with(shown.is_some(), {
+        let (tip, shown) = (tip.clone(), shown.setter());
+        move |_| {
+            let listeners = tip.cast::<HtmlElement>().map(|tip| raise(&tip, &shown));
+            move || drop(listeners)
+        }
+    });
+    let show = {
+        let (link, shown) = (link.clone(), shown.setter());
+        Callback::from(move |()| shown.set(link.cast::<Element>().and_then(|link| beside(&link))))
+    };
+    let hide = {
+        let shown = shown.setter();
+        Callback::from(move |()| shown.set(None))
+    };
+    html! {
+        <span onmouseenter={show.reform(drop)} onmouseleave={hide.reform(drop)}>
+            <a ref={link} class="term" href={format!("?term={}", term.id)} data-term={term.id} aria-description={t(term.definition)}
+                onfocus={show.reform(drop)} onblur={hide.reform(drop)}>{ text }</a>
+            if let Some(style) = (*shown).clone() {
+                <span ref={tip} class="gloss" role="tooltip" popover="manual" {style}><b>{ t(term.name) }</b>{ t(term.definition) }</span>
+            }
+        </span>
+    }
+}
+
+/// Puts the tooltip above all else, until Escape is pressed or its term is clicked.
+fn raise(tip: &HtmlElement, shown: &UseStateSetter<Option<String>>) -> Option<[EventListener; 2]> {
+    // A browser without popovers leaves it where its fixed position puts it.
+    let _ = tip.show_popover();
+    let window = web_sys::window()?;
+    Some(["keydown", "click"].map(|name| {
+        let shown = shown.clone();
+        EventListener::new(&window, name, move |event| {
+            let key = event.dyn_ref::<KeyboardEvent>();
+            if key.is_none_or(|key| key.key() == "Escape") {
+                shown.set(None);
+            }
+        })
+    }))
+}
+
+/// A position next to the link, on the side of it that has more room.
+fn beside(link: &Element) -> Option<String> {
+    let root = web_sys::window()?.document()?.document_element()?;
+    let (wide, high) = (
+        f64::from(root.client_width()),
+        f64::from(root.client_height()),
+    );
+    let rect = link.get_bounding_client_rect();
+    let width = WIDTH.min(wide - 2.0 * MARGIN);
+    let left = rect.left().min(wide - width - MARGIN).max(MARGIN);
+    let (side, offset) = match rect.bottom() < high / 2.0 {
+        true => ("top", rect.bottom()),
+        false => ("bottom", high - rect.top()),
+    };
+    Some(format!("left:{left}px;width:{width}px;{side}:{offset}px"))
+}

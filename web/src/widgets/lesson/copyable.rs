@@ -1,0 +1,46 @@
+//! A link or a code with a button that copies it.
+
+use crate::widgets::dialog::{copy_callback, localhost_warning};
+use crate::widgets::qr::{self, QrState};
+use quorumscope_core::t;
+use yew::prelude::*;
+
+#[derive(Clone, PartialEq, Properties)]
+pub(crate) struct CopyableProps {
+    pub(crate) label: &'static str,
+    pub(crate) text: String,
+    pub(crate) button: &'static str,
+    /// Whether this is the primary option, with a highlighted button and a QR code.
+    #[prop_or_default]
+    pub(crate) is_main: bool,
+}
+
+/// A text with a button that copies it.
+#[component]
+pub(crate) fn Copyable(props: &CopyableProps) -> Html {
+    /// The most bytes that a QR code holds.
+    const QR_CAPACITY: usize = 2953;
+    let (field, status) = (use_node_ref(), use_state(String::new));
+    let drawn: QrState = use_state(|| None);
+    let fits = props.text.len() <= QR_CAPACITY;
+    html! {
+        <>
+            <div class="copyable">
+                <textarea ref={field.clone()} readonly=true rows="1" wrap="off" aria-label={props.label} value={props.text.clone()} />
+                <button type="button" class={classes!("button", props.is_main.then_some("strong"))} onclick={copy_callback(props.label, &field, &status)}>{ props.button }</button>
+                if props.is_main && fits {
+                    <button type="button" class="button" aria-expanded={drawn.is_some().to_string()} onclick={qr::draw(&props.text, &drawn)}>{ t!("QR code") }</button>
+                }
+            </div>
+            <p class="said" role="status">{ (*status).clone() }</p>
+            { props.is_main.then(localhost_warning).flatten() }
+            if props.is_main && !fits {
+                <p class="hint">{ t!("It is too long for a QR code.") }</p>
+            }
+            { drawn.as_ref().map(|drawn| match drawn {
+                Ok(drawn) => qr::square(drawn),
+                Err(why) => html! { <p class="warning bad" role="alert">{ t!("No QR code: {why}.", why) }</p> },
+            }) }
+        </>
+    }
+}

@@ -1,0 +1,198 @@
+//! Renders a lesson's text. Only known elements are created, so the text cannot become markup.
+
+use super::formula::Formula;
+use crate::widgets::mention;
+use quorumscope_core::course::curriculum::Bundle;
+use quorumscope_core::course::glossary;
+use quorumscope_core::course::lesson::{Figures, Node, Prose, Step, Tag};
+use quorumscope_core::t;
+use quorumscope_model::study::OwnLessons;
+use std::rc::Rc;
+use yew::prelude::*;
+
+/// Where the images of one lesson file are.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub(crate) struct Images {
+    own: Option<Rc<OwnLessons>>,
+    file: String,
+}
+
+impl Images {
+    /// The images of `file` among an instructor's lessons; without `file`, of their main file.
+    pub(crate) fn of(own: Option<&Rc<OwnLessons>>, file: Option<&str>) -> Self {
+        let main = own.map(|own| own.bundle.main.as_str());
+        Self {
+            own: own.cloned(),
+            file: file.or(main).unwrap_or_default().into(),
+        }
+    }
+
+    /// The URL of an image: image data, or a path below the page's folder.
+    fn url(&self, source: &str) -> Option<String> {
+        let data = |url: &str| url.starts_with("data:image/").then(|| url.to_owned());
+        let Some(path) = Bundle::image_path(&self.file, source) else {
+            return data(source);
+        };
+        let own = self.own.as_ref()?;
+        if let Some(url) = own.bundle.files.get(&path) {
+            return data(url);
+        }
+        Bundle::image_type(&path)?;
+        let main = own.path.as_ref()?;
+        let folder = &main[..main.rfind('/').map_or(0, |slash| slash + 1)];
+        let encoded = |part: &str| {
+            let stays_below = !["", ".", ".."].contains(&part);
+            stays_below.then(|| String::from(js_sys::encode_uri_component(part)))
+        };
+        let path = format!("{folder}{path}");
+        let parts = path.trim_start_matches("./").split('/').map(encoded);
+        Some(parts.collect::<Option<Vec<_>>>()?.join("/"))
+    }
+}
+
+/// Renders lesson text, replacing its placeholders with the computed values in `figures`.
+pub(crate) fn prose(text: &Prose, figures: &Figures, images: &Images) -> Html {
+    let content = Renderer { figures, images }.all(&text.0, false);
+    html! { <div class="prose">{ content }</div> }
+}
+
+/// Like `prose`, but without the enclosing block, for a single paragraph such as an answer option.
+pub(crate) fn phrase(text: &Prose, figures: &Figures, images: &Images) -> Html {
+    let nodes = match text.0.as_slice() {
+        [Node::Element(Tag::Paragraph, content)] => content,
+        nodes => nodes,
+    };
+    Renderer { figures, images }.all(nodes, false)
+}
+
+/// The title of a step, with its formulas typeset.
+pub(crate) fn step_title(step: &Step) -> Html {
+    if step
+        .heading
+        .0
+        .iter()
+        .any(|node| matches!(node, Node::Element(..)))
+    {
+        let title = phrase(&step.heading, &Figures::default(), &Images::default());
+        html! { <span>{ title }</span> }
+    } else {
+        step.title.clone().into()
+    }
+}
+
+struct Renderer<'a> {
+    figures: &'a Figures,
+    images: &'a Images,
+}
+
+impl Renderer<'_> {
+    fn all(&self, nodes: &[Node], in_header: bool) -> Html {
+        let node = |node: &Node| match node {
+            Node::Text(text) => unbroken(text).into(),
+            Node::Placeholder(placeholder) => self.figures.text(placeholder).into(),
+            Node::Element(tag, content) => self.element(tag, content, in_header),
+        };
+        nodes.iter().map(node).collect()
+    }
+
+    fn plain(&self, nodes: &[Node]) -> String {
+        Prose(nodes.to_vec()).plain(self.figures)
+    }
+
+    fn element(&self, tag: &Tag, nodes: &[Node], in_header: bool) -> Html {
+        let content = || self.all(nodes, *tag == Tag::HeaderRow);
+        let name = match tag {
+            Tag::Paragraph => "p",
+            Tag::Heading => "h4",
+            Tag::Quote => "blockquote",
+            Tag::List(None) => "ul",
+            Tag::Item => "li",
+            Tag::HeaderRow | Tag::Row => "tr",
+            Tag::Cell if in_header => "th",
+            Tag::Cell => "td",
+            Tag::Emphasis => "em",
+            Tag::Strong => "strong",
+            Tag::Strikethrough => "s",
+            Tag::Code => "code",
+            Tag::FootnoteMark(_) => "sup",
+            Tag::Footnote(number) => {
+                return html! { <div class="footnote" role="note"><span>{ format!("[{number}]") }</span><div>{ content() }</div></div> };
+            }
+            Tag::Formula | Tag::DisplayFormula => {
+                let [Node::Text(latex)] = nodes else {
+                    return content();
+                };
+                return html! { <Formula latex={latex.clone()} display={*tag == Tag::DisplayFormula} /> };
+            }
+            Tag::AlignCenter => return html! { <div class="align-center">{ content() }</div> },
+            Tag::AlignRight => return html! { <div class="align-right">{ content() }</div> },
+            Tag::Rule => return html! { <hr /> },
+            Tag::Break => return html! { <br /> },
+            Tag::List(Some(first)) => {
+                return html! { <ol start={first.to_string()}>{ content() }</ol> };
+            }
+            // An element that may scroll horizontally must be focusable.
+            Tag::CodeBlock => return html! { <pre tabindex="0"><code>{ content() }</code></pre> },
+            Tag::Table => {
+                return html! { <div class="table" tabindex="0"><table><tbody>{ content() }</tbody></table></div> };
+            }
+            Tag::Link(address) => return link(address, content()),
+            Tag::Term(id) => {
+                let term = glossary::find(id);
+                return term.map_or_else(content, |term| mention(term, self.plain(nodes)));
+            }
+            Tag::Image(source) => return self.image(source, self.plain(nodes)),
+            _ => "span",
+        };
+        html! { <@{name}>{ content() }</@> }
+    }
+
+    fn image(&self, source: &str, alt: String) -> Html {
+        match self.images.url(source) {
+            Some(src) => html! { <img {src} {alt} /> },
+            None => html! { <span class="no-image">{ t!("Missing image:") }{ " " }{ alt }</span> },
+        }
+    }
+}
+
+/// A text with no-break spaces before units and within sums and products.
+fn unbroken(text: &str) -> String {
+    const UNITS: [&str; 7] = ["ms", "s", "min", "%", "ppm", "MiB", "GiB"];
+    const OPERATORS: [&str; 3] = ["+", "−", "×"];
+    const RELATIONS: [&str; 6] = ["=", "≈", "<", ">", "≤", "≥"];
+    let mut words = text.split(' ');
+    let mut before = words.next().unwrap_or_default();
+    let mut result = before.to_owned();
+    for word in words {
+        let unit = UNITS.contains(&word.trim_end_matches(['.', ',', ';', ':', '?', ')']));
+        let sign = OPERATORS.contains(&word) || RELATIONS.contains(&word);
+        result.push(if unit || sign || OPERATORS.contains(&before) {
+            '\u{a0}'
+        } else {
+            ' '
+        });
+        result.push_str(word);
+        before = word;
+    }
+    result
+}
+
+/// A link to a new tab. The course panel opens one with `data-chapter` in place, if it can.
+fn link(address: &str, content: Html) -> Html {
+    let chapter = address.strip_prefix("?chapter=").map(str::to_owned);
+    html! { <a href={address.to_owned()} data-chapter={chapter} target="_blank" rel="noopener noreferrer">{ content }</a> }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_line_breaks_neither_before_a_unit_nor_within_a_sum() {
+        let text = unbroken("It takes 16 ms, so n ≥ 2f + 1 suffices.");
+        assert_eq!(
+            text.replace('\u{a0}', "~"),
+            "It takes 16~ms, so n~≥ 2f~+~1 suffices."
+        );
+    }
+}

@@ -1,0 +1,220 @@
+//! Lessons on paper: a worksheet with or without answers, and a curriculum's revision sheet.
+
+use super::prose::{Images, phrase, prose, step_title};
+use crate::browser::tasks;
+use crate::browser::window;
+use crate::browser::worksheet;
+use crate::browser::worksheet::WorksheetStep;
+use crate::widgets::lesson::formula;
+use quorumscope_core::course::curriculum::{Curriculum, Entry};
+use quorumscope_core::course::lesson::{Choice, Figures, Lesson, Step, Task};
+use quorumscope_core::t;
+use quorumscope_model::study::{OwnLessons, Shared};
+use std::rc::Rc;
+use wasm_bindgen::JsCast;
+use wasm_bindgen_futures::{JsFuture, spawn_local};
+use web_sys::{Element, HtmlImageElement};
+use yew::prelude::*;
+
+/// The lesson to print.
+#[derive(Clone, Properties)]
+pub(crate) struct SheetProps {
+    pub(crate) lesson: Rc<Lesson>,
+    #[prop_or_default]
+    pub(crate) images: Images,
+}
+
+impl PartialEq for SheetProps {
+    fn eq(&self, other: &Self) -> bool {
+        Rc::ptr_eq(&self.lesson, &other.lesson) && self.images == other.images
+    }
+}
+
+/// Buttons that print a lesson as a worksheet, with or without its answers.
+#[component]
+pub(crate) fn Sheet(props: &SheetProps) -> Html {
+    let (paper, busy) = (use_state(|| None::<Html>), use_state(|| false));
+    let print = |solved: bool| {
+        let (props, paper, busy) = (props.clone(), paper.setter(), busy.clone());
+        Callback::from(move |_: MouseEvent| {
+            if *busy {
+                return;
+            }
+            busy.set(true);
+            let (props, paper, busy) = (props.clone(), paper.clone(), busy.setter());
+            tasks::spawn(async move {
+                formula::load_for(&props.lesson).await;
+                let mut steps = Vec::new();
+                for step in &props.lesson.steps {
+                    let printed = worksheet::evaluate(step, solved).await;
+                    steps.push(question(step, &printed, &props.images, solved));
+                }
+                paper.set(Some(worksheet(&props, steps, solved)));
+                busy.set(false);
+            });
+        })
+    };
+    html! {
+        <div class="printing">
+            <button type="button" class="button" onclick={print(false)}>{ t!("Print the questions") }</button>
+            <button type="button" class="button" onclick={print(true)}>{ t!("Print with answers") }</button>
+            <span role="status">{ busy.then(|| t!("Simulating…")) }</span>
+            <Printer {paper} />
+        </div>
+    }
+}
+
+/// The curriculum to print.
+#[derive(Clone, PartialEq, Properties)]
+pub(crate) struct RevisionProps {
+    pub(crate) curriculum: Shared<Curriculum>,
+    pub(crate) own: Option<Rc<OwnLessons>>,
+}
+
+/// A button that prints the definitions and key points of all lessons.
+#[component]
+pub(crate) fn RevisionSheet(props: &RevisionProps) -> Html {
+    let paper = use_state(|| None::<Html>);
+    let onclick = {
+        let (props, paper) = (props.clone(), paper.setter());
+        Callback::from(move |_: MouseEvent| {
+            let (props, paper) = (props.clone(), paper.clone());
+            tasks::spawn(async move {
+                for entry in &props.curriculum.lessons {
+                    formula::load_for(&entry.lesson).await;
+                }
+                paper.set(Some(revision(&props)));
+            });
+        })
+    };
+    html! {
+        <div class="printing">
+            <button type="button" class="button" {onclick}>{ t!("Print the revision sheet") }</button>
+            <Printer {paper} />
+        </div>
+    }
+}
+
+#[derive(PartialEq, Properties)]
+struct PrinterProps {
+    paper: UseStateHandle<Option<Html>>,
+}
+
+/// Prints a sheet in place of the page once its images have loaded, and removes it afterwards.
+#[component]
+fn Printer(PrinterProps { paper }: &PrinterProps) -> Html {
+    let sheet = use_node_ref();
+    use_effect_with(paper.is_some(), {
+        let (sheet, paper) = (sheet.clone(), paper.setter());
+        move |_| {
+            let printing = sheet.cast::<Element>().zip(web_sys::window());
+            let listener = printing.map(|(sheet, window)| {
+                spawn_local(print(sheet));
+                gloo_events::EventListener::new(&window, "afterprint", move |_| paper.set(None))
+            });
+            move || drop(listener)
+        }
+    });
+    let body = window::document().and_then(|document| document.body());
+    let (Some(content), Some(body)) = ((**paper).clone(), body) else {
+        return Html::default();
+    };
+    let content =
+        html! { <figure ref={sheet} id="figure-to-print" class="sheet">{ content }</figure> };
+    create_portal(content, body.into())
+}
+
+async fn print(sheet: Element) {
+    if let Ok(images) = sheet.query_selector_all("img") {
+        for image in (0..images.length()).filter_map(|index| images.item(index)) {
+            // An image that does not load is printed as its alternative text.
+            drop(JsFuture::from(image.unchecked_into::<HtmlImageElement>().decode()).await);
+        }
+    }
+    if let Some(window) = web_sys::window() {
+        drop(window.print());
+    }
+}
+
+fn worksheet(SheetProps { lesson, images }: &SheetProps, steps: Vec<Html>, solved: bool) -> Html {
+    let text = |text| prose(text, &Figures::default(), images);
+    html! {
+        <div lang={lesson.language.clone()}>
+            <h1>{ lesson.title.clone() }</h1>
+            { text(&lesson.introduction) }
+            <ol class="questions">{ steps }</ol>
+            if solved && !lesson.key_points.is_empty() {
+                <h2>{ t!("Key points") }</h2>{ text(&lesson.key_points) }
+            }
+            if solved && !lesson.instructor_notes.is_empty() {
+                <h2>{ t!("For instructors") }</h2>{ text(&lesson.instructor_notes) }
+            }
+        </div>
+    }
+}
+
+fn question(step: &Step, printed: &WorksheetStep, images: &Images, solved: bool) -> Html {
+    let figures = &printed.figures;
+    let option = |option: &Choice| {
+        let mark = if solved && option.correct {
+            "☒ "
+        } else {
+            "☐ "
+        };
+        html! { <div class="option">{ mark }{ phrase(&option.text, figures, images) }</div> }
+    };
+    let task = match &step.task {
+        Task::Choice(options) => options.iter().map(option).collect(),
+        Task::Number(number) => {
+            let value = printed.number.filter(|_| solved);
+            let value = value.map_or_else(|| "_".repeat(12), Figures::number);
+            html! { <p>{ t!("Answer:") }{ format!(" {value} {}", number.unit) }</p> }
+        }
+        _ => Html::default(),
+    };
+    let picture = |(label, src): &(String, String)| {
+        html! { <figure><p>{ label.clone() }</p><img src={src.clone()} alt={t!("The run")} /></figure> }
+    };
+    html! {
+        <li>
+            <h2>{ step_title(step) }</h2>
+            { prose(&step.question, figures, images) }
+            <div class="runs">{ for printed.pictures.iter().map(picture) }</div>
+            { task }
+            if solved || matches!(step.task, Task::Read) {
+                <div class="why">{ prose(&step.explanation, &printed.explanation_figures, images) }</div>
+            } else {
+                <div class={classes!("room", step.task.name())}></div>
+            }
+            if let Some(error) = printed.error.clone() {
+                <p><b>{ t!("This step has an error. Please tell its author.") }</b>{ " " }{ error }</p>
+            }
+        </li>
+    }
+}
+
+fn revision(RevisionProps { curriculum, own }: &RevisionProps) -> Html {
+    let lesson = |index: usize| {
+        let entry: &Entry = &curriculum.lessons[index];
+        let (lesson, images) = (
+            &entry.lesson,
+            Images::of(own.as_ref(), entry.file.as_deref()),
+        );
+        let text = |text| prose(text, &Figures::default(), &images);
+        html! {
+            <section lang={lesson.language.clone()}>
+                <h2>{ format!("{} · {}", index + 1, lesson.title) }</h2>
+                { text(&lesson.introduction) }
+                if !lesson.key_points.is_empty() {
+                    <h3>{ t!("Key points") }</h3>{ text(&lesson.key_points) }
+                }
+            </section>
+        }
+    };
+    html! {
+        <>
+            <h1>{ curriculum.title.clone() }{ " · " }{ t!("Revision sheet") }</h1>
+            <div class="revision">{ for curriculum.reading_order().into_iter().map(lesson) }</div>
+        </>
+    }
+}

@@ -1,0 +1,14 @@
+//! The diagram or chart of a lesson's second run.
+
+use quorumscope_model::view::ComparisonRun;
+use yew::prelude::*;
+
+/// The run's title, and its canvas with a text alternative.
+pub(crate) fn picture(run: &ComparisonRun, canvas: NodeRef, description: String) -> Html {
+    html! {
+        <div class="chart second">
+            <div class="words"><p class="asks"><b>{ &run.title }</b></p></div>
+            <canvas ref={canvas} role="img" aria-label={description}></canvas>
+        </div>
+    }
+}
