@@ -305,7 +305,7 @@ test('the run plays before the later part of the page comes, and without it', as
 
 test('a link whose reader does not come is read by what comes later', async () => {
   const page = await openPage({ started: false, url: 'about:blank' });
-  await page.route(/for_link\.wasm/, (route) => route.abort(), { times: 1 });
+  await page.route(/split_reading\.wasm/, (route) => route.abort(), { times: 1 });
   const { origin, below } = await theSite();
   await page.goto(`${origin}${below}?n=7`);
   await page.getByText('n = 7 tolerates 2 traitors').waitFor();
@@ -314,7 +314,7 @@ test('a link whose reader does not come is read by what comes later', async () =
 
 test('a link whose reader does not come is not taken for the default run', async () => {
   const page = await openPage({ started: false, url: 'about:blank' });
-  await page.route(/(split_later|for_link)\.wasm/, (route) => route.abort());
+  await page.route(/(split_later|split_reading)\.wasm/, (route) => route.abort());
   const { origin, below } = await theSite();
   await page.goto(`${origin}${below}?n=7`);
   await page.getByText('This link cannot be opened: a part of the page could not be loaded').waitFor();

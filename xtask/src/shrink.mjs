@@ -21,8 +21,8 @@ for (const line of readFileSync(0, 'utf8').split('\n').filter(Boolean)) {
   const [from, to] = line.split('\t');
   const module = binaryen.readBinary(readFileSync(from));
   module.optimize();
-  // Rebuilding the control flow saves 0.7 %. Only what a link needs is worth the time that it takes.
-  if (/(quorumscope-web_bg|merged_\w+)\.wasm$/.test(to)) {
+  // Rebuilding the control flow saves 0.7 %. Only the main module is worth the time that it takes.
+  if (/quorumscope-web_bg\.wasm$/.test(to)) {
     module.runPasses(['flatten', 'rereloop']);
     module.optimize();
     module.optimize();

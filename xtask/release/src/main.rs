@@ -4,12 +4,14 @@ mod archive;
 mod downloads;
 mod exports;
 mod merge;
+mod packing;
 mod page;
 mod previews;
 mod scorm;
 mod single;
 mod split;
 mod table;
+mod visits;
 mod weight;
 
 use anyhow::Result;

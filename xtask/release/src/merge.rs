@@ -14,12 +14,25 @@ use wasm_encoder::{
 use wasmparser::{Import, Parser, Payload, TypeRef};
 
 /// One module that has the same effect as instantiating all of `chunks`.
-pub(crate) fn merge(chunks: &[Vec<u8>]) -> Result<Vec<u8>> {
+pub(crate) fn merge<'a>(chunks: impl IntoIterator<Item = &'a Vec<u8>>) -> Result<Vec<u8>> {
     let mut merged = Merged::default();
     for chunk in chunks {
         merged.add(chunk)?;
     }
     merged.finish()
+}
+
+/// The bytes of code and data that a chunk adds to a merged module.
+pub(crate) fn content_size(chunk: &[u8]) -> Result<usize> {
+    let mut size = 0;
+    for payload in Parser::new(0).parse_all(chunk) {
+        size += match payload? {
+            Payload::CodeSectionStart { range, .. } => range.count(),
+            Payload::DataSection(data) => data.range().count(),
+            _ => 0,
+        };
+    }
+    Ok(size)
 }
 
 /// The indices of a chunk's first type and first function in the merged module.

@@ -1,6 +1,6 @@
 //! Builds the shipped page into `dist/`: optimized for size, and split into parts.
 
-use crate::{split, weight};
+use crate::{split, visits, weight};
 use anyhow::Result;
 use std::fs;
 use std::time::SystemTime;
@@ -34,7 +34,8 @@ pub(crate) fn build() -> Result<()> {
     );
     let needs = needs?;
     site::save(&catalogues?, &parts)?;
-    site::write(&parts, &needs, &weight::usual(&needs), &project::dist())?;
+    site::write(&parts, &needs, &visits::precached(&needs), &project::dist())?;
+    visits::record(&needs)?;
     stamp().record(started)?;
     println!("dist/ is ready for any static host");
     weight::print(&weight::weigh(&needs)?);

@@ -1,158 +1,81 @@
 //! Measures the page's download sizes and checks their limits.
 
-use anyhow::{Result, ensure};
+use crate::packing::Load;
+use crate::visits::{self, HTML, MAIN, MEASURED};
+use anyhow::{Context, Result, ensure};
+use rayon::prelude::*;
 use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
+use xtask::project;
 use xtask::site::Needs;
-use xtask::{lab, project, site};
 
-/// A stage of loading the page.
-struct Stage {
-    when: &'static str,
-    /// The names of the files that it loads.
-    files: &'static [&'static str],
-    /// The split points that it loads.
-    parts: &'static [&'static str],
-    /// The size limit in gzipped bytes. Stages without one are only printed.
+/// A row of the table.
+pub(crate) struct Row {
+    name: String,
+    files: BTreeSet<String>,
+    /// In gzipped bytes; `None` if the build lacks one of its files or parts.
+    size: Option<usize>,
     limit: Option<usize>,
 }
 
-const FIRST: &str = "quorumscope-web_bg.wasm";
-
-const PAGE: &str = "index.html";
-
-const STAGES: [Stage; 7] = [
-    Stage {
-        when: "before the bare address plays",
-        files: &[FIRST],
-        parts: &[],
-        limit: Some(268_000),
-    },
-    Stage {
-        when: "before a link or a frame plays",
-        files: &[FIRST],
-        parts: &["reading"],
-        limit: Some(365_000),
-    },
-    Stage {
-        when: "before a preset plays",
-        files: &[FIRST],
-        parts: &["reading", "whole_pbft"],
-        limit: None,
-    },
-    Stage {
-        when: "before the controls appear",
-        files: &[FIRST],
-        parts: &["controls"],
-        limit: None,
-    },
-    Stage {
-        when: "with all panels",
-        files: &[FIRST],
-        parts: &["controls", "later", "reading"],
-        limit: None,
-    },
-    Stage {
-        when: "exports and imports",
-        files: &["worker_bg.wasm"],
-        parts: &[],
-        limit: None,
-    },
-    Stage {
-        when: "HTML, CSS and scripts",
-        files: &[PAGE, "quorumscope-web.js", "parts.js", "worker.js"],
-        parts: &[],
-        limit: None,
-    },
-];
-
-/// The files that only the system `own` loads, with their limits in gzipped bytes.
-const LAB_FILES: [(&str, usize); 2] = [(lab::ENGINE, 300_000), (lab::EDITOR, 175_000)];
-
-/// A row of the table: what is loaded, its gzipped bytes, and its limit.
-type Row = (String, usize, Option<usize>);
-
-/// Bytes by file, gzipped.
-type Sizes = BTreeMap<String, usize>;
-
 /// Measures the build in `dist/`; `needs` lists the files of each split point.
 pub(crate) fn weigh(needs: &Needs) -> Result<Vec<Row>> {
-    let folders = fs::read_dir(project::dist())?.flatten();
-    let mut sizes = Sizes::new();
-    let (page, bytes) = site::read(&project::dist().join(PAGE))?;
-    sizes.insert(page, gzipped(&bytes));
-    for folder in folders
-        .map(|entry| entry.path())
-        .filter(|path| path.join(FIRST).is_file())
-    {
-        for entry in fs::read_dir(folder)? {
-            let (name, bytes) = site::read(&entry?.path())?;
-            sizes.insert(name, gzipped(&bytes));
-        }
-    }
-    let mut rows = rows(&sizes, needs);
-    rows.extend(LAB_FILES.map(|(file, limit)| {
-        let size = sizes.get(file).copied().unwrap_or(0);
-        (format!("on demand: {file}"), size, Some(limit))
-    }));
-    Ok(rows)
+    let dist = project::dist();
+    let mut folders = fs::read_dir(&dist)?.flatten().map(|entry| entry.path());
+    let hashed = folders
+        .find(|path| path.join(MAIN).is_file())
+        .context("dist/ holds no build")?;
+    Ok(rows(needs, |file| {
+        let folder = if file == HTML { &dist } else { &hashed };
+        Some(gzipped(&fs::read(folder.join(file)).ok()?))
+    }))
 }
 
-fn rows(sizes: &Sizes, needs: &Needs) -> Vec<Row> {
-    let files_of = |part: &str| needs.get(part).into_iter().flatten().map(String::as_str);
-    // A missing file makes the sum 0, which `check` rejects.
-    let sum = |files: BTreeSet<&str>| {
-        let sizes = files.iter().map(|file| sizes.get(*file));
-        sizes.sum::<Option<usize>>().unwrap_or(0)
+/// The measured visits, and then what each part adds to those that come before it.
+fn rows(needs: &Needs, size_of: impl Fn(&str) -> Option<usize> + Sync) -> Vec<Row> {
+    let row = |name: String, load: Load<'_>, limit| Row {
+        name,
+        files: &visits::files(&load.parts, needs) - &visits::files(&load.earlier, needs),
+        size: None,
+        limit,
     };
-    let stages = STAGES.iter().map(|stage| {
-        let parts = stage.parts.iter().flat_map(|part| files_of(part));
-        let files = stage.files.iter().copied().chain(parts);
-        let missing = stage.parts.iter().any(|part| !needs.contains_key(*part));
-        let size = if missing { 0 } else { sum(files.collect()) };
-        (stage.when.to_owned(), size, stage.limit)
-    });
-    let usual = usual(needs);
-    let on_demand = needs.keys().filter_map(|part| {
-        let own: BTreeSet<&str> = files_of(part)
-            .filter(|file| !usual.contains(*file))
-            .collect();
-        (!own.is_empty()).then(|| (format!("on demand: {part}"), sum(own), None))
-    });
-    stages.chain(on_demand).collect()
-}
-
-/// The wasm files of all [`STAGES`], which excludes those that load only on demand.
-pub(crate) fn usual(needs: &Needs) -> BTreeSet<String> {
-    let files = STAGES.iter().flat_map(|stage| stage.files).copied();
-    let parts = STAGES.iter().flat_map(|stage| stage.parts);
-    let of_parts = parts
-        .filter_map(|part| needs.get(*part))
-        .flatten()
-        .map(String::as_str);
-    let all = files.chain(of_parts).filter(|file| file.ends_with(".wasm"));
-    all.map(String::from).collect()
+    let measured = MEASURED
+        .iter()
+        .map(|visit| row(visit.name.into(), visit.load(), visit.limit));
+    let parts = needs
+        .keys()
+        .map(|part| row(format!("part: {part}"), visits::load_of(part, needs), None));
+    let mut rows: Vec<Row> = measured.chain(parts).collect();
+    let files: BTreeSet<String> = rows.iter().flat_map(|row| row.files.clone()).collect();
+    let sizes: BTreeMap<_, _> = files.par_iter().map(|file| (file, size_of(file))).collect();
+    for row in &mut rows {
+        row.size = row.files.iter().map(|file| sizes[file]).sum();
+    }
+    rows
 }
 
 /// Prints the table.
 pub(crate) fn print(rows: &[Row]) {
-    println!("\nloaded                          bytes gzipped    limit");
-    for (when, size, limit) in rows {
-        let limit = limit.map_or(String::new(), |limit| limit.to_string());
-        println!("{when:<32} {size:>12} {limit:>8}");
+    println!("\nloaded                           files  bytes gzipped    limit");
+    for row in rows {
+        let size = row.size.map_or("missing".into(), |size| size.to_string());
+        let limit = row.limit.map_or(String::new(), |limit| limit.to_string());
+        println!(
+            "{:<32} {:>5} {size:>14} {limit:>8}",
+            row.name,
+            row.files.len()
+        );
     }
 }
 
-/// Fails if a stage exceeds its limit or lacks a file.
+/// Fails if a visit exceeds its limit or lacks a file.
 pub(crate) fn check(rows: &[Row]) -> Result<()> {
-    let heavy = rows
-        .iter()
-        .filter(|(_, size, limit)| limit.is_some_and(|limit| *size > limit) || *size == 0);
-    let heavy: Vec<&str> = heavy.map(|(when, ..)| when.as_str()).collect();
+    let fails = |row: &&Row| row.size.is_none_or(|size| size > row.limit.unwrap_or(size));
+    let heavy: Vec<&str> = rows.iter().filter(fails).map(|row| &*row.name).collect();
     ensure!(
         heavy.is_empty(),
         "too heavy, or missing: {}",
-        heavy.join(", ")
+        heavy.join("; ")
     );
     Ok(())
 }
@@ -174,44 +97,28 @@ mod tests {
 
     #[test]
     fn what_is_too_heavy_or_missing_is_named() {
-        let needs: Needs = ["reading", "controls", "later", "whole_pbft", "vote"]
-            .map(|part| (part.to_owned(), vec![format!("split_{part}.wasm")]))
-            .into();
-        let mut sizes = Sizes::new();
-        for file in STAGES.iter().flat_map(|stage| stage.files) {
-            sizes.insert((*file).into(), 1);
-        }
-        for file in needs.values().flatten() {
-            sizes.insert(file.clone(), 1);
-        }
-        sizes.insert("split_vote.wasm".into(), 1_000_000);
-        sizes.insert(FIRST.into(), 268_000);
-        sizes.insert("split_reading.wasm".into(), 97_000);
-        assert!(check(&rows(&sizes, &needs)).is_ok());
-        let refusal = |file: &str| {
-            let mut heavier = sizes.clone();
-            *heavier.get_mut(file).unwrap() += 1;
-            check(&rows(&heavier, &needs)).unwrap_err().to_string()
+        let with = |name: &str, size| {
+            let size_of = |file: &str| if file == name { size } else { Some(1) };
+            check(&rows(&Needs::new(), size_of)).map_err(|error| error.to_string())
         };
-        assert!(refusal(FIRST).contains(": before the bare address plays"));
-        assert!(refusal("split_reading.wasm").ends_with(": before a link or a frame plays"));
-        let gone = Needs::from([("vote".into(), needs["vote"].clone())]);
-        assert!(check(&rows(&sizes, &gone)).is_err());
-        sizes.remove(FIRST);
-        assert!(check(&rows(&sizes, &needs)).is_err());
+        let limit = MEASURED[0].limit.unwrap();
+        assert_eq!(with(MAIN, Some(limit)), Ok(()));
+        let heavy = with(MAIN, Some(limit + 1)).unwrap_err();
+        assert!(heavy.ends_with(": before the bare address plays"));
+        let missing = with("host", None).unwrap_err();
+        assert!(missing.ends_with(": a frame with a preset, in all"));
     }
 
     #[test]
-    fn what_systems_share_with_the_page_is_not_theirs() {
+    fn what_a_feature_shares_with_the_player_does_not_count_for_it() {
         let needs = Needs::from([
-            ("later".into(), vec!["chunk_1.wasm".into()]),
+            ("player".into(), vec!["shared.wasm".into()]),
             (
-                "vote".into(),
-                vec!["chunk_1.wasm".into(), "split_vote.wasm".into()],
+                "sweep".into(),
+                vec!["shared.wasm".into(), "own.wasm".into()],
             ),
         ]);
-        let sizes = Sizes::from([("chunk_1.wasm".into(), 5), ("split_vote.wasm".into(), 7)]);
-        let rows = rows(&sizes, &needs);
-        assert_eq!(rows.last(), Some(&("on demand: vote".to_owned(), 7, None)));
+        let row = rows(&needs, |file| Some(file.len())).pop().unwrap();
+        assert_eq!((&*row.name, row.size), ("part: sweep", Some(8)));
     }
 }

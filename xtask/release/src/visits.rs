@@ -1,0 +1,169 @@
+//! What visitors download: the visits that are measured, and what the service worker caches at once.
+//!
+//! `tests/browser/visits.test.mjs` checks that the real page needs no more than is listed here.
+
+use crate::packing::Load;
+use anyhow::Result;
+use std::collections::{BTreeMap, BTreeSet};
+use std::fs;
+use xtask::site::Needs;
+use xtask::{lab, project};
+
+/// Groups of names. A name with a dot is a file, and any other a part.
+type Downloads = &'static [&'static [&'static str]];
+
+/// A row of the table of download sizes.
+pub(crate) struct Visit {
+    pub(crate) name: &'static str,
+    loads: Downloads,
+    /// What is loaded already, and does not count.
+    after: Downloads,
+    /// In gzipped bytes. A visit without a limit is only printed.
+    pub(crate) limit: Option<usize>,
+}
+
+pub(crate) const HTML: &str = "index.html";
+pub(crate) const MAIN: &str = "quorumscope-web_bg.wasm";
+const WORKER: &str = "worker_bg.wasm";
+const READING: &str = "reading";
+const PRESETS: &str = "whole_pbft";
+
+/// What plays a link.
+const START: &[&str] = &[HTML, "quorumscope-web.js", "parts.js", MAIN, READING];
+/// The parts that every page loads before its other features.
+const PLAYER: &[&str] = &["player", "links", "captions"];
+/// The text of `?chapter=raft&step=1`.
+const CHAPTER: &[&str] = &[HTML, "en-raft.steps.json"];
+/// What grades that step, beside the player.
+const LESSON: &[&str] = &[
+    "raft",
+    "whole_raft",
+    "lesson",
+    "diagram",
+    "en-course.lesson",
+    "en-raft.lesson",
+];
+/// The features that the service worker caches only on first use.
+const NOT_PRECACHED: &[&str] = &[
+    "lesson",
+    "importing",
+    "authoring",
+    "marking",
+    "lab",
+    "formulas",
+    "sweep",
+    "counterexample",
+];
+
+pub(crate) const MEASURED: &[Visit] = &[
+    Visit::new("before the bare address plays", &[&[MAIN]]).limit(268_000),
+    Visit::new("before a link or a frame plays", &[&[MAIN, READING]]).limit(365_000),
+    Visit::new("a chapter's question is readable", &[CHAPTER]),
+    Visit::new("its run is on the stage", &[CHAPTER, START, &["raft"]]),
+    Visit::new("it can be graded", &[CHAPTER, START, PLAYER, LESSON]),
+    Visit::new(
+        "a frame with a preset, in all",
+        &[START, PLAYER, &[PRESETS, "host"]],
+    ),
+    Visit::new("a QR code", &[&["share"]]).after(&[START, PLAYER]),
+    Visit::new("the worker", &[&["worker.js", WORKER]]),
+    Visit::new("the JavaScript engine of labs", &[&[lab::ENGINE]]).limit(300_000),
+    Visit::new("the code editor", &[&[lab::EDITOR]]).limit(175_000),
+];
+
+impl Visit {
+    const fn new(name: &'static str, loads: Downloads) -> Self {
+        Self {
+            name,
+            loads,
+            after: &[],
+            limit: None,
+        }
+    }
+
+    const fn after(self, after: Downloads) -> Self {
+        Self { after, ..self }
+    }
+
+    const fn limit(self, bytes: usize) -> Self {
+        Self {
+            limit: Some(bytes),
+            ..self
+        }
+    }
+
+    pub(crate) fn load(&self) -> Load<'static> {
+        Load {
+            parts: self.loads.concat(),
+            earlier: self.after.concat(),
+            is_measured: true,
+        }
+    }
+}
+
+/// A part, after those that come before it. A link's system plays before the player arrives.
+pub(crate) fn load_of<'a>(part: &'a str, needs: &Needs) -> Load<'a> {
+    let earlier = match part {
+        READING | "player" => Vec::new(),
+        _ if is_system(part, needs) => vec![READING],
+        _ if PLAYER.contains(&part) => vec!["player"],
+        _ => PLAYER.to_vec(),
+    };
+    Load {
+        parts: vec![part],
+        earlier,
+        is_measured: false,
+    }
+}
+
+/// The measured visits, and one for each part.
+pub(crate) fn loads(needs: &Needs) -> Vec<Load<'_>> {
+    let mut loads: Vec<Load<'_>> = MEASURED.iter().map(Visit::load).collect();
+    loads.extend(needs.keys().map(|part| load_of(part, needs)));
+    loads
+}
+
+/// Writes the files of each measured visit, with those loaded before it, for the browser test.
+pub(crate) fn record(needs: &Needs) -> Result<()> {
+    let all = |visit: &Visit| files(&[visit.after, visit.loads].concat().concat(), needs);
+    let visits: BTreeMap<_, _> = MEASURED.iter().map(|it| (it.name, all(it))).collect();
+    let path = project::target().join("visits.json");
+    Ok(fs::write(path, serde_json::to_string(&visits)?)?)
+}
+
+/// The wasm files that the service worker caches at once.
+pub(crate) fn precached(needs: &Needs) -> BTreeSet<String> {
+    let parts = needs.keys().map(String::as_str);
+    let features = parts.filter(|part| !is_system(part, needs) && !NOT_PRECACHED.contains(part));
+    let names: Vec<_> = features.chain([MAIN, WORKER, PRESETS]).collect();
+    files(&names, needs)
+}
+
+/// Replaces the name of each part by its files, and keeps every other name.
+pub(crate) fn files(names: &[&str], needs: &Needs) -> BTreeSet<String> {
+    let of = |name: &str| {
+        needs
+            .get(name)
+            .cloned()
+            .unwrap_or_else(|| vec![name.into()])
+    };
+    names.iter().copied().flat_map(of).collect()
+}
+
+fn is_system(part: &str, needs: &Needs) -> bool {
+    part.starts_with("whole_") || needs.contains_key(&format!("whole_{part}"))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_new_feature_is_precached_but_no_lesson_or_further_system() {
+        let needs: Needs = ["new", "lesson", "raft", "whole_raft", "whole_pbft"]
+            .map(|part| (part.to_owned(), vec![format!("{part}.wasm")]))
+            .into();
+        let expected = [MAIN, WORKER, "new.wasm", "whole_pbft.wasm"];
+        assert_eq!(precached(&needs), expected.map(String::from).into());
+    }
+}
