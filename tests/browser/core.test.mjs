@@ -57,7 +57,7 @@ test('a frame on another site plays that link too', async () => {
   assert.equal(await play(host.frames()[1]), nativeHash(link));
 });
 
-test('the files module knows every system, and exports what the command line does', async () => {
+test('the worker module knows every system, and exports what the command line does', async () => {
   const page = await openPage({ path: '?autoplay=0' });
   await page.evaluate(() => globalThis.quorumscope.loadEngine());
   for (const protocol of systems) {

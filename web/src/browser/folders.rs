@@ -1,6 +1,6 @@
 //! The files and folders that a user drops or chooses, with the files inside each folder.
 
-use super::files::method;
+use super::js::method;
 use js_sys::{Array, Promise, Reflect};
 use quorumscope_core::t;
 use wasm_bindgen::{JsCast, JsValue};

@@ -2,7 +2,7 @@
 
 use js_sys::{Promise, Uint8Array};
 use quorumscope_core::engine::text::language::load_catalogue;
-use std::cell::{Cell, RefCell};
+use std::cell::RefCell;
 use wasm_bindgen::JsValue;
 use wasm_bindgen_futures::{JsFuture, future_to_promise};
 use web_sys::Url;
@@ -15,8 +15,6 @@ const ENGLISH: &str = "en";
 thread_local! {
     /// The parts whose catalogues are loaded or loading, each with its outcome.
     static REQUESTED: RefCell<Vec<(String, Promise)>> = const { RefCell::new(Vec::new()) };
-    /// Whether the file module has the catalogue.
-    static SHARED: Cell<bool> = const { Cell::new(false) };
 }
 
 /// The code of the current language.
@@ -56,17 +54,10 @@ pub(crate) async fn load_built_in_systems() {
     }
 }
 
-/// Passes the translation catalogue to the `files` wasm module, once, so that its errors are
-/// translated.
-pub async fn share_with_files() {
-    let code = current();
-    if code == ENGLISH || SHARED.get() {
-        return;
-    }
-    if let Ok(catalogue) = fetch(&code).await {
-        let args = [code.into(), Uint8Array::new(&catalogue).into()];
-        SHARED.set(super::files::call("learn", &args).await.is_ok());
-    }
+/// The main catalogue of the current language; `None` in English, or if it does not load.
+pub(super) async fn main_catalogue() -> Option<Uint8Array> {
+    let code = Some(current()).filter(|code| code != ENGLISH)?;
+    Some(Uint8Array::new(&fetch(&code).await.ok()?))
 }
 
 async fn fetch(name: &str) -> Result<JsValue, JsValue> {

@@ -1,8 +1,13 @@
 //! The state of the SCORM package and its learning management system (LMS), from `static/lms.js`.
 
+pub(crate) mod manifest;
+
 use js_sys::Reflect;
 use quorumscope_core::course::assignment::Learner;
 use quorumscope_core::course::curriculum::Curriculum;
+
+/// The script that a package adds to the page, to report progress to the LMS.
+pub(crate) const SCRIPT: &str = include_str!("../../../static/lms.js");
 
 /// The state of the package.
 pub(crate) struct Package {

@@ -1,6 +1,6 @@
 //! The offline cache: asks the service worker, `static/sw.js`, what it holds, or to cache the rest.
 
-use super::files::method;
+use super::js::method;
 use gloo_events::EventListener;
 use js_sys::{JSON, Promise, Reflect};
 use serde_json::json;

@@ -7,7 +7,7 @@
 
 mod worker;
 
-use super::files::pause;
+use super::tasks::pause;
 use super::window;
 use gloo_timers::callback::Timeout;
 use js_sys::{Function, Promise};

@@ -1,6 +1,6 @@
 //! Downloads files from the page's own folder.
 
-use super::files::method;
+use super::js::method;
 use super::window;
 use js_sys::{JSON, Promise, Uint8Array, encode_uri_component};
 use quorumscope_core::t;

@@ -1,6 +1,9 @@
 //! Counts the downloads and short asynchronous tasks that keep the page from being idle.
 
+use js_sys::Promise;
 use std::cell::Cell;
+use wasm_bindgen::JsValue;
+use wasm_bindgen_futures::JsFuture;
 
 thread_local! {
     static PENDING: Cell<u32> = const { Cell::new(0) };
@@ -42,4 +45,14 @@ pub(crate) fn tracked<T>(task: impl Future<Output = T>) -> impl Future<Output = 
         let _guard = guard;
         task.await
     }
+}
+
+/// Yields to the browser's event loop.
+pub(crate) async fn pause() {
+    let timeout = Promise::new(&mut |resolve, _| {
+        if let Some(window) = web_sys::window() {
+            let _: Result<i32, JsValue> = window.set_timeout_with_callback(&resolve);
+        }
+    });
+    drop(JsFuture::from(timeout).await);
 }

@@ -1,12 +1,12 @@
 //! The QR code of a link.
 
-use crate::browser::files;
-use crate::browser::tasks;
+use qrcodegen::{QrCode, QrCodeEcc};
 use quorumscope_core::t;
+use std::fmt::Write;
 use yew::prelude::*;
 
 /// The generated QR code or its error; `None` until requested.
-pub(crate) type QrState = UseStateHandle<Option<Result<Vec<String>, String>>>;
+pub(crate) type QrState = UseStateHandle<Option<Result<QrCode, String>>>;
 
 /// A callback that toggles the link's QR code.
 pub(crate) fn draw(link: &str, code: &QrState) -> Callback<MouseEvent> {
@@ -15,20 +15,26 @@ pub(crate) fn draw(link: &str, code: &QrState) -> Callback<MouseEvent> {
         if code.is_some() {
             return code.set(None);
         }
-        let (link, code) = (link.clone(), code.clone());
-        tasks::spawn(async move {
-            let drawn = files::call("qr", &[link.into()]).await;
-            code.set(Some(drawn.map(|drawn| files::to_strings(&drawn))));
-        });
+        let encoded = QrCode::encode_text(&link, QrCodeEcc::Low);
+        let too_long = |_| {
+            t!(
+                "{count} characters are too many: a QR code holds at most 2,953",
+                count = link.len()
+            )
+        };
+        code.set(Some(encoded.map_err(too_long)));
     })
 }
 
 /// A QR code as an image.
-pub(crate) fn square(drawn: &[String]) -> Html {
-    let side = drawn.first().and_then(|side| side.parse().ok());
-    let side: u32 = side.unwrap_or(0);
-    let sheet = format!("-4 -4 {0} {0}", side + 8);
-    let path = drawn.get(1).cloned().unwrap_or_default();
+pub(crate) fn square(code: &QrCode) -> Html {
+    let sheet = format!("-4 -4 {0} {0}", code.size() + 8);
+    let mut path = String::new();
+    for y in 0..code.size() {
+        for x in (0..code.size()).filter(|x| code.get_module(*x, y)) {
+            let _ = write!(path, "M{x} {y}h1v1h-1z");
+        }
+    }
     html! {
         <div class="qr"><svg viewBox={sheet} role="img" aria-label={t!("QR code of the link")} shape-rendering="crispEdges"><path d={path} /></svg></div>
     }

@@ -1,62 +1,17 @@
 //! The course as packages for learning management systems: SCORM 1.2 and SCORM 2004.
 //!
-//! Each holds the single-file page, the LMS adapter script and a manifest. The course is one item,
-//! because an LMS may take the best of several items as the grade.
+//! Each holds the single-file page, the LMS adapter script and a manifest.
+
+#[path = "../../../web/src/browser/lms/manifest.rs"]
+mod manifest;
 
 use crate::archive;
 use anyhow::{Context, Result};
+use manifest::{V1_2, V2004, Version};
 use std::fs;
 use xtask::{project, site};
 
-/// The values that differ between SCORM versions.
-struct Version {
-    /// The version in the package's file name and in `data-scorm`.
-    name: &'static str,
-    schema: &'static str,
-    /// The default namespace, and that of ADL.
-    spaces: [&'static str; 2],
-    /// The attribute that marks a resource as an SCO, which communicates with the LMS.
-    attribute: &'static str,
-    /// The sequencing rules of the item, and of the organization.
-    sequencing: [&'static str; 2],
-}
-
-const VERSIONS: [Version; 2] = [
-    Version {
-        name: "1.2",
-        schema: "1.2",
-        spaces: [
-            "http://www.imsproject.org/xsd/imscp_rootv1p1p2",
-            "http://www.adlnet.org/xsd/adlcp_rootv1p2",
-        ],
-        attribute: "adlcp:scormtype",
-        sequencing: ["", ""],
-    },
-    Version {
-        name: "2004",
-        schema: "2004 4th Edition",
-        spaces: [
-            "http://www.imsglobal.org/xsd/imscp_v1p1",
-            "http://www.adlnet.org/xsd/adlcp_v1p3",
-        ],
-        attribute: "adlcp:scormType",
-        sequencing: SEQUENCING,
-    },
-];
-
-/// SCORM 2004's sequencing rules for the item and the organization. Without them an LMS may not
-/// launch the item automatically, and may count it as passed when the learner leaves.
-const SEQUENCING: [&str; 2] = [
-    r#"
-        <imsss:sequencing xmlns:imsss="http://www.imsglobal.org/xsd/imsss">
-          <imsss:deliveryControls completionSetByContent="true" objectiveSetByContent="true"/>
-        </imsss:sequencing>"#,
-    r#"
-      <imsss:sequencing xmlns:imsss="http://www.imsglobal.org/xsd/imsss">
-        <imsss:controlMode choice="true" flow="true"/>
-      </imsss:sequencing>"#,
-];
-
+const VERSIONS: [Version; 2] = [V1_2, V2004];
 const TITLE: &str = "Distributed systems, with Quorumscope";
 /// The query that opens the list of chapters.
 const START: &str = "?course=1";
@@ -83,34 +38,8 @@ pub(crate) fn packages(page: &str) -> Result<Vec<site::File>> {
 }
 
 fn manifest(version: &Version) -> String {
-    let [space, adl] = version.spaces;
-    let [delivery, flow] = version.sequencing;
-    format!(
-        r#"<?xml version="1.0" encoding="UTF-8"?>
-<manifest identifier="quorumscope" version="1" xmlns="{space}" xmlns:adlcp="{adl}">
-  <metadata>
-    <schema>ADL SCORM</schema>
-    <schemaversion>{schema}</schemaversion>
-  </metadata>
-  <organizations default="course">
-    <organization identifier="course">
-      <title>{TITLE}</title>
-      <item identifier="lessons" identifierref="page" parameters="{START}">
-        <title>{TITLE}</title>{delivery}
-      </item>{flow}
-    </organization>
-  </organizations>
-  <resources>
-    <resource identifier="page" type="webcontent" {attribute}="sco" href="index.html">
-      <file href="index.html"/>
-      <file href="lms.js"/>
-    </resource>
-  </resources>
-</manifest>
-"#,
-        schema = version.schema,
-        attribute = version.attribute,
-    )
+    let files = ["index.html", "lms.js"].map(String::from);
+    version.manifest("quorumscope", TITLE, START, &files)
 }
 
 #[cfg(test)]

@@ -261,7 +261,7 @@ fn what_needs_no_browser_uses_none() {
     forbid(&["web/model"], &["src/geometry.rs"], &["js_sys"]);
     forbid(
         &["web/src"],
-        &["browser/canvas.rs"],
+        &["browser/canvas.rs", "browser/film.rs", "browser/picture.rs"],
         &["CanvasRenderingContext2d"],
     );
 }

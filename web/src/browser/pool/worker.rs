@@ -1,6 +1,6 @@
 //! One Web Worker of the pool: it runs the worker module, which has every system.
 
-use crate::browser::files::method;
+use crate::browser::js::method;
 use crate::browser::loader;
 use crate::browser::window::{self, Deadline};
 use gloo_events::EventListener;

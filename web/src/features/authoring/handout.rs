@@ -4,7 +4,8 @@ mod paper;
 
 mod scorm;
 
-use crate::browser::{files, site, tasks, window};
+use crate::browser::lms::manifest;
+use crate::browser::{download, js, site, tasks, window};
 use crate::widgets::PageContext;
 use crate::widgets::lesson::copyable::Copyable;
 use crate::widgets::lesson::{assignment, package};
@@ -155,7 +156,7 @@ fn ways(props: &HandOutProps, prepared: &Rc<Prepared>, keyword: &str) -> Html {
                 if scorm::is_possible() {
                     <p class="hint">{ t!("Upload a SCORM package to your system, such as Moodle. It contains the page and the lesson, \
                         needs no other server, and reports each answer. Its score is the share of steps done.") }</p>
-                    <Downloads prepared={Rc::clone(prepared)} kinds={&[Download::Scorm(&scorm::V1_2), Download::Scorm(&scorm::V2004)][..]} query={further.clone()} />
+                    <Downloads prepared={Rc::clone(prepared)} kinds={&[Download::Scorm(&manifest::V1_2), Download::Scorm(&manifest::V2004)][..]} query={further.clone()} />
                 } else {
                     <p class="warning">{ t!("The single-file version of this page cannot make a SCORM package. Open the lesson on a Quorumscope website.") }</p>
                 }
@@ -197,7 +198,7 @@ fn frame(address: &str, title: &str) -> String {
 #[derive(Clone, Copy, PartialEq)]
 enum Download {
     Files,
-    Scorm(&'static scorm::Version),
+    Scorm(&'static manifest::Version),
 }
 
 impl Download {
@@ -212,24 +213,26 @@ impl Download {
     /// Makes the file and offers it; returns what to tell the user.
     async fn offer(self, prepared: &Prepared, query: &str) -> Result<String, String> {
         let Prepared { bundle, course, .. } = prepared;
-        let (name, blob) = match self {
+        let (name, bytes, media_type) = match self {
             Self::Files if bundle.files.len() == 1 => {
-                let given = [bundle.text().into(), "text/markdown".into()];
                 let name = package::main_name(bundle).to_owned();
-                (name, files::call("blob", &given).await?)
+                (name, bundle.text().into(), "text/markdown")
             }
             Self::Files => {
-                let zip = package::zip(&package::lesson_files(bundle)).await?;
-                (format!("{}.zip", course.id), zip)
+                let zip = package::zip(&package::lesson_files(bundle))?;
+                (format!("{}.zip", course.id), zip, "application/zip")
             }
             Self::Scorm(version) => {
-                let zip =
-                    package::zip(&scorm::files(version, bundle, course, query).await?).await?;
-                (format!("{}-scorm-{}.zip", course.id, version.name), zip)
+                let zip = package::zip(&scorm::files(version, bundle, course, query).await?)?;
+                (
+                    format!("{}-scorm-{}.zip", course.id, version.name),
+                    zip,
+                    "application/zip",
+                )
             }
         };
-        let sure = files::call("keep", &[name.as_str().into(), blob]).await?;
-        Ok(match sure.is_truthy() {
+        let saved = download::blob(&bytes, media_type).and_then(|it| download::save(&name, &it));
+        Ok(match saved.map_err(js::message)? {
             true => t!("{name} was downloaded.", name),
             false => t!(
                 "If {name} was not downloaded, open this page in a tab of its own.",

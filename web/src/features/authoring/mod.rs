@@ -13,7 +13,6 @@ mod source;
 mod store;
 
 use crate::browser;
-use crate::browser::tasks;
 use crate::features::{Feature, Slot};
 use crate::widgets::PageContext;
 use crate::widgets::dialog::show;
@@ -509,9 +508,9 @@ impl LessonEditor {
     fn download(&self, path: &str, link: &Scope<Self>) {
         let files = &self.store.draft.bundle.files;
         let (text, is_all) = (files.get(path).cloned(), files.len() == 1);
-        let name = path.rsplit('/').next().unwrap_or(path).to_owned();
-        link.send_future(tasks::tracked(async move {
-            match browser::source::download(&name, &text.unwrap_or_default()).await {
+        let name = path.rsplit('/').next().unwrap_or(path);
+        link.send_message(
+            match browser::download::save_text(name, &text.unwrap_or_default()) {
                 Ok(true) if is_all => Message::ShowStatus(t!("Saved {name}.", name)),
                 Ok(true) => Message::ShowStatus(t!(
                     "Saved {name}. Keep it in one folder with the draft's other files.",
@@ -521,8 +520,8 @@ impl LessonEditor {
                     t!("If this frame blocked the download, copy the text.").into(),
                 ),
                 Err(why) => Message::ShowError(t!("{name} cannot be saved: {why}.", name, why)),
-            }
-        }));
+            },
+        );
     }
 
     /// Opens the draft in the player, at the step of the caret; or else shows its error.

@@ -1,8 +1,8 @@
 //! The banner shown when a protocol rule is removed, and the exercise (`Challenge`) in which the
 //! user injects faults to exploit that.
 
-use crate::browser::files::pause;
 use crate::browser::icons::icon;
+use crate::browser::tasks::pause;
 use crate::browser::window::deadline;
 use crate::features::{Feature, Slot};
 use crate::widgets::PageContext;

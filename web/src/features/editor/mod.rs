@@ -8,13 +8,15 @@ mod frame;
 mod reference;
 mod source_text;
 
-use crate::browser::source;
 use crate::browser::tasks;
+use crate::browser::{download, source};
 use crate::features::{Feature, Slot};
 use crate::widgets::PageContext;
 use crate::widgets::dialog::show;
 use gloo_timers::callback::Timeout;
 use quorumscope_core::engine::scenario::Scenario;
+use quorumscope_core::export::source::warnings;
+use quorumscope_core::export::yaml;
 use quorumscope_core::t;
 use quorumscope_model::action::{Change, Navigation, UiAction};
 use quorumscope_model::edit::annotations::{Field, NoteRow};
@@ -75,8 +77,6 @@ enum Message {
     Typed(String),
     /// Typing has paused.
     Idle,
-    /// The source was written from the draft of this revision.
-    Written(u32, Result<String, String>),
     /// The source of this revision was checked.
     Checked(u32, Box<Result<Scenario, SourceProblem>>),
     ShowError,
@@ -169,12 +169,7 @@ impl Component for EditorDialog {
                 self.timer = Some(Timeout::new(CHECK_AFTER, idle));
             }
             Message::Idle => self.synchronize(ctx.link()),
-            Message::Written(revision, _) | Message::Checked(revision, _)
-                if revision != self.revision => {}
-            Message::Written(_, Ok(text)) => self.draft.written(text),
-            Message::Written(_, Err(why)) => {
-                self.report = t!("The source cannot be shown: {why}.", why);
-            }
+            Message::Checked(revision, _) if revision != self.revision => {}
             Message::Checked(_, result) => {
                 self.draft.checked(*result);
                 match self.pending.take() {
@@ -272,17 +267,13 @@ impl EditorDialog {
         match (self.draft.state, &self.draft.scenario) {
             (SourceState::Unchecked, _) => tasks::spawn(async move {
                 let result = source::check(&text).await;
-                if let Some(warning) = source::warnings(&text).await {
+                if let Some(warning) = source::warning(&warnings(&text)) {
                     link.send_message(Message::Report(warning));
                 }
                 link.send_message(Message::Checked(revision, Box::new(result)));
             }),
             (SourceState::Outdated, Ok(scenario)) if self.tab == Tab::Source => {
-                let scenario = scenario.clone();
-                tasks::spawn(async move {
-                    let result = source::write(&scenario, &text).await;
-                    link.send_message(Message::Written(revision, result));
-                });
+                self.draft.written(yaml::update(&text, scenario));
             }
             _ => {}
         }
@@ -301,8 +292,7 @@ impl EditorDialog {
     /// Runs the draft and closes the dialog, or else shows the first error.
     fn apply(&mut self, ctx: &Context<Self>) {
         match (self.draft.state, &self.draft.scenario) {
-            // Check an invalid source again, because the error may have been a failed module
-            // download.
+            // Check an invalid source again, because the error may have been a failed download.
             (SourceState::Unchecked | SourceState::Invalid, _) => {
                 (self.draft.state, self.pending) = (SourceState::Unchecked, Some(Pending::Apply));
                 self.synchronize(ctx.link());
@@ -333,21 +323,17 @@ impl EditorDialog {
     }
 
     fn download(&self, link: &Scope<Self>) {
-        let (text, link) = (self.draft.source.clone(), link.clone());
+        let text = &self.draft.source;
         let is_json = text.trim_start().starts_with(['{', '/']);
         let name = format!(
             "quorumscope-{}.{}",
             self.draft.form.base.spec.name,
             if is_json { "json" } else { "yaml" }
         );
-        tasks::spawn(async move {
-            link.send_message(Message::Report(
-                match source::download(&name, &text).await {
-                    Ok(true) => t!("Saved {name}.", name),
-                    Ok(false) => t!("If this frame blocked the download, copy the text.").into(),
-                    Err(why) => t!("{name} cannot be saved: {why}.", name, why),
-                },
-            ));
-        });
+        link.send_message(Message::Report(match download::save_text(&name, text) {
+            Ok(true) => t!("Saved {name}.", name),
+            Ok(false) => t!("If this frame blocked the download, copy the text.").into(),
+            Err(why) => t!("{name} cannot be saved: {why}.", name, why),
+        }));
     }
 }

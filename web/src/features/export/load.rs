@@ -4,7 +4,8 @@ use super::lesson_import;
 use crate::browser::parts;
 use crate::browser::source::{self, load_and_parse};
 use crate::browser::transfer;
-use crate::browser::{files, language, sandbox, tasks};
+use crate::browser::worker::{self, Imported};
+use crate::browser::{gzip, js, sandbox, tasks};
 use crate::widgets::PageContext;
 use quorumscope_core::engine::base::json::clipped;
 use quorumscope_core::engine::base::problem::Problem;
@@ -59,14 +60,12 @@ pub(super) fn files(context: PageContext, all: Vec<File>) {
 fn file(context: PageContext, file: File) {
     let name = clipped(&file.name());
     tasks::spawn(async move {
-        let read = files::call("text_of", &[file.into()]).await;
-        match read.map(|read| read.as_string()) {
-            Ok(Some(read)) if read.trim().is_empty() => {
+        match gzip::text_of(file.into()).await {
+            Ok(read) if read.trim().is_empty() => {
                 report_error(&context, &name, text!("it is empty"));
             }
-            Ok(Some(read)) => text(context, name, read),
-            Ok(None) => report_error(&context, &name, text!("cannot be read")),
-            Err(why) => report_error(&context, &name, &why),
+            Ok(read) => text(context, name, read),
+            Err(error) => report_error(&context, &name, &js::message(error)),
         }
     });
 }
@@ -95,23 +94,17 @@ pub(super) fn text(context: PageContext, name: String, text: String) {
                 sandbox::unavailable().unwrap_or(t!("a part of the page could not be loaded"));
             return report_error(&context, &name, reason);
         }
-        let present = context.view.scenario.to_value().to_string();
-        language::share_with_files().await;
-        let read = files::call("read", &[text.as_str().into(), present.into()]).await;
-        let read = read.map(|read| files::to_strings(&read));
-        let opened = match read {
-            Ok(fields) => open(&context, &name, &fields).await,
-            Err(why) => Err(why),
+        let opened = match worker::import(&text, &context.view.scenario).await {
+            Ok(imported) => open(&context, &name, imported).await,
+            Err(error) => {
+                if error.has_position {
+                    offer_editor(&context, error_message(&name, &error.message), text);
+                }
+                Err(error.message)
+            }
         };
         if let Err(why) = opened {
-            offer_editor(&context, error_message(&name, &why), text).await;
             report_error(&context, &name, &why);
-        } else if let Some(warning) = source::warnings(&text).await {
-            notify(
-                &context,
-                true,
-                format!("{} {warning}", t!("{name} is open.", name)),
-            );
         }
     });
 }
@@ -123,13 +116,9 @@ fn is_recording_of_code(text: &str) -> bool {
         && text.contains("trace_hash")
 }
 
-/// Lets a notice offer the editor, if the text is a scenario with an error at a known position.
-async fn offer_editor(context: &PageContext, notice: String, source: String) {
-    if source.len() > MAX_EDITED {
-        return;
-    }
-    let checked = source::check(&source).await;
-    if checked.is_err_and(|problem| problem.position.is_some()) {
+/// Lets a notice offer the editor for a rejected scenario, unless that is too long.
+fn offer_editor(context: &PageContext, notice: String, source: String) {
+    if source.len() <= MAX_EDITED {
         let rejected = Rc::new(Rejected { notice, source });
         context.act.emit(UiAction::Reject(rejected).into());
     }
@@ -161,15 +150,19 @@ fn follow(context: &PageContext, name: &str, text: &str, opened: Result<Opened, 
 }
 
 /// Opens the imported scenario and reports whether its replay matched.
-async fn open(context: &PageContext, name: &str, fields: &[String]) -> Result<(), String> {
-    let part = |index: usize| fields.get(index).map_or("", String::as_str);
-    let scenario = load_and_parse(part(0)).await;
+async fn open(context: &PageContext, name: &str, imported: Imported) -> Result<(), String> {
+    let Imported {
+        document,
+        warnings,
+        replay,
+    } = imported;
+    let scenario = load_and_parse(&document).await;
     let scenario = scenario.map_err(|problem| problem.to_string())?;
     context.act.emit(Action::Ui(UiAction::ShowDialog(None)));
     context
         .act
         .emit(Action::Change(Change::Propose(scenario.into())));
-    if let Ok(event) = part(3).parse() {
+    if let Some(event) = replay.as_ref().and_then(|it| it.first_difference) {
         context
             .act
             .emit(Action::Navigation(Navigation::GoTo(event)));
@@ -180,11 +173,19 @@ async fn open(context: &PageContext, name: &str, fields: &[String]) -> Result<()
             .act
             .emit(Action::Ui(UiAction::OpenPanel(Panel::Inspect)));
     }
-    let text = match part(2) {
-        "" => t!("{name} is open.", name),
-        verdict => t!("{name} is open: {verdict}.", name, verdict),
+    let (is_error, text) = match (source::warning(&warnings), replay) {
+        (Some(warning), _) => (true, format!("{} {warning}", t!("{name} is open.", name))),
+        (None, Some(replay)) => (
+            !replay.matches,
+            t!(
+                "{name} is open: {verdict}.",
+                name,
+                verdict = replay.description
+            ),
+        ),
+        (None, None) => (false, t!("{name} is open.", name)),
     };
-    notify(context, part(1) == "false", text);
+    notify(context, is_error, text);
     Ok(())
 }
 

@@ -12,8 +12,8 @@ mod names;
 
 mod offline;
 
-use crate::browser::files;
 use crate::browser::transfer;
+use crate::browser::{gzip, print};
 use crate::features::{Feature, Slot};
 use crate::widgets::PageContext;
 use crate::widgets::dialog::{copy_callback, dismissed, if_valid, use_dialog};
@@ -72,11 +72,7 @@ fn Files(context: &PageContext) -> Html {
         use_effect_with(open, move |open| {
             if !open {
                 stop.borrow().set(true);
-                if let Job::Done(made) = &*job
-                    && made.printed
-                {
-                    spawn_local(async { drop(files::call("take_down", &[]).await) });
-                }
+                print::remove_figure();
                 job.set(Job::Idle);
             }
         });
@@ -126,7 +122,7 @@ fn Files(context: &PageContext) -> Html {
             <h3>{ t!("Time range to save") }</h3>
             { run_selector(context, &other) }
             { range_fields(saved, (from, to), whole, &chosen) }
-            <label class="box" hidden={!files::can_compress()}><input type="checkbox" checked={*compress} onchange={tick} />{ t!("Compress text files with gzip (this page can open them)") }</label>
+            <label class="box" hidden={!gzip::is_supported()}><input type="checkbox" checked={*compress} onchange={tick} />{ t!("Compress text files with gzip (this page can open them)") }</label>
             <div class="offers">{ for EXPORT_FORMATS.iter().filter(|(_, formats)| open && supports(saved.view.scenario.spec, formats[0].name)).map(|(title, formats)| group(title, formats)) }</div>
             { outcome(&job, &stop) }
             <p class="end"><button type="button" class="button" onclick={context.on(UiAction::ShowDialog(None))}>{ t!("Close") }</button></p>

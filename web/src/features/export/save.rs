@@ -1,11 +1,10 @@
 //! Exports the run in each file format.
 
 use super::names;
-use crate::browser::files;
+use crate::browser::film::{self, Clip};
 use crate::browser::theme::Theme;
-use crate::browser::window;
+use crate::browser::{download, gzip, js, picture, print, window, worker};
 use crate::widgets::PageContext;
-use js_sys::Array;
 use quorumscope_core::engine::base::time::Time;
 use quorumscope_core::engine::trace::event_log::EventLog;
 use quorumscope_core::export::Stretch;
@@ -18,10 +17,9 @@ use quorumscope_model::scene::stage_view::StageView;
 use quorumscope_model::scene::svg::{self, svg};
 use quorumscope_model::view::View;
 use std::rc::Rc;
-use wasm_bindgen::closure::Closure;
 use wasm_bindgen::{JsCast, JsValue};
 use wasm_bindgen_futures::JsFuture;
-use web_sys::{Blob, Url};
+use web_sys::{Blob, HtmlCanvasElement, Url};
 
 /// Longer videos are sped up to fit.
 const MAX_VIDEO_SECONDS: f64 = 30.0;
@@ -238,7 +236,19 @@ pub(super) struct ExportedFile {
 const MAX_SHOWN: f64 = 1e6;
 
 /// A generated file: its blob, its extension and whether it can be imported again.
-struct ExportBlob(JsValue, String, bool);
+struct ExportBlob(Blob, String, bool);
+
+impl ExportBlob {
+    fn svg(text: &str) -> Result<Self, String> {
+        let blob = download::blob(text.as_bytes(), "image/svg+xml");
+        Ok(Self(blob.map_err(js::message)?, "svg".into(), true))
+    }
+
+    async fn png(svg: &str, size: (f64, f64), scale: f64) -> Result<Self, String> {
+        let blob = picture::png(svg, size, scale).await;
+        Ok(Self(blob.map_err(js::message)?, "png".into(), true))
+    }
+}
 
 impl ExportedFile {
     /// The status message.
@@ -297,42 +307,31 @@ pub(super) async fn export_file(
     let view = &context.view;
     let ExportBlob(blob, extension, can_reopen) = match export_format.name {
         "print" => return print(view, range, &*progress).await,
-        "stage-svg" => {
-            let (text, _) = picture(view)?;
-            let args = [text.into(), "image/svg+xml".into()];
-            ExportBlob(files::call("blob", &args).await?, "svg".into(), true)
-        }
+        "stage-svg" => ExportBlob::svg(&picture(view)?.0)?,
         "stage-png" => {
             let (text, (w, h)) = picture(view)?;
             let scale = PIXEL_RATIO * f64::from(view.ui.viewport.scale);
-            let args = [text.into(), w.into(), h.into(), scale.into()];
-            ExportBlob(files::call("png", &args).await?, "png".into(), true)
+            ExportBlob::png(&text, (w.into(), h.into()), scale).await?
         }
         "diagram-png" => {
             let text = diagram(view, range, &*progress).await?;
             let (w, h) = size_of(&text);
-            let args = [text.into(), w.into(), h.into(), pixel_ratio(w, h).into()];
-            ExportBlob(files::call("png", &args).await?, "png".into(), true)
+            ExportBlob::png(&text, (w, h), pixel_ratio(w, h)).await?
         }
-        "chart-svg" => {
-            let (text, _) = open_chart(view)?;
-            let args = [text.into(), "image/svg+xml".into()];
-            ExportBlob(files::call("blob", &args).await?, "svg".into(), true)
-        }
+        "chart-svg" => ExportBlob::svg(&open_chart(view)?.0)?,
         "chart-png" => {
             let (text, (w, h)) = open_chart(view)?;
-            let args = [text.into(), w.into(), h.into(), PIXEL_RATIO.into()];
-            ExportBlob(files::call("png", &args).await?, "png".into(), true)
+            ExportBlob::png(&text, (w.into(), h.into()), PIXEL_RATIO).await?
         }
         "film" | "gif" => {
             record_video(context, export_format.name == "gif", range, progress).await?
         }
         format => {
-            let file = files::write(&view.scenario, format, range, &*progress).await?;
-            let (blob, extension) = (file.blob.into(), file.extension);
+            let file = worker::export(&view.scenario, format, range, &*progress).await?;
+            let (blob, extension) = (file.blob, file.extension);
             match compress {
                 true => {
-                    let packed = files::call("gzip", &[blob]).await?;
+                    let packed = gzip::compress(&blob).await.map_err(js::message)?;
                     ExportBlob(packed, extension + ".gz", file.is_importable)
                 }
                 false => ExportBlob(blob, extension, file.is_importable),
@@ -340,9 +339,8 @@ pub(super) async fn export_file(
         }
     };
     let name = format!("{}.{extension}", names::of(view, export_format.name, range));
-    let downloaded = files::call("keep", &[name.clone().into(), blob.clone()]).await?;
-    let blob: Blob = blob.dyn_into().map_err(|_| t!("no file was produced"))?;
-    let shown = downloaded.is_falsy() && blob.size() < MAX_SHOWN && !extension.ends_with("gz");
+    let downloaded = download::save(&name, &blob).map_err(js::message)?;
+    let shown = !downloaded && blob.size() < MAX_SHOWN && !extension.ends_with("gz");
     let text = match shown && !["png", "gif", "webm", "mp4"].contains(&&*extension) {
         true => JsFuture::from(blob.text()).await.ok(),
         false => None,
@@ -354,7 +352,7 @@ pub(super) async fn export_file(
         text: text.and_then(|text| text.as_string()),
         can_reopen,
         url: Url::create_object_url_with_blob(&blob).unwrap_or_default(),
-        downloaded: downloaded.is_truthy(),
+        downloaded,
         printed: false,
     })
 }
@@ -453,7 +451,7 @@ async fn print(view: &View, range: Stretch, progress: &ProgressFn) -> Result<Exp
     );
     let caption = format!("{}\n{description}", view.description());
     let link = window::home().map_or_else(String::new, |home| format!("{home}{}", view.link));
-    files::call("print", &[svg.into(), caption.into(), link.into()]).await?;
+    print::figure(&svg, &caption, &link).map_err(js::message)?;
     Ok(ExportedFile {
         name: String::new(),
         mime: String::new(),
@@ -468,7 +466,7 @@ async fn print(view: &View, range: Stretch, progress: &ProgressFn) -> Result<Exp
 
 /// The space-time diagram as SVG.
 async fn diagram(view: &View, range: Stretch, progress: &ProgressFn) -> Result<String, String> {
-    let file = files::write(&view.scenario, "svg", range, progress).await?;
+    let file = worker::export(&view.scenario, "svg", range, progress).await?;
     Ok(file.text().await?.as_string().unwrap_or_default())
 }
 
@@ -500,7 +498,7 @@ async fn record_video(
     progress: Progress,
 ) -> Result<ExportBlob, String> {
     let stages = stages(&context.view).ok_or_else(|| t!("there is no stage to record"))?;
-    if !gif && !files::call("records", &[]).await?.is_truthy() {
+    if !gif && !film::can_record_video() {
         return Err(t!("this browser cannot record video; use the GIF").into());
     }
     let clock = &context.view.clock;
@@ -512,41 +510,41 @@ async fn record_video(
     if clock.playing {
         context.act.emit(Action::Navigation(Navigation::Toggle));
     }
-    let act = context.act.clone();
-    let show = Closure::<dyn FnMut(f64, f64) -> bool>::new(move |at: f64, part: f64| {
-        act.emit(Action::Navigation(Navigation::Seek(Time(at as u64))));
+    let show = |at: f64, part: f64| {
+        context
+            .act
+            .emit(Action::Navigation(Navigation::Seek(Time(at as u64))));
         progress(part)
-    });
-    let args = [
-        stages.into(),
-        gif.into(),
-        from.into(),
-        to.into(),
-        seconds.into(),
-        show.as_ref().clone(),
-    ];
-    let filmed = files::call("film", &args).await;
+    };
+    let clip = Clip {
+        stages,
+        notes: context.view.scenario.notes(),
+        range: (from, to),
+        seconds,
+        show: &show,
+    };
+    let filmed = match gif {
+        true => film::gif(&clip).await.map(|blob| (blob, "gif")),
+        false => film::video(&clip).await,
+    };
     context.act.emit(restore_position(&context.view));
-    let filmed = Array::from(&filmed?);
-    let extension = filmed.get(1).as_string().unwrap_or_default();
-    Ok(ExportBlob(filmed.get(0), extension, true))
+    let (blob, extension) = filmed.map_err(js::message)?;
+    Ok(ExportBlob(blob, extension.into(), true))
 }
 
-/// For each displayed run: its canvas, its title (only in a comparison), and the main scenario.
-fn stages(view: &View) -> Option<Array> {
+/// The canvas and title of each displayed run. A single run has only the title of its scenario.
+fn stages(view: &View) -> Option<Vec<(HtmlCanvasElement, String)>> {
     let stage = |selector: &str, title: &str| {
         let canvas = window::document()?.query_selector(selector).ok()??;
-        let document = view.scenario.to_value().to_string();
-        Some(Array::of3(&canvas, &title.into(), &document.into()))
+        Some((canvas.dyn_into().ok()?, title.to_owned()))
     };
-    let Some(other) = &view.comparison else {
-        return Some(Array::of1(&*stage(".stage canvas", "")?));
-    };
-    let first = stage(".stage canvas", &view.title())?;
-    Some(Array::of2(
-        &first,
-        &*stage(".stage.beside canvas", &other.title)?,
-    ))
+    Some(match &view.comparison {
+        None => vec![stage(".stage canvas", &view.scenario.title())?],
+        Some(other) => vec![
+            stage(".stage canvas", &view.title())?,
+            stage(".stage.beside canvas", &other.title)?,
+        ],
+    })
 }
 
 /// The action that returns to the current position: to the last event if it is at this instant.

@@ -2,9 +2,9 @@
 
 use super::HostPage;
 use super::channel::to_js;
-use crate::browser::files;
 use crate::browser::tasks;
 use crate::browser::window;
+use crate::browser::worker;
 use js_sys::Reflect;
 use quorumscope_core::engine::base::json;
 use quorumscope_core::engine::base::problem::Problem;
@@ -196,7 +196,7 @@ async fn export_reply(
     range: Stretch,
 ) -> Result<(Value, Option<JsValue>), Problem> {
     let to_problem = |message| Problem::new("", message);
-    let file = files::write(scenario, format, range, &|_| true).await;
+    let file = worker::export(scenario, format, range, &|_| true).await;
     let file = file.map_err(to_problem)?;
     let text = file.text().await.map_err(to_problem)?;
     if format == "metrics-json" {

@@ -1,7 +1,7 @@
 //! Drives the CodeMirror editor of `web/editor/editor.js`.
 
 use super::{Lab, Message};
-use crate::browser::files::method;
+use crate::browser::js::method;
 use quorumscope_core::t;
 use wasm_bindgen::prelude::*;
 use yew::NodeRef;

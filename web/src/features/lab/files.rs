@@ -1,7 +1,7 @@
 //! The list of the program's files and of the other drafts.
 
 use super::{Lab, Message, input};
-use crate::browser::{language, source, tasks};
+use crate::browser::{download, language};
 use quorumscope_core::t;
 use quorumscope_model::edit::program_drafts::{Draft, Drafts};
 use wasm_bindgen::JsValue;
@@ -49,12 +49,10 @@ fn button(title: &str, of: &str, onclick: Callback<MouseEvent>) -> Html {
 fn file(index: usize, file: &(String, String), link: &Scope<Lab>) -> Html {
     let (name, saved, scope) = (&file.0, file.clone(), link.clone());
     let download = Callback::from(move |_| {
-        let ((name, text), link) = (saved.clone(), scope.clone());
-        tasks::spawn(async move {
-            if let Err(problem) = source::download(&name, &text).await {
-                link.send_message(Message::Refuse(problem));
-            }
-        });
+        let (name, text) = &saved;
+        if let Err(problem) = download::save_text(name, text) {
+            scope.send_message(Message::Refuse(problem));
+        }
     });
     html! {
         <li key={name.as_str()}>

@@ -5,7 +5,7 @@ use super::lessons;
 use super::report::Report;
 use super::sources::{Source, SourceContents};
 use crate::browser::window::{Deadline, deadline, document};
-use crate::browser::{files, parts};
+use crate::browser::{parts, tasks};
 use quorumscope_core::course::code::Marker;
 use quorumscope_core::course::curriculum::Curriculum;
 use quorumscope_core::course::gradebook::{Gradebook, Marking};
@@ -49,7 +49,7 @@ impl TimeSlicer<'_> {
     pub(super) async fn maybe_yield(&mut self, stage: Stage) -> Option<()> {
         if self.slice.passed() {
             (self.on_progress)(stage).then_some(())?;
-            files::pause().await;
+            tasks::pause().await;
             self.slice = deadline(match document().is_some_and(|it| it.hidden()) {
                 true => HIDDEN_SLICE_MS,
                 false => SLICE_MS,

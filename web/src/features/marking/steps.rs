@@ -2,7 +2,7 @@
 
 use super::job::SLICE_MS;
 use super::report::Report;
-use crate::browser::{files, parts, window};
+use crate::browser::{parts, tasks, window};
 use quorumscope_core::course::code::Finding;
 use quorumscope_core::course::gradebook::{Mark, Student, place};
 use quorumscope_core::course::lesson::{Evaluation, Figures, Node, Prose, Step, Task};
@@ -124,7 +124,7 @@ async fn compute_figures(props: &OptionProps, cancelled: &Cell<bool>) -> Option<
         if let Some(result) = evaluation.result() {
             return Some(result.as_ref().ok()?.figures.clone());
         }
-        files::pause().await;
+        tasks::pause().await;
     }
     None
 }

@@ -3,8 +3,8 @@
 
 use super::form::SearchForm;
 use super::story::{FOUND, described};
-use crate::browser::files::pause;
 use crate::browser::pool::Pool;
+use crate::browser::tasks::pause;
 use crate::browser::window::deadline;
 use js_sys::Date;
 use quorumscope_core::analysis::search::{Counterexample, Coverage, Finding, Search, Shrinking};

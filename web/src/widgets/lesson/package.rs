@@ -1,10 +1,12 @@
 //! A lesson's bundle as ordinary files, and a zip archive of files.
 
-use crate::browser::{files, site};
-use js_sys::{Array, Uint8Array};
+use crate::browser::site;
 use quorumscope_core::course::curriculum::{Bundle, MAX_BUNDLE};
 use quorumscope_model::study::OwnLessons;
-use wasm_bindgen::JsValue;
+use std::io::{Cursor, Write};
+use zip::result::ZipResult;
+use zip::write::SimpleFileOptions;
+use zip::{CompressionMethod, ZipWriter};
 
 /// A file's path and contents.
 pub(crate) type File = (String, Vec<u8>);
@@ -58,10 +60,20 @@ pub(crate) fn lesson_files(bundle: &Bundle) -> Vec<File> {
     std::iter::once(main).chain(others).collect()
 }
 
-/// A zip archive of these files, as a `Blob`.
-pub(crate) async fn zip(all: &[File]) -> Result<JsValue, String> {
-    let pair = |(path, bytes): &File| Array::of2(&path.into(), &Uint8Array::from(bytes.as_slice()));
-    files::call("zip", &[all.iter().map(pair).collect::<Array>().into()]).await
+/// A zip archive of these files; an error if a path occurs twice.
+pub(crate) fn zip(all: &[File]) -> Result<Vec<u8>, String> {
+    let options = SimpleFileOptions::default()
+        .compression_method(CompressionMethod::Deflated)
+        .unix_permissions(0o644);
+    let pack = || -> ZipResult<Vec<u8>> {
+        let mut archive = ZipWriter::new(Cursor::new(Vec::new()));
+        for (path, bytes) in all {
+            archive.start_file(path.as_str(), options)?;
+            archive.write_all(bytes)?;
+        }
+        Ok(archive.finish()?.into_inner())
+    };
+    pack().map_err(|error| error.to_string())
 }
 
 #[cfg(test)]

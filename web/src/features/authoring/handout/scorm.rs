@@ -1,61 +1,12 @@
 //! The files of a SCORM package: a copy of this page, an instructor's lessons, and a manifest.
 
-use crate::browser::{files, sandbox, site};
+use crate::browser::lms::manifest::Version;
+use crate::browser::{lms, sandbox, site};
 use crate::widgets::lesson::package::{self, File};
 use quorumscope_core::course::curriculum::{Bundle, Curriculum};
 use quorumscope_core::export::escape;
 use quorumscope_core::systems::Absent;
 use quorumscope_core::t;
-use std::fmt::Write;
-
-/// What differs between the versions of SCORM.
-#[derive(PartialEq, Eq)]
-pub(super) struct Version {
-    pub(super) name: &'static str,
-    schema: &'static str,
-    /// The default namespace, and that of ADL.
-    namespaces: [&'static str; 2],
-    /// The XML attribute that marks a resource as reporting to the learning management system.
-    attribute: &'static str,
-    /// The sequencing rules of the item, and of the organization.
-    sequencing: [&'static str; 2],
-}
-
-pub(super) const V1_2: Version = Version {
-    name: "1.2",
-    schema: "1.2",
-    namespaces: [
-        "http://www.imsproject.org/xsd/imscp_rootv1p1p2",
-        "http://www.adlnet.org/xsd/adlcp_rootv1p2",
-    ],
-    attribute: "adlcp:scormtype",
-    sequencing: ["", ""],
-};
-
-pub(super) const V2004: Version = Version {
-    name: "2004",
-    schema: "2004 4th Edition",
-    namespaces: [
-        "http://www.imsglobal.org/xsd/imscp_v1p1",
-        "http://www.adlnet.org/xsd/adlcp_v1p3",
-    ],
-    attribute: "adlcp:scormType",
-    sequencing: SEQUENCING,
-};
-
-/// SCORM 2004 sequencing rules for the manifest's `item` and `organization`. Without them a
-/// learning management system may not launch the item automatically, and may count it as passed
-/// when the learner leaves.
-const SEQUENCING: [&str; 2] = [
-    r#"
-        <imsss:sequencing xmlns:imsss="http://www.imsglobal.org/xsd/imsss">
-          <imsss:deliveryControls completionSetByContent="true" objectiveSetByContent="true"/>
-        </imsss:sequencing>"#,
-    r#"
-      <imsss:sequencing xmlns:imsss="http://www.imsglobal.org/xsd/imsss">
-        <imsss:controlMode choice="true" flow="true"/>
-      </imsss:sequencing>"#,
-];
 
 /// The most characters of a title that the schema of SCORM 1.2 allows.
 const MAX_TITLE: usize = 200;
@@ -83,8 +34,6 @@ pub(super) async fn files(
     if !runs_code(course) {
         names.retain(|name| !sandbox::FILES.iter().any(|file| name.ends_with(file)));
     }
-    let script = files::call("lms_script", &[]).await?;
-    let script = script.as_string().unwrap_or_default();
     let main = site::url(&format!("{LESSONS}/{}", package::main_name(bundle)));
     let start = escape(&format!("?lesson={main}{query}"));
     let element = format!(
@@ -94,7 +43,7 @@ pub(super) async fn files(
     );
     let mut all: Vec<File> = vec![
         (PAGE.into(), page(&names, &element).await?.into()),
-        ("lms.js".into(), script.into()),
+        ("lms.js".into(), lms::SCRIPT.into()),
     ];
     for name in names.into_iter().filter(|name| name != PAGE) {
         let bytes = download(&name).await?;
@@ -155,46 +104,14 @@ async fn page(names: &[String], element: &str) -> Result<String, String> {
     Err(t!("the site has changed, so reload the page").into())
 }
 
-/// The SCORM manifest; `start` is the escaped query that opens the lessons. All lessons form one
-/// item, because a learning management system may take the best of several items as the grade.
+/// The SCORM manifest; `start` is the escaped query that opens the lessons.
 fn manifest(version: &Version, course: &Curriculum, start: &str, urls: &[String]) -> String {
-    let mut files = String::new();
-    for url in urls {
-        let _ = writeln!(files, r#"      <file href="{}"/>"#, escape(url));
-    }
-    let Version {
-        schema,
-        attribute,
-        namespaces: [default, adl],
-        sequencing: [delivery, flow],
-        ..
-    } = version;
     let title = escape(&course.title.chars().take(MAX_TITLE).collect::<String>());
     let id = course
         .id
         .replace(|sign: char| !sign.is_ascii_alphanumeric(), "-");
-    format!(
-        r#"<?xml version="1.0" encoding="UTF-8"?>
-<manifest identifier="quorumscope-{id}" version="1" xmlns="{default}" xmlns:adlcp="{adl}">
-  <metadata>
-    <schema>ADL SCORM</schema>
-    <schemaversion>{schema}</schemaversion>
-  </metadata>
-  <organizations default="course">
-    <organization identifier="course">
-      <title>{title}</title>
-      <item identifier="lessons" identifierref="page" parameters="{start}">
-        <title>{title}</title>{delivery}
-      </item>{flow}
-    </organization>
-  </organizations>
-  <resources>
-    <resource identifier="page" type="webcontent" {attribute}="sco" href="{PAGE}">
-{files}    </resource>
-  </resources>
-</manifest>
-"#
-    )
+    let urls = Vec::from_iter(urls.iter().map(|url| escape(url)));
+    version.manifest(&format!("quorumscope-{id}"), &title, start, &urls)
 }
 
 #[cfg(test)]
@@ -206,7 +123,12 @@ mod tests {
         let mut course = quorumscope_core::course::library::course();
         course.title = "ä&".repeat(150);
         let title = format!("<title>{}</title>", "ä&amp;".repeat(100));
-        assert_eq!(manifest(&V1_2, &course, "", &[]).matches(&title).count(), 2);
+        assert_eq!(
+            manifest(&lms::manifest::V1_2, &course, "", &[])
+                .matches(&title)
+                .count(),
+            2
+        );
     }
 
     #[test]

@@ -8,7 +8,7 @@ const MAX_COLOURS: usize = 255;
 /// The size of the colour histogram: five bits per channel.
 const BINS: usize = 1 << 15;
 
-pub(crate) struct GifEncoder {
+pub(super) struct GifEncoder {
     encoder: Encoder<Vec<u8>>,
     size: (usize, usize),
     previous_frame: Vec<u8>,
@@ -19,7 +19,7 @@ type Rect = (usize, usize, usize, usize);
 
 impl GifEncoder {
     /// Starts a looping GIF of this size in pixels.
-    pub(crate) fn new(width: u16, height: u16) -> Result<Self, EncodingError> {
+    pub(super) fn new(width: u16, height: u16) -> Result<Self, EncodingError> {
         let mut encoder = Encoder::new(Vec::new(), width, height, &[])?;
         encoder.set_repeat(Repeat::Infinite)?;
         Ok(Self {
@@ -30,7 +30,7 @@ impl GifEncoder {
     }
 
     /// Adds an RGBA frame, with its delay in hundredths of a second.
-    pub(crate) fn add(&mut self, pixels: Vec<u8>, hundredths: u16) -> Result<(), EncodingError> {
+    pub(super) fn add(&mut self, pixels: Vec<u8>, hundredths: u16) -> Result<(), EncodingError> {
         let change = self.changed_rect(&pixels);
         let (left, top, width, height) = change;
         let (palette, buffer, transparent) = self.quantize(&pixels, change);
@@ -51,7 +51,7 @@ impl GifEncoder {
     }
 
     /// The finished file.
-    pub(crate) fn finish(self) -> Result<Vec<u8>, EncodingError> {
+    pub(super) fn finish(self) -> Result<Vec<u8>, EncodingError> {
         self.encoder.into_inner()
     }
 

@@ -1,13 +1,13 @@
 //! Rasterizes SVG images.
 
 use js_sys::{Function, Promise};
-use wasm_bindgen::prelude::wasm_bindgen;
+use quorumscope_core::t;
 use wasm_bindgen::{JsCast, JsValue};
 use wasm_bindgen_futures::JsFuture;
 use web_sys::{Blob, CanvasRenderingContext2d, HtmlCanvasElement, HtmlImageElement};
 
 /// Creates a detached canvas and its 2D context.
-pub(crate) fn canvas(
+pub(super) fn canvas(
     width: u32,
     height: u32,
 ) -> Result<(HtmlCanvasElement, CanvasRenderingContext2d), JsValue> {
@@ -21,13 +21,13 @@ pub(crate) fn canvas(
 }
 
 /// Renders an SVG as a PNG, enlarged by `scale`.
-///
-/// # Errors
-/// Propagates browser errors.
-#[wasm_bindgen]
-pub async fn png(svg: String, width: f64, height: f64, scale: f64) -> Result<Blob, JsValue> {
+pub(crate) async fn png(
+    svg: &str,
+    (width, height): (f64, f64),
+    scale: f64,
+) -> Result<Blob, JsValue> {
     let image = HtmlImageElement::new()?;
-    let text: String = js_sys::encode_uri_component(&svg).into();
+    let text: String = js_sys::encode_uri_component(svg).into();
     image.set_src(&format!("data:image/svg+xml,{text}"));
     JsFuture::from(image.decode()).await?;
     let (width, height) = (width * scale, height * scale);
@@ -40,5 +40,5 @@ pub async fn png(svg: String, width: f64, height: f64, scale: f64) -> Result<Blo
     });
     let blob = JsFuture::from(made).await?;
     blob.dyn_into()
-        .map_err(|_| "the browser made no picture".into())
+        .map_err(|_| t!("no file was produced").into())
 }

@@ -1,10 +1,15 @@
-//! Calls the lazily loaded `files` module, which exports and imports runs.
+//! Exports and imports whole runs through the worker module, which has all systems.
+//!
+//! The first call downloads that module. `pool` runs it in Web Workers.
 
-use crate::browser::{loader, tasks};
-use js_sys::{Array, Function, Promise, Reflect};
+use super::js::method;
+use super::{language, loader, tasks};
 use quorumscope_core::engine::scenario::Scenario;
+use quorumscope_core::engine::trace::EventId;
 use quorumscope_core::export::Stretch;
 use quorumscope_core::t;
+use serde::Deserialize;
+use std::cell::Cell;
 use wasm_bindgen::{JsCast, JsValue};
 use wasm_bindgen_futures::JsFuture;
 use web_sys::Blob;
@@ -12,7 +17,12 @@ use web_sys::Blob;
 /// The time budget of one export slice, in milliseconds.
 const SLICE_MS: f64 = 12.0;
 /// The largest file, in bytes, that is read into a string.
-pub const MAX_TEXT_BYTES: f64 = 64e6;
+const MAX_TEXT_BYTES: f64 = 64e6;
+
+thread_local! {
+    /// Whether the module has the catalogue of the page's language.
+    static HAS_LANGUAGE: Cell<bool> = const { Cell::new(false) };
+}
 
 /// An exported file.
 pub struct File {
@@ -29,7 +39,7 @@ pub struct File {
 ///
 /// # Errors
 /// A message for the user.
-pub async fn write(
+pub async fn export(
     scenario: &Scenario,
     format: &str,
     range: Stretch,
@@ -55,7 +65,7 @@ async fn finish(export: &JsValue, on_progress: &dyn Fn(f64) -> bool) -> Result<F
         if !on_progress(invoke("part", &[])?.as_f64().unwrap_or(0.0)) {
             return Err(t!("export cancelled").into());
         }
-        pause().await;
+        tasks::pause().await;
     }
     let blob = invoke("file", &[])?.dyn_into();
     Ok(File {
@@ -79,48 +89,67 @@ impl File {
     }
 }
 
-/// Yields to the browser's event loop.
-pub(crate) async fn pause() {
-    let timeout = Promise::new(&mut |resolve, _| {
-        if let Some(window) = web_sys::window() {
-            let _: Result<i32, JsValue> = window.set_timeout_with_callback(&resolve);
+/// An imported scenario or recorded run.
+#[derive(Deserialize)]
+pub(crate) struct Imported {
+    /// The scenario as JSON. The page may not have loaded its system yet.
+    pub(crate) document: String,
+    pub(crate) warnings: Vec<String>,
+    pub(crate) replay: Option<Replay>,
+}
+
+/// How a recording compares with its replay.
+#[derive(Deserialize)]
+pub(crate) struct Replay {
+    pub(crate) matches: bool,
+    pub(crate) description: String,
+    pub(crate) first_difference: Option<EventId>,
+}
+
+/// Why a text was not imported.
+#[derive(Deserialize)]
+pub(crate) struct ImportError {
+    pub(crate) message: String,
+    /// Whether the text is a scenario with an error at a known position.
+    pub(crate) has_position: bool,
+}
+
+impl From<String> for ImportError {
+    fn from(message: String) -> Self {
+        Self {
+            message,
+            has_position: false,
         }
-    });
-    drop(JsFuture::from(timeout).await);
+    }
 }
 
-/// Whether the browser has `CompressionStream`.
-#[must_use]
-pub fn can_compress() -> bool {
-    Reflect::has(&js_sys::global(), &"CompressionStream".into()).unwrap_or(false)
+/// Reads a scenario or a recorded run. A trace without a scenario is compared with `present`.
+pub(crate) async fn import(text: &str, present: &Scenario) -> Result<Imported, ImportError> {
+    share_language().await;
+    let reply = call(
+        "read",
+        &[text.into(), present.to_value().to_string().into()],
+    )
+    .await?;
+    serde_json::from_str(&reply.as_string().unwrap_or_default())
+        .map_err(|error| error.to_string())?
 }
 
-/// Calls an exported function of the module, and awaits its result.
-///
-/// # Errors
-/// A message for the user.
-pub async fn call(name: &str, args: &[JsValue]) -> Result<JsValue, String> {
-    try_call(name, args)
-        .await
-        .map_err(|error| error_message(&error))
+/// Passes the translation catalogue to the module, once, so that its errors are translated.
+async fn share_language() {
+    if !HAS_LANGUAGE.get()
+        && let Some(catalogue) = language::main_catalogue().await
+    {
+        let args = [language::current().into(), catalogue.into()];
+        HAS_LANGUAGE.set(call("learn", &args).await.is_ok());
+    }
 }
 
-/// Converts a JavaScript array to strings.
-#[must_use]
-pub fn to_strings(list: &JsValue) -> Vec<String> {
-    let text = |value: JsValue| value.as_string().unwrap_or_default();
-    Array::from(list).iter().map(text).collect()
-}
-
-async fn try_call(name: &str, args: &[JsValue]) -> Result<JsValue, JsValue> {
-    let module = tasks::tracked(JsFuture::from(loader::load_worker())).await?;
-    let result = method(&module, name, args)?;
-    JsFuture::from(Promise::resolve(&result)).await
-}
-
-pub(crate) fn method(object: &JsValue, name: &str, args: &[JsValue]) -> Result<JsValue, JsValue> {
-    let function: Function = Reflect::get(object, &name.into())?.dyn_into()?;
-    function.apply(object, &args.iter().collect())
+/// Calls a function of the module. The error is a message for the user.
+async fn call(name: &str, args: &[JsValue]) -> Result<JsValue, String> {
+    let module = tasks::tracked(JsFuture::from(loader::load_worker())).await;
+    let result = module.and_then(|module| method(&module, name, args));
+    result.map_err(|error| error_message(&error))
 }
 
 fn error_message(error: &JsValue) -> String {

@@ -1,17 +1,20 @@
 //! Records a time range of a run as a video or GIF, by having the page render each frame.
 
-use crate::captions::{self, Captions};
-use crate::gif_encoder::GifEncoder;
-use crate::picture;
+mod captions;
+mod gif_encoder;
+
+use super::{download, picture};
+use captions::Captions;
+use gif_encoder::GifEncoder;
+use gloo_events::EventListener;
 use js_sys::{Array, Function, Promise, Reflect};
-use quorumscope_core::engine::scenario::Scenario;
-use wasm_bindgen::closure::Closure;
-use wasm_bindgen::prelude::wasm_bindgen;
+use quorumscope_core::engine::scenario::OwnedNote;
+use quorumscope_core::t;
 use wasm_bindgen::{JsCast, JsValue};
 use wasm_bindgen_futures::JsFuture;
 use web_sys::{
     Blob, BlobEvent, BlobPropertyBag, CanvasRenderingContext2d, HtmlCanvasElement, MediaRecorder,
-    MediaStream, Window,
+    Window,
 };
 
 /// In pixels.
@@ -23,9 +26,7 @@ const GIF_FPS: f64 = 10.0;
 const VIDEO_FPS: f64 = 30.0;
 
 /// Whether the browser can record video. GIFs are encoded in this module, so they always work.
-#[wasm_bindgen]
-#[must_use]
-pub fn records() -> bool {
+pub(crate) fn can_record_video() -> bool {
     let has = |of: &JsValue, name: &str| Reflect::has(of, &name.into()).unwrap_or(false);
     let canvas = Reflect::get(&js_sys::global(), &"HTMLCanvasElement".into());
     let canvas = canvas.and_then(|class| Reflect::get(&class, &"prototype".into()));
@@ -33,67 +34,31 @@ pub fn records() -> bool {
         && canvas.is_ok_and(|canvas| has(&canvas, "captureStream"))
 }
 
-/// Records stages side by side from `from` to `to` (microseconds), as a clip that lasts `seconds`.
-///
-/// Each of `stages` is a canvas and its title, which may be empty; all have the same size. The
-/// first may have a scenario document as a third element, whose title and notes are then shown.
-/// `show(time, progress)` makes the page render an instant, and returns false to cancel. Returns
-/// the file and its extension.
-///
-/// # Errors
-/// Browser errors, or `stopped` if the recording was cancelled.
-#[wasm_bindgen]
-pub async fn film(
-    stages: Array,
-    gif: bool,
-    from: f64,
-    to: f64,
-    seconds: f64,
-    show: Function,
-) -> Result<Array, JsValue> {
-    let compositor = Compositor::new(&stages, (from, to))?;
-    let clip = Clip {
-        from,
-        to,
-        seconds,
-        show,
-    };
-    if gif {
-        return with_extension(&record_gif(&compositor, &clip).await?, "gif");
-    }
-    let stream = compositor
-        .canvas
-        .capture_stream_with_frame_request_rate(VIDEO_FPS)?;
-    let (blob, extension) = record_video(&compositor, &clip, &stream).await?;
-    with_extension(&blob, extension)
+/// What to record.
+pub(crate) struct Clip<'a> {
+    /// Canvases of one size, shown side by side, each with a title that may be empty.
+    pub(crate) stages: Vec<(HtmlCanvasElement, String)>,
+    /// The scenario's notes, shown as captions.
+    pub(crate) notes: Vec<OwnedNote>,
+    /// The start and end, in simulated microseconds.
+    pub(crate) range: (f64, f64),
+    /// The duration of the film.
+    pub(crate) seconds: f64,
+    /// Makes the page render an instant, given with the progress; returns false to cancel.
+    pub(crate) show: &'a dyn Fn(f64, f64) -> bool,
 }
 
-fn with_extension(blob: &Blob, extension: &str) -> Result<Array, JsValue> {
-    Ok(Array::of2(blob, &extension.into()))
-}
-
-/// The time range to record, the clip's duration and the page's render callback.
-struct Clip {
-    from: f64,
-    to: f64,
-    seconds: f64,
-    show: Function,
-}
-
-impl Clip {
+impl Clip<'_> {
     /// The simulated time at a progress from 0 to 1.
     fn at(&self, progress: f64) -> f64 {
-        self.from + (self.to - self.from) * progress
+        let (from, to) = self.range;
+        from + (to - from) * progress
     }
 
     /// Makes the page render the frame at this progress, and waits until it is painted.
     async fn show(&self, progress: f64) -> Result<(), JsValue> {
-        let at = self.at(progress);
-        let on = self
-            .show
-            .call2(&JsValue::NULL, &at.into(), &progress.into())?;
-        if on.is_falsy() {
-            return Err("stopped".into());
+        if !(self.show)(self.at(progress), progress) {
+            return Err(t!("export cancelled").into());
         }
         next_frame().await?;
         next_frame().await
@@ -125,22 +90,9 @@ struct Compositor {
 }
 
 impl Compositor {
-    fn new(stages: &Array, range: (f64, f64)) -> Result<Self, JsValue> {
-        let titled = |pair: JsValue| {
-            let pair = Array::from(&pair);
-            Some((pair.get(0).dyn_into().ok()?, pair.get(1).as_string()?))
-        };
-        let document = Array::from(&stages.get(0)).get(2).as_string();
-        let scenario = document.and_then(|document| Scenario::parse(&document).ok());
-        let commentary = scenario.map(|one| (one.title(), one.notes()));
-        let (given_title, notes) = commentary.unwrap_or_default();
-        let mut stages: Vec<(HtmlCanvasElement, String)> =
-            stages.iter().filter_map(titled).collect();
-        let count = stages.len() as u32;
-        let (stage, title) = stages.first_mut().ok_or("no stage")?;
-        if title.is_empty() {
-            *title = given_title;
-        }
+    fn new(clip: &Clip<'_>) -> Result<Self, JsValue> {
+        let count = clip.stages.len() as u32;
+        let (stage, title) = clip.stages.first().ok_or("no stage")?;
         let (width, height) = (
             f64::from(stage.client_width()),
             f64::from(stage.client_height()),
@@ -169,10 +121,10 @@ impl Compositor {
                 .measure_text(line)
                 .is_ok_and(|size| size.width() <= room)
         };
-        let notes = Captions::new(&notes, range, &fits);
+        let notes = Captions::new(&clip.notes, clip.range, &fits);
         canvas.set_height(even(top + height * scale + CAPTION_HEIGHT + notes.height()));
         Ok(Self {
-            stages,
+            stages: clip.stages.clone(),
             top,
             notes,
             canvas,
@@ -230,7 +182,9 @@ impl Compositor {
     }
 }
 
-async fn record_gif(compositor: &Compositor, clip: &Clip) -> Result<Blob, JsValue> {
+/// Records a GIF.
+pub(crate) async fn gif(clip: &Clip<'_>) -> Result<Blob, JsValue> {
+    let compositor = Compositor::new(clip)?;
     let to_js = |error: gif::EncodingError| JsValue::from(error.to_string());
     let mut encoder = GifEncoder::new(
         compositor.canvas.width() as u16,
@@ -252,32 +206,27 @@ async fn record_gif(compositor: &Compositor, clip: &Clip) -> Result<Blob, JsValu
             .add(compositor.pixels()?, hundredths)
             .map_err(to_js)?;
     }
-    let bytes = encoder.finish().map_err(to_js)?;
-    let options = BlobPropertyBag::new();
-    options.set_type("image/gif");
-    let bytes = js_sys::Uint8Array::from(bytes.as_slice());
-    Blob::new_with_u8_array_sequence_and_options(&Array::of1(&bytes), &options)
+    download::blob(&encoder.finish().map_err(to_js)?, "image/gif")
 }
 
-/// Records in real time, as `MediaRecorder` requires.
-async fn record_video(
-    compositor: &Compositor,
-    clip: &Clip,
-    stream: &MediaStream,
-) -> Result<(Blob, &'static str), JsValue> {
-    let recorder = MediaRecorder::new_with_media_stream(stream)?;
+/// Records a video in real time, as `MediaRecorder` requires. Returns the file and its extension.
+pub(crate) async fn video(clip: &Clip<'_>) -> Result<(Blob, &'static str), JsValue> {
+    let compositor = Compositor::new(clip)?;
+    let stream = compositor
+        .canvas
+        .capture_stream_with_frame_request_rate(VIDEO_FPS)?;
+    let recorder = MediaRecorder::new_with_media_stream(&stream)?;
     let parts = Array::new();
-    let on_data = Closure::<dyn FnMut(BlobEvent)>::new({
+    let _on_data = EventListener::new(&recorder, "dataavailable", {
         let parts = parts.clone();
-        move |event: BlobEvent| {
-            if let Some(part) = event.data() {
+        move |event| {
+            if let Some(part) = event.unchecked_ref::<BlobEvent>().data() {
                 parts.push(&part);
             }
         }
     });
-    recorder.set_ondataavailable(Some(on_data.as_ref().unchecked_ref()));
     clip.show(0.0).await?;
-    compositor.draw(clip.from)?;
+    compositor.draw(clip.at(0.0))?;
     recorder.start()?;
     let clock = window()?.performance().ok_or("no clock")?;
     let began = clock.now();
@@ -285,7 +234,6 @@ async fn record_video(
         let part = ((clock.now() - began) / 1000.0 / clip.seconds).min(1.0);
         let shown = clip.show(part).await;
         if let Err(error) = shown.and_then(|()| compositor.draw(clip.at(part))) {
-            recorder.set_ondataavailable(None);
             recorder.stop()?;
             return Err(error);
         }

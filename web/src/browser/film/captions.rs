@@ -3,17 +3,17 @@
 use quorumscope_core::engine::scenario::OwnedNote;
 
 /// The style and size of the font, and the height of a line in pixels.
-pub(crate) const FONT: &str = "bold 14px";
-pub(crate) const LINE: f64 = 19.0;
+pub(super) const FONT: &str = "bold 14px";
+pub(super) const LINE: f64 = 19.0;
 /// A longer caption ends with an ellipsis.
 const MAX_LINES: usize = 10;
 
 /// The lines of each caption, with its first instant in microseconds.
-pub(crate) struct Captions(Vec<(f64, Vec<String>)>);
+pub(super) struct Captions(Vec<(f64, Vec<String>)>);
 
 impl Captions {
     /// The captions that appear in a time range; `fits` says whether a line is short enough.
-    pub(crate) fn new(
+    pub(super) fn new(
         notes: &[OwnedNote],
         (from, to): (f64, f64),
         fits: &dyn Fn(&str) -> bool,
@@ -35,13 +35,13 @@ impl Captions {
     }
 
     /// The height of the longest caption, in pixels.
-    pub(crate) fn height(&self) -> f64 {
+    pub(super) fn height(&self) -> f64 {
         let lines = self.0.iter().map(|(_, lines)| lines.len());
         LINE * lines.max().unwrap_or(0) as f64
     }
 
     /// The lines that are shown at an instant.
-    pub(crate) fn at(&self, now: f64) -> &[String] {
+    pub(super) fn at(&self, now: f64) -> &[String] {
         let shown = self.0.iter().rfind(|(at, _)| *at <= now);
         shown.map_or(&[], |(_, lines)| lines)
     }

@@ -1,0 +1,38 @@
+//! Saves files on the user's device.
+
+use super::js;
+use js_sys::{Array, Uint8Array};
+use wasm_bindgen::{JsCast, JsValue};
+use web_sys::{Blob, BlobPropertyBag, HtmlAnchorElement, Url};
+
+/// A file with these contents.
+pub(crate) fn blob(bytes: &[u8], media_type: &str) -> Result<Blob, JsValue> {
+    let options = BlobPropertyBag::new();
+    options.set_type(media_type);
+    Blob::new_with_u8_array_sequence_and_options(&Array::of1(&Uint8Array::from(bytes)), &options)
+}
+
+/// Starts a download. Returns false if the browser may have blocked it silently.
+///
+/// An iframe cannot detect whether it may download. An opaque origin indicates a sandbox, where no
+/// download is attempted.
+pub(crate) fn save(name: &str, file: &Blob) -> Result<bool, JsValue> {
+    let window = web_sys::window().ok_or("no window")?;
+    let document = window.document().ok_or("no document")?;
+    let sandbox = window.origin() == "null" && window.location().protocol()? != "file:";
+    if !sandbox {
+        let url = Url::create_object_url_with_blob(file)?;
+        let link: HtmlAnchorElement = document.create_element("a")?.dyn_into()?;
+        link.set_href(&url);
+        link.set_download(name);
+        link.click();
+    }
+    let framed = JsValue::from(window.parent()?) != JsValue::from(&window);
+    Ok(!sandbox && !framed)
+}
+
+/// Saves a text under exactly this name, as [`save`] does. The error is a message for the user.
+pub(crate) fn save_text(name: &str, text: &str) -> Result<bool, String> {
+    let file = blob(text.as_bytes(), "application/octet-stream");
+    file.and_then(|file| save(name, &file)).map_err(js::message)
+}

@@ -1,0 +1,69 @@
+//! Writes and reads gzip files through the browser's compression streams.
+
+use js_sys::{Array, Function, Reflect, Uint8Array};
+use quorumscope_core::export::recorded::MAX_BYTES;
+use quorumscope_core::export::source;
+use quorumscope_core::t;
+use wasm_bindgen::{JsCast, JsValue};
+use wasm_bindgen_futures::JsFuture;
+use web_sys::{
+    Blob, ReadableStream, ReadableStreamDefaultReader, ReadableStreamReadResult, Response,
+};
+
+/// Whether the browser has `CompressionStream`.
+pub(crate) fn is_supported() -> bool {
+    Reflect::has(&js_sys::global(), &"CompressionStream".into()).unwrap_or(false)
+}
+
+/// Compresses a file with gzip.
+pub(crate) async fn compress(file: &Blob) -> Result<Blob, JsValue> {
+    let compressed = pipe_through_gzip(file, "CompressionStream")?;
+    let compressed = Response::new_with_opt_readable_stream(Some(&compressed))?;
+    JsFuture::from(compressed.blob()?).await?.dyn_into()
+}
+
+/// The text of a file, in any usual encoding and optionally compressed with gzip.
+pub(crate) async fn text_of(file: Blob) -> Result<String, JsValue> {
+    let too_long = || JsValue::from(t!("is longer than 64 MB: record a shorter time range"));
+    let limit = MAX_BYTES as f64;
+    if file.size() > limit {
+        return Err(too_long());
+    }
+    let head = JsFuture::from(file.slice_with_i32_and_i32(0, 2)?.array_buffer()).await?;
+    let plain = match Uint8Array::new(&head).to_vec().as_slice() {
+        [0x1f, 0x8b] => gunzip(&file, limit).await?.ok_or_else(too_long)?,
+        _ => file,
+    };
+    let bytes = Uint8Array::new(&JsFuture::from(plain.array_buffer()).await?).to_vec();
+    source::decode(&bytes).map_err(|problem| problem.to_string().into())
+}
+
+/// Decompresses a file; `None` as soon as the output exceeds `limit` bytes.
+async fn gunzip(file: &Blob, limit: f64) -> Result<Option<Blob>, JsValue> {
+    let stream = pipe_through_gzip(file, "DecompressionStream")?;
+    let reader: ReadableStreamDefaultReader = stream.get_reader().unchecked_into();
+    let (chunks, mut size) = (Array::new(), 0.0);
+    loop {
+        let read = JsFuture::from(reader.read()).await;
+        let read = read.map_err(|_| t!("is a damaged gzip file"))?;
+        let read: ReadableStreamReadResult = read.unchecked_into();
+        if read.get_done().unwrap_or(true) {
+            return Blob::new_with_u8_array_sequence(&chunks).map(Some);
+        }
+        let piece: Uint8Array = read.get_value().unchecked_into();
+        size += f64::from(piece.length());
+        if size > limit {
+            return Ok(None);
+        }
+        chunks.push(&piece);
+    }
+}
+
+/// Pipes a file through the browser's `CompressionStream` or `DecompressionStream`.
+fn pipe_through_gzip(file: &Blob, class: &str) -> Result<ReadableStream, JsValue> {
+    let class: Function = Reflect::get(&js_sys::global(), &class.into())?
+        .dyn_into()
+        .map_err(|_| t!("needs a newer browser that supports gzip"))?;
+    let pair = Reflect::construct(&class, &Array::of1(&"gzip".into()))?;
+    Ok(file.stream().pipe_through(pair.unchecked_ref()))
+}
