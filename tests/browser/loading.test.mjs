@@ -139,7 +139,7 @@ test('a browser that cannot parse the loader is told so', async () => {
 test('a lesson preloads the course, its translations and its system, each once', SPLIT_ONLY, async () => {
   const page = await openPage({ path: '?chapter=raft&step=1&lang=de' });
   const requests = await page.evaluate(() => performance.getEntriesByType('resource').map((entry) => entry.toJSON()));
-  for (const file of ['split_later.wasm', 'split_course.wasm', 'split_whole_raft.wasm', 'de-glossary.words', 'de-course.words']) {
+  for (const file of ['split_lesson.wasm', 'de-course.lesson', 'de-raft.lesson', 'split_whole_raft.wasm', 'de-glossary.words', 'de-course.words']) {
     assert.deepEqual(requests.filter(({ name }) => name.endsWith(file)).map(({ initiatorType }) => initiatorType), ['link'], file);
   }
 });

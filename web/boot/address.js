@@ -7,7 +7,10 @@ export const isFramed = parent !== self;
 /** Whether the address has no fragment, and no parameter other than the language. */
 export const isPlain = !location.hash && [...query.keys()].every((name) => name === 'lang');
 
-export const isLesson = query.has('chapter') || query.has('lesson') || flag('course') === true || /^#[lr]=/.test(location.hash);
+/** Whether the address names or contains an instructor's own lessons, or a result code. */
+export const importsLessons = query.has('lesson') || /^#[lr]=/.test(location.hash);
+
+export const isLesson = query.has('chapter') || flag('course') === true || importsLessons;
 
 /** @param {string} name in lower case */
 export function parameter(name) {

@@ -37,7 +37,7 @@ function beginsWithStill() {
 }
 
 /** @param {string} key */
-function stored(key) {
+export function stored(key) {
   try {
     return localStorage.getItem(key);
   } catch {

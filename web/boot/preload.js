@@ -1,7 +1,8 @@
 // Chooses the files to request before the program asks for them: first the run, then the player.
 
-import { flag, isFramed, isLesson, isPlain, list } from './address.js';
+import { flag, importsLessons, isFramed, isLesson, isPlain, list } from './address.js';
 import { build } from './build.js';
+import { chapter } from './chapter.js';
 import { root } from './dom.js';
 import { preloadFiles } from './downloads.js';
 import { DEFAULT_SYSTEM } from './run.js';
@@ -21,7 +22,7 @@ export async function preload(systemParts) {
     preloadFiles([...scripts, PROGRAM.wasm, ...filesOf(isPlain ? [] : ['reading']), ...catalogues([''])], 'high'),
     systemParts.then((parts) => preloadFiles(parts.flatMap(systemFiles), 'high')),
   ]);
-  await preloadFiles([...filesOf(shownParts()), ...catalogues(isLesson ? ['-glossary', '-course'] : [])], 'low');
+  await preloadFiles([...filesOf(shownParts()), ...(isLesson ? lessonFiles() : [])], 'low');
 }
 
 /**
@@ -32,6 +33,15 @@ function systemFiles(part) {
   if (part === DEFAULT_SYSTEM || !Object.hasOwn(build.needs, part)) return [];
   const system = part.replace('whole_', '');
   return [...filesOf([part]), ...catalogues(system === DEFAULT_SYSTEM ? [] : [`-${system}`])];
+}
+
+function lessonFiles() {
+  return [
+    ...catalogues(['-glossary', '-course']),
+    ...filesOf(importsLessons ? ['importing'] : []),
+    ...chapter.files.map((id) => `${root.lang}-${id}.lesson`),
+    ...chapter.systems.flatMap((system) => systemFiles(`whole_${system}`)),
+  ];
 }
 
 function shownParts() {

@@ -1,6 +1,7 @@
 // Finds the system and the title of the run in the address, without the program.
 
 import { flag, isLesson, parameter } from './address.js';
+import { chapter } from './chapter.js';
 import { root } from './dom.js';
 import { decodeBase64, inflate } from './inflate.js';
 
@@ -22,6 +23,7 @@ let systems;
  * @param {LoadFile} loadFile
  */
 export async function systemParts(loadFile) {
+  if (isLesson) return chapter.systems.slice(0, 1);
   const { system, isPreset } = await identify(loadFile);
   return system ? [isPreset ? `whole_${system}` : system] : [];
 }

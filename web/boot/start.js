@@ -3,6 +3,7 @@
 import { flag, isFramed } from './address.js';
 import { applyAppearance } from './appearance.js';
 import { build } from './build.js';
+import { chapter, previewChapter } from './chapter.js';
 import { domReady } from './dom.js';
 import { reportFailedStart, watchForCrashes } from './failures.js';
 import { announceReady, handOverHost, holdCalls, isFollowed, watchCalls } from './host.js';
@@ -30,6 +31,7 @@ const READY_DELAY_MS = 1000;
 
 export const quorumscope = {
   ...build,
+  chapter,
   /** @type {WebAssembly.Module | undefined} The JavaScript engine of the system `own`. */
   engine: undefined,
   handOverHost,
@@ -55,6 +57,8 @@ export async function start({ run, ...files }) {
     if (isFramed || flag('runonclick')) runTitles(files.loadFile).then(showTitles);
     await whenWanted();
     watchForStall();
+    // The text has the line before the program.
+    await previewChapter(files.loadFile);
     const wasm = await run(systemParts(files.loadFile));
     dispatchEvent(new CustomEvent('QuorumscopeStarted', { detail: { wasm } }));
   } catch (error) {

@@ -4,6 +4,7 @@
 
 pub(crate) mod app;
 pub mod canvas;
+pub(crate) mod chapters;
 pub(crate) mod download;
 pub(crate) mod environment;
 pub(crate) mod film;

@@ -19,8 +19,10 @@ mod faults;
 mod formulas;
 mod gallery;
 mod guide;
+mod handouts;
 mod help;
 mod host;
+mod importing;
 mod inspector;
 mod lab;
 mod lesson;
@@ -35,7 +37,7 @@ mod sweep;
 mod systems;
 mod traitor;
 
-pub(crate) use interface::{Feature, Inset, Slot};
+pub(crate) use interface::{Feature, Handout, Inset, Slot};
 
 use crate::browser::sandbox;
 use loader::Fetch::{Ahead, OnDemand};
@@ -49,7 +51,12 @@ use quorumscope_model::view::View;
 // the glossary.
 const MAIN: &[&str] = &[];
 const GLOSSARY: &[&str] = &["-glossary"];
-const COURSE: &[&str] = &["-glossary", "-course"];
+const CHAPTERS: &[&str] = &["-glossary", "-course", "-chapters"];
+// The chapter files of the split page are translated already.
+const COURSE: &[&str] = match cfg!(feature = "split") {
+    true => &["-glossary", "-course"],
+    false => CHAPTERS,
+};
 
 // A row says when a feature is fetched, its catalogues, and when the page needs it. Controllers,
 // style sheets and the contents of a slot follow the order of the rows.
@@ -80,8 +87,10 @@ loader::table! {
     systems:        Ahead,    MAIN,     [Dialog(Dialog::Systems)];
     editor:         Ahead,    GLOSSARY, [Dialog(Dialog::Editor(EditorStart::Resume))];
     counterexample: OnDemand, GLOSSARY, [Dialog(Dialog::Counterexample { searches: false })];
-    authoring:      OnDemand, COURSE,   [Dialog(Dialog::LessonEditor)];
-    marking:        OnDemand, COURSE,   [Dialog(Dialog::Checker)];
+    importing:      OnDemand, COURSE,   [Action(Action::imports_lessons)];
+    handouts:       OnDemand, COURSE,   [];
+    authoring:      OnDemand, CHAPTERS, [Dialog(Dialog::LessonEditor), Action(Action::edits_lessons)];
+    marking:        OnDemand, CHAPTERS, [Dialog(Dialog::Checker)];
     lab:            OnDemand, GLOSSARY, [If(|it| has_lab(&it.view))];
     formulas:       OnDemand, MAIN,     [];
 }

@@ -22,6 +22,8 @@ pub enum Source<'a> {
         parts: &'a str,
         /// The files of each split point.
         needs: &'a Needs,
+        /// The identifiers of the chapters and labs; null if they are compiled into the program.
+        lessons: &'a Value,
     },
     /// In the page itself.
     Single {
@@ -37,7 +39,14 @@ pub fn inline(html: &str, source: Source<'_>) -> Result<String> {
     }
     // `web/boot/build.js` has the type of this object.
     let (entry, mut build) = match source {
-        Source::Site { parts, needs } => ("site.js", json!({ "parts": parts, "needs": needs })),
+        Source::Site {
+            parts,
+            needs,
+            lessons,
+        } => (
+            "site.js",
+            json!({ "parts": parts, "needs": needs, "lessons": lessons }),
+        ),
         Source::Single { home } => ("single.js", json!({ "home": home, "needs": {} })),
     };
     build["version"] = env!("CARGO_PKG_VERSION").into();

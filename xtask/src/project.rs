@@ -28,6 +28,17 @@ pub fn release_tools<'a>(arguments: impl IntoIterator<Item = &'a str>) -> Result
     Ok(())
 }
 
+/// Writes the chapter files into a folder that has the catalogues; see `xtask/course/`.
+pub fn write_chapters(folder: &Path) -> Result<()> {
+    let shell = shell()?;
+    cmd!(
+        shell,
+        "cargo run --locked --package xtask-course -- {folder}"
+    )
+    .run()?;
+    Ok(())
+}
+
 /// Builds the CLI with the test profile, runs it and returns its output.
 pub fn quorumscope(words: &[&str]) -> Result<String> {
     let shell = shell()?;

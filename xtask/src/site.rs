@@ -8,6 +8,7 @@
 use crate::boot::{self, Source};
 use crate::{lab, policy, project};
 use anyhow::{Context, Result, ensure};
+use serde_json::Value;
 use sha2::{Digest, Sha256};
 use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
@@ -50,6 +51,9 @@ pub fn write(
     for entry in fs::read_dir(parts)? {
         hashed.push(read(&entry?.path())?);
     }
+    // `xtask/course` lists the lessons for the loader.
+    let list = hashed.extract_if(.., |it| it.0 == "chapters.json").next();
+    let lessons = list.map_or(Ok(Value::Null), |it| serde_json::from_slice(&it.1))?;
     let mut files = Vec::new();
     for asset in source.lines().filter_map(asset) {
         match asset {
@@ -61,7 +65,7 @@ pub fn write(
     let folder = digest(&hashed);
     files.push((
         "index.html".into(),
-        policy::seal(&page(&source, &folder, needs)?)?.into(),
+        policy::seal(&page(&source, &folder, needs, &lessons)?)?.into(),
     ));
     files.extend(
         hashed
@@ -76,6 +80,8 @@ pub fn write(
             ".wasm",
             ".words",
             ".titles.json",
+            ".lesson",
+            ".steps.json",
             ".schema.json",
             lab::EDITOR,
             lab::LICENCES,
@@ -136,7 +142,7 @@ pub fn read(path: &Path) -> Result<File> {
 }
 
 /// The final `index.html`, which loads its parts from `folder`.
-fn page(source: &str, folder: &str, needs: &Needs) -> Result<String> {
+fn page(source: &str, folder: &str, needs: &Needs, lessons: &Value) -> Result<String> {
     let mut html = String::new();
     for line in source.lines() {
         match asset(line) {
@@ -148,7 +154,14 @@ fn page(source: &str, folder: &str, needs: &Needs) -> Result<String> {
         html += "\n";
     }
     let parts = &format!("./{folder}/");
-    boot::inline(&html, Source::Site { parts, needs })
+    boot::inline(
+        &html,
+        Source::Site {
+            parts,
+            needs,
+            lessons,
+        },
+    )
 }
 
 /// The service worker that caches `files` at once, and `lazy` on first use or on request.
@@ -189,12 +202,12 @@ mod tests {
     #[test]
     fn the_page_refers_to_the_hashed_folder() {
         let needs = Needs::from([("player".into(), vec!["a.wasm".into()])]);
-        let html = page(&source().unwrap(), "0f", &needs).unwrap();
+        let html = page(&source().unwrap(), "0f", &needs, &Value::Null).unwrap();
         assert!(html.contains(r#""needs":{"player":["a.wasm"]}"#));
         assert!(html.contains(r#""parts":"./0f/""#));
         assert!(html.contains("<style>") && !html.contains("stylesheet"));
         assert!(!html.contains("data-trunk"));
-        assert!(page("<head></head>", "0f", &needs).is_err());
+        assert!(page("<head></head>", "0f", &needs, &Value::Null).is_err());
     }
 
     #[test]

@@ -41,7 +41,14 @@ pub(crate) fn post_build() -> Result<()> {
     let html = fs::read_to_string(&page)?;
     fs::write(
         page,
-        boot::inline(&html, Source::Site { parts: "./", needs })?,
+        boot::inline(
+            &html,
+            Source::Site {
+                parts: "./",
+                needs,
+                lessons: &serde_json::Value::Null,
+            },
+        )?,
     )?;
     lab::build_if_possible(folder)?;
     site::save(&words::catalogues()?, folder)

@@ -291,6 +291,26 @@ impl Action {
         matches!(self, Self::Change(Change::Study(_)))
     }
 
+    /// Whether it opens an instructor's own lessons from a link or from files.
+    #[must_use]
+    pub const fn imports_lessons(&self) -> bool {
+        use CourseAction::{OpenFiles, OpenLink};
+        matches!(
+            self,
+            Self::Change(Change::Study(OpenLink(_) | OpenFiles(_)))
+        )
+    }
+
+    /// Whether it opens the lesson editor.
+    #[must_use]
+    pub const fn edits_lessons(&self) -> bool {
+        use CourseAction::{Edit, EditCopy, EditOwn};
+        matches!(
+            self,
+            Self::Change(Change::Study(Edit(_) | EditCopy(_) | EditOwn(_)))
+        )
+    }
+
     /// Whether a page may do this: a read-only (`locked`) one changes no run.
     #[must_use]
     pub const fn is_allowed(&self, locked: bool) -> bool {

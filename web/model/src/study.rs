@@ -30,7 +30,7 @@ pub struct Study {
     pub address: Rc<str>,
     /// Whether the step asks the learner to predict the run's outcome.
     pub predicts: bool,
-    /// The lessons.
+    /// The lessons. Of the built-in ones, only those that were opened have their text and runs.
     pub curriculum: Shared<Curriculum>,
     /// The instructor's own lessons; `None` for the built-in course.
     pub own: Option<Rc<OwnLessons>>,
@@ -124,6 +124,21 @@ pub struct OwnLessons {
     pub path: Option<String>,
 }
 
+/// An instructor's own lessons after parsing, and the page to open.
+#[derive(Debug)]
+pub struct ParsedLessons {
+    /// Their files.
+    pub own: Rc<OwnLessons>,
+    /// What the files contain.
+    pub curriculum: Curriculum,
+    /// A lesson by identifier or number; empty for the list, or for the only one.
+    pub lesson: String,
+    /// A step by its number; 0 for the beginning.
+    pub step: usize,
+    /// The link that led to them. If it was pasted, it differs from the window's address.
+    pub link: Option<Rc<str>>,
+}
+
 /// A file that was dropped on the page, or chosen in the file picker.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct DroppedFile {
@@ -184,11 +199,14 @@ pub enum CourseAction {
     Open(CoursePage),
     /// Opens a built-in chapter by name or number, and a step by its number (0 for the beginning).
     Find(Rc<str>, usize),
-    /// Opens an instructor's own lessons: a lesson by identifier or number (empty for the list, or
-    /// for the only one), and a step by its number (0 for the beginning).
-    Load(Rc<OwnLessons>, Rc<str>, usize),
+    /// Opens an instructor's own lessons.
+    Load(Shared<ParsedLessons>),
     /// Opens the lesson editor: on these files, or else on the saved draft or the template.
     Edit(Option<Rc<Bundle>>),
+    /// Opens the lesson editor on a copy of the built-in chapter with this identifier.
+    EditCopy(Rc<str>),
+    /// Opens the lesson editor on an instructor's own lessons, with the images beside their files.
+    EditOwn(Rc<OwnLessons>),
     /// Opens the lessons that an address contains (`#l=`) or names (`?lesson=`).
     OpenLink(Rc<str>),
     /// Opens the lesson or course among these files.

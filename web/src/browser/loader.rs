@@ -52,7 +52,11 @@ pub(crate) fn home() -> Option<String> {
     text("home")
 }
 
-fn text(property: &str) -> Option<String> {
-    let loader = Reflect::get(&js_sys::global(), &"quorumscope".into()).ok()?;
-    Reflect::get(&loader, &property.into()).ok()?.as_string()
+fn text(name: &str) -> Option<String> {
+    property(name).as_string()
+}
+
+pub(super) fn property(name: &str) -> JsValue {
+    let loader = Reflect::get(&js_sys::global(), &"quorumscope".into()).unwrap_or_default();
+    Reflect::get(&loader, &name.into()).unwrap_or_default()
 }

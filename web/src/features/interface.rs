@@ -3,6 +3,7 @@
 use crate::browser::theme::Theme;
 use crate::widgets::PageContext;
 use quorumscope_model::state::{Controller, State};
+use quorumscope_model::study::Study;
 use quorumscope_model::ui::{Panel, SweepRequest};
 use std::rc::Rc;
 use yew::Html;
@@ -77,4 +78,14 @@ pub(crate) enum Inset<'a> {
     Formula(&'a str, bool),
     /// The chart of a parameter sweep.
     Plot(&'a Rc<SweepRequest>),
+    /// The controls that make a hand-out of the open page's lessons.
+    Handout(Handout, &'a Study),
+}
+
+/// What can be made of lessons for a class.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Handout {
+    Worksheet,
+    RevisionSheet,
+    AssignmentLink,
 }

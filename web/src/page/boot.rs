@@ -1,6 +1,7 @@
 //! Start-up: the run plays on the static page until the player has loaded and takes over.
 
 use super::startup;
+use crate::browser::chapters;
 use crate::browser::language;
 use crate::browser::ring_painter::RingPainter;
 use crate::browser::theme::{self, Theme};
@@ -51,9 +52,14 @@ pub fn start() {
         startup::apply_layout_classes(&startup.options);
         theme::set_projector_mode(startup.options.projector);
 
+        show_status(match startup.options.lesson {
+            Some(_) => t!("The controls are loading…"),
+            None => t!("The run is playing; the controls are loading…"),
+        });
         let playback = Rc::new(EarlyPlayback::new(startup));
-        show_status(t!("The run is playing; the controls are loading…"));
-        playback.play();
+        if !chapters::is_run_withheld() {
+            playback.play();
+        }
         if !translated {
             window::report_load_failure(CATALOGUE_FAILED);
         }
@@ -107,6 +113,7 @@ impl EarlyPlayback {
             for id in self.prerequisites {
                 loader::load(*id).await;
             }
+            chapters::fetch_addressed().await;
             self.next.take();
             window::translate_update_offer();
             if let Some(run) = self.run.take() {

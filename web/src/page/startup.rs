@@ -2,6 +2,7 @@
 //!
 //! The URL parser is loaded lazily, because a URL without parameters does not need it.
 
+use crate::browser::chapters;
 use crate::browser::environment::Window;
 use crate::browser::parts;
 use crate::browser::sandbox;
@@ -75,7 +76,13 @@ pub(super) async fn of_address() -> Startup {
         return Startup::of(Options::default(), Ok(RequestedRun::default()), &Window);
     }
     match load_and_read(&address).await {
-        Some((options, requested)) => Startup::of(options, requested, &Window),
+        Some((mut options, mut requested)) => {
+            if let Some(run) = run_of_step().await {
+                // Playing on would give the answer away.
+                (options.autoplay, options.t, requested) = (None, None, Ok(run));
+            }
+            Startup::of(options, requested, &Window)
+        }
         None => {
             let missing = match window::is_offline() {
                 true => {
@@ -91,6 +98,11 @@ pub(super) async fn of_address() -> Startup {
             }
         }
     }
+}
+
+/// The run of the built-in step that the address names.
+async fn run_of_step() -> Option<RequestedRun> {
+    load_and_read(&chapters::early_run()?).await?.1.ok()
 }
 
 /// Sets the root element's classes that hide or show parts of the page.

@@ -79,7 +79,7 @@ impl Loading {
             self.failed.push(id);
             if state.withdraw(needs) {
                 state.notice = Some(match id {
-                    Id::Lesson => load_error(t!(
+                    Id::Lesson | Id::Importing => load_error(t!(
                         "The course could not be loaded. The run below is unchanged."
                     )),
                     _ => load_failure(),

@@ -1,9 +1,7 @@
 //! What the lesson panel and the lesson editor share: prose, worksheets and links to hand out.
 
 pub(crate) mod assignment;
-pub(crate) mod buttons;
 pub(crate) mod copyable;
 pub(crate) mod formula;
-pub(crate) mod package;
 pub(crate) mod prose;
 pub(crate) mod sheet;

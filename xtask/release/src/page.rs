@@ -18,7 +18,7 @@ pub(crate) fn build() -> Result<()> {
     fs::create_dir_all(&parts)?;
     let built = module::page(Variant::Split, Profile::Release)?;
     println!("splitting the page into parts, and packing them");
-    let (needs, catalogues) = rayon::join(
+    let (needs, others) = rayon::join(
         || split::split(&built.page, &parts),
         || {
             module::bind(
@@ -29,11 +29,12 @@ pub(crate) fn build() -> Result<()> {
                 Profile::Release,
             )?;
             lab::build(&parts)?;
-            words::catalogues()
+            site::save(&words::catalogues()?, &parts)?;
+            project::write_chapters(&parts)
         },
     );
     let needs = needs?;
-    site::save(&catalogues?, &parts)?;
+    others?;
     site::write(&parts, &needs, &visits::precached(&needs), &project::dist())?;
     visits::record(&needs)?;
     stamp().record(started)?;

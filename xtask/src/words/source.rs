@@ -75,7 +75,7 @@ const DISPLAY_TYPES: [&str; 5] = ["Role", "Stage", "Words", "Choice", "Verb"];
 pub(super) struct Text {
     pub(super) english: String,
     pub(super) file: String,
-    /// Its catalogue: a system, the course or the glossary; empty for the main one.
+    /// Its catalogue: a system, the course, its chapters or the glossary; empty for the main one.
     pub(super) part: String,
 }
 
@@ -95,13 +95,14 @@ pub(super) fn texts() -> Result<Vec<Text>> {
             false => source_texts(&source, file.starts_with("core")),
         };
         for english in found.map_err(|error| anyhow!("{file}: {error}"))? {
+            let part = part(&file, &source, &english);
             let index = *known.entry(english.clone()).or_insert(texts.len());
             match texts.get_mut(index) {
                 // A text that two catalogues share moves to the main one.
-                Some(text) if text.part != part(&file) => text.part.clear(),
+                Some(text) if text.part != part => text.part.clear(),
                 Some(_) => {}
                 None => texts.push(Text {
-                    part: part(&file),
+                    part,
                     english,
                     file: file.clone(),
                 }),
@@ -111,9 +112,9 @@ pub(super) fn texts() -> Result<Vec<Text>> {
     Ok(texts)
 }
 
-/// The catalogue for a file's texts. Each system's `lib.rs` and `spec.rs` go into the main one, for
-/// the list of systems, and so does all of pBFT, which is always loaded.
-fn part(file: &str) -> String {
+/// The catalogue for a text of a file. Each system's `lib.rs` and `spec.rs` go into the main one,
+/// for the list of systems, and so does all of pBFT, which is always loaded.
+fn part(file: &str, source: &str, english: &str) -> String {
     let system = file
         .strip_prefix("core/systems/")
         .and_then(|file| file.split_once("/src/"));
@@ -122,10 +123,21 @@ fn part(file: &str) -> String {
         Some((system, _)) => system,
         None if file.starts_with("core/course/src/glossary") => "glossary",
         None if file.starts_with("core/course/src/search") => "",
-        None if file.starts_with("core/course/") || file.starts_with("course/") => "course",
+        None if file.starts_with("core/course/") => "course",
+        // The search lists the chapters beside the glossary's terms.
+        None if file.starts_with("course/") && is_title_or_summary(source, english) => "glossary",
+        None if file.starts_with("course/") => "chapters",
         None => "",
     }
     .into()
+}
+
+fn is_title_or_summary(lesson: &str, english: &str) -> bool {
+    let front_matter = lesson.lines().skip(1).take_while(|line| *line != "---");
+    let mut fields = front_matter.filter_map(|line| line.split_once(": "));
+    fields.any(|(key, value)| {
+        matches!(key, "title" | "summary") && value.trim_matches('"') == english
+    })
 }
 
 /// Collects the source files below a folder, except tests.

@@ -86,6 +86,8 @@ impl State {
             return;
         };
         self.lesson.is_awaited = true;
+        // If the lesson does not arrive, a reload must ask for it again.
+        self.address.held = Some((Rc::clone(&self.track.scenario), None));
         match self.options.custom_lesson {
             true => self.follow_lesson_address(),
             false => self.delegate(Change::Study(CourseAction::Find(chapter.into(), step)).into()),

@@ -3,7 +3,7 @@
 use quorumscope_core::course::assignment::{ID, KEYWORD, Learner, MAX_KEYWORD, NAME, lacks_seed};
 use quorumscope_core::course::curriculum::Curriculum;
 use quorumscope_core::course::lesson::{Lesson, Step};
-use quorumscope_core::course::library;
+use quorumscope_core::course::prebuilt;
 use quorumscope_core::course::progress::Progress;
 use quorumscope_core::course::xapi::Reporter;
 use quorumscope_core::export::link::query_of;
@@ -140,13 +140,7 @@ pub fn outdated_goals(progress: &Progress, curriculum: &Curriculum) -> Vec<Rc<St
     let names = progress.steps.iter().map(|(name, _)| name);
     names
         .filter(|name| lacks_seed(progress, name))
-        .filter_map(|name| {
-            curriculum
-                .step(name)
-                .cloned()
-                .or_else(|| library::step(name))
-        })
-        .filter(|step| step.has_personal_seed())
+        .filter_map(|name| prebuilt::personal_step(curriculum, name).cloned())
         .collect()
 }
 
@@ -173,7 +167,7 @@ pub fn foreign_lessons(progress: &Progress, curriculum: &Curriculum) -> Option<S
     lessons.dedup();
     let mut known = curriculum.lessons.iter();
     let is_known = known.any(|entry| lessons.contains(&&*entry.lesson.id))
-        || curriculum.is_built_in && lessons.iter().any(|id| library::source(id).is_some());
+        || curriculum.is_built_in && lessons.iter().any(|id| prebuilt::is_lesson(id));
     (!is_known && !lessons.is_empty()).then(|| lessons.join(", "))
 }
 
@@ -242,6 +236,7 @@ impl Work {
 mod tests {
     use super::*;
     use quorumscope_core::course::curriculum::Bundle;
+    use quorumscope_core::course::library;
 
     #[test]
     fn a_restored_code_adds_answers_and_replaces_none() {

@@ -1,11 +1,11 @@
 //! The lesson editor's Files tab: buttons that start a new draft, the draft's files, and earlier
 //! drafts.
 
+use super::controller::copy_of;
 use super::store::MAX_EARLIER;
 use super::{LessonEditor, Message};
 use crate::browser::site;
 use crate::browser::tasks;
-use crate::widgets::lesson::buttons::copy_of;
 use js_sys::Uint8Array;
 use quorumscope_core::course::curriculum::{Bundle, Entry};
 use quorumscope_core::course::lesson::MAX_BYTES;

@@ -4,11 +4,12 @@ mod paper;
 
 mod scorm;
 
+use super::package;
 use crate::browser::lms::manifest;
 use crate::browser::{download, js, site, tasks, window};
 use crate::widgets::PageContext;
+use crate::widgets::lesson::assignment;
 use crate::widgets::lesson::copyable::Copyable;
-use crate::widgets::lesson::{assignment, package};
 use quorumscope_core::course::curriculum::{Bundle, Curriculum};
 use quorumscope_core::export::escape;
 use quorumscope_core::{t, text};

@@ -3,9 +3,11 @@
 //! The draft is saved on every change, so the dialog can be closed at any time to set up a run.
 
 mod checking;
+mod controller;
 mod files;
 mod frame;
 mod handout;
+mod package;
 mod parsed;
 mod preview;
 mod reference;
@@ -25,7 +27,8 @@ use quorumscope_core::t;
 use quorumscope_model::action::{Change, Navigation, UiAction};
 use quorumscope_model::edit::lesson_draft::{Added, LessonDraft, is_image};
 use quorumscope_model::edit::lesson_text::{self, Capture, Outline, Section, StepKind, TextEdit};
-use quorumscope_model::study::CourseAction;
+use quorumscope_model::state::Controller;
+use quorumscope_model::study::{CourseAction, ParsedLessons, Shared};
 use quorumscope_model::ui::{BottomPanel, Dialog};
 use quorumscope_model::view::View;
 use store::Store;
@@ -35,6 +38,10 @@ use yew::prelude::*;
 pub(super) struct Entry;
 
 impl Feature for Entry {
+    fn controller(&self) -> Option<&'static dyn Controller> {
+        Some(&controller::Opener)
+    }
+
     fn view(&self, slot: Slot, context: &PageContext) -> Option<Html> {
         (slot == Slot::Dialogs).then(|| html! { <OnDemand ..context.clone() /> })
     }
@@ -527,17 +534,26 @@ impl LessonEditor {
     /// Opens the draft in the player, at the step of the caret; or else shows its error.
     fn try_out(&mut self, ctx: &Context<Self>) {
         self.parse_if_pending(ctx.link());
-        if let Err(error) = self.parsed.course.clone() {
-            self.go_to(error.file, error.position, ctx.link());
-            return self.show_error(t!("Correct the error first."));
-        }
+        let curriculum = match self.parsed.course.clone() {
+            Ok(course) => (*course).clone(),
+            Err(error) => {
+                self.go_to(error.file, error.position, ctx.link());
+                return self.show_error(t!("Correct the error first."));
+            }
+        };
         let lesson = self.parsed.lesson().map_or("", |lesson| &lesson.id);
         let step = match self.section {
             Section::Step(index) if !lesson.is_empty() => index + 1,
             _ => 0,
         };
         self.tried = Some(self.parsed.own.bundle.clone());
-        let load = CourseAction::Load(self.parsed.own.clone(), lesson.into(), step);
+        let load = CourseAction::Load(Shared::new(ParsedLessons {
+            own: self.parsed.own.clone(),
+            curriculum,
+            lesson: lesson.into(),
+            step,
+            link: None,
+        }));
         ctx.props().act.emit(UiAction::ShowDialog(None).into());
         ctx.props().act.emit(Change::Study(load).into());
     }

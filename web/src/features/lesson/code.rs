@@ -1,8 +1,8 @@
 //! The result code, with which a learner hands in their progress or takes it to another device.
 
+use super::statements::Statements;
 use super::{learn, open};
 use crate::browser::lms::Package;
-use crate::browser::window;
 use crate::widgets::PageContext;
 use crate::widgets::dialog::copy_callback;
 use quorumscope_core::course::assignment::Learner;
@@ -12,7 +12,6 @@ use quorumscope_core::course::progress::Progress;
 use quorumscope_core::t;
 use quorumscope_model::action::Change;
 use quorumscope_model::study::{CourseAction, CoursePage, Study, work};
-use serde_json::Value;
 use std::rc::Rc;
 use web_sys::{HtmlInputElement, HtmlTextAreaElement};
 use yew::prelude::*;
@@ -25,11 +24,11 @@ pub(super) struct CodeProps {
     pub(super) open: bool,
 }
 
-/// The result code and its downloads.
+/// The result code, and what it leaves out.
 struct ResultExport {
     code: String,
-    /// The code and the xAPI statements as `data:` URLs.
-    files: [String; 2],
+    /// The progress that the code holds.
+    counted: Rc<Progress>,
     /// The goal steps omitted from the code, because their saved solutions are outdated.
     outdated: Vec<Rc<Step>>,
 }
@@ -42,20 +41,9 @@ impl ResultExport {
             counted.steps.remove(&step.name);
         }
         let code = format!("{TEXT_MARK}{}", encode_with_answers(&counted));
-        let (home, lessons) = (window::home(), study.curriculum.lessons.iter());
-        let steps = lessons.flat_map(|it| (0..it.lesson.steps.len()).map(move |step| (it, step)));
-        let journal = &study.ownership.journal;
-        let statements: Value = steps
-            .filter_map(|(it, step)| journal.statement(&counted, &it.lesson, step, home.as_deref()))
-            .collect();
-        let url = |kind, text: &str| format!("data:{kind},{}", js_sys::encode_uri_component(text));
-        let files = [
-            url("text/plain", &format!("{code}\n")),
-            url("application/json", &statements.to_string()),
-        ];
         Self {
             code,
-            files,
+            counted: Rc::new(counted),
             outdated,
         }
     }
@@ -102,7 +90,10 @@ pub(super) fn Code(props: &CodeProps) -> Html {
         return Html::default();
     };
     let (nothing, again) = (study.progress.steps.is_empty(), export.outdated.len());
-    let [code_file, statements] = export.files.clone();
+    let code_file = format!(
+        "data:text/plain,{}%0A",
+        js_sys::encode_uri_component(&export.code)
+    );
     html! {
         <details class="code" open={props.open}>
             <summary>
@@ -123,7 +114,7 @@ pub(super) fn Code(props: &CodeProps) -> Html {
                 <label>{ t!("Your result code") }<textarea ref={field.clone()} readonly=true rows="3" value={export.code.clone()} /></label>
                 <button type="button" class="button" onclick={copy_callback(t!("Result code"), &field, &status)}>{ t!("Copy it") }</button>
                 <a class="button" download={file_name(&study.progress)} href={code_file}>{ t!("Save it as a file") }</a>
-                <a class="button" download="xapi.json" href={statements}>{ t!("Save as xAPI statements") }</a>
+                <Statements curriculum={study.curriculum.clone()} progress={Rc::clone(&export.counted)} ownership={study.ownership.clone()} />
                 <p role="status">{ (*status).clone() }</p>
                 <p class="hint">{ t!("It contains your answers, also those in your own words, and the runs that reached their goals, so a teacher can replay \
                     them. It proves that these runs reach the goals, but not who made them.") }</p>

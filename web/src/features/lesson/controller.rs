@@ -2,29 +2,25 @@
 
 use super::{ownership, records, storage};
 use crate::browser::lms::Package;
-use crate::browser::{language, window};
+use crate::browser::{app, chapters, tasks, window};
 use quorumscope_model::action::{Action, Change, UiAction};
 use quorumscope_model::state::{Controller, Signal, State};
 use std::ops::{Deref, DerefMut};
 
 use quorumscope_core::course::curriculum::Curriculum;
-use quorumscope_core::course::lesson::Task;
-use quorumscope_core::course::{labs, library};
-use quorumscope_core::t;
+use quorumscope_core::course::lesson::{Lesson, Task};
+use quorumscope_core::course::prebuilt;
 use quorumscope_model::study::work::Assignment;
 use quorumscope_model::study::{
-    Answer, CourseAction, CoursePage, OwnLessons, Phase, Shared, StepRuns, Study,
+    Answer, CourseAction, CoursePage, ParsedLessons, Phase, Shared, StepRuns, Study,
 };
-use quorumscope_model::ui::{Dialog, Notice, Panel};
-use std::cell::RefCell;
+use quorumscope_model::ui::{Notice, Panel};
+use std::cell::Cell;
 use std::rc::Rc;
 
 thread_local! {
-    /// The built-in course, and the language that it was parsed in.
-    static BUILT_IN: RefCell<Option<(String, Shared<Curriculum>)>> = const { RefCell::new(None) };
-    /// The URL of the lessons that are about to open. If it was pasted, it differs from the
-    /// window's.
-    pub(super) static FOLLOWED_URL: RefCell<Option<Rc<str>>> = const { RefCell::new(None) };
+    /// Counts the requests for a page, so that a slow download does not undo a later one.
+    static REQUESTS: Cell<u32> = const { Cell::new(0) };
 }
 
 pub(super) struct Lessons;
@@ -34,8 +30,7 @@ impl Controller for Lessons {
         let Action::Change(Change::Study(action)) = action else {
             return false;
         };
-        Course(state).apply(action);
-        true
+        Course(state).apply(action)
     }
 
     fn on(&self, state: &mut State, signal: Signal<'_>) {
@@ -65,13 +60,47 @@ impl DerefMut for Course<'_> {
     }
 }
 
-fn built_in() -> Shared<Curriculum> {
-    let language = language::current();
-    BUILT_IN.with_borrow_mut(|cached| {
-        cached.take_if(|(parsed_in, _)| *parsed_in != language);
-        let parse = || (language, Shared::new(library::course()));
-        cached.get_or_insert_with(parse).1.clone()
-    })
+/// Repeats an action once its download has succeeded, or else reports the failure.
+fn retry_after(download: impl Future<Output = bool> + 'static, action: CourseAction) {
+    let request = REQUESTS.get();
+    tasks::spawn(async move {
+        match download.await {
+            _ if request != REQUESTS.get() => {}
+            true => app::send(Change::Study(action)),
+            false => app::send(UiAction::Notify(Some(error(chapters::failure())))),
+        }
+    });
+}
+
+const fn error(text: String) -> Notice {
+    Notice {
+        is_error: true,
+        text,
+        offer_default: false,
+    }
+}
+
+/// Gives the page's lesson its text and runs. If they must be downloaded first, returns false, and
+/// `retry` is carried out after that.
+fn complete_lesson(study: &mut Study, retry: &CourseAction) -> bool {
+    let curriculum = study.curriculum.clone();
+    let entry = study.page.lesson().map(|index| &curriculum.lessons[index]);
+    let Some(entry) = entry.filter(|it| prebuilt::is_outline(it)) else {
+        return true;
+    };
+    let id = entry.lesson.id.clone();
+    let is_open = move |lesson: &Lesson| lesson.id == id;
+    if let Some(whole) = chapters::complete(&curriculum, &is_open) {
+        study.curriculum = Shared::new(whole);
+        return true;
+    }
+    let download = async move {
+        chapters::fetch_lessons(&curriculum, &is_open)
+            .await
+            .is_some()
+    };
+    retry_after(download, retry.clone());
+    false
 }
 
 /// The page that an address names.
@@ -150,7 +179,17 @@ fn page_parameters(study: &Study) -> Vec<String> {
 }
 
 impl Course<'_> {
-    fn apply(&mut self, action: &CourseAction) {
+    /// Returns false if the action is another feature's.
+    fn apply(&mut self, action: &CourseAction) -> bool {
+        if matches!(
+            action,
+            CourseAction::Open(_)
+                | CourseAction::Find(..)
+                | CourseAction::Load(_)
+                | CourseAction::Leave
+        ) {
+            REQUESTS.set(REQUESTS.get() + 1);
+        }
         self.watch_other_tabs();
         if self.merge_other_tabs() {
             self.ask_name_if_needed();
@@ -158,27 +197,22 @@ impl Course<'_> {
         match action {
             CourseAction::Open(page) => {
                 let study = self.ui.study.clone();
-                let study = study.unwrap_or_else(|| self.study_of(built_in(), None));
-                self.open_page(study, *page, action);
+                if let Some(study) = study.or_else(|| self.built_in("", action)) {
+                    self.open_page(study, *page, action);
+                }
             }
             CourseAction::Find(lesson, step) => {
-                let lessons = match labs::contains(lesson) {
-                    true => Shared::new(labs::course()),
-                    false => built_in(),
-                };
-                let study = self.study_of(lessons, None);
-                let page = find_page(&study, lesson, *step);
-                self.open_page(study, page, action);
+                if let Some(study) = self.built_in(lesson, action) {
+                    let page = find_page(&study, lesson, *step);
+                    self.open_page(study, page, action);
+                }
             }
-            CourseAction::Load(custom, lesson, step) => {
-                self.load_lessons(custom, lesson, *step, action);
-            }
-            CourseAction::OpenLink(address) => self.open_lesson_url(address),
-            CourseAction::OpenFiles(files) => self.open_lesson_files(files),
-            CourseAction::Edit(files) => {
-                self.ui.dialogs.lesson_to_edit.clone_from(files);
-                self.dispatch(UiAction::ShowDialog(Some(Dialog::LessonEditor)).into());
-            }
+            CourseAction::Load(parsed) => self.open_own(parsed, action),
+            CourseAction::OpenLink(_)
+            | CourseAction::OpenFiles(_)
+            | CourseAction::Edit(_)
+            | CourseAction::EditCopy(_)
+            | CourseAction::EditOwn(_) => return false,
             CourseAction::Choose(option) => self.answer(Answer::Option(*option)),
             CourseAction::EnterNumber(typed) => self.enter_number(typed),
             CourseAction::Reveal => self.answer(Answer::Ungraded),
@@ -210,6 +244,18 @@ impl Course<'_> {
                 self.ui.side.panel = Panel::Overview;
             }
         }
+        true
+    }
+
+    /// The course, or the labs if `lesson` is one. If the outline must be downloaded first, `retry`
+    /// is carried out after that.
+    fn built_in(&mut self, lesson: &str, retry: &CourseAction) -> Option<Study> {
+        let id = prebuilt::outline_for(lesson);
+        let Some(outline) = chapters::outline(id) else {
+            retry_after(chapters::fetch_outline(id), retry.clone());
+            return None;
+        };
+        Some(self.study_of(Shared::new(outline), None))
     }
 
     /// Creates the `Study` state for a curriculum, with the learner's progress. The caller then
@@ -217,7 +263,7 @@ impl Course<'_> {
     fn study_of(
         &mut self,
         curriculum: Shared<Curriculum>,
-        custom: Option<Rc<OwnLessons>>,
+        custom: Option<&ParsedLessons>,
     ) -> Study {
         let key = storage::key(&curriculum);
         let open = self.ui.study.as_ref();
@@ -227,7 +273,7 @@ impl Course<'_> {
             Some(open) => ((*open.progress).clone(), (*open.ownership).clone()),
             None => records::load_saved(&curriculum),
         };
-        let address = FOLLOWED_URL.with_borrow(Clone::clone);
+        let address = custom.and_then(|it| it.link.clone());
         let address = address.unwrap_or_else(|| window::address().into());
         ownership.assignment = Assignment::of(&address).unwrap_or_else(|error| {
             self.show_error(error);
@@ -240,7 +286,7 @@ impl Course<'_> {
             address: "".into(),
             predicts: false,
             curriculum,
-            own: custom,
+            own: custom.map(|it| Rc::clone(&it.own)),
             asks_name: ownership.suspended.is_none()
                 && ownership::needs_name(&progress, &ownership),
             progress: Rc::new(progress),
@@ -251,27 +297,20 @@ impl Course<'_> {
         study
     }
 
-    fn load_lessons(
-        &mut self,
-        custom: &Rc<OwnLessons>,
-        lesson: &str,
-        step: usize,
-        retry: &CourseAction,
-    ) {
-        match custom.bundle.open() {
-            Ok(curriculum) => {
-                self.notice = None;
-                let study = self.study_of(Shared::new(curriculum), Some(Rc::clone(custom)));
-                let page = find_page(&study, lesson, step);
-                self.open_page(study, page, retry);
-            }
-            Err(error) => self.show_error(t!("This lesson cannot be opened: {error}.", error)),
-        }
+    fn open_own(&mut self, parsed: &ParsedLessons, retry: &CourseAction) {
+        self.notice = None;
+        let study = self.study_of(Shared::new(parsed.curriculum.clone()), Some(parsed));
+        let page = find_page(&study, &parsed.lesson, parsed.step);
+        self.open_page(study, page, retry);
     }
 
-    /// Opens a page. If a system must be loaded first, `retry` is carried out after that.
+    /// Opens a page. If its lesson or a system must be loaded first, `retry` is carried out after
+    /// that.
     pub(super) fn open_page(&mut self, mut study: Study, page: CoursePage, retry: &CourseAction) {
         study.page = nearest_page(&study, page);
+        if !complete_lesson(&mut study, retry) {
+            return;
+        }
         // Load the step's system before showing the name form, so that the step then starts at
         // once.
         let asks_name = std::mem::take(&mut study.asks_name);
@@ -280,7 +319,7 @@ impl Course<'_> {
         if let Some(absent) = scenarios.as_ref().err().and_then(|it| it.problem.absent) {
             return self.load_then(absent, Change::Study(retry.clone()).into());
         }
-        FOLLOWED_URL.set(None);
+        self.notice.take_if(|it| it.text == chapters::failure());
         study.asks_name = asks_name;
         let step = step.filter(|_| !asks_name);
         let lesson = study.page.lesson();
@@ -304,10 +343,6 @@ impl Course<'_> {
     }
 
     pub(super) fn show_error(&mut self, text: String) {
-        self.notice = Some(Notice {
-            is_error: true,
-            text,
-            offer_default: false,
-        });
+        self.notice = Some(error(text));
     }
 }

@@ -1,13 +1,13 @@
 //! A course's contents page: its parts and lessons, the learner's progress, and submitting the
 //! results.
 
+use super::buttons;
+use super::handout::handout;
 use super::heading::Heading;
 use super::{code, learn, open};
+use crate::features::Handout;
 use crate::widgets::PageContext;
-use crate::widgets::lesson::assignment::AssignmentLink;
-use crate::widgets::lesson::buttons;
 use crate::widgets::lesson::prose::{Images, prose};
-use crate::widgets::lesson::sheet::RevisionSheet;
 use quorumscope_core::course::lesson::Figures;
 use quorumscope_core::t;
 use quorumscope_model::action::UiAction;
@@ -42,12 +42,12 @@ pub(super) fn map(context: &PageContext, study: &Study) -> Html {
             </p>
             <code::Code context={context.clone()} />
             { for parts.map(part) }
-            <RevisionSheet curriculum={course.clone()} own={study.own.clone()} />
+            { handout(study, Handout::RevisionSheet) }
             if !study.has_keyword() {
                 <details class="teacher">
                     <summary>{ t!("For instructors") }</summary>
                     { prose(&course.instructor_notes, &figures, &images) }
-                    <AssignmentLink own={study.own.clone()} chapter={study.is_labs().then(|| course.id.clone())} />
+                    { handout(study, Handout::AssignmentLink) }
                 </details>
             }
             { tools(context) }

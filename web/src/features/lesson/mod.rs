@@ -1,12 +1,13 @@
 //! The course panel: the list of lessons, or one page of a lesson.
 
+mod buttons;
 mod code;
 mod controller;
 mod exhibits;
+mod handout;
 mod heading;
 mod identity;
 mod map;
-mod opening;
 mod ownership;
 mod pages;
 mod plot;
@@ -14,6 +15,7 @@ mod poll;
 mod question;
 mod records;
 mod reply;
+mod statements;
 mod step;
 mod storage;
 mod unsaved;

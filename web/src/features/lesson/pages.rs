@@ -1,15 +1,14 @@
 //! The first and last pages of a lesson: its introduction, and its key points with the hand-in.
 
+use super::buttons;
 use super::code::Code;
+use super::handout::handout;
 use super::{Page, learn, map, open};
-use crate::widgets::lesson::assignment::AssignmentLink;
-use crate::widgets::lesson::buttons;
+use crate::features::Handout;
 use crate::widgets::lesson::prose::step_title;
-use crate::widgets::lesson::sheet::Sheet;
 use quorumscope_core::course::lesson::Task;
 use quorumscope_core::t;
 use quorumscope_model::study::{CourseAction, CoursePage};
-use std::rc::Rc;
 use yew::prelude::*;
 
 /// The text before the first step.
@@ -53,10 +52,10 @@ pub(super) fn recap(page: &Page<'_>) -> Html {
                     <summary>{ t!("For instructors") }</summary>
                     { page.text(&lesson.instructor_notes) }
                     <p class="hint" hidden={topics.is_empty()}>{ t!("Topics:") }{ " " }{ topics.clone() }</p>
-                    <Sheet lesson={Rc::clone(lesson)} images={page.images.clone()} />
+                    { handout(study, Handout::Worksheet) }
                     <p>{ edit }</p>
                     <p class="hint">{ t!("In projector mode, each question takes a show of hands before and after discussion.") }</p>
-                    <AssignmentLink own={study.own.clone()} chapter={(!study.is_single()).then(|| lesson.id.clone())} />
+                    { handout(study, Handout::AssignmentLink) }
                 </details>
             }
             if study.is_single() { { map::tools(context) } }

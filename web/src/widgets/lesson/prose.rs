@@ -4,7 +4,7 @@ use super::formula::Formula;
 use crate::widgets::mention;
 use quorumscope_core::course::curriculum::Bundle;
 use quorumscope_core::course::glossary;
-use quorumscope_core::course::lesson::{Figures, Node, Prose, Step, Tag};
+use quorumscope_core::course::lesson::{Figures, Node, Prose, Step, Tag, unbroken};
 use quorumscope_core::t;
 use quorumscope_model::study::OwnLessons;
 use std::rc::Rc;
@@ -155,44 +155,8 @@ impl Renderer<'_> {
     }
 }
 
-/// A text with no-break spaces before units and within sums and products.
-fn unbroken(text: &str) -> String {
-    const UNITS: [&str; 7] = ["ms", "s", "min", "%", "ppm", "MiB", "GiB"];
-    const OPERATORS: [&str; 3] = ["+", "−", "×"];
-    const RELATIONS: [&str; 6] = ["=", "≈", "<", ">", "≤", "≥"];
-    let mut words = text.split(' ');
-    let mut before = words.next().unwrap_or_default();
-    let mut result = before.to_owned();
-    for word in words {
-        let unit = UNITS.contains(&word.trim_end_matches(['.', ',', ';', ':', '?', ')']));
-        let sign = OPERATORS.contains(&word) || RELATIONS.contains(&word);
-        result.push(if unit || sign || OPERATORS.contains(&before) {
-            '\u{a0}'
-        } else {
-            ' '
-        });
-        result.push_str(word);
-        before = word;
-    }
-    result
-}
-
 /// A link to a new tab. The course panel opens one with `data-chapter` in place, if it can.
 fn link(address: &str, content: Html) -> Html {
     let chapter = address.strip_prefix("?chapter=").map(str::to_owned);
     html! { <a href={address.to_owned()} data-chapter={chapter} target="_blank" rel="noopener noreferrer">{ content }</a> }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn a_line_breaks_neither_before_a_unit_nor_within_a_sum() {
-        let text = unbroken("It takes 16 ms, so n ≥ 2f + 1 suffices.");
-        assert_eq!(
-            text.replace('\u{a0}', "~"),
-            "It takes 16~ms, so n~≥ 2f~+~1 suffices."
-        );
-    }
 }

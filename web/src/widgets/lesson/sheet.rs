@@ -1,6 +1,7 @@
 //! Lessons on paper: a worksheet with or without answers, and a curriculum's revision sheet.
 
 use super::prose::{Images, phrase, prose, step_title};
+use crate::browser::chapters;
 use crate::browser::tasks;
 use crate::browser::window;
 use crate::browser::worksheet;
@@ -74,12 +75,16 @@ pub(crate) struct RevisionProps {
 /// A button that prints the definitions and key points of all lessons.
 #[component]
 pub(crate) fn RevisionSheet(props: &RevisionProps) -> Html {
-    let paper = use_state(|| None::<Html>);
+    let (paper, has_failed) = (use_state(|| None::<Html>), use_state(|| false));
     let onclick = {
-        let (props, paper) = (props.clone(), paper.setter());
+        let shared = (props.clone(), paper.setter(), has_failed.setter());
         Callback::from(move |_: MouseEvent| {
-            let (props, paper) = (props.clone(), paper.clone());
+            let (mut props, paper, has_failed) = shared.clone();
             tasks::spawn(async move {
+                let whole = chapters::fetch_lessons(&props.curriculum, &|_| true).await;
+                has_failed.set(whole.is_none());
+                let Some(whole) = whole else { return };
+                props.curriculum = Shared::new(whole);
                 for entry in &props.curriculum.lessons {
                     formula::load_for(&entry.lesson).await;
                 }
@@ -90,6 +95,7 @@ pub(crate) fn RevisionSheet(props: &RevisionProps) -> Html {
     html! {
         <div class="printing">
             <button type="button" class="button" {onclick}>{ t!("Print the revision sheet") }</button>
+            if *has_failed { <span role="alert">{ chapters::failure() }</span> }
             <Printer {paper} />
         </div>
     }

@@ -1,8 +1,8 @@
 //! The files of a SCORM package: a copy of this page, an instructor's lessons, and a manifest.
 
+use super::package::{self, File};
 use crate::browser::lms::manifest::Version;
 use crate::browser::{lms, sandbox, site};
-use crate::widgets::lesson::package::{self, File};
 use quorumscope_core::course::curriculum::{Bundle, Curriculum};
 use quorumscope_core::export::escape;
 use quorumscope_core::systems::Absent;

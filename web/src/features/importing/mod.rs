@@ -1,83 +1,121 @@
 //! Opens an instructor's own lessons: from a link, from files beside the page, or from dropped files.
 
-use super::controller::Course;
-use super::controller::FOLLOWED_URL;
-use crate::browser::app;
-use crate::browser::{offline, parts, site, tasks};
+use crate::browser::{app, chapters, language, offline, parts, site, tasks};
+use crate::features::{Feature, Id, loader};
 use crate::widgets::lesson::formula;
-use quorumscope_core::course::code;
 use quorumscope_core::course::curriculum::{Bundle, Curriculum, MARK, MAX_BUNDLE};
 use quorumscope_core::course::lesson::MAX_BYTES;
+use quorumscope_core::course::{code, prebuilt};
 use quorumscope_core::engine::base::json::clipped;
 use quorumscope_core::export::link::query_of;
 use quorumscope_core::t;
 use quorumscope_model::action::{Action, Change, UiAction};
 use quorumscope_model::address::{self, options::options};
-use quorumscope_model::study::{CourseAction, DroppedFile, OwnLessons};
+use quorumscope_model::state::{Controller, State};
+use quorumscope_model::study::{CourseAction, DroppedFile, OwnLessons, ParsedLessons, Shared};
 use quorumscope_model::ui::Notice;
 use std::rc::Rc;
 use wasm_bindgen_futures::spawn_local;
 
-impl Course<'_> {
-    /// Opens the lessons that a URL embeds or names, at the step that it names, and imports any
-    /// result code (exported progress) in it. A URL with only a result code opens the built-in
-    /// course.
-    pub(super) fn open_lesson_url(&self, address: &Rc<str>) {
-        let address = Rc::clone(address);
-        tasks::spawn(async move {
-            let send = |action| app::send(Change::Study(action));
-            let has_code = address.contains(code::MARK);
-            // The list of lessons and a lesson's last page open without waiting for a system.
-            let (lesson, step) = match has_code {
-                true => (String::new(), usize::MAX),
-                false => options(&query_of(&address)).lesson.unwrap_or_default(),
-            };
-            if has_code && address::lesson_path(&address).is_none() {
-                send(CourseAction::Find(lesson.into(), step));
-                return send(CourseAction::Restore(address));
-            }
-            let (own, course) = match load_from_url(&address).await {
-                Ok(found) => found,
-                Err(text) => return app::send(notice(true, text)),
-            };
-            FOLLOWED_URL.set(Some(Rc::clone(&address)));
-            send(CourseAction::Load(Rc::clone(&own), lesson.into(), step));
-            if has_code {
-                send(CourseAction::Restore(address));
-            }
-            spawn_local(save_for_offline(own, course));
-        });
-    }
+/// The catalogue of the built-in chapters, which a course file may list.
+const CHAPTERS: &str = "-chapters";
 
-    /// Opens the lesson or course among these files, with the lessons and images that it refers to.
-    pub(super) fn open_lesson_files(&self, files: &[DroppedFile]) {
-        let (bundle, course) = match assemble(files) {
-            Ok(found) => found,
-            Err(text) => return app::send(notice(true, text)),
-        };
-        tasks::spawn(async move {
-            // Load the system first: a deferred open would clear the notice below.
-            if let Some(step) = course
-                .lessons
-                .first()
-                .and_then(|it| it.lesson.steps.first())
-            {
-                parts::fetch_for(step).await;
-            }
-            let missing = bundle.missing_images();
-            let own = Rc::new(OwnLessons { bundle, path: None });
-            let load = CourseAction::Load(Rc::clone(&own), "".into(), 0);
-            app::send(Change::Study(load));
-            if !missing.is_empty() {
-                let text = t!(
-                    "These images are missing: {names}. Select them together with the lesson.",
-                    names = clipped(&missing.join(", "))
-                );
-                app::send(notice(false, text));
-            }
-            spawn_local(save_for_offline(own, course));
-        });
+pub(super) struct Entry;
+
+impl Feature for Entry {
+    fn controller(&self) -> Option<&'static dyn Controller> {
+        Some(&Self)
     }
+}
+
+impl Controller for Entry {
+    fn apply(&self, _: &mut State, action: &Action) -> bool {
+        let Action::Change(Change::Study(action)) = action else {
+            return false;
+        };
+        match action {
+            CourseAction::OpenLink(address) => tasks::spawn(open_link(Rc::clone(address))),
+            CourseAction::OpenFiles(files) => tasks::spawn(open_files(Rc::clone(files))),
+            _ => return false,
+        }
+        true
+    }
+}
+
+fn send(action: CourseAction) {
+    app::send(Change::Study(action));
+}
+
+/// Opens the lessons that a URL embeds or names, at the step that it names, and imports any result
+/// code in it. A URL with only a result code opens the built-in course.
+async fn open_link(address: Rc<str>) {
+    let has_code = address.contains(code::MARK);
+    // The list of lessons and a lesson's last page open without waiting for a system.
+    let (lesson, step) = match has_code {
+        true => (String::new(), usize::MAX),
+        false => options(&query_of(&address)).lesson.unwrap_or_default(),
+    };
+    if has_code && address::lesson_path(&address).is_none() {
+        if !chapters::fetch_outline(prebuilt::outline_for(&lesson)).await {
+            return app::send(notice(true, chapters::failure()));
+        }
+        send(CourseAction::Find(lesson.into(), step));
+    } else {
+        match load_from_url(&address).await {
+            Ok((own, curriculum)) => open(ParsedLessons {
+                own,
+                curriculum,
+                lesson,
+                step,
+                link: Some(Rc::clone(&address)),
+            }),
+            Err(text) => return app::send(notice(true, text)),
+        }
+    }
+    if has_code {
+        send(CourseAction::Restore(address));
+    }
+}
+
+/// Opens the lesson or course among these files, with the lessons and images that it refers to.
+async fn open_files(files: Rc<[DroppedFile]>) {
+    language::load(CHAPTERS).await;
+    let (bundle, curriculum) = match assemble(&files) {
+        Ok(found) => found,
+        Err(text) => return app::send(notice(true, text)),
+    };
+    // Load all that it needs first: a deferred open would clear the notice below.
+    loader::load(Id::Lesson).await;
+    if let Some(step) = curriculum
+        .lessons
+        .first()
+        .and_then(|it| it.lesson.steps.first())
+    {
+        parts::fetch_for(step).await;
+    }
+    let missing = bundle.missing_images();
+    open(ParsedLessons {
+        own: Rc::new(OwnLessons { bundle, path: None }),
+        curriculum,
+        lesson: String::new(),
+        step: 0,
+        link: None,
+    });
+    if !missing.is_empty() {
+        let text = t!(
+            "These images are missing: {names}. Select them together with the lesson.",
+            names = clipped(&missing.join(", "))
+        );
+        app::send(notice(false, text));
+    }
+}
+
+fn open(lessons: ParsedLessons) {
+    spawn_local(save_for_offline(
+        Rc::clone(&lessons.own),
+        lessons.curriculum.clone(),
+    ));
+    send(CourseAction::Load(Shared::new(lessons)));
 }
 
 fn notice(is_error: bool, text: String) -> Action {
@@ -111,6 +149,9 @@ async fn load_from_url(address: &str) -> Result<(Rc<OwnLessons>, Curriculum), St
             )
         })?,
     };
+    if bundle.is_course() {
+        language::load(CHAPTERS).await;
+    }
     let course = parse(&bundle)?;
     Ok((Rc::new(OwnLessons { bundle, path }), course))
 }
@@ -161,6 +202,7 @@ async fn save_for_offline(own: Rc<OwnLessons>, course: Curriculum) {
     for entry in &course.lessons {
         formula::load_for(&entry.lesson).await;
     }
+    loader::load(Id::Handouts).await;
     let mut urls = Vec::new();
     if let Some(path) = &own.path {
         let files = own.bundle.files.keys().cloned();

@@ -1,0 +1,77 @@
+// Shows the step of a built-in chapter or lab before the program has loaded. `xtask/course` writes its files.
+
+import { flag, importsLessons, isLesson, list, parameter } from './address.js';
+import { stored } from './appearance.js';
+import { build } from './build.js';
+import { domReady, element, root } from './dom.js';
+
+/** @import { LoadFile } from './start.js' */
+
+/**
+ * A page of a lesson, as `xtask/course/src/preview.rs` writes it.
+ * @typedef {object} Preview
+ * @property {string[]} systems those of its runs, the one on the stage first
+ * @property {string} [html] the side panel
+ * @property {string} [run] the fragment of a link to the run on the stage
+ * @property {boolean} [personal] whether a keyword changes the run's seed
+ */
+
+/** What the address's page needs, for the preloads and for `web/src/browser/chapters.rs`. */
+export const chapter = {
+  /** @type {string[]} The identifiers of its outline and its lesson. */
+  files: [],
+  /** @type {string[]} */
+  systems: [],
+  /** @type {string | undefined} */
+  run: undefined,
+};
+
+/**
+ * Fills in `chapter`, and has the text shown. Never rejects: the program reports what is missing.
+ * @param {LoadFile} loadFile
+ */
+export async function previewChapter(loadFile) {
+  // A read-only page opens no lesson.
+  if (!build.lessons || !isLesson || importsLessons || flag('editable') === false) return;
+  const name = parameter('chapter') ?? '';
+  const outline = ['labs', ...build.lessons.labs].includes(name) ? 'labs' : 'course';
+  const id = build.lessons[outline].find((known, index) => [known, String(index + 1)].includes(name));
+  chapter.files = id ? [outline, id] : [outline];
+  if (!id) return;
+  root.classList.add('otherwise');
+  const page = await loadPreview(loadFile, id).catch(() => undefined);
+  chapter.systems = page?.systems ?? [];
+  // An assignment first asks for the student's name.
+  if (!page || parameter('keyword') !== undefined) return;
+  if (!page.personal || !mayHaveKeyword()) chapter.run = page.run;
+  domReady.then(() => show(page));
+}
+
+/**
+ * @param {LoadFile} loadFile
+ * @param {string} id
+ * @returns {Promise<Preview | undefined>}
+ */
+async function loadPreview(loadFile, id) {
+  const pages = JSON.parse(new TextDecoder().decode(await loadFile(`${root.lang}-${id}.steps.json`)));
+  const step = parameter('step');
+  return step === undefined ? pages[0] ?? pages[1] : pages[Number(step)];
+}
+
+/** Whether the saved progress may belong to an assignment. */
+function mayHaveKeyword() {
+  return /"course":"[^"]/.test(stored('quorumscope.progress.v1') ?? '');
+}
+
+/** @param {Preview} page */
+function show({ html, systems }) {
+  const side = document.querySelector('.coming > .side');
+  if (!side || !html || list('hide').includes('side')) return;
+  if (flag('embed')) root.classList.add('with-lesson', 'with-side');
+  if (flag('projector')) root.classList.add('projector');
+  if (systems[0] === 'own') side.before(element('div', { className: 'lab' }));
+  // The build has escaped the lesson's text.
+  side.innerHTML = html;
+  // A screen reader may skip a busy region.
+  side.ariaBusy = 'false';
+}

@@ -1,0 +1,133 @@
+//! The files of the built-in course, by the identifiers of their outlines and lessons.
+//!
+//! The split page downloads them. Any other build has the library, and makes them when asked.
+
+use super::{language, loader, parts, window};
+use js_sys::{Array, Reflect, Uint8Array};
+use quorumscope_core::course::curriculum::{Curriculum, Entry};
+use quorumscope_core::course::lesson::Lesson;
+use quorumscope_core::course::prebuilt;
+use quorumscope_core::systems::{Absent, LISTED};
+use quorumscope_core::t;
+use std::cell::RefCell;
+use std::rc::Rc;
+use wasm_bindgen::JsValue;
+use wasm_bindgen_futures::JsFuture;
+
+thread_local! {
+    static FILES: RefCell<Vec<(String, Rc<[u8]>)>> = const { RefCell::new(Vec::new()) };
+}
+
+/// A file, unless it must be [fetched](fetch) first.
+fn file(id: &str) -> Option<Rc<[u8]>> {
+    let known = FILES.with_borrow(|all| Some(Rc::clone(&all.iter().find(|it| it.0 == id)?.1)));
+    #[cfg(not(feature = "split"))]
+    let known = known.or_else(|| Some(keep(id, prebuilt::write(id)?)));
+    known
+}
+
+fn keep(id: &str, bytes: Vec<u8>) -> Rc<[u8]> {
+    let bytes = Rc::from(bytes);
+    FILES.with_borrow_mut(|all| all.push((id.into(), Rc::clone(&bytes))));
+    bytes
+}
+
+/// Decodes a file. A damaged one is dropped, so that it is downloaded again.
+fn read<T>(id: &str, decode: impl FnOnce(&[u8]) -> Option<T>) -> Option<T> {
+    let value = decode(&file(id)?);
+    if value.is_none() {
+        FILES.with_borrow_mut(|all| all.retain(|it| it.0 != id));
+    }
+    value
+}
+
+/// An outline, if its file is here.
+pub(crate) fn outline(id: &str) -> Option<Curriculum> {
+    read(id, prebuilt::read_outline)
+}
+
+/// Downloads an outline; false if that fails.
+pub(crate) async fn fetch_outline(id: &str) -> bool {
+    fetch(&[id.into()]).await;
+    outline(id).is_some()
+}
+
+/// Selects lessons by their outlines.
+pub(crate) type Wanted<'a> = &'a dyn Fn(&Lesson) -> bool;
+
+fn is_missing(entry: &Entry, wanted: Wanted<'_>) -> bool {
+    prebuilt::is_outline(entry) && wanted(&entry.lesson)
+}
+
+/// A curriculum with the text and runs of the wanted lessons, if their files are here.
+pub(crate) fn complete(curriculum: &Curriculum, wanted: Wanted<'_>) -> Option<Curriculum> {
+    let mut whole = curriculum.clone();
+    for entry in whole.lessons.iter_mut().filter(|it| is_missing(it, wanted)) {
+        *entry = read(&entry.lesson.id, |file| prebuilt::complete(entry, file))?;
+    }
+    Some(whole)
+}
+
+/// As [`complete`], but downloads the files; `None` if that fails.
+pub(crate) async fn fetch_lessons(
+    curriculum: &Curriculum,
+    wanted: Wanted<'_>,
+) -> Option<Curriculum> {
+    let missing = curriculum
+        .lessons
+        .iter()
+        .filter(|it| is_missing(it, wanted));
+    fetch(&missing.map(|it| it.lesson.id.clone()).collect::<Vec<_>>()).await;
+    complete(curriculum, wanted)
+}
+
+/// What to say when a download has failed.
+pub(crate) fn failure() -> String {
+    window::with_cause(t!(
+        "The lesson could not be loaded. Check the connection, and try again."
+    ))
+}
+
+/// Downloads those of the files that are missing, all at once. A failure leaves its file missing.
+async fn fetch(ids: &[String]) {
+    let language = language::current();
+    let request = |id| JsFuture::from(loader::load_file(&format!("{language}-{id}.lesson")));
+    let missing = ids.iter().filter(|id| file(id).is_none());
+    let requests: Vec<_> = missing.map(|id| (id, request(id))).collect();
+    for (id, response) in requests {
+        if let Ok(bytes) = response.await {
+            keep(id, Uint8Array::new(&bytes).to_vec());
+        }
+    }
+}
+
+/// A field of `chapter` in `web/boot/chapter.js`, which describes the page in the address.
+fn addressed(field: &str) -> JsValue {
+    Reflect::get(&loader::property("chapter"), &field.into()).unwrap_or_default()
+}
+
+fn addressed_list(field: &str) -> Vec<String> {
+    let items = Array::from(&addressed(field));
+    items.iter().filter_map(|it| it.as_string()).collect()
+}
+
+/// The link to the run of the step in the address, if it may be shown before the app.
+pub(crate) fn early_run() -> Option<String> {
+    addressed("run").as_string()
+}
+
+/// Whether the address names a step whose run only the app may show.
+pub(crate) fn is_run_withheld() -> bool {
+    early_run().is_none() && !addressed_list("systems").is_empty()
+}
+
+/// Loads the files and systems of the page in the address, so that the app opens with it.
+pub(crate) async fn fetch_addressed() {
+    fetch(&addressed_list("files")).await;
+    for name in addressed_list("systems") {
+        if let Some(system) = LISTED.iter().find(|it| it.name == name) {
+            // The lesson reports a system that is still missing.
+            parts::fetch(Absent::Whole(system.name)).await;
+        }
+    }
+}

@@ -1,0 +1,44 @@
+//! Opens the lesson editor on the files that an action names.
+
+use super::package::with_images;
+use crate::browser::{app, tasks};
+use quorumscope_core::course::curriculum::Bundle;
+use quorumscope_core::course::library;
+use quorumscope_model::action::{Action, Change, UiAction};
+use quorumscope_model::state::{Controller, State};
+use quorumscope_model::study::{CourseAction, OwnLessons};
+use quorumscope_model::ui::Dialog;
+use std::rc::Rc;
+
+pub(super) struct Opener;
+
+impl Controller for Opener {
+    fn apply(&self, state: &mut State, action: &Action) -> bool {
+        let Action::Change(Change::Study(action)) = action else {
+            return false;
+        };
+        match action {
+            CourseAction::Edit(files) => open(state, files.clone()),
+            CourseAction::EditCopy(chapter) => open(state, copy_of(chapter).map(Rc::new)),
+            CourseAction::EditOwn(own) => tasks::spawn(open_with_images(Rc::clone(own))),
+            _ => return false,
+        }
+        true
+    }
+}
+
+fn open(state: &mut State, files: Option<Rc<Bundle>>) {
+    state.ui.dialogs.lesson_to_edit = files;
+    state.dispatch(UiAction::ShowDialog(Some(Dialog::LessonEditor)).into());
+}
+
+async fn open_with_images(own: Rc<OwnLessons>) {
+    let files = Rc::new(with_images(&own).await);
+    app::send(Change::Study(CourseAction::Edit(Some(files))));
+}
+
+/// A copy of a built-in chapter, to adapt.
+pub(super) fn copy_of(chapter: &str) -> Option<Bundle> {
+    let text = library::copy(chapter)?;
+    Some(Bundle::new(&format!("my-{chapter}.md"), &text))
+}

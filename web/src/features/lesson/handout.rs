@@ -1,0 +1,23 @@
+//! The place of a hand-out's controls, whose code loads on demand.
+
+use crate::browser::window;
+use crate::features::{Handout, Id, Inset, loader};
+use quorumscope_core::t;
+use quorumscope_model::study::Study;
+use yew::prelude::*;
+
+/// The controls of a hand-out of the open page's lessons.
+pub(super) fn handout(study: &Study, kind: Handout) -> Html {
+    loader::inset(Inset::Handout(kind, study)).unwrap_or_else(|| html! { <Loading /> })
+}
+
+#[component]
+fn Loading() -> Html {
+    let text = match loader::use_feature(Id::Handouts) {
+        true => window::with_cause(t!(
+            "Part of the page could not be loaded. You can still play the run."
+        )),
+        false => t!("Loading…").into(),
+    };
+    html! { <p class="hint">{ text }</p> }
+}

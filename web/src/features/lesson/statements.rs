@@ -1,0 +1,69 @@
+//! The download of a learner's answers as xAPI statements.
+
+use crate::browser::{chapters, tasks, window};
+use quorumscope_core::course::curriculum::Curriculum;
+use quorumscope_core::course::lesson::Lesson;
+use quorumscope_core::course::progress::Progress;
+use quorumscope_core::t;
+use quorumscope_model::study::Shared;
+use quorumscope_model::study::work::Ownership;
+use serde_json::Value;
+use std::rc::Rc;
+use yew::prelude::*;
+
+#[derive(Clone, PartialEq, Properties)]
+pub(super) struct Props {
+    pub(super) curriculum: Shared<Curriculum>,
+    pub(super) progress: Rc<Progress>,
+    pub(super) ownership: Shared<Ownership>,
+}
+
+impl Props {
+    fn has_attempted(&self, lesson: &Lesson) -> bool {
+        lesson
+            .steps
+            .iter()
+            .any(|it| self.progress.steps.contains_key(&it.name))
+    }
+
+    /// The statements as a `data:` URL, once the lessons whose questions they quote are here.
+    fn url(&self) -> Option<String> {
+        let curriculum = chapters::complete(&self.curriculum, &|it| self.has_attempted(it))?;
+        let (home, journal) = (window::home(), &self.ownership.journal);
+        let lessons = curriculum.lessons.iter().map(|entry| &entry.lesson);
+        let statements: Value = lessons
+            .flat_map(|it| (0..it.steps.len()).map(move |step| (it, step)))
+            .filter_map(|(it, step)| journal.statement(&self.progress, it, step, home.as_deref()))
+            .collect();
+        let text = js_sys::encode_uri_component(&statements.to_string());
+        Some(format!("data:application/json,{text}"))
+    }
+}
+
+/// The link that saves the statements.
+#[component]
+pub(super) fn Statements(props: &Props) -> Html {
+    let has_failed = use_state(|| false);
+    let (url, setter) = (props.url(), has_failed.setter());
+    use_effect_with(url.is_none().then(|| props.clone()), |incomplete| {
+        if let Some(props) = incomplete.clone() {
+            tasks::spawn(async move {
+                let wanted = |it: &Lesson| props.has_attempted(it);
+                setter.set(
+                    chapters::fetch_lessons(&props.curriculum, &wanted)
+                        .await
+                        .is_none(),
+                );
+            });
+        }
+    });
+    let label = t!("Save as xAPI statements");
+    html! {
+        if let Some(href) = url {
+            <a class="button" download="xapi.json" {href}>{ label }</a>
+        } else {
+            <button type="button" class="button" disabled=true>{ label }</button>
+            if *has_failed { <p class="hint">{ chapters::failure() }</p> }
+        }
+    }
+}
