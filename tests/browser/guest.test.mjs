@@ -1,13 +1,16 @@
 // A frame yields to the page around it: it loads when it is wanted, rests out of sight, and lets the page scroll.
 
 import assert from 'node:assert/strict';
+import { readFile } from 'node:fs/promises';
 import { test } from 'node:test';
 import { theSite } from './chromium.mjs';
 import { accessible, becomes, hasStarted, openHost, openPage, painted } from './harness.mjs';
 import { linkTo } from './scenarios.mjs';
+import { DIST } from './site.mjs';
 
 const { origin, below, pages } = await theSite();
 
+const SPLIT_ONLY = { skip: !(await readFile(`${DIST}/sw.js`, 'utf8')).includes('parts.js') && 'needs the split build' };
 const GAP = '<div style="height: 4000px"></div>';
 const ELEMENT = '<script src="{page}embed.js"></script>';
 /** Collects the frames' messages in `heard`; `call` posts to the first frame and resolves to its result. */
@@ -78,7 +81,7 @@ test('a hidden element has its document before the first call', async () => {
   assert.equal(state.nodes.length, 8);
 });
 
-test('a frame without a height loads, and asks for one', async () => {
+test('a frame that waits for its height loads although it is empty', async () => {
   const host = await openForeign(iframe('autoresize', 'style="height: 0; border: 0"'));
   await becomes(() => loads(host.frames()[1]), true);
 });
@@ -95,6 +98,20 @@ test('the loader announces what the program does', async () => {
   assert.deepEqual(...announced);
 });
 
+test('a frame preloads only its system and what it shows, each once', SPLIT_ONLY, async () => {
+  const host = await openForeign(iframe('preset=election-bully&view=ring,story'));
+  const frame = host.frames()[1];
+  await hasStarted(frame);
+  const urls = await frame.locator('link[rel=preload]').evaluateAll((links) => links.map(({ href }) => href));
+  const parts = urls.flatMap((url) => /split_(\w+)/.exec(url)?.[1] ?? []);
+  const wanted = ['reading', 'whole_election', 'player', 'links', 'captions', 'host', 'events'];
+  // The program may ask for a part before its turn has come.
+  assert.deepEqual(parts, wanted.filter((part) => parts.includes(part)));
+  assert.ok(parts.includes('host') && parts.includes('events'), parts.join());
+  const requests = await frame.evaluate(() => performance.getEntriesByType('resource').map(({ name }) => name));
+  assert.deepEqual(requests, [...new Set(requests)]);
+});
+
 test('other messages, and calls from an origin that is not allowed, load nothing', async () => {
   const host = await openForeign(GAP + iframe('origin=https://course.example') + iframe('n=7'));
   await host.evaluate(() => {
@@ -103,6 +120,60 @@ test('other messages, and calls from an origin that is not allowed, load nothing
   });
   await hears(host, 'ready');
   assert.deepEqual(await Promise.all(host.frames().slice(1).map(loads)), [false, false]);
+});
+
+/** How many animation frames a frame requests during ten of its host. */
+async function framesRequested(host) {
+  return host.evaluate(async () => {
+    const [frame] = Array.from(frames);
+    const request = frame.requestAnimationFrame;
+    let count = 0;
+    frame.requestAnimationFrame = (callback) => {
+      count += 1;
+      return request.call(frame, callback);
+    };
+    for (let n = 0; n < 10; n += 1) await new Promise(requestAnimationFrame);
+    frame.requestAnimationFrame = request;
+    return count;
+  });
+}
+
+test('out of sight a frame rests, and it continues from the same instant', async () => {
+  const host = await openSameOrigin(iframe('autoplay&speed=10') + GAP);
+  await hasStarted(host.frames()[1]);
+  assert.ok(await framesRequested(host) > 0);
+  await scrollTo(host, 2000);
+  await becomes(() => framesRequested(host), 0);
+  const resting = await call(host, 'getState');
+  await painted(host, 10);
+  assert.deepEqual(await call(host, 'getState'), { ...resting, playing: true });
+  // The frame's clock jumps by an hour, and then stands still.
+  await host.frames()[1].evaluate(() => {
+    const request = requestAnimationFrame;
+    globalThis.wall = performance.now() + 3_600_000;
+    globalThis.requestAnimationFrame = (callback) => request(() => callback(globalThis.wall));
+  });
+  await scrollTo(host, 0);
+  await becomes(async () => await framesRequested(host) > 1, true);
+  assert.equal((await call(host, 'getState')).now_ms, resting.now_ms);
+  await host.frames()[1].evaluate(() => { globalThis.wall += 50; });
+  await becomes(async () => (await call(host, 'getState')).now_ms > resting.now_ms, true);
+});
+
+test('out of sight a frame seeks and plays for its host', async () => {
+  const host = await openSameOrigin(GAP + iframe('requests=1&speed=1000'));
+  await hears(host, 'ready');
+  await call(host, 'seek', { ms: 50 });
+  await becomes(async () => (await call(host, 'getState')).now_ms, 50);
+  await call(host, 'play');
+  await becomes(async () => (await call(host, 'getState')).ended, true);
+});
+
+test('a frame that asks for a choice takes neither the focus nor the scroll position', async () => {
+  const host = await openSameOrigin(`<div style="height: 780px"></div>${iframe('n=4&f=1&behaviour=puppet&autoplay&speed=1000')}${GAP}`);
+  await host.frames()[1].locator('.puppet:not([hidden])').waitFor();
+  await hasStarted(host.frames()[1]);
+  assert.deepEqual(await host.evaluate(() => [scrollY, document.activeElement.tagName]), [0, 'BODY']);
 });
 
 test('a frame shows its title until it runs', async () => {
@@ -149,6 +220,7 @@ test('the wheel scrolls the page, and zooms the diagram only with Ctrl or after 
   await host.mouse.click(330, 200);
   await turn(true);
   await host.mouse.move(900, 200);
+  await turn(false);
   await host.mouse.move(300, 200);
   await turn(false);
 });
@@ -158,7 +230,7 @@ test('a finger scrolls the page from every part of a frame', async () => {
   const frame = host.frames()[1];
   await hasStarted(frame);
   const session = await host.context().newCDPSession(host);
-  for (const part of ['.stage canvas', '.spacetime canvas', '.scrub', '.scrub .handle']) {
+  for (const part of ['.stage canvas', '.spacetime canvas', '.scrub']) {
     const before = await host.evaluate(() => scrollY);
     const { x, y, width, height } = await frame.locator(part).first().boundingBox();
     const touch = (type, up) => session.send('Input.dispatchTouchEvent', { type, touchPoints: [{ x: x + width / 2, y: y + height / 2 - up }] });
@@ -169,6 +241,22 @@ test('a finger scrolls the page from every part of a frame', async () => {
     await painted(host, 5);
   }
   assert.equal((await call(host, 'getState')).now_ms, 300);
+});
+
+test('a tap or a sideways finger moves the slider of a frame', async () => {
+  const host = await openForeign(iframe('preset=crashed-primary') + GAP, { touch: true });
+  await hasStarted(host.frames()[1]);
+  const slider = host.frames()[1].locator('.scrub input');
+  const now = async () => (await call(host, 'getState')).now_ms;
+  await slider.tap();
+  const middle = await now();
+  assert.ok(middle > 0);
+  const session = await host.context().newCDPSession(host);
+  const { x, y, width, height } = await slider.boundingBox();
+  for (const [type, part] of [['touchStart', 0.5], ['touchMove', 0.7], ['touchMove', 0.9]]) {
+    await session.send('Input.dispatchTouchEvent', { type, touchPoints: [{ x: x + width * part, y: y + height / 2 }] });
+  }
+  await becomes(async () => await now() > middle * 1.5, true);
 });
 
 test('in a narrow frame the verdict is whole, and the phases keep clear of the legend', async () => {

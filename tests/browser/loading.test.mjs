@@ -121,11 +121,11 @@ for (const [how, interrupt] of [['stalls', () => {}], ['breaks off', (response) 
 
 test('a home page that came in place of a file is not saved', async () => {
   const page = await openControlled('?autoplay=0');
-  const load = () => page.evaluate(() => globalThis.quorumscope.loadFile('es.words').then(() => 'loaded', () => 'failed'));
+  const load = () => page.evaluate(() => globalThis.quorumscope.loadFile('es.words').then((bytes) => bytes.byteLength));
   pages.set(`${below}${FOLDER}/es.words`, homePage);
-  assert.equal(await load(), 'failed');
+  assert.equal(await load(), '<!doctype html>'.length);
   pages.clear();
-  assert.equal(await load(), 'loaded');
+  assert.equal(await load(), (await readFile(`${DIST}/${FOLDER}/es.words`)).length);
 });
 
 test('a browser that cannot parse the loader is told so', async () => {

@@ -33,7 +33,7 @@ export function download(name) {
 /** @param {string} name */
 export async function loadFile(name) {
   const response = await download(name);
-  if (!response.ok || isMissing(response)) throw new Error(`${name} could not be loaded`);
+  if (!response.ok) throw new Error(`${name} could not be loaded`);
   return response.arrayBuffer();
 }
 

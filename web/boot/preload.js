@@ -48,7 +48,7 @@ function shownParts() {
   const parts = ['player', 'links', 'captions'];
   if (isFramed) parts.push('host');
   if (isLesson) parts.push('lesson', 'diagram');
-  if (!flag('embed')) return parts;
+  if (!flag('embed')) return isLesson ? parts : [...parts, 'overview'];
   const views = list('view').filter((view) => !list('hide').includes(view));
   for (const panel of PANELS) {
     const tabs = views.flatMap((view) => panel.get(view) ?? []);

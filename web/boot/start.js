@@ -10,9 +10,9 @@ import { announceReady, handOverHost, holdCalls, isFollowed, watchCalls } from '
 import { isOutdated, showError, showFatal, translateOffer } from './notices.js';
 import { showTitles, waitForClick } from './poster.js';
 import { runTitles, systemParts } from './run.js';
+import { yieldSliders, yieldWheel } from './scrolling.js';
 import { receivedAt, watchForStall } from './stall.js';
 import { isInSight, watchViewport, whenNear } from './viewport.js';
-import { yieldWheel } from './wheel.js';
 
 /** @typedef {(name: string) => Promise<ArrayBuffer>} LoadFile */
 
@@ -50,9 +50,10 @@ export async function start({ run, ...files }) {
     watchForCrashes();
     applyAppearance();
     if (isFramed) {
-      watchViewport(() => dispatchEvent(new Event('QuorumscopeInSight')));
+      watchViewport(() => dispatchEvent(new Event('QuorumscopeSightChanged')));
       watchCalls();
       yieldWheel();
+      yieldSliders();
     }
     if (isFramed || flag('runonclick')) runTitles(files.loadFile).then(showTitles);
     await whenWanted();

@@ -1,6 +1,6 @@
 // Where a frame is, relative to the viewport of the page around it.
 
-import { isFramed } from './address.js';
+import { flag, isFramed } from './address.js';
 import { domReady, element } from './dom.js';
 
 /** Browsers apply this margin only if the frame has the origin of the top page. */
@@ -16,14 +16,14 @@ export const isInSight = () => inSight;
 
 /**
  * Keeps `isInSight` up to date.
- * @param {() => void} onEnter
+ * @param {() => void} onChange
  */
-export async function watchViewport(onEnter) {
+export async function watchViewport(onChange) {
   await domReady;
   document.body.append(cover);
   new IntersectionObserver((entries) => {
     inSight = entries[entries.length - 1].isIntersecting;
-    if (inSight) onEnter();
+    onChange();
   }).observe(cover);
 }
 
@@ -33,6 +33,10 @@ export async function watchViewport(onEnter) {
  */
 export function whenNear() {
   return new Promise((resolve) => {
+    // A frame without a height is never in sight, and its host may wait to be told one.
+    const checkHeight = () => flag('autoresize') && innerHeight === 0 && innerWidth > 0 && resolve();
+    addEventListener('load', checkHeight);
+    addEventListener('resize', checkHeight);
     new IntersectionObserver((entries, observer) => {
       if (!entries.some((entry) => entry.isIntersecting)) return;
       observer.disconnect();

@@ -9,6 +9,7 @@ mod loading;
 mod stage;
 
 use crate::browser::environment::Window;
+use crate::browser::loader::is_suspended;
 use crate::browser::ring_painter::RingPainter;
 use crate::browser::theme::Theme;
 use crate::browser::{app, window};
@@ -46,6 +47,8 @@ enum Message {
     Retry,
     /// Fetches features ahead, if the page is idle.
     FetchAhead,
+    /// The frame has entered or left the viewport.
+    SightChanged,
 }
 
 /// The start-up state, which the app takes once.
@@ -122,7 +125,7 @@ impl Component for App {
             .expect("the root is created once");
         let mut app = Self {
             state: State::new(startup, Rc::new(Window)),
-            browser: Browser::new(),
+            browser: Browser::new(ctx.link().callback(|()| Message::SightChanged)),
             loading: Loading::default(),
             canvas: NodeRef::default(),
             stage: RingPainter::default(),
@@ -139,7 +142,9 @@ impl Component for App {
 
     fn update(&mut self, ctx: &Context<Self>, message: Message) -> bool {
         let shown = self.state.view.version;
+        self.state.playback.set_suspended(is_suspended());
         match message {
+            Message::SightChanged => {}
             Message::Action(action) => self.apply(ctx, action),
             Message::Settled(id) => {
                 if self.loading.settle(id, &mut self.state) {

@@ -3,6 +3,9 @@
 use js_sys::{Promise, Reflect};
 use wasm_bindgen::prelude::{JsValue, wasm_bindgen};
 
+/// The window's event when a frame enters or leaves the viewport.
+pub(crate) const SIGHT_CHANGED: &str = "QuorumscopeSightChanged";
+
 #[wasm_bindgen(js_namespace = quorumscope)]
 extern "C" {
     /// Resolves to the `ArrayBuffer` of one of the build's files.
@@ -36,6 +39,10 @@ extern "C" {
     /// Sets the texts of the offer of a new version.
     #[wasm_bindgen(js_name = translateOffer)]
     pub(crate) fn translate_offer(message: &str, reload: &str, close: &str);
+
+    /// Whether the page is a frame out of sight, for whose run no host page waits.
+    #[wasm_bindgen(js_name = isSuspended)]
+    pub(crate) fn is_suspended() -> bool;
 
     /// Has the host page's early calls repeated as events. True if the loader has posted `ready`.
     #[wasm_bindgen(js_name = handOverHost)]

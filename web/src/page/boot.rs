@@ -3,6 +3,7 @@
 use super::startup;
 use crate::browser::chapters;
 use crate::browser::language;
+use crate::browser::loader::is_suspended;
 use crate::browser::ring_painter::RingPainter;
 use crate::browser::theme::{self, Theme};
 use crate::browser::window::{self, deadline};
@@ -156,6 +157,7 @@ impl EarlyRun {
             awaits_input: awaits,
             ..
         } = &mut self.startup;
+        playback.set_suspended(is_suspended());
         let (elapsed, stop) = (playback.frame(wall), deadline(SLICE_MS));
         let stopped = advance_frame(session, playback, limits, elapsed, &mut || !stop.passed());
         *awaits |= stopped == Some(Stop::AwaitingChoice);

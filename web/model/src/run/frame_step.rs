@@ -75,7 +75,7 @@ pub fn advance_frame(
         session.continue_move(has_time);
         return None;
     }
-    if !playback.playing {
+    if !playback.is_advancing() {
         return None;
     }
     let (now, due) = (session.now(), session.due());

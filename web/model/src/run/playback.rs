@@ -29,6 +29,7 @@ pub struct Playback {
     pub pace: Pace,
     speed: f64,
     rate: f64,
+    is_suspended: bool,
     last_frame: Option<f64>,
     carry: f64,
     interval: Option<EventInterval>,
@@ -51,6 +52,7 @@ impl Default for Playback {
             pace: Pace::Steady,
             speed: 40.0,
             rate: 4.0,
+            is_suspended: false,
             last_frame: None,
             carry: 0.0,
             interval: None,
@@ -114,10 +116,23 @@ impl Playback {
         self.playing && self.fast_forward.is_some()
     }
 
+    /// Stops wall time while nobody sees the run, or lets it go on. This is no pause.
+    pub fn set_suspended(&mut self, is_suspended: bool) {
+        self.is_suspended = is_suspended;
+        if is_suspended {
+            self.last_frame = None;
+        }
+    }
+
+    /// Whether it is playing and not suspended.
+    pub(crate) fn is_advancing(&self) -> bool {
+        self.playing && !self.is_suspended
+    }
+
     /// The capped wall time since the last frame, in milliseconds.
     pub fn frame(&mut self, wall_ms: f64) -> f64 {
         let since = self.last_frame.map_or(0.0, |last| wall_ms - last);
-        self.last_frame = Some(wall_ms);
+        self.last_frame = (!self.is_suspended).then_some(wall_ms);
         since.clamp(0.0, MAX_FRAME_MS)
     }
 

@@ -131,7 +131,7 @@ impl State {
 
     /// Whether to request another animation frame.
     pub fn needs_frame(&self) -> bool {
-        let busy = self.playback.playing || self.track.session.busy();
+        let busy = self.playback.is_advancing() || self.track.session.busy();
         let busy = busy || self.lesson.evaluation.is_some() || self.comparison_lags();
         busy || self.narration.announcer.is_pending() || self.is_stale()
     }

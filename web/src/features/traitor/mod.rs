@@ -1,5 +1,6 @@
 //! The prompt in which the user chooses what a Byzantine node sends to each recipient.
 
+use crate::browser::window;
 use crate::features::{Feature, Slot};
 use crate::widgets::PageContext;
 use crate::widgets::wrapping;
@@ -135,6 +136,11 @@ fn send(props: &PageContext, choices: Vec<&'static str>) -> Callback<()> {
 
 /// Scrolls the prompt into view, and focuses it if no other element has the focus.
 fn scroll_and_focus(element: &HtmlElement) {
+    // Either would scroll the page around a frame, which its visitor may be reading.
+    let is_in_use = window::document().is_some_and(|it| it.has_focus() == Ok(true));
+    if window::parent().is_some() && !is_in_use {
+        return;
+    }
     if is_off_screen(element) {
         element.scroll_into_view_with_bool(false);
     }

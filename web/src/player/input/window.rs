@@ -2,6 +2,7 @@
 
 use super::{click_guard, keys, number_fields, terms};
 use crate::browser::app;
+use crate::browser::loader::SIGHT_CHANGED;
 use crate::browser::theme::{self, Theme};
 use crate::browser::transfer;
 use gloo_events::{EventListener, EventListenerOptions};
@@ -15,7 +16,7 @@ use wasm_bindgen::{JsCast, JsValue};
 use web_sys::{
     Element, Event, HtmlCanvasElement, HtmlElement, MouseEvent, PointerEvent, ResizeObserver,
 };
-use yew::NodeRef;
+use yew::{Callback, NodeRef};
 
 /// The style sheet's media query for the one-column layout.
 const NARROW: &str = "(max-width: 36rem), (max-width: 60rem) and (orientation: portrait)";
@@ -162,6 +163,7 @@ pub(crate) struct Browser {
     _pointers: Option<[EventListener; 4]>,
     _context_menu: Option<EventListener>,
     _address: Option<EventListener>,
+    _sight: Option<EventListener>,
     _click_guard: Option<[EventListener; 2]>,
     _numbers: Option<[EventListener; 2]>,
     _terms: Option<EventListener>,
@@ -173,7 +175,7 @@ pub(crate) struct Browser {
 }
 
 impl Browser {
-    pub(crate) fn new() -> Self {
+    pub(crate) fn new(on_sight: Callback<()>) -> Self {
         let window = web_sys::window();
         let letters = Rc::new(Cell::new(true));
         let clicked = Rc::new(Cell::new(false));
@@ -216,8 +218,8 @@ impl Browser {
         });
         let guard = document.as_ref().map(click_guard::listen);
         let numbers = document.as_ref().map(number_fields::listen);
-        let address = window.map(|window| {
-            EventListener::new(&window, "hashchange", move |_| {
+        let address = window.as_ref().map(|window| {
+            EventListener::new(window, "hashchange", move |_| {
                 app::send(Action::External(External::Address));
             })
         });
@@ -227,6 +229,8 @@ impl Browser {
             _pointers: pointers,
             _context_menu: menu,
             _address: address,
+            _sight: window
+                .map(|it| EventListener::new(&it, SIGHT_CHANGED, move |_| on_sight.emit(()))),
             _click_guard: guard,
             _numbers: numbers,
             _terms: document.as_ref().map(terms::listen),
