@@ -53,6 +53,7 @@ for (const [query, options] of [
   ['?chapter=raft&step=2', {}],
   ['?chapter=17&lang=de', { dark: true }],
   ['?chapter=raft&step=1', { width: 390, height: 844 }],
+  ['?chapter=raft&step=2&lang=es', { width: 390, height: 844, touch: true }],
   ['?chapter=raft&step=2&embed=1', { width: 640, height: 400 }],
   ['?chapter=lab-echo', {}],
 ]) {

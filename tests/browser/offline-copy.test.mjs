@@ -50,6 +50,8 @@ test('one button saves every part, and what was never opened then works offline'
   await page.keyboard.press('Escape');
   await page.getByRole('button', { name: 'Course', exact: true }).click();
   await page.waitForURL(/course/);
+  await visit(page, '?chapter=paxos&step=1&lang=es');
+  await page.locator('#question').waitFor();
   await visit(page, '?protocol=raft&lang=de');
   await hasStarted(page);
   await becomes(() => page.locator('.head .system').innerText(), 'Raft-Konsens');

@@ -13,6 +13,9 @@ import { domReady, element, root } from './dom.js';
  * @property {string[]} systems those of its runs, the one on the stage first
  * @property {string} [html] the side panel
  * @property {string} [run] the fragment of a link to the run on the stage
+ * @property {boolean} [phases] whether the bar above the stage lists phases
+ * @property {string[]} [labels] the captions of two runs side by side
+ * @property {boolean} [before] whether the second run is on the left
  * @property {boolean} [personal] whether a keyword changes the run's seed
  */
 
@@ -24,6 +27,8 @@ export const chapter = {
   systems: [],
   /** @type {string | undefined} */
   run: undefined,
+  /** @type {string[]} The features for which the layout keeps room. */
+  features: [],
 };
 
 /**
@@ -44,6 +49,8 @@ export async function previewChapter(loadFile) {
   // An assignment first asks for the student's name.
   if (!page || parameter('keyword') !== undefined) return;
   if (!page.personal || !mayHaveKeyword()) chapter.run = page.run;
+  if (page.labels) chapter.features.push('compare');
+  if (page.systems[0] === 'own') chapter.features.push('lab');
   domReady.then(() => show(page));
 }
 
@@ -64,14 +71,27 @@ function mayHaveKeyword() {
 }
 
 /** @param {Preview} page */
-function show({ html, systems }) {
+function show({ html, phases, labels, before }) {
   const side = document.querySelector('.coming > .side');
   if (!side || !html || list('hide').includes('side')) return;
   if (flag('embed')) root.classList.add('with-lesson', 'with-side');
   if (flag('projector')) root.classList.add('projector');
-  if (systems[0] === 'own') side.before(element('div', { className: 'lab' }));
+  if (chapter.features.includes('lab')) side.before(element('div', { className: 'lab' }));
+  if (labels) divideStage(labels, before);
+  document.querySelector('.coming .phase-bar')?.classList.toggle('one-row', !phases);
   // The build has escaped the lesson's text.
   side.innerHTML = html;
   // A screen reader may skip a busy region.
   side.ariaBusy = 'false';
+}
+
+/**
+ * @param {string[]} labels
+ * @param {boolean} [before]
+ */
+function divideStage(labels, before) {
+  document.querySelector('.coming .stages')?.append(element('div', { className: before ? 'stage beside before' : 'stage beside' }));
+  document.querySelectorAll('.coming .stage').forEach((stage, index) => {
+    stage.append(element('p', { className: 'run-label', textContent: labels[index] }));
+  });
 }

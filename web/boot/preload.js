@@ -47,7 +47,7 @@ function lessonFiles() {
 function shownParts() {
   const parts = ['player', 'links', 'captions'];
   if (isFramed) parts.push('host');
-  if (isLesson) parts.push('lesson', 'diagram');
+  if (isLesson) parts.push('lesson', 'diagram', ...chapter.features);
   if (!flag('embed')) return isLesson ? parts : [...parts, 'overview'];
   const views = list('view').filter((view) => !list('hide').includes(view));
   for (const panel of PANELS) {

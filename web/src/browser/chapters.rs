@@ -121,6 +121,11 @@ pub(crate) fn is_run_withheld() -> bool {
     early_run().is_none() && !addressed_list("systems").is_empty()
 }
 
+/// Whether the static page keeps room for the feature with this name.
+pub(crate) fn awaits_feature(name: &str) -> bool {
+    addressed_list("features").iter().any(|it| it == name)
+}
+
 /// Loads the files and systems of the page in the address, so that the app opens with it.
 pub(crate) async fn fetch_addressed() {
     fetch(&addressed_list("files")).await;

@@ -114,6 +114,11 @@ impl EarlyPlayback {
             for id in self.prerequisites {
                 loader::load(*id).await;
             }
+            for (name, id) in [("compare", Id::Compare), ("lab", Id::Lab)] {
+                if chapters::awaits_feature(name) {
+                    loader::load(id).await;
+                }
+            }
             chapters::fetch_addressed().await;
             self.next.take();
             window::translate_update_offer();

@@ -5,6 +5,7 @@ use anyhow::Result;
 use quorumscope_core::course::lesson::{Lesson, Step};
 use quorumscope_core::engine::base::time::Time;
 use quorumscope_core::export::link::{self, LinkExtras};
+use quorumscope_core::systems::overview;
 use serde_json::{Value, json};
 
 /// The pages of the lesson with this number, by the parameter `step`. The first is its
@@ -22,12 +23,18 @@ pub(crate) fn pages(lesson: &Lesson, number: usize) -> Result<Value> {
     Ok(Value::Array(pages))
 }
 
-/// The systems of a step, and its first run as the fragment of a link.
+/// The systems of a step, the layout of its stage, and its first run as the fragment of a link.
 fn run(step: &Step) -> Result<Value> {
     let scenarios = step.scenarios()?;
     let mut systems: Vec<_> = scenarios.iter().map(|it| it.spec.name).collect();
     systems.dedup();
     let mut page = json!({ "systems": systems, "personal": step.has_personal_seed() });
+    let has_phases = |name: &&str| !overview(name).phases.is_empty() && step.through.is_none();
+    page["phases"] = systems.first().is_some_and(has_phases).into();
+    if let Some(second) = step.beside().map(|index| &step.runs[index]) {
+        page["labels"] = json!([step.runs[0].label, second.label]);
+        page["before"] = second.before.into();
+    }
     // Only the app can restrict the stage to what one node knows.
     if let Some(first) = scenarios.first().filter(|_| step.through.is_none()) {
         let extras = LinkExtras {

@@ -129,3 +129,14 @@ fn figures_and_personal_variants_wait_for_the_engine() {
     Rc::make_mut(&mut lesson.steps[0]).varies = true;
     assert_eq!(html(&lesson), "null");
 }
+
+#[test]
+fn the_introduction_has_a_preview_if_the_lesson_opens_with_it() {
+    let first = |lesson: &Lesson| preview::pages(lesson, 1).unwrap()[0].to_string();
+    let mut lesson = library::chapter("raft").unwrap();
+    assert_eq!(first(&lesson), "null");
+    for step in &mut lesson.steps {
+        Rc::make_mut(step).terms.clear();
+    }
+    assert!(first(&lesson).contains("Applying the commands in log order"));
+}

@@ -47,6 +47,7 @@ const LESSON: &[&str] = &[
 const NOT_PRECACHED: &[&str] = &[
     "lesson",
     "importing",
+    "handouts",
     "authoring",
     "marking",
     "lab",
