@@ -30,6 +30,10 @@ use yew::prelude::*;
 pub(super) struct Entry;
 
 impl Feature for Entry {
+    fn style(&self) -> &'static str {
+        include_str!("style.css")
+    }
+
     fn view(&self, slot: Slot, context: &PageContext) -> Option<Html> {
         (slot == Slot::Column && super::has_lab(&context.view)).then(
             || html! { <section class="lab" aria-label={t!("Lab")}>{ lab(context) }</section> },
