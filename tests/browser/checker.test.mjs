@@ -209,7 +209,7 @@ test('a thousand students are shown in pages, and sorted and searched as a whole
 
 test('the course leads to the checker, which is loaded only then and has its own address', async () => {
   const page = await openPage({ path: '?course', calm: true });
-  const isLoaded = () => page.evaluate(() => performance.getEntriesByType('resource').some(({ name }) => name.endsWith('split_checker.wasm')));
+  const isLoaded = () => page.evaluate(() => performance.getEntriesByType('resource').some(({ name }) => name.endsWith('split_marking.wasm')));
   const way = page.getByRole('button', { name: 'For instructors: check result codes' });
   await way.waitFor();
   assert.equal(await isLoaded(), false);

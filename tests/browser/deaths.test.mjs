@@ -46,7 +46,7 @@ for (const [what, file] of Object.entries({ 'the glue': '**/quorumscope-web.js',
 }
 
 test('a later part does not come: the run plays on, and the page says so', async () => {
-  const page = await broken(/split_(controls|later)/, HTML, '?n=7');
+  const page = await broken(/split_player/, HTML, '?n=7');
   await told(page, 'The controls could not be loaded. The run keeps playing.');
   await accessible(page);
   await leaves(page);

@@ -143,7 +143,7 @@ test('the controls of a frame do not wait for the later part, and the host is gr
   const host = await openHost('<script>heard = []; addEventListener("message", ({ data }) => heard.push(data.event));</script><iframe title="A run" width="640" height="400"></iframe>');
   let resolve;
   const promise = new Promise((done) => { resolve = done; });
-  await host.route(/split_later\.wasm/, (route) => promise.then(() => route.continue()));
+  await host.route(/split_host\.wasm/, (route) => promise.then(() => route.continue()));
   await host.locator('iframe').evaluate((frame, src) => frame.setAttribute('src', src), `${origin}${below}?embed=1&n=7`);
   const frame = host.frameLocator('iframe');
   await frame.getByRole('button', { name: 'One event forward' }).click();

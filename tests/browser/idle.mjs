@@ -26,7 +26,7 @@ let locatorsWait = false;
 async function readActivity() {
   await new Promise(requestAnimationFrame);
   if (!globalThis.quorumscopeActivity) {
-    // The signal arrives with the part `later`. A host page, a poster or a failed start has none.
+    // The signal arrives with the player. A host page, a poster or a failed start has none.
     const starts = document.querySelector('.side[aria-busy=true]') && !document.querySelector('html.waits, dialog.fatal');
     return starts || document.readyState === 'loading' ? 'loading' : 'idle';
   }

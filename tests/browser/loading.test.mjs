@@ -51,7 +51,7 @@ async function reload(page, label = 'Reload') {
 
 for (const [what, name, query, options, controlled] of [
   ['the program', 'quorumscope-web_bg.wasm', '', {}],
-  ['a later part', 'split_later.wasm', '', SPLIT_ONLY],
+  ['the player', 'split_player.wasm', '', SPLIT_ONLY],
   ['a file behind the service worker', 'de.words', '&lang=de', {}, true],
 ]) {
   test(`a slow download of ${what} is no error, but a stall is`, options, async () => {

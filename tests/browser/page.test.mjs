@@ -288,10 +288,10 @@ test('a traitor asks what to send, and the keyboard alone answers', async () => 
 test('the run plays before the later part of the page comes, and without it', async () => {
   const page = await openPage({ started: false, url: 'about:blank' });
   let cut = true;
-  await page.route(/split_later\.wasm/, (route) => (cut ? route.abort() : route.continue()));
+  await page.route(/split_(links|guide)\.wasm/, (route) => (cut ? route.abort() : route.continue()));
   const { origin, below } = await theSite();
   await page.goto(origin + below);
-  await page.getByText('The rest of the page could not be loaded').waitFor();
+  await page.getByText('Part of the page could not be loaded').waitFor();
   await page.waitForFunction(() => Number(document.querySelector('main').dataset.events) > 10);
   await accessible(page);
   await page.keyboard.press('ArrowLeft');
@@ -314,7 +314,7 @@ test('a link whose reader does not come is read by what comes later', async () =
 
 test('a link whose reader does not come is not taken for the default run', async () => {
   const page = await openPage({ started: false, url: 'about:blank' });
-  await page.route(/(split_later|split_reading)\.wasm/, (route) => route.abort());
+  await page.route(/(split_links|split_reading)\.wasm/, (route) => route.abort());
   const { origin, below } = await theSite();
   await page.goto(`${origin}${below}?n=7`);
   await page.getByText('This link cannot be opened: a part of the page could not be loaded').waitFor();

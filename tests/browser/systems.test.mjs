@@ -22,7 +22,7 @@ async function gallery(page) {
 test('who asks for no other system fetches none', async () => {
   const page = await openPage({ path: '?autoplay=0' });
   const parts = await fetched(page);
-  assert.ok(parts.includes('later') && !parts.includes('service'), parts.join(', '));
+  assert.ok(parts.includes('gallery') && !parts.includes('service'), parts.join(', '));
 });
 
 test('another system is fetched by its name in the address, and its gallery follows', async () => {
