@@ -1,5 +1,16 @@
-//! The page without a browser: runs, scenes, narration, edits, addresses, and [`state::update`],
-//! which applies an action and returns the effects for the browser to perform.
+//! The page without a browser: runs, scenes, narration, edits, addresses, and [`state::update`].
+//!
+//! 1. Components, keys and the address emit an `Action`. `update` applies it, and returns the
+//!    effects for the browser to perform. Menus and Search share one list of commands.
+//! 2. The `Session` alone moves the `World`. An edit makes a new scenario and opens it as a
+//!    `Branch`; the old branch stays for undo and comparison. The new scenario is written to the
+//!    address.
+//! 3. The `View` is plain values, rebuilt at most ten times a second during playback.
+//! 4. In each frame, `Playback` converts wall time to simulated time, and the session advances
+//!    within a time limit. An author's note counts as an event for playback
+//!    (`PlaybackLimits::note`), and `NoteCursor` chooses the one to show.
+//! 5. A `Scene` is a pure function of the `Present`. The canvas, the screen-reader text and image
+//!    exports share the same cards (`Board`).
 //!
 //! The modules are listed in dependency order: each imports only from those before it.
 

@@ -68,8 +68,11 @@ macro_rules! system_parts {
                 if name == sandbox::SYSTEM && !sandbox::load().await {
                     return false;
                 }
-                // Texts whose translation does not load are shown in English.
-                language::load(&format!("-{name}")).await;
+                // Texts whose translation does not load are shown in English. Those of the default
+                // system are in the main catalogue.
+                if name != systems::LISTED[0].name {
+                    language::load(&format!("-{name}")).await;
+                }
                 match absent {
                     $(
                         Absent::System(name) if name == stringify!($system) => {

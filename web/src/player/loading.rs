@@ -21,6 +21,8 @@ pub(super) struct Loading {
     requested: Vec<Id>,
     /// The missing features whose download has failed.
     failed: Vec<Id>,
+    /// The last notice about a failure, which goes when its feature arrives after all.
+    reported: Option<(Id, Notice)>,
     /// The timer that starts fetching ahead.
     idle_check: Option<Timeout>,
 }
@@ -84,11 +86,15 @@ impl Loading {
                     )),
                     _ => load_failure(),
                 });
+                self.reported = state.notice.clone().map(|notice| (id, notice));
             }
             // Only this report reaches the host page.
             if state.is_framed() {
                 window::report_load_failure(t(FAILED));
             }
+        }
+        if let Some((_, notice)) = self.reported.take_if(|(id, _)| loader::get(*id).is_some()) {
+            state.notice.take_if(|it| *it == notice);
         }
         is_needed || self.requested.is_empty()
     }
