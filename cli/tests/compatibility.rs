@@ -3,7 +3,10 @@
 use clap::{Arg, Command};
 use std::collections::BTreeSet;
 
-const RELEASED: &str = include_str!("../../tests/compat/31932ce7-cli.txt");
+const RELEASED: &str = concat!(
+    include_str!("../../tests/compat/31932ce7-cli.txt"),
+    include_str!("../../tests/compat/61c40a94-cli.txt"),
+);
 
 /// Every spelling of an argument: its position or its flags, with `=` if it takes a value.
 fn spellings(arg: &Arg) -> Vec<String> {

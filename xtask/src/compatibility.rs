@@ -6,13 +6,13 @@ use std::path::Path;
 use xshell::{Shell, cmd};
 
 /// The commits whose programs must compile unchanged against the present core, oldest first.
-const BASELINES: [&str; 2] = ["5255772", "31932ce7"];
+const BASELINES: [&str; 3] = ["5255772", "31932ce7", "61c40a94"];
 /// Those programs: the command line, and a system that is defined outside the core.
 const PROGRAMS: [&str; 2] = ["cli", "tests/echo"];
 /// The lists of public items, and data that the programs' tests include.
 const DATA: &str = "tests/compat";
 /// The commits whose public items are listed in `tests/compat/COMMIT.txt`.
-const LISTED: [&str; 3] = ["4112e29", "5255772", "31932ce7"];
+const LISTED: [&str; 4] = ["4112e29", "5255772", "31932ce7", "61c40a94"];
 /// The generated package that names every listed item.
 const ITEMS: &str = "items";
 const ITEMS_MANIFEST: &str = r#"[package]

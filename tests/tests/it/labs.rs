@@ -178,6 +178,18 @@ fn marking_takes_only_the_program_from_a_result_code() {
 }
 
 #[test]
+fn a_result_code_of_version_0_7_1_keeps_its_program_and_its_mark() {
+    let stored = include_str!("../../compat/lab-code-0.7.1.txt");
+    let (progress, engine) = code::decode(stored.trim()).unwrap();
+    let step = lab("echo");
+    let record = progress.steps.get(&step.name).unwrap();
+    let (run, _) = link::decode(record.run.as_ref().unwrap()).unwrap();
+    assert_eq!(run.code(), attempt(&step, ECHO).code());
+    let finding = code::check(&progress, &step.name, record, &engine);
+    assert_eq!(finding, Finding::Reproduced(None));
+}
+
+#[test]
 fn an_instructors_solution_is_checked_and_withheld() {
     let text = |program: &str| {
         own_lab(&format!(
