@@ -141,18 +141,32 @@ impl Marker {
                 false => Finding::Unknown,
             };
         };
+        self.check_step(&step, progress, name, record, engine)
+    }
+
+    /// As [`Self::check`], for a caller that has the step. Unlike the lookup by name, this links
+    /// neither the built-in chapters nor the parsers.
+    #[doc(hidden)]
+    pub fn check_step(
+        &mut self,
+        step: &Rc<Step>,
+        progress: &Progress,
+        name: &str,
+        record: &Record,
+        engine: &str,
+    ) -> Finding {
         // A build without the JavaScript engine cannot judge a program.
         if step.withheld || step.is_lab() && step.scenarios().is_err() {
             return Finding::Unknown;
         }
         if step.varies && matches!(step.task, Task::Choice(_) | Task::Number(_)) {
-            return check_answer(&step, progress, record, engine);
+            return check_answer(step, progress, record, engine);
         }
         let Some(run) = record.run.as_ref().filter(|_| step.goal().is_some()) else {
             return Finding::Claimed;
         };
         let scenario = link::decode(run).ok().map(|(scenario, _)| scenario);
-        let replayed = scenario.as_ref().and_then(|it| self.replay(&step, it));
+        let replayed = scenario.as_ref().and_then(|it| self.replay(step, it));
         let seed = progress.seed(name).filter(|_| step.has_personal_seed());
         let theirs = seed.is_none() || scenario.is_some_and(|it| progress.owns_seed(name, it.seed));
         match replayed {

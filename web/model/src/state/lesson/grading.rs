@@ -45,11 +45,9 @@ fn describe_failed_test(scenario: &Scenario) -> String {
 }
 
 /// The star rating of a step's recorded solution, if it still reproduces.
-fn recorded_stars(study: &Study, step: &str) -> Option<u8> {
-    let record = study.progress.steps.get(step)?;
-    let mut marker = Marker::default();
-    marker.add(&study.curriculum);
-    match marker.check(&study.progress, step, record, ENGINE) {
+fn recorded_stars(study: &Study, step: &Rc<Step>) -> Option<u8> {
+    let record = study.progress.steps.get(&step.name)?;
+    match Marker::default().check_step(step, &study.progress, &step.name, record, ENGINE) {
         Finding::Reproduced(stars) => stars,
         _ => None,
     }
@@ -251,7 +249,7 @@ impl State {
     }
 
     /// Shows a goal's verdict once playback reaches the deciding instant.
-    fn await_goal(&mut self, step: &Step, study: &Study) {
+    fn await_goal(&mut self, step: &Rc<Step>, study: &Study) {
         let Some(attempt) = study.runs.attempt.as_deref() else {
             return;
         };
@@ -280,7 +278,7 @@ impl State {
     }
 
     /// Records the run on stage as the learner's solution, unless a better one is recorded.
-    fn record_solution(&mut self, step: &Step, attempt: &Outcome, stars: Option<u8>) {
+    fn record_solution(&mut self, step: &Rc<Step>, attempt: &Outcome, stars: Option<u8>) {
         let extras = LinkExtras {
             engine: Some(ENGINE.into()),
             ..LinkExtras::default()
@@ -290,7 +288,7 @@ impl State {
             .study
             .as_ref()
             .filter(|_| matches!(stars, Some(..3)));
-        let best = study.and_then(|study| recorded_stars(study, &step.name));
+        let best = study.and_then(|study| recorded_stars(study, step));
         let program = self.submitted_program(step);
         let solution = program.as_ref().unwrap_or(&self.track.scenario);
         let run = (stars >= best).then(|| encode(solution, &extras));
@@ -318,7 +316,7 @@ impl State {
         self.evaluate_attempt(&step);
     }
 
-    fn report_test_result(&mut self, step: &Step, study: &Study) {
+    fn report_test_result(&mut self, step: &Rc<Step>, study: &Study) {
         let attempt = study.runs.attempt.as_deref();
         let (phase, rejection) = match attempt.and_then(|it| Some((it, it.verdict.as_ref()?))) {
             Some((attempt, Verdict::Reached(stars))) => {
