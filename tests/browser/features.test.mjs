@@ -35,7 +35,7 @@ test('each panel and dialog is fetched when it is first shown', async () => {
     ['inspector', panel('Inspect'), '#pane > :not(.placeholder)'],
     ['gallery', panel('Scenarios'), '.card.run'],
     ['faults', panel('Faults'), '[data-fault]'],
-    ['logs', () => showBelow(frame, 'Replica logs'), '#deck .scroll > *'],
+    ['logs', () => showBelow(frame, 'Table of replica logs'), '#deck .scroll > *'],
     ['help', key('?'), 'dialog[open] h2:focus'],
     ['search', key('/'), 'dialog[open] input:focus'],
     ['share', key('s'), 'dialog[open] textarea'],
