@@ -8,9 +8,9 @@ use std::cmp::Reverse;
 use std::collections::BTreeSet;
 
 /// The cost of a request, in bytes before optimization. About a third of those are transferred.
-const REQUEST_COST: usize = 4_000;
+const REQUEST_COST: usize = 8_000;
 /// How many times a byte counts in a measured visit.
-const MEASURED_FACTOR: usize = 50;
+const MEASURED_FACTOR: usize = 300;
 
 /// Code and data that several parts share.
 pub(crate) struct Chunk<'a> {

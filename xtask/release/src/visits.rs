@@ -32,6 +32,8 @@ const PRESETS: &str = "whole_pbft";
 const START: &[&str] = &[HTML, "quorumscope-web.js", "parts.js", MAIN, READING];
 /// The parts that every page loads before its other features.
 const PLAYER: &[&str] = &["player", "links", "captions"];
+/// The further features that the bare address shows.
+const FIRST_SCREEN: &[&str] = &["overview", "guide", "diagram"];
 /// The text of `?chapter=raft&step=1`.
 const CHAPTER: &[&str] = &[HTML, "en-raft.steps.json"];
 /// What grades that step, beside the player.
@@ -66,7 +68,8 @@ pub(crate) const MEASURED: &[Visit] = &[
         "a frame with a preset, in all",
         &[START, PLAYER, &[PRESETS, "host"]],
     ),
-    Visit::new("a QR code", &[&["share"]]).after(&[START, PLAYER]),
+    Visit::new("the first screen", &[START, PLAYER, FIRST_SCREEN]),
+    Visit::new("a QR code", &[&["share"]]).after(&[START, PLAYER, FIRST_SCREEN]),
     Visit::new("the worker", &[&["worker.js", WORKER]]),
     Visit::new("the JavaScript engine of labs", &[&[lab::ENGINE]]).limit(300_000),
     Visit::new("the code editor", &[&[lab::EDITOR]]).limit(175_000),
