@@ -1,7 +1,7 @@
 // The chapter files of the shipped page: the text and the run before the app, and chapters that are not loaded.
 
 import assert from 'node:assert/strict';
-import { readdir } from 'node:fs/promises';
+import { readFile, readdir } from 'node:fs/promises';
 import { test } from 'node:test';
 import { theSite } from './chromium.mjs';
 import { accessible, hasStarted, openPage, painted } from './harness.mjs';
@@ -76,8 +76,8 @@ for (const [query, options] of [
 
 test('the step\'s own run is on the stage before the player', SHIPPED, async () => {
   const { page, release } = await openHolding(/split_player/, '?chapter=raft&step=1');
-  await page.waitForFunction(() => globalThis.drawn.has('S4'));
-  assert.equal(await page.evaluate(() => globalThis.drawn.has('R0')), false);
+  await page.waitForFunction(() => globalThis.drawn.has('Server 4'));
+  assert.equal(await page.evaluate(() => globalThis.drawn.has('Replica 0')), false);
   await release();
 });
 
@@ -103,6 +103,17 @@ test('a step is graded without other chapters, their translations or the parsers
   await page.locator('.dot.done').waitFor();
   const loaded = (await downloads(page)).filter((name) => /\.lesson$|chapters|authoring|importing|marking/.test(name));
   assert.deepEqual(loaded.sort(), ['de-course.lesson', 'de-raft.lesson']);
+});
+
+test('the feature `lesson` links neither the chapters nor the lesson parser', SHIPPED, async () => {
+  const page = await openPage({ path: '?runonclick', started: false });
+  const [parts, needs] = await page.evaluate(() => [globalThis.quorumscope.parts, globalThis.quorumscope.needs]);
+  const linked = async (part) => {
+    const code = Buffer.concat(await Promise.all(needs[part].map((name) => readFile(`${DIST}/${parts}${name}`))));
+    return ['## The first election', 'the lesson has no step'].map((text) => code.includes(text));
+  };
+  assert.deepEqual(await linked('importing'), [true, true]);
+  assert.deepEqual(await linked('lesson'), [false, false]);
 });
 
 test('progress and xAPI statements cover chapters that were not opened', async () => {
