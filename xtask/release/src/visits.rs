@@ -66,7 +66,7 @@ pub(crate) const MEASURED: &[Visit] = &[
     Visit::new("it can be graded", &[CHAPTER, START, PLAYER, LESSON]),
     Visit::new(
         "a frame with a preset, in all",
-        &[START, PLAYER, &[PRESETS, "host"]],
+        &[START, PLAYER, &[PRESETS, "host", "en.titles.json"]],
     ),
     Visit::new("the first screen", &[START, PLAYER, FIRST_SCREEN]),
     Visit::new("a QR code", &[&["share"]]).after(&[START, PLAYER, FIRST_SCREEN]),
