@@ -21,6 +21,8 @@ test('a QR code, the editor and a picture need no worker module, and an export o
   await page.getByRole('tab', { name: 'Source' }).click();
   await page.getByRole('textbox', { name: 'Scenario as YAML or JSON' }).fill('protocol: Raft\nnodes: many\n');
   await page.locator('#editor-check .invalid', { hasText: 'nodes' }).waitFor();
+  await page.getByRole('textbox', { name: 'Scenario as YAML or JSON' }).fill('nodes: 3\nattacker_percent: 30\n');
+  await page.locator('#editor-check .invalid', { hasText: 'with the protocol "nakamoto"' }).waitFor();
   await save(/^Download/);
   await page.keyboard.press('Escape');
 

@@ -5,7 +5,7 @@ use quorumscope_core::engine::base::json;
 use quorumscope_core::engine::base::problem::Problem;
 use quorumscope_core::engine::scenario::Scenario;
 use quorumscope_core::export::{link, source};
-use quorumscope_core::systems::Absent;
+use quorumscope_core::systems::{self, Absent};
 use quorumscope_core::t;
 use quorumscope_model::edit::draft::SourceProblem;
 
@@ -20,6 +20,14 @@ pub async fn check(text: &str) -> Result<Scenario, SourceProblem> {
             Ok(()) => source::scenario(text),
             Err(problem) => Err(problem.into()),
         };
+    }
+    // The error may be a field of another system, which the parser can name only if it is loaded.
+    if result.is_err() && text.contains(':') && !text.contains("protocol") {
+        let names = systems::names()
+            .into_iter()
+            .filter(|it| *it != sandbox::SYSTEM);
+        parts::fetch_all(names.filter_map(systems::absent).collect()).await;
+        result = source::scenario(text);
     }
     result.map_err(|error| SourceProblem {
         message: error.problem.to_string(),
