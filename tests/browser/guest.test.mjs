@@ -200,6 +200,11 @@ test('a frame shows its title until it runs', async () => {
   assert.equal(await frame.locator('.poster-title').count(), 0);
 });
 
+test('a frame with a chapter shows the title of the chapter', SPLIT_ONLY, async () => {
+  const host = await openForeign(iframe('runonclick&chapter=raft&step=1'));
+  assert.match(await host.frames()[1].locator('.poster-title:visible').innerText(), /Raft/);
+});
+
 test('the wheel scrolls the page, and zooms the diagram only with Ctrl or after a click', async () => {
   const host = await openForeign(iframe('view=spacetime&t=0.3') + GAP);
   await hasStarted(host.frames()[1]);

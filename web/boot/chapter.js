@@ -31,16 +31,16 @@ export const chapter = {
   features: [],
 };
 
+/** @type {Promise<ArrayBuffer> | undefined} */
+let previews;
+
 /**
  * Fills in `chapter`, and has the text shown. Never rejects: the program reports what is missing.
  * @param {LoadFile} loadFile
  */
 export async function previewChapter(loadFile) {
-  // A read-only page opens no lesson.
-  if (!build.lessons || !isLesson || importsLessons || flag('editable') === false) return;
-  const name = parameter('chapter') ?? '';
-  const outline = ['labs', ...build.lessons.labs].includes(name) ? 'labs' : 'course';
-  const id = build.lessons[outline].find((known, index) => [known, String(index + 1)].includes(name));
+  const { outline, id } = findChapter();
+  if (!outline) return;
   chapter.files = id ? [outline, id] : [outline];
   if (!id) return;
   root.classList.add('otherwise');
@@ -55,12 +55,32 @@ export async function previewChapter(loadFile) {
 }
 
 /**
+ * The title of the address's built-in chapter or lab, if it has one. Never rejects.
+ * @param {LoadFile} loadFile
+ */
+export async function chapterTitle(loadFile) {
+  const { id } = findChapter();
+  const page = id ? await loadPreview(loadFile, id).catch(() => undefined) : undefined;
+  return element('template', { innerHTML: page?.html ?? '' }).content.querySelector('h2')?.textContent;
+}
+
+/** @returns {{ outline?: string, id?: string }} */
+function findChapter() {
+  // A read-only page opens no lesson.
+  if (!build.lessons || !isLesson || importsLessons || flag('editable') === false) return {};
+  const name = parameter('chapter') ?? '';
+  const outline = ['labs', ...build.lessons.labs].includes(name) ? 'labs' : 'course';
+  return { outline, id: build.lessons[outline].find((known, index) => [known, String(index + 1)].includes(name)) };
+}
+
+/**
  * @param {LoadFile} loadFile
  * @param {string} id
  * @returns {Promise<Preview | undefined>}
  */
 async function loadPreview(loadFile, id) {
-  const pages = JSON.parse(new TextDecoder().decode(await loadFile(`${root.lang}-${id}.steps.json`)));
+  previews ??= loadFile(`${root.lang}-${id}.steps.json`);
+  const pages = JSON.parse(new TextDecoder().decode(await previews));
   const step = parameter('step');
   return step === undefined ? pages[0] ?? pages[1] : pages[Number(step)];
 }

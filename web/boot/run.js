@@ -1,7 +1,7 @@
 // Finds the system and the title of the run in the address, without the program.
 
 import { flag, isLesson, parameter } from './address.js';
-import { chapter } from './chapter.js';
+import { chapter, chapterTitle } from './chapter.js';
 import { root } from './dom.js';
 import { decodeBase64, inflate } from './inflate.js';
 
@@ -33,6 +33,8 @@ export async function systemParts(loadFile) {
  * @param {LoadFile} loadFile
  */
 export async function runTitles(loadFile) {
+  const lesson = await chapterTitle(loadFile);
+  if (lesson) return [lesson];
   const { system, title } = await identify(loadFile);
   if (!system) return [];
   const listed = (await loadSystems(loadFile)).find(({ name }) => name === system);
