@@ -98,6 +98,19 @@ test('the loader announces what the program does', async () => {
   assert.deepEqual(...announced);
 });
 
+test('a frame names itself by its `src`, even if it has rewritten its address', SPLIT_ONLY, async () => {
+  const host = await openForeign('<iframe title="A run" width="640" height="400"></iframe>');
+  await host.route('**/split_host.wasm', async (route) => {
+    await host.frames()[1].waitForFunction(() => location.hash);
+    await route.continue();
+  });
+  const src = `${origin}${below}?embed=1&requests=1&autoresize=1`;
+  await host.locator('iframe').evaluate((frame, url) => { frame.src = url; }, src);
+  await host.waitForFunction(() => globalThis.heard.some(({ context }) => context === 'iframe.resize'));
+  const names = await host.evaluate(() => globalThis.heard.flatMap((message) => message.src ?? message.value?.src ?? []));
+  assert.deepEqual([...new Set(names)], [src]);
+});
+
 test('a frame preloads only its system and what it shows, each once', SPLIT_ONLY, async () => {
   const host = await openForeign(iframe('preset=election-bully&view=ring,story'));
   const frame = host.frames()[1];

@@ -35,6 +35,7 @@ export const quorumscope = {
   /** @type {WebAssembly.Module | undefined} The JavaScript engine of the system `own`. */
   engine: undefined,
   handOverHost,
+  initialAddress: location.href,
   isOutdated,
   isSuspended: () => !isInSight() && !isFollowed(),
   receivedAt,

@@ -59,6 +59,11 @@ pub(crate) fn home() -> Option<String> {
     text("home")
 }
 
+/// The address before the page rewrote it. A host page finds a frame by it, as its `src`.
+pub(crate) fn initial_address() -> String {
+    text("initialAddress").unwrap_or_default()
+}
+
 fn text(name: &str) -> Option<String> {
     property(name).as_string()
 }

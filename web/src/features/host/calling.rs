@@ -3,8 +3,8 @@
 use super::HostPage;
 use super::channel::to_js;
 use crate::browser::tasks;
-use crate::browser::window;
 use crate::browser::worker;
+use crate::browser::{loader, window};
 use js_sys::Reflect;
 use quorumscope_core::engine::base::json;
 use quorumscope_core::engine::base::problem::Problem;
@@ -157,7 +157,7 @@ impl Calling<'_> {
                     .notifier
                     .listen(event, host_message.listener.clone());
                 // `ready` was posted before the host could subscribe, so repeat it.
-                let ready = || player::ready(&window::address());
+                let ready = || player::ready(&loader::initial_address());
                 return (event == "ready").then(|| ("ready", ready()));
             }
             player::Call::Unlisten(event) => {

@@ -11,7 +11,6 @@ use crate::browser::app;
 use crate::browser::loader;
 use crate::browser::parts;
 use crate::browser::tasks;
-use crate::browser::window;
 use crate::features::Feature;
 use crate::features::Id;
 use channel::{Channel, Posted};
@@ -155,7 +154,7 @@ impl HostPage {
         if !loader::hand_over_host() {
             let ready = json!({ "engine": quorumscope_core::export::link::ENGINE });
             channel.post(&calls::event("ready", &ready), &channel.origin);
-            let ready = player::ready(&window::address());
+            let ready = player::ready(&loader::initial_address());
             let ready = player::event_message("ready", ready, None).to_string();
             channel.post(&ready.into(), &channel.origin);
         }
@@ -200,7 +199,7 @@ fn watch_height(channel: Channel) -> Option<(ResizeObserver, Closure<dyn FnMut()
         let size = size(&measured);
         if size != last_size {
             last_size = size;
-            for message in height::messages(&window::address(), size.0, size.1) {
+            for message in height::messages(&loader::initial_address(), size.0, size.1) {
                 channel.post(&message, &channel.origin);
             }
         }
