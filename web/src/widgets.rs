@@ -2,31 +2,29 @@
 
 mod context;
 pub(crate) mod counterexample;
+pub(crate) mod dialog;
+pub(crate) mod dropdown;
 pub(crate) mod fields;
 mod glossed;
 pub(crate) mod lesson;
-pub(crate) mod timeline;
-
-pub(crate) mod dialog;
-pub(crate) mod dropdown;
 pub(crate) mod qr;
 pub(crate) mod rules;
 pub(crate) mod second_run;
 pub(crate) mod stepper;
 mod stops;
 pub(crate) mod tabs;
+pub(crate) mod timeline;
 pub(crate) mod verdict;
 
 pub(crate) use context::PageContext;
 pub(crate) use glossed::{glossed, mention};
 
 use crate::browser::icons::icon;
-use quorumscope_model::action::{Action, UiAction};
-use quorumscope_model::ui::{PageRegion, Panel};
-
 use gloo_timers::callback::Timeout;
 use quorumscope_core::t;
+use quorumscope_model::action::{Action, UiAction};
 use quorumscope_model::edit::number::parse_lenient;
+use quorumscope_model::ui::{PageRegion, Panel};
 use std::cell::{Cell, RefCell};
 use std::rc::Rc;
 use web_sys::HtmlInputElement;

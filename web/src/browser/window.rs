@@ -7,8 +7,7 @@ use quorumscope_model::ui::Picture;
 use std::cell::Cell;
 use std::panic::PanicHookInfo;
 use wasm_bindgen::{JsCast, JsValue};
-use web_sys::Document;
-use web_sys::HtmlCanvasElement;
+use web_sys::{Document, HtmlCanvasElement};
 
 /// The DOM document.
 #[must_use]
@@ -172,17 +171,16 @@ fn with_offline_note(message: &str) -> String {
     }
 }
 
-/// Removes a one-shot parameter from the address, and returns its value.
-#[must_use]
-pub fn take_parameter(name: &str) -> Option<String> {
-    let url = web_sys::Url::new(&address()).ok()?;
-    let value = url.search_params().get(name)?;
+/// Removes a one-shot parameter from the address.
+pub(crate) fn remove_parameter(name: &str) {
+    let Ok(url) = web_sys::Url::new(&address()) else {
+        return;
+    };
     url.search_params().delete(name);
     if let Some(history) = web_sys::window().and_then(|window| window.history().ok()) {
         let _: Result<(), JsValue> =
             history.replace_state_with_url(&JsValue::NULL, "", Some(&url.href()));
     }
-    Some(value)
 }
 
 thread_local! {

@@ -1,12 +1,11 @@
 //! Start-up: the run plays on the static page until the player has loaded and takes over.
 
 use super::startup;
-use crate::browser::chapters;
-use crate::browser::language;
 use crate::browser::loader::is_suspended;
 use crate::browser::ring_painter::RingPainter;
 use crate::browser::theme::{self, Theme};
 use crate::browser::window::{self, deadline};
+use crate::browser::{chapters, language};
 use crate::features::{Id, loader};
 use crate::player;
 use gloo_render::{AnimationFrame, request_animation_frame};
@@ -24,7 +23,7 @@ use std::rc::Rc;
 use wasm_bindgen::JsCast;
 use web_sys::HtmlCanvasElement;
 
-/// Loads the wasm chunk with the player, and replaces the static page with the player.
+/// Loads the wasm chunk with the player, which then replaces the static page.
 #[cfg(feature = "split")]
 #[wasm_split_helpers::wasm_split(player, fallible)]
 fn mount(prelude: Rc<EarlyPlayback>) -> Result<(), wasm_split_helpers::SplitLoaderError> {

@@ -2,11 +2,8 @@
 //!
 //! The URL parser is loaded lazily, because a URL without parameters does not need it.
 
-use crate::browser::chapters;
 use crate::browser::environment::Window;
-use crate::browser::parts;
-use crate::browser::sandbox;
-use crate::browser::window;
+use crate::browser::{chapters, parts, sandbox, window};
 use quorumscope_core::engine::base::problem::Problem;
 use quorumscope_core::export::link::{missing_systems, query_of};
 use quorumscope_core::systems::Absent;

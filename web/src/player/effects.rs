@@ -25,7 +25,7 @@ impl App {
             }
             Effect::Store(key, value) => window::store(&key, value),
             Effect::WriteAddress(address) => self.browser.schedule_address(&address),
-            Effect::RemoveParameter(name) => drop(window::take_parameter(&name)),
+            Effect::RemoveParameter(name) => window::remove_parameter(&name),
             Effect::SetTitle(title) => window::set_title(&title),
             Effect::SetTheme(chosen) => {
                 theme::apply(chosen);

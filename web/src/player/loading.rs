@@ -50,7 +50,7 @@ impl Loading {
         if tasks::any_pending() {
             let link = link.clone();
             self.idle_check = Some(Timeout::new(IDLE_CHECK_MS, move || {
-                link.send_message(Message::FetchAhead)
+                link.send_message(Message::FetchAhead);
             }));
         } else {
             for row in TABLE.iter().filter(|row| row.fetch == Fetch::Ahead) {

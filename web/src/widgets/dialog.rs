@@ -1,7 +1,6 @@
 //! Opens and closes the page's dialogs, and copies their fields to the clipboard.
 
-use crate::browser::tasks;
-use crate::browser::window;
+use crate::browser::{tasks, window};
 use crate::widgets::PageContext;
 use gloo_timers::callback::Timeout;
 use quorumscope_core::t;

@@ -6,8 +6,7 @@ pub(crate) mod lists;
 pub(crate) mod parameters;
 pub(crate) mod plot;
 
-use crate::widgets::NumberProps;
-use crate::widgets::PageContext;
+use crate::widgets::{NumberProps, PageContext};
 use quorumscope_core::engine::base::time::Span;
 use quorumscope_core::engine::scenario::Scenario;
 use quorumscope_core::t;

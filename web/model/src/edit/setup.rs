@@ -185,7 +185,7 @@ pub(super) mod tests {
 
     /// Runs the scenario, and returns it with symbolic node names such as `leader` resolved to node
     /// ids.
-    pub fn bound(scenario: &Scenario) -> Scenario {
+    pub(crate) fn bound(scenario: &Scenario) -> Scenario {
         let mut session = Session::open(scenario);
         session.precompute(&mut || true);
         session.advance(scenario.until, &mut || true);

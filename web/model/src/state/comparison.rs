@@ -38,7 +38,7 @@ impl Controller for Comparing {
         match signal {
             Signal::Advanced if state.has_comparison() => state.sync_comparison(),
             Signal::Refreshing => {
-                state.derived.comparison = state.comparison.as_ref().map(Comparison::view)
+                state.derived.comparison = state.comparison.as_ref().map(Comparison::view);
             }
             _ => {}
         }

@@ -1,15 +1,13 @@
 //! Dispatches each action to its handler.
 
-use super::{Effect, Signal, State};
-use super::{LOOK_AHEAD_MS, SLICE_MS};
+use super::{Effect, LOOK_AHEAD_MS, SLICE_MS, Signal, State};
 use crate::action::{Action, External, History, Navigation, Pointer, UiAction};
 use crate::edit::forms::Draft;
 use crate::edit::setup::sampled_mean;
 use crate::geometry::at;
 use crate::scene::spacetime::Window;
 use crate::study::Shared;
-use crate::ui::{BottomPanel, Dialog, Theme};
-use crate::ui::{Panel, Target};
+use crate::ui::{BottomPanel, Dialog, Panel, Target, Theme};
 use std::rc::Rc;
 
 impl State {
@@ -69,7 +67,7 @@ impl State {
                 narrow,
             } => self.on_resize(size, text_scale, narrow),
             External::HostMessage(..) | External::Address | External::Transfer => {
-                self.delegate(input.into())
+                self.delegate(input.into());
             }
             External::SystemLoaded => self.signal(Signal::SystemLoaded),
             External::FeaturesChanged => self.retry_queued(),

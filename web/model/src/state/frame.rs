@@ -1,7 +1,6 @@
 //! One animation frame: advances the run, and decides whether to update the DOM.
 
-use super::{Effect, Signal, State};
-use super::{FLASH_MS, LOOK_AHEAD_MS, RENDER_INTERVAL_MS, SLICE_MS};
+use super::{Effect, FLASH_MS, LOOK_AHEAD_MS, RENDER_INTERVAL_MS, SLICE_MS, Signal, State};
 use crate::run::frame_step::{PlaybackLimits, Stop, advance_frame};
 use crate::scene::stage_view::StageView;
 use crate::study::Study;

@@ -3,8 +3,7 @@
 use super::fields::{LoadState, PlayerState};
 use super::startup::Startup;
 use super::track::Track;
-use super::{Effect, State};
-use super::{Environment, view_model};
+use super::{Effect, Environment, State, view_model};
 use crate::action::Change;
 use crate::address;
 use crate::address::options::Options;

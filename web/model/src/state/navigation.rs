@@ -1,7 +1,6 @@
 //! Moves through the run, and sets the playback speed.
 
-use super::LOOK_AHEAD_MS;
-use super::State;
+use super::{LOOK_AHEAD_MS, State};
 use crate::action::{Navigation, Pacing};
 use crate::run::notes::Move;
 use crate::run::playback::Pace;

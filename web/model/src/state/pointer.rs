@@ -3,8 +3,7 @@
 use super::pictures::next_target;
 use super::{Effect, State};
 use crate::action::{Action, Change, Navigation};
-use crate::geometry::Stroke;
-use crate::geometry::{Point, at};
+use crate::geometry::{Point, Stroke, at};
 use crate::gesture::Gesture;
 use crate::scene::cut;
 use crate::scene::spacetime::Window;

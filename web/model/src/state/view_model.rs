@@ -6,8 +6,7 @@ use crate::run::focus::Focus;
 use crate::run::marks::Tick;
 use crate::run::phases::{PhaseState, Progress, phases};
 use crate::run::playback::Playback;
-use crate::view::Ui;
-use crate::view::{Clock, View};
+use crate::view::{Clock, Ui, View};
 use quorumscope_core::engine::base::time::Time;
 use std::rc::Rc;
 

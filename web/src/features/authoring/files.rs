@@ -4,8 +4,7 @@
 use super::controller::copy_of;
 use super::store::MAX_EARLIER;
 use super::{LessonEditor, Message};
-use crate::browser::site;
-use crate::browser::tasks;
+use crate::browser::{site, tasks};
 use js_sys::Uint8Array;
 use quorumscope_core::course::curriculum::{Bundle, Entry};
 use quorumscope_core::course::lesson::MAX_BYTES;

@@ -5,10 +5,9 @@ use super::{LessonEditor, Message, Tab, checking, is_open, preview, reference, s
 use crate::browser::theme;
 use crate::browser::window::document;
 use crate::features::authoring::handout::HandOut;
-use crate::widgets::PageContext;
 use crate::widgets::dialog::dismissed;
-use crate::widgets::icon_button;
 use crate::widgets::tabs::Tabs;
+use crate::widgets::{PageContext, icon_button};
 use quorumscope_core::{t, text};
 use quorumscope_model::action::{Change, UiAction};
 use quorumscope_model::study::CourseAction;

@@ -1,8 +1,7 @@
 //! A preview of the instant under the pointer on the scrubber.
 
 use crate::widgets::PageContext;
-use crate::widgets::timeline::duration;
-use crate::widgets::timeline::instant;
+use crate::widgets::timeline::{duration, instant};
 use quorumscope_core::engine::base::time::Time;
 use quorumscope_core::engine::trace::EventKind;
 use quorumscope_core::t;

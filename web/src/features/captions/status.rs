@@ -1,8 +1,6 @@
 //! The status line: the hint of the active tool, and the chip that names the selection.
 
-use crate::widgets::PageContext;
-use crate::widgets::icon_button;
-use crate::widgets::inspect;
+use crate::widgets::{PageContext, icon_button, inspect};
 use quorumscope_core::engine::model::protocol::NodeId;
 use quorumscope_core::t;
 use quorumscope_model::action::UiAction;

@@ -3,9 +3,8 @@
 use crate::browser::ring_painter::RingPainter;
 use crate::browser::theme::Theme;
 use crate::features::{Feature, Slot};
-use crate::widgets::Choice;
-use crate::widgets::PageContext;
 use crate::widgets::verdict::verdict;
+use crate::widgets::{Choice, PageContext};
 use quorumscope_core::analysis::comparable::Comparable;
 use quorumscope_core::engine::fault::sentence;
 use quorumscope_core::engine::model::removable;
@@ -21,9 +20,8 @@ use quorumscope_model::narration::comparison::{ComparedRun, Difference, differen
 use quorumscope_model::narration::stage::describe;
 use quorumscope_model::run::present::Present;
 use quorumscope_model::scene::stage_view::StageView;
-use quorumscope_model::state::Controller;
-use quorumscope_model::state::State;
 use quorumscope_model::state::comparison::Comparing;
+use quorumscope_model::state::{Controller, State};
 use quorumscope_model::text::ms;
 use quorumscope_model::ui::Panel;
 use quorumscope_model::view::{ComparisonRun, View};

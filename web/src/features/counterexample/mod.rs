@@ -6,11 +6,10 @@ mod finder;
 mod report;
 
 use crate::features::{Feature, Slot};
-use crate::widgets::Choice;
-use crate::widgets::PageContext;
 use crate::widgets::counterexample::story;
 use crate::widgets::rules::{challenge, offers_challenges, sources};
 use crate::widgets::tabs::Tabs;
+use crate::widgets::{Choice, PageContext};
 use finder::Finder;
 use quorumscope_core::engine::model::removable::{NONE, RemovableRule};
 use quorumscope_core::engine::model::spec::Spec;

@@ -5,7 +5,6 @@ use crate::widgets::counterexample::searching::{Report, Stage};
 use crate::widgets::counterexample::story;
 use quorumscope_core::t;
 use quorumscope_model::edit::rules;
-
 use yew::prelude::*;
 
 /// The search's status line. It has no live counter, because screen readers announce each change.

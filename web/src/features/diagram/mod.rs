@@ -3,15 +3,12 @@
 use crate::browser::surface::Surface;
 use crate::browser::theme::Theme;
 use crate::features::{Feature, Slot};
-use crate::widgets::PageContext;
-use crate::widgets::second_run;
+use crate::widgets::{PageContext, second_run};
 use quorumscope_core::engine::text::language::decimal;
 use quorumscope_core::t;
 use quorumscope_model::action::{Action, Pointer};
-use quorumscope_model::state::Controller;
-use quorumscope_model::state::State;
-use quorumscope_model::state::diagram::Diagram;
-use quorumscope_model::state::diagram::scene;
+use quorumscope_model::state::diagram::{Diagram, scene};
+use quorumscope_model::state::{Controller, State};
 use quorumscope_model::ui::BottomPanel;
 use std::cell::RefCell;
 use std::rc::Rc;

@@ -5,8 +5,7 @@ mod focus;
 mod pages;
 
 use crate::browser::window::document;
-use crate::widgets::PageContext;
-use crate::widgets::icon_button;
+use crate::widgets::{PageContext, icon_button};
 use gloo_events::EventListener;
 use pages::{FIRST, Pages};
 use quorumscope_core::t;

@@ -1,8 +1,7 @@
 //! The script's actions on the scrubber; each can be moved in time by dragging or with arrow keys.
 
 use crate::widgets::PageContext;
-use crate::widgets::timeline::instant;
-use crate::widgets::timeline::{THUMB, duration, x};
+use crate::widgets::timeline::{THUMB, duration, instant, x};
 use quorumscope_core::engine::base::time::{Span, Time};
 use quorumscope_core::t;
 use quorumscope_model::action::{Action, Edit, Navigation, Pointer, UiAction};

@@ -8,8 +8,7 @@ mod frame;
 mod reference;
 mod source_text;
 
-use crate::browser::tasks;
-use crate::browser::{download, source};
+use crate::browser::{download, source, tasks};
 use crate::features::{Feature, Slot};
 use crate::widgets::PageContext;
 use crate::widgets::dialog::show;

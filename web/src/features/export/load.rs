@@ -1,23 +1,18 @@
 //! Imports a chosen, dropped or pasted file or link. The current run stays until that has succeeded.
 
 use super::lesson_import;
-use crate::browser::parts;
 use crate::browser::source::{self, load_and_parse};
-use crate::browser::transfer;
 use crate::browser::worker::{self, Imported};
-use crate::browser::{gzip, js, sandbox, tasks};
+use crate::browser::{gzip, js, parts, sandbox, tasks, transfer};
 use crate::widgets::PageContext;
 use quorumscope_core::engine::base::json::clipped;
 use quorumscope_core::engine::base::problem::Problem;
 use quorumscope_core::engine::scenario::Scenario;
 use quorumscope_core::export::link::{self, LinkExtras};
 use quorumscope_core::{t, text};
-use quorumscope_model::action::External;
-use quorumscope_model::action::{Action, Change, Navigation, UiAction};
+use quorumscope_model::action::{Action, Change, External, Navigation, UiAction};
 use quorumscope_model::state::{Controller, State};
-use quorumscope_model::ui::Dialog;
-use quorumscope_model::ui::Notice;
-use quorumscope_model::ui::{Panel, Rejected, Target};
+use quorumscope_model::ui::{Dialog, Notice, Panel, Rejected, Target};
 use std::rc::Rc;
 use web_sys::File;
 

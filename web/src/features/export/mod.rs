@@ -1,23 +1,16 @@
 //! The files dialog: export and import of runs.
 
 mod lesson_import;
-
 mod load;
-
+mod names;
+mod offline;
+mod save;
 mod write_lesson;
 
-mod save;
-
-mod names;
-
-mod offline;
-
-use crate::browser::transfer;
-use crate::browser::{gzip, print};
+use crate::browser::{gzip, print, transfer};
 use crate::features::{Feature, Slot};
-use crate::widgets::PageContext;
 use crate::widgets::dialog::{copy_callback, dismissed, if_valid, use_dialog};
-use crate::widgets::{Choice, NumberField};
+use crate::widgets::{Choice, NumberField, PageContext};
 use load::Importer;
 use quorumscope_core::engine::base::time::{Span, Time};
 use quorumscope_core::export::{Stretch, supports};

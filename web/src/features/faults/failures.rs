@@ -1,7 +1,6 @@
 //! The failure models: each with its definition, how it is detected, and a button that injects it.
 
-use crate::widgets::PageContext;
-use crate::widgets::collapsible;
+use crate::widgets::{PageContext, collapsible};
 use quorumscope_core::engine::fault::classes::{ALL, Failure};
 use quorumscope_core::engine::model::protocol::NodeId;
 use quorumscope_core::t;

@@ -2,8 +2,7 @@
 
 use super::choices::{Options, options_for, selected_message};
 use crate::widgets::wrapping;
-use quorumscope_core::engine::fault::Fault;
-use quorumscope_core::engine::fault::actions;
+use quorumscope_core::engine::fault::{Fault, actions};
 use quorumscope_core::engine::model::knob::{Parameter, ParameterType};
 use quorumscope_core::engine::model::protocol::NodeId;
 use quorumscope_core::engine::model::spec::Spec;

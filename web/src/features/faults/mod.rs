@@ -1,18 +1,14 @@
 //! The faults panel: injects any fault, with a form generated from its parameters.
 
 mod choices;
-mod what_if;
-
 mod failures;
-
 mod form;
-
 mod script;
+mod what_if;
 
 use crate::features::{Feature, Slot};
 use crate::widgets::PageContext;
-use quorumscope_core::engine::fault::Fault;
-use quorumscope_core::engine::fault::actions;
+use quorumscope_core::engine::fault::{Fault, actions};
 use quorumscope_core::t;
 use quorumscope_model::action::{Action, UiAction};
 use quorumscope_model::ui::Panel;

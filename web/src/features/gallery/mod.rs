@@ -2,16 +2,13 @@
 
 mod picture;
 
-use crate::browser::parts;
-use crate::browser::sandbox;
-use crate::browser::tasks;
+use crate::browser::{parts, sandbox, tasks};
 use crate::features::{Feature, Slot};
 use crate::widgets::PageContext;
 use picture::Picture;
 use quorumscope_core::analysis::preset::Preset;
 use quorumscope_core::course::search::{self, Entry as Found};
-use quorumscope_core::systems::presets;
-use quorumscope_core::systems::{self, Absent};
+use quorumscope_core::systems::{self, Absent, presets};
 use quorumscope_core::t;
 use quorumscope_model::action::{Action, Change};
 use quorumscope_model::ui::Panel;

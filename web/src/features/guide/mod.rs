@@ -5,9 +5,8 @@ mod next_step;
 mod tour;
 
 use crate::features::{Feature, Inset, Slot};
-use crate::widgets::PageContext;
 use crate::widgets::fields::forecast::size_warning;
-use crate::widgets::glossed;
+use crate::widgets::{PageContext, glossed};
 use quorumscope_model::state::Controller;
 use quorumscope_model::state::narration::TourGuide;
 use quorumscope_model::ui::Panel;

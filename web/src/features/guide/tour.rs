@@ -1,9 +1,7 @@
 //! The tour for first-time visitors: an explanation of each phase.
 
-use crate::widgets::PageContext;
-use crate::widgets::glossed;
-use quorumscope_core::systems;
-use quorumscope_core::t;
+use crate::widgets::{PageContext, glossed};
+use quorumscope_core::{systems, t};
 use quorumscope_model::action::{Action, Navigation, UiAction};
 use yew::prelude::*;
 

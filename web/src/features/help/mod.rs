@@ -4,9 +4,8 @@ mod marks;
 
 use crate::browser::icons::message_icon;
 use crate::features::{Feature, Slot};
-use crate::widgets::PageContext;
 use crate::widgets::dialog::{dismissed, use_dialog};
-use crate::widgets::glossed;
+use crate::widgets::{PageContext, glossed};
 use quorumscope_core::engine::model::protocol::Kind;
 use quorumscope_core::{t, text};
 use quorumscope_model::action::UiAction;

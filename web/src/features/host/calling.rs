@@ -2,9 +2,7 @@
 
 use super::HostPage;
 use super::channel::to_js;
-use crate::browser::tasks;
-use crate::browser::worker;
-use crate::browser::{loader, window};
+use crate::browser::{loader, tasks, window, worker};
 use js_sys::Reflect;
 use quorumscope_core::engine::base::json;
 use quorumscope_core::engine::base::problem::Problem;

@@ -1,17 +1,11 @@
 //! The inspector: details of the selected node, message, log cell, link or event.
 
 mod cell;
-
 mod chain;
-
 mod json;
-
 mod link;
-
 mod message;
-
 mod moment;
-
 mod node;
 
 use crate::browser::icons::icon;
@@ -22,8 +16,7 @@ use quorumscope_core::t;
 use quorumscope_model::action::UiAction;
 use quorumscope_model::state::Controller;
 use quorumscope_model::state::selection::Inspector;
-use quorumscope_model::ui::Panel;
-use quorumscope_model::ui::Target;
+use quorumscope_model::ui::{Panel, Target};
 use yew::prelude::*;
 
 pub(super) struct Entry;

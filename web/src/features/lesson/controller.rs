@@ -3,19 +3,18 @@
 use super::{ownership, records, storage};
 use crate::browser::lms::Package;
 use crate::browser::{app, chapters, tasks, window};
-use quorumscope_model::action::{Action, Change, UiAction};
-use quorumscope_model::state::{Controller, Signal, State};
-use std::ops::{Deref, DerefMut};
-
 use quorumscope_core::course::curriculum::Curriculum;
 use quorumscope_core::course::lesson::{Lesson, Task};
 use quorumscope_core::course::prebuilt;
+use quorumscope_model::action::{Action, Change, UiAction};
+use quorumscope_model::state::{Controller, Signal, State};
 use quorumscope_model::study::work::Assignment;
 use quorumscope_model::study::{
     Answer, CourseAction, CoursePage, ParsedLessons, Phase, Shared, StepRuns, Study,
 };
 use quorumscope_model::ui::{Notice, Panel};
 use std::cell::Cell;
+use std::ops::{Deref, DerefMut};
 use std::rc::Rc;
 
 thread_local! {

@@ -1,10 +1,9 @@
 //! A course's contents page: its parts and lessons, the learner's progress, and submitting the
 //! results.
 
-use super::buttons;
 use super::handout::handout;
 use super::heading::Heading;
-use super::{code, learn, open};
+use super::{buttons, code, learn, open};
 use crate::features::Handout;
 use crate::widgets::PageContext;
 use crate::widgets::lesson::prose::{Images, prose};

@@ -22,9 +22,8 @@ mod unsaved;
 mod viewing;
 
 use crate::features::{Feature, Slot};
-use crate::widgets::PageContext;
-use crate::widgets::icon_button;
 use crate::widgets::lesson::prose::{self, Images};
+use crate::widgets::{PageContext, icon_button};
 use controller::Lessons;
 use heading::Heading;
 use quorumscope_core::course::lesson::{Figures, Lesson, Prose, Task};

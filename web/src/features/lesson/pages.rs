@@ -1,9 +1,8 @@
 //! The first and last pages of a lesson: its introduction, and its key points with the hand-in.
 
-use super::buttons;
 use super::code::Code;
 use super::handout::handout;
-use super::{Page, learn, map, open};
+use super::{Page, buttons, learn, map, open};
 use crate::features::Handout;
 use crate::widgets::lesson::prose::step_title;
 use quorumscope_core::course::lesson::Task;

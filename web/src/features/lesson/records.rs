@@ -2,9 +2,8 @@
 
 use super::controller::Course;
 use super::storage;
-use crate::browser::app;
 use crate::browser::lms::Package;
-use crate::browser::{saving, window};
+use crate::browser::{app, saving, window};
 use gloo_events::EventListener;
 use quorumscope_core::course::code;
 use quorumscope_core::course::curriculum::Curriculum;

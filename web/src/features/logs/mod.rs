@@ -1,12 +1,10 @@
 //! The replica logs: a table of nodes by slots, with votes and conflicts.
 
 mod page;
-
 mod votes;
 
 use crate::features::{Feature, Slot};
-use crate::widgets::PageContext;
-use crate::widgets::{ROW_REM, icon_button};
+use crate::widgets::{PageContext, ROW_REM, icon_button};
 use page::{COLUMNS, Column, Disagreement, Page, TableCell, last_column, newest};
 use quorumscope_core::engine::model::protocol::NodeId;
 use quorumscope_core::engine::model::spec::Stage;
@@ -15,8 +13,7 @@ use quorumscope_model::action::{Action, UiAction};
 use quorumscope_model::narration::narrator::cells::Terms;
 use quorumscope_model::run::present::Actor;
 use quorumscope_model::text::capital;
-use quorumscope_model::ui::BottomPanel;
-use quorumscope_model::ui::{Panel, Target};
+use quorumscope_model::ui::{BottomPanel, Panel, Target};
 use yew::prelude::*;
 
 pub(super) struct Entry;

@@ -3,11 +3,10 @@
 
 use crate::browser::icons::icon;
 use crate::features::{Feature, Slot};
-use crate::widgets::NumberProps;
-use crate::widgets::PageContext;
 use crate::widgets::fields::parameters::{Control, ParameterGroup, control};
 use crate::widgets::fields::{byzantine, count, edit, loss_field, ms};
 use crate::widgets::stepper::{Stepper, list};
+use crate::widgets::{NumberProps, PageContext};
 use quorumscope_core::analysis::overview::Bound;
 use quorumscope_core::engine::scenario::Scenario;
 use quorumscope_core::{systems, t};

@@ -4,9 +4,7 @@
 mod commands;
 mod results;
 
-use crate::browser::parts;
-use crate::browser::sandbox;
-use crate::browser::tasks;
+use crate::browser::{parts, sandbox, tasks};
 use crate::features::{Feature, Slot};
 use crate::widgets::PageContext;
 use crate::widgets::dialog::{dismissed, show};

@@ -1,9 +1,7 @@
 //! The results of a search, and what opening each of them does.
 
 use super::commands;
-use crate::browser::parts;
-use crate::browser::tasks;
-use crate::browser::window;
+use crate::browser::{parts, tasks, window};
 use crate::widgets::dialog::focus_when_ready;
 use quorumscope_core::course::chapters;
 use quorumscope_core::course::glossary::{TOPICS, Term};

@@ -1,9 +1,8 @@
 //! The latency settings: the model, its parameters and a plot of its distribution.
 
 use super::regions::region_fields;
-use crate::widgets::PageContext;
 use crate::widgets::fields::{edit, ms, plot};
-use crate::widgets::{Choice, NumberField};
+use crate::widgets::{Choice, NumberField, PageContext};
 use quorumscope_core::engine::base::time::Span;
 use quorumscope_core::engine::network::latency::{Latency, Regions};
 use quorumscope_core::engine::scenario::Scenario;

@@ -3,8 +3,7 @@
 use crate::widgets::PageContext;
 use quorumscope_core::analysis::metric::Metric;
 use quorumscope_core::engine::text::language::numeral;
-use quorumscope_core::systems;
-use quorumscope_core::t;
+use quorumscope_core::{systems, t};
 use yew::prelude::*;
 
 /// A row for each metric: its name, what it means, its value at this instant.

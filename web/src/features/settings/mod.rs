@@ -1,25 +1,18 @@
 //! The settings panel: the scenario's parameters, and its properties in theory and in this run.
 
 mod latency;
-
 mod metrics;
-
 mod overlap;
-
 mod regions;
-
 mod removed_rule;
-
 mod theory;
 
 use crate::features::{Feature, Slot};
-use crate::widgets::PageContext;
 use crate::widgets::fields::parameters::{self, ParameterGroup};
 use crate::widgets::fields::{byzantine, count, edit, forecast, loss_field};
-use crate::widgets::{Choice, NumberField, collapsible};
+use crate::widgets::{Choice, NumberField, PageContext, collapsible};
 use quorumscope_core::engine::model::removable;
-use quorumscope_core::systems;
-use quorumscope_core::t;
+use quorumscope_core::{systems, t};
 use quorumscope_model::action::{Action, Change, UiAction};
 use quorumscope_model::edit::setup::Field;
 use quorumscope_model::ui::Panel;

@@ -1,12 +1,10 @@
 //! The quorum intersection figure, which explains the quorum size.
 
-use crate::widgets::PageContext;
-use crate::widgets::collapsible;
+use crate::widgets::{PageContext, collapsible};
 use quorumscope_core::analysis::preset::Preset;
 use quorumscope_core::engine::base::quorum::Quorums;
 use quorumscope_core::engine::scenario::Scenario;
-use quorumscope_core::systems;
-use quorumscope_core::t;
+use quorumscope_core::{systems, t};
 use quorumscope_model::action::{Action, Change, UiAction};
 use quorumscope_model::narration::tolerance::is_byzantine_tolerant;
 use quorumscope_model::scene::shapes::{star, svg_points};

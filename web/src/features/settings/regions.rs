@@ -1,8 +1,7 @@
 //! The region of each node, for the latency model by region.
 
-use crate::widgets::PageContext;
 use crate::widgets::fields::edit;
-use crate::widgets::{Choice, collapsible};
+use crate::widgets::{Choice, PageContext, collapsible};
 use quorumscope_core::engine::model::protocol::NodeId;
 use quorumscope_core::engine::network::latency::{Latency, Regions};
 use quorumscope_core::engine::text::language::numeral;

@@ -1,9 +1,8 @@
 //! The field that removes a rule from the protocol, with that rule's description.
 
-use crate::widgets::PageContext;
 use crate::widgets::fields::edit;
 use crate::widgets::rules::{challenge, description, offers_challenges};
-use crate::widgets::wrapping;
+use crate::widgets::{PageContext, wrapping};
 use quorumscope_core::engine::model::knob::Parameter;
 use quorumscope_core::engine::model::removable::{self, NONE, SETTING};
 use quorumscope_core::systems::removable_rules;

@@ -2,8 +2,7 @@
 
 use super::overlap::overlap;
 use crate::browser::icons::icon;
-use crate::widgets::PageContext;
-use crate::widgets::with_tooltip;
+use crate::widgets::{PageContext, with_tooltip};
 use quorumscope_core::engine::check::assumptions::FaultAssumptions;
 use quorumscope_core::engine::check::property::{Guarantee, PropertyStatus};
 use quorumscope_core::engine::check::verdict::{Status, Verdict, verdicts};

@@ -1,8 +1,7 @@
 //! The share dialog: the run's link in several forms, with a choice of what it restores.
 
-mod options;
-
 mod code;
+mod options;
 
 use crate::browser::icons::icon;
 use crate::browser::window;

@@ -3,8 +3,7 @@
 use crate::browser::{parts, tasks, window};
 use crate::widgets::dialog::{dismissed, use_dialog};
 use crate::widgets::{PageContext, icon_button};
-use quorumscope_core::systems;
-use quorumscope_core::t;
+use quorumscope_core::{systems, t};
 use quorumscope_model::action::UiAction;
 use quorumscope_model::ui::Dialog;
 use yew::prelude::*;

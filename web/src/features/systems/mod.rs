@@ -1,9 +1,8 @@
 //! The system switcher: a thumbnail and a question for each system.
 
 use crate::features::{Feature, Slot};
-use crate::widgets::PageContext;
 use crate::widgets::dialog::{dismissed, use_dialog};
-use crate::widgets::icon_button;
+use crate::widgets::{PageContext, icon_button};
 use quorumscope_core::analysis::overview::Topic;
 use quorumscope_core::systems::{LISTED, Listed, overview};
 use quorumscope_core::t;

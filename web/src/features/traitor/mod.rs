@@ -2,8 +2,7 @@
 
 use crate::browser::window;
 use crate::features::{Feature, Slot};
-use crate::widgets::PageContext;
-use crate::widgets::wrapping;
+use crate::widgets::{PageContext, wrapping};
 use quorumscope_core::engine::trace::MessageId;
 use quorumscope_core::{t, text};
 use quorumscope_model::action::{Action, Change};

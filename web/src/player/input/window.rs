@@ -1,10 +1,9 @@
 //! Browser event listeners: animation frames, keys, resizing and address changes.
 
 use super::{click_guard, keys, number_fields, terms};
-use crate::browser::app;
 use crate::browser::loader::SIGHT_CHANGED;
 use crate::browser::theme::{self, Theme};
-use crate::browser::transfer;
+use crate::browser::{app, transfer};
 use gloo_events::{EventListener, EventListenerOptions};
 use gloo_render::{AnimationFrame, request_animation_frame};
 use quorumscope_model::action::{Action, Change, External, Pointer, UiAction};

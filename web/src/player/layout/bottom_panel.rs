@@ -1,13 +1,11 @@
 //! The panel below the stage: the space-time diagram, the replica logs or a chart.
 
 use crate::features::{Slot, loader::fill};
-use crate::widgets::PageContext;
 use crate::widgets::dropdown::{self, Dropdown};
-use crate::widgets::wrapping;
+use crate::widgets::{PageContext, wrapping};
 use quorumscope_core::analysis::opening::{Opening, Panel};
 use quorumscope_core::t;
-use quorumscope_model::action::UiAction;
-use quorumscope_model::action::commands;
+use quorumscope_model::action::{UiAction, commands};
 use quorumscope_model::ui::BottomPanel;
 use web_sys::HtmlSelectElement;
 use yew::prelude::*;

@@ -4,8 +4,7 @@ use crate::features::{
     Slot,
     loader::{fill, try_fill},
 };
-use crate::widgets::PageContext;
-use crate::widgets::{icon_button, tabs};
+use crate::widgets::{PageContext, icon_button, tabs};
 use quorumscope_core::t;
 use quorumscope_model::action::UiAction;
 use quorumscope_model::action::commands::Command;

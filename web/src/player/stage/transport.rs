@@ -5,9 +5,8 @@ mod scrubber;
 
 use crate::browser::icons::icon;
 use crate::browser::window;
-use crate::widgets::PageContext;
-use crate::widgets::icon_button;
 use crate::widgets::timeline::instant;
+use crate::widgets::{PageContext, icon_button};
 use quorumscope_core::course::curriculum;
 use quorumscope_core::t;
 use quorumscope_model::action::Navigation;

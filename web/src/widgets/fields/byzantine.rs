@@ -1,8 +1,7 @@
 //! The fields for nodes that are Byzantine from the start: their number and behaviour.
 
 use super::edit;
-use crate::widgets::PageContext;
-use crate::widgets::{Choice, ChoiceProps, NumberField, NumberProps};
+use crate::widgets::{Choice, ChoiceProps, NumberField, NumberProps, PageContext};
 use quorumscope_core::engine::model::knob::NodeFilter;
 use quorumscope_core::engine::model::protocol::NodeId;
 use quorumscope_core::engine::scenario::Scenario;

@@ -2,8 +2,7 @@
 
 use super::byzantine::switches;
 use super::{edit, lists, ms, plot};
-use crate::widgets::PageContext;
-use crate::widgets::{Choice, ChoiceProps, NumberField, NumberProps};
+use crate::widgets::{Choice, ChoiceProps, NumberField, NumberProps, PageContext};
 use quorumscope_core::engine::base::time::Time;
 use quorumscope_core::engine::model::knob::{
     self, Args, NodeFilter, Parameter, ParameterType, Value,

@@ -1,11 +1,8 @@
 //! Lessons on paper: a worksheet with or without answers, and a curriculum's revision sheet.
 
 use super::prose::{Images, phrase, prose, step_title};
-use crate::browser::chapters;
-use crate::browser::tasks;
-use crate::browser::window;
-use crate::browser::worksheet;
 use crate::browser::worksheet::WorksheetStep;
+use crate::browser::{chapters, tasks, window, worksheet};
 use crate::widgets::lesson::formula;
 use quorumscope_core::course::curriculum::{Curriculum, Entry};
 use quorumscope_core::course::lesson::{Choice, Figures, Lesson, Step, Task};

@@ -1,9 +1,8 @@
 //! Switching systems: the new one starts clean, with its own run, speed and chart.
 
 use crate::action::{Change, Navigation};
-use crate::state::State;
-
 use crate::run::playback::Pace;
+use crate::state::State;
 use crate::state::startup::default_speed;
 use crate::ui::Panel;
 use crate::view::state::{BottomState, Selection};

@@ -2,8 +2,7 @@
 //! fault.
 
 use crate::browser::icons::icon;
-use crate::widgets::PageContext;
-use crate::widgets::inspect;
+use crate::widgets::{PageContext, inspect};
 use quorumscope_core::engine::fault::{Family, Fault};
 use quorumscope_core::engine::model::knob::ParameterType;
 use quorumscope_core::t;
