@@ -65,9 +65,11 @@ async function answer(request, client) {
 }
 
 async function keepAll(cache, progress) {
-  for (const [name] of LAZY) {
+  const filesAtOnce = 24;
+  for (let first = 0; first < LAZY.length; first += filesAtOnce) {
     await progress();
-    if (!(await cache.match(home + name))) await cache.add(home + name);
+    const urls = LAZY.slice(first, first + filesAtOnce).map(([name]) => home + name);
+    await Promise.all(urls.map(async (url) => (await cache.match(url)) ?? cache.add(url)));
   }
   await cache.put(KEEP_ALL, new Response());
 }
@@ -81,6 +83,7 @@ async function keepLesson(cache, { lesson, parts }) {
   const loaded = LAZY.map(([name]) => home + name).filter((url) => parts.includes(url));
   await Promise.allSettled(loaded.map(async (url) => (await cache.match(url)) ?? cache.add(url)));
   const files = lesson.map((name) => new URL(name, home).href).filter(isLessonFile);
+  if (files.length === 0) return;
   const lessons = await caches.open(LESSONS);
   await Promise.allSettled(files.map((url) => lessons.add(new Request(url, { cache: 'no-cache' }))));
 }

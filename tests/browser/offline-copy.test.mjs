@@ -57,6 +57,19 @@ test('one button saves every part, and what was never opened then works offline'
   await becomes(() => page.locator('.head .system').innerText(), 'Raft-Konsens');
 });
 
+test('the chapter of a first visit opens offline', async () => {
+  const page = await openPage({ serviceWorkers: 'allow', path: '?chapter=raft&step=1' });
+  const loaded = await page.evaluate(async () => {
+    await navigator.serviceWorker.ready;
+    return performance.getEntriesByType('resource').map(({ name }) => name.split('/').pop());
+  });
+  await becomes(async () => (await uncached(page, '')).split(',').filter((name) => loaded.includes(name)).join(), '');
+  await page.context().setOffline(true);
+  await page.reload();
+  await hasStarted(page);
+  assert.ok(await page.getByRole('button', { name: 'Restart step' }).isEnabled());
+});
+
 test('a part that is not saved says that the browser is offline, and saving can be retried', async () => {
   const page = await openFiles();
   await page.context().setOffline(true);

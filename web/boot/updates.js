@@ -26,7 +26,18 @@ export async function installServiceWorker() {
     const onUpdate = () => registration.active && checkVersion();
     registration.onupdatefound = onUpdate;
     if (registration.installing || registration.waiting) onUpdate();
+    if (!navigator.serviceWorker.controller) navigator.serviceWorker.ready.then(saveDownloads);
   } catch {
     // The browser allows none here.
   }
+}
+
+/**
+ * Has the service worker save what a first visit loads, which does not pass through it.
+ * @param {ServiceWorkerRegistration} registration
+ */
+function saveDownloads({ active }) {
+  new PerformanceObserver((entries) => {
+    active?.postMessage({ lesson: [], parts: entries.getEntries().map(({ name }) => name) });
+  }).observe({ type: 'resource', buffered: true });
 }

@@ -79,7 +79,6 @@ pub fn write(
         let on_demand = [
             ".wasm",
             ".words",
-            ".titles.json",
             ".lesson",
             ".steps.json",
             ".schema.json",
