@@ -30,7 +30,7 @@ function note() {
     return paint.apply(this, area);
   };
   new MutationObserver(() => {
-    for (const [name, selector] of Object.entries({ controls: '.transport button', settings: '.primary-settings:not(.coming *)', lesson: '.lesson-page' })) {
+    for (const [name, selector] of Object.entries({ controls: '.transport button', settings: '.primary-settings:not(.coming *)', text: '.lesson-page', lesson: '.lesson-page:not(.coming *)' })) {
       if (!seen[name] && document.querySelector(selector)) seen[name] = performance.now();
     }
   }).observe(document, { childList: true, subtree: true });
@@ -54,6 +54,7 @@ async function visit(options) {
     globalThis.arrival.runs,
     globalThis.arrival.controls,
     globalThis.arrival.settings ?? NaN,
+    globalThis.arrival.text ?? NaN,
     globalThis.arrival.lesson ?? NaN,
   ]);
   await page.context().close();
@@ -64,7 +65,7 @@ const median = (all) => all.toSorted((a, b) => a - b)[all.length >> 1];
 
 try {
   await theSite({ packed: true });
-  console.log('milliseconds until there is a picture, the run plays, and the controls, the settings and the lesson appear');
+  console.log('milliseconds until there is a picture, the run plays, and the controls, the settings, the text of a lesson and its controls appear');
   for (const [name, options] of Object.entries(ADDRESSES)) {
     const visits = [];
     for (let count = 0; count < VISITS; count += 1) visits.push(await visit(options));

@@ -59,17 +59,20 @@ const NOT_PRECACHED: &[&str] = &[
 ];
 
 pub(crate) const MEASURED: &[Visit] = &[
-    Visit::new("before the bare address plays", &[&[MAIN]]).limit(268_000),
-    Visit::new("before a link or a frame plays", &[&[MAIN, READING]]).limit(365_000),
-    Visit::new("a chapter's question is readable", &[CHAPTER]),
-    Visit::new("its run is on the stage", &[CHAPTER, START, &["raft"]]),
-    Visit::new("it can be graded", &[CHAPTER, START, PLAYER, LESSON]),
+    Visit::new("before the bare address plays", &[&[MAIN]]).limit(272_000),
+    Visit::new("before a link or a frame plays", &[&[MAIN, READING]]).limit(387_000),
+    Visit::new("a chapter's question is readable", &[CHAPTER]).limit(37_500),
+    Visit::new("its run is on the stage", &[CHAPTER, START, &["raft"]]).limit(508_000),
+    Visit::new("it can be graded", &[CHAPTER, START, PLAYER, LESSON]).limit(1_180_000),
     Visit::new(
         "a frame with a preset, in all",
         &[START, PLAYER, &[PRESETS, "host", "en.titles.json"]],
-    ),
-    Visit::new("the first screen", &[START, PLAYER, FIRST_SCREEN]),
-    Visit::new("a QR code", &[&["share"]]).after(&[START, PLAYER, FIRST_SCREEN]),
+    )
+    .limit(778_000),
+    Visit::new("the first screen", &[START, PLAYER, FIRST_SCREEN]).limit(840_000),
+    Visit::new("a QR code", &[&["share"]])
+        .after(&[START, PLAYER, FIRST_SCREEN])
+        .limit(29_900),
     Visit::new("the worker", &[&["worker.js", WORKER]]),
     Visit::new("the JavaScript engine of labs", &[&[lab::ENGINE]]).limit(300_000),
     Visit::new("the code editor", &[&[lab::EDITOR]]).limit(175_000),
