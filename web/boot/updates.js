@@ -8,7 +8,8 @@ const PATIENCE_MS = 4000;
 
 /** Offers a reload if the site's service worker lists another build. Never rejects. */
 export async function checkVersion() {
-  if (!navigator.onLine || !build.parts) return;
+  // A SCORM package has no service worker to ask.
+  if (!navigator.onLine || !build.parts || 'quorumscopeLms' in globalThis) return;
   try {
     const response = await fetch('sw.js', { cache: 'no-cache', signal: AbortSignal.timeout(PATIENCE_MS) });
     const worker = await response.text();
