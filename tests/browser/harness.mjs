@@ -72,11 +72,11 @@ export async function becomes(read, wanted, what) {
   assert.equal(found, wanted, what);
 }
 
-/** Fails with a line for each rule of accessibility that the page breaks. */
-export async function accessible(page) {
-  const axe = await readFile(AXE, 'utf8');
-  await page.evaluate(axe);
-  const { violations } = await page.evaluate(() => globalThis.axe.run());
+/** Fails with a line for each rule of accessibility that the page breaks, or its parts that match a selector. */
+export async function accessible(page, selector) {
+  if (!await page.evaluate(() => 'axe' in globalThis)) await page.evaluate(await readFile(AXE, 'utf8'));
+  const run = async (part) => (await globalThis.axe.run(part ?? document, { resultTypes: ['violations'] })).violations;
+  const violations = await page.evaluate(run, selector);
   const lines = violations.map(({ id, help, nodes }) => {
     const places = nodes.map(({ target }) => target.join(' ')).join(', ');
     return `${id}: ${help} (${places})`;
