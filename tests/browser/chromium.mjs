@@ -13,6 +13,8 @@ const ARGS = [
   '--disable-sync',
   '--no-first-run',
   '--disable-quic',
+  // In tests, pages share a renderer, and only hot wasm is optimized. Benchmarks keep the defaults.
+  ...(process.env.NODE_TEST_CONTEXT ? ['--process-per-site', '--js-flags=--wasm-tiering-budget=100000000'] : []),
 ];
 
 let site;
@@ -31,6 +33,7 @@ export async function theSite(options) {
 const PLACES = process.env.CHROMIUM ? [{ executablePath: process.env.CHROMIUM }] : [
   {}, { executablePath: '/usr/bin/chromium-headless-shell' }, { channel: 'chrome' }, { channel: 'msedge' },
   { executablePath: '/usr/bin/chromium' }, { executablePath: '/usr/bin/chromium-browser' },
+  { executablePath: '/Applications/Chromium.app/Contents/MacOS/Chromium' },
 ];
 
 /** The browser: the first that starts. */
@@ -51,21 +54,24 @@ export async function theBrowser() {
  * else is handed to the browser's context. `page.problems` collects console errors,
  * failed requests, and requests that leave the site.
  */
-export async function newPage(options = {}) {
+export async function newPage(options = {}, acquire = undefined) {
   const { width = 1280, height = 800, dark = false, calm = false, touch = false } = options;
   const { path = '', url, started = true, ...rest } = options;
-  for (const own of ['width', 'height', 'dark', 'calm', 'touch']) delete rest[own];
+  for (const own of ['width', 'height', 'dark', 'calm', 'touch', 'fresh']) delete rest[own];
   const { origin, foreign, below } = await theSite();
-  const context = await (await theBrowser()).newContext({
+  const media = { colorScheme: dark ? 'dark' : 'light', reducedMotion: calm ? 'reduce' : 'no-preference' };
+  const isServed = !url || [origin, foreign].includes(new URL(url).origin);
+  const reuses = acquire && isServed && !options.fresh && Object.keys(rest).length === 0;
+  const context = reuses ? await acquire(touch) : await (await theBrowser()).newContext({
     viewport: { width, height },
-    colorScheme: dark ? 'dark' : 'light',
-    reducedMotion: calm ? 'reduce' : 'no-preference',
+    ...media,
     hasTouch: touch,
     // What one test keeps is nothing to the next.
     serviceWorkers: 'block',
     ...rest,
   });
   const page = await context.newPage();
+  if (reuses) await Promise.all([page.setViewportSize({ width, height }), page.emulateMedia(media)]);
   page.problems = watch(page, [origin, foreign]);
   await page.addInitScript(() => {
     addEventListener('QuorumscopeStarted', ({ detail }) => (globalThis.hasStarted = detail?.wasm ?? true));

@@ -6,6 +6,7 @@ import { createRequire } from 'node:module';
 import { after, afterEach } from 'node:test';
 import { inflateRawSync } from 'node:zlib';
 import { closeAll, hasStarted as hasLoaded, newPage, shot, theSite } from './chromium.mjs';
+import { acquire, release } from './contexts.mjs';
 import { idle, waitAfterActions, withoutWaiting } from './idle.mjs';
 
 export { idle, shot, withoutWaiting };
@@ -15,11 +16,22 @@ const open = new Set();
 
 /** Opens the page for the running test (options: see `newPage`), and closes it after. */
 export async function openPage(options) {
-  const page = await newPage(options);
+  const page = await newPage(options, acquire);
   open.add(page);
-  waitAfterActions(page.context());
+  waitAfterActions(page);
   if (options?.started !== false) await idle(page);
   return page;
+}
+
+/**
+ * Closes a page before its test ends, so that the next one can reuse its context.
+ * @param {import('playwright-core').Page} page
+ */
+export async function closePage(page) {
+  const problems = [...page.problems];
+  open.delete(page);
+  await release(page.context());
+  assert.deepEqual(problems, []);
 }
 
 /** Waits until a page or a frame has started and is idle. */
@@ -97,7 +109,7 @@ afterEach(async () => {
   const pages = [...open];
   open.clear();
   const problems = pages.flatMap((page) => page.problems);
-  for (const page of pages) await page.context().close();
+  for (const page of pages) await release(page.context());
   assert.deepEqual(problems, []);
 });
 

@@ -1,6 +1,6 @@
 // Waits for the page's idle signal, and makes Playwright's actions wait for it.
 
-/** @import { BrowserContext, Frame, Page } from 'playwright-core' */
+/** @import { Frame, Page } from 'playwright-core' */
 /** @typedef {'idle' | 'loading' | 'updating'} Activity */
 
 /** The same as Playwright's limit for an action. */
@@ -151,10 +151,10 @@ function instrument(page) {
 }
 
 /**
- * Makes every action in a context's present and future pages wait until its page is idle.
- * @param {BrowserContext} context
+ * Makes every action in a page, and in later pages of its context, wait until that page is idle.
+ * @param {Page} page
  */
-export function waitAfterActions(context) {
-  context.pages().forEach(instrument);
-  context.on('page', instrument);
+export function waitAfterActions(page) {
+  instrument(page);
+  page.context().on('page', instrument);
 }

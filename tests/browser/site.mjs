@@ -1,7 +1,7 @@
 // Serves dist/ below a sub-path on a free port: what works here works on any static host.
 
-import { createReadStream } from 'node:fs';
-import { readFile, stat } from 'node:fs/promises';
+import { readFileSync, statSync } from 'node:fs';
+import { readFile } from 'node:fs/promises';
 import { createServer } from 'node:http';
 import { extname, join, normalize, resolve, sep } from 'node:path';
 import { fileURLToPath } from 'node:url';
@@ -50,7 +50,7 @@ async function answer(request, response, pages, packed) {
     response.writeHead(200, { 'content-type': TYPES[extname(pathname)] ?? TYPES['.html'], ...isolated }).end(pages.get(pathname));
     return;
   }
-  const file = await find(pathname);
+  const file = find(pathname);
   if (!file) {
     response.writeHead(404, { 'content-type': 'text/plain' }).end('no such file');
     return;
@@ -67,7 +67,7 @@ async function answer(request, response, pages, packed) {
     'cross-origin-embedder-policy': 'require-corp',
   });
   if (packed) response.end(await gzipped(file));
-  else createReadStream(file).pipe(response);
+  else response.end(readFileSync(file));
 }
 
 const known = new Map();
@@ -78,11 +78,11 @@ async function gzipped(file) {
   return known.get(file);
 }
 
-async function find(pathname) {
+function find(pathname) {
   if (!pathname.startsWith(BELOW)) return null;
   const name = decodeURIComponent(pathname.slice(BELOW.length)).replace(/(^|\/)$/, '$1index.html');
   const file = normalize(join(DIST, name));
   if (!file.startsWith(DIST + sep)) return null;
-  const found = await stat(file).catch(() => null);
+  const found = statSync(file, { throwIfNoEntry: false });
   return found?.isFile() ? file : null;
 }
